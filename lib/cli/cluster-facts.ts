@@ -1,8 +1,7 @@
-import { spawnSync } from 'node:child_process';
-
 import type { ClusterRecord } from '../changes/cluster-record';
 import { YamlFault } from '../yaml/fault';
 import { CommandFault } from './command-faults';
+import { Kubectl } from './kubectl';
 import { yamlText } from './yaml-text';
 
 /** A value that only the cluster knows for certain: it was chosen when the cluster was made, and cannot change. */
@@ -74,22 +73,10 @@ export function readFacts(record: ClusterRecord, context: string): readonly Clus
 }
 
 function dataOf(context: string, kind: string, name: string): Readonly<Record<string, string>> {
-  const words = ['--context', context, '--request-timeout', '15s', '--namespace', 'kube-system', 'get', kind, name];
-  const { status, stdout, stderr, error } = spawnSync('kubectl', [...words, '--output', 'json'], {
-    encoding: 'utf8',
-    env: process.env,
-    stdio: ['ignore', 'pipe', 'pipe'],
-    timeout: 60_000,
-  });
-  if (status !== 0) {
-    const reason = error?.message ?? stderr.trim().split('\n').at(-1) ?? '';
-    throw new CommandFault(`kubectl cannot read the ${kind} ${name} of ${context}: ${reason}`);
-  }
-  try {
-    return (JSON.parse(stdout) as { readonly data?: Readonly<Record<string, string>> }).data ?? {};
-  } catch {
-    throw new CommandFault(`kubectl printed no JSON for the ${kind} ${name} of ${context}`);
-  }
+  const { objects, reason } = new Kubectl(context).get({ resource: kind, names: [name], namespace: 'kube-system' });
+  const [object] = objects;
+  if (object !== undefined) return (object.data ?? {}) as Readonly<Record<string, string>>;
+  throw new CommandFault(`kubectl cannot read the ${kind} ${name} of ${context}: ${reason ?? 'it does not exist'}`);
 }
 
 function valueAt(text: string, place: readonly string[], where: string): string | undefined {

@@ -79,4 +79,14 @@ export const DECKHOUSE = {
     fix: "describe the arbiter's machine with replicas: '2+arbiter', and only then",
     source: 'kvorum',
   }),
+  unreachedHosts: defineFinding('deckhouse', {
+    code: 'KV3009',
+    level: 'warning',
+    title: 'workers are listed, but the cluster has no way to reach them',
+    explanation:
+      'A StaticInstance needs SSH credentials. Without them the host joins only if you bootstrap it by hand, and a ' +
+      'tool that prunes would delete its existing StaticInstance, which wipes the node.',
+    fix: 'set `ssh` of the hosts, or name SSHCredentials of the cluster in `existingCredentials` of Deckhouse; mark hosts that you join by hand with `bootstrapped: true`',
+    source: 'kvorum',
+  }),
 } as const;

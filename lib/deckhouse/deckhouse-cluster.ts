@@ -95,6 +95,7 @@ export class DeckhouseCluster {
       this.schedulerExtenders = attempt(() => new SchedulerExtenders(chart, 'scheduler', { extenders }));
     }
     known.makeCredentials(errors);
+    if (provider === undefined) known.reportUnreached();
     this.sshAccess = known.sharedCredentials;
     const masters = hosts.filter((h) => h.role === 'master');
     const managed = masters.filter((host) => known.isManaged(host));

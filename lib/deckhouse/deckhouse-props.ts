@@ -102,6 +102,13 @@ export interface DeckhouseProps {
    */
   readonly credentialsName?: string;
   /**
+   * Name of SSHCredentials that already exist in the cluster. StaticInstances refer to them unless their host or group
+   * has its own `ssh`, so the program needs no key. `ssh` of all hosts is then used by dhctl only.
+   *
+   * @default - the credentials are created from `ssh` of the hosts
+   */
+  readonly existingCredentials?: string;
+  /**
    * The networks through which nodes reach each other, if hosts have several. For static clusters.
    *
    * @default - none: each host has one

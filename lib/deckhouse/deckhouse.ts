@@ -41,12 +41,14 @@ const PROPS = object<DeckhouseProps>({
   init: OBJECT,
   selectorLabel: TEXT,
   credentialsName: TEXT,
+  existingCredentials: TEXT,
   internalNetworkCIDRs: LIST,
 });
 
-const NAMES = object<Pick<DeckhouseProps, 'selectorLabel' | 'credentialsName'>>({
+const NAMES = object<Pick<DeckhouseProps, 'selectorLabel' | 'credentialsName' | 'existingCredentials'>>({
   selectorLabel: optional(text(LABEL_KEY_FORM)),
   credentialsName: optional(text(OBJECT_NAME)),
+  existingCredentials: optional(text(OBJECT_NAME)),
 });
 
 const DISTRIBUTION = Symbol.for('kvorum/Deckhouse');
@@ -75,8 +77,8 @@ export class Deckhouse implements IDistribution {
    */
   public constructor(props: DeckhouseProps = {}) {
     this.props = givenProps('', props, PROPS);
-    const { release, selectorLabel, credentialsName } = this.props;
-    refuse('', checkShape(NAMES, { selectorLabel, credentialsName }, '', ANY_TARGET));
+    const { release, selectorLabel, credentialsName, existingCredentials } = this.props;
+    refuse('', checkShape(NAMES, { selectorLabel, credentialsName, existingCredentials }, '', ANY_TARGET));
     if (release !== undefined && !DeckhouseRelease.isDeckhouseRelease(release)) {
       raise(
         new KvorumError(DECKHOUSE.unknownRelease, undefined, {

@@ -1,6 +1,7 @@
 import { ANY_TARGET, checkShape } from '../core/check-shape';
 import type { ErrorCollector } from '../core/error-collector';
 import { refuse } from '../core/fault';
+import { Findings } from '../core/findings';
 import { propertyPath } from '../core/format';
 import { ANYTHING, OBJECT } from '../core/props';
 import { object } from '../core/shape';
@@ -10,9 +11,11 @@ import type { HostPlan } from '../roles/plans';
 import type { Host, SshAccess } from '../topology/host';
 import { groupOf } from '../topology/host';
 import { HostAddress } from '../topology/host-address';
+import { DECKHOUSE } from './codes';
 import type { LabelSelector } from './kinds/node-group-instances';
 import type { NodeGroupTraits } from './kinds/node-group-spec';
 import { TRAITS, withoutAbsent } from './node-group-options';
+import type { ISshAccess } from './node-ssh-access';
 import { NodeSshAccess } from './node-ssh-access';
 import { GROUP_LABEL } from './static-node-group';
 
@@ -20,6 +23,7 @@ import { GROUP_LABEL } from './static-node-group';
 export interface HostNaming {
   readonly selectorLabel?: string;
   readonly credentialsName?: string;
+  readonly existingCredentials?: string;
   readonly masters?: { readonly labelSelector?: LabelSelector };
 }
 
@@ -94,7 +98,7 @@ export class ManagedHosts {
 
   /** Whether the cluster sets up a host: it is not a node yet, and the program says how to reach it. */
   public isManaged(host: Host): boolean {
-    return host.bootstrapped !== true && this.accessTo(host) !== undefined;
+    return host.bootstrapped !== true && (this.accessTo(host) ?? this.naming.existingCredentials) !== undefined;
   }
 
   /** Makes the credentials for all hosts that the cluster sets up, and for those that are yet to be cleaned. */
@@ -115,13 +119,27 @@ export class ManagedHosts {
   }
 
   /** The credentials for a host; undefined when they were refused. */
-  public credentialsFor(host: Host): NodeSshAccess | undefined {
-    return this.credentials.get(this.accessTo(host)?.id ?? '');
+  public credentialsFor(host: Host): ISshAccess | undefined {
+    const access = this.accessTo(host);
+    if (access !== undefined) return this.credentials.get(access.id);
+    const { existingCredentials: name } = this.naming;
+    return name === undefined ? undefined : NodeSshAccess.fromName(this.context.chart, name);
+  }
+
+  /** Warns of workers for which nothing is written. Masters are listed in any case, and often joined by hand. */
+  public reportUnreached(): void {
+    const hosts = this.plan.hosts.filter(
+      (host) => host.role === 'worker' && host.bootstrapped !== true && !this.isManaged(host),
+    );
+    if (hosts.length === 0) return;
+    const more = hosts.length === 1 ? '' : ` and ${hosts.length - 1} more`;
+    const message = `no StaticInstance is written for ${hosts[0]!.name}${more}`;
+    Findings.of(this.context.chart).report(DECKHOUSE.unreachedHosts, { message, property: 'infrastructure.ssh' });
   }
 
   /** How the installer reaches a host. */
   public installerAccessTo(host: Host | undefined): SshAccess | undefined {
-    return this.plan.installerSsh ?? (host === undefined ? this.plan.ssh : this.accessTo(host)?.ssh);
+    return this.plan.installerSsh ?? (host && this.accessTo(host)?.ssh) ?? this.plan.ssh;
   }
 
   /** Hosts that the program no longer has, and that are there until a runbook has taken them away. */
@@ -140,6 +158,7 @@ export class ManagedHosts {
     if (host.ssh !== undefined)
       return { id: `${host.name}.${CREDENTIALS}`, name: `${host.name}.${name}`, ssh: host.ssh };
     if (ssh !== undefined) return { id: `${CREDENTIALS}-${group}`, name: `${name}-${group}`, ssh };
+    if (this.naming.existingCredentials !== undefined) return undefined;
     return this.plan.ssh === undefined ? undefined : { id: CREDENTIALS, name, ssh: this.plan.ssh };
   }
 

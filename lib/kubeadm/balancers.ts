@@ -1,6 +1,6 @@
 import { HaproxyService } from '../balancer/haproxy-service';
 import { KeepalivedService } from '../balancer/keepalived-service';
-import type { ClusterPlan } from './cluster-plan';
+import type { ClusterLayout } from './cluster-plan';
 
 /** The configuration of a balancer on a host, as a file for people. */
 export interface BalancerFile {
@@ -10,7 +10,7 @@ export interface BalancerFile {
 }
 
 /** The configurations of the balancers that the endpoint puts on the hosts. */
-export function balancerFiles({ input }: ClusterPlan): readonly BalancerFile[] {
+export function balancerFiles({ input }: ClusterLayout): readonly BalancerFile[] {
   return (input.endpoint?.parts ?? []).flatMap(({ host, parts }) =>
     parts.flatMap((part): readonly BalancerFile[] => {
       if (part instanceof HaproxyService) return [{ host, name: 'haproxy.cfg', text: part.configuration }];
@@ -20,7 +20,7 @@ export function balancerFiles({ input }: ClusterPlan): readonly BalancerFile[] {
 }
 
 /** The images of the balancers, where they run in containers. */
-export function balancerImages({ input }: ClusterPlan): readonly string[] {
+export function balancerImages({ input }: ClusterLayout): readonly string[] {
   return (input.endpoint?.parts ?? []).flatMap(({ parts }) =>
     parts.flatMap((part) => {
       const image = part instanceof HaproxyService || part instanceof KeepalivedService ? part.image : undefined;

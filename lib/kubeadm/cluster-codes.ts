@@ -133,6 +133,24 @@ export const CLUSTER = {
     fix: 'set the label with kubectl when the node exists, or use your own prefix',
     source: 'kubelet, NodeRestriction',
   }),
+  otherFolders: defineFinding('kubeadm', {
+    code: 'KV6690',
+    level: 'warning',
+    title: 'the cluster gets no runbooks, because its folders are not those of kubeadm',
+    explanation:
+      'Runbooks expect the data of etcd in /var/lib/etcd, and certificates in /etc/kubernetes/pki. With other ' +
+      'folders, they could mistake a master with data for an empty one.',
+    fix: 'move the folder on each master and leave the setting out, or acknowledge that there are no runbooks',
+    source: 'kvorum',
+  }),
+  policyNotMounted: defineFinding('kubeadm', {
+    code: 'KV6691',
+    level: 'error',
+    title: 'the audit policy is not mounted into the API server',
+    explanation: 'The API server runs in a Pod, and does not start if it cannot read the file of audit-policy-file.',
+    fix: 'add the file or its folder to apiServer.extraVolumes, or leave the flag out',
+    source: 'kube-apiserver',
+  }),
   badFile: defineFinding('kubeadm', {
     code: 'KV6615',
     level: 'error',

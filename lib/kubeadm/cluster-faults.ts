@@ -4,6 +4,7 @@ import { Cidr, Ipv4 } from '../core/ip';
 import { LABEL_VALUE_FORM } from '../core/labels';
 import type { EtcdVersion } from '../etcd/version';
 import { isLabelValue } from '../roles/check-hosts';
+import type { ClusterOptions } from '../roles/cluster-options';
 import type { PlannedHost } from '../roles/plans';
 import { TOPOLOGY } from '../topology/codes';
 import { CLUSTER } from './cluster-codes';
@@ -12,6 +13,7 @@ import type { ControlPlane } from './configuration/cluster-configuration';
 import { SERVICE_SUBNET } from './configuration/cluster-configuration';
 import { flagFaults } from './configuration/owned-flags';
 import { unknownFlagFaults } from './configuration/unknown-flags';
+import type { KubeadmProps } from './kubeadm-props';
 import { OLDEST_EXTERNAL_ETCD } from './kubernetes-facts';
 
 /** Everything about a cluster that kubeadm would refuse too late, or accept and not survive. */
@@ -24,15 +26,19 @@ export function clusterFaults(plan: ClusterPlan, controlPlane: ControlPlane): re
     ...fileFaults(controlPlane),
     ...hosts.flatMap(labelFaults),
     ...hosts.flatMap(zoneFaults),
-    ...gateFaults(plan),
+    ...gateFaults(props),
     ...etcdFaults(input.etcd?.external?.version),
-    ...(input.etcd?.backup !== undefined && props.toolImage === undefined
-      ? [fault(CLUSTER.noToolImage, 'distribution.toolImage', 'etcd is to be backed up, and there is no toolImage')]
-      : []),
+    ...backupFaults(input, props.toolImage),
     ...(input.etcd?.external !== undefined && props.etcdClient === undefined
       ? [fault(CLUSTER.noEtcdClient, 'distribution.etcdClient', 'the etcd is outside the cluster')]
       : []),
   ];
+}
+
+/** A backup that has no image to run in. */
+export function backupFaults({ etcd }: ClusterOptions, toolImage: string | undefined): readonly ShapeFault[] {
+  if (etcd?.backup === undefined || toolImage !== undefined) return [];
+  return [fault(CLUSTER.noToolImage, 'distribution.toolImage', 'etcd is to be backed up, and there is no toolImage')];
 }
 
 function etcdFaults(version: EtcdVersion | undefined): readonly ShapeFault[] {
@@ -42,7 +48,11 @@ function etcdFaults(version: EtcdVersion | undefined): readonly ShapeFault[] {
   return [fault(CLUSTER.oldEtcd, 'etcd.external', 'kubeadm refuses it', { given, allowed })];
 }
 
-function gateFaults({ props: { featureGates = {}, kubernetesVersion } }: ClusterPlan): readonly ShapeFault[] {
+/** Feature gates that this version of kubeadm refuses. */
+export function gateFaults({
+  featureGates = {},
+  kubernetesVersion,
+}: Pick<KubeadmProps, 'featureGates' | 'kubernetesVersion'>): readonly ShapeFault[] {
   const known = kubernetesVersion.featureGates;
   return Object.entries(featureGates).flatMap(([name, value]) => {
     const gate = known.find((one) => one.name === name);

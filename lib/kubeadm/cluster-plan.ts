@@ -15,15 +15,19 @@ export interface ApiAddress {
   readonly certSans: readonly string[];
 }
 
-/** The cluster as its configuration files see it: what the program says, and what infrastructure and endpoint have planned. */
-export interface ClusterPlan {
+/** The hosts and the endpoint of a cluster, as its other strategies have planned them. */
+export interface ClusterLayout {
   readonly name: string;
-  readonly props: KubeadmProps;
   readonly hosts: readonly PlannedHost[];
   readonly masters: readonly Master[];
   readonly firstMaster: Master;
   readonly endpoint: ApiAddress;
   readonly input: DistributionInput;
+}
+
+/** The cluster as its configuration files see it: what the program says, and what infrastructure and endpoint have planned. */
+export interface ClusterPlan extends ClusterLayout {
+  readonly props: KubeadmProps;
 }
 
 /** The port of the API server on each master. */

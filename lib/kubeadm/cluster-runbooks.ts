@@ -4,6 +4,7 @@ import type { ClusterRecord } from '../changes/cluster-record';
 import { isSame } from '../changes/judge-field';
 import { hostsInOtherZones } from '../changes/moved-hosts';
 import { toYaml } from '../core/yaml';
+import type { ClusterDescription } from '../roles/cluster-description';
 import { plannedHosts, recordedHosts, runbookName } from '../roles/runbook-hosts';
 import type { RunbookFile } from '../runbooks/file';
 import type { RunbookHost } from '../runbooks/host';
@@ -11,13 +12,17 @@ import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
 import { isRefusal } from '../runbooks/refusal';
 import { balancerFiles } from './balancers';
-import type { ClusterPlan } from './cluster-plan';
+import type { ClusterLayout, ClusterPlan } from './cluster-plan';
 import { workersOf } from './cluster-plan';
 import { clusterConfiguration, controlPlaneOf } from './configuration/cluster-configuration';
 import { describeCluster, recordedServers } from './describe-cluster';
+import type { ExistingPlan } from './existing/configuration';
+import { auditFile, existingConfiguration } from './existing/configuration';
+import { describeExisting } from './existing/describe';
 import { PATCHES } from './hosts/paths';
 import { KubernetesVersion } from './kubernetes-version';
 import type { KubeadmRunbooksProps } from './runbooks/cluster';
+import type { UpgradeKubernetesProps } from './runbooks/kubeadm-runbooks';
 import { KubeadmRunbooks } from './runbooks/kubeadm-runbooks';
 
 /**
@@ -26,7 +31,12 @@ import { KubeadmRunbooks } from './runbooks/kubeadm-runbooks';
  * @param deployed The cluster as the lock has it: until a change is accepted, runbooks are about that one.
  */
 export function clusterRunbooks(plan: ClusterPlan, deployed: ClusterRecord | undefined): readonly RunbookFile[] {
-  return runbooksOf(plan, deployed).files();
+  return runbooksOf(plan, 'boot', deployed).files();
+}
+
+/** The same for a cluster whose hosts people set up. */
+export function existingRunbooks(plan: ExistingPlan, deployed: ClusterRecord | undefined): readonly RunbookFile[] {
+  return runbooksOf(plan, 'kubeadm', deployed).files();
 }
 
 /**
@@ -34,10 +44,41 @@ export function clusterRunbooks(plan: ClusterPlan, deployed: ClusterRecord | und
  * then its settings, its masters, the members of an external etcd, the hosts that move, and the workers that leave.
  */
 export function changePlans(plan: ClusterPlan, deployed: ClusterRecord): readonly (Plan | Refusal)[] {
-  const runbooks = runbooksOf(plan, deployed);
+  const runbooks = runbooksOf(plan, 'boot', deployed);
   return [
     ...versionPlans(plan, deployed, runbooks),
     ...settingsPlans(plan, deployed, runbooks),
+    ...hostPlans(plan, deployed, runbooks),
+  ];
+}
+
+/** The same for a cluster whose hosts people set up: they also install the programs of a new version. */
+export function existingChangePlans(plan: ExistingPlan, deployed: ClusterRecord): readonly (Plan | Refusal)[] {
+  const runbooks = runbooksOf(plan, 'kubeadm', deployed);
+  const { kubernetesVersion, patches, dns } = plan.props;
+  const options = patches === undefined ? {} : { patches };
+  const upgrade = { to: kubernetesVersion.version, ...options, ...(dns?.disabled === true && WITHOUT_COREDNS) };
+  const auditPolicy = auditFile(plan);
+  const settings = {
+    configuration: toYaml(existingConfiguration(plan)),
+    ...options,
+    ...(auditPolicy && { auditPolicy }),
+  };
+  return [
+    ...upgradePlans(upgrade, deployed, runbooks),
+    ...(hasNewManifests(plan, describeExisting(plan), deployed, runbooks)
+      ? [runbooks.reconfigureControlPlane(settings)]
+      : []),
+    ...hostPlans(plan, deployed, runbooks),
+  ];
+}
+
+function hostPlans(
+  plan: ClusterLayout,
+  deployed: ClusterRecord,
+  runbooks: KubeadmRunbooks,
+): readonly (Plan | Refusal)[] {
+  return [
     ...masterPlans(plan, deployed, runbooks),
     ...etcdPlans(plan, deployed, runbooks),
     ...movePlans(plan, deployed, runbooks),
@@ -46,7 +87,7 @@ export function changePlans(plan: ClusterPlan, deployed: ClusterRecord): readonl
 }
 
 function workerPlans(
-  { hosts }: ClusterPlan,
+  { hosts }: ClusterLayout,
   deployed: ClusterRecord,
   runbooks: KubeadmRunbooks,
 ): readonly (Plan | Refusal)[] {
@@ -56,7 +97,7 @@ function workerPlans(
 }
 
 function etcdPlans(
-  { input }: ClusterPlan,
+  { input }: ClusterLayout,
   deployed: ClusterRecord,
   runbooks: KubeadmRunbooks,
 ): readonly (Plan | Refusal)[] {
@@ -74,34 +115,36 @@ function versionPlans(
   runbooks: KubeadmRunbooks,
 ): readonly (Plan | Refusal)[] {
   const { kubernetesVersion, programs, coreDns } = props;
-  if (kubernetesVersion.version === deployed.version) return [];
   // Below /usr only packages and images write.
   const folder = programs.directory.startsWith('/usr/') ? {} : { programs: programs.directory };
-  // kubeadm wants to know the version of CoreDNS also where it has installed none.
-  const checks = coreDns === false ? { ignorePreflightErrors: ['CoreDNSUnsupportedPlugins', 'CoreDNSMigration'] } : {};
-  const to = kubernetesVersion.version;
-  const upgrade = runbooks.upgradeKubernetes({ to, patches: PATCHES, ...folder, ...checks });
+  const checks = coreDns === false ? WITHOUT_COREDNS : {};
+  return upgradePlans({ to: kubernetesVersion.version, patches: PATCHES, ...folder, ...checks }, deployed, runbooks);
+}
+
+/** kubeadm wants to know the version of CoreDNS also where it has installed none. */
+const WITHOUT_COREDNS = { ignorePreflightErrors: ['CoreDNSUnsupportedPlugins', 'CoreDNSMigration'] };
+
+function upgradePlans(
+  props: UpgradeKubernetesProps,
+  deployed: ClusterRecord,
+  runbooks: KubeadmRunbooks,
+): readonly Plan[] {
+  if (props.to === deployed.version) return [];
+  const upgrade = runbooks.upgradeKubernetes(props);
   // The comparison with the lock has refused the same versions.
   return isRefusal(upgrade) ? [] : [upgrade];
 }
 
 /** Settings that reach masters which run by their manifests and the audit policy alone. Others need files with secrets, or new machines. */
-const IN_MANIFESTS = /^kubeadm (audit|nodeFailure|featureGates|extraArgs\.(apiServer|controllerManager|scheduler))\b/;
+const IN_MANIFESTS =
+  /^kubeadm (audit|nodeFailure|featureGates|(extraArgs\.)?(apiServer|controllerManager|scheduler)(?!\.certSANs))\b/;
 
 function settingsPlans(
   plan: ClusterPlan,
   deployed: ClusterRecord,
   runbooks: KubeadmRunbooks,
 ): readonly (Plan | Refusal)[] {
-  const { fields = {} } = describeCluster(plan);
-  const changed = [...new Set([...Object.keys(fields), ...Object.keys(deployed.fields)])].filter((key) => {
-    const [before, after] = [deployed.fields[key], fields[key]];
-    const isSetting = (after ?? before)!.change === 'is set when the cluster is made';
-    return isSetting && !isSame(before?.value, after?.value);
-  });
-  if (changed.length === 0 || !changed.every((key) => IN_MANIFESTS.test(key))) return [];
-  // The settings have the members of an external etcd in them, and those come in an order of their own.
-  if (etcdPlans(plan, deployed, runbooks).length > 0) return [];
+  if (!hasNewManifests(plan, describeCluster(plan), deployed, runbooks)) return [];
   const audit = plan.input.audit?.forApiServer();
   const settings = {
     configuration: toYaml(clusterConfiguration(plan, controlPlaneOf(plan))),
@@ -111,8 +154,25 @@ function settingsPlans(
   return [runbooks.reconfigureControlPlane(settings)];
 }
 
+/** Whether settings have changed, and new manifests are all that they need. */
+function hasNewManifests(
+  plan: ClusterLayout,
+  { fields = {} }: ClusterDescription,
+  deployed: ClusterRecord,
+  runbooks: KubeadmRunbooks,
+): boolean {
+  const changed = [...new Set([...Object.keys(fields), ...Object.keys(deployed.fields)])].filter((key) => {
+    const [before, after] = [deployed.fields[key], fields[key]];
+    const isSetting = (after ?? before)!.change === 'is set when the cluster is made';
+    return isSetting && !isSame(before?.value, after?.value);
+  });
+  if (changed.length === 0 || !changed.every((key) => IN_MANIFESTS.test(key))) return false;
+  // The settings have the members of an external etcd in them, and those come in an order of their own.
+  return etcdPlans(plan, deployed, runbooks).length === 0;
+}
+
 function masterPlans(
-  plan: ClusterPlan,
+  plan: ClusterLayout,
   deployed: ClusterRecord,
   runbooks: KubeadmRunbooks,
 ): readonly (Plan | Refusal)[] {
@@ -126,13 +186,17 @@ function masterPlans(
   return movedMasters(before, after).some(({ name }) => !moving.has(name)) ? [runbooks.replaceMaster()] : [];
 }
 
-function movePlans(plan: ClusterPlan, deployed: ClusterRecord, runbooks: KubeadmRunbooks): readonly (Plan | Refusal)[] {
+function movePlans(
+  plan: ClusterLayout,
+  deployed: ClusterRecord,
+  runbooks: KubeadmRunbooks,
+): readonly (Plan | Refusal)[] {
   const to = hostsThatMove(plan, deployed);
   return to.length === 0 ? [] : [runbooks.moveHosts({ to: to.map(({ name, address }) => ({ name, address })) })];
 }
 
 /** The hosts that leave their zone, with their new addresses. */
-function hostsThatMove({ hosts }: ClusterPlan, deployed: ClusterRecord): readonly RunbookHost[] {
+function hostsThatMove({ hosts }: ClusterLayout, deployed: ClusterRecord): readonly RunbookHost[] {
   const wanted = hosts.map(
     ({ name, role, zone, address }) => [name, { role, zone, address: address.ifFixed }] as const,
   );
@@ -140,7 +204,7 @@ function hostsThatMove({ hosts }: ClusterPlan, deployed: ClusterRecord): readonl
 }
 
 /** What the endpoint has put on the masters. */
-function balancersOf(plan: ClusterPlan): Pick<KubeadmRunbooksProps, 'balancers' | 'virtualIp'> {
+function balancersOf(plan: ClusterLayout): Pick<KubeadmRunbooksProps, 'balancers' | 'virtualIp'> {
   const files = balancerFiles(plan).filter(({ host }) => host === plan.firstMaster.name);
   const balancers = files.map(({ name }) => (name === 'haproxy.cfg' ? 'haproxy' : 'keepalived'));
   const keepalived = files.find(({ name }) => name === 'keepalived.conf');
@@ -148,7 +212,11 @@ function balancersOf(plan: ClusterPlan): Pick<KubeadmRunbooksProps, 'balancers' 
   return { balancers, ...(virtualIp === undefined ? {} : { virtualIp }) };
 }
 
-function runbooksOf(plan: ClusterPlan, deployed?: ClusterRecord): KubeadmRunbooks {
+function runbooksOf(
+  plan: ClusterPlan | ExistingPlan,
+  joins: 'boot' | 'kubeadm',
+  deployed?: ClusterRecord,
+): KubeadmRunbooks {
   const { name, props, masters, endpoint, input } = plan;
   const version = deployed?.version === undefined ? props.kubernetesVersion : KubernetesVersion.of(deployed.version);
   const external = input.etcd?.external;
@@ -161,7 +229,7 @@ function runbooksOf(plan: ClusterPlan, deployed?: ClusterRecord): KubeadmRunbook
     endpoint: `${endpoint.host}:${endpoint.port}`,
     masters: deployed === undefined ? masters : recordedHosts(deployed, 'master'),
     workers: deployed === undefined ? plannedHosts(workersOf(input.hosts)) : recordedHosts(deployed, 'worker'),
-    joins: 'boot',
+    joins,
     ...balancersOf(plan),
   });
 }

@@ -1,9 +1,9 @@
 import { digestOf } from '../core/digest';
 import { guardedFields, guardedPaths } from '../core/guarded-fields';
-import type { FieldChange } from '../core/shape';
+import type { AnyShape, FieldChange } from '../core/shape';
 import type { ClusterRecord, RecordedField } from '../changes/cluster-record';
 import type { ClusterDescription } from '../roles/cluster-description';
-import type { ClusterPlan } from './cluster-plan';
+import type { ClusterLayout, ClusterPlan } from './cluster-plan';
 import { KUBEADM_PROPS } from './kubeadm-props';
 
 /** The record has a property for each member of an external etcd, so that a plan names those that change. This is before its URL. */
@@ -15,16 +15,20 @@ export function recordedServers({ fields }: ClusterRecord): readonly string[] {
   return Object.keys(fields).flatMap((key) => (key.startsWith(before) ? [key.slice(before.length)] : []));
 }
 
-const TRACKED = {
-  kubeadm: [...(KUBEADM_PROPS.type === 'object' ? guardedPaths(KUBEADM_PROPS) : []), 'endpoint', 'audit', 'etcd'],
-};
-
 /** The version of a cluster of kubeadm, and the values that cannot simply change once it runs. */
-export function describeCluster({ props, endpoint, input }: ClusterPlan): ClusterDescription {
-  const { kubernetesVersion, network } = props;
-  const version = kubernetesVersion.version;
-  const given = { ...props, kubernetesVersion: version, network: network.podSubnet };
-  const fields = KUBEADM_PROPS.type === 'object' ? guardedFields(KUBEADM_PROPS, given) : [];
+export function describeCluster(plan: ClusterPlan): ClusterDescription {
+  const { kubernetesVersion, network } = plan.props;
+  const given = { ...plan.props, kubernetesVersion: kubernetesVersion.version, network: network.podSubnet };
+  return describeByTable(plan, KUBEADM_PROPS, given);
+}
+
+/** The description of a cluster whose settings have a table. */
+export function describeByTable(
+  { endpoint, input }: ClusterLayout,
+  table: AnyShape,
+  given: { readonly kubernetesVersion: string },
+): ClusterDescription {
+  const [fields, paths] = table.type === 'object' ? [guardedFields(table, given), guardedPaths(table)] : [[], []];
   const external = input.etcd?.external;
   const others: readonly (readonly [string, unknown, FieldChange])[] = [
     ['endpoint', `${endpoint.host}:${endpoint.port}`, 'refused'],
@@ -39,8 +43,8 @@ export function describeCluster({ props, endpoint, input }: ClusterPlan): Cluste
     ),
   ];
   return {
-    version,
-    tracked: TRACKED,
+    version: given.kubernetesVersion,
+    tracked: { kubeadm: [...paths, 'endpoint', 'audit', 'etcd'] },
     fields: Object.fromEntries([
       ...fields.map(({ property, value, change }): [string, RecordedField] => [
         `kubeadm ${property}`,

@@ -1,5 +1,18 @@
 export { Kubeadm } from './kubeadm';
 export type { ApiServerFile, EtcdClientSecrets, KubeadmExtraArgs, KubeadmProps, NodeFailure } from './kubeadm-props';
+export { ExistingKubeadm } from './existing/existing-kubeadm';
+export type {
+  ExistingKubeadmProps,
+  KubeadmApiServer,
+  KubeadmComponent,
+  KubeadmDns,
+  KubeadmImage,
+  KubeadmLocalEtcd,
+  KubeadmNetworking,
+  KubeadmProcess,
+  KubeadmProxy,
+  KubeadmVolume,
+} from './existing/props';
 export { ClusterNetwork } from './cluster-network';
 export type { ClusterNetworkOptions, NoClusterNetworkOptions } from './cluster-network';
 export { KubeSchedulerConfiguration } from './kube-scheduler-configuration';

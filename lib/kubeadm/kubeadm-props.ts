@@ -198,7 +198,11 @@ export interface KubeadmProps {
   readonly etcdClient?: EtcdClientSecrets;
 }
 
-const FLAG_NAME = { pattern: /^[a-z][a-z0-9-]*$/, form: 'a name without hyphens in front, for example event-ttl' };
+/** The form of the name of a flag. */
+export const FLAG_NAME = {
+  pattern: /^[a-z][a-z0-9-]*$/,
+  form: 'a name without hyphens in front, for example event-ttl',
+};
 /** A flag stands in a manifest and in an environment file of systemd. */
 const FLAG_VALUE = {
   // eslint-disable-next-line no-control-regex -- control characters are what is left out

@@ -1,14 +1,10 @@
 import { Construct } from 'constructs';
 
-import { KvorumError, raise } from '../core/error';
-import type { FindingDetails } from '../core/error';
-import type { FindingType } from '../core/finding-type';
 import { refuse } from '../core/fault';
 import { OutputFile } from '../core/output-file';
 import { checkedProps } from '../core/props';
 import type { SecretValue } from '../core/secret-value';
 import { placeSecrets } from '../core/snapshot';
-import { EtcdBackup } from '../etcd/backup';
 import type { RunbookFile } from '../runbooks/file';
 import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
@@ -19,14 +15,14 @@ import type { DistributionPlan, HostParts } from '../roles/plans';
 import type { DistributionInput, IDistribution } from '../roles/roles';
 import { balancerFiles } from './balancers';
 import { bootGuide } from './boot-guide';
-import { CLUSTER } from './cluster-codes';
 import { clusterFaults } from './cluster-faults';
 import { reportCluster } from './cluster-findings';
-import type { ApiAddress, ClusterPlan, Master } from './cluster-plan';
-import { API_SERVER_PORT } from './cluster-plan';
+import { layoutOf } from './cluster-layout';
+import type { ClusterPlan } from './cluster-plan';
 import type { ControlPlane } from './configuration/cluster-configuration';
 import { controlPlaneOf } from './configuration/cluster-configuration';
 import { describeCluster } from './describe-cluster';
+import { addEtcdBackup } from './etcd-backup';
 import { hostParts, sharedHostParts } from './hosts/host-parts';
 import { Membership } from './hosts/membership';
 import { CA_FILE } from './hosts/paths';
@@ -35,9 +31,7 @@ import type { KubeadmProps } from './kubeadm-props';
 import { KUBEADM_PROPS } from './kubeadm-props';
 import { joinSteps } from './join-steps';
 import { heldAgainst, keyDigests } from './secrets/known-keys';
-import type * as Runbooks from './cluster-runbooks';
-
-const BACKUP_FOLDER = '/var/backups/etcd';
+import { runbooksModule } from './runbooks-module';
 
 /**
  * Kubernetes with kubeadm, on hosts that boot from Ignition.
@@ -78,7 +72,7 @@ export class Kubeadm implements IDistribution {
     const controlPlane = controlPlaneOf(plan);
     refuse(context.chart, clusterFaults(plan, controlPlane));
     reportCluster(context.chart, plan);
-    this.backUp(context, plan);
+    addEtcdBackup(context.chart, input, this.props);
     const ca = this.props.secrets.kubernetesCa.certificate;
     return { machines: this.machines(context, plan, controlPlane), ca, steps: joinSteps(context, plan) };
   }
@@ -99,53 +93,8 @@ export class Kubeadm implements IDistribution {
   }
 
   private planOf(context: ClusterContext, input: DistributionInput): ClusterPlan {
-    const { hosts } = input.hosts;
-    const refuseWith = (type: FindingType, details: FindingDetails): never =>
-      raise(new KvorumError(type, context.chart, details));
-    if (context.arbiter) refuseWith(CLUSTER.arbiter, { message: 'the cluster has an arbiter', property: 'replicas' });
-    const masters = hosts
-      .filter(({ role }) => role === 'master')
-      .map((host): Master => ({
-        name: host.name,
-        address: context.fixedAddressOf(host, 'the configuration of kubeadm'),
-      }));
-    const firstMaster = masters.find(({ name }) => name === context.firstMaster?.name);
-    if (firstMaster === undefined) {
-      return refuseWith(CLUSTER.noHosts, { message: 'there are no masters', property: 'infrastructure' });
-    }
-    // The first one creates the cluster; the others join in the order of the list.
-    const inOrder = [firstMaster, ...masters.filter((master) => master !== firstMaster)];
-    const endpoint = input.endpoint ?? endpointOf(inOrder);
-    if (endpoint === undefined) {
-      return refuseWith(CLUSTER.noEndpoint, {
-        message: `the cluster has ${masters.length} masters`,
-        property: 'endpoint',
-      });
-    }
     const secrets = heldAgainst(this.props.secrets, context.deployed?.keys);
-    return {
-      name: context.name,
-      props: { ...this.props, secrets },
-      hosts,
-      masters: inOrder,
-      firstMaster,
-      endpoint,
-      input,
-    };
-  }
-
-  private backUp({ chart }: ClusterContext, { props, input: { etcd } }: ClusterPlan): void {
-    const { backup, external } = etcd ?? {};
-    const { toolImage, kubernetesVersion, imageRepository } = props;
-    if (backup === undefined || external !== undefined || toolImage === undefined) return;
-    const image = kubernetesVersion.images(imageRepository).find((one) => one.includes('/etcd:')) ?? '';
-    new EtcdBackup(chart, 'etcd-backup', {
-      version: kubernetesVersion.etcd,
-      image,
-      toolImage,
-      hostPath: BACKUP_FOLDER,
-      ...backup,
-    });
+    return { ...layoutOf(context, input), props: { ...this.props, secrets } };
   }
 
   /** The parts of all hosts, and the files that people read beside them. */
@@ -167,17 +116,4 @@ export class Kubeadm implements IDistribution {
       return { host: host.name, parts: [...hostParts(plan, host, shared), membership] };
     });
   }
-}
-
-/** A single master is its own endpoint. */
-function endpointOf(masters: readonly Master[]): ApiAddress | undefined {
-  const [only, ...others] = masters;
-  if (only === undefined || others.length > 0) return undefined;
-  return { host: only.address, port: API_SERVER_PORT, certSans: [only.address] };
-}
-
-/** The runbooks of the platform. Many programs only check or preview a cluster, and do not load them. */
-function runbooksModule(): typeof Runbooks {
-  // eslint-disable-next-line @typescript-eslint/no-require-imports -- loaded for the first cluster that writes runbooks
-  return require('./cluster-runbooks') as typeof Runbooks;
 }

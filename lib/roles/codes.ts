@@ -62,7 +62,7 @@ export const ROLES = {
     level: 'error',
     title: 'the operating system of a host is unknown',
     explanation: 'The distribution writes a machine config for the host, whose format depends on the operating system.',
-    fix: 'give the operating system where the hosts are described, for example os: MachineOs.altContainer()',
+    fix: 'give the operating system where the hosts are described, for example os: MachineOs.altContainer(); for hosts that do not boot from Ignition, use the distribution ExistingKubeadm',
     source: 'kvorum',
   }),
   noMachine: defineFinding('roles', {

@@ -145,6 +145,7 @@ const DECKHOUSE: Readonly<Record<keyof DeckhouseProps, DeckhouseProps>> = {
   install: { install: { clusterDomain: 'corp.local' } },
   init: { init: { deckhouse: { imagesRepo: 'registry.example.org/ce' } } },
   selectorLabel: { selectorLabel: 'other' },
+  existingCredentials: { existingCredentials: 'caps' },
   credentialsName: { credentialsName: 'other' },
   internalNetworkCIDRs: { internalNetworkCIDRs: ['10.0.0.0/24'] },
 };

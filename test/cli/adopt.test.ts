@@ -49,7 +49,7 @@ describe('kvorum accept --adopt', () => {
     kubectl(secret(configuration));
     const { code, out } = adopt(onHosts(), '--context', 'prod');
     expect([code, out]).toEqual([0, expect.stringContaining('Correct the program:\n  podSubnetCIDR: 10.244.0.0/16\n')]);
-    expect(readFileSync(join(folder(), 'asked'), 'utf8')).toMatch(/ get secret d8-cluster-configuration /);
+    expect(readFileSync(join(folder(), 'asked'), 'utf8')).toMatch(/ get .* secret d8-cluster-configuration$/m);
     expect(changed(onHosts(), lock()).text).toContain('KV8511');
     expect(changed(networks('10.244.0.0/16'), lock()).text).not.toContain('KV8511');
   });
@@ -69,7 +69,7 @@ describe('kvorum accept --adopt', () => {
   it.each([
     ['another context', () => kubectl({}), 'test', 'context "test" does not exist'],
     ['an empty object', () => kubectl({}), 'prod', 'has no configuration'],
-    ['no JSON', () => kubectl('no'), 'prod', 'kubectl printed no JSON'],
+    ['no JSON', () => kubectl('no'), 'prod', 'it printed no JSON'],
     ['no YAML', () => kubectl(secret('{')), 'prod', 'cannot be read'],
     ['no kubectl', () => (process.env.PATH = folder()), 'prod', 'kubectl cannot read the secret'],
   ])('begins no lock with %s', (_, prepare, context, message) => {

@@ -16,10 +16,14 @@ const PROGRAMS: Readonly<Partial<Record<keyof KubeadmExtraArgs, string>>> = {
 const PLUGINS = ['admission-control', 'disable-admission-plugins', 'enable-admission-plugins'];
 
 /** The flags and admission plugins that a component does not have in the version of the cluster: it would end at once. */
-export function unknownFlagFaults(extraArgs: KubeadmExtraArgs, { minor }: KubernetesVersion): readonly ShapeFault[] {
+export function unknownFlagFaults(
+  extraArgs: KubeadmExtraArgs,
+  { minor }: KubernetesVersion,
+  placeOf = (component: string): string => `distribution.extraArgs.${component}`,
+): readonly ShapeFault[] {
   return (Object.keys(PROGRAMS) as (keyof KubeadmExtraArgs)[]).flatMap((component) =>
     Object.entries(extraArgs[component] ?? {}).flatMap(([name, value]) => {
-      const property = `distribution.extraArgs.${component}.${name}`;
+      const property = `${placeOf(component)}.${name}`;
       const unknown = (program: string, kind: string, one: WrongName | undefined): readonly ShapeFault[] => {
         if (one === undefined) return [];
         const message = `${program} 1.${minor} has no ${kind}${one.why}`;

@@ -79,8 +79,13 @@ new_manifests() {
     while read -r file; do
       if [ "$running" -gt $(($(date +%s) - $(stat -c %Y "$file"))) ]; then return 1; fi
     done < <(sed -n 's/^ *path: \(\/etc\/kubernetes\/.*\.yaml\)$/\1/p' "$new/$1.yaml")
+    # @after_policy@
   }
 }
 with_patches() {
     echo "patches: {directory: @folder@}"
+}
+# A policy may be mounted with its folder, so that the manifest does not name the file.
+after_policy() {
+    if [ "$1" = kube-apiserver ] && [ "$running" -gt $(($(date +%s) - $(stat -c %Y @path@))) ]; then return 1; fi
 }

@@ -118,6 +118,7 @@ function applySettings(
         unless_policy: policy === undefined ? '' : BASH.lines('unless_policy', ofPolicy),
       },
       new_manifests: BASH.lines('new_manifests', {
+        after_policy: policy === undefined ? '' : BASH.lines('after_policy', { path: policy }),
         patches: patches === undefined ? '' : BASH.lines('with_patches', { folder: patches }),
       }),
       hand_over: handOver(cluster),

@@ -1,0 +1,24 @@
+import type { Construct } from 'constructs';
+
+import { EtcdBackup } from '../etcd/backup';
+import type { ClusterOptions } from '../roles/cluster-options';
+import type { KubeadmProps } from './kubeadm-props';
+
+const BACKUP_FOLDER = '/var/backups/etcd';
+
+/** Adds the backup of the etcd on the masters, if the program asks for one. */
+export function addEtcdBackup(
+  chart: Construct,
+  { etcd }: ClusterOptions,
+  {
+    toolImage,
+    kubernetesVersion,
+    imageRepository,
+  }: Pick<KubeadmProps, 'toolImage' | 'kubernetesVersion' | 'imageRepository'>,
+): void {
+  const { backup, external } = etcd ?? {};
+  if (backup === undefined || external !== undefined || toolImage === undefined) return;
+  const image = kubernetesVersion.images(imageRepository).find((one) => one.includes('/etcd:')) ?? '';
+  const version = kubernetesVersion.etcd;
+  new EtcdBackup(chart, 'etcd-backup', { version, image, toolImage, hostPath: BACKUP_FOLDER, ...backup });
+}

@@ -1,0 +1,23 @@
+import type { ObjectShape } from '../../core/shape';
+import { optional, text } from '../../core/shape';
+import type { ClusterDescription } from '../../roles/cluster-description';
+import { DNS_DOMAIN, SERVICE_SUBNET } from '../configuration/cluster-configuration';
+import { describeByTable } from '../describe-cluster';
+import type { ExistingPlan } from './configuration';
+import { EXISTING_FIELDS } from './props';
+
+const FIXED = optional(text(), { change: 'refused' });
+
+/** The networks have the same keys as in the records of `Kubeadm`, by which `kvorum accept` reads and corrects them. */
+const RECORDED: ObjectShape = {
+  type: 'object',
+  fields: { ...EXISTING_FIELDS, network: FIXED, serviceSubnet: FIXED, dnsDomain: FIXED },
+};
+
+/** The version and the settings of the cluster, for the lock. */
+export function describeExisting(plan: ExistingPlan): ClusterDescription {
+  const { kubernetesVersion, networking = {} } = plan.props;
+  const { podSubnet: network, serviceSubnet = SERVICE_SUBNET, dnsDomain = DNS_DOMAIN } = networking;
+  const given = { ...plan.props, kubernetesVersion: kubernetesVersion.version, network, serviceSubnet, dnsDomain };
+  return describeByTable(plan, RECORDED, given);
+}

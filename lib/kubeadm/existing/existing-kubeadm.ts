@@ -1,0 +1,139 @@
+import { posix } from 'node:path';
+
+import type { ShapeFault } from '../../core/check-shape';
+import type { FindingDetails } from '../../core/error';
+import { fault, refuse } from '../../core/fault';
+import { Findings } from '../../core/findings';
+import { OutputFile } from '../../core/output-file';
+import { checkedProps } from '../../core/props';
+import { object } from '../../core/shape';
+import { toYaml } from '../../core/yaml';
+import type { ClusterContext } from '../../roles/cluster-context';
+import type { ClusterDescription } from '../../roles/cluster-description';
+import type { ClusterOption } from '../../roles/cluster-options';
+import type { DistributionPlan } from '../../roles/plans';
+import type { ClusterChoice, DistributionInput, IDistribution } from '../../roles/roles';
+import type { RunbookFile } from '../../runbooks/file';
+import type { Plan } from '../../runbooks/plan';
+import type { Refusal } from '../../runbooks/refusal';
+import { CLUSTER } from '../cluster-codes';
+import { backupFaults, gateFaults } from '../cluster-faults';
+import { layoutOf } from '../cluster-layout';
+import { API_SERVER_PORT } from '../cluster-plan';
+import { unknownFlagFaults } from '../configuration/unknown-flags';
+import { addEtcdBackup } from '../etcd-backup';
+import { runbooksModule } from '../runbooks-module';
+import type { ExistingPlan } from './configuration';
+import { auditFile, CERTIFICATES, existingConfiguration } from './configuration';
+import { describeExisting } from './describe';
+import type { ExistingKubeadmProps } from './props';
+import { EXISTING_FIELDS } from './props';
+
+const PROPS = object<ExistingKubeadmProps>(EXISTING_FIELDS);
+
+/**
+ * A kubeadm cluster on hosts that you set up yourself: Ubuntu, Debian, RHEL. It gets no machine configs and needs no
+ * keys. Its settings stay as you give them, and it gets the rest: audit policy, backups, lock, plan and runbooks.
+ */
+export class ExistingKubeadm implements IDistribution {
+  /** `kubeadm`. */
+  public readonly name = 'kubeadm';
+  /** All options but `scheduler`: no runbook would bring its file to the masters. */
+  public readonly serves: readonly ClusterOption[] = ['audit', 'endpoint', 'etcd.backup', 'etcd.external'];
+  /** Nodes are often named by the full names of their hosts. */
+  public readonly hostNames = 'subdomain' as const;
+  private readonly props: ExistingKubeadmProps;
+
+  /**
+   * @throws KV12xx for invalid props.
+   */
+  public constructor(props: ExistingKubeadmProps) {
+    this.props = checkedProps('', PROPS, props);
+  }
+
+  /** etcd runs either on the masters or elsewhere. */
+  public conflicts({ etcd }: ClusterChoice): readonly FindingDetails[] {
+    if (etcd?.external === undefined || this.props.localEtcd === undefined) return [];
+    return [
+      { message: 'the cluster has an external etcd', property: 'distribution.localEtcd', fix: 'leave one of them out' },
+    ];
+  }
+
+  /**
+   * The configuration of kubeadm, the audit policy, and the etcd backup.
+   *
+   * @throws KV6616 and KV6618 for gates and flags that the version does not have, KV6691 for an audit policy that the API
+   * server could not read.
+   */
+  public bindDistribution(context: ClusterContext, input: DistributionInput): DistributionPlan {
+    const { chart, folder } = context;
+    const plan = this.planOf(context, input);
+    refuse(chart, faultsOf(plan));
+    for (const details of otherFolders(this.props)) Findings.of(chart).report(CLUSTER.otherFolders, details);
+    addEtcdBackup(chart, input, this.props);
+    const content = toYaml(existingConfiguration(plan));
+    new OutputFile(chart, 'kubeadm-config', { path: `${folder}/kubeadm/kubeadm-config.yaml`, content });
+    const policy = auditFile(plan);
+    if (policy !== undefined) {
+      new OutputFile(chart, 'audit-policy', {
+        path: `${folder}/kubeadm/masters${policy.path}`,
+        content: policy.content,
+      });
+    }
+    return {};
+  }
+
+  /** The runbooks for the masters and their etcd. They run `kubeadm join` on hosts that you have installed. */
+  public operations(context: ClusterContext, input: DistributionInput): readonly RunbookFile[] {
+    if (otherFolders(this.props).length > 0) return [];
+    return runbooksModule().existingRunbooks(this.planOf(context, input), context.deployed);
+  }
+
+  /** The runbooks for a change of the hosts, the version, or the settings of the control plane. */
+  public changePlans(context: ClusterContext, input: DistributionInput): readonly (Plan | Refusal)[] {
+    if (otherFolders(this.props).length > 0) return [];
+    return runbooksModule().existingChangePlans(this.planOf(context, input), context.deployed!);
+  }
+
+  /** The version and the settings, for the lock. */
+  public describe(context: ClusterContext, input: DistributionInput): ClusterDescription {
+    return describeExisting(this.planOf(context, input));
+  }
+
+  private planOf(context: ClusterContext, input: DistributionInput): ExistingPlan {
+    const [host, port = API_SERVER_PORT] = this.props.controlPlaneEndpoint?.split(':') ?? [];
+    const api = host === undefined ? input.endpoint : { host, port: Number(port), certSans: [] };
+    return { ...layoutOf(context, input, api), props: this.props };
+  }
+}
+
+function faultsOf(plan: ExistingPlan): readonly ShapeFault[] {
+  const { props, input } = plan;
+  const flags = (['apiServer', 'controllerManager', 'scheduler'] as const).map((component) => {
+    const given = Object.entries(props[component]?.extraArgs ?? {});
+    return [component, Object.fromEntries(given.map(([name, values]) => [name, [values].flat().join()]))] as const;
+  });
+  const isMounted = input.audit === undefined || auditFile(plan) !== undefined;
+  return [
+    ...unknownFlagFaults(
+      Object.fromEntries(flags),
+      props.kubernetesVersion,
+      (name) => `distribution.${name}.extraArgs`,
+    ),
+    ...gateFaults(props),
+    ...backupFaults(input, props.toolImage),
+    ...(isMounted
+      ? []
+      : [fault(CLUSTER.policyNotMounted, 'distribution.apiServer.extraVolumes', 'no volume holds the audit policy')]),
+  ];
+}
+
+function otherFolders({ certificatesDir, localEtcd }: ExistingKubeadmProps): readonly FindingDetails[] {
+  const folders = [
+    { property: 'distribution.certificatesDir', given: certificatesDir, allowed: CERTIFICATES },
+    { property: 'distribution.localEtcd.dataDir', given: localEtcd?.dataDir, allowed: '/var/lib/etcd' },
+  ];
+  return folders.flatMap(({ property, allowed, given = allowed }) =>
+    posix.resolve(given) === allowed ? [] : [{ message: 'no runbooks are written', property, given, allowed }],
+  );
+}

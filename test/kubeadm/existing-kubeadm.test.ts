@@ -1,0 +1,117 @@
+import { load } from 'js-yaml';
+import { ClusterApp } from 'kvorum';
+import { AuditPolicy } from 'kvorum/audit';
+import { BalancerHosts, KeepalivedEndpoint } from 'kvorum/balancer';
+import { KubernetesVersion } from 'kvorum/kubeadm';
+
+import type { ChangeResult, Program } from '../cluster/changed-programs';
+import { adopted, changed, outputOf } from '../cluster/changed-programs';
+import { refusals } from '../support/errors';
+import { foundOf } from '../support/findings';
+import { freshFolder } from '../support/folders';
+import { silentStderr } from '../support/stderr';
+import { byHand, SETTINGS } from './existing-clusters';
+
+const folder = freshFolder();
+silentStderr();
+const audit = AuditPolicy.recommended();
+const CONFIG = 'prod/kubeadm/kubeadm-config.yaml';
+
+function filesOf(program: Program, app = ClusterApp.forTesting()): Readonly<Record<string, string>> {
+  program(app);
+  return Object.fromEntries(app.render().map(({ path, text }) => [path, text]));
+}
+
+describe('a kubeadm cluster on hosts without Ignition', () => {
+  it('gets runbooks, but no defaults, machine configs or secrets', () => {
+    const files = filesOf(byHand());
+    expect(load(files[CONFIG]!)).toEqual({
+      apiVersion: 'kubeadm.k8s.io/v1beta4',
+      kind: 'ClusterConfiguration',
+      kubernetesVersion: 'v1.34.4',
+      controlPlaneEndpoint: '10.0.0.5:8443',
+    });
+    expect(Object.keys(files).filter((path) => path.endsWith('.ign') || files[path]!.includes('<secret:'))).toEqual([]);
+    expect(files['prod/runbooks/replace-master.sh']).toContain('kubeadm join');
+  });
+
+  it('gets a balancer on its masters, and backups', () => {
+    const on = BalancerHosts.of(
+      [0, 1].map((i) => ({ name: `cp${i}.example.org`, address: `10.0.0.1${i}/24`, interface: 'eth0' })),
+    );
+    const endpoint = new KeepalivedEndpoint({ name: 'api.example.org', port: 8443, virtualIp: '10.0.0.5', on });
+    const files = filesOf(
+      byHand({ toolImage: 'registry.example.org/tools:1.0.0' }, { endpoint, etcd: { backup: {} } }),
+    );
+    expect(files['prod/hosts/cp1.example.org/install.sh']).toContain('keepalived');
+    expect(files['prod.k8s.yaml']).toContain('kind: CronJob');
+  });
+
+  const extraArgs = { 'audit-policy-file': '/audit/policy.yaml' };
+  const mounted = (mountPath: string): Program =>
+    byHand(
+      { apiServer: { extraArgs, extraVolumes: [{ name: 'audit', hostPath: '/srv/audit', mountPath }] } },
+      { audit },
+    );
+
+  it('keeps the audit policy where the masters have it', () => {
+    const files = filesOf(mounted('/audit/'));
+    expect(files['prod/kubeadm/masters/srv/audit/policy.yaml']).toBe(audit.toYaml());
+    expect(files[CONFIG]).not.toContain('audit-log');
+  });
+
+  it.each([
+    ['KV6691 distribution.apiServer.extraVolumes', mounted('/aud')],
+    [
+      'KV6618 distribution.apiServer.extraArgs.cloud-provider',
+      byHand({ apiServer: { extraArgs: { 'cloud-provider': 'external' } } }),
+    ],
+    ['KV6616 distribution.featureGates.Other', byHand({ featureGates: { Other: true } })],
+  ])('is refused with %s', (refusal, program) => {
+    expect(refusals(() => filesOf(program))).toEqual([refusal]);
+  });
+
+  it.each([
+    ['/data/etcd', false],
+    ['/var/lib/etcd/', true],
+  ])('with the data of etcd in %s has runbooks: %s', (dataDir, hasRunbooks) => {
+    const app = ClusterApp.forTesting();
+    expect('prod/runbooks/status.sh' in filesOf(byHand({ localEtcd: { dataDir } }), app)).toBe(hasRunbooks);
+    expect(foundOf(app, 'KV6690')).toHaveLength(hasRunbooks ? 0 : 1);
+  });
+});
+
+describe('its plan', () => {
+  const planOf = (program: Program): ChangeResult => changed(program, adopted(byHand(), folder()));
+
+  it('is empty for the same program', () => {
+    expect(planOf(byHand()).code).toBe(0);
+  });
+
+  it.each([
+    ['reconfigure-control-plane', byHand({}, { audit })],
+    ['reconfigure-control-plane', byHand({ scheduler: SETTINGS.scheduler })],
+    ['upgrade-kubernetes', byHand({ kubernetesVersion: KubernetesVersion.of('1.35.1') })],
+    ['scale-masters', byHand({}, { replicas: 5 })],
+  ])('leads to %s', (runbook, program) => {
+    const { text, app } = planOf(program);
+    expect(text).toContain(`needs a runbook: ${runbook}`);
+    expect(outputOf(app, `prod/runbooks/${runbook}.sh`)).not.toContain('/etc/kvorum/patches');
+  });
+
+  it('offers no script for names in the certificate, which new manifests do not change', () => {
+    const { app } = planOf(byHand({ apiServer: { certSANs: ['api.example.org'] } }));
+    expect(() => outputOf(app, 'prod/runbooks/reconfigure-control-plane.sh')).toThrow('ENOENT');
+  });
+
+  it.each(Object.entries(SETTINGS))('names %s', (name, value) => {
+    expect(planOf(byHand({ [name]: value }))).toMatchObject({ code: 3, text: expect.stringContaining(name) });
+  });
+
+  it.each([{ networking: { serviceSubnet: '10.9.0.0/16' } }, { controlPlaneEndpoint: '10.0.0.6' }])(
+    'refuses %j',
+    (props) => {
+      expect(planOf(byHand(props)).text).toContain('KV8511');
+    },
+  );
+});
