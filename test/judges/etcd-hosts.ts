@@ -145,6 +145,21 @@ export class EtcdHosts extends OperatorMachine {
     await must('nsenter', [...this.inOperator, 'ip', 'link', 'set', `p${address.split('.')[3]}`, isIn ? 'up' : 'down']);
   }
 
+  /** Lets each health check on a host wait for the answers of its member. */
+  public async delayAnswers(name: string, milliseconds: number): Promise<void> {
+    const host = readFileSync(join(this.folder, `at-${hostNamed(name).address}`), 'utf8').trim();
+    const ready = join(this.folder, `late-${name}`);
+    const relay = [process.execPath, join(SCRIPTS, 'late-answers.cjs'), String(milliseconds), ready];
+    this.startProgram(`late-answers-${name}`, 'nsenter', ['-t', host, '-n', ...relay]);
+    await until(`answers of ${name} are delayed`, () => existsSync(ready));
+    const etcdctl = join(this.folder, name, 'opt/bin/etcdctl');
+    const detour = '[ "$*" != "endpoint health" ] || export ETCDCTL_ENDPOINTS=https://127.0.0.1:12379';
+    rmSync(etcdctl);
+    writeFileSync(etcdctl, `#!/bin/sh\n${detour}\nexec ${etcdProgram(this.version, 'etcdctl')} "$@"\n`, {
+      mode: 0o755,
+    });
+  }
+
   /** A folder with the programs of another version, on the machine of the operator. */
   public programsOf(version: EtcdMinor): string {
     const folder = join(this.folder, 'operator', version);
