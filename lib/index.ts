@@ -1,8 +1,8 @@
 // What programs need. Authors of modules and strategies find more in kvorum/core, kvorum/roles and kvorum/topology.
 
 // The program and its output.
-export { ClusterApp, OutputFiles } from './app';
-export type { ClusterAppProps, OutputFolder, OutputKind, RenderedFile } from './app';
+export { ClusterApp, Drift, OutputFiles, SopsEncryption } from './app';
+export type { ClusterAppProps, OutputFolder, OutputKind, RenderedFile, SopsEncryptionProps, WantedDrift } from './app';
 
 // The cluster.
 export { MultiMasterCluster } from './cluster';

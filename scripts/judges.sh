@@ -34,6 +34,9 @@ judges=(
   "busybox         debian_file         busybox-static 1:1.35 bin/busybox"
   "age             debian_file         age 1.1 usr/bin/age"
   "age-keygen      debian_file         age 1.1 usr/bin/age-keygen"
+  "sops            conda_or_go         go-sops 3.13.1 github.com/getsops/sops/v3 github.com/getsops/sops/v3/cmd/sops"
+  "flux-crds       module_file         github.com/fluxcd/kustomize-controller v1.10.3 config/crd/bases/kustomize.toolkit.fluxcd.io_kustomizations.yaml"
+  "argo-cd-crds    module_file         github.com/argoproj/argo-cd/v3 v3.6.7 manifests/crds/application-crd.yaml"
   "kube-apiserver  kubernetes_command  $KUBERNETES"
   "kube-scheduler  kubernetes_command  $KUBERNETES"
   "kube-controller-manager kubernetes_command $KUBERNETES"
@@ -135,6 +138,35 @@ go_command() {
     echo -n 'built '
   fi
   link "$name" "programs/$name-$version/$name"
+  echo "$version"
+}
+
+# conda_or_go NAME CONDA_PACKAGE VERSION MODULE PACKAGE: a Go program that takes minutes to build, from conda-forge if possible.
+conda_or_go() {
+  local name=$1 version=$3
+  if [ ! -x "$cache/programs/$name-v$version/$name" ] && command -v micromamba > /dev/null &&
+    micromamba create --yes --quiet --root-prefix "$PWD/root" --prefix "$PWD/env" --override-channels --channel conda-forge "$2=$version" >&2; then
+    mkdir out
+    cp "env/bin/$name" out/
+    keep out "$name-v$version"
+    echo -n 'installed '
+  fi
+  go_command "$name" "$4" "v$version" "$5"
+}
+
+# module_file NAME MODULE VERSION FILE: a folder with one file of a Go module.
+module_file() {
+  local name=$1 version=$3
+  if [ ! -d "$cache/programs/$name-$version" ]; then
+    need go "Go 1.24 or newer downloads $name"
+    # A module that wants a newer Go ends with an error, after it has been downloaded.
+    GOMODCACHE=$PWD/modules GOFLAGS=-modcacherw GOTOOLCHAIN=local go mod download "$2@$version" >&2 || true
+    mkdir out
+    cp "modules/$2@$version/$4" out/
+    keep out "$name-$version"
+    echo -n 'installed '
+  fi
+  link "$name" "programs/$name-$version"
   echo "$version"
 }
 

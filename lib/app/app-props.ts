@@ -8,6 +8,7 @@ import { givenProps } from '../core/props';
 import type { AnyField, StringShape } from '../core/shape';
 import { either, flag, instance, oneOf, optional, text } from '../core/shape';
 import { typeName } from '../core/format';
+import { SopsEncryption } from './sops-encryption';
 
 /** Props of `ClusterApp`: the props of cdk8s.App, and the folders of the other output. */
 export interface ClusterAppProps extends AppProps {
@@ -37,6 +38,13 @@ export interface ClusterAppProps extends AppProps {
    * @default - `kvorum.lock.json` in the working folder, if it exists; none in tests
    */
   readonly lock?: string | false;
+  /**
+   * Encrypts the manifests that hold secrets, so that GitOps can read them from the repository. Other files with secrets,
+   * such as machine configs, are not encrypted.
+   *
+   * @default - they are written in plain text, with mode 0600
+   */
+  readonly encryption?: SopsEncryption;
 }
 
 const FOLDER: StringShape = { type: 'string', pattern: /^[^\0]+$/, form: 'the path of a folder' };
@@ -51,6 +59,7 @@ const FIELDS: Readonly<Record<string, AnyField>> = {
       instance('false', (value) => value === false),
     ),
   ),
+  encryption: optional(instance('a SopsEncryption', (value) => SopsEncryption.isSopsEncryption(value))),
   outputFileExtension: optional(text({ pattern: /^[^\0]*$/, form: 'the end of a file name' })),
   yamlOutputType: optional(oneOf(Object.values(YamlOutputType).filter((value) => typeof value === 'number'))),
   recordConstructMetadata: optional(flag()),

@@ -18,11 +18,13 @@ import { SynthOrder } from './order';
 import { OutputLock } from './output-lock';
 import type { Caller, OutputPlaces } from './output';
 import { outputsOf, placeFaults, writersOf } from './output';
-import { PLAN_FOLDER } from './planned-app';
-import { reportPlan } from './planned-synth';
+import type { PendingFile, Reveal } from './pending-file';
+import { PLAN_FOLDER, PLAN_OBJECTS } from './planned-app';
+import { plannedObjects, reportPlan } from './planned-synth';
 import type { RenderedFile } from './rendered-file';
 import type { ResolvedSecrets } from './secrets';
 import { resolveSecrets } from './secrets';
+import type { SopsEncryption } from './sops-encryption';
 import type { Synthesis, SynthesisOptions } from './synthesis';
 import { synthesize } from './synthesis';
 import { expectSynth, noteSynth, noteUnguarded, noteUse } from './synth-notes';
@@ -70,6 +72,7 @@ export class ClusterApp extends App {
 
   readonly #resolver: ValueResolver;
   readonly #host: TerraformHost;
+  readonly #encryption: SopsEncryption | undefined;
   #isTesting = false;
   #isSilent = false;
   #isSynthesizing = false;
@@ -85,6 +88,7 @@ export class ClusterApp extends App {
     this.kvorumOutdir = given.kvorumOutdir ?? setting('KVORUM_OUTDIR') ?? join(beside, 'kvorum.out');
     this.terraformOutdir = setting('CDKTF_OUTDIR') ?? given.terraformOutdir ?? join(beside, 'cdktf.out');
     this.lockFile = given.lock === false ? undefined : (given.lock ?? 'kvorum.lock.json');
+    this.#encryption = given.encryption;
     this.#host = new TerraformHost(this);
     const resolvers = this.resolvers;
     this.#resolver = new ValueResolver([...resolvers], (given.resolvers ?? []).length > 0);
@@ -125,11 +129,13 @@ export class ClusterApp extends App {
     const secrets = this.#isTesting ? placeholders : resolveSecrets(files);
     const hasStacks = files.some(({ folder }) => folder === 'terraform');
     const outputs = outputsOf(places, caller, hasStacks);
+    const all = [...errors, ...secrets.errors, ...placeErrors];
+    const ready = all.length > 0 ? files : this.encrypted(files, secrets.reveal);
     const written = writeOutput({
       outputs,
-      errors: [...errors, ...secrets.errors, ...placeErrors],
+      errors: all,
       holdsSecrets: !this.#isTesting,
-      plan: () => writersOf(this, places, outputs, files, secrets.reveal),
+      plan: () => writersOf(this, places, outputs, ready, secrets.reveal),
       warn: () => printWarnings(findings.warnings.filter(({ type }) => type !== APP.cutOff)),
     });
     if (this.#isSilent) return;
@@ -138,11 +144,25 @@ export class ClusterApp extends App {
     rememberSynth(places.files);
   }
 
+  private encrypted(files: readonly PendingFile[], reveal: Reveal): readonly PendingFile[] {
+    const encryption = this.#encryption;
+    if (encryption === undefined || this.#isTesting || this.caller === 'cdktf') return files;
+    return files.map((file) =>
+      file.encryptedKeys === undefined ? file : encryption._encrypt(file, this.outdir, reveal),
+    );
+  }
+
   /** Gives the command its plan, in place of a synth. */
   private plan(folder: string): void {
-    const { files, errors, findings } = this.synthesize();
+    const { files, charts, errors, findings } = this.synthesize();
     const all = [...errors, ...placeFaults(this.places)];
-    reportPlan(folder, this, files, all);
+    reportPlan(
+      folder,
+      this,
+      files,
+      all,
+      setting(PLAN_OBJECTS) === undefined ? undefined : plannedObjects(this, charts),
+    );
     if (all.length > 0) raise(joinErrors(inOrder(all)));
     printWarnings(findings.warnings.filter(({ type }) => type.code !== WAITS_FOR_RUNBOOK));
   }
@@ -165,7 +185,8 @@ export class ClusterApp extends App {
    */
   public override synthYaml(): string {
     return this.checked()
-      .documents.map((document) => documentText(document.manifest))
+      .charts.flatMap(({ documents }) => documents)
+      .map((document) => documentText(document.manifest))
       .join('---\n');
   }
 
@@ -203,6 +224,7 @@ export class ClusterApp extends App {
     return {
       type: this.yamlOutputType,
       extension: this.outputFileExtension,
+      encryptionSecret: this.#encryption?._secret,
       recordConstructMetadata,
       resolver: this.#resolver,
       host: this.#host,

@@ -344,4 +344,13 @@ export const APP = {
     fix: 'leave the character out',
     source: 'kvorum',
   }),
+  notEncrypted: defineFinding('app', {
+    code: 'KV1570',
+    level: 'error',
+    title: 'sops cannot encrypt a manifest',
+    explanation:
+      'The app encrypts manifests that hold secrets with the sops program. They are never written in plain text instead.',
+    fix: 'install sops 3.10 or later, or set its path in `program` of SopsEncryption; sops prints its own reason above',
+    source: 'sops',
+  }),
 } as const;

@@ -2,6 +2,7 @@ import type { Chart } from 'cdk8s';
 import { Names, YamlOutputType } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 
+import type { SecretValue } from '../core/secret-value';
 import { documentText } from '../core/yaml';
 import type { Reveal } from './pending-file';
 import { PendingFile } from './pending-file';
@@ -21,6 +22,8 @@ export interface ManifestLayout {
   readonly extension: string;
   /** Whether file names start with the chart's number: cdk8s does so when any chart depends on another. */
   readonly numbered: boolean;
+  /** The secret that the encryption of files with secrets needs; undefined if they are written in plain text. */
+  readonly encryptionSecret?: SecretValue | undefined;
 }
 
 /**
@@ -38,13 +41,13 @@ export function layOut(charts: readonly RenderedChart[], layout: ManifestLayout,
       return charts.flatMap(({ chart, documents }) =>
         documents
           .filter((d) => d.manifest !== undefined)
-          .map((d) => pendingFile(fileName(d, d.manifest, layout), [chart], [d], markers)),
+          .map((d) => pendingFile(fileName(d, d.manifest, layout), [chart], [d], layout, markers)),
       );
     case YamlOutputType.FOLDER_PER_CHART_FILE_PER_RESOURCE:
       return charts.flatMap(({ chart, documents }, index) => {
         const folder = chartName(chart, index, layout);
         return documents.map((d) => {
-          return pendingFile(`${folder}/${fileName(d, d.object ?? d.manifest, layout)}`, [chart], [d], markers);
+          return pendingFile(`${folder}/${fileName(d, d.object ?? d.manifest, layout)}`, [chart], [d], layout, markers);
         });
       });
     case YamlOutputType.FILE_PER_CHART:
@@ -52,14 +55,17 @@ export function layOut(charts: readonly RenderedChart[], layout: ManifestLayout,
   }
 }
 
-function filePerApp(charts: readonly RenderedChart[], { extension }: ManifestLayout, markers: Markers): PendingFile[] {
+function filePerApp(charts: readonly RenderedChart[], layout: ManifestLayout, markers: Markers): PendingFile[] {
+  const { extension } = layout;
   if (charts.length === 0) return [];
   const documents = charts.flatMap((c) => c.documents);
   const secret = documents.filter(isSecret);
   const holders = charts.filter((c) => c.documents.some(isSecret)).map((c) => c.chart);
   const all = charts.map((c) => c.chart);
-  const open = pendingFile(`app${extension}`, all, documents.filter(isOpen), markers);
-  return secret.length === 0 ? [open] : [open, pendingFile(`app-secrets${extension}`, holders, secret, markers)];
+  const open = pendingFile(`app${extension}`, all, documents.filter(isOpen), layout, markers);
+  return secret.length === 0
+    ? [open]
+    : [open, pendingFile(`app-secrets${extension}`, holders, secret, layout, markers)];
 }
 
 interface FilePlan {
@@ -95,7 +101,7 @@ function filePerChart(charts: readonly RenderedChart[], layout: ManifestLayout, 
   }
   return [...own.values(), ...apart]
     .filter((plan) => plan.charts.size > 0)
-    .map((plan) => pendingFile(plan.base + layout.extension, [...plan.charts], plan.documents, markers));
+    .map((plan) => pendingFile(plan.base + layout.extension, [...plan.charts], plan.documents, layout, markers));
 }
 
 const SECRETS_SUFFIX = '-secrets';
@@ -140,12 +146,13 @@ function pendingFile(
   path: string,
   charts: readonly Chart[],
   documents: readonly RenderedDocument[],
+  { extension, encryptionSecret }: ManifestLayout,
   markers: Markers,
 ): PendingFile {
   const produce = (reveal: Reveal): string =>
     documents.map((d) => documentText(isSecret(d) ? withSecrets(d.marked, markers, reveal) : d.manifest)).join('---\n');
   const secrets = documents.flatMap((d) => d.secrets.map((secret) => ({ secret, scope: d.object ?? charts[0]! })));
-  return new PendingFile({
+  const file = {
     folder: 'manifests',
     path,
     kind: 'manifest',
@@ -153,5 +160,18 @@ function pendingFile(
     sources: charts,
     secrets,
     produce,
+  } as const;
+  if (encryptionSecret === undefined || secrets.length === 0) return new PendingFile(file);
+  return new PendingFile({
+    ...file,
+    // With another name, the line of .gitignore for plain secrets can stay, and still guards against them.
+    path: `${path.slice(0, path.length - extension.length)}.sops${extension}`,
+    secrets: [...secrets, { secret: encryptionSecret, scope: charts[0]! }],
+    encryptedKeys: [...new Set(documents.flatMap(keysToEncrypt))].sort(),
   });
+}
+
+/** GitOps tools must be able to read which object a document is. Secrets in metadata are refused. */
+function keysToEncrypt({ manifest }: RenderedDocument): readonly string[] {
+  return Object.keys(manifest ?? {}).filter((key) => !['apiVersion', 'kind', 'metadata'].includes(key));
 }

@@ -17,6 +17,8 @@ export interface PendingFileProps {
   readonly sources: readonly IConstruct[];
   /** The secrets that it holds, each with the construct that holds it. */
   readonly secrets: readonly PlacedSecret[];
+  /** The keys of its documents below which values are encrypted. @default - it is not encrypted */
+  readonly encryptedKeys?: readonly string[];
   /** Produces the content. Called once with values and once with placeholders. */
   readonly produce: (reveal: Reveal) => string | Uint8Array;
 }
@@ -37,6 +39,7 @@ export class PendingFile {
   public readonly mode: number;
   public readonly sources: readonly IConstruct[];
   public readonly secrets: readonly PlacedSecret[];
+  public readonly encryptedKeys: readonly string[] | undefined;
   private readonly produce: (reveal: Reveal) => string | Uint8Array;
   private shown: Uint8Array | undefined;
   private shownHash: string | undefined;
@@ -48,6 +51,7 @@ export class PendingFile {
     this.secrets = props.secrets;
     this.mode = this.secrets.length > 0 ? props.mode & 0o700 || OWNER_ONLY : props.mode;
     this.sources = props.sources;
+    this.encryptedKeys = props.encryptedKeys;
     this.produce = props.produce;
   }
 

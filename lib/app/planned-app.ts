@@ -1,3 +1,5 @@
+import type { WantedDrift } from './drift';
+
 /**
  * The environment variable by which `kvorum plan` asks a program for its plan: a private folder. No `ClusterApp` writes
  * its output then.
@@ -15,4 +17,18 @@ export interface PlannedApp {
   readonly output: string;
   /** The codes of its errors. */
   readonly errors: readonly string[];
+}
+
+/** The environment variable by which `kvorum diff` asks for the objects as well. */
+export const PLAN_OBJECTS = 'KVORUM_PLAN_OBJECTS';
+
+/** The file with a list of `PlannedObjects`. */
+export const PLANNED_OBJECTS = 'objects.json';
+
+/** The objects of a cluster as they would be written, with placeholders for secrets. */
+export interface PlannedObjects {
+  /** Its name; undefined for the objects outside all clusters. */
+  readonly cluster: string | undefined;
+  readonly manifests: Readonly<Record<string, unknown>>[];
+  readonly drift: WantedDrift[];
 }

@@ -1,10 +1,16 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 
+import type { IConstruct } from 'constructs';
+
 import type { KvorumError } from '../core';
+import { isPlain } from '../core/type-guards';
+import { markedClusterOf } from '../topology/cluster-mark';
+import { wantedDriftAt } from './drift';
+import type { RenderedChart } from './manifests';
 import type { PendingFile } from './pending-file';
-import type { PlannedApp } from './planned-app';
-import { PLANNED_APP } from './planned-app';
+import type { PlannedApp, PlannedObjects } from './planned-app';
+import { PLANNED_APP, PLANNED_OBJECTS } from './planned-app';
 import { writeError } from './writer';
 
 // A synth that is called again replaces the plan of the first one.
@@ -23,6 +29,7 @@ export function reportPlan(
   app: { readonly kvorumOutdir: string; readonly lockFile: string | undefined },
   files: readonly PendingFile[],
   errors: readonly KvorumError[],
+  objects?: readonly PlannedObjects[],
 ): void {
   const about: PlannedApp = {
     lock: app.lockFile === undefined ? null : resolve(app.lockFile),
@@ -47,11 +54,28 @@ export function reportPlan(
       mkdirSync(dirname(path), { recursive: true });
       writeFileSync(path, content);
     }
+    if (objects !== undefined) writeFileSync(join(place, PLANNED_OBJECTS), JSON.stringify(objects));
     // The command reads no folder without it, so it comes last.
     writeFileSync(join(place, PLANNED_APP), JSON.stringify(about));
   } catch (e) {
     throw writeError(e);
   }
+}
+
+/** The objects of an app, and the drift that it wants, by cluster. */
+export function plannedObjects(app: IConstruct, charts: readonly RenderedChart[]): readonly PlannedObjects[] {
+  const parts = new Map<string | undefined, PlannedObjects>();
+  const partOf = (construct: IConstruct): PlannedObjects => {
+    const cluster = markedClusterOf(construct)?.node.path;
+    if (!parts.has(cluster)) parts.set(cluster, { cluster, manifests: [], drift: [] });
+    return parts.get(cluster)!;
+  };
+  for (const construct of app.node.findAll()) partOf(construct).drift.push(...wantedDriftAt(construct));
+  for (const { chart, documents } of charts) {
+    for (const { object = chart, manifest } of documents)
+      if (isPlain(manifest)) partOf(object).manifests.push(manifest);
+  }
+  return [...parts.values()];
 }
 
 /** A program may start others, which number their apps at the same time. */

@@ -1,7 +1,7 @@
 import type { ApiObject, App, Chart, YamlOutputType } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 
-import type { Finding, FindingSet } from '../core';
+import type { Finding, FindingSet, SecretValue } from '../core';
 import { collectFindings, KvorumError } from '../core';
 import { whileCollecting } from '../core/findings';
 import { withProp } from '../core/given-props';
@@ -32,6 +32,7 @@ import { Markers } from './value-resolver';
 export interface SynthesisOptions {
   readonly type: YamlOutputType;
   readonly extension: string;
+  readonly encryptionSecret: SecretValue | undefined;
   readonly recordConstructMetadata: boolean;
   readonly resolver: ValueResolver;
   readonly host: TerraformHost;
@@ -44,8 +45,8 @@ export interface SynthesisOptions {
 export interface Synthesis {
   /** Every file. */
   readonly files: readonly PendingFile[];
-  /** Every document of a manifest, in the order in which they are applied. */
-  readonly documents: readonly RenderedDocument[];
+  /** The charts with their documents, in the order in which they are applied. */
+  readonly charts: readonly RenderedChart[];
   readonly findings: FindingSet;
   /** All errors, including those among the findings. */
   readonly errors: readonly KvorumError[];
@@ -77,7 +78,8 @@ function run(app: App, options: SynthesisOptions, earlier: readonly Finding[]): 
   return whileRendered(manifestsOf(tree, documents), () => {
     const revisions = made.map(revised);
     const charts = revisions.map(({ rendered }) => rendered);
-    const layout = { type: options.type, extension: options.extension, numbered: dependencies.betweenCharts };
+    const { type, extension, encryptionSecret } = options;
+    const layout = { type, extension, encryptionSecret, numbered: dependencies.betweenCharts };
     const files = pendingFilesOf(tree.constructs);
     const pending = [
       ...layOut(charts, layout, markers),
@@ -99,7 +101,7 @@ function run(app: App, options: SynthesisOptions, earlier: readonly Finding[]): 
     if (errors.length === 0) for (const error of contentErrors(pending)) errors.push(error);
     for (const error of lateConstructs(app, tree)) errors.push(error);
     const named = errors.map((error) => withProp(app, error));
-    return { files: pending, documents: charts.flatMap((c) => c.documents), findings, errors: named };
+    return { files: pending, charts, findings, errors: named };
   });
 }
 

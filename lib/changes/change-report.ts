@@ -36,15 +36,15 @@ const EFFECTS: Readonly<Record<ChangeEffect, string>> = {
 
 /** The changes for a terminal. */
 export function changesAsText(clusters: readonly ChangedCluster[]): string {
-  const parts = clusters.map((cluster) => {
-    const rows = cluster.changes.map((change) => [
-      `${markOf(change)} ${whatOf(change)}`,
-      valuesOf(change),
-      effectOf(change),
-    ]);
-    return [titleOf(cluster), ...aligned(rows).map((row) => `  ${row}`)].join('\n');
-  });
+  const parts = clusters.map((cluster) =>
+    [titleOf(cluster), ...rowsAsText(cluster.changes).map((row) => `  ${row}`)].join('\n'),
+  );
   return `${parts.join('\n\n')}\n`;
+}
+
+/** A line for each change, in columns. */
+export function rowsAsText(changes: readonly Change[]): readonly string[] {
+  return aligned(changes.map((change) => [`${markOf(change)} ${whatOf(change)}`, valuesOf(change), effectOf(change)]));
 }
 
 /** The changes for a merge request. */

@@ -25,6 +25,16 @@ export function digestsIn(document: unknown): Contents {
   return leavesOf(document, DEEPEST, mark);
 }
 
+/** All values of an object in full, secrets included. */
+export function valuesIn(document: unknown): Contents {
+  return leavesOf(document, Infinity, (value) => value);
+}
+
+/** Whether a place is another one, or lies below it. */
+export function isWithin(inner: string, outer: string): boolean {
+  return inner.startsWith(outer) && /^(?:$|[.[])/.test(inner.slice(outer.length));
+}
+
 /** Whether a value stands for a longer one, and says nothing to people. */
 export function isDigest(value: unknown): boolean {
   return typeof value === 'string' && /^#[0-9a-f]{8}$/.test(value);

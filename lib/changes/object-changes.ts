@@ -1,6 +1,6 @@
 import type { Change, ChangeEffect } from './change';
 import type { ClusterRecord } from './cluster-record';
-import { isDigest, recordedContents } from './contents';
+import { isDigest, isWithin, recordedContents } from './contents';
 import { isSame } from './judge-field';
 import { keysOf, presence, subjectOf, withoutAbsent } from './object-keys';
 import { FILE, isTracked, kindOf, RESOURCE, STACK } from './tracked-fields';
@@ -63,15 +63,14 @@ function partsThatDiffer(
 ): readonly Part[] {
   const [from, to] = [before, after].map((record) => recordedContents(record, object));
   if (from === undefined || to === undefined) return [];
-  const isIn = (inner: string, outer: string): boolean =>
-    /^(?:$|[.[])/.test(inner.slice(outer.length)) && inner.startsWith(outer);
   const changed = keysOf(from, to).filter((place) => !isSame(from[place], to[place]));
   return (
     changed
       // Something that was empty, or is, says nothing beside what is in it.
-      .filter((place) => !changed.some((other) => other !== place && isIn(other, place)))
+      .filter((place) => !changed.some((other) => other !== place && isWithin(other, place)))
       .filter(
-        (place) => !said.some(({ property = '' }) => property === '' || isIn(place, property) || isIn(property, place)),
+        (place) =>
+          !said.some(({ property = '' }) => property === '' || isWithin(place, property) || isWithin(property, place)),
       )
       .map((property) => {
         const values = { before: from[property], after: to[property] };

@@ -99,6 +99,19 @@ export const COMMANDS = {
       ...clusterFiles,
     },
   },
+  diff: {
+    words: '[CLUSTER]',
+    summary: 'show what an apply of the manifests would change, by reading the running cluster',
+    details:
+      'The command runs the program as plan does, and reads its objects with kubectl. It changes nothing, and needs neither a ' +
+      'lock nor secrets. Fields that servers and controllers fill in are left out. CLUSTER is required if the program has several.',
+    options: {
+      context: { type: 'string', value: 'NAME', says: 'the context of kubectl (default: the current one)' },
+      server: { type: 'boolean', says: 'let the API server try the apply as a dry run; requires the right to write' },
+      timeout: { type: 'string', value: 'SECONDS', says: 'the time that the program may take (default 600)' },
+      json,
+    },
+  },
   accept: {
     words: '[CLUSTER...]',
     summary: 'record in the lock that the clusters match the program',

@@ -13,9 +13,9 @@ export const EXIT = {
 export const EXIT_CODES: Readonly<Record<keyof typeof EXIT, string>> = {
   fine: 'success; warnings may have been printed',
   failure: 'errors were found, or the command failed',
-  differences: '`plan`: there are changes, but none needs a runbook',
+  differences: '`plan`: there are changes, but none needs a runbook; `diff`: an apply would change objects',
   runbookNeeded: '`plan`: a change needs a runbook',
   notAsPlanned: '`verify`: a cluster differs from the program',
-  unknown: '`verify`: a cluster did not answer',
+  unknown: '`verify`: a cluster did not answer; `diff`: some objects may not be read',
   wrongUsage: 'invalid arguments: nothing was done',
 };

@@ -6,6 +6,7 @@ import { CommandFault, meant, UsageError } from './command-faults';
 import type { CommandName } from './command-table';
 import { ALL, GLOBAL_OPTIONS } from './command-table';
 import type * as Completion from './completion';
+import type * as Diff from './diff';
 import { EXIT } from './exit-codes';
 import type * as Explain from './explain';
 import { helpOf, overview, usage } from './help';
@@ -30,6 +31,7 @@ const HANDLERS: { readonly [N in Exclude<CommandName, 'butane'>]: () => Handler<
   init: () => (require('./init') as typeof Init).init,
   explain: () => (require('./explain') as typeof Explain).explain,
   plan: () => (require('./plan') as typeof Plan).plan,
+  diff: () => (require('./diff') as typeof Diff).diff,
   accept: () => (require('./accept') as typeof Accept).accept,
   verify: () => (require('./verify') as typeof Verify).verify,
   'audit check': () => (require('./audit') as typeof Audit).checkPolicy,

@@ -51,6 +51,16 @@ export function secretsOf(shape: AnyShape, value: unknown): readonly SecretValue
   return found;
 }
 
+/** The strings in the secret fields of a value. */
+export function literalSecrets(shape: AnyShape, value: unknown): readonly string[] {
+  const found: string[] = [];
+  walk(shape, value, '', (_secret, given) => {
+    if (typeof given === 'string') found.push(given);
+    return given;
+  });
+  return found;
+}
+
 /**
  * A value with every secret replaced. Objects with secrets are copied, others are the given ones.
  *

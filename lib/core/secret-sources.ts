@@ -5,6 +5,7 @@ import { isAbsolute, join } from 'node:path';
 
 import { CORE } from './codes';
 import { KvorumError, raise } from './error';
+import { runNamedCommand } from './named-command';
 
 const LARGEST_FILE = 1024 * 1024;
 
@@ -61,6 +62,23 @@ export function fromFile(path: string, fix = 'create the file, or name another o
   if (value.trim() === '')
     raise(new KvorumError(CORE.secretMissing, undefined, { message: `the secret file ${path} is empty` }));
   return value;
+}
+
+/**
+ * The output of a command.
+ *
+ * @throws KV1101 when it fails, or prints nothing.
+ */
+export function fromCommand(command: readonly string[]): string {
+  const result = runNamedCommand(command);
+  if ('output' in result && result.output.trim() !== '') return result.output;
+  const message = `the command ${command[0]} gave no secret: ${'failure' in result ? result.failure : 'it printed nothing'}`;
+  return raise(
+    new KvorumError(CORE.secretMissing, undefined, {
+      message,
+      fix: 'run the command by hand: you may have to log in first',
+    }),
+  );
 }
 
 function unreadable(path: string, why: string): KvorumError {

@@ -2,7 +2,8 @@ import { CORE } from './codes';
 import { KvorumError, raise } from './error';
 import { hasMark } from './mark';
 import { converted } from './converted-secret';
-import { fromEnvironment, fromFile } from './secret-sources';
+import { digestOf } from './digest';
+import { fromCommand, fromEnvironment, fromFile } from './secret-sources';
 import { typeName } from './type-name';
 
 /**
@@ -51,6 +52,25 @@ export class SecretValue {
       raise(new KvorumError(CORE.secretName, undefined, { message: 'the path of the secret file is not usable' }));
     }
     return new SecretValue(`file:${path}`, () => fromFile(path));
+  }
+
+  /**
+   * The output of a command at synth time, unchanged: `['vault', 'kv', 'get', '-field=key', 'secret/ssh']`. It runs without
+   * a shell, once per synth, for at most 120 seconds. Previews and plans do not run it.
+   *
+   * @throws KV1203 for anything but a list of strings. At synth: KV1101 if the command fails or prints nothing.
+   */
+  public static fromCommand(command: readonly string[]): SecretValue {
+    const words: readonly unknown[] = Array.isArray(command) ? [...(command as readonly unknown[])] : [];
+    if (!words[0] || !words.every((word): word is string => typeof word === 'string' && !word.includes('\0'))) {
+      return raise(misused('the command is not a list of strings', 'command', 'the program and its arguments'));
+    }
+    // Arguments may hold a token, and the source is printed.
+    const name = words[0]!
+      .split('/')
+      .at(-1)!
+      .replace(/[^\w.-]/g, '');
+    return new SecretValue(`command:${name}-${digestOf(JSON.stringify(words), 8)}`, () => fromCommand(words));
   }
 
   /**
@@ -260,7 +280,7 @@ Object.defineProperty(SecretValue.prototype, Symbol.for('nodejs.util.inspect.cus
 
 /** Whether a text holds the placeholder of a secret. */
 export function holdsPlaceholder(text: string): boolean {
-  return text.includes('<secret:') && /<secret:(env:|file:|plain-text)/.test(text);
+  return text.includes('<secret:') && /<secret:(env:|file:|command:|plain-text)/.test(text);
 }
 
 function requireFunction(given: unknown, property: string): void {

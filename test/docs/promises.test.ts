@@ -28,7 +28,8 @@ it('the library loads no module that opens connections or starts processes', () 
     'cli/verify.ts': 'runbooks/status.sh',
     'cli/shell.ts': 'Runs a line of the shell',
     'cli/earlier-program.ts': "spawnSync('git'",
-    'cli/cluster-facts.ts': "spawnSync('kubectl'",
+    'cli/kubectl.ts': "spawnSync('kubectl'",
+    'core/named-command.ts': 'a command that the program has named',
   };
   for (const [path, what] of Object.entries(started)) {
     sources.splice(sources.indexOf(path), 1);
