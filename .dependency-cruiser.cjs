@@ -11,6 +11,7 @@ const MODULES = {
   machine: ['systemd', 'yaml'],
   runbooks: ['etcd/version'],
   changes: ['yaml', 'runbooks'],
+  picture: ['changes/cluster-record'],
   'etcd/runbooks': ['etcd/version', 'runbooks'],
   'kubeadm/runbooks': ['etcd/version', 'etcd/of-kubernetes', 'runbooks'],
   'deckhouse/runbooks': ['etcd/version', 'runbooks'],
@@ -22,7 +23,7 @@ const MODULES = {
   // What every infrastructure has in common that is made by Terraform.
   terraform: ['roles'],
   yandex: ['machine', 'roles', 'balancer', 'terraform'],
-  cluster: ['app', 'audit', 'etcd', 'machine', 'roles', 'runbooks', 'changes', 'deckhouse'],
+  cluster: ['app', 'audit', 'etcd', 'machine', 'roles', 'runbooks', 'changes', 'picture', 'deckhouse'],
   // The runbooks of all platforms under the names of one subpath.
   operations: ['runbooks', 'changes', 'etcd/runbooks', 'etcd/version', 'kubeadm/runbooks', 'deckhouse/runbooks'],
   // Entries of subpaths whose names went elsewhere. Only the root imports it.

@@ -1,6 +1,7 @@
 import { IPV4_FORM } from '../core/ip';
 import { checkedProps } from '../core/props';
 import { object, optional, text } from '../core/shape';
+import type { ClusterDescription } from '../roles/cluster-description';
 import type { EndpointPlan } from '../roles/plans';
 import type { IApiEndpoint } from '../roles/roles';
 import type { EndpointProps } from './endpoint-props';
@@ -36,5 +37,10 @@ export class ExternalEndpoint implements IApiEndpoint {
     const { name, port, address } = this.props;
     const known = address === undefined ? {} : { address };
     return { host: name, port, certSans: [name, ...(address === undefined ? [] : [address])], ...known };
+  }
+
+  /** Requests go through a balancer that others run. */
+  public describe(): ClusterDescription {
+    return { route: { balancer: 'external load balancer' } };
   }
 }

@@ -9,8 +9,10 @@ import { checkedProps } from '../core/props';
 import { decimal, instance, integer, object, optional, required, text } from '../core/shape';
 import { INTERFACE_PATTERN } from '../machine/entries/patterns';
 import type { ClusterContext } from '../roles/cluster-context';
+import type { ClusterDescription } from '../roles/cluster-description';
 import type { EndpointPlan, HostParts, HostPlan } from '../roles/plans';
 import type { IApiEndpoint } from '../roles/roles';
+import type { AddressHolder } from '../topology/api-route';
 import type { ClusterStep } from '../topology/cluster-step';
 import type { ApiServer } from './api-server-balancer';
 import { API_SERVER_PORT, ApiServerBalancer } from './api-server-balancer';
@@ -101,6 +103,7 @@ export class KeepalivedEndpoint implements IApiEndpoint {
   /** `keepalived`. */
   public readonly name = 'keepalived';
   private readonly props: KeepalivedEndpointProps;
+  private holders: readonly AddressHolder[] = [];
 
   /**
    * @throws KV12xx for invalid props, KV6103 for masters without an interface, KV6201 for a port that is taken, KV6202 for an
@@ -121,6 +124,11 @@ export class KeepalivedEndpoint implements IApiEndpoint {
     return this._bind(context, plan, undefined);
   }
 
+  /** The virtual address, and the hosts that can hold it. */
+  public describe(): ClusterDescription {
+    return { route: { virtualIp: this.props.virtualIp, holders: this.holders } };
+  }
+
   /** @internal */
   public _props(): KeepalivedEndpointProps {
     return this.props;
@@ -138,6 +146,9 @@ export class KeepalivedEndpoint implements IApiEndpoint {
     const address = this.virtualAddress(context, servers);
     claimRouterId(context.chart, address.virtualRouterId, virtualIp, on === 'masters' ? subnet : on.subnet);
     this.warn(context, address);
+    this.holders = [...address.hosts]
+      .sort((a, b) => (b.priority ?? 0) - (a.priority ?? 0))
+      .map((host) => ({ name: host.name, address: host.address }));
     const endpoint = { host: name, port, certSans: [name, virtualIp], address: virtualIp };
     if (on !== 'masters') return { ...endpoint, steps: this.writeFiles(context, on, balancer, address) };
     return { ...endpoint, parts: this.parts(context, balancer, address, programs) };

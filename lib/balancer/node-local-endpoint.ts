@@ -4,6 +4,7 @@ import { checkedProps } from '../core/props';
 import { instance, object, optional, required } from '../core/shape';
 import { sameOnAllHosts } from '../machine/config/shared-parts';
 import type { ClusterContext } from '../roles/cluster-context';
+import type { ClusterDescription } from '../roles/cluster-description';
 import type { EndpointPlan, HostParts, HostPlan } from '../roles/plans';
 import type { IApiEndpoint } from '../roles/roles';
 import { API_SERVER_PORT, ApiServerBalancer } from './api-server-balancer';
@@ -79,6 +80,11 @@ export class NodeLocalEndpoint implements IApiEndpoint {
     const sans = [...new Set([...(people?.certSans ?? [name]), LOOPBACK])];
     const steps = people?.steps === undefined ? {} : { steps: people.steps };
     return { host: name, port, certSans: sans, address: LOOPBACK, parts, ...steps };
+  }
+
+  /** Each node has its own way to the API servers. */
+  public describe(): ClusterDescription {
+    return { route: { ...this.props.public?.describe().route, nodeLocal: true } };
   }
 }
 

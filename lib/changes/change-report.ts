@@ -153,7 +153,8 @@ function effectOf({ effect, runbook, note }: Change): string {
   return [words, note].filter((text) => text !== undefined && text !== '').join('; ');
 }
 
-function aligned(rows: readonly (readonly string[])[]): readonly string[] {
+/** Rows of three cells as lines, in columns. */
+export function aligned(rows: readonly (readonly string[])[]): readonly string[] {
   const widths = [0, 1].map((column) => Math.max(0, ...rows.map((row) => row[column]!.length)));
   return rows.map((row) =>
     row

@@ -1,5 +1,7 @@
 import type { FieldChange, Shape } from '../core/shape';
 import { integer, json, list, map, object, oneOf, optional, required, text } from '../core/shape';
+import type { ApiRoute } from '../topology/api-route';
+import { API_ROUTE } from '../topology/api-route';
 
 /** A host of a cluster that is deployed. */
 export interface RecordedHost {
@@ -80,6 +82,12 @@ export interface ClusterRecord {
   readonly masters: number;
   /** Its hosts, by their names. */
   readonly hosts: Readonly<Record<string, RecordedHost>>;
+  /**
+   * The way of a request.
+   *
+   * @default - the library that wrote the lock did not record it
+   */
+  readonly route?: ApiRoute;
   /** Fields whose change does more, by object and property: `NodeGroup/worker spec.kubelet.maxPods`. */
   readonly fields: Readonly<Record<string, RecordedField>>;
   /**
@@ -155,6 +163,7 @@ export const CLUSTER_RECORD = object<ClusterRecord>({
       }),
     ),
   ),
+  route: optional(API_ROUTE),
   fields: required(
     map(
       object<RecordedField>({

@@ -149,6 +149,17 @@ export const COMMANDS = {
     details: `${CLUSTERS} It runs their runbooks/status.sh, which contacts the masters but changes nothing.`,
     options: { output: clusterFiles.output },
   },
+  graph: {
+    words: '[CLUSTER...]',
+    summary: 'show what a cluster survives: the loss of each host, zone and balancer',
+    details: 'The command runs the program, as plan does. Each synth also writes the picture, as CLUSTER/topology.svg.',
+    options: {
+      svg: { type: 'boolean', says: 'print the picture of one cluster' },
+      json,
+      timeout: { type: 'string', value: 'SECONDS', says: 'the time that the program may take (default 600)' },
+      output: clusterFiles.output,
+    },
+  },
   'audit check': {
     words: 'FILE',
     completes: 'files',

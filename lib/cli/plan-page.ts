@@ -1,6 +1,8 @@
 import type { ChangedCluster } from '../changes/change-report';
 import { changesAsMarkdown, changesAsText, summaryOf } from '../changes/change-report';
 import type { ClusterRecord } from '../changes/cluster-record';
+import { mapOf } from '../picture/cluster-map';
+import { changedOutcomes } from '../picture/losses';
 import { divideChanges } from './divided-changes';
 import type { EarlierClusters } from './earlier-program';
 import type { PlacedCluster } from './next-steps';
@@ -62,7 +64,7 @@ export function planPage(
   };
   const titled = (title: string, text: string): string =>
     `${markdown === true ? `## ${title}` : `${title}:`}\n\n${text}`;
-  const next = nextPart(nextSteps(known), markdown === true);
+  const next = [...survivalPart(known, markdown === true), ...nextPart(nextSteps(known), markdown === true)];
   if (parts === undefined) return [tableOf(known) + updateNote(known), ...next].join('\n');
   const lately = since === undefined ? 'This change' : `Since ${since}`;
   const updateSince = parts.find((part) => part.updateSince !== undefined)?.updateSince;
@@ -83,6 +85,15 @@ function updateNote(known: readonly PlacedCluster[]): string {
   const update = changed.map(({ deployed, wanted }) => updateOf(deployed, wanted)).find((one) => one !== undefined);
   if (update === undefined) return '';
   return `Some changes may come from the update ${update}. \`--since\` with a branch or commit shows yours apart.\n`;
+}
+
+function survivalPart(known: readonly PlacedCluster[], isMarkdown: boolean): readonly string[] {
+  const lines = known
+    .filter(({ changes }) => changes.length > 0)
+    .flatMap(({ name, deployed, wanted }) =>
+      changedOutcomes(mapOf(name, deployed), mapOf(name, wanted)).map((line) => `${name} ${line}`),
+    );
+  return lines.length === 0 ? [] : [lines.map((line) => `${isMarkdown ? '- ' : ''}${line}\n`).join('')];
 }
 
 function nextPart(steps: readonly string[], isMarkdown: boolean): readonly string[] {

@@ -9,6 +9,7 @@ import type * as Completion from './completion';
 import type * as Diff from './diff';
 import { EXIT } from './exit-codes';
 import type * as Explain from './explain';
+import type * as Graph from './graph';
 import { helpOf, overview, usage } from './help';
 import type * as Ignition from './ignition';
 import type * as Init from './init';
@@ -34,6 +35,7 @@ const HANDLERS: { readonly [N in Exclude<CommandName, 'butane'>]: () => Handler<
   diff: () => (require('./diff') as typeof Diff).diff,
   accept: () => (require('./accept') as typeof Accept).accept,
   verify: () => (require('./verify') as typeof Verify).verify,
+  graph: () => (require('./graph') as typeof Graph).graph,
   'audit check': () => (require('./audit') as typeof Audit).checkPolicy,
   'audit explain': () => (require('./audit') as typeof Audit).explainRequest,
   'ignition validate': () => (require('./ignition') as typeof Ignition).validate,

@@ -83,6 +83,13 @@ export function bindStrategies(
     changePlans: () => platform.changePlans?.(context, input) ?? [],
     describe: () =>
       [
+        {
+          route: {
+            ...(endpoint && { endpoint: `${endpoint.host}:${endpoint.port}` }),
+            ...(etcd?.external && { etcd: etcd.external.endpoints }),
+            ...(context.arbiter && { arbiter: true }),
+          },
+        },
         infrastructure?.describe?.(context),
         choice.endpoint?.describe?.(context),
         platform.describe?.(context, input),

@@ -8,6 +8,8 @@ import type { Finding } from '../core/finding';
 import { Findings } from '../core/findings';
 import { FileContent, OutputFile } from '../core/output-file';
 import { reviseManifests } from '../core/written-manifests';
+import { mapOf } from '../picture/cluster-map';
+import { topologySvg } from '../picture/topology-svg';
 import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
 import { changesModule } from './changes-module';
@@ -31,8 +33,15 @@ export function watchChanges(cluster: RecordedCluster, plans: readonly (Plan | R
   const write = (id: string, produce: () => string): void => {
     new OutputFile(files, id, { path: `${folder}/${id}.json`, content: FileContent.lazy(produce) });
   };
+  const draw = (record: () => ClusterRecord): void => {
+    const content = FileContent.lazy(() => topologySvg(mapOf(folder, record())));
+    new OutputFile(files, 'topology', { path: `${folder}/topology.svg`, content });
+  };
   if (deployed === undefined) {
-    write('shape', () => lockText({ [folder]: recordOf(cluster) }));
+    // Files are produced in their order, so each synth makes the record once.
+    let record: ClusterRecord | undefined;
+    write('shape', () => lockText({ [folder]: (record = recordOf(cluster)) }));
+    draw(() => record ?? recordOf(cluster));
     watchUnguarded(cluster);
     return;
   }
@@ -46,6 +55,7 @@ export function watchChanges(cluster: RecordedCluster, plans: readonly (Plan | R
       : changes._revision();
   });
   write('shape', () => lockText({ [folder]: changes.wanted }));
+  draw(() => changes.wanted);
   write('plan', () => changes.toText(earlier.plan));
   Findings.of(chart).addCheck(() =>
     changes.findings(earlier.shownFolder).map((finding): Finding => ({ ...finding, scope: chart })),

@@ -49,6 +49,7 @@ export function recordOf({ context, platform, hosts, machines, moved, describe }
         },
       ]),
     ),
+    route: Object.assign({}, ...descriptions.map(({ route }) => route)) as ClusterRecord['route'],
     fields,
     held,
     objects: {

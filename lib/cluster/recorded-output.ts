@@ -125,6 +125,7 @@ export function digestsOfFiles(
     'shape.json',
     'plan.json',
     'keys.json',
+    'topology.svg',
     ...machines.map(({ host }) => `hosts/${host.name}/`),
   ];
   const files = chart.node.findAll().filter((construct) => OutputFile.isOutputFile(construct));

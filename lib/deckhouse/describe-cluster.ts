@@ -87,7 +87,7 @@ export function describeCluster(
     const isMaster = masters.includes(name) || hasLabels(document, labels);
     hold(isMaster ? 'scale-masters' : 'remove-nodes', identity, document);
   }
-  return { version: release.version, fields, held, tracked: trackedFields() };
+  return { version: release.version, fields, held, tracked: trackedFields(), route: { nodeLocal: true } };
 }
 
 let tracked: ClusterDescription['tracked'];

@@ -1,4 +1,5 @@
 import type { RecordedField } from '../changes/cluster-record';
+import type { ApiRoute } from '../topology/api-route';
 
 /**
  * What a strategy records in the lock, so that later synths can tell what a change does to the running cluster. Without
@@ -11,6 +12,12 @@ export interface ClusterDescription {
    * @default - unknown
    */
   readonly version?: string;
+  /**
+   * Its part of the way of a request, for the picture of the cluster and the table of what survives a loss.
+   *
+   * @default - none
+   */
+  readonly route?: ApiRoute;
   /**
    * Fields whose change affects more than an object, by object and property: `NodeGroup/worker spec.kubelet.maxPods`.
    *

@@ -5,3 +5,4 @@ export { groupOf } from './host';
 export type { Host, HostRole, SshAccess } from './host';
 export { etcdMembersOf, isQuorate, mastersOf, quorumOf, REPLICAS, tolerated } from './quorum';
 export type { Replicas } from './quorum';
+export type { AddressHolder, ApiRoute } from './api-route';

@@ -131,7 +131,10 @@ export class YandexCloud implements IInfrastructure {
 
   /** What a change of the machines, disks and networks does. */
   public describe(context: ClusterContext): ClusterDescription {
-    return describeStacks(context);
+    return {
+      ...describeStacks(context),
+      route: this.props.publicApi === true ? { balancer: 'cloud load balancer' } : {},
+    };
   }
 
   /** A stack for each master, one for all workers, and the script that applies them. */

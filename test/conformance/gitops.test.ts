@@ -20,6 +20,8 @@ import { silentStderr, stderrOf } from '../support/stderr';
 const folder = freshFolder();
 const at = (path: string): string => join(folder(), path);
 silentStderr();
+// Each app here stands for another run of the program.
+ProcessWrites.isKept = false;
 
 describeConformance('manifests that sops encrypts', { judges: ['sops', 'age-keygen'] }, () => {
   const FILE = 'dist/shop-secrets.sops.k8s.yaml';
@@ -29,7 +31,6 @@ describeConformance('manifests that sops encrypts', { judges: ['sops', 'age-keyg
   beforeAll(() => (key = newKey()));
 
   function synth(value: string, props: Partial<SopsEncryptionProps> | 'plain' = {}): string {
-    ;
     const digestKey = SecretValue.unsafePlainText('k'.repeat(32));
     const encryption =
       props === 'plain'

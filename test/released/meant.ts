@@ -9,8 +9,8 @@ export interface MeantDifference {
 /** Every difference that is meant. A row that matches nothing any more fails the suite, and goes. */
 export const MEANT: readonly MeantDifference[] = [
   {
-    difference: /\/(runbooks\/[^/]+|(shape|plan)\.json|keys\.json 600): new$/,
-    why: 'Runbooks, and the record for the lock, came later. Nothing applies them by itself.',
+    difference: /\/(runbooks\/[^/]+|(shape|plan)\.json|topology\.svg|keys\.json 600): new$/,
+    why: 'Runbooks, the picture, and the record for the lock, came later. Nothing applies them by itself.',
   },
   {
     difference: /\/dhctl\/config\.yml 600: ModuleConfig\/(global|control-plane-manager) is new$/,

@@ -19,5 +19,6 @@ export function describeExisting(plan: ExistingPlan): ClusterDescription {
   const { kubernetesVersion, networking = {} } = plan.props;
   const { podSubnet: network, serviceSubnet = SERVICE_SUBNET, dnsDomain = DNS_DOMAIN } = networking;
   const given = { ...plan.props, kubernetesVersion: kubernetesVersion.version, network, serviceSubnet, dnsDomain };
-  return describeByTable(plan, RECORDED, given);
+  const { host, port } = plan.endpoint;
+  return { ...describeByTable(plan, RECORDED, given), route: { endpoint: `${host}:${port}` } };
 }

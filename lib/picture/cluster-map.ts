@@ -1,0 +1,88 @@
+import type { ClusterRecord } from '../changes/cluster-record';
+import type { ApiRoute } from '../topology/api-route';
+import type { HostRole } from '../topology/host';
+
+/** A machine on which a cluster depends. */
+export interface MappedHost {
+  readonly name: string;
+  /** `etcd` and `balancer` are machines outside the cluster. */
+  readonly role: HostRole | 'etcd' | 'balancer';
+  readonly address?: string | undefined;
+  readonly zone?: string | undefined;
+}
+
+/** The machines of a cluster, and what each of them does for a request. */
+export interface ClusterMap {
+  readonly name: string;
+  /** The distribution with its version. */
+  readonly platform: string;
+  readonly route: ApiRoute;
+  readonly hosts: readonly MappedHost[];
+  /** The hosts with an API server. */
+  readonly masters: readonly MappedHost[];
+  /** The hosts with a member of etcd. */
+  readonly members: readonly MappedHost[];
+  /** The hosts that can hold the virtual address, the preferred one first. */
+  readonly holders: readonly MappedHost[];
+}
+
+/** The map of a cluster as a program or the lock has it. */
+export function mapOf(name: string, record: ClusterRecord): ClusterMap {
+  const { platform, version = '', route = {} } = record;
+  const nodes = nodesOf(record);
+  const masters = nodes.filter(({ role }) => role === 'master');
+  const nodeAt = (address: string): MappedHost | undefined =>
+    nodes.find((node) => node.address === address || node.name === address);
+  const members =
+    route.etcd
+      ?.map((url) => url.replace(/^\w+:\/\/|:\d+$/g, ''))
+      .map((host): MappedHost => nodeAt(host) ?? { name: host, role: 'etcd' }) ??
+    nodes.filter(({ role }) => role !== 'worker');
+  // A balancer with the name of a zone runs on the hypervisor of its hosts.
+  const holders = (route.holders ?? []).map(
+    (holder): MappedHost =>
+      nodeAt(holder.address) ?? {
+        ...holder,
+        role: 'balancer',
+        zone: nodes.find(({ zone }) => zone === holder.name)?.zone,
+      },
+  );
+  // Each node's own name for the API leads nowhere else, and neither does the address of a master.
+  const isBalanced = route.endpoint !== undefined && route.nodeLocal !== true && holders.length === 0;
+  const direct = isBalanced ? nodeAt(route.endpoint.replace(/:\d+$/, '')) : undefined;
+  return {
+    name,
+    platform: `${platform} ${version}`.trim(),
+    route: isBalanced && direct === undefined ? { balancer: 'external load balancer', ...route } : route,
+    hosts: [...new Set([...nodes, ...members, ...holders])],
+    masters,
+    members,
+    holders: direct === undefined ? holders : [direct],
+  };
+}
+
+/** The zones of some hosts, by name. */
+export function zonesOf(hosts: readonly MappedHost[]): readonly string[] {
+  return [...new Set(hosts.flatMap(({ zone }) => zone ?? []))].sort();
+}
+
+/** Sorted, because the lock sorts them: a program and its record give the same picture. */
+function nodesOf({ hosts, fields, masters, route }: ClusterRecord): readonly MappedHost[] {
+  const named = Object.entries(hosts).map(([name, host]): MappedHost => ({ name, ...host }));
+  // Of the machines that an installer makes, a record only has the zones.
+  const installed = Object.entries(fields).flatMap(([key, { value }]): readonly MappedHost[] => {
+    const [, kind, name] = /^(master|node)\/(\S+) zone$/.exec(key) ?? [];
+    if (name === undefined || Object.hasOwn(hosts, name)) return [];
+    const isArbiter = route?.arbiter === true && name.endsWith('-arbiter-0');
+    return [{ name, role: kind === 'master' ? 'master' : isArbiter ? 'arbiter' : 'worker', zone: String(value) }];
+  });
+  const known = [...named, ...installed];
+  const unnamed = (role: HostRole, count: number): readonly MappedHost[] =>
+    known.some((host) => host.role === role)
+      ? []
+      : Array.from({ length: count }, (_, i) => ({ name: `${role} ${i + 1}`, role }));
+  const rank = ({ role }: MappedHost): number => ['master', 'arbiter', 'worker'].indexOf(role);
+  return [...known, ...unnamed('master', masters), ...unnamed('arbiter', route?.arbiter === true ? 1 : 0)].sort(
+    (a, b) => rank(a) - rank(b) || (a.name < b.name ? -1 : 1),
+  );
+}

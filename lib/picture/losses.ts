@@ -1,0 +1,117 @@
+import { quorumOf, tolerated } from '../topology/quorum';
+import type { ClusterMap, MappedHost } from './cluster-map';
+import { zonesOf } from './cluster-map';
+
+/** The states of a cluster, from the best to the worst. Without a quorum it is not read-only: etcd refuses reads, too. */
+const OUTCOMES = [
+  'serves',
+  'serves without a spare',
+  'serves its nodes only',
+  'unreachable',
+  'no quorum',
+  'gone',
+] as const;
+
+/** The state of a cluster after a loss. */
+export type Outcome = (typeof OUTCOMES)[number];
+
+const SORTS = ['master', 'arbiter', 'etcd member', 'balancer', 'zone', 'worker', 'majority'] as const;
+
+/** Something that can be lost, and the cluster without it. */
+export interface Loss {
+  readonly sort: (typeof SORTS)[number];
+  readonly name: string;
+  readonly outcome: Outcome;
+  /** The reason for the outcome, or the way out. */
+  readonly note: string;
+}
+
+type Verdict = Pick<Loss, 'outcome' | 'note'>;
+
+/** The loss of each host, zone and balancer, and of the fewest members that cost the quorum. */
+export function lossesOf(map: ClusterMap): readonly Loss[] {
+  const { hosts, members, route } = map;
+  const ofHosts = hosts.map((host): Loss => {
+    const isHypervisor = host.role === 'balancer' && host.zone !== undefined;
+    const verdict = without(map, (other) => other === host || (isHypervisor && other.zone === host.zone));
+    return { sort: host.role === 'etcd' ? 'etcd member' : host.role, name: host.name, ...verdict };
+  });
+  // A host of an unknown zone may be in any, so that nobody can promise that the loss of a zone is harmless.
+  const isPlaced = unplacedHosts(map).length === 0;
+  const ofZones = zonesOf(hosts)
+    .map((name): Loss => ({ sort: 'zone', name, ...without(map, ({ zone }) => zone === name) }))
+    .filter((loss) => isPlaced || !serves(loss));
+  const ofBalancer: readonly Loss[] =
+    route.balancer === undefined ? [] : [{ sort: 'balancer', name: route.balancer, ...withoutEndpoint(map) }];
+  const most = members.slice(-1 - tolerated(members.length));
+  const ofMost: readonly Loss[] =
+    most.length < 2
+      ? []
+      : [
+          {
+            sort: 'majority',
+            name: `${most.length} etcd members at once`,
+            ...without(map, (host) => most.includes(host)),
+          },
+        ];
+  return [...ofHosts, ...ofZones, ...ofBalancer, ...ofMost].sort(
+    (a, b) => SORTS.indexOf(a.sort) - SORTS.indexOf(b.sort),
+  );
+}
+
+/** The hosts on which the API depends, and whose zone is unknown. */
+export function unplacedHosts({ hosts }: ClusterMap): readonly MappedHost[] {
+  return hosts.filter(({ role, zone }) => role !== 'worker' && zone === undefined);
+}
+
+/** Whether people and nodes can still use the API. */
+export function serves({ outcome }: Verdict): boolean {
+  return OUTCOMES.indexOf(outcome) <= OUTCOMES.indexOf('serves without a spare');
+}
+
+/** The loss of a sort that does the most harm; undefined if the cluster has nothing of that sort. */
+export function worstOf(losses: readonly Loss[], sort: Loss['sort']): Loss | undefined {
+  return losses
+    .filter((loss) => loss.sort === sort)
+    .sort((a, b) => OUTCOMES.indexOf(b.outcome) - OUTCOMES.indexOf(a.outcome))[0];
+}
+
+/** A line for each sort of loss that a change makes better or worse. */
+export function changedOutcomes(before: ClusterMap, after: ClusterMap): readonly string[] {
+  // Older locks do not know the way of a request, and would be judged as another cluster.
+  if (Object.keys(before.route).length === 0) return [];
+  const [were, are] = [lossesOf(before), lossesOf(after)];
+  return (['master', 'etcd member', 'balancer', 'zone'] as const).flatMap((sort) => {
+    const [from, to] = [worstOf(were, sort)?.outcome, worstOf(are, sort)?.outcome];
+    return from === undefined || to === undefined || from === to
+      ? []
+      : [`after the loss of one ${sort}: ${from} -> ${to}`];
+  });
+}
+
+function without(map: ClusterMap, isLost: (host: MappedHost) => boolean): Verdict {
+  if (![...map.members, ...map.masters, ...map.holders].some(isLost))
+    return { outcome: 'serves', note: 'the control plane is not affected' };
+  const left = (hosts: readonly MappedHost[]): number => hosts.filter((host) => !isLost(host)).length;
+  const [members, masters, holders] = [left(map.members), left(map.masters), left(map.holders)];
+  const spare = members - quorumOf(map.members.length);
+  const ofEtcd = `${members} of ${map.members.length} etcd members left`;
+  if (members === 0) return { outcome: 'gone', note: 'no etcd member left; if for good, only a backup helps' };
+  if (spare < 0) return { outcome: 'no quorum', note: `${ofEtcd}: kubectl fails, running Pods go on` };
+  if (masters === 0) return { outcome: 'unreachable', note: 'no API server left; etcd keeps the data' };
+  if (map.holders.length > 0 && holders === 0) return withoutEndpoint(map);
+  const last = [
+    ...(spare === 0 ? [ofEtcd] : []),
+    ...(masters === 1 ? ['1 API server left'] : []),
+    ...(holders === 1 ? ['1 host left for the address'] : []),
+  ];
+  return last.length > 0
+    ? { outcome: 'serves without a spare', note: last.join('; ') }
+    : { outcome: 'serves', note: ofEtcd };
+}
+
+function withoutEndpoint({ route }: ClusterMap): Verdict {
+  return route.nodeLocal === true
+    ? { outcome: 'serves its nodes only', note: 'people and CI have to ask a master directly' }
+    : { outcome: 'unreachable', note: 'no way to the API servers; running Pods go on' };
+}

@@ -1,0 +1,66 @@
+import { flag, list, object, optional, required, text } from '../core/shape';
+
+/** A host that can hold the virtual address of the API. */
+export interface AddressHolder {
+  /** Its host name. */
+  readonly name: string;
+  /** Its own IPv4 address. */
+  readonly address: string;
+}
+
+/** The way of a request to the API servers, and on to etcd. Each strategy describes its part. */
+export interface ApiRoute {
+  /**
+   * Host and port of the API.
+   *
+   * @default - the cluster has no endpoint of its own
+   */
+  readonly endpoint?: string;
+  /**
+   * The address that moves between hosts.
+   *
+   * @default - none
+   */
+  readonly virtualIp?: string;
+  /**
+   * The hosts that can hold it, the preferred one first.
+   *
+   * @default - none
+   */
+  readonly holders?: readonly AddressHolder[];
+  /**
+   * A load balancer that others run, in words: `cloud load balancer`.
+   *
+   * @default - none
+   */
+  readonly balancer?: string;
+  /**
+   * Whether each node reaches the API servers through a proxy on its loopback address.
+   *
+   * @default false
+   */
+  readonly nodeLocal?: boolean;
+  /**
+   * The client URLs of an external etcd.
+   *
+   * @default - etcd runs on the masters
+   */
+  readonly etcd?: readonly string[];
+  /**
+   * Whether etcd has a member beside those of the masters.
+   *
+   * @default false
+   */
+  readonly arbiter?: boolean;
+}
+
+/** The table of `ApiRoute`. */
+export const API_ROUTE = object<ApiRoute>({
+  endpoint: optional(text()),
+  virtualIp: optional(text()),
+  holders: optional(list(object<AddressHolder>({ name: required(text()), address: required(text()) }))),
+  balancer: optional(text()),
+  nodeLocal: optional(flag()),
+  etcd: optional(list(text())),
+  arbiter: optional(flag()),
+});

@@ -1,0 +1,66 @@
+import { ClusterApp } from 'kvorum';
+
+import { program as kubeadmInCloud } from '../../examples/kubeadm-yandex/main';
+import type { Loss } from '../../lib/picture/losses';
+import { kvorum } from '../cli/kvorum';
+import type { Program } from '../cluster/changed-programs';
+import { adopted, changed } from '../cluster/changed-programs';
+import { inCloud } from '../cluster/deployed-programs';
+import { byHand } from '../kubeadm/existing-clusters';
+import { freshFolder } from '../support/folders';
+import { silentStderr } from '../support/stderr';
+import { behind, inRacks, withArbiter } from './clusters';
+
+const folder = freshFolder();
+silentStderr();
+
+function graphOf(program: Program, ...options: readonly string[]): string {
+  const app = ClusterApp.forTesting();
+  program(app);
+  app.synth();
+  return kvorum('graph', '--output', app.kvorumOutdir, ...options).out;
+}
+
+const NO_SPARE = 'serves without a spare';
+
+it.each<readonly [string, Program, Readonly<Record<string, string>>]>([
+  ['one master', inRacks('a'), { 'master-0': 'gone', 'worker-0': 'serves', 'rack-b': 'serves' }],
+  ['three racks', inRacks('abc'), { 'master-0': NO_SPARE, 'rack-a': NO_SPARE, '2 etcd members at once': 'no quorum' }],
+  ['two racks', inRacks('aab'), { 'rack-a': 'no quorum', 'rack-b': NO_SPARE }],
+  ['one rack', inRacks('aaa'), { 'master-0': NO_SPARE, 'rack-a': 'gone' }],
+  [
+    'five masters',
+    inRacks('aabbc'),
+    { 'master-0': 'serves', 'rack-a': NO_SPARE, 'rack-c': 'serves', '3 etcd members at once': 'no quorum' },
+  ],
+  ['an arbiter', withArbiter, { 'master-0': NO_SPARE, 'arbiter-0': NO_SPARE }],
+  ['masters that dhctl makes', inCloud(), { 'prod-master-0': NO_SPARE, 'ru-central1-d': NO_SPARE }],
+  ['a cloud balancer', kubeadmInCloud, { 'cloud load balancer': 'serves its nodes only' }],
+  ['an external etcd', behind('lb-0', 'lb-1'), { 'master-0': 'serves', '10.0.0.41': NO_SPARE, 'lb-0': NO_SPARE }],
+  ['its only balancer on a hypervisor', behind('rack-a'), { 'rack-a': 'unreachable' }],
+  [
+    'a master as its endpoint',
+    byHand({ controlPlaneEndpoint: '10.0.0.10' }),
+    { 'cp0.example.org': 'unreachable', 'cp1.example.org': NO_SPARE },
+  ],
+])('a cluster with %s after a loss', (_, program, outcomes) => {
+  const [{ losses }] = JSON.parse(graphOf(program, '--json')) as [{ readonly losses: readonly Loss[] }];
+  expect(Object.fromEntries(losses.map(({ name, outcome }) => [name, outcome]))).toMatchObject(outcomes);
+});
+
+it('promises nothing about zones while it cannot place a host', () => {
+  expect(graphOf(behind('lb-0', 'lb-1'))).not.toContain('zone rack-');
+  expect(graphOf(byHand())).toContain('no zone is known: cp0.example.org');
+  expect(graphOf(inRacks('abc'))).not.toContain('no zone is known');
+});
+
+it('is in the plan where a change makes a difference to it', () => {
+  const lock = adopted(behind('lb-0', 'lb-1'), folder());
+  expect(changed(behind('lb-0'), lock).text).toContain(
+    `prod after the loss of one balancer: ${NO_SPARE} -> unreachable\n`,
+  );
+  expect(changed(behind('lb-0', 'lb-2'), lock)).toMatchObject({
+    code: 2,
+    text: expect.not.stringContaining('after the loss'),
+  });
+});

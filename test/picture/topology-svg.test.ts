@@ -1,0 +1,50 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { ClusterApp } from 'kvorum';
+
+import { program as deckhouseInCloud } from '../../examples/deckhouse-yandex/main';
+import { program as bareMetal } from '../../examples/kubeadm-bare-metal/main';
+import { program as kubeadmInCloud } from '../../examples/kubeadm-yandex/main';
+import { kvorum } from '../cli/kvorum';
+import type { Program } from '../cluster/changed-programs';
+import { outputOf } from '../cluster/changed-programs';
+import { silentStderr } from '../support/stderr';
+import { behind, inRacks, withArbiter } from './clusters';
+
+silentStderr();
+
+function pictureOf(program: Program): string {
+  const app = ClusterApp.forTesting();
+  program(app);
+  return app.render().find(({ path }) => path.endsWith('/topology.svg'))!.text;
+}
+
+// UPDATE_GOLDEN=1 writes them. Look at them before you commit.
+it.each<readonly [string, Program]>([
+  ['kubeadm-bare-metal', bareMetal],
+  ['kubeadm-yandex', kubeadmInCloud],
+  ['deckhouse-yandex', deckhouseInCloud],
+  ['five-masters', inRacks('aabbc')],
+  ['one-rack', inRacks('aaa')],
+  ['arbiter', withArbiter],
+  ['external-etcd', behind('lb-0', 'lb-1')],
+])('the picture %s of the manual is what its program writes', (name, program) => {
+  const path = join(__dirname, `../../docs/pictures/${name}.svg`);
+  const picture = pictureOf(program);
+  if (process.env.UPDATE_GOLDEN === '1') writeFileSync(path, picture);
+  expect(picture).toBe(readFileSync(path, 'utf8'));
+});
+
+it('keeps names as text', () => {
+  const picture = pictureOf(inRacks('<&>'));
+  expect(picture).toContain('>rack-&#60;</text>');
+  expect(picture).not.toMatch(/rack-(?:[<>]|&[^#])/);
+});
+
+it('is the same from the command as from the synth', () => {
+  const app = ClusterApp.forTesting();
+  withArbiter(app);
+  app.synth();
+  expect(kvorum('graph', '--svg', '--output', app.kvorumOutdir).out).toBe(outputOf(app, 'prod/topology.svg'));
+});
