@@ -145,6 +145,7 @@ describe('apply.sh', () => {
     it.each([
       ['when it was applied', () => undefined, 0],
       ['when the apply fails', () => put('master-1/fails'), 1],
+      ['when Terraform shows nothing', () => writeFileSync(at('master-1/changes'), ''), 1],
       ['when it cannot be shown', () => rmSync(at('master-1/changes')), 1],
       ['when the certificate is missing', () => rmSync(at('ca')), 1],
       ['when another master is not ready', () => put('down-10.0.0.2'), 1],
