@@ -148,12 +148,27 @@ function withPlainNames(code) {
 }
 const giveName = (_, own, name = own) => `exports.${name} = ${own};`;
 
+// The sources import cdktf. The package falls back to its successor, which has the same classes. Bundlers accept a missing
+// package only if it is required in a try block.
+const CDKTF_OR_CDKTN = `"use strict";
+try {
+  module.exports = require("cdktf");
+} catch (first) {
+  if (first.code !== "MODULE_NOT_FOUND") throw first;
+  try {
+    module.exports = require("cdktn");
+  } catch (second) {
+    throw second.code === "MODULE_NOT_FOUND" ? first : second;
+  }
+}
+`;
+
 // esbuild splits ES modules only: each file becomes one of CommonJS afterwards. What an ES module requires goes through a
 // function of esbuild's, which bundlers of programs do not look through.
-const codes = new Map();
+const codes = new Map([[join(output, 'cdktf.js'), CDKTF_OR_CDKTN]]);
 for (const { path, text } of [...library.outputFiles, ...command.outputFiles]) {
   const { code } = await transform(withPlainNames(text), { format: 'cjs', platform: 'node', target: 'node20' });
-  const plain = code.replace(/\b__require\(/g, 'require(');
+  const plain = code.replace(/\b__require\(/g, 'require(').replaceAll('require("cdktf")', 'require("#build/cdktf.js")');
   const placed = plain.replace(/"#build\/([^"]+)"/g, (_, file) => JSON.stringify(pathFrom(path, join(output, file))));
   codes.set(path, withOwnNames(withSwitch(placed)));
 }

@@ -24,7 +24,8 @@ export const ROLES = {
     code: 'KV2203',
     level: 'error',
     title: 'a strategy creates a Terraform stack, and cdktf is not installed',
-    explanation: 'cdktf is an optional peer dependency: only programs that create stacks need it.',
+    explanation:
+      'cdktf is an optional peer dependency: only programs that create stacks need it, or its successor cdktn.',
     fix: 'npm install cdktf',
     source: 'kvorum',
   }),

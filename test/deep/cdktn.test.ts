@@ -1,5 +1,5 @@
-/** cdktn is the successor of cdktf. Users install it under the name of cdktf, and get the same stacks. */
-import { cpSync, mkdirSync, symlinkSync } from 'node:fs';
+/** cdktn is the successor of cdktf. Users install it under either name, and get the same stacks. */
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { describeConformance, judge } from '../judges/shared';
@@ -11,12 +11,16 @@ import { textsBelow } from '../support/folders';
 jest.setTimeout(240_000);
 
 describeConformance('cdktn', { ...terraformNeeds, judges: [...terraformNeeds.judges, 'cdktn'] }, () => {
+  describe.each(['cdktf', 'cdktn'])('installed as %s', compareWithCdktf);
+});
+
+function compareWithCdktf(installedAs: string): void {
   let repo: EmptyRepo;
 
   beforeAll(() => {
     repo = new EmptyRepo(['ignore', 'ipaddr.js']);
-    for (const name of ['cdktf', 'constructs', 'cdk8s']) {
-      symlinkSync(join(judge('cdktn'), 'node_modules', name), join(repo.folder, 'node_modules', name));
+    for (const [name, as] of Object.entries({ cdktf: installedAs, constructs: 'constructs', cdk8s: 'cdk8s' })) {
+      symlinkSync(join(judge('cdktn'), 'node_modules', name), join(repo.folder, 'node_modules', as));
     }
     const command = join(checkout, 'build/cli/main.js');
     const { status, stderr } = run(process.execPath, [command, 'secrets', 'init', '.kvorum/prod'], repo.folder);
@@ -26,10 +30,11 @@ describeConformance('cdktn', { ...terraformNeeds, judges: [...terraformNeeds.jud
   afterAll(() => repo.remove());
 
   /** What an example writes, by path, with the packages that its folder can see. */
-  function output(packages: string, example: string): Readonly<Record<string, string>> {
+  function output(packages: string, example: string, name = 'cdktf'): Readonly<Record<string, string>> {
     const folder = join(packages, `run-${example}`);
     mkdirSync(folder, { recursive: true });
-    cpSync(join(checkout, 'examples', example, 'main.ts'), join(folder, 'main.ts'));
+    const program = readFileSync(join(checkout, 'examples', example, 'main.ts'), 'utf8');
+    writeFileSync(join(folder, 'main.ts'), program.replace("from 'cdktf'", `from '${name}'`));
     const typescript = join(checkout, 'scripts/run-typescript.cjs');
     const { status, stderr } = run(process.execPath, ['--require', typescript, 'main.ts'], folder, {
       HOME: repo.folder,
@@ -42,7 +47,7 @@ describeConformance('cdktn', { ...terraformNeeds, judges: [...terraformNeeds.jud
     const usual = new EmptyRepo(['ignore', 'ipaddr.js', 'cdktf', 'constructs', 'cdk8s']);
     try {
       const theirs = output(usual.folder, example);
-      const ours = output(repo.folder, example);
+      const ours = output(repo.folder, example, installedAs);
       expect(Object.keys(ours)).toEqual(Object.keys(theirs));
       const stacks = Object.keys(ours).filter((path) => path.endsWith('cdk.tf.json'));
       expect(stacks.length).toBeGreaterThan(3);
@@ -64,7 +69,7 @@ describeConformance('cdktn', { ...terraformNeeds, judges: [...terraformNeeds.jud
       usual.remove();
     }
   });
-});
+}
 
 const HASH = /^[0-9a-f]{64}$/;
 
