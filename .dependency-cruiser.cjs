@@ -23,6 +23,8 @@ const MODULES = {
   // What every infrastructure has in common that is made by Terraform.
   terraform: ['roles'],
   yandex: ['machine', 'roles', 'balancer', 'terraform'],
+  libvirt: ['systemd', 'machine', 'runbooks', 'changes', 'roles', 'balancer'],
+  'libvirt/runbooks': ['runbooks'],
   cluster: ['app', 'audit', 'etcd', 'machine', 'roles', 'runbooks', 'changes', 'picture', 'deckhouse'],
   // The runbooks of all platforms under the names of one subpath.
   operations: ['runbooks', 'changes', 'etcd/runbooks', 'etcd/version', 'kubeadm/runbooks', 'deckhouse/runbooks'],

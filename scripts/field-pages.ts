@@ -145,6 +145,9 @@ const CHANGES: Readonly<Record<FieldChange, string>> = {
   'places machines': 'moves machines to other zones',
   'changes public addresses': 'changes public addresses',
   'grows while it is off': 'only grows, while the machine is stopped',
+  'restarts machines': 'restarts machines, by a runbook',
+  'grows disks': 'only grows, by a runbook',
+  'replaces lost masters': 'replaces lost masters, by a runbook',
   'refused by Terraform': 'refused by Terraform',
   unknown: 'unknown: check before you apply it',
 };

@@ -71,6 +71,13 @@ judges=(
   "haproxy-newest  newest_debian_file  haproxy 3.3 usr/sbin/haproxy libc6 libgcc-s1 libstdc++6 libcrypt1 libjemalloc2 liblua5.4-0 libopentracing1 libopentracing-c-wrapper0t64 libpcre2-8-0 libssl3t64 libzstd1 zlib1g"
   "keepalived      path_or_debian      keepalived"
   "containerd      path_or_debian      containerd"
+  "libvirtd        path_or_debian      libvirt-daemon"
+  "virsh           path_or_debian      libvirt-clients"
+  "virt-xml-validate path_or_debian    libvirt-clients"
+  "xmllint         path_or_debian      libxml2-utils"
+  "qemu-system-x86_64 path_or_debian   qemu-system-x86"
+  "qemu-img        path_or_debian      qemu-utils"
+  "iptables        path_or_debian      iptables"
   "fish            path_or_debian      fish"
   "zsh             path_or_debian      zsh"
   "cdk8s-cli       npm_command         cdk8s 2.207.60"
@@ -89,6 +96,7 @@ on_request=(
   "kube-apiserver-1.35 kubernetes_command v1.35.12 kube-apiserver"
   "kube-scheduler-1.35 kubernetes_command v1.35.12 kube-scheduler"
   "kube-controller-manager-1.35 kubernetes_command v1.35.12 kube-controller-manager"
+  "ignition-image  disk_image          test/judges/hypervisors/build-image.sh"
   "tofu            opentofu_command    v1.12.6"
   "yandex-provider provider_command    github.com/yandex-cloud/terraform-provider-yandex v0.130.0"
 )
@@ -446,6 +454,22 @@ newest_debian_file() {
   fi
   link "$name" "programs/$name-debian/$name"
   echo "$version of Debian, or later"
+}
+
+# disk_image NAME SCRIPT: a folder with the image.qcow2 that a script of this repository builds from Debian's packages.
+disk_image() {
+  local name=$1 script=$checkout/$2 key
+  key=$(sha256sum < "$script" | cut -c1-12)
+  if [ ! -d "$cache/programs/$name-$key" ]; then
+    path_or_debian mmdebstrap mmdebstrap >&2
+    path_or_debian qemu-img qemu-utils >&2
+    mkdir out
+    "$script" out/image.qcow2 >&2
+    keep out "$name-$key"
+    echo -n 'built '
+  fi
+  link "$name" "programs/$name-$key"
+  echo "$key"
 }
 
 # npm_command NAME COMMAND VERSION: a command of the npm package NAME, in a folder of its own.

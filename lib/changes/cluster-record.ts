@@ -140,6 +140,7 @@ const CHANGES: readonly FieldChange[] = [
   ...(['new clusters only', 'new machines only', 'by hand', 'unknown'] as const),
   ...(['moves masters', 'moves nodes', 'places machines', 'changes public addresses'] as const),
   ...(['grows while it is off', 'refused by Terraform'] as const),
+  ...(['restarts machines', 'grows disks', 'replaces lost masters'] as const),
   ...(['stops', 'replaces', 'replaces when smaller'] as const),
 ];
 

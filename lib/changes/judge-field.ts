@@ -60,6 +60,14 @@ export function judgeField(before: RecordedField | undefined, after: RecordedFie
       return Number(after?.value) < Number(before?.value)
         ? { effect: 'refused by Terraform' }
         : { effect: 'by hand', note: 'stop the machine, apply, start it: one master at a time' };
+    case 'restarts machines':
+      return { effect: 'needs a runbook', runbook: 'change-machines' };
+    case 'grows disks':
+      return after === undefined || Number(after.value) < Number(before?.value)
+        ? { ...REFUSED, note: 'a disk can only grow' }
+        : { effect: 'needs a runbook', runbook: 'change-machines' };
+    case 'replaces lost masters':
+      return { effect: 'needs a runbook', runbook: 'replace-master' };
     case 'moves masters':
       return { effect: 'needs a runbook', runbook: 'rebuild-masters' };
     case 'moves nodes':

@@ -31,7 +31,8 @@ export function objectChanges(
     .filter((key) => !key.endsWith('/dhctl/config.yml') || !isSaid)
     .flatMap((key): readonly Change[] => {
       const subject = subjectOf(key);
-      const said = bySubject.get(subject) ?? [];
+      // The fields of a machine are about its hardware, and its digest is about its config.
+      const said = kindOf(key) === 'machine' ? [] : (bySubject.get(subject) ?? []);
       const [was, is] = [before.objects[key], after.objects[key]];
       const effect = OBJECT_EFFECTS[kindOf(key)] ?? 'in place';
       const parts = was === undefined || is === undefined ? [] : partsThatDiffer(before, after, key, said);

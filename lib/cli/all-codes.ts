@@ -4,6 +4,7 @@ import '../cluster';
 import '../core';
 import '../deckhouse';
 import '../kubeadm';
+import '../libvirt/codes';
 import '../machine';
 import '../operations';
 import '../etcd';

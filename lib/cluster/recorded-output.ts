@@ -121,6 +121,8 @@ export function digestsOfFiles(
 ): Readonly<Record<string, string>> {
   const left = [
     'runbooks/',
+    // Everything in it is recorded as fields, which know their effects.
+    'libvirt/',
     'BOOT.md',
     'shape.json',
     'plan.json',

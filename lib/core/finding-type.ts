@@ -67,6 +67,7 @@ export const CODE_RANGES: readonly CodeRange[] = [
   { room: 'balancer', from: 6000, to: 6499 },
   { room: 'kubeadm', from: 6500, to: 6999 },
   { room: 'yandex', from: 7000, to: 7499 },
+  { room: 'libvirt', from: 7500, to: 7599 },
   { room: 'operations', from: 8000, to: 8999 },
 ];
 

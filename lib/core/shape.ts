@@ -189,6 +189,9 @@ export interface AnyField extends Availability {
  * - `places machines`: it decides on the zones of machines. Those that move have a field of their own.
  * - `changes public addresses`
  * - `grows while it is off`: the cloud enlarges a disk only while its machine is stopped; a smaller one is refused.
+ * - `restarts machines`: a runbook shuts them down, changes and starts them, one after the other.
+ * - `grows disks`: the same for a larger disk; a smaller one, or none, is refused.
+ * - `replaces lost masters`: the machine of a master is gone, and it gets a new one.
  * - `refused by Terraform`: the change would destroy a guarded resource.
  * - `unknown`: the effect has not been examined. Examine it before you apply the change.
  */
@@ -221,6 +224,9 @@ export type FieldChange =
   | 'places machines'
   | 'changes public addresses'
   | 'grows while it is off'
+  | 'restarts machines'
+  | 'grows disks'
+  | 'replaces lost masters'
   | 'refused by Terraform'
   | 'unknown';
 

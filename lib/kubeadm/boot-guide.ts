@@ -20,6 +20,7 @@ function opening({ name, hosts, props }: ClusterPlan): readonly string[] {
     ...hosts.map((host) => `| ${host.name} | ${host.role} | \`hosts/${host.name}/${host.name}.ign\` |`),
     '',
     'The configs contain keys of the cluster. Give each host only its own config, and do not commit them.',
+    'If a first boot fails, Ignition prints the whole config: treat the console log and the journal of that boot as secrets.',
     'You do not have to log in. A host that loses power continues when it is back.',
   ];
 }

@@ -5,6 +5,7 @@ import { isSame } from '../changes/judge-field';
 import { hostsInOtherZones } from '../changes/moved-hosts';
 import { toYaml } from '../core/yaml';
 import type { ClusterDescription } from '../roles/cluster-description';
+import type { MachineChanges } from '../roles/machine-changes';
 import { plannedHosts, recordedHosts, runbookName } from '../roles/runbook-hosts';
 import type { RunbookFile } from '../runbooks/file';
 import type { RunbookHost } from '../runbooks/host';
@@ -43,12 +44,18 @@ export function existingRunbooks(plan: ExistingPlan, deployed: ClusterRecord | u
  * The runbooks that take a cluster from what it has to what the program says: first its version, because new machines bring the new one,
  * then its settings, its masters, the members of an external etcd, the hosts that move, and the workers that leave.
  */
-export function changePlans(plan: ClusterPlan, deployed: ClusterRecord): readonly (Plan | Refusal)[] {
+export function changePlans(
+  plan: ClusterPlan,
+  deployed: ClusterRecord,
+  machines?: MachineChanges,
+): readonly (Plan | Refusal)[] {
   const runbooks = runbooksOf(plan, 'boot', deployed);
   return [
     ...versionPlans(plan, deployed, runbooks),
     ...settingsPlans(plan, deployed, runbooks),
     ...hostPlans(plan, deployed, runbooks),
+    ...(machines?.hasLostMasters === true ? [runbooks.replaceMaster()] : []),
+    ...(machines?.procedures(runbooks._cluster) ?? []).map((procedure) => runbooks._plan(procedure)),
   ];
 }
 

@@ -84,7 +84,8 @@ export class Kubeadm implements IDistribution {
 
   /** The runbooks for a change of the masters, the version, or the settings of the control plane. */
   public changePlans(context: ClusterContext, input: DistributionInput): readonly (Plan | Refusal)[] {
-    return runbooksModule().changePlans(this.planOf(context, input), context.deployed!);
+    const machines = input.infrastructure?._machineChanges?.(context);
+    return runbooksModule().changePlans(this.planOf(context, input), context.deployed!, machines);
   }
 
   /** What the lock records: the version, and settings that cannot change in a running cluster. */

@@ -5,6 +5,7 @@ import type { RunbookFile } from '../runbooks/file';
 import type { ClusterContext } from './cluster-context';
 import type { ClusterDescription } from './cluster-description';
 import type { ClusterOption, ClusterOptions } from './cluster-options';
+import type { MachineChanges } from './machine-changes';
 import type { DistributionPlan, EndpointPlan, HostPlan, MachineInput, MachinePlan } from './plans';
 
 /**
@@ -50,6 +51,12 @@ export interface IInfrastructure {
    * the output is compared.
    */
   describe?(context: ClusterContext): ClusterDescription;
+  /**
+   * The changes of its machines that need a runbook. Called if the lock has the cluster.
+   *
+   * @internal
+   */
+  _machineChanges?(context: ClusterContext): MachineChanges;
 }
 
 /** The address of the API, and the load balancer behind it. */

@@ -5,7 +5,8 @@ import { flag, instance, integer, list, map, object, oneOf, optional, required, 
 import { LABEL_PATTERN } from '../core/patterns';
 import { NETWORK_FORM } from '../core/ip';
 import type { IMachinePart } from '../machine/config/machine';
-import { MachineOs } from '../machine/config/machine-os';
+import type { MachineOs } from '../machine/config/machine-os';
+import { MACHINE_OS, PART } from '../machine/config/prop-shapes';
 import type { YandexPlatform } from './facts/platforms';
 import { YANDEX_PLATFORMS } from './facts/platforms';
 import type { YandexZone } from './facts/zones';
@@ -157,10 +158,6 @@ export interface YandexCloudProps {
   readonly labels?: Readonly<Record<string, string>>;
 }
 
-const PART = instance<IMachinePart>(
-  'a part of a machine',
-  (value) => typeof value === 'object' && value !== null && typeof (value as IMachinePart).bind === 'function',
-);
 const HOST = text(LABEL_PATTERN);
 
 const MACHINES: FieldsOf<YandexMachines> = {
@@ -183,7 +180,7 @@ const isNetwork = (value: unknown): boolean =>
 /** The table of `YandexCloudProps`. */
 export const YANDEX_CLOUD = object<YandexCloudProps>({
   folderId: required(CLOUD_ID),
-  os: required(instance('a MachineOs, for example MachineOs.altContainer()', (value) => MachineOs.isMachineOs(value))),
+  os: required(MACHINE_OS),
   imageId: MACHINE_FIELDS.imageId,
   network: required(instance("{ cidr: '10.10.0.0/16' }, or YandexNetwork.fromIds({ ... })", isNetwork)),
   masters: required(object<YandexMasters>({ ...MACHINES, etcdDiskSize: optional(integer({ min: 1, unit: 'GB' })) })),

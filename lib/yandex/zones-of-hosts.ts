@@ -1,4 +1,5 @@
 import type { ClusterContext } from '../roles/cluster-context';
+import { spread } from '../topology/spread';
 import type { YandexZone } from './facts/zones';
 import { UNNAMED_ZONES, YANDEX_ZONES } from './facts/zones';
 
@@ -40,21 +41,5 @@ export function dealtZones(
   zones: readonly YandexZone[],
   deployed: ClusterContext['deployed'],
 ): ReadonlyMap<string, YandexZone> {
-  const dealt = new Map<string, YandexZone>();
-  const counts = new Map(zones.map((zone) => [zone, 0]));
-  const deal = (name: string, zone: YandexZone): void => {
-    dealt.set(name, zone);
-    counts.set(zone, counts.get(zone)! + 1);
-  };
-  for (const name of names) {
-    const kept = zones.find((zone) => zone === deployed?.hosts[name]?.zone);
-    if (kept !== undefined) deal(name, kept);
-  }
-  for (const name of names.filter((one) => !dealt.has(one))) {
-    deal(
-      name,
-      zones.reduce((fewest, zone) => (counts.get(zone)! < counts.get(fewest)! ? zone : fewest)),
-    );
-  }
-  return dealt;
+  return spread(names, zones, (name) => deployed?.hosts[name]?.zone);
 }

@@ -45,7 +45,11 @@ export class Operator {
   private readonly folder = newFolder();
   private readonly worker: string;
 
-  public constructor(private readonly cluster: KubeadmCluster) {
+  /** @param variables More variables for the scripts. */
+  public constructor(
+    private readonly cluster: KubeadmCluster,
+    private readonly variables: Readonly<Record<string, string>> = {},
+  ) {
     this.worker = cluster.hosts.find(({ role }) => role === 'worker')!.name;
     const hosts = cluster.hosts.map(({ name, address }) => `  ${address}) pid=$(cat ${this.machineOf(name)}/pid) ;;`);
     const isUp = 'readlink "/proc/$pid/ns/mnt" > /dev/null 2>&1 || { echo "no route to $1" >&2; exit 255; }';
@@ -67,7 +71,7 @@ export class Operator {
 
   /** The variables by which scripts reach the hosts of the lab. */
   public get environment(): Readonly<Record<string, string>> {
-    return { KVORUM_SSH: join(this.folder, 'ssh'), KVORUM_KUBECTL: join(this.folder, 'kubectl') };
+    return { KVORUM_SSH: join(this.folder, 'ssh'), KVORUM_KUBECTL: join(this.folder, 'kubectl'), ...this.variables };
   }
 
   /** Takes the power of a host, and its disk. */

@@ -1,5 +1,5 @@
 /** Clusters for the lab: three masters and a worker, with the runtime and the images that the lab has. */
-import type { IApiEndpoint } from 'kvorum';
+import type { IApiEndpoint, IInfrastructure } from 'kvorum';
 import { AuditPolicy } from 'kvorum/audit';
 import { BalancerPrograms, KeepalivedEndpoint, NodeLocalEndpoint } from 'kvorum/balancer';
 import { ClusterNetwork, ClusterSecrets, ContainerRuntime, KubernetesVersion } from 'kvorum/kubeadm';
@@ -45,6 +45,12 @@ export interface LabClusterOptions {
    */
   readonly masters?: 1 | 3;
   /**
+   * Where the hosts come from.
+   *
+   * @default - they exist
+   */
+  readonly infrastructure?: IInfrastructure;
+  /**
    * Addresses of masters that have moved.
    *
    * @default - none has
@@ -83,7 +89,7 @@ export function clusterWith(endpoint: () => IApiEndpoint, options: LabClusterOpt
       ...host,
       address: options.addresses?.[host.name] ?? host.address,
     }));
-    const infrastructure = hosts({ masters: places });
+    const infrastructure = options.infrastructure ?? hosts({ masters: places });
     return lab(app, distribution, { replicas: masters, infrastructure, endpoint: endpoint(), audit });
   };
 }

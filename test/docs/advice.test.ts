@@ -7,6 +7,7 @@ import * as balancer from 'kvorum/balancer';
 import * as deckhouse from 'kvorum/deckhouse';
 import * as kubeadm from 'kvorum/kubeadm';
 import * as machine from 'kvorum/machine';
+import * as libvirt from 'kvorum/libvirt';
 import * as yandex from 'kvorum/yandex';
 
 import { typeFaults } from './compile';
@@ -18,6 +19,7 @@ const MODULES: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
   'kvorum/deckhouse': deckhouse,
   'kvorum/kubeadm': kubeadm,
   'kvorum/machine': machine,
+  'kvorum/libvirt': libvirt,
   'kvorum/yandex': yandex,
 };
 

@@ -18,6 +18,7 @@ import 'kvorum/deckhouse';
 import 'kvorum/etcd';
 import 'kvorum/kubeadm';
 import 'kvorum/machine';
+import 'kvorum/libvirt';
 import 'kvorum/yandex';
 
 import { typeFaults } from './compile';

@@ -14,6 +14,7 @@ import { program as restoreProgram } from '../../examples/etcd-restore/main';
 import { program as externalEtcdProgram } from '../../examples/external-etcd/main';
 import { program as haproxyProgram } from '../../examples/haproxy-only/main';
 import { program as kubeadmProgram } from '../../examples/kubeadm-bare-metal/main';
+import { program as libvirtProgram } from '../../examples/kubeadm-libvirt/main';
 import { program as kubeadmYandexProgram } from '../../examples/kubeadm-yandex/main';
 import { program as machineConfigProgram } from '../../examples/machine-config/main';
 import { program as yandexMachinesProgram } from '../../examples/yandex-machines/main';
@@ -87,6 +88,7 @@ describe('the examples', () => {
     ['external-etcd', externalEtcdProgram],
     ['haproxy-only', haproxyProgram],
     ['kubeadm-bare-metal', kubeadmProgram],
+    ['kubeadm-libvirt', libvirtProgram],
     ['kubeadm-yandex', kubeadmYandexProgram],
     ['machine-config', machineConfigProgram],
   ])('%s writes what its golden output says', (example, program) => {

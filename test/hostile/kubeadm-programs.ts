@@ -5,6 +5,7 @@ import type { ClusterApp } from 'kvorum';
 import { BalancerPrograms, NodeLocalEndpoint } from 'kvorum/balancer';
 import { ContainerRuntime, KubernetesPrograms } from 'kvorum/kubeadm';
 import { MachineOs, TimeSync } from 'kvorum/machine';
+import { LibvirtHosts } from 'kvorum/libvirt';
 import { YandexCloud } from 'kvorum/yandex';
 
 import { ENDPOINT, kubeadm, lab } from '../kubeadm/clusters';
@@ -52,6 +53,22 @@ export const KUBEADM_PROGRAMS: readonly Program[] = [
       proxy: { url: 'http://proxy.example.org:3128', noProxy: ['lanx.example.org'] },
     }),
     (app, props) => lab(app, kubeadm({ runtime: ContainerRuntime.containerd(props) })),
+  ),
+  takenApart(
+    inApp(
+      'LibvirtHosts',
+      () => ({
+        os: MachineOs.altContainer(),
+        image: { file: 'images/k8s.qcow2', sha256: 'ab'.repeat(32) },
+        hypervisors: [{ name: 'kvmone', uri: 'qemu+ssh://root@10.150.0.3/system', uplink: 'enolink' }],
+        ...{ bridge: 'brlan', subnet: '10.150.0.0/24', gateway: '10.150.0.1', dns: ['10.150.0.2'] },
+        masters: { memory: 4096, cores: 2, addresses: ['10.150.0.161'], extraDisks: { datax: 5 } },
+        ...{ prefix: 'prefixx', pool: { name: 'poolx', path: '/srv/poolx' }, cpu: 'Skylake', retired: ['worker09'] },
+        parts: [new TimeSync({ servers: ['ntp.example.org'] })],
+      }),
+      (app: ClusterApp, props: object) =>
+        lab(app, kubeadm(), { replicas: 1, infrastructure: new LibvirtHosts(props as never) }),
+    ),
   ),
   takenApart(
     inApp(

@@ -6,6 +6,7 @@ import * as deckhouse from 'kvorum/deckhouse';
 import * as etcd from 'kvorum/etcd';
 import * as kubeadm from 'kvorum/kubeadm';
 import * as machine from 'kvorum/machine';
+import * as libvirt from 'kvorum/libvirt';
 import * as yandex from 'kvorum/yandex';
 
 import { silentStderr } from '../support/stderr';
@@ -41,6 +42,7 @@ it('there is one for every construct and every part of a machine', () => {
     ...machine,
     ...balancer,
     ...kubeadm,
+    ...libvirt,
     ...yandex,
   }).flatMap(([name, value]) => {
     const prototype = (value as { readonly prototype?: { readonly bind?: unknown } }).prototype;

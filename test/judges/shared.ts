@@ -68,6 +68,14 @@ export type Judge =
   | 'haproxy'
   | 'haproxy-newest'
   | 'keepalived'
+  | 'libvirtd'
+  | 'virsh'
+  | 'virt-xml-validate'
+  | 'xmllint'
+  | 'qemu-system-x86_64'
+  | 'qemu-img'
+  | 'iptables'
+  | 'ignition-image'
   | 'fish'
   | 'zsh'
   | 'butane'
@@ -110,6 +118,13 @@ const alsoInPath: readonly Judge[] = [
     'haproxy',
     'keepalived',
     'containerd',
+    'libvirtd',
+    'virsh',
+    'virt-xml-validate',
+    'xmllint',
+    'qemu-system-x86_64',
+    'qemu-img',
+    'iptables',
     'fish',
     'zsh',
     'terraform',

@@ -269,7 +269,7 @@ export class KubeadmRunbooks extends Runbooks {
   }
 
   /** @internal */
-  protected override _plan(procedure: Procedure | Refusal): Plan | Refusal {
+  public override _plan(procedure: Procedure | Refusal): Plan | Refusal {
     if (this._cluster.hasEtcd || isRefusal(procedure)) return super._plan(procedure);
     return super._plan({ ...procedure, steps: withoutMembers(this._cluster, procedure.steps) });
   }

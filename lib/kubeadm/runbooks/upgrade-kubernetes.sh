@@ -52,15 +52,10 @@ forget_programs() {
   rm -f /var/lib/kvorum/bin/etcd*
 }
 
-# Pods have left the host
-is_drain_for_upgrade() {
+# Ends a question with yes if the kubelet has the new version.
+unless_upgraded() {
   state=$(kube get node "$1" -o 'jsonpath={.status.nodeInfo.kubeletVersion} {.status.conditions[?(@.type=="Ready")].status}')
   if [ "${state% *}" = v@version@ ]; then echo yes && return; fi
-# @is_drained@
-}
-do_drain_for_upgrade() {
-  # Pods without a controller would not come back: they are left to you. No node stays closed for a drain that fails.
-  kube drain "$1" --ignore-daemonsets --delete-emptydir-data --timeout=300s || { kube uncordon "$1"; return 1; }
 }
 
 # The kubelet of the host is {version}
@@ -87,13 +82,4 @@ kubeadm upgrade node@flags@
 systemctl daemon-reload
 systemctl restart kubelet
 HOST
-}
-
-# The host takes Pods again
-is_uncordon() {
-  cordoned=$(kube get node "$1" -o 'jsonpath={.spec.unschedulable}')
-  if [ "$cordoned" = true ]; then echo no; else echo yes; fi
-}
-do_uncordon() {
-  kube uncordon "$1"
 }

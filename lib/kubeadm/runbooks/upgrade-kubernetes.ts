@@ -8,7 +8,7 @@ import type { Refusal } from '../../runbooks/refusal';
 import { refusal } from '../../runbooks/refusal';
 import type { Step } from '../../runbooks/step';
 import { handOverTo } from '../../runbooks/steps/leader';
-import { drain, rightKubectl } from '../../runbooks/steps/nodes';
+import { drainForRestart, rightKubectl, uncordon } from '../../runbooks/steps/nodes';
 import {
   beforeUpgrade,
   EITHER_VERSION,
@@ -136,12 +136,7 @@ function upgradeControlPlane(
 
 /** Pods leave a host before its kubelet is new. The gate before they come back stands after that. */
 function drainForUpgrade(host: RunbookHost, { version }: NewKubernetes): Step {
-  const drained = drain(host);
-  return {
-    ...drained,
-    ...BASH.step('drain_for_upgrade', { version, is_drained: drained.question }),
-    effects: [{ type: 'drain', host: host.name }],
-  };
+  return drainForRestart(host, 'drain_for_upgrade', BASH.lines('unless_upgraded', { version }));
 }
 
 function newKubelet({ name }: RunbookHost, { version, folder }: NewKubernetes): Step {
@@ -184,21 +179,5 @@ function kubeletOf({ name }: RunbookHost, version: string): Omit<Step, 'kind' | 
     look: 'kubectl get nodes',
     seconds: 300,
     back: text('install the old kubelet, and restart it'),
-  };
-}
-
-/** Pods may run on a host again. */
-function uncordon({ name }: RunbookHost): Step {
-  return {
-    ...BASH.step('uncordon'),
-    id: `uncordon-${name}`,
-    title: text('The host takes Pods again'),
-    hosts: [name],
-    expect: text('No `SchedulingDisabled` is left.'),
-    look: 'kubectl get nodes',
-    seconds: 60,
-    takes: '1 s',
-    back: text('kubectl cordon'),
-    effects: [{ type: 'uncordon', host: name }],
   };
 }

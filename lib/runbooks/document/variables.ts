@@ -18,6 +18,7 @@ export const VARIABLES: Readonly<Record<string, RunbookText>> = {
   policy: text('the new audit policy: it stands in the script'),
   dhctl_state: text('a file for the state of dhctl'),
   planned: text('the folder `hosts/$node` beside the one with this document'),
+  apply: text('the path of `libvirt/apply.sh` in the folder of the cluster'),
   found: text('a file for the objects'),
   work: text('an empty folder'),
 };

@@ -48,3 +48,17 @@ is_forget_worker() {
 do_forget_worker() {
   kube delete node "$1" --ignore-not-found --wait=false
 }
+
+do_drain_for_restart() {
+  # Pods without a controller would not come back: they are left to you. No node stays closed for a drain that fails.
+  kube drain "$1" --ignore-daemonsets --delete-emptydir-data --timeout=300s || { kube uncordon "$1"; return 1; }
+}
+
+# The host takes Pods again
+is_uncordon() {
+  cordoned=$(kube get node "$1" -o 'jsonpath={.spec.unschedulable}')
+  if [ "$cordoned" = true ]; then echo no; else echo yes; fi
+}
+do_uncordon() {
+  kube uncordon "$1"
+}

@@ -69,3 +69,35 @@ export function forgetWorker(machine: Machine): Step {
     effects: [{ type: 'forget node', host: machine.name }],
   };
 }
+
+/**
+ * Pods have left a node that is about to restart.
+ *
+ * @param unlessDone Lines that end the question with yes once the restart is over.
+ */
+export function drainForRestart(machine: Machine, kind: string, unlessDone: string): Step {
+  const step = drain(machine);
+  return {
+    ...step,
+    kind,
+    question: `${unlessDone}\n${step.question}`,
+    commands: BASH.commandsOf('do_drain_for_restart'),
+    effects: [{ type: 'drain', host: machine.name }],
+  };
+}
+
+/** Pods may run on a host again. */
+export function uncordon({ name }: Machine): Step {
+  return {
+    ...BASH.step('uncordon'),
+    id: `uncordon-${name}`,
+    title: text('The host takes Pods again'),
+    hosts: [name],
+    expect: text('No `SchedulingDisabled` is left.'),
+    look: 'kubectl get nodes',
+    seconds: 60,
+    takes: '1 s',
+    back: text('kubectl cordon'),
+    effects: [{ type: 'uncordon', host: name }],
+  };
+}

@@ -176,9 +176,9 @@ wait_for_others() {
 }
 
 # resource_changes ID: those of the plan of a stack, one a line. What has vanished outside of Terraform stands in the plan, too, above
-# them: that is gone already, and is made again.
+# them: that is gone already, and is made again. It fails if the answer is not a JSON object.
 resource_changes() {
-  in_stack "$1" show -json "$plan" | sed -n 's/.*"resource_changes":\[//p' | sed 's/{"address":"/\
+  in_stack "$1" show -json "$plan" | grep '^{.*}$' | sed -n 's/.*"resource_changes":\[//p' | sed 's/{"address":"/\
 /g'
 }
 

@@ -1,0 +1,81 @@
+import type { ClusterRecord, RecordedField } from '../changes/cluster-record';
+import { isSame, judgeField } from '../changes/judge-field';
+import type { FieldChange } from '../core/shape';
+import type { ClusterDescription } from '../roles/cluster-description';
+import type { Domain } from './domain';
+import type { Settings } from './libvirt-hosts-props';
+
+type Row = readonly [property: string, value: unknown, change: FieldChange];
+type Fields = Readonly<Record<string, RecordedField>>;
+
+/** Settings that all domains share, and that take effect when a domain is defined again and restarted. */
+export const DOMAIN_SETTINGS = ['domainType', 'machine', 'cpu', 'bridge', 'autostart'] as const;
+
+const TRACKED = {
+  libvirt: ['prefix', 'pool', 'image', 'fwCfgName', 'replacing', 'retired'],
+  machine: [
+    ...['domain', 'hypervisor', 'mac', 'memory', 'cores', ...DOMAIN_SETTINGS],
+    ...['rootDiskSize', 'etcdDiskSize', 'containerDiskSize', 'extraDisks'],
+  ],
+};
+
+/** What the lock records about the domains, and what a change of each value does. */
+export function describeDomains(
+  settings: Settings,
+  domains: readonly Domain[],
+  deployed: ClusterRecord | undefined,
+): ClusterDescription {
+  const { prefix, pool, image, fwCfgName, replacing, retired = [] } = settings;
+  const wasRetired = [deployed?.fields['libvirt retired']?.value].flat();
+  const shared = fieldsOf('libvirt', [
+    ['prefix', prefix, 'refused'],
+    ['pool', `${pool.name} in ${pool.path}`, 'refused'],
+    ['image', `sha256:${image.sha256.slice(0, 12)}`, 'new machines only'],
+    ['fwCfgName', fwCfgName, 'new machines only'],
+    ['replacing', replacing ?? 'none', replacing === undefined ? 'in place' : 'replaces nodes'],
+    ['retired', retired, retired.every((host) => wasRetired.includes(host)) ? 'in place' : 'adds or removes nodes'],
+  ]);
+  const own = domains.map((domain) => domainFields(settings, domain, deployed));
+  return { tracked: TRACKED, fields: Object.fromEntries([shared, ...own].flatMap((one) => Object.entries(one))) };
+}
+
+/** The domains with a change that waits for a runbook. */
+export function waitingFor(
+  runbook: string,
+  settings: Settings,
+  domains: readonly Domain[],
+  deployed: ClusterRecord,
+): readonly Domain[] {
+  return domains
+    .filter(({ host }) => Object.hasOwn(deployed.fields, `machine/${host} domain`))
+    .filter((domain) =>
+      Object.entries(domainFields(settings, domain, deployed)).some(([key, after]) => {
+        const before = deployed.fields[key];
+        return !isSame(before?.value, after.value) && judgeField(before, after).runbook === runbook;
+      }),
+    );
+}
+
+function domainFields(settings: Settings, domain: Domain, deployed: ClusterRecord | undefined): Fields {
+  const { name, host, role, address, hypervisor, mac, memory, cores, disks } = domain;
+  const before = deployed?.hosts[host];
+  const isLost = settings.hypervisors.some((one) => one.name === before?.zone && one.state === 'lost');
+  // Another address takes another machine. The comparison of the hosts reports that.
+  const isRebuilt = before !== undefined && before.address !== address;
+  const ifKept = (change: FieldChange): FieldChange => (isLost || isRebuilt ? 'new machines only' : change);
+  const afterLoss = role === 'master' ? 'replaces lost masters' : 'replaces nodes';
+  return fieldsOf(`machine/${host}`, [
+    ['domain', name, 'refused'],
+    ['hypervisor', hypervisor, isLost && !isRebuilt ? afterLoss : ifKept('restarts machines')],
+    // The machine finds its network by it.
+    ['mac', mac, ifKept('refused')],
+    ['memory', memory, ifKept('restarts machines')],
+    ['cores', cores, ifKept('restarts machines')],
+    ...DOMAIN_SETTINGS.map((key): Row => [key, settings[key], ifKept('restarts machines')]),
+    ...disks.map(({ property, size }): Row => [property, size ?? 'as the image', ifKept('grows disks')]),
+  ]);
+}
+
+function fieldsOf(object: string, rows: readonly Row[]): Fields {
+  return Object.fromEntries(rows.map(([property, value, change]) => [`${object} ${property}`, { value, change }]));
+}

@@ -1,0 +1,70 @@
+import { digestOf } from '../core/digest';
+import type { Disk, Domain } from './domain';
+import { SERIALS } from './domain';
+import type { Settings } from './libvirt-hosts-props';
+
+const CPU_MODES = ['host-passthrough', 'host-model', 'maximum'];
+
+/**
+ * A domain in libvirt's XML. The table of the props admits no character that XML would interpret. `apply.sh` fills in
+ * the metadata. The console has no log file, because Ignition prints the whole config there when it fails.
+ */
+export function domainXml({ name, memory, cores, mac, disks }: Domain, settings: Settings): string {
+  const { domainType, machine, cpu, fwCfgName, pool, bridge } = settings;
+  const files = `${pool.path}/${name}`;
+  return `<domain type='${domainType}'>
+  <name>${name}</name>
+  <uuid>${uuidOf(name)}</uuid>
+  <metadata/>
+  <memory unit='MiB'>${memory}</memory>
+  <vcpu>${cores}</vcpu>
+  <sysinfo type='fwcfg'>
+    <entry name='${fwCfgName}' file='${files}.ign'/>
+  </sysinfo>
+  <os>
+    <type arch='x86_64' machine='${machine}'>hvm</type>
+    <boot dev='hd'/>
+  </os>
+  <features>
+    <acpi/>
+    <apic/>
+  </features>
+  ${CPU_MODES.includes(cpu) ? `<cpu mode='${cpu}'/>` : `<cpu mode='custom'><model>${cpu}</model></cpu>`}
+  <clock offset='utc'/>
+  <devices>
+${disks.map((disk, i) => diskXml(disk, i, files)).join('\n')}
+    <interface type='bridge'>
+      <mac address='${mac}'/>
+      <source bridge='${bridge}'/>
+      <model type='virtio'/>
+    </interface>
+    <controller type='usb' model='none'/>
+    <serial type='pty'/>
+    <console type='pty'/>
+    <channel type='unix'>
+      <target type='virtio' name='org.qemu.guest_agent.0'/>
+    </channel>
+    <rng model='virtio'>
+      <backend model='random'>/dev/urandom</backend>
+    </rng>
+  </devices>
+</domain>
+`;
+}
+
+/** Disks are files, because AppArmor's helper does not follow references to volumes. */
+function diskXml({ serial }: Disk, index: number, files: string): string {
+  // Discarding would give back the space that was allocated for etcd.
+  const discard = serial === SERIALS.etcd ? 'ignore' : 'unmap';
+  return `    <disk type='file' device='disk'>
+      <driver name='qemu' type='qcow2' cache='none' discard='${discard}'/>
+      <source file='${files}-${serial}.qcow2'/>
+      <target dev='vd${String.fromCharCode('a'.charCodeAt(0) + index)}' bus='virtio'/>
+      <serial>${serial}</serial>
+    </disk>`;
+}
+
+/** libvirt redefines a domain only if its UUID is the same. Version 8 is for UUIDs that an application derives. */
+function uuidOf(name: string): string {
+  return digestOf(`kvorum ${name}`, 30).replace(/(.{8})(.{4})(.{3})(.{3})/, '$1-$2-8$3-8$4-');
+}

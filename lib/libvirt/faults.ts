@@ -1,0 +1,176 @@
+import { KeepalivedService } from '../balancer/keepalived-service';
+import type { ClusterRecord } from '../changes/cluster-record';
+import type { ShapeFault } from '../core/check-shape';
+import { CORE } from '../core/codes';
+import { fault } from '../core/fault';
+import { Cidr, Ipv4 } from '../core/ip';
+import type { MachineConfig } from '../machine/config/machine-config';
+import type { EndpointPlan } from '../roles/plans';
+import { tolerated } from '../topology/quorum';
+import { LIBVIRT } from './codes';
+import type { Domain } from './domain';
+import { deviceOf, INTERFACE } from './guest-parts';
+import { activeHypervisors, bridgeAddress } from './hypervisors';
+import type { LibvirtHostsProps } from './libvirt-hosts-props';
+
+const SMALLEST_MASTER = [
+  ['memory', 2048],
+  ['cores', 2],
+] as const;
+
+/** Faults that the props have by themselves. */
+export function* propsFaults(props: LibvirtHostsProps): Iterable<ShapeFault> {
+  for (const [key, least] of SMALLEST_MASTER) {
+    if (props.masters[key] >= least) continue;
+    const more = { given: `${props.masters[key]}`, allowed: `at least ${least}` };
+    yield fault(LIBVIRT.smallMaster, `masters.${key}`, 'kubeadm would refuse the masters', more);
+  }
+  yield* hypervisorFaults(props);
+  if (Cidr.isValid(props.subnet)) {
+    yield* addressFaults(props);
+  } else {
+    const more = { given: props.subnet, allowed: 'a network such as 10.150.0.0/24' };
+    yield fault(CORE.badCidr, 'subnet', 'the value is not the address of a network', more);
+  }
+}
+
+function* hypervisorFaults(props: LibvirtHostsProps): Iterable<ShapeFault> {
+  const { hypervisors, hosts = {}, bridge } = props;
+  const active = activeHypervisors(props);
+  if (active.length === 0) {
+    yield fault(LIBVIRT.badHypervisors, 'hypervisors', 'none of them is active', { fix: 'add a hypervisor' });
+  }
+  for (const [i, hypervisor] of hypervisors.entries()) {
+    const at = `hypervisors[${i}]`;
+    for (const key of ['name', 'uri'] as const) {
+      if (hypervisors.findIndex((other) => other[key] === hypervisor[key]) === i) continue;
+      const more = { given: hypervisor[key], fix: 'list each hypervisor once' };
+      yield fault(LIBVIRT.badHypervisors, `${at}.${key}`, `another hypervisor has the same ${key}`, more);
+    }
+    if (hypervisor.nat === true && (hypervisors.length > 1 || hypervisor.uplink !== undefined)) {
+      const more = { allowed: 'a single hypervisor without `uplink`', fix: 'remove `nat`' };
+      yield fault(LIBVIRT.badHypervisors, `${at}.nat`, 'a network behind NAT ends at its hypervisor', more);
+    }
+    if (hypervisor.uplink === bridge) {
+      const more = { given: bridge, fix: 'name the physical interface, or remove `uplink` if the bridge exists' };
+      yield fault(LIBVIRT.badHypervisors, `${at}.uplink`, 'the bridge cannot be its own uplink', more);
+    }
+  }
+  for (const [host, { hypervisor }] of Object.entries(hosts)) {
+    if (hypervisor === undefined || active.includes(hypervisor)) continue;
+    const more = { given: hypervisor, allowed: active.join(', ') };
+    yield fault(LIBVIRT.unknownName, `hosts.${host}.hypervisor`, 'no active hypervisor has this name', more);
+  }
+}
+
+/** An address on the bridge, and the property that sets it. */
+type Claim = readonly [address: string, property: string];
+
+function* addressFaults(props: LibvirtHostsProps, others: readonly Claim[] = []): Iterable<ShapeFault> {
+  const { subnet, gateway, hypervisors } = props;
+  const claims: readonly Claim[] = [
+    [gateway, 'gateway'],
+    ...hypervisors.flatMap((hypervisor, i): readonly Claim[] => {
+      const address = bridgeAddress(hypervisor, subnet);
+      // A hypervisor may be the router of its machines.
+      return address === undefined || address === gateway ? [] : [[address, `hypervisors[${i}]`]];
+    }),
+    ...(['masters', 'workers'] as const).flatMap((role) =>
+      (props[role]?.addresses ?? []).map((address, i): Claim => [address, `${role}.addresses[${i}]`]),
+    ),
+    ...others,
+  ];
+  const network = Cidr.parse(subnet);
+  const owners = new Map<string, string>();
+  for (const [given, property] of claims) {
+    const offset = Ipv4.parse(given).toNumber() - network.network.toNumber();
+    if (offset <= 0 || offset >= network.size - 1) {
+      const more = { given, allowed: `a host address of ${subnet}` };
+      yield fault(LIBVIRT.outsideSubnet, property, 'no machine on the bridge can have this address', more);
+    }
+    const owner = owners.get(given);
+    if (owner === undefined) owners.set(given, property);
+    else yield fault(LIBVIRT.addressTaken, property, `${owner} has the same address`, { given });
+  }
+}
+
+/** Faults that show once the hosts have names, and by comparison with the lock. */
+export function* domainFaults(
+  { hosts = {}, replacing, retired = [], hypervisors }: LibvirtHostsProps,
+  domains: readonly Domain[],
+  deployed: ClusterRecord | undefined,
+): Iterable<ShapeFault> {
+  const names = domains.map(({ host }) => host);
+  const named = [...Object.keys(hosts).map((host) => [host, 'hosts'] as const), [replacing, 'replacing'] as const];
+  for (const [given, property] of named) {
+    if (given === undefined || names.includes(given)) continue;
+    const more = { given, allowed: names.join(', ') };
+    yield fault(LIBVIRT.unknownName, `infrastructure.${property}`, 'the cluster does not have this host', more);
+  }
+  const recorded = deployed?.hosts ?? {};
+  for (const given of retired.filter((host) => names.includes(host) || Object.hasOwn(recorded, host))) {
+    const message = `the host is still in the ${names.includes(given) ? 'program' : 'lock'}`;
+    yield fault(LIBVIRT.notRetired, 'infrastructure.retired', message, { given });
+  }
+  const owners = new Map<string, string>();
+  for (const { host, mac } of domains) {
+    const owner = owners.get(mac);
+    owners.set(mac, host);
+    if (owner === undefined) continue;
+    const more = { given: mac, fix: 'set another `mac` for the newer of the two' };
+    yield fault(LIBVIRT.addressTaken, `infrastructure.hosts.${host}.mac`, `${owner} has the same MAC address`, more);
+  }
+  for (const [host, { zone }] of Object.entries(recorded)) {
+    if (zone === undefined || hypervisors.some(({ name }) => name === zone)) continue;
+    yield fault(LIBVIRT.forgottenHypervisor, 'infrastructure.hypervisors', `the lock has ${host} on ${zone}`);
+  }
+}
+
+/** What the loss of each hypervisor with several masters would cost. */
+export function* placementFaults({ hypervisors }: LibvirtHostsProps, domains: readonly Domain[]): Iterable<ShapeFault> {
+  const masters = domains.filter(({ role }) => role === 'master');
+  for (const { name, nat = false } of hypervisors) {
+    const here = masters.filter(({ hypervisor }) => hypervisor === name).map(({ host }) => host);
+    if (here.length < 2) continue;
+    const [left, spare] = [masters.length - here.length, tolerated(masters.length) - here.length];
+    const message = `the loss of ${name} would leave ${left} of ${masters.length} masters: ${costOfLoss(left, spare)}`;
+    // A cluster behind NAT is a trial.
+    const type = spare < 0 && !nat ? LIBVIRT.majorityOnOne : LIBVIRT.sharedHypervisor;
+    const more = { given: `${here.join(', ')} on ${name}`, allowed: 'one master on each hypervisor' };
+    yield fault(type, 'infrastructure.hypervisors', message, more);
+  }
+}
+
+function costOfLoss(left: number, spare: number): string {
+  if (left === 0) return 'only a backup could bring the cluster back';
+  if (spare < 0) return 'the API would be down until it is back, or until you run recover-quorum';
+  return spare === 0 ? 'no other could fail' : `only ${spare} more could fail`;
+}
+
+/** Faults of a virtual address on the masters. */
+export function* endpointFaults(props: LibvirtHostsProps, endpoint: EndpointPlan | undefined): Iterable<ShapeFault> {
+  const keepalived = endpoint?.parts?.flatMap(({ parts }) => parts).find((part) => part instanceof KeepalivedService);
+  if (keepalived === undefined) return;
+  const given = /^\s*interface (\S+)/m.exec(keepalived.configuration)?.[1];
+  const address = /virtual_ipaddress \{\s+([\d.]+)/.exec(keepalived.configuration)?.[1];
+  if (given !== undefined && given !== INTERFACE) {
+    const more = { given, allowed: INTERFACE };
+    yield fault(LIBVIRT.noSuchInterface, 'endpoint.interface', 'the masters have no such interface', more);
+  } else if (Ipv4.isValid(address)) {
+    yield* addressFaults(props, [[address, 'endpoint.virtualIp']]);
+  }
+}
+
+/** Disks that a machine config names by ID, and that its domain lacks. */
+export function* diskFaults({ host, role, disks }: Domain, config: MachineConfig): Iterable<ShapeFault> {
+  const { disks: tables = [], filesystems = [], luks = [], raid = [] } = config.toButane().storage ?? {};
+  const used = [...[...tables, ...filesystems, ...luks].map(({ device }) => device), ...raid.map((r) => r.devices)];
+  const present = disks.map(({ serial }) => deviceOf(serial).path);
+  for (const given of new Set(used.flat())) {
+    // Other IDs are made at boot: dm-name-*, md-name-*, coreos-boot-disk.
+    if (given === undefined || !/^\/dev\/disk\/by-id\/(?:virtio|scsi|ata|nvme|wwn|usb)-/.test(given)) continue;
+    if (present.includes(given.replace(/-part\d+$/, ''))) continue;
+    const more = { given, allowed: present.join(', ') };
+    yield fault(LIBVIRT.noSuchDisk, `infrastructure.${role}s.extraDisks`, `${host} has no such disk`, more);
+  }
+}

@@ -1,0 +1,18 @@
+import { Cidr, Ipv4 } from '../core/ip';
+import type { Hypervisor, LibvirtHostsProps } from './libvirt-hosts-props';
+
+/** The names of the hypervisors that can take hosts. */
+export function activeHypervisors({ hypervisors }: LibvirtHostsProps): readonly string[] {
+  return hypervisors.filter(({ state = 'active' }) => state === 'active').map(({ name }) => name);
+}
+
+/** The hypervisors that scripts connect to. */
+export function reachableHypervisors({ hypervisors }: LibvirtHostsProps): readonly Hypervisor[] {
+  return hypervisors.filter(({ state }) => state !== 'lost');
+}
+
+/** The address of a hypervisor on the bridge; undefined if it has none that the program knows. */
+export function bridgeAddress({ address, uri }: Hypervisor, subnet: string): string | undefined {
+  const host = /\/\/(?:[^@/]*@)?([\d.]+)[:/]/.exec(uri)?.[1];
+  return address ?? (Ipv4.isValid(host) && Cidr.parse(subnet).contains(Ipv4.parse(host)) ? host : undefined);
+}

@@ -1,0 +1,151 @@
+import { Construct } from 'constructs';
+
+import type { FindingDetails } from '../core/error';
+import { Findings } from '../core/findings';
+import { OutputFile } from '../core/output-file';
+import { checkedProps } from '../core/props';
+import type { SecretValue } from '../core/secret-value';
+import { checkMasterCount, HostFaults } from '../roles/check-hosts';
+import type { ClusterContext } from '../roles/cluster-context';
+import type { ClusterDescription } from '../roles/cluster-description';
+import type { MachineChanges } from '../roles/machine-changes';
+import type { HostPlan, MachineInput, MachinePlan, PlannedHost } from '../roles/plans';
+import type { ClusterChoice, IInfrastructure } from '../roles/roles';
+import { runbookName } from '../roles/runbook-hosts';
+import type { ClusterStep } from '../topology/cluster-step';
+import { HostAddress } from '../topology/host-address';
+import { describeDomains, waitingFor } from './describe-domains';
+import type { Domain } from './domain';
+import { planDomains } from './domain';
+import { domainXml } from './domain-xml';
+import { diskFaults, domainFaults, endpointFaults, placementFaults, propsFaults } from './faults';
+import { containerDisk, guestParts, INTERFACE } from './guest-parts';
+import type { LibvirtHostsProps, Settings } from './libvirt-hosts-props';
+import { LIBVIRT_HOSTS, withDefaults } from './libvirt-hosts-props';
+import { changeMachines } from './runbooks/change-machines';
+import { applyScript, machineTable } from './scripts/apply';
+import { hypervisorScript } from './scripts/prepare-hypervisor';
+
+/**
+ * Virtual machines on libvirt hypervisors, for distributions that write machine configs, such as `Kubeadm`.
+ *
+ * It writes the folder `libvirt/` of the cluster: the XML of a domain for each host, `prepare-hypervisor.sh`, and
+ * `apply.sh`, which creates the machines that are missing. The `zone` of a host is the name of its hypervisor.
+ */
+export class LibvirtHosts implements IInfrastructure {
+  /** The name of the network interface of every machine, for `interface` of a `KeepalivedEndpoint`. */
+  public static readonly INTERFACE: string = INTERFACE;
+
+  /** `libvirt`. */
+  public readonly name = 'libvirt';
+  private readonly props: LibvirtHostsProps;
+
+  /** @throws KV12xx for invalid props, KV7503 to KV7507 for sizes, addresses and hypervisors that cannot work. */
+  public constructor(props: LibvirtHostsProps) {
+    this.props = checkedProps('', LIBVIRT_HOSTS, props, (given) => [...propsFaults(given)]);
+  }
+
+  /** Refuses Deckhouse, which writes no machine configs. */
+  public conflicts({ distribution }: ClusterChoice): readonly FindingDetails[] {
+    if (distribution.name !== 'Deckhouse') return [];
+    const message = 'the machines boot from Ignition configs, and Deckhouse writes none';
+    const fix = 'use distribution: new Kubeadm({ ... }), or create the machines yourself and use ExistingHosts';
+    return [{ message, property: 'infrastructure', given: this.name, fix }];
+  }
+
+  /**
+   * The hosts, spread over the hypervisors.
+   *
+   * @throws KV2002 if there is not one address for each master, KV7505 for a MAC address that two hosts have, KV7507 and
+   * KV7508 for a host that cannot be configured, replaced or retired, KV7509 for a hypervisor that only the lock has.
+   */
+  public bindHosts(context: ClusterContext): HostPlan {
+    const { settings, domains } = this.planOf(context);
+    const faults = new HostFaults(context.chart);
+    checkMasterCount(context, settings.masters.addresses.length, faults);
+    for (const { type, details } of domainFaults(settings, domains, context.deployed)) faults.add(type, details);
+    faults.throwAll();
+    const hosts = domains.map((domain): PlannedHost => ({
+      name: domain.host,
+      role: domain.role,
+      address: HostAddress.fixed(domain.address),
+      zone: domain.hypervisor,
+      machine: { os: settings.os, platform: 'qemu', parts: guestParts(domain, settings) },
+    }));
+    return { hosts };
+  }
+
+  /** The domains, and the scripts that create them. */
+  public bindMachines(context: ClusterContext, { machines, endpoint, distribution }: MachineInput): MachinePlan {
+    const { chart, folder } = context;
+    const { settings, domains } = this.planOf(context);
+    const configs = new Map(machines.map(({ host, config }) => [host.name, config]));
+    for (const config of configs.values()) config.add(containerDisk(config));
+    Findings.of(chart).addCheck(() =>
+      [
+        ...placementFaults(settings, domains),
+        ...endpointFaults(settings, endpoint),
+        ...domains.flatMap((domain) => [...diskFaults(domain, configs.get(domain.host)!)]),
+      ].map((found) => ({ ...found, scope: chart })),
+    );
+
+    const scope = new Construct(chart, 'libvirt');
+    const write = (name: string, content: string | SecretValue): void => {
+      const mode = name.endsWith('.sh') ? { mode: 0o755 } : {};
+      new OutputFile(scope, name, { path: `${folder}/libvirt/${name}`, content, ...mode });
+    };
+    for (const domain of domains) write(`${domain.host}.xml`, domainXml(domain, settings));
+    write('prepare-hypervisor.sh', hypervisorScript(settings));
+    write('apply.sh', applyScript(settings, domains));
+    if (distribution.ca !== undefined) write('ca.crt', distribution.ca);
+    return { steps: steps(`files/${folder}/libvirt`) };
+  }
+
+  /** What a change of the machines, their disks and their hypervisors does. */
+  public describe(context: ClusterContext): ClusterDescription {
+    const { settings, domains } = this.planOf(context);
+    return describeDomains(settings, domains, context.deployed);
+  }
+
+  /** @internal */
+  public _machineChanges(context: ClusterContext): MachineChanges {
+    const { settings, domains } = this.planOf(context);
+    const deployed = context.deployed!;
+    const changed = waitingFor('change-machines', settings, domains, deployed);
+    const moving = changed.filter(({ host, hypervisor }) => deployed.hosts[host]?.zone !== hypervisor);
+    const machines = {
+      hosts: changed.map(({ host }) => host),
+      moves: new Map(moving.map(({ host, hypervisor }) => [host, hypervisor])),
+      table: machineTable(settings, changed),
+    };
+    return {
+      hasLostMasters: waitingFor('replace-master', settings, domains, deployed).length > 0,
+      procedures: (cluster) => (changed.length === 0 ? [] : [changeMachines(cluster, machines)]),
+    };
+  }
+
+  private planOf(context: ClusterContext): { readonly settings: Settings; readonly domains: readonly Domain[] } {
+    const settings = withDefaults(this.props, runbookName(context.folder));
+    return { settings, domains: planDomains(settings, context.deployed) };
+  }
+}
+
+function steps(folder: string): readonly ClusterStep[] {
+  const apply = { file: `${folder}/apply.sh` };
+  return [
+    {
+      id: 'prepare-hypervisors',
+      title: 'Run prepare-hypervisor.sh as root on each hypervisor',
+      where: 'workstation',
+      files: [{ file: `${folder}/prepare-hypervisor.sh` }],
+      once: true,
+    },
+    { id: 'create-machines', title: 'Create and start the missing machines', where: 'workstation', run: [apply] },
+    {
+      id: 'erase-configs',
+      title: 'Wait until the hosts have joined, and erase their Ignition configs from the hypervisors',
+      where: 'workstation',
+      run: [apply, '--erase-configs'],
+    },
+  ];
+}

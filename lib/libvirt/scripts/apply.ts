@@ -1,0 +1,49 @@
+import { bashWord } from '../../core/bash-word';
+import { withValues } from '../../runbooks/bash-file';
+import { HELP, requirements } from '../../runbooks/script/beginning';
+import { DOMAIN_SETTINGS } from '../describe-domains';
+import type { Domain } from '../domain';
+import { reachableHypervisors } from '../hypervisors';
+import type { Settings } from '../libvirt-hosts-props';
+import source from './apply.sh';
+import domainFunctions from './domains.sh';
+import imageFunctions from './image.sh';
+import volumeFunctions from './volumes.sh';
+
+/** `apply.sh`: creates the machines that are missing, and changes or destroys one when it is told to. */
+export function applyScript(settings: Settings, domains: readonly Domain[]): string {
+  const { prefix, pool, image, autostart, os, replacing = '', retired = [] } = settings;
+  const variables = {
+    prefix,
+    pool: pool.name,
+    pool_path: pool.path,
+    autostart: `${autostart}`,
+    image_file: image.file ?? '',
+    image_url: image.url ?? '',
+    image_sha256: image.sha256,
+    empty_config: JSON.stringify({ ignition: { version: os.ignitionSpec } }),
+    replacing,
+    retired: retired.join(' '),
+  };
+  return withValues(`#!/usr/bin/env bash\n${source}`, {
+    prefix,
+    beginning: `${HELP}\n${requirements(10)}`,
+    cluster: [
+      ...Object.entries(variables).map(([name, value]) => `${name}=${bashWord(value)}`),
+      ...reachableHypervisors(settings).map(({ name, uri }) => `add_hypervisor ${name} ${bashWord(uri)}`),
+      machineTable(settings, domains),
+    ].join('\n'),
+    functions: [imageFunctions, volumeFunctions, domainFunctions].join('\n').trimEnd(),
+  });
+}
+
+/** The lines of the script that say what the machines are to be. */
+export function machineTable(settings: Settings, domains: readonly Domain[]): string {
+  const rows = domains.map(({ host, role, address, mac, hypervisor, memory, cores, disks }) => {
+    const sizes = disks.map(({ serial, size = 0 }) => `${serial}:${size}`);
+    return ['add_host', host, role, address, mac, hypervisor, memory, cores, ...sizes].join(' ');
+  });
+  return [`settings=${bashWord(DOMAIN_SETTINGS.map((key) => `${key}:${settings[key]}`).join(' '))}`, ...rows].join(
+    '\n',
+  );
+}

@@ -1,0 +1,14 @@
+import { instance } from '../../core/shape';
+import type { IMachinePart } from './machine';
+import { MachineOs } from './machine-os';
+
+/** An operating system, in the props of an infrastructure. */
+export const MACHINE_OS = instance<MachineOs>('a MachineOs, for example MachineOs.altContainer()', (value) =>
+  MachineOs.isMachineOs(value),
+);
+
+/** A part of a machine, in the props of an infrastructure. */
+export const PART = instance<IMachinePart>(
+  'a part of a machine',
+  (value) => typeof value === 'object' && value !== null && typeof (value as IMachinePart).bind === 'function',
+);

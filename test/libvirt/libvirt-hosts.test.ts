@@ -1,0 +1,138 @@
+import type { MultiMasterCluster } from 'kvorum';
+import { BalancerPrograms, KeepalivedEndpoint } from 'kvorum/balancer';
+import { Deckhouse, DeckhouseRelease } from 'kvorum/deckhouse';
+import { ContainerRuntime } from 'kvorum/kubeadm';
+import { BlockDevice, DataDisk, MachineOs } from 'kvorum/machine';
+
+import { laptop, machines } from '../../examples/kubeadm-libvirt/main';
+import { ENDPOINT, kubeadm } from '../kubeadm/clusters';
+import { codeAndProperty, codesOf, refusals, sentence } from '../support/errors';
+import { findingsOf } from '../support/findings';
+import type { Props } from './clusters';
+import { clusterOf, filesOf, hypervisors, masters, placesOf, workers } from './clusters';
+
+const [node3, node4, node5] = [hypervisors(3)[0]!, hypervisors(3)[1]!, hypervisors(3)[2]!];
+const ownFindings = (cluster: MultiMasterCluster): ReturnType<typeof findingsOf> =>
+  findingsOf(cluster.node.root).filter(({ code }) => code.startsWith('KV75'));
+
+describe('hosts', () => {
+  it('are spread over the hypervisors, which are their zones', () => {
+    const cluster = clusterOf();
+    expect(placesOf(cluster)).toBe(
+      'master01@node3 master02@node4 master03@node5 worker01@node3 worker02@node4 worker03@node5',
+    );
+    expect(ownFindings(cluster)).toEqual([]);
+  });
+
+  it('make room for one that the program places', () => {
+    const cluster = clusterOf({ workers: undefined, hosts: { master03: { hypervisor: 'node3' } } });
+    expect(placesOf(cluster)).toBe('master01@node4 master02@node5 master03@node3');
+  });
+
+  it('have the same MAC address in their domain, their network and the name of their interface', () => {
+    const files = filesOf(clusterOf({ hosts: { master02: { mac: '52:54:00:AB:CD:EF' } } }, { runbooks: false }));
+    expect(files['libvirt/master02.xml']).toContain("<mac address='52:54:00:ab:cd:ef'/>");
+    expect(files['hosts/master02/master02.bu']!.match(/MACAddress=52:54:00:ab:cd:ef/g)).toHaveLength(2);
+  });
+
+  it('of Flatcar get their config under its name, and their disk where containerd needs it', () => {
+    const distribution = kubeadm({ runtime: ContainerRuntime.containerd({ version: '1.7.20' }) });
+    const cluster = clusterOf({ os: MachineOs.flatcar({ release: '3815.2.0' }) }, { distribution, runbooks: false });
+    expect(filesOf(cluster)['libvirt/worker01.xml']).toContain("name='opt/org.flatcar-linux/config'");
+    expect(cluster.machine('worker01').toButane().storage?.filesystems).toMatchObject([
+      { path: '/var/lib/containerd' },
+    ]);
+  });
+});
+
+it.each<[string, Props]>([
+  ['KV7503 masters.memory', masters({ memory: 2047 })],
+  ['KV7503 masters.cores', masters({ cores: 1 })],
+  ['KV7504 workers.addresses[0]', workers({ addresses: ['10.150.1.5'] })],
+  ['KV7504 workers.addresses[0]', workers({ addresses: ['10.150.0.255'] })],
+  ['KV7504 gateway', { gateway: '10.0.0.1' }],
+  ['KV7505 workers.addresses[0]', workers({ addresses: ['10.150.0.4'] })],
+  ['KV7505 workers.addresses[0]', workers({ addresses: ['10.150.0.161'] })],
+  [
+    'KV7505 infrastructure.hosts.worker01.mac',
+    { hosts: { master01: { mac: '52:54:00:00:00:0a' }, worker01: { mac: '52:54:00:00:00:0A' } } },
+  ],
+  ['KV7506 hypervisors[1].name', { hypervisors: [node3, { ...node4, name: 'node3' }] }],
+  ['KV7506 hypervisors[0].nat', { hypervisors: [...laptop, node3] }],
+  ['KV7506 hypervisors[0].uplink', { hypervisors: [{ ...node3, uplink: 'br0' }] }],
+  ['KV7506 hypervisors', { hypervisors: [{ ...node3, state: 'lost' }] }],
+  ['KV7507 hosts.master01.hypervisor', { hosts: { master01: { hypervisor: 'node9' } } }],
+  ['KV7507 infrastructure.hosts', { hosts: { 'master-1': {} } }],
+  ['KV7507 infrastructure.replacing', { replacing: 'master04' }],
+  ['KV7508 infrastructure.retired', { retired: ['worker01'] }],
+  ['KV2002 infrastructure.masters', masters({ addresses: ['10.150.0.161'] })],
+])('refuses with %s', (expected, changes) => {
+  expect(refusals(() => clusterOf(changes))).toEqual([expected]);
+});
+
+it.each<[string, Props]>([
+  ['subnet', { subnet: '10.150.0.7/24' }],
+  ['image.sha256', { image: { file: 'a.qcow2' } as never }],
+  ['image.url', { image: { url: 'https://user:password@example.org/a.qcow2', sha256: machines.image.sha256 } }],
+  ['pool.path', { pool: { name: 'fast', path: '/srv/a,b' } }],
+  ['hypervisors[0].uri', { hypervisors: [{ ...node3, uri: 'qemu:///session' }] }],
+  ['masters.memory', masters({ memory: 8 })],
+  ['masters.extraDisks', masters({ extraDisks: { etcd: 5 } })],
+  ['cpu', { cpu: "a'/><b" }],
+])('refuses the form of %s', (property, changes) => {
+  expect(refusals(() => clusterOf(changes))).toEqual([expect.stringContaining(` ${property}`)]);
+});
+
+it.each<[string, Props]>([
+  ['the smallest master', masters({ memory: 2048 })],
+  ['a small worker', workers({ memory: 1024, cores: 1, addresses: ['10.150.0.254'] })],
+  ['a hypervisor that is the gateway', { gateway: '10.150.0.3' }],
+  [
+    'a hypervisor in another network',
+    { hypervisors: [{ ...node3, uri: 'qemu+ssh://ops@10.140.0.161:22/system' }, node4, node5] },
+  ],
+  ['hosts to replace and to retire', { replacing: 'worker02', retired: ['worker04'] }],
+])('accepts %s', (_, changes) => {
+  expect(ownFindings(clusterOf(changes))).toEqual([]);
+});
+
+it('refuses Deckhouse', () => {
+  const distribution = new Deckhouse({ release: DeckhouseRelease.DEFAULT });
+  expect(codesOf(() => clusterOf({}, { distribution, endpoint: undefined }))).toEqual(['KV2205']);
+});
+
+it.each([
+  [3, hypervisors(2), 'KV7501', '1 of 3 masters: the API would be down'],
+  [3, hypervisors(1), 'KV7501', '0 of 3 masters: only a backup'],
+  [3, laptop, 'KV7502', '0 of 3 masters: only a backup'],
+  [5, hypervisors(4), 'KV7502', '3 of 5 masters: no other could fail'],
+  [7, hypervisors(6), 'KV7502', '5 of 7 masters: only 1 more could fail'],
+] as const)(
+  'says what the loss of a hypervisor costs that several of %i masters share',
+  (replicas, list, code, cost) => {
+    const addresses = Array.from({ length: replicas }, (_, i) => `10.150.0.${161 + i}`);
+    const found = ownFindings(clusterOf({ hypervisors: list, ...masters({ addresses }) }, { replicas }));
+    expect(found.map((one) => [one.code, sentence(one)])).toEqual([[code, expect.stringContaining(cost)]]);
+  },
+);
+
+it.each([
+  ['lan0', '10.150.0.160', []],
+  ['eth0', '10.150.0.160', ['KV7511 endpoint.interface']],
+  ['lan0', '10.150.0.4', ['KV7505 endpoint.virtualIp']],
+  ['lan0', '10.150.1.160', ['KV7504 endpoint.virtualIp']],
+])('keepalived on %s with %s: %j', (name, virtualIp, expected) => {
+  const place = { on: 'masters', interface: name, virtualIp, programs: BalancerPrograms.inImage() } as const;
+  const endpoint = new KeepalivedEndpoint({ ...ENDPOINT, ...place });
+  expect(ownFindings(clusterOf({}, { endpoint })).map(codeAndProperty)).toEqual(expected);
+});
+
+it.each([
+  ['virtio-data', []],
+  ['virtio-date', ['KV7510 infrastructure.workers.extraDisks']],
+  ['scsi-data', ['KV7510 infrastructure.workers.extraDisks']],
+])('a DataDisk on %s that is added later: %j', (id, expected) => {
+  const cluster = clusterOf(workers({ extraDisks: { data: 100 } }));
+  cluster.machine('worker02').add(new DataDisk({ device: BlockDevice.byId(id), mountPoint: '/var/mnt/data' }));
+  expect(ownFindings(cluster).map(codeAndProperty)).toEqual(expected);
+});
