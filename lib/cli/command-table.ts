@@ -62,8 +62,8 @@ export const COMMANDS = {
       infrastructure: {
         type: 'string',
         value: 'NAME',
-        choices: ['hosts', 'yandex'],
-        says: 'which machines: existing hosts, or new ones in Yandex Cloud (default hosts)',
+        choices: ['hosts', 'libvirt', 'yandex'],
+        says: 'which machines: existing hosts, or new ones on libvirt or in Yandex Cloud (default hosts)',
       },
       ci: {
         type: 'string',

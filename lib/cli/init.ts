@@ -1,7 +1,9 @@
 import { mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 
+import { bashWord } from '../core/bash-word';
 import { KvorumError } from '../core/error';
+import { printable } from '../core/printable';
 import { DeckhouseRelease } from '../deckhouse/release';
 import { KubernetesVersion } from '../kubeadm/kubernetes-version';
 import { CommandFault, UsageError } from './command-faults';
@@ -64,19 +66,29 @@ function refuseUsed(folder: string, given: string): void {
 }
 
 function choicesOf(values: Given<'init'>['values'], name: string, ask: Ask | undefined): Choices {
-  const choose = <K extends keyof typeof DEFAULTS>(option: K): (typeof OPTIONS)[K]['choices'][number] => {
-    const { says, choices } = OPTIONS[option];
+  const choose = <K extends keyof typeof DEFAULTS>(
+    option: K,
+    except?: string,
+  ): (typeof OPTIONS)[K]['choices'][number] => {
+    const { says } = OPTIONS[option];
+    const choices = OPTIONS[option].choices.filter((choice) => choice !== except);
     const answer = values[option] ?? ask?.(`${says.replace(/ \(.*/, '')}?`, DEFAULTS[option], choices);
     return (answer ?? DEFAULTS[option]) as (typeof OPTIONS)[K]['choices'][number];
   };
-  const distribution = choose('distribution');
+  const isLibvirt = values.infrastructure === 'libvirt';
+  if (isLibvirt && values.distribution === 'deckhouse') {
+    throw new UsageError(
+      'machines on libvirt boot from Ignition: use --distribution kubeadm, or --infrastructure hosts',
+    );
+  }
+  const distribution = isLibvirt ? 'kubeadm' : choose('distribution');
   const usual = NEW_PROGRAM[distribution];
   const release = values.release ?? ask?.('which release?', usual, undefined) ?? usual;
   return {
     name,
     distribution,
     release: checkedRelease(distribution, release),
-    infrastructure: choose('infrastructure'),
+    infrastructure: choose('infrastructure', distribution === 'deckhouse' ? 'libvirt' : undefined),
     masters: Number(choose('masters')),
     ci: choose('ci'),
     esm: values.esm === true,
@@ -112,12 +124,12 @@ function versions(library: Origin | undefined): Versions {
 
 function nextSteps(given: string, files: readonly string[], choices: Choices): string {
   const steps = [
-    ...(given === '.' ? [] : [[`cd ${given}`, '']]),
+    ...(given === '.' ? [] : [[`cd ${printable(bashWord(given))}`, '']]),
     ['npm install', ''],
     ['npm run preview', 'writes all files to preview/, with placeholders for secrets'],
     ['npm test', ''],
     [needs(choices), 'when cluster.ts has your names and addresses'],
     ['npx kvorum accept --adopt', 'when the cluster runs: from then on, changes are compared with it'],
   ].map(([command = '', says = '']) => `  ${says === '' ? command : `${command}   # ${says}`}\n`);
-  return `Created ${files.join(', ')} in ${given}.\n\nNext:\n${steps.join('')}`;
+  return `Created ${files.join(', ')} in ${printable(given)}.\n\nNext:\n${steps.join('')}`;
 }

@@ -2,6 +2,7 @@ import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { init } from '../../lib/cli/init';
+import { terraformPackages } from '../../lib/cli/init/project-files';
 import type { Ask } from '../../lib/cli/question';
 import { DeckhouseRelease } from '../../lib/deckhouse/release';
 import { freshFolder, textsBelow } from '../support/folders';
@@ -23,6 +24,7 @@ it('writes a program into a new folder, and says what to do next', () => {
     ...['.github/workflows/synth.yml', '.gitignore', 'README.md', 'cdk8s.yaml', 'cluster.ts'],
     ...['compile-cache.ts', 'main.test.ts', 'main.ts', 'package.json', 'tsconfig.json'],
   ]);
+  expect(out).toContain(`\n  cd '${at('Prod Cluster')}'\n`);
   expect(out).toContain('\n  npm install\n  npm run preview ');
   expect(out).toMatch(/\n {2}npx kvorum accept --adopt {3}# when the cluster runs: .*\n$/);
   const manifest = JSON.parse(readFileSync(at('Prod Cluster/package.json'), 'utf8')) as Record<string, object>;
@@ -55,6 +57,7 @@ it.each([
   [['--release', "1.76'); evil('"], `use ${RELEASES}`],
   [['--distribution', 'kubeadm', '--release', '1.36'], 'for example 1.36.3'],
   [['--distribution', 'k3s'], '--distribution is one of deckhouse, kubeadm, not "k3s"'],
+  [['--distribution', 'deckhouse', '--infrastructure', 'libvirt'], 'use --distribution kubeadm'],
   [['other'], 'only one folder can be given'],
 ])('refuses %j, and writes nothing', (options, message) => {
   expect(kvorum('init', at('new'), '--yes', ...options)).toMatchObject({
@@ -74,7 +77,7 @@ it('asks for what no option says', () => {
   expect(ask.mock.calls.map(([question]) => question)).toEqual([
     'which Kubernetes distribution?',
     'which release?',
-    'which machines: existing hosts, or new ones in Yandex Cloud?',
+    'which machines: existing hosts, or new ones on libvirt or in Yandex Cloud?',
     'how many masters?',
   ]);
   expect(readFileSync(at('new/cluster.ts'), 'utf8')).toMatch(/replicas: 5,[^]*new Kubeadm[^]*new YandexCloud/);
@@ -83,4 +86,20 @@ it('asks for what no option says', () => {
 it('asks nothing where nobody can answer', () => {
   // Neither jest nor CI is a terminal.
   expect(kvorum('init', at('new')).code).toBe(0);
+});
+
+it('chooses kubeadm for machines on libvirt, with a hypervisor for each master', () => {
+  expect(kvorum('init', at('new'), '--yes', '--infrastructure', 'libvirt', '--masters', '5').code).toBe(0);
+  const program = readFileSync(at('new/cluster.ts'), 'utf8');
+  expect(program).toMatch(/new Kubeadm[^]*new LibvirtHosts/);
+  expect(program.match(/qemu\+ssh:/g)).toHaveLength(5);
+});
+
+it.each([
+  ['20.19.0', 'archived'],
+  ['22.18.0', 'archived'],
+  ['22.19.0', 'npm:cdktn@^0.24.0'],
+  ['24.0.0', 'npm:cdktn@^0.24.0'],
+])('on Node %s, the cdktf of a new program is %s', (node, version) => {
+  expect(terraformPackages(node, { cdktf: 'archived' }).cdktf).toBe(version);
 });

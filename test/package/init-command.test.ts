@@ -105,7 +105,7 @@ it('kvorum init asks on a terminal, until the answer is one that it takes', () =
 
 it('kvorum init: every distribution on every infrastructure compiles, and is written without an error', () => {
   const names = ['deckhouse', 'kubeadm'].flatMap((distribution) =>
-    ['hosts', 'yandex'].map((infrastructure) => {
+    ['hosts', 'yandex', ...(distribution === 'kubeadm' ? ['libvirt'] : [])].map((infrastructure) => {
       const name = `${distribution}-${infrastructure}`;
       const options = ['--distribution', distribution, '--infrastructure', infrastructure, '--masters', '5'];
       expect(init(name, ...options)).toMatchObject({ status: 0 });

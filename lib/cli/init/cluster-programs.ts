@@ -96,6 +96,7 @@ etcd: { backup: {} },
 function infrastructure(choices: Choices): Part {
   const isDeckhouse = choices.distribution === 'deckhouse';
   if (choices.infrastructure === 'hosts') return isDeckhouse ? sshHosts(choices) : ignitionHosts(choices);
+  if (choices.infrastructure === 'libvirt') return libvirt(choices);
   return isDeckhouse ? dhctlYandex(choices) : yandex();
 }
 
@@ -143,6 +144,38 @@ ${machineParts()}  ],
   };
 }
 
+function libvirt({ masters }: Choices): Part {
+  const rows = numbers(masters).map(
+    (i) => `    { name: 'kvm-${i + 1}', uri: 'qemu+ssh://root@10.0.0.${2 + i}/system' },\n`,
+  );
+  const addresses = (count: number, first: number): string => quoted(numbers(count).map((i) => `10.0.0.${first + i}`));
+  return {
+    imports: { 'kvorum/libvirt': ['LibvirtHosts'], 'kvorum/machine': ['LoginUser', 'MachineOs', 'TimeSync'] },
+    code: `infrastructure: new LibvirtHosts({
+  os: MachineOs.altContainer(),
+  // Put in what sha256sum prints for your image.
+  image: { file: 'images/k8s.qcow2', sha256: '${'0'.repeat(64)}' },
+  // To try it on this machine: [{ name: 'laptop', uri: 'qemu:///system', nat: true }]
+  hypervisors: [
+${rows.join('')}  ],
+  bridge: 'br0',
+  subnet: '10.0.0.0/24',
+  gateway: '10.0.0.1',
+  dns: ['10.0.0.1'],
+  // Memory is in MiB.
+  masters: {
+    memory: 4096,
+    cores: 2,
+    addresses: [${addresses(masters, 11)}],
+  },
+  workers: { memory: 6144, cores: 2, addresses: [${addresses(3, 21)}] },
+  parts: [
+${machineParts()}  ],
+}),
+`,
+  };
+}
+
 function machineParts(): string {
   return `    new LoginUser({ name: 'ops', admin: true, sshAuthorizedKeys: [sshPublicKey] }),
     new TimeSync({ servers: ['ntp.example.com'] }),
@@ -160,7 +193,7 @@ function dhctlYandex({ release }: Choices): Part {
   sshPublicKey: '${PUBLIC_KEY}',
   layout: 'Standard',
   nodeNetworkCIDR: '10.0.0.0/22',
-  zones: [${zoneNames(newZones(DeckhouseRelease.of(release)))}],
+  zones: [${quoted(newZones(DeckhouseRelease.of(release)))}],
   masters: {
     instanceClass: {
       cores: 4,
@@ -201,7 +234,7 @@ const state = {
   os: MachineOs.altContainer(),
   imageId: 'fd80example0image000',
   network: { cidr: '10.0.0.0/16' },
-  zones: [${zoneNames(NEW_ZONES)}],
+  zones: [${quoted(NEW_ZONES)}],
   masters: { cores: 4, memory: 8 },
   workers: { count: 3, cores: 4, memory: 16 },
   // The networks that can reach the API.
@@ -233,8 +266,8 @@ function endpoint({ distribution: name }: Choices): Part {
   };
 }
 
-function zoneNames(zones: readonly string[]): string {
-  return zones.map((zone) => `'${zone}'`).join(', ');
+function quoted(words: readonly string[]): string {
+  return words.map((word) => `'${word}'`).join(', ');
 }
 
 function numbers(count: number): readonly number[] {

@@ -1,3 +1,4 @@
+import { sorted } from '../../changes/lock-text';
 import type { Choices } from './choices';
 import { clusterProgram, importLine } from './cluster-programs';
 import { pipeline } from './pipelines';
@@ -90,6 +91,7 @@ const GITIGNORE = `/node_modules/
 /dist/
 /kvorum.out/
 /cdktf.out/
+/images/
 /out/
 /preview/
 /secrets/
@@ -102,7 +104,10 @@ const GITIGNORE = `/node_modules/
 function packageJson({ name, distribution, infrastructure, esm }: Choices, versions: Versions): string {
   const pick = (...names: readonly string[]): Versions =>
     Object.fromEntries([...names].sort().map((key) => [key, versions[key] ?? '*']));
-  const stacks = distribution === 'kubeadm' && infrastructure === 'yandex' ? ['cdktf'] : [];
+  const stacks =
+    distribution === 'kubeadm' && infrastructure === 'yandex'
+      ? terraformPackages(process.versions.node, pick('cdktf'))
+      : {};
   const jest = esm ? 'node --experimental-vm-modules node_modules/jest/bin/jest.js' : 'jest';
   const content = {
     name,
@@ -113,12 +118,21 @@ function packageJson({ name, distribution, infrastructure, esm }: Choices, versi
       synth: 'tsc && node --enable-source-maps main.js',
       test: `tsc && ${jest}`,
     },
-    dependencies: pick('cdk8s', 'constructs', 'kvorum', ...stacks),
+    dependencies: sorted({ ...pick('cdk8s', 'constructs', 'kvorum'), ...stacks }),
     devDependencies: pick('@types/jest', '@types/node', 'jest', 'typescript'),
     // The compiled tests, and not those of a base that CI has checked out beside them.
     jest: { testMatch: ['<rootDir>/*.test.js'], transform: {}, modulePathIgnorePatterns: ['<rootDir>/.base/'] },
   };
   return `${JSON.stringify(content, undefined, 2)}\n`;
+}
+
+/**
+ * The packages for Terraform stacks: cdktn if its command runs on this Node, otherwise the archived cdktf. cdktn is
+ * installed under the old name, which the types of the library import. It does not accept constructs 10.8.
+ */
+export function terraformPackages(node: string, cdktf: Versions): Versions {
+  const [major = 0, minor = 0] = node.split('.').map(Number);
+  return major > 22 || (major === 22 && minor >= 19) ? { cdktf: 'npm:cdktn@^0.24.0', constructs: '~10.7.2' } : cdktf;
 }
 
 /** The commands before the first synth that is not a preview. */
@@ -136,6 +150,7 @@ const ACCEPTED_BY: Readonly<Record<Choices['ci'], string>> = {
 };
 
 function readme(choices: Choices): string {
+  const page = choices.infrastructure === 'libvirt' ? 'libvirt-hosts' : 'multi-master-cluster';
   return `# ${choices.name}
 
 This program generates the files from which the cluster is built.
@@ -156,7 +171,7 @@ This program generates the files from which the cluster is built.
 | \`dist/\` | manifests, for kubectl or GitOps; \`*-secrets.k8s.yaml\` contain secrets |
 | \`kvorum.out/\` | files of installers and machines, and \`report.json\` with the list of files and the warnings |
 
-How the cluster is installed from these files: "Steps" in \`node_modules/kvorum/docs/constructs/multi-master-cluster.md\`.
+How the cluster is installed from these files: "Steps" in \`node_modules/kvorum/docs/constructs/${page}.md\`.
 
 ## Once the cluster runs
 
