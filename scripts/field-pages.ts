@@ -135,6 +135,7 @@ const CHANGES: Readonly<Record<FieldChange, string>> = {
   'taints nodes': '`NoExecute` evicts Pods at once',
   'restarts kubelet': 'restarts kubelet',
   'restarts the control plane': 'restarts the control plane',
+  'rotates the encryption key': 'needs a runbook',
   'changes the members of etcd': 'needs a runbook',
   'is set when the cluster is made': 'not applied automatically',
   'new clusters only': 'only read when a cluster is created',

@@ -78,6 +78,7 @@ judges=(
   "qemu-system-x86_64 path_or_debian   qemu-system-x86"
   "qemu-img        path_or_debian      qemu-utils"
   "iptables        path_or_debian      iptables"
+  "skopeo          path_or_debian      skopeo"
   "fish            path_or_debian      fish"
   "zsh             path_or_debian      zsh"
   "cdk8s-cli       npm_command         cdk8s 2.207.60"

@@ -44,6 +44,8 @@ export function program(app: ClusterApp): MultiMasterCluster {
       zones: ['ru-central1-a', 'ru-central1-d', 'ru-central1-e'],
       masters: { cores: 4, memory: 8 },
       workers: { count: 3, cores: 4, memory: 16 },
+      // A new cloud has 200 GB of SSD: have that raised in the console first.
+      quotas: { ssd: 400 },
       apiClients: ['0.0.0.0/0'],
       publicApi: true,
       parts: [

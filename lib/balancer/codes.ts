@@ -146,6 +146,16 @@ export const HAPROXY = {
     fix: 'rename the backend, also in default_backend and monitor-fail',
     source: 'haproxy -c of 3.4; its changelog, 3.1-dev8',
   }),
+  plainCheck: defineFinding('balancer', {
+    code: 'KV6030',
+    level: 'warning',
+    title: 'health checks ask an API server without TLS',
+    explanation:
+      'An API server speaks only TLS, and answers a plain request with 400. Every server is then marked as down, ' +
+      'and nobody reaches the API.',
+    fix: "set ssl: true in each request of httpchk, and 'ca-file' for the servers",
+    source: 'measured with haproxy 2.6 and kube-apiserver 1.34',
+  }),
 } as const;
 
 /** Codes of keepalived's configuration. */

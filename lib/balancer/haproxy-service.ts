@@ -2,6 +2,7 @@ import { checkedProps } from '../core/props';
 import { instance, list, object, optional, required, text } from '../core/shape';
 import { LABEL_PATTERN, UNIT_NAME_PATTERN } from '../core/patterns';
 import type { IMachine, IMachinePart } from '../machine/config/machine';
+import { claimListener } from '../machine/config/virtual-addresses';
 import { Haproxy } from './haproxy/haproxy';
 import { addProgramUnit, imageFaults } from './program-unit';
 import type { BalancerPrograms } from './programs';
@@ -67,6 +68,7 @@ export class HaproxyService implements IMachinePart {
   public bind(machine: IMachine): void {
     const { haproxy, programs, before = ['kubelet.service'] } = this.props;
     machine.addFile({ path: HAPROXY_FILE, overwrite: true, contents: this.configuration, mode: 0o644 });
+    for (const bind of haproxy._binds()) claimListener(machine, bind.slice(0, bind.lastIndexOf(':')));
     const advice = this.isQuiet ? [] : haproxy._advice();
     for (const { type, details } of advice) machine.addFinding(type, details);
     addProgramUnit(machine, programs, {

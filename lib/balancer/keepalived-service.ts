@@ -2,6 +2,7 @@ import { checkedProps } from '../core/props';
 import { instance, object, optional, required, text } from '../core/shape';
 import { LABEL_PATTERN } from '../core/patterns';
 import type { IMachine, IMachinePart } from '../machine/config/machine';
+import { claimVirtualAddress } from '../machine/config/virtual-addresses';
 import { SystemdDropIn } from '../systemd/unit';
 import { Keepalived } from './keepalived/keepalived';
 import { addProgramUnit, imageFaults } from './program-unit';
@@ -66,6 +67,7 @@ export class KeepalivedService implements IMachinePart {
   public bind(machine: IMachine): void {
     const { keepalived, programs } = this.props;
     machine.addFile({ path: KEEPALIVED_FILE, overwrite: true, contents: this.configuration, mode: 0o644 });
+    for (const address of keepalived._addresses) claimVirtualAddress(machine, address);
     const seconds = programs.images === undefined ? CHECKED_AFTER : CHECKED_AFTER_IN_CONTAINER;
     machine.addDropIn(new SystemdDropIn({ of: 'haproxy.service', name: '20-checked', ...afterFirstChecks(seconds) }));
     addProgramUnit(machine, programs, {

@@ -135,6 +135,7 @@ const CHANGES: readonly FieldChange[] = [
   ...(['adds or removes nodes', 'replaces nodes', 'replaces masters'] as const),
   ...(['disrupts nodes', 'restarts kubelet', 'restarts the control plane'] as const),
   'changes the members of etcd',
+  'rotates the encryption key',
   'is set when the cluster is made',
   ...(['upgrades Deckhouse on LTS', 'scales masters', 'taints nodes'] as const),
   ...(['new clusters only', 'new machines only', 'by hand', 'unknown'] as const),

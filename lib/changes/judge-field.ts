@@ -34,6 +34,8 @@ export function judgeField(before: RecordedField | undefined, after: RecordedFie
       return judgeUpgrade('upgrade-deckhouse', before?.value, after?.value, 10);
     case 'changes the members of etcd':
       return { effect: 'needs a runbook', runbook: 'change-etcd-servers' };
+    case 'rotates the encryption key':
+      return { effect: 'needs a runbook', runbook: 'rotate-encryption-key' };
     case 'is set when the cluster is made':
       return { effect: 'needs a runbook', runbook: 'reconfigure-control-plane' };
     case 'taints nodes':

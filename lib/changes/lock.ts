@@ -1,9 +1,13 @@
 import { readFileSync } from 'node:fs';
 
 import { ANY_TARGET, checkShape } from '../core/check-shape';
+import type { ShapeFault } from '../core/check-shape';
 import type { FindingDetails } from '../core/error';
 import { joinErrors, KvorumError, raise } from '../core/error';
+import { fault } from '../core/fault';
 import type { FindingType } from '../core/finding-type';
+import { propertyPath } from '../core/format';
+import { withoutByteOrderMark } from '../core/saved-text';
 import { integer, map, object, required } from '../core/shape';
 import { isPlain } from '../core/type-guards';
 import { NotJson } from '../yaml/json-tokens';
@@ -43,6 +47,7 @@ export class Lock {
    */
   public static parse(text: string, file = 'kvorum.lock.json'): Lock {
     const refuse = (type: FindingType, details: FindingDetails): never => raise(new KvorumError(type, file, details));
+    text = withoutByteOrderMark(text);
     const conflict = text.split('\n').findIndex((line) => /^(?:<{7}|={7}|>{7})/.test(line));
     if (conflict >= 0) {
       const fix = `take the lock of the branch that is deployed, and run \`kvorum plan\``;
@@ -55,7 +60,7 @@ export class Lock {
     }
     // The first version is as it was, and what is not in its table was written by hand.
     const { value, later } = version === 1 ? { value: json, later: [] } : knownPart(FILE, json);
-    const faults = checkShape(FILE, value, '', ANY_TARGET);
+    const faults = [...checkShape(FILE, value, '', ANY_TARGET), ...nullFaults(value)];
     const lines = faults.length > 0 ? linesOfJson(text) : undefined;
     const errors = faults.map(({ details }) => {
       const line = lineAt(lines!, details.property ?? '');
@@ -173,9 +178,25 @@ function mastersIn(hosts: ClusterRecord['hosts']): string {
     .join(', ');
 }
 
+/** Tables take null for a value that is left out, but every name in a lock has a record. */
+function nullFaults(file: unknown): readonly ShapeFault[] {
+  const entries = (value: unknown): readonly [string, unknown][] => (isPlain(value) ? Object.entries(value) : []);
+  const nullsIn = (value: unknown, at: string): readonly ShapeFault[] =>
+    entries(value)
+      .filter(([, record]) => record === null)
+      .map(([name]) => fault(CHANGES.badLock, propertyPath(at, name), 'the value is null', { allowed: 'an object' }));
+  const clusters = isPlain(file) ? file.clusters : undefined;
+  const inner = entries(clusters).flatMap(([name, record]) =>
+    entries(record).flatMap(([key, value]) => nullsIn(value, propertyPath(propertyPath('clusters', name), key))),
+  );
+  return [...nullsIn(clusters, 'clusters'), ...inner];
+}
+
 function jsonOf(text: string, refuse: (type: FindingType, details: FindingDetails) => never): unknown {
   try {
-    linesOfJson(text);
+    linesOfJson(text, (property, line) =>
+      refuse(CHANGES.badLock, { message: `line ${line}: the key is there twice`, property }),
+    );
     return JSON.parse(text) as unknown;
   } catch (e) {
     if (!(e instanceof NotJson)) throw e;

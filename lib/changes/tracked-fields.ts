@@ -46,6 +46,9 @@ const OF_VERSION_1: TrackedFields = {
   release: ['*'],
 };
 
+/** Props that have been compared for as long as programs can have them. If an older record lacks one, so does its cluster. */
+const ALWAYS_TRACKED: TrackedFields = { kubeadm: ['auditLog', 'certSANs', 'encryptionKeyNumber', 'folders'] };
+
 /** The stacks of Terraform among the digests of a record. */
 export const STACK = 'stack';
 /** Their resources. */
@@ -69,7 +72,7 @@ export function isTracked(
   if (rows === undefined) return undefined;
   const steps = stepsOf(property);
   let [longest, isIn] = [-1, false];
-  for (const row of rows) {
+  for (const row of [...rows, ...(ALWAYS_TRACKED[object] ?? [])]) {
     const isOut = row.startsWith('!');
     const wanted = row === '*' ? [] : stepsOf(isOut ? row.slice(1) : row);
     if (wanted.length <= longest || !wanted.every((step, i) => (step === '*' ? i < steps.length : step === steps[i])))

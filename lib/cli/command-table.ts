@@ -259,6 +259,11 @@ export const COMMANDS = {
         choices: KEY_ALGORITHMS,
         says: `the key algorithm (default ${KEY_ALGORITHMS[0]})`,
       },
+      'encryption-key': {
+        type: 'string',
+        value: 'NUMBER',
+        says: 'also create this key for Secrets, to rotate to it: 2, then 3',
+      },
     },
   },
   'secrets check': {

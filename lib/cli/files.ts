@@ -1,4 +1,16 @@
-import { accessSync, chmodSync, constants, realpathSync, renameSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  accessSync,
+  chmodSync,
+  closeSync,
+  constants,
+  lstatSync,
+  openSync,
+  realpathSync,
+  renameSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 
 import { KvorumError } from '../core/error';
 import { systemFault } from '../machine/butane/local-files';
@@ -21,16 +33,30 @@ export function readInput(file: string | undefined): Buffer {
   }
 }
 
+/** Creates a file that must not exist. If it cannot be written completely, as on a full disk, nothing is left of it. */
+export function createFile(file: string, text: string, mode: number): void {
+  const opened = openSync(file, 'wx', mode);
+  try {
+    writeFileSync(opened, text);
+  } catch (e) {
+    rmSync(file, { force: true });
+    throw e;
+  } finally {
+    closeSync(opened);
+  }
+}
+
 /** Writes a file. An existing one is replaced once the new one is written completely, and keeps its mode. */
 export function writeOutput(file: string, text: string): void {
   try {
     const known = statSync(file, { throwIfNoEntry: false });
+    if (lstatSync(file, { throwIfNoEntry: false }) === undefined) return createFile(file, text, 0o644);
     if (!known?.isFile()) return writeFileSync(file, text, { mode: 0o644 });
     accessSync(file, constants.W_OK);
     const real = realpathSync(file);
     const beside = `${real}.${process.pid}.new`;
     try {
-      writeFileSync(beside, text, { flag: 'wx', mode: known.mode & 0o777 });
+      createFile(beside, text, known.mode & 0o777);
     } catch (e) {
       // The file may be writable in a folder that is not.
       if (!['EACCES', 'EPERM', 'EROFS'].includes((e as NodeJS.ErrnoException).code ?? '')) throw e;

@@ -1,3 +1,5 @@
+import { isUtf8 } from 'node:buffer';
+
 import type { CheckedInput } from '../machine/ignition/checked-input';
 import { checkInput, mergeInputs, verdictOn } from '../machine/ignition/checked-input';
 import { onlyWord, UsageError } from './command-faults';
@@ -41,7 +43,11 @@ export function merge({ words: files, values }: Given<'ignition merge'>, out: Te
   if (files.length < 2) throw new UsageError('a parent and a child are needed');
   if (files.filter((file) => file === '-').length > 1) throw new UsageError('the standard input can be read only once');
   const { output, pretty = false, 'raw-errors': isRaw = false } = values;
-  const inputs = files.map(read).map(checkInput);
+  const inputs = files.map((file) => {
+    const bytes = read(file);
+    if (!isUtf8(bytes)) err.write(`warning: ${nameOf(file)} is not UTF-8: its other characters become U+FFFD\n`);
+    return checkInput(bytes);
+  });
   // Every report is printed, not only the first.
   if (inputs.filter((input, i) => !isValid(input, files[i]!, isRaw, err)).length > 0) return EXIT.failure;
   let merged = inputs[0]!;

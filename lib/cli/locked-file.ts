@@ -1,9 +1,9 @@
-import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { readFileSync, rmSync } from 'node:fs';
 
 import { isRunning } from '../app/is-running';
 import { Lock } from '../changes/lock';
 import { CommandFault } from './command-faults';
-import { writeOutput } from './files';
+import { createFile, writeOutput } from './files';
 
 /**
  * Changes the file of a lock, while no other `kvorum accept` does.
@@ -36,11 +36,12 @@ function keepLaterFields(lock: Lock | undefined): void {
 /** Runs an action while no other `kvorum accept` changes the same lock. */
 function alone<T>(lock: string, action: () => T): T {
   const mark = `${lock}.accepting`;
-  const take = (): void => writeFileSync(mark, `${process.pid}`, { flag: 'wx' });
+  const take = (): void => createFile(mark, `${process.pid}`, 0o644);
   try {
     take();
   } catch (e) {
-    if ((e as NodeJS.ErrnoException).code !== 'EEXIST') throw e;
+    if ((e as NodeJS.ErrnoException).code !== 'EEXIST')
+      throw new CommandFault(`${lock} cannot be changed: ${(e as Error).message}`);
     const owner = Number(readFileSync(mark, 'utf8'));
     if (isRunning(owner)) throw new CommandFault(`another \`kvorum accept\` is at work, process ${owner}`);
     rmSync(mark, { force: true });

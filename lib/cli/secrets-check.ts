@@ -1,10 +1,12 @@
-import { readFileSync, statSync } from 'node:fs';
+import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { tidyPem } from '../core/saved-text';
 import { AUTHORITIES, BOOTSTRAP_TOKEN, ENCRYPTION_KEY, SERVICE_ACCOUNT } from '../kubeadm/secrets/files';
 import {
   authorityForm,
   certificateOf,
+  chainForm,
   encryptionKeyForm,
   keyOfCertificateForm,
   keyOfPublicKeyForm,
@@ -23,6 +25,8 @@ export interface SecretFileReport {
   readonly says: string;
   /** The fault in it. */
   readonly faults: readonly string[];
+  /** What only some clusters cannot work with. */
+  readonly warning?: string;
 }
 
 /** Looks at every file of a folder of secrets. */
@@ -47,8 +51,13 @@ export function checkSecrets(folder: string): readonly SecretFileReport[] {
     const twin = ownerOf(owners, text, certificate);
     const shared = twin === undefined ? [] : [`it has the key of ${twin}: who is trusted by one would be by the other`];
     const first = report(certificate, authorityForm, says);
+    const chain = certificate === AUTHORITIES.kubernetesCa.certificate ? chainForm(text) : undefined;
     return [
-      { ...first, faults: [...first.faults, ...faults, ...shared] },
+      {
+        ...first,
+        ...(chain !== undefined && { warning: `expected ${chain}` }),
+        faults: [...first.faults, ...faults, ...shared],
+      },
       report(key, (value) => keyOfCertificateForm(value, text), `the key of ${certificate}`),
     ];
   });
@@ -58,8 +67,22 @@ export function checkSecrets(folder: string): readonly SecretFileReport[] {
     report(publicKey, publicKeyForm, 'verifies tokens of service accounts'),
     report(privateKey, (value) => keyOfPublicKeyForm(value, read(publicKey) ?? ''), `the key of ${publicKey}`),
     report(BOOTSTRAP_TOKEN, (value) => tokenForm(value.trim()), 'lets machines join'),
-    report(ENCRYPTION_KEY, (value) => encryptionKeyForm(value.trim()), 'encrypts Secrets in etcd'),
+    ...[ENCRYPTION_KEY, ...laterKeys(folder)].map((file) =>
+      report(file, (value) => encryptionKeyForm(value.trim()), 'encrypts Secrets in etcd'),
+    ),
   ];
+}
+
+/** The keys that rotations have added. */
+function laterKeys(folder: string): readonly string[] {
+  try {
+    return readdirSync(folder)
+      .filter((name) => /^encryption-key-\d+$/.test(name))
+      .sort();
+  } catch {
+    // Each file of a folder that cannot be read has its own fault.
+    return [];
+  }
 }
 
 /** The subject and the life of a certificate. */
@@ -93,7 +116,7 @@ function modeFaults(path: string): readonly string[] {
 
 function textOf(path: string): string | undefined {
   try {
-    return statSync(path).isFile() ? readFileSync(path, 'utf8') : undefined;
+    return statSync(path).isFile() ? tidyPem(readFileSync(path, 'utf8')) : undefined;
   } catch {
     return undefined;
   }

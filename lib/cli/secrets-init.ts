@@ -6,7 +6,13 @@ import { dirname, join } from 'node:path';
 
 import { OutputLock } from '../app/output-lock';
 import { RUN_PREFIX } from '../app/run-name';
-import { AUTHORITIES, BOOTSTRAP_TOKEN, ENCRYPTION_KEY, SERVICE_ACCOUNT } from '../kubeadm/secrets/files';
+import {
+  AUTHORITIES,
+  BOOTSTRAP_TOKEN,
+  ENCRYPTION_KEY,
+  encryptionKeyFile,
+  SERVICE_ACCOUNT,
+} from '../kubeadm/secrets/files';
 import { CommandFault } from './command-faults';
 import type { KEY_ALGORITHMS } from './command-table';
 import { selfSignedAuthority } from './self-signed';
@@ -48,12 +54,16 @@ interface Step {
  * Each file gets its name once it is complete, and a key before what is made of it. So a run that is cut leaves nothing
  * that the next one could not go on with.
  *
+ * @param keyNumber The number of a key for Secrets to make beside the first one.
  * @returns The files that were made.
  * @throws InitFault before anything is written. Errors of the file system.
  */
-export function initSecrets(folder: string, algorithm: KeyAlgorithm): readonly string[] {
-  mkdirSync(folder, { recursive: true, mode: OWNER_ONLY });
-  const steps = stepsFor(KEY_MAKERS[algorithm]);
+export function initSecrets(folder: string, algorithm: KeyAlgorithm, keyNumber = 1): readonly string[] {
+  makeFolder(folder);
+  const steps = [
+    ...stepsFor(KEY_MAKERS[algorithm]),
+    ...(keyNumber === 1 ? [] : [{ file: encryptionKeyFile(keyNumber), make: newEncryptionKey }]),
+  ];
   refuseForeign(folder, steps);
   chmodSync(folder, OWNER_ONLY);
   const lock = OutputLock.take([folder]);
@@ -73,6 +83,17 @@ export function initSecrets(folder: string, algorithm: KeyAlgorithm): readonly s
   }
 }
 
+/** A recursive mkdir of Node reports a read-only disk as a missing file. */
+function makeFolder(folder: string): void {
+  if (existsSync(folder)) return;
+  makeFolder(dirname(folder));
+  try {
+    mkdirSync(folder, { mode: OWNER_ONLY });
+  } catch (e) {
+    if ((e as NodeJS.ErrnoException).code !== 'EEXIST') throw e;
+  }
+}
+
 function stepsFor(newKey: () => KeyObject): readonly Step[] {
   const key = (): string => {
     const made = newKey();
@@ -82,7 +103,7 @@ function stepsFor(newKey: () => KeyObject): readonly Step[] {
   return [
     // Before the keys of service accounts: a run that was cut has made it, or none of them.
     {
-      ...{ file: ENCRYPTION_KEY, make: () => `${randomBytes(32).toString('base64')}\n` },
+      ...{ file: ENCRYPTION_KEY, make: newEncryptionKey },
       ...{ owner: publicKey, lost: lostEncryptionKey },
     },
     ...Object.values(AUTHORITIES).flatMap(({ commonName, certificate, key: file }): Step[] => [
@@ -96,6 +117,10 @@ function stepsFor(newKey: () => KeyObject): readonly Step[] {
     },
     { file: BOOTSTRAP_TOKEN, make: () => `${letters(6)}.${letters(16)}\n` },
   ];
+}
+
+function newEncryptionKey(): string {
+  return `${randomBytes(32).toString('base64')}\n`;
 }
 
 function letters(count: number): string {

@@ -3,7 +3,7 @@ import { join, relative, sep } from 'node:path';
 
 import { GitWorktree } from '../app/git-worktree';
 import { BOOTSTRAP_TOKEN, newerFormat } from '../kubeadm/secrets/files';
-import { CommandFault, onlyWord } from './command-faults';
+import { CommandFault, onlyWord, UsageError } from './command-faults';
 import { KEY_ALGORITHMS } from './command-table';
 import { EXIT } from './exit-codes';
 import type { Given } from './parse';
@@ -15,7 +15,9 @@ import type { TextSink } from './text-sink';
 /** Makes the secrets that are missing. It never prints one. */
 export function init({ words, values }: Given<'secrets init'>, out: TextSink, err: TextSink): number {
   const folder = knownFolder(words);
-  const made = initSecrets(folder, (values.algorithm ?? KEY_ALGORITHMS[0]) as KeyAlgorithm);
+  const number = values['encryption-key'] ?? '1';
+  if (!/^[1-9]\d{0,3}$/.test(number)) throw new UsageError('--encryption-key takes a number from 1 to 9999');
+  const made = initSecrets(folder, (values.algorithm ?? KEY_ALGORITHMS[0]) as KeyAlgorithm, Number(number));
   for (const file of made) out.write(`made ${join(folder, file)}\n`);
   if (made.length === 0) {
     out.write(`${folder} has all secrets already: nothing was changed\n`);
@@ -52,9 +54,10 @@ export function check({ words, values }: Given<'secrets check'>, out: TextSink, 
     return code;
   }
   const width = Math.max(...reports.map(({ file }) => file.length));
-  for (const { file, says, faults } of reports) {
-    if (faults.length === 0) out.write(`ok     ${file.padEnd(width)}  ${says}\n`);
-    else err.write(`fault  ${file.padEnd(width)}  ${faults.join('; ')}\n`);
+  for (const { file, says, faults, warning } of reports) {
+    if (faults.length > 0) err.write(`fault  ${file.padEnd(width)}  ${faults.join('; ')}\n`);
+    else if (warning !== undefined) err.write(`warn   ${file.padEnd(width)}  ${warning}\n`);
+    else out.write(`ok     ${file.padEnd(width)}  ${says}\n`);
   }
   return code;
 }

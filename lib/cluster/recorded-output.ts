@@ -128,6 +128,7 @@ export function digestsOfFiles(
     'plan.json',
     'keys.json',
     'topology.svg',
+    'encryption-key',
     ...machines.map(({ host }) => `hosts/${host.name}/`),
   ];
   const files = chart.node.findAll().filter((construct) => OutputFile.isOutputFile(construct));

@@ -1,5 +1,7 @@
 import { X509Certificate } from 'node:crypto';
 
+import { tidyPem } from './saved-text';
+
 const BLOCK = /-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g;
 
 /**
@@ -16,4 +18,33 @@ export function certificateFault(pem: string): string | undefined {
   } catch {
     return 'it contains a certificate that cannot be parsed';
   }
+}
+
+/**
+ * Whether the first certificate of a text leads to a root in the same text. Go trusts any CA that it is given; haproxy
+ * trusts only a whole chain.
+ *
+ * @param pem Certificates in which `certificateFault` finds nothing.
+ */
+export function reachesRoot(pem: string): boolean {
+  const all = (pem.match(BLOCK) ?? []).map((block) => new X509Certificate(block));
+  const chain = new Set(all.slice(0, 1));
+  for (const certificate of chain) {
+    const issuers = all.filter(
+      ({ subject, publicKey }) => subject === certificate.issuer && certificate.verify(publicKey),
+    );
+    if (issuers.includes(certificate)) return true;
+    for (const issuer of issuers) chain.add(issuer);
+  }
+  return false;
+}
+
+/** Whether a value is the text of certificates that everybody may read: it has no private key. */
+export function isCertificates(value: unknown): boolean {
+  return typeof value === 'string' && !value.includes('PRIVATE KEY') && certificateFault(tidyPem(value)) === undefined;
+}
+
+/** The certificates of a text, each by itself, without what stands around them. */
+export function certificatesIn(pem: string): readonly string[] {
+  return (tidyPem(pem).match(BLOCK) ?? []).map((block) => new X509Certificate(block).toString());
 }

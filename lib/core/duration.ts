@@ -42,3 +42,9 @@ export class Duration {
     return this.text;
   }
 }
+
+/** A duration as programs in Go read it, for tables. */
+export const GO_DURATION_FORM = {
+  pattern: /^[-+]?(?:0|(?:(?:\d+(?:\.\d*)?|\.\d+)(?:ns|us|µs|ms|s|m|h))+)$/,
+  form: 'a duration with its unit, for example 500ms or 1m30s',
+} as const;

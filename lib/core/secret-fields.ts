@@ -4,6 +4,7 @@ import { CORE } from './codes';
 import { SecretValue } from './secret-value';
 import type { AnyShape, ObjectShape, SecretShape } from './shape';
 import { onceFor } from './once-for';
+import { withoutByteOrderMark } from './saved-text';
 
 /**
  * A value in which every secret field holds a SecretValue: texts become secrets, and those with a required form are
@@ -25,8 +26,8 @@ export function wrapSecrets(shape: AnyShape, value: unknown): unknown {
  */
 export function literalSecretFaults(shape: AnyShape, value: unknown, at: string): readonly ShapeFault[] {
   const faults: ShapeFault[] = [];
-  walk(shape, value, at, ({ check }, given, siblings, property) => {
-    const expected = typeof given === 'string' ? check?.(given, siblings) : undefined;
+  walk(shape, value, at, ({ check, tidy = withoutByteOrderMark }, given, siblings, property) => {
+    const expected = typeof given === 'string' ? check?.(tidy(given), siblings) : undefined;
     if (expected !== undefined) {
       const details = { message: 'the secret does not have the required format', property, allowed: expected };
       faults.push({ type: CORE.secretInvalid, details });
@@ -72,10 +73,10 @@ export function replaceSecrets(shape: AnyShape, value: unknown, text: (secret: S
   return walk(shape, value, '', (_secret, given) => (SecretValue.isSecretValue(given) ? text(given) : given));
 }
 
-function wrapped({ check }: SecretShape, given: unknown, siblings: Siblings): unknown {
+function wrapped({ check, tidy = withoutByteOrderMark }: SecretShape, given: unknown, siblings: Siblings): unknown {
   const secret = typeof given === 'string' ? SecretValue.unsafePlainText(given) : given;
-  if (check === undefined || !SecretValue.isSecretValue(secret)) return secret;
-  return secret.checked((value) => check(value, siblings));
+  if (!SecretValue.isSecretValue(secret)) return secret;
+  return secret._tidied(tidy).checked((value) => check?.(value, siblings));
 }
 
 type Siblings = Readonly<Record<string, unknown>>;

@@ -186,7 +186,16 @@ export class SecretValue {
       const expected = check(value);
       return expected === undefined ? value : { expected };
     };
-    return new SecretValue(this.source, (known) => this.#after(step, known), this.steps, this.#renderPlaceholder, this);
+    return this._tidied(step);
+  }
+
+  /**
+   * The same secret without what an editor has left in it. The placeholder stays, so that no plan shows a change.
+   *
+   * @internal
+   */
+  public _tidied(tidy: SecretStep): SecretValue {
+    return new SecretValue(this.source, (known) => this.#after(tidy, known), this.steps, this.#renderPlaceholder, this);
   }
 
   /** The secret, encoded in base64 once. */

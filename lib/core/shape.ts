@@ -112,6 +112,8 @@ export interface SecretShape {
   readonly type: 'secret';
   /** The form of the value. @default - any */
   readonly check?: SecretCheck;
+  /** Removes what an editor has left in the value, before the check. @default - removes a byte-order mark */
+  readonly tidy?: (value: string) => string;
 }
 
 /** Whatever JSON can hold. */
@@ -180,6 +182,7 @@ export interface AnyField extends Availability {
  * - `taints nodes`: with `NoExecute`, Pods that do not tolerate it are evicted at once.
  * - `restarts kubelet`: on one node after the other. Pods keep running.
  * - `restarts the control plane`: on one master after the other.
+ * - `rotates the encryption key`: all API servers get the new key, and every Secret is written again.
  * - `changes the members of etcd`: the API servers get the new list, one after the other.
  * - `is set when the cluster is made`: nothing applies a later change automatically.
  * - `new clusters only`: an existing cluster never reads it again.
@@ -215,6 +218,7 @@ export type FieldChange =
   | 'restarts kubelet'
   | 'restarts the control plane'
   | 'changes the members of etcd'
+  | 'rotates the encryption key'
   | 'is set when the cluster is made'
   | 'new clusters only'
   | 'new machines only'
@@ -331,8 +335,8 @@ export function either<A, B>(a: Shape<A>, b: Shape<B>): Shape<A | B> {
 }
 
 /** A secret, of any form or of one that is checked when it is resolved. */
-export function secret(check?: SecretCheck): Shape<SecretValue | string> {
-  return { type: 'secret', ...(check && { check }) };
+export function secret(check?: SecretCheck, tidy?: SecretShape['tidy']): Shape<SecretValue | string> {
+  return { type: 'secret', ...(check && { check }), ...(tidy && { tidy }) };
 }
 
 /** Whatever JSON can hold. */

@@ -4,6 +4,7 @@ import { Construct } from 'constructs';
 import type { ShapeFault } from '../core/check-shape';
 import { Duration } from '../core/duration';
 import { pathOf } from '../core/construct-path';
+import { Findings } from '../core/findings';
 import { checkedProps, readProps } from '../core/props';
 import { flag, object, optional, required, text } from '../core/shape';
 import { LABEL_PATTERN, PLAIN_PATH_PATTERN } from '../core/patterns';
@@ -13,12 +14,14 @@ import { backupScript } from '../etcd/backup-script';
 import { warnOfCopy } from '../etcd/copy-rules';
 import { controlPlaneNode, cronJob, scheduleFaults, TIME_ZONE_PATTERN, timeZoneFaults } from '../etcd/cron-job';
 import { IMAGE_PATTERN } from '../core/image-name';
+import { ETCD } from '../etcd/codes';
 import { imageFaults } from '../etcd/image';
 import type { IOffClusterCopy, Transport } from '../etcd/off-cluster';
 import { OFF_CLUSTER_COPY } from '../etcd/off-cluster';
 import { CRON_JOB_NAME_PATTERN, SIZE_PATTERN, SPAN_PATTERN } from '../etcd/patterns';
 import type { ContainerSpec, VolumeMount } from '../etcd/pod';
 import { container, WORK } from '../etcd/pod';
+import { RcloneRemote } from '../etcd/rclone-remote';
 
 /** Props of `DeckhouseArchiveCopy`. */
 export interface DeckhouseArchiveCopyProps {
@@ -139,6 +142,8 @@ const DEFAULTS = {
 
 type Filled = DeckhouseArchiveCopyProps & Required<Pick<DeckhouseArchiveCopyProps, keyof typeof DEFAULTS | 'name'>>;
 
+/** A Pod keeps 58 characters of the name of its Job, which adds eight digits between hyphens. */
+const LONGEST_NAME = 48;
 const ARCHIVE = 'etcd-backup.tar.gz';
 const SOURCE: VolumeMount = { name: 'archive', mountPath: `/archive/${ARCHIVE}`, readOnly: true };
 
@@ -161,6 +166,10 @@ export class DeckhouseArchiveCopy extends Construct {
     const filled: Filled = { ...DEFAULTS, name: id, ...named };
     this.resource = cronJob(this, 'Resource', filled, podSpec(filled));
     warnOfCopy(this, filled.offCluster, filled.encryption);
+    if (filled.name.length > LONGEST_NAME && filled.offCluster instanceof RcloneRemote) {
+      const details = { message: 'old copies would never be removed', property: 'name', given: filled.name };
+      Findings.of(this).report(ETCD.longName, details);
+    }
   }
 }
 

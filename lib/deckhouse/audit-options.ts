@@ -5,6 +5,7 @@ import { defineFinding } from '../core/finding-type';
 import { joinErrors, KvorumError, raise } from '../core/error';
 import { isPlain } from '../core/check-shape';
 import { show } from '../core/format';
+import type { AuditLogReader } from './audit-log-reader';
 import type { ApiserverSettings } from './settings/control-plane-manager-apiserver';
 import type { ControlPlaneManagerSettings } from './settings/control-plane-manager';
 
@@ -34,6 +35,12 @@ export interface AuditLogOptions {
    * @default '/var/log/kube-audit'
    */
   readonly path?: string;
+  /**
+   * Sends the log away from the masters, with the module log-shipper.
+   *
+   * @default - the log stays on each master, and is lost with it
+   */
+  readonly reader?: AuditLogReader;
 }
 
 const CONTRADICTION = defineFinding('deckhouse', {
@@ -65,7 +72,7 @@ export function auditOptions(path: string, given: AuditPolicy | AuditLogOptions)
       }),
     );
   if (!isPlain(given)) return wrong('audit', given, 'an AuditPolicy, or an object of options');
-  const known = ['policy', 'builtInRules', 'output', 'path'];
+  const known = ['policy', 'builtInRules', 'output', 'path', 'reader'];
   const unknown = Object.keys(given).find((key) => !known.includes(key));
   if (unknown !== undefined) {
     const details = {

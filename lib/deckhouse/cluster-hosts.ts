@@ -23,10 +23,15 @@ export function dhctlHost(hosts: readonly Host[], firstMaster: Host | undefined)
   return masters.find(({ name }) => name === firstMaster?.name) ?? masters[0];
 }
 
-/** Refuses labels of single hosts: Deckhouse labels groups of nodes, and they would be lost. */
+/** Refuses labels, taints and kubelet settings of single hosts: Deckhouse has them for groups of nodes, and they would be lost. */
 export function refuseLabels({ chart }: ClusterContext, hosts: readonly Host[], errors: ErrorCollector): void {
   for (const host of hosts) {
     const { name, labels = {} } = host;
+    for (const option of (['taints', 'kubelet'] as const).filter((key) => host[key] !== undefined)) {
+      const message = `the host ${name} has \`${option}\`, which Deckhouse sets for groups of nodes`;
+      const fix = `set it for its group: groups: { ${groupOf(host)}: { ${option}: ... } } next to the hosts`;
+      errors.add(new KvorumError(TOPOLOGY.badHost, chart, { message, property: 'infrastructure', fix }));
+    }
     const keys = Object.keys(labels);
     if (keys.length === 0) continue;
     const message = `the host ${name} has labels, but Deckhouse labels groups of nodes`;

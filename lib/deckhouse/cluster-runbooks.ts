@@ -19,6 +19,7 @@ import { DeckhouseRelease } from './release';
 import type { YandexClusterConfigurationProps } from './resources/dhctl-documents';
 import type { StaticNode } from './static-node';
 import { machineZones } from './machine-zones';
+import { joinsByScript } from './managed-hosts';
 import type { RebuildMastersProps } from './runbooks/cloud-deckhouse-runbooks';
 import { CloudDeckhouseRunbooks } from './runbooks/cloud-deckhouse-runbooks';
 import type { DeckhouseRunbooksProps } from './runbooks/cluster';
@@ -34,7 +35,19 @@ export function clusterRunbooks(
   input: DistributionInput,
   cluster: DeckhouseCluster,
 ): readonly RunbookFile[] {
-  return deployedRunbooks(context, input, cluster)?.runbooks.files() ?? [];
+  const runbooks = deployedRunbooks(context, input, cluster)?.runbooks;
+  if (runbooks === undefined) return [];
+  return [...runbooks.files(), ...(runbooks instanceof StaticDeckhouseRunbooks ? scriptRunbook(runbooks, input) : [])];
+}
+
+/** The runbook for hosts that join by script. It is about those of the program: the lock does not know new ones yet. */
+function scriptRunbook(runbooks: StaticDeckhouseRunbooks, { hosts: plan }: DistributionInput): readonly RunbookFile[] {
+  const hosts = plan.hosts.filter((host) => joinsByScript(plan, host) && host.address.ifFixed !== undefined);
+  const groups = [...new Set(hosts.map(groupOf))].map(
+    (name) => [name, plannedHosts(hosts.filter((host) => groupOf(host) === name))] as const,
+  );
+  const runbook = runbooks.addNodes({ groups: Object.fromEntries(groups) });
+  return isRefusal(runbook) ? [] : runbook.files();
 }
 
 /** The runbooks that take a cluster to the release and the masters that the program names, where Deckhouse can do it by itself. */

@@ -86,7 +86,7 @@ export const DECKHOUSE = {
     explanation:
       'A StaticInstance needs SSH credentials. Without them the host joins only if you bootstrap it by hand, and a ' +
       'tool that prunes would delete its existing StaticInstance, which wipes the node.',
-    fix: 'set `ssh` of the hosts, or name SSHCredentials of the cluster in `existingCredentials` of Deckhouse; mark hosts that you join by hand with `bootstrapped: true`',
+    fix: 'set `ssh` of the hosts, or name SSHCredentials of the cluster in `existingCredentials` of Deckhouse; for hosts that the cluster cannot reach, set `joinBy` of their group; mark hosts that you join by hand with `bootstrapped: true`',
     source: 'kvorum',
   }),
 } as const;

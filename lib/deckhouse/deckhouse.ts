@@ -114,7 +114,7 @@ export class Deckhouse implements IDistribution {
     const release = this.props.release ?? DeckhouseRelease.for(context.chart);
     release.setFor(context.chart);
     this.bound = new DeckhouseCluster(context, input, this.props, release);
-    return { defaultChild: this.bound.masterNodeGroup, steps: installSteps(context, this.bound) };
+    return { defaultChild: this.bound.masterNodeGroup, steps: installSteps(context, this.bound, input.hosts) };
   }
 
   /** The runbooks of a cluster whose hosts the program knows, or whose machines dhctl creates. */

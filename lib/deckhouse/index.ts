@@ -15,6 +15,7 @@ export type { DhctlYandexCloudProps, YandexArbiter, YandexMasters } from './dhct
 // Layer 2: intent with defaults.
 export { DeckhouseArchiveCopy } from './archive-copy';
 export type { DeckhouseArchiveCopyProps } from './archive-copy';
+export type { AuditLogReader } from './audit-log-reader';
 export type { AuditLogOptions } from './audit-options';
 export { AuditPolicySecret } from './audit-policy-secret';
 export type { AuditPolicySecretProps } from './audit-policy-secret';

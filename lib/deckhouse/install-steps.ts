@@ -1,7 +1,9 @@
 import type { ClusterContext } from '../roles/cluster-context';
+import type { HostPlan } from '../roles/plans';
 import type { ClusterStep, StepFile } from '../topology/cluster-step';
 import type { DeckhouseCluster } from './deckhouse-cluster';
 import type { DhctlConfiguration } from './dhctl-configuration';
+import { joinsByScript } from './managed-hosts';
 
 const READY = ['kubectl', 'wait', '--for=condition=Ready', '--timeout=30m'];
 
@@ -12,7 +14,9 @@ const READY = ['kubectl', 'wait', '--for=condition=Ready', '--timeout=30m'];
 export function installSteps(
   context: ClusterContext,
   { dhctl, staticNodes }: DeckhouseCluster,
+  plan: HostPlan,
 ): readonly ClusterStep[] {
+  const byScript = plan.hosts.filter((host) => joinsByScript(plan, host) && host.bootstrapped !== true);
   return [
     ...(dhctl === undefined ? [] : [bootstrap(context, dhctl)]),
     {
@@ -22,6 +26,7 @@ export function installSteps(
       applies: [context.chart.node.path],
     },
     ...(staticNodes.length === 0 ? [] : [joinHosts(staticNodes.map(({ node }) => node.id))]),
+    ...(byScript.length === 0 ? [] : [runScripts(byScript.map(({ name }) => name))]),
   ];
 }
 
@@ -59,6 +64,16 @@ function joinHosts(hosts: readonly string[]): ClusterStep {
       title: 'every host runs as a node',
       run: ['kubectl', 'wait', phase, '--timeout=60m', ...hosts.map((host) => `staticinstance/${host}`)],
     },
+  };
+}
+
+function runScripts(hosts: readonly string[]): ClusterStep {
+  return {
+    id: 'script-nodes',
+    title: 'Run runbooks/add-nodes.sh --node NAME for each host that the cluster cannot reach',
+    where: 'workstation',
+    hosts,
+    until: { title: 'their nodes are Ready', run: [...READY, ...hosts.map((host) => `node/${host}`)] },
   };
 }
 

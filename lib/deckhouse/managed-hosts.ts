@@ -1,13 +1,15 @@
 import { ANY_TARGET, checkShape } from '../core/check-shape';
+import type { ShapeFault } from '../core/check-shape';
 import type { ErrorCollector } from '../core/error-collector';
-import { refuse } from '../core/fault';
+import { fault, refuse } from '../core/fault';
 import { Findings } from '../core/findings';
 import { propertyPath } from '../core/format';
 import { ANYTHING, OBJECT } from '../core/props';
-import { object } from '../core/shape';
+import { object, oneOf, optional } from '../core/shape';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { HostGroup } from '../roles/host-group';
 import type { HostPlan } from '../roles/plans';
+import { TOPOLOGY } from '../topology/codes';
 import type { Host, SshAccess } from '../topology/host';
 import { groupOf } from '../topology/host';
 import { HostAddress } from '../topology/host-address';
@@ -27,9 +29,19 @@ export interface HostNaming {
   readonly masters?: { readonly labelSelector?: LabelSelector };
 }
 
-const GROUP = object<HostGroup>({ ...TRAITS, ssh: ANYTHING, labelSelector: OBJECT });
+const GROUP = object<HostGroup>({
+  ...TRAITS,
+  ssh: ANYTHING,
+  joinBy: optional(oneOf(['ssh', 'script'])),
+  labelSelector: OBJECT,
+});
 
 const CREDENTIALS = 'static-nodes';
+
+/** Whether a host becomes a node by the bootstrap script of its group. */
+export function joinsByScript({ groups }: HostPlan, host: Host): boolean {
+  return groups?.[groupOf(host)]?.joinBy === 'script';
+}
 
 /** An access to hosts. The id tells it from the others of the cluster. */
 interface Access {
@@ -70,11 +82,27 @@ export class ManagedHosts {
       const at = propertyPath('infrastructure.groups', name);
       errors.attempt(() => refuse(this.context.chart, checkShape(GROUP, this.groupNamed(name), at, ANY_TARGET)));
     }
+    errors.attempt(() => refuse(this.context.chart, this.scriptFaults()));
+  }
+
+  /** Hosts that must not join by script. */
+  private scriptFaults(): readonly ShapeFault[] {
+    const { objects = {} } = this.context.deployed ?? {};
+    return this.plan.hosts
+      .filter((host) => joinsByScript(this.plan, host))
+      .flatMap((host) => {
+        const at = `${propertyPath('infrastructure.groups', groupOf(host))}.joinBy`;
+        if (host.role !== 'worker')
+          return [fault(TOPOLOGY.badHost, at, `${host.name} is not a worker`, { fix: 'leave it out' })];
+        if (!(`StaticInstance/${host.name}` in objects)) return [];
+        const message = `${host.name} would lose its StaticInstance, and Deckhouse would wipe it`;
+        return [fault(TOPOLOGY.badHost, at, message, { fix: 'put hosts that join by script into a new group' })];
+      });
   }
 
   /** The options of a group's nodes. */
   public traitsOf(group: string): NodeGroupTraits {
-    const { ssh: _ssh, labelSelector: _labelSelector, ...traits } = this.groupNamed(group);
+    const { ssh: _ssh, joinBy: _joinBy, labelSelector: _labelSelector, ...traits } = this.groupNamed(group);
     return traits;
   }
 
@@ -98,6 +126,7 @@ export class ManagedHosts {
 
   /** Whether the cluster sets up a host: it is not a node yet, and the program says how to reach it. */
   public isManaged(host: Host): boolean {
+    if (joinsByScript(this.plan, host)) return false;
     return host.bootstrapped !== true && (this.accessTo(host) ?? this.naming.existingCredentials) !== undefined;
   }
 
@@ -120,6 +149,7 @@ export class ManagedHosts {
 
   /** The credentials for a host; undefined when they were refused. */
   public credentialsFor(host: Host): ISshAccess | undefined {
+    if (joinsByScript(this.plan, host)) return undefined;
     const access = this.accessTo(host);
     if (access !== undefined) return this.credentials.get(access.id);
     const { existingCredentials: name } = this.naming;
@@ -129,7 +159,11 @@ export class ManagedHosts {
   /** Warns of workers for which nothing is written. Masters are listed in any case, and often joined by hand. */
   public reportUnreached(): void {
     const hosts = this.plan.hosts.filter(
-      (host) => host.role === 'worker' && host.bootstrapped !== true && !this.isManaged(host),
+      (host) =>
+        host.role === 'worker' &&
+        host.bootstrapped !== true &&
+        !this.isManaged(host) &&
+        !joinsByScript(this.plan, host),
     );
     if (hosts.length === 0) return;
     const more = hosts.length === 1 ? '' : ` and ${hosts.length - 1} more`;

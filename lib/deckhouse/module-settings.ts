@@ -9,6 +9,7 @@ import { readsManifests } from '../core/rendered';
 import { orRollback } from '../core/rollback';
 import { object } from '../core/shape';
 import type { AuditPolicy } from '../audit/policy';
+import { addAuditLogReader } from './audit-log-reader';
 import type { AuditLogOptions } from './audit-options';
 import { auditOptions, withAudit } from './audit-options';
 import { AuditPolicySecret } from './audit-policy-secret';
@@ -152,6 +153,9 @@ export class ControlPlaneManager extends ModuleSettings {
     const settings = given.settings ?? {};
     const audited = audit === undefined ? undefined : withAudit(path, settings, audit);
     super(scope, id, 'control-plane-manager', audited?.settings ?? settings, given);
+    const reader = audit?.reader;
+    if (reader !== undefined)
+      orRollback(this, () => addAuditLogReader(this, reader, audited?.settings.apiserver?.auditLog));
     if (audit?.policy === undefined || audited === undefined) return;
     const { policy } = audit;
     const { builtInRules } = audited;

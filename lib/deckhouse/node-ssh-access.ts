@@ -11,8 +11,9 @@ import { orRollback } from '../core/rollback';
 import { typeName } from '../core/format';
 import { OBJECT_NAME, apiVersionOf } from './kinds/kind';
 import { givenProps } from '../core/props';
+import { withoutByteOrderMark } from '../core/saved-text';
 import { targetOf } from './release';
-import { privateKeyFault } from './private-key';
+import { privateKeyFault, tidyPrivateKey } from './private-key';
 import type { DeckhouseRelease } from './release';
 import { SSH_CREDENTIALS } from './kinds/ssh-credentials';
 import { SSHCredentials } from './resources/cluster-objects';
@@ -149,7 +150,7 @@ function specOf(props: Omit<NodeSshAccessProps, 'release'>, release: DeckhouseRe
 
 /** A password without the line break that a file ends with. */
 export function withoutLineBreak(password: SecretValue): SecretValue {
-  return password.transformed('line', (value) => value.replace(/\r?\n$/, ''));
+  return password.transformed('line', (value) => withoutByteOrderMark(value).replace(/\r?\n$/, ''));
 }
 
 /**
@@ -157,7 +158,7 @@ export function withoutLineBreak(password: SecretValue): SecretValue {
  * sees.
  */
 function encodedKey(key: SecretValue): SecretValue {
-  return key.checked(privateKeyFault).base64();
+  return key._tidied(tidyPrivateKey).checked(privateKeyFault).base64();
 }
 
 // In plain JavaScript it may be a string.

@@ -1,5 +1,7 @@
 import { createPrivateKey } from 'node:crypto';
 
+import { tidyPem, withoutByteOrderMark } from '../core/saved-text';
+
 const PEM = /^-----BEGIN ([A-Z0-9 ]*PRIVATE KEY)-----\r?\n([\s\S]+?)\r?\n-----END \1-----\s*$/;
 const BASE64 = /^[A-Za-z0-9+/]+={0,2}$/;
 const OPENSSH_MAGIC = 'openssh-key-v1\0';
@@ -33,6 +35,20 @@ export function encodedPrivateKeyFault(value: string): string | undefined {
   }
   const fault = privateKeyFault(decoded);
   return fault === undefined ? undefined : `${fault}, encoded in base64`;
+}
+
+/** A private key as ssh can load it. It refuses its own format with the line ends of Windows. */
+export function tidyPrivateKey(value: string): string {
+  const key = tidyPem(value);
+  return key.includes('OPENSSH PRIVATE KEY') ? key.replaceAll('\r\n', '\n') : key;
+}
+
+/** Like `tidyPrivateKey`, for a key that is encoded in base64. */
+export function tidyEncodedPrivateKey(value: string): string {
+  const encoded = withoutByteOrderMark(value);
+  const key = decodeBase64(encoded) ?? '';
+  const tidy = tidyPrivateKey(key);
+  return tidy === key ? encoded : Buffer.from(tidy).toString('base64');
 }
 
 /** The decoded text, or undefined when the value is not base64. Line breaks are allowed, as encoders make them. */

@@ -1,4 +1,7 @@
+import type { ShapeFault } from '../core/check-shape';
+import { CORE } from '../core/codes';
 import { KvorumError, raise } from '../core/error';
+import { fault } from '../core/fault';
 import { checkedProps, readProps } from '../core/props';
 import type { Shape } from '../core/shape';
 import { instance, list, object, optional, required, text } from '../core/shape';
@@ -14,7 +17,7 @@ export interface AgeEncryptionProps {
   readonly image: string;
   /**
    * Public keys, `age1...`. The owners of the private keys can decrypt the backups. Store the private keys outside the
-   * cluster.
+   * cluster. Post-quantum keys, `age1pq1...`, need age 1.3 in the image, and cannot be mixed with others.
    */
   readonly recipients: readonly string[];
   /**
@@ -32,10 +35,15 @@ export interface AgeEncryptionProps {
   readonly identityKey?: string;
 }
 
+const RECIPIENT = text({
+  pattern: /^age1(?:[02-9ac-hj-np-z]{58}|pq1[02-9ac-hj-np-z]{1952})$/,
+  form: 'a public key of age: age1 and 58 characters, or age1pq1 and 1952',
+});
+
 const AGE = object<AgeEncryptionProps>({
   image: required(text(IMAGE_PATTERN)),
   recipients: required(
-    list(text({ pattern: /^age1[02-9ac-hj-np-z]{58}$/, form: 'a public key of age: age1 and 58 characters' }), {
+    list(RECIPIENT, {
       minItems: 1,
       unique: true,
     }),
@@ -54,7 +62,10 @@ export class AgeEncryption {
   public constructor(props: AgeEncryptionProps) {
     const given = readProps('', props);
     refusePrivateKeys(given);
-    this.props = checkedProps('', AGE, given, ({ image }) => imageFaults(image, 'image'));
+    this.props = checkedProps('', AGE, given, ({ image, recipients }) => [
+      ...imageFaults(image, 'image'),
+      ...mixedKeyFaults(recipients),
+    ]);
     const { identitySecretName: secretName, identityKey: key = 'identity' } = this.props;
     this.identity = secretName === undefined ? undefined : { secretName, key };
   }
@@ -77,6 +88,13 @@ export class AgeEncryption {
   private container(name: string, command: readonly string[], volumeMounts: readonly VolumeMount[]): ContainerSpec {
     return { name, image: this.props.image, command, volumeMounts };
   }
+}
+
+/** age refuses the mix, because the weaker key would open the file. */
+function mixedKeyFaults(recipients: readonly string[]): readonly ShapeFault[] {
+  if (new Set(recipients.map((key) => key.startsWith('age1pq1'))).size === 1) return [];
+  const more = { allowed: 'keys of one kind', fix: 'use only post-quantum keys, or none' };
+  return [fault(CORE.wrongFormat, 'recipients', 'age does not mix post-quantum keys with others', more)];
 }
 
 /** Runs before the table, whose errors show the given value. */

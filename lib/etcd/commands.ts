@@ -56,7 +56,7 @@ export function restoreCommand(version: EtcdVersion, options: SnapshotRestoreOpt
   if (bumpRevision !== undefined && !version.bumpsRevision) {
     raise(
       new KvorumError(ETCD.notSupported, undefined, {
-        message: 'a restore cannot raise the revision before 3.5',
+        message: 'a restore cannot raise the revision before 3.4.27 and 3.5.10',
         property: 'bumpRevision',
         given: version.name,
         allowed: 'etcd 3.5 and later',

@@ -15,8 +15,8 @@ interface EtcdFacts {
    * 0.
    */
   readonly snapshotTool: SnapshotTool;
-  /** Whether a restore supports `--bump-revision` and `--mark-compacted`. */
-  readonly bumpsRevision: boolean;
+  /** The first patch level whose restore supports `--bump-revision` and `--mark-compacted`. */
+  readonly bumpsSince: number;
   /** Whether a restore accepts an existing empty data directory. No version accepts one that is not empty. */
   readonly takesEmptyDirectory: boolean;
   /** Flags that kubeadm sets for the API server; in 3.6 they have their final names. */
@@ -28,10 +28,10 @@ const FINAL = ['--feature-gates=InitialCorruptCheck=true', '--watch-progress-not
 
 // Seen on 3.4.23, 3.5.16 to 3.5.35, 3.6.14 to 3.6.16 and 3.7.3. The conformance suite runs what follows from it.
 const FACTS: Readonly<Record<number, EtcdFacts>> = {
-  4: { snapshotTool: 'etcdctl', bumpsRevision: false, takesEmptyDirectory: false, serverFlags: EXPERIMENTAL },
-  5: { snapshotTool: 'etcdutl', bumpsRevision: true, takesEmptyDirectory: true, serverFlags: EXPERIMENTAL },
-  6: { snapshotTool: 'etcdutl', bumpsRevision: true, takesEmptyDirectory: true, serverFlags: FINAL },
-  7: { snapshotTool: 'etcdutl', bumpsRevision: true, takesEmptyDirectory: true, serverFlags: FINAL },
+  4: { snapshotTool: 'etcdctl', bumpsSince: 27, takesEmptyDirectory: false, serverFlags: EXPERIMENTAL },
+  5: { snapshotTool: 'etcdutl', bumpsSince: 10, takesEmptyDirectory: true, serverFlags: EXPERIMENTAL },
+  6: { snapshotTool: 'etcdutl', bumpsSince: 0, takesEmptyDirectory: true, serverFlags: FINAL },
+  7: { snapshotTool: 'etcdutl', bumpsSince: 0, takesEmptyDirectory: true, serverFlags: FINAL },
 };
 const ETCD_VERSION = Symbol.for('kvorum/EtcdVersion');
 const FORM = /^v?3\.(0|[1-9]\d?)(?:\.(0|[1-9]\d{0,3}))?(?:[-+][0-9A-Za-z.+-]*)?$/;
@@ -41,7 +41,7 @@ const FORM = /^v?3\.(0|[1-9]\d?)(?:\.(0|[1-9]\d{0,3}))?(?:[-+][0-9A-Za-z.+-]*)?$
  * the running image or package, not the one that Kubernetes was built with.
  */
 export class EtcdVersion {
-  /** 3.4. `etcdctl` restores; the revision cannot be bumped. */
+  /** 3.4. `etcdctl` restores; the revision can only be bumped since 3.4.27. */
   public static readonly V3_4 = new EtcdVersion(4);
   /** 3.5. `etcdutl` restores. */
   public static readonly V3_5 = new EtcdVersion(5);
@@ -96,10 +96,12 @@ export class EtcdVersion {
 
   /**
    * Whether a restore can raise the revision (`--bump-revision`), so that caches do not mistake the old state for a
-   * new one.
+   * new one. Since 3.4.27 and 3.5.10.
    */
   public get bumpsRevision(): boolean {
-    return this.factsOf().bumpsRevision;
+    // Distributions still ship 3.4.23, so a bare 3.4 does not count as its newest patch level.
+    const patch = this.patch ?? (this.minor === 4 ? 0 : Infinity);
+    return patch >= this.factsOf().bumpsSince;
   }
 
   /** Whether a restore accepts an existing, empty data directory. No version accepts one that is not empty. */
@@ -112,7 +114,8 @@ export class EtcdVersion {
    * server knows whether its cache is up to date.
    */
   public get serverFlags(): readonly string[] {
-    return this.factsOf().serverFlags;
+    const { serverFlags } = this.factsOf();
+    return this.isAtLeast('3.4.11') ? serverFlags : serverFlags.filter((flag) => !flag.includes('watch-progress'));
   }
 
   /**

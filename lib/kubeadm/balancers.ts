@@ -1,6 +1,9 @@
 import { HaproxyService } from '../balancer/haproxy-service';
 import { KeepalivedService } from '../balancer/keepalived-service';
 import type { ClusterLayout } from './cluster-plan';
+import { CA_FILE } from './hosts/paths';
+import type { ClusterSecrets } from './secrets/cluster-secrets';
+import { chainForm } from './secrets/forms';
 
 /** The configuration of a balancer on a host, as a file for people. */
 export interface BalancerFile {
@@ -27,4 +30,11 @@ export function balancerImages({ input }: ClusterLayout): readonly string[] {
       return image === undefined ? [] : [image];
     }),
   );
+}
+
+/** The secrets, with a check that the CA has its whole chain, if a haproxy on the hosts verifies API servers by it. */
+export function withVerifiableCa(secrets: ClusterSecrets, layout: ClusterLayout): ClusterSecrets {
+  if (!balancerFiles(layout).some(({ text }) => text.includes(`ca-file ${CA_FILE}`))) return secrets;
+  const { certificate, key } = secrets.kubernetesCa;
+  return { ...secrets, kubernetesCa: { certificate: certificate.checked(chainForm), key } };
 }

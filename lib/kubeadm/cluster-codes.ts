@@ -172,7 +172,9 @@ export const CLUSTER = {
     code: 'KV6617',
     level: 'error',
     title: 'the external etcd is too old for kubeadm',
-    explanation: 'kubeadm checks the version of an external etcd first, and requires 3.5.24 or later.',
+    explanation:
+      'kubeadm checks the version of an external etcd first. Current patch releases require 3.5.24; ' +
+      'earlier ones accept less, but could then not be upgraded.',
     fix: 'update the etcd first',
     source: 'kubeadm',
   }),
@@ -184,5 +186,100 @@ export const CLUSTER = {
       'The component ends at once, on each master that is built or upgraded. Flags come and go with minor versions of Kubernetes.',
     fix: 'leave it out. Before an upgrade, carry that change out first',
     source: 'Kubernetes',
+  }),
+  subnetSize: defineFinding('kubeadm', {
+    code: 'KV6620',
+    level: 'error',
+    title: 'kubeadm refuses the size of a network',
+    explanation:
+      'The network of the Services must be a /12 to /28. The network of the Pods must hold at least one network ' +
+      'of a node, by default a /24, and at most 65536 of them.',
+    fix: 'choose a network of an allowed size',
+    source: 'kubeadm',
+  }),
+  noPodNetwork: defineFinding('kubeadm', {
+    code: 'KV6621',
+    level: 'error',
+    advice: true,
+    title: 'some hosts get no network for their Pods',
+    explanation:
+      'Each node gets a part of podSubnet, by default a /24, and flannel does not start on a node without one. ' +
+      'podSubnet cannot be changed later.',
+    fix: 'choose a larger podSubnet, or smaller parts with node-cidr-mask-size of the controller manager',
+    source: 'kube-controller-manager, flannel',
+  }),
+  fewPodNetworks: defineFinding('kubeadm', {
+    code: 'KV6622',
+    level: 'warning',
+    title: 'the network of the Pods has no room for another host',
+    explanation:
+      'Each node gets a part of podSubnet, by default a /24, and podSubnet cannot be changed later. It does not ' +
+      'matter to a Pod network that assigns addresses itself, as Calico does.',
+    fix: 'choose a larger podSubnet, or smaller parts with node-cidr-mask-size of the controller manager',
+    source: 'kube-controller-manager',
+  }),
+  etcdFlag: defineFinding('kubeadm', {
+    code: 'KV6623',
+    level: 'error',
+    title: 'etcd refuses the value of a flag',
+    explanation: 'etcd exits at once, on every master that gets the value.',
+    fix: 'give the flag an allowed value',
+    source: 'etcd',
+  }),
+  unmountedFile: defineFinding('kubeadm', {
+    code: 'KV6624',
+    level: 'warning',
+    title: 'the API server needs a file that is not in its Pod',
+    explanation:
+      'The API server sees only what is mounted into its Pod, and does not start if it cannot read a file that ' +
+      'its configuration names.',
+    fix: 'add the file to `files`, without a flag, or its folder to `folders`',
+    source: 'kube-apiserver',
+  }),
+  kubeletSettings: defineFinding('kubeadm', {
+    code: 'KV6625',
+    level: 'error',
+    title: 'the kubelet refuses a combination of its settings',
+    explanation: 'kubeadm does not check them. The kubelet exits at once, and the host never joins.',
+    fix: 'add or change the setting that the message names',
+    source: 'kubelet',
+  }),
+  kubeletNeeds: defineFinding('kubeadm', {
+    code: 'KV6626',
+    level: 'warning',
+    title: 'the kubelet needs something that no part of the machine provides',
+    explanation:
+      'With protectKernelDefaults the kubelet exits unless six kernel parameters have its values. It also exits ' +
+      'if a cgroup for reserved resources does not exist. Acknowledge this if your image provides them.',
+    fix: 'add what the message names',
+    source: 'kubelet',
+  }),
+  ownReboots: defineFinding('kubeadm', {
+    code: 'KV6627',
+    level: 'warning',
+    title: 'masters can reboot for updates at the same time',
+    explanation:
+      'Flatcar and Fedora CoreOS install each new release and reboot without asking. Two masters can then be ' +
+      'away at once, and a release that does not work takes all of them.',
+    fix: "set masterReboots: 'runbook', or give it a window",
+    source: 'the documentation of Flatcar and of Fedora CoreOS',
+  }),
+  auditDisk: defineFinding('kubeadm', {
+    code: 'KV6628',
+    level: 'warning',
+    title: 'the audit log can fill the system disk of the masters',
+    explanation:
+      'The log takes up to maxSize times (maxBackups + 1). On a full disk the kubelet evicts Pods, and an etcd ' +
+      'on the same disk stops.',
+    fix: "add a DataDisk with mountPoint: '/var/log/kubernetes' to the masters, or acknowledge that there is room",
+    source: 'kvorum',
+  }),
+  idleOption: defineFinding('kubeadm', {
+    code: 'KV6629',
+    level: 'error',
+    title: 'an option has no effect in this cluster',
+    explanation: 'It belongs to something that the cluster does not have.',
+    fix: 'leave it out, or add what the message names',
+    source: 'kvorum',
   }),
 } as const;

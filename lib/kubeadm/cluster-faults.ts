@@ -9,12 +9,16 @@ import type { PlannedHost } from '../roles/plans';
 import { TOPOLOGY } from '../topology/codes';
 import { CLUSTER } from './cluster-codes';
 import type { ClusterPlan } from './cluster-plan';
+import { apiServerFileFaults } from './configuration/api-server-files';
 import type { ControlPlane } from './configuration/cluster-configuration';
 import { SERVICE_SUBNET } from './configuration/cluster-configuration';
+import { etcdFlagFaults } from './configuration/etcd-flags';
+import { kubeletFaults } from './configuration/kubelet-settings';
 import { flagFaults } from './configuration/owned-flags';
 import { unknownFlagFaults } from './configuration/unknown-flags';
 import type { KubeadmProps } from './kubeadm-props';
 import { OLDEST_EXTERNAL_ETCD } from './kubernetes-facts';
+import { subnetSizeFaults } from './subnet-sizes';
 
 /** Everything about a cluster that kubeadm would refuse too late, or accept and not survive. */
 export function clusterFaults(plan: ClusterPlan, controlPlane: ControlPlane): readonly ShapeFault[] {
@@ -24,6 +28,13 @@ export function clusterFaults(plan: ClusterPlan, controlPlane: ControlPlane): re
     ...flagFaults(props.extraArgs ?? {}, controlPlane),
     ...unknownFlagFaults(props.extraArgs ?? {}, props.kubernetesVersion),
     ...fileFaults(controlPlane),
+    ...apiServerFileFaults(props, controlPlane.apiServer),
+    ...subnetSizeFaults(props),
+    ...(input.etcd?.external === undefined
+      ? etcdFlagFaults(props.extraArgs?.etcd ?? {}, 'distribution.extraArgs.etcd')
+      : []),
+    ...kubeletFaults(plan),
+    ...idleOptions(plan),
     ...hosts.flatMap(labelFaults),
     ...hosts.flatMap(zoneFaults),
     ...gateFaults(props),
@@ -32,6 +43,15 @@ export function clusterFaults(plan: ClusterPlan, controlPlane: ControlPlane): re
     ...(input.etcd?.external !== undefined && props.etcdClient === undefined
       ? [fault(CLUSTER.noEtcdClient, 'distribution.etcdClient', 'the etcd is outside the cluster')]
       : []),
+  ];
+}
+
+function idleOptions({ props, input }: ClusterPlan): readonly ShapeFault[] {
+  const idle = (option: keyof KubeadmProps, message: string): readonly ShapeFault[] =>
+    props[option] === undefined ? [] : [fault(CLUSTER.idleOption, `distribution.${option}`, message)];
+  return [
+    ...(input.audit === undefined ? idle('auditLog', 'the cluster has no `audit`') : []),
+    ...(props.encryption === 'none' ? idle('encryptionKeyNumber', 'the cluster has no encryption') : []),
   ];
 }
 
@@ -45,7 +65,7 @@ function etcdFaults(version: EtcdVersion | undefined): readonly ShapeFault[] {
   if (version?.isAtLeast(OLDEST_EXTERNAL_ETCD) !== false) return [];
   const given = version.patch === undefined ? version.name : `${version.name}.${version.patch}`;
   const allowed = `${OLDEST_EXTERNAL_ETCD} or later`;
-  return [fault(CLUSTER.oldEtcd, 'etcd.external', 'kubeadm refuses it', { given, allowed })];
+  return [fault(CLUSTER.oldEtcd, 'etcd.external', 'current releases of kubeadm refuse it', { given, allowed })];
 }
 
 /** Feature gates that this version of kubeadm refuses. */
@@ -98,12 +118,14 @@ function subnetFaults({ props, masters, hosts }: ClusterPlan): readonly ShapeFau
 /** Two files with one flag or path: the second would replace the first. */
 function fileFaults({ apiServer }: ControlPlane): readonly ShapeFault[] {
   const seen = new Set<string>();
-  return [...apiServer.flags.map(({ name }) => name), ...apiServer.files.map(({ path }) => path)].flatMap((value) => {
-    const isKnown = seen.has(value);
-    seen.add(value);
-    const message = value.startsWith('/') ? 'two files have this path' : 'the flag names a file already';
-    return isKnown ? [fault(CLUSTER.badFile, 'distribution.files', message, { given: value })] : [];
-  });
+  return [...apiServer.flags.map(({ name }) => name), ...apiServer.mounts.map(({ mountPath }) => mountPath)].flatMap(
+    (value) => {
+      const isKnown = seen.has(value);
+      seen.add(value);
+      const message = value.startsWith('/') ? 'two files have this path' : 'the flag names a file already';
+      return isKnown ? [fault(CLUSTER.badFile, 'distribution.files', message, { given: value })] : [];
+    },
+  );
 }
 
 // Labels below these domains decide what runs on a node. A kubelet may set only some of them on itself.

@@ -1,16 +1,24 @@
 import type { Construct, IConstruct } from 'constructs';
 
+import type { ShapeFault } from '../core/check-shape';
+import { fault } from '../core/fault';
 import type { Finding } from '../core/finding';
 import { Findings } from '../core/findings';
+import { onceFor } from '../core/once-for';
 import { MachineConfig } from '../machine/config/machine-config';
 import { CLUSTER } from './cluster-codes';
 import type { ClusterPlan } from './cluster-plan';
-import { onceFor } from '../core/once-for';
+import { unmountedFiles } from './configuration/api-server-files';
+import type { ControlPlane } from './configuration/cluster-configuration';
+import { kubeletNeeds } from './hosts/kubelet-parts';
+import { rebootAdvice } from './hosts/master-reboots';
+import type { AuditLogRetention } from './kubeadm-props';
+import { podSubnetAdvice } from './subnet-sizes';
 
 const CLOCKS = ['systemd-timesyncd.service', 'chronyd.service', 'ntpd.service'];
 
 /** Says what can only be known when the program is complete, and what is right for a while only. */
-export function reportCluster(chart: Construct, plan: ClusterPlan): void {
+export function reportCluster(chart: Construct, plan: ClusterPlan, { apiServer }: ControlPlane): void {
   if (plan.props.phase === 'bootstrap') {
     Findings.of(chart).report(CLUSTER.bootstrap, {
       message: `${plan.firstMaster.name} creates a new cluster on its first boot`,
@@ -18,16 +26,54 @@ export function reportCluster(chart: Construct, plan: ClusterPlan): void {
       given: 'bootstrap',
     });
   }
-  Findings.of(chart).addCheck(() => unsetClocks(chart));
+  for (const { type, details } of [...podSubnetAdvice(plan), ...unmountedFiles(plan.props, apiServer)]) {
+    Findings.of(chart).report(type, details);
+  }
+  Findings.of(chart).addCheck(() => machineFindings(chart, plan));
   claimSecrets(chart, plan.props.secrets.source);
 }
 
-function unsetClocks(chart: Construct): readonly Finding[] {
+/** Parts can be added to the machines until the synth. */
+function machineFindings(chart: Construct, { props, hosts }: ClusterPlan): readonly Finding[] {
   const machines = chart.node.findAll().filter((one): one is MachineConfig => one instanceof MachineConfig);
+  const byName = new Map(hosts.map((host) => [host.name, host]));
+  const masters = machines.filter(({ host }) => byName.get(host)?.role === 'master');
+  const needs = machines.flatMap((machine) => {
+    const host = byName.get(machine.host);
+    return host === undefined ? [] : kubeletNeeds(props, host, machine);
+  });
+  return [
+    ...unsetClocks(machines),
+    ...rebootAdvice(masters),
+    ...auditDiskAdvice(props.auditLog ?? {}, masters),
+    ...new Map(needs.map((need) => [need.details.message, need])).values(),
+  ].map((found) => ({ ...found, scope: chart }));
+}
+
+function unsetClocks(machines: readonly MachineConfig[]): readonly ShapeFault[] {
   const open = machines.filter((machine) => !CLOCKS.some((unit) => machine._hasUnit(unit)));
   if (open.length === 0) return [];
   const given = open.map(({ host }) => host).join(', ');
-  return [{ type: CLUSTER.noTimeSync, scope: chart, details: { message: 'no part sets the clock', given } }];
+  return [{ type: CLUSTER.noTimeSync, details: { message: 'no part sets the clock', given } }];
+}
+
+/** The GB of audit log that any system disk is taken to have room for. */
+const SMALL_LOG = 5;
+const LOG_FOLDERS = ['/var/log', '/var/log/kubernetes', '/var/log/kubernetes/audit'];
+
+function auditDiskAdvice(
+  { maxBackups = 10, maxSize = 100 }: AuditLogRetention,
+  masters: readonly MachineConfig[],
+): readonly ShapeFault[] {
+  const size = Math.ceil(((maxBackups + 1) * maxSize) / 1024);
+  const hasDisk = (machine: MachineConfig): boolean =>
+    LOG_FOLDERS.some((folder) => machine._hasUnit(`${folder.slice(1).replaceAll('/', '-')}.mount`)) ||
+    (machine.toButane().storage?.filesystems ?? []).some(({ path = '' }) => LOG_FOLDERS.includes(path));
+  if (size <= SMALL_LOG || masters.every(hasDisk)) return [];
+  const given = `${maxBackups + 1} files of ${maxSize} MB`;
+  return [
+    fault(CLUSTER.auditDisk, 'distribution.auditLog', `the log needs up to ${size} GB on each master`, { given }),
+  ];
 }
 
 /** The clusters of a program, by the place of their secrets. */

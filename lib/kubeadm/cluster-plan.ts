@@ -1,3 +1,4 @@
+import type { SecretValue } from '../core/secret-value';
 import type { HostPlan, PlannedHost } from '../roles/plans';
 import type { DistributionInput } from '../roles/roles';
 import type { KubeadmProps } from './kubeadm-props';
@@ -28,6 +29,8 @@ export interface ClusterLayout {
 /** The cluster as its configuration files see it: what the program says, and what infrastructure and endpoint have planned. */
 export interface ClusterPlan extends ClusterLayout {
   readonly props: KubeadmProps;
+  /** The key that encrypts the Secrets of the running cluster, while the program names another one. */
+  readonly formerKey?: { readonly number: number; readonly key: SecretValue };
 }
 
 /** The port of the API server on each master. */

@@ -16,15 +16,17 @@ import { balancerFiles } from './balancers';
 import type { ClusterLayout, ClusterPlan } from './cluster-plan';
 import { workersOf } from './cluster-plan';
 import { clusterConfiguration, controlPlaneOf } from './configuration/cluster-configuration';
-import { describeCluster, recordedServers } from './describe-cluster';
+import { describeCluster, recordedKeyNumber, recordedServers } from './describe-cluster';
 import type { ExistingPlan } from './existing/configuration';
 import { auditFile, existingConfiguration } from './existing/configuration';
 import { describeExisting } from './existing/describe';
+import { isUpdatedByRunbook } from './hosts/master-reboots';
 import { PATCHES } from './hosts/paths';
 import { KubernetesVersion } from './kubernetes-version';
 import type { KubeadmRunbooksProps } from './runbooks/cluster';
 import type { UpgradeKubernetesProps } from './runbooks/kubeadm-runbooks';
 import { KubeadmRunbooks } from './runbooks/kubeadm-runbooks';
+import type { ReconfigureControlPlaneProps } from './runbooks/reconfigure-control-plane';
 
 /**
  * The runbooks of a cluster. Those of an etcd outside of it are the ones of that etcd.
@@ -53,6 +55,9 @@ export function changePlans(
   return [
     ...versionPlans(plan, deployed, runbooks),
     ...settingsPlans(plan, deployed, runbooks),
+    ...(plan.formerKey === undefined
+      ? []
+      : [runbooks.rotateEncryptionKey({ to: plan.props.encryptionKeyNumber ?? 1 })]),
     ...hostPlans(plan, deployed, runbooks),
     ...(machines?.hasLostMasters === true ? [runbooks.replaceMaster()] : []),
     ...(machines?.procedures(runbooks._cluster) ?? []).map((procedure) => runbooks._plan(procedure)),
@@ -73,9 +78,7 @@ export function existingChangePlans(plan: ExistingPlan, deployed: ClusterRecord)
   };
   return [
     ...upgradePlans(upgrade, deployed, runbooks),
-    ...(hasNewManifests(plan, describeExisting(plan), deployed, runbooks)
-      ? [runbooks.reconfigureControlPlane(settings)]
-      : []),
+    ...reconfigurePlans(plan, describeExisting(plan), settings, deployed, runbooks),
     ...hostPlans(plan, deployed, runbooks),
   ];
 }
@@ -142,40 +145,43 @@ function upgradePlans(
   return isRefusal(upgrade) ? [] : [upgrade];
 }
 
-/** Settings that reach masters which run by their manifests and the audit policy alone. Others need files with secrets, or new machines. */
+/** Settings that reach masters which run by their manifests, certificates and audit policy. Others need files with secrets, or new machines. */
 const IN_MANIFESTS =
-  /^kubeadm (audit|nodeFailure|featureGates|(extraArgs\.)?(apiServer|controllerManager|scheduler)(?!\.certSANs))\b/;
+  /^kubeadm (audit|auditLog|certSANs|folders|nodeFailure|featureGates|(extraArgs\.)?(apiServer|controllerManager|scheduler))\b/;
 
 function settingsPlans(
   plan: ClusterPlan,
   deployed: ClusterRecord,
   runbooks: KubeadmRunbooks,
 ): readonly (Plan | Refusal)[] {
-  if (!hasNewManifests(plan, describeCluster(plan), deployed, runbooks)) return [];
   const audit = plan.input.audit?.forApiServer();
   const settings = {
     configuration: toYaml(clusterConfiguration(plan, controlPlaneOf(plan))),
     ...(audit === undefined ? {} : { auditPolicy: { path: audit.path, content: audit.content } }),
     patches: PATCHES,
   };
-  return [runbooks.reconfigureControlPlane(settings)];
+  return reconfigurePlans(plan, describeCluster(plan), settings, deployed, runbooks);
 }
 
-/** Whether settings have changed, and new manifests are all that they need. */
-function hasNewManifests(
+/** The runbook for changed settings, if it can bring all of them to the masters. */
+function reconfigurePlans(
   plan: ClusterLayout,
   { fields = {} }: ClusterDescription,
+  settings: ReconfigureControlPlaneProps,
   deployed: ClusterRecord,
   runbooks: KubeadmRunbooks,
-): boolean {
+): readonly (Plan | Refusal)[] {
   const changed = [...new Set([...Object.keys(fields), ...Object.keys(deployed.fields)])].filter((key) => {
     const [before, after] = [deployed.fields[key], fields[key]];
     const isSetting = (after ?? before)!.change === 'is set when the cluster is made';
     return isSetting && !isSame(before?.value, after?.value);
   });
-  if (changed.length === 0 || !changed.every((key) => IN_MANIFESTS.test(key))) return false;
+  if (changed.length === 0 || !changed.every((key) => IN_MANIFESTS.test(key))) return [];
   // The settings have the members of an external etcd in them, and those come in an order of their own.
-  return etcdPlans(plan, deployed, runbooks).length === 0;
+  if (etcdPlans(plan, deployed, runbooks).length > 0) return [];
+  return [
+    runbooks.reconfigureControlPlane({ ...settings, newCertificates: changed.some((key) => key.endsWith('certSANs')) }),
+  ];
 }
 
 function masterPlans(
@@ -228,6 +234,7 @@ function runbooksOf(
   const version = deployed?.version === undefined ? props.kubernetesVersion : KubernetesVersion.of(deployed.version);
   const external = input.etcd?.external;
   const servers = deployed === undefined ? external?.endpoints : recordedServers(deployed);
+  const own = 'secrets' in props ? { ...plan, props } : undefined;
   return new KubeadmRunbooks({
     name: runbookName(name),
     kubernetes: version.version,
@@ -237,6 +244,8 @@ function runbooksOf(
     masters: deployed === undefined ? masters : recordedHosts(deployed, 'master'),
     workers: deployed === undefined ? plannedHosts(workersOf(input.hosts)) : recordedHosts(deployed, 'worker'),
     joins,
+    encryptionKeyNumber: (deployed && recordedKeyNumber(deployed)) ?? own?.props.encryptionKeyNumber ?? 1,
+    updatesByRunbook: own !== undefined && isUpdatedByRunbook(own),
     ...balancersOf(plan),
   });
 }

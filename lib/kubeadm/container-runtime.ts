@@ -4,7 +4,7 @@ import { checkedProps } from '../core/props';
 import type { Shape } from '../core/shape';
 import { instance } from '../core/shape';
 import type { IMachine, IMachinePart } from '../machine/config/machine';
-import type { MachineFile } from '../machine/entries/files';
+import type { MachineFile, MachineLink } from '../machine/entries/files';
 import { SystemdCommand } from '../systemd/command';
 import { SystemdDropIn, SystemdUnit } from '../systemd/unit';
 import { HOST } from './host-codes';
@@ -61,7 +61,7 @@ export class ContainerRuntime {
     public readonly name: string,
     private readonly program: string,
     private readonly proxy: RuntimeProxy | undefined,
-    private readonly files: (pauseImage: string) => readonly MachineFile[],
+    private readonly files: (pauseImage: string) => readonly (MachineFile | MachineLink)[],
   ) {
     Object.defineProperty(this, MARK, { value: true });
   }
@@ -87,8 +87,11 @@ export class ContainerRuntime {
     return [{ name: 'container-runtime', bind: (machine) => this.bind(machine, files, noProxy) }];
   }
 
-  private bind(machine: IMachine, files: readonly MachineFile[], noProxy: readonly string[]): void {
-    for (const file of files) machine.addFile(file);
+  private bind(machine: IMachine, files: readonly (MachineFile | MachineLink)[], noProxy: readonly string[]): void {
+    for (const file of files) {
+      if ('target' in file) machine.addLink(file);
+      else machine.addFile(file);
+    }
     if (this.program === 'containerd' && machine.os.variant === 'flatcar') machine.addFile(FLATCAR_CONFIG);
     machine.addUnit(new SystemdUnit({ name: this.unit, enabled: true }));
     const { proxy } = this;

@@ -1,5 +1,12 @@
 export { Kubeadm } from './kubeadm';
-export type { ApiServerFile, EtcdClientSecrets, KubeadmExtraArgs, KubeadmProps, NodeFailure } from './kubeadm-props';
+export type {
+  ApiServerFile,
+  AuditLogRetention,
+  EtcdClientSecrets,
+  KubeadmExtraArgs,
+  KubeadmProps,
+  NodeFailure,
+} from './kubeadm-props';
 export { ExistingKubeadm } from './existing/existing-kubeadm';
 export type {
   ExistingKubeadmProps,
@@ -32,6 +39,7 @@ export type {
   ContainerdOptions,
   ContainerRuntimeOptions,
   CrioOptions,
+  RegistryLogin,
   RegistryMirror,
   RuntimeProxy,
 } from './runtime-options';

@@ -1,9 +1,25 @@
 import { NETWORK_FORM } from '../core/ip';
-import { PLAIN_PATH_PATTERN, SUBDOMAIN_PATTERN } from '../core/patterns';
+import { ANY_LABEL, PLAIN_PATH_PATTERN, SUBDOMAIN_PATTERN } from '../core/patterns';
 import type { SecretValue } from '../core/secret-value';
-import { flag, instance, list, map, object, oneOf, optional, required, secret, text } from '../core/shape';
+import {
+  either,
+  flag,
+  instance,
+  integer,
+  jsonObject,
+  list,
+  map,
+  object,
+  oneOf,
+  optional,
+  required,
+  secret,
+  text,
+} from '../core/shape';
 import { SecretValue as Secret } from '../core/secret-value';
 import { IMAGE_PATTERN } from '../core/image-name';
+import type { RebootWindow } from '../machine/parts/update-reboots';
+import { REBOOT_WINDOW } from '../machine/parts/update-reboots';
 import type { ClusterNetwork } from './cluster-network';
 import { CLUSTER_NETWORK } from './cluster-network';
 import type { ContainerRuntime } from './container-runtime';
@@ -17,12 +33,38 @@ import { CLUSTER_SECRETS } from './secrets/cluster-secrets';
 
 /** A file for the API server. It is written to every master, and mounted into the Pod. */
 export interface ApiServerFile {
-  /** The flag that gets the path, without hyphens, for example `admission-control-config-file`. */
-  readonly flag: string;
+  /**
+   * The flag that gets the path, without hyphens, for example `admission-control-config-file`.
+   *
+   * @default - none: another file names this one, such as the kubeconfig of a webhook
+   */
+  readonly flag?: string;
   /** Path on the masters, for example /etc/kubernetes/admission/config.yaml. */
   readonly path: string;
   /** The content. If it is a secret, only root can read the file. */
   readonly content: string | SecretValue;
+}
+
+/** How much of the audit log each master keeps. It takes up to `maxSize` times (`maxBackups` + 1) of its disk. */
+export interface AuditLogRetention {
+  /**
+   * Number of days after which a rotated file is deleted.
+   *
+   * @default 30
+   */
+  readonly maxAge?: number;
+  /**
+   * Number of rotated files to keep, however young they are.
+   *
+   * @default 10
+   */
+  readonly maxBackups?: number;
+  /**
+   * Size at which the log is rotated, in megabytes.
+   *
+   * @default 100
+   */
+  readonly maxSize?: number;
 }
 
 /** Additional flags of the components, by name without hyphens: `{ apiServer: { 'event-ttl': '2h' } }`. */
@@ -153,17 +195,58 @@ export interface KubeadmProps {
    */
   readonly encryption?: 'secretbox' | 'none';
   /**
+   * Which key encrypts Secrets: 1 is `encryption-key` among the secrets, 2 is `encryption-key-2`. In a running
+   * cluster, change it only with a lock: the runbook `rotate-encryption-key` then replaces the key.
+   *
+   * @default 1
+   */
+  readonly encryptionKeyNumber?: number;
+  /**
    * When a node that does not answer counts as lost, and when its Pods move.
    *
    * @default - the defaults of Kubernetes
    */
   readonly nodeFailure?: NodeFailure;
   /**
-   * Additional files for the API server: admission, authentication, the CA of an OIDC provider.
+   * Additional files for the API server: admission, authentication, authorization, and the kubeconfigs of their webhooks.
+   * From 1.34 on, the CA of an OIDC provider goes into `issuer.certificateAuthority` of the file for `authentication-config`.
    *
    * @default - none
    */
   readonly files?: readonly ApiServerFile[];
+  /**
+   * Folders of the masters that the API server can read and write, for example with the socket of konnectivity.
+   *
+   * @default - none
+   */
+  readonly folders?: readonly string[];
+  /**
+   * More names and addresses in the certificate of the API server. In a running cluster, the runbook
+   * `reconfigure-control-plane` issues it again.
+   *
+   * @default - those of the endpoint and the masters
+   */
+  readonly certSANs?: readonly string[];
+  /**
+   * How much of the audit log the masters keep. It needs `audit` of the cluster.
+   *
+   * @default - 30 days, and at most 1.1 GB
+   */
+  readonly auditLog?: AuditLogRetention;
+  /**
+   * Fields of the KubeletConfiguration of all hosts, for example `{ maxPods: 200 }`. A host can have its own. A change
+   * applies only to new machines.
+   *
+   * @default - the defaults of kubeadm
+   */
+  readonly kubelet?: Readonly<Record<string, unknown>>;
+  /**
+   * When masters on Flatcar or Fedora CoreOS reboot for updates. `runbook`: only when you run `update-masters`. A
+   * window: the first master in that one, and each other master a day after the one before.
+   *
+   * @default - as soon as there is an update, with a warning
+   */
+  readonly masterReboots?: 'runbook' | RebootWindow;
   /**
    * Additional flags of the components. Flags that the library sets itself are refused.
    *
@@ -214,6 +297,11 @@ const SPAN = {
   pattern: /^(?=.*[1-9])(?=\d)(?:\d{1,4}m)?(?:\d{1,6}s)?$/,
   form: 'minutes and seconds, for example 1m30s',
 };
+const CERTIFICATE_NAME = {
+  pattern: new RegExp(`^(?:\\*\\.)?${ANY_LABEL}(?:\\.${ANY_LABEL})*$`),
+  form: 'a DNS name in lower case, which may begin with *., or an IPv4 address; no scheme and no port',
+  maxLength: 253,
+};
 const FLAGS = optional(map(text(FLAG_VALUE), FLAG_NAME));
 const SECRET = required(instance<SecretValue>('a SecretValue', (value) => Secret.isSecretValue(value)));
 
@@ -245,6 +333,10 @@ export const KUBEADM_PROPS = object<KubeadmProps>({
   acceptJoins: optional(flag()),
   mastersSchedulable: optional(flag()),
   encryption: optional(oneOf(['secretbox', 'none']), SET_ONCE),
+  encryptionKeyNumber: optional(integer({ min: 1, max: 9999 }), {
+    platformDefault: '1',
+    change: 'rotates the encryption key',
+  }),
   nodeFailure: optional(
     object<NodeFailure>({ grace: optional(text(SPAN)), evictAfter: optional(text(SPAN)) }),
     SET_ONCE,
@@ -252,13 +344,25 @@ export const KUBEADM_PROPS = object<KubeadmProps>({
   files: optional(
     list(
       object<ApiServerFile>({
-        flag: required(text(FLAG_NAME)),
+        flag: optional(text(FLAG_NAME)),
         path: required(text(PLAIN_PATH_PATTERN)),
         content: required(secret()),
       }),
     ),
     SET_ONCE,
   ),
+  folders: optional(list(text(PLAIN_PATH_PATTERN), { unique: true }), SET_ONCE),
+  certSANs: optional(list(text(CERTIFICATE_NAME), { unique: true }), SET_ONCE),
+  auditLog: optional(
+    object<AuditLogRetention>({
+      maxAge: optional(integer({ min: 1, max: 36500, unit: 'days' }), { platformDefault: '30' }),
+      maxBackups: optional(integer({ min: 1, max: 100_000 }), { platformDefault: '10' }),
+      maxSize: optional(integer({ min: 1, max: 100_000, unit: 'MB' }), { platformDefault: '100' }),
+    }),
+    SET_ONCE,
+  ),
+  kubelet: optional(jsonObject()),
+  masterReboots: optional(either(oneOf(['runbook']), REBOOT_WINDOW)),
   extraArgs: optional(
     object<KubeadmExtraArgs>({
       apiServer: FLAGS,

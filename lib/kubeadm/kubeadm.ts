@@ -13,7 +13,7 @@ import type { ClusterDescription } from '../roles/cluster-description';
 import type { ClusterOption } from '../roles/cluster-options';
 import type { DistributionPlan, HostParts } from '../roles/plans';
 import type { DistributionInput, IDistribution } from '../roles/roles';
-import { balancerFiles } from './balancers';
+import { balancerFiles, withVerifiableCa } from './balancers';
 import { bootGuide } from './boot-guide';
 import { clusterFaults } from './cluster-faults';
 import { reportCluster } from './cluster-findings';
@@ -21,7 +21,7 @@ import { layoutOf } from './cluster-layout';
 import type { ClusterPlan } from './cluster-plan';
 import type { ControlPlane } from './configuration/cluster-configuration';
 import { controlPlaneOf } from './configuration/cluster-configuration';
-import { describeCluster } from './describe-cluster';
+import { describeCluster, recordedKeyNumber } from './describe-cluster';
 import { addEtcdBackup } from './etcd-backup';
 import { hostParts, sharedHostParts } from './hosts/host-parts';
 import { Membership } from './hosts/membership';
@@ -63,7 +63,7 @@ export class Kubeadm implements IDistribution {
   /**
    * Files and units for each host, the etcd backup, and a guide to the first boot.
    *
-   * @throws KV6601 to KV6615 for a cluster that kubeadm could not make, KV2201 for a master without a fixed address.
+   * @throws KV66xx for a cluster that kubeadm could not make, KV2201 for a master without a fixed address.
    */
   public bindDistribution(context: ClusterContext, input: DistributionInput): DistributionPlan {
     const secrets = { ...this.props.secrets };
@@ -71,10 +71,15 @@ export class Kubeadm implements IDistribution {
     const plan = this.planOf(context, input);
     const controlPlane = controlPlaneOf(plan);
     refuse(context.chart, clusterFaults(plan, controlPlane));
-    reportCluster(context.chart, plan);
+    reportCluster(context.chart, plan, controlPlane);
     addEtcdBackup(context.chart, input, this.props);
     const ca = this.props.secrets.kubernetesCa.certificate;
-    return { machines: this.machines(context, plan, controlPlane), ca, steps: joinSteps(context, plan) };
+    return {
+      machines: this.machines(context, plan, controlPlane),
+      ca,
+      steps: joinSteps(context, plan),
+      isRunning: this.props.phase === 'steady',
+    };
   }
 
   /** The runbooks for the masters and their etcd. */
@@ -94,15 +99,32 @@ export class Kubeadm implements IDistribution {
   }
 
   private planOf(context: ClusterContext, input: DistributionInput): ClusterPlan {
-    const secrets = heldAgainst(this.props.secrets, context.deployed?.keys);
-    return { ...layoutOf(context, input), props: { ...this.props, secrets } };
+    const { deployed } = context;
+    const { encryption, encryptionKeyNumber = 1 } = this.props;
+    const layout = layoutOf(context, input);
+    const given = withVerifiableCa(this.props.secrets, layout);
+    const plan = {
+      ...layout,
+      props: { ...this.props, secrets: heldAgainst(given, deployed?.keys, encryptionKeyNumber) },
+    };
+    const number = deployed && recordedKeyNumber(deployed);
+    if (number === undefined || number === encryptionKeyNumber || encryption === 'none') return plan;
+    return { ...plan, formerKey: { number, key: heldAgainst(given, deployed?.keys, number).encryptionKey } };
   }
 
   /** The parts of all hosts, and the files that people read beside them. */
   private machines(context: ClusterContext, plan: ClusterPlan, controlPlane: ControlPlane): readonly HostParts[] {
     const files = new Construct(context.chart, 'kubeadm');
+    const { secrets, encryptionKeyNumber } = plan.props;
     // `kvorum accept` takes it into the lock.
-    new OutputFile(files, 'keys', { path: `${context.folder}/keys.json`, content: keyDigests(plan.props.secrets) });
+    new OutputFile(files, 'keys', {
+      path: `${context.folder}/keys.json`,
+      content: keyDigests(secrets, encryptionKeyNumber),
+    });
+    if (plan.formerKey !== undefined) {
+      // The runbook takes it from here, so that running masters get the same key as new ones.
+      new OutputFile(files, 'new-key', { path: `${context.folder}/encryption-key`, content: secrets.encryptionKey });
+    }
     new OutputFile(files, 'boot', { path: `${context.folder}/BOOT.md`, content: bootGuide(plan) });
     const images = clusterImages(plan).map((image) => `${image}\n`);
     new OutputFile(files, 'images', { path: `${context.folder}/images.txt`, content: images.join('') });

@@ -1,17 +1,25 @@
+import { certificatesIn, isCertificates } from '../core/certificate';
+import { withoutByteOrderMark } from '../core/saved-text';
+import { SecretValue } from '../core/secret-value';
 import { FileText } from '../machine/entries/file-text';
-import type { MachineFile } from '../machine/entries/files';
-import type { ContainerdOptions, CrioOptions, RegistryMirror } from './runtime-options';
+import type { MachineFile, MachineLink } from '../machine/entries/files';
+import type { ContainerdOptions, CrioOptions, RegistryLogin, RegistryMirror } from './runtime-options';
 
 /** Where Pod networks put their plugins. /usr is read-only on the hosts. */
 const PLUGINS = '/opt/cni/bin';
 const NETWORKS = '/etc/cni/net.d';
+const CRIO_LOGINS = '/etc/crio/auth.json';
 
 /** The files of CRI-O. */
-export function crioFiles(options: CrioOptions, pauseImage: string): readonly MachineFile[] {
+export function crioFiles(options: CrioOptions, pauseImage: string): readonly (MachineFile | MachineLink)[] {
   const { pluginDirectory = '/usr/libexec/cni', mirrors = [] } = options;
+  const accounts = mirrors.filter(({ login }) => login !== undefined);
   const crio = {
     runtime: { cgroup_manager: 'systemd' },
-    image: { pause_image: pauseImage },
+    image: {
+      pause_image: pauseImage,
+      ...(accounts.length > 0 && { global_auth_file: CRIO_LOGINS, pause_image_auth_file: CRIO_LOGINS }),
+    },
     network: { network_dir: NETWORKS, plugin_dirs: [...new Set([PLUGINS, pluginDirectory])] },
   };
   const registries = byRegistry(mirrors).map(([location, copies]) => ({
@@ -23,6 +31,18 @@ export function crioFiles(options: CrioOptions, pauseImage: string): readonly Ma
     ...(registries.length === 0
       ? []
       : [file('/etc/containers/registries.conf.d/50-mirrors.conf', { registry: registries })]),
+    ...mirrors.flatMap(({ mirror, ca }): readonly (MachineFile | MachineLink)[] => {
+      if (ca === undefined) return [];
+      const path = `/etc/containers/certs.d/${hostOf(mirror)}/ca.crt`;
+      return [isCertificates(ca) ? caFile(path, ca) : { path, target: ca, overwrite: true }];
+    }),
+    ...(accounts.length === 0
+      ? []
+      : [
+          fileWithLogins(CRIO_LOGINS, accounts, (basic) =>
+            FileText.json({ auths: Object.fromEntries(accounts.map((one) => [one.mirror, { auth: basic(one) }])) }),
+          ),
+        ]),
   ];
 }
 
@@ -32,9 +52,12 @@ export function containerdFiles(
   pauseImage: string,
 ): readonly MachineFile[] {
   const hosts = byRegistry(mirrors).map(([registry, copies]) =>
-    file(`${REGISTRIES}/${registry}/hosts.toml`, { host: Object.fromEntries(copies.map(hostEntry)) }),
+    fileWithLogins(`${REGISTRIES}/${registry}/hosts.toml`, copies, (basic) =>
+      FileText.toml({ host: Object.fromEntries(copies.map((one) => hostEntry(one, basic(one)))) }),
+    ),
   );
-  return [file('/etc/containerd/config.toml', containerdConfig(version, pauseImage)), ...hosts];
+  const cas = mirrors.flatMap(({ mirror, ca = '' }) => (isCertificates(ca) ? [caFile(containerdCa(mirror), ca)] : []));
+  return [file('/etc/containerd/config.toml', containerdConfig(version, pauseImage)), ...hosts, ...cas];
 }
 
 const REGISTRIES = '/etc/containerd/certs.d';
@@ -64,13 +87,59 @@ function containerdConfig(version: string, pauseImage: string): Readonly<Record<
 }
 
 /** containerd asks `/v2/` of a host, unless its URL has a path of its own. */
-function hostEntry({ mirror, plainHttp }: RegistryMirror): [url: string, settings: object] {
+function hostEntry(
+  { mirror, plainHttp, ca }: RegistryMirror,
+  basic: string | undefined,
+): [url: string, settings: object] {
   const scheme = plainHttp === true ? 'http' : 'https';
   const [host = '', ...path] = mirror.split('/');
-  const capabilities = ['pull', 'resolve'];
+  const settings = {
+    capabilities: ['pull', 'resolve'],
+    ...(ca !== undefined && { ca: isCertificates(ca) ? containerdCa(mirror) : ca }),
+    // Logins in config.toml are deprecated, and hosts.toml has no other word for one.
+    ...(basic !== undefined && { header: { Authorization: `Basic ${basic}` } }),
+  };
   return path.length === 0
-    ? [`${scheme}://${host}`, { capabilities }]
-    : [`${scheme}://${host}/v2/${path.join('/')}`, { capabilities, override_path: true }];
+    ? [`${scheme}://${host}`, settings]
+    : [`${scheme}://${host}/v2/${path.join('/')}`, { ...settings, override_path: true }];
+}
+
+function hostOf(mirror: string): string {
+  return mirror.split('/')[0]!;
+}
+
+/** There it also counts for images that name the mirror itself. */
+function containerdCa(mirror: string): string {
+  return `${REGISTRIES}/${hostOf(mirror)}/ca.crt`;
+}
+
+function caFile(path: string, pem: string): MachineFile {
+  return { path, overwrite: true, contents: certificatesIn(pem).join(''), mode: 0o644 };
+}
+
+/**
+ * A file that is a secret if one of its mirrors has a login.
+ *
+ * @param render Its argument gives the login of a mirror in the form of HTTP's basic authentication.
+ */
+function fileWithLogins(
+  path: string,
+  mirrors: readonly RegistryMirror[],
+  render: (basic: (mirror: RegistryMirror) => string | undefined) => string,
+): MachineFile {
+  const accounts = mirrors.filter(({ login }) => login !== undefined);
+  if (accounts.length === 0) return { path, overwrite: true, contents: render(() => undefined), mode: 0o644 };
+  const logins = accounts.map(({ login }) => basicLogin(login!));
+  const contents = SecretValue.combine(logins, (values) => render((mirror) => values[accounts.indexOf(mirror)]));
+  return { path, overwrite: true, contents, mode: 0o600 };
+}
+
+function basicLogin({ username, password }: RegistryLogin): SecretValue {
+  // The placeholder names the user, so that a plan shows another one.
+  const step = `login:${encodeURIComponent(username)}`;
+  return password
+    .transformed(step, (value) => `${username}:${withoutByteOrderMark(value).replace(/\r?\n$/, '')}`)
+    .base64();
 }
 
 function byRegistry(mirrors: readonly RegistryMirror[]): readonly (readonly [string, readonly RegistryMirror[]])[] {

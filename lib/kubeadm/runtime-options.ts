@@ -1,6 +1,16 @@
+import { isCertificates } from '../core/certificate';
 import type { TextPattern } from '../core/patterns';
 import { PLAIN_PATH_PATTERN } from '../core/patterns';
-import { flag, list, object, optional, required, text } from '../core/shape';
+import { SecretValue } from '../core/secret-value';
+import { flag, instance, list, object, optional, required, text } from '../core/shape';
+
+/** An account of a registry, such as a robot account of Harbor. */
+export interface RegistryLogin {
+  /** The user name. */
+  readonly username: string;
+  /** The password or token. A line break at its end is dropped. */
+  readonly password: SecretValue;
+}
 
 /** A mirror of a container registry. */
 export interface RegistryMirror {
@@ -14,6 +24,18 @@ export interface RegistryMirror {
    * @default false
    */
   readonly plainHttp?: boolean;
+  /**
+   * The CA of the mirror's certificate: its PEM text, or its absolute path on the hosts.
+   *
+   * @default - the CAs that the host trusts
+   */
+  readonly ca?: string;
+  /**
+   * The account with which every host pulls from the mirror. Only root can read it there.
+   *
+   * @default - none
+   */
+  readonly login?: RegistryLogin;
 }
 
 /** A proxy for pulling images. */
@@ -89,6 +111,17 @@ const VERSION: TextPattern = {
   form: 'a version, for example 2.1 or 1.7.27',
 };
 
+const CA = instance<string>(
+  'the PEM text of certificates, without a private key, or an absolute path on the hosts',
+  (value) => isCertificates(value) || (typeof value === 'string' && PLAIN_PATH_PATTERN.pattern.test(value)),
+);
+const LOGIN = object<RegistryLogin>({
+  username: required(
+    text({ pattern: /^[!-9;-~]+$/, form: 'printable ASCII without spaces and colons', maxLength: 255 }),
+  ),
+  password: required(instance('a SecretValue', (value) => SecretValue.isSecretValue(value))),
+});
+
 const COMMON = {
   mirrors: optional(
     list(
@@ -96,6 +129,8 @@ const COMMON = {
         registry: required(text(REGISTRY)),
         mirror: required(text(MIRROR)),
         plainHttp: optional(flag()),
+        ca: optional(CA),
+        login: optional(LOGIN),
       }),
     ),
   ),

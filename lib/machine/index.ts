@@ -102,6 +102,10 @@ export { KernelParameters } from './parts/kernel-parameters';
 export type { KernelParametersProps } from './parts/kernel-parameters';
 export { TimeSync } from './parts/time-sync';
 export type { TimeSyncProps } from './parts/time-sync';
+export { TrustedCa } from './parts/trusted-ca';
+export type { TrustedCaProps } from './parts/trusted-ca';
+export { UpdateReboots } from './parts/update-reboots';
+export type { RebootDay, RebootWindow, UpdateRebootsProps } from './parts/update-reboots';
 
 // Butane's own objects.
 export type {

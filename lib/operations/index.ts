@@ -14,6 +14,7 @@ export type {
 } from '../kubeadm/runbooks/kubeadm-runbooks';
 export type { KubeadmRunbooksProps, KubeadmRunbooksProps as KubeadmShapeProps } from '../kubeadm/runbooks/cluster';
 export type { PolicyOnMasters, ReconfigureControlPlaneProps } from '../kubeadm/runbooks/reconfigure-control-plane';
+export type { RotateEncryptionKeyProps } from '../kubeadm/runbooks/rotate-encryption-key';
 export { EtcdRunbooks } from '../etcd/runbooks/etcd-runbooks';
 export type { EtcdScaleMastersProps, UpgradeEtcdProps } from '../etcd/runbooks/etcd-runbooks';
 export type { EtcdRunbooksProps, EtcdRunbooksProps as ExternalEtcdShapeProps } from '../etcd/runbooks/cluster';
@@ -26,6 +27,7 @@ export type {
 export { CloudDeckhouseRunbooks } from '../deckhouse/runbooks/cloud-deckhouse-runbooks';
 export type { CloudScaleMastersProps, RebuildMastersProps } from '../deckhouse/runbooks/cloud-deckhouse-runbooks';
 export { DeckhouseRunbooks } from '../deckhouse/runbooks/deckhouse-runbooks';
+export type { AddNodesProps } from '../deckhouse/runbooks/add-nodes';
 export type { UpgradeDeckhouseProps } from '../deckhouse/runbooks/deckhouse-runbooks';
 export type { DeckhouseRunbooksProps } from '../deckhouse/runbooks/cluster';
 

@@ -1,6 +1,8 @@
 import { SUBDOMAIN_PATTERN } from '../core/patterns';
 import { checkedProps } from '../core/props';
 import { object, optional, text } from '../core/shape';
+import type { AddNodesProps } from '../deckhouse/runbooks/add-nodes';
+import { ADD_NODES } from '../deckhouse/runbooks/add-nodes';
 import type { RebuildMastersProps } from '../deckhouse/runbooks/cloud-deckhouse-runbooks';
 import { REBUILD } from '../deckhouse/runbooks/cloud-deckhouse-runbooks';
 import type { UpgradeDeckhouseProps } from '../deckhouse/runbooks/deckhouse-runbooks';
@@ -23,6 +25,8 @@ import type {
 import { CHANGE_SERVERS, MOVE, notOnMasters, UPGRADE_KUBERNETES } from '../kubeadm/runbooks/kubeadm-runbooks';
 import type { ReconfigureControlPlaneProps } from '../kubeadm/runbooks/reconfigure-control-plane';
 import { RECONFIGURE } from '../kubeadm/runbooks/reconfigure-control-plane';
+import type { RotateEncryptionKeyProps } from '../kubeadm/runbooks/rotate-encryption-key';
+import { ROTATE } from '../kubeadm/runbooks/rotate-encryption-key';
 import { OPERATIONS } from '../runbooks/codes';
 import { without } from '../runbooks/host';
 import { hostsOf } from '../runbooks/masters-to';
@@ -151,6 +155,35 @@ export class Operation {
     return new Operation('reconfigure-control-plane', (of) =>
       of.platform === 'kubeadm' ? of.runbooks.reconfigureControlPlane(given) : undefined,
     );
+  }
+
+  /**
+   * Replaces the key that encrypts the Secrets of a cluster of the class `Kubeadm`.
+   *
+   * @throws KV12xx for invalid props.
+   */
+  public static rotateEncryptionKey(props: RotateEncryptionKeyProps): Operation {
+    const given = checkedProps('', ROTATE, props);
+    return new Operation('rotate-encryption-key', (of) =>
+      of.platform === 'kubeadm' ? of.runbooks.rotateEncryptionKey(given) : undefined,
+    );
+  }
+
+  /** Updates Flatcar or Fedora CoreOS on the masters of a cluster of kubeadm, one by one. */
+  public static updateMasters(): Operation {
+    return new Operation('update-masters', (of) =>
+      of.platform === 'kubeadm' ? of.runbooks.updateMasters() : undefined,
+    );
+  }
+
+  /**
+   * Makes nodes of hosts that a cluster of Deckhouse cannot reach by SSH.
+   *
+   * @throws KV12xx for invalid props.
+   */
+  public static addNodes(props: AddNodesProps): Operation {
+    const given = checkedProps('', ADD_NODES, props);
+    return new Operation('add-nodes', (of) => (of.platform === 'deckhouse' ? of.runbooks.addNodes(given) : undefined));
   }
 
   /**

@@ -1,5 +1,6 @@
 import type { IConstruct } from 'constructs';
 
+import { ANY_TARGET, checkShape } from '../core/check-shape';
 import type { FindingDetails } from '../core/error';
 import { joinErrors, KvorumError, raise } from '../core/error';
 import type { FindingType } from '../core/finding-type';
@@ -10,6 +11,8 @@ import { DnsName } from '../core/dns-name';
 import { isPlain } from '../core/type-guards';
 import { TOPOLOGY } from '../topology/codes';
 import type { Host } from '../topology/host';
+import type { HostTaint } from '../topology/taints';
+import { TAINTS } from '../topology/taints';
 import type { ClusterContext } from './cluster-context';
 
 /** Collects the faults of a cluster's hosts and plans, to report them all at once. */
@@ -33,6 +36,8 @@ export interface HostFields {
   readonly zone?: unknown;
   readonly group?: unknown;
   readonly labels?: unknown;
+  readonly taints?: unknown;
+  readonly kubelet?: unknown;
   readonly bootstrapped?: unknown;
 }
 
@@ -44,7 +49,7 @@ export interface HostFields {
 export function checkHostFields(fields: HostFields, at: string, faults: HostFaults): void {
   const report = (key: string, message: string, value: unknown, allowed: string): void =>
     faults.add(TOPOLOGY.badHost, { message, property: `${at}.${key}`, given: show(value), allowed });
-  const { name, zone, group, labels, bootstrapped } = fields;
+  const { name, zone, group, labels, taints, kubelet, bootstrapped } = fields;
   if (!DnsName.isSubdomain(name)) {
     report('name', 'the host has no usable name', name, 'lower-case letters, digits, hyphens and dots (DNS-1123)');
   }
@@ -59,6 +64,20 @@ export function checkHostFields(fields: HostFields, at: string, faults: HostFaul
     report('bootstrapped', 'the value has the wrong type', bootstrapped, 'true or false');
   }
   if (labels !== undefined) checkLabels(labels, report);
+  if (taints !== undefined) checkTaints(taints, `${at}.taints`, faults);
+  if (kubelet !== undefined && !isPlain(kubelet)) {
+    report('kubelet', 'the settings are not an object', kubelet, 'fields of a KubeletConfiguration');
+  }
+}
+
+function checkTaints(taints: unknown, property: string, faults: HostFaults): void {
+  const wrong = checkShape(TAINTS, taints, property, ANY_TARGET);
+  for (const { type, details } of wrong) faults.add(type, details);
+  if (wrong.length > 0 || !Array.isArray(taints)) return;
+  const names = (taints as readonly HostTaint[]).map(({ key, effect }) => `${key}:${effect}`);
+  const given = names.find((name, i) => names.indexOf(name) < i);
+  if (given !== undefined)
+    faults.add(TOPOLOGY.badHost, { message: 'two taints have the same key and effect', property, given });
 }
 
 /** Whether a value can be that of a label of a node. */

@@ -1,11 +1,11 @@
 import type { IMachinePart } from '../machine/config/machine';
 import type { MachineOs } from '../machine/config/machine-os';
 import type { MachinePlatform } from '../machine/config/platform';
-import type { SshAccess } from '../topology/host';
+import type { NodeOptions, SshAccess } from '../topology/host';
 import type { HostGroup } from './host-group';
 
 /** An existing host. */
-export interface ExistingHost {
+export interface ExistingHost extends NodeOptions {
   /** Host name: a DNS-1123 label, or a subdomain if the distribution accepts one (Deckhouse does). */
   readonly name: string;
   /** IPv4 address in the network of the cluster. */

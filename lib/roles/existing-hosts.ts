@@ -106,7 +106,7 @@ function hostsOf(
 }
 
 // Only workers have groups of their own.
-const FIELDS = ['name', 'address', 'zone', 'labels', 'bootstrapped', 'ssh', 'os', 'parts'];
+const FIELDS = ['name', 'address', 'zone', 'labels', 'taints', 'kubelet', 'bootstrapped', 'ssh', 'os', 'parts'];
 const WORKER_FIELDS = [...FIELDS, 'group'];
 // The plan of a host has these in another form.
 const OWN_FIELDS = ['address', 'os', 'parts'];

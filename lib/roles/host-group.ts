@@ -11,6 +11,13 @@ export interface HostGroup extends NodeGroupTraits {
    */
   readonly ssh?: SshAccess;
   /**
+   * How workers become nodes. `ssh`: the cluster logs in to them. `script`: for hosts that it cannot reach, the
+   * runbook `add-nodes` runs the bootstrap script of the group; they get no StaticInstances.
+   *
+   * @default 'ssh'
+   */
+  readonly joinBy?: 'ssh' | 'script';
+  /**
    * Selects the StaticInstances of the group, which get the labels in its `matchLabels`. It cannot be changed later:
    * set it if an existing group already has one.
    *

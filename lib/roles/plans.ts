@@ -117,6 +117,12 @@ export interface EndpointPlan {
 /** Step 3: the parts of the distribution for the hosts, and its steps. */
 export interface DistributionPlan {
   /**
+   * Whether the program says that the cluster already runs, so that advice for its creation is not needed.
+   *
+   * @default false
+   */
+  readonly isRunning?: boolean;
+  /**
    * Parts for each host that needs a machine config. Other hosts get none.
    *
    * @default - none: the distribution prepares its hosts itself

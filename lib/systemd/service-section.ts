@@ -208,7 +208,7 @@ export interface SystemdServiceSection extends SystemdSection {
    */
   readonly Delegate?: boolean;
   /**
-   * Whether its CPU time is counted.
+   * Whether its CPU time is counted. systemd 262 ignores it, with a warning.
    *
    * @default - systemd's default
    */

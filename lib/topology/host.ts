@@ -1,11 +1,29 @@
 import type { SecretValue } from '../core/secret-value';
 import type { HostAddress } from './host-address';
+import type { HostTaint } from './taints';
 
 /** The role of a host in the cluster. */
 export type HostRole = 'master' | 'worker' | 'arbiter';
 
+/** What the node of a host gets when it joins a cluster of `Kubeadm`. A change applies only to new machines. */
+export interface NodeOptions {
+  /**
+   * Taints of the node. A master keeps that of the control plane, too.
+   *
+   * @default - none
+   */
+  readonly taints?: readonly HostTaint[];
+  /**
+   * Fields of the KubeletConfiguration, for example `{ maxPods: 200 }`. Each replaces that field in `kubelet` of the
+   * distribution.
+   *
+   * @default - those of all hosts
+   */
+  readonly kubelet?: Readonly<Record<string, unknown>>;
+}
+
 /** A host of a cluster: an existing machine, or a planned one. */
-export interface Host {
+export interface Host extends NodeOptions {
   /** Host name: a DNS-1123 label, or a subdomain if the distribution accepts one. */
   readonly name: string;
   /** Role in the cluster. */

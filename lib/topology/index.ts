@@ -2,7 +2,8 @@ export type { ClusterStep, StepCondition, StepFile, StepPlace, StepWord } from '
 export { HostAddress } from './host-address';
 export type { HostAddressState } from './host-address';
 export { groupOf } from './host';
-export type { Host, HostRole, SshAccess } from './host';
+export type { Host, HostRole, NodeOptions, SshAccess } from './host';
 export { etcdMembersOf, isQuorate, mastersOf, quorumOf, REPLICAS, tolerated } from './quorum';
 export type { Replicas } from './quorum';
 export type { AddressHolder, ApiRoute } from './api-route';
+export type { HostTaint } from './taints';

@@ -18,3 +18,9 @@ export function refuse(message: string, offset: number, end?: number): never {
   // eslint-disable-next-line @typescript-eslint/only-throw-error
   throw new YamlFault(message, offset, end);
 }
+
+/** Names a no-break space after a colon as the reason of a fault at an offset: it looks like a space, and ends no key. */
+export function refuseNoBreakSpace(text: string, colon: number, offset: number): void {
+  if (text.startsWith(':\u00a0', colon))
+    refuse('a : is followed by a no-break space (U+00A0): replace it with a space', offset);
+}

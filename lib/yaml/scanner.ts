@@ -3,7 +3,7 @@ import { Blocks } from './blocks';
 import { END, isBreak, isSeparator } from './characters';
 import { passComments, passLineComment } from './comments';
 import { Cursor } from './cursor';
-import { refuse } from './fault';
+import { refuse, refuseNoBreakSpace } from './fault';
 import { beginsPlain, plainScalar, quotedScalar } from './scalars';
 import { SimpleKeys } from './simple-keys';
 import { anchorName, readDirective, readTag } from './tags';
@@ -248,7 +248,10 @@ export class Scanner {
       this.keyAllowed = false;
     } else {
       if (this.flowLevel === 0) {
-        if (!this.keyAllowed) refuse('a : is not allowed here: quote the text before it', cursor.at);
+        if (!this.keyAllowed) {
+          refuseNoBreakSpace(cursor.text, cursor.text.lastIndexOf(':', cursor.at - 1), cursor.at);
+          refuse('a : is not allowed here: quote the text before it', cursor.at);
+        }
         this.blocks.roll(cursor.column, 'block-mapping', cursor.at);
       }
       this.keyAllowed = this.flowLevel === 0;

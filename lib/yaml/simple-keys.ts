@@ -1,5 +1,5 @@
 import type { Cursor } from './cursor';
-import { refuse } from './fault';
+import { refuse, refuseNoBreakSpace } from './fault';
 
 /** A place where a key without `?` may have begun. Its `:` has not come yet. */
 export class SimpleKey {
@@ -55,7 +55,7 @@ export class SimpleKeys {
   /** Gives up the key of a level: something else came. */
   public drop(level: number): void {
     const key = this.keys[level]!;
-    if (key.isPossible && key.isRequired) refuse('a key needs a : after it', key.at);
+    if (key.isPossible && key.isRequired) this.refuseKey(key, 'a key needs a : after it');
     key.isPossible = false;
   }
 
@@ -77,9 +77,15 @@ export class SimpleKeys {
     return false;
   }
 
+  private refuseKey({ at }: SimpleKey, message: string): never {
+    const { text } = this.cursor;
+    refuseNoBreakSpace(text, text.indexOf(':', at), at);
+    return refuse(message, at);
+  }
+
   private isValid(key: SimpleKey): boolean {
     if (key.line === this.cursor.line && this.isNear(key.at)) return true;
-    if (key.isRequired) refuse('a key needs a : after it, on the same line', key.at);
+    if (key.isRequired) this.refuseKey(key, 'a key needs a : after it, on the same line');
     return false;
   }
 

@@ -9,6 +9,7 @@ import type { VpcSecurityRule } from './bindings/vpc-security-rule';
 import type { SecurityRule } from './security-rule';
 import { SecurityRuleTarget, TARGET } from './security-rule';
 import { setStateAddress } from '../terraform/state-address';
+import { checkRuleCount } from './bindings/security-group-limits';
 
 type Ports = number | readonly [first: number, last: number];
 
@@ -17,7 +18,8 @@ const PORTS: Shape<Ports> = instance('a port from 1 to 65535, or the first and t
   Array.isArray(value) ? value.length === 2 && value.every(isPort) : isPort(value),
 );
 
-const RULE = object<SecurityRule>({
+/** The table of a rule. */
+export const RULE = object<SecurityRule>({
   name: required(text({ pattern: /^[a-z][-a-z0-9]{0,40}$/, form: 'lower-case letters, digits and hyphens' })),
   from: required(TARGET),
   protocol: required(oneOf<'ANY' | 'TCP' | 'UDP' | 'ICMP'>(['ANY', 'TCP', 'UDP', 'ICMP'])),
@@ -45,6 +47,7 @@ export class ClusterSecurityGroup extends Construct {
     const group = new VpcSecurityGroup(this, 'Resource', { name, networkId });
     setStateAddress(group, name);
     this.id = group.id;
+    checkRuleCount(this, () => this.node.children.filter((child) => child !== group).length);
     this.add('egress', { name: 'everybody', from: SecurityRuleTarget.networks('0.0.0.0/0'), protocol: 'ANY' });
   }
 

@@ -67,6 +67,37 @@ export const RESOURCE = {
     fix: 'leave allowRecreate out: then the plan shows what is replaced',
     source: "the provider's code",
   }),
+  sharedTargets: defineFinding('yandex', {
+    code: 'KV7020',
+    level: 'error',
+    advice: true,
+    title: 'two load balancers use one port of a target group',
+    explanation:
+      'A target group can be behind several load balancers, but each needs a different target port. The cloud ' +
+      'refuses the second one in the middle of the apply.',
+    fix: 'give one of the listeners another targetPort',
+    source: 'the documentation of Network Load Balancer',
+  }),
+  listenerType: defineFinding('yandex', {
+    code: 'KV7021',
+    level: 'warning',
+    title: 'the address of a listener does not fit the type of its load balancer',
+    explanation:
+      'An external load balancer has public addresses, and an internal one has addresses of a subnet. The type ' +
+      'is external unless it is set.',
+    fix: 'set `type`, or give the listener the other kind of address',
+    source: 'the documentation of Network Load Balancer',
+  }),
+  plainCheck: defineFinding('yandex', {
+    code: 'KV7022',
+    level: 'warning',
+    title: 'a health check asks a TLS port in plain HTTP',
+    explanation:
+      'The cloud cannot check with TLS. An API server answers a plain request with 400, so no target is ever ' +
+      'healthy.',
+    fix: 'use tcpOptions, or ask a port that speaks plain HTTP',
+    source: 'the documentation of Network Load Balancer; kube-apiserver',
+  }),
 } as const;
 
 /** Codes of networks, machines and balancers of clusters. */
@@ -237,5 +268,32 @@ export const CLOUD = {
       'middle of the apply.',
     fix: 'give each master a unique host name and address',
     source: 'the APIs of Compute Cloud and Virtual Private Cloud',
+  }),
+  quota: defineFinding('yandex', {
+    code: 'KV7121',
+    level: 'warning',
+    title: 'the cluster needs more than the quotas of the cloud allow',
+    explanation:
+      'The cloud refuses the first resource beyond a quota, and the apply stops with half a cluster. Unless ' +
+      '`quotas` says otherwise, the library assumes those of a new cloud, until the cluster runs.',
+    fix: 'have the quotas raised in the console before the first apply, and state them in `quotas`',
+    source: 'the quotas of Compute Cloud and Virtual Private Cloud',
+  }),
+  manyRules: defineFinding('yandex', {
+    code: 'KV7122',
+    level: 'warning',
+    title: 'a security group exceeds a limit of the cloud',
+    explanation:
+      'A group can have 50 rules, and a rule 50 networks. The cloud refuses more in the middle of the apply.',
+    fix: 'combine ports into ranges and networks into larger ones, or use a second group',
+    source: 'the limits of Virtual Private Cloud',
+  }),
+  fewAddresses: defineFinding('yandex', {
+    code: 'KV7123',
+    level: 'error',
+    title: 'there are fewer public addresses than machines',
+    explanation: 'Each machine gets the address at its own position in the list.',
+    fix: 'reserve an address for each machine, or set publicAddresses: true',
+    source: 'kvorum',
   }),
 } as const;

@@ -105,7 +105,7 @@ export type { YandexZone } from './facts/zones';
 export { ApiLoadBalancer } from './api-load-balancer';
 export type { ApiLoadBalancerProps, BalancedMaster, InternalAddress } from './api-load-balancer';
 export { ClusterSecurityGroup } from './cluster-security-group';
-export type { MachineDisk, YandexMachineProps } from './machine-props';
+export type { MachineDisk, YandexMachineProps, YandexSavings } from './machine-props';
 export { MasterInstance } from './master-instance';
 export type { MasterInstanceProps } from './master-instance-props';
 export { RetiredMasterInstance } from './retired-master-instance';
@@ -127,3 +127,5 @@ export type {
 export { YandexNetwork } from './yandex-network';
 export type { ExistingNetwork, ExistingSubnet, IYandexNetwork, YandexNetworkProps } from './yandex-network';
 export { YandexSubnet } from './yandex-subnet';
+export type { YandexQuotas } from './facts/quotas';
+export type { YandexBalancedPort, YandexWorkersBalancer } from './workers-balancer';

@@ -3,9 +3,10 @@ import { fault } from '../core/fault';
 import type { FieldsOf, Shape } from '../core/shape';
 import { flag, instance, integer, list, map, oneOf, optional, required, text } from '../core/shape';
 import { LABEL_PATTERN } from '../core/patterns';
+import { platformFaults } from './bindings/compute-instance-rules';
 import { CLOUD, RESOURCE } from './codes';
 import { DISK_SIZES, DISK_STEP, hasSteps } from './facts/disks';
-import type { YandexPlatform } from './facts/platforms';
+import type { YandexCoreFraction, YandexPlatform } from './facts/platforms';
 import { sizeFault, YANDEX_PLATFORMS } from './facts/platforms';
 import { userDataFaults } from './user-data';
 import type { YandexSubnet } from './yandex-subnet';
@@ -76,7 +77,7 @@ export interface YandexMachineProps {
    */
   readonly userDataFile?: string;
   /**
-   * The public address, a reserved one.
+   * The public address: a reserved one, or `auto` for one that the cloud chooses at each start of the machine.
    *
    * @default - none
    */
@@ -108,6 +109,32 @@ export interface YandexMachineProps {
    */
   readonly keepsPlace?: boolean;
 }
+
+/** Cheaper machines, for workers only: etcd can neither share its cores nor be stopped at any time. */
+export interface YandexSavings {
+  /**
+   * The guaranteed share of each core, in percent. A change stops the machine.
+   *
+   * @default 100
+   */
+  readonly coreFraction?: YandexCoreFraction;
+  /**
+   * Whether the cloud may stop the machine at any time, and does so after 24 hours. Nothing starts it again. A change
+   * stops the machine. To take it back, write `false`: Terraform keeps a value that is left out.
+   *
+   * @default false
+   */
+  readonly preemptible?: boolean;
+}
+
+/** The table of `YandexSavings`. */
+export const SAVINGS_FIELDS: FieldsOf<YandexSavings> = {
+  coreFraction: optional(oneOf<YandexCoreFraction>([5, 20, 50, 100])),
+  preemptible: optional(flag()),
+};
+
+/** In place of a public address: the cloud chooses one. */
+export const ANY_ADDRESS = 'auto';
 
 const GIVEN = text({ minLength: 1 });
 /** An id of this cloud, or one that only Terraform knows. */
@@ -150,10 +177,10 @@ export const MACHINE_FIELDS: FieldsOf<YandexMachineProps> = {
 };
 
 /** Faults of a machine that concern more than one of its props. */
-export function machineFaults(props: YandexMachineProps): readonly ShapeFault[] {
+export function machineFaults(props: YandexMachineProps & YandexSavings): readonly ShapeFault[] {
   const { cluster, host, subnet, address, platform = 'standard-v3', cores, memory } = props;
   const name = `${cluster}-${host}`;
-  const size = sizeFault(platform, cores, memory, 100);
+  const size = sizeFault(platform, cores, memory, props.coreFraction ?? 100);
   return [
     ...(name.length + ETCD.length > 63
       ? [fault(CLOUD.machineName, 'host', 'the name is too long', { given: name, allowed: 'at most 58 characters' })]
@@ -174,6 +201,7 @@ export function machineFaults(props: YandexMachineProps): readonly ShapeFault[] 
             allowed: size.allowed,
           }),
         ]),
+    ...platformFaults(platform, subnet.zone, 'platform'),
     ...stepFaults(props.diskType, props.bootDiskSize ?? BOOT_DISK_SIZE, 'bootDiskSize'),
     ...userDataFaults(props.userData),
   ];

@@ -4,8 +4,8 @@ import type { Construct } from 'constructs';
 import type { ComputeInstanceSecondaryDisk } from './bindings/compute-instance-disks';
 import { ComputeInstance } from './bindings/compute-instance';
 import { checkZone } from './full-zone';
-import { BOOT_DISK_SIZE } from './machine-props';
-import type { YandexMachineProps } from './machine-props';
+import { ANY_ADDRESS, BOOT_DISK_SIZE } from './machine-props';
+import type { YandexMachineProps, YandexSavings } from './machine-props';
 import { setStateAddress } from '../terraform/state-address';
 import { readFromFile, UserDataFile } from '../terraform/user-data';
 
@@ -23,10 +23,10 @@ const OPEN = 1;
  */
 export function makeMachine(
   scope: Construct,
-  props: YandexMachineProps,
+  props: YandexMachineProps & YandexSavings,
   secondaryDisk?: readonly ComputeInstanceSecondaryDisk[],
 ): ComputeInstance {
-  const { cluster, host, subnet, serviceAccountId, placementGroupId, publicAddress } = props;
+  const { cluster, host, subnet, serviceAccountId, placementGroupId, publicAddress, preemptible } = props;
   const userData = userDataOf(scope, props);
   checkZone(scope, subnet.zone, 'subnet');
   const instance = new ComputeInstance(scope, 'Resource', {
@@ -34,7 +34,8 @@ export function makeMachine(
     hostname: host,
     zone: subnet.zone,
     platformId: props.platform ?? 'standard-v3',
-    resources: { cores: props.cores, memory: props.memory },
+    resources: { cores: props.cores, memory: props.memory, coreFraction: props.coreFraction },
+    schedulingPolicy: preemptible === undefined ? undefined : { preemptible },
     bootDisk: {
       initializeParams: {
         imageId: props.imageId,
@@ -49,7 +50,7 @@ export function makeMachine(
         ipAddress: props.address,
         securityGroupIds: props.securityGroupIds,
         nat: publicAddress === undefined ? undefined : true,
-        natIpAddress: publicAddress,
+        natIpAddress: publicAddress === ANY_ADDRESS ? undefined : publicAddress,
       },
     ],
     metadata: { 'serial-port-enable': '1', ...(userData === undefined ? {} : { 'user-data': userData }) },

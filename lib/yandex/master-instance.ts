@@ -91,7 +91,11 @@ function lifecycleOf({ replacing, replacingDisk, keepsPlace }: MasterInstancePro
   };
 }
 
-function etcdDiskSizeOf({ etcdDiskSize, diskType }: MasterInstanceProps): number {
+/** The size of the etcd disk, in GB. */
+export function etcdDiskSizeOf({
+  etcdDiskSize,
+  diskType,
+}: Pick<MasterInstanceProps, 'etcdDiskSize' | 'diskType'>): number {
   return etcdDiskSize ?? (stepFaults(diskType, LEAST_ETCD_DISK, '').length > 0 ? DISK_STEP : LEAST_ETCD_DISK);
 }
 

@@ -68,13 +68,22 @@ export function plannedMachines(
   ): readonly PlannedMachine[] => {
     const names = Array.from({ length: count }, (_, i) => `${role}-${i}`);
     const dealt = dealtZones(names, zones, deployed);
+    const { taints, kubelet } = own;
     const disks = role === 'master' ? [ETCD_DISK] : [];
     const machine = { os, platform: 'yandex' as const, parts: [...disks, ...parts, ...(own.parts ?? [])] };
     return names.map((name, i) => {
       const subnet = network.subnet(dealt.get(name)!);
       const address = subnet.address(first + i);
       return {
-        host: { name, role, address: HostAddress.fixed(address), zone: subnet.zone, machine },
+        host: {
+          name,
+          role,
+          address: HostAddress.fixed(address),
+          zone: subnet.zone,
+          machine,
+          ...(taints && { taints }),
+          ...(kubelet && { kubelet }),
+        },
         ...{ subnet, address, formerly: placeBefore(name, subnet, network, deployed) },
       };
     });

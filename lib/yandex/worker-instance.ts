@@ -7,13 +7,15 @@ import { atMostOneOf, object } from '../core/shape';
 import type { ComputeInstance } from './bindings/compute-instance';
 import type { YandexZone } from './facts/zones';
 import { makeMachine } from './machine';
-import type { YandexMachineProps } from './machine-props';
-import { MACHINE_FIELDS, machineFaults } from './machine-props';
+import type { YandexMachineProps, YandexSavings } from './machine-props';
+import { MACHINE_FIELDS, machineFaults, SAVINGS_FIELDS } from './machine-props';
 
 /** Props of `WorkerInstance`. */
-export type WorkerInstanceProps = YandexMachineProps;
+export interface WorkerInstanceProps extends YandexMachineProps, YandexSavings {}
 
-const PROPS = object<WorkerInstanceProps>(MACHINE_FIELDS, [atMostOneOf('userData', 'userDataFile')]);
+const PROPS = object<WorkerInstanceProps>({ ...MACHINE_FIELDS, ...SAVINGS_FIELDS }, [
+  atMostOneOf('userData', 'userDataFile'),
+]);
 
 /**
  * A worker in Yandex Cloud: a ComputeInstance in the stack of its scope. A newer image or other user data does not

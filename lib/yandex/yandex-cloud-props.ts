@@ -1,22 +1,42 @@
 import type { Construct } from 'constructs';
 
 import type { FieldsOf } from '../core/shape';
-import { flag, instance, integer, list, map, object, oneOf, optional, required, text } from '../core/shape';
+import {
+  either,
+  flag,
+  instance,
+  integer,
+  jsonObject,
+  list,
+  map,
+  object,
+  oneOf,
+  optional,
+  required,
+  text,
+} from '../core/shape';
 import { LABEL_PATTERN } from '../core/patterns';
-import { NETWORK_FORM } from '../core/ip';
+import { IPV4_FORM, NETWORK_FORM } from '../core/ip';
 import type { IMachinePart } from '../machine/config/machine';
 import type { MachineOs } from '../machine/config/machine-os';
 import { MACHINE_OS, PART } from '../machine/config/prop-shapes';
+import type { NodeOptions } from '../topology/host';
+import { TAINTS } from '../topology/taints';
+import { RULE } from './cluster-security-group';
 import type { YandexPlatform } from './facts/platforms';
 import { YANDEX_PLATFORMS } from './facts/platforms';
+import type { YandexQuotas } from './facts/quotas';
 import type { YandexZone } from './facts/zones';
 import { YANDEX_ZONES } from './facts/zones';
-import type { MachineDisk } from './machine-props';
-import { CLOUD_ID, MACHINE_FIELDS } from './machine-props';
+import type { MachineDisk, YandexSavings } from './machine-props';
+import { CLOUD_ID, MACHINE_FIELDS, SAVINGS_FIELDS } from './machine-props';
+import type { SecurityRule } from './security-rule';
+import type { YandexWorkersBalancer } from './workers-balancer';
+import { WORKERS_BALANCER } from './workers-balancer';
 import type { IYandexNetwork } from './yandex-network';
 
 /** Machines with the same role. */
-export interface YandexMachines {
+export interface YandexMachines extends NodeOptions {
   /** Number of cores per machine. A change stops the machine. */
   readonly cores: number;
   /** Memory per machine, in GB. A change stops the machine. */
@@ -45,6 +65,25 @@ export interface YandexMachines {
    * @default - none
    */
   readonly parts?: readonly IMachinePart[];
+  /**
+   * Public addresses: reserved ones, in the order of the hosts, or `true` for addresses that the cloud chooses at each
+   * start. The security groups still decide who can connect.
+   *
+   * @default false
+   */
+  readonly publicAddresses?: boolean | readonly string[];
+  /**
+   * Additional rules of their security group for inbound traffic, for example for NodePorts.
+   *
+   * @default - none
+   */
+  readonly allow?: readonly SecurityRule[];
+  /**
+   * ID of the service account whose tokens programs on the machines can get, Pods included.
+   *
+   * @default - none
+   */
+  readonly serviceAccountId?: string;
 }
 
 /** The masters: as many as `replicas` of the cluster. */
@@ -58,12 +97,18 @@ export interface YandexMasters extends YandexMachines {
 }
 
 /** The workers. */
-export interface YandexWorkers extends YandexMachines {
+export interface YandexWorkers extends YandexMachines, YandexSavings {
   /**
    * Number of workers. If it is lowered, the last ones leave: the runbook `remove-nodes` takes them out of the cluster,
    * and the apply after it destroys their machines.
    */
   readonly count: number;
+  /**
+   * A load balancer with a public address in front of the workers.
+   *
+   * @default - none
+   */
+  readonly balancer?: YandexWorkersBalancer;
 }
 
 /** The network that is created for a cluster. */
@@ -125,6 +170,19 @@ export interface YandexCloudProps {
    */
   readonly publicApi?: boolean;
   /**
+   * UDP ports with which the Pod network forwards packets between machines: 8472 for Cilium and Flannel, 4789 for
+   * Calico with VXLAN.
+   *
+   * @default - 8472
+   */
+  readonly podNetworkPorts?: readonly number[];
+  /**
+   * The quotas that are free for the cluster. If it needs more, the synth warns (KV7121).
+   *
+   * @default - those of a new cloud; not checked once the cluster runs
+   */
+  readonly quotas?: YandexQuotas;
+  /**
    * Additional parts for the machine configs of all machines.
    *
    * @default - none
@@ -158,6 +216,7 @@ export interface YandexCloudProps {
   readonly labels?: Readonly<Record<string, string>>;
 }
 
+const QUOTA = optional(integer({ min: 0 }));
 const HOST = text(LABEL_PATTERN);
 
 const MACHINES: FieldsOf<YandexMachines> = {
@@ -167,6 +226,11 @@ const MACHINES: FieldsOf<YandexMachines> = {
   bootDiskSize: MACHINE_FIELDS.bootDiskSize,
   diskType: MACHINE_FIELDS.diskType,
   parts: optional(list(PART)),
+  publicAddresses: optional(either(flag(), list(text(IPV4_FORM), { unique: true }))),
+  allow: optional(list(RULE)),
+  serviceAccountId: MACHINE_FIELDS.serviceAccountId,
+  taints: optional(TAINTS),
+  kubelet: optional(jsonObject()),
 };
 
 /** Whether the network is one that exists. */
@@ -184,11 +248,30 @@ export const YANDEX_CLOUD = object<YandexCloudProps>({
   imageId: MACHINE_FIELDS.imageId,
   network: required(instance("{ cidr: '10.10.0.0/16' }, or YandexNetwork.fromIds({ ... })", isNetwork)),
   masters: required(object<YandexMasters>({ ...MACHINES, etcdDiskSize: optional(integer({ min: 1, unit: 'GB' })) })),
-  workers: optional(object<YandexWorkers>({ ...MACHINES, count: required(integer({ min: 0, max: 200 })) })),
+  workers: optional(
+    object<YandexWorkers>({
+      ...MACHINES,
+      ...SAVINGS_FIELDS,
+      balancer: optional(WORKERS_BALANCER),
+      count: required(integer({ min: 0, max: 200 })),
+    }),
+  ),
   zones: optional(list(oneOf<YandexZone>(YANDEX_ZONES), { minItems: 1, unique: true })),
   apiClients: required(list(text(NETWORK_FORM))),
   sshClients: optional(list(text(NETWORK_FORM))),
   publicApi: optional(flag()),
+  podNetworkPorts: optional(list(integer({ min: 1, max: 65535 }), { minItems: 1, unique: true })),
+  quotas: optional(
+    object<YandexQuotas>({
+      machines: QUOTA,
+      cores: QUOTA,
+      memory: QUOTA,
+      disks: QUOTA,
+      ssd: QUOTA,
+      nonreplicatedSsd: QUOTA,
+      publicAddresses: QUOTA,
+    }),
+  ),
   parts: optional(list(PART)),
   backend: optional(instance('a function that makes the backend of a stack', (value) => typeof value === 'function')),
   replacing: optional(HOST),

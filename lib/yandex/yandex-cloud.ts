@@ -25,14 +25,18 @@ import { YandexProvider } from './bindings/yandex-provider';
 import { CLOUD } from './codes';
 import type { YandexMachineProps } from './machine-props';
 import { speakFor, zoneAdvice } from './full-zone';
+import { ANY_ADDRESS } from './machine-props';
 import { MasterInstance } from './master-instance';
+import { reportQuotas } from './needed-quotas';
 import type { LeavingMachine, MachinePlace, PlannedMachine } from './planned-machines';
 import { leavingMachines, plannedMachines, movedForNoReason } from './planned-machines';
 import { RetiredMasterInstance } from './retired-master-instance';
 import { SecurityGroups } from './security-groups';
 import { WorkerInstance } from './worker-instance';
+import { balancerFaults, balanceWorkers } from './workers-balancer';
 import type { YandexCloudProps, YandexMachines } from './yandex-cloud-props';
 import { isExisting, YANDEX_CLOUD } from './yandex-cloud-props';
+import type { IYandexNetwork } from './yandex-network';
 import { YandexNetwork } from './yandex-network';
 import { zonesOfNetwork } from './zones-of-hosts';
 
@@ -71,7 +75,12 @@ export class YandexCloud implements IInfrastructure {
 
   /** @throws KV12xx with all faults in one error. */
   public constructor(props: YandexCloudProps) {
-    this.props = checkedProps('', YANDEX_CLOUD, props);
+    this.props = checkedProps('', YANDEX_CLOUD, props, ({ workers }) => balancerFaults(workers?.balancer));
+  }
+
+  /** The security groups, whose IDs rules of other resources can name. Undefined until the cluster is created. */
+  public get securityGroups(): SecurityGroups | undefined {
+    return this.planned?.groups;
   }
 
   /** Refuses Deckhouse, whose installer creates the machines. */
@@ -88,7 +97,7 @@ export class YandexCloud implements IInfrastructure {
    * @throws KV7113 for a host that cannot be replaced or retired, KV2203 when cdktf is not installed.
    */
   public bindHosts(context: ClusterContext): HostPlan {
-    const { network, zones, apiClients, sshClients = [], publicApi = false } = this.props;
+    const { network, zones } = this.props;
     const cluster = context.name;
     const stacks = new ClusterStacks(context, (stack) => {
       speakFor(stack);
@@ -103,26 +112,15 @@ export class YandexCloud implements IInfrastructure {
           ...network,
         });
     const all = plannedMachines(this.props, own, context.masters, context.deployed);
-    refuse(context.chart, hostFaults(this.props, all));
+    refuse(context.chart, [...hostFaults(this.props, all), ...addressFaults(this.props, context.masters)]);
     const advice = zoneAdvice([...all.map(({ subnet }) => subnet.zone), ...(zones ?? [])], zones);
     if (advice !== undefined) Findings.of(context.chart).report(CLOUD.fullZone, advice);
     const unknown = movedForNoReason(all, context.deployed);
     if (unknown !== undefined) Findings.of(context.chart).report(CLOUD.unknownZones, unknown);
     const masters = all.filter(({ host }) => host.role === 'master');
     const workers = all.filter(({ host }) => host.role === 'worker');
-    const groups = new SecurityGroups(stack, 'security-groups', {
-      ...{ cluster, networkId: own.networkId, apiClients, sshClients },
-      ...(publicApi ? { balancedPort: API_PORT } : {}),
-    });
+    const groups = this.addAccess(stack, cluster, own, masters, workers);
     const placementGroupId = masters.length > MOST_IN_GROUP ? undefined : spreadGroup(stack, `${cluster}-masters`);
-    if (publicApi) {
-      // One that moves is behind the balancer before and after it.
-      const targets = masters.flatMap(({ subnet, address, formerly }) => [
-        { subnet, address },
-        ...(formerly?.subnet === undefined ? [] : [{ subnet: formerly.subnet, address: formerly.address }]),
-      ]);
-      new ApiLoadBalancer(stack, 'api', { cluster, masters: targets });
-    }
     const staying = workers.map(({ host }) => host.name);
     const leaving = leavingMachines(this.props, own, context, staying);
     this.planned = { stacks, masters, workers, leaving, groups, placementGroupId };
@@ -142,6 +140,7 @@ export class YandexCloud implements IInfrastructure {
     const { planned, props } = this;
     if (planned === undefined) return {};
     const { stacks, masters, groups, placementGroupId } = planned;
+    reportQuotas(context, props, distribution);
     const shared = { cluster: context.name, imageId: props.imageId, labels: props.labels };
     for (const { host, subnet, address, formerly } of masters) {
       const { name } = host;
@@ -160,6 +159,8 @@ export class YandexCloud implements IInfrastructure {
           replacingDisk: isReplaced && masters.length > 1,
           keepsPlace: formerly !== undefined,
           placementGroupId,
+          publicAddress: publicAddressOf(props.masters, name),
+          serviceAccountId: props.masters.serviceAccountId,
         },
         ...{ securityGroupIds: [groups.masters.id], etcdDiskSize: props.masters.etcdDiskSize },
         userDataFile: writeConfigOf(stack, name, machines),
@@ -183,7 +184,31 @@ export class YandexCloud implements IInfrastructure {
       Findings.of(context.chart).report(CLOUD.stillMaster, details);
     }
     if (props.backend === undefined) Findings.of(context.chart).addCheck(() => localState(context.chart, machines));
-    return { steps: writeApplyScript(context, MACHINE, stacks.made, leaving, distribution.ca) };
+    const stops = [...MACHINE.stops, ...(props.workers?.preemptible === undefined ? [] : ['"preemptible":[a-z]*'])];
+    return { steps: writeApplyScript(context, { ...MACHINE, stops }, stacks.made, leaving, distribution.ca) };
+  }
+
+  /** The security groups and the load balancers. */
+  private addAccess(
+    stack: TerraformStack,
+    cluster: string,
+    { networkId }: IYandexNetwork,
+    masters: readonly PlannedMachine[],
+    workers: readonly PlannedMachine[],
+  ): SecurityGroups {
+    const { props } = this;
+    const { apiClients, sshClients, podNetworkPorts, publicApi = false } = props;
+    const groups = new SecurityGroups(stack, 'security-groups', {
+      ...{ cluster, networkId, apiClients, sshClients, podNetworkPorts },
+      ...(publicApi ? { balancedPort: API_PORT } : {}),
+    });
+    if (publicApi) new ApiLoadBalancer(stack, 'api', { cluster, masters: targetsOf(masters) });
+    const balancer = props.workers?.balancer;
+    if (balancer !== undefined) balanceWorkers(stack, cluster, balancer, targetsOf(workers), groups.workers);
+    for (const role of ['masters', 'workers'] as const) {
+      for (const rule of props[role]?.allow ?? []) groups[role].allow(rule);
+    }
+    return groups;
   }
 
   /** The stack of the workers. */
@@ -192,6 +217,7 @@ export class YandexCloud implements IInfrastructure {
     shared: Omit<YandexMachineProps, 'host' | 'subnet' | 'address'>,
     machines: readonly ConfiguredHost[],
   ): void {
+    const own = this.props.workers!;
     const names = workers.map(({ host }) => host.name);
     const replaced = names.find((name) => name === this.props.replacing);
     const stack = stacks.add('workers', { hosts: names, destroys: replaced });
@@ -199,7 +225,8 @@ export class YandexCloud implements IInfrastructure {
       const { subnet, address } = place;
       new WorkerInstance(stack, name, {
         ...{ ...shared, host: name, subnet, address, replacing: name === replaced, keepsPlace },
-        ...{ securityGroupIds: [groups.workers.id], userDataFile },
+        ...{ securityGroupIds: [groups.workers.id], userDataFile, serviceAccountId: own.serviceAccountId },
+        ...{ coreFraction: own.coreFraction, preemptible: own.preemptible, publicAddress: publicAddressOf(own, name) },
       });
     };
     for (const { host, formerly, ...place } of workers) {
@@ -207,6 +234,30 @@ export class YandexCloud implements IInfrastructure {
     }
     for (const { name, ...place } of leaving) add(name, place, writeEmptyConfig(stack, name));
   }
+}
+
+/** A machine that moves is behind its balancer before and after it. */
+function targetsOf(machines: readonly PlannedMachine[]): readonly MachinePlace[] {
+  return machines.flatMap(({ subnet, address, formerly }) => [
+    { subnet, address },
+    ...(formerly?.subnet === undefined ? [] : [{ subnet: formerly.subnet, address: formerly.address }]),
+  ]);
+}
+
+/** The name of a host ends with its position. */
+function publicAddressOf({ publicAddresses = false }: YandexMachines, host: string): string | undefined {
+  if (typeof publicAddresses === 'boolean') return publicAddresses ? ANY_ADDRESS : undefined;
+  return publicAddresses[Number(host.split('-').at(-1))];
+}
+
+function addressFaults(props: YandexCloudProps, masters: number): readonly ShapeFault[] {
+  const counts = { masters, workers: props.workers?.count ?? 0 };
+  return (['masters', 'workers'] as const).flatMap((role) => {
+    const addresses = props[role]?.publicAddresses;
+    if (typeof addresses !== 'object' || addresses.length >= counts[role]) return [];
+    const property = `infrastructure.${role}.publicAddresses`;
+    return [fault(CLOUD.fewAddresses, property, `there are ${counts[role]} ${role}`, { given: addresses.join(', ') })];
+  });
 }
 
 function spreadGroup(stack: TerraformStack, name: string): string {

@@ -309,3 +309,26 @@ describe('what the log does not say', () => {
     expect(lints([metadata({ omitStages: ['RequestReceived'] })], { omitStages: [] })).toEqual([]);
   });
 });
+
+describe('Secrets behind a rule that does not name them', () => {
+  const namespaces = ['kube-system'];
+
+  it.each([
+    ['a namespace', [none({ namespaces })], 'reads and changes of Secrets in the namespace "kube-system"'],
+    ['the core group of one', [none({ namespaces, ...core(), verbs: ['get', 'list'] })], 'reads of Secrets in the'],
+    ['the second of two', [metadata({ namespaces }), none({ namespaces: [...namespaces, 'shop'] })], '"shop"'],
+    ['everybody who is logged in', [none({ userGroups: ['system:authenticated'] })], 'changes of Secrets are'],
+  ])('%s', (_name, rules, message) => {
+    expect(lints([...rules, LAST]).filter((line) => line.startsWith('KV4216'))).toEqual([
+      expect.stringContaining(message),
+    ]);
+  });
+
+  it.each([
+    ['they are logged before', [metadata({ namespaces, ...core('secrets') }), none({ namespaces })]],
+    ['it is about a user', [none({ namespaces, users: ['a'] })]],
+    ['it is about objects outside namespaces', [none({ namespaces: [''] })]],
+  ])('not if %s', (_name, rules) => {
+    expect(lints([...rules, LAST]).join()).not.toContain('KV4216');
+  });
+});

@@ -81,12 +81,19 @@ const KUBEADM: Readonly<Record<keyof KubeadmProps, Partial<KubeadmProps>>> = {
   mastersSchedulable: { mastersSchedulable: true },
   encryption: { encryption: 'none' },
   nodeFailure: { nodeFailure: { evictAfter: '30s' } },
-  files: { files: [{ flag: 'oidc-ca-file', path: '/etc/kubernetes/oidc.pem', content: 'x' }] },
+  files: { files: [{ path: '/etc/kubernetes/webhook.yaml', content: 'x' }] },
   extraArgs: { extraArgs: { apiServer: { 'max-requests-inflight': '800' } } },
   featureGates: { featureGates: { PublicKeysECDSA: true } },
   imageArchives: { imageArchives: ['/usr/share/images/all.tar'] },
   toolImage: { toolImage: 'registry.example.org/etcd:3.6.4' },
   etcdClient: {},
+  encryptionKeyNumber: { encryptionKeyNumber: 2 },
+  folders: { folders: ['/run/konnectivity'] },
+  certSANs: { certSANs: ['api.example.org'] },
+  kubelet: { kubelet: { maxPods: 200 } },
+  // These need an audit policy and another system: see test/kubeadm/option-changes.test.ts.
+  auditLog: {},
+  masterReboots: {},
 };
 
 const CLOUD: Readonly<Record<keyof YandexCloudProps, Partial<YandexCloudProps>>> = {
@@ -100,6 +107,8 @@ const CLOUD: Readonly<Record<keyof YandexCloudProps, Partial<YandexCloudProps>>>
   apiClients: { apiClients: ['10.0.0.0/9'] },
   sshClients: { sshClients: ['10.0.0.0/9'] },
   publicApi: { publicApi: true },
+  podNetworkPorts: { podNetworkPorts: [4789] },
+  quotas: {},
   parts: { parts: [new TimeSync({ servers: ['ntp2.example.org'] })] },
   backend: {},
   replacing: { replacing: 'master-1' },

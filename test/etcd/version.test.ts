@@ -75,3 +75,16 @@ describe('restoreCommand', () => {
     expect(restoreCommand(EtcdVersion.V3_4, options)).not.toContain('--mark-compacted');
   });
 });
+
+test('flags that came with a patch level', () => {
+  expect(['3.4.26', '3.4.27', '3.5.9', '3.5.10'].map((one) => EtcdVersion.of(one).bumpsRevision)).toEqual([
+    false,
+    true,
+    false,
+    true,
+  ]);
+  expect(['3.4.10', '3.4.11'].map((one) => EtcdVersion.of(one).serverFlags.join().includes('watch-progress'))).toEqual([
+    false,
+    true,
+  ]);
+});

@@ -1,6 +1,7 @@
 import { SecretValue } from 'kvorum';
 import * as m from 'kvorum/machine';
 
+import { CERTIFICATE } from '../deckhouse/certificate';
 import type { Program } from './program';
 import { inApp, onFedoraCoreOs, onMachines, part, takenApart } from './program';
 
@@ -68,6 +69,8 @@ const parts: readonly Program[] = [
       (config, given) => config.add(new m.HostNetwork({ device: m.NetworkDevice.vlan(given) })),
     ),
   ),
+  part(m.TrustedCa, () => ({ name: 'tcx', certificates: CERTIFICATE })),
+  part(m.UpdateReboots, () => ({ name: 'urx', window: { day: 'Tue' as const, start: '03:00', minutes: 30 } })),
   part(m.TimeSync, () => ({ name: 'tsx', servers: ['ntpx.example.org', '10.1.1.1'] })),
   part(m.ImageArchives, () => ({ name: 'iax', archives: ['/var/lib/images/archx.tar'], before: ['kubelet.service'] })),
   part(m.RaidArray, () => ({

@@ -39,6 +39,7 @@ export type Judge =
   | 'component-flags'
   | 'kubectl'
   | 'containerd'
+  | 'skopeo'
   | 'shellcheck'
   | 'etcdctl-3.6'
   | 'etcdutl-3.6'
@@ -125,6 +126,7 @@ const alsoInPath: readonly Judge[] = [
     'qemu-system-x86_64',
     'qemu-img',
     'iptables',
+    'skopeo',
     'fish',
     'zsh',
     'terraform',

@@ -99,9 +99,9 @@ describe('its plan', () => {
     expect(outputOf(app, `prod/runbooks/${runbook}.sh`)).not.toContain('/etc/kvorum/patches');
   });
 
-  it('offers no script for names in the certificate, which new manifests do not change', () => {
+  it('issues the certificate again for other names', () => {
     const { app } = planOf(byHand({ apiServer: { certSANs: ['api.example.org'] } }));
-    expect(() => outputOf(app, 'prod/runbooks/reconfigure-control-plane.sh')).toThrow('ENOENT');
+    expect(outputOf(app, 'prod/runbooks/reconfigure-control-plane.sh')).toContain('phase certs apiserver');
   });
 
   it.each(Object.entries(SETTINGS))('names %s', (name, value) => {

@@ -27,6 +27,8 @@ import {
   SystemdDropIn,
   SystemdUnit,
   TimeSync,
+  TrustedCa,
+  UpdateReboots,
 } from 'kvorum/machine';
 
 import { codesFound, machineWith } from './machines';
@@ -48,6 +50,8 @@ const VALUES: Readonly<Record<string, Make>> = {
   SudoRules: (given) => new SudoRules(given),
   SwapSpace: (given) => new SwapSpace(given),
   TimeSync: (given) => new TimeSync(given),
+  TrustedCa: (given) => new TrustedCa(given),
+  UpdateReboots: (given) => new UpdateReboots(given),
   BootDisk: (given) => new BootDisk(given),
   FileTree: (given) => new FileTree(given),
   GrubUsers: (given) => new GrubUsers(given),

@@ -11,9 +11,12 @@ import {
   MachineOs,
   SwapSpace,
   TimeSync,
+  TrustedCa,
 } from 'kvorum/machine';
 import type { DataDiskProps, MachineFilesystem } from 'kvorum/machine';
 
+import { CERTIFICATE } from '../deckhouse/certificate';
+import { PEM } from '../deckhouse/keys';
 import { codesFound, configWith, fileOf, machineWith, textOf, unitOf } from './machines';
 import { errorsOf, refusals } from '../support/errors';
 
@@ -386,5 +389,27 @@ describe('FileText', () => {
     expect(refusals(() => FileText.toml({ '\ud800': {} }))).toHaveLength(1);
     expect(FileText.toml({ '😀': '😀' })).toBe('"😀" = "😀"\n');
     expect(refusals(() => FileText.yaml('x' as never))).toEqual(['KV1203 value']);
+  });
+});
+
+describe('TrustedCa', () => {
+  it.each([
+    [MachineOs.flatcar({ release: '4230.2.0' }), '/etc/ssl/certs', 'update-ca-certificates'],
+    [MachineOs.fedoraCoreOs({ ignition: '2.20.0' }), '/etc/pki/ca-trust/source/anchors', 'update-ca-trust'],
+    [MachineOs.altContainer(), '/etc/pki/ca-trust/source/anchors', 'update-ca-trust'],
+  ])('on %s', (os, folder, program) => {
+    const config = configWith(
+      ['a', 'b'].map((name) => new TrustedCa({ name, certificates: CERTIFICATE })),
+      { os },
+    );
+    expect(textOf(config, `${folder}/b-1.pem`)).toBe(CERTIFICATE);
+    expect(unitOf(config, 'kvorum-trust.service')?.contents).toContain(`ExecStart=${program}`);
+  });
+
+  it.each([
+    ['a path', 'ca.pem'],
+    ['a private key', CERTIFICATE + PEM],
+  ])('refuses %s', (_, certificates) => {
+    expect(refusals(() => new TrustedCa({ certificates }))).toEqual(['KV1203 certificates']);
   });
 });

@@ -37,6 +37,10 @@ export const MEANT: readonly MeantDifference[] = [
     why: 'The program lists the versions of etcd that the library knows.',
   },
   {
+    difference: /^pages\/dhctl-yandex-cloud-3\.ts: error: /,
+    why: 'The program is still refused. Host bits (KV3626) can be acknowledged now, so they are reported later, by the synth.',
+  },
+  {
     difference: /^pages\/runbooks-2\.ts: stdout: line 2 /,
     why: 'The program prints a plan as Node does, with the fields that no interface has.',
   },

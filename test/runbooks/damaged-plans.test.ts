@@ -47,6 +47,30 @@ const CASES: Readonly<Record<string, Case>> = {
     },
     harmless: ['backup before others', 'silence before backup', 'machine before node', 'others-wait before clear'],
   },
+  'rotate-encryption-key': {
+    ...{ operation: Operation.rotateEncryptionKey({ to: 2 }), masters: 3, result: THREE },
+    harmless: ['backup before members', 'secrets before works-write-master-3'],
+  },
+  'update-masters': {
+    ...{ operation: Operation.updateMasters(), masters: 3, result: THREE },
+    // The members are asked after each reboot, and again after each download.
+    harmless: [
+      ...[
+        'without members',
+        'without works-master-1',
+        'without works-master-2',
+        ...THREE.map((name) => `without members-${name}`),
+      ],
+      ...[
+        'backup before members',
+        'members-master-1 before backup',
+        ...THREE.map((name) => `reboot-${name} before members-${name}`),
+      ],
+      ...THREE.map((name) => `without reboot-${name}`),
+      ...['works-master-1 before reboot-master-1', 'works-master-2 before reboot-master-2'],
+      ...['members-master-2 before works-master-1', 'members-master-3 before works-master-2'],
+    ],
+  },
   'scale-masters to 1': {
     ...{ operation: Operation.scaleMasters({ to: ['master-1'] }), masters: 3, result: ['master-1'] },
     harmless: [

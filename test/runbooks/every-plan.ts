@@ -13,7 +13,7 @@ const workers = [
 export const SHAPES: Readonly<Record<string, ClusterShape>> = {
   'one master': kubeadmShape(1),
   'three masters': kubeadmShape(3, { workers }),
-  'three masters that join when they boot': kubeadmShape(3, { joins: 'boot' }),
+  'three masters that join when they boot': kubeadmShape(3, { joins: 'boot', encryptionKeyNumber: 3 }),
   'Deckhouse with one master': deckhouseShape(1),
   'Deckhouse with three masters': deckhouseShape(3),
   'Deckhouse with workers': deckhouseShape(3, { workers, bootstrapped: hosts(3).map(({ name }) => name) }),
@@ -42,8 +42,12 @@ const ON_REQUEST: readonly Operation[] = [
   Operation.reconfigureControlPlane({
     configuration: "kubernetesVersion: v1.34.4\nclusterName: it's\n",
     auditPolicy: { path: '/etc/kubernetes/audit/policy.yaml', content: 'kind: Policy\n' },
+    newCertificates: true,
     patches: '/etc/kvorum/patches',
   }),
+  Operation.rotateEncryptionKey({ to: 2 }),
+  Operation.updateMasters(),
+  Operation.addNodes({ groups: { edge: [{ name: 'edge-1', address: '10.0.7.1' }] } }),
 ];
 
 /** The texts of all scripts of a cluster. */

@@ -30,11 +30,12 @@ export function cluster(
   app: ClusterApp,
   change: Partial<YandexCloudProps> = {},
   replicas: Replicas = 3,
+  phase: 'bootstrap' | 'steady' = 'steady',
 ): MultiMasterCluster {
   const infrastructure = new YandexCloud({ ...PROPS, ...change });
   const endpoint = new NodeLocalEndpoint({ ...ENDPOINT, programs: BalancerPrograms.inImage() });
   return new MultiMasterCluster(app, 'prod', {
-    ...{ replicas, distribution: kubeadm({ phase: 'steady' }), infrastructure, endpoint },
+    ...{ replicas, distribution: kubeadm({ phase }), infrastructure, endpoint },
   });
 }
 

@@ -1,3 +1,4 @@
+import { show } from '../../core/format';
 import type { AuditRuleSpec } from '../model';
 import { resourceMatches } from '../match';
 import type { Lint } from './lint';
@@ -5,6 +6,7 @@ import { policyLint } from './lint';
 
 const READS = ['get', 'list'];
 const WRITES = ['create', 'update', 'patch', 'delete'];
+const EVERYWHERE = '';
 
 const HIDDEN_SECRETS = policyLint(
   {
@@ -13,31 +15,44 @@ const HIDDEN_SECRETS = policyLint(
     title: 'requests for Secrets leave no trace',
     explanation:
       'A rule of level None excludes them before another rule can log them. After an incident, the first question ' +
-      'is who has read a Secret.',
+      'is who has read a Secret. `namespaces` of a rule says where a request goes, not where it comes from.',
     fix: 'put a rule of level Metadata for secrets before this one',
   },
   ({ rules }, report) => {
     const decided = new Set<string>();
     rules.slice(0, -1).forEach((rule, i) => {
       if (isOfSome(rule)) return;
-      const { verbs = [] } = rule;
-      const own = [...READS, ...WRITES].filter(
-        (verb) => !decided.has(verb) && (verbs.length === 0 || verbs.includes(verb)),
-      );
-      own.forEach((verb) => decided.add(verb));
-      const reads = READS.every((verb) => own.includes(verb));
-      const writes = WRITES.every((verb) => own.includes(verb));
-      if (rule.level !== 'None' || (!reads && !writes)) return;
-      const what = reads && writes ? 'reads and changes' : reads ? 'reads' : 'changes';
-      report(['rules', i, 'level'], { message: `${what} of Secrets are not logged`, given: 'None' });
+      const { verbs = [], namespaces = [] } = rule;
+      const matched = [...READS, ...WRITES].filter((verb) => verbs.length === 0 || verbs.includes(verb));
+      // The empty name stands for objects outside namespaces, which Secrets are not.
+      const places = namespaces.length === 0 ? [EVERYWHERE] : namespaces.filter((name) => name !== '');
+      const hidden = places.flatMap((place) => {
+        const own = matched.filter((verb) => ![EVERYWHERE, place].some((one) => decided.has(`${verb} ${one}`)));
+        own.forEach((verb) => decided.add(`${verb} ${place}`));
+        const what = kindsOf(own);
+        return what === '' ? [] : [{ place, what }];
+      });
+      const [first] = hidden;
+      if (rule.level !== 'None' || first === undefined) return;
+      const where = first.place === EVERYWHERE ? '' : ` in the namespace ${show(first.place)}`;
+      report(['rules', i, 'level'], { message: `${first.what} of Secrets${where} are not logged`, given: 'None' });
     });
   },
 );
 
-/** Whether a rule is about some users, namespaces or objects, or not about Secrets: leaving those out is a decision. */
+/** The kinds of requests of which all verbs are among these; empty if there is none. */
+function kindsOf(verbs: readonly string[]): string {
+  return Object.entries({ reads: READS, changes: WRITES })
+    .filter(([, all]) => all.every((verb) => verbs.includes(verb)))
+    .map(([kind]) => kind)
+    .join(' and ');
+}
+
+/** Whether a rule is about some users or objects, or not about Secrets: leaving those out is a decision. */
 function isOfSome(rule: AuditRuleSpec): boolean {
-  const { users = [], userGroups = [], namespaces = [], nonResourceURLs = [], resources = [] } = rule;
-  if (users.length + userGroups.length + namespaces.length + nonResourceURLs.length > 0) return true;
+  const { users = [], userGroups = [], nonResourceURLs = [], resources = [] } = rule;
+  if (users.length + nonResourceURLs.length > 0) return true;
+  if (userGroups.length > 0 && !userGroups.includes('system:authenticated')) return true;
   return (
     resources.length > 0 &&
     !resources.some(

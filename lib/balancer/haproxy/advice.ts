@@ -21,6 +21,7 @@ export function configurationAdvice(props: HaproxyProps): readonly BalancerAdvic
   return [
     ...nameAdvice(props),
     ...backends.flatMap((backend, i) => checkAdvice(backend, `backends[${i}]`, defaults)),
+    ...backends.flatMap((backend, i) => plainCheckAdvice(backend, `backends[${i}]`, defaults)),
     ...statsAdvice(props),
   ];
 }
@@ -49,6 +50,25 @@ function checkAdvice(backend: HaproxyBackend, property: string, defaults: Haprox
   if (!isByTls || !servers.some(({ verify }) => verify === 'none')) return [];
   const message = `checks of ${backend.name} do not verify certificates`;
   return [{ type: HAPROXY.unverifiedChecks, details: { message, property } }];
+}
+
+/** The ports on which API servers, and the balancers in front of them, usually listen. */
+const TLS_PORTS = [443, 6443, 8443];
+
+function plainCheckAdvice(
+  backend: HaproxyBackend,
+  property: string,
+  defaults: HaproxyDefaults,
+): readonly BalancerAdvice[] {
+  const plain = (backend.httpchk ?? defaults.httpchk)?.find(
+    ({ ssl, status }) => ssl !== true && ![status].flat().includes(400),
+  );
+  const server = backend.server.find(
+    (one) => TLS_PORTS.includes(one.port) && effective(one, backend, defaults).check === true,
+  );
+  if (plain === undefined || server === undefined) return [];
+  const message = `checks of ${backend.name} ask port ${server.port} without TLS`;
+  return [{ type: HAPROXY.plainCheck, details: { message, property, given: plain.uri } }];
 }
 
 function statsAdvice({ stats }: HaproxyProps): readonly BalancerAdvice[] {

@@ -58,12 +58,13 @@ export class Haproxy {
 
   /** @internal */
   public _ports(): readonly number[] {
+    return this._binds().map((bind) => Number(bind.split(':').at(-1)));
+  }
+
+  /** @internal */
+  public _binds(): readonly string[] {
     const { frontends, stats } = this.props;
-    const binds = [
-      ...frontends.flatMap(({ bind }) => bind),
-      ...(stats === undefined ? [] : [stats.bind ?? STATS_BIND]),
-    ];
-    return binds.map((bind) => Number(bind.split(':').at(-1)));
+    return [...frontends.flatMap(({ bind }) => bind), ...(stats === undefined ? [] : [stats.bind ?? STATS_BIND])];
   }
 
   /** @internal */

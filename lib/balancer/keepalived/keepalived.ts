@@ -140,6 +140,8 @@ export class Keepalived {
 
   /** The user that runs the scripts. */
   public readonly scriptUser: string;
+  /** @internal */
+  public readonly _addresses: readonly string[];
   private readonly text: string;
 
   /**
@@ -149,6 +151,7 @@ export class Keepalived {
   public constructor(props: KeepalivedProps) {
     const given = checkedOnce(PROPS, props, keepalivedFaults);
     this.scriptUser = given.global.scriptUser ?? SCRIPT_USER;
+    this._addresses = given.instances.flatMap((one) => one.virtualAddresses.map((address) => address.split('/')[0]!));
     this.text = configurationText(given, this.scriptUser);
     Object.defineProperty(this, MARK, { value: true });
   }

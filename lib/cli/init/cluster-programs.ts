@@ -84,6 +84,8 @@ ${network}}),
   programs: KubernetesPrograms.inImage(),
   runtime: ContainerRuntime.crio(),
   network: ClusterNetwork.manifest('/usr/share/k8s/flannel/kube-flannel.yml', { podSubnet: '10.244.0.0/16' }),
+  // On Flatcar and Fedora CoreOS, only the runbook update-masters reboots masters for updates, one at a time.
+  masterReboots: 'runbook',
   // For the backups of etcd: any image with a shell and curl.
   toolImage: 'docker.io/curlimages/curl:8.14.1',
 }),

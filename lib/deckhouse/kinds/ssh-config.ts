@@ -4,7 +4,7 @@ import { SSH_HOST_PATTERN, USER_NAME_PATTERN } from '../../core/patterns';
 import type { SecretValue } from '../../core/secret-value';
 import type { FieldsOf } from '../../core/shape';
 import { flag, integer, list, object, optional, required, secret, text } from '../../core/shape';
-import { privateKeyFault } from '../private-key';
+import { privateKeyFault, tidyPrivateKey } from '../private-key';
 import type { DeckhouseRelease } from '../release';
 import type { FieldValues, KindTable } from './kind';
 
@@ -105,9 +105,15 @@ const HOST = text(SSH_HOST_PATTERN);
 export const SSH_CONFIG_FIELDS: FieldsOf<SSHConfigFields> = {
   sshUser: required(USER),
   sshAgentPrivateKeys: optional(
-    list(object<SSHAgentPrivateKey>({ key: required(secret(agentKeyFault)), passphrase: optional(secret()) }), {
-      minItems: 1,
-    }),
+    list(
+      object<SSHAgentPrivateKey>({
+        key: required(secret(agentKeyFault, tidyPrivateKey)),
+        passphrase: optional(secret()),
+      }),
+      {
+        minItems: 1,
+      },
+    ),
   ),
   sshPort: optional(PORT, { platformDefault: '22' }),
   sshExtraArgs: optional(text()),

@@ -4,7 +4,7 @@ import { CORE } from '../../core/codes';
 import { USER_NAME_PATTERN } from '../../core/patterns';
 import type { SecretValue } from '../../core/secret-value';
 import { integer, object, optional, required, secret, text } from '../../core/shape';
-import { decodeBase64, encodedPrivateKeyFault } from '../private-key';
+import { decodeBase64, encodedPrivateKeyFault, tidyEncodedPrivateKey } from '../private-key';
 import type { DeckhouseRelease } from '../release';
 import type { FieldValues, PlatformKind } from './kind';
 import { OBJECT_NAME } from './kind';
@@ -58,7 +58,7 @@ export interface SSHCredentialsSpec {
 /** The table of the fields of SSHCredentials. */
 export const SSH_CREDENTIALS_SPEC = object<SSHCredentialsSpec>({
   user: required(text(USER_NAME_PATTERN)),
-  privateSSHKey: optional(secret(encodedPrivateKeyFault)),
+  privateSSHKey: optional(secret(encodedPrivateKeyFault, tidyEncodedPrivateKey)),
   sudoPassword: optional(secret(plainPasswordFault), {
     until: '1.71',
     instead: 'use sudoPasswordEncoded, the password in base64',

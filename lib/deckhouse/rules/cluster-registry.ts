@@ -1,6 +1,8 @@
 import { Cidr } from '../../core/ip';
 import type { InitConfigurationFields } from '../kinds/init-configuration';
 import { clusterConfiguration } from './cluster-documents';
+import { hostAddresses } from './host-addresses';
+import { listed } from './listed';
 import { networksOf } from './networks';
 import { objectRule, treeRule } from './rule';
 
@@ -92,5 +94,17 @@ export const PROXY_SPARES_THE_NODES = treeRule(
       if (name.endsWith('Pods') || name.endsWith('Services') || spared.some((s) => s.contains(cidr))) continue;
       report(cluster.scope, 'proxy.noProxy', { message: `the ${name} is missing`, fix: `add ${cidr.toString()}` });
     }
+    // A host in one of those networks is spared, or was reported, with it.
+    const covered = [...spared, ...networksOf(tree).map(({ cidr }) => cidr)];
+    const named = new Set(cluster.fields.proxy.noProxy);
+    const missing = hostAddresses(tree).filter(
+      (address) => !named.has(address.toString()) && !covered.some((cidr) => cidr.contains(address)),
+    );
+    if (missing.length === 0) return;
+    report(cluster.scope, 'proxy.noProxy', {
+      message: 'addresses of hosts are missing',
+      given: listed(new Set(missing.map(String))),
+      fix: 'add the network of the hosts to noProxy',
+    });
   },
 );

@@ -41,6 +41,11 @@ function hostsOf(tree: RenderedTree): readonly HostsAtPlace[] {
   ];
 }
 
+/** The addresses of all hosts that the program knows. */
+export function hostAddresses(tree: RenderedTree): readonly Ipv4[] {
+  return hostsOf(tree).flatMap(({ hosts }) => hosts.map(({ address }) => address));
+}
+
 /** Reports the hosts of each place whose address has a fault. */
 function reportHosts(
   tree: RenderedTree,

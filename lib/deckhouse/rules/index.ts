@@ -11,6 +11,7 @@ import * as nodeConfiguration from './node-configuration';
 import * as nodeGroup from './node-group';
 import * as nodeGroupNode from './node-group-node';
 import * as nodeGroupTree from './node-group-tree';
+import * as nodeRoles from './node-roles';
 import * as ownership from './ownership';
 import * as quorum from './quorum';
 import type { ObjectRule, TreeRule } from './rule';
@@ -36,6 +37,7 @@ const FILES = [
   nodeGroup,
   nodeGroupNode,
   nodeGroupTree,
+  nodeRoles,
   ownership,
   quorum,
   scheduler,

@@ -282,3 +282,23 @@ export const CREDENTIALS_EXIST = treeRule(
     }
   },
 );
+
+export const ADOPTION_IS_SAFE = treeRule(
+  {
+    code: 'KV3515',
+    level: 'warning',
+    title: 'this release empties a machine that it has adopted',
+    explanation:
+      'Before 1.70 the platform cleans an adopted machine after a while, with everything that runs there. If it ' +
+      'is the only master, the cluster is lost.',
+    fix: 'remove the StaticInstance, and adopt the node after an upgrade to 1.74',
+    source: 'Deckhouse issue 10557',
+  },
+  (tree, report) => {
+    for (const instance of staticInstances(tree)) {
+      if (instance.annotations[SKIP_BOOTSTRAP] === undefined || tree.releaseOf(instance).isAtLeast('1.70')) continue;
+      const message = 'the platform would adopt the node, and empty it after a while';
+      report(instance.scope, 'metadata.annotations', { message, given: SKIP_BOOTSTRAP });
+    }
+  },
+);

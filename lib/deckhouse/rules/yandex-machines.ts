@@ -2,6 +2,8 @@ import type { YandexMachineClass, YandexMasterInstanceClass } from '../kinds/yan
 import type { YandexClusterConfigurationFields } from '../kinds/yandex-cluster-configuration';
 import type { YandexInstanceClassSpec } from '../kinds/yandex-instance-class';
 import { DISK_SIZES, DISK_STEP, hasSteps } from '../../yandex/facts/disks';
+import type { ControlPlaneManagerSettings } from '../settings/control-plane-manager';
+import { yandexConfiguration } from './cluster-documents';
 import { objectRule, treeRule } from './rule';
 
 /** A group of machines that dhctl creates, including the masters, with its place in the document. */
@@ -231,5 +233,41 @@ export const CLASS_MEMORY_IN_GIGABYTES = objectRule<{ readonly spec: YandexInsta
   ['YandexInstanceClass'],
   ({ fields: { spec } }, report) => {
     if (spec.memory % GIGABYTE !== 0) report('spec.memory', oddMemory(spec.memory));
+  },
+);
+
+const GIB = 1024 ** 3;
+
+/** The quota of etcd in GiB that the platform chooses for masters with this memory, in MB. */
+function defaultQuota(memory: number): number {
+  return Math.min(8, 2 + Math.max(0, Math.floor((memory / 1024 - 16) / 8)));
+}
+
+export const ETCD_FITS_ITS_DISK = treeRule(
+  {
+    code: 'KV3609',
+    level: 'warning',
+    title: 'etcd may grow beyond its disk',
+    explanation:
+      'The disk holds the database, a second copy while it is defragmented or backed up, about 1 GB of logs, and ' +
+      'by default the archive of the last backup. A full disk stops etcd, and all masters fill up together.',
+    fix: 'enlarge etcdDiskSizeGb, or lower etcd.maxDbSize of control-plane-manager',
+    source: 'our own; Deckhouse chose 10 GB for 2 GB of data',
+  },
+  (tree, report) => {
+    const cloud = yandexConfiguration(tree);
+    if (cloud === undefined) return;
+    const { memory, etcdDiskSizeGb = 10 } = cloud.fields.masterNodeGroup.instanceClass;
+    const { maxDbSize, backup } = (tree.settings('control-plane-manager') as ControlPlaneManagerSettings).etcd ?? {};
+    const quota = typeof maxDbSize === 'number' ? maxDbSize / GIB : defaultQuota(memory);
+    const hasArchive =
+      backup?.enabled !== false && /^\/var\/lib\/etcd(?:\/|$)/.test(backup?.hostPath ?? '/var/lib/etcd');
+    const needed = Math.ceil(quota * (hasArchive ? 3 : 2) + 1);
+    if (needed <= etcdDiskSizeGb) return;
+    report(cloud.scope, 'masterNodeGroup.instanceClass.etcdDiskSizeGb', {
+      message: `the database may reach ${Number(quota.toFixed(1))} GiB, and its copies need room, too`,
+      given: `${etcdDiskSizeGb} GB`,
+      allowed: `at least ${needed} GB`,
+    });
   },
 );

@@ -195,10 +195,11 @@ export const NODE_NETWORK_CAN_BE_QUARTERED = objectRule<YandexClusterConfigurati
   {
     code: 'KV3626',
     level: 'error',
+    advice: true,
     title: 'the network of the nodes cannot be divided among the zones',
     explanation:
-      'Each zone gets a quarter of it. The quarters must be networks of /16 to /28, and the text must ' +
-      'have no host bits.',
+      'Each zone gets a quarter of it. The quarters must be networks of /16 to /28. Deckhouse ignores host bits, ' +
+      'which are usually a typo: acknowledge them for a cluster that runs with them.',
     fix: 'choose a network of /14 to /26 without host bits',
     source: "Deckhouse's Terraform, Yandex Cloud",
   },
@@ -212,7 +213,8 @@ export const NODE_NETWORK_CAN_BE_QUARTERED = objectRule<YandexClusterConfigurati
         given: nodeNetworkCIDR,
         allowed: network.toString(),
       });
-    } else if (
+    }
+    if (
       existingZoneToSubnetIDMap === undefined &&
       (network.prefix < WIDEST_NETWORK || network.prefix > NARROWEST_NETWORK)
     ) {

@@ -8,6 +8,8 @@ import type { Observed } from '../../runbooks/observed';
 import type { Plan } from '../../runbooks/plan';
 import type { Refusal } from '../../runbooks/refusal';
 import { isRefusal, refusal } from '../../runbooks/refusal';
+import type { AddNodesProps } from './add-nodes';
+import { ADD_NODES, addNodes } from './add-nodes';
 import { adoptNodes } from './adopt-nodes';
 import { backUpArbiter } from './back-up-arbiter';
 import type { DeckhouseRunbooksProps } from './cluster';
@@ -148,6 +150,11 @@ export class StaticDeckhouseRunbooks extends DeckhouseRunbooks {
   /** Gives kubelets new certificates that were off when they had to renew their own. */
   public renewKubelets(): Plan | Refusal {
     return this._plan(renewKubelets(this._cluster));
+  }
+
+  /** Makes nodes of hosts that the cluster cannot reach by SSH, with the bootstrap scripts of their groups. */
+  public addNodes(props: AddNodesProps): Plan | Refusal {
+    return this._plan(addNodes(this._cluster, checkedProps('', ADD_NODES, props)));
   }
 
   /** Takes workers out of the cluster, and empties their machines. */

@@ -1,8 +1,11 @@
-import { SecretValue } from '../../core/secret-value';
+import { digestOf } from '../../core/digest';
 import { toYaml } from '../../core/yaml';
 import type { ClusterPlan } from '../cluster-plan';
-import type { ComponentSettings } from './component';
+import type { KubeadmProps } from '../kubeadm-props';
+import { checkedContent } from './api-server-files';
+import type { ComponentSettings, HostPathMount } from './component';
 import { fileFlag, joined, plainFlags } from './component';
+import { encryptionConfiguration } from './encryption';
 
 /** The first release in which anonymous requests can be limited to some paths by a configuration of version 1. */
 export const LIMITED_ANONYMOUS = 34;
@@ -12,13 +15,14 @@ const DRAIN = '10s';
 const DEFAULT_EVICTION = '5m';
 
 /** The API server: flags, volumes, and the files that they name. */
-export function apiServerSettings({ props, input }: ClusterPlan): ComponentSettings {
-  const { encryption = 'secretbox', files = [], nodeFailure, secrets, kubernetesVersion } = props;
+export function apiServerSettings(plan: ClusterPlan): ComponentSettings {
+  const { props, input } = plan;
+  const { encryption = 'secretbox', files = [], nodeFailure, auditLog, kubernetesVersion } = props;
   const { audit } = input;
   const isOwnAuthentication = files.some(({ flag }) => flag === 'authentication-config');
   return joined([
     plainFlags({ 'shutdown-delay-duration': DRAIN, ...tolerations(nodeFailure?.evictAfter) }),
-    ...(audit === undefined ? [] : [auditSettings(audit.forApiServer())]),
+    ...(audit === undefined ? [] : [auditSettings(audit.forApiServer(auditLog))]),
     ...(encryption === 'none'
       ? []
       : [
@@ -26,11 +30,11 @@ export function apiServerSettings({ props, input }: ClusterPlan): ComponentSetti
             'encryption-provider-config',
             'encryption',
             '/etc/kubernetes/encryption/config.yaml',
-            encryptionConfiguration(secrets.encryptionKey),
+            encryptionConfiguration(plan),
           ),
         ]),
     ...(isOwnAuthentication || !kubernetesVersion.isAtLeast(LIMITED_ANONYMOUS) ? [] : [anonymousSettings()]),
-    ...files.map(({ flag, path, content }) => fileFlag(flag, flag, path, content)),
+    ownSettings(props),
   ]);
 }
 
@@ -52,17 +56,20 @@ function auditSettings({ path, content, extraArgs, extraVolumes }: ApiServerAudi
   return { flags: extraArgs, mounts: extraVolumes, files: [{ path, content }] };
 }
 
-/** Secrets are encrypted with the key; what was written before stays readable. */
-function encryptionConfiguration(key: SecretValue): SecretValue {
-  return SecretValue.combine([key], ([secret]) =>
-    toYaml({
-      apiVersion: 'apiserver.config.k8s.io/v1',
-      kind: 'EncryptionConfiguration',
-      resources: [
-        { resources: ['secrets'], providers: [{ secretbox: { keys: [{ name: 'key1', secret }] } }, { identity: {} }] },
-      ],
-    }),
-  );
+/** The program's own files and folders. The names of their volumes do not depend on their order. */
+function ownSettings({ files = [], folders = [] }: KubeadmProps): ComponentSettings {
+  const nameOf = (path: string): string => `own-${digestOf(path, 8)}`;
+  const mounts = folders.map((path): HostPathMount => ({
+    name: nameOf(path),
+    hostPath: path,
+    mountPath: path,
+    readOnly: false,
+    pathType: 'DirectoryOrCreate',
+  }));
+  return joined([
+    ...files.map((file) => fileFlag(file.flag, file.flag ?? nameOf(file.path), file.path, checkedContent(file))),
+    { flags: [], mounts, files: [] },
+  ]);
 }
 
 /** Balancers and hosts that join ask for the health without credentials; nothing else is answered to them. */

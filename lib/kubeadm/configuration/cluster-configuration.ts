@@ -55,7 +55,12 @@ export function clusterConfiguration(plan: ClusterPlan, controlPlane: ControlPla
   const { name, props, endpoint, masters } = plan;
   const { kubernetesVersion, serviceSubnet = SERVICE_SUBNET, dnsDomain = DNS_DOMAIN, extraArgs = {} } = props;
   const { podSubnet } = props.network;
-  const sans = [...endpoint.certSans, ...masters.flatMap((master) => [master.name, master.address]), '127.0.0.1'];
+  const sans = [
+    ...endpoint.certSans,
+    ...masters.flatMap((master) => [master.name, master.address]),
+    '127.0.0.1',
+    ...(props.certSANs ?? []),
+  ];
   return {
     apiVersion: KUBEADM_API,
     kind: 'ClusterConfiguration',

@@ -28,10 +28,15 @@ export interface ComponentSettings {
   readonly files: readonly ComponentFile[];
 }
 
-/** Settings that a flag with a file needs. */
-export function fileFlag(flag: string, name: string, path: string, content: string | SecretValue): ComponentSettings {
+/** Settings that a file needs, and the flag that names it, if one does. */
+export function fileFlag(
+  flag: string | undefined,
+  name: string,
+  path: string,
+  content: string | SecretValue,
+): ComponentSettings {
   return {
-    flags: [{ name: flag, value: path }],
+    flags: flag === undefined ? [] : [{ name: flag, value: path }],
     mounts: [{ name, hostPath: path, mountPath: path, readOnly: true, pathType: 'File' }],
     files: [{ path, content }],
   };

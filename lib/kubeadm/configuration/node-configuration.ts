@@ -98,7 +98,7 @@ function nodeRegistration({ props }: ClusterPlan, host: PlannedHost): Document {
   return {
     name: host.name,
     criSocket: runtime.socket,
-    ...(host.role === 'master' && mastersSchedulable ? { taints: [] } : {}),
+    ...taintsOf(host, mastersSchedulable),
     kubeletExtraArgs: [
       ...(address === undefined ? [] : [{ name: 'node-ip', value: address }]),
       ...(labels.length === 0
@@ -107,6 +107,16 @@ function nodeRegistration({ props }: ClusterPlan, host: PlannedHost): Document {
       ...flagsOf(extraArgs?.kubelet),
     ],
   };
+}
+
+const MASTER_TAINT = { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' };
+
+/** kubeadm taints a master only if there is no list at all. */
+function taintsOf({ role, taints = [] }: PlannedHost, mastersSchedulable: boolean): Document {
+  if (role === 'master' && mastersSchedulable) return { taints };
+  if (taints.length === 0) return {};
+  const isNamed = taints.some(({ key, effect }) => key === MASTER_TAINT.key && effect === MASTER_TAINT.effect);
+  return { taints: role === 'master' && !isNamed ? [MASTER_TAINT, ...taints] : taints };
 }
 
 /** The label by which the scheduler spreads Pods. */

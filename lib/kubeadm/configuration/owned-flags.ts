@@ -72,7 +72,9 @@ export function flagFaults(extraArgs: KubeadmExtraArgs, controlPlane: ControlPla
       }
       const option = Object.hasOwn(own, name) ? own[name] : undefined;
       if (option === undefined && !written.some((flag) => flag.name === name)) return [];
-      const fix = option === undefined ? 'leave the flag out' : `leave the flag out; it follows from ${option}`;
+      const retention = name.startsWith('audit-log-max') ? ', and set auditLog: { maxAge, maxBackups, maxSize }' : '';
+      const fix =
+        option === undefined ? `leave the flag out${retention}` : `leave the flag out; it follows from ${option}`;
       return [fault(CLUSTER.ownedFlag, property, `--${name} is written by the library`, { given: value, fix })];
     });
   });

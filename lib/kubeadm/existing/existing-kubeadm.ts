@@ -20,6 +20,7 @@ import { CLUSTER } from '../cluster-codes';
 import { backupFaults, gateFaults } from '../cluster-faults';
 import { layoutOf } from '../cluster-layout';
 import { API_SERVER_PORT } from '../cluster-plan';
+import { etcdFlagFaults } from '../configuration/etcd-flags';
 import { unknownFlagFaults } from '../configuration/unknown-flags';
 import { addEtcdBackup } from '../etcd-backup';
 import { runbooksModule } from '../runbooks-module';
@@ -113,6 +114,9 @@ function faultsOf(plan: ExistingPlan): readonly ShapeFault[] {
     const given = Object.entries(props[component]?.extraArgs ?? {});
     return [component, Object.fromEntries(given.map(([name, values]) => [name, [values].flat().join()]))] as const;
   });
+  const ofEtcd = Object.entries(props.localEtcd?.extraArgs ?? {}).flatMap(([name, values]) =>
+    [values].flat().map((value) => [name, value] as const),
+  );
   const isMounted = input.audit === undefined || auditFile(plan) !== undefined;
   return [
     ...unknownFlagFaults(
@@ -121,6 +125,14 @@ function faultsOf(plan: ExistingPlan): readonly ShapeFault[] {
       (name) => `distribution.${name}.extraArgs`,
     ),
     ...gateFaults(props),
+    ...etcdFlagFaults(Object.fromEntries(ofEtcd), 'distribution.localEtcd.extraArgs'),
+    ...plan.hosts
+      .filter(({ taints, kubelet }) => (taints ?? kubelet) !== undefined)
+      .map(({ name }) =>
+        fault(CLUSTER.idleOption, 'infrastructure', `\`taints\` and \`kubelet\` of ${name} need a machine config`, {
+          fix: 'leave them out',
+        }),
+      ),
     ...backupFaults(input, props.toolImage),
     ...(isMounted
       ? []

@@ -10,6 +10,8 @@ import type { ClusterPlan } from '../cluster-plan';
 import type { ControlPlane } from '../configuration/cluster-configuration';
 import { componentFiles, DNS_DOMAIN, SERVICE_SUBNET } from '../configuration/cluster-configuration';
 import { BootstrapToken, NetworkManifest } from './cluster-services';
+import { kubeletParts } from './kubelet-parts';
+import { rebootParts } from './master-reboots';
 import { NodeFiles } from './node-files';
 import { ADMIN_CONFIG } from './paths';
 
@@ -29,7 +31,8 @@ export function hostParts(plan: ClusterPlan, host: PlannedHost, shared: SharedHo
             before: ['kubelet.service', isFirst ? 'kvorum-init.service' : 'kvorum-join.service'],
           }),
         ]),
-    ...(isMaster ? shared.ofMasters : shared.ofWorkers),
+    ...(isMaster ? [...shared.ofMasters, ...rebootParts(plan, host.name)] : shared.ofWorkers),
+    ...kubeletParts(plan.props, host),
     ...(isFirst && (network.path ?? network.text) !== undefined ? [new NetworkManifest(plan)] : []),
   ];
 }

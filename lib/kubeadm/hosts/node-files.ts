@@ -1,3 +1,4 @@
+import { tidyPem } from '../../core/saved-text';
 import type { SecretValue } from '../../core/secret-value';
 import type { IMachine, IMachinePart } from '../../machine/config/machine';
 import type { ClusterPlan } from '../cluster-plan';
@@ -64,8 +65,8 @@ function masterSecrets({ props, input }: ClusterPlan): readonly (readonly [path:
     path.startsWith(`${CERTIFICATES}/`) ? `${SEEDS}${path.slice(CERTIFICATES.length)}` : path;
   return [
     ...shared,
-    [seed(caFile), etcdClient.ca],
-    [seed(certFile), etcdClient.certificate],
-    [seed(keyFile), etcdClient.key],
+    [seed(caFile), etcdClient.ca._tidied(tidyPem)],
+    [seed(certFile), etcdClient.certificate._tidied(tidyPem)],
+    [seed(keyFile), etcdClient.key._tidied(tidyPem)],
   ];
 }

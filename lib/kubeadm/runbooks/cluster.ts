@@ -1,5 +1,5 @@
 import { checkedProps } from '../../core/props';
-import { list, object, oneOf, optional, required, text } from '../../core/shape';
+import { flag, integer, list, object, oneOf, optional, required, text } from '../../core/shape';
 import { IPV4_FORM } from '../../core/ip';
 import type { EtcdVersion } from '../../etcd/version';
 import { VERSION } from '../../etcd/version';
@@ -58,6 +58,18 @@ export interface KubeadmRunbooksProps {
    * @default - there is none
    */
   readonly virtualIp?: string;
+  /**
+   * The number of the key that encrypts Secrets, in a cluster of the class `Kubeadm`.
+   *
+   * @default 1
+   */
+  readonly encryptionKeyNumber?: number;
+  /**
+   * Whether the masters run Flatcar or Fedora CoreOS, and `update-masters` is among their runbooks.
+   *
+   * @default false
+   */
+  readonly updatesByRunbook?: boolean;
 }
 
 /** The URLs by which API servers reach an etcd on separate machines. */
@@ -79,6 +91,8 @@ const PROPS = object<KubeadmRunbooksProps>({
   joins: optional(oneOf(['kubeadm', 'boot'])),
   balancers: optional(list(oneOf(['haproxy', 'keepalived']), { unique: true })),
   virtualIp: optional(text(IPV4_FORM)),
+  encryptionKeyNumber: optional(integer({ min: 1 })),
+  updatesByRunbook: optional(flag()),
 });
 
 const BASH = new BashFile(source);
@@ -91,6 +105,10 @@ export class KubeadmRunbookCluster extends RunbookCluster {
   public readonly endpoint: string;
   /** How a new host becomes a member. */
   public readonly joins: 'kubeadm' | 'boot';
+  /** The number of the key that encrypts its Secrets. */
+  public readonly encryptionKeyNumber: number;
+  /** Whether a runbook updates the operating system of its masters. */
+  public readonly updatesByRunbook: boolean;
 
   /** @throws KV12xx for invalid props, KV8001 for hosts that occur twice, KV8002 for a number of masters that etcd cannot have. */
   public constructor(props: KubeadmRunbooksProps) {
@@ -104,6 +122,8 @@ export class KubeadmRunbookCluster extends RunbookCluster {
     this.kubernetes = kubernetes;
     this.endpoint = given.endpoint;
     this.joins = given.joins ?? 'kubeadm';
+    this.encryptionKeyNumber = given.encryptionKeyNumber ?? 1;
+    this.updatesByRunbook = given.updatesByRunbook ?? false;
   }
 
   protected override platform(): Readonly<Record<string, unknown>> {

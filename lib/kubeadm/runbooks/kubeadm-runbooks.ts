@@ -35,7 +35,10 @@ import { renewKubelets } from './renew-kubelets';
 import { repairApiServer } from './repair-api-server';
 import { repairHost } from './repair-host';
 import { replaceMaster } from './replace-master';
+import type { RotateEncryptionKeyProps } from './rotate-encryption-key';
+import { ROTATE, rotateEncryptionKey, withKeyOfSnapshot } from './rotate-encryption-key';
 import { scaleMasters } from './scale-masters';
+import { updateMasters } from './update-masters';
 import { upgradeKubernetes } from './upgrade-kubernetes';
 
 /** Props of `KubeadmRunbooks.scaleMasters`. */
@@ -197,6 +200,16 @@ export class KubeadmRunbooks extends Runbooks {
     return this._plan(changeEtcdServers(this._cluster, checkedProps('', CHANGE_SERVERS, props).to));
   }
 
+  /** Replaces the key that encrypts Secrets, on masters of the class `Kubeadm`. */
+  public rotateEncryptionKey(props: RotateEncryptionKeyProps): Plan | Refusal {
+    return this._plan(rotateEncryptionKey(this._cluster, checkedProps('', ROTATE, props).to));
+  }
+
+  /** Updates Flatcar or Fedora CoreOS on the masters, one by one, and keeps them from rebooting by themselves. */
+  public updateMasters(): Plan | Refusal {
+    return this._plan(updateMasters(this._cluster));
+  }
+
   /** Boots the masters again, one by one. */
   public restartMasters(): Plan | Refusal {
     const notFor = text('While a master is lost: `replace-master`.');
@@ -243,7 +256,10 @@ export class KubeadmRunbooks extends Runbooks {
   /** Takes the whole cluster back to a snapshot. */
   public restoreCluster(): Plan | Refusal {
     return this.ofEtcd('restore-cluster', () =>
-      restoreCluster(this._cluster, (host) => masterWorks(this._cluster, host)),
+      withKeyOfSnapshot(
+        this._cluster,
+        restoreCluster(this._cluster, (host) => masterWorks(this._cluster, host)),
+      ),
     );
   }
 
@@ -265,6 +281,7 @@ export class KubeadmRunbooks extends Runbooks {
       ...[this.replaceMaster(), this.recoverQuorum(), this.restoreCluster(), this.restoreObjects(), this.backUp()],
       ...[this.restartMasters(), this.rebuildMasters(), this.renewCertificates(), this.freeSpace()],
       ...[this.renewKubelets(), this.repairApiServer(), this.repairHost()],
+      ...(this._cluster.updatesByRunbook ? [this.updateMasters()] : []),
     ];
   }
 

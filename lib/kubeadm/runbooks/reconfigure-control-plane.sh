@@ -64,9 +64,7 @@ new_manifests() {
   mkdir -p "$new"
   {
     kubectl -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}'
-    printf '\n---\napiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\n'
-    echo "localAPIEndpoint: {advertiseAddress: $address}"
-    echo "nodeRegistration: {name: $host, criSocket: unix:///run/containerd/containerd.sock}"
+# @this_host@
 # @patches@
   } > "$new/kubeadm.conf"
   KUBEADM_INIT_DRYRUN_DIR=$new kubeadm init phase control-plane all --dry-run --config="$new/kubeadm.conf" > /dev/null
@@ -82,10 +80,54 @@ new_manifests() {
     # @after_policy@
   }
 }
+this_host() {
+    printf '\n---\napiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\n'
+    echo "localAPIEndpoint: {advertiseAddress: $address}"
+    echo "nodeRegistration: {name: $host, criSocket: unix:///run/containerd/containerd.sock}"
+}
 with_patches() {
     echo "patches: {directory: @folder@}"
 }
 # A policy may be mounted with its folder, so that the manifest does not name the file.
 after_policy() {
     if [ "$1" = kube-apiserver ] && [ "$running" -gt $(($(date +%s) - $(stat -c %Y @path@))) ]; then return 1; fi
+}
+
+# The API server shows a certificate with the new names
+is_certificate_names() {
+  on "$1" << 'HOST'
+# @new_certificate@
+names() { openssl x509 -noout -ext subjectAltName | tr -d ' ' | tr , '\n' | sort -u; }
+wanted=$(names < "$new/apiserver.crt")
+if [ "$(names < /etc/kubernetes/pki/apiserver.crt)" != "$wanted" ]; then echo "no: its certificate has other names" && return; fi
+shown=$(openssl s_client -connect "$address:6443" < /dev/null 2> /dev/null || true)
+if [ "$(names <<< "$shown")" = "$wanted" ]; then echo yes; else echo "no: the API server has not read it yet"; fi
+HOST
+}
+do_certificate_names() {
+  on "$1" << 'HOST'
+# @new_certificate@
+umask 077
+tar -cf "/var/lib/kvorum/kubernetes-$(date +%s).tar" -C / etc/kubernetes
+cd /etc/kubernetes/pki
+install -m 600 "$new/apiserver.key" apiserver.key.new
+install -m 644 "$new/apiserver.crt" apiserver.crt.new
+sync apiserver.key.new apiserver.crt.new
+# The API server reads them by itself, as soon as both match.
+mv apiserver.key.new apiserver.key
+mv apiserver.crt.new apiserver.crt
+HOST
+}
+
+# `kubeadm certs renew` would keep the old names. kubeadm takes those of its settings only in a folder without a certificate.
+new_certificate() {
+  new=$(mktemp -d /run/kvorum-certificate.XXXXXX)
+  trap 'rm -rf "$new"' EXIT
+  ln -s /etc/kubernetes/pki/ca.crt /etc/kubernetes/pki/ca.key "$new"
+  {
+    kubectl -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}' | grep -v '^certificatesDir:'
+    echo "certificatesDir: $new"
+# @this_host@
+  } > "$new/kubeadm.conf"
+  kubeadm init phase certs apiserver --config="$new/kubeadm.conf" > /dev/null
 }

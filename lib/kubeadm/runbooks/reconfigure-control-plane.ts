@@ -1,5 +1,5 @@
 import { PLAIN_PATH_PATTERN } from '../../core/patterns';
-import { object, optional, required, text as textField } from '../../core/shape';
+import { flag, object, optional, required, text as textField } from '../../core/shape';
 import { BashFile } from '../../runbooks/bash-file';
 import type { RunbookHost } from '../../runbooks/host';
 import type { Procedure } from '../../runbooks/procedure';
@@ -41,6 +41,13 @@ export interface ReconfigureControlPlaneProps {
    * @default - there are none
    */
   readonly patches?: string;
+  /**
+   * Whether each API server gets a new certificate, with the `certSANs` of the configuration. The masters need openssl
+   * and the key of the CA.
+   *
+   * @default false
+   */
+  readonly newCertificates?: boolean;
 }
 
 /** The table of `ReconfigureControlPlaneProps`. */
@@ -50,12 +57,13 @@ export const RECONFIGURE = object<ReconfigureControlPlaneProps>({
     object<PolicyOnMasters>({ path: required(textField(PLAIN_PATH_PATTERN)), content: required(textField()) }),
   ),
   patches: optional(textField(PLAIN_PATH_PATTERN)),
+  newCertificates: optional(flag()),
 });
 
 /** Gives the control plane of a cluster of kubeadm other settings, master by master. */
 export function reconfigureControlPlane(
   cluster: KubeadmRunbookCluster,
-  { configuration, auditPolicy, patches }: ReconfigureControlPlaneProps,
+  { configuration, auditPolicy, patches, newCertificates = false }: ReconfigureControlPlaneProps,
 ): Procedure {
   return {
     name: 'reconfigure-control-plane',
@@ -76,6 +84,7 @@ export function reconfigureControlPlane(
       ...cluster.masters.flatMap((host) => [
         membersAnswer(cluster, { id: `members-${host.name}`, seconds: 60 }),
         applySettings(cluster, host, auditPolicy?.path, patches),
+        ...(newCertificates ? [certificateNames(host)] : []),
         masterWorks(cluster, host),
       ]),
     ],
@@ -118,6 +127,7 @@ function applySettings(
         unless_policy: policy === undefined ? '' : BASH.lines('unless_policy', ofPolicy),
       },
       new_manifests: BASH.lines('new_manifests', {
+        this_host: BASH.lines('this_host'),
         after_policy: policy === undefined ? '' : BASH.lines('after_policy', { path: policy }),
         patches: patches === undefined ? '' : BASH.lines('with_patches', { folder: patches }),
       }),
@@ -136,5 +146,22 @@ function applySettings(
       { type: 'hand over', host: name },
       { type: 'restart', host: name },
     ],
+  };
+}
+
+/** The API server reads a new certificate without a restart. */
+function certificateNames({ name }: RunbookHost): Step {
+  return {
+    ...BASH.step('certificate_names', {
+      new_certificate: BASH.lines('new_certificate', { this_host: BASH.lines('this_host') }),
+    }),
+    id: `certificate-${name}`,
+    title: text('The API server shows a certificate with the new names'),
+    hosts: [name],
+    expect: text('All names and addresses of `certSANs`.'),
+    look: 'openssl s_client -connect "$address:6443" < /dev/null | openssl x509 -noout -ext subjectAltName',
+    seconds: 180,
+    back: text('unpack the archive in /var/lib/kvorum'),
+    effects: [],
   };
 }

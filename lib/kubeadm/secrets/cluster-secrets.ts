@@ -3,11 +3,12 @@ import { normalize } from 'node:path/posix';
 import { CORE } from '../../core/codes';
 import { fault, refuse } from '../../core/fault';
 import { show, typeName } from '../../core/format';
+import { tidyPem } from '../../core/saved-text';
 import { SecretValue } from '../../core/secret-value';
 import type { Shape } from '../../core/shape';
 import { instance } from '../../core/shape';
 import type { AuthorityFiles } from './files';
-import { AUTHORITIES, BOOTSTRAP_TOKEN, ENCRYPTION_KEY, newerFormat, SERVICE_ACCOUNT, variableOf } from './files';
+import { AUTHORITIES, BOOTSTRAP_TOKEN, encryptionKeyFile, newerFormat, SERVICE_ACCOUNT, variableOf } from './files';
 import {
   authorityForm,
   encryptionKeyForm,
@@ -55,8 +56,11 @@ export class ClusterSecrets {
     const folder = normalize(`${path}/.`);
     const newer = newerFormat(folder);
     if (newer !== undefined) refuse('', [fault(CORE.secretUnreadable, 'path', newer, { fix: 'update the library' })]);
-    const fix = `run \`kvorum secrets init ${folder}\`, which creates missing files and keeps the others, or name another folder`;
-    return new ClusterSecrets(`file:${folder}`, (file) => SecretValue._fromMadeFile(`${folder}/${file}`, fix));
+    const fix = (options = ''): string =>
+      `run \`kvorum secrets init ${folder}${options}\`, which creates missing files and keeps the others, or name another folder`;
+    return new ClusterSecrets(`file:${folder}`, (file, options) =>
+      SecretValue._fromMadeFile(`${folder}/${file}`, fix(options)),
+    );
   }
 
   /**
@@ -91,20 +95,27 @@ export class ClusterSecrets {
   public readonly bootstrapToken: SecretValue;
   /** The key that encrypts Secrets in etcd: 32 bytes in base64. */
   public readonly encryptionKey: SecretValue;
+  /** @internal */
+  public readonly _encryptionKey: (number: number) => SecretValue;
 
   private constructor(
     /** Where they come from, for example `file:~/.kvorum/lab`. */
     public readonly source: string,
-    read: (file: string) => SecretValue,
+    read: (file: string, optionsOfInit?: string) => SecretValue,
   ) {
-    this.kubernetesCa = authority(AUTHORITIES.kubernetesCa, read);
-    this.frontProxyCa = authority(AUTHORITIES.frontProxyCa, read);
-    this.etcdCa = authority(AUTHORITIES.etcdCa, read);
-    const publicKey = read(SERVICE_ACCOUNT.publicKey).checked(publicKeyForm);
-    const privateKey = pairedWith(publicKey, read(SERVICE_ACCOUNT.privateKey), keyOfPublicKeyForm);
+    const pem = (file: string): SecretValue => read(file)._tidied(tidyPem);
+    this.kubernetesCa = authority(AUTHORITIES.kubernetesCa, pem);
+    this.frontProxyCa = authority(AUTHORITIES.frontProxyCa, pem);
+    this.etcdCa = authority(AUTHORITIES.etcdCa, pem);
+    const publicKey = pem(SERVICE_ACCOUNT.publicKey).checked(publicKeyForm);
+    const privateKey = pairedWith(publicKey, pem(SERVICE_ACCOUNT.privateKey), keyOfPublicKeyForm);
     this.serviceAccount = { publicKey, privateKey };
     this.bootstrapToken = line(read(BOOTSTRAP_TOKEN)).checked(tokenForm);
-    this.encryptionKey = line(read(ENCRYPTION_KEY)).checked(encryptionKeyForm);
+    this._encryptionKey = (number) =>
+      line(read(encryptionKeyFile(number), number === 1 ? '' : ` --encryption-key ${number}`)).checked(
+        encryptionKeyForm,
+      );
+    this.encryptionKey = this._encryptionKey(1);
     Object.defineProperty(this, MARK, { value: true });
   }
 }

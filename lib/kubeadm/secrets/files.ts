@@ -24,6 +24,11 @@ export const BOOTSTRAP_TOKEN = 'bootstrap-token';
 /** The key that encrypts Secrets in etcd. */
 export const ENCRYPTION_KEY = 'encryption-key';
 
+/** The file of the first such key, or of one that replaces it. */
+export function encryptionKeyFile(number: number): string {
+  return number === 1 ? ENCRYPTION_KEY : `${ENCRYPTION_KEY}-${number}`;
+}
+
 /**
  * Says which form the folder has, when it is not the first one. The first form has no such file, so that folders of every release are
  * whole.

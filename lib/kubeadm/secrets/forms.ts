@@ -1,7 +1,7 @@
 import type { KeyObject } from 'node:crypto';
 import { createPrivateKey, createPublicKey, X509Certificate } from 'node:crypto';
 
-import { certificateFault } from '../../core/certificate';
+import { certificateFault, reachesRoot } from '../../core/certificate';
 
 // Each function returns the required format if a value does not have it, but never the value itself.
 
@@ -17,6 +17,14 @@ export function authorityForm(pem: string): string | undefined {
   if (pem.includes('PRIVATE KEY')) return 'a certificate without its private key, which has a separate file';
   if (!certificate.ca) return 'the certificate of a CA (basicConstraints CA:TRUE)';
   return Date.parse(certificate.validTo) > Date.now() ? undefined : 'a certificate that has not expired';
+}
+
+/** A CA by which haproxy can verify API servers. */
+export function chainForm(pem: string): string | undefined {
+  return certificateFault(pem) !== undefined || reachesRoot(pem)
+    ? undefined
+    : 'the intermediate CA, followed by all certificates up to its root: without them haproxy trusts no API server. ' +
+        'API servers then accept clients of that root, too';
 }
 
 /** The private key of a certificate. */

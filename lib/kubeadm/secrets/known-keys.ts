@@ -3,7 +3,7 @@ import { createHmac, X509Certificate } from 'node:crypto';
 import { digestOf } from '../../core/digest';
 import { SecretValue } from '../../core/secret-value';
 import type { ClusterSecrets } from './cluster-secrets';
-import { AUTHORITIES, ENCRYPTION_KEY, SERVICE_ACCOUNT } from './files';
+import { AUTHORITIES, encryptionKeyFile, SERVICE_ACCOUNT } from './files';
 
 /** Digests of the keys without which the data of a cluster cannot be read, by the files that hold them. */
 export type KeyDigests = Readonly<Record<string, string>>;
@@ -16,7 +16,10 @@ const DIGITS = 12;
  * Of the CAs and the keys of service accounts it has the public halves. The key that encrypts Secrets has none, and a person may have made
  * it from a password: its digest is keyed with the private key of the service accounts, so that nobody who reads the lock can try passwords.
  */
-export function keyDigests({ kubernetesCa, etcdCa, serviceAccount, encryptionKey }: ClusterSecrets): SecretValue {
+export function keyDigests(
+  { kubernetesCa, etcdCa, serviceAccount, encryptionKey }: ClusterSecrets,
+  keyNumber = 1,
+): SecretValue {
   const parts = [kubernetesCa.certificate, etcdCa.certificate, serviceAccount.publicKey, encryptionKey];
   return SecretValue.combine(
     [...parts, serviceAccount.privateKey],
@@ -25,7 +28,7 @@ export function keyDigests({ kubernetesCa, etcdCa, serviceAccount, encryptionKey
         [AUTHORITIES.kubernetesCa.certificate]: ofCertificate(ca),
         [AUTHORITIES.etcdCa.certificate]: ofCertificate(etcd),
         [SERVICE_ACCOUNT.publicKey]: digestOf(sa.trim(), DIGITS),
-        [ENCRYPTION_KEY]: keyed(key, by),
+        [encryptionKeyFile(keyNumber)]: keyed(key, by),
       }),
   );
 }
@@ -34,10 +37,12 @@ export function keyDigests({ kubernetesCa, etcdCa, serviceAccount, encryptionKey
  * The secrets of a cluster that runs: a key is refused when it is another one than the cluster has.
  *
  * @param known The digests in the lock; undefined for one of an earlier release.
+ * @param keyNumber Which key `encryptionKey` of the result is.
  */
-export function heldAgainst(secrets: ClusterSecrets, known: KeyDigests | undefined): ClusterSecrets {
-  if (known === undefined) return secrets;
-  const { kubernetesCa, etcdCa, serviceAccount, encryptionKey } = secrets;
+export function heldAgainst(secrets: ClusterSecrets, known: KeyDigests | undefined, keyNumber = 1): ClusterSecrets {
+  const encryptionKey = keyNumber === 1 ? secrets.encryptionKey : secrets._encryptionKey(keyNumber);
+  if (known === undefined) return { ...secrets, encryptionKey };
+  const { kubernetesCa, etcdCa, serviceAccount } = secrets;
   const held = (secret: SecretValue, file: string, digest: (value: string) => string): SecretValue =>
     secret.checked((value) => {
       const expected = known[file];
@@ -57,7 +62,7 @@ export function heldAgainst(secrets: ClusterSecrets, known: KeyDigests | undefin
       ...serviceAccount,
       publicKey: held(serviceAccount.publicKey, SERVICE_ACCOUNT.publicKey, (value) => digestOf(value.trim(), DIGITS)),
     },
-    encryptionKey: held(encryptionKey, ENCRYPTION_KEY, (value) => keyed(value, by._resolve())),
+    encryptionKey: held(encryptionKey, encryptionKeyFile(keyNumber), (value) => keyed(value, by._resolve())),
   };
 }
 

@@ -59,4 +59,14 @@ export const PARTS = {
     fix: 'add what the message names',
     source: 'podman-systemd.unit(5)',
   }),
+  listensOnVirtual: defineFinding('machine', {
+    code: 'KV5734',
+    level: 'warning',
+    title: 'a service listens on a virtual address that its machine may not have',
+    explanation:
+      'haproxy does not start if it cannot bind its address, and keepalived takes the address only where haproxy ' +
+      'answers. So no host ever gets it.',
+    fix: "listen on all addresses, or add new KernelParameters({ parameters: { 'net.ipv4.ip_nonlocal_bind': 1 } })",
+    source: 'measured with haproxy 2.6',
+  }),
 } as const;

@@ -30,6 +30,7 @@ import { PartCollection } from './part-collection';
 import type { SystemdDropIn, SystemdUnit } from '../../systemd/unit';
 import type { MachineGroup, MachineUser } from '../entries/users';
 import type { MachineLuks, MachineRaid } from '../entries/volumes';
+import { virtualAddressFindings } from './virtual-addresses';
 
 export type { MachineConfigProps } from './machine-config-props';
 
@@ -88,6 +89,7 @@ export class MachineConfig extends Construct implements IMachine {
     }
     Findings.of(this).addCheck(() => [
       ...this.staleText(),
+      ...virtualAddressFindings(this, collection.entries),
       ...configFindings(this, collection.entries, this.output(), given.platform, given.pointer),
     ]);
     this.report(findings);
@@ -99,10 +101,16 @@ export class MachineConfig extends Construct implements IMachine {
    *
    * @throws KV5621 to KV5628 when it contradicts another one, or is not a part. Nothing of it is added then.
    */
-  public add(part: IMachinePart): void {
-    this.report(this.collection.add(part));
-    this.additions++;
-    this.addLayer(part.name);
+  public add(part: IMachinePart): void;
+  /** Adds several parts, in order. */
+  public add(part: IMachinePart, ...more: readonly IMachinePart[]): void;
+  public add(part: IMachinePart, ...more: readonly IMachinePart[]): void {
+    // As a callback of forEach, it also gets the index and the list.
+    for (const one of typeof more[0] === 'number' ? [part] : [part, ...more]) {
+      this.report(this.collection.add(one));
+      this.additions++;
+      this.addLayer(one.name);
+    }
   }
 
   /** The Butane config as data, for tests and other programs. It contains placeholders for secrets. */
@@ -213,6 +221,16 @@ export class MachineConfig extends Construct implements IMachine {
    */
   public _hasUnit(name: string): boolean {
     return this.collection.entries.has('units', name);
+  }
+
+  /**
+   * The value that a part has claimed for a setting.
+   *
+   * @internal
+   */
+  public _setting(name: string): string | undefined {
+    return this.collection.entries.ofKind('settings').find(({ key }) => key === name)?.value.value as
+      string | undefined;
   }
 
   private staleText(): readonly Finding[] {

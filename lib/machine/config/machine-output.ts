@@ -213,8 +213,10 @@ function withSecrets(
 /** In JSON and in data URLs a placeholder is escaped, and could not be distinguished from other text. */
 function shown(text: string, values: readonly string[]): string {
   return values.filter(holdsPlaceholder).reduce((result, value) => {
-    const inJson = JSON.stringify(value).slice(1, -1).replace(/</g, '\\u003c').replace(/>/g, '\\u003e');
+    // The placeholder of a whole file has line breaks and quotes, and stands in a string of JSON.
+    const readable = JSON.stringify(value).slice(1, -1);
+    const inJson = readable.replace(/</g, '\\u003c').replace(/>/g, '\\u003e');
     const inUrl = encodeURIComponent(value);
-    return result.split(inJson).join(value).split(inUrl).join(value);
+    return result.split(inJson).join(readable).split(inUrl).join(readable);
   }, text);
 }

@@ -15,6 +15,8 @@ import { RaidArray } from '../parts/raid-array';
 import { SudoRules } from '../parts/sudo-rules';
 import { SwapSpace } from '../parts/swap-space';
 import { TimeSync } from '../parts/time-sync';
+import { TrustedCa } from '../parts/trusted-ca';
+import { UpdateReboots } from '../parts/update-reboots';
 import type { PartRecorder } from '../entries/recorder';
 import type { IMachinePart } from './machine';
 import type { MachineOs } from './machine-os';
@@ -41,6 +43,8 @@ export const SHARED_PARTS: ReadonlySet<unknown> = new Set([
   SudoRules,
   SwapSpace,
   TimeSync,
+  TrustedCa,
+  UpdateReboots,
 ]);
 
 const marked = new WeakSet<IMachinePart>();

@@ -77,7 +77,7 @@ function underline(line: string, column: number, inBytes: boolean): Underline | 
   }
   const characters = Array.from(line);
   if (column < 1 || column > characters.length) return undefined;
-  const end = characters.findIndex((character, i) => i >= before && /\s/u.test(character));
+  const end = characters.findIndex((character, i) => i > before && /\s/u.test(character));
   return { before, length: (end < 0 ? characters.length : end) - before };
 }
 

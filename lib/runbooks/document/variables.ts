@@ -16,6 +16,8 @@ export const VARIABLES: Readonly<Record<string, RunbookText>> = {
   survivor: text('the master whose data are kept'),
   configuration: text('the new `ClusterConfiguration`: it stands in the script'),
   policy: text('the new audit policy: it stands in the script'),
+  key: text('the new key, as its file has it'),
+  node_group: text('the node group of the host'),
   dhctl_state: text('a file for the state of dhctl'),
   planned: text('the folder `hosts/$node` beside the one with this document'),
   apply: text('the path of `libvirt/apply.sh` in the folder of the cluster'),

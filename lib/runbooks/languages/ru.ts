@@ -5,6 +5,62 @@ export const RU: Readonly<Record<string, string>> = {
     'снимите с них метки node.deckhouse.io/allow-bootstrap и kvorum/in-reserve',
   'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests':
     'верните файлы из /etc/kubernetes/stopped в /etc/kubernetes/manifests',
+  'finish the rotation, then rotate to the former key; never take a key out of the file by hand':
+    'завершите ротацию, затем выполните ротацию на прежний ключ; не удаляйте ключи из файла вручную',
+  'The API server can read with the new key': 'API-сервер умеет читать новым ключом',
+  'The API server writes with the new key': 'API-сервер шифрует новым ключом',
+  'The API server has only the new key': 'У API-сервера остался только новый ключ',
+  'Encrypts all Secrets with a new key, and takes the old one from the masters.':
+    'Перешифровывает все Secret новым ключом и убирает старый ключ с мастеров.',
+  'A backup of the new key. Each API server restarts three times.':
+    'Резервная копия нового ключа. Каждый API-сервер перезапускается трижды.',
+  'the file with the new key (the one that the synth has written)': 'файл с новым ключом (тот, что записал synth)',
+  'Run `kvorum accept` and the program, and make a new snapshot of etcd now. Keep the old key for as long as you keep older snapshots.':
+    'Выполните `kvorum accept`, запустите программу и сразу сделайте новый снимок etcd. Храните старый ключ, пока храните прежние снимки.',
+  'The masters have no other keys than these two': 'На мастерах нет других ключей, кроме этих двух',
+  'The old key, and the new one if a rotation has begun.': 'Старый ключ, а если ротация уже начата, то и новый.',
+  'The keys in this order: {keys}. The API server has restarted since.':
+    'Ключи в таком порядке: {keys}. После этого API-сервер перезапустился.',
+  'Every Secret is encrypted with the new key': 'Все Secret зашифрованы новым ключом',
+  'No error. Do not go on after one: a Secret that keeps the old key would be lost.':
+    'Ни одной ошибки. После ошибки не продолжайте: Secret, оставшийся со старым ключом, будет потерян.',
+  'The masters have the key of the snapshot': 'На мастерах есть ключ этого снимка',
+  'The key that the cluster had when the snapshot was made.': 'Ключ, который был у кластера в момент снимка.',
+  'the new key, as its file has it': 'новый ключ, как он записан в файле',
+  'the node group of the host': 'группа узлов этого хоста',
+  'Updates the operating system of the masters, one by one.': 'Обновляет операционную систему мастеров по одному.',
+  'The masters do not reboot by themselves': 'Мастера не перезагружаются самостоятельно',
+  'Flatcar: `masked`. Fedora CoreOS: `enabled = false`.': 'Во Flatcar: `masked`. В Fedora CoreOS: `enabled = false`.',
+  'unmask locksmithd.service, or remove /etc/zincati/config.d/90-reboots.toml':
+    'снимите маску с locksmithd.service или удалите /etc/zincati/config.d/90-reboots.toml',
+  'The host has looked for an update': 'Хост проверил наличие обновления',
+  'A new release waits for the next boot. If there is none, go on with the next master.':
+    'Новый релиз ждёт перезагрузки. Если его нет, переходите к следующему мастеру.',
+  'the host runs its old release until it reboots': 'до перезагрузки хост работает на старом релизе',
+  'No update waits for a reboot': 'Нет обновления, которое ждёт перезагрузки',
+  'The host has not gone back to its old release': 'Хост не откатился на старый релиз',
+  'The release that was waiting.': 'Релиз, который ждал перезагрузки.',
+  'find out why the release does not boot before you update another master: `journalctl -b -1`':
+    'прежде чем обновлять следующий мастер, выясните, почему релиз не загружается: `journalctl -b -1`',
+  'The API server shows a certificate with the new names': 'API-сервер предъявляет сертификат с новыми именами',
+  'All names and addresses of `certSANs`.': 'Все имена и адреса из `certSANs`.',
+  'Makes a node of a host that the cluster cannot reach by SSH.':
+    'Добавляет в кластер узел, до которого кластер не может достучаться по SSH.',
+  'For a host with a StaticInstance: Deckhouse sets it up.': 'Для хоста со StaticInstance: его настраивает Deckhouse.',
+  'The host reaches the masters, and your machine reaches the host. If nobody can log in to it by SSH, take the script there in another way, and run it as root.':
+    'Хосту доступны мастера, а вашей машине доступен хост. Если SSH на хост закрыт для всех, доставьте скрипт иначе и запустите его от root.',
+  'the host that becomes a node': 'хост, который станет узлом',
+  'The cluster has the bootstrap script of the group': 'В кластере есть bootstrap-скрипт группы',
+  'A Secret. Deckhouse creates it soon after the NodeGroup.': 'Secret. Deckhouse создаёт его вскоре после NodeGroup.',
+  'The host is free, or on its way into this cluster': 'Хост свободен или уже добавляется в этот кластер',
+  'The name that the program has for it, and no kubelet.conf.': 'Имя, указанное в программе; файла kubelet.conf нет.',
+  'look at `journalctl -u kvorum-bootstrap -u bashible` on the host; `remove-nodes` takes a node out again':
+    'посмотрите на хосте `journalctl -u kvorum-bootstrap -u bashible`; узел убирает `remove-nodes`',
+  'The host has run the script, and is a node': 'Хост выполнил скрипт и стал узлом',
+  '`kubectl get nodes` on your machine lists it.': 'Он виден в `kubectl get nodes` на вашей машине.',
+  'The node is Ready, and the script with its token is gone': 'Узел в состоянии Ready, скрипт с токеном удалён',
+  '`kubectl get nodes` on your machine shows it as Ready.':
+    'В `kubectl get nodes` на вашей машине он в состоянии Ready.',
   Cluster: 'Кластер',
   'the path of `libvirt/apply.sh` in the folder of the cluster': 'путь к `libvirt/apply.sh` в каталоге кластера',
   'Restarts {names} with the memory, cores, disks and hypervisor of the program, one at a time.':

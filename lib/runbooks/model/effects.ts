@@ -31,6 +31,8 @@ const noSnapshot = 'no snapshot has been taken and checked';
  * - `upgrade`: a part of the host restarts in a newer version, and may be away for a moment.
  * - `reach`: each master has reached these members of an external etcd.
  * - `use members`: the API server of the host restarts, and knows these members of an external etcd.
+ * - `use keys`: the API server of the host reads Secrets with these keys, and writes with the first one.
+ * - `rewrite Secrets`: all of them are written again.
  * - `unused`: no client uses the member of the host any more.
  * - `stop`, `start`: `api`, the API servers of the hosts; `etcd`, their members.
  * - `fence`: the hosts cannot come back while the plan runs.
@@ -64,6 +66,8 @@ export type Effect =
   | { readonly type: 'upgrade'; readonly part: UpgradedPart; readonly host: string }
   | { readonly type: 'reach'; readonly servers: readonly string[] }
   | { readonly type: 'use members'; readonly host: string; readonly servers: readonly string[] }
+  | { readonly type: 'use keys'; readonly host: string; readonly keys: readonly ('old' | 'new')[] }
+  | { readonly type: 'rewrite Secrets' }
   | { readonly type: 'unused'; readonly host: string }
   | { readonly type: 'restart'; readonly host: string };
 
@@ -199,6 +203,16 @@ const CHANGES: Changes = {
     if (late !== undefined) return `the API server of ${late} does not know all members that stay`;
     const next = restarted(now, host);
     return typeof next === 'string' ? next : withHosts(next, [host], { etcdServers: servers });
+  },
+  'use keys': (now, { host, keys }) => {
+    const blind = [...now.members.keys()].find((name) => !hostOf(now, name).keys.includes(keys[0]!));
+    if (blind !== undefined) return `${blind} could not read what ${host} writes`;
+    if (!keys.includes('old') && now.isRewritten !== true) return 'there are Secrets that need the old key';
+    return withHosts(now, [host], { keys });
+  },
+  'rewrite Secrets': (now) => {
+    const late = [...now.members.keys()].find((name) => hostOf(now, name).keys[0] !== 'new');
+    return late === undefined ? { ...now, isRewritten: true } : `${late} still writes with the old key`;
   },
   unused: (now, { host }) =>
     now.members.has(host) ? { ...now, unused: [...now.unused, host] } : `${host} is not a member of etcd any more`,

@@ -80,6 +80,9 @@ function missingAtEnd(begin: Situation, now: Situation, wanted: readonly string[
   if (new Set(members.map((name) => hostOf(now, name).etcdServers.join())).size > 1) {
     return 'the API servers know different members of etcd';
   }
+  if (new Set(members.map((name) => hostOf(now, name).keys.join())).size > 1) {
+    return 'the API servers have different keys';
+  }
   return missingOnHosts(now) ?? (now.isChecked !== true ? 'nobody has looked whether all members answer' : undefined);
 }
 

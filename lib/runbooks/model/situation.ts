@@ -25,6 +25,8 @@ export interface HostState {
   readonly upgraded: readonly UpgradedPart[];
   /** The members of an external etcd that its API server knows. */
   readonly etcdServers: readonly string[];
+  /** The keys with which its API server reads Secrets. It writes with the first one. */
+  readonly keys: readonly ('old' | 'new')[];
 }
 
 /** A part of a host that has a version of its own. */
@@ -68,6 +70,8 @@ export interface Situation {
   readonly silent?: readonly string[];
   /** Members of an external etcd that every master has reached. */
   readonly reached: readonly string[];
+  /** Whether every Secret is encrypted with the new key. */
+  readonly isRewritten?: boolean;
   /** Members that no client uses any more. */
   readonly unused: readonly string[];
   /** Hosts that cannot come back with old data while the plan runs. */
@@ -77,7 +81,7 @@ export interface Situation {
 const NOTHING: HostState = {
   ...{ hasData: false, hasApi: false, isArbiter: false, isNode: false, hasMachine: false, isClear: false },
   ailments: [],
-  ...{ upgraded: [], etcdServers: [] },
+  ...{ upgraded: [], etcdServers: [], keys: ['old'] },
 };
 const WORKER: HostState = { ...NOTHING, isNode: true, hasMachine: true };
 

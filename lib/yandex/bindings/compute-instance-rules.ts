@@ -13,13 +13,25 @@ const MOST_BYTES = 524288;
 
 /** Faults of a machine that concern more than one of its properties. Late values are passed over. */
 export function instanceFaults(config: Judged): readonly ShapeFault[] {
-  const { resources, platformId = 'standard-v1', bootDisk, metadata } = config;
+  const { resources, platformId = 'standard-v1', zone, bootDisk, metadata } = config;
   const disk = isPlain(bootDisk) && isPlain(bootDisk.initializeParams) ? bootDisk.initializeParams : {};
   return [
     ...(isPlain(resources) ? machineFaults(platformId, resources) : []),
+    ...platformFaults(platformId, zone, 'platformId'),
     ...diskFaults(disk, 'bootDisk.initializeParams.size'),
     ...(isPlain(metadata) ? metadataFaults(metadata) : []),
   ];
+}
+
+/** The fault of a platform that a zone does not have. */
+export function platformFaults(platform: unknown, zone: unknown, property: string): readonly ShapeFault[] {
+  if (platform !== 'standard-v1' || zone !== 'ru-central1-d') return [];
+  const more = {
+    given: `${platform} in ${zone}`,
+    allowed: 'standard-v2 and later',
+    fix: `set ${property}: 'standard-v3'`,
+  };
+  return [fault(RESOURCE.size, property, 'the zone does not have this platform', more)];
 }
 
 /** The fault of a disk whose size is no multiple of 93 GB, and has to be. */

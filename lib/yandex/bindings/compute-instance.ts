@@ -28,7 +28,7 @@ import { METADATA_OPTIONS, PLACEMENT_POLICY, RESOURCES, SCHEDULING_POLICY } from
 import { instanceFaults } from './compute-instance-rules';
 import { YandexResource } from './resource';
 import type { CommonConfig } from './terms';
-import { commonFields, COMPUTE_NAME, ID, LABELS, ZONE } from './terms';
+import { commonFields, COMPUTE_NAME, HOST_NAME, ID, LABELS, ZONE } from './terms';
 
 /** The config of a machine. */
 export interface ComputeInstanceConfig extends CommonConfig {
@@ -39,7 +39,7 @@ export interface ComputeInstanceConfig extends CommonConfig {
   /** The network interfaces. */
   readonly networkInterface: readonly ComputeInstanceNetworkInterface[] | IResolvable;
   /**
-   * Host name. The full name is `HOSTNAME.REGION.internal`.
+   * Host name. With a dot in it or at its end, it is the full name; otherwise that is `HOSTNAME.REGION.internal`.
    *
    * @default - the ID of the machine
    */
@@ -153,7 +153,7 @@ export const COMPUTE_INSTANCE = resourceTable(
     resources: required(RESOURCES, STOPS),
     bootDisk: required(BOOT_DISK, REPLACES),
     networkInterface: required(blocks(NETWORK_INTERFACE, { minItems: 1 }), STOPS),
-    hostname: optional(COMPUTE_NAME, REPLACES),
+    hostname: optional(HOST_NAME, REPLACES),
     zone: optional(ZONE, REPLACES),
     platformId: optional(oneOf<YandexPlatform>(YANDEX_PLATFORMS), { ...STOPS, platformDefault: 'standard-v1' }),
     metadata: optional(map(text())),

@@ -6,6 +6,7 @@ import { exactlyOneOf, integer, object, oneOf, optional, required, text } from '
 import type { OwnProperties } from '../../terraform/check-config';
 import { resourceTable } from '../../terraform/check-config';
 import { blocks, FLAG } from '../../terraform/fields';
+import { checkBalancer } from './lb-rules';
 import { YandexResource } from './resource';
 import type { CommonConfig } from './terms';
 import { BALANCER_NAME, commonFields, ID, PLAIN_LABELS } from './terms';
@@ -265,6 +266,7 @@ export class LbNetworkLoadBalancer extends YandexResource {
   /** @throws KV12xx with all faults in one error. */
   public constructor(scope: Construct, id: string, config?: LbNetworkLoadBalancerConfig) {
     super(scope, id, LB_NETWORK_LOAD_BALANCER, config);
+    checkBalancer(this, this.synthesizeAttributes());
   }
 
   /** Creation time. */

@@ -52,10 +52,17 @@ export const LB_TARGET_GROUP = resourceTable(
 export class LbTargetGroup extends YandexResource {
   /** Its type in Terraform. */
   public static readonly tfResourceType = LB_TARGET_GROUP.type;
+  private reference: string | undefined;
 
   /** @throws KV12xx with all faults in one error. */
   public constructor(scope: Construct, id: string, config?: LbTargetGroupConfig) {
     super(scope, id, LB_TARGET_GROUP, config);
+  }
+
+  /** The ID that the provider assigns. */
+  public override get id(): string {
+    // Always the same token, by which two load balancers see that they share the group.
+    return (this.reference ??= super.id);
   }
 
   /** Creation time. */

@@ -73,6 +73,13 @@ export const COMPUTE_NAME = text({
   form: 'at most 63 lower-case letters, digits, hyphens and underscores, starting with a letter',
 });
 
+/** The host name of a machine: a short one, or a full one. */
+export const HOST_NAME = text({
+  pattern: /^([a-z]([-_a-z0-9]{0,61}[a-z0-9])?(\.[a-z0-9]([-_a-z0-9]{0,61}[a-z0-9])?)*\.?)?$/,
+  form: 'lower-case letters, digits, hyphens and underscores, starting with a letter; at most 63 between two dots',
+  maxLength: 254,
+});
+
 /** The name of a network, subnet, address, route table or security group. */
 export const VPC_NAME = text({
   pattern: /^([a-zA-Z]([-_a-zA-Z0-9]{0,61}[a-zA-Z0-9])?)?$/,

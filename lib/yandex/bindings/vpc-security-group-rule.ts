@@ -7,6 +7,7 @@ import { resourceTable } from '../../terraform/check-config';
 import type { Timeouts } from '../../terraform/fields';
 import { TIMEOUTS_FIELD } from '../../terraform/fields';
 import { YandexResource } from './resource';
+import { checkNetworkCount } from './security-group-limits';
 import { ID } from './terms';
 import type { SecurityRuleProtocol, VpcSecurityRule } from './vpc-security-rule';
 import { portFaults, PROTOCOL, RULE_CHOICES, RULE_FIELDS } from './vpc-security-rule';
@@ -57,5 +58,6 @@ export class VpcSecurityGroupRule extends YandexResource {
   /** @throws KV12xx, KV7007 with all faults in one error. */
   public constructor(scope: Construct, id: string, config: VpcSecurityGroupRuleConfig) {
     super(scope, id, VPC_SECURITY_GROUP_RULE, config);
+    checkNetworkCount(this, this.synthesizeAttributes());
   }
 }

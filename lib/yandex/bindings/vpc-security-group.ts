@@ -8,6 +8,7 @@ import type { OwnProperties } from '../../terraform/check-config';
 import { resourceTable } from '../../terraform/check-config';
 import { blocks } from '../../terraform/fields';
 import { YandexResource } from './resource';
+import { checkNetworkCount, checkRuleCount } from './security-group-limits';
 import type { CommonConfig } from './terms';
 import { commonFields, ID, LABELS, VPC_NAME } from './terms';
 import type { SecurityRuleProtocol, VpcSecurityRule } from './vpc-security-rule';
@@ -60,6 +61,10 @@ export class VpcSecurityGroup extends YandexResource {
   /** @throws KV12xx, KV7007 with all faults in one error. */
   public constructor(scope: Construct, id: string, config: VpcSecurityGroupConfig) {
     super(scope, id, VPC_SECURITY_GROUP, config);
+    const { ingress = [], egress = [] } = this.synthesizeAttributes();
+    const rules = [ingress, egress].flat();
+    checkRuleCount(this, () => rules.length);
+    for (const rule of rules) checkNetworkCount(this, rule);
   }
 
   /** Creation time. */

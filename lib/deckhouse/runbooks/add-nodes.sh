@@ -1,0 +1,45 @@
+# The cluster has the bootstrap script of the group
+is_has_script() {
+  secret=$(kube -n d8-cloud-instance-manager get secret "manual-bootstrap-for-$node_group" --ignore-not-found -o name)
+  if [ -n "$secret" ]; then echo yes; else echo "no: apply the NodeGroup $node_group first"; fi
+}
+
+# The host is free, or on its way into this cluster
+is_free_host() {
+  known=$(kube get node "$node" --ignore-not-found -o name)
+  if [ -n "$known" ]; then echo yes && return; fi
+  on "$1" << 'HOST'
+own=$(uname -n)
+if [ "${own%%.*}" != "${host%%.*}" ]; then echo "no: the host calls itself $own, and its node would get that name" && return; fi
+if [ -e /etc/kubernetes/kubelet.conf ] && [ ! -e /var/lib/kvorum/bootstrap.sh ]; then echo "no: it is, or was, a node of a cluster"; else echo yes; fi
+HOST
+}
+
+# The host has run the script, and is a node
+is_bootstrap_node() {
+  known=$(kube get node "$node" --ignore-not-found -o name)
+  answer test -n "$known"
+}
+do_bootstrap_node() {
+  kube -n d8-cloud-instance-manager get secret "manual-bootstrap-for-$node_group" -o 'go-template={{index .data "bootstrap.sh" | base64decode}}' > "$work/bootstrap.sh"
+  send "$work/bootstrap.sh" "$1" /var/lib/kvorum/bootstrap.sh
+  on "$1" << 'HOST'
+# As a unit it outlives the connection.
+if ! systemctl --quiet is-active kvorum-bootstrap; then
+  systemd-run --quiet --collect --unit=kvorum-bootstrap --uid=root bash /var/lib/kvorum/bootstrap.sh
+fi
+HOST
+}
+
+# The node is Ready, and the script with its token is gone
+is_node_added() {
+  ready=$(kube get node "$node" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
+  on "$1" << 'HOST'
+if [ -e /var/lib/kvorum/bootstrap.sh ]; then echo no; elif [ "$ready" = True ]; then echo yes; else echo "no: the node is not Ready"; fi
+HOST
+}
+do_node_added() {
+  on "$1" << 'HOST'
+rm -f /var/lib/kvorum/bootstrap.sh
+HOST
+}

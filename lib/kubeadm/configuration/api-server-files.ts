@@ -1,0 +1,132 @@
+import { posix } from 'node:path';
+
+import type { SourceNode } from '../../audit/reader/node';
+import { readSource } from '../../audit/reader/source';
+import type { ShapeFault } from '../../core/check-shape';
+import { fault } from '../../core/fault';
+import type { SecretValue } from '../../core/secret-value';
+import { CLUSTER } from '../cluster-codes';
+import type { ApiServerFile, KubeadmProps } from '../kubeadm-props';
+import type { ComponentSettings } from './component';
+
+const AUTHENTICATION = 'authentication-config';
+/** The pages that the kubelet and joining hosts ask for without credentials. */
+const PROBED = ['/livez', '/readyz'];
+const OPEN_PROBES = 'anonymous: { enabled: true, conditions: [{ path: /livez }, { path: /readyz }] }';
+
+/** The folders that kubeadm mounts by itself. */
+const MOUNTED = [
+  '/etc/kubernetes/pki',
+  '/etc/ssl/certs',
+  '/etc/pki',
+  '/etc/ca-certificates',
+  '/usr/share/ca-certificates',
+  '/usr/local/share/ca-certificates',
+];
+
+/** Where a configuration names other files, by its kind. */
+const REFERENCES: ReadonlyMap<unknown, readonly string[]> = new Map([
+  [
+    'AdmissionConfiguration',
+    ['plugins.path', 'plugins.configuration.kubeConfigFile', 'plugins.configuration.imagePolicy.kubeConfigFile'],
+  ],
+  ['WebhookAdmissionConfiguration', ['kubeConfigFile']],
+  ['AuthorizationConfiguration', ['authorizers.webhook.connectionInfo.kubeConfigFile']],
+  ['EgressSelectorConfiguration', ['egressSelections.connection.transport.uds.udsName']],
+  [
+    'Config',
+    [
+      'clusters.cluster.certificate-authority',
+      'users.user.client-certificate',
+      'users.user.client-key',
+      'users.user.tokenFile',
+    ],
+  ],
+  // The configuration of ImagePolicyWebhook has no kind.
+  [undefined, ['imagePolicy.kubeConfigFile']],
+]);
+
+/** Files and flags with which no API server would become ready. */
+export function apiServerFileFaults(
+  { files = [], extraArgs }: KubeadmProps,
+  { flags }: ComponentSettings,
+): readonly ShapeFault[] {
+  const has = (flag: string): boolean => flags.some(({ name }) => name === flag);
+  const excluded = (property: string, by: string, fix: string): ShapeFault =>
+    fault(CLUSTER.ownedFlag, `distribution.${property}`, `the API server does not start with it and ${by}`, { fix });
+  const ofAuthorization = (flag: string, property: string): readonly ShapeFault[] =>
+    has('authorization-config') && /^authorization-(?:mode$|webhook-)/.test(flag)
+      ? [excluded(property, 'authorization-config', 'leave the flag out, and list the authorizers in that file')]
+      : [];
+  const ofFiles = files.flatMap(({ flag = '', content }, i) => {
+    if (flag.startsWith('oidc-') && has(AUTHENTICATION)) {
+      const fix = `put the CA into issuer.certificateAuthority of your own file for ${AUTHENTICATION}`;
+      return [excluded(`files[${i}].flag`, AUTHENTICATION, fix)];
+    }
+    const closed = flag === AUTHENTICATION && typeof content === 'string' ? closedProbes(content) : [];
+    if (closed.length === 0) return ofAuthorization(flag, `files[${i}].flag`);
+    const message = `probes of ${closed.join(' and ')} would get 401`;
+    return [fault(CLUSTER.anonymous, `distribution.files[${i}].content`, message, { fix: `write ${OPEN_PROBES}` })];
+  });
+  return [
+    ...ofFiles,
+    ...Object.keys(extraArgs?.apiServer ?? {}).flatMap((flag) => ofAuthorization(flag, `extraArgs.apiServer.${flag}`)),
+  ];
+}
+
+/** The content of a file. That of a secret can only be checked when it is read. */
+export function checkedContent({ flag, content }: ApiServerFile): string | SecretValue {
+  if (flag !== AUTHENTICATION || typeof content === 'string') return content;
+  return content.checked((text) =>
+    closedProbes(text).length === 0
+      ? undefined
+      : 'a file that lets probes ask for the health without credentials (KV6606)',
+  );
+}
+
+/** Paths that flags and files name, and that the Pod of the API server does not have. */
+export function unmountedFiles(
+  { files = [], extraArgs }: KubeadmProps,
+  { mounts }: ComponentSettings,
+): readonly ShapeFault[] {
+  const mounted = [...MOUNTED, ...mounts.map(({ mountPath }) => mountPath)];
+  const ofFlags = Object.entries(extraArgs?.apiServer ?? {})
+    .filter(([flag, value]) => /(?:file|config)$/.test(flag) && value.startsWith('/'))
+    .map(([flag, path]) => ({ property: `extraArgs.apiServer.${flag}`, path }));
+  const ofFiles = files.flatMap((file, i) =>
+    referencesOf(file).map((path) => ({ property: `files[${i}].content`, path })),
+  );
+  return [...ofFlags, ...ofFiles]
+    .filter(({ path }) => !mounted.some((folder) => `${path}/`.startsWith(`${folder}/`)))
+    .map(({ property, path }) =>
+      fault(CLUSTER.unmountedFile, `distribution.${property}`, 'the API server cannot read this path', { given: path }),
+    );
+}
+
+function referencesOf({ path, content }: ApiServerFile): readonly string[] {
+  if (typeof content !== 'string') return [];
+  const { root } = readSource(content);
+  return (REFERENCES.get(valuesAt(root, 'kind')[0]) ?? [])
+    .flatMap((place) => valuesAt(root, place))
+    .flatMap((value) => (typeof value === 'string' && value !== '' ? [posix.resolve(posix.dirname(path), value)] : []));
+}
+
+function closedProbes(content: string): readonly string[] {
+  const { root } = readSource(content);
+  if (nodesAt(root, ['anonymous'])[0]?.type !== 'map') return [];
+  if (valuesAt(root, 'anonymous.enabled')[0] !== true) return PROBED;
+  const open = valuesAt(root, 'anonymous.conditions.path');
+  return open.length === 0 ? [] : PROBED.filter((page) => !open.includes(page));
+}
+
+function valuesAt(root: SourceNode | undefined, place: string): readonly unknown[] {
+  return nodesAt(root, place.split('.')).flatMap((node) => (node.type === 'scalar' ? [node.value] : []));
+}
+
+/** The nodes below some keys, through all lists on the way. */
+function nodesAt(node: SourceNode | undefined, keys: readonly string[]): readonly SourceNode[] {
+  if (node === undefined) return [];
+  if (node.type === 'list') return node.items.flatMap((item) => nodesAt(item, keys));
+  if (keys.length === 0) return [node];
+  return node.type === 'map' ? nodesAt(node.entries.find(({ key }) => key === keys[0])?.value, keys.slice(1)) : [];
+}

@@ -1,0 +1,29 @@
+import { holdsPlaceholder, SecretValue } from '../../core/secret-value';
+import { toYaml } from '../../core/yaml';
+import type { ClusterPlan } from '../cluster-plan';
+
+/**
+ * Secrets are encrypted with the key; what was written before stays readable.
+ *
+ * Until a rotation is accepted, a master that is rebuilt reads with both keys, and writes with the former one. The placeholder
+ * has only the new key: the lock records it, and must describe the cluster after the rotation.
+ */
+export function encryptionConfiguration({ props, formerKey }: ClusterPlan): SecretValue {
+  const all = [
+    ...(formerKey === undefined ? [] : [formerKey]),
+    { number: props.encryptionKeyNumber ?? 1, key: props.secrets.encryptionKey },
+  ];
+  return SecretValue.combine(
+    all.map(({ key }) => key),
+    (values) => {
+      if (new Set(values).size < values.length) return { expected: 'a new key that differs from the former one' };
+      const named = all.map(({ number }, i) => ({ name: `key${number}`, secret: values[i] }));
+      const keys = values.some(holdsPlaceholder) ? named.slice(-1) : named;
+      return toYaml({
+        apiVersion: 'apiserver.config.k8s.io/v1',
+        kind: 'EncryptionConfiguration',
+        resources: [{ resources: ['secrets'], providers: [{ secretbox: { keys } }, { identity: {} }] }],
+      });
+    },
+  );
+}

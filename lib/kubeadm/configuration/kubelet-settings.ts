@@ -1,0 +1,161 @@
+import type { ShapeFault } from '../../core/check-shape';
+import { ANY_TARGET, checkShape } from '../../core/check-shape';
+import { Duration } from '../../core/duration';
+import { fault } from '../../core/fault';
+import type { NodeOptions } from '../../topology/host';
+import { CLUSTER } from '../cluster-codes';
+import type { ClusterPlan } from '../cluster-plan';
+import type { KubeadmProps } from '../kubeadm-props';
+import { KUBELET_FIELDS, KUBELET_FIELDS_SINCE } from './kubelet-fields';
+
+type Pairs = Readonly<Record<string, string>>;
+
+/** The settings of a kubelet that depend on each other, or on its machine. */
+export interface KubeletSettings {
+  readonly protectKernelDefaults?: boolean;
+  readonly cgroupsPerQOS?: boolean;
+  readonly serializeImagePulls?: boolean;
+  readonly enforceNodeAllocatable?: readonly string[];
+  readonly systemReservedCgroup?: string;
+  readonly kubeReservedCgroup?: string;
+  readonly reservedSystemCPUs?: string;
+  readonly systemCgroups?: string;
+  readonly cgroupRoot?: string;
+  readonly cpuManagerPolicy?: string;
+  readonly shutdownGracePeriod?: string;
+  readonly shutdownGracePeriodCriticalPods?: string;
+  readonly systemReserved?: Pairs;
+  readonly kubeReserved?: Pairs;
+  readonly evictionSoft?: Pairs;
+  readonly evictionSoftGracePeriod?: Pairs;
+  readonly imageGCHighThresholdPercent?: number;
+  readonly imageGCLowThresholdPercent?: number;
+  readonly maxParallelImagePulls?: number;
+}
+
+const isTrue = (value: string): boolean => /^(?:1|t|true)$/i.test(value);
+const items = (value: string): readonly string[] => value.split(',').filter(Boolean);
+const pairs = (value: string): unknown => Object.fromEntries(items(value).map((item) => [item.split(/[=<]/)[0], item]));
+
+/** The flags for these settings, which win over the file. */
+const FLAGS: readonly (readonly [flag: string, keyof KubeletSettings, read: (value: string) => unknown])[] = [
+  ['protect-kernel-defaults', 'protectKernelDefaults', isTrue],
+  ['cgroups-per-qos', 'cgroupsPerQOS', isTrue],
+  ['serialize-image-pulls', 'serializeImagePulls', isTrue],
+  ['enforce-node-allocatable', 'enforceNodeAllocatable', items],
+  ['system-reserved-cgroup', 'systemReservedCgroup', String],
+  ['kube-reserved-cgroup', 'kubeReservedCgroup', String],
+  ['reserved-cpus', 'reservedSystemCPUs', String],
+  ['system-cgroups', 'systemCgroups', String],
+  ['cgroup-root', 'cgroupRoot', String],
+  ['cpu-manager-policy', 'cpuManagerPolicy', String],
+  ['system-reserved', 'systemReserved', pairs],
+  ['kube-reserved', 'kubeReserved', pairs],
+  ['eviction-soft', 'evictionSoft', pairs],
+  ['eviction-soft-grace-period', 'evictionSoftGracePeriod', pairs],
+  ['image-gc-high-threshold', 'imageGCHighThresholdPercent', Number],
+  ['image-gc-low-threshold', 'imageGCLowThresholdPercent', Number],
+];
+
+/** Fields that the library or kubeadm needs as they are, with the reason. */
+const OWNED: Pairs = {
+  cgroupDriver: 'it is systemd, as in the runtime',
+  clusterDomain: 'it follows from dnsDomain',
+  containerRuntimeEndpoint: 'it follows from runtime',
+  registerWithTaints: 'it follows from taints of the host',
+  staticPodPath: 'kubeadm and the runbooks use /etc/kubernetes/manifests',
+  volumePluginDir: 'it is /var/lib/kubelet/volumeplugins',
+  healthzPort: 'kubeadm asks port 10248 whether the kubelet runs',
+};
+
+/** The settings with which the kubelet of a host runs. */
+export function kubeletSettings({ kubelet, extraArgs }: KubeadmProps, host: NodeOptions): KubeletSettings {
+  const ofFlags = FLAGS.flatMap(([flag, field, read]) => {
+    const value = extraArgs?.kubelet?.[flag];
+    return value === undefined ? [] : [[field, read(value)] as const];
+  });
+  return { ...kubelet, ...host.kubelet, ...Object.fromEntries(ofFlags) };
+}
+
+/** The fields that must name a cgroup, because the kubelet is to enforce their reservations. */
+export function enforcedCgroups({
+  enforceNodeAllocatable = [],
+}: KubeletSettings): readonly ('systemReservedCgroup' | 'kubeReservedCgroup')[] {
+  return (['system', 'kube'] as const)
+    .filter((kind) => enforceNodeAllocatable.some((what) => what.startsWith(`${kind}-reserved`)))
+    .map((kind) => `${kind}ReservedCgroup` as const);
+}
+
+/** Settings that a kubelet would ignore, or exit with. What several hosts have in common is said once. */
+export function kubeletFaults({ props, hosts }: ClusterPlan): readonly ShapeFault[] {
+  const { minor } = props.kubernetesVersion;
+  const ofAll = props.kubelet === undefined ? 'distribution.extraArgs.kubelet' : 'distribution.kubelet';
+  const common = fieldFaults(props.kubelet ?? {}, ofAll, minor);
+  const different = new Map([...hosts].reverse().map((host) => [JSON.stringify(host.kubelet), host]));
+  const own = [...different.values()].flatMap((host) => {
+    const at = host.kubelet === undefined ? ofAll : `infrastructure.${host.name}.kubelet`;
+    const wrong = fieldFaults(host.kubelet ?? {}, at, minor);
+    if (common.length + wrong.length > 0) return wrong;
+    const settings = kubeletSettings(props, host);
+    return [...cgroupConflicts(settings), ...limitConflicts(settings)].flatMap((message) =>
+      message === false ? [] : [fault(CLUSTER.kubeletSettings, at, message)],
+    );
+  });
+  return [...common, ...own];
+}
+
+function fieldFaults(fields: object, at: string, minor: number): readonly ShapeFault[] {
+  const refused = Object.keys(fields).flatMap((name) => {
+    if (Object.hasOwn(OWNED, name)) {
+      return [
+        fault(CLUSTER.ownedFlag, `${at}.${name}`, 'the field cannot be set', { fix: `leave it out: ${OWNED[name]}` }),
+      ];
+    }
+    const since = KUBELET_FIELDS_SINCE[name] ?? 0;
+    return since > minor
+      ? [fault(CLUSTER.unknownFlag, `${at}.${name}`, `kubelet 1.${minor} has no such field: it comes with 1.${since}`)]
+      : [];
+  });
+  return [...checkShape(KUBELET_FIELDS, fields, at, ANY_TARGET), ...refused];
+}
+
+function cgroupConflicts(settings: KubeletSettings): readonly (string | false)[] {
+  const { enforceNodeAllocatable = ['pods'], systemReserved, kubeReserved } = settings;
+  const has = (field: keyof KubeletSettings): boolean => (settings[field] ?? '') !== '';
+  const reservesCpu = has('reservedSystemCPUs') || (systemReserved?.cpu ?? kubeReserved?.cpu) !== undefined;
+  return [
+    ...enforcedCgroups(settings).map((field) => !has(field) && `enforceNodeAllocatable needs ${field}`),
+    settings.cgroupsPerQOS === false &&
+      enforceNodeAllocatable.some((what) => what !== 'none') &&
+      'without cgroupsPerQOS, enforceNodeAllocatable must be empty',
+    has('systemCgroups') && !has('cgroupRoot') && 'systemCgroups needs cgroupRoot',
+    has('reservedSystemCPUs') &&
+      (has('systemReservedCgroup') || has('kubeReservedCgroup')) &&
+      'reservedSystemCPUs excludes systemReservedCgroup and kubeReservedCgroup',
+    settings.cpuManagerPolicy === 'static' &&
+      !reservesCpu &&
+      'the static cpuManagerPolicy needs cpu in systemReserved or kubeReserved, or reservedSystemCPUs',
+  ];
+}
+
+function limitConflicts(settings: KubeletSettings): readonly (string | false)[] {
+  const {
+    imageGCHighThresholdPercent: high = 85,
+    imageGCLowThresholdPercent: low = 80,
+    maxParallelImagePulls = 1,
+  } = settings;
+  const seconds = (span = '0s'): number => (Duration.isValid(span) ? Duration.parse(span).seconds : NaN);
+  return [
+    ...Object.keys(settings.evictionSoft ?? {}).map(
+      (signal) =>
+        settings.evictionSoftGracePeriod?.[signal] === undefined &&
+        `evictionSoft needs an evictionSoftGracePeriod for ${signal}`,
+    ),
+    low >= high && `imageGCLowThresholdPercent (${low}) must be below imageGCHighThresholdPercent (${high})`,
+    settings.serializeImagePulls === true &&
+      maxParallelImagePulls > 1 &&
+      'maxParallelImagePulls excludes serializeImagePulls',
+    seconds(settings.shutdownGracePeriodCriticalPods) > seconds(settings.shutdownGracePeriod) &&
+      'shutdownGracePeriodCriticalPods must fit into shutdownGracePeriod',
+  ];
+}

@@ -1,0 +1,61 @@
+import type { ShapeFault } from '../../core/check-shape';
+import { fault } from '../../core/fault';
+import type { IMachinePart } from '../../machine/config/machine';
+import type { MachineConfig } from '../../machine/config/machine-config';
+import { FileText } from '../../machine/entries/file-text';
+import { KernelParameters } from '../../machine/parts/kernel-parameters';
+import type { NodeOptions } from '../../topology/host';
+import { CLUSTER } from '../cluster-codes';
+import { enforcedCgroups, kubeletSettings } from '../configuration/kubelet-settings';
+import type { KubeadmProps } from '../kubeadm-props';
+import { PATCHES } from './paths';
+
+/** What the kubelet sets at its start, or insists on with `protectKernelDefaults`, and kernels have otherwise. */
+const CHANGED = { 'vm.overcommit_memory': 1, 'kernel.panic': 10, 'kernel.panic_on_oops': 1 };
+/** The same, where it is the default of the kernel. */
+const USUAL = { 'vm.panic_on_oom': 0, 'kernel.keys.root_maxkeys': 1_000_000, 'kernel.keys.root_maxbytes': 25_000_000 };
+const KERNEL = new KernelParameters({ name: 'kubelet-parameters', parameters: { ...CHANGED, ...USUAL } });
+
+/**
+ * The parts for the settings of a host's kubelet. Also those of all hosts are a patch: the configuration that kubeadm keeps in
+ * the cluster is written only once, and new machines would never see a change.
+ */
+export function kubeletParts({ kubelet }: KubeadmProps, host: NodeOptions): readonly IMachinePart[] {
+  const settings = { ...kubelet, ...host.kubelet };
+  if (Object.keys(settings).length === 0) return [];
+  const file = {
+    path: `${PATCHES}/kubeletconfiguration-settings+merge.json`,
+    contents: FileText.json(settings),
+    mode: 0o644,
+    overwrite: true,
+  };
+  return [
+    { name: 'kubelet-settings', bind: (machine) => machine.addFile(file) },
+    ...(settings.protectKernelDefaults === true ? [KERNEL] : []),
+  ];
+}
+
+/** What the kubelet of a host needs, and its machine does not have. */
+export function kubeletNeeds(props: KubeadmProps, host: NodeOptions, machine: MachineConfig): readonly ShapeFault[] {
+  const settings = kubeletSettings(props, host);
+  const slices = enforcedCgroups(settings)
+    .map((field) => `${(settings[field] ?? '').replace(/^.*\/|\.slice$/g, '')}.slice`)
+    .filter((slice) => slice !== 'system.slice' && !machine._hasUnit(slice))
+    .map((slice) =>
+      fault(CLUSTER.kubeletNeeds, 'distribution.kubelet', `nothing creates the cgroup ${slice}`, {
+        fix: `add the unit ${slice}, or do not enforce the reservation`,
+      }),
+    );
+  if (settings.protectKernelDefaults !== true) return slices;
+  const unset = Object.entries({ ...CHANGED, ...USUAL }).filter(([name, value]) => {
+    const set = machine._setting(`the kernel parameter ${name}`);
+    return set === undefined ? name in CHANGED : set !== String(value);
+  });
+  if (unset.length === 0) return slices;
+  const message = `the kubelet exits without ${unset.map(([name, value]) => `${name}=${value}`).join(', ')}`;
+  const fix = 'replace the flag with kubelet: { protectKernelDefaults: true }, which also sets the kernel parameters';
+  return [
+    ...slices,
+    fault(CLUSTER.kubeletNeeds, 'distribution.extraArgs.kubelet.protect-kernel-defaults', message, { fix }),
+  ];
+}

@@ -1,0 +1,167 @@
+import { integer, object, required } from '../../core/shape';
+import { BashFile } from '../../runbooks/bash-file';
+import { OPERATIONS } from '../../runbooks/codes';
+import type { Procedure } from '../../runbooks/procedure';
+import { whileCalm } from '../../runbooks/procedure';
+import type { Refusal } from '../../runbooks/refusal';
+import { refusal } from '../../runbooks/refusal';
+import type { Step } from '../../runbooks/step';
+import { backUp, findTools } from '../../runbooks/steps/backup';
+import { handOver } from '../../runbooks/steps/leader';
+import { membersAnswer } from '../../runbooks/steps/members';
+import { masterWorks } from '../../runbooks/steps/works';
+import type { RunbookText } from '../../runbooks/text';
+import { text } from '../../runbooks/text';
+import type { KubeadmRunbookCluster } from './cluster';
+import source from './rotate-encryption-key.sh';
+
+const BASH = new BashFile(source);
+const READERS = { keys_of_host: BASH.lines('keys_of_host'), secret_of: BASH.lines('secret_of') };
+const LOOK = 'grep name: /etc/kubernetes/encryption/config.yaml';
+const GO_ON = text('finish the rotation, then rotate to the former key; never take a key out of the file by hand');
+
+/** Props of `KubeadmRunbooks.rotateEncryptionKey`. */
+export interface RotateEncryptionKeyProps {
+  /** The number of the new key: 2 for `key2`. */
+  readonly to: number;
+}
+
+/** The table of `RotateEncryptionKeyProps`. */
+export const ROTATE = object<RotateEncryptionKeyProps>({ to: required(integer({ min: 1, max: 9999 })) });
+
+/** The names of the two keys. */
+type Keys = Readonly<Record<'old' | 'new', string>>;
+
+interface Stage {
+  readonly id: 'read' | 'write' | 'drop';
+  readonly title: RunbookText;
+  readonly keys: readonly (keyof Keys)[];
+}
+
+/** All masters finish a stage before one begins the next, so that each can always read what the others write. */
+const STAGES = [
+  { id: 'read', title: text('The API server can read with the new key'), keys: ['old', 'new'] },
+  { id: 'write', title: text('The API server writes with the new key'), keys: ['new', 'old'] },
+  { id: 'drop', title: text('The API server has only the new key'), keys: ['new'] },
+] as const satisfies readonly Stage[];
+
+/** Replaces the key that encrypts Secrets, while the cluster works. */
+export function rotateEncryptionKey(cluster: KubeadmRunbookCluster, to: number): Procedure | Refusal {
+  if (to === cluster.encryptionKeyNumber) {
+    return refusal(OPERATIONS.nothingToDo, 'the cluster has this key already', 'name another number');
+  }
+  const keys = { old: `key${cluster.encryptionKeyNumber}`, new: `key${to}` };
+  const [read, write, drop] = STAGES;
+  return {
+    name: 'rotate-encryption-key',
+    purpose: text('Encrypts all Secrets with a new key, and takes the old one from the masters.'),
+    notFor: text('While a master is lost: `replace-master`.'),
+    needs: whileCalm(text('A backup of the new key. Each API server restarts three times.')),
+    options: [
+      {
+        name: 'key',
+        variable: 'key_file',
+        type: 'file',
+        help: text('the file with the new key (the one that the synth has written)'),
+        otherwise: '$(dirname "$0")/../encryption-key',
+      },
+    ],
+    opening: BASH.lines('opening'),
+    variables: ['key'],
+    steps: [
+      // The run before may have been ended while an API server restarts.
+      membersAnswer(cluster, { seconds: 120 }),
+      knownKeys(cluster, keys),
+      findTools(['serving']),
+      backUp(cluster),
+      ...useKeys(cluster, keys, read),
+      ...useKeys(cluster, keys, write),
+      rewriteSecrets(cluster, keys),
+      ...useKeys(cluster, keys, drop),
+    ],
+    afterwards: text(
+      'Run `kvorum accept` and the program, and make a new snapshot of etcd now. Keep the old key for as long as you keep older snapshots.',
+    ),
+  };
+}
+
+function knownKeys({ masterNames }: KubeadmRunbookCluster, keys: Keys): Step {
+  return {
+    ...BASH.step('known_keys', { ...READERS, ...keys }),
+    id: 'keys',
+    title: text('The masters have no other keys than these two'),
+    hosts: masterNames,
+    expect: text('The old key, and the new one if a rotation has begun.'),
+    look: LOOK,
+    seconds: 5,
+    back: text('nothing was changed yet'),
+    effects: [],
+  };
+}
+
+function useKeys(cluster: KubeadmRunbookCluster, keys: Keys, { id, title, keys: used }: Stage): readonly Step[] {
+  const fromHere = STAGES.slice(STAGES.findIndex((stage) => stage.id === id));
+  const lists = fromHere.map((stage) => stage.keys.map((key) => keys[key]).join(' '));
+  const values = {
+    ...READERS,
+    ...keys,
+    wanted: lists[0]!,
+    done: lists.join("' | '"),
+    forget: id === 'write' ? BASH.lines('forget') : '',
+    hand_over: handOver(cluster),
+  };
+  return cluster.masters.flatMap((host): readonly Step[] => [
+    {
+      ...BASH.step('use_keys', values),
+      kind: `${id}_keys`,
+      id: `${id}-${host.name}`,
+      title,
+      hosts: [host.name],
+      expect: text('The keys in this order: {keys}. The API server has restarted since.', { keys: values.wanted }),
+      look: LOOK,
+      seconds: 420,
+      back: GO_ON,
+      effects: [
+        { type: 'hand over', host: host.name },
+        { type: 'restart', host: host.name },
+        { type: 'use keys', host: host.name, keys: used },
+      ],
+    },
+    { ...masterWorks(cluster, host), id: `works-${id}-${host.name}` },
+  ]);
+}
+
+function rewriteSecrets({ hasEtcd, masterNames }: KubeadmRunbookCluster, keys: Keys): Step {
+  return {
+    ...BASH.step('rewrite_secrets', keys),
+    ...(hasEtcd
+      ? { hosts: masterNames.slice(0, 1) }
+      : { hosts: masterNames, isInTurn: true, question: BASH.lines('is_rewritten_by_host') }),
+    id: 'secrets',
+    title: text('Every Secret is encrypted with the new key'),
+    expect: text('No error. Do not go on after one: a Secret that keeps the old key would be lost.'),
+    seconds: 1800,
+    back: GO_ON,
+    effects: [{ type: 'rewrite Secrets' }],
+  };
+}
+
+/** A restore that first checks the key: with a snapshot from before a rotation, no API server would become ready. */
+export function withKeyOfSnapshot(
+  { masterNames, encryptionKeyNumber }: KubeadmRunbookCluster,
+  restore: Procedure,
+): Procedure {
+  if (encryptionKeyNumber === 1) return restore;
+  const check: Step = {
+    ...BASH.step('key_of_snapshot', READERS),
+    id: 'key',
+    title: text('The masters have the key of the snapshot'),
+    hosts: masterNames,
+    expect: text('The key that the cluster had when the snapshot was made.'),
+    look: LOOK,
+    seconds: 1,
+    back: text('nothing was changed yet'),
+    effects: [],
+  };
+  return { ...restore, variables: [...(restore.variables ?? []), 'needed'], steps: [check, ...restore.steps] };
+}

@@ -1,0 +1,68 @@
+import { certificatesIn, isCertificates } from '../../core/certificate';
+import { LABEL_PATTERN } from '../../core/patterns';
+import { checkedProps } from '../../core/props';
+import { instance, object, optional, required, text } from '../../core/shape';
+import { SystemdCommand } from '../../systemd/command';
+import { SystemdUnit } from '../../systemd/unit';
+import type { IMachine, IMachinePart } from '../config/machine';
+
+/** Props of `TrustedCa`. */
+export interface TrustedCaProps {
+  /** The certificates of one or more CAs, as PEM text. */
+  readonly certificates: string;
+  /**
+   * The name of the part and of its files.
+   *
+   * @default trusted-ca
+   */
+  readonly name?: string;
+}
+
+const PROPS = object<TrustedCaProps>({
+  certificates: required(instance('the PEM text of certificates, without a private key', isCertificates)),
+  name: optional(text(LABEL_PATTERN)),
+});
+
+/** Where a system looks for additional CAs, and the program that adds them to its bundle. ALT does it as Fedora does. */
+const STORES = {
+  flatcar: { folder: '/etc/ssl/certs', update: 'update-ca-certificates' },
+  fcos: { folder: '/etc/pki/ca-trust/source/anchors', update: 'update-ca-trust' },
+} as const;
+
+/**
+ * Lets the programs of a machine trust a CA, such as that of your company: the container runtime, curl, updates. Pods
+ * have their own lists, and so has Ignition, which runs earlier.
+ */
+export class TrustedCa implements IMachinePart {
+  /** The name of the part. */
+  public readonly name: string;
+  private readonly certificates: readonly string[];
+
+  /** @throws KV12xx for a text that holds no certificates, or a private key. */
+  public constructor(props: TrustedCaProps) {
+    const { certificates, name = 'trusted-ca' } = checkedProps('', PROPS, props);
+    this.name = name;
+    this.certificates = certificatesIn(certificates);
+  }
+
+  /** Adds the entries of the part to a machine. */
+  public bind(machine: IMachine): void {
+    const { folder, update } = STORES[machine.os.variant];
+    // OpenSSL finds only one certificate in each file of a folder.
+    this.certificates.forEach((contents, i) => {
+      machine.addFile({ path: `${folder}/${this.name}-${i + 1}.pem`, overwrite: true, contents, mode: 0o644 });
+    });
+    machine.addUnit(
+      new SystemdUnit({
+        name: 'kvorum-trust.service',
+        enabled: true,
+        unit: {
+          Description: 'Add CAs to the bundle of the system',
+          Before: ['containerd.service', 'crio.service', 'docker.service', 'network-online.target'],
+        },
+        service: { Type: 'oneshot', RemainAfterExit: true, ExecStart: [SystemdCommand.of([update])] },
+        install: { WantedBy: ['multi-user.target'] },
+      }),
+    );
+  }
+}

@@ -1,0 +1,105 @@
+import { LABEL_PATTERN } from '../../core/patterns';
+import { checkedProps } from '../../core/props';
+import { either, integer, object, oneOf, optional, required, text } from '../../core/shape';
+import { SystemdDropIn, SystemdUnit } from '../../systemd/unit';
+import type { IMachine, IMachinePart } from '../config/machine';
+import type { MachineOs } from '../config/machine-os';
+import { FileText } from '../entries/file-text';
+
+/** A day of the week. */
+export type RebootDay = 'Mon' | 'Tue' | 'Wed' | 'Thu' | 'Fri' | 'Sat' | 'Sun';
+
+/** The time of the week in which a machine may reboot for an update. */
+export interface RebootWindow {
+  /** The day on which it begins. */
+  readonly day: RebootDay;
+  /** The time at which it begins, in UTC, for example `03:00`. */
+  readonly start: string;
+  /**
+   * Its length in minutes, 10 to 720.
+   *
+   * @default 60
+   */
+  readonly minutes?: number;
+}
+
+/** Props of `UpdateReboots`. */
+export interface UpdateRebootsProps {
+  /** When the machine may reboot by itself: in a weekly window, or `never`. */
+  readonly window: RebootWindow | 'never';
+  /**
+   * The name of the part.
+   *
+   * @default update-reboots
+   */
+  readonly name?: string;
+}
+
+/** The days of the week, in order. */
+export const REBOOT_DAYS: readonly RebootDay[] = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'];
+
+/** The table of `RebootWindow`. */
+export const REBOOT_WINDOW = object<RebootWindow>({
+  day: required(oneOf<RebootDay>(REBOOT_DAYS)),
+  start: required(text({ pattern: /^(?:[01]\d|2[0-3]):[0-5]\d$/, form: 'hours and minutes, for example 03:00' })),
+  minutes: optional(integer({ min: 10, max: 720, unit: 'minutes' })),
+});
+
+const PROPS = object<UpdateRebootsProps>({
+  window: required(either(oneOf(['never']), REBOOT_WINDOW)),
+  name: optional(text(LABEL_PATTERN)),
+});
+
+/** The setting that the part claims: `never`, or a window as `Mon 03:00 60`. */
+export const REBOOT_SETTING = 'the time of reboots for updates';
+
+/** The unit that reboots a system for updates; undefined if it has none. */
+export function rebootUnitOf({ name }: MachineOs): string | undefined {
+  return { Flatcar: 'locksmithd.service', 'Fedora CoreOS': 'zincati.service' }[name];
+}
+
+/**
+ * When a machine reboots for updates of its operating system. Without it, Flatcar and Fedora CoreOS do so as soon as
+ * there is a release. ALT Container OS gets no settings.
+ */
+export class UpdateReboots implements IMachinePart {
+  /** The name of the part. */
+  public readonly name: string;
+  private readonly window: Required<RebootWindow> | undefined;
+
+  /** @throws KV12xx for an invalid window. */
+  public constructor(props: UpdateRebootsProps) {
+    const { window, name = 'update-reboots' } = checkedProps('', PROPS, props);
+    this.name = name;
+    this.window = window === 'never' ? undefined : { ...window, minutes: window.minutes ?? 60 };
+  }
+
+  /** Adds the entries of the part to a machine. */
+  public bind(machine: IMachine): void {
+    const { window } = this;
+    const unit = rebootUnitOf(machine.os);
+    if (unit === undefined) return;
+    machine.claimSetting(
+      REBOOT_SETTING,
+      window === undefined ? 'never' : `${window.day} ${window.start} ${window.minutes}`,
+    );
+    if (machine.os.variant === 'fcos') {
+      const contents = FileText.toml({ updates: window === undefined ? { enabled: false } : periodic(window) });
+      machine.addFile({ path: '/etc/zincati/config.d/90-reboots.toml', overwrite: true, contents, mode: 0o644 });
+    } else if (window === undefined) {
+      // Not by update.conf, which is left to the program for its channel and its server.
+      machine.addUnit(new SystemdUnit({ name: unit, masked: true }));
+    } else {
+      const Environment = {
+        TZ: 'UTC',
+        LOCKSMITHD_REBOOT_WINDOW_START: `${window.day} ${window.start}`,
+        LOCKSMITHD_REBOOT_WINDOW_LENGTH: `${window.minutes}m`,
+      };
+      machine.addDropIn(new SystemdDropIn({ of: unit, name: '50-window', service: { Environment } }));
+    }
+  }
+}
+
+function periodic({ day, start, minutes }: Required<RebootWindow>): object {
+  return { strategy: 'periodic', periodic: { window: [{ days: [day], start_time: start, length_minutes: minutes }] } };
+}

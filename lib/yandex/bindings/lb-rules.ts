@@ -1,0 +1,69 @@
+import type { Construct, IConstruct } from 'constructs';
+
+import { isAttached } from '../../core/attached';
+import type { ShapeFault } from '../../core/check-shape';
+import { fault } from '../../core/fault';
+import { Findings } from '../../core/findings';
+import { onceFor } from '../../core/once-for';
+import { isPlain } from '../../core/type-guards';
+import { RESOURCE } from '../codes';
+
+type Block = Readonly<Record<string, unknown>>;
+
+const TLS_PORTS: readonly unknown[] = [443, 6443, 8443];
+
+/** The load balancers of a program, by the target groups and ports that they use. */
+const users = onceFor<IConstruct, Map<string, Construct>>(() => new Map());
+
+/**
+ * Reports what the provider accepts of a load balancer, and what then fails in the cloud. Late values are passed over.
+ *
+ * @param attributes As they are written, with names in snake case.
+ */
+export function checkBalancer(balancer: Construct, attributes: Block): void {
+  const faults = [...typeFaults(attributes), ...checkFaults(attributes), ...portFaults(balancer, attributes)];
+  Findings.of(balancer).addCheck(() => faults.map((one) => ({ ...one, scope: balancer })));
+}
+
+function typeFaults({ type = 'external', listener }: Block): readonly ShapeFault[] {
+  if (type !== 'external' && type !== 'internal') return [];
+  return blocksOf(listener).flatMap((one, i) =>
+    one[type === 'external' ? 'internal_address_spec' : 'external_address_spec'] === undefined
+      ? []
+      : [
+          fault(RESOURCE.listenerType, `listener[${i}]`, `the load balancer is ${type}`, {
+            allowed: `${type}AddressSpec`,
+          }),
+        ],
+  );
+}
+
+function checkFaults({ attached_target_group: groups }: Block): readonly ShapeFault[] {
+  return blocksOf(groups).flatMap(({ healthcheck }, i) => {
+    const options = blocksOf(healthcheck)[0]?.http_options;
+    if (!isPlain(options) || !TLS_PORTS.includes(options.port)) return [];
+    const property = `attachedTargetGroup[${i}].healthcheck[0].httpOptions.port`;
+    return [fault(RESOURCE.plainCheck, property, 'the check does not speak TLS', { given: String(options.port) })];
+  });
+}
+
+function portFaults(balancer: Construct, { listener, attached_target_group: groups }: Block): readonly ShapeFault[] {
+  const known = users(balancer.node.root);
+  return blocksOf(listener).flatMap(({ port, target_port: target = port, protocol = 'tcp' }, i) =>
+    blocksOf(groups).flatMap(({ target_group_id: group }) => {
+      if (typeof group !== 'string' || typeof target !== 'number') return [];
+      const key = `${group} ${String(protocol)} ${target}`;
+      const other = known.get(key);
+      if (other === undefined || other === balancer || !isAttached(other)) {
+        known.set(key, balancer);
+        return [];
+      }
+      const message = `${other.node.path} uses this port of the same target group`;
+      return [fault(RESOURCE.sharedTargets, `listener[${i}].targetPort`, message, { given: String(target) })];
+    }),
+  );
+}
+
+function blocksOf(value: unknown): readonly Block[] {
+  return Array.isArray(value) ? value.map((block: unknown) => (isPlain(block) ? block : {})) : [];
+}

@@ -1,0 +1,56 @@
+/** The part of the quotas of a cloud that is free for a cluster. The defaults are the quotas of a new cloud. */
+export interface YandexQuotas {
+  /**
+   * Number of machines.
+   *
+   * @default 12
+   */
+  readonly machines?: number;
+  /**
+   * Number of cores.
+   *
+   * @default 32
+   */
+  readonly cores?: number;
+  /**
+   * Memory, in GB.
+   *
+   * @default 128
+   */
+  readonly memory?: number;
+  /**
+   * Number of disks.
+   *
+   * @default 32
+   */
+  readonly disks?: number;
+  /**
+   * Size of all disks of the type `network-ssd`, in GB.
+   *
+   * @default 200
+   */
+  readonly ssd?: number;
+  /**
+   * Size of all disks of the type `network-ssd-nonreplicated`, in GB.
+   *
+   * @default 558
+   */
+  readonly nonreplicatedSsd?: number;
+  /**
+   * Number of public addresses.
+   *
+   * @default 8
+   */
+  readonly publicAddresses?: number;
+}
+
+/** The quotas of a new cloud, and what they count. */
+export const NEW_CLOUD: Readonly<Record<keyof YandexQuotas, readonly [quota: number, unit: string]>> = {
+  machines: [12, 'machines'],
+  cores: [32, 'cores'],
+  memory: [128, 'GB of memory'],
+  disks: [32, 'disks'],
+  ssd: [200, 'GB of SSD'],
+  nonreplicatedSsd: [558, 'GB of non-replicated SSD'],
+  publicAddresses: [8, 'public addresses'],
+};

@@ -1,0 +1,93 @@
+/** What the plan says of changed options is what happens to a running cluster. */
+import { cpSync, existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { ClusterApp } from 'kvorum';
+import type { ExistingWorker } from 'kvorum';
+import { AuditPolicy } from 'kvorum/audit';
+import { ClusterSecrets } from 'kvorum/kubeadm';
+import type { KubeadmProps } from 'kvorum/kubeadm';
+import { MachineOs } from 'kvorum/machine';
+
+import { ProcessWrites } from '../../lib/app/process-writes';
+import { kvorum } from '../cli/kvorum';
+import type { Program } from '../cluster/changed-programs';
+import { adopted, changed, edit, outputOf } from '../cluster/changed-programs';
+import { ofKubeadm } from '../cluster/deployed-programs';
+import { freshFolder, modeOf } from '../support/folders';
+import { silentStderr } from '../support/stderr';
+import { hosts, WORKERS } from './clusters';
+
+const folder = freshFolder();
+silentStderr();
+// One program runs several times here.
+jest.replaceProperty(ProcessWrites, 'isKept', false);
+
+type Props = Partial<KubeadmProps>;
+
+function program(props: Props = {}, worker: Partial<ExistingWorker> = {}): Program {
+  const machines = { os: MachineOs.flatcar({ release: '4230.2.0' }), workers: [{ ...WORKERS[0]!, ...worker }] };
+  return (app) => ofKubeadm(3, props, [], { audit: AuditPolicy.recommended(), infrastructure: hosts(machines) })(app);
+}
+
+test.each<readonly [Props, string, string]>([
+  [{ certSANs: ['api.example.org'] }, 'reconfigure-control-plane', 'step certificate-master03'],
+  [{ auditLog: { maxAge: 181 } }, 'reconfigure-control-plane', 'value: "181"'],
+  [{ folders: ['/run/konnectivity'] }, 'reconfigure-control-plane', 'hostPath: /run/konnectivity'],
+  [{ encryptionKeyNumber: 2 }, 'rotate-encryption-key', 'wanted=(key2 key1)'],
+])('%j needs %s, also with a lock from before the option', (props, runbook, line) => {
+  const lock = adopted(program(), folder());
+  edit(lock, (text) => text.replace(/"(?:certSANs|auditLog|folders|encryptionKeyNumber)",/g, ''));
+  const { code, text, app } = changed(program(props), lock);
+  expect([code, text]).toEqual([3, expect.stringContaining(`needs a runbook: ${runbook}`)]);
+  expect(outputOf(app, `lab/runbooks/${runbook}.sh`)).toContain(line);
+});
+
+test.each([
+  ['settings of all kubelets', program({ kubelet: { maxPods: 200 } })],
+  ['taints', program({}, { taints: [{ key: 'a', effect: 'NoSchedule' }] })],
+  ['reboots', program({ masterReboots: 'runbook' })],
+])('%s reach only new machines', (what, after) => {
+  const { text, app } = changed(after, adopted(program(), folder()));
+  expect(text).toContain('machines that exist keep what they have');
+  expect(text).not.toContain('needs a runbook');
+  expect(existsSync(join(app.kvorumOutdir, 'lab/runbooks/update-masters.sh'))).toBe(what === 'reboots');
+});
+
+test('defaults that are written out, and another order of names, change nothing', () => {
+  const lock = adopted(program({ certSANs: ['a', 'b'] }), folder());
+  expect(changed(program({ certSANs: ['b', 'a'], auditLog: { maxAge: 30 }, encryptionKeyNumber: 1 }), lock).code).toBe(
+    0,
+  );
+});
+
+test('a master that is rebuilt during a rotation has both keys, and afterwards the lock knows the new one', () => {
+  const at = (path: string): string => join(folder(), path);
+  const command = (...words: readonly string[]): unknown =>
+    kvorum(...words, '--lock', at('lock.json'), '--output', at('out')).code;
+  const keysOfMaster = (encryptionKeyNumber: number): unknown => {
+    const app = new ClusterApp({ outdir: at('dist'), kvorumOutdir: at('out'), lock: at('lock.json') });
+    program({ encryptionKeyNumber, secrets: ClusterSecrets.fromDirectory(at('secrets')) })(app);
+    app.synth();
+    return outputOf(app, 'lab/hosts/master02/master02.bu').match(/(?<=name: )key\d/g);
+  };
+  kvorum('secrets', 'init', at('secrets'));
+  expect([keysOfMaster(1), command('accept', '--adopt')]).toEqual([['key1'], 0]);
+  expect(() => keysOfMaster(2)).toThrow('--encryption-key 2');
+  expect(kvorum('secrets', 'init', at('secrets'), '--encryption-key', '../x').code).toBe(64);
+  kvorum('secrets', 'init', at('secrets'), '--encryption-key', '2');
+  expect(kvorum('secrets', 'check', at('secrets')).out).toMatch(/ok +encryption-key-2/);
+
+  expect(keysOfMaster(2)).toEqual(['key1', 'key2']);
+  const key = readFileSync(at('secrets/encryption-key-2'), 'utf8').trim();
+  expect([readFileSync(at('out/lab/encryption-key'), 'utf8'), modeOf(at('out/lab/encryption-key'))]).toEqual([
+    key,
+    '0600',
+  ]);
+  expect(readFileSync(at('out/lab/runbooks/rotate-encryption-key.sh'), 'utf8')).not.toContain(key);
+  expect([command('accept'), command('accept', '--by-hand', 'a test')]).toEqual([1, 0]);
+
+  expect([keysOfMaster(2), command('plan'), existsSync(at('out/lab/encryption-key'))]).toEqual([['key2'], 0, false]);
+  cpSync(at('secrets/encryption-key'), at('secrets/encryption-key-2'));
+  expect(() => keysOfMaster(2)).toThrow('encryption-key-2 of the running cluster');
+});

@@ -1,0 +1,303 @@
+/** The options of the API server, the kubelet, etcd and the hosts, and their rules. */
+import { load } from 'js-yaml';
+import { ClusterApp, SecretValue } from 'kvorum';
+import type { ExistingHostsProps, MultiMasterCluster } from 'kvorum';
+import { AuditPolicy } from 'kvorum/audit';
+import { ClusterNetwork, KubernetesVersion } from 'kvorum/kubeadm';
+import type { ApiServerFile, KubeadmProps } from 'kvorum/kubeadm';
+import { BlockDevice, DataDisk, KernelParameters, MachineOs, SystemdUnit, UpdateReboots } from 'kvorum/machine';
+import type { IMachine, IMachinePart, RebootWindow } from 'kvorum/machine';
+
+import { checkedContent } from '../../lib/kubeadm/configuration/api-server-files';
+import { textOf, unitOf } from '../machine/machines';
+import { codesOf, errorOf } from '../support/errors';
+import { findingsOf } from '../support/findings';
+import { silentStderr } from '../support/stderr';
+import { hosts, kubeadm, lab, MASTERS, WORKERS } from './clusters';
+import { ETCD_FLAGS, KUBELET_SETTINGS, SUBNETS } from './refused-values';
+import { AUTHORIZATION_FILES } from './webhook-files';
+
+silentStderr();
+
+type Props = Partial<KubeadmProps>;
+type Hosts = Partial<ExistingHostsProps>;
+
+function cluster(props: Props, machines: Hosts = {}): MultiMasterCluster {
+  const more = { infrastructure: hosts(machines), audit: AuditPolicy.recommended(), runbooks: false };
+  return lab(ClusterApp.forTesting(), kubeadm(props), more);
+}
+
+/** The codes with which a cluster is refused, or else those of its findings. */
+function said(props: Props, machines: Hosts = {}): readonly string[] {
+  let found: readonly string[] = [];
+  const refused = codesOf(
+    () => (found = findingsOf(cluster({ phase: 'steady', ...props }, machines).node.root).map(({ code }) => code)),
+  );
+  return [...refused, ...found];
+}
+
+const fileOf = (made: MultiMasterCluster, host: string, path = '/etc/kvorum/kubeadm.yaml'): string =>
+  textOf(made.machine(host).toButane(), path) ?? '';
+const onMasters = (part: (i: number) => IMachinePart): Hosts => ({
+  masters: MASTERS.map((host, i) => ({ ...host, parts: [part(i)] })),
+});
+
+describe('files of the API server', () => {
+  const authentication = (anonymous: string): ApiServerFile & { content: string } => ({
+    flag: 'authentication-config',
+    path: '/etc/kubernetes/own.yaml',
+    content: `kind: AuthenticationConfiguration\n${anonymous}\n`,
+  });
+
+  it.each([
+    ['anonymous: { enabled: false }', ['KV6606']],
+    ['anonymous: {}', ['KV6606']],
+    ['anonymous: { enabled: true, conditions: [{ path: /healthz }, { path: /livez }] }', ['KV6606']],
+    ['anonymous: { enabled: yes, conditions: [{ path: /readyz }, { path: /livez }] }', []],
+    ['anonymous: { enabled: true }', []],
+    ['jwt: []', []],
+  ])('probes with %s: %j', (anonymous, codes) => {
+    const file = authentication(anonymous);
+    expect(said({ files: [file] })).toEqual(codes);
+    const secret = checkedContent({ ...file, content: SecretValue.unsafePlainText(file.content) }) as SecretValue;
+    expect(codesOf(() => secret._resolve())).toEqual(codes.map(() => 'KV1103'));
+  });
+
+  it('the CA of an OIDC provider is a flag only where there is no file for authentication', () => {
+    const files = [{ flag: 'oidc-ca-file', path: '/etc/kubernetes/oidc.crt', content: 'x' }];
+    expect(errorOf(() => cluster({ files })).message).toMatch(/KV6605[^]*issuer.certificateAuthority/);
+    expect(said({ files, kubernetesVersion: KubernetesVersion.of('1.33.4') })).toEqual([]);
+  });
+
+  it('flags of authorization exclude its file', () => {
+    const extraArgs = { apiServer: { 'authorization-mode': 'Node,RBAC' } };
+    expect([said({ extraArgs }), said({ extraArgs, files: AUTHORIZATION_FILES })]).toEqual([[], ['KV6605']]);
+  });
+
+  it('one without a flag is written and mounted', () => {
+    const { path, content } = AUTHORIZATION_FILES[1];
+    const made = cluster({ files: AUTHORIZATION_FILES });
+    expect(fileOf(made, 'master03', path)).toBe(content);
+    expect(fileOf(made, 'master01')).toContain(`mountPath: ${path}`);
+    expect(fileOf(made, 'master01')).not.toContain(`value: ${path}`);
+  });
+
+  const admission = (plugin: string): readonly ApiServerFile[] => [
+    {
+      flag: 'admission-control-config-file',
+      path: '/etc/admission/config.yaml',
+      content: `kind: AdmissionConfiguration\nplugins: [${plugin}]`,
+    },
+  ];
+  it.each<readonly [Props, string]>([
+    [{ files: [AUTHORIZATION_FILES[0]] }, '/etc/kubernetes/authorization'],
+    [{ files: admission('{ configuration: { imagePolicy: { kubeConfigFile: /etc/hook/a.yaml } } }') }, '/etc/hook'],
+    [{ files: admission('{ name: EventRateLimit, path: limits.yaml }') }, '/etc/admission'],
+    [{ extraArgs: { apiServer: { 'audit-webhook-config-file': '/etc/hook/a.yaml' } } }, '/etc/hook'],
+  ])('a path that the Pod lacks is named, %#', (props, folder) => {
+    expect([said(props), said({ ...props, folders: [folder] })]).toEqual([['KV6624'], []]);
+  });
+});
+
+test('more names are in the certificate, and a URL is none', () => {
+  expect(fileOf(cluster({ certSANs: ['*.tunnel.example.org', '203.0.113.7'] }), 'master01')).toMatch(
+    /certSANs:\n(?: +- .*\n)+.*tunnel.*\n.*203.0.113.7/,
+  );
+  expect(said({ certSANs: ['https://api.example.org'] })).toEqual(['KV1206']);
+});
+
+describe('the audit log', () => {
+  const auditLog = { maxAge: 180, maxBackups: 200 };
+
+  it('is kept as long as the program says', () => {
+    expect(fileOf(cluster({ auditLog }), 'master01')).toMatch(/maxage\s+value: "180"[^]*maxbackup\s+value: "200"/);
+    expect(errorOf(() => cluster({ extraArgs: { apiServer: { 'audit-log-maxage': '180' } } })).message).toContain(
+      'set auditLog',
+    );
+    expect(codesOf(() => lab(ClusterApp.forTesting(), kubeadm({ auditLog })))).toEqual(['KV6629']);
+  });
+
+  it('needs a disk of its own when it is large', () => {
+    const disk = new DataDisk({
+      name: 'log',
+      device: BlockDevice.byId('virtio-log'),
+      mountPoint: '/var/log/kubernetes',
+      wipe: true,
+    });
+    expect([
+      said({ auditLog }),
+      said(
+        { auditLog },
+        onMasters(() => disk),
+      ),
+      said({ auditLog: { maxAge: 180 } }),
+    ]).toEqual([['KV6628'], [], []]);
+  });
+});
+
+test.each(ETCD_FLAGS)('etcd with %j is refused: %s', (etcd, isRefused) => {
+  expect(said({ extraArgs: { etcd } })).toEqual(isRefused ? ['KV6623'] : []);
+});
+
+describe('networks', () => {
+  it.each(SUBNETS)('%j is refused: %s', ({ serviceSubnet, podSubnet }, isRefused) => {
+    expect(said({ serviceSubnet, network: ClusterNetwork.none({ podSubnet }) }).includes('KV6620')).toBe(isRefused);
+  });
+
+  const flannel = (prefix: number): ClusterNetwork =>
+    ClusterNetwork.manifest('/usr/share/kube-flannel.yml', { podSubnet: `192.168.0.0/${prefix}` });
+  it.each<readonly [string, Props, readonly string[]]>([
+    ['too few parts for flannel', { network: flannel(23) }, ['KV6621']],
+    [
+      'too few for a network that may not need them',
+      { network: ClusterNetwork.none({ podSubnet: '192.168.0.0/24' }) },
+      ['KV6622'],
+    ],
+    ['none to spare', { network: flannel(22) }, ['KV6622']],
+    ['enough', { network: flannel(21) }, []],
+    ['smaller parts', { network: flannel(24), extraArgs: { controllerManager: { 'node-cidr-mask-size': '27' } } }, []],
+  ])('four hosts and %s', (_, props, codes) => expect(said(props)).toEqual(codes));
+});
+
+describe('the kubelet', () => {
+  it('has the settings of all hosts, and those of its own', () => {
+    const made = cluster(
+      { kubelet: { maxPods: 50, podPidsLimit: 4096 } },
+      { workers: [{ ...WORKERS[0]!, kubelet: { maxPods: 200 } }] },
+    );
+    const of = (host: string): unknown =>
+      JSON.parse(fileOf(made, host, '/etc/kvorum/patches/kubeletconfiguration-settings+merge.json'));
+    expect([of('master02'), of('worker01')]).toEqual([50, 200].map((maxPods) => ({ maxPods, podPidsLimit: 4096 })));
+  });
+
+  it.each<(typeof KUBELET_SETTINGS)[number]>([
+    ...KUBELET_SETTINGS,
+    // The kubelet finds these later than the others.
+    [{ cpuManagerPolicy: 'static' }, true],
+    [{ cpuManagerPolicy: 'static', kubeReserved: { cpu: '500m' } }, false],
+    [{ evictionSoft: { 'memory.available': '1Gi' } }, true],
+    [{ evictionSoft: { 'memory.available': '1Gi' }, evictionSoftGracePeriod: { 'memory.available': '1m' } }, false],
+  ])('%j is refused: %s', (kubelet, isRefused) => expect(said({ kubelet })).toEqual(isRefused ? ['KV6625'] : []));
+
+  it.each([
+    [{ maxPod: 1 }, 'KV1201'],
+    [{ evictionSoft: 5 }, 'KV1203'],
+    [{ systemReserved: { memory: '1GB' } }, 'KV1206'],
+    [{ cgroupDriver: 'cgroupfs' }, 'KV6605'],
+    [{ defaultPodSysctls: {} }, 'KV6618'],
+  ])('%j is %s, for all hosts and for one', (kubelet, code) => {
+    expect([said({ kubelet }), said({}, { workers: [{ ...WORKERS[0]!, kubelet }] })]).toEqual([[code], [code]]);
+  });
+
+  it('counts flags in', () => {
+    const extraArgs = { kubelet: { 'enforce-node-allocatable': 'pods,kube-reserved' } };
+    expect(said({ extraArgs })).toEqual(['KV6625']);
+    expect(said({ extraArgs, kubelet: { kubeReservedCgroup: '/kube.slice' } })).toEqual(['KV6626']);
+    expect(said({ extraArgs, kubelet: { kubeReservedCgroup: '/system.slice' } })).toEqual([]);
+  });
+
+  it('gets the kernel parameters that it insists on', () => {
+    const kubelet = { protectKernelDefaults: true };
+    expect(fileOf(cluster({ kubelet }), 'worker01', '/etc/sysctl.d/90-kubelet-parameters.conf')).toContain(
+      'vm.overcommit_memory = 1\nkernel.panic = 10\n',
+    );
+    const extraArgs = { kubelet: { 'protect-kernel-defaults': 'true' } };
+    const own = new KernelParameters({
+      parameters: { 'vm.overcommit_memory': 1, 'kernel.panic': 10, 'kernel.panic_on_oops': 1 },
+    });
+    expect([
+      said({ kubelet }),
+      said({ extraArgs }),
+      said({ extraArgs }, { ...onMasters(() => own), workers: [] }),
+    ]).toEqual([[], ['KV6626'], []]);
+  });
+});
+
+describe('taints', () => {
+  const taint = { key: 'example.org/storage', effect: 'NoSchedule' } as const;
+  const all = {
+    masters: MASTERS.map((host) => ({ ...host, taints: [taint] })),
+    workers: [{ ...WORKERS[0]!, taints: [taint] }],
+  };
+
+  it.each([
+    ['worker01', false, [taint]],
+    ['master02', false, [{ key: 'node-role.kubernetes.io/control-plane' }, taint]],
+    ['master02', true, [taint]],
+  ])('of %s, with mastersSchedulable %s', (host, mastersSchedulable, taints) => {
+    expect(load(fileOf(cluster({ mastersSchedulable }, all), host))).toMatchObject({ nodeRegistration: { taints } });
+  });
+
+  it('that the API server would refuse', () => {
+    const of = (...taints: readonly unknown[]): readonly string[] =>
+      said({}, { workers: [{ ...WORKERS[0]!, taints: taints as never }] });
+    expect([of(taint, taint), of({ ...taint, effect: 'Never' }), of(null).length]).toEqual([['KV2004'], ['KV1204'], 1]);
+  });
+});
+
+describe('reboots of masters for updates', () => {
+  const flatcar = { os: MachineOs.flatcar({ release: '4230.2.0' }) };
+  const fcos = { os: MachineOs.fedoraCoreOs({ ignition: '2.20.0' }) };
+  const window = { day: 'Sat', start: '23:30' } as const;
+  const ZINCATI = '/etc/zincati/config.d/90-reboots.toml';
+
+  it.each([flatcar, fcos])('are not left open on $os.name', (system) => {
+    expect([undefined, 'runbook' as const, window].map((masterReboots) => said({ masterReboots }, system))).toEqual([
+      ['KV6627'],
+      [],
+      [],
+    ]);
+  });
+
+  it('are off for masters, and only for them', () => {
+    const made = cluster({ masterReboots: 'runbook' }, flatcar);
+    expect(
+      ['master01', 'worker01'].map((host) => unitOf(made.machine(host).toButane(), 'locksmithd.service')?.mask),
+    ).toEqual([true, undefined]);
+    expect(fileOf(cluster({ masterReboots: 'runbook' }, fcos), 'master01', ZINCATI)).toBe(
+      '[updates]\nenabled = false\n',
+    );
+  });
+
+  it('are a day apart', () => {
+    const made = cluster({ masterReboots: window }, flatcar);
+    const starts = MASTERS.map(
+      ({ name }) => /WINDOW_START=(\w+ [\d:]+)/.exec(JSON.stringify(made.machine(name).toButane()))?.[1],
+    );
+    expect(starts).toEqual(['Sat 23:30', 'Sun 23:30', 'Mon 23:30']);
+    expect(fileOf(cluster({ masterReboots: window }, fcos), 'master03', ZINCATI)).toMatch(
+      /"periodic"[^]*days = \["Mon"\][^]*"23:30"[^]*length_minutes = 60/,
+    );
+  });
+
+  it.each([
+    ['00:40', ['KV6627']],
+    ['00:45', []],
+  ])('windows of parts meet over the end of the week: Monday %s', (start, codes) => {
+    const windows: readonly RebootWindow[] = [{ ...window, day: 'Sun' }, { day: 'Mon', start }, window];
+    expect(said({}, { ...flatcar, ...onMasters((i) => new UpdateReboots({ window: windows[i]! })) })).toEqual(codes);
+  });
+
+  const updateConf = (contents: string) => (machine: IMachine) =>
+    machine.addFile({ path: '/etc/flatcar/update.conf', contents, overwrite: true });
+  it.each([
+    [
+      'a masked unit',
+      (machine: IMachine) => machine.addUnit(new SystemdUnit({ name: 'locksmithd.service', masked: true })),
+      [],
+    ],
+    ['a strategy', updateConf('REBOOT_STRATEGY="off"\n'), []],
+    ['only a channel', updateConf('GROUP=lts\n'), ['KV6627']],
+  ])('a program with %s', (_, bind, codes) => {
+    expect(said({}, { ...flatcar, ...onMasters(() => ({ name: 'own', bind })) })).toEqual(codes);
+  });
+});
+
+test('a preview is JSON, however long a file with a secret is', () => {
+  for (const length of [10, 1500, 4000]) {
+    const made = cluster({ extraArgs: { apiServer: { 'service-account-issuer': `https://${'x'.repeat(length)}` } } });
+    const text = String(made.machine('master01').ignition());
+    expect(text).toContain('<secret:');
+    expect(JSON.parse(text)).toHaveProperty('storage.files');
+  }
+});

@@ -1,0 +1,122 @@
+/** The steps that rotate the key for Secrets, and those that update masters. A real cluster runs them in the deep tier. */
+import { Operation } from 'kvorum/operations';
+import type { Plan } from 'kvorum/operations';
+
+import { toYaml } from '../../../lib/core/yaml';
+import { planOf } from '../plan-of';
+import { hosts, kubeadmShape, mastersAlone } from '../shapes';
+import { StubHosts } from './stub-hosts';
+
+let world: StubHosts;
+beforeEach(() => void (world = new StubHosts(hosts(3))));
+afterEach(() => world.end());
+
+const program = (name: string, text: string): void => world.keep(`programs/${name}`, `#!/bin/bash\n${text}\n`, 0o755);
+
+/** A script without the steps that all runbooks have. Nothing here takes time, so no step waits long. */
+function scriptOf(plan: Plan): string {
+  return plan
+    .script()
+    .replace(/^ *step (?=members|tools|backup|works|before)/gm, ': ')
+    .replace(/^( *step \S+ \S+) \d+/gm, '$1 1');
+}
+
+describe('rotate-encryption-key', () => {
+  const CONFIG = 'etc/kubernetes/encryption/config.yaml';
+  const [OLD, NEW] = [`+${'a'.repeat(42)}=`, `/${'b'.repeat(42)}=`];
+  const config = (keys: Readonly<Record<string, string>>, resources = ['secrets']): string =>
+    toYaml({
+      resources: [
+        {
+          resources,
+          providers: [{ secretbox: { keys: Object.entries(keys).map(([name, secret]) => ({ name, secret })) } }],
+        },
+      ],
+    });
+  const rotation = Operation.rotateEncryptionKey({ to: 2 });
+  // The API server of a host is a copy of the file with which it was started.
+  const script = scriptOf(planOf(rotation, mastersAlone(3)))
+    .replaceAll('/proc/$pid/root$config', '$DISK/running')
+    .replaceAll('kill "$pid"', 'restart');
+  const run = (...more: readonly string[]): ReturnType<StubHosts['run']> =>
+    world.run(script, ['--key', world.path('key'), ...more]);
+  const onAll = (what: string): readonly string[] => world.addresses.map((address) => `${address}: ${what}`);
+  const kubectl = (patch: string): void =>
+    program('kubectl', `case $* in 'get secrets'*) echo shop db ;; patch*) cat > /dev/null; ${patch} ;; esac`);
+
+  beforeEach(() => {
+    for (const address of world.addresses) world.write(address, CONFIG, config({ key1: OLD }));
+    world.keep('key', `${NEW}\r\n`);
+    program('pgrep', 'echo none');
+    program(
+      'restart',
+      `cp "$DISK/${CONFIG}" "$DISK/running"; echo "$ADDRESS:" $(grep -o 'key[12]' "$DISK/running") >> "$LAB/changes"`,
+    );
+    kubectl('echo "$ADDRESS: Secrets" >> "$LAB/changes"');
+  });
+
+  it('drops the old key only after every Secret was written again, and goes on where it has stopped', async () => {
+    kubectl('exit 1');
+    expect((await run()).code).toBe(20);
+    expect(world.changes).toEqual([...onAll('key1 key2'), ...onAll('key2 key1')]);
+    expect(world.read('10.0.0.3', CONFIG)).toContain(`name: key1\n              secret: "${OLD}"`);
+    kubectl('echo "$ADDRESS: Secrets" >> "$LAB/changes"');
+    expect(await run()).toMatchObject({ code: 0, stderr: '' });
+    expect(await run()).toMatchObject({ code: 0, stderr: '' });
+    expect(world.changes.slice(6)).toEqual([...onAll('Secrets'), ...onAll('key2')]);
+    expect(world.read('10.0.0.3', CONFIG)).toContain(`secret: "${NEW}"`);
+  });
+
+  it.each([
+    ['has the keys key3', () => world.write('10.0.0.2', CONFIG, config({ key3: OLD }))],
+    ['a different key2', () => world.write('10.0.0.2', CONFIG, config({ key1: OLD, key2: OLD }))],
+    ['more than Secrets', () => world.write('10.0.0.2', CONFIG, config({ key1: OLD }, ['secrets', 'configmaps']))],
+    ['does not hold 32 bytes', () => world.keep('key', '<secret:file:key>')],
+  ])('does not begin: %s', async (reason, prepare) => {
+    prepare();
+    expect(await run()).toMatchObject({ code: 10, stderr: expect.stringContaining(reason) });
+    expect(world.changes).toEqual([]);
+  });
+
+  it.each([
+    ['key1', 0],
+    ['key7', 10],
+  ])('a snapshot with %s on masters with key1: exit code %d', async (key, code) => {
+    world.keep('etcd.db', `\0k8s:enc:secretbox:v1:key6:\0k8s:enc:secretbox:v1:${key}:\0`);
+    program('pgrep', 'exit 1');
+    const restore = planOf(Operation.restoreCluster(), kubeadmShape(3, { encryptionKeyNumber: 2 })).script();
+    expect(await world.run(restore, ['--snapshot', world.path('etcd.db'), '--until', 'key'])).toMatchObject({ code });
+  });
+});
+
+describe('update-masters on Fedora CoreOS', () => {
+  const script = scriptOf(planOf(Operation.updateMasters(), mastersAlone(3))).replace(
+    /\/etc\/(?:zincati|os-release)|\/run\/ostree/g,
+    '${DISK-}$&',
+  );
+  const reboots = (): readonly string[] => world.changes.filter((change) => change.endsWith('reboot'));
+  const bootInto = (release: number): void =>
+    program(
+      'systemd-run',
+      `echo "$ADDRESS: reboot" >> "$LAB/changes"; rm -r "$DISK/run/ostree"; echo VERSION=${release} > "$DISK/etc/os-release"`,
+    );
+
+  beforeEach(() => {
+    for (const address of world.addresses) world.write(address, 'etc/os-release', 'VERSION=1\n');
+    program('rpm-ostree', 'if [ "$ADDRESS" != 10.0.0.2 ]; then mkdir -p "$DISK/run/ostree/staged-deployment"; fi');
+  });
+
+  it('reboots the masters that have an update, once, and turns Zincati off', async () => {
+    bootInto(2);
+    expect(await world.run(script)).toMatchObject({ code: 0, stderr: '' });
+    expect(await world.run(script)).toMatchObject({ code: 0, stderr: '' });
+    expect(reboots()).toEqual(['10.0.0.1: reboot', '10.0.0.3: reboot']);
+    expect(world.read('10.0.0.2', 'etc/zincati/config.d/90-reboots.toml')).toBe('[updates]\nenabled = false\n');
+  });
+
+  it('stops at a master that comes back with its old release', async () => {
+    bootInto(1);
+    expect(await world.run(script)).toMatchObject({ code: 20, stderr: expect.stringContaining('it still runs 1') });
+    expect(reboots()).toEqual(['10.0.0.1: reboot']);
+  });
+});
