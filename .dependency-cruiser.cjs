@@ -28,6 +28,7 @@ const MODULES = {
   cluster: ['app', 'audit', 'etcd', 'machine', 'roles', 'runbooks', 'changes', 'picture', 'deckhouse'],
   // The runbooks of all platforms under the names of one subpath.
   operations: ['runbooks', 'changes', 'etcd/runbooks', 'etcd/version', 'kubeadm/runbooks', 'deckhouse/runbooks'],
+  existing: ['yaml', 'audit', 'machine', 'balancer', 'deckhouse', 'kubeadm'],
   // Entries of subpaths whose names went elsewhere. Only the root imports it.
   former: ['etcd', 'roles', 'deckhouse'],
 };

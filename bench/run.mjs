@@ -171,6 +171,11 @@ const GROUPS = {
     row('`kvorum audit check` / requiring js-yaml, by the clock', command, floor, 'at most 1.6', 'wall');
   },
 
+  check() {
+    const { ours, yaml } = measure({ ours: run('check-command'), yaml: run('check-yaml') }, 3 * rounds);
+    row('`kvorum check` of 1,000 files / js-yaml reading them, whole processes', ours, yaml, 'below 2');
+  },
+
   butane() {
     for (const state of ['cold', 'warm']) {
       const { never, yaml, auto, spawn } = measure(

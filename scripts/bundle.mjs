@@ -111,14 +111,21 @@ const codesAsData = {
       };
     }),
 };
-// The codes have a file of their own: no other command reads them.
+// These commands have files of their own: no other one reads the codes, the rules or the constructs.
+const large = ['lib/cli/explain.ts', 'lib/cli/check.ts', 'lib/cli/import.ts', 'lib/cli/diff.ts'];
+// What most folders do not have, `check` does not read either.
+large.push(
+  'lib/existing/check/balancers.ts',
+  'lib/existing/check/machine-configs.ts',
+  'lib/kubeadm/existing/document-faults.ts',
+);
 const command = await build({
   ...options,
   entryPoints: [
     { in: 'lib/cli/start.ts', out: 'cli/commands' },
-    { in: 'lib/cli/explain.ts', out: 'cli/explain' },
+    ...large.map((file) => ({ in: file, out: outOf(file) })),
   ],
-  plugins: [outside(new Set(['lib/cli/explain.ts'])), codesAsData],
+  plugins: [outside(new Set(large)), codesAsData],
 });
 
 const pathFrom = (file, to) => `./${relative(dirname(file), to)}`.replace('./../', '../');

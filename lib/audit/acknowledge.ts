@@ -25,7 +25,8 @@ export function openFaults(
 }
 
 /** An acknowledgement that matches no finding. */
-function unusedAcknowledgement(code: string): AuditFault {
+/** The warning about an acknowledgement that matches nothing. */
+export function unusedAcknowledgement(code: string): AuditFault {
   const details = { message: `the acknowledgement of ${code} matches no finding`, given: code };
   return { type: CORE.unusedAcknowledgement, path: [], details };
 }

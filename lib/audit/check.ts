@@ -1,9 +1,9 @@
+import type { MapNode, SourceNode } from '../yaml/kubernetes/node';
 import { AUDIT } from './codes';
 import type { Decoded } from './decode';
 import { decodePolicy } from './decode';
 import type { AuditFault, PathStep } from './fault';
 import type { AuditPolicySpec } from './model';
-import type { MapNode, SourceNode } from './reader/node';
 import type { Source } from './reader/source';
 import { readSource } from './reader/source';
 import { serverFaults } from './server-faults';

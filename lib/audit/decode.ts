@@ -1,10 +1,10 @@
 import { closest, show } from '../core/format';
+import type { Entry, MapNode, SourceNode } from '../yaml/kubernetes/node';
+import type { Span } from '../yaml/node';
 import { AUDIT } from './codes';
+import type { AuditFault, PathStep } from './fault';
 import type { FieldType } from './fields';
 import { POLICY_FIELDS } from './fields';
-import type { Span } from '../yaml/node';
-import type { Entry, MapNode, SourceNode } from './reader/node';
-import type { AuditFault, PathStep } from './fault';
 
 /** The content of a file, and the faults of its form. */
 export interface Decoded {

@@ -1,11 +1,11 @@
-import { KvorumError } from '../core/error';
 import type { FindingDetails } from '../core/error';
-import type { FindingType, FindingLevel } from '../core/finding-type';
+import { KvorumError } from '../core/error';
+import type { FindingLevel, FindingType } from '../core/finding-type';
 import { isAcknowledgeable } from '../core/finding-type';
+import type { MapNode, SourceNode } from '../yaml/kubernetes/node';
+import type { Span } from '../yaml/node';
 import type { AuditFault, PathStep } from './fault';
 import { pathText } from './fault';
-import type { Span } from '../yaml/node';
-import type { MapNode, SourceNode } from './reader/node';
 import type { Source } from './reader/source';
 
 /** A position in a file. Lines and columns start at 1; a column counts UTF-16 units. */

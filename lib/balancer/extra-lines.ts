@@ -4,7 +4,7 @@ import { show } from '../core/format';
 import { HAPROXY } from './codes';
 
 /** Words at the beginning of a line that begin another section of haproxy. */
-const SECTIONS: readonly string[] = [
+export const SECTIONS: readonly string[] = [
   ...['global', 'defaults', 'frontend', 'backend', 'listen', 'peers', 'resolvers', 'userlist', 'mailers', 'program'],
   ...['cache', 'ring', 'log-forward', 'http-errors', 'fcgi-app', 'crt-store', 'traces', 'acme'],
 ];

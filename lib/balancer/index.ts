@@ -56,3 +56,13 @@ export { KeepalivedEndpoint } from './keepalived-endpoint';
 export type { KeepalivedEndpointProps } from './keepalived-endpoint';
 export { NodeLocalEndpoint } from './node-local-endpoint';
 export type { NodeLocalEndpointProps } from './node-local-endpoint';
+
+// Configurations that are in use.
+export { ExistingHaproxy } from './existing/existing-haproxy';
+export { ExistingKeepalived } from './existing/existing-keepalived';
+export type {
+  ExistingKeepalivedProps,
+  ExistingVrrpInstance,
+  ExistingVrrpScript,
+  VrrpAuthentication,
+} from './existing/keepalived-props';

@@ -1,10 +1,13 @@
 import '../app';
 import '../audit';
+import '../balancer';
 import '../cluster';
 import '../core';
 import '../deckhouse';
+import '../existing';
 import '../kubeadm';
 import '../libvirt/codes';
+import '../kubeadm/existing/codes';
 import '../machine';
 import '../operations';
 import '../etcd';

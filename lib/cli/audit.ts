@@ -1,12 +1,13 @@
 import type { AuditFinding, AuditRequest } from '../audit';
 import { AuditPolicy } from '../audit/policy';
 import { KvorumError } from '../core/error';
-import type * as AuditCheck from '../deckhouse/audit-check';
+import { readBytes } from '../core/read-bytes';
 import { CommandFault, onlyWord, UsageError } from './command-faults';
 import { EXIT } from './exit-codes';
-import { readBytes } from './input';
+import { checkedOptions, counted, findingJson, reasonsOf } from './file-findings';
 import type { Given } from './parse';
 import type { TextSink } from './text-sink';
+import type * as AuditCheck from '../deckhouse/audit-check';
 
 // This file loads nothing but the modules of audit policies: no cdk8s, no YAML writer.
 
@@ -14,7 +15,7 @@ import type { TextSink } from './text-sink';
 export function checkPolicy({ words, values }: Given<'audit check'>, out: TextSink, err: TextSink): number {
   const policy = read(words);
   const found = checkedOptions(() => findingsOf(policy, values));
-  if (values.json === true) out.write(`${JSON.stringify(found.map(plain), undefined, 2)}\n`);
+  if (values.json === true) out.write(`${JSON.stringify(found.map(findingJson), undefined, 2)}\n`);
   else report(found, err);
   return (values.level === 'warning' ? found.length > 0 : hasErrors(found)) ? EXIT.failure : EXIT.fine;
 }
@@ -33,30 +34,6 @@ function findingsOf({ file, content }: PolicyFile, values: Given<'audit check'>[
   return checkForDeckhouse(content, { ...options, release: deckhouse, builtInRules, asServer });
 }
 
-function reasonsOf(given: readonly string[]): Readonly<Record<string, string>> {
-  const pairs = given.map((text) => {
-    const [, code = '', reason = ''] = /^([^=]*)=(.*)$/s.exec(text) ?? [];
-    if (reason === '')
-      throw new UsageError(`--acknowledge requires a code and a reason, such as KV4211=REASON: ${text}`);
-    return [code, reason] as const;
-  });
-  return Object.fromEntries(pairs);
-}
-
-/** Faults that are found before the policy is read are those of the options: of a version, or a request. */
-function checkedOptions<T>(check: () => T): T {
-  try {
-    return check();
-  } catch (e) {
-    throw KvorumError.isKvorumError(e) ? new UsageError(e.message) : e;
-  }
-}
-
-function plain({ type, details, position }: AuditFinding): object {
-  const { code, level, fix } = type;
-  return { code, level, ...(fix !== undefined && { fix }), ...details, ...position };
-}
-
 function hasErrors(found: readonly AuditFinding[]): boolean {
   return found.some(({ level }) => level === 'error');
 }
@@ -66,10 +43,6 @@ function report(found: readonly AuditFinding[], err: TextSink): number {
   const errors = found.filter(({ level }) => level === 'error').length;
   if (found.length > 0) err.write(`${counted(errors, 'error')}, ${counted(found.length - errors, 'warning')}\n`);
   return hasErrors(found) ? EXIT.failure : EXIT.fine;
-}
-
-function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }
 
 /** Prints how a request is logged. It fails for a policy that the server refuses. */

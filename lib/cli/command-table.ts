@@ -25,6 +25,10 @@ const kubernetes = {
   value: 'VERSION',
   says: 'the version of the API server (default 1.34, or the version in the Deckhouse release)',
 } as const;
+const versions = {
+  deckhouse: { type: 'string', value: 'RELEASE', says: 'the Deckhouse release (default: inferred from the input)' },
+  kubernetes: { type: 'string', value: 'VERSION', says: 'the Kubernetes version (default: inferred from the input)' },
+} as const;
 const rawErrors = {
   type: 'boolean',
   says: 'print one line per error or warning, without the surrounding lines',
@@ -73,6 +77,67 @@ export const COMMANDS = {
       },
       esm: { type: 'boolean', says: 'use ES modules instead of CommonJS' },
       yes: { type: 'boolean', short: 'y', says: 'ask nothing, and use the defaults' },
+    },
+  },
+  check: {
+    words: '[FILE | DIR | -]...',
+    completes: 'files',
+    summary: 'find the faults in the files of an existing cluster, without a program',
+    details:
+      'It reads manifests, files of dhctl, audit policies, configurations of kubeadm, haproxy and keepalived, Butane and Ignition. ' +
+      'All files together are one cluster. The default is the working folder; - reads standard input.',
+    options: {
+      ...versions,
+      exists: {
+        type: 'string',
+        value: 'KIND/NAME',
+        multiple: true,
+        says: 'an object that is in the cluster, but not in the files',
+      },
+      acknowledge: {
+        type: 'string',
+        value: 'CODE=REASON',
+        multiple: true,
+        says: 'accept a warning, or an error that is only advice',
+      },
+      level: {
+        type: 'string',
+        value: 'LEVEL',
+        choices: ['error', 'warning'],
+        says: 'fail on findings of this level or above (default error)',
+      },
+      json,
+      sarif: { type: 'boolean', says: 'print the result as SARIF 2.1.0, for code scanning' },
+    },
+  },
+  import: {
+    words: '[FILE | DIR | -]...',
+    completes: 'files',
+    summary: 'create a program from the files of a running cluster, or from the cluster',
+    details:
+      'It reads what `kvorum check` reads, synthesizes the program, and prints what is equal, what differs, and why. ' +
+      'Secrets become environment variables. The cluster and the files are not changed.',
+    options: {
+      into: {
+        type: 'string',
+        value: 'DIR',
+        says: 'a new or empty folder, whose name the cluster gets (default cluster)',
+      },
+      context: { type: 'string', value: 'NAME', says: 'also read the cluster of this context, with kubectl get' },
+      master: {
+        type: 'string',
+        value: 'NAME=ADDRESS',
+        multiple: true,
+        says: 'a master (default: from the Nodes, or from haproxy.cfg)',
+      },
+      ...versions,
+      ci: {
+        type: 'string',
+        value: 'NAME',
+        choices: ['github', 'gitlab', 'none'],
+        says: 'which CI system, for a pipeline that shows the plan (default github)',
+      },
+      json,
     },
   },
   explain: {

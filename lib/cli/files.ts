@@ -15,7 +15,7 @@ import {
 import { KvorumError } from '../core/error';
 import { systemFault } from '../machine/butane/local-files';
 import { CommandFault } from './command-faults';
-import { readBytes } from './input';
+import { readBytes } from '../core/read-bytes';
 
 /** A file that cannot be read or written, in the words of programs in Go. */
 export class FileFault extends CommandFault {}

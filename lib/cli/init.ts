@@ -39,29 +39,41 @@ export function init(
   const folder = resolve(given);
   refuseUsed(folder, given);
   const choices = choicesOf(values, nameOf(folder), values.yes === true ? undefined : ask);
+  const files = createProject(folder, (packages) => projectFiles(choices, packages));
+  out.write(nextSteps(given, files, choices));
+  return EXIT.fine;
+}
+
+/** Writes a project that depends on this copy of the library, and returns the paths of its files. */
+export function createProject(
+  folder: string,
+  filesFor: (versions: Versions) => Readonly<Record<string, string>>,
+): readonly string[] {
   const library = origin();
-  const files = projectFiles(choices, versions(library));
+  const files = filesFor(versions(library));
   // It comes first: it may fail.
   const packed = library?.packed === undefined ? [] : [putPackage(library.packed, folder)];
+  writeProject(folder, files);
+  return [...Object.keys(files), ...packed];
+}
+
+/** Writes new files below a folder. */
+export function writeProject(folder: string, files: Readonly<Record<string, string>>): void {
   for (const [path, text] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     // Another process may have made one since the folder was looked at.
     writeFileSync(join(folder, path), text, { flag: 'wx' });
   }
-  out.write(nextSteps(given, [...Object.keys(files), ...packed], choices));
-  return EXIT.fine;
 }
 
-function refuseUsed(folder: string, given: string): void {
+export function refuseUsed(folder: string, given: string, example = 'kvorum init my-cluster'): void {
   const known = statSync(folder, { throwIfNoEntry: false });
   if (known === undefined) return;
   if (!known.isDirectory()) throw new CommandFault(`${given} is a file: choose a new or empty folder`);
   // A repository that has just been made or cloned is empty, too.
   const [other] = readdirSync(folder).filter((name) => name !== '.git');
   if (other !== undefined) {
-    throw new CommandFault(
-      `${given} is not empty (${other}): choose a new or empty folder, for example kvorum init my-cluster`,
-    );
+    throw new CommandFault(`${given} is not empty (${other}): choose a new or empty folder, for example ${example}`);
   }
 }
 
@@ -107,7 +119,7 @@ function checkedRelease(distribution: Choices['distribution'], release: string):
 }
 
 /** A name that npm takes. */
-function nameOf(folder: string): string {
+export function nameOf(folder: string): string {
   const words = basename(folder)
     .toLowerCase()
     .split(/[^a-z0-9]/);

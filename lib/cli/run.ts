@@ -2,6 +2,7 @@ import { KvorumError } from '../core/error';
 import type * as Accept from './accept';
 import type * as Audit from './audit';
 import type * as Butane from './butane';
+import type * as Check from './check';
 import { CommandFault, meant, UsageError } from './command-faults';
 import type { CommandName } from './command-table';
 import { ALL, GLOBAL_OPTIONS } from './command-table';
@@ -12,6 +13,7 @@ import type * as Explain from './explain';
 import type * as Graph from './graph';
 import { helpOf, overview, usage } from './help';
 import type * as Ignition from './ignition';
+import type * as Import from './import';
 import type * as Init from './init';
 import { packageVersion } from './package-manifest';
 import type { Given } from './parse';
@@ -30,6 +32,8 @@ type Handler<N extends CommandName> = (given: Given<N>, out: TextSink, err: Text
 /* eslint-disable @typescript-eslint/no-require-imports */
 const HANDLERS: { readonly [N in Exclude<CommandName, 'butane'>]: () => Handler<N> } = {
   init: () => (require('./init') as typeof Init).init,
+  check: () => (require('./check') as typeof Check).check,
+  import: () => (require('./import') as typeof Import).importCluster,
   explain: () => (require('./explain') as typeof Explain).explain,
   plan: () => (require('./plan') as typeof Plan).plan,
   diff: () => (require('./diff') as typeof Diff).diff,
@@ -67,12 +71,12 @@ export function run(args: readonly string[], out: TextSink, errors: TextSink): C
   if (args[0] === 'butane') return butane()(args.slice(1), out, errors);
   const err = readable(errors);
   const failed = (e: unknown): number => {
-    if (e instanceof UsageError) {
+    if (UsageError.isUsageError(e)) {
       err.write(`kvorum: ${e.message}\n${usageOf(args)}`);
       return EXIT.wrongUsage;
     }
     // Errors of the library and of the file system say what is wrong; others are a bug, and keep their stack.
-    const isExpected = e instanceof CommandFault || KvorumError.isKvorumError(e);
+    const isExpected = CommandFault.isCommandFault(e) || KvorumError.isKvorumError(e);
     if (!isExpected && (e as { syscall?: unknown }).syscall === undefined) throw e;
     err.write(`kvorum: ${(e as Error).message}\n`);
     return EXIT.failure;

@@ -69,6 +69,7 @@ export const CODE_RANGES: readonly CodeRange[] = [
   { room: 'yandex', from: 7000, to: 7499 },
   { room: 'libvirt', from: 7500, to: 7599 },
   { room: 'operations', from: 8000, to: 8999 },
+  { room: 'existing', from: 9000, to: 9199 },
 ];
 
 // Not enumerable: a modified copy of a type does not count as one of the library's.

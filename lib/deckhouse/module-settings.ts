@@ -19,7 +19,7 @@ import type { DeckhouseRelease, TypedModule } from './release';
 import type { ModuleConfigSpec } from './kinds/module-config';
 import { ModuleConfig } from './resources/cluster-objects';
 import { customTaintKeys } from './rules/node-group-tree';
-import { renderedObjectOf } from './rules/rendered-object';
+import { renderedObjectOf } from './rules/object-of-construct';
 import { nodeGroupsOf } from './rules/rendered-tree';
 import type { ControlPlaneManagerSettings } from './settings/control-plane-manager';
 import type { GlobalModuleSettings } from './settings/global';

@@ -3,26 +3,22 @@ import { ApiObject, Chart, JsonPatch } from 'cdk8s';
 import type { Construct, IConstruct } from 'constructs';
 
 import type { ShapeFault } from '../core/check-shape';
-import { checkShape, isPlain } from '../core/check-shape';
 import { CORE } from '../core/codes';
+import { pathOf } from '../core/construct-path';
 import { joinErrors, KvorumError, raise } from '../core/error';
 import type { GuardedField } from '../core/guarded-fields';
 import { guardedFields } from '../core/guarded-fields';
-import { LABEL_KEY_FORM, LABEL_VALUE_FORM } from '../core/labels';
 import { hasMark } from '../core/mark';
+import { givenProps } from '../core/props';
 import { renderedManifest } from '../core/rendered';
 import { replaceSecrets, secretsOf, wrapSecrets } from '../core/secret-fields';
-import type { AnyField } from '../core/shape';
-import { json, list, map, optional, text } from '../core/shape';
-import { typeName } from '../core/format';
 import { DECKHOUSE } from './codes';
 import type { FieldValues, PlatformKind } from './kinds/kind';
 import { apiVersionOf, fieldFaults, identityFaults, secretShape } from './kinds/kind';
-import { givenProps } from '../core/props';
 import { newObjectErrors } from './new-object';
-import { pathOf } from '../core/construct-path';
-import { targetOf } from './release';
+import { metadataFaults } from './object-metadata';
 import type { DeckhouseRelease } from './release';
+import { targetOf } from './release';
 import { watchTree } from './rules/run';
 import type { WrittenDocument } from './written-document';
 import { documentOf } from './written-document';
@@ -40,14 +36,6 @@ export interface PlatformObjectProps {
 }
 
 const PLATFORM_OBJECT = Symbol.for('kvorum/PlatformObject');
-
-// The fields of metadata that belong in a manifest; the API server sets the others.
-const METADATA: Readonly<Record<string, AnyField>> = {
-  labels: optional(map(text(LABEL_VALUE_FORM), LABEL_KEY_FORM)),
-  annotations: optional(map(text(), LABEL_KEY_FORM)),
-  finalizers: optional(list(text({ minLength: 1 }))),
-  ownerReferences: optional(list(json())),
-};
 
 /**
  * A Deckhouse object, one to one: it has the fields of the kind, writes the API version of the target release, and
@@ -175,23 +163,4 @@ function chartOf(scope: IConstruct, path: string): Chart {
       fix: 'create it below a cdk8s.Chart, for example the MultiMasterCluster',
     }),
   );
-}
-
-function metadataFaults(table: PlatformKind, metadata: unknown, target: DeckhouseRelease): readonly ShapeFault[] {
-  if (!isPlain(metadata)) {
-    const details = { message: 'metadata with a name is missing', property: 'metadata', given: typeName(metadata) };
-    return [{ type: CORE.requiredField, details }];
-  }
-  const { namespace, ...rest } = metadata;
-  const fields = { ...METADATA, name: { shape: table.name, required: true } };
-  const faults = [...checkShape({ type: 'object', fields }, rest, 'metadata', target)];
-  if (namespace !== undefined && namespace !== null) {
-    const details = {
-      message: `${table.kind} is cluster-scoped and has no namespace`,
-      property: 'metadata.namespace',
-      fix: 'remove it',
-    };
-    faults.push({ type: CORE.unknownField, details });
-  }
-  return faults;
 }

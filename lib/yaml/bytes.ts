@@ -1,6 +1,7 @@
 import { refuse } from './fault';
 
 const MARK = '\ufeff';
+const UTF_8 = new TextDecoder();
 
 /**
  * The text of a YAML file, without the mark of its byte order: UTF-8, or UTF-16 when the mark says so.
@@ -25,7 +26,8 @@ export function decodeAsItIs(content: string | Uint8Array): string {
 
 /** The text of invalid bytes: they are replaced, so that a place can be shown. */
 export function decodeLoosely(bytes: Uint8Array): string {
-  return new TextDecoder(encodingOf(bytes)).decode(bytes);
+  const encoding = encodingOf(bytes);
+  return (encoding === 'utf-8' ? UTF_8 : new TextDecoder(encoding)).decode(bytes);
 }
 
 function encodingOf(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {

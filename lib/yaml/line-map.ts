@@ -30,6 +30,11 @@ export class LineMap {
     return this.indexOf(offset) + 1;
   }
 
+  /** The offset at which a line begins; the end of the text for a line that it does not have. */
+  public startOf(line: number): number {
+    return this.lineStarts()[line - 1] ?? this.text.length;
+  }
+
   /** The column of an offset. */
   public columnOf(offset: number): number {
     const start = this.lineStarts()[this.indexOf(offset)]!;

@@ -1,7 +1,7 @@
 import { ApiObject, Chart, Yaml } from 'cdk8s';
 
 import { ClusterApp } from '../../lib/app';
-import type { SourceNode } from '../../lib/audit/reader/node';
+import type { SourceNode } from '../../lib/yaml/kubernetes/node';
 import { readSource } from '../../lib/audit/reader/source';
 import { documentText, toYaml } from '../../lib/core/yaml';
 

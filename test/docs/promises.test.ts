@@ -45,7 +45,7 @@ it('the library loads no module that opens connections or starts processes', () 
   expect([...new Set(loaded)].sort()).toEqual(
     [
       ...['constructs', 'ignore', 'node:buffer', 'node:crypto', 'node:fs', 'node:module', 'node:os', 'node:path'],
-      ...['node:path/posix', 'node:util', 'node:worker_threads', 'node:zlib'],
+      ...['node:path/posix', 'node:url', 'node:util', 'node:worker_threads', 'node:zlib'],
     ].sort(),
   );
 });

@@ -66,6 +66,7 @@ describe('the packed package', () => {
       'commands.md',
       'constructs',
       'errors.md',
+      'existing-clusters.md',
       'fields',
       'files.md',
       'rules.md',

@@ -1,10 +1,10 @@
 import { decodeLoosely, decodeText } from '../../yaml/bytes';
 import { YamlFault } from '../../yaml/fault';
+import { compose } from '../../yaml/kubernetes/compose';
+import { parseJson } from '../../yaml/kubernetes/json';
+import type { SourceNode } from '../../yaml/kubernetes/node';
 import type { Span } from '../../yaml/node';
 import { parseYaml } from '../../yaml/parser';
-import { compose } from './compose';
-import { parseJson } from './json';
-import type { SourceNode } from './node';
 
 /** A file that was read, or why it cannot be. */
 export interface Source {

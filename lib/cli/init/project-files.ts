@@ -48,8 +48,9 @@ const { enableCompileCache } = nodeModule as { enableCompileCache?: (folder: str
 enableCompileCache?.('node_modules/.cache/compiled');
 `;
 
-const TEST = `${importLine(['ClusterApp'], 'kvorum')}
-import { audit, cluster } from './cluster.js';
+/** The test of every program. `names` are those that it imports from cluster.ts. */
+export const synthTest = (names: readonly string[]): string => `${importLine(['ClusterApp'], 'kvorum')}
+import { ${names.join(', ')} } from './cluster.js';
 
 test('the cluster has no errors, and secrets are only in secret files', () => {
   const app = ClusterApp.forTesting();
@@ -58,7 +59,9 @@ test('the cluster has no errors, and secrets are only in secret files', () => {
   expect(files.map(({ path }) => path)).toContain('report.json');
   expect(files.filter(({ secret, text }) => !secret && text.includes('<secret:'))).toEqual([]);
 });
+`;
 
+const TEST = `${synthTest(['audit', 'cluster'])}
 // evaluate() decides as the API server does.
 test.each(['create', 'update', 'delete'])('requests to %s a Secret are logged without its content', (verb) => {
   expect(audit.evaluate({ verb, resource: 'secrets', namespace: 'shop' }).level).toBe('Metadata');

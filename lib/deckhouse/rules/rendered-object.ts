@@ -1,14 +1,7 @@
-import { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 
-import { renderedManifest } from '../../core/rendered';
-import { snapshot } from '../../core/snapshot';
-import { isPlain } from '../../core/type-guards';
 import { isDeckhouseKind } from '../kinds';
-import type { FieldValues } from '../kinds/kind';
-import { DeckhouseRelease } from '../release';
 import type { ObjectView } from './object-view';
-import { objectView } from './object-view';
 
 /** An object of a tree with the construct that it comes from. */
 export interface RenderedObject<T> extends ObjectView<T> {
@@ -23,30 +16,6 @@ export interface RenderedObject<T> extends ObjectView<T> {
    * @default - the property itself
    */
   readonly at?: (property: string) => string;
-}
-
-/** A construct that creates an object or a document of Deckhouse. */
-export interface Rendering {
-  /** @internal */
-  readonly _document: () => Readonly<Record<string, unknown>>;
-}
-
-/** A construct's object as a rule sees it, or undefined when it does not create one. */
-export function renderedObjectOf(scope: IConstruct): RenderedObject<FieldValues> | undefined {
-  const document = (scope as Partial<Rendering>)._document;
-  const manifest: unknown =
-    typeof document === 'function'
-      ? document.call(scope)
-      : ApiObject.isApiObject(scope)
-        ? renderedManifest(scope)
-        : undefined;
-  if (!isPlain(manifest)) return undefined;
-  const own = isOwn(scope);
-  // Patches can put null where rendering left it out; it counts as absent.
-  const present =
-    own || isOfDeckhouse({ own, manifest }) ? (snapshot(manifest, scope.node.path) as typeof manifest) : manifest;
-  const release = own ? scope.release : (DeckhouseRelease.find(scope) ?? DeckhouseRelease.DEFAULT);
-  return { ...objectView(present, release), scope, own, manifest: present };
 }
 
 /**
@@ -72,11 +41,7 @@ export function propertyAt({ at }: RenderedObject<unknown>, property: string): s
   return at === undefined ? property : at(property);
 }
 
-function isOwn(scope: IConstruct): scope is IConstruct & { readonly release: DeckhouseRelease } {
-  const { _check, release } = scope as { readonly _check?: unknown; readonly release?: unknown };
-  return typeof _check === 'function' && DeckhouseRelease.isDeckhouseRelease(release);
-}
-
-function isOfDeckhouse({ own, manifest }: Pick<RenderedObject<unknown>, 'own' | 'manifest'>): boolean {
+/** Whether an object is in the API group of Deckhouse. */
+export function isOfDeckhouse({ own, manifest }: Pick<RenderedObject<unknown>, 'own' | 'manifest'>): boolean {
   return own || groupOf(manifest) === 'deckhouse.io';
 }

@@ -2,27 +2,21 @@ import type { IConstruct } from 'constructs';
 
 import type { ShapeFault } from '../../core/check-shape';
 import { isUnresolved } from '../../core/check-shape';
-import { CORE } from '../../core/codes';
-import type { FindingDetails } from '../../core/error';
-import { KvorumError, raise } from '../../core/error';
-import type { FindingType } from '../../core/finding-type';
+import { KvorumError } from '../../core/error';
 import type { Finding } from '../../core/finding';
 import { Findings } from '../../core/findings';
+import { onceFor } from '../../core/once-for';
 import { SecretValue } from '../../core/secret-value';
 import { isMarked } from '../../topology/cluster-mark';
 import { clustersOf } from '../cluster-scope';
 import { existingFacts } from '../existing-objects';
 import type { FieldValues } from '../kinds/kind';
 import type { DeckhouseRelease } from '../release';
-import { OBJECT_RULES, TREE_RULES } from './index';
-import type { ObjectView } from './object-view';
+import { judge, judgeCluster } from './judge';
+import { renderedObjectOf } from './object-of-construct';
 import { objectView } from './object-view';
 import type { RenderedObject } from './rendered-object';
-import { isReadOnly, renderedObjectOf } from './rendered-object';
 import { RenderedTree } from './rendered-tree';
-import type { Report, ReportAt } from './rule';
-import { findingFor } from './rule';
-import { onceFor } from '../../core/once-for';
 
 /** An object whose fields have a table of their own. */
 interface Checked {
@@ -100,36 +94,6 @@ function namesOf(objects: readonly AnyObject[]): ReadonlySet<string> {
   return new Set(objects.map(({ kind, name }) => `${kind}/${name}`));
 }
 
-function judgeCluster(tree: RenderedTree): readonly Finding[] {
-  const findings: Finding[] = [];
-  const byScope = new Map(tree.all.map((o) => [o.scope, o]));
-  for (const rule of TREE_RULES) {
-    const report: ReportAt = (scope, property, details, instead) => {
-      const object = byScope.get(scope);
-      if (object !== undefined && isReadOnly(object)) {
-        if (instead !== undefined) report(instead.scope, instead.property, details);
-        return;
-      }
-      const type = object === undefined ? rule.finding : findingFor(rule, tree.releaseOf(object));
-      findings.push({ type, scope, details: withProperty(property, details) });
-    };
-    const crash = crashOf(() => rule.check(tree, report), rule.finding);
-    if (crash !== undefined) findings.push({ type: CORE.checkFailed, scope: tree.root, details: crash });
-  }
-  return findings;
-}
-
-// A failing rule must not hide the findings of the others.
-function crashOf(action: () => void, { code }: FindingType): FindingDetails | undefined {
-  try {
-    action();
-    return undefined;
-  } catch (e) {
-    if (KvorumError.isKvorumError(e)) raise(e);
-    return { message: `the rule ${code} could not be checked: ${e instanceof Error ? e.message : String(e)}` };
-  }
-}
-
 // An object that cannot be rendered is an error of its own, raised by the renderer.
 function renderedOrUndefined(scope: IConstruct): AnyObject | undefined {
   try {
@@ -137,22 +101,6 @@ function renderedOrUndefined(scope: IConstruct): AnyObject | undefined {
   } catch {
     return undefined;
   }
-}
-
-function judge(view: ObjectView<unknown>): readonly [FindingType, FindingDetails][] {
-  const found: [FindingType, FindingDetails][] = [];
-  for (const rule of OBJECT_RULES) {
-    if (!rule.kinds.includes(view.kind)) continue;
-    const type = findingFor(rule, view.release);
-    const report: Report = (property, details) => found.push([type, withProperty(property, details)]);
-    const crash = crashOf(() => rule.check(view, report), type);
-    if (crash !== undefined) found.push([CORE.checkFailed, crash]);
-  }
-  return found;
-}
-
-function withProperty(property: string, details: Omit<FindingDetails, 'property'>): FindingDetails {
-  return property === '' ? details : { ...details, property };
 }
 
 function hasUnresolved(value: unknown): boolean {

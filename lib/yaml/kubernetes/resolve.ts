@@ -1,5 +1,5 @@
-import { refuse } from '../../yaml/fault';
-import type { RawScalar } from '../../yaml/node';
+import { refuse } from '../fault';
+import type { RawScalar } from '../node';
 
 /** The value of the text of a scalar. */
 export interface Resolved {

@@ -1,11 +1,13 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 
-import { CORE } from '../core/codes';
-import { KvorumError, raise } from '../core/error';
+import { CORE } from './codes';
+import { KvorumError, raise } from './error';
 
 const MIB = 1024 * 1024;
 /** The longest input of the commands. Reading takes up to ten times its memory. */
 const LONGEST_MIB = 32;
+// Most files are small, and buffers below 4 KiB come from a pool.
+const FIRST_PIECE = 2048;
 
 /**
  * The bytes of a file, or of the standard input.
@@ -19,7 +21,7 @@ export function readBytes(file: string | 0, name: string): Buffer {
   try {
     const parts: Buffer[] = [];
     for (let length = 0; length <= LONGEST_MIB * MIB;) {
-      const part = Buffer.allocUnsafe(MIB);
+      const part = Buffer.allocUnsafe(length < FIRST_PIECE ? FIRST_PIECE : MIB);
       const count = readSync(descriptor, part);
       if (count === 0) return Buffer.concat(parts, length);
       parts.push(part.subarray(0, count));

@@ -1,4 +1,4 @@
-import type { Span } from '../../yaml/node';
+import type { Span } from '../node';
 
 /** Text, a number, true or false, or nothing. */
 export interface ScalarNode extends Span {
@@ -28,6 +28,8 @@ export interface MapNode extends Span {
   readonly entries: readonly Entry[];
   /** Duplicate keys, and keys that a merged map replaces. */
   readonly repeated: readonly Entry[];
+  /** Whether it has a merge key, `<<`. */
+  readonly isMerged?: boolean;
 }
 
 /** The content of a file as the API server's reader understands it. */

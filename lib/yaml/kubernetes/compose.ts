@@ -1,6 +1,6 @@
-import { isMergeKey, isTooMuchFromAliases } from '../../yaml/aliases';
-import { refuse } from '../../yaml/fault';
-import type { RawCollection, RawNode, RawScalar } from '../../yaml/node';
+import { isMergeKey, isTooMuchFromAliases } from '../aliases';
+import { refuse } from '../fault';
+import type { RawCollection, RawNode, RawScalar } from '../node';
 import type { Entry, ListNode, MapNode, ScalarNode, SourceNode } from './node';
 import { resolveScalar } from './resolve';
 
@@ -78,6 +78,7 @@ class Composer {
   private map({ children, start, end }: RawCollection): MapNode {
     const entries = new Map<string, Entry>();
     const repeated: Entry[] = [];
+    let isMerged = false;
     const set = (entry: Entry): void => {
       if (entries.has(entry.key)) repeated.push(entry);
       entries.set(entry.key, entry);
@@ -85,10 +86,12 @@ class Composer {
     for (let i = 0; i < children.length; i += 2) {
       const key = children[i]!;
       const value = children[i + 1]!;
-      if (isMergeKey(key)) this.merged(value).forEach(set);
-      else set({ key: this.keyOf(key), keySpan: key, value: this.node(value) });
+      if (isMergeKey(key)) {
+        isMerged = true;
+        this.merged(value).forEach(set);
+      } else set({ key: this.keyOf(key), keySpan: key, value: this.node(value) });
     }
-    return { type: 'map', entries: [...entries.values()], repeated, start, end };
+    return { type: 'map', entries: [...entries.values()], repeated, isMerged, start, end };
   }
 
   private merged(value: RawNode): readonly Entry[] {

@@ -1,6 +1,6 @@
-import { refuse } from '../../yaml/fault';
-import type { JsonFault, JsonToken } from '../../yaml/json-tokens';
-import { JsonTokens, NotJson } from '../../yaml/json-tokens';
+import { refuse } from '../fault';
+import type { JsonFault, JsonToken } from '../json-tokens';
+import { JsonTokens, NotJson } from '../json-tokens';
 import type { Entry, ListNode, MapNode, ScalarNode, SourceNode } from './node';
 
 const WHOLE = /^-?\d+$/;
@@ -70,4 +70,15 @@ function refuseJson({ problem, expected, start, at }: JsonFault, text: string): 
   }
   const what = expected.startsWith('key') ? 'a key in double quotes' : 'a value';
   return refuse(`this is not JSON: ${what} is expected here`, start);
+}
+
+/** The JSON value with which a text begins; undefined when it begins with something else. */
+export function leadingJson(text: string): SourceNode | undefined {
+  const tokens = new JsonTokens(text);
+  try {
+    return nodeOf(tokens, tokens.next());
+  } catch (e) {
+    if (!(e instanceof NotJson)) throw e;
+    return undefined;
+  }
 }

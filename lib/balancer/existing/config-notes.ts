@@ -1,0 +1,62 @@
+import type { ShapeFault } from '../../core/check-shape';
+import { closest, show } from '../../core/format';
+import { BALANCER_FILE } from './codes';
+
+/** A line of a configuration without its comment. `start` and `end` are offsets in the file. */
+export interface ConfigLine {
+  /** Its words as they are written, with their quotes. */
+  readonly words: readonly string[];
+  readonly start: number;
+  readonly end: number;
+}
+
+/** A fault at a line. */
+export interface LineFault extends ShapeFault {
+  readonly span: ConfigLine;
+}
+
+/** The lines of a text that have words. A word that begins with one of `comments` ends its line. */
+export function configLines(text: string, word: RegExp, comments: string): readonly ConfigLine[] {
+  return [...text.matchAll(/[^\r\n]+/g)].flatMap(({ 0: line, index }) => {
+    const all = [...line.matchAll(word)];
+    const comment = all.findIndex(([one]) => comments.includes(one.charAt(0)));
+    const found = comment < 0 ? all : all.slice(0, comment);
+    const last = found.at(-1);
+    return last === undefined
+      ? []
+      : [
+          {
+            words: found.map(([one]) => one),
+            start: index + found[0]!.index,
+            end: index + last.index + last[0].length,
+          },
+        ];
+  });
+}
+
+/** What a reader notes beside the model that it builds. */
+export class ConfigNotes {
+  public readonly faults: LineFault[] = [];
+  /** Lines that the model passes on without knowing them. */
+  public readonly unknown: ConfigLine[] = [];
+  /** Lines that the model cannot express: with any of them, it must not replace the file. */
+  public readonly unfit: ConfigLine[] = [];
+  /** The line of each property of the model. */
+  public readonly places = new Map<string, ConfigLine>();
+
+  /** A fault of the model at the line of its property, or of the nearest one around it. */
+  public placed({ type, details: { property = '', ...details } }: ShapeFault): LineFault {
+    let at = property;
+    while (at !== '' && !this.places.has(at)) at = at.slice(0, Math.max(0, at.lastIndexOf('.'), at.lastIndexOf('[')));
+    return { type, details, span: this.places.get(at) ?? { words: [], start: 0, end: 1 } };
+  }
+
+  /** Notes a line whose keyword is none of `known`. */
+  public addUnknown(line: ConfigLine, keyword: string, known: readonly string[]): void {
+    this.unknown.push(line);
+    const guess = closest(keyword, known);
+    if (guess === undefined || guess === keyword) return;
+    const details = { message: `the keyword ${show(keyword)} is unknown`, fix: `did you mean ${guess}?` };
+    this.faults.push({ type: BALANCER_FILE.misspelled, details, span: line });
+  }
+}

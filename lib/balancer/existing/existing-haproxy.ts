@@ -1,0 +1,37 @@
+import type { Construct } from 'constructs';
+
+import { OutputFile } from '../../core/output-file';
+import { checkedProps } from '../../core/props';
+import { configurationAdvice } from '../haproxy/advice';
+import { configurationFaults } from '../haproxy/faults';
+import { configurationText } from '../haproxy/lines';
+import type { HaproxyProps } from '../haproxy/sections';
+import { PROPS } from '../haproxy/tables';
+import { fatalFaults, reportTolerated } from './tolerated';
+
+/**
+ * A configuration of haproxy that is in use. It takes the props of `Haproxy`, but faults that haproxy runs with, such as
+ * short timeouts, are warnings (KV6052). Once they are corrected, use `Haproxy`.
+ */
+export class ExistingHaproxy {
+  private readonly props: HaproxyProps;
+
+  /** @throws KV12xx for invalid props, KV60xx for what haproxy refuses. */
+  public constructor(props: HaproxyProps) {
+    this.props = checkedProps('', PROPS, props, (given) => fatalFaults(configurationFaults(given)));
+  }
+
+  /**
+   * Writes the configuration to a file in the output folder.
+   *
+   * @param scope The parent construct.
+   * @param id Its id.
+   * @param path The path below the output folder, for example `prod/haproxy.cfg`.
+   * @returns The file.
+   */
+  public writeTo(scope: Construct, id: string, path: string): OutputFile {
+    const file = new OutputFile(scope, id, { path, content: configurationText(this.props) });
+    reportTolerated(file, [...configurationFaults(this.props), ...configurationAdvice(this.props)]);
+    return file;
+  }
+}

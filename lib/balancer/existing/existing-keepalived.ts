@@ -1,0 +1,74 @@
+import type { Construct } from 'constructs';
+
+import type { Fields } from '../../core/fields-at';
+import { OutputFile } from '../../core/output-file';
+import { checkedProps } from '../../core/props';
+import { SecretValue } from '../../core/secret-value';
+import type { ObjectShape } from '../../core/shape';
+import { object } from '../../core/shape';
+import { block } from '../keepalived/vrrp-instance';
+import { hostFaults } from './keepalived-faults';
+import type { ExistingKeepalivedProps } from './keepalived-props';
+import { KEEPALIVED_FILE } from './keepalived-props';
+import { fatalFaults, reportTolerated } from './tolerated';
+
+/**
+ * A configuration of keepalived that is in use on one host, under keepalived's own keywords. Unlike `Keepalived`, it adds
+ * nothing, and allows multicast, a password and the id 51: so a host with the new file still hears those with the old one.
+ */
+export class ExistingKeepalived {
+  // It may hold a password in plain text.
+  readonly #props: ExistingKeepalivedProps;
+
+  /** @throws KV12xx for invalid props, KV61xx for a configuration that cannot work. */
+  public constructor(props: ExistingKeepalivedProps) {
+    this.#props = checkedProps('', object<ExistingKeepalivedProps>(KEEPALIVED_FILE), props, (given) =>
+      fatalFaults(hostFaults(given)),
+    );
+  }
+
+  /**
+   * Writes the configuration to a file in the output folder. With a password, the file is a secret.
+   *
+   * @param scope The parent construct.
+   * @param id Its id.
+   * @param path The path below the output folder, for example `prod/lb-1/keepalived.conf`.
+   * @returns The file.
+   */
+  public writeTo(scope: Construct, id: string, path: string): OutputFile {
+    const props = this.#props;
+    const given = props.vrrp_instance.flatMap(({ authentication }) => authentication?.auth_pass ?? []);
+    const passwords = given.map((one) =>
+      (typeof one === 'string' ? SecretValue.unsafePlainText(one) : one).checked(passwordFault),
+    );
+    const render = (values: readonly string[]): string =>
+      `${linesOf(KEEPALIVED_FILE, { ...props }, [...values]).join('\n')}\n`;
+    const file = new OutputFile(scope, id, {
+      path,
+      content: passwords.length === 0 ? render([]) : SecretValue.combine(passwords, render),
+    });
+    reportTolerated(file, hostFaults(props));
+    return file;
+  }
+}
+
+function passwordFault(value: string): string | undefined {
+  return /^(?:\S+|"[^"\r\n]+")$/.test(value) ? undefined : 'one word, as it stands after auth_pass';
+}
+
+/** @param passwords Those that are not written yet, in order. */
+function linesOf(table: ObjectShape['fields'], fields: Fields, passwords: string[]): readonly string[] {
+  return Object.entries(table).flatMap(([keyword, { shape }]): readonly string[] => {
+    const value = fields[keyword];
+    if (value === undefined || value === false || keyword === 'name') return [];
+    if (keyword === 'extra') return value as readonly string[];
+    if (shape.type === 'secret') return [`${keyword} ${passwords.shift()}`];
+    if (shape.type === 'object') return block(keyword, linesOf(shape.fields, value as Fields, passwords));
+    if (shape.type !== 'list') return [value === true ? keyword : `${keyword} ${value as string}`];
+    const { item } = shape;
+    if (item.type !== 'object') return block(keyword, value as readonly string[]);
+    return (value as readonly Fields[]).flatMap((one) =>
+      block(`${keyword} ${String(one.name)}`, linesOf(item.fields, one, passwords)),
+    );
+  });
+}

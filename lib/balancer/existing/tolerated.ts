@@ -1,0 +1,39 @@
+import type { IConstruct } from 'constructs';
+
+import type { ShapeFault } from '../../core/check-shape';
+import type { FindingType } from '../../core/finding-type';
+import { Findings } from '../../core/findings';
+import { BALANCER, HAPROXY, KEEPALIVED } from '../codes';
+import { BALANCER_FILE } from './codes';
+
+// The models refuse these, but haproxy and keepalived run with them.
+const TOLERATED: readonly FindingType[] = [
+  ...[HAPROXY.httpOptionInTcp, HAPROXY.replacedCheck, HAPROXY.shortTunnel, HAPROXY.noTimeout, HAPROXY.noLog],
+  ...[HAPROXY.fewConnections, HAPROXY.sharedBind, BALANCER.noServers],
+  ...[
+    KEEPALIVED.everybodysId,
+    KEEPALIVED.noTrack,
+    KEEPALIVED.slowScript,
+    KEEPALIVED.equalPriorities,
+    KEEPALIVED.badPeers,
+  ],
+];
+
+/** A fault as it counts in a configuration that is in use: a warning, if the program runs with it. */
+export function asInUse(found: ShapeFault): ShapeFault {
+  return TOLERATED.includes(found.type) ? { ...found, type: { ...found.type, level: 'warning' } } : found;
+}
+
+/** The faults with which a configuration does not work. */
+export function fatalFaults(faults: readonly ShapeFault[]): readonly ShapeFault[] {
+  return faults.filter((one) => asInUse(one).type.level === 'error');
+}
+
+/** Reports the other faults as warnings of the synth. */
+export function reportTolerated(scope: IConstruct, faults: readonly ShapeFault[]): void {
+  for (const { type, details } of faults) {
+    if (type.level === 'warning') Findings.of(scope).report(type, details);
+    else
+      Findings.of(scope).report(BALANCER_FILE.tolerated, { ...details, message: `${details.message} (${type.code})` });
+  }
+}

@@ -1,0 +1,92 @@
+import { join, resolve } from 'node:path';
+
+import { bashWord } from '../core/bash-word';
+import { DnsName } from '../core/dns-name';
+import { Ipv4 } from '../core/ip';
+import { checkFiles } from '../existing/check/check-files';
+import { missingObjects } from '../existing/deckhouse-object';
+import { Inventory } from '../existing/inventory';
+import { withoutRepeats } from '../existing/repeated-objects';
+import type { ExistingHost } from '../roles/existing-hosts-props';
+import { CommandFault, UsageError } from './command-faults';
+import { checkVersions, findingsInOrder, inputFiles } from './existing-input';
+import { EXIT } from './exit-codes';
+import { importedProgram } from './import/imported-program';
+import { importedFiles } from './import/project';
+import { outcomesOf, reportText } from './import/report';
+import { readCluster } from './import/running-cluster';
+import { createProject, nameOf, refuseUsed } from './init';
+import type { Choices } from './init/choices';
+import type { Given } from './parse';
+import type { TextSink } from './text-sink';
+import { readable } from './text-sink';
+
+/** Writes a project whose program gives back what files or a cluster have, and prints how the two compare. */
+export function importCluster({ words, values }: Given<'import'>, out: TextSink, err: TextSink): number {
+  const { context, into = 'cluster' } = values;
+  if (words.length === 0 && context === undefined)
+    throw new UsageError('name files or folders, or a cluster with --context');
+  if (context === '') throw new UsageError('--context requires the name of a context');
+  checkVersions(values);
+  const masters = (values.master ?? []).map(masterOf);
+  const folder = resolve(into);
+  refuseUsed(folder, into, 'kvorum import --into my-cluster');
+
+  const files = inputFiles(words);
+  const cluster = context === undefined ? undefined : readCluster(context);
+  const inventory = new Inventory([...(cluster === undefined ? [] : [cluster.file]), ...files]);
+  const { unique: objects, faults: repeated } = withoutRepeats(inventory.objects);
+  const running = new Set(
+    objects.filter(({ file }) => (file.outer?.file ?? file).input === cluster?.file).map(({ identity }) => identity),
+  );
+  const unreadable = [
+    ...inventory.faults.filter(({ type }) => type.level === 'error'),
+    ...repeated.filter(({ object }) => !running.has(object!.identity)),
+  ];
+  for (const finding of findingsInOrder(unreadable)) err.write(`${finding.toString()}\n\n`);
+  if (unreadable.length > 0) throw new CommandFault('nothing was written: a program would lack these objects');
+  const verdict = checkFiles(inventory, { ...values, exists: missingObjects(objects) });
+  const program = importedProgram({ name: nameOf(folder), inventory, objects, verdict, masters });
+  const { draft } = program;
+  if (draft.taken.size + draft.expectedFiles.size === 0)
+    throw new CommandFault(
+      ['the input holds nothing to import', ...(cluster?.notes ?? []), ...verdict.leftAlone].join('\n  '),
+    );
+  draft.notes.push(
+    ...(cluster?.notes ?? []),
+    ...repeated.map(({ object }) => `${object!.identity} is taken from the cluster; ${object!.place} differs from it.`),
+    ...inventory.faults.map(
+      ({ file, span, details }) => `${file.name}:${file.lineOf(span.start)}: ${details.message}.`,
+    ),
+  );
+
+  createProject(folder, (versions) => importedFiles(program, (values.ci ?? 'github') as Choices['ci'], versions));
+  if (values.json === true) {
+    const result = {
+      outcomes: outcomesOf(program),
+      obstacle: program.obstacle,
+      notes: draft.notes,
+      variables: Object.fromEntries(draft.variables),
+    };
+    out.write(`${JSON.stringify(result, undefined, 2)}\n`);
+    return EXIT.fine;
+  }
+  const steps = [
+    `cd ${bashWord(into)}`,
+    'npm install',
+    'npm run preview',
+    ...(program.obstacle === undefined ? ['npx kvorum plan'] : []),
+  ];
+  readable(out).write(
+    `${reportText(program)}\nThe program is ${join(into, 'cluster.ts')}. Next:\n${steps.map((step) => `  ${step}\n`).join('')}`,
+  );
+  return EXIT.fine;
+}
+
+function masterOf(given: string): ExistingHost {
+  const [name, address, more] = given.split('=');
+  if (DnsName.isSubdomain(name) && Ipv4.isValid(address) && more === undefined) return { name, address };
+  throw new UsageError(
+    `--master requires the name of a Node and its IPv4 address, such as master-0=10.0.0.10: ${given}`,
+  );
+}

@@ -1,0 +1,113 @@
+import { checkShape } from '../../core/check-shape';
+import type { Fields } from '../../core/fields-at';
+import { fieldAt, fieldsAt, itemsAt } from '../../core/fields-at';
+import type { DeckhouseRelease, TypedModule } from '../../deckhouse/release';
+import { MODULES } from '../../deckhouse/settings/modules';
+import type { SourceObject } from '../../existing/source-object';
+import { takePolicy } from './audit-policy';
+import { beyond, staticMachines, traitsOf, yandexMachines } from './deckhouse-hosts';
+import type { Draft } from './draft';
+import { NoWholeCluster, unlessEmpty } from './draft';
+import { newOf, staticCall } from './expression';
+import { MASTER_LABELS } from './hosts';
+
+// The cluster writes them in any case, so layer 1 cannot.
+const OF_EVERY_CLUSTER = ['ModuleConfig/global', 'ModuleConfig/control-plane-manager', 'NodeGroup/master'];
+const OF_DHCTL = [
+  'ClusterConfiguration',
+  'InitConfiguration',
+  'StaticClusterConfiguration',
+  'YandexClusterConfiguration',
+];
+
+const PROP_OF_MODULE = {
+  deckhouse: 'deckhouse',
+  'node-manager': 'nodeManager',
+  'user-authn': 'userAuthn',
+  'cert-manager': 'certManager',
+} as const;
+const CNI_OF_MODULE = {
+  'cni-cilium': 'cilium',
+  'cni-flannel': 'flannel',
+  'cni-simple-bridge': 'simpleBridge',
+} as const;
+
+/**
+ * The props of a `MultiMasterCluster` with Deckhouse.
+ *
+ * @throws NoWholeCluster
+ */
+export function deckhouseCluster(draft: Draft, release: DeckhouseRelease): Fields {
+  const find = (identity: string): SourceObject | undefined => draft.input.inventory.find('deckhouse.io', identity);
+  const take = (identity: string): Fields | undefined => {
+    const object = find(identity);
+    return object && draft.take(object);
+  };
+  const unfit = [...OF_EVERY_CLUSTER, ...OF_DHCTL]
+    .flatMap((identity) => find(identity) ?? [])
+    .find((object) => !draft.fitsClass(object));
+  if (unfit !== undefined)
+    throw new NoWholeCluster(`${unfit.identity} does not fit ${release.name}: see \`kvorum check\``);
+
+  const { clusterType, cloud, ...install } = take('ClusterConfiguration') ?? {};
+  const yandex = find('YandexClusterConfiguration');
+  const masterType = fieldAt(find('NodeGroup/master')?.value, 'spec', 'nodeType') ?? 'Static';
+  if (yandex === undefined && (clusterType === 'Cloud' || masterType !== 'Static'))
+    throw new NoWholeCluster('the masters are in a cloud, and there is no YandexClusterConfiguration');
+  const { replicas, infrastructure, existingCredentials } =
+    yandex === undefined ? staticMachines(draft) : yandexMachines(draft, yandex, fieldAt(cloud, 'prefix'));
+  if (draft.input.verdict.deckhouse?.isGuess === true)
+    draft.notes.push(
+      `The release ${release.version} is assumed. Correct it in the program, or import again with --deckhouse.`,
+    );
+  if (clusterType === undefined) {
+    draft.notes.push(
+      'The networks and the Kubernetes version are unknown: dhctl/config.yml has defaults, and the lock leaves them out. Set `install` of Deckhouse, or import again with --context.',
+    );
+  }
+
+  // Settings of an older version that do not fit are left to patches.
+  const settingsOf = (module: TypedModule): Fields => {
+    const settings = Object.entries(fieldsAt(take(`ModuleConfig/${module}`), 'spec', 'settings'));
+    return Object.fromEntries(
+      settings.filter(([key, value]) => checkShape(MODULES[module], { [key]: value }, '', release).length === 0),
+    );
+  };
+  const isTyped = (module: TypedModule): boolean => {
+    const object = find(`ModuleConfig/${module}`);
+    const { enabled, version = release.settingsVersion(module) } = fieldsAt(object?.value, 'spec');
+    return (
+      object !== undefined && draft.fitsClass(object) && enabled === true && version === release.settingsVersion(module)
+    );
+  };
+  const cni = (Object.keys(CNI_OF_MODULE) as (keyof typeof CNI_OF_MODULE)[]).find(isTyped);
+  const modules = (Object.keys(PROP_OF_MODULE) as (keyof typeof PROP_OF_MODULE)[]).filter(isTyped);
+  const manager = settingsOf('control-plane-manager');
+  const { auditPolicyEnabled } = fieldsAt(manager, 'apiserver');
+  const distribution = newOf('Deckhouse', {
+    release: staticCall('DeckhouseRelease', 'of', release.version),
+    existingCredentials,
+    install: unlessEmpty(install),
+    init: take('InitConfiguration'),
+    internalNetworkCIDRs:
+      find('StaticClusterConfiguration')?.value.internalNetworkCIDRs &&
+      take('StaticClusterConfiguration')?.internalNetworkCIDRs,
+    cni: cni && staticCall('Cni', CNI_OF_MODULE[cni], ...[unlessEmpty(settingsOf(cni)) ?? []].flat()),
+    global: unlessEmpty(settingsOf('global')),
+    controlPlaneManager: unlessEmpty(manager),
+    // Otherwise the cluster would get the recommended policy.
+    audit: auditPolicyEnabled === undefined ? {} : undefined,
+    ...Object.fromEntries(modules.map((module) => [PROP_OF_MODULE[module], settingsOf(module)])),
+    masters: masterOptions(take('NodeGroup/master')?.spec),
+  });
+  return { replicas, audit: auditPolicyEnabled === true ? takePolicy(draft) : undefined, distribution, infrastructure };
+}
+
+function masterOptions(spec: unknown): Fields | undefined {
+  if (spec === undefined) return undefined;
+  const traits = traitsOf(spec);
+  const labels = Object.fromEntries(MASTER_LABELS.map((label) => [label, '']));
+  const options = beyond({ labels, taints: [{ key: MASTER_LABELS[0]!, effect: 'NoSchedule' }] }, traits);
+  const isTainted = itemsAt(options, 'taints').length < itemsAt(traits, 'taints').length;
+  return unlessEmpty({ ...options, schedulable: isTainted ? undefined : true });
+}

@@ -1,0 +1,119 @@
+import type { Fields } from '../../core/fields-at';
+import { fieldAt, fieldsAt, itemsAt, omitting, stringAt } from '../../core/fields-at';
+import { ARBITER, ARBITER_TRAITS } from '../../deckhouse/arbiter';
+import type { NodeTemplate } from '../../deckhouse/kinds/node-group-instances';
+import { TRAITS } from '../../deckhouse/node-group-options';
+import type { SourceObject } from '../../existing/source-object';
+import type { ExistingHost, ExistingWorker } from '../../roles/existing-hosts-props';
+import type { Draft } from './draft';
+import { NoWholeCluster, unlessEmpty } from './draft';
+import type { Expression } from './expression';
+import { newOf } from './expression';
+import { mastersOf, nodesOf } from './hosts';
+
+/** The machines of a cluster, as props. */
+export interface Machines {
+  readonly replicas: unknown;
+  readonly infrastructure: Expression;
+  readonly existingCredentials?: string | undefined;
+}
+
+/** The options of layer 2 that say what the spec of a NodeGroup does. */
+export function traitsOf(spec: unknown): Fields {
+  const all = { ...fieldsAt(spec, 'nodeTemplate'), ...fieldsAt(spec) };
+  const labelSelector = fieldAt(spec, 'staticInstances', 'labelSelector');
+  return { ...Object.fromEntries(Object.entries(all).filter(([key]) => key in TRAITS)), labelSelector };
+}
+
+/** Static node groups and their StaticInstances as hosts. Groups that a list of hosts cannot express stay open. */
+export function staticMachines(draft: Draft): Machines {
+  const fitting = draft.open.filter((object) => draft.fitsClass(object));
+  const instances = fitting.filter(({ kind }) => kind === 'StaticInstance');
+  const existingCredentials = instances.map(credentialsOf)[0];
+  const nodes = nodesOf(draft);
+  const withInstance = new Set(draft.open.filter(({ kind }) => kind === 'StaticInstance').map(addressOf));
+
+  /** Undefined unless the group uses exactly the instances that it selects. */
+  const membersOf = (group: SourceObject | undefined): readonly SourceObject[] | undefined => {
+    const wanted = fieldAt(group?.value, 'spec', 'staticInstances');
+    if (wanted === undefined) return [];
+    const labels = Object.entries(fieldsAt(wanted, 'labelSelector', 'matchLabels'));
+    const members = instances.filter(({ value }) =>
+      labels.every(([key, label]) => fieldAt(value, 'metadata', 'labels', key) === label),
+    );
+    const isSimple = labels.length > 0 && fieldAt(wanted, 'labelSelector', 'matchExpressions') === undefined;
+    const areFree = members.every((one) => credentialsOf(one) === existingCredentials && !draft.taken.has(one));
+    return isSimple && areFree && members.length === (fieldAt(wanted, 'count') ?? 0) ? members : undefined;
+  };
+  const hostOf = (instance: SourceObject): ExistingHost => {
+    draft.take(instance);
+    const node = nodes.find(({ host }) => host.address === addressOf(instance))?.host;
+    if (node !== undefined && node.name !== instance.name)
+      draft.notes.push(`${instance.identity} is the Node ${node.name}. Runbooks expect both to have one name.`);
+    return { name: instance.name, address: addressOf(instance), zone: node?.zone };
+  };
+
+  const known = mastersOf(draft);
+  const managed = membersOf(fitting.find(({ identity }) => identity === 'NodeGroup/master'));
+  if (managed?.every((one) => known.some(({ address }) => address === addressOf(one))) !== true) {
+    throw new NoWholeCluster(
+      'the StaticInstances that NodeGroup/master selects are not exactly masters with the same credentials',
+    );
+  }
+  const masters = known.map((host) => {
+    const instance = managed.find((one) => addressOf(one) === host.address);
+    return instance === undefined ? { ...host, bootstrapped: true } : hostOf(instance);
+  });
+  const workers: ExistingWorker[] = [];
+  const groups: Record<string, Fields | undefined> = {};
+  let arbiter: ExistingHost | undefined;
+  for (const group of fitting.filter(
+    ({ kind, name, value }) =>
+      kind === 'NodeGroup' && name !== 'master' && fieldAt(value, 'spec', 'nodeType') === 'Static',
+  )) {
+    const members = membersOf(group);
+    const joined = nodes.filter((node) => node.group === group.name && !withInstance.has(node.host.address));
+    if (members === undefined || members.length + joined.length === 0) continue;
+    const hosts = [...members.map(hostOf), ...joined.map(({ host }) => ({ ...host, bootstrapped: true }))];
+    const traits = traitsOf(draft.take(group).spec);
+    const isArbiter = group.name === ARBITER && masters.length === 2 && hosts.length === 1;
+    groups[group.name] = unlessEmpty(isArbiter ? beyond(ARBITER_TRAITS, traits) : traits);
+    if (isArbiter) [arbiter] = hosts;
+    else workers.push(...hosts.map((host) => ({ ...host, group: group.name })));
+  }
+  const infrastructure = newOf('ExistingHosts', {
+    masters,
+    arbiter,
+    workers: unlessEmpty(workers),
+    groups: unlessEmpty(groups),
+  });
+  return { replicas: arbiter === undefined ? masters.length : '2+arbiter', infrastructure, existingCredentials };
+}
+
+/** The machines that dhctl has created in Yandex Cloud. */
+export function yandexMachines(draft: Draft, document: SourceObject, prefix: unknown): Machines {
+  const { provider, masterNodeGroup, ...rest } = draft.take(document);
+  const { replicas, ...masters } = fieldsAt(masterNodeGroup);
+  const permanent = itemsAt(rest, 'nodeGroups').map((group) => `NodeGroup/${stringAt(group, 'name')}`);
+  for (const object of draft.open) if (permanent.includes(object.identity)) draft.take(object);
+  return { replicas, infrastructure: newOf('DhctlYandexCloud', { ...fieldsAt(provider), prefix, ...rest, masters }) };
+}
+
+/** Traits without the labels and taints that the library gives the group by itself. */
+export function beyond({ labels = {}, taints = [] }: NodeTemplate, traits: Fields): Fields {
+  const isOwn = (taint: unknown): boolean =>
+    taints.some(({ key, effect }) => key === fieldAt(taint, 'key') && effect === fieldAt(taint, 'effect'));
+  return {
+    ...traits,
+    labels: unlessEmpty(omitting(fieldsAt(traits, 'labels'), ...Object.keys(labels))),
+    taints: unlessEmpty(itemsAt(traits, 'taints').filter((taint) => !isOwn(taint))),
+  };
+}
+
+function addressOf({ value }: SourceObject): string {
+  return stringAt(value, 'spec', 'address') ?? '';
+}
+
+function credentialsOf({ value }: SourceObject): string | undefined {
+  return stringAt(value, 'spec', 'credentialsRef', 'name');
+}

@@ -1,0 +1,127 @@
+import { isDeepStrictEqual } from 'node:util';
+
+import { configLines } from '../../balancer/existing/config-notes';
+import type { Fields } from '../../core/fields-at';
+import { fieldAt, fieldsAt, omitting } from '../../core/fields-at';
+import { propertyPath, show } from '../../core/format';
+import { isPlain } from '../../core/type-guards';
+import { AUDIT_SECRET } from '../../deckhouse/rules/audit';
+import { policyFileOf } from '../../existing/check/audit';
+import type { SourceObject } from '../../existing/source-object';
+import { policyValue } from './audit-policy';
+import { unlessEmpty } from './draft';
+import { normalConfiguration } from './kubeadm-cluster';
+
+/** A field in which the output differs from what was read. Lists are compared whole. */
+export interface Difference {
+  readonly path: readonly string[];
+  readonly read: unknown;
+  readonly written: unknown;
+  /** Undefined for a difference that the program must not have. */
+  readonly reason: string | undefined;
+}
+
+const DEFAULT = "the platform's default, written out";
+
+// Each pattern is matched against `IDENTITY PATH`.
+const ADDED: readonly (readonly [RegExp, string])[] = [
+  [
+    /^ModuleConfig\/global spec\.settings\.highAvailability$/,
+    'what Deckhouse infers from the number of masters, written out so that it holds while one is replaced',
+  ],
+  [
+    /^ModuleConfig\/control-plane-manager spec\.(?:enabled|settings\.(?:apiserver\.basicAuditPolicyEnabled|etcd\.backup\.enabled))$/,
+    DEFAULT,
+  ],
+  [/^ModuleConfig\/\S+ spec\.version$/, 'settings need a version'],
+  [
+    /^ModuleConfig\/global spec\.settings\.modules\.placement\.customTolerationKeys$/,
+    'Deckhouse refuses taints of node groups whose keys are not listed here',
+  ],
+  [
+    /^StaticInstance\/\S+ spec\.credentialsRef\.apiVersion$/,
+    'the version that the release stores; the reference stays the same',
+  ],
+  [/^ClusterConfiguration (?:podSubnetNodeCIDRPrefix|clusterDomain)$/, DEFAULT],
+  [
+    /^YandexClusterConfiguration masterNodeGroup\.instanceClass\.(?:diskType|diskSizeGB|etcdDiskSizeGb)$/,
+    "the library's default: compare it with the disks before dhctl converges",
+  ],
+];
+const OF_KUBEADM: readonly (readonly [RegExp, string])[] = [
+  [/ apiVersion$/, 'the current version, with flags as lists'],
+  [/ kubernetesVersion$/, 'the exact version that the cluster runs'],
+  [/ apiServer\.timeoutForControlPlane$/, 'v1beta4 has moved it out of this document'],
+  [
+    / (?:apiServer|controllerManager|scheduler)\.extra(?:Args\.|Volumes)/,
+    'the static Pods run with it, and an upgrade would have dropped it',
+  ],
+];
+
+/** The differences between an object that was read, with its secrets redacted, and the one that the program writes. */
+export function differencesOf(source: SourceObject, redacted: Fields, output: SourceObject): readonly Difference[] {
+  const compare = (path: readonly string[], read: unknown, written: unknown): readonly Difference[] => {
+    if (isDeepStrictEqual(read, written)) return [];
+    const reasons = source.group === 'kubeadm.k8s.io' ? OF_KUBEADM : read === undefined ? ADDED : [];
+    const whole = {
+      path,
+      read,
+      written,
+      reason: reasons.find(([pattern]) => pattern.test(`${source.identity} ${path.join('.')}`))?.[1],
+    };
+    if (![read, written].every((value) => value === undefined || isPlain(value))) return [whole];
+    const keys = Object.keys({ ...fieldsAt(read), ...fieldsAt(written) });
+    const inner = keys.flatMap((key) => compare([...path, key], fieldAt(read, key), fieldAt(written, key)));
+    return (isPlain(read) && isPlain(written)) || inner.some(({ reason }) => reason !== undefined) ? inner : [whole];
+  };
+  return compare([], meaningOf(source, redacted), meaningOf(output, output.value));
+}
+
+/** An object without the differences of form that mean nothing to its reader. */
+function meaningOf(object: SourceObject, value: Fields): Fields {
+  if (object.group === 'kubeadm.k8s.io') return normalConfiguration(value);
+  if (object.group === 'audit.k8s.io') return { policy: policyValue(JSON.stringify(value)) };
+  const metadata = Object.fromEntries(
+    Object.entries(fieldsAt(value, 'metadata')).filter(([, one]) => typeof one !== 'object' || unlessEmpty(one ?? {})),
+  );
+  const policy = policyFileOf(object);
+  if (policy === undefined) return { ...value, metadata };
+  const [data, stringData] = ['data', 'stringData'].map((key) => omitting(fieldsAt(value, key), AUDIT_SECRET.key));
+  return { type: 'Opaque', ...value, metadata, data, stringData, policy: policyValue(policy.text) };
+}
+
+/** A difference in words. */
+export function differenceText({ path, read, written, reason = 'cdk8s writes it so' }: Difference): string {
+  const change =
+    read === undefined
+      ? `${show(written)} is added`
+      : written === undefined
+        ? 'is dropped'
+        : `${show(read)} becomes ${show(written)}`;
+  return `${path.reduce(propertyPath, '')}: ${change} (${reason})`;
+}
+
+/** The lines that only one of two configurations has, whatever their comments, spacing and order. */
+export function lineDifferences(read: string, written: string): readonly string[] {
+  const linesOf = (text: string): readonly string[] =>
+    configLines(text, /[{}]|[^\s{}]{1,4096}/g, '#!')
+      .flatMap(({ words }) => words.join(' ').split(/[{}]/))
+      .map((line) => line.trim())
+      .filter(Boolean);
+  const keyOf = (line: string): string =>
+    line
+      .replace(/(\d)ms\b/g, '$1')
+      .split(' ')
+      .sort()
+      .join(' ');
+  const only = (own: string, other: string): readonly string[] => {
+    const left = new Map<string, number>();
+    for (const key of linesOf(other).map(keyOf)) left.set(key, (left.get(key) ?? 0) + 1);
+    return linesOf(own).filter((line) => {
+      const count = left.get(keyOf(line)) ?? 0;
+      left.set(keyOf(line), count - 1);
+      return count <= 0;
+    });
+  };
+  return [...only(read, written).map((line) => `- ${line}`), ...only(written, read).map((line) => `+ ${line}`)];
+}

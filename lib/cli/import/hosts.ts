@@ -1,0 +1,70 @@
+import { API_SERVER_PORT } from '../../balancer/api-server-balancer';
+import { readHaproxy } from '../../balancer/existing/read-haproxy';
+import { fieldsAt, itemsAt, stringAt } from '../../core/fields-at';
+import { Ipv4 } from '../../core/ip';
+import type { ExistingHost } from '../../roles/existing-hosts-props';
+import type { Draft } from './draft';
+import { NoWholeCluster } from './draft';
+
+/** A Node of the cluster. */
+export interface KnownNode {
+  readonly host: ExistingHost;
+  readonly isMaster: boolean;
+  /** Its NodeGroup in Deckhouse. */
+  readonly group: string | undefined;
+}
+
+/** The labels of masters; the first is also the key of their taint. */
+export const MASTER_LABELS = ['node-role.kubernetes.io/control-plane', 'node-role.kubernetes.io/master'];
+
+/** The Nodes of the input that have an internal IPv4 address. */
+export function nodesOf({ input }: Draft): readonly KnownNode[] {
+  return input.objects
+    .filter(({ kind, group }) => kind === 'Node' && group === '')
+    .flatMap(({ name, whole }) => {
+      const labels = fieldsAt(whole, 'metadata', 'labels');
+      const address = itemsAt(whole, 'status', 'addresses')
+        .filter((one) => stringAt(one, 'type') === 'InternalIP')
+        .map((one) => stringAt(one, 'address'))
+        .find((one) => Ipv4.isValid(one));
+      const isMaster = MASTER_LABELS.some((label) => label in labels);
+      if (address === undefined && isMaster && input.masters.length === 0)
+        throw new NoWholeCluster(`the master ${name} has no internal IPv4 address: name all masters with --master`);
+      if (address === undefined) return [];
+      return [
+        {
+          host: { name, address, zone: stringAt(labels, 'topology.kubernetes.io/zone') },
+          isMaster,
+          group: stringAt(labels, 'node.deckhouse.io/group'),
+        },
+      ];
+    });
+}
+
+/**
+ * The masters: those that the user names, else the Nodes, else the API servers behind haproxy. StaticInstances do not
+ * tell, because the first master has none.
+ *
+ * @throws NoWholeCluster when nothing names them.
+ */
+export function mastersOf(draft: Draft): readonly ExistingHost[] {
+  const { masters, inventory } = draft.input;
+  if (masters.length > 0) return masters;
+  const nodes = nodesOf(draft).filter(({ isMaster }) => isMaster);
+  if (nodes.length > 0) return nodes.map(({ host }) => host);
+  for (const file of inventory.filesOf('haproxy')) {
+    const backends = readHaproxy(file.text).props.backends ?? [];
+    const [api, another] = backends.filter(
+      ({ server }) =>
+        server.length > 0 && server.every(({ port, address }) => port === API_SERVER_PORT && Ipv4.isValid(address)),
+    );
+    if (api === undefined || another !== undefined) continue;
+    draft.notes.push(
+      `The masters are the servers in ${file.name}: ${api.server.map(({ name }) => name).join(', ')}. If their Nodes have other names, import again with --master.`,
+    );
+    return api.server.map(({ name, address }) => ({ name, address }));
+  }
+  throw new NoWholeCluster(
+    'nothing names the masters: import again with --context, or with --master NAME=ADDRESS for each',
+  );
+}

@@ -1,0 +1,32 @@
+import { isPlain } from './type-guards';
+
+/** An object that was read from a file or a cluster: nothing is known about its fields. */
+export type Fields = Readonly<Record<string, unknown>>;
+
+/** The value at a path of keys; undefined when the path leads nowhere. */
+export function fieldAt(value: unknown, ...path: readonly string[]): unknown {
+  return path.reduce((at, key) => (isPlain(at) && Object.hasOwn(at, key) ? at[key] : undefined), value);
+}
+
+/** The string at a path; undefined when there is none. */
+export function stringAt(value: unknown, ...path: readonly string[]): string | undefined {
+  const found = fieldAt(value, ...path);
+  return typeof found === 'string' ? found : undefined;
+}
+
+/** The object at a path; empty when there is none. */
+export function fieldsAt(value: unknown, ...path: readonly string[]): Fields {
+  const found = fieldAt(value, ...path);
+  return isPlain(found) ? found : {};
+}
+
+/** The list at a path; empty when there is none. */
+export function itemsAt(value: unknown, ...path: readonly string[]): readonly unknown[] {
+  const found = fieldAt(value, ...path);
+  return Array.isArray(found) ? found : [];
+}
+
+/** A copy of an object without some keys. */
+export function omitting(value: Fields, ...keys: readonly string[]): Fields {
+  return Object.fromEntries(Object.entries(value).filter(([key]) => !keys.includes(key)));
+}

@@ -1,0 +1,41 @@
+import type { ShapeFault } from '../core/check-shape';
+import { checkShape, isPlain } from '../core/check-shape';
+import { CORE } from '../core/codes';
+import { typeName } from '../core/format';
+import { LABEL_KEY_FORM, LABEL_VALUE_FORM } from '../core/labels';
+import type { AnyField } from '../core/shape';
+import { json, list, map, optional, text } from '../core/shape';
+import type { PlatformKind } from './kinds/kind';
+import type { DeckhouseRelease } from './release';
+
+// The fields of metadata that belong in a manifest; the API server sets the others.
+const METADATA: Readonly<Record<string, AnyField>> = {
+  labels: optional(map(text(LABEL_VALUE_FORM), LABEL_KEY_FORM)),
+  annotations: optional(map(text(), LABEL_KEY_FORM)),
+  finalizers: optional(list(text({ minLength: 1 }))),
+  ownerReferences: optional(list(json())),
+};
+
+/** The faults of the metadata of an object. */
+export function metadataFaults(
+  table: PlatformKind,
+  metadata: unknown,
+  target: DeckhouseRelease,
+): readonly ShapeFault[] {
+  if (!isPlain(metadata)) {
+    const details = { message: 'metadata with a name is missing', property: 'metadata', given: typeName(metadata) };
+    return [{ type: CORE.requiredField, details }];
+  }
+  const { namespace, ...rest } = metadata;
+  const fields = { ...METADATA, name: { shape: table.name, required: true } };
+  const faults = [...checkShape({ type: 'object', fields }, rest, 'metadata', target)];
+  if (namespace !== undefined && namespace !== null) {
+    const details = {
+      message: `${table.kind} is cluster-scoped and has no namespace`,
+      property: 'metadata.namespace',
+      fix: 'remove it',
+    };
+    faults.push({ type: CORE.unknownField, details });
+  }
+  return faults;
+}

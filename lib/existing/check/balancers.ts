@@ -1,0 +1,47 @@
+import { peerFaults } from '../../balancer/existing/keepalived-faults';
+import { readHaproxy } from '../../balancer/existing/read-haproxy';
+import { readKeepalived } from '../../balancer/existing/read-keepalived';
+import { EXISTING } from '../codes';
+import type { Inventory } from '../inventory';
+import { secretsInText } from '../secret-text';
+import type { PlacedFault, SourceText } from '../source-text';
+
+/** The faults of the configurations of haproxy and keepalived, and the lines that the library cannot judge. */
+export function balancerVerdict(inventory: Inventory): {
+  readonly faults: readonly PlacedFault[];
+  readonly leftAlone: readonly string[];
+} {
+  const haproxy = inventory.filesOf('haproxy').map((file) => ({ file, read: readHaproxy(file.text) }));
+  const keepalived = inventory.filesOf('keepalived').map((file) => ({ file, read: readKeepalived(file.text) }));
+  const hosts = keepalived.filter(({ read }) => read.isSound);
+  const between = hosts.flatMap(({ file, read }, i) =>
+    hosts
+      .slice(0, i)
+      .flatMap((other) => peerFaults(read.props, other.read.props, other.file.name))
+      .map((one) => ({ ...read.notes.placed(one), file })),
+  );
+  const all = [...haproxy, ...keepalived];
+  return {
+    faults: [
+      ...all.flatMap(({ file, read }) => [
+        ...read.notes.faults.map((one) => ({ ...one, file })),
+        ...passwordFaults(file),
+      ]),
+      ...between,
+    ],
+    leftAlone: all.flatMap(({ file, read: { notes } }) => {
+      const lines = [...new Set([...notes.unknown, ...notes.unfit].map(({ start }) => file.lineOf(start)))].sort(
+        (a, b) => a - b,
+      );
+      return lines.length === 0 ? [] : [`${file.name}: ${lines.length === 1 ? 'line' : 'lines'} ${lines.join(', ')}`];
+    }),
+  };
+}
+
+function passwordFaults(file: SourceText): readonly PlacedFault[] {
+  const details = {
+    message: 'the file holds a password in plain text',
+    fix: 'keep it out of Git: `kvorum import` writes a program that reads it from the environment',
+  };
+  return secretsInText(file.text).map((span) => ({ type: EXISTING.plainSecret, details, file, span }));
+}

@@ -1,0 +1,89 @@
+import { basename } from 'node:path';
+
+import type { IConstruct } from 'constructs';
+import { RootConstruct } from 'constructs';
+
+import type { ShapeFault } from '../../core/check-shape';
+import type { Fields } from '../../core/fields-at';
+import { onceFor } from '../../core/once-for';
+import type { DeckhouseRelease } from '../../deckhouse/release';
+import { POLICY_IS_READ_STRICTLY, POLICY_STARTS_THE_SERVER } from '../../deckhouse/rules/audit';
+import { judge, judgeCluster } from '../../deckhouse/rules/judge';
+import type { ObjectView } from '../../deckhouse/rules/object-view';
+import { objectView } from '../../deckhouse/rules/object-view';
+import type { RenderedObject } from '../../deckhouse/rules/rendered-object';
+import { RenderedTree } from '../../deckhouse/rules/rendered-tree';
+import { AUDIT_IDENTITY, describingRelease, missingObjects, tableFaults } from '../deckhouse-object';
+import type { ObjectFault, SourceObject } from '../source-object';
+
+/** The faults of one object: by its table, or else by the rules about single objects. */
+export function objectFaults(
+  object: SourceObject,
+  release: DeckhouseRelease,
+): { readonly faults: readonly ShapeFault[]; readonly view?: ObjectView<Fields> } {
+  const known = verdicts(object);
+  let verdict = known.get(release.version);
+  if (verdict !== undefined) return verdict;
+  const faults = tableFaults(object, release);
+  if (faults.some(({ type }) => type.level === 'error')) verdict = { faults };
+  else {
+    const own = describingRelease(object, release);
+    const view = objectView(object.value, own ?? release);
+    verdict = { view, faults: own === undefined ? faults : judge(view).map(([type, details]) => ({ type, details })) };
+  }
+  known.set(release.version, verdict);
+  return verdict;
+}
+
+// The search for the release has checked every object already.
+const verdicts = onceFor<SourceObject, Map<string, ReturnType<typeof objectFaults>>>(() => new Map());
+
+// The policy is checked as a file, which gives the place of each fault.
+const OF_POLICY = [POLICY_STARTS_THE_SERVER.finding, POLICY_IS_READ_STRICTLY.finding];
+
+/**
+ * What the rules over several objects find.
+ *
+ * @param existing The identities of objects that are only in the cluster.
+ */
+export function treeFaults(
+  objects: readonly SourceObject[],
+  release: DeckhouseRelease,
+  existing: readonly string[],
+): readonly ObjectFault[] {
+  const byScope = new Map<IConstruct, SourceObject>();
+  const others = new Set(existing);
+  const sound = objects.flatMap((object): readonly RenderedObject<Fields>[] => {
+    const { view } = objectFaults(object, release);
+    if (view === undefined) {
+      others.add(object.identity);
+      return [];
+    }
+    // Rules tell objects apart by their constructs, and name them by their paths.
+    const scope = new RootConstruct(basename(object.file.name));
+    const own = describingRelease(object, release) !== undefined;
+    if (!own) release.setFor(scope);
+    byScope.set(scope, object);
+    return [{ ...view, scope, own, manifest: object.value }];
+  });
+  if (sound.length === 0) return [];
+  const tree = new RenderedTree(sound[0]!.scope, sound, { objects: others, nodeAddresses: new Set(), hosts: [] });
+  // A document of dhctl with faults of its own is not missing.
+  const faulty = [...others].filter((identity) => !identity.includes('/'));
+  return judgeCluster(tree)
+    .filter(({ details }) => !faulty.some((kind) => details.message.includes(`no ${kind}`)))
+    .filter(({ type }) => !OF_POLICY.includes(type))
+    .map(({ type, scope, details }) => {
+      const isReference = (details.fix ?? type.fix)?.includes('ExistingObjects') === true;
+      const fix = 'correct or add the object that is missing; if only the cluster has it, pass --exists KIND/NAME';
+      return byScope.get(scope)!.placed({ type, details: isReference ? { ...details, fix } : details });
+    });
+}
+
+/** Missing objects of kinds that the files do not have at all, and Secrets: teams keep these elsewhere. */
+export function assumedObjects(objects: readonly SourceObject[]): readonly string[] {
+  const kinds = new Set(objects.map(({ kind }) => kind));
+  return missingObjects(objects).filter(
+    (identity) => identity === AUDIT_IDENTITY || !kinds.has(identity.split('/')[0]!),
+  );
+}

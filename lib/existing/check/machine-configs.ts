@@ -1,0 +1,27 @@
+import { dirname } from 'node:path';
+
+import { transpile } from '../../machine/butane/transpile';
+import { checkInput, verdictOn } from '../../machine/ignition/checked-input';
+import { EXISTING } from '../codes';
+import type { PlacedFault, SourceText } from '../source-text';
+
+/** What Butane and Ignition find in a config. Local files of Butane are looked for beside it. */
+export function machineConfigFaults(file: SourceText, format: 'butane' | 'ignition'): readonly PlacedFault[] {
+  const content = Buffer.from(file.input.content);
+  const { report, failure } =
+    format === 'butane'
+      ? transpile(content, { filesDir: dirname(file.name), compress: 'never' })
+      : verdictOn(checkInput(content));
+  for (const { indices } of file.text.matchAll(/(?:"data:|password_?hash"?: ?"?)([^"\n]+)/dgi)) {
+    const [start, end] = indices![1]!;
+    file.hide({ start, end });
+  }
+  const faults = report.entries.map(({ type, level, message, path, line = 1, column = 1 }): PlacedFault => ({
+    type: { ...type, level: level === 'error' ? 'error' : 'warning' },
+    details: { message, ...(path !== '' && { property: path }) },
+    file,
+    span: file.wordAt(line, column),
+  }));
+  if (failure === undefined || report.isFatal) return faults;
+  return [...faults, { type: EXISTING.syntax, details: { message: failure }, file, span: file.wordAt(1, 1) }];
+}

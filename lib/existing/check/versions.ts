@@ -1,0 +1,82 @@
+import { USUAL_KUBERNETES } from '../../audit/kubernetes-version';
+import type { Fields } from '../../core/fields-at';
+import { itemsAt, stringAt } from '../../core/fields-at';
+import { DeckhouseRelease } from '../../deckhouse/release';
+import { AUDIT_IDENTITY } from '../deckhouse-object';
+import type { Inventory } from '../inventory';
+import type { SourceObject } from '../source-object';
+import { objectFaults } from './deckhouse';
+
+/** A version, and how it is known. */
+export interface KnownVersion {
+  readonly version: string;
+  /** Words that follow the version in a report. */
+  readonly origin: string;
+  /** Whether neither the user nor the files name it. */
+  readonly isGuess?: boolean;
+}
+
+const GIVEN = 'as given';
+
+/** The release for which files are checked; undefined when they have nothing of Deckhouse. */
+export function deckhouseOf({ objects }: Inventory, given: string | undefined): KnownVersion | undefined {
+  if (given !== undefined) return { version: DeckhouseRelease.of(given).version, origin: GIVEN };
+  const all = DeckhouseRelease.all();
+  for (const object of objects) {
+    const minor = Number(/^v?1\.(\d+)/.exec(namedRelease(object) ?? '')?.[1]);
+    if (Number.isNaN(minor)) continue;
+    const { version } = all.find((release) => Number(release.version.slice(2)) >= minor) ?? all.at(-1)!;
+    return {
+      version,
+      origin: `${version === `1.${minor}` ? 'from' : `the nearest known one to 1.${minor} of`} ${object.identity}`,
+    };
+  }
+  if (!objects.some(({ group, identity }) => group.endsWith('deckhouse.io') || identity === AUDIT_IDENTITY))
+    return undefined;
+  const usual = DeckhouseRelease.DEFAULT;
+  const refusals = (some: readonly SourceObject[], release: DeckhouseRelease): number =>
+    some.flatMap((object) => objectFaults(object, release).faults).filter(({ type }) => type.level === 'error').length;
+  const refused = objects.filter((object) => refusals([object], usual) > 0);
+  // Only a release that accepts a refused object whole is a better guess: one fault may hide another.
+  const [best = usual] = [
+    usual,
+    ...all.filter((release) => refused.some((object) => refusals([object], release) === 0)),
+  ].sort(
+    (a, b) => refusals(objects, a) - refusals(objects, b) || Math.abs(a.compare(usual)) - Math.abs(b.compare(usual)),
+  );
+  const witness = refused.find((object) => refusals([object], best) === 0);
+  const why = witness === undefined ? 'the default' : `a guess, because ${usual.version} refuses ${witness.identity}`;
+  return { version: best.version, origin: `${why}; --deckhouse sets yours`, isGuess: true };
+}
+
+function namedRelease({ identity, kind, whole }: SourceObject): string | undefined {
+  if (identity === 'Deployment/d8-system/deckhouse')
+    return stringAt(whole, 'metadata', 'annotations', 'core.deckhouse.io/version');
+  return kind === 'DeckhouseRelease' && stringAt(whole, 'status', 'phase') === 'Deployed'
+    ? stringAt(whole, 'spec', 'version')
+    : undefined;
+}
+
+/** The version of Kubernetes for which files are checked. */
+export function kubernetesOf(
+  { objects }: Inventory,
+  given: string | undefined,
+  deckhouse: KnownVersion | undefined,
+): KnownVersion {
+  if (given !== undefined) return { version: given.replace(/^v/, ''), origin: GIVEN };
+  for (const [kind, read] of Object.entries(KUBERNETES_IN)) {
+    for (const object of objects.filter((one) => one.kind === kind)) {
+      const version = /^(?:v|stable-)?(1\.\d{1,3}(?:\.\d{1,3})?)/.exec(read(object.whole) ?? '')?.[1];
+      if (version !== undefined) return { version, origin: `from ${object.identity}` };
+    }
+  }
+  const version =
+    deckhouse === undefined ? USUAL_KUBERNETES : DeckhouseRelease.of(deckhouse.version).defaultKubernetesVersion;
+  return { version, origin: 'the default; --kubernetes sets yours', isGuess: true };
+}
+
+const KUBERNETES_IN: Readonly<Record<string, (value: Fields) => string | undefined>> = {
+  ClusterConfiguration: (value) => stringAt(value, 'kubernetesVersion'),
+  Pod: (value) => stringAt(itemsAt(value, 'spec', 'containers')[0], 'image')?.split('/kube-apiserver:')[1],
+  Node: (value) => stringAt(value, 'status', 'nodeInfo', 'kubeletVersion'),
+};

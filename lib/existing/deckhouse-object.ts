@@ -1,0 +1,71 @@
+import type { ShapeFault } from '../core/check-shape';
+import { fault } from '../core/fault';
+import { fieldAt, itemsAt, stringAt } from '../core/fields-at';
+import { literalSecretFaults } from '../core/secret-fields';
+import { holdsPlaceholder } from '../core/secret-value';
+import type { PlatformKind } from '../deckhouse/kinds/kind';
+import { apiVersionOf, fieldFaults, identityFaults, rootShape } from '../deckhouse/kinds/kind';
+import { metadataFaults } from '../deckhouse/object-metadata';
+import { DeckhouseRelease } from '../deckhouse/release';
+import { AUDIT_SECRET } from '../deckhouse/rules/audit';
+import { EXISTING } from './codes';
+import { secretsOfObject } from './object-secrets';
+import type { SourceObject } from './source-object';
+
+/**
+ * The release whose table describes an object: that of the cluster, or the last one that stored the object's older API
+ * version, which later ones still serve. Undefined when no table describes it.
+ */
+export function describingRelease(
+  { table, apiVersion }: SourceObject,
+  release: DeckhouseRelease,
+): DeckhouseRelease | undefined {
+  if (table === undefined) return undefined;
+  const stored = apiVersionOf(table, release);
+  const isOlder = /\/v1(?:alpha|beta)\d$/.test(apiVersion) && (stored.endsWith('/v1') || apiVersion < stored);
+  return isOlder ? DeckhouseRelease.all().findLast((earlier) => apiVersionOf(table, earlier) === apiVersion) : release;
+}
+
+/** The faults of an object by the table of its kind. */
+export function tableFaults(object: SourceObject, ofCluster: DeckhouseRelease): readonly ShapeFault[] {
+  const { table, name, value } = object;
+  if (table === undefined) return [];
+  const release = describingRelease(object, ofCluster);
+  if (release === undefined) {
+    const more = { given: object.apiVersion, allowed: apiVersionOf(table, ofCluster) };
+    return [fault(EXISTING.oldApiVersion, 'apiVersion', `${object.identity} is not checked`, more)];
+  }
+  const { apiVersion: _apiVersion, kind: _kind, metadata, ...body } = value;
+  const references = secretsOfObject(object)
+    .filter(({ text }) => holdsPlaceholder(text))
+    .map(({ property }) => property);
+  return [
+    ...identityFaults(table, value, release),
+    ...('name' in table ? metadataFaults(table as PlatformKind, metadata, release) : []),
+    ...fieldFaults(table, body, name, release),
+    ...literalSecretFaults(rootShape(table), body, ''),
+  ].filter(({ details }) => !references.includes(details.property ?? ''));
+}
+
+/** The identities of the objects that some objects need, and that are not among them. */
+export function missingObjects(objects: readonly SourceObject[]): readonly string[] {
+  const present = new Set(objects.map(({ identity }) => identity));
+  return [...new Set(objects.flatMap(referencesOf))].filter((identity) => !present.has(identity));
+}
+
+/** The identity of the Secret with the audit policy. */
+export const AUDIT_IDENTITY = `Secret/${AUDIT_SECRET.namespace}/${AUDIT_SECRET.name}`;
+
+function referencesOf({ kind, identity, value: { spec }, table }: SourceObject): readonly string[] {
+  if (identity === AUDIT_IDENTITY) return ['ModuleConfig/control-plane-manager'];
+  if (table === undefined) return [];
+  if (kind === 'ModuleConfig')
+    return fieldAt(spec, 'settings', 'apiserver', 'auditPolicyEnabled') === true ? [AUDIT_IDENTITY] : [];
+  if (kind === 'NodeGroupConfiguration')
+    return itemsAt(spec, 'nodeGroups')
+      .filter((name) => name !== '*')
+      .map((name) => `NodeGroup/${String(name)}`);
+  const reference = fieldAt(spec, 'credentialsRef') ?? fieldAt(spec, 'cloudInstances', 'classReference');
+  const parts = [stringAt(reference, 'kind'), stringAt(reference, 'name')];
+  return parts.includes(undefined) ? [] : [parts.join('/')];
+}

@@ -1,0 +1,24 @@
+import { ANY_TARGET, checkShape } from '../core/check-shape';
+import { KvorumError, raise } from '../core/error';
+import { refuse } from '../core/fault';
+import { TEXT } from '../core/props';
+import type { SecretValue } from '../core/secret-value';
+import { EXISTING } from './codes';
+import { readFiles } from './input-files';
+import { withReferences } from './secret-text';
+import { SourceText } from './source-text';
+
+/**
+ * The text of a file, as the content of an `OutputFile`. If it has references such as `<secret:env:NAME>`, it is a secret
+ * with the values of these environment variables in their place.
+ *
+ * @param path The file, relative to the working folder.
+ * @throws KV9001 if it cannot be read.
+ */
+export function existingFile(path: string): string | SecretValue {
+  refuse('', checkShape(TEXT.shape, path, 'path', ANY_TARGET));
+  const [file] = readFiles([path]);
+  if (file?.name !== path)
+    return raise(new KvorumError(EXISTING.unreadable, undefined, { message: `${path} is a folder` }));
+  return withReferences(new SourceText(file).text);
+}

@@ -1,0 +1,4 @@
+export { existingFile } from './existing-file';
+export { findObject } from './find-object';
+export { Manifests } from './manifests';
+export type { ManifestsOptions } from './manifests';

@@ -1,0 +1,233 @@
+import type { FindingDetails } from '../core/error';
+import { fieldAt, fieldsAt, itemsAt, stringAt } from '../core/fields-at';
+import type { FindingType } from '../core/finding-type';
+import { propertyPath, show } from '../core/format';
+import { isPlain } from '../core/type-guards';
+import { decodeBase64 } from '../deckhouse/private-key';
+import { decodeText } from '../yaml/bytes';
+import { refuse, YamlFault } from '../yaml/fault';
+import type { StreamDocument } from '../yaml/kubernetes/documents';
+import { readDocuments } from '../yaml/kubernetes/documents';
+import type { SourceNode } from '../yaml/kubernetes/node';
+import type { Span } from '../yaml/node';
+import { EXISTING } from './codes';
+import type { InputFile } from './input-files';
+import { secretsOfObject } from './object-secrets';
+import type { ObjectFault } from './source-object';
+import { LAST_APPLIED, SourceObject } from './source-object';
+import { SourceText } from './source-text';
+
+/** The formats of files that are not made of objects. */
+export type FileFormat = 'haproxy' | 'keepalived' | 'butane' | 'ignition' | 'template' | 'encrypted' | 'unknown';
+
+/** The keys of Secrets and ConfigMaps in kube-system that hold the configuration of a cluster. */
+export const EMBEDDED: Readonly<Record<string, string>> = {
+  'Secret/kube-system/d8-cluster-configuration': 'cluster-configuration.yaml',
+  'Secret/kube-system/d8-static-cluster-configuration': 'static-cluster-configuration.yaml',
+  'Secret/kube-system/d8-provider-cluster-configuration': 'cloud-provider-cluster-configuration.yaml',
+  'ConfigMap/kube-system/kubeadm-config': 'ClusterConfiguration',
+  'ConfigMap/kube-system/kubelet-config': 'kubelet',
+  'ConfigMap/kube-system/kube-proxy': 'config.conf',
+};
+
+// The limit of the library's copies of props.
+const DEEPEST = 90;
+// In these, a key without a value looks like one with an empty value.
+const LABELS = new Set(['labels', 'matchLabels', 'nodeSelector']);
+
+/** What a set of files holds, told by their content. */
+export class Inventory {
+  /** All documents with an apiVersion and a kind, also those in lists and in the objects of `EMBEDDED`. */
+  public readonly objects: SourceObject[] = [];
+  /** The other files. */
+  public readonly others = new Map<SourceText, FileFormat>();
+  /** The faults that were found while reading. */
+  public readonly faults: ObjectFault[] = [];
+
+  public constructor(files: readonly InputFile[]) {
+    for (const input of files) this.read(new SourceText(input));
+  }
+
+  /** The files of a format. */
+  public filesOf(format: FileFormat): readonly SourceText[] {
+    return [...this.others].filter(([, its]) => its === format).map(([file]) => file);
+  }
+
+  /** The first object of a group with an identity, such as `NodeGroup/master`. */
+  public find(group: string, identity: string): SourceObject | undefined {
+    return this.objects.find((object) => object.group === group && object.identity === identity);
+  }
+
+  private read(file: SourceText): void {
+    const { failure } = file.input;
+    if (failure !== undefined)
+      return this.report(file, 0, { start: 0, end: 0 }, EXISTING.unreadable, { message: failure });
+    const format = formatOf(file);
+    if (format !== undefined) return void this.others.set(file, format);
+    const documents = readDocuments(file.text);
+    if (documents.some((document) => isTemplate(file, document))) return void this.others.set(file, 'template');
+    if (file.text.includes('\ufffd'))
+      this.attempt(file, { start: 0, end: file.text.length }, () => decodeText(file.input.content));
+    for (const document of documents) this.attempt(file, document, () => this.readDocument(file, document));
+  }
+
+  private attempt(file: SourceText, document: Span, action: () => unknown): void {
+    try {
+      action();
+    } catch (e) {
+      if (!(e instanceof YamlFault)) throw e;
+      // Nobody knows where the secrets of a broken document are.
+      if (
+        /secret|passw|private|dockercfg|license|credentials|accountjson/i.test(
+          file.text.slice(document.start, document.end),
+        )
+      )
+        file.hide(document);
+      this.report(file, document.start, { start: e.offset, end: e.end }, EXISTING.syntax, { message: e.message });
+    }
+  }
+
+  private readDocument(file: SourceText, { root, fault, start, rest }: StreamDocument): void {
+    if (fault !== undefined) refuse(fault.message, fault.offset, fault.end);
+    if (root === undefined || (root.type === 'scalar' && root.value === null)) return;
+    this.add(file, start, root, this.valueOf(file, start, root, 0));
+    if (rest === undefined) return;
+    const details = {
+      message: 'the document ends here, and kubectl drops the rest',
+      fix: 'correct the indentation, or put --- before it',
+    };
+    this.report(file, start, { start: rest, end: rest + 1 }, EXISTING.lostText, details);
+  }
+
+  private add(file: SourceText, offset: number, node: SourceNode, value: unknown): void {
+    const missing = ['apiVersion', 'kind'].filter((key) => !stringAt(value, key));
+    if (node.type !== 'map' || !isPlain(value) || missing.length > 0) {
+      // Files of other tools, such as Chart.yaml of Helm, have an apiVersion, too.
+      const hasBody = ['spec', 'data', 'stringData', 'rules', 'Kind'].some((key) => fieldAt(value, key) !== undefined);
+      if (missing.length > 1 || !hasBody) return void this.others.set(file, 'unknown');
+      return this.report(file, offset, { start: node.start, end: node.start + 1 }, EXISTING.noIdentity, {
+        message: `the document has no ${missing.join()}`,
+      });
+    }
+    if (isPlain(value.sops)) return void this.others.set(file, 'encrypted');
+    const items = String(value.kind).endsWith('List')
+      ? node.entries.findLast(({ key }) => key === 'items')?.value
+      : undefined;
+    if (items?.type === 'list') {
+      const implied =
+        value.kind === 'List' ? {} : { apiVersion: value.apiVersion, kind: String(value.kind).slice(0, -4) };
+      return items.items.forEach((item, i) =>
+        this.add(file, offset, item, { ...implied, ...fieldsAt(itemsAt(value, 'items')[i]) }),
+      );
+    }
+    this.addObject(new SourceObject(file, value, node, offset));
+  }
+
+  private addObject(object: SourceObject): void {
+    for (const { property, plain } of secretsOfObject(object))
+      if (plain.length > 0) object.file.hide(object.spanOf(property));
+    if (object.name === '' && !object.isConfiguration) {
+      if (stringAt(object.value, 'metadata', 'generateName') !== undefined)
+        return void this.others.set(object.file, 'unknown');
+      const details = {
+        message: `the ${object.kind} has no name, or one that is not a string`,
+        property: 'metadata.name',
+      };
+      return void this.faults.push(object.placed({ type: EXISTING.noIdentity, details }));
+    }
+    this.objects.push(object);
+    const inner =
+      object.file.outer === undefined && Object.hasOwn(EMBEDDED, object.identity)
+        ? embeddedFile(object, EMBEDDED[object.identity]!)
+        : undefined;
+    if (inner !== undefined) this.read(inner);
+  }
+
+  /** Fields that are null are left out, as cdk8s does. */
+  private valueOf(file: SourceText, offset: number, node: SourceNode, depth: number): unknown {
+    if (node.type === 'scalar') {
+      if (node.isInteger && !Number.isSafeInteger(node.value)) {
+        const details = { message: 'a program would round this number', fix: 'quote it, if the field takes a string' };
+        this.report(file, offset, node, EXISTING.lostText, details);
+      }
+      return node.value;
+    }
+    if (depth > DEEPEST) refuse(`the document is more than ${DEEPEST} levels deep`, node.start);
+    if (node.type === 'list') return node.items.map((item) => this.valueOf(file, offset, item, depth + 1));
+    for (const { key, keySpan } of node.isMerged === true ? [] : node.repeated) {
+      // The value that is replaced may be a secret on the same line.
+      file.hide({
+        start: offset + file.text.slice(offset, offset + keySpan.start).lastIndexOf('\n') + 1,
+        end: offset + keySpan.start,
+      });
+      this.report(file, offset, keySpan, EXISTING.lostText, {
+        message: `the key ${show(key)} replaces an earlier one`,
+      });
+    }
+    const fields: Record<string, unknown> = {};
+    for (const { key, keySpan, value } of node.entries) {
+      if (key === '__proto__') refuse('the key __proto__ is lost when objects are copied', keySpan.start, keySpan.end);
+      if (key === LAST_APPLIED) file.hide({ start: offset + value.start, end: offset + value.end });
+      for (const label of value.type === 'map' && LABELS.has(key) ? value.entries : []) {
+        if (label.value.type !== 'scalar' || label.value.value !== null) continue;
+        const details = {
+          message: `${show(label.key)} has no value, and a program leaves it out`,
+          fix: 'write "" for an empty value',
+        };
+        this.report(file, offset, label.keySpan, EXISTING.lostText, details);
+      }
+      const inner = this.valueOf(file, offset, value, depth + 1);
+      if (inner !== null) fields[key] = inner;
+    }
+    return fields;
+  }
+
+  private report(
+    file: SourceText,
+    offset: number,
+    { start, end }: Span,
+    type: FindingType,
+    details: FindingDetails,
+  ): void {
+    this.faults.push({ file, type, details, span: { start: start + offset, end: end + offset } });
+  }
+}
+
+/** The file under a key of a Secret or a ConfigMap; undefined when it has none. */
+export function embeddedFile(object: SourceObject, key: string): SourceText | undefined {
+  const field = ['stringData', 'data'].find((name) => stringAt(object.value, name, key) !== undefined);
+  if (field === undefined) return undefined;
+  const text = stringAt(object.value, field, key)!;
+  const content = object.kind === 'Secret' && field === 'data' ? decodeBase64(text) : text;
+  const outer = { file: object.file, span: object.spanOf(propertyPath(field, key)) };
+  return content === undefined ? undefined : new SourceText({ name: key, content }, outer);
+}
+
+/** Undefined for a file that is read as documents. */
+function formatOf({ name, text, input }: SourceText): FileFormat | undefined {
+  if (/\.(?:bu|fcc)$/.test(name)) return 'butane';
+  if (name.endsWith('.ign')) return 'ignition';
+  if (/^(?:apiVersion|kind):/m.test(text)) return undefined;
+  if (/^variant: /m.test(text) && /^version: /m.test(text)) return 'butane';
+  if (/^\s*\{/.test(text) && /"ignition"\s*:\s*\{/.test(text) && !text.includes('"apiVersion"')) return 'ignition';
+  if (/\.(?:ya?ml|json)$/i.test(name))
+    return input.isFound === true && !/\bapiVersion\b/.test(text) ? 'unknown' : undefined;
+  const isKeepalived = /^[ \t]*(?:vrrp_instance|global_defs)\b/m.test(text);
+  const isHaproxy =
+    /^[ \t]*(?:frontend|backend|listen)[ \t]+[\w.:-]+(?:\s|$)/m.test(text) &&
+    /^[ \t]*(?:bind|server)[ \t]+[^\s{]/m.test(text) &&
+    !/;$/m.test(text);
+  if (text.startsWith('#!') || name.endsWith('.md')) return 'unknown';
+  if (!isKeepalived && !isHaproxy) return /\bapiVersion\b/.test(text) ? undefined : 'unknown';
+  if (/\{\{|\{%/.test(text)) return 'template';
+  return isKeepalived ? 'keepalived' : 'haproxy';
+}
+
+/** Scripts in manifests have braces, too: they count only where they have broken the document. */
+function isTemplate({ name, text }: SourceText, { start, end, fault }: StreamDocument): boolean {
+  if (fault === undefined) return false;
+  const document = text.slice(start, end);
+  if (/\btemplates[/\\]/.test(name) && document.includes('{{')) return true;
+  const [line = ''] = document.slice(document.lastIndexOf('\n', fault.offset) + 1).split('\n', 1);
+  return /\{[{%]/.test(line) || /^ {0,2}\{[{%]|\.Values\b/m.test(document);
+}

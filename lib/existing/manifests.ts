@@ -1,0 +1,189 @@
+import { ApiObject, Chart, Lazy } from 'cdk8s';
+import { Construct } from 'constructs';
+
+import type { ShapeFault } from '../core/check-shape';
+import { ANY_TARGET, checkShape } from '../core/check-shape';
+import { pathOf } from '../core/construct-path';
+import { KvorumError, raise } from '../core/error';
+import { ErrorCollector } from '../core/error-collector';
+import { fault, refuse } from '../core/fault';
+import { isAcknowledgeable } from '../core/finding-type';
+import { Findings } from '../core/findings';
+import { ANYTHING, givenProps, TEXT } from '../core/props';
+import { orRollback } from '../core/rollback';
+import { SecretValue } from '../core/secret-value';
+import { list, object, optional, text } from '../core/shape';
+import { DECKHOUSE } from '../deckhouse/codes';
+import type { DeckhouseRelease } from '../deckhouse/release';
+import { targetOf } from '../deckhouse/release';
+import { objectFaults } from './check/deckhouse';
+import { EXISTING } from './codes';
+import { describingRelease } from './deckhouse-object';
+import { findObject } from './find-object';
+import type { InputFile } from './input-files';
+import { readFiles } from './input-files';
+import { Inventory } from './inventory';
+import type { ObjectSecret } from './object-secrets';
+import { isFromPreview, mapSecrets, plainSecretFaults, secretsOfObject } from './object-secrets';
+import { withoutRepeats } from './repeated-objects';
+import { withReferences } from './secret-text';
+import type { SourceObject } from './source-object';
+import type { PlacedFault } from './source-text';
+import * as accessAndTraffic from '../deckhouse/resources/access-and-traffic';
+import * as clusterObjects from '../deckhouse/resources/cluster-objects';
+
+/** Options of `Manifests`. */
+export interface ManifestsOptions {
+  /**
+   * The release for which objects of Deckhouse are checked.
+   *
+   * @default - the release of the nearest scope that has one, otherwise `DeckhouseRelease.DEFAULT` with a warning
+   */
+  readonly release?: DeckhouseRelease;
+  /**
+   * Objects that are passed on without a check, as `Kind/name`: for a field that the library does not know yet.
+   *
+   * @default - every object of a known kind is checked
+   */
+  readonly unchecked?: readonly string[];
+}
+
+const OPTIONS = object<ManifestsOptions>({ release: ANYTHING, unchecked: optional(list(text())) });
+
+type PlatformClass = new (scope: Construct, id: string, props: never) => ApiObject;
+const CLASSES: Readonly<Record<string, PlatformClass>> = { ...accessAndTraffic, ...clusterObjects };
+
+/**
+ * Existing manifests as constructs. An object becomes its checked class of layer 1 if there is one, and an `ApiObject`
+ * otherwise. Its id is made of its group, kind, namespace and name, so it stays when files move.
+ *
+ * `<secret:env:NAME>` in a string stands for an environment variable. Secrets, also those in plain text, need `ClusterApp`.
+ */
+export class Manifests extends Construct {
+  /**
+   * Reads manifests in YAML or JSON.
+   *
+   * @param scope A chart, or a construct in one.
+   * @param id The id of the construct.
+   * @param paths Files and folders, relative to the working folder. Folders are read with their subfolders.
+   * @param options The release, and objects that are not checked.
+   * @throws KV9001 for a path that cannot be read, KV9002 and KV9003 for what kubectl refuses, KV9005 for an object that
+   * is defined twice, KV9008 for a template, KV9009 if there is no object, and the errors of the classes with file and line.
+   */
+  public static fromFiles(
+    scope: Construct,
+    id: string,
+    paths: readonly string[],
+    options: ManifestsOptions = {},
+  ): Manifests {
+    refuse(pathOf(scope, id), checkShape(list(TEXT.shape, { minItems: 1 }), paths, 'paths', ANY_TARGET));
+    return new Manifests(scope, id, readFiles(paths), options);
+  }
+
+  /**
+   * Reads manifests from a text, such as the output of `helm template`.
+   *
+   * @throws Like `fromFiles`.
+   */
+  public static fromYaml(scope: Construct, id: string, yaml: string, options: ManifestsOptions = {}): Manifests {
+    refuse(pathOf(scope, id), checkShape(TEXT.shape, yaml, 'yaml', ANY_TARGET));
+    return new Manifests(scope, id, [{ name: '<text>', content: yaml }], options);
+  }
+
+  /** The objects, in the order of the files. */
+  public readonly objects: readonly ApiObject[];
+
+  private constructor(scope: Construct, id: string, files: readonly InputFile[], options: ManifestsOptions) {
+    const given = givenProps(pathOf(scope, id), options, OPTIONS);
+    super(scope, id);
+    this.objects = orRollback(this, () => this.addAll(new Inventory(files), given));
+  }
+
+  /**
+   * An object, to patch it or to depend on it.
+   *
+   * @throws KV9009 if there is none, or if there are several and the namespace is missing.
+   */
+  public find(kind: string, name: string, namespace?: string): ApiObject {
+    return findObject(this, kind, name, namespace);
+  }
+
+  private addAll(inventory: Inventory, options: ManifestsOptions): readonly ApiObject[] {
+    if (!this.node.scopes.some((scope) => Chart.isChart(scope))) {
+      raise(new KvorumError(DECKHOUSE.noChart, this, { message: 'the manifests are not in a chart' }));
+    }
+    const errors = new ErrorCollector();
+    const documents = inventory.objects.filter(({ file }) => file.outer === undefined);
+    const { unique, faults: repeated } = withoutRepeats(documents.filter((one) => !one.isConfiguration));
+    const leftOut = documents
+      .filter((one) => one.isConfiguration)
+      .map((one) => one.placed(fault(EXISTING.notManifest, 'kind', `the ${one.kind} is left out`)));
+    errors.attempt(() => report(this, [...inventory.faults, ...leftOut]));
+    errors.attempt(() => refuse(this, repeated.map(withPlace)));
+    for (const { name } of [...inventory.filesOf('template'), ...inventory.filesOf('encrypted')]) {
+      errors.add(new KvorumError(EXISTING.notRendered, this, { message: `${name} cannot be applied as it is` }));
+    }
+    const objects = unique.flatMap((source) => errors.attempt(() => this.add(source, options)) ?? []);
+    errors.throwAll();
+    if (objects.length > 0) return objects;
+    return raise(
+      new KvorumError(EXISTING.noObject, this, {
+        message: 'the files hold no object',
+        fix: 'name files or folders with manifests',
+      }),
+    );
+  }
+
+  private add(source: SourceObject, options: ManifestsOptions): ApiObject {
+    const lost = secretsOfObject(source).filter(isFromPreview);
+    const fix = 'write <secret:env:NAME>, or take the file from a real synth';
+    report(
+      this,
+      lost.map(({ property }) =>
+        source.placed(fault(EXISTING.notRendered, property, 'the value is a placeholder of a preview', { fix })),
+      ),
+    );
+    const isChecked = source.table !== undefined && options.unchecked?.includes(source.identity) !== true;
+    const target = isChecked ? targetOf(this, options.release) : undefined;
+    // The synth runs the rules again, and reports their advice.
+    const faults = (target === undefined ? [] : objectFaults(source, target).faults).filter(
+      ({ type }) => type.rule !== true || !isAcknowledgeable(type),
+    );
+    report(
+      this,
+      faults.map((one) => source.placed(one)),
+    );
+    const release = target && describingRelease(source, target);
+    const id = [source.kind, source.group, source.namespace, source.name].filter(Boolean).join('_');
+    const props = { ...mapSecrets(source, secretValueOf), apiVersion: source.apiVersion, kind: source.kind };
+    const made =
+      release === undefined
+        ? new ApiObject(this, id, props)
+        : new CLASSES[source.kind]!(this, id, { ...props, release } as never);
+    report(made, plainSecretFaults(source));
+    return made;
+  }
+}
+
+function secretValueOf({ text: given, isDeclared }: ObjectSecret): unknown {
+  const value = withReferences(given);
+  const secret = typeof value === 'string' ? SecretValue.unsafePlainText(value) : value;
+  // A field for ordinary text takes a late value, but not a secret.
+  return isDeclared ? secret : Lazy.any({ produce: () => secret });
+}
+
+/** Throws the errors among some faults, and leaves the warnings to the synth. */
+function report(scope: Construct, faults: readonly PlacedFault[]): void {
+  const placed = faults.map(withPlace);
+  refuse(
+    scope,
+    placed.filter(({ type }) => type.level === 'error'),
+  );
+  for (const { type, details } of placed) Findings.of(scope).report(type, details);
+}
+
+function withPlace(found: PlacedFault): ShapeFault {
+  const { type, details, position } = found.file.finding(found, found.span);
+  const { file, line, column } = position!;
+  return { type, details: { ...details, property: `${file}:${line}:${column} ${details.property ?? ''}`.trimEnd() } };
+}

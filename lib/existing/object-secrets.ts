@@ -1,0 +1,118 @@
+import type { PathStep } from '../audit/fault';
+import { pathText } from '../audit/fault';
+import { fault } from '../core/fault';
+import type { Fields } from '../core/fields-at';
+import { closest } from '../core/format';
+import { onceFor } from '../core/once-for';
+import { holdsPlaceholder } from '../core/secret-value';
+import type { AnyShape } from '../core/shape';
+import { isPlain } from '../core/type-guards';
+import { secretShape } from '../deckhouse/kinds/kind';
+import { AUDIT_SECRET } from '../deckhouse/rules/audit';
+import type { Span } from '../yaml/node';
+import { EXISTING } from './codes';
+import { referenceTo, secretsInText, variableName, variablesIn } from './secret-text';
+import type { ObjectFault, SourceObject } from './source-object';
+
+/** A string of an object that is a secret, or holds some. */
+export interface ObjectSecret {
+  readonly property: string;
+  /** The key of its field. */
+  readonly key: string;
+  readonly text: string;
+  /** The parts that are secrets in plain text; none when the text only has references. */
+  readonly plain: readonly Span[];
+  /** Whether the table of the kind takes a SecretValue here. */
+  readonly isDeclared: boolean;
+}
+
+const SECRET_KEY =
+  /(?:password|passwd|passphrase|bindpw|(?<!cluster-)token|client_?secret|(?:private|secret|api|license|certificate|secret_?access)_?key|userkey|dockercfg|serviceaccountjson|key-data)$/i;
+// The tables take a secret here because the URL may have a password.
+const PROXIES = ['httpProxy', 'httpsProxy'];
+
+/**
+ * An object with each of its secrets replaced. Secrets are the fields that the table of the kind declares, the data of a
+ * Secret, and elsewhere whatever looks like one by its key or its text.
+ */
+export function mapSecrets(object: SourceObject, replace: (secret: ObjectSecret) => unknown): Fields {
+  const path: PathStep[] = [];
+  const isSecretData = (key: string): boolean =>
+    object.kind === 'Secret' &&
+    (path[0] === 'data' || path[0] === 'stringData') &&
+    !(object.name === AUDIT_SECRET.name && key === AUDIT_SECRET.key);
+
+  const ofString = (text: string, key: string, shape: AnyShape | undefined): unknown => {
+    const isDeclared = shape?.type === 'secret';
+    const isByName =
+      shape === undefined &&
+      (SECRET_KEY.test(key) || (key === 'secret' && HAVE_SECRET.includes(object.kind))) &&
+      !/^(?:true|false)$/.test(text);
+    // Deployment tools keep a copy of the whole object in an annotation.
+    const isCopy = path[1] === 'annotations' && /"kind": ?"(?:Secret|SSHCredentials)"/.test(text);
+    const isWhole = text !== '' && (isDeclared ? !PROXIES.includes(key) : isByName || isCopy || isSecretData(key));
+    const refers = variablesIn(text).length > 0;
+    const plain = isWhole && !refers ? [{ start: 0, end: text.length }] : secretsInText(text);
+    return refers || plain.length > 0 ? replace({ property: pathText(path), key, text, plain, isDeclared }) : text;
+  };
+  const inside = (step: PathStep, value: unknown, key: string, shape: AnyShape | undefined): unknown => {
+    path.push(step);
+    const result = visit(value, key, shape);
+    path.pop();
+    return result;
+  };
+  const visit = (value: unknown, key: string, shape: AnyShape | undefined): unknown => {
+    if (typeof value === 'string') return ofString(value, key, shape);
+    if (typeof value === 'number' && (shape?.type === 'secret' || isSecretData(key)))
+      return ofString(String(value), key, shape);
+    if (Array.isArray(value))
+      return value.map((item, i) => inside(i, item, key, shape?.type === 'list' ? shape.item : undefined));
+    if (!isPlain(value)) return value;
+    const copy = { ...value };
+    for (const name of Object.keys(value)) {
+      // Variables of containers and flags of kubeadm are pairs of a name and a value.
+      const meaning = name === 'value' && typeof value.name === 'string' ? value.name : name;
+      copy[name] = inside(name, value[name], meaning, fieldShape(shape, name));
+    }
+    return copy;
+  };
+  if (WITHOUT_SECRETS.includes(object.kind)) return object.value;
+  return visit(object.value, '', object.table && secretShape(object.table, object.name)) as Fields;
+}
+
+// They describe, name or encrypt secrets.
+const WITHOUT_SECRETS = ['CustomResourceDefinition', 'SealedSecret', 'ExternalSecret', 'ClusterExternalSecret'];
+// In other kinds, a field with the name `secret` refers to a Secret.
+const HAVE_SECRET = ['EncryptionConfiguration', 'OAuth2Client'];
+
+/** The shape of a field, or of the field that a misspelled name means: a secret stays one under a wrong name. */
+function fieldShape(shape: AnyShape | undefined, name: string): AnyShape | undefined {
+  if (shape?.type !== 'object' || ['apiVersion', 'kind', 'metadata'].includes(name)) return undefined;
+  const meant = Object.hasOwn(shape.fields, name) ? name : closest(name, Object.keys(shape.fields));
+  return meant === undefined ? undefined : shape.fields[meant]!.shape;
+}
+
+/** The secrets of an object. */
+export const secretsOfObject = onceFor((object: SourceObject): readonly ObjectSecret[] => {
+  const found: ObjectSecret[] = [];
+  mapSecrets(object, (secret) => found.push(secret));
+  return found;
+});
+
+/** Whether a secret is a placeholder of a preview, which names no value that could be read. */
+export function isFromPreview({ text }: ObjectSecret): boolean {
+  return holdsPlaceholder(text) && variablesIn(text).length === 0;
+}
+
+/** A warning for each secret that an object has in plain text. */
+export function plainSecretFaults(object: SourceObject): readonly ObjectFault[] {
+  return secretsOfObject(object)
+    .filter((secret) => secret.plain.length > 0 && !isFromPreview(secret))
+    .map(({ property, key }) => {
+      const reference = referenceTo(variableName(object.kind, object.name, key));
+      const fix = `rotate it, and keep it out of Git: encrypt the file, or write ${reference} and let Manifests fill it in`;
+      return object.placed(
+        fault(EXISTING.plainSecret, property, `${object.identity} holds a secret in plain text`, { fix }),
+      );
+    });
+}

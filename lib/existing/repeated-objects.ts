@@ -1,0 +1,44 @@
+import { isDeepStrictEqual } from 'node:util';
+
+import { EXISTING } from './codes';
+import type { ObjectFault, SourceObject } from './source-object';
+
+/** The first object of each identity, and a fault for each later one that differs from it. */
+export function withoutRepeats(objects: readonly SourceObject[]): {
+  readonly unique: readonly SourceObject[];
+  readonly faults: readonly ObjectFault[];
+} {
+  const first = new Map<string, SourceObject>();
+  const faults: ObjectFault[] = [];
+  const unique = objects.filter((object) => {
+    // Each host has its own SSHHost, JoinConfiguration and static Pods.
+    if (
+      object.kind === 'SSHHost' ||
+      isControlPlanePod(object) ||
+      (object.isConfiguration && object.table === undefined && object.kind !== 'ClusterConfiguration')
+    )
+      return true;
+    const key = `${object.group} ${object.identity}`;
+    const earlier = first.get(key);
+    if (earlier === undefined) first.set(key, object);
+    else if (!isDeepStrictEqual(earlier.value, object.value)) {
+      faults.push(
+        object.placed({
+          type: EXISTING.twice,
+          details: { message: `${object.identity} is also defined at ${earlier.place}` },
+        }),
+      );
+    }
+    return earlier === undefined;
+  });
+  return { unique, faults };
+}
+
+/** Whether an object is a static Pod of the control plane, or its mirror in the API. */
+export function isControlPlanePod({ kind, namespace, name }: SourceObject): boolean {
+  return (
+    kind === 'Pod' &&
+    namespace === 'kube-system' &&
+    /^(?:kube-(?:apiserver|controller-manager|scheduler)|etcd)(?:-|$)/.test(name)
+  );
+}

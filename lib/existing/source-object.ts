@@ -1,0 +1,140 @@
+import type { ShapeFault } from '../core/check-shape';
+import type { Fields } from '../core/fields-at';
+import { fieldAt, fieldsAt, omitting, stringAt } from '../core/fields-at';
+import { propertyPath } from '../core/format';
+import { onceFor } from '../core/once-for';
+import { isPlain } from '../core/type-guards';
+import { KINDS } from '../deckhouse/kinds';
+import type { KindTable } from '../deckhouse/kinds/kind';
+import { groupOf } from '../deckhouse/rules/rendered-object';
+import type { Entry, MapNode, SourceNode } from '../yaml/kubernetes/node';
+import type { Span } from '../yaml/node';
+import type { PlacedFault, SourceText } from './source-text';
+
+/** A fault of an object in a file. */
+export interface ObjectFault extends PlacedFault {
+  readonly object?: SourceObject;
+}
+
+const TABLES = new Map(KINDS.map((table) => [table.kind, table]));
+const OF_SERVER = [
+  'uid',
+  'resourceVersion',
+  'generation',
+  'creationTimestamp',
+  'deletionTimestamp',
+  'deletionGracePeriodSeconds',
+  'managedFields',
+  'selfLink',
+];
+/** The annotation in which kubectl keeps a copy of the object, with its secrets. */
+export const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
+const CONFIGURATION_GROUP =
+  /(?:^(?:kubeadm|audit|apiserver)|\.config)\.k8s\.io$|^dhctl\.deckhouse\.io$|^kind\.x-k8s\.io$/;
+
+/** A document with an apiVersion and a kind, and where its fields are in its file. */
+export class SourceObject {
+  public readonly apiVersion: string;
+  public readonly group: string;
+  public readonly kind: string;
+  /** Empty for a document without metadata. */
+  public readonly name: string;
+  public readonly namespace: string | undefined;
+  /** `Kind/name` or `Kind/namespace/name`; the kind alone for a document without a name. */
+  public readonly identity: string;
+  /** The document without what an API server fills in. */
+  public readonly value: Fields;
+  /** The table of its kind, if it is one of Deckhouse that the library knows. */
+  public readonly table: KindTable | undefined;
+
+  /**
+   * @param whole The document as it was read.
+   * @param offset The start of the document in the file, from which the spans of its nodes count.
+   */
+  public constructor(
+    public readonly file: SourceText,
+    public readonly whole: Fields,
+    private readonly node: SourceNode,
+    private readonly offset: number,
+  ) {
+    this.apiVersion = String(whole.apiVersion);
+    this.group = groupOf(whole);
+    this.kind = String(whole.kind);
+    this.name = stringAt(whole, 'metadata', 'name') ?? '';
+    this.table = ['deckhouse.io', 'dhctl.deckhouse.io'].includes(this.group) ? TABLES.get(this.kind) : undefined;
+    const value = asApplied(whole);
+    // Kustomize and Helm set a namespace on kinds that have none, and kubectl drops it again.
+    const isStray = this.table !== undefined && fieldAt(value, 'metadata', 'namespace') !== undefined;
+    this.value = isStray ? { ...value, metadata: omitting(fieldsAt(value, 'metadata'), 'namespace') } : value;
+    this.namespace = stringAt(this.value, 'metadata', 'namespace');
+    this.identity = [this.kind, this.namespace, this.name].filter(Boolean).join('/');
+  }
+
+  /** Whether a program such as dhctl or kubeadm reads it from a file, so that it cannot be applied to a cluster. */
+  public get isConfiguration(): boolean {
+    if (this.table !== undefined) return !('name' in this.table);
+    return (
+      CONFIGURATION_GROUP.test(this.group) ||
+      (this.whole.metadata === undefined && /Config(?:uration)?$/.test(this.kind))
+    );
+  }
+
+  /** `file:line`. */
+  public get place(): string {
+    return `${this.file.name}:${this.file.lineOf(this.span.start)}`;
+  }
+
+  /** The whole document in its file. */
+  public get span(): Span {
+    return this.inFile(this.node);
+  }
+
+  /** The value of a property, such as `spec.taints[0].key`. */
+  public spanOf(property: string): Span {
+    return this.inFile(this.follow(property).node);
+  }
+
+  /** A fault at the place of its property; of a missing one, at the nearest field around it. */
+  public placed({ type, details }: ShapeFault): ObjectFault {
+    const { node, key } = this.follow(details.property ?? 'kind');
+    const isAboutKey = node.type !== 'scalar' || details.message.startsWith('the field ');
+    return { type, details, file: this.file, span: this.inFile(isAboutKey ? (key ?? node) : node), object: this };
+  }
+
+  private inFile({ start, end }: Span): Span {
+    return { start: start + this.offset, end: end + this.offset };
+  }
+
+  private follow(property: string): { readonly node: SourceNode; readonly key: Span | undefined } {
+    let { node } = this;
+    let key: Span | undefined;
+    for (const { 0: step, 1: index } of property.matchAll(STEP)) {
+      const entry = node.type === 'map' ? entriesByStep(node).get(step) : undefined;
+      const next = node.type === 'list' ? node.items[Number(index)] : entry?.value;
+      if (next === undefined) break;
+      [node, key] = [next, entry?.keySpan];
+    }
+    return { node, key };
+  }
+}
+
+const STEP = /\[(\d{1,9})\]|"(?:[^"\\]|\\.){0,99}"|[^.[ ]+/g;
+
+const entriesByStep = onceFor(
+  (node: MapNode): ReadonlyMap<string, Entry> =>
+    new Map(node.entries.map((entry) => [propertyPath('', entry.key), entry])),
+);
+
+function asApplied(whole: Fields): Fields {
+  const { metadata } = whole;
+  if (!isPlain(metadata)) return whole;
+  const wasApplied = fieldAt(metadata, 'annotations', LAST_APPLIED) !== undefined;
+  if (!wasApplied && whole.status === undefined && !OF_SERVER.some((key) => key in metadata)) return whole;
+  const annotations = omitting(fieldsAt(metadata, 'annotations'), LAST_APPLIED);
+  // In an object that comes from a server, finalizers are those of its controllers.
+  const own = omitting(metadata, ...OF_SERVER, 'annotations', ...('uid' in metadata ? ['finalizers'] : []));
+  return {
+    ...omitting(whole, 'status'),
+    metadata: Object.keys(annotations).length > 0 ? { ...own, annotations } : own,
+  };
+}

@@ -1,0 +1,99 @@
+import type { Fields } from '../../core/fields-at';
+import { fieldAt, fieldsAt, itemsAt, omitting, stringAt } from '../../core/fields-at';
+import { propertyPath } from '../../core/format';
+import { ANYTHING } from '../../core/props';
+import type { AnyField, AnyShape, ObjectShape } from '../../core/shape';
+import { list, map, object, optional, required, text } from '../../core/shape';
+import { KUBEADM_API } from '../configuration/cluster-configuration';
+import type { Flag } from '../configuration/component';
+import { EXISTING_FIELDS } from './props';
+
+/** The components that have a static Pod, by the names of their programs. */
+export const COMPONENT_OF: Readonly<Record<string, 'apiServer' | 'controllerManager' | 'scheduler'>> = {
+  'kube-apiserver': 'apiServer',
+  'kube-controller-manager': 'controllerManager',
+  'kube-scheduler': 'scheduler',
+};
+
+/** A flag, and its property in its document. */
+export interface WrittenFlag extends Flag {
+  readonly property: string;
+}
+
+/** The flags at a property such as `apiServer.extraArgs`: a map up to v1beta3, a list from v1beta4 on. */
+export function flagsAt(document: Fields, at: string): readonly WrittenFlag[] {
+  const args = fieldAt(document, ...at.split('.'));
+  if (!Array.isArray(args))
+    return Object.entries(fieldsAt(args)).map(([name, value]) => ({
+      name,
+      value: String(value),
+      property: propertyPath(at, name),
+    }));
+  return args.map((arg, i) => ({
+    name: stringAt(arg, 'name') ?? '',
+    value: stringAt(arg, 'value') ?? '',
+    property: `${at}[${i}]`,
+  }));
+}
+
+/** The component that a Pod runs, with its flags; undefined for any other Pod. */
+export function componentOfPod(
+  pod: Fields,
+): { readonly component: (typeof COMPONENT_OF)[string]; readonly flags: readonly WrittenFlag[] } | undefined {
+  const [container] = itemsAt(pod, 'spec', 'containers');
+  const program = String(itemsAt(container, 'command')[0]).split('/').at(-1)!;
+  if (!Object.hasOwn(COMPONENT_OF, program)) return undefined;
+  const flags = ['command', 'args'].flatMap((key) =>
+    itemsAt(container, key).flatMap((word, i) => {
+      const [, name, value = 'true'] = /^--([^=]+)(?:=(.*))?$/s.exec(String(word)) ?? [];
+      return name === undefined ? [] : [{ name, value, property: `spec.containers[0].${key}[${i}]` }];
+    }),
+  );
+  return { component: COMPONENT_OF[program]!, flags };
+}
+
+type Table = ObjectShape['fields'];
+
+const nested = (fields: Table): AnyField => ({ required: false, shape: { type: 'object', fields } });
+const unchecked = (...names: readonly string[]): Table => Object.fromEntries(names.map((name) => [name, ANYTHING]));
+const extended = ({ shape }: AnyField, more: Table): AnyField => nested({ ...(shape as ObjectShape).fields, ...more });
+
+/** The table of a document of kubeadm; undefined for other kinds, and for versions before v1beta3. */
+export function documentShape({ apiVersion, kind }: Fields): AnyShape | undefined {
+  const isCurrent = apiVersion === KUBEADM_API;
+  if (!isCurrent && apiVersion !== 'kubeadm.k8s.io/v1beta3') return undefined;
+  const extraArgs = isCurrent
+    ? optional(list(object<Flag>({ name: required(text()), value: required(text()) })))
+    : optional(map(text()));
+  const { localEtcd, patches: _patches, toolImage: _toolImage, ...fields } = EXISTING_FIELDS;
+  const ofNode = {
+    ...unchecked('apiVersion', 'kind', 'skipPhases', 'patches', ...(isCurrent ? ['dryRun', 'timeouts'] : [])),
+    nodeRegistration: nested({
+      ...unchecked('name', 'criSocket', 'taints', 'ignorePreflightErrors', 'imagePullPolicy', 'imagePullSerial'),
+      kubeletExtraArgs: extraArgs,
+    }),
+  };
+  if (kind === 'InitConfiguration')
+    return nested({ ...ofNode, ...unchecked('bootstrapTokens', 'localAPIEndpoint', 'certificateKey') }).shape;
+  if (kind === 'JoinConfiguration')
+    return nested({ ...ofNode, ...unchecked('caCertPath', 'discovery', 'controlPlane') }).shape;
+  if (kind !== 'ClusterConfiguration') return undefined;
+  return nested({
+    ...(omitting(
+      fields,
+      ...(isCurrent
+        ? []
+        : ['proxy', 'encryptionAlgorithm', 'certificateValidityPeriod', 'caCertificateValidityPeriod']),
+    ) as Table),
+    ...unchecked('apiVersion', 'kind'),
+    kubernetesVersion: optional(text()),
+    controlPlaneEndpoint: optional(text()),
+    apiServer: extended(fields.apiServer, { extraArgs, ...(!isCurrent && unchecked('timeoutForControlPlane')) }),
+    controllerManager: extended(fields.controllerManager, { extraArgs }),
+    scheduler: extended(fields.scheduler, { extraArgs }),
+    etcd: nested({
+      local: extended(localEtcd, { extraArgs }),
+      external: nested(unchecked('endpoints', 'httpEndpoints', 'caFile', 'certFile', 'keyFile')),
+    }),
+  }).shape;
+}

@@ -1,0 +1,52 @@
+import { YamlFault } from '../fault';
+import type { Span } from '../node';
+import { parseYaml } from '../parser';
+import { compose } from './compose';
+import { leadingJson } from './json';
+import type { SourceNode } from './node';
+
+/** A document of a file of manifests. Its span is in the file; all other offsets count from its start. */
+export interface StreamDocument extends Span {
+  /** Undefined when the document is empty, or cannot be read. */
+  readonly root?: SourceNode | undefined;
+  /** Why it cannot be read. */
+  readonly fault?: YamlFault;
+  /** The start of text that kubectl silently drops. */
+  readonly rest?: number | undefined;
+}
+
+const SEPARATOR = /(?<![^\n])---([^\n]*)\n?/g;
+const OPENS_JSON = /^\s*\{/;
+
+/** The documents of a text as kubectl reads them: it splits at lines of `---` first, so a fault spoils only one. */
+export function readDocuments(text: string): readonly StreamDocument[] {
+  const documents: StreamDocument[] = [];
+  let start = 0;
+  for (const { 0: line, 1: after = '', index } of text.includes('---') ? text.matchAll(SEPARATOR) : []) {
+    readPart(text, start, index, documents);
+    start = index + line.length;
+    if (/^\s*(?:#|$)/.test(after)) continue;
+    const fault = new YamlFault('kubectl allows only a comment after ---', 3, line.length);
+    documents.push({ start: index, end: start, fault });
+  }
+  readPart(text, start, text.length, documents);
+  return documents;
+}
+
+function readPart(text: string, start: number, end: number, documents: StreamDocument[]): void {
+  // Objects in JSON may follow each other without a separator, as jq prints them.
+  while (OPENS_JSON.test(text.slice(start, end))) {
+    const root = leadingJson(text.slice(start, end));
+    if (root === undefined) break;
+    documents.push({ start, end: start + root.end, root });
+    start += root.end;
+  }
+  if (start === end) return;
+  try {
+    const { root, rest } = parseYaml(text.slice(start, end), { dialect: 'v2' });
+    documents.push({ start, end, root: root && compose(root), rest });
+  } catch (e) {
+    if (!(e instanceof YamlFault)) throw e;
+    documents.push({ start, end, fault: e });
+  }
+}

@@ -1,0 +1,252 @@
+import { symlinkSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { kvorum } from '../cli/kvorum';
+import { freshFolder } from '../support/folders';
+import type { Files } from './samples';
+import {
+  d8,
+  FORMS,
+  GROUP,
+  HAPROXY,
+  INSTALL,
+  KEEPALIVED,
+  KUBEADM,
+  moduleConfig,
+  PLATFORM,
+  POLICY,
+  put,
+  staticInstance,
+  stream,
+  systemSecret,
+  withPassword,
+} from './samples';
+
+const folder = freshFolder();
+const check = (files: Files, ...args: readonly string[]) => kvorum('check', put(folder(), files), ...args);
+
+function places(files: Files, ...args: readonly string[]): string[] {
+  return JSON.parse(check(files, '--json', ...args).out).map(
+    (one: any) => `${one.level} ${one.code} ${one.line}:${one.column}`,
+  );
+}
+
+const BUTANE = 'variant: fcos\nversion: 1.5.0\nstorage:\n  files:\n  - path: /etc/motd\n';
+const IGNITION = '{"ignition":{"version":"3.4.0"},\n"storage":{"files":[{"path":"/etc/motd"}]}}';
+const IN_SECRET = `apiVersion: v1\nkind: Secret\nmetadata: { name: audit-policy, namespace: kube-system }\nstringData:\n  audit-policy.yaml: |\n${POLICY.replace(/^(?=.)/gm, '    ')}`;
+const POD =
+  'apiVersion: v1\nkind: Pod\nmetadata: { name: kube-apiserver, namespace: kube-system }\nspec:\n  containers:\n  - command:\n    - kube-apiserver\n    - --event-ttl=1h\n';
+const ANCHORS = `apiVersion: v1
+kind: List
+metadata:
+  usual: &usual
+    maxPods: 90
+    containerLogMaxFiles: 3
+items:
+- apiVersion: deckhouse.io/v1
+  kind: NodeGroup
+  metadata: { name: a, labels: { example.com/team: web } }
+  spec: { nodeType: Static, kubelet: { <<: *usual, containerLogMaxFiles: 4 } }
+`;
+
+it.each(
+  [
+    ['a.yaml', GROUP, 'Static', 'Statik', 'error KV1204 6:13'],
+    ['a.yaml', GROUP, 'Static', 'Static\n  kubelett: {}', 'error KV1201 7:3'],
+    ['a.yaml', GROUP, 'Static', 'Static\n  disruptions: { approvalMode: RollingUpdate }', 'error KV3307 7:32'],
+    ['a.yaml', GROUP, 'Static', 'Static\n  nodeType: Static', 'warning KV9004 7:3'],
+    ['a.yaml', GROUP, 'Static', 'Static\n...\nmore: 1', 'warning KV9004 8:1'],
+    ['a.yaml', GROUP, 'web', 'web: x', 'error KV9002 4:12'],
+    ['a.yaml', GROUP, 'web', 'no', 'error KV9003 4:9'],
+    ['a.yaml', GROUP, 'kind', 'kin', 'error KV9003 1:1'],
+    ['a.yaml', GROUP, '/v1', '/v1alpha1', 'warning KV9007 1:13'],
+    ['a.yaml', `${GROUP}---\n${GROUP}`, 'Static', 'CloudStatic', 'warning KV9005 9:7'],
+    ['a.yaml', ANCHORS, '90', 'many', 'error KV1203 5:14'],
+    ['a.yaml', ANCHORS, 'team: web', 'team: 7', 'error KV1203 10:52'],
+    ['a.yaml', ANCHORS, 'team: web', 'team: ~', 'warning KV9004 10:34'],
+    ['a.yaml', POLICY, 'Metadata', 'All', 'error KV4005 5:10'],
+    ['a.yaml', IN_SECRET, 'Metadata', 'All', 'error KV4005 10:14'],
+    ['a.yaml', KUBEADM, 'event-ttl', 'event-tll', 'error KV6618 10:16'],
+    ['a.yaml', KUBEADM, '2h', '2', 'error KV1203 10:16'],
+    ['a.yaml', KUBEADM, 'v1beta3', 'v1beta4', 'error KV1203 8:3'],
+    ['a.yaml', KUBEADM, 'podSubnet', 'podSubnets', 'warning KV6950 6:3'],
+    ['a.yaml', KUBEADM, 'mountPath: /etc/audit', 'mountPath: /etc/aud', 'warning KV6951 9:24'],
+    ['a.yaml', KUBEADM, '10.244', '10.100', 'error KV6604 6:14'],
+    ['a.yaml', KUBEADM, 'event-ttl: 2h', 'anonymous-auth: "false"', 'warning KV6606 10:21'],
+    ['a.yaml', KUBEADM, 'networking', 'featureGates: { Nope: true }\nnetworking', 'error KV6616 5:23'],
+    ['a.yaml', POD, 'event-ttl', 'insecure-port', 'error KV6618 8:7'],
+    ['a.bu', BUTANE, '/etc', 'etc', 'error KV5326 5:11'],
+    ['a.json', IGNITION, '/etc', 'etc', 'error KV5326 2:29'],
+    ['a.cfg', HAPROXY, 'default_backend api', 'default_backend apj', 'error KV6003 8:3'],
+    ['a.cfg', HAPROXY, 'cp-2', 'cp-1', 'error KV6002 15:3'],
+    ['a.cfg', HAPROXY, '5000', '5sec', 'error KV6050 3:3'],
+    ['a.cfg', HAPROXY, 'server 1h', 'server 50s', 'warning KV6007 9:1'],
+    ['a.cfg', HAPROXY, 'server cp-2', 'sever cp-2', 'warning KV6051 15:3'],
+    ['a.conf', KEEPALIVED, '77', '51', 'warning KV6105 8:3'],
+    ['a.conf', KEEPALIVED, '77', '300', 'error KV1205 8:3'],
+    ['a.conf', KEEPALIVED, '    alive', '    dead', 'error KV6109 12:5'],
+    ['a.conf', KEEPALIVED, '    alive', '', 'warning KV6110 11:3'],
+    ['a.conf', KEEPALIVED, '/24 }', '/24', 'error KV6150 5:1'],
+    ['a.conf', KEEPALIVED, 'priority 110', 'nopreempt', 'warning KV6152 9:3'],
+    ['a.conf', KEEPALIVED, 'weight -20', 'timeout 5', 'warning KV6113 3:3'],
+    ['a.conf', KEEPALIVED, 'interface eth0', '', 'error KV6103 5:1'],
+    ['a.conf', KEEPALIVED, 'priority 110', 'unicast_src_ip 10.7.0.5', 'error KV6102 10:3'],
+  ].map(([file = '', good = '', from = '', to = '', place]) => ({ file, good, from, to, place })),
+)('$from as $to in $file is $place', ({ file, good, from, to, place }) => {
+  expect(places({ [file]: good })).toEqual([]);
+  expect(places({ [file]: good.replace(from, to) })).toEqual([place]);
+});
+
+it.each(FORMS)('a manifest with %s', (_, isRead, write) => {
+  const codes = places({ 'a.yaml': write(GROUP.replace('Static', 'Statik')) }).join();
+  expect(codes).toMatch(isRead ? /^error KV1204 \d+:13$/ : /KV9002/);
+});
+
+it('reads objects in JSON that follow each other', () => {
+  const objects = [moduleConfig('upmeter', { enabled: true }), moduleConfig('loki', { enabled: 1 })];
+  expect(places({ 'a.json': objects.map((one) => JSON.stringify(one)).join('\n') })).toEqual([
+    expect.stringMatching(/KV1203 2:/),
+  ]);
+});
+
+it('finds faults inside base64, and says where', () => {
+  const { err } = check({
+    'a.yaml': stream(systemSecret('audit-policy', 'audit-policy.yaml', POLICY.replace('Metadata', 'All'))),
+  });
+  expect(err).toMatch(/a\.yaml:7:22: error .*at line 5, column 10 of audit-policy.yaml/);
+  expect(err).toContain('1 error,');
+});
+
+describe('all files are one cluster', () => {
+  it('a sound one has no findings', () => {
+    const { code, err } = check({ 'a.yaml': stream(...PLATFORM, INSTALL) }, '--level', 'warning');
+    expect(err).toContain(
+      'Assumed to exist in the cluster: SSHCredentials/nodes\nChecked 11 documents in 1 file: 0 errors, 0 warnings',
+    );
+    expect(code).toBe(0);
+  });
+
+  it('an address is taken in another file', () => {
+    const { err } = check({
+      'a.yaml': stream(...PLATFORM),
+      'b/c.yml': stream(staticInstance('web-1', '10.7.0.20', 'web')),
+    });
+    expect(err).toMatch(/c\.yml:8:12: error .*web-0 \(a\.yaml\) has the same address/);
+  });
+
+  it('--exists names what only the cluster has', () => {
+    const files = {
+      'a.yaml': GROUP,
+      'b.yaml': stream(
+        d8('v1alpha1', 'NodeGroupConfiguration', 'a.sh', { bundles: ['*'], nodeGroups: ['db'], content: 'true' }),
+      ),
+    };
+    expect(check(files).err).toContain('pass --exists');
+    expect(places(files, '--exists', 'NodeGroup/db')).toEqual([]);
+  });
+
+  it.each([
+    ['100', '77', []],
+    ['100', '78', ['error KV6151 8:3']],
+    ['110', '77', ['warning KV6104 9:3']],
+    ['50', '77', ['warning KV6152 9:3']],
+  ])('a peer of keepalived with priority %s and id %s', (priority, id, expected) => {
+    expect(places({ 'a.conf': KEEPALIVED, 'b.conf': KEEPALIVED.replace('110', priority).replace('77', id) })).toEqual(
+      expected,
+    );
+  });
+});
+
+it('infers the release, and says how', () => {
+  const files = { 'a.yaml': stream(moduleConfig('node-manager', { version: 3, settings: { instancePrefix: 'a' } })) };
+  expect(check(files)).toMatchObject({
+    code: 0,
+    err: expect.stringContaining('Deckhouse 1.77: a guess, because 1.76 refuses ModuleConfig/node-manager'),
+  });
+  expect(check(files, '--deckhouse', '1.76').code).toBe(1);
+});
+
+it('names once what it leaves alone, and survives a loop of links', () => {
+  symlinkSync('.', join(folder(), 'loop'));
+  const { code, err } = check({
+    'a.yaml': stream(d8('v1', 'Widget', 'a', {}), d8('v1', 'Widget', 'b', {})),
+    'chart.yaml': GROUP.replace('web', '{{ .Values.name }}'),
+    'sealed.yaml': `${GROUP}sops: { mac: x }\n`,
+    'values.yaml': 'a: [',
+    '.git/a.yaml': 'kind: [',
+  });
+  expect(code).toBe(0);
+  expect(err).toMatch(
+    /unknown: Widget\n {2}templates.*chart.yaml\n {2}encrypted.*sealed.yaml\n.*values.yaml\nChecked 0 documents in 4 files/,
+  );
+});
+
+it('reports a broken link beside the faults of other files', () => {
+  symlinkSync('nowhere', join(folder(), 'a.yaml'));
+  expect(places({ 'b.yaml': GROUP.replace('Static', 'x') })).toEqual(['error KV9001 1:1', 'error KV1204 6:13']);
+});
+
+it.each([
+  ['a.yaml', stream(d8('v1alpha2', 'SSHCredentials', 'a', { user: 'a', privateSSHKey: 'hunter22' }))],
+  ['a.yaml', stream(d8('v1alpha2', 'SSHCredentials', 'a', { user: 'a', privateSSHKy: 'hunter22' }))],
+  ['a.yaml', 'apiVersion: v1\nkind: Secret\nstringData:\n  a: hunter22: x\n'],
+  ['a.yaml', 'apiVersion: v1\nkind: Secret\nmetadata: { name: a }\nstringData: { a: hunter22, a: other }\n'],
+  [
+    'a.json',
+    JSON.stringify({
+      apiVersion: 'v1',
+      kind: 'Secret',
+      metadata: { name: 'a', annotations: { 'kubectl.kubernetes.io/last-applied-configuration': 'hunter22' } },
+      data: { a: 'hunter22' },
+    }),
+  ],
+  ['a.json', JSON.stringify(moduleConfig('loki', { enabled: 1, settings: { url: 'https://a:hunter22@example.com' } }))],
+  ['a.conf', withPassword('hunter22')],
+  ['a.cfg', `${HAPROXY}  stats auth admin:hunter22\n`],
+])('shows no secret of %s (%#)', (file, content) => {
+  for (const args of [[], ['--json'], ['--sarif']]) {
+    const { out, err } = check({ [file]: content }, ...args);
+    expect(out + err).toMatch(/KV900[26]/);
+    expect(out + err).not.toContain('hunter');
+  }
+});
+
+it.each([
+  d8('v1', 'SealedSecret', 'a', { encryptedData: { password: 'AgBy3i4' } }),
+  d8('v1', 'Widget', 'a', { secretName: 'tls', script: 'PASSWORD="$(cat /run/key)"', password: '<secret:env:A>' }),
+])('takes nothing in a $kind for a secret', (one) => {
+  expect(places({ 'a.yaml': stream(one) })).toEqual([]);
+});
+
+it('writes SARIF', () => {
+  const { runs } = JSON.parse(check({ 'a b.yaml': GROUP.replace('Static', 'x') }, '--sarif').out);
+  const physicalLocation = {
+    artifactLocation: { uri: expect.stringMatching(/^file:.*a%20b.yaml$/) },
+    region: { startLine: 6, startColumn: 13 },
+  };
+  expect(runs).toMatchObject([
+    {
+      tool: { driver: { rules: [{ id: 'KV1204' }] } },
+      results: [{ ruleId: 'KV1204', level: 'error', locations: [{ physicalLocation }] }],
+    },
+  ]);
+});
+
+it.each([
+  ['--level error', 0],
+  ['--level warning', 1],
+  ['--level warning --acknowledge KV6105=ours', 0],
+  ['--level warning --acknowledge KV6105=ours --acknowledge KV6007=stale', 1],
+  ['missing.yaml', 1],
+  ['--deckhouse 9', 64],
+  ['--kubernetes x', 64],
+  ['--exists x', 64],
+  ['--json --sarif', 64],
+])('with a warning, %s exits with %d', (args, code) => {
+  expect(check({ 'a.conf': KEEPALIVED.replace('77', '51') }, ...args.split(' ')).code).toBe(code);
+});
+
+it('fails on empty input, and lets nobody acknowledge what the platform refuses', () => {
+  expect(check({ 'a.yaml': '' }).code).toBe(1);
+  expect(check({ 'a.yaml': GROUP.replace('Static', 'x') }, '--acknowledge', 'KV1204=no').code).toBe(64);
+});

@@ -1,0 +1,176 @@
+import { basename, join } from 'node:path';
+
+import { ARBITER, ARBITER_TRAITS } from '../../lib/deckhouse/arbiter';
+import { kvorum } from '../cli/kvorum';
+import { entriesOf, freshFolder, textsBelow } from '../support/folders';
+import type { Files } from './samples';
+import {
+  d8,
+  GROUP,
+  HAPROXY,
+  INSTALL,
+  KEEPALIVED,
+  KUBEADM,
+  MASTER_NODES,
+  moduleConfig,
+  nodeObject,
+  PLATFORM,
+  POLICY,
+  put,
+  staticGroup,
+  staticInstance,
+  stream,
+  withPassword,
+} from './samples';
+
+const folder = freshFolder();
+const start = (files: Files, ...args: readonly string[]) =>
+  kvorum('import', put(join(folder(), 'old'), files), '--into', join(folder(), 'prod'), ...args);
+
+function imported(files: Files, ...args: readonly string[]) {
+  const { out, err } = start(files, '--json', ...args);
+  expect(err).toBe('');
+  const { outcomes, obstacle, notes } = JSON.parse(out);
+  const project = textsBelow(join(folder(), 'prod'));
+  const subjects = (result: string): string[] =>
+    outcomes
+      .filter((one: any) => one.result === result)
+      .map((one: any) => basename(one.subject))
+      .sort();
+  return { out, obstacle, notes: notes.join('\n'), subjects, project, program: project['cluster.ts'] };
+}
+const NODES = { 'nodes.yaml': stream(...MASTER_NODES) };
+
+it('prefers the whole cluster, then layer 1, then Manifests', () => {
+  const spare = [
+    staticGroup('db', 1),
+    staticInstance('db-0', '10.7.0.30', 'db'),
+    staticInstance('db-1', '10.7.0.31', 'db'),
+  ];
+  const { obstacle, subjects, program, project } = imported({
+    ...NODES,
+    'a.yaml': stream(...PLATFORM, INSTALL, ...spare, d8('v1', 'Widget', 'a', {})),
+  });
+  expect([obstacle, subjects('different'), subjects('added')]).toEqual([
+    undefined,
+    ['control-plane-manager', 'global'],
+    [],
+  ]);
+  expect(program).toContain("{ name: 'cp-0', address: '10.7.0.10', bootstrapped: true }");
+  expect(program).toContain("{ name: 'web-0', address: '10.7.0.20', group: 'web' }");
+  expect(program).toContain("JsonPatch.add('/metadata/annotations', { 'example.com/owner': 'net' })");
+  expect(program).toContain("new NodeGroup(scope, 'NodeGroup-db'");
+  expect(project).toMatchObject({
+    'audit-policy.yaml': POLICY,
+    'manifests/widget-a.yaml': expect.any(String),
+    'kvorum.lock.json': expect.stringContaining('10.244.0.0/16'),
+  });
+});
+
+it('warns of the objects that it adds, and switches no auditing on', () => {
+  const { subjects, project } = imported({ 'a.yaml': GROUP }, '--master', 'a=10.7.0.1');
+  expect(subjects('added')).toEqual(['control-plane-manager', 'global', 'master']);
+  expect(project['kvorum.lock.json']).not.toContain('10.111.0.0');
+});
+
+it('keeps settings of an older version', () => {
+  const { obstacle, program } = imported({
+    ...NODES,
+    'a.yaml': stream(moduleConfig('global', { version: 1, settings: { storageClass: 'ssd' } })),
+  });
+  expect(obstacle).toBeUndefined();
+  expect(program).toContain("JsonPatch.add('/spec/version', 1)");
+});
+
+it('finds an arbiter', () => {
+  const arbiter = [
+    d8('v1', 'NodeGroup', ARBITER, { nodeType: 'Static', nodeTemplate: ARBITER_TRAITS }),
+    nodeObject('third', '10.7.0.9', { 'node.deckhouse.io/group': ARBITER }),
+  ];
+  const { obstacle, program } = imported({ 'a.yaml': stream(...MASTER_NODES.slice(1), ...arbiter) });
+  expect([obstacle, program]).toEqual([undefined, expect.stringContaining("replicas: '2+arbiter'")]);
+});
+
+it.each([
+  ['no masters', {}, 'nothing names the masters'],
+  ['two masters', { 'nodes.yaml': stream(...MASTER_NODES.slice(1)) }, 'cannot have this number of masters'],
+])('with %s, gives every object back in a chart, and says why', (_, more, reason) => {
+  const { obstacle, subjects, project } = imported({ ...more, 'a.yaml': stream(...PLATFORM) });
+  expect(obstacle).toContain(reason);
+  expect(subjects('equal')).toHaveLength(PLATFORM.length);
+  expect(project['kvorum.lock.json']).toBeUndefined();
+});
+
+it('passes on an object that the library refuses', () => {
+  const { program, notes, subjects } = imported({ ...NODES, 'a.yaml': `${GROUP}  newField: 1\n` });
+  expect(program).toContain("unchecked: ['NodeGroup/web']");
+  expect(notes).toContain('NodeGroup/web is passed on unchecked: KV1201');
+  expect(subjects('equal')).toEqual(['web']);
+});
+
+it('acknowledges advice that the cluster does not follow', () => {
+  const { obstacle, program } = imported({
+    ...NODES,
+    'a.yaml': stream(PLATFORM.at(-1)!, moduleConfig('control-plane-manager', { enabled: true })),
+  });
+  expect([obstacle, program]).toEqual([undefined, expect.stringContaining("acknowledge('KV3907'")]);
+});
+
+it('takes the flags that all static Pods have, and names the others', () => {
+  const pod = (name: string, ...more: readonly string[]) => ({
+    apiVersion: 'v1',
+    kind: 'Pod',
+    metadata: { name: `kube-scheduler-${name}`, namespace: 'kube-system' },
+    spec: { containers: [{ command: ['kube-scheduler', '--leader-elect=true', '--bind-address=0.0.0.0', ...more] }] },
+  });
+  const { program, notes, subjects } = imported({
+    ...NODES,
+    'a.yaml': KUBEADM,
+    'b.yaml': POLICY,
+    'pods.yaml': stream(pod('a', '--v=5'), pod('b')),
+  });
+  expect(program).toContain("scheduler: { extraArgs: { 'bind-address': '0.0.0.0' } }");
+  expect(notes).toContain('kube-scheduler-a differs from the other masters in --v');
+  expect(subjects('equal')).toEqual(['Policy']);
+});
+
+it('keeps an external etcd, and takes the masters from haproxy', () => {
+  const external = { endpoints: ['https://10.7.0.50:2379'], caFile: '/a/ca', certFile: '/a/crt', keyFile: '/a/key' };
+  const { obstacle, program, notes } = imported({
+    'a.yaml': KUBEADM + stream({ etcd: { external } }),
+    'a.cfg': HAPROXY,
+  });
+  expect([obstacle, program]).toEqual([undefined, expect.stringContaining('new EtcdConnection')]);
+  expect(notes).toContain('cp-0, cp-1, cp-2');
+});
+
+it.each([
+  ['new Haproxy', HAPROXY],
+  ['new ExistingHaproxy', HAPROXY.replaceAll('1h', '50s')],
+  ['existingFile(', HAPROXY.replace(':8443', ':8443 accept-proxy')],
+  ['existingFile(', HAPROXY.replace('  http-check expect status 200\n', '')],
+  ['existingFile(', `${HAPROXY}  default-server inter 1s\n`],
+  ['existingFile(', `${HAPROXY}defaults\n  mode http\n`],
+  ['new ExistingKeepalived', withPassword('a').replace('77', '51')],
+  ['existingFile(', `${KEEPALIVED}include more.conf\n`],
+])('a balancer becomes %s (%#)', (expected, content) => {
+  const { program, subjects } = imported({ 'a.conf': content });
+  expect(program).toContain(expected);
+  expect(subjects(expected.endsWith('Haproxy') ? 'different' : 'equal')).toEqual(['a.conf']);
+});
+
+it.each([
+  [1, { 'a.yaml': `${GROUP}---\nkind: [` }, []],
+  [1, { 'a.yaml': GROUP, 'b.yaml': `${GROUP}  kubelet: {}\n` }, []],
+  [1, { 'values.yaml': 'a: 1' }, []],
+  [64, { 'a.yaml': GROUP }, ['--master', 'a']],
+])('exits with %d, and writes nothing (%#)', (code, files, args) => {
+  expect(start(files, ...args).code).toBe(code);
+  expect(entriesOf(folder())).toEqual(['old']);
+});
+
+it('leaves a folder alone that is in use', () => {
+  const used = put(join(folder(), 'prod'), { 'cluster.ts': 'mine' });
+  expect(start({ 'a.yaml': GROUP }).code).toBe(1);
+  expect(textsBelow(used)).toEqual({ 'cluster.ts': 'mine' });
+});
