@@ -8,8 +8,12 @@ import type { KubeadmProps } from './kubeadm-props';
 const PODS = 'distribution.network.podSubnet';
 const NARROWEST = 28;
 
+type Networks = Pick<KubeadmProps, 'serviceSubnet' | 'extraArgs'> & {
+  readonly network: { readonly podSubnet?: string };
+};
+
 /** Networks that kubeadm refuses for their size. */
-export function subnetSizeFaults(props: KubeadmProps): readonly ShapeFault[] {
+export function subnetSizeFaults(props: Networks): readonly ShapeFault[] {
   const mask = nodeMask(props);
   const limits = [
     ['distribution.serviceSubnet', props.serviceSubnet, 12, NARROWEST],
@@ -38,7 +42,7 @@ export function podSubnetAdvice({ props, hosts }: ClusterPlan): readonly ShapeFa
   return [fault(isFatal ? CLUSTER.noPodNetwork : CLUSTER.fewPodNetworks, PODS, message, more)];
 }
 
-function nodeMask({ extraArgs }: KubeadmProps): number {
+function nodeMask({ extraArgs }: Networks): number {
   const flags = extraArgs?.controllerManager ?? {};
   return Number(flags['node-cidr-mask-size-ipv4'] ?? flags['node-cidr-mask-size'] ?? 24);
 }

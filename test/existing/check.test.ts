@@ -36,6 +36,7 @@ const IGNITION = '{"ignition":{"version":"3.4.0"},\n"storage":{"files":[{"path":
 const IN_SECRET = `apiVersion: v1\nkind: Secret\nmetadata: { name: audit-policy, namespace: kube-system }\nstringData:\n  audit-policy.yaml: |\n${POLICY.replace(/^(?=.)/gm, '    ')}`;
 const POD =
   'apiVersion: v1\nkind: Pod\nmetadata: { name: kube-apiserver, namespace: kube-system }\nspec:\n  containers:\n  - command:\n    - kube-apiserver\n    - --event-ttl=1h\n';
+const KUBELET = 'apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\nmaxPods: 90\n';
 const ANCHORS = `apiVersion: v1
 kind: List
 metadata:
@@ -74,6 +75,11 @@ it.each(
     ['a.yaml', KUBEADM, '10.244', '10.100', 'error KV6604 6:14'],
     ['a.yaml', KUBEADM, 'event-ttl: 2h', 'anonymous-auth: "false"', 'warning KV6606 10:21'],
     ['a.yaml', KUBEADM, 'networking', 'featureGates: { Nope: true }\nnetworking', 'error KV6616 5:23'],
+    ['a.yaml', KUBEADM, '/16', '/25', 'error KV6620 6:14'],
+    ['a.yaml', `${KUBEADM}etcd: { local: { extraArgs: { log-level: info } } }`, 'info', 'all', 'error KV6623 13:42'],
+    ['a.yaml', KUBELET, 'maxPods', 'maxPod', 'warning KV6950 3:1'],
+    ['a.yaml', KUBELET, 'maxPods', 'imageGCLowThresholdPercent', 'warning KV6625 2:7'],
+    ['a.cfg', HAPROXY, ' check-ssl', '', 'warning KV6030 9:1'],
     ['a.yaml', POD, 'event-ttl', 'insecure-port', 'error KV6618 8:7'],
     ['a.bu', BUTANE, '/etc', 'etc', 'error KV5326 5:11'],
     ['a.json', IGNITION, '/etc', 'etc', 'error KV5326 2:29'],

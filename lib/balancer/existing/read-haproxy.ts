@@ -47,6 +47,7 @@ const FIX_IN_FILE: ReadonlyMap<FindingType, string> = new Map([
   [HAPROXY.shortTunnel, 'add `timeout tunnel 1h`'],
   [HAPROXY.noVerify, 'add `verify required ca-file FILE` to the server'],
   [HAPROXY.unverifiedChecks, 'replace `verify none` with `verify required ca-file FILE`'],
+  [HAPROXY.plainCheck, 'add `check-ssl` and `verify` to each server'],
   [HAPROXY.blindCheck, 'for API servers: add `option httpchk GET /readyz`, and `check check-ssl` to each server'],
 ]);
 

@@ -60,7 +60,9 @@ export function checkFiles(inventory: Inventory, options: CheckOptions = {}): Fi
   const assumed = assumedObjects(objects);
   const ofKubeadm = new Set(
     objects.filter(
-      ({ group, kind, value }) => (group === 'kubeadm.k8s.io' || kind === 'Pod') && kubeadm().isKnownDocument(value),
+      ({ group, kind, value }) =>
+        (['kubeadm.k8s.io', 'kubelet.config.k8s.io'].includes(group) || kind === 'Pod') &&
+        kubeadm().isKnownDocument(value),
     ),
   );
   const machines = (['butane', 'ignition'] as const).flatMap((format) =>

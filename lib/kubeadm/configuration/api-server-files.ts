@@ -1,10 +1,10 @@
 import { posix } from 'node:path';
 
-import type { SourceNode } from '../../audit/reader/node';
 import { readSource } from '../../audit/reader/source';
 import type { ShapeFault } from '../../core/check-shape';
 import { fault } from '../../core/fault';
 import type { SecretValue } from '../../core/secret-value';
+import type { SourceNode } from '../../yaml/kubernetes/node';
 import { CLUSTER } from '../cluster-codes';
 import type { ApiServerFile, KubeadmProps } from '../kubeadm-props';
 import type { ComponentSettings } from './component';

@@ -97,7 +97,7 @@ export function kubeletFaults({ props, hosts }: ClusterPlan): readonly ShapeFaul
     const wrong = fieldFaults(host.kubelet ?? {}, at, minor);
     if (common.length + wrong.length > 0) return wrong;
     const settings = kubeletSettings(props, host);
-    return [...cgroupConflicts(settings), ...limitConflicts(settings)].flatMap((message) =>
+    return kubeletConflicts(settings).flatMap((message) =>
       message === false ? [] : [fault(CLUSTER.kubeletSettings, at, message)],
     );
   });
@@ -117,6 +117,11 @@ function fieldFaults(fields: object, at: string, minor: number): readonly ShapeF
       : [];
   });
   return [...checkShape(KUBELET_FIELDS, fields, at, ANY_TARGET), ...refused];
+}
+
+/** What a kubelet exits with although each field is valid; false for each rule that holds. */
+export function kubeletConflicts(settings: KubeletSettings): readonly (string | false)[] {
+  return [...cgroupConflicts(settings), ...limitConflicts(settings)];
 }
 
 function cgroupConflicts(settings: KubeletSettings): readonly (string | false)[] {

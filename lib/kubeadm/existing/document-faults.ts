@@ -8,10 +8,13 @@ import { Cidr } from '../../core/ip';
 import { CLUSTER } from '../cluster-codes';
 import { gateFaults } from '../cluster-faults';
 import { SERVICE_SUBNET } from '../configuration/cluster-configuration';
+import { etcdFlagFaults } from '../configuration/etcd-flags';
+import { kubeletConflicts } from '../configuration/kubelet-settings';
 import { unknownFlagFaults } from '../configuration/unknown-flags';
 import type { KubeadmExtraArgs } from '../kubeadm-props';
 import { KUBERNETES } from '../kubernetes-facts';
 import { KubernetesVersion } from '../kubernetes-version';
+import { subnetSizeFaults } from '../subnet-sizes';
 import { KUBEADM_FILE } from './codes';
 import { CERTIFICATES } from './configuration';
 import type { WrittenFlag } from './documents';
@@ -40,6 +43,13 @@ export function documentFaults(document: Fields, kubernetes: string): readonly S
     // To kubeadm, an empty string is no value.
     .filter(({ details }) => details.given !== '""')
     .map((found) => (found.type === CORE.unknownField ? { ...found, type: KUBEADM_FILE.ignoredField } : found));
+  if (document.kind === 'KubeletConfiguration') {
+    // Flags of the kubelet, which are not in this document, may resolve a conflict.
+    const type = { ...CLUSTER.kubeletSettings, level: 'warning' } as const;
+    return ofFields.length > 0
+      ? ofFields
+      : kubeletConflicts(document).flatMap((message) => (message === false ? [] : [{ type, details: { message } }]));
+  }
   const usualMounts = [stringAt(document, 'certificatesDir') ?? CERTIFICATES, ...CA_FOLDERS].map((mountPath) => ({
     mountPath,
   }));
@@ -58,9 +68,12 @@ export function documentFaults(document: Fields, kubernetes: string): readonly S
       at(found.details.property!.replace('distribution.', ''), found),
     ),
     ...networkFaults(document),
+    ...sizeFaults(document),
+    ...etcdFaults(flagsAt(document, ETCD_FLAGS)),
   ];
 }
 
+const ETCD_FLAGS = 'etcd.local.extraArgs';
 // kubeadm mounts them by itself.
 const CA_FOLDERS = [
   '/etc/ssl/certs',
@@ -126,4 +139,22 @@ function networkFaults(document: Fields): readonly ShapeFault[] {
       allowed: `a network outside ${services.toString()}`,
     }),
   ];
+}
+
+function sizeFaults(document: Fields): readonly ShapeFault[] {
+  return subnetSizeFaults({
+    serviceSubnet: stringAt(document, 'networking', 'serviceSubnet'),
+    network: { podSubnet: stringAt(document, 'networking', 'podSubnet') },
+    extraArgs: { controllerManager: lastValues(flagsAt(document, 'controllerManager.extraArgs')) },
+  }).map((found) => at(`networking.${found.details.property!.split('.').at(-1)}`, found));
+}
+
+function etcdFaults(flags: readonly WrittenFlag[]): readonly ShapeFault[] {
+  return etcdFlagFaults(lastValues(flags), '').map((found) =>
+    at(flags.findLast(({ name }) => `.${name}` === found.details.property)?.property ?? ETCD_FLAGS, found),
+  );
+}
+
+function lastValues(flags: readonly WrittenFlag[]): Readonly<Record<string, string>> {
+  return Object.fromEntries(flags.map(({ name, value }) => [name, value]));
 }

@@ -6,6 +6,7 @@ import type { AnyField, AnyShape, ObjectShape } from '../../core/shape';
 import { list, map, object, optional, required, text } from '../../core/shape';
 import { KUBEADM_API } from '../configuration/cluster-configuration';
 import type { Flag } from '../configuration/component';
+import { KUBELET_FIELDS } from '../configuration/kubelet-fields';
 import { EXISTING_FIELDS } from './props';
 
 /** The components that have a static Pod, by the names of their programs. */
@@ -60,6 +61,8 @@ const extended = ({ shape }: AnyField, more: Table): AnyField => nested({ ...(sh
 
 /** The table of a document of kubeadm; undefined for other kinds, and for versions before v1beta3. */
 export function documentShape({ apiVersion, kind }: Fields): AnyShape | undefined {
+  if (kind === 'KubeletConfiguration')
+    return nested({ ...KUBELET_FIELDS.fields, ...unchecked('apiVersion', 'kind') }).shape;
   const isCurrent = apiVersion === KUBEADM_API;
   if (!isCurrent && apiVersion !== 'kubeadm.k8s.io/v1beta3') return undefined;
   const extraArgs = isCurrent
