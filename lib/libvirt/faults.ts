@@ -151,7 +151,7 @@ function costOfLoss(left: number, spare: number): string {
 export function* endpointFaults(props: LibvirtHostsProps, endpoint: EndpointPlan | undefined): Iterable<ShapeFault> {
   const keepalived = endpoint?.parts?.flatMap(({ parts }) => parts).find((part) => part instanceof KeepalivedService);
   if (keepalived === undefined) return;
-  const given = /^\s*interface (\S+)/m.exec(keepalived.configuration)?.[1];
+  const given = /^ *interface (\S+)/m.exec(keepalived.configuration)?.[1];
   const address = /virtual_ipaddress \{\s+([\d.]+)/.exec(keepalived.configuration)?.[1];
   if (given !== undefined && given !== INTERFACE) {
     const more = { given, allowed: INTERFACE };
