@@ -30,3 +30,8 @@ export function itemsAt(value: unknown, ...path: readonly string[]): readonly un
 export function omitting(value: Fields, ...keys: readonly string[]): Fields {
   return Object.fromEntries(Object.entries(value).filter(([key]) => !keys.includes(key)));
 }
+
+/** A string, a number or a boolean as text; empty for anything else. */
+export function scalarText(value: unknown): string {
+  return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? String(value) : '';
+}

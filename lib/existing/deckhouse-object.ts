@@ -1,8 +1,10 @@
 import type { ShapeFault } from '../core/check-shape';
+import { CORE } from '../core/codes';
 import { fault } from '../core/fault';
-import { fieldAt, itemsAt, stringAt } from '../core/fields-at';
+import { fieldAt, itemsAt, scalarText, stringAt } from '../core/fields-at';
 import { literalSecretFaults } from '../core/secret-fields';
 import { holdsPlaceholder } from '../core/secret-value';
+import { KINDS } from '../deckhouse/kinds';
 import type { PlatformKind } from '../deckhouse/kinds/kind';
 import { apiVersionOf, fieldFaults, identityFaults, rootShape } from '../deckhouse/kinds/kind';
 import { metadataFaults } from '../deckhouse/object-metadata';
@@ -29,7 +31,7 @@ export function describingRelease(
 /** The faults of an object by the table of its kind. */
 export function tableFaults(object: SourceObject, ofCluster: DeckhouseRelease): readonly ShapeFault[] {
   const { table, name, value } = object;
-  if (table === undefined) return [];
+  if (table === undefined) return kindFaults(object);
   const release = describingRelease(object, ofCluster);
   if (release === undefined) {
     const more = { given: object.apiVersion, allowed: apiVersionOf(table, ofCluster) };
@@ -45,6 +47,15 @@ export function tableFaults(object: SourceObject, ofCluster: DeckhouseRelease): 
     ...fieldFaults(table, body, name, release),
     ...literalSecretFaults(rootShape(table), body, ''),
   ].filter(({ details }) => !references.includes(details.property ?? ''));
+}
+
+/** Deckhouse has many more kinds than the library, so only one that differs in case or by a plural is reported. */
+function kindFaults({ group, kind }: SourceObject): readonly ShapeFault[] {
+  const stem = (name: string): string => name.toLowerCase().replace(/s$/, '');
+  const meant = group === 'deckhouse.io' ? KINDS.find((table) => stem(table.kind) === stem(kind)) : undefined;
+  return meant === undefined
+    ? []
+    : [fault(CORE.notInSet, 'kind', 'Deckhouse has no such kind', { given: kind, fix: `write ${meant.kind}` })];
 }
 
 /** The identities of the objects that some objects need, and that are not among them. */
@@ -64,7 +75,7 @@ function referencesOf({ kind, identity, value: { spec }, table }: SourceObject):
   if (kind === 'NodeGroupConfiguration')
     return itemsAt(spec, 'nodeGroups')
       .filter((name) => name !== '*')
-      .map((name) => `NodeGroup/${String(name)}`);
+      .map((name) => `NodeGroup/${scalarText(name)}`);
   const reference = fieldAt(spec, 'credentialsRef') ?? fieldAt(spec, 'cloudInstances', 'classReference');
   const parts = [stringAt(reference, 'kind'), stringAt(reference, 'name')];
   return parts.includes(undefined) ? [] : [parts.join('/')];

@@ -135,6 +135,18 @@ export class Inventory {
       };
       return void this.faults.push(object.placed({ type: EXISTING.noIdentity, details }));
     }
+    // Tools outside Kubernetes may spell their versions in any way.
+    if (
+      !/^(?:[a-z\d.-]+\/)?[a-z\d-]+$/.test(object.apiVersion) &&
+      /^(?:v1$|[^/]*\.io\/)/i.test(object.apiVersion.normalize('NFKC'))
+    ) {
+      const details = {
+        message: 'no API has this version',
+        property: 'apiVersion',
+        fix: 'write GROUP/VERSION in lower case',
+      };
+      return void this.faults.push(object.placed({ type: EXISTING.noIdentity, details }));
+    }
     this.objects.push(object);
     const inner =
       object.file.outer === undefined && Object.hasOwn(EMBEDDED, object.identity)

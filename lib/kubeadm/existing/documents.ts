@@ -1,5 +1,5 @@
 import type { Fields } from '../../core/fields-at';
-import { fieldAt, fieldsAt, itemsAt, omitting, stringAt } from '../../core/fields-at';
+import { fieldAt, fieldsAt, itemsAt, omitting, scalarText, stringAt } from '../../core/fields-at';
 import { propertyPath } from '../../core/format';
 import { ANYTHING } from '../../core/props';
 import type { AnyField, AnyShape, ObjectShape } from '../../core/shape';
@@ -27,7 +27,7 @@ export function flagsAt(document: Fields, at: string): readonly WrittenFlag[] {
   if (!Array.isArray(args))
     return Object.entries(fieldsAt(args)).map(([name, value]) => ({
       name,
-      value: String(value),
+      value: scalarText(value),
       property: propertyPath(at, name),
     }));
   return args.map((arg, i) => ({
@@ -42,11 +42,11 @@ export function componentOfPod(
   pod: Fields,
 ): { readonly component: (typeof COMPONENT_OF)[string]; readonly flags: readonly WrittenFlag[] } | undefined {
   const [container] = itemsAt(pod, 'spec', 'containers');
-  const program = String(itemsAt(container, 'command')[0]).split('/').at(-1)!;
+  const program = scalarText(itemsAt(container, 'command')[0]).split('/').at(-1)!;
   if (!Object.hasOwn(COMPONENT_OF, program)) return undefined;
   const flags = ['command', 'args'].flatMap((key) =>
     itemsAt(container, key).flatMap((word, i) => {
-      const [, name, value = 'true'] = /^--([^=]+)(?:=(.*))?$/s.exec(String(word)) ?? [];
+      const [, name, value = 'true'] = /^--([^=]+)(?:=(.*))?$/s.exec(scalarText(word)) ?? [];
       return name === undefined ? [] : [{ name, value, property: `spec.containers[0].${key}[${i}]` }];
     }),
   );
@@ -89,6 +89,7 @@ export function documentShape({ apiVersion, kind }: Fields): AnyShape | undefine
         : ['proxy', 'encryptionAlgorithm', 'certificateValidityPeriod', 'caCertificateValidityPeriod']),
     ) as Table),
     ...unchecked('apiVersion', 'kind'),
+    clusterName: optional(text()),
     kubernetesVersion: optional(text()),
     controlPlaneEndpoint: optional(text()),
     apiServer: extended(fields.apiServer, { extraArgs, ...(!isCurrent && unchecked('timeoutForControlPlane')) }),

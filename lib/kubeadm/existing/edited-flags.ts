@@ -1,5 +1,5 @@
 import type { Fields } from '../../core/fields-at';
-import { fieldAt, fieldsAt, itemsAt, stringAt } from '../../core/fields-at';
+import { fieldAt, fieldsAt, itemsAt, scalarText, stringAt } from '../../core/fields-at';
 import { DNS_DOMAIN } from '../configuration/cluster-configuration';
 import type { Flag } from '../configuration/component';
 import type { COMPONENT_OF } from './documents';
@@ -63,7 +63,7 @@ export function editsOf(
       itemsAt(pod, 'spec', 'volumes').find((volume) => fieldAt(volume, 'name') === name),
       'hostPath',
     );
-    if (path === undefined || known.includes(name) || OWN_VOLUME.test(String(name))) return [];
+    if (path === undefined || known.includes(name) || OWN_VOLUME.test(scalarText(name))) return [];
     return [{ name, hostPath: path, mountPath, readOnly, pathType: type } as KubeadmVolume];
   });
   return { extraArgs: Object.fromEntries(edited), extraVolumes };
