@@ -174,3 +174,8 @@ it('leaves a folder alone that is in use', () => {
   expect(start({ 'a.yaml': GROUP }).code).toBe(1);
   expect(textsBelow(used)).toEqual({ 'cluster.ts': 'mine' });
 });
+
+it('does not take a cluster of kubeadm for Deckhouse because of a Secret with a policy', () => {
+  const { program, subjects } = imported({ ...NODES, 'a.yaml': KUBEADM, 'b.yaml': stream(PLATFORM.at(-1)!) });
+  expect([program, subjects('equal')]).toEqual([expect.stringContaining('new ExistingKubeadm'), ['audit-policy']]);
+});

@@ -22,6 +22,7 @@ export function takePolicy(draft: Draft): Expression | undefined {
   const all = draft.open.filter(
     (object) =>
       policyFileOf(object) !== undefined &&
+      (object.kind === 'Policy' || draft.input.verdict.deckhouse !== undefined) &&
       draft.refusalOf(object) === undefined &&
       secretsOfObject(object).length === 0,
   );

@@ -31,7 +31,12 @@ export function deckhouseOf({ objects }: Inventory, given: string | undefined): 
       origin: `${version === `1.${minor}` ? 'from' : `the nearest known one to 1.${minor} of`} ${object.identity}`,
     };
   }
-  if (!objects.some(({ group, identity }) => group.endsWith('deckhouse.io') || identity === AUDIT_IDENTITY))
+  const isKubeadm = objects.some(({ group }) => group === 'kubeadm.k8s.io');
+  if (
+    !objects.some(
+      ({ group, identity }) => group.endsWith('deckhouse.io') || (identity === AUDIT_IDENTITY && !isKubeadm),
+    )
+  )
     return undefined;
   const usual = DeckhouseRelease.DEFAULT;
   const refusals = (some: readonly SourceObject[], release: DeckhouseRelease): number =>
