@@ -1,5 +1,5 @@
 /** cdktn is the successor of cdktf. Users install it under either name, and get the same stacks. */
-import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { describeConformance, judge } from '../judges/shared';
@@ -40,6 +40,7 @@ function compareWithCdktf(installedAs: string): void {
       HOME: repo.folder,
     });
     expect([status, status === 0 ? '' : stderr]).toEqual([0, '']);
+    rmSync(join(folder, 'main.ts'));
     return textsBelow(folder);
   }
 
