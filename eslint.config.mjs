@@ -12,6 +12,7 @@ export default tseslint.config(
       'kvorum.out/',
       'coverage/',
       'temp/',
+      'site/out/',
       'examples/platform-repo/',
       'examples/*/golden/',
       'test/released/*/programs/',

@@ -1,5 +1,5 @@
 // Generates docs/errors.md and docs/rules.md from the registry of codes, docs/fields/ from the tables of fields, and
-// docs/commands.md from that of commands.
+// docs/commands.md from that of commands. Also docs/ru/errors.md and docs/support.md.
 //   node scripts/docs.mjs          compares, and fails when the files are not up to date
 //   node scripts/docs.mjs --write  writes them
 import { mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
@@ -9,6 +9,8 @@ const require = createRequire(import.meta.url);
 require('./run-typescript.cjs');
 const { fieldPages } = require('./field-pages.ts');
 const { commandPage } = require('./command-page.ts');
+const { supportPage } = require('./support-page.ts');
+const { RUSSIAN_CODES } = require('../lib/core/russian-codes.ts');
 // Every module defines its codes while it loads. The command loads them when it needs them, so it is of no use here.
 const { exports } = require('../package.json');
 for (const { default: file } of Object.values(exports)) if (file !== undefined) require(`../${file}`);
@@ -39,6 +41,24 @@ function errorsPage() {
   return lines.join('\n');
 }
 
+function russianErrorsPage() {
+  const sections = kinds.flatMap((kind) => {
+    const [title, fix] = RUSSIAN_CODES[kind.code] ?? [kind.title, kind.fix];
+    return [
+      `### ${kind.code}`,
+      `**${kind.level === 'error' ? 'ошибка' : 'предупреждение'}** · ${title}`,
+      `Как исправить: ${fix}.`,
+      `Подтвердить ${isAcknowledgeable(kind) ? 'можно' : 'нельзя'}. [Подробнее (англ.)](../errors.md#${kind.code.toLowerCase()})`,
+    ];
+  });
+  const head = [
+    '# Коды ошибок',
+    'Страница создаётся командой `npm run docs`. Тот же текст выводит `kvorum explain CODE --lang ru`, а с `KVORUM_LANG=ru` он появляется и в сообщениях синтеза.',
+    'Предупреждения и ошибки-рекомендации можно подтвердить, указав причину: `Findings.of(scope).acknowledge(code, reason)`.',
+  ];
+  return `${[...head, ...sections].join('\n\n')}\n`;
+}
+
 function rulesPage() {
   const rules = kinds.filter((kind) => kind.rule === true);
   return [
@@ -57,7 +77,14 @@ function rulesPage() {
 }
 
 const FIELDS = 'docs/fields/';
-const pages = { 'docs/errors.md': errorsPage(), 'docs/rules.md': rulesPage(), ...commandPage(), ...fieldPages() };
+const pages = {
+  'docs/errors.md': errorsPage(),
+  'docs/rules.md': rulesPage(),
+  'docs/ru/errors.md': russianErrorsPage(),
+  ...supportPage(),
+  ...commandPage(),
+  ...fieldPages(),
+};
 const at = (path) => new URL(`../${path}`, import.meta.url);
 const isWriting = process.argv.includes('--write');
 let stale = 0;

@@ -79,6 +79,7 @@ judges=(
   "qemu-img        path_or_debian      qemu-utils"
   "iptables        path_or_debian      iptables"
   "skopeo          path_or_debian      skopeo"
+  "chromium        path_or_debian      chromium"
   "fish            path_or_debian      fish"
   "zsh             path_or_debian      zsh"
   "cdk8s-cli       npm_command         cdk8s 2.207.60"

@@ -143,8 +143,17 @@ export const COMMANDS = {
   explain: {
     words: '[CODE...]',
     summary: 'explain a code such as KV3101, and how to fix it; without a code, list all',
-    details: '2001 is short for KV2001.',
-    options: { json },
+    details:
+      '2001 is short for KV2001. KVORUM_LANG=ru also adds Russian to the errors of a synth; KVORUM_LANG=auto follows the locale.',
+    options: {
+      lang: {
+        type: 'string',
+        value: 'LANGUAGE',
+        choices: ['en', 'ru'],
+        says: 'the language of titles and fixes (default: KVORUM_LANG, or en)',
+      },
+      json,
+    },
   },
   plan: {
     words: '[CLUSTER...]',

@@ -1,5 +1,6 @@
 import type { FindingType } from '../core/finding-type';
 import { isAcknowledgeable } from '../core/finding-type';
+import { inRussian, wantsRussian } from '../core/language';
 import type { RetiredCode } from '../core/retired-codes';
 import { retiredCode } from '../core/retired-codes';
 import { allCodes } from './all-codes';
@@ -10,7 +11,8 @@ import type { TextSink } from './text-sink';
 
 /** Prints what codes mean; without a code, all of them, a line each. It fails when one of them does not exist. */
 export function explain({ words, values }: Given<'explain'>, out: TextSink, err: TextSink): number {
-  const known = new Map(allCodes().map((type) => [type.code, type]));
+  const isRussian = values.lang === undefined ? wantsRussian() : values.lang === 'ru';
+  const known = new Map(allCodes().map((type) => [type.code, isRussian ? { ...type, ...inRussian(type.code) } : type]));
   const found: (FindingType | RetiredCode)[] = words.length === 0 ? [...known.values()] : [];
   for (const given of words) {
     const code = given.toUpperCase().replace(/^(?=\d{4}$)/, 'KV');
@@ -24,7 +26,7 @@ export function explain({ words, values }: Given<'explain'>, out: TextSink, err:
   const isWhole = words.length === 0 || found.length === words.length;
   if (!isWhole) err.write('`kvorum explain` without a code lists all codes, as docs/errors.md does\n');
   if (values.json === true) out.write(`${JSON.stringify(found.map(plain), undefined, 2)}\n`);
-  else if (words.length > 0) out.write(found.map(explanationOf).join('\n'));
+  else if (words.length > 0) out.write(found.map(isRussian ? russianExplanationOf : explanationOf).join('\n'));
   else for (const { code, level, title } of known.values()) out.write(`${code}  ${level.padEnd(7)}  ${title}\n`);
   return isWhole ? EXIT.fine : EXIT.failure;
 }
@@ -42,4 +44,14 @@ function explanationOf(kind: FindingType | RetiredCode): string {
     : 'cannot be acknowledged: the program has to change';
   const fix = kind.fix === undefined ? '' : `\n\nHow to fix it: ${kind.fix}.`;
   return `${kind.code} (${kind.level}): ${kind.title}\n\n${kind.explanation}${fix}\n\nSource: ${kind.source}\nIt ${acknowledge}.\n`;
+}
+
+function russianExplanationOf(kind: FindingType | RetiredCode): string {
+  if (!('level' in kind)) return explanationOf(kind);
+  const { code, level, title, fix, explanation, source } = kind;
+  const acknowledge = isAcknowledgeable(kind)
+    ? `Замечание можно подтвердить: Findings.of(scope).acknowledge('${code}', 'причина')`
+    : 'Подтвердить нельзя: нужно изменить программу';
+  const head = `${code} (${level === 'error' ? 'ошибка' : 'предупреждение'}): ${title}`;
+  return `${head}\n\nКак исправить: ${fix}.\n\nПодробнее (англ.): ${explanation}\n\nИсточник: ${source}\n${acknowledge}.\n`;
 }

@@ -1,6 +1,7 @@
 import type { IConstruct } from 'constructs';
 
 import type { FindingType } from './finding-type';
+import { inRussian, wantsRussian } from './language';
 import { hasMark } from './mark';
 import { printable } from './printable';
 
@@ -231,6 +232,8 @@ export function describe({ code, fix: usual }: FindingType, path: string, detail
   if (details.allowed !== undefined) lines.push(`  allowed: ${details.allowed}`);
   const fix = details.fix ?? usual;
   if (fix !== undefined && fix !== '') lines.push(`  change:  ${fix}`);
+  const russian = wantsRussian() ? inRussian(code) : undefined;
+  if (russian !== undefined) lines.push(`  суть:    ${russian.title}`, `  решение: ${russian.fix}`);
   return printable(lines.join('\n'));
 }
 

@@ -1,5 +1,5 @@
 /**
- * The pages in docs/constructs/, and docs/butane.md, are held against the library. Of the fenced blocks of a page:
+ * The pages in docs/constructs/, the guides, and docs/butane.md, are held against the library. Of the fenced blocks of a page:
  *
  * - `ts` is a whole program. It compiles, and it is run in an empty folder. When its first line is `// fails`, it throws.
  * - `yaml` and `json` stand, line by line, in a file that the program above them writes. A secret is its placeholder.
@@ -22,6 +22,7 @@ import 'kvorum/libvirt';
 import 'kvorum/yandex';
 
 import { typeFaults } from './compile';
+import { GUIDES } from './guides';
 import { liesOf, programsOf, withMessages } from './page';
 
 const ROOT = join(__dirname, '..', '..');
@@ -30,7 +31,7 @@ const read = (page: string): string => readFileSync(join(ROOT, page), 'utf8');
 const constructs = readdirSync(join(ROOT, FOLDER))
   .filter((name) => name.endsWith('.md'))
   .map((name) => `${FOLDER}/${name}`);
-const pages = [...constructs, 'docs/butane.md'];
+const pages = [...constructs, 'docs/butane.md', ...GUIDES.map((page) => `docs/${page}`)];
 if (process.env.UPDATE_PAGES === '1') {
   for (const page of pages) writeFileSync(join(ROOT, page), withMessages(page, read(page)));
 }

@@ -1,0 +1,26 @@
+import { ALL } from '../../lib/cli/command-table';
+import { parse } from '../../lib/cli/parse';
+import { scriptsOf, SHAPES } from '../runbooks/every-plan';
+import { GUIDES, textOf } from './guides';
+
+const text = GUIDES.map(textOf).join('\n');
+const found = (pattern: RegExp): readonly string[] => [
+  ...new Set([...text.matchAll(pattern)].map(([, line]) => line!)),
+];
+
+it('every guide is in the menu', () => {
+  expect(GUIDES.filter((page) => !textOf('README.md').includes(`](${page})\n`))).toEqual([]);
+});
+
+it.each(found(/(?:npx |GIT_URL |`)kvorum ([^`\n]+)/g))('the command takes: kvorum %s', (line) => {
+  const [name] = ALL.find(([known]) => `${line} `.startsWith(`${known} `))!;
+  expect(parse(name, line.split(' ').slice(name.split(' ').length))).toBeDefined();
+});
+
+const scripts = Object.values(SHAPES).flatMap(scriptsOf);
+
+it.each(found(/(?:\.|runbooks)\/((?!status)[a-z-]+\.sh[^`\n]*)/g))('a runbook takes: %s', (line) => {
+  const words = [line.split(' ')[0]!, ...(line.match(/--[a-z-]+/g) ?? [])];
+  const usages = scripts.map((script) => /Usage: .*/.exec(script)?.[0] ?? '');
+  expect(usages.filter((usage) => words.every((word) => usage.includes(word)))).not.toEqual([]);
+});
