@@ -21,6 +21,6 @@ const scripts = Object.values(SHAPES).flatMap(scriptsOf);
 
 it.each(found(/(?:\.|runbooks)\/((?!status)[a-z-]+\.sh[^`\n]*)/g))('a runbook takes: %s', (line) => {
   const words = [line.split(' ')[0]!, ...(line.match(/--[a-z-]+/g) ?? [])];
-  const usages = scripts.map((script) => /Usage: .*/.exec(script)?.[0] ?? '');
+  const usages = scripts.map((script) => /^# {3}[a-z-]+\.sh.*/m.exec(script)?.[0] ?? '');
   expect(usages.filter((usage) => words.every((word) => usage.includes(word)))).not.toEqual([]);
 });

@@ -116,10 +116,11 @@ export class StatusHosts extends StubHosts {
     if (programs.includes('kube-apiserver')) this.write(address, 'silent-api');
   }
 
-  /** Writes the log of a static Pod. */
+  /** Writes the log of a program, as a static Pod and as a unit. */
   public log(address: string, program: string, ...lines: readonly string[]): void {
     const text = lines.map((line) => `2026-12-22T00:18:11.123456789Z stderr F ${line}\n`).join('');
     this.write(address, `var/log/pods/kube-system_${program}-master_a1/${program}/3.log`, text);
+    this.write(address, `journal-${program}.service`, `${lines.join('\n')}\n`);
   }
 
   /** Runs status.sh. What it says has the paths and the ssh of real hosts. */
@@ -132,7 +133,7 @@ export class StatusHosts extends StubHosts {
   /** Runs a runbook up to a step. Where the operator has to confirm something, he does. */
   public async begin(name: string, args: readonly string[], step: string): Promise<Outcome> {
     const script = this.files.get(`${name}.sh`)!();
-    return this.run(script, [...args, '--until', step], { after: 'Type prod', line: 'prod' });
+    return this.run(script, [...args, '--until', step], { after: `Type ${this.shape.name}`, line: this.shape.name });
   }
 
   /** Expects an exit code, and these findings in this order, and no other one. */

@@ -2,6 +2,7 @@
  * Every state that up to two faults make of a cluster has a way out: status.sh names one next action, the runbook that it names begins, and
  * nobody comes back to where he was.
  */
+import { EtcdVersion } from 'kvorum/etcd';
 import type { ClusterShape, ShapeHost } from 'kvorum/operations';
 import { Operation, Plan } from 'kvorum/operations';
 
@@ -9,8 +10,8 @@ import type { Ailing, Ailment } from '../../../lib/runbooks/model/ailments';
 import { prove } from '../../../lib/runbooks/model/proof';
 import { situationOf } from '../../../lib/runbooks/model/situation';
 import { AT_LENGTH } from '../../support/seed';
-import { arbiterShape, clusterOf, deckhouseShape, kubeadmShape } from '../shapes';
-import { CERTIFICATE, MANIFESTS, StatusHosts } from './status-hosts';
+import { arbiterShape, clusterOf, deckhouseShape, etcdShape, kubeadmShape } from '../shapes';
+import { CERTIFICATES, MANIFESTS, StatusHosts } from './status-hosts';
 
 /** A fault of a host. One without power may be lost for good, and `given up` is one without which the others have gone on. */
 type Fault = Ailment | 'no power' | 'given up';
@@ -32,7 +33,7 @@ const BREAKS: Readonly<Record<Fault, (world: StatusHosts, address: string) => vo
   },
   'ended certificate': (world, address) => {
     dies(world, address);
-    world.write(address, CERTIFICATE, 'ends 2020-01-01\n');
+    for (const path of CERTIFICATES) world.write(address, path, 'ends 2020-01-01\n');
   },
   'wrong clock': (world, address) => {
     dies(world, address);
@@ -53,11 +54,11 @@ const FAULTS = (Object.keys(BREAKS) as Fault[]).filter((fault) => fault !== 'giv
 
 /** What a person or a runbook mends when it does what a line ends with. */
 const MENDED: readonly (readonly [command: RegExp, faults: readonly Fault[]])[] = [
-  [/renew-certificates/, ['ended certificate']],
+  [/renew-certificates|Put new ones there/, ['ended certificate']],
   [/date -s/, ['wrong clock']],
   [/repair-host/, ['broken manifest', 'copied manifest']],
   [/'mv /, ['copied manifest']],
-  [/manifests\/etcd\.yaml|d8-control-plane-manager/, ['broken manifest']],
+  [/manifests\/etcd\.yaml|d8-control-plane-manager|systemctl cat etcd/, ['broken manifest']],
   [/'(journalctl|rm|df) /, ['full disk']],
 ];
 /** The step up to which a runbook has begun: it has not refused the state, and nothing is changed yet. */
@@ -93,7 +94,10 @@ function statesOf(shape: ClusterShape): readonly State[] {
         ),
       ),
   );
-  return [...alone, ...together];
+  // A unit of systemd has no folder of manifests.
+  const isPossible = (state: State): boolean =>
+    clusterOf(shape).unit === undefined || !Object.values(state).flat().includes('copied manifest');
+  return [...alone, ...together].filter(isPossible);
 }
 
 const SHAPES: Readonly<Record<string, ClusterShape>> = {
@@ -105,6 +109,9 @@ const SHAPES: Readonly<Record<string, ClusterShape>> = {
     ]),
   ),
   'Deckhouse with an arbiter': arbiterShape(),
+  ...Object.fromEntries(
+    [1, 3, 5].map((members) => [`an external etcd, ${members}`, etcdShape(members, EtcdVersion.V3_6)]),
+  ),
 };
 
 function worldOf(shape: ClusterShape, state: State): StatusHosts {
@@ -154,7 +161,10 @@ async function next(shape: ClusterShape, state: State): Promise<State | 'out' | 
     // A certificate is renewed everywhere at once; everything else on the host that is named.
     const address = / ssh ([\d.]+) /.exec(line)?.[1];
     const about =
-      host || (/nodeName=(\S+)$/.exec(line)?.[1] ?? shape.masters.find((one) => one.address === address)?.name);
+      host ||
+      (/nodeName=(\S+)$/.exec(line)?.[1] ??
+        /^! (\S+): .*Put new ones/.exec(line)?.[1] ??
+        shape.masters.find((one) => one.address === address)?.name);
     const after: State = Object.fromEntries(
       names.map((name) => [
         name,
