@@ -125,7 +125,7 @@ const command = await build({
     { in: 'lib/cli/start.ts', out: 'cli/commands' },
     ...large.map((file) => ({ in: file, out: outOf(file) })),
   ],
-  plugins: [outside(new Set(large)), codesAsData],
+  plugins: [outside(new Set([...large, 'lib/core/russian-codes.ts'])), codesAsData],
 });
 
 const pathFrom = (file, to) => `./${relative(dirname(file), to)}`.replace('./../', '../');

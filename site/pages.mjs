@@ -19,14 +19,7 @@ export function addressOf(path) {
 export function allPages() {
   const docs = readdirSync(join(ROOT, 'docs'), { recursive: true }).map((path) => `docs/${path}`);
   const examples = readdirSync(join(ROOT, 'examples')).map((name) => `examples/${name}/README.md`);
-  const others = [
-    'README.md',
-    'CONTRIBUTING.md',
-    'CHANGELOG.md',
-    'SECURITY.md',
-    'bench/README.md',
-    'examples/README.md',
-  ];
+  const others = ['README.md', 'CONTRIBUTING.md', 'CHANGELOG.md', 'SECURITY.md', 'bench/README.md'];
   return [...docs, ...examples, ...others]
     .filter((path) => path.endsWith('.md') && !path.startsWith('docs/api/') && existsSync(join(ROOT, path)))
     .sort()

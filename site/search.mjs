@@ -22,10 +22,13 @@ const SAME = {
   бекап: 'бэкап',
 };
 
+/** The stemmer keeps «обновление» and «удалённый» apart from their verbs. */
+const OF_A_VERB = /(?<=...)(?:(?<=[бвмп])л)?ен(?:и[еяюи]|ием|н[а-я]{2,3})$/;
+
 function processTerm(term) {
   const word = term.toLowerCase().replaceAll('ё', 'е');
   if (FILLERS.has(word)) return null;
-  const stem = /[а-я]/.test(word) ? russian(word.replace(/(?<=..)л?ени(?:[еяюи]|ем)$/, 'ить')) : english(word);
+  const stem = /[а-я]/.test(word) ? russian(word.replace(OF_A_VERB, 'ить')) : english(word);
   return Object.hasOwn(SAME, stem) ? SAME[stem] : stem;
 }
 

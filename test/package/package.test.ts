@@ -59,19 +59,7 @@ describe('the packed package', () => {
       'package.json',
     ]);
     expect(readdirSync(join(root, 'bench'))).toEqual(['README.md']);
-    expect(readdirSync(join(root, 'docs')).sort()).toEqual([
-      'api',
-      'architecture.md',
-      'butane.md',
-      'commands.md',
-      'constructs',
-      'errors.md',
-      'existing-clusters.md',
-      'fields',
-      'files.md',
-      'rules.md',
-      'start-up.md',
-    ]);
+    expect(readdirSync(join(root, 'docs')).sort()).toEqual(readdirSync(join(checkout, 'docs')).sort());
     const { dependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { dependencies: object };
     expect(Object.keys(dependencies)).toEqual([
       ...['@peculiar/asn1-schema', '@peculiar/asn1-x509', 'ignore', 'ipaddr.js'],
