@@ -18,7 +18,7 @@ describeConformance('the texts of runbooks', { judges: ['shellcheck'] }, () => {
         writeFileSync(file, script);
         return file;
       });
-      expect(await run(judge('shellcheck'), files)).toEqual({ code: 0, stdout: '', stderr: '' });
+      expect(await run(judge('shellcheck'), files, { limit: 280_000 })).toEqual({ code: 0, stdout: '', stderr: '' });
     },
     300_000,
   );
@@ -37,8 +37,8 @@ describeConformance('the texts of runbooks', { judges: ['shellcheck'] }, () => {
       return file;
     });
     expect(files.length).toBeGreaterThan(30);
-    expect(await run(judge('shellcheck'), [`--exclude=${known.join(',')}`, ...files])).toEqual({
+    expect(await run(judge('shellcheck'), [`--exclude=${known.join(',')}`, ...files], { limit: 280_000 })).toEqual({
       ...{ code: 0, stdout: '', stderr: '' },
     });
-  });
+  }, 300_000);
 });

@@ -8,8 +8,9 @@ keys_of_host() {
   config=/etc/kubernetes/encryption/config.yaml
   keys=$(awk '$2 == "name:" { printf "%s%s", space, $3; space = " " }' "$config")
 }
+# Documents put the name of the host in the place of the first argument, so this one takes all of them.
 secret_of() {
-  secret_of() { awk -v name="$1" '$2 == "name:" { here = $3 == name } here && $1 == "secret:" { print $2 }' "$config" | tr -d "\"'"; }
+  secret_of() { awk -v name="$*" '$2 == "name:" { here = $3 == name } here && $1 == "secret:" { print $2 }' "$config" | tr -d "\"'"; }
 }
 
 # The masters have no other keys than these two
