@@ -9,6 +9,8 @@ export interface MachineResource {
   readonly disk: string;
   /** Matches the values in a plan that cannot change while a machine runs, for awk: each of them occurs in every plan. */
   readonly stops: readonly string[];
+  /** Matches a value that a machine may lack, and gets or loses only while it is stopped. */
+  readonly stopsToSwitch?: string;
 }
 
 /**
@@ -61,7 +63,7 @@ set -euo pipefail
 # Plans and states hold the configs of the machines, with the keys of the cluster.
 umask 077`;
 
-const bodyFor = ({ type, disk, stops }: MachineResource): string => `tf=\${TF:-terraform}
+const bodyFor = ({ type, disk, stops, stopsToSwitch }: MachineResource): string => `tf=\${TF:-terraform}
 ca=\${KVORUM_CA:-$here/ca.crt}
 limit=\${KVORUM_LIMIT:-900}
 read -ra reach <<< "\${KVORUM_REACH:-}"
@@ -231,7 +233,7 @@ machines() {
       actions = substr(actions, 1, index(actions, "]"))
       if (index(actions, "\\"delete\\"")) print "destroys " name
       if (actions != "\\"update\\"]") next
-      values = 0
+      values = ${stopsToSwitch === undefined ? '0' : `gsub(/${stopsToSwitch}/, "") % 2`}
       while (match($0, /${stops.join('|')}/)) {
         value = NR substr($0, RSTART, RLENGTH)
         if (!(value in seen)) values++

@@ -55,6 +55,7 @@ interface Planned {
 const MACHINE = {
   type: ComputeInstance.tfResourceType,
   disk: ComputeDisk.tfResourceType,
+  stopsToSwitch: '"preemptible":true',
   stops: ['"platform_id":"[^"]*"', '"resources":\\[[^]]*"cores":[^]]*]'],
 } as const;
 
@@ -184,8 +185,7 @@ export class YandexCloud implements IInfrastructure {
       Findings.of(context.chart).report(CLOUD.stillMaster, details);
     }
     if (props.backend === undefined) Findings.of(context.chart).addCheck(() => localState(context.chart, machines));
-    const stops = [...MACHINE.stops, ...(props.workers?.preemptible === undefined ? [] : ['"preemptible":[a-z]*'])];
-    return { steps: writeApplyScript(context, { ...MACHINE, stops }, stacks.made, leaving, distribution.ca) };
+    return { steps: writeApplyScript(context, MACHINE, stacks.made, leaving, distribution.ca) };
   }
 
   /** The security groups and the load balancers. */

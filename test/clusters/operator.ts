@@ -8,7 +8,7 @@ import { Operation, Plan } from 'kvorum/operations';
 import type { ClusterShape, Refusal } from 'kvorum/operations';
 
 import type { Outcome } from '../judges/run';
-import { until } from '../judges/run';
+import { run, until } from '../judges/run';
 import { judge, shared } from '../judges/shared';
 import { newFolder, removeFolder } from '../support/folders';
 import type { KubeadmCluster } from './kubeadm-cluster';
@@ -83,7 +83,13 @@ export class Operator {
   /** Waits until a host has shut itself down. Nobody gives it power again: the lab has no firmware that would. */
   public async untilOff(host: string, milliseconds: number): Promise<void> {
     const pid = readFileSync(join(this.machineOf(host), 'pid'), 'utf8').trim();
-    await until(`${host} is off`, () => !existsSync(`/proc/${pid}`), milliseconds);
+    const isOff = async (): Promise<boolean> => {
+      // A shutdown stops all processes of the host, and nsenter stops with its child. Until it goes on, the host cannot end.
+      const { stdout } = await run('pgrep', ['--runstates', 'T', '-f', `^nsenter -t ${pid} `]);
+      for (const stopped of stdout.split('\n').filter(Boolean)) await run('kill', ['-CONT', stopped]);
+      return !existsSync(`/proc/${pid}`);
+    };
+    await until(`${host} is off`, isOff, milliseconds);
   }
 
   /** The newest snapshot that runbooks have made. */

@@ -56,7 +56,7 @@ describeConformance('workers', terraformNeeds, () => {
   it('get a balancer and public addresses while they run, and stop to become preemptible', async () => {
     const balancer = { ports: [{ port: 443, targetPort: 30443 }], clients: ['0.0.0.0/0'] };
     const workers = { count: 2, cores: 8, memory: 16, balancer, publicAddresses: true };
-    cluster.synth({ workers: { ...workers, preemptible: false }, labels: { team: 'shop' } }, {}, 1);
+    cluster.synth({ workers, labels: { team: 'shop' } }, {}, 1);
     expect(await cluster.apply([], { KVORUM_KUBECTL: 'none' })).toMatchObject({ code: 0, said: [] });
     cluster.synth({ workers: { ...workers, preemptible: true }, labels: { team: 'shop' } }, {}, 1);
     expect(await cluster.apply(['--only', 'prod-workers'], { KVORUM_KUBECTL: 'none' })).toMatchObject({

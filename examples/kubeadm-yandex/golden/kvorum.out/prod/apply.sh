@@ -201,7 +201,7 @@ machines() {
       actions = substr(actions, 1, index(actions, "]"))
       if (index(actions, "\"delete\"")) print "destroys " name
       if (actions != "\"update\"]") next
-      values = 0
+      values = gsub(/"preemptible":true/, "") % 2
       while (match($0, /"platform_id":"[^"]*"|"resources":\[[^]]*"cores":[^]]*]/)) {
         value = NR substr($0, RSTART, RLENGTH)
         if (!(value in seen)) values++
