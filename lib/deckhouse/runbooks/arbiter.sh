@@ -36,6 +36,12 @@ is_arbiter_has_room() {
   answer test "${count:-0}" -ge 1
 }
 do_arbiter_has_room() {
+  # Without a selector the group would take any machine that waits, such as a spare worker.
+  selector=$(kube get nodegroup arbiter -o 'jsonpath={.spec.staticInstances.labelSelector}')
+  if [ -z "$selector" ]; then
+    kube label staticinstance "$dead" node-group=arbiter --overwrite
+    kube patch nodegroup arbiter --type=merge --patch='{"spec":{"staticInstances":{"labelSelector":{"matchLabels":{"node-group":"arbiter"}}}}}'
+  fi
   kube patch nodegroup arbiter --type=merge --patch='{"spec":{"staticInstances":{"count":1}}}'
 }
 

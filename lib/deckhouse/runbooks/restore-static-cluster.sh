@@ -16,5 +16,5 @@ HOST
       *) refuse "$host answers, and cannot be asked: exit code $status" ;;
     esac
   done
-  if [ -n "$silent" ]; then say "These do not answer, and must have no power until this is done:$silent"; fi
+  if [ -n "$silent" ]; then say "These do not answer, and must stay off until replace-master asks for each:$silent"; fi
 }

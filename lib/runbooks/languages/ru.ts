@@ -235,8 +235,8 @@ export const RU: Readonly<Record<string, string>> = {
     'Восстанавливает кластер после потери большинства мастеров.',
   'While lost masters can be switched on again: then the cluster comes back by itself.':
     'Пока потерянные мастера ещё можно включить: кластер восстановится сам.',
-  'One master with its data. Those that do not answer have no power until this is done.':
-    'Один мастер со своими данными. Мастера, которые не отвечают, держите выключенными, пока скрипт не закончит.',
+  'One master with its data. Those that do not answer stay off, also afterwards, until `replace-master` asks for each.':
+    'Один мастер со своими данными. Мастера, которые не отвечают, держите выключенными и после завершения скрипта, пока каждый из них не запросит `replace-master`.',
   'Takes a worker out of the cluster, and empties its machine.':
     'Выводит рабочий узел из кластера и очищает его машину.',
   'For masters: `scale-masters`. For a machine that never comes back: `kubectl delete node` first, and then this.':
@@ -367,7 +367,7 @@ export const RU: Readonly<Record<string, string>> = {
   '`ok`. The refused policy is in /var/lib/kvorum. `kvorum audit check` says what is wrong with it.':
     '`ok`. Отвергнутая политика лежит в /var/lib/kvorum. `kvorum audit check` скажет, что в ней не так.',
   'look for another reason: `crictl logs` of the API server': 'ищите другую причину: `crictl logs` API-сервера',
-  'The programs of etcd are on the hosts': 'Программы etcd есть на хостах',
+  'The programs of etcd are on the hosts': 'Утилиты etcd есть на хостах',
   'The version of etcd that runs. Images of etcd do not always have `etcdutl`: put that of the release of etcd into /opt/bin then.':
     'Та же версия, что у работающего etcd. Не в каждом образе etcd есть `etcdutl`: тогда положите его из выпуска etcd в /opt/bin.',
   'A snapshot is proven by a restore, and on your machine':
@@ -591,8 +591,8 @@ export const RU: Readonly<Record<string, string>> = {
   'The API has no node of its name': 'В API нет узла с таким именем',
   'The node is not listed.': 'Узла нет в списке.',
   'the node comes back when its host joins': 'узел появится снова, когда его хост присоединится',
-  'The host has a machine that answers': 'У хоста есть машина, и она отвечает',
-  'Nothing of an earlier life is on the host': 'На хосте нет ничего от прежней жизни',
+  'The host has a machine that answers': 'Машина подготовлена и доступна',
+  'Nothing of an earlier life is on the host': 'На хосте нет остатков прежней установки',
   'No {dataDir}/member. The old data are in {dataDir}-old, until you remove them.':
     'Нет {dataDir}/member. Старые данные лежат в {dataDir}-old, пока вы их не удалите.',
   'its old data are in {dataDir}-old': 'старые данные лежат в {dataDir}-old',

@@ -50,7 +50,9 @@ export function recoverQuorum(cluster: RunbookCluster, recovery: Recovery): Proc
     name: 'recover-quorum',
     purpose: text('Brings the cluster back after the majority of its masters was lost.'),
     notFor: text('While lost masters can be switched on again: then the cluster comes back by itself.'),
-    needs: text('One master with its data. Those that do not answer have no power until this is done.'),
+    needs: text(
+      'One master with its data. Those that do not answer stay off, also afterwards, until `replace-master` asks for each.',
+    ),
     options: [
       {
         name: 'survivor',

@@ -44,7 +44,7 @@ HOST
     case " $silent $survivor " in *" $host "*) ;; *) others="$others $host" ;; esac
   done
   say "The data of $survivor are kept."
-  if [ -n "$silent" ]; then say "These do not answer, and must have no power until this is done:$silent"; fi
+  if [ -n "$silent" ]; then say "These do not answer, and must stay off until replace-master asks for each:$silent"; fi
 }
 
 # Sets gone and leaving to every master but the survivor.
