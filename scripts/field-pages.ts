@@ -132,6 +132,7 @@ const CHANGES: Readonly<Record<FieldChange, string>> = {
   'replaces nodes': 'replaces nodes',
   'replaces masters': 'replaces the masters: needs a runbook',
   'disrupts nodes': 'drains nodes',
+  'needs reboots': 'reboot all nodes afterwards',
   'taints nodes': '`NoExecute` evicts Pods at once',
   'restarts kubelet': 'restarts kubelet',
   'restarts the control plane': 'restarts the control plane',

@@ -137,7 +137,7 @@ const CHANGES: readonly FieldChange[] = [
   'changes the members of etcd',
   'rotates the encryption key',
   'is set when the cluster is made',
-  ...(['upgrades Deckhouse on LTS', 'scales masters', 'taints nodes'] as const),
+  ...(['upgrades Deckhouse on LTS', 'scales masters', 'taints nodes', 'needs reboots'] as const),
   ...(['new clusters only', 'new machines only', 'by hand', 'unknown'] as const),
   ...(['moves masters', 'moves nodes', 'places machines', 'changes public addresses'] as const),
   ...(['grows while it is off', 'refused by Terraform'] as const),

@@ -1,6 +1,8 @@
 import type { Change, ChangeEffect } from './change';
 import { inOrder } from './change';
+import { sentenceOf } from './change-report';
 import type { ClusterRecord } from './cluster-record';
+import { contentsOf, isWithin } from './contents';
 import { guardedHostChanges, workerChanges } from './host-changes';
 import { valuesHeldBy } from './held-values';
 import { isSame, judgeField } from './judge-field';
@@ -23,7 +25,7 @@ export function compareClusters(before: ClusterRecord, after: ClusterRecord): re
   const hosts = guardedHostChanges(before, after);
   const fields = fieldChanges(before, after);
   const runbooks = new Set([...hosts, ...fields].flatMap(({ runbook }) => runbook ?? []));
-  const held = heldChanges(before, after, runbooks);
+  const held = heldChanges(before, after, runbooks, fields);
   const isHeld = ({ subject, property = '', effect }: Change): boolean =>
     effect !== 'refused' &&
     held.some(
@@ -95,11 +97,39 @@ function notCompared(before: ClusterRecord, after: ClusterRecord): readonly Chan
     : fields;
 }
 
-function heldChanges(before: ClusterRecord, after: ClusterRecord, runbooks: ReadonlySet<string>): readonly Change[] {
+function heldChanges(
+  before: ClusterRecord,
+  after: ClusterRecord,
+  runbooks: ReadonlySet<string>,
+  fields: readonly Change[],
+): readonly Change[] {
   return valuesHeldBy(runbooks, before, after).map(({ runbook, key, deployed, wanted }): Change => {
     const [object = '', property] = split(key);
     const values = property === undefined ? presence(deployed, wanted) : { before: deployed, after: wanted };
     const at = property === undefined ? {} : { property };
-    return { subject: subjectOf(object), ...at, ...withoutAbsent(values), effect: 'held back', runbook };
+    const subject = subjectOf(object);
+    const isEdited = property === undefined && deployed !== undefined && wanted !== undefined;
+    const more = isEdited
+      ? {
+          note: heldFields(
+            deployed,
+            wanted,
+            fields.filter((field) => field.subject === subject),
+          ),
+        }
+      : {};
+    return { subject, ...at, ...withoutAbsent(values), effect: 'held back', runbook, ...more };
   });
+}
+
+/** An object is held back as a whole, with changes that have nothing to do with the runbook. No later plan shows them. */
+function heldFields(deployed: unknown, wanted: unknown, guarded: readonly Change[]): string {
+  const [from, to] = [contentsOf(deployed), contentsOf(wanted)];
+  const changed = keysOf(from, to).filter((place) => !isSame(from[place], to[place]));
+  const sentences = changed.map((property) => {
+    const effect = guarded.find((field) => isWithin(property, field.property ?? ''))?.effect ?? 'in place';
+    const sentence = sentenceOf({ subject: '', property, before: from[property], after: to[property], effect }).trim();
+    return effect === 'in place' ? sentence : `${sentence} (${effect})`;
+  });
+  return `then ${sentences.join(', ')}`;
 }

@@ -42,6 +42,8 @@ export function judgeField(before: RecordedField | undefined, after: RecordedFie
       return after?.value === 'NoExecute'
         ? { effect: 'in place', note: 'Pods that do not tolerate the taint are evicted at once' }
         : { effect: 'in place' };
+    case 'needs reboots':
+      return { effect: 'in place', note: 'Pods may be unreachable until you have rebooted all nodes' };
     case 'scales masters':
       return { effect: 'needs a runbook', runbook: 'scale-masters' };
     case 'replaces masters':

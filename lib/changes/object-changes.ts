@@ -8,6 +8,9 @@ import { FILE, isTracked, kindOf, RESOURCE, STACK } from './tracked-fields';
 /** Sorts of digests that some writers of locks did not record. */
 const SORTS = [STACK, RESOURCE, FILE];
 
+/** Nothing checks an imported balancer against its cluster, or installs it. */
+const IMPORTED_FILE = /^file\/[^/]+\/files\//;
+
 const OBJECT_EFFECTS: Readonly<Record<string, ChangeEffect>> = { machine: 'new machines only', [STACK]: 'unknown' };
 
 /**
@@ -34,7 +37,7 @@ export function objectChanges(
       // The fields of a machine are about its hardware, and its digest is about its config.
       const said = kindOf(key) === 'machine' ? [] : (bySubject.get(subject) ?? []);
       const [was, is] = [before.objects[key], after.objects[key]];
-      const effect = OBJECT_EFFECTS[kindOf(key)] ?? 'in place';
+      const effect = OBJECT_EFFECTS[kindOf(key)] ?? (IMPORTED_FILE.test(key) ? 'unknown' : 'in place');
       const parts = was === undefined || is === undefined ? [] : partsThatDiffer(before, after, key, said);
       if (parts.length > 0) return parts.map((part) => ({ subject, ...part, effect }));
       // A stack differs with its resources, which have rows.

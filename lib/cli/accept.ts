@@ -7,7 +7,7 @@ import type { ChangedCluster } from '../changes/change-report';
 import { runbooksIn, sentenceOf } from '../changes/change-report';
 import { Lock } from '../changes/lock';
 import { acceptOrdinary } from './accept-ordinary';
-import { adoptedRecord } from './adopted-record';
+import { adoptedRecord, reportAssumed } from './adopted-record';
 import { keysIn } from './cluster-keys';
 import { CommandFault, UsageError } from './command-faults';
 import { corrected } from './corrections';
@@ -98,6 +98,7 @@ function accepted(
     }
     const accepted = acceptanceOf(change, folder, values, journals);
     out.write(`${name}: ${recorded(change)}\n`);
+    if (change.changes.some(({ effect }) => effect === 'not compared')) reportAssumed(name, record, out);
     return next.without(change.formerly).with(name, { ...record, ...(accepted && { accepted }) });
   }, lock ?? Lock.EMPTY);
 }
@@ -136,7 +137,9 @@ function acceptanceOf(
   }
   const journal = values.journal ?? join(folder, 'runbooks', `${runbook}.journal`);
   if (!existsSync(journal)) {
-    throw new CommandFault(`${name} needs ${runbook}, and there is no ${journal}: carry it out first`);
+    throw new CommandFault(
+      `${name} needs ${runbook}, and there is no ${journal}: carry it out first, or use --by-hand with a reason if you have typed its steps`,
+    );
   }
   const last = readFileSync(journal, 'utf8').trimEnd().split('\n').at(-1) ?? '';
   const done = [hash, ...(plan?.earlier?.[runbook] ?? [])].find((known) => last === `END ${known}`);

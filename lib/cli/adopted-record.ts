@@ -16,11 +16,8 @@ export function adoptedRecord(
   context: string | undefined,
   out: TextSink,
 ): ClusterRecord {
-  const assumed = assumedFacts(record);
   if (context === undefined) {
-    if (assumed.length === 0) return record;
-    out.write(`Taken on trust from the program, because only ${name} knows it:\n${assumed.map(lineOf).join('')}`);
-    out.write(`If one is wrong: kvorum accept ${name} --correct FIELD=VALUE\n`);
+    reportAssumed(name, record, out);
     return record;
   }
   const read = readFacts(record, context);
@@ -31,6 +28,14 @@ export function adoptedRecord(
   }
   out.write(`${name} has other values than the program. Correct the program:\n${wrong.map(lineOf).join('')}`);
   return withFacts(record, wrong);
+}
+
+/** Lists the values that the lock takes from the program, although only the cluster knows them. */
+export function reportAssumed(name: string, record: ClusterRecord, out: TextSink): void {
+  const assumed = assumedFacts(record);
+  if (assumed.length === 0) return;
+  out.write(`Taken on trust from the program, because only ${name} knows it:\n${assumed.map(lineOf).join('')}`);
+  out.write(`If one is wrong: kvorum accept ${name} --correct FIELD=VALUE\n`);
 }
 
 function lineOf({ name, value }: ClusterFact): string {

@@ -61,12 +61,12 @@ function tableOf(map: ClusterMap): string {
   ]);
   const unplaced = unplacedHosts(map);
   return [
-    `${map.name} (${map.platform}), after the loss of`,
+    `${map.name} (${map.platform}) as the program describes it, after the loss of`,
     ...aligned(rows).map((row) => `  ${row}`),
     ...(unplaced.length === 0
       ? []
       : [
-          `Zones are listed only if they are fatal in any case, because for some hosts no zone is known: ${unplaced.map(({ name }) => name).join(', ')}.`,
+          `It may not survive the loss of a zone. For these hosts no zone is known: ${unplaced.map(({ name }) => name).join(', ')}.`,
         ]),
     '',
   ].join('\n');

@@ -66,7 +66,7 @@ export class SecretValue {
       return raise(misused('the command is not a list of strings', 'command', 'the program and its arguments'));
     }
     // Arguments may hold a token, and the source is printed.
-    const name = words[0]!
+    const name = words[0]
       .split('/')
       .at(-1)!
       .replace(/[^\w.-]/g, '');

@@ -180,6 +180,7 @@ export interface AnyField extends Availability {
  * - `replaces masters`: the same for machines with members of etcd.
  * - `disrupts nodes`: nodes are drained for the change, one after the other.
  * - `taints nodes`: with `NoExecute`, Pods that do not tolerate it are evicted at once.
+ * - `needs reboots`: somebody has to reboot all nodes afterwards.
  * - `restarts kubelet`: on one node after the other. Pods keep running.
  * - `restarts the control plane`: on one master after the other.
  * - `rotates the encryption key`: all API servers get the new key, and every Secret is written again.
@@ -215,6 +216,7 @@ export type FieldChange =
   | 'replaces masters'
   | 'disrupts nodes'
   | 'taints nodes'
+  | 'needs reboots'
   | 'restarts kubelet'
   | 'restarts the control plane'
   | 'changes the members of etcd'

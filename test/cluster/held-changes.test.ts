@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { Findings } from 'kvorum';
+import { Findings, OutputFile } from 'kvorum';
 import type { ClusterApp } from 'kvorum';
 import { Cni, DeckhouseRelease } from 'kvorum/deckhouse';
 
@@ -176,5 +176,32 @@ describe('a change that waits for its runbook', () => {
       '03-StaticInstance-master-2.yaml',
       '04-NodeGroup-master.yaml',
     ]);
+  });
+});
+
+describe('the plan of an object', () => {
+  it('names the changes that are held back with it', () => {
+    const lock = adopted(onHosts({ workers: workersOf(2) }), folder());
+    const { text } = changed(onHosts({ group: { kubelet: { maxPods: 120 } } }), lock);
+    expect(text).toMatch(/NodeGroup database .*held back.*; then kubelet.maxPods none -> 120 \(restarts kubelet\)/);
+  });
+
+  it.each([
+    ['files/haproxy.cfg', true],
+    ['notes.txt', false],
+  ])('%s has an unknown effect: %s', (path, isUnknown) => {
+    const withFile =
+      (content: string): Program =>
+      (app) => {
+        onHosts()(app);
+        new OutputFile(app.node.findChild('prod'), 'file', { path: `prod/${path}`, content });
+      };
+    expect(changed(withFile('b'), adopted(withFile('a'), folder())).text.includes('effect unknown')).toBe(isUnknown);
+  });
+
+  it('asks for reboots after another mode of the Pod network', () => {
+    const lock = adopted(onHosts({ deckhouse: { cni: Cni.cilium({ tunnelMode: 'VXLAN' }) } }), folder());
+    const { text } = changed(onHosts({ deckhouse: { cni: Cni.cilium({ tunnelMode: 'Disabled' }) } }), lock);
+    expect(text).toMatch(/tunnelMode .*rebooted all nodes/);
   });
 });

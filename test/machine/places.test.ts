@@ -16,6 +16,7 @@ import { escapePath, unescapePath } from '../../lib/systemd/escape';
 import { KEY, codesFound, fileOf, machineWith } from './machines';
 import { runs } from '../support/seed';
 import { errorsOf, refusals } from '../support/errors';
+import { growth } from '../support/work';
 
 function part(name: string, bind: (machine: IMachine) => void): IMachinePart {
   return { name, bind };
@@ -63,13 +64,12 @@ describe('a path of one part', () => {
     expect(refusals(() => machineWith([unit('service'), dropIn('change')]))).toEqual([]);
   });
 
-  it('is checked in reasonable time, also among very many', () => {
-    const many = part('many', (m) => {
-      for (let i = 0; i < 20_000; i++) m.addFile({ path: `/srv/${i % 100}/${i}`, contents: '' });
-    });
-    const start = performance.now();
-    machineWith([many]);
-    expect(performance.now() - start).toBeLessThan(10_000);
+  it('is checked with ten times the work among ten times as many', () => {
+    const many = (count: number) =>
+      part('many', (m) => {
+        for (let i = 0; i < 10 * count; i++) m.addFile({ path: `/srv/${i % 100}/${i}`, contents: '' });
+      });
+    expect(growth((count) => machineWith([many(count)]))).toBeLessThan(15);
   });
 
   it('is no root, and no half of a character', () => {

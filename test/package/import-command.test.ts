@@ -88,6 +88,7 @@ it('the imported program holds no secret, gives every object back, and has a pla
     status: 2,
     stdout: expect.stringMatching(/NodeGroup.web/),
   });
+  expect(run('node', [MAIN, 'accept'], at('prod')).stdout).toMatch(/Taken on trust.*\n {2}podSubnetCIDR: /);
 }, 400_000);
 
 it('the programs of other kinds of clusters compile', () => {

@@ -234,7 +234,7 @@ const MEMORY_BOUNDS = object<CiliumRequestBounds>({
 
 /** The table of the module's settings. */
 export const CNI_CILIUM = object<CniCiliumSettings>({
-  tunnelMode: optional(oneOf(['Disabled', 'VXLAN']), { platformDefault: 'Disabled' }),
+  tunnelMode: optional(oneOf(['Disabled', 'VXLAN']), { platformDefault: 'Disabled', change: 'needs reboots' }),
   createNodeRoutes: optional(flag()),
   masqueradeMode: optional(oneOf(['BPF', 'Netfilter']), { since: '1.68', platformDefault: 'BPF' }),
   bpfLBMode: optional(oneOf(['SNAT', 'Hybrid', 'DSR']), { platformDefault: 'Hybrid' }),

@@ -17,5 +17,5 @@ export interface CniFlannelSettings {
 
 /** The table of the module's settings. */
 export const CNI_FLANNEL = object<CniFlannelSettings>({
-  podNetworkMode: optional(oneOf(['HostGW', 'VXLAN']), { platformDefault: 'HostGW' }),
+  podNetworkMode: optional(oneOf(['HostGW', 'VXLAN']), { platformDefault: 'HostGW', change: 'needs reboots' }),
 });
