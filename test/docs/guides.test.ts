@@ -1,6 +1,7 @@
 import { ALL } from '../../lib/cli/command-table';
 import { parse } from '../../lib/cli/parse';
 import { scriptsOf, SHAPES } from '../runbooks/every-plan';
+import { kubeadmShape } from '../runbooks/shapes';
 import { GUIDES, textOf } from './guides';
 
 const text = GUIDES.map(textOf).join('\n');
@@ -17,7 +18,7 @@ it.each(found(/(?:npx |GIT_URL |`)kvorum ([^`\n]+)/g))('the command takes: kvoru
   expect(parse(name, line.split(' ').slice(name.split(' ').length))).toBeDefined();
 });
 
-const scripts = Object.values(SHAPES).flatMap(scriptsOf);
+const scripts = [...Object.values(SHAPES), kubeadmShape(5)].flatMap(scriptsOf);
 
 it.each(found(/(?:\.|runbooks)\/((?!status)[a-z-]+\.sh[^`\n]*)/g))('a runbook takes: %s', (line) => {
   const words = [line.split(' ')[0]!, ...(line.match(/--[a-z-]+/g) ?? [])];

@@ -27,8 +27,8 @@ describe('relative links', () => {
     const text =
       '# One `two`: three\n\n[a](docs) [b](nothing.md) `[c](no.md)` [d](#one-two-three) [e](#no) [f](https://x.y)\n';
     expect(deadLinks(ROOT, 'README.md', text)).toEqual(['README.md: nothing.md', 'README.md: #no']);
-    expect(deadLinks(ROOT, 'docs/architecture.md', '[a](README.md)\n```\n[b](no.md)\n```\n')).toEqual([
-      'docs/architecture.md: README.md',
+    expect(deadLinks(ROOT, 'docs/architecture.md', '[a](CHANGELOG.md)\n```\n[b](no.md)\n```\n')).toEqual([
+      'docs/architecture.md: CHANGELOG.md',
     ]);
   });
 });

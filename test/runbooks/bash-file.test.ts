@@ -76,6 +76,8 @@ it('what a step does has its question, or is done by another step', () => {
   expect(alone.sort()).toEqual([
     ...[
       'back_up_etcd',
+      'change_master',
+      'drain_for_restart',
       'fence_unit',
       'join_master',
       'start_etcd_unit',

@@ -31,7 +31,7 @@ echo yes
 HOST
 }
 
-# The API server runs with the keys of this stage, or of a later one
+# The API server runs with the keys of this stage, or of a later one.
 is_use_keys() {
   on "$1" << 'HOST'
 # @keys_of_host@

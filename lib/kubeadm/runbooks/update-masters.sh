@@ -67,7 +67,7 @@ systemd-run --quiet --on-active=1s systemctl reboot
 HOST
 }
 
-# The host has not gone back to its old release, as Flatcar does when the new one does not boot
+# The host has not gone back to its old release, as Flatcar does when the new one does not boot.
 is_new_release() {
   on "$1" << 'HOST'
 release=$(grep '^VERSION=' /etc/os-release)

@@ -39,6 +39,7 @@ describe('internal networks', () => {
     ]);
     expect(said({ internalNetworkCIDRs: ['10.0.0.0/24'] }, worker('172.16.0.9'), ssh)).toEqual([
       'KV3511 prod infrastructure: w 172.16.0.9',
+      ...(ssh ? [] : ['KV3009 prod infrastructure.ssh: ']),
     ]);
   });
 
