@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=replace-master
-plan=f43b8fc255179e62
+plan=8cad16bbceeba3c0
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -309,7 +309,7 @@ in_russian() {
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'Every other member of etcd answers') printf '%s\n' 'Все остальные участники etcd отвечают' ;;
     'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
-    'The programs of etcd are on the hosts') printf '%s\n' 'Программы etcd есть на хостах' ;;
+    'The programs of etcd are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
     'A snapshot is proven by a restore, and on your machine') printf '%s\n' 'Снимок проверен восстановлением и лежит на вашем компьютере' ;;
     'nothing was changed yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'kubectl talks to this cluster') printf '%s\n' 'kubectl обращается к этому кластеру' ;;
@@ -323,13 +323,13 @@ in_russian() {
     'a node comes back when its machine joins') printf '%s\n' 'узел появится снова, когда его машина присоединится' ;;
     'The queue of Deckhouse is empty') printf '%s\n' 'Очередь Deckhouse пуста' ;;
     'nothing was changed by this step') printf '%s\n' 'этот шаг ничего не изменил' ;;
-    'The host has a machine that answers') printf '%s\n' 'У хоста есть машина, и она отвечает' ;;
+    'The host has a machine that answers') printf '%s\n' 'Машина подготовлена и доступна' ;;
     'the cluster works without it, with fewer spare members') printf '%s\n' 'кластер работает и без этой машины, но с меньшим запасом' ;;
     'Install a machine with an operating system that Deckhouse supports, and with the user and the key of its SSHCredentials.') printf '%s\n' 'Установите машину с ОС, которую поддерживает Deckhouse, с пользователем и ключом из её SSHCredentials.' ;;
     'The machine has a StaticInstance that waits') printf '%s\n' 'У машины есть StaticInstance, и он ждёт' ;;
     'the cluster works without it') printf '%s\n' 'кластер работает и без неё' ;;
     'The phase is Pending. A master that dhctl has set up has no StaticInstance: apply one of its name, with the label node.deckhouse.io/allow-bootstrap=false.') printf '%s\n' 'Фаза Pending. У мастера, который установил dhctl, нет StaticInstance: примените его с именем хоста и меткой node.deckhouse.io/allow-bootstrap=false.' ;;
-    'Nothing of an earlier life is on the host') printf '%s\n' 'На хосте нет ничего от прежней жизни' ;;
+    'Nothing of an earlier life is on the host') printf '%s\n' 'На хосте нет остатков прежней установки' ;;
     'there is none: what was on the host is gone') printf '%s\n' 'его нет: прежнее содержимое хоста удалено' ;;
     'The members that it joins answer') printf '%s\n' 'Участники, к которым он присоединяется, отвечают' ;;
     'look at the member that is silent first') printf '%s\n' 'сначала разберитесь с участником, который молчит' ;;
@@ -835,6 +835,13 @@ answer test "${count:-0}" -ge "$(wc -w <<< "$instances")"
 }
 do_group_has_room() {
 about "$1"
+# Without a selector the group would take any machine that waits, such as a spare worker.
+selector=$(kube get nodegroup master -o 'jsonpath={.spec.staticInstances.labelSelector}')
+if [ -z "$selector" ]; then
+  instances=$(kube get staticinstance "${managed[@]}" --ignore-not-found --output=name)
+  for instance in $instances; do kube label "$instance" node-group=master --overwrite; done
+  kube patch nodegroup master --type=merge --patch='{"spec":{"staticInstances":{"labelSelector":{"matchLabels":{"node-group":"master"}}}}}'
+fi
 # As many as there are StaticInstances of masters.
 count=$(kube get staticinstance "${managed[@]}" --ignore-not-found --output=name | wc -l)
 kube patch nodegroup master --type=merge --patch="{\"spec\":{\"staticInstances\":{\"count\":$count}}}"

@@ -49,7 +49,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=restore-cluster
-plan=4d0c2fdcc112423d
+plan=64ec48c550ec7e1f
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -310,7 +310,7 @@ in_russian() {
     'After %s seconds it has not come true%s') printf '%s\n' 'За %s с это так и не произошло%s' ;;
     'This is the step at which the run was to end.') printf '%s\n' 'На этом шаге запуск должен был закончиться.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
-    'The programs of etcd are on the hosts') printf '%s\n' 'Программы etcd есть на хостах' ;;
+    'The programs of etcd are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
     'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'The snapshot is restored beside the data of etcd') printf '%s\n' 'Снимок восстановлен рядом с данными etcd' ;;
     'remove /var/lib/etcd/restored-* on each host') printf '%s\n' 'удалите /var/lib/etcd/restored-* на каждом хосте' ;;
@@ -983,7 +983,7 @@ for host in $masters; do
     *) refuse "$host answers, and cannot be asked: exit code $status" ;;
   esac
 done
-if [ -n "$silent" ]; then say "These do not answer, and must have no power until this is done:$silent"; fi
+if [ -n "$silent" ]; then say "These do not answer, and must stay off until replace-master asks for each:$silent"; fi
 gone="$silent$others"
 read -ra leaving <<< "${gone:-none}"
 if [ "$mode" = run ]; then

@@ -321,7 +321,7 @@ in_russian() {
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'Every member of etcd is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
     'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
-    'The programs of etcd are on the hosts') printf '%s\n' 'Программы etcd есть на хостах' ;;
+    'The programs of etcd are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
     'A snapshot is proven by a restore, and on your machine') printf '%s\n' 'Снимок проверен восстановлением и лежит на вашем компьютере' ;;
     'nothing was changed yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'Old versions of keys are forgotten') printf '%s\n' 'Старые версии ключей забыты' ;;

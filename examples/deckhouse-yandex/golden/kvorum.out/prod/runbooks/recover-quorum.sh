@@ -47,7 +47,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=recover-quorum
-plan=e9aae8aa052799ce
+plan=d8327417aa707f71
 etcd=3.6 tools='etcdctl etcdutl etcd'
 backups=$HOME/.kvorum/backups/prod
 masters='prod-master-0 prod-master-1 prod-master-2'
@@ -320,7 +320,7 @@ in_russian() {
     'After %s seconds it has not come true%s') printf '%s\n' 'За %s с это так и не произошло%s' ;;
     'This is the step at which the run was to end.') printf '%s\n' 'На этом шаге запуск должен был закончиться.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
-    'The programs of etcd are on the hosts') printf '%s\n' 'Программы etcd есть на хостах' ;;
+    'The programs of etcd are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
     'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'The majority is still lost') printf '%s\n' 'Большинства по-прежнему нет' ;;
     'nothing was stopped yet') printf '%s\n' 'ещё ничего не остановлено' ;;
@@ -1081,7 +1081,7 @@ for host in $masters; do
   case " $silent $survivor " in *" $host "*) ;; *) others="$others $host" ;; esac
 done
 say "The data of $survivor are kept."
-if [ -n "$silent" ]; then say "These do not answer, and must have no power until this is done:$silent"; fi
+if [ -n "$silent" ]; then say "These do not answer, and must stay off until replace-master asks for each:$silent"; fi
 # Before anything is stopped, also on the others.
 if [ "$mode" = run ]; then confirm "$cluster" && confirmed=stop-api; fi
 restored=/var/lib/etcd/replaced-$identity

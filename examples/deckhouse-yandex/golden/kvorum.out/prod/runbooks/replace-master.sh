@@ -322,7 +322,7 @@ in_russian() {
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'Every other member of etcd answers') printf '%s\n' 'Все остальные участники etcd отвечают' ;;
     'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
-    'The programs of etcd are on the hosts') printf '%s\n' 'Программы etcd есть на хостах' ;;
+    'The programs of etcd are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
     'A snapshot is proven by a restore, and on your machine') printf '%s\n' 'Снимок проверен восстановлением и лежит на вашем компьютере' ;;
     'nothing was changed yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'kubectl talks to this cluster') printf '%s\n' 'kubectl обращается к этому кластеру' ;;

@@ -51,7 +51,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=restore-cluster
-plan=d1585fe6c8b64504
+plan=0dc42746bc7e3040
 etcd=3.6 tools='etcdctl etcdutl'
 backups=$HOME/.kvorum/backups/prod
 masters='prod-master-0 prod-master-1 prod-master-2'
@@ -324,7 +324,7 @@ in_russian() {
     'After %s seconds it has not come true%s') printf '%s\n' 'За %s с это так и не произошло%s' ;;
     'This is the step at which the run was to end.') printf '%s\n' 'На этом шаге запуск должен был закончиться.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
-    'The programs of etcd are on the hosts') printf '%s\n' 'Программы etcd есть на хостах' ;;
+    'The programs of etcd are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
     'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'The snapshot is restored beside the data of etcd') printf '%s\n' 'Снимок восстановлен рядом с данными etcd' ;;
     'remove /var/lib/etcd/restored-* on each host') printf '%s\n' 'удалите /var/lib/etcd/restored-* на каждом хосте' ;;
@@ -1109,7 +1109,7 @@ for host in $masters; do
     *) refuse "$host answers, and cannot be asked: exit code $status" ;;
   esac
 done
-if [ -n "$silent" ]; then say "These do not answer, and must have no power until this is done:$silent"; fi
+if [ -n "$silent" ]; then say "These do not answer, and must stay off until replace-master asks for each:$silent"; fi
 gone="$silent$others"
 read -ra leaving <<< "${gone:-none}"
 dhctl_state=$backups/dhctl-$identity.yaml

@@ -307,7 +307,7 @@ in_russian() {
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'Every member of etcd is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
     'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
-    'The programs of etcd are on the hosts') printf '%s\n' 'Программы etcd есть на хостах' ;;
+    'The programs of etcd are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
     'A snapshot is proven by a restore, and on your machine') printf '%s\n' 'Снимок проверен восстановлением и лежит на вашем компьютере' ;;
     'nothing was changed yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'kubectl talks to this cluster') printf '%s\n' 'kubectl обращается к этому кластеру' ;;
@@ -323,7 +323,7 @@ in_russian() {
     'The host has a new machine that answers') printf '%s\n' 'У хоста новая машина, и она отвечает' ;;
     'the cluster works without it, with fewer spare members') printf '%s\n' 'кластер работает и без этой машины, но с меньшим запасом' ;;
     'The old machine and its disk are no longer needed. Make it anew from the new image, with the same name and address. Boot a machine with the Ignition config of this host. It joins by itself. If ssh refuses its new host key: ssh-keygen -R with its address.') printf '%s\n' 'Старая машина и её диск больше не нужны. Пересоздайте её из нового образа, с тем же именем и адресом. Загрузите машину с конфигурацией Ignition этого хоста. Она присоединится сама. Если ssh не принимает новый ключ хоста: ssh-keygen -R с его адресом.' ;;
-    'Nothing of an earlier life is on the host') printf '%s\n' 'На хосте нет ничего от прежней жизни' ;;
+    'Nothing of an earlier life is on the host') printf '%s\n' 'На хосте нет остатков прежней установки' ;;
     'its old data are in /var/lib/etcd-old') printf '%s\n' 'старые данные лежат в /var/lib/etcd-old' ;;
     'The members that it joins answer') printf '%s\n' 'Участники, к которым он присоединяется, отвечают' ;;
     'look at the member that is silent first') printf '%s\n' 'сначала разберитесь с участником, который молчит' ;;

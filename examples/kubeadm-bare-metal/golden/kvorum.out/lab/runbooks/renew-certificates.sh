@@ -313,7 +313,7 @@ in_russian() {
     'remove the file') printf '%s\n' 'удалите файл' ;;
     'Every member of etcd is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
     'the certificates of the masters that answer are good again. One that is lost for good: replace-master, then this once more') printf '%s\n' 'на доступных мастерах сертификаты уже новые. Если какой-то мастер потерян насовсем, замените его (replace-master) и запустите этот скрипт ещё раз' ;;
-    'The programs of etcd are on the hosts') printf '%s\n' 'Программы etcd есть на хостах' ;;
+    'The programs of etcd are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
     'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'A snapshot is proven by a restore, and on your machine') printf '%s\n' 'Снимок проверен восстановлением и лежит на вашем компьютере' ;;
     'nothing was changed yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;

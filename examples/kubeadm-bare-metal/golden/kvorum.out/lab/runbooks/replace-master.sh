@@ -308,7 +308,7 @@ in_russian() {
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'Every other member of etcd answers') printf '%s\n' 'Все остальные участники etcd отвечают' ;;
     'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
-    'The programs of etcd are on the hosts') printf '%s\n' 'Программы etcd есть на хостах' ;;
+    'The programs of etcd are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
     'A snapshot is proven by a restore, and on your machine') printf '%s\n' 'Снимок проверен восстановлением и лежит на вашем компьютере' ;;
     'nothing was changed yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'kubectl talks to this cluster') printf '%s\n' 'kubectl обращается к этому кластеру' ;;
@@ -318,10 +318,10 @@ in_russian() {
     'none is needed: the others go on without it, and a new machine takes its place') printf '%s\n' 'не нужен: остальные работают без него, а его место займёт новая машина' ;;
     'The API has no node of its name') printf '%s\n' 'В API нет узла с таким именем' ;;
     'the node comes back when its host joins') printf '%s\n' 'узел появится снова, когда его хост присоединится' ;;
-    'The host has a machine that answers') printf '%s\n' 'У хоста есть машина, и она отвечает' ;;
+    'The host has a machine that answers') printf '%s\n' 'Машина подготовлена и доступна' ;;
     'the cluster works without it, with fewer spare members') printf '%s\n' 'кластер работает и без этой машины, но с меньшим запасом' ;;
     'Boot a machine with the Ignition config of this host. It joins by itself. If ssh refuses its new host key: ssh-keygen -R with its address.') printf '%s\n' 'Загрузите машину с конфигурацией Ignition этого хоста. Она присоединится сама. Если ssh не принимает новый ключ хоста: ssh-keygen -R с его адресом.' ;;
-    'Nothing of an earlier life is on the host') printf '%s\n' 'На хосте нет ничего от прежней жизни' ;;
+    'Nothing of an earlier life is on the host') printf '%s\n' 'На хосте нет остатков прежней установки' ;;
     'its old data are in /var/lib/etcd-old') printf '%s\n' 'старые данные лежат в /var/lib/etcd-old' ;;
     'The members that it joins answer') printf '%s\n' 'Участники, к которым он присоединяется, отвечают' ;;
     'look at the member that is silent first') printf '%s\n' 'сначала разберитесь с участником, который молчит' ;;
