@@ -98,6 +98,8 @@ function defaultOf({ defaults: [said = ''] }: FieldDoc): string {
 
 /** Where it stands what a change does to a cluster that runs. */
 const SOURCES: Readonly<Record<string, string>> = {
+  'cni-cilium': 'the schema of the module',
+  'cni-flannel': 'the schema of the module',
   ClusterConfiguration: "`x-unsafe` in the platform's schema, and its documentation",
   global: "the platform's templates of the control plane",
   NodeGroup: "the platform's documentation of NodeGroups, and its webhook for `nodeType`",
