@@ -32,7 +32,8 @@ export function runNamedCommand(
     ...limits,
   });
   if (status !== null && status !== 0) return { failure: `it ended with exit code ${status}` };
-  const code = (error as NodeJS.ErrnoException | undefined)?.code;
+  const cause: NodeJS.ErrnoException | undefined = error;
+  const code = cause?.code;
   if (code !== undefined) return { failure: FAILURES[code] ?? code };
   if (signal !== null) return { failure: `it was ended by ${signal}` };
   return isUtf8(stdout) ? { output: stdout.toString('utf8') } : { failure: 'its output is not UTF-8' };

@@ -1,6 +1,7 @@
 // Passes connections to port 12379 on to the etcd of this host, and holds back whatever it answers.
 const { writeFileSync } = require('node:fs');
 const { connect, createServer } = require('node:net');
+const { setTimeout } = require('node:timers');
 
 const [milliseconds, ready] = process.argv.slice(2);
 
