@@ -74,7 +74,12 @@ describeConformance('cdk8s-cli and cdktf-cli', { judges: ['cdk8s', 'cdktf'] }, (
     expect(command(judge('cdk8s'), ['synth'], charts).status).toBe(0);
     expect(command(judge('cdktf'), ['synth'], stacks).status).toBe(0);
     expect(Object.keys(output(join(all, 'dist')))).toEqual(['prod.k8s.yaml']);
-    expect(Object.keys(output(join(all, 'kvorum.out')))).toEqual(['prod/note.txt', 'prod/shape.json', 'report.json']);
+    expect(Object.keys(output(join(all, 'kvorum.out')))).toEqual([
+      'prod/note.txt',
+      'prod/shape.json',
+      'prod/topology.svg',
+      'report.json',
+    ]);
     expect(Object.keys(output(join(all, 'cdktf.out')))).toContain('stacks/machines/cdk.tf.json');
 
     expect(output(join(charts, 'dist'))).toEqual(output(join(all, 'dist')));

@@ -45,7 +45,7 @@ export const MEANT: readonly MeantDifference[] = [
     why: 'The program prints a plan as Node does, with the fields that no interface has.',
   },
   {
-    difference: /^own\/app\.ts: stdout: line 2 .*shape\.json/,
+    difference: /^own\/app\.ts: stdout: line (2 .*shape\.json|3 .*topology\.svg)/,
     why: 'The program lists every file of the app.',
   },
   {
