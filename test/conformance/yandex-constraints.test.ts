@@ -42,6 +42,8 @@ type Damage = (value: unknown, beside: Values) => unknown;
 
 /** What is accepted although the data speaks against it, and why. */
 const ACCEPTED: Readonly<Record<string, string>> = {
+  'yandex_compute_instance hostname: pattern "dot.ted"':
+    'the cloud takes full host names, although its pattern has no dot',
   'yandex_compute_instance secondary_disk: max_items': 'it is the limit for new machines, and others have more',
 };
 
@@ -172,7 +174,7 @@ function changesOf(shape: ObjectShape, at = ''): readonly (readonly [string, str
     const below = inner.type === 'object' ? changesOf(inner, `${path}.`) : [];
     // A block that changes as a whole has nothing to say of what is in it.
     const isWhole = below.length === 0 || (change !== undefined && below.every(([, each]) => each === undefined));
-    return isWhole ? [[path, change] as const] : below;
+    return isWhole ? [[path, change === 'in place' ? undefined : change] as const] : below;
   });
 }
 
