@@ -77,8 +77,8 @@ describeConformance(
     afterAll(() => removeFolder(folder));
 
     it('are there', () => {
-      expect(files('haproxy.cfg')).toHaveLength(16);
-      expect(files('keepalived.conf')).toHaveLength(6);
+      expect(files('haproxy.cfg')).toHaveLength(22);
+      expect(files('keepalived.conf')).toHaveLength(9);
     });
 
     it.each(files('haproxy.cfg'))('each haproxy takes %s', async (path) => {
