@@ -4,7 +4,7 @@ show_differences() {
   {
     on "$node" 2> "$work/said" << 'HOST' || echo "Its manifests could not be compared: $(tail -n 1 "$work/said")"
 # @copies@
-for file in $copies; do echo "$file is a copy"; done
+for file in ${copies[@]+"${copies[@]}"}; do echo "$file is a copy"; done
 if [ ! -e /etc/kubernetes/admin.conf ]; then return; fi
 # @works@
 # @planned_manifests@
@@ -32,7 +32,7 @@ is_put_copies_away() {
   on "$1" << 'HOST'
 if [ ! -e /etc/kubernetes/manifests ]; then echo yes && return; fi
 # @copies@
-if [ -z "$copies" ]; then echo yes; else echo "no: the kubelet runs$copies, too"; fi
+if [ "${#copies[@]}" = 0 ]; then echo yes; else echo "no: the kubelet runs ${copies[*]}, too"; fi
 HOST
 }
 do_put_copies_away() {

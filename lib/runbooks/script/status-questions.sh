@@ -9,6 +9,8 @@ first() {
   echo "root ${SUDO_USER:+sudo }"
   echo "stranger $(stranger)"
   unwell=''
+  # word NAME: quoted for any shell. The operator types it after `rm -r`, where "member copy" must not become "member".
+  word() { printf %s "$1" | tr '[:cntrl:]' '?' | sed 's/[][ !"#$&'\''()*;<>?\^`{|}~]/\\&/g'; }
 }
 
 # Each program that is started costs its time on a host that works, so one question goes to all members at once.
@@ -124,9 +126,17 @@ disks() {
 # The largest thing beside the data of etcd, in MB. Nothing below `member` may go, but for the copy that a defragmentation has left which did not end.
 filled_by() {
       if [ "$place" = @data_dir@ ]; then
-        rest=()
-        if ! (runs_etcd); then rest=("$place"/member/snap/db.tmp.*); fi
-        du -lxsm "$place"/* "${rest[@]}" | grep -v -E '/(member|lost\+found)$' | sort -n | tail -n 1 | awk '$1 > 1 { print "beside " $1 " " $2 }'
+        beside=("$place"/*)
+        if ! (runs_etcd); then beside+=("$place"/member/snap/db.tmp.*); fi
+        for file in "${beside[@]}"; do
+          case ${file##*/} in member | lost+found) continue ;; esac
+          # With --wal-dir, the log of etcd is outside of `member`.
+          if [ -n "$(find "$file" -maxdepth 1 -name '*.wal')" ]; then continue; fi
+          # Without `member`, a folder that has one may be the only copy.
+          if [ ! -e "$place/member" ] && [ -e "$file/member" ]; then continue; fi
+          read -r size _ <<< "$(du -lxsm "$file")"
+          if [ "${size:-0}" -gt 1 ]; then echo "beside $size $(word "$file")"; fi
+        done | sort -n -k 2,2 | tail -n 1
         if [ "$mount" = "$place" ]; then echo 'alone yes'; fi
       fi
 }
@@ -164,7 +174,7 @@ certificates() {
 
 copies() {
   # @copies@
-  echo "copies$copies"
+  echo "copies$(for file in ${copies[@]+"${copies[@]}"}; do printf ' %s' "$(word "$file")"; done)"
 }
 
 # The newest backup on the host: of EtcdBackup, of a runbook, or of Deckhouse.

@@ -14,11 +14,11 @@ found() {
 runbook() {
   if [ -e "$folder/$1.sh" ]; then echo "./$1.sh${2:+ $2}"; else echo "$3"; fi
 }
-# at HOST COMMAND: as somebody types it who reaches the hosts in the same way as this script. What is in $(...) runs here.
+# at HOST COMMAND [QUOTE]: as somebody types it who reaches the hosts in the same way as this script. In double quotes, $(...) runs here.
 at() {
-  local quote="'"
-  if [[ $2 = *\$\(* ]]; then quote='"'; fi
-  echo "${KVORUM_SSH:-ssh} $(address_of "$1" || echo "$1") $quote${said[$1 root]-}$2$quote"
+  local quote=${3:-"'"} command=$2 escaped="'\\''"
+  if [ "$quote" = "'" ]; then command=${command//"$quote"/"$escaped"}; fi
+  echo "${KVORUM_SSH:-ssh} $(address_of "$1" || echo "$1") $quote${said[$1 root]-}$command$quote"
 }
 # words PROGRAM: what it said last on the host.
 words() {
@@ -80,9 +80,9 @@ judge_reasons() {
   if [ -n "${off[$host]-}" ]; then
     state[$host]=explained
     if [ "${off[$host]}" -gt 0 ]; then
-      found 30 4 "$host" 'its clock is %s s ahead of the others. Set it, and see that its time service runs: %s' "${off[$host]}" "$(at "$host" "date -s @\$($right_time)")"
+      found 30 4 "$host" 'its clock is %s s ahead of the others. Set it, and see that its time service runs: %s' "${off[$host]}" "$(at "$host" "date -s @\$($right_time)" '"')"
     else
-      found 30 4 "$host" 'its clock is %s s behind the others. Set it, and see that its time service runs: %s' "${off[$host]#-}" "$(at "$host" "date -s @\$($right_time)")"
+      found 30 4 "$host" 'its clock is %s s behind the others. Set it, and see that its time service runs: %s' "${off[$host]#-}" "$(at "$host" "date -s @\$($right_time)" '"')"
     fi
     # By such a clock nobody can tell which certificates have ended.
     return

@@ -97,17 +97,17 @@ HOST
 move_copies() {
   mkdir -p /var/lib/kvorum/before-repair
   # @copies@
-  for file in $copies; do mv "$file" "/var/lib/kvorum/before-repair/${file##*/}-$(date +%s)"; done
+  for file in ${copies[@]+"${copies[@]}"}; do mv "$file" "/var/lib/kvorum/before-repair/${file##*/}-$(date +%s)"; done
 }
 
 # Sets copies. The kubelet starts what it finds in every file there, whatever its name is. Of two files for one Pod either may win.
 copies() {
-  copies=''
+  copies=()
   for file in /etc/kubernetes/manifests/*; do
     case ${file##*/} in etcd.yaml | kube-apiserver.yaml | kube-controller-manager.yaml | kube-scheduler.yaml) continue ;; esac
     if [[ ${file##*/} =~ ^(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)\.yaml ]] ||
       grep -q -E '^  name: (etcd|kube-apiserver|kube-controller-manager|kube-scheduler)$' "$file"; then
-      copies="$copies $file"
+      copies+=("$file")
     fi
   done
 }

@@ -105,7 +105,7 @@ test('a manifest with flags of somebody stays while its component answers', asyn
 
 test('copies leave the folder, whatever their names end with; manifests of others stay', async () => {
   const broken = 'broken\n  name: kube-apiserver\n';
-  for (const name of ['kube-apiserver.yaml.bak', 'kube-apiserver-old.yaml'])
+  for (const name of ['kube-apiserver.yaml.bak', 'kube-apiserver (old).yaml'])
     world.write(AT, `${MANIFESTS}/${name}`, broken);
   world.write(AT, `${MANIFESTS}/kube-vip.yaml`, '  name: kube-vip\n');
   const outcome = await run();

@@ -1,4 +1,7 @@
 /** What status.sh says of a cluster of kubeadm, and what it must not make up. */
+import { rmSync } from 'node:fs';
+
+import { entriesOf } from '../../support/folders';
 import { kubeadmShape } from '../shapes';
 import type { Finding, StubNode } from './status-hosts';
 import { CERTIFICATE, CERTIFICATES, MANIFESTS, StatusHosts } from './status-hosts';
@@ -92,6 +95,41 @@ test('it says so when nothing is wrong, and only then', async () => {
 });
 
 const JOURNALS = "ssh 10.0.0.2 'journalctl --vacuum-size=100M; du -xah /var/lib/etcd'";
+
+describe('the command that frees a full disk', () => {
+  const DATA = 'var/lib/etcd';
+  const typeFirstCommand = async (): Promise<void> => {
+    world.write('10.0.0.2', 'free', '12');
+    world.write('10.0.0.2', `${DATA}/member/snap/db`, 'data');
+    const [, command = ''] = /^! .*: (ssh .*)$/m.exec((await world.look()).stdout) ?? [];
+    expect(await world.run(`${world.path('programs')}/${command}`, [])).toMatchObject({ code: 0, stderr: '' });
+  };
+
+  test.each(['member copy', "member's", 'member;', 'membe?', '$(echo member)', 'снимок 1'])(
+    'removes %j, and nothing else',
+    async (name) => {
+      world.write('10.0.0.2', `${DATA}/${name}/snap/db`, 'x'.repeat(3_000_000));
+      await typeFirstCommand();
+      expect(entriesOf(world.path(`disks/10.0.0.2/${DATA}`))).toEqual(['member']);
+    },
+  );
+
+  test('leaves the log of etcd alone where it has a folder of its own', async () => {
+    world.write('10.0.0.2', `${DATA}/wal/0.wal`, 'x'.repeat(9_000_000));
+    world.write('10.0.0.2', `${DATA}/old.db`, 'x'.repeat(3_000_000));
+    await typeFirstCommand();
+    expect(entriesOf(world.path(`disks/10.0.0.2/${DATA}`))).toEqual(['member', 'wal']);
+  });
+
+  test('does not name data that were moved away while etcd has no others', async () => {
+    world.write('10.0.0.2', 'free', '12');
+    world.write('10.0.0.2', `${DATA}/member/snap/db`, 'data');
+    world.write('10.0.0.2', `${DATA}/replaced-1/member/snap/db`, 'x'.repeat(3_000_000));
+    expect((await world.look()).stdout).toContain(`rm -r /${DATA}/replaced-1`);
+    rmSync(world.path(`disks/10.0.0.2/${DATA}/member`), { recursive: true });
+    expect((await world.look()).stdout).not.toContain('rm -r');
+  });
+});
 
 describe('of a host it says', () => {
   const COPY = `/${MANIFESTS}/etcd.yaml.bak`;

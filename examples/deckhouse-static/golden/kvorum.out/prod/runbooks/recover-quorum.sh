@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=recover-quorum
-plan=d564acdae2ea744a
+plan=127c63f051a27bfa
 etcd=3.6 tools='etcdctl etcdutl etcd'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -660,15 +660,15 @@ mkdir -p /var/lib/kvorum
 echo "$identity" > /var/lib/kvorum/recovery
 mkdir -p /etc/kubernetes/stopped
 mkdir -p /var/lib/kvorum/before-repair
-copies=''
+copies=()
 for file in /etc/kubernetes/manifests/*; do
   case ${file##*/} in etcd.yaml | kube-apiserver.yaml | kube-controller-manager.yaml | kube-scheduler.yaml) continue ;; esac
   if [[ ${file##*/} =~ ^(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)\.yaml ]] ||
     grep -q -E '^  name: (etcd|kube-apiserver|kube-controller-manager|kube-scheduler)$' "$file"; then
-    copies="$copies $file"
+    copies+=("$file")
   fi
 done
-for file in $copies; do mv "$file" "/var/lib/kvorum/before-repair/${file##*/}-$(date +%s)"; done
+for file in ${copies[@]+"${copies[@]}"}; do mv "$file" "/var/lib/kvorum/before-repair/${file##*/}-$(date +%s)"; done
 for pod in kube-apiserver kube-controller-manager kube-scheduler; do
   if [ -e "/etc/kubernetes/manifests/$pod.yaml" ]; then mv "/etc/kubernetes/manifests/$pod.yaml" /etc/kubernetes/stopped/; fi
 done
@@ -688,15 +688,15 @@ about "$1"
 on "$1" << 'HOST'
 mkdir -p /etc/kubernetes/stopped
 mkdir -p /var/lib/kvorum/before-repair
-copies=''
+copies=()
 for file in /etc/kubernetes/manifests/*; do
   case ${file##*/} in etcd.yaml | kube-apiserver.yaml | kube-controller-manager.yaml | kube-scheduler.yaml) continue ;; esac
   if [[ ${file##*/} =~ ^(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)\.yaml ]] ||
     grep -q -E '^  name: (etcd|kube-apiserver|kube-controller-manager|kube-scheduler)$' "$file"; then
-    copies="$copies $file"
+    copies+=("$file")
   fi
 done
-for file in $copies; do mv "$file" "/var/lib/kvorum/before-repair/${file##*/}-$(date +%s)"; done
+for file in ${copies[@]+"${copies[@]}"}; do mv "$file" "/var/lib/kvorum/before-repair/${file##*/}-$(date +%s)"; done
 for pod in etcd; do
   if [ -e "/etc/kubernetes/manifests/$pod.yaml" ]; then mv "/etc/kubernetes/manifests/$pod.yaml" /etc/kubernetes/stopped/; fi
 done

@@ -312,11 +312,11 @@ found() {
 runbook() {
   if [ -e "$folder/$1.sh" ]; then echo "./$1.sh${2:+ $2}"; else echo "$3"; fi
 }
-# at HOST COMMAND: as somebody types it who reaches the hosts in the same way as this script. What is in $(...) runs here.
+# at HOST COMMAND [QUOTE]: as somebody types it who reaches the hosts in the same way as this script. In double quotes, $(...) runs here.
 at() {
-  local quote="'"
-  if [[ $2 = *\$\(* ]]; then quote='"'; fi
-  echo "${KVORUM_SSH:-ssh} $(address_of "$1" || echo "$1") $quote${said[$1 root]-}$2$quote"
+  local quote=${3:-"'"} command=$2 escaped="'\\''"
+  if [ "$quote" = "'" ]; then command=${command//"$quote"/"$escaped"}; fi
+  echo "${KVORUM_SSH:-ssh} $(address_of "$1" || echo "$1") $quote${said[$1 root]-}$command$quote"
 }
 # words PROGRAM: what it said last on the host.
 words() {
@@ -383,9 +383,9 @@ judge_reasons() {
   if [ -n "${off[$host]-}" ]; then
     state[$host]=explained
     if [ "${off[$host]}" -gt 0 ]; then
-      found 30 4 "$host" 'its clock is %s s ahead of the others. Set it, and see that its time service runs: %s' "${off[$host]}" "$(at "$host" "date -s @\$($right_time)")"
+      found 30 4 "$host" 'its clock is %s s ahead of the others. Set it, and see that its time service runs: %s' "${off[$host]}" "$(at "$host" "date -s @\$($right_time)" '"')"
     else
-      found 30 4 "$host" 'its clock is %s s behind the others. Set it, and see that its time service runs: %s' "${off[$host]#-}" "$(at "$host" "date -s @\$($right_time)")"
+      found 30 4 "$host" 'its clock is %s s behind the others. Set it, and see that its time service runs: %s' "${off[$host]#-}" "$(at "$host" "date -s @\$($right_time)" '"')"
     fi
     # By such a clock nobody can tell which certificates have ended.
     return
@@ -778,6 +778,8 @@ echo "clock $(date +%s)"
 echo "root ${SUDO_USER:+sudo }"
 echo "stranger $(stranger)"
 unwell=''
+# word NAME: quoted for any shell. The operator types it after `rm -r`, where "member copy" must not become "member".
+word() { printf %s "$1" | tr '[:cntrl:]' '?' | sed 's/[][ !"#$&'\''()*;<>?\^`{|}~]/\\&/g'; }
 # manifest_changed PROGRAM: when, in seconds; 0 where there is none.
 manifest_changed() { stat -c %Z "/etc/kubernetes/manifests/$1.yaml" || echo 0; }
 # last_log PROGRAM: the end of the newest log of a static Pod.
@@ -906,9 +908,17 @@ for place in /var/lib/etcd /var/lib; do
   if [ "$free" -lt 65536 ]; then
     echo "full $place"
     if [ "$place" = /var/lib/etcd ]; then
-      rest=()
-      if ! (runs_etcd); then rest=("$place"/member/snap/db.tmp.*); fi
-      du -lxsm "$place"/* "${rest[@]}" | grep -v -E '/(member|lost\+found)$' | sort -n | tail -n 1 | awk '$1 > 1 { print "beside " $1 " " $2 }'
+      beside=("$place"/*)
+      if ! (runs_etcd); then beside+=("$place"/member/snap/db.tmp.*); fi
+      for file in "${beside[@]}"; do
+        case ${file##*/} in member | lost+found) continue ;; esac
+        # With --wal-dir, the log of etcd is outside of `member`.
+        if [ -n "$(find "$file" -maxdepth 1 -name '*.wal')" ]; then continue; fi
+        # Without `member`, a folder that has one may be the only copy.
+        if [ ! -e "$place/member" ] && [ -e "$file/member" ]; then continue; fi
+        read -r size _ <<< "$(du -lxsm "$file")"
+        if [ "${size:-0}" -gt 1 ]; then echo "beside $size $(word "$file")"; fi
+      done | sort -n -k 2,2 | tail -n 1
       if [ "$mount" = "$place" ]; then echo 'alone yes'; fi
     fi
     break
@@ -945,15 +955,15 @@ if [ -z "$end" ]; then
   if [ -n "$end" ]; then end=$(date -d "$end" +%s); fi
 fi
 if [ "${end:-$now}" -lt "$now" ]; then echo "kubelet-ended $(day "$end")"; fi
-copies=''
+copies=()
 for file in /etc/kubernetes/manifests/*; do
   case ${file##*/} in etcd.yaml | kube-apiserver.yaml | kube-controller-manager.yaml | kube-scheduler.yaml) continue ;; esac
   if [[ ${file##*/} =~ ^(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)\.yaml ]] ||
     grep -q -E '^  name: (etcd|kube-apiserver|kube-controller-manager|kube-scheduler)$' "$file"; then
-    copies="$copies $file"
+    copies+=("$file")
   fi
 done
-echo "copies$copies"
+echo "copies$(for file in ${copies[@]+"${copies[@]}"}; do printf ' %s' "$(word "$file")"; done)"
 # per_write BEFORE AFTER: how many milliseconds a write took between them, of the database or of its log.
 per_write() {
   awk '{
@@ -999,6 +1009,8 @@ echo "clock $(date +%s)"
 echo "root ${SUDO_USER:+sudo }"
 echo "stranger $(stranger)"
 unwell=''
+# word NAME: quoted for any shell. The operator types it after `rm -r`, where "member copy" must not become "member".
+word() { printf %s "$1" | tr '[:cntrl:]' '?' | sed 's/[][ !"#$&'\''()*;<>?\^`{|}~]/\\&/g'; }
 # manifest_changed PROGRAM: when, in seconds; 0 where there is none.
 manifest_changed() { stat -c %Z "/etc/kubernetes/manifests/$1.yaml" || echo 0; }
 # last_log PROGRAM: the end of the newest log of a static Pod.

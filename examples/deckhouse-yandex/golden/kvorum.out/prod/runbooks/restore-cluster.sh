@@ -51,7 +51,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=restore-cluster
-plan=0dc42746bc7e3040
+plan=1838fdbdfcb5be58
 etcd=3.6 tools='etcdctl etcdutl'
 backups=$HOME/.kvorum/backups/prod
 masters='prod-master-0 prod-master-1 prod-master-2'
@@ -734,15 +734,15 @@ about "$1"
 on "$1" << 'HOST'
 mkdir -p /etc/kubernetes/stopped
 mkdir -p /var/lib/kvorum/before-repair
-copies=''
+copies=()
 for file in /etc/kubernetes/manifests/*; do
   case ${file##*/} in etcd.yaml | kube-apiserver.yaml | kube-controller-manager.yaml | kube-scheduler.yaml) continue ;; esac
   if [[ ${file##*/} =~ ^(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)\.yaml ]] ||
     grep -q -E '^  name: (etcd|kube-apiserver|kube-controller-manager|kube-scheduler)$' "$file"; then
-    copies="$copies $file"
+    copies+=("$file")
   fi
 done
-for file in $copies; do mv "$file" "/var/lib/kvorum/before-repair/${file##*/}-$(date +%s)"; done
+for file in ${copies[@]+"${copies[@]}"}; do mv "$file" "/var/lib/kvorum/before-repair/${file##*/}-$(date +%s)"; done
 for pod in kube-apiserver kube-controller-manager kube-scheduler; do
   if [ -e "/etc/kubernetes/manifests/$pod.yaml" ]; then mv "/etc/kubernetes/manifests/$pod.yaml" /etc/kubernetes/stopped/; fi
 done
@@ -790,15 +790,15 @@ about "$1"
 on "$1" << 'HOST'
 mkdir -p /etc/kubernetes/stopped
 mkdir -p /var/lib/kvorum/before-repair
-copies=''
+copies=()
 for file in /etc/kubernetes/manifests/*; do
   case ${file##*/} in etcd.yaml | kube-apiserver.yaml | kube-controller-manager.yaml | kube-scheduler.yaml) continue ;; esac
   if [[ ${file##*/} =~ ^(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)\.yaml ]] ||
     grep -q -E '^  name: (etcd|kube-apiserver|kube-controller-manager|kube-scheduler)$' "$file"; then
-    copies="$copies $file"
+    copies+=("$file")
   fi
 done
-for file in $copies; do mv "$file" "/var/lib/kvorum/before-repair/${file##*/}-$(date +%s)"; done
+for file in ${copies[@]+"${copies[@]}"}; do mv "$file" "/var/lib/kvorum/before-repair/${file##*/}-$(date +%s)"; done
 for pod in etcd; do
   if [ -e "/etc/kubernetes/manifests/$pod.yaml" ]; then mv "/etc/kubernetes/manifests/$pod.yaml" /etc/kubernetes/stopped/; fi
 done

@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=rebuild-masters
-plan=c87d7fb93f2ac239
+plan=ce4154cdb19018c3
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -742,15 +742,15 @@ about "$1"
 on "$1" << 'HOST'
 mkdir -p /etc/kubernetes/stopped
 mkdir -p /var/lib/kvorum/before-repair
-copies=''
+copies=()
 for file in /etc/kubernetes/manifests/*; do
   case ${file##*/} in etcd.yaml | kube-apiserver.yaml | kube-controller-manager.yaml | kube-scheduler.yaml) continue ;; esac
   if [[ ${file##*/} =~ ^(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)\.yaml ]] ||
     grep -q -E '^  name: (etcd|kube-apiserver|kube-controller-manager|kube-scheduler)$' "$file"; then
-    copies="$copies $file"
+    copies+=("$file")
   fi
 done
-for file in $copies; do mv "$file" "/var/lib/kvorum/before-repair/${file##*/}-$(date +%s)"; done
+for file in ${copies[@]+"${copies[@]}"}; do mv "$file" "/var/lib/kvorum/before-repair/${file##*/}-$(date +%s)"; done
 for pod in kube-apiserver kube-controller-manager kube-scheduler; do
   if [ -e "/etc/kubernetes/manifests/$pod.yaml" ]; then mv "/etc/kubernetes/manifests/$pod.yaml" /etc/kubernetes/stopped/; fi
 done

@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=renew-certificates
-plan=aec95191cf06d7c3
+plan=830cb926d67216ae
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -775,15 +775,15 @@ stop() {
   for pod; do while pgrep -f "^$pod " > /dev/null; do sleep 0.5; done; done
 }
 mkdir -p /var/lib/kvorum/before-repair
-copies=''
+copies=()
 for file in /etc/kubernetes/manifests/*; do
   case ${file##*/} in etcd.yaml | kube-apiserver.yaml | kube-controller-manager.yaml | kube-scheduler.yaml) continue ;; esac
   if [[ ${file##*/} =~ ^(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)\.yaml ]] ||
     grep -q -E '^  name: (etcd|kube-apiserver|kube-controller-manager|kube-scheduler)$' "$file"; then
-    copies="$copies $file"
+    copies+=("$file")
   fi
 done
-for file in $copies; do mv "$file" "/var/lib/kvorum/before-repair/${file##*/}-$(date +%s)"; done
+for file in ${copies[@]+"${copies[@]}"}; do mv "$file" "/var/lib/kvorum/before-repair/${file##*/}-$(date +%s)"; done
 # The API server goes before the etcd that it uses, and comes after it: the kubelet may be waiting for its answer, and would start nothing.
 stop kube-apiserver kube-controller-manager kube-scheduler
 stop etcd

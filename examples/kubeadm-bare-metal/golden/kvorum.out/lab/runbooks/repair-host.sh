@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=repair-host
-plan=a362fc00e2de5020
+plan=8ea27deacfba923d
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -534,30 +534,30 @@ is_put_copies_away() {
 about "$1"
 on "$1" << 'HOST'
 if [ ! -e /etc/kubernetes/manifests ]; then echo yes && return; fi
-copies=''
+copies=()
 for file in /etc/kubernetes/manifests/*; do
   case ${file##*/} in etcd.yaml | kube-apiserver.yaml | kube-controller-manager.yaml | kube-scheduler.yaml) continue ;; esac
   if [[ ${file##*/} =~ ^(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)\.yaml ]] ||
     grep -q -E '^  name: (etcd|kube-apiserver|kube-controller-manager|kube-scheduler)$' "$file"; then
-    copies="$copies $file"
+    copies+=("$file")
   fi
 done
-if [ -z "$copies" ]; then echo yes; else echo "no: the kubelet runs$copies, too"; fi
+if [ "${#copies[@]}" = 0 ]; then echo yes; else echo "no: the kubelet runs ${copies[*]}, too"; fi
 HOST
 }
 do_put_copies_away() {
 about "$1"
 on "$1" << 'HOST'
 mkdir -p /var/lib/kvorum/before-repair
-copies=''
+copies=()
 for file in /etc/kubernetes/manifests/*; do
   case ${file##*/} in etcd.yaml | kube-apiserver.yaml | kube-controller-manager.yaml | kube-scheduler.yaml) continue ;; esac
   if [[ ${file##*/} =~ ^(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)\.yaml ]] ||
     grep -q -E '^  name: (etcd|kube-apiserver|kube-controller-manager|kube-scheduler)$' "$file"; then
-    copies="$copies $file"
+    copies+=("$file")
   fi
 done
-for file in $copies; do mv "$file" "/var/lib/kvorum/before-repair/${file##*/}-$(date +%s)"; done
+for file in ${copies[@]+"${copies[@]}"}; do mv "$file" "/var/lib/kvorum/before-repair/${file##*/}-$(date +%s)"; done
 HOST
 }
 
@@ -1025,15 +1025,15 @@ meet "${hosts[@]}"
 planned=$(cd "$(dirname "$0")/.." && pwd)/hosts/$node
 {
   on "$node" 2> "$work/said" << 'HOST' || echo "Its manifests could not be compared: $(tail -n 1 "$work/said")"
-copies=''
+copies=()
 for file in /etc/kubernetes/manifests/*; do
   case ${file##*/} in etcd.yaml | kube-apiserver.yaml | kube-controller-manager.yaml | kube-scheduler.yaml) continue ;; esac
   if [[ ${file##*/} =~ ^(etcd|kube-apiserver|kube-controller-manager|kube-scheduler)\.yaml ]] ||
     grep -q -E '^  name: (etcd|kube-apiserver|kube-controller-manager|kube-scheduler)$' "$file"; then
-    copies="$copies $file"
+    copies+=("$file")
   fi
 done
-for file in $copies; do echo "$file is a copy"; done
+for file in ${copies[@]+"${copies[@]}"}; do echo "$file is a copy"; done
 if [ ! -e /etc/kubernetes/admin.conf ]; then return; fi
 # works POD: whether it answers on this host. etcd may do so without a majority.
 works() {
