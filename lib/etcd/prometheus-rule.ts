@@ -17,6 +17,9 @@ export interface Alert {
   readonly description: string;
 }
 
+// Not `runbook_url`: the runbooks are a folder, and have no address.
+const PAGE = 'See "By alert" in runbooks/README.md of the cluster.';
+
 /** A PrometheusRule of the Prometheus operator with one group of alerts. */
 export function prometheusRule(
   scope: Construct,
@@ -29,7 +32,7 @@ export function prometheusRule(
     expr: expression,
     for: lasting,
     labels: { severity },
-    annotations: { summary, description },
+    annotations: { summary, description: `${description} ${PAGE}` },
   }));
   return new ApiObject(scope, id, {
     apiVersion: 'monitoring.coreos.com/v1',

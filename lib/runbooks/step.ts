@@ -75,6 +75,12 @@ export interface Step {
    */
   readonly isByHand?: boolean;
   /**
+   * Lines for bash on the workstation that print what a person has to type for it, where that depends on the running cluster.
+   *
+   * @default - `expect` says everything
+   */
+  readonly toType?: string;
+  /**
    * A command with which people look, on the first host of the step.
    *
    * @default - nothing to type

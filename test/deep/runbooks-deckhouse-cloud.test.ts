@@ -7,6 +7,7 @@ import { apiServerJudges } from '../judges/apiserver';
 import { Dhctl } from '../judges/dhctl';
 import { etcdJudges } from '../judges/etcd';
 import { HOSTS } from '../judges/etcd-hosts';
+import { until } from '../judges/run';
 import { describeConformance } from '../judges/shared';
 import { StaticPlatform } from '../judges/static-platform';
 import { expectWhole, scriptOf } from '../conformance/runbooks-on-etcd';
@@ -62,6 +63,8 @@ describeConformance('the masters of Deckhouse in a cloud', needs, () => {
       await named('replicas');
       await dhctl.edit(3);
       await named('join-etcd-2');
+      const command = `dhctl converge --ssh-agent-private-keys=/tmp/key --ssh-user=USER --ssh-host=${HOSTS[0]!.address}\n`;
+      await until('the script prints the command', () => platform.hosts.said.includes(command));
       await dhctl.converge(mayLeave);
     })();
     await Promise.all([expectDone(write(grow, 1)), operator]);

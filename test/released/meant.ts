@@ -25,6 +25,10 @@ export const MEANT: readonly MeantDifference[] = [
     why: 'The script that applies a cluster in a cloud is a program of the library, too.',
   },
   {
+    difference: /: PrometheusRule\/\S+\.annotations\.description /,
+    why: 'People read it, and it names its page among the runbooks.',
+  },
+  {
     difference: /\/BOOT\.md: line \d+ /,
     why: 'People read it, and it is worded more clearly.',
   },

@@ -2,12 +2,20 @@
 import { readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 
+import { Testing } from 'cdk8s';
+import { EtcdAlerts, EtcdDefragmentation } from 'kvorum/etcd';
 import { runbooksOf } from 'kvorum/operations';
 
 import { symptoms } from '../../lib/runbooks/document/symptoms';
 import { symptomTable } from '../../lib/runbooks/document/start-page';
 import { SHAPES } from './every-plan';
 import { arbiterShape, etcdShape, kubeadmShape, mastersAlone } from './shapes';
+
+interface AlertRules {
+  readonly spec: {
+    readonly groups?: readonly [{ readonly rules: readonly { alert: string; annotations: { description: string } }[] }];
+  };
+}
 
 const PAGES = ['README.md', 'README.ru.md'] as const;
 
@@ -44,4 +52,19 @@ test.each([
 test('the documentation has the same table, with all rows', () => {
   const page = readFileSync(join(resolve(__dirname, '../..'), 'docs/constructs/runbooks.md'), 'utf8');
   expect(page).toContain(symptomTable(symptoms({ master: 'master-2' }), 'en'));
+});
+
+test('each alert names a section of it, and has a row there', () => {
+  const chart = Testing.chart();
+  new EtcdAlerts(chart, 'etcd', { members: 5 });
+  new EtcdDefragmentation(chart, 'defragmentation', { toolImage: 'docker.io/curlimages/curl:8.14.1', alerts: {} });
+  const rules = (Testing.synth(chart) as readonly AlertRules[]).flatMap(({ spec }) => spec.groups?.[0].rules ?? []);
+  const page = runbooksOf(kubeadmShape(5))
+    .find(({ name }) => name === 'README.md')!
+    .text();
+  expect(rules).toHaveLength(8);
+  for (const { alert, annotations } of rules) {
+    const [, section] = /See "(.+)" in runbooks\/README\.md/.exec(annotations.description) ?? [];
+    expect(page.split('\n## ').find((part) => part.startsWith(`${section}\n`))).toContain(`\`${alert}\``);
+  }
 });

@@ -12,11 +12,6 @@ import source from './converge.sh';
 
 const BASH = new BashFile(source);
 
-/** The way in which the operator runs dhctl. It is the same for every change of masters in a cloud. */
-export const INSTALLER = text(
-  'The installer container of the release that the cluster has, in a second terminal: `dhctl` takes `--ssh-host`, `--ssh-user` and `--ssh-agent-private-keys`, and counts a question that it cannot ask as a no.',
-);
-
 /** A command that shows how dhctl is told of the masters. Only this value: the cloud's keys are beside it. */
 export function configured(path: string, kubectl: 'kubectl' | 'kube' = 'kubectl'): string {
   return BASH.lines('configured', { kubectl, path });
@@ -159,7 +154,7 @@ export function askForNewMachine(machine: Machine): Step {
   return {
     ...comeByConverge(machine, []),
     expect: text(
-      'In the cloud, delete the machine of {name} and its disk `kubernetes-data-N`: N is the number at the end of its name. Then, in the installer: `dhctl converge`, with `--ssh-host` for each master that works. Say yes to its questions about hosts and about machines that are gone, and no to changes of those that work.',
+      'In the cloud, delete the machine of {name} and its disk `kubernetes-data-N`: N is the number at the end of its name. Then, in the installer: `dhctl converge`. Say yes to its questions about hosts and about machines that are gone, and no to changes of those that work.',
       { name },
     ),
     back: text('the cluster works without it, with fewer spare members'),

@@ -7,8 +7,9 @@ import { refusalOfOnlyMaster, SINCE_IS_PAST, SINCE_NEW_IMAGE, whileOld } from '.
 import { listed, text } from '../../runbooks/text';
 import { hostWorks, queueEmpty, remainingWork } from './checks';
 import type { DeckhouseRunbookCluster } from './cluster';
-import { anotherLeads, comeBackByConverge, giveUpByConverge, INSTALLER, setImage } from './converge';
+import { anotherLeads, comeBackByConverge, giveUpByConverge, setImage } from './converge';
 import { pauseConverger, resumeConverger } from './converger';
+import { INSTALLER, Installer } from './installer';
 import { setZones } from './set-zones';
 
 /** Props of `CloudDeckhouseRunbooks.rebuildMasters`. */
@@ -41,6 +42,7 @@ export function rebuildCloudMasters(
   const moving = masters.filter(({ name }) => Object.hasOwn(zones, name));
   const isMove = image === undefined && moving.length > 0;
   const inTurn = [...(isMove ? moving : masters)].reverse();
+  const installer = new Installer(masters);
   return {
     name: 'rebuild-masters',
     purpose: isMove
@@ -69,8 +71,8 @@ export function rebuildCloudMasters(
       findTools(['serving']),
       backUp(cluster),
       pauseConverger(),
-      ...(image === undefined ? [] : [setImage(image)]),
-      ...(moving.length === 0 ? [] : [setZones([...new Set(Object.values(zones))].sort())]),
+      ...(image === undefined ? [] : [installer.edits(setImage(image))]),
+      ...(moving.length === 0 ? [] : [installer.edits(setZones([...new Set(Object.values(zones))].sort()))]),
       ...inTurn.flatMap((host, i) => [
         queueEmpty(`queue-${host.name}`),
         remainingWork(
@@ -78,7 +80,7 @@ export function rebuildCloudMasters(
           host,
         ),
         whileOld(anotherLeads(cluster, host)),
-        giveUpByConverge(host, inTurn.slice(i + 1)),
+        installer.converges(giveUpByConverge(host, inTurn.slice(i + 1))),
         membersAnswerBeforeJoin(cluster, host),
         comeBackByConverge(host),
         hostWorks(cluster, host),

@@ -17,8 +17,9 @@ import { forgetNode, rightKubectl } from '../../runbooks/steps/nodes';
 import { text } from '../../runbooks/text';
 import { hostWorks, queueEmpty } from './checks';
 import type { DeckhouseRunbookCluster } from './cluster';
-import { INSTALLER, askForNewMachine, refuseWhileKubeletReports } from './converge';
+import { askForNewMachine, refuseWhileKubeletReports } from './converge';
 import { pauseConverger, resumeConverger } from './converger';
+import { INSTALLER, Installer } from './installer';
 import source from './replace-cloud-master.sh';
 
 const BASH = new BashFile(source);
@@ -54,7 +55,7 @@ export function replaceCloudMaster(cluster: DeckhouseRunbookCluster, dead?: stri
       refuseWhileKubeletReports(forgetNode(machine)),
       queueEmpty(),
       membersAnswerBeforeJoin(cluster, machine),
-      askForNewMachine(machine),
+      new Installer(cluster.masters).converges(askForNewMachine(machine)),
       hostWorks(cluster, machine),
       resumeConverger(),
       queueEmpty('queue-after'),

@@ -11,8 +11,9 @@ import { membersAnswer, presentMembersAnswer, whileMember } from '../../runbooks
 import { text } from '../../runbooks/text';
 import { highAvailabilityOff, highAvailabilityOn, hostWorks, queueEmpty, remainingWork } from './checks';
 import type { DeckhouseRunbookCluster } from './cluster';
-import { anotherLeads, comeByConverge, INSTALLER, leaveByConverge, setReplicas } from './converge';
+import { anotherLeads, comeByConverge, leaveByConverge, setReplicas } from './converge';
 import { pauseConverger, resumeConverger } from './converger';
+import { INSTALLER, Installer } from './installer';
 import { ACCEPT } from './static-instances';
 
 /**
@@ -28,6 +29,7 @@ export function scaleCloudMasters(cluster: DeckhouseRunbookCluster, to: readonly
   const refused = refusalOfMasters(cluster, to, coming, leaving) ?? refusalOfDhctl(masters, coming, leaving);
   if (refused !== undefined) return refused;
   const names = leaving.map(({ name }) => name).join(' ');
+  const installer = new Installer(without(masters, leaving));
   return {
     name: 'scale-masters',
     purpose: changeOfMasters(masters.length, to.length),
@@ -48,13 +50,13 @@ export function scaleCloudMasters(cluster: DeckhouseRunbookCluster, to: readonly
       queueEmpty(),
       pauseConverger(),
       highAvailabilityOn(),
-      setReplicas(to.length),
-      ...coming.flatMap((host) => [comeByConverge(host, coming), hostWorks(cluster, host)]),
+      installer.edits(setReplicas(to.length)),
+      ...coming.flatMap((host) => [installer.converges(comeByConverge(host, coming)), hostWorks(cluster, host)]),
       ...leaving.flatMap((host, i) => [
         queueEmpty(`queue-${host.name}`),
         remainingWork([...to, ...leaving.slice(i + 1)], host),
         whileMember(anotherLeads(cluster, host)),
-        leaveByConverge(host, leaving.slice(i + 1)),
+        installer.converges(leaveByConverge(host, leaving.slice(i + 1))),
         membersAnswer(cluster, { id: `members-after-${host.name}`, seconds: 60 }),
       ]),
       ...(to.length === 1 ? [highAvailabilityOff()] : []),

@@ -92,7 +92,7 @@ function hostsOf(
 }
 
 function section(step: Step, number: number, language: RunbookLanguage, hasEtcd: boolean): readonly string[] {
-  const { title, hosts, commands, look, expect, back, quorum, takes, seconds, confirm } = step;
+  const { title, hosts, commands, toType, look, expect, back, quorum, takes, seconds, confirm } = step;
   return [
     `### ${number}. ${title[language]}`,
     [
@@ -103,6 +103,9 @@ function section(step: Step, number: number, language: RunbookLanguage, hasEtcd:
     ].join(' · '),
     ...(confirm === undefined ? [] : [`**${text('This cannot be undone.')[language]}**`]),
     ...commands.flatMap((command) => commandText(command, hosts, language)),
+    ...(toType === undefined
+      ? []
+      : [text('On your machine, this prints the commands to type:')[language], code(asBlock(withKubectl(toType)))]),
     `**${text('You must see')[language]}:** ${expect[language]}`,
     // A host that comes or goes cannot tell who the members are.
     ...(look?.includes('etcdctl member list') === true && !PLACE_NAMES.has(hosts[0]!)
@@ -118,6 +121,10 @@ function withHost(text: string, hosts: readonly string[]): string {
   const [host = '', ...others] = hosts;
   const name = others.length > 0 ? '"$host"' : host.startsWith('$') ? `"${host}"` : host;
   return text.replaceAll('"$1"', () => name);
+}
+
+function withKubectl(lines: string): string {
+  return lines.replace(/\bkube /g, 'kubectl ');
 }
 
 const PLACES: Readonly<Record<CommandPlace, RunbookText>> = {
@@ -144,7 +151,7 @@ function commandText(
     ];
   }
   const { on, run, prints } = command;
-  const shown = withHost(run, hosts).replace(/\bkube "?/g, (match) => match.replace('kube', 'kubectl'));
+  const shown = withKubectl(withHost(run, hosts));
   const printed = text('What it prints is `${variable}` below.', { variable: prints ?? '' });
   return [PLACES[on][language], code(asBlock(shown)), ...(prints === undefined ? [] : [printed[language]])];
 }

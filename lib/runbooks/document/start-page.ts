@@ -3,7 +3,7 @@ import type { Plan } from '../plan';
 import type { RunbookLanguage } from '../text';
 import { text } from '../text';
 import type { Symptom } from './symptoms';
-import { symptoms } from './symptoms';
+import { alertWays, symptoms } from './symptoms';
 
 /** A link to the same page in the other language. */
 const ELSEWHERE: Readonly<Record<RunbookLanguage, string>> = {
@@ -34,6 +34,7 @@ export function startPage(cluster: RunbookCluster, plans: readonly Plan[], langu
           )[language],
         ]
       : []),
+    ...(cluster.hasEtcd ? [`## ${text('By alert')[language]}`, alertTable(language)] : []),
     `## ${text('All runbooks')[language]}`,
     text(
       'Each script can be ended and started again at any moment. `--check` says what is done, and changes nothing. The page beside it has the same steps by hand.',
@@ -54,5 +55,13 @@ export function symptomTable(rows: readonly Symptom[], language: RunbookLanguage
     `| ${text('what you see')[language]} | ${text('ask first')[language]} | ${text('if so')[language]} |`,
     '|---|---|---|',
     ...rows.map(({ sees, question, way }) => `| ${sees[language]} | ${question[language]} | ${way[language]} |`),
+  ].join('\n');
+}
+
+function alertTable(language: RunbookLanguage): string {
+  return [
+    `| ${text('alert')[language]} | ${text('what to do')[language]} |`,
+    '|---|---|',
+    ...alertWays().map(({ alerts, way }) => `| \`${alerts.join('`, `')}\` | ${way[language]} |`),
   ].join('\n');
 }

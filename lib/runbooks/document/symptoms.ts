@@ -102,3 +102,34 @@ export function symptoms({ master }: ExampleHosts): readonly Symptom[] {
     },
   ];
 }
+
+/** Alerts of `kvorum/etcd` with the same way out. */
+export interface AlertWay {
+  readonly alerts: readonly string[];
+  readonly way: RunbookText;
+}
+
+/** The way out of each alert that the library writes. */
+export function alertWays(): readonly AlertWay[] {
+  return [
+    {
+      alerts: ['EtcdQuorumAtRisk', 'EtcdMemberMissing'],
+      way: text(
+        '`./status.sh` names the master, and says whether it comes back by itself. Restart no other master meanwhile',
+      ),
+    },
+    { alerts: ['EtcdDatabaseNearQuota'], way: text('Stop what writes so much, then `./free-space.sh`') },
+    {
+      alerts: ['EtcdDiskSlow'],
+      way: text(
+        '`./status.sh` names the slow master. No runbook helps: find what else uses its disk, or give etcd a faster one',
+      ),
+    },
+    {
+      alerts: ['EtcdCronJobFailed', 'EtcdCronJobNotStarted', 'EtcdCronJobSuspended'],
+      way: text(
+        'The alert has the command that shows why. Until the CronJob works again, run `./back-up.sh` for a backup, or `./free-space.sh` for a defragmentation',
+      ),
+    },
+  ];
+}

@@ -297,8 +297,9 @@ export const RU: Readonly<Record<string, string>> = {
   'A place for it that nobody else reads: it holds every Secret.': 'Место, куда нет доступа другим: в нём все секреты.',
   'While a master or the arbiter is lost: `replace-master`, `replace-arbiter`. None may leave beside one that is silent.':
     'Пока потерян мастер или арбитр: `replace-master`, `replace-arbiter`. Рядом с молчащим участником нельзя удалять других.',
-  'The installer container of the release that the cluster has, in a second terminal: `dhctl` takes `--ssh-host`, `--ssh-user` and `--ssh-agent-private-keys`, and counts a question that it cannot ask as a no.':
-    'Контейнер установщика той же версии, что и кластер, во втором терминале: `dhctl` принимает `--ssh-host`, `--ssh-user` и `--ssh-agent-private-keys`, а вопрос, который негде задать, считает отказом.',
+  'A second terminal, for the installer container of the release that the cluster has. The script prints the commands: fill in what is in capitals, and the address of your registry if you have one. `dhctl` counts a question that it cannot ask as a no.':
+    'Второй терминал для контейнера установщика той же версии, что и кластер. Команды выведет скрипт: замените слова, набранные заглавными буквами, и укажите свой registry, если он у вас есть. Вопрос, который негде задать, `dhctl` считает отказом.',
+  'On your machine, this prints the commands to type:': 'Выполните на своей машине, чтобы получить готовые команды:',
   'While a master is lost or broken: mend it first. A converge would take those away that work.':
     'Пока один из мастеров потерян или неисправен: сначала почините его. Converge удалил бы исправные.',
   'While a master is lost: `replace-master` comes first.': 'Пока один из мастеров потерян: сначала `replace-master`.',
@@ -542,8 +543,8 @@ export const RU: Readonly<Record<string, string>> = {
   'The host takes Pods again': 'Хост снова принимает поды',
   'No `SchedulingDisabled` is left.': 'Пометки `SchedulingDisabled` нет.',
   'kubectl cordon': 'kubectl cordon',
-  'In the cloud, delete the machine of {name} and its disk `kubernetes-data-N`: N is the number at the end of its name. Then, in the installer: `dhctl converge`, with `--ssh-host` for each master that works. Say yes to its questions about hosts and about machines that are gone, and no to changes of those that work.':
-    'В облаке удалите машину {name} и её диск `kubernetes-data-N`, где N — номер в конце её имени. Затем в установщике: `dhctl converge`, с `--ssh-host` для каждого работающего мастера. На вопросы о хостах и об исчезнувших машинах отвечайте «да», об изменении работающих — «нет».',
+  'In the cloud, delete the machine of {name} and its disk `kubernetes-data-N`: N is the number at the end of its name. Then, in the installer: `dhctl converge`. Say yes to its questions about hosts and about machines that are gone, and no to changes of those that work.':
+    'В облаке удалите машину {name} и её диск `kubernetes-data-N`, где N — номер в конце её имени. Затем в установщике: `dhctl converge`. На вопросы о хостах и об исчезнувших машинах отвечайте «да», об изменении работающих — «нет».',
   'the cluster works without it, with fewer spare members': 'кластер работает и без этой машины, но с меньшим запасом',
   'Deckhouse lets go of the other machines': 'Deckhouse отпускает остальные машины',
   'The label is there. Deckhouse empties the machine as soon as it answers. One without a StaticInstance is left alone.':
@@ -876,6 +877,16 @@ export const RU: Readonly<Record<string, string>> = {
   'Is something wrong? Type this here:': 'Что-то сломалось? Начните с этой команды, прямо в этой папке:',
   'It changes nothing. Each line that begins with `!` ends with what to do. Do what the first one says, then type it again.':
     'Она ничего не меняет. Каждая строка с `!` заканчивается тем, что нужно сделать. Выполните первую и запустите `./status.sh` снова.',
+  'By alert': 'По алерту',
+  alert: 'алерт',
+  'what to do': 'что делать',
+  '`./status.sh` names the master, and says whether it comes back by itself. Restart no other master meanwhile':
+    '`./status.sh` назовёт мастер и скажет, вернётся ли он сам. Другие мастера пока не перезапускайте',
+  'Stop what writes so much, then `./free-space.sh`': 'Остановите источник лишних записей, затем `./free-space.sh`',
+  '`./status.sh` names the slow master. No runbook helps: find what else uses its disk, or give etcd a faster one':
+    '`./status.sh` назовёт медленный мастер. Скрипта для этого нет: выясните, что ещё нагружает его диск, или выделите etcd более быстрый',
+  'The alert has the command that shows why. Until the CronJob works again, run `./back-up.sh` for a backup, or `./free-space.sh` for a defragmentation':
+    'В алерте есть команда, которая покажет причину. Пока CronJob не работает, делайте резервные копии через `./back-up.sh`, а дефрагментацию — через `./free-space.sh`',
   'By what you see': 'По симптомам',
   'what you see': 'что вы видите',
   'ask first': 'что проверить',
@@ -1040,6 +1051,8 @@ export const RU: Readonly<Record<string, string>> = {
   'etcd does not run on %s%s': 'etcd не запущен на %s%s',
   'All lost for good?': 'Все потеряны насовсем?',
   'All lost for good, and may the last writes be missing?': 'Все потеряны насовсем, и последние записи можно потерять?',
+  'Its database may still be readable, without the last writes. Save it: %s. Then %s':
+    'Его база, возможно, ещё читается, но без последних записей. Сохраните её: %s. Затем запустите %s',
   'All lost for good? The disk of %s can still be read. Save its data: %s. Then set up new masters, and %s':
     'Все потеряны насовсем? Диск %s ещё читается. Сохраните данные: %s. Затем установите новые мастера и запустите %s',
   'etcd has no majority: %s. Can you switch on or repair one of them? Do that, and the cluster comes back by itself. %s':

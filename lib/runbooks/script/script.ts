@@ -138,13 +138,14 @@ function definitions(input: ScriptInput): string {
 }
 
 /** The functions of a kind of step: the question, and what is done. */
-function functionsOf({ kind, title, question, commands }: Step, { parts }: RunbookCluster): readonly string[] {
+function functionsOf({ kind, title, question, commands, toType }: Step, { parts }: RunbookCluster): readonly string[] {
   const body = commands.map(commandLines).join('\n');
   const about = parts.itself === undefined ? 'about "$1"' : 'find_masters\nabout "$1"';
   return [
     `# ${title.en}`,
     `is_${kind}() {\n${about}\n${question}\n}`,
     ...(body === '' ? [] : [`do_${kind}() {\n${about}\n${body}\n}`]),
+    ...(toType === undefined ? [] : [`type_${kind}() {\n${toType}\n}`]),
     '',
   ];
 }

@@ -308,7 +308,13 @@ judge_lost_majority() {
   done
   if [ "$whole" = 1 ] && [ -n "$left" ]; then
     host=$left
-    found 60 4 "$host" '%s %s' "$(why_broken)" "./restore-cluster.sh --snapshot ${last:-FILE}"
+    # Where only the log is damaged, the database is newer than any backup.
+    if [ -z "$last" ] || [[ ${said[$host words-etcd]-} =~ walpb|wal:|WAL ]]; then
+      cure=$(tell 'Its database may still be readable, without the last writes. Save it: %s. Then %s' "$(at "$host" 'cat @data_dir@/member/snap/db') > etcd.db" './restore-cluster.sh --snapshot etcd.db')
+    else
+      cure="./restore-cluster.sh --snapshot $last"
+    fi
+    found 60 4 "$host" '%s %s' "$(why_broken)" "$cure"
     return
   fi
   for host in "${gone[@]}"; do what="$what, $(tell '%s does not answer (%s)' "$host" "${why[$host]}")"; done

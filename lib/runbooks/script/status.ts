@@ -71,7 +71,7 @@ export function statusScript(cluster: RunbookCluster): string {
   const { columns, verdict, afterwards, renewal } = parts.status;
   const judgement = [
     part(verdicts, {
-      ...{ arbiter, verdict, renewal, pki: pkiOf(cluster) },
+      ...{ arbiter, verdict, renewal, pki: pkiOf(cluster), data_dir: cluster.places.dataDir },
       may_lose_more: mayLoseMore(cluster) ? 'yes' : '',
     }),
     part(status, {

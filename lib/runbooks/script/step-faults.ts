@@ -23,6 +23,6 @@ export function stepsFault(steps: readonly Step[]): string | undefined {
   return undefined;
 }
 
-function workOf({ commands, question }: Step): string {
-  return JSON.stringify([commands, question]);
+function workOf({ commands, question, toType }: Step): string {
+  return JSON.stringify([commands, question, toType]);
 }

@@ -22,6 +22,8 @@ async function says(...[, shape, change, code, findings]: Case): Promise<void> {
   await world.expectVerdict(code, findings);
 }
 
+const FROM_DATABASE =
+  "ssh 10.0.0.1 'cat /var/lib/etcd/member/snap/db' > etcd.db. Then ./restore-cluster.sh --snapshot etcd.db";
 const BACKUP = '~/.kvorum/backups/prod/20260301T100000Z/etcd.db';
 const DENIED = 'Authorized people only\nroot@10.0.0.2: Permission denied (publickey).\n';
 const CRASH = '{"level":"fatal","ts":"2026","caller":"a.go:1","msg":"discovery failed","error":"walpb: crc mismatch"}';
@@ -213,6 +215,26 @@ describe('of an etcd that does not run', () => {
       () => stopEtcd('10.0.0.1'),
       4,
       [['master-1: etcd does not run', `./restore-cluster.sh --snapshot ${BACKUP}`]],
+    ],
+    [
+      'it takes the database of a single master whose log is damaged',
+      one,
+      () => {
+        stopEtcd('10.0.0.1');
+        world.log('10.0.0.1', 'etcd', '{"level":"fatal","msg":"discovery failed","error":"walpb: crc mismatch"}');
+      },
+      4,
+      [['master-1: etcd does not run', FROM_DATABASE]],
+    ],
+    [
+      'and of one without a backup',
+      one,
+      () => {
+        stopEtcd('10.0.0.1');
+        world.remove(BACKUP.replace('~', 'home'));
+      },
+      4,
+      [['master-1: etcd does not run', FROM_DATABASE]],
     ],
   ])('%s', says);
 });

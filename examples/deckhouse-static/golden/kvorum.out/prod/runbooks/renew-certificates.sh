@@ -482,6 +482,7 @@ step() {
         *)
           say "      $id: $title"
           if [ -n "${8-}" ]; then say "      $(in_language "$8")"; fi
+          if declare -F "type_$kind" > /dev/null; then "type_$kind" < /dev/null 2>> "$log" | sed 's/^/        /' || true; fi
           ;;
       esac
       told=yes announced="$announced $id"

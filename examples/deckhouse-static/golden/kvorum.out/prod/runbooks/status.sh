@@ -258,6 +258,7 @@ in_russian() {
     'Look again when the others work: %s') printf '%s\n' 'Проверьте ещё раз, когда заработают остальные: %s' ;;
     'Follow the documentation of your release') printf '%s\n' 'Действуйте по документации вашей версии' ;;
     'no master answers: %s. Is it your own network? Are they off? Switch them on, and the cluster comes back by itself. Lost for good? Set up new ones, then %s') printf '%s\n' 'не отвечает ни один мастер: %s. Дело в вашей сети? Они выключены? Включите, и кластер восстановится сам. Потеряны насовсем? Установите новые, затем %s' ;;
+    'Its database may still be readable, without the last writes. Save it: %s. Then %s') printf '%s\n' 'Его база, возможно, ещё читается, но без последних записей. Сохраните её: %s. Затем запустите %s' ;;
     '%s does not answer (%s)') printf '%s\n' '%s не отвечает (%s)' ;;
     'etcd does not run on %s%s') printf '%s\n' 'etcd не запущен на %s%s' ;;
     'All lost for good?') printf '%s\n' 'Все потеряны насовсем?' ;;
@@ -611,7 +612,13 @@ judge_lost_majority() {
   done
   if [ "$whole" = 1 ] && [ -n "$left" ]; then
     host=$left
-    found 60 4 "$host" '%s %s' "$(why_broken)" "./restore-cluster.sh --snapshot ${last:-FILE}"
+    # Where only the log is damaged, the database is newer than any backup.
+    if [ -z "$last" ] || [[ ${said[$host words-etcd]-} =~ walpb|wal:|WAL ]]; then
+      cure=$(tell 'Its database may still be readable, without the last writes. Save it: %s. Then %s' "$(at "$host" 'cat /var/lib/etcd/member/snap/db') > etcd.db" './restore-cluster.sh --snapshot etcd.db')
+    else
+      cure="./restore-cluster.sh --snapshot $last"
+    fi
+    found 60 4 "$host" '%s %s' "$(why_broken)" "$cure"
     return
   fi
   for host in "${gone[@]}"; do what="$what, $(tell '%s does not answer (%s)' "$host" "${why[$host]}")"; done

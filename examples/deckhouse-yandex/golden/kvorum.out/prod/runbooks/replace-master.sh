@@ -340,7 +340,7 @@ in_russian() {
     'look at the member that is silent first') printf '%s\n' 'сначала разберитесь с участником, который молчит' ;;
     'The host is a master') printf '%s\n' 'Хост стал мастером' ;;
     'the cluster works without it, with fewer spare members') printf '%s\n' 'кластер работает и без этой машины, но с меньшим запасом' ;;
-    "In the cloud, delete the machine of $dead and its disk kubernetes-data-N: N is the number at the end of its name. Then, in the installer: dhctl converge, with --ssh-host for each master that works. Say yes to its questions about hosts and about machines that are gone, and no to changes of those that work.") printf '%s\n' "В облаке удалите машину $dead и её диск kubernetes-data-N, где N — номер в конце её имени. Затем в установщике: dhctl converge, с --ssh-host для каждого работающего мастера. На вопросы о хостах и об исчезнувших машинах отвечайте «да», об изменении работающих — «нет»." ;;
+    "In the cloud, delete the machine of $dead and its disk kubernetes-data-N: N is the number at the end of its name. Then, in the installer: dhctl converge. Say yes to its questions about hosts and about machines that are gone, and no to changes of those that work.") printf '%s\n' "В облаке удалите машину $dead и её диск kubernetes-data-N, где N — номер в конце её имени. Затем в установщике: dhctl converge. На вопросы о хостах и об исчезнувших машинах отвечайте «да», об изменении работающих — «нет»." ;;
     'The master works: etcd, API server, controllers, node') printf '%s\n' 'Мастер работает: etcd, API-сервер, контроллеры, узел' ;;
     'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим мастером, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
     'Deckhouse looks after its machines again') printf '%s\n' 'Deckhouse снова следит за своими машинами' ;;
@@ -511,6 +511,7 @@ step() {
         *)
           say "      $id: $title"
           if [ -n "${8-}" ]; then say "      $(in_language "$8")"; fi
+          if declare -F "type_$kind" > /dev/null; then "type_$kind" < /dev/null 2>> "$log" | sed 's/^/        /' || true; fi
           ;;
       esac
       told=yes announced="$announced $id"
@@ -809,6 +810,36 @@ node=$(kubectl get nodes -l node-role.kubernetes.io/control-plane -o name)
 answer grep -qx "node/$its_name" <<< "$node"
 HOST
 }
+type_come_by_converge() {
+of_deckhouse() { kube -n d8-system get deployment deckhouse -o "jsonpath={.metadata.annotations.core\.deckhouse\.io/$1}" || true; }
+edition=$(of_deckhouse edition | tr '[:upper:]' '[:lower:]') version=$(of_deckhouse version) ssh_hosts=()
+for name in prod-master-0 prod-master-1 prod-master-2; do
+  node=$(kube get node "$name" --ignore-not-found \
+    -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status} {.status.addresses[?(@.type=="InternalIP")].address}' || true)
+  read -r ready ip _ <<< "$node"
+  if [ "$ready" = True ]; then ssh_hosts+=("$ip"); fi
+done
+# With -G, ssh only says how it would log in.
+user=USER key='' bastion=''
+read -ra own_ssh <<< "${KVORUM_SSH:-ssh}"
+if [ "${own_ssh[0]}" = ssh ] && [ "${#ssh_hosts[@]}" != 0 ]; then
+  while read -r option value; do
+    case $option in
+      user) user=$value ;;
+      identityfile) if [ -z "$key" ] && [ -f "${value/#\~/$HOME}" ]; then key=${value/#\~/$HOME}; fi ;;
+      proxyjump) bastion=$value ;;
+    esac
+  done <<< "$("${own_ssh[@]}" -T -G "${ssh_hosts[0]}" || true)"
+fi
+login=(--ssh-agent-private-keys=/tmp/key "--ssh-user=$user")
+if [[ $bastion =~ ^(([^@,]+)@)?([^@:,]+)(:([0-9]+))?$ ]]; then
+  login+=("--ssh-bastion-host=${BASH_REMATCH[3]}" "--ssh-bastion-port=${BASH_REMATCH[5]:-22}" "--ssh-bastion-user=${BASH_REMATCH[2]:-$user}")
+fi
+for ip in "${ssh_hosts[@]:-ADDRESS}"; do login+=("--ssh-host=$ip"); done
+printf 'docker run --pull=always -it -v %q registry.deckhouse.io/deckhouse/%q/install:%q bash\n' \
+  "${key:-KEY_FILE}:/tmp/key:ro" "${edition:-EDITION}" "${version:-VERSION}"
+echo "dhctl converge$(printf ' %q' "${login[@]}")"
+}
 
 # The master works: etcd, API server, controllers, node
 is_deckhouse_master_works() {
@@ -951,7 +982,7 @@ step remove remove_lost_member_unless_kubelet_reports 2400 serving 'The lost mem
 step node forget_node_unless_kubelet_reports 2400 "$dead" 'The API has no node of its name' 'the node comes back when its host joins'
 step queue queue_empty 900 workstation 'The queue of Deckhouse is empty' 'nothing was changed by this step'
 step others-wait others_wait 60 "$dead" 'The members that it joins answer' 'look at the member that is silent first'
-step join come_by_converge 7200 "$dead" 'The host is a master' 'the cluster works without it, with fewer spare members' '' "In the cloud, delete the machine of $dead and its disk kubernetes-data-N: N is the number at the end of its name. Then, in the installer: dhctl converge, with --ssh-host for each master that works. Say yes to its questions about hosts and about machines that are gone, and no to changes of those that work."
+step join come_by_converge 7200 "$dead" 'The host is a master' 'the cluster works without it, with fewer spare members' '' "In the cloud, delete the machine of $dead and its disk kubernetes-data-N: N is the number at the end of its name. Then, in the installer: dhctl converge. Say yes to its questions about hosts and about machines that are gone, and no to changes of those that work."
 step works deckhouse_master_works 300 "$dead" 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
 step converger-on resume_converger 60 workstation 'Deckhouse looks after its machines again' 'switch it off again, until dhctl terraform check finds no changes'
 step queue-after queue_empty 900 workstation 'The queue of Deckhouse is empty' 'nothing was changed by this step'
