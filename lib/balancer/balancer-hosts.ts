@@ -22,6 +22,12 @@ export interface BalancerHost {
    * @default - 250 for the first host, 50 less for each further one
    */
   readonly priority?: number;
+  /**
+   * Its rack, room or hypervisor, named like the zones of the cluster's hosts.
+   *
+   * @default - the zone that has its name, as a hypervisor does; otherwise unknown
+   */
+  readonly zone?: string;
 }
 
 const PROPS = object<{ readonly hosts: readonly BalancerHost[] }>({
@@ -32,6 +38,7 @@ const PROPS = object<{ readonly hosts: readonly BalancerHost[] }>({
         address: required(text(INTERFACE_ADDRESS_PATTERN)),
         interface: required(text(INTERFACE_PATTERN)),
         priority: optional(integer({ min: 1, max: 254 })),
+        zone: optional(text()),
       }),
       { minItems: 1 },
     ),

@@ -148,7 +148,10 @@ export class KeepalivedEndpoint implements IApiEndpoint {
     this.warn(context, address);
     this.holders = [...address.hosts]
       .sort((a, b) => (b.priority ?? 0) - (a.priority ?? 0))
-      .map((host) => ({ name: host.name, address: host.address }));
+      .map((host) => {
+        const zone = on === 'masters' ? undefined : on.hosts.find((own) => own.name === host.name)?.zone;
+        return { name: host.name, address: host.address, ...(zone !== undefined && { zone }) };
+      });
     const endpoint = { host: name, port, certSans: [name, virtualIp], address: virtualIp };
     if (on !== 'masters') return { ...endpoint, steps: this.writeFiles(context, on, balancer, address) };
     return { ...endpoint, parts: this.parts(context, balancer, address, programs) };
@@ -159,7 +162,12 @@ export class KeepalivedEndpoint implements IApiEndpoint {
     const hosts =
       on === 'masters'
         ? servers.map((server) => ({ ...server, interface: this.props.interface ?? '' }))
-        : on.hosts.map((host) => ({ ...host, address: bareAddress(host) }));
+        : on.hosts.map((host) => ({
+            name: host.name,
+            address: bareAddress(host),
+            interface: host.interface,
+            ...(host.priority !== undefined && { priority: host.priority }),
+          }));
     const known = on === 'masters' ? subnet : on.subnet;
     if (on !== 'masters') this.refuseTakenAddress(context, servers, on);
     const props: VirtualAddressProps = {

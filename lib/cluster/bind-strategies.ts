@@ -87,6 +87,7 @@ export function bindStrategies(
           route: {
             ...(endpoint && { endpoint: `${endpoint.host}:${endpoint.port}` }),
             ...(etcd?.external && { etcd: etcd.external.endpoints }),
+            ...(etcd?.external?.members && { etcdMembers: etcd.external.members }),
             ...(context.arbiter && { arbiter: true }),
           },
         },

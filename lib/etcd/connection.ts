@@ -2,6 +2,8 @@ import type { ShapeFault } from '../core/check-shape';
 import { checkedProps } from '../core/props';
 import { list, object, optional, required, text } from '../core/shape';
 import { show } from '../core/format';
+import type { EtcdMemberPlace } from '../topology/api-route';
+import { ETCD_MEMBER_PLACE } from '../topology/api-route';
 import { ETCD } from './codes';
 import type { ClientFiles } from './commands';
 import { PLAIN_PATH_PATTERN } from '../core/patterns';
@@ -38,12 +40,19 @@ export interface EtcdConnectionProps {
    * @default - unknown
    */
   readonly version?: EtcdVersion;
+  /**
+   * All members with their zones, from which `kvorum graph` computes what the cluster survives.
+   *
+   * @default - one for each endpoint, in an unknown zone
+   */
+  readonly members?: readonly EtcdMemberPlace[];
 }
 
 const PROPS = object<EtcdConnectionProps>({
   endpoints: required(list(text(), { minItems: 1, unique: true })),
   clientFiles: optional(CLIENT_FILES),
   version: optional(VERSION),
+  members: optional(list(ETCD_MEMBER_PLACE, { minItems: 1 })),
 });
 
 /** The section `etcd.external` of kubeadm's ClusterConfiguration. */
@@ -66,13 +75,21 @@ export class EtcdConnection {
   public readonly clientFiles: ClientFiles;
   /** The version of the servers; undefined if it is unknown. */
   public readonly version: EtcdVersion | undefined;
+  /** The members; undefined if the endpoints are all that is known of them. */
+  public readonly members?: readonly EtcdMemberPlace[] | undefined;
 
   /** @throws KV12xx for invalid props, KV4546 for an endpoint that the API server could not use. */
   public constructor(props: EtcdConnectionProps) {
-    const { endpoints, clientFiles = KUBEADM_CLIENT_FILES, version } = checkedProps('', PROPS, props, endpointFaults);
+    const {
+      endpoints,
+      clientFiles = KUBEADM_CLIENT_FILES,
+      version,
+      members,
+    } = checkedProps('', PROPS, props, endpointFaults);
     this.endpoints = endpoints;
     this.clientFiles = clientFiles;
     this.version = version;
+    this.members = members;
   }
 
   /** Flags of kube-apiserver. */

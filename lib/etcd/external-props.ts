@@ -19,6 +19,12 @@ export interface ExternalEtcdMember {
    */
   readonly address: string;
   /**
+   * Its rack, room or hypervisor, named like the zones of the cluster's hosts.
+   *
+   * @default - unknown
+   */
+  readonly zone?: string;
+  /**
    * The IP address to listen on.
    *
    * @default - `address`, or every address of the host if that is a name
@@ -143,6 +149,7 @@ export const EXTERNAL_PROPS = object<ExternalEtcdProps>({
       object<ExternalEtcdMember>({
         name: required(text(LABEL_PATTERN)),
         address: required(text(HOST_FORM)),
+        zone: optional(text()),
         listenAddress: optional(text(IP_FORM)),
         state: optional(oneOf(STATES)),
         serverCertificate: optional(text()),

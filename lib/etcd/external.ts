@@ -56,10 +56,13 @@ export class ExternalEtcd {
         }),
     );
     const balancer = loadBalancer && `https://${inUrl(loadBalancer.host)}:${loadBalancer.port ?? CLIENT_PORT}`;
+    const places = members.map(({ address, zone }) => ({ address, ...(zone !== undefined && { zone }) }));
+    const urlsSayAll = balancer === undefined && members.every(({ zone }) => zone === undefined);
     this.connection = new EtcdConnection({
       endpoints: balancer === undefined ? this.members.map((m) => m.clientUrl) : [balancer],
       clientFiles,
       version,
+      ...(!urlsSayAll && { members: places }),
     });
   }
 

@@ -1,5 +1,5 @@
 import type { ClusterRecord } from '../changes/cluster-record';
-import type { ApiRoute } from '../topology/api-route';
+import type { ApiRoute, EtcdMemberPlace } from '../topology/api-route';
 import type { HostRole } from '../topology/host';
 
 /** A machine on which a cluster depends. */
@@ -22,6 +22,10 @@ export interface ClusterMap {
   readonly masters: readonly MappedHost[];
   /** The hosts with a member of etcd. */
   readonly members: readonly MappedHost[];
+  /** The members of an external etcd whose URLs the API servers have. */
+  readonly askedMembers: readonly MappedHost[];
+  /** The load balancers in front of an external etcd. */
+  readonly etcdBalancers: readonly string[];
   /** The hosts that can hold the virtual address, the preferred one first. */
   readonly holders: readonly MappedHost[];
 }
@@ -33,10 +37,10 @@ export function mapOf(name: string, record: ClusterRecord): ClusterMap {
   const masters = nodes.filter(({ role }) => role === 'master');
   const nodeAt = (address: string): MappedHost | undefined =>
     nodes.find((node) => node.address === address || node.name === address);
+  const asked = route.etcd?.map((url) => url.replace(/^\w+:\/\/\[?|\]?:\d+$/g, ''));
+  const places = route.etcdMembers ?? asked?.map((address): EtcdMemberPlace => ({ address }));
   const members =
-    route.etcd
-      ?.map((url) => url.replace(/^\w+:\/\/|:\d+$/g, ''))
-      .map((host): MappedHost => nodeAt(host) ?? { name: host, role: 'etcd' }) ??
+    places?.map(({ address, zone }): MappedHost => nodeAt(address) ?? { name: address, role: 'etcd', zone }) ??
     nodes.filter(({ role }) => role !== 'worker');
   // A balancer with the name of a zone runs on the hypervisor of its hosts.
   const holders = (route.holders ?? []).map(
@@ -44,7 +48,7 @@ export function mapOf(name: string, record: ClusterRecord): ClusterMap {
       nodeAt(holder.address) ?? {
         ...holder,
         role: 'balancer',
-        zone: nodes.find(({ zone }) => zone === holder.name)?.zone,
+        zone: holder.zone ?? nodes.find(({ zone }) => zone === holder.name)?.zone,
       },
   );
   // Each node's own name for the API leads nowhere else, and neither does the address of a master.
@@ -57,6 +61,8 @@ export function mapOf(name: string, record: ClusterRecord): ClusterMap {
     hosts: [...new Set([...nodes, ...members, ...holders])],
     masters,
     members,
+    askedMembers: members.filter((_, i) => asked?.includes(places![i]!.address)),
+    etcdBalancers: asked?.filter((host) => !places!.some(({ address }) => address === host)) ?? [],
     holders: direct === undefined ? holders : [direct],
   };
 }

@@ -15,7 +15,7 @@ const OUTCOMES = [
 /** The state of a cluster after a loss. */
 export type Outcome = (typeof OUTCOMES)[number];
 
-const SORTS = ['master', 'arbiter', 'etcd member', 'balancer', 'zone', 'worker', 'majority'] as const;
+const SORTS = ['master', 'arbiter', 'etcd member', 'balancer', 'etcd balancer', 'zone', 'worker', 'majority'] as const;
 
 /** Something that can be lost, and the cluster without it. */
 export interface Loss {
@@ -28,13 +28,15 @@ export interface Loss {
 
 type Verdict = Pick<Loss, 'outcome' | 'note'>;
 
+const NO_WAY_TO_ETCD: Verdict = { outcome: 'unreachable', note: 'no way from the API servers to etcd' };
+
 /** The loss of each host, zone and balancer, and of the fewest members that cost the quorum. */
 export function lossesOf(map: ClusterMap): readonly Loss[] {
   const { hosts, members, route } = map;
   const ofHosts = hosts.map((host): Loss => {
-    const isHypervisor = host.role === 'balancer' && host.zone !== undefined;
-    const verdict = without(map, (other) => other === host || (isHypervisor && other.zone === host.zone));
-    return { sort: host.role === 'etcd' ? 'etcd member' : host.role, name: host.name, ...verdict };
+    // The loss of a whole hypervisor, with its guests, is that of its zone.
+    const name = host.role === 'balancer' && host.zone === host.name ? `balancer on ${host.name}` : host.name;
+    return { sort: host.role === 'etcd' ? 'etcd member' : host.role, name, ...without(map, (other) => other === host) };
   });
   // A host of an unknown zone may be in any, so that nobody can promise that the loss of a zone is harmless.
   const isPlaced = unplacedHosts(map).length === 0;
@@ -43,6 +45,13 @@ export function lossesOf(map: ClusterMap): readonly Loss[] {
     .filter((loss) => isPlaced || !serves(loss));
   const ofBalancer: readonly Loss[] =
     route.balancer === undefined ? [] : [{ sort: 'balancer', name: route.balancer, ...withoutEndpoint(map) }];
+  const ofEtcdBalancers = map.etcdBalancers.map((name): Loss => ({
+    sort: 'etcd balancer',
+    name,
+    ...(route.etcd?.length === 1
+      ? NO_WAY_TO_ETCD
+      : { outcome: 'serves', note: 'the API servers have other ways to etcd' }),
+  }));
   const most = members.slice(-1 - tolerated(members.length));
   const ofMost: readonly Loss[] =
     most.length < 2
@@ -54,7 +63,7 @@ export function lossesOf(map: ClusterMap): readonly Loss[] {
             ...without(map, (host) => most.includes(host)),
           },
         ];
-  return [...ofHosts, ...ofZones, ...ofBalancer, ...ofMost].sort(
+  return [...ofHosts, ...ofZones, ...ofBalancer, ...ofEtcdBalancers, ...ofMost].sort(
     (a, b) => SORTS.indexOf(a.sort) - SORTS.indexOf(b.sort),
   );
 }
@@ -81,7 +90,7 @@ export function changedOutcomes(before: ClusterMap, after: ClusterMap): readonly
   // Older locks do not know the way of a request, and would be judged as another cluster.
   if (Object.keys(before.route).length === 0) return [];
   const [were, are] = [lossesOf(before), lossesOf(after)];
-  return (['master', 'etcd member', 'balancer', 'zone'] as const).flatMap((sort) => {
+  return (['master', 'etcd member', 'balancer', 'etcd balancer', 'zone'] as const).flatMap((sort) => {
     const [from, to] = [worstOf(were, sort)?.outcome, worstOf(are, sort)?.outcome];
     return from === undefined || to === undefined || from === to
       ? []
@@ -99,15 +108,17 @@ function without(map: ClusterMap, isLost: (host: MappedHost) => boolean): Verdic
   if (members === 0) return { outcome: 'gone', note: 'no etcd member left; if for good, only a backup helps' };
   if (spare < 0) return { outcome: 'no quorum', note: `${ofEtcd}: kubectl fails, running Pods go on` };
   if (masters === 0) return { outcome: 'unreachable', note: 'no API server left; etcd keeps the data' };
+  if (map.askedMembers.length > 0 && left(map.askedMembers) + map.etcdBalancers.length === 0) return NO_WAY_TO_ETCD;
   if (map.holders.length > 0 && holders === 0) return withoutEndpoint(map);
   const last = [
     ...(spare === 0 ? [ofEtcd] : []),
     ...(masters === 1 ? ['1 API server left'] : []),
     ...(holders === 1 ? ['1 host left for the address'] : []),
   ];
+  const isOnlyBalancer = ![...map.members, ...map.masters].some(isLost);
   return last.length > 0
     ? { outcome: 'serves without a spare', note: last.join('; ') }
-    : { outcome: 'serves', note: ofEtcd };
+    : { outcome: 'serves', note: isOnlyBalancer ? `${holders} hosts left for the address` : ofEtcd };
 }
 
 function withoutEndpoint({ route }: ClusterMap): Verdict {

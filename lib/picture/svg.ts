@@ -41,6 +41,9 @@ const STYLE = [
 /** No font is measured, so that every machine writes the same bytes: this is a generous width of a letter. */
 const LETTER = 0.56;
 
+/** Fits short bold words in DejaVu Sans too, the wide font that Linux falls back to. */
+const BADGE_PADDING = 22;
+
 /** A picture, drawn from back to front. */
 export class Svg {
   private readonly elements: string[] = [];
@@ -73,7 +76,7 @@ export class Svg {
 
   /** A bar that is as wide as its text. @returns Where the next one can begin. */
   public badge(x: number, y: number, text: string, tone: Tone): number {
-    const width = Math.ceil(text.length * 12 * LETTER) + 14;
+    const width = Math.ceil(text.length * 12 * LETTER) + BADGE_PADDING;
     this.bar({ x, y, width, height: 20 }, text, tone);
     return x + width + 4;
   }

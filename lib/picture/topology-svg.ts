@@ -2,7 +2,7 @@ import { quorumOf } from '../topology/quorum';
 import type { ClusterMap, MappedHost } from './cluster-map';
 import { zonesOf } from './cluster-map';
 import type { Loss } from './losses';
-import { lossesOf, serves, worstOf } from './losses';
+import { lossesOf, serves, unplacedHosts, worstOf } from './losses';
 import type { Box, Tone } from './svg';
 import { Svg } from './svg';
 
@@ -63,10 +63,16 @@ class TopologyPicture {
       ...(workers === 0 ? [] : [counted(workers, 'worker')]),
     ].join(' · ');
     const worst = (['master', 'etcd member', 'zone'] as const).flatMap((sort) => worstOf(this.losses, sort) ?? []);
-    const fatal = worst.find((loss) => !serves(loss));
+    // A load balancer that others run may be redundant in itself, but a single host with haproxy is not.
+    const ownBalancer = this.map.route.balancer === undefined ? worstOf(this.losses, 'balancer') : undefined;
+    const fatal =
+      worst.find((loss) => !serves(loss)) ?? (ownBalancer?.outcome === 'unreachable' ? ownBalancer : undefined);
     const verdict =
       fatal === undefined
-        ? `survives the loss of any one ${worst.map(({ sort }) => sort).join(' or ')}`
+        ? `survives the loss of any one ${worst
+            .map(({ sort }) => sort)
+            .join(', ')
+            .replace(/, (?!.*,)/, ' or ')}`
         : `does not survive the loss of ${fatal.name}`;
     this.svg.text(MARGIN, 42, 24, name, 'bold', this.width * 0.4);
     this.svg.text(MARGIN, 64, 14, about, 'grey');
@@ -78,6 +84,11 @@ class TopologyPicture {
       `${fatal === undefined ? 'good' : 'bad'} bold end`,
       this.width * 0.57,
     );
+    const unplaced = unplacedHosts(this.map);
+    if (fatal === undefined && unplaced.length > 0) {
+      const caveat = `but maybe not of a zone: ${counted(unplaced.length, 'host')} without one`;
+      this.svg.text(MARGIN + this.width, 64, 14, caveat, 'warn end');
+    }
     this.y = 64;
     return `${name}: ${about}; ${verdict}`;
   }
@@ -113,12 +124,16 @@ class TopologyPicture {
   private holders(address: Box): void {
     const { holders } = this.map;
     const top = this.y + 28;
-    holders.forEach(({ name }, i) => {
+    holders.forEach(({ name, role, zone }, i) => {
       const box = this.slot(i, holders.length, top, CARD);
       const style = i === 0 ? 'flow' : 'spare';
       this.svg.path(`M${middleOf(address)} ${this.y}v14H${middleOf(box)}V${top}`, style);
       this.link(box, top + CARD, top + CARD + GAP, style);
-      this.card(box, 'haproxy', `on ${name}`);
+      this.card(
+        box,
+        'haproxy',
+        role === 'balancer' && zone !== undefined && zone !== name ? `on ${name} in ${zone}` : `on ${name}`,
+      );
     });
     this.y = top + CARD;
   }
@@ -134,7 +149,7 @@ class TopologyPicture {
     for (const column of this.columns) {
       const { title, controlPlane, workers } = column;
       const span = this.slot(first, this.slots, etcd + BAR + 12, CARD, slotsOf(column));
-      const isFatal = this.losses.some((loss) => loss.sort === 'zone' && loss.name === title && !serves(loss));
+      const isFatal = this.isFatal(title);
       this.svg.rect(
         { x: span.x - 6, y: top - 8, width: span.width + 12, height: bottom - top + 8 },
         isFatal ? 'bad' : 'zone',
@@ -149,7 +164,9 @@ class TopologyPicture {
       if (workers.length > 0) this.card(span, counted(workers.length, 'worker'), namesOf(workers));
       first += slotsOf(column);
     }
-    const text = `${this.map.route.etcd === undefined ? 'etcd' : 'external etcd'}: needs ${quorumOf(members.length)} of ${counted(members.length, 'member')}`;
+    const { route, etcdBalancers } = this.map;
+    const behind = etcdBalancers.length === 0 ? '' : ` behind ${etcdBalancers.join(', ')}`;
+    const text = `${route.etcd === undefined ? 'etcd' : `external etcd${behind}`}: needs ${quorumOf(members.length)} of ${counted(members.length, 'member')}`;
     const { width } = this.slot(
       0,
       this.slots,
@@ -163,6 +180,10 @@ class TopologyPicture {
     this.y = bottom;
   }
 
+  private isFatal(zone: string | undefined): boolean {
+    return this.losses.some((loss) => loss.sort === 'zone' && loss.name === zone && !serves(loss));
+  }
+
   private controlPlaneHost(box: Box, host: MappedHost): void {
     this.card(box, host.name, host.address);
     const next =
@@ -174,9 +195,10 @@ class TopologyPicture {
 
   private externalEtcd(): void {
     const members = this.map.members.filter(({ role }) => role === 'etcd');
-    members.forEach(({ name }, i) =>
-      this.card(this.slot(i, members.length, this.y + GAP, CARD), name, 'etcd, zone unknown'),
-    );
+    members.forEach(({ name, zone }, i) => {
+      const detail = zone === undefined ? 'etcd, zone unknown' : `etcd in ${zone}`;
+      this.card(this.slot(i, members.length, this.y + GAP, CARD), name, detail, this.isFatal(zone) ? 'bad' : 'card');
+    });
     if (members.length > 0) this.y += GAP + CARD;
   }
 
@@ -187,7 +209,7 @@ class TopologyPicture {
       this.svg.path(`M${MARGIN} ${this.y}h${this.width}`, 'rule');
       this.svg.text(MARGIN, this.y + 20, 13, loss.name, 'plain', 220);
       this.svg.badge(MARGIN + 220, this.y + 5, loss.outcome, toneOf(loss));
-      this.svg.text(MARGIN + 396, this.y + 20, 12, loss.note, 'grey');
+      this.svg.text(MARGIN + 402, this.y + 20, 12, loss.note, 'grey');
       this.y += ROW;
     }
   }

@@ -6,6 +6,24 @@ export interface AddressHolder {
   readonly name: string;
   /** Its own IPv4 address. */
   readonly address: string;
+  /**
+   * Its rack, room or hypervisor, named like the zones of the cluster's hosts.
+   *
+   * @default - unknown
+   */
+  readonly zone?: string;
+}
+
+/** The place of a member of an external etcd. */
+export interface EtcdMemberPlace {
+  /** Its IP address or DNS name, as in its client URL. */
+  readonly address: string;
+  /**
+   * Its rack, room or hypervisor, named like the zones of the cluster's hosts.
+   *
+   * @default - unknown
+   */
+  readonly zone?: string;
 }
 
 /** The way of a request to the API servers, and on to etcd. Each strategy describes its part. */
@@ -47,6 +65,12 @@ export interface ApiRoute {
    */
   readonly etcd?: readonly string[];
   /**
+   * The members of an external etcd. A client URL that names none of them is a load balancer.
+   *
+   * @default - one for each client URL, in an unknown zone
+   */
+  readonly etcdMembers?: readonly EtcdMemberPlace[];
+  /**
    * Whether etcd has a member beside those of the masters.
    *
    * @default false
@@ -54,13 +78,19 @@ export interface ApiRoute {
   readonly arbiter?: boolean;
 }
 
+/** The table of `EtcdMemberPlace`. */
+export const ETCD_MEMBER_PLACE = object<EtcdMemberPlace>({ address: required(text()), zone: optional(text()) });
+
 /** The table of `ApiRoute`. */
 export const API_ROUTE = object<ApiRoute>({
   endpoint: optional(text()),
   virtualIp: optional(text()),
-  holders: optional(list(object<AddressHolder>({ name: required(text()), address: required(text()) }))),
+  holders: optional(
+    list(object<AddressHolder>({ name: required(text()), address: required(text()), zone: optional(text()) })),
+  ),
   balancer: optional(text()),
   nodeLocal: optional(flag()),
   etcd: optional(list(text())),
+  etcdMembers: optional(list(ETCD_MEMBER_PLACE, { minItems: 1 })),
   arbiter: optional(flag()),
 });

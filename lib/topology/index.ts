@@ -5,5 +5,5 @@ export { groupOf } from './host';
 export type { Host, HostRole, NodeOptions, SshAccess } from './host';
 export { etcdMembersOf, isQuorate, mastersOf, quorumOf, REPLICAS, tolerated } from './quorum';
 export type { Replicas } from './quorum';
-export type { AddressHolder, ApiRoute } from './api-route';
+export type { AddressHolder, ApiRoute, EtcdMemberPlace } from './api-route';
 export type { HostTaint } from './taints';

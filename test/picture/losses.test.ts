@@ -1,4 +1,5 @@
 import { ClusterApp } from 'kvorum';
+import { EtcdConnection } from 'kvorum/etcd';
 
 import { program as kubeadmInCloud } from '../../examples/kubeadm-yandex/main';
 import type { Loss } from '../../lib/picture/losses';
@@ -9,7 +10,7 @@ import { inCloud } from '../cluster/deployed-programs';
 import { byHand } from '../kubeadm/existing-clusters';
 import { freshFolder } from '../support/folders';
 import { silentStderr } from '../support/stderr';
-import { behind, inRacks, withArbiter } from './clusters';
+import { behind, etcdIn, inRacks, withArbiter, withExternal } from './clusters';
 
 const folder = freshFolder();
 silentStderr();
@@ -38,6 +39,32 @@ it.each<readonly [string, Program, Readonly<Record<string, string>>]>([
   ['a cloud balancer', kubeadmInCloud, { 'cloud load balancer': 'serves its nodes only' }],
   ['an external etcd', behind('lb-0', 'lb-1'), { 'master-0': 'serves', '10.0.0.41': NO_SPARE, 'lb-0': NO_SPARE }],
   ['its only balancer on a hypervisor', behind('rack-a'), { 'rack-a': 'unreachable' }],
+  ['balancers on three hypervisors', behind('rack-a', 'rack-b', 'rack-c'), { 'balancer on rack-a': 'serves' }],
+  ['an external etcd in three racks', withExternal(etcdIn('abc')), { 'rack-a': NO_SPARE, 'rack-c': NO_SPARE }],
+  ['an external etcd in two racks', withExternal(etcdIn('dde')), { 'rack-c': 'serves', 'rack-d': 'no quorum' }],
+  [
+    'an external etcd behind a balancer',
+    withExternal(etcdIn('abc', 'etcd.example.org')),
+    { '10.0.0.41': NO_SPARE, 'etcd.example.org': 'unreachable' },
+  ],
+  [
+    'the URL of only one member',
+    withExternal(
+      new EtcdConnection({
+        endpoints: ['https://[fd00::1]:2379'],
+        members: [1, 2, 3].map((i) => ({ address: `fd00::${i}` })),
+      }),
+    ),
+    { 'fd00::1': 'unreachable', 'fd00::2': NO_SPARE },
+  ],
+  [
+    'both balancers in one rack',
+    withExternal(
+      etcdIn('abc'),
+      ['lb-0', 'lb-1'].map((name) => ({ name, zone: 'rack-a' })),
+    ),
+    { 'lb-0': NO_SPARE, 'rack-a': 'unreachable', 'rack-b': NO_SPARE },
+  ],
   [
     'a master as its endpoint',
     byHand({ controlPlaneEndpoint: '10.0.0.10' }),
@@ -63,4 +90,11 @@ it('is in the plan where a change makes a difference to it', () => {
     code: 2,
     text: expect.not.stringContaining('after the loss'),
   });
+});
+
+it('keeps the zones of an external etcd in the lock', () => {
+  const lock = adopted(withExternal(etcdIn('abc')), folder());
+  expect(changed(withExternal(etcdIn('aab'), [{ name: 'lb-0', zone: 'rack-b' }]), lock).text).toContain(
+    `prod after the loss of one zone: ${NO_SPARE} -> no quorum\n`,
+  );
 });

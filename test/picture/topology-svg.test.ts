@@ -10,7 +10,7 @@ import { kvorum } from '../cli/kvorum';
 import type { Program } from '../cluster/changed-programs';
 import { outputOf } from '../cluster/changed-programs';
 import { silentStderr } from '../support/stderr';
-import { behind, inRacks, withArbiter } from './clusters';
+import { behind, etcdIn, inRacks, withArbiter, withExternal } from './clusters';
 
 silentStderr();
 
@@ -28,12 +28,21 @@ it.each<readonly [string, Program]>([
   ['five-masters', inRacks('aabbc')],
   ['one-rack', inRacks('aaa')],
   ['arbiter', withArbiter],
-  ['external-etcd', behind('lb-0', 'lb-1')],
+  ['external-etcd', withExternal(etcdIn('abc'))],
 ])('the picture %s of the manual is what its program writes', (name, program) => {
   const path = join(__dirname, `../../docs/pictures/${name}.svg`);
   const picture = pictureOf(program);
   if (process.env.UPDATE_GOLDEN === '1') writeFileSync(path, picture);
   expect(picture).toBe(readFileSync(path, 'utf8'));
+});
+
+it('does not call a cluster safe that depends on one balancer', () => {
+  expect(pictureOf(behind('lb-0'))).toContain('>does not survive the loss of lb-0<');
+});
+
+it('says that it cannot judge zones while a host has none', () => {
+  expect(pictureOf(behind('lb-0', 'lb-1'))).toContain('maybe not of a zone: 5 hosts without one');
+  expect(pictureOf(inRacks('abc'))).not.toContain('maybe not');
 });
 
 it('keeps names as text', () => {
