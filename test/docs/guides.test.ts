@@ -1,8 +1,12 @@
+import { readdirSync } from 'node:fs';
+import { join } from 'node:path';
+
 import { ALL } from '../../lib/cli/command-table';
 import { parse } from '../../lib/cli/parse';
 import { scriptsOf, SHAPES } from '../runbooks/every-plan';
 import { kubeadmShape } from '../runbooks/shapes';
 import { GUIDES, textOf } from './guides';
+import { blocksOf } from './page';
 
 const text = GUIDES.map(textOf).join('\n');
 const found = (pattern: RegExp): readonly string[] => [
@@ -13,10 +17,20 @@ it('every guide is in the menu', () => {
   expect(GUIDES.filter((page) => !textOf('README.md').includes(`](${page})\n`))).toEqual([]);
 });
 
-it.each(found(/(?:npx |GIT_URL |`)kvorum ([^`\n]+)/g))('the command takes: kvorum %s', (line) => {
-  const [name] = ALL.find(([known]) => `${line} `.startsWith(`${known} `))!;
-  expect(parse(name, line.split(' ').slice(name.split(' ').length))).toBeDefined();
-});
+const constructs = readdirSync(join(__dirname, '../../docs/constructs')).map((name) => `constructs/${name}`);
+const elsewhere = ['../README.md', 'existing-clusters.md', 'butane.md', ...constructs]
+  .flatMap((page) => blocksOf(textOf(page)))
+  .filter(({ language }) => language === 'sh')
+  .flatMap((block) => [...block.text.matchAll(/(?:^|npx |GIT_URL |\| )kvorum ([^#>|\n]+)/gm)])
+  .map(([, line]) => line!.trim());
+
+it.each([...new Set([...found(/(?:npx |GIT_URL |`)kvorum ([^`\n]+)/g), ...elsewhere])])(
+  'the command takes: kvorum %s',
+  (line) => {
+    const [name] = ALL.find(([known]) => `${line} `.startsWith(`${known} `))!;
+    expect(parse(name, line.split(' ').slice(name.split(' ').length))).toBeDefined();
+  },
+);
 
 const scripts = [...Object.values(SHAPES), kubeadmShape(5)].flatMap(scriptsOf);
 

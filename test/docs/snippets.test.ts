@@ -35,7 +35,12 @@ const pages = [...constructs, 'docs/butane.md', ...GUIDES.map((page) => `docs/${
 if (process.env.UPDATE_PAGES === '1') {
   for (const page of pages) writeFileSync(join(ROOT, page), withMessages(page, read(page)));
 }
-const programs = pages.flatMap((page) => programsOf(page, read(page)));
+// Its first blocks are about the files of the reader, which no program writes.
+const wayIn = read('docs/existing-clusters.md').replace(/^.*?(?=^```ts$)/ms, (head) => head.replace(/.+/g, ''));
+const programs = [
+  ...pages.flatMap((page) => programsOf(page, read(page))),
+  ...programsOf('docs/existing-clusters.md', wayIn),
+];
 
 describe('the pages of the constructs', () => {
   it('are there', () => {
