@@ -48,7 +48,7 @@ function russianErrorsPage() {
       `### ${kind.code}`,
       `**${kind.level === 'error' ? 'ошибка' : 'предупреждение'}** · ${title}`,
       `Как исправить: ${fix}.`,
-      `Подтвердить ${isAcknowledgeable(kind) ? 'можно' : 'нельзя'}. [Подробнее (англ.)](../errors.md#${kind.code.toLowerCase()})`,
+      `${isAcknowledgeable(kind) ? 'Если так и задумано, замечание можно [подтвердить](../constructs/findings.md)' : 'Подтвердить это замечание нельзя'}. [Подробнее (англ.)](../errors.md#${kind.code.toLowerCase()})`,
     ];
   });
   const head = [
