@@ -12,9 +12,11 @@ const markdown = new MarkdownIt({
 });
 const { rules } = markdown.renderer;
 const { image } = rules;
-rules.table_open = () => '<div class="wide"><table>';
+rules.table_open = (tokens, i) => `<div class="wide"><table class="${tokens[i].meta}">`;
 rules.table_close = () => '</table></div>';
-rules.image = (...args) => `<span class="wide">${image(...args)}</span>`;
+// On a phone a picture is small, and a tap opens it at its full size.
+rules.image = (tokens, i, ...rest) =>
+  `<a class="wide" href="${escapeHtml(tokens[i].attrGet('src'))}">${image(tokens, i, ...rest)}</a>`;
 
 export const { escapeHtml } = markdown.utils;
 
@@ -34,6 +36,7 @@ export function rendered(page) {
       token.attrSet('id', slugger.slug(heading));
       sections.push({ heading, tag: token.tag, anchor: token.attrGet('id'), text: '', links: [] });
     }
+    if (token.type === 'table_open') labelCells(tokens, i);
     const section = sections.at(-1);
     if (token.info === 'sh') section.text += token.content;
     if (token.type !== 'inline' || tokens[i - 1].type === 'heading_open') return;
@@ -52,6 +55,17 @@ export function rendered(page) {
     sections,
     html: markdown.renderer.render(tokens, markdown.options, {}),
   };
+}
+
+/** Where its columns have no room, the styles show each row as a record. Its cells then need the names of their columns. */
+function labelCells(tokens, start) {
+  const names = [];
+  let cells = 0;
+  for (let i = start; tokens[i].type !== 'table_close'; i++) {
+    if (tokens[i].type === 'th_open') names.push(textOf(tokens[i + 1]));
+    if (tokens[i].type === 'td_open') tokens[i].attrSet('data-name', names[cells++ % names.length]);
+  }
+  tokens[start].meta = names[0] === 'field' && names.length > 4 ? 'records' : names.length > 2 ? 'columns' : 'pairs';
 }
 
 function textOf({ children }) {

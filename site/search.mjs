@@ -23,12 +23,32 @@ const SAME = {
   ребутнут: 'перезагруз',
   перезагрузк: 'перезагруз',
   бекап: 'бэкап',
+  апгрейд: 'обнов',
+  етцд: 'etcd',
+  ап: 'api',
+  кубернетес: 'kubernet',
+  декхаус: 'deckhous',
+  гитлаб: 'gitlab',
+  гитхаб: 'github',
+  протухл: 'истек',
+  установк: 'установ',
+  неотвеча: 'неработа',
+  недоступ: 'неработа',
+  двух: 'два',
+  di: 'dead',
 };
 
 /** The stemmer keeps «обновление» and «удалённый» apart from their verbs. */
 const OF_A_VERB = /(?<=...)(?:(?<=[бвмп])л)?ен(?:и[еяюи]|ием|н[а-я]{2,3})$/;
 
+/** «Не работает» is one word here: otherwise it finds the pages about clusters that work. */
+function tokenize(text) {
+  return MiniSearch.getDefault('tokenize')(text.replace(/(?<![а-яё])не\s+(?=работа|отвеча|доступ)/gi, 'не'));
+}
+
 function processTerm(term) {
+  // People leave out the KV of a code.
+  if (/^[1-9]\d{3}$/.test(term)) return [term, `kv${term}`];
   const word = term.toLowerCase().replaceAll('ё', 'е');
   if (FILLERS.has(word)) return null;
   const stem = /[а-я]/.test(word) ? russian(word.replace(OF_A_VERB, 'ить')) : english(word);
@@ -38,6 +58,7 @@ function processTerm(term) {
 const OPTIONS = {
   fields: ['title', 'heading', 'text'],
   storeFields: ['title', 'heading', 'excerpt', 'weight'],
+  tokenize,
   processTerm,
   searchOptions: {
     boost: { title: 3, heading: 3 },

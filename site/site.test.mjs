@@ -34,6 +34,19 @@ const QUESTIONS = {
   'удалили namespace': 'ru/how-to/restore',
   'импорт существующего кластера': 'ru/existing-clusters',
   'секрет в Vault': 'ru/how-to/secrets',
+  'мастер не отвечает': 'ru/broken/master',
+  'master-узел не работает': 'ru/broken/master',
+  'упали два мастера': 'ru/broken/quorum',
+  'etcd упал': 'ru/broken/etcd',
+  'апи недоступен': 'ru/broken/api',
+  'забился диск': 'ru/broken/etcd',
+  'апгрейд кубернетес': 'ru/how-to/upgrade',
+  'у меня уже есть кластер': 'ru/existing-clusters',
+  'удалить kvorum': 'ru/how-to/leave',
+  'master is down': 'broken/master',
+  'master died': 'broken/master',
+  'two masters down': 'broken/quorum',
+  3101: 'codes/KV3101',
   'etcd is not starting': 'broken/etcd',
   'lost a master': 'broken/master',
   'database space exceeded': 'broken/etcd',
@@ -112,6 +125,17 @@ test('on a phone the menu opens, pictures load, and no page is wider than the sc
   for (const address of ['ru/index', 'ru/broken/index', 'ru/existing-clusters', 'fields/NodeGroup', 'commands']) {
     await page.goto(`${SITE}${address}.html`);
     assert.ok((await page.evaluate('document.documentElement.scrollWidth')) <= 360, address);
+  }
+});
+
+test('the meaning of a field and the whole of a picture are in sight, on a desk and on a phone', async () => {
+  for (const width of [1280, 360]) {
+    const page = await open('index.html', { viewport: { width, height: 740 } });
+    for (const address of ['index', 'fields/NodeGroup', 'support']) {
+      await page.goto(`${SITE}${address}.html`);
+      const hidden = await page.$$eval('.wide', (all) => all.map((box) => box.scrollWidth - box.clientWidth));
+      assert.equal(Math.max(...hidden), 0, `${address} at ${width}`);
+    }
   }
 });
 
