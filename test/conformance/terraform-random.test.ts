@@ -68,7 +68,9 @@ describeConformance(
         const platform = random.pick(Object.keys(platforms));
         const size = random.pick(platforms[platform]!.filter((each) => each.core_fraction.includes(100)));
         const cores = random.pick(size.cores);
-        const subnet = random.pick(network.subnets);
+        const subnet = random.pick(
+          network.subnets.filter(({ zone }) => platform !== 'standard-v1' || zone !== 'ru-central1-d'),
+        );
         const isStepped = random.below(3) === 0;
         const optional = {
           bootDiskSize: 93 * (1 + random.below(4)),

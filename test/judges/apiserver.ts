@@ -9,6 +9,7 @@ import { isAbsolute, join } from 'node:path';
 import { kubectl, type KubectlVerdict } from './kubectl';
 import { freePorts, request, type Response } from './loopback';
 import { Programs } from './programs';
+import { until } from './run';
 import { judge, type Judge } from './shared';
 
 /** What a suite lists in its needs when it starts an ApiServer. */
@@ -90,16 +91,12 @@ export class ApiServer {
    * @throws when the server refuses one.
    */
   public async loadCrds(folder: string): Promise<void> {
-    for (const args of [
-      // The files hold keys that only the platform's documentation reads; unvalidated, the server drops them.
-      ['create', '--validate=false', '-f', folder],
-      ['wait', '--for=condition=Established', '--timeout=30s', 'crd', '--all'],
-    ]) {
-      const outcome = await this.kubectl(args);
-      if (!outcome.accepted) {
-        throw new Error(`cannot load the CRDs of ${folder}: ${outcome.stderr}`);
-      }
-    }
+    // The files hold keys that only the platform's documentation reads; unvalidated, the server drops them.
+    const { accepted, stderr } = await this.kubectl(['create', '--validate=false', '-f', folder]);
+    if (!accepted) throw new Error(`cannot load the CRDs of ${folder}: ${stderr}`);
+    // `kubectl wait` fails at once on a CRD that has no conditions yet.
+    const wait = ['wait', '--for=condition=Established', '--timeout=30s', 'crd', '--all'];
+    await until(`the CRDs of ${folder} are served`, async () => (await this.kubectl(wait)).accepted, 60_000);
     this.resources.clear();
   }
 
