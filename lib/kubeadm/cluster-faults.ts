@@ -12,7 +12,7 @@ import type { ClusterPlan } from './cluster-plan';
 import { apiServerFileFaults } from './configuration/api-server-files';
 import type { ControlPlane } from './configuration/cluster-configuration';
 import { SERVICE_SUBNET } from './configuration/cluster-configuration';
-import { etcdFlagFaults } from './configuration/etcd-flags';
+import { etcdFlagFaults, unknownEtcdFlags } from './configuration/etcd-flags';
 import { kubeletFaults } from './configuration/kubelet-settings';
 import { flagFaults } from './configuration/owned-flags';
 import { unknownFlagFaults } from './configuration/unknown-flags';
@@ -30,9 +30,7 @@ export function clusterFaults(plan: ClusterPlan, controlPlane: ControlPlane): re
     ...fileFaults(controlPlane),
     ...apiServerFileFaults(props, controlPlane.apiServer),
     ...subnetSizeFaults(props),
-    ...(input.etcd?.external === undefined
-      ? etcdFlagFaults(props.extraArgs?.etcd ?? {}, 'distribution.extraArgs.etcd')
-      : []),
+    ...(input.etcd?.external === undefined ? localEtcdFaults(props) : []),
     ...kubeletFaults(plan),
     ...idleOptions(plan),
     ...hosts.flatMap(labelFaults),
@@ -44,6 +42,11 @@ export function clusterFaults(plan: ClusterPlan, controlPlane: ControlPlane): re
       ? [fault(CLUSTER.noEtcdClient, 'distribution.etcdClient', 'the etcd is outside the cluster')]
       : []),
   ];
+}
+
+function localEtcdFaults({ extraArgs, kubernetesVersion }: KubeadmProps): readonly ShapeFault[] {
+  const [flags, at] = [extraArgs?.etcd ?? {}, 'distribution.extraArgs.etcd'];
+  return [...unknownEtcdFlags(flags, at, kubernetesVersion), ...etcdFlagFaults(flags, at)];
 }
 
 function idleOptions({ props, input }: ClusterPlan): readonly ShapeFault[] {

@@ -3,6 +3,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { toYaml } from '../../lib/core/yaml';
+import { ETCD_FLAG_NAMES } from '../../lib/kubeadm/configuration/etcd-flag-names';
 import { LineJudge } from '../judges/line-judge';
 import { run } from '../judges/run';
 import { describeConformance, judge } from '../judges/shared';
@@ -27,6 +28,40 @@ describeConformance('etcd', { judges: ['etcd'] }, () => {
     ];
     const { stderr } = await run(judge('etcd'), words, { cwd: folder() });
     expect(stderr.includes("couldn't find local name")).toBe(!isRefused);
+  });
+});
+
+describe.each([
+  ['etcd-3.5', 5],
+  ['etcd', 6],
+  ['etcd-3.7', 7],
+] as const)('%s', (etcd, minor) => {
+  describeConformance('', { judges: [etcd] }, () => {
+    const flags = [...ETCD_FLAG_NAMES];
+    const own = flags.filter(([, { since, until }]) => since <= minor && minor <= until);
+
+    it('shows no flag that the library does not know', async () => {
+      const { stdout, stderr } = await run(judge(etcd), ['--help']);
+      const shown = [...`${stdout}${stderr}`.matchAll(/^ +--([a-z0-9-]+)/gm)].map(([, name]) => name!);
+      expect(shown.length).toBeGreaterThan(90);
+      const unknown = shown.filter((name) => !own.some(([known]) => known === name));
+      // Its help has outlived some flags.
+      for (const name of unknown) expect(await answerTo(name)).toContain(`not defined: -${name}\n`);
+    });
+
+    it('has the flags of its version, and no others', async () => {
+      const found = [];
+      for (const [name] of flags) {
+        const answer = await answerTo(name);
+        if (!answer.includes(`not defined: -${name}\n`)) found.push([name, answer.includes('invalid boolean')]);
+      }
+      expect(found).toEqual(own.map(([name, { isSwitch }]) => [name, isSwitch]));
+    });
+
+    /** The second flag ends it before it starts. */
+    async function answerTo(name: string): Promise<string> {
+      return (await run(judge(etcd), [`--${name}=?`, '--no-such-flag'], { cwd: folder() })).stderr;
+    }
   });
 });
 

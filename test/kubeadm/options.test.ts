@@ -139,6 +139,22 @@ test.each(ETCD_FLAGS)('etcd with %j is refused: %s', (etcd, isRefused) => {
   expect(said({ extraArgs: { etcd } })).toEqual(isRefused ? ['KV6623'] : []);
 });
 
+describe('a flag of etcd', () => {
+  const props = (version: string, flag: string): Props => ({
+    kubernetesVersion: KubernetesVersion.of(version),
+    extraArgs: { etcd: { [flag]: '1m' } },
+  });
+
+  it.each([
+    ['1.33.4', 'corrupt-check-time', 'experimental-corrupt-check-time'],
+    ['1.37.0', 'experimental-corrupt-check-time', 'corrupt-check-time'],
+    ['1.36.3', 'corupt-check-time', 'corrupt-check-time'],
+  ])('that Kubernetes %s lacks, %s, is refused in favour of %s', (version, wrong, right) => {
+    expect(errorOf(() => cluster(props(version, wrong)))).toMatchObject({ code: 'KV6618', fix: `write ${right}` });
+    expect(said(props(version, right))).toEqual([]);
+  });
+});
+
 describe('networks', () => {
   it.each(SUBNETS)('%j is refused: %s', ({ serviceSubnet, podSubnet }, isRefused) => {
     expect(said({ serviceSubnet, network: ClusterNetwork.none({ podSubnet }) }).includes('KV6620')).toBe(isRefused);

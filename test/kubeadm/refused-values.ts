@@ -19,6 +19,22 @@ export const ETCD_FLAGS: readonly Row<Readonly<Record<string, string>>>[] = [
   [{ 'grpc-keepalive-timeout': '20' }, true],
   [{ 'grpc-keepalive-timeout': '1m0.5s' }, false],
   [{ 'log-level': 'verbose' }, true],
+  [{ 'log-format': 'text' }, true],
+  [{ 'log-format': 'console', logger: 'zap' }, false],
+  [{ logger: 'capnslog' }, true],
+  [{ 'enable-pprof': 'yes' }, true],
+  [{ 'enable-pprof': 'True' }, false],
+  [{ 'listen-metrics-urls': '0.0.0.0:2381' }, true],
+  [{ 'listen-metrics-urls': 'http://master01:2381' }, true],
+  [{ 'listen-metrics-urls': 'http://127.0.0.1' }, true],
+  [{ 'listen-metrics-urls': 'http://127.0.0.1:2381/metrics' }, true],
+  [{ 'listen-metrics-urls': 'http://127.0.0.1:2381,http://localhost:2382' }, false],
+  [{ 'tls-min-version': 'VersionTLS12' }, true],
+  [{ 'tls-min-version': 'TLS1.3' }, false],
+  [{ 'tls-min-version': 'TLS1.3', 'tls-max-version': 'TLS1.2' }, true],
+  [{ 'tls-min-version': 'TLS1.3', 'cipher-suites': 'TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256' }, true],
+  [{ 'tls-min-version': 'TLS1.2', 'cipher-suites': 'TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256' }, false],
+  [{ 'cipher-suites': 'ECDHE-RSA-AES128-GCM-SHA256' }, true],
 ];
 
 export const SUBNETS: readonly Row<{ readonly serviceSubnet?: string; readonly podSubnet?: string }>[] = [

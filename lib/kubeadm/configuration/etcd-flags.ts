@@ -1,11 +1,19 @@
 import type { ShapeFault } from '../../core/check-shape';
 import { GO_DURATION_FORM } from '../../core/duration';
 import { fault } from '../../core/fault';
+import { closest } from '../../core/format';
 import type { TextPattern } from '../../core/patterns';
+import { etcdOfKubernetes } from '../../etcd/of-kubernetes';
 import { CLUSTER } from '../cluster-codes';
+import type { KubernetesVersion } from '../kubernetes-version';
+import { ETCD_FLAG_NAMES } from './etcd-flag-names';
+
+type Flags = Readonly<Record<string, string>>;
 
 const WHOLE = /^[-+]?(?:\d[\d_]*|0x[\da-f_]+)$/i;
 const LONGEST_ELECTION = 50_000;
+const SWITCH = { pattern: /^(?:[01tTfF]|true|True|TRUE|false|False|FALSE)$/, form: 'true or false' };
+const LISTENER = String.raw`(?:https?://(?:localhost|[\d.]*|\[[\da-fA-F:.]+\]):\d+|unixs?://[^,]+)`;
 
 /** The forms of values, by the names of their flags. */
 const FORMS: readonly (readonly [flags: RegExp, TextPattern])[] = [
@@ -18,6 +26,20 @@ const FORMS: readonly (readonly [flags: RegExp, TextPattern])[] = [
     /^(?:snapshot-count|max-(?:snapshots|wals|txn-ops|concurrent-streams|learners))$|-batch-limit$/,
     { pattern: WHOLE, form: 'a whole number' },
   ],
+  [
+    /^listen-(?:metrics|client-http)-urls$/,
+    {
+      pattern: new RegExp(`^(?:${LISTENER}(?:,${LISTENER})*)?$`),
+      form: 'URLs with an IP address and a port, and without a path: http://0.0.0.0:2381',
+    },
+  ],
+  [/^tls-m(?:in|ax)-version$/, { pattern: /^(?:TLS1\.[23])?$/, form: 'TLS1.2 or TLS1.3' }],
+  [
+    /^cipher-suites$/,
+    { pattern: /^(?:TLS_\w+(?:,TLS_\w+)*)?$/, form: "Go's names, such as TLS_ECDHE_RSA_WITH_AES_128_GCM_SHA256" },
+  ],
+  [/^log-format$/, { pattern: /^(?:json|console|)$/, form: 'json or console' }],
+  [/^logger$/, { pattern: /^zap$/, form: 'zap' }],
   [/-(?:interval|timeout|time|duration)$/, GO_DURATION_FORM],
   [/^auto-compaction-mode$/, { pattern: /^(?:periodic|revision|)$/, form: 'periodic or revision' }],
   [
@@ -38,18 +60,54 @@ const FORMS: readonly (readonly [flags: RegExp, TextPattern])[] = [
  *
  * @param at The place of the flags in the props.
  */
-export function etcdFlagFaults(flags: Readonly<Record<string, string>>, at: string): readonly ShapeFault[] {
+export function etcdFlagFaults(flags: Flags, at: string): readonly ShapeFault[] {
   const unread = Object.entries(flags).flatMap(([name, given]) => {
-    const form = FORMS.find(([names]) => names.test(name))?.[1];
+    const form = ETCD_FLAG_NAMES.get(name)?.isSwitch === true ? SWITCH : FORMS.find(([names]) => names.test(name))?.[1];
     if (form === undefined || form.pattern.test(given)) return [];
     return [fault(CLUSTER.etcdFlag, `${at}.${name}`, 'etcd cannot read the value', { given, allowed: form.form })];
   });
+  return [...unread, ...electionFaults(flags, at), ...tlsFaults(flags, at)];
+}
+
+function electionFaults(flags: Flags, at: string): readonly ShapeFault[] {
   const heartbeat = Number(flags['heartbeat-interval'] ?? 100);
   const election = Number(flags['election-timeout'] ?? 1000);
-  if (!(election > 0 && (election < 5 * heartbeat || election > LONGEST_ELECTION))) return unread;
+  if (!(election > 0 && (election < 5 * heartbeat || election > LONGEST_ELECTION))) return [];
   const more = {
     given: `${election} ms`,
     allowed: `at least five heartbeats (${5 * heartbeat} ms), at most ${LONGEST_ELECTION} ms`,
   };
-  return [...unread, fault(CLUSTER.etcdFlag, `${at}.election-timeout`, 'etcd refuses this timeout', more)];
+  return [fault(CLUSTER.etcdFlag, `${at}.election-timeout`, 'etcd refuses this timeout', more)];
+}
+
+function tlsFaults(flags: Flags, at: string): readonly ShapeFault[] {
+  if (flags['tls-min-version'] !== 'TLS1.3') return [];
+  return Object.entries(flags)
+    .filter(([name, given]) =>
+      name === 'cipher-suites' ? given !== '' : `${name}=${given}` === 'tls-max-version=TLS1.2',
+    )
+    .map(([name, given]) =>
+      fault(CLUSTER.etcdFlag, `${at}.${name}`, 'etcd refuses it if tls-min-version is TLS1.3', {
+        given,
+        fix: 'leave one of the two flags out',
+      }),
+    );
+}
+
+/** Flags that the etcd of a Kubernetes version does not have. An upgrade of Kubernetes upgrades etcd, too. */
+export function unknownEtcdFlags(flags: Flags, at: string, { version }: KubernetesVersion): readonly ShapeFault[] {
+  const { name: etcd } = etcdOfKubernetes(version)!;
+  const minor = Number(etcd.split('.')[1]);
+  const known = [...ETCD_FLAG_NAMES].flatMap(([name, { since, until }]) =>
+    since <= minor && minor <= until ? [name] : [],
+  );
+  return Object.keys(flags)
+    .filter((name) => !known.includes(name))
+    .map((name) => {
+      // 3.6 has dropped the prefix of many flags, and 3.7 their old names.
+      const renamed = [name.replace(/^experimental-/, ''), `experimental-${name}`].find((one) => known.includes(one));
+      const guess = renamed ?? (ETCD_FLAG_NAMES.has(name) ? undefined : closest(name, known));
+      const message = `Kubernetes ${version} comes with etcd ${etcd}, which has no flag --${name}`;
+      return fault(CLUSTER.unknownFlag, `${at}.${name}`, message, guess === undefined ? {} : { fix: `write ${guess}` });
+    });
 }
