@@ -35,6 +35,22 @@ test.each([
 });
 
 test.each([
+  [['option httpchk GET /healthz'], ['KV6030']],
+  [['option httpchk GET /healthz', 'http-check connect ssl'], []],
+  [['option httpchk GET /healthz', 'http-check connect port 8080'], []],
+  [['option httpchk', 'http-check expect status 400'], []],
+  [['option tcp-check'], []],
+])('checks by the extra lines %j: %j', (extra, codes) => {
+  const server = MASTERS.map((host) => ({ ...host, port: 6443, check: true }));
+  const haproxy = new Haproxy({
+    defaults: { mode: 'tcp', timeout: { connect: '5s', client: '1m', server: '1m', tunnel: '1h' } },
+    frontends: [{ name: 'api', bind: [':8443'], default_backend: 'servers' }],
+    backends: [{ name: 'servers', extra, server }],
+  });
+  expect(haproxy._advice().map(({ type }) => type.code)).toEqual(codes);
+});
+
+test.each([
   ['10.150.0.160', undefined, ['KV5734']],
   ['10.150.0.160', 0, ['KV5734']],
   ['10.150.0.160', 1, []],

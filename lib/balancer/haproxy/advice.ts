@@ -60,15 +60,24 @@ function plainCheckAdvice(
   property: string,
   defaults: HaproxyDefaults,
 ): readonly BalancerAdvice[] {
-  const plain = (backend.httpchk ?? defaults.httpchk)?.find(
-    ({ ssl, status }) => ssl !== true && ![status].flat().includes(400),
-  );
+  const requests = backend.httpchk ?? defaults.httpchk;
+  const plain =
+    requests === undefined
+      ? plainExtraCheck([...(backend.extra ?? []), ...(defaults.extra ?? [])])
+      : requests.find(({ ssl, status }) => ssl !== true && ![status].flat().includes(400))?.uri;
   const server = backend.server.find(
     (one) => TLS_PORTS.includes(one.port) && effective(one, backend, defaults).check === true,
   );
   if (plain === undefined || server === undefined) return [];
   const message = `checks of ${backend.name} ask port ${server.port} without TLS`;
-  return [{ type: HAPROXY.plainCheck, details: { message, property, given: plain.uri } }];
+  return [{ type: HAPROXY.plainCheck, details: { message, property, given: plain } }];
+}
+
+/** The extra line that turns HTTP checks on, unless another gives them TLS or another port, or expects the refusal. */
+function plainExtraCheck(lines: readonly string[]): string | undefined {
+  if (lines.some((line) => /^\s*http-check\s+(?:connect\s.*\b(?:ssl|port)|expect\s.*\b400)\b/.test(line)))
+    return undefined;
+  return lines.find((line) => /^\s*option\s+httpchk\b/.test(line));
 }
 
 function statsAdvice({ stats }: HaproxyProps): readonly BalancerAdvice[] {
