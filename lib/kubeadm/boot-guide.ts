@@ -3,9 +3,20 @@ import type { ClusterPlan } from './cluster-plan';
 import { API_SERVER_PORT, apiUrl } from './cluster-plan';
 import { ADMIN_CONFIG, MEMBER_MARK, NETWORK_MARK, STATE } from './hosts/paths';
 
-/** `BOOT.md`: what happens when the hosts are booted, and where to look when it does not. */
-export function bootGuide(plan: ClusterPlan): string {
-  const sections = [opening(plan), order(plan), trouble(plan), after(plan), byHand(plan)];
+/**
+ * `BOOT.md`: what happens when the hosts are booted, and where to look when it does not.
+ *
+ * @param notes A section of the infrastructure.
+ */
+export function bootGuide(plan: ClusterPlan, notes?: readonly string[]): string {
+  const sections = [
+    opening(plan),
+    ...(notes === undefined ? [] : [notes]),
+    order(plan),
+    trouble(plan),
+    after(plan),
+    byHand(plan),
+  ];
   return `${sections.map((lines) => lines.join('\n')).join('\n\n')}\n`;
 }
 

@@ -282,4 +282,32 @@ export const CLUSTER = {
     fix: 'leave it out, or add what the message names',
     source: 'kvorum',
   }),
+  missingFlag: defineFinding('kubeadm', {
+    code: 'KV6630',
+    level: 'error',
+    title: 'a flag of the API server needs another one',
+    explanation:
+      'The API server exits at once if OIDC lacks its issuer or client, if a mode of authorization and its file do ' +
+      'not come together, or if an admission plugin lacks its configuration.',
+    fix: 'add the flag that the message names',
+    source: 'kube-apiserver',
+  }),
+  lateFormat: defineFinding('kubeadm', {
+    code: 'KV6631',
+    level: 'error',
+    title: 'this version of the API server cannot read a file',
+    explanation: 'Examples in the documentation of Kubernetes have the apiVersion of its latest release.',
+    fix: 'write the apiVersion that the message allows',
+    source: 'kube-apiserver',
+  }),
+  fewPodAddresses: defineFinding('kubeadm', {
+    code: 'KV6632',
+    level: 'warning',
+    title: 'a node accepts more Pods than it has addresses',
+    explanation:
+      'The scheduler fills a node up to maxPods, and Pods that get no address stay in ContainerCreating. It does ' +
+      'not matter to a Pod network that assigns addresses itself, as Calico does.',
+    fix: 'lower maxPods, or give the nodes larger networks with node-cidr-mask-size of the controller manager',
+    source: 'kubelet, kube-controller-manager',
+  }),
 } as const;

@@ -5,6 +5,7 @@ import { LABEL_VALUE_FORM } from '../core/labels';
 import type { EtcdVersion } from '../etcd/version';
 import { isLabelValue } from '../roles/check-hosts';
 import type { ClusterOptions } from '../roles/cluster-options';
+import { ROLES } from '../roles/codes';
 import type { PlannedHost } from '../roles/plans';
 import { TOPOLOGY } from '../topology/codes';
 import { CLUSTER } from './cluster-codes';
@@ -18,7 +19,7 @@ import { flagFaults } from './configuration/owned-flags';
 import { unknownFlagFaults } from './configuration/unknown-flags';
 import type { KubeadmProps } from './kubeadm-props';
 import { OLDEST_EXTERNAL_ETCD } from './kubernetes-facts';
-import { subnetSizeFaults } from './subnet-sizes';
+import { nodeMaskFaults, subnetSizeFaults } from './subnet-sizes';
 
 /** Everything about a cluster that kubeadm would refuse too late, or accept and not survive. */
 export function clusterFaults(plan: ClusterPlan, controlPlane: ControlPlane): readonly ShapeFault[] {
@@ -30,9 +31,11 @@ export function clusterFaults(plan: ClusterPlan, controlPlane: ControlPlane): re
     ...fileFaults(controlPlane),
     ...apiServerFileFaults(props, controlPlane.apiServer),
     ...subnetSizeFaults(props),
+    ...nodeMaskFaults(props),
     ...(input.etcd?.external === undefined ? localEtcdFaults(props) : []),
     ...kubeletFaults(plan),
     ...idleOptions(plan),
+    ...hosts.flatMap(nameFaults),
     ...hosts.flatMap(labelFaults),
     ...hosts.flatMap(zoneFaults),
     ...gateFaults(props),
@@ -140,6 +143,13 @@ function labelFaults({ name, labels = {} }: PlannedHost): readonly ShapeFault[] 
   return Object.keys(labels)
     .filter((key) => RESERVED.test(key) && !OPEN.test(key))
     .map((key) => fault(CLUSTER.badLabel, 'infrastructure', `the label ${key} of ${name} is refused`, { given: key }));
+}
+
+/** The name of a host becomes the label kubernetes.io/hostname of its node. */
+function nameFaults({ name }: PlannedHost): readonly ShapeFault[] {
+  if (isLabelValue(name)) return [];
+  const more = { given: name, allowed: 'at most 63 characters', fix: 'give the host a shorter name' };
+  return [fault(ROLES.hostName, 'infrastructure', 'the name is too long for the label of a node', more)];
 }
 
 /** The zone of a host becomes a label of its node. */

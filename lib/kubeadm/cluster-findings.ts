@@ -13,7 +13,7 @@ import type { ControlPlane } from './configuration/cluster-configuration';
 import { kubeletNeeds } from './hosts/kubelet-parts';
 import { rebootAdvice } from './hosts/master-reboots';
 import type { AuditLogRetention } from './kubeadm-props';
-import { podSubnetAdvice } from './subnet-sizes';
+import { podAddressAdvice, podSubnetAdvice } from './subnet-sizes';
 
 const CLOCKS = ['systemd-timesyncd.service', 'chronyd.service', 'ntpd.service'];
 
@@ -26,7 +26,11 @@ export function reportCluster(chart: Construct, plan: ClusterPlan, { apiServer }
       given: 'bootstrap',
     });
   }
-  for (const { type, details } of [...podSubnetAdvice(plan), ...unmountedFiles(plan.props, apiServer)]) {
+  for (const { type, details } of [
+    ...podSubnetAdvice(plan),
+    ...podAddressAdvice(plan),
+    ...unmountedFiles(plan.props, apiServer),
+  ]) {
     Findings.of(chart).report(type, details);
   }
   Findings.of(chart).addCheck(() => machineFindings(chart, plan));

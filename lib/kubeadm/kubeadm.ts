@@ -21,6 +21,7 @@ import { layoutOf } from './cluster-layout';
 import type { ClusterPlan } from './cluster-plan';
 import type { ControlPlane } from './configuration/cluster-configuration';
 import { controlPlaneOf } from './configuration/cluster-configuration';
+import { etcdQuota } from './configuration/etcd-flags';
 import { describeCluster, recordedKeyNumber } from './describe-cluster';
 import { addEtcdBackup } from './etcd-backup';
 import { hostParts, sharedHostParts } from './hosts/host-parts';
@@ -51,6 +52,8 @@ export class Kubeadm implements IDistribution {
   public readonly name = 'kubeadm';
   /** All options are supported. */
   public readonly serves: readonly ClusterOption[] = ['audit', 'endpoint', 'etcd.backup', 'etcd.external', 'scheduler'];
+  /** Nodes may be named by the full names of their hosts. */
+  public readonly hostNames = 'subdomain' as const;
   private readonly props: KubeadmProps;
 
   /**
@@ -79,6 +82,7 @@ export class Kubeadm implements IDistribution {
       ca,
       steps: joinSteps(context, plan),
       isRunning: this.props.phase === 'steady',
+      ...(input.etcd?.external === undefined && { etcdQuota: etcdQuota(this.props.extraArgs?.etcd ?? {}) }),
     };
   }
 
@@ -125,7 +129,8 @@ export class Kubeadm implements IDistribution {
       // The runbook takes it from here, so that running masters get the same key as new ones.
       new OutputFile(files, 'new-key', { path: `${context.folder}/encryption-key`, content: secrets.encryptionKey });
     }
-    new OutputFile(files, 'boot', { path: `${context.folder}/BOOT.md`, content: bootGuide(plan) });
+    const guide = bootGuide(plan, plan.input.infrastructure?._bootNotes?.(context));
+    new OutputFile(files, 'boot', { path: `${context.folder}/BOOT.md`, content: guide });
     const images = clusterImages(plan).map((image) => `${image}\n`);
     new OutputFile(files, 'images', { path: `${context.folder}/images.txt`, content: images.join('') });
     const write = (host: string, name: string, content: string | SecretValue): void => {

@@ -1,12 +1,16 @@
 import type { ShapeFault } from '../core/check-shape';
-import { fault } from '../core/fault';
+import { fault, patternFault } from '../core/fault';
 import { Cidr } from '../core/ip';
 import { CLUSTER } from './cluster-codes';
 import type { ClusterPlan } from './cluster-plan';
+import { kubeletSettings } from './configuration/kubelet-settings';
 import type { KubeadmProps } from './kubeadm-props';
 
 const PODS = 'distribution.network.podSubnet';
 const NARROWEST = 28;
+const MASK = 'node-cidr-mask-size';
+/** About as many Pods of a node use the network of their host: kube-proxy, the Pod network, exporters. */
+const HOST_PODS = 3;
 
 type Networks = Pick<KubeadmProps, 'serviceSubnet' | 'extraArgs'> & {
   readonly network: { readonly podSubnet?: string };
@@ -42,7 +46,35 @@ export function podSubnetAdvice({ props, hosts }: ClusterPlan): readonly ShapeFa
   return [fault(isFatal ? CLUSTER.noPodNetwork : CLUSTER.fewPodNetworks, PODS, message, more)];
 }
 
+/** Masks with which the controller manager exits. */
+export function nodeMaskFaults({ extraArgs }: Networks): readonly ShapeFault[] {
+  const flags = extraArgs?.controllerManager ?? {};
+  const masks = Object.entries(flags).filter(([name]) => name.startsWith(MASK));
+  return masks.flatMap(([name, given]) => {
+    const property = `distribution.extraArgs.controllerManager.${name}`;
+    if (!/^\d+$/.test(given)) return [patternFault(property, given, 'the length of a prefix, for example 24')];
+    const isSecond = name !== MASK && flags[MASK] !== undefined && Number(flags[MASK]) !== 0 && Number(given) !== 0;
+    if (!isSecond) return [];
+    const message = `the controller manager does not start with it and ${MASK}`;
+    return [fault(CLUSTER.ownedFlag, property, message, { given, fix: 'leave the flag out' })];
+  });
+}
+
+/** The hosts that accept more Pods than their part of the network holds. */
+export function podAddressAdvice({ props, hosts }: ClusterPlan): readonly ShapeFault[] {
+  if (props.network.podSubnet === undefined) return [];
+  const mask = nodeMask(props);
+  // Without the addresses of the network, its gateway and its broadcast.
+  const room = 2 ** (32 - mask) - 3;
+  // Pods in the network of the host need none.
+  const crowded = hosts.filter((host) => (kubeletSettings(props, host).maxPods ?? 110) > room + HOST_PODS);
+  if (crowded.length === 0) return [];
+  const message = `a /${mask} has addresses for ${room} Pods`;
+  const given = `maxPods of ${crowded[0]!.name}${crowded.length > 1 ? ` and ${crowded.length - 1} more` : ''}`;
+  return [fault(CLUSTER.fewPodAddresses, 'distribution.kubelet.maxPods', message, { given })];
+}
+
 function nodeMask({ extraArgs }: Networks): number {
   const flags = extraArgs?.controllerManager ?? {};
-  return Number(flags['node-cidr-mask-size-ipv4'] ?? flags['node-cidr-mask-size'] ?? 24);
+  return Number(flags[`${MASK}-ipv4`] ?? flags[MASK] ?? 24);
 }

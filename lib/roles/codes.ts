@@ -101,4 +101,14 @@ export const ROLES = {
     fix: 'leave groups out, and set the options for each host',
     source: 'kvorum',
   }),
+  smallEtcdDisk: defineFinding('roles', {
+    code: 'KV2212',
+    level: 'warning',
+    title: 'etcd may grow beyond its disk',
+    explanation:
+      'The disk holds the database, a second copy while it is defragmented or restored, and about 1 GB of logs. A ' +
+      'full disk stops etcd, and all masters fill up together.',
+    fix: 'enlarge etcdDiskSize, or lower quota-backend-bytes of etcd',
+    source: 'kvorum',
+  }),
 } as const;

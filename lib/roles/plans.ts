@@ -123,6 +123,12 @@ export interface DistributionPlan {
    */
   readonly isRunning?: boolean;
   /**
+   * The size in bytes up to which the database of etcd can grow on each master. An infrastructure checks its disks by it.
+   *
+   * @default - unknown, or the masters have no etcd
+   */
+  readonly etcdQuota?: number;
+  /**
    * Parts for each host that needs a machine config. Other hosts get none.
    *
    * @default - none: the distribution prepares its hosts itself

@@ -57,6 +57,12 @@ export interface IInfrastructure {
    * @internal
    */
   _machineChanges?(context: ClusterContext): MachineChanges;
+  /**
+   * Lines of Markdown for the guide to the first boot: how its machines are started and watched.
+   *
+   * @internal
+   */
+  _bootNotes?(context: ClusterContext): readonly string[];
 }
 
 /** The address of the API, and the load balancer behind it. */

@@ -1,13 +1,15 @@
-/** etcd, kubeadm and the kubelet refuse the values that the library refuses, and take their neighbours. */
+/** etcd, kubeadm, the API server and the kubelet refuse the values that the library refuses, and take their neighbours. */
+import { generateKeyPairSync } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { toYaml } from '../../lib/core/yaml';
 import { ETCD_FLAG_NAMES } from '../../lib/kubeadm/configuration/etcd-flag-names';
 import { LineJudge } from '../judges/line-judge';
+import { freePorts } from '../judges/loopback';
 import { run } from '../judges/run';
 import { describeConformance, judge } from '../judges/shared';
-import { ETCD_FLAGS, KUBELET_SETTINGS, SUBNETS } from '../kubeadm/refused-values';
+import { API_SERVER_FLAGS, ETCD_FLAGS, KUBELET_SETTINGS, SUBNETS } from '../kubeadm/refused-values';
 import { freshFolder } from '../support/folders';
 
 const folder = freshFolder();
@@ -84,6 +86,21 @@ describe.each([
       writeFileSync(file, documents.map(toYaml).join('---\n'));
       expect((await run(judge(kubeadm), ['config', 'validate', '--config', file])).code !== 0).toBe(isRefused);
     });
+  });
+});
+
+describeConformance('the API server', { judges: ['kube-apiserver'] }, () => {
+  it.each(API_SERVER_FLAGS.filter(([, refusal]) => refusal !== undefined))('exits with %j', async (flags, refusal) => {
+    const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });
+    writeFileSync(join(folder(), 'sa.key'), privateKey.export({ type: 'sec1', format: 'pem' }));
+    const own = {
+      ...{ 'etcd-servers': 'unix://none:1', 'cert-dir': folder(), 'advertise-address': '10.150.0.161' },
+      ...{ 'bind-address': '127.0.0.1', 'secure-port': (await freePorts(1))[0], 'service-account-issuer': 'lab' },
+      ...{ 'service-account-key-file': 'sa.key', 'service-account-signing-key-file': 'sa.key' },
+    };
+    const words = Object.entries({ ...own, ...flags }).map(([name, value]) => `--${name}=${value}`);
+    const { stderr } = await run(judge('kube-apiserver'), words, { cwd: folder() });
+    expect(stderr).toMatch(new RegExp(`"command failed".*${refusal}`));
   });
 });
 

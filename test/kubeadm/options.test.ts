@@ -14,7 +14,7 @@ import { codesOf, errorOf } from '../support/errors';
 import { findingsOf } from '../support/findings';
 import { silentStderr } from '../support/stderr';
 import { hosts, kubeadm, lab, MASTERS, WORKERS } from './clusters';
-import { ETCD_FLAGS, KUBELET_SETTINGS, SUBNETS } from './refused-values';
+import { API_SERVER_FLAGS, ETCD_FLAGS, KUBELET_SETTINGS, SUBNETS } from './refused-values';
 import { AUTHORIZATION_FILES } from './webhook-files';
 
 silentStderr();
@@ -66,12 +66,35 @@ describe('files of the API server', () => {
   it('the CA of an OIDC provider is a flag only where there is no file for authentication', () => {
     const files = [{ flag: 'oidc-ca-file', path: '/etc/kubernetes/oidc.crt', content: 'x' }];
     expect(errorOf(() => cluster({ files })).message).toMatch(/KV6605[^]*issuer.certificateAuthority/);
-    expect(said({ files, kubernetesVersion: KubernetesVersion.of('1.33.4') })).toEqual([]);
+    const apiServer = { 'oidc-issuer-url': 'https://sso.example.org', 'oidc-client-id': 'kubernetes' };
+    expect(said({ files, extraArgs: { apiServer }, kubernetesVersion: KubernetesVersion.of('1.33.4') })).toEqual([]);
   });
 
   it('flags of authorization exclude its file', () => {
     const extraArgs = { apiServer: { 'authorization-mode': 'Node,RBAC' } };
     expect([said({ extraArgs }), said({ extraArgs, files: AUTHORIZATION_FILES })]).toEqual([[], ['KV6605']]);
+  });
+
+  it('and so they do if the file is named by a flag', () => {
+    const apiServer = { 'authorization-config': '/etc/pki/authorization.yaml' };
+    expect(said({ extraArgs: { apiServer } })).toEqual([]);
+    expect(said({ extraArgs: { apiServer: { ...apiServer, 'authorization-mode': 'RBAC' } } })).toEqual(['KV6605']);
+  });
+
+  it.each(API_SERVER_FLAGS)('%j lacks another flag: %s', (apiServer, refusal) => {
+    const props = { kubernetesVersion: KubernetesVersion.of('1.33.4'), extraArgs: { apiServer } };
+    expect(said(props)).toEqual(refusal === undefined ? [] : ['KV6630']);
+  });
+
+  it.each([
+    ['authentication-config', '1.33.4', 'v1', ['KV6631']],
+    ['authentication-config', '1.33.4', 'v1beta1', []],
+    ['authentication-config', '1.34.0', 'v1', []],
+    ['authorization-config', '1.31.4', 'v1', ['KV6631']],
+    ['authorization-config', '1.32.0', 'v1', []],
+  ])('the file of %s for Kubernetes %s in the format %s: %j', (flag, version, format, codes) => {
+    const files = [{ flag, path: '/etc/own.yaml', content: `apiVersion: apiserver.config.k8s.io/${format}` }];
+    expect(said({ files, kubernetesVersion: KubernetesVersion.of(version) })).toEqual(codes);
   });
 
   it('one without a flag is written and mounted', () => {
@@ -97,6 +120,14 @@ describe('files of the API server', () => {
   ])('a path that the Pod lacks is named, %#', (props, folder) => {
     expect([said(props), said({ ...props, folders: [folder] })]).toEqual([['KV6624'], []]);
   });
+});
+
+test('anonymous requests can be turned off for the kubelet, but not for the API server', () => {
+  const flags = { 'anonymous-auth': 'false' };
+  expect([said({ extraArgs: { kubelet: flags } }), said({ extraArgs: { apiServer: flags } })]).toEqual([
+    [],
+    ['KV6606'],
+  ]);
 });
 
 test('more names are in the certificate, and a URL is none', () => {
@@ -162,6 +193,10 @@ describe('networks', () => {
 
   const flannel = (prefix: number): ClusterNetwork =>
     ClusterNetwork.manifest('/usr/share/kube-flannel.yml', { podSubnet: `192.168.0.0/${prefix}` });
+  const masks = (sizes: Readonly<Record<string, string>>): Props => {
+    const flags = Object.entries(sizes).map(([family, size]) => [`node-cidr-mask-size${family}`, size] as const);
+    return { extraArgs: { controllerManager: Object.fromEntries(flags) } };
+  };
   it.each<readonly [string, Props, readonly string[]]>([
     ['too few parts for flannel', { network: flannel(23) }, ['KV6621']],
     [
@@ -171,7 +206,12 @@ describe('networks', () => {
     ],
     ['none to spare', { network: flannel(22) }, ['KV6622']],
     ['enough', { network: flannel(21) }, []],
-    ['smaller parts', { network: flannel(24), extraArgs: { controllerManager: { 'node-cidr-mask-size': '27' } } }, []],
+    ['smaller parts', { network: flannel(24), ...masks({ '': '27' }), kubelet: { maxPods: 30 } }, []],
+    ['parts that are too small for their Pods', masks({ '-ipv4': '26' }), ['KV6632']],
+    ['more Pods than a part holds', { extraArgs: { kubelet: { 'max-pods': '300' } } }, ['KV6632']],
+    ['as many as it holds', { kubelet: { maxPods: 250 } }, []],
+    ['a mask with a slash', masks({ '': '/24' }), ['KV1206']],
+    ['two masks', masks({ '': '24', '-ipv4': '24' }), ['KV6605']],
   ])('four hosts and %s', (_, props, codes) => expect(said(props)).toEqual(codes));
 });
 
@@ -189,6 +229,15 @@ describe('the kubelet', () => {
   it.each<(typeof KUBELET_SETTINGS)[number]>([
     ...KUBELET_SETTINGS,
     // The kubelet finds these later than the others.
+    [{ allowedUnsafeSysctls: ['vm.max_map_count'] }, true],
+    [{ allowedUnsafeSysctls: ['net.core.somaxconn', 'kernel.msg*'] }, false],
+    [{ evictionHard: { 'memory.free': '1Gi' } }, true],
+    [{ evictionHard: { 'memory.available': '500MB' } }, true],
+    [{ evictionHard: { 'memory.available': '500Mi', 'nodefs.inodesFree': '5%' } }, false],
+    [{ evictionHard: null, enforceNodeAllocatable: null }, false],
+    [{ systemReserved: { storage: '1Gi' } }, true],
+    [{ memoryManagerPolicy: 'Static' }, true],
+    [{ memoryManagerPolicy: 'Static', reservedMemory: [{ numaNode: 0, limits: { memory: '100Mi' } }] }, false],
     [{ cpuManagerPolicy: 'static' }, true],
     [{ cpuManagerPolicy: 'static', kubeReserved: { cpu: '500m' } }, false],
     [{ evictionSoft: { 'memory.available': '1Gi' } }, true],
@@ -212,6 +261,12 @@ describe('the kubelet', () => {
     expect(said({ extraArgs, kubelet: { kubeReservedCgroup: '/system.slice' } })).toEqual([]);
   });
 
+  it('reads the values of flags as those of fields', () => {
+    const of = (threshold: string): readonly string[] =>
+      said({ extraArgs: { kubelet: { 'eviction-hard': `nodefs.available<10%,memory.available<${threshold}` } } });
+    expect([of('500MB'), of('500Mi')]).toEqual([['KV6625'], []]);
+  });
+
   it('gets the kernel parameters that it insists on', () => {
     const kubelet = { protectKernelDefaults: true };
     expect(fileOf(cluster({ kubelet }), 'worker01', '/etc/sysctl.d/90-kubelet-parameters.conf')).toContain(
@@ -229,6 +284,17 @@ describe('the kubelet', () => {
   });
 });
 
+test('a host may have its full name, as long as that fits into a label', () => {
+  const named = (domain: string): Hosts => ({
+    masters: MASTERS.map((host) => ({ ...host, name: `${host.name}.${domain}` })),
+  });
+  const name = 'master02.lab.example.org';
+  expect(load(fileOf(cluster({}, named('lab.example.org')), name))).toMatchObject({ nodeRegistration: { name } });
+  const withLength = (length: number): readonly string[] =>
+    said({}, { workers: [{ ...WORKERS[0]!, name: 'worker01.'.padEnd(length, 'x') }] });
+  expect([withLength(63), withLength(64)]).toEqual([[], ['KV2210']]);
+});
+
 describe('taints', () => {
   const taint = { key: 'example.org/storage', effect: 'NoSchedule' } as const;
   const all = {
@@ -242,6 +308,11 @@ describe('taints', () => {
     ['master02', true, [taint]],
   ])('of %s, with mastersSchedulable %s', (host, mastersSchedulable, taints) => {
     expect(load(fileOf(cluster({ mastersSchedulable }, all), host))).toMatchObject({ nodeRegistration: { taints } });
+  });
+
+  it('of a worker are not replaced by a flag for all hosts', () => {
+    const props = { extraArgs: { kubelet: { 'register-with-taints': 'example.org/new:NoSchedule' } } };
+    expect([said(props, all), said(props)]).toEqual([['KV6605'], []]);
   });
 
   it('that the API server would refuse', () => {

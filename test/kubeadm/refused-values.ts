@@ -37,6 +37,22 @@ export const ETCD_FLAGS: readonly Row<Readonly<Record<string, string>>>[] = [
   [{ 'cipher-suites': 'ECDHE-RSA-AES128-GCM-SHA256' }, true],
 ];
 
+const OIDC = { 'oidc-issuer-url': 'https://sso.example.org', 'oidc-client-id': 'kubernetes' };
+
+/** Flags of the API server, with the words with which it exits, if it does. */
+export const API_SERVER_FLAGS: readonly (readonly [Readonly<Record<string, string>>, refusal: string | undefined])[] = [
+  [{ 'oidc-issuer-url': OIDC['oidc-issuer-url'] }, 'oidc-client-id'],
+  [{ 'oidc-client-id': 'kubernetes', 'oidc-groups-claim': 'groups' }, 'oidc-issuer-url'],
+  [OIDC, undefined],
+  [{ 'authorization-mode': 'Node,RBAC,Webhook' }, 'Webhook'],
+  [{ 'authorization-mode': 'Node,ABAC' }, 'ABAC'],
+  [{ 'authorization-webhook-config-file': '/etc/pki/hook.yaml' }, 'Webhook'],
+  [{ 'authorization-mode': 'Node,Webhook', 'authorization-webhook-config-file': '/etc/pki/hook.yaml' }, undefined],
+  [{ 'enable-admission-plugins': 'NodeRestriction,EventRateLimit' }, 'EventRateLimit'],
+  [{ 'enable-admission-plugins': 'ImagePolicyWebhook' }, 'ImagePolicyWebhook'],
+  [{ 'enable-admission-plugins': 'NodeRestriction,AlwaysPullImages' }, undefined],
+];
+
 export const SUBNETS: readonly Row<{ readonly serviceSubnet?: string; readonly podSubnet?: string }>[] = [
   [{ serviceSubnet: '172.0.0.0/8' }, true],
   [{ serviceSubnet: '172.0.0.0/11' }, true],
@@ -63,4 +79,20 @@ export const KUBELET_SETTINGS: readonly Row<Readonly<Record<string, unknown>>>[]
   [{ maxParallelImagePulls: 5 }, false],
   [{ shutdownGracePeriodCriticalPods: '10s' }, true],
   [{ shutdownGracePeriodCriticalPods: '10s', shutdownGracePeriod: '1m' }, false],
+  [
+    { shutdownGracePeriodByPodPriority: [{ priority: 0, shutdownGracePeriodSeconds: 60 }], shutdownGracePeriod: '1m' },
+    true,
+  ],
+  [{ shutdownGracePeriodByPodPriority: [{ priority: 0, shutdownGracePeriodSeconds: 60 }] }, false],
+  [{ enforceNodeAllocatable: ['none', 'pods'] }, true],
+  [{ enforceNodeAllocatable: ['pod'] }, true],
+  [{ enforceNodeAllocatable: ['none'] }, false],
+  [{ containerLogMaxFiles: 1 }, true],
+  [{ containerLogMaxFiles: 2 }, false],
+  [{ memorySwap: { swapBehavior: 'UnlimitedSwap' } }, true],
+  [{ memorySwap: { swapBehavior: 'LimitedSwap' } }, false],
+  [{ topologyManagerPolicy: 'single-numa' }, true],
+  [{ topologyManagerScope: 'Pod' }, true],
+  [{ hairpinMode: 'veth' }, true],
+  [{ topologyManagerPolicy: 'single-numa-node', topologyManagerScope: 'pod', hairpinMode: 'hairpin-veth' }, false],
 ];

@@ -8,11 +8,19 @@ import type { SourceNode } from '../../yaml/kubernetes/node';
 import { CLUSTER } from '../cluster-codes';
 import type { ApiServerFile, KubeadmProps } from '../kubeadm-props';
 import type { ComponentSettings } from './component';
+import { missingFlagFaults } from './missing-flags';
 
 const AUTHENTICATION = 'authentication-config';
 /** The pages that the kubelet and joining hosts ask for without credentials. */
 const PROBED = ['/livez', '/readyz'];
 const OPEN_PROBES = 'anonymous: { enabled: true, conditions: [{ path: /livez }, { path: /readyz }] }';
+
+const STABLE = 'apiserver.config.k8s.io/v1';
+/** The first minor version that reads the file of a flag in that format. */
+const STABLE_SINCE: ReadonlyMap<string, number> = new Map([
+  [AUTHENTICATION, 34],
+  ['authorization-config', 32],
+]);
 
 /** The folders that kubeadm mounts by itself. */
 const MOUNTED = [
@@ -48,10 +56,11 @@ const REFERENCES: ReadonlyMap<unknown, readonly string[]> = new Map([
 
 /** Files and flags with which no API server would become ready. */
 export function apiServerFileFaults(
-  { files = [], extraArgs }: KubeadmProps,
+  { files = [], extraArgs, kubernetesVersion }: KubeadmProps,
   { flags }: ComponentSettings,
 ): readonly ShapeFault[] {
-  const has = (flag: string): boolean => flags.some(({ name }) => name === flag);
+  const all = { ...Object.fromEntries(flags.map(({ name, value }) => [name, value])), ...extraArgs?.apiServer };
+  const has = (flag: string): boolean => Object.hasOwn(all, flag);
   const excluded = (property: string, by: string, fix: string): ShapeFault =>
     fault(CLUSTER.ownedFlag, `distribution.${property}`, `the API server does not start with it and ${by}`, { fix });
   const ofAuthorization = (flag: string, property: string): readonly ShapeFault[] =>
@@ -71,7 +80,20 @@ export function apiServerFileFaults(
   return [
     ...ofFiles,
     ...Object.keys(extraArgs?.apiServer ?? {}).flatMap((flag) => ofAuthorization(flag, `extraArgs.apiServer.${flag}`)),
+    ...missingFlagFaults(all, (flag) => {
+      const i = files.findIndex((file) => file.flag === flag);
+      return i === -1 ? `distribution.extraArgs.apiServer.${flag}` : `distribution.files[${i}].flag`;
+    }),
+    ...files.flatMap((file, i) => versionFaults(file, `distribution.files[${i}].content`, kubernetesVersion.minor)),
   ];
+}
+
+function versionFaults({ flag = '', content }: ApiServerFile, property: string, minor: number): readonly ShapeFault[] {
+  if (typeof content !== 'string' || !(minor < (STABLE_SINCE.get(flag) ?? 0))) return [];
+  const [given] = valuesAt(readSource(content).root, 'apiVersion');
+  if (given !== STABLE) return [];
+  const more = { given, allowed: `${STABLE}beta1`, fix: `write ${STABLE}beta1` };
+  return [fault(CLUSTER.lateFormat, property, `this format comes with Kubernetes 1.${STABLE_SINCE.get(flag)}`, more)];
 }
 
 /** The content of a file. That of a secret can only be checked when it is read. */

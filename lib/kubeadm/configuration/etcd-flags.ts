@@ -69,6 +69,13 @@ export function etcdFlagFaults(flags: Flags, at: string): readonly ShapeFault[] 
   return [...unread, ...electionFaults(flags, at), ...tlsFaults(flags, at)];
 }
 
+/** The bytes up to which the database can grow; undefined if it has no limit. */
+export function etcdQuota(flags: Flags): number | undefined {
+  const bytes = Number((flags['quota-backend-bytes'] ?? '0').replaceAll('_', ''));
+  if (bytes === 0) return 2 * 2 ** 30;
+  return bytes > 0 ? bytes : undefined;
+}
+
 function electionFaults(flags: Flags, at: string): readonly ShapeFault[] {
   const heartbeat = Number(flags['heartbeat-interval'] ?? 100);
   const election = Number(flags['election-timeout'] ?? 1000);

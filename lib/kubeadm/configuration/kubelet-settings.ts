@@ -7,15 +7,16 @@ import { CLUSTER } from '../cluster-codes';
 import type { ClusterPlan } from '../cluster-plan';
 import type { KubeadmProps } from '../kubeadm-props';
 import { KUBELET_FIELDS, KUBELET_FIELDS_SINCE } from './kubelet-fields';
+import type { KubeletValues } from './kubelet-values';
+import { unreadValues } from './kubelet-values';
 
 type Pairs = Readonly<Record<string, string>>;
 
 /** The settings of a kubelet that depend on each other, or on its machine. */
-export interface KubeletSettings {
+export interface KubeletSettings extends KubeletValues {
   readonly protectKernelDefaults?: boolean;
   readonly cgroupsPerQOS?: boolean;
   readonly serializeImagePulls?: boolean;
-  readonly enforceNodeAllocatable?: readonly string[];
   readonly systemReservedCgroup?: string;
   readonly kubeReservedCgroup?: string;
   readonly reservedSystemCPUs?: string;
@@ -24,18 +25,19 @@ export interface KubeletSettings {
   readonly cpuManagerPolicy?: string;
   readonly shutdownGracePeriod?: string;
   readonly shutdownGracePeriodCriticalPods?: string;
-  readonly systemReserved?: Pairs;
-  readonly kubeReserved?: Pairs;
-  readonly evictionSoft?: Pairs;
   readonly evictionSoftGracePeriod?: Pairs;
   readonly imageGCHighThresholdPercent?: number;
   readonly imageGCLowThresholdPercent?: number;
   readonly maxParallelImagePulls?: number;
+  readonly maxPods?: number;
+  readonly containerLogMaxFiles?: number;
+  readonly reservedMemory?: readonly unknown[];
+  readonly shutdownGracePeriodByPodPriority?: readonly unknown[];
 }
 
 const isTrue = (value: string): boolean => /^(?:1|t|true)$/i.test(value);
 const items = (value: string): readonly string[] => value.split(',').filter(Boolean);
-const pairs = (value: string): unknown => Object.fromEntries(items(value).map((item) => [item.split(/[=<]/)[0], item]));
+const pairs = (value: string): unknown => Object.fromEntries(items(value).map((item) => item.split(/[=<]/, 2)));
 
 /** The flags for these settings, which win over the file. */
 const FLAGS: readonly (readonly [flag: string, keyof KubeletSettings, read: (value: string) => unknown])[] = [
@@ -55,6 +57,15 @@ const FLAGS: readonly (readonly [flag: string, keyof KubeletSettings, read: (val
   ['eviction-soft-grace-period', 'evictionSoftGracePeriod', pairs],
   ['image-gc-high-threshold', 'imageGCHighThresholdPercent', Number],
   ['image-gc-low-threshold', 'imageGCLowThresholdPercent', Number],
+  ['max-pods', 'maxPods', Number],
+  ['eviction-hard', 'evictionHard', pairs],
+  ['allowed-unsafe-sysctls', 'allowedUnsafeSysctls', items],
+  ['container-log-max-files', 'containerLogMaxFiles', Number],
+  ['topology-manager-policy', 'topologyManagerPolicy', String],
+  ['topology-manager-scope', 'topologyManagerScope', String],
+  ['hairpin-mode', 'hairpinMode', String],
+  ['memory-manager-policy', 'memoryManagerPolicy', String],
+  ['reserved-memory', 'reservedMemory', items],
 ];
 
 /** Fields that the library or kubeadm needs as they are, with the reason. */
@@ -101,7 +112,17 @@ export function kubeletFaults({ props, hosts }: ClusterPlan): readonly ShapeFaul
       message === false ? [] : [fault(CLUSTER.kubeletSettings, at, message)],
     );
   });
-  return [...common, ...own];
+  return [...common, ...own, ...taintFaults(props, hosts)];
+}
+
+/** kubeadm passes the taints of a worker in this flag, and the flag of the program would take its place. */
+function taintFaults({ extraArgs }: KubeadmProps, hosts: ClusterPlan['hosts']): readonly ShapeFault[] {
+  const given = extraArgs?.kubelet?.['register-with-taints'];
+  const tainted = hosts.find(({ role, taints = [] }) => role === 'worker' && taints.length > 0);
+  if (given === undefined || tainted === undefined) return [];
+  const more = { given, fix: 'leave the flag out, and add these taints to those of the hosts' };
+  const property = 'distribution.extraArgs.kubelet.register-with-taints';
+  return [fault(CLUSTER.ownedFlag, property, `it would replace the taints of ${tainted.name}`, more)];
 }
 
 function fieldFaults(fields: object, at: string, minor: number): readonly ShapeFault[] {
@@ -120,8 +141,10 @@ function fieldFaults(fields: object, at: string, minor: number): readonly ShapeF
 }
 
 /** What a kubelet exits with although each field is valid; false for each rule that holds. */
-export function kubeletConflicts(settings: KubeletSettings): readonly (string | false)[] {
-  return [...cgroupConflicts(settings), ...limitConflicts(settings)];
+export function kubeletConflicts(given: KubeletSettings): readonly (string | false)[] {
+  // In YAML, a key without a value is null.
+  const settings = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== null));
+  return [...cgroupConflicts(settings), ...limitConflicts(settings), ...unreadValues(settings)];
 }
 
 function cgroupConflicts(settings: KubeletSettings): readonly (string | false)[] {
@@ -133,6 +156,12 @@ function cgroupConflicts(settings: KubeletSettings): readonly (string | false)[]
     settings.cgroupsPerQOS === false &&
       enforceNodeAllocatable.some((what) => what !== 'none') &&
       'without cgroupsPerQOS, enforceNodeAllocatable must be empty',
+    enforceNodeAllocatable.includes('none') &&
+      enforceNodeAllocatable.length > 1 &&
+      'none excludes all other values of enforceNodeAllocatable',
+    settings.memoryManagerPolicy === 'Static' &&
+      (settings.reservedMemory ?? []).length === 0 &&
+      'the Static memoryManagerPolicy needs reservedMemory',
     has('systemCgroups') && !has('cgroupRoot') && 'systemCgroups needs cgroupRoot',
     has('reservedSystemCPUs') &&
       (has('systemReservedCgroup') || has('kubeReservedCgroup')) &&
@@ -162,5 +191,9 @@ function limitConflicts(settings: KubeletSettings): readonly (string | false)[] 
       'maxParallelImagePulls excludes serializeImagePulls',
     seconds(settings.shutdownGracePeriodCriticalPods) > seconds(settings.shutdownGracePeriod) &&
       'shutdownGracePeriodCriticalPods must fit into shutdownGracePeriod',
+    (settings.shutdownGracePeriodByPodPriority ?? []).length > 0 &&
+      seconds(settings.shutdownGracePeriod) > 0 &&
+      'shutdownGracePeriodByPodPriority excludes shutdownGracePeriod',
+    (settings.containerLogMaxFiles ?? 2) < 2 && 'containerLogMaxFiles must be at least 2',
   ];
 }

@@ -59,7 +59,8 @@ export function flagFaults(extraArgs: KubeadmExtraArgs, controlPlane: ControlPla
     const written = component in controlPlane ? controlPlane[component as keyof ControlPlane].flags : [];
     return Object.entries(extraArgs[component] ?? {}).flatMap(([name, value]) => {
       const property = `extraArgs.${component}.${name}`;
-      if (name === 'anonymous-auth' && value !== 'true') {
+      // The kubelet has a flag of this name, too, and its health page does not depend on it.
+      if (component === 'apiServer' && name === 'anonymous-auth' && !/^(?:1|t|true)$/i.test(value)) {
         return [fault(CLUSTER.anonymous, property, 'nobody could ask for its health', { given: value })];
       }
       if (component === 'apiServer' && limitsAnonymous && /^(?:anonymous-auth$|oidc-)/.test(name)) {

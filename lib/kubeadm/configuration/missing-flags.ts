@@ -1,0 +1,47 @@
+import type { ShapeFault } from '../../core/check-shape';
+import { fault } from '../../core/fault';
+import { CLUSTER } from '../cluster-codes';
+
+/** A flag, or one item of its list: `authorization-mode=Webhook`. */
+type Setting = string;
+
+const MODE_FILES = [
+  ['authorization-mode=Webhook', 'authorization-webhook-config-file'],
+  ['authorization-mode=ABAC', 'authorization-policy-file'],
+] as const;
+
+/** These admission plugins have no default configuration. */
+const CONFIGURED_PLUGINS = ['EventRateLimit', 'ImagePolicyWebhook'];
+
+/**
+ * Flags of the API server that it does not start with unless it has another one.
+ *
+ * @param placeOf The property that sets a flag.
+ */
+export function missingFlagFaults(
+  flags: Readonly<Record<string, string>>,
+  placeOf: (flag: string) => string,
+): readonly ShapeFault[] {
+  const has = (setting: Setting): boolean => {
+    const [flag = '', item] = setting.split('=');
+    const value = flags[flag] ?? '';
+    return item === undefined ? value !== '' : value.split(',').includes(item);
+  };
+  // Beside these files the flags are refused anyway.
+  const oidc = has('authentication-config') ? undefined : Object.keys(flags).find((flag) => flag.startsWith('oidc-'));
+  const modes = has('authorization-config') ? [] : MODE_FILES;
+  const needs: readonly (readonly [Setting, needed: Setting])[] = [
+    ...(oidc === undefined ? [] : ['oidc-issuer-url', 'oidc-client-id'].map((needed) => [oidc, needed] as const)),
+    ...modes.flatMap(([mode, file]) => [[mode, file] as const, [file, mode] as const]),
+    ...CONFIGURED_PLUGINS.map((name) => [`enable-admission-plugins=${name}`, 'admission-control-config-file'] as const),
+  ];
+  return needs
+    .filter(([setting, needed]) => has(setting) && !has(needed))
+    .map(([setting, needed]) =>
+      fault(CLUSTER.missingFlag, placeOf(setting.split('=')[0]!), `--${setting} needs --${needed}`, {
+        fix: needed.endsWith('-file')
+          ? `add a file with the flag ${needed} to \`files\``
+          : `add ${needed} to extraArgs.apiServer`,
+      }),
+    );
+}

@@ -1,0 +1,19 @@
+import type { ShapeFault } from '../core/check-shape';
+import { fault } from '../core/fault';
+import { ROLES } from './codes';
+import type { DistributionPlan } from './plans';
+
+/**
+ * A disk on which etcd could run out of space before it reaches its quota.
+ *
+ * @param size Of the disk, in GiB.
+ */
+export function etcdDiskAdvice({ etcdQuota }: DistributionPlan, size: number): readonly ShapeFault[] {
+  if (etcdQuota === undefined) return [];
+  const quota = etcdQuota / 2 ** 30;
+  const needed = Math.ceil(2 * quota + 1);
+  if (needed <= size) return [];
+  const message = `the database may reach ${Number(quota.toFixed(1))} GiB, and its copy needs room, too`;
+  const more = { given: `${size} GiB`, allowed: `at least ${needed} GiB` };
+  return [fault(ROLES.smallEtcdDisk, 'infrastructure.masters.etcdDiskSize', message, more)];
+}
