@@ -3,7 +3,7 @@ import type { YandexMachineProps } from './machine-props';
 /** Props of `MasterInstance`. */
 export interface MasterInstanceProps extends YandexMachineProps {
   /**
-   * Size of the etcd disk, in GB. It can be enlarged while its machine is stopped. A smaller size is refused, because
+   * Size of the etcd disk, in GB. It can be enlarged while its machine runs. A smaller size is refused, because
    * it would mean a new, empty disk.
    *
    * @default - 32; 93 for disk types with sizes in steps of 93 GB

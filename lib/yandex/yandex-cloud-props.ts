@@ -89,7 +89,7 @@ export interface YandexMachines extends NodeOptions {
 /** The masters: as many as `replicas` of the cluster. */
 export interface YandexMasters extends YandexMachines {
   /**
-   * Size of the etcd disk, in GB. It can be enlarged while its machine is stopped.
+   * Size of the etcd disk, in GB. It can be enlarged while its machine runs.
    *
    * @default - 32; 93 for disk types with sizes in steps of 93 GB
    */

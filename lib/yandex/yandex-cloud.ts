@@ -10,6 +10,7 @@ import { checkedProps } from '../core/props';
 import { SecretValue } from '../core/secret-value';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterDescription } from '../roles/cluster-description';
+import { etcdDiskAdvice } from '../roles/etcd-disk';
 import type { ConfiguredHost, HostPlan, MachineInput, MachinePlan } from '../roles/plans';
 import type { ClusterChoice, IInfrastructure } from '../roles/roles';
 import { leavingHosts, writeApplyScript } from '../terraform/apply-steps';
@@ -26,7 +27,7 @@ import { CLOUD } from './codes';
 import type { YandexMachineProps } from './machine-props';
 import { speakFor, zoneAdvice } from './full-zone';
 import { ANY_ADDRESS } from './machine-props';
-import { MasterInstance } from './master-instance';
+import { etcdDiskSizeOf, MasterInstance } from './master-instance';
 import { reportQuotas } from './needed-quotas';
 import type { LeavingMachine, MachinePlace, PlannedMachine } from './planned-machines';
 import { leavingMachines, plannedMachines, movedForNoReason } from './planned-machines';
@@ -142,6 +143,9 @@ export class YandexCloud implements IInfrastructure {
     if (planned === undefined) return {};
     const { stacks, masters, groups, placementGroupId } = planned;
     reportQuotas(context, props, distribution);
+    for (const { type, details } of etcdDiskAdvice(distribution, etcdDiskSizeOf(props.masters))) {
+      Findings.of(context.chart).report(type, details);
+    }
     const shared = { cluster: context.name, imageId: props.imageId, labels: props.labels };
     for (const { host, subnet, address, formerly } of masters) {
       const { name } = host;

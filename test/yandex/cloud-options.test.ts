@@ -102,3 +102,9 @@ test('quotas are named until the program states them, or the cluster runs', () =
   expect(lacks(changed(fresh, lock).app)).toEqual([]);
   expect(lacks(changed(large, lock).app)).toEqual(['14 machines, 34 cores, 11 public addresses']);
 });
+
+test('the disk of etcd has room for its quota and a copy', () => {
+  const found = (etcdDiskSize: number): readonly unknown[] =>
+    foundOf(appOf(program({}, { masters: { cores: 4, memory: 8, etcdDiskSize } })), 'KV2212');
+  expect([found(4), found(5)]).toMatchObject([[{ given: '4 GiB' }], []]);
+});

@@ -50,7 +50,7 @@ export interface ComputeDiskHardwareGeneration {
 export interface ComputeDiskConfig extends CommonConfig {
   /**
    * Size in GB. A multiple of 93 for `network-ssd-nonreplicated` and `network-ssd-io-m3`. It can be enlarged while its
-   * machine is stopped.
+   * machine runs.
    *
    * @default 150
    */
