@@ -9,6 +9,9 @@ import type { LibvirtMasters, Settings } from './libvirt-hosts-props';
 /** The serial numbers of the disks that the library manages. The XML and the machine config both take them from here. */
 export const SERIALS = { root: 'root', etcd: 'etcd', containers: 'containers' } as const;
 
+/** The size of the disk of etcd in GiB, where none is given. */
+export const ETCD_DISK_SIZE = 10;
+
 /** A disk of a domain. */
 export interface Disk {
   readonly serial: string;
@@ -85,7 +88,7 @@ function derivedMac(domain: string, address: string): string {
 }
 
 function disksOf(role: Domain['role'], machines: LibvirtMasters): readonly Disk[] {
-  const { rootDiskSize, etcdDiskSize = 10, containerDiskSize = 30, extraDisks = {} } = machines;
+  const { rootDiskSize, etcdDiskSize = ETCD_DISK_SIZE, containerDiskSize = 30, extraDisks = {} } = machines;
   return [
     { serial: SERIALS.root, size: rootDiskSize, property: 'rootDiskSize' },
     ...(role === 'master' ? [{ serial: SERIALS.etcd, size: etcdDiskSize, property: 'etcdDiskSize' }] : []),

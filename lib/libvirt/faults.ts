@@ -10,7 +10,7 @@ import { tolerated } from '../topology/quorum';
 import { LIBVIRT } from './codes';
 import type { Domain } from './domain';
 import { deviceOf, INTERFACE } from './guest-parts';
-import { activeHypervisors, bridgeAddress } from './hypervisors';
+import { activeHypervisors, bridgeAddress, serverOf } from './hypervisors';
 import type { LibvirtHostsProps } from './libvirt-hosts-props';
 
 const SMALLEST_MASTER = [
@@ -42,10 +42,14 @@ function* hypervisorFaults(props: LibvirtHostsProps): Iterable<ShapeFault> {
   }
   for (const [i, hypervisor] of hypervisors.entries()) {
     const at = `hypervisors[${i}]`;
-    for (const key of ['name', 'uri'] as const) {
-      if (hypervisors.findIndex((other) => other[key] === hypervisor[key]) === i) continue;
+    const twins = [
+      ['name', 'has the same name', hypervisors.findIndex(({ name }) => name === hypervisor.name)],
+      ['uri', 'is the same server', hypervisors.findIndex(({ uri }) => serverOf(uri) === serverOf(hypervisor.uri))],
+    ] as const;
+    for (const [key, what, first] of twins) {
+      if (first === i) continue;
       const more = { given: hypervisor[key], fix: 'list each hypervisor once' };
-      yield fault(LIBVIRT.badHypervisors, `${at}.${key}`, `another hypervisor has the same ${key}`, more);
+      yield fault(LIBVIRT.badHypervisors, `${at}.${key}`, `hypervisors[${first}] ${what}`, more);
     }
     if (hypervisor.nat === true && (hypervisors.length > 1 || hypervisor.uplink !== undefined)) {
       const more = { allowed: 'a single hypervisor without `uplink`', fix: 'remove `nat`' };

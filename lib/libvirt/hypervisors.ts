@@ -16,3 +16,14 @@ export function bridgeAddress({ address, uri }: Hypervisor, subnet: string): str
   const host = /\/\/(?:[^@/]*@)?([\d.]+)[:/]/.exec(uri)?.[1];
   return address ?? (Ipv4.isValid(host) && Cidr.parse(subnet).contains(Ipv4.parse(host)) ? host : undefined);
 }
+
+/**
+ * Where a URI leads, whoever logs in and by which transport. Another port or socket may be a tunnel to another server.
+ */
+export function serverOf(uri: string): string {
+  const [, host = '', parameters = ''] = /\/\/(?:[^@/]*@)?([^/]*)\/system\??(.*)/.exec(uri) ?? [];
+  const own = parameters
+    .split('&')
+    .filter((one) => !/^(?:(?:keyfile|no_verify|no_tty|known_hosts|sshauth)=|$)/.test(one));
+  return [host.toLowerCase().replace(/:22$/, ''), ...own].join(' ');
+}

@@ -6,5 +6,6 @@ export type {
   LibvirtImage,
   LibvirtMachines,
   LibvirtMasters,
+  LibvirtNodeOptions,
   LibvirtPool,
 } from './libvirt-hosts-props';

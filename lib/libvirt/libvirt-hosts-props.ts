@@ -1,11 +1,25 @@
 import { IP_FORM } from '../core/host';
 import { IPV4_FORM, NETWORK_FORM } from '../core/ip';
 import { LABEL_PATTERN, PLAIN_PATH_PATTERN } from '../core/patterns';
-import { exactlyOneOf, flag, integer, list, map, object, oneOf, optional, required, text } from '../core/shape';
+import {
+  exactlyOneOf,
+  flag,
+  integer,
+  jsonObject,
+  list,
+  map,
+  object,
+  oneOf,
+  optional,
+  required,
+  text,
+} from '../core/shape';
 import type { IMachinePart } from '../machine/config/machine';
 import type { MachineOs } from '../machine/config/machine-os';
 import { MACHINE_OS, PART } from '../machine/config/prop-shapes';
 import { INTERFACE_PATTERN, MAC_PATTERN } from '../machine/entries/patterns';
+import type { NodeOptions } from '../topology/host';
+import { TAINTS } from '../topology/taints';
 
 /** An operating system image in the qcow2 format, plain or compressed with xz, gzip or bzip2. */
 export interface LibvirtImage {
@@ -60,8 +74,18 @@ export interface Hypervisor {
   readonly state?: 'active' | 'leaving' | 'lost';
 }
 
+/** What nodes get when they join. A change applies only to new machines. */
+export interface LibvirtNodeOptions extends NodeOptions {
+  /**
+   * Labels of the node.
+   *
+   * @default - none
+   */
+  readonly labels?: Readonly<Record<string, string>>;
+}
+
 /** The machines of all masters, or of all workers. */
-export interface LibvirtMachines {
+export interface LibvirtMachines extends LibvirtNodeOptions {
   /**
    * One IPv4 address in `subnet` for each host. Hosts are numbered in this order: `master01`, `worker01`. An address
    * that is in the lock keeps its name, wherever it is in the list.
@@ -107,8 +131,8 @@ export interface LibvirtMasters extends LibvirtMachines {
   readonly etcdDiskSize?: number;
 }
 
-/** Settings of a single host. */
-export interface LibvirtHostOptions {
+/** Settings of a single host. Its `labels` and `kubelet` add to those of its role, and its `taints` replace them. */
+export interface LibvirtHostOptions extends LibvirtNodeOptions {
   /**
    * The name of its hypervisor.
    *
@@ -242,7 +266,10 @@ const SERIAL = {
   form: 'at most 20 lower-case letters, digits and hyphens; not root, etcd or containers, and not ending in -part1',
 };
 
+const NODE = { labels: optional(map(text())), taints: optional(TAINTS), kubelet: optional(jsonObject()) };
+
 const MACHINES = {
+  ...NODE,
   addresses: required(list(text(IPV4_FORM))),
   memory: required(integer({ min: 512, max: 2 ** 24, unit: 'MiB' })),
   cores: required(integer({ min: 1, max: 255 })),
@@ -287,7 +314,14 @@ export const LIBVIRT_HOSTS = object<LibvirtHostsProps>({
   masters: required(object<LibvirtMasters>({ ...MACHINES, etcdDiskSize: optional(DISK_SIZE) })),
   workers: optional(object<LibvirtMachines>(MACHINES)),
   hosts: optional(
-    map(object<LibvirtHostOptions>({ hypervisor: optional(NAME), mac: optional(text(MAC_PATTERN)), parts: PARTS })),
+    map(
+      object<LibvirtHostOptions>({
+        ...NODE,
+        hypervisor: optional(NAME),
+        mac: optional(text(MAC_PATTERN)),
+        parts: PARTS,
+      }),
+    ),
   ),
   parts: PARTS,
   prefix: optional(WORD),

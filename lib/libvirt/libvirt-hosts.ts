@@ -8,19 +8,21 @@ import type { SecretValue } from '../core/secret-value';
 import { checkMasterCount, HostFaults } from '../roles/check-hosts';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterDescription } from '../roles/cluster-description';
+import { etcdDiskAdvice } from '../roles/etcd-disk';
 import type { MachineChanges } from '../roles/machine-changes';
 import type { HostPlan, MachineInput, MachinePlan, PlannedHost } from '../roles/plans';
 import type { ClusterChoice, IInfrastructure } from '../roles/roles';
 import { runbookName } from '../roles/runbook-hosts';
 import type { ClusterStep } from '../topology/cluster-step';
 import { HostAddress } from '../topology/host-address';
+import { bootNotes } from './boot-notes';
 import { describeDomains, waitingFor } from './describe-domains';
 import type { Domain } from './domain';
-import { planDomains } from './domain';
+import { ETCD_DISK_SIZE, planDomains } from './domain';
 import { domainXml } from './domain-xml';
 import { diskFaults, domainFaults, endpointFaults, placementFaults, propsFaults } from './faults';
 import { containerDisk, guestParts, INTERFACE } from './guest-parts';
-import type { LibvirtHostsProps, Settings } from './libvirt-hosts-props';
+import type { LibvirtHostsProps, LibvirtNodeOptions, Settings } from './libvirt-hosts-props';
 import { LIBVIRT_HOSTS, withDefaults } from './libvirt-hosts-props';
 import { changeMachines } from './runbooks/change-machines';
 import { applyScript, machineTable } from './scripts/apply';
@@ -70,6 +72,7 @@ export class LibvirtHosts implements IInfrastructure {
       role: domain.role,
       address: HostAddress.fixed(domain.address),
       zone: domain.hypervisor,
+      ...nodeOptions(settings[`${domain.role}s`]!, settings.hosts?.[domain.host] ?? {}),
       machine: { os: settings.os, platform: 'qemu', parts: guestParts(domain, settings) },
     }));
     return { hosts };
@@ -85,6 +88,7 @@ export class LibvirtHosts implements IInfrastructure {
       [
         ...placementFaults(settings, domains),
         ...endpointFaults(settings, endpoint),
+        ...etcdDiskAdvice(distribution, settings.masters.etcdDiskSize ?? ETCD_DISK_SIZE),
         ...domains.flatMap((domain) => [...diskFaults(domain, configs.get(domain.host)!)]),
       ].map((found) => ({ ...found, scope: chart })),
     );
@@ -124,10 +128,26 @@ export class LibvirtHosts implements IInfrastructure {
     };
   }
 
+  /** @internal */
+  public _bootNotes(context: ClusterContext): readonly string[] {
+    const { settings, domains } = this.planOf(context);
+    return bootNotes(settings, domains);
+  }
+
   private planOf(context: ClusterContext): { readonly settings: Settings; readonly domains: readonly Domain[] } {
     const settings = withDefaults(this.props, runbookName(context.folder));
     return { settings, domains: planDomains(settings, context.deployed) };
   }
+}
+
+/** The options of a node. Those that nobody has set are left out, so that the lock does not record them. */
+function nodeOptions(ofRole: LibvirtNodeOptions, own: LibvirtNodeOptions): LibvirtNodeOptions {
+  const taints = own.taints ?? ofRole.taints;
+  return {
+    ...((ofRole.labels ?? own.labels) && { labels: { ...ofRole.labels, ...own.labels } }),
+    ...((ofRole.kubelet ?? own.kubelet) && { kubelet: { ...ofRole.kubelet, ...own.kubelet } }),
+    ...(taints && { taints }),
+  };
 }
 
 function steps(folder: string): readonly ClusterStep[] {

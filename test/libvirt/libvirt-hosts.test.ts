@@ -2,16 +2,18 @@ import type { MultiMasterCluster } from 'kvorum';
 import { BalancerPrograms, KeepalivedEndpoint } from 'kvorum/balancer';
 import { Deckhouse, DeckhouseRelease } from 'kvorum/deckhouse';
 import { ContainerRuntime } from 'kvorum/kubeadm';
+import type { Hypervisor } from 'kvorum/libvirt';
 import { BlockDevice, DataDisk, MachineOs } from 'kvorum/machine';
 
 import { laptop, machines } from '../../examples/kubeadm-libvirt/main';
-import { ENDPOINT, kubeadm } from '../kubeadm/clusters';
+import { ENDPOINT, hosts, kubeadm } from '../kubeadm/clusters';
 import { codeAndProperty, codesOf, refusals, sentence } from '../support/errors';
 import { findingsOf } from '../support/findings';
 import type { Props } from './clusters';
 import { clusterOf, filesOf, hypervisors, masters, placesOf, workers } from './clusters';
 
 const [node3, node4, node5] = [hypervisors(3)[0]!, hypervisors(3)[1]!, hypervisors(3)[2]!];
+const via = (server: string, i: number): Hypervisor => ({ name: `node${i}`, uri: `qemu+ssh://${server}/system` });
 const ownFindings = (cluster: MultiMasterCluster): ReturnType<typeof findingsOf> =>
   findingsOf(cluster.node.root).filter(({ code }) => code.startsWith('KV75'));
 
@@ -33,6 +35,20 @@ describe('hosts', () => {
     const files = filesOf(clusterOf({ hosts: { master02: { mac: '52:54:00:AB:CD:EF' } } }, { runbooks: false }));
     expect(files['libvirt/master02.xml']).toContain("<mac address='52:54:00:ab:cd:ef'/>");
     expect(files['hosts/master02/master02.bu']!.match(/MACAddress=52:54:00:ab:cd:ef/g)).toHaveLength(2);
+  });
+
+  it('have the labels, taints and kubelet settings of their role, and their own', () => {
+    const taints = [{ key: 'example.org/storage', effect: 'NoSchedule' } as const];
+    const cluster = clusterOf({
+      ...workers({ labels: { tier: 'a' }, taints, kubelet: { maxPods: 50, podPidsLimit: 4096 } }),
+      hosts: { worker02: { labels: { gpu: 'yes' }, taints: [], kubelet: { maxPods: 200 } } },
+    });
+    const files = filesOf(cluster);
+    expect(files['hosts/worker01/kubeadm.yaml']).toMatch(/key: example.org\/storage[^]*tier=a,topology/);
+    expect(files['hosts/worker02/kubeadm.yaml']).toContain('tier=a,gpu=yes');
+    expect(files['hosts/worker02/worker02.bu']).toMatch(/"maxPods": 200,\s+"podPidsLimit": 4096/);
+    expect(files['hosts/worker02/kubeadm.yaml']).not.toContain('storage');
+    expect(files['hosts/master02/kubeadm.yaml']).not.toMatch(/storage|tier/);
   });
 
   it('of Flatcar get their config under its name, and their disk where containerd needs it', () => {
@@ -58,6 +74,7 @@ it.each<[string, Props]>([
     { hosts: { master01: { mac: '52:54:00:00:00:0a' }, worker01: { mac: '52:54:00:00:00:0A' } } },
   ],
   ['KV7506 hypervisors[1].name', { hypervisors: [node3, { ...node4, name: 'node3' }] }],
+  ['KV7506 hypervisors[1].uri', { hypervisors: ['ops@kvm:22', 'root@KVM'].map(via) }],
   ['KV7506 hypervisors[0].nat', { hypervisors: [...laptop, node3] }],
   ['KV7506 hypervisors[0].uplink', { hypervisors: [{ ...node3, uplink: 'br0' }] }],
   ['KV7506 hypervisors', { hypervisors: [{ ...node3, state: 'lost' }] }],
@@ -91,9 +108,17 @@ it.each<[string, Props]>([
     'a hypervisor in another network',
     { hypervisors: [{ ...node3, uri: 'qemu+ssh://ops@10.140.0.161:22/system' }, node4, node5] },
   ],
+  ['hypervisors behind tunnels', { hypervisors: ['gate:2201', 'gate:2202', 'gate'].map(via) }],
   ['hosts to replace and to retire', { replacing: 'worker02', retired: ['worker04'] }],
 ])('accepts %s', (_, changes) => {
   expect(ownFindings(clusterOf(changes))).toEqual([]);
+});
+
+it('BOOT.md names the console of each host, and says nothing of libvirt for other hosts', () => {
+  expect(filesOf(clusterOf())['BOOT.md']).toContain(
+    "virsh -c 'qemu+ssh://root@10.150.0.4/system' console lab-worker02",
+  );
+  expect(filesOf(clusterOf({}, { infrastructure: hosts() }))['BOOT.md']).not.toContain('libvirt');
 });
 
 it('refuses Deckhouse', () => {
@@ -135,4 +160,15 @@ it.each([
   const cluster = clusterOf(workers({ extraDisks: { data: 100 } }));
   cluster.machine('worker02').add(new DataDisk({ device: BlockDevice.byId(id), mountPoint: '/var/mnt/data' }));
   expect(ownFindings(cluster).map(codeAndProperty)).toEqual(expected);
+});
+
+it.each([
+  [undefined, 4, ['KV2212 infrastructure.masters.etcdDiskSize']],
+  [undefined, 5, []],
+  ['8589934592', undefined, ['KV2212 infrastructure.masters.etcdDiskSize']],
+  ['8589934592', 17, []],
+])('the quota %s of etcd on a disk of %s GiB: %j', (quota, etcdDiskSize, expected) => {
+  const distribution = kubeadm({ extraArgs: { etcd: quota === undefined ? {} : { 'quota-backend-bytes': quota } } });
+  const found = findingsOf(clusterOf(masters({ etcdDiskSize }), { distribution }).node.root);
+  expect(found.filter(({ code }) => code === 'KV2212').map(codeAndProperty)).toEqual(expected);
 });
