@@ -249,7 +249,8 @@ describe('findings', () => {
 });
 
 describe('flags that the API server does not take beside the file for anonymous requests', () => {
-  const extraArgs = { apiServer: { 'anonymous-auth': 'true', 'oidc-issuer-url': 'https://id.example.org' } };
+  const oidc = { 'oidc-issuer-url': 'https://id.example.org', 'oidc-client-id': 'kubernetes' };
+  const extraArgs = { apiServer: { 'anonymous-auth': 'true', ...oidc } };
   const make = (version: string) => () =>
     lab(ClusterApp.forTesting(), kubeadm({ extraArgs, kubernetesVersion: KubernetesVersion.of(version) }));
 
@@ -257,6 +258,7 @@ describe('flags that the API server does not take beside the file for anonymous 
     expect(refusals(make('1.34.4'))).toEqual([
       'KV6605 extraArgs.apiServer.anonymous-auth',
       'KV6605 extraArgs.apiServer.oidc-issuer-url',
+      'KV6605 extraArgs.apiServer.oidc-client-id',
     ]);
     expect(refusals(make('1.33.13'))).toEqual([]);
   });
