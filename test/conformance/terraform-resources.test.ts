@@ -4,6 +4,7 @@ import { join } from 'node:path';
 import { TerraformStack } from 'cdktf';
 
 import { ClusterApp } from '../../lib/app';
+import { Findings } from '../../lib/core';
 import { describeConformance } from '../judges/shared';
 import { providerVersions, Terraform, terraformNeeds } from '../judges/terraform';
 import { freshFolder } from '../support/folders';
@@ -22,7 +23,9 @@ describeConformance('every resource of Yandex Cloud, with all of its properties'
       for (const [i, sample] of samplesOf(table).entries()) {
         // Each of several providers has another name, and one has none.
         const config = kind === 'provider' ? { ...sample, alias: i === 0 ? undefined : `other${i}` } : sample;
-        new type(stack, `${name}${i}`, config);
+        const made = new type(stack, `${name}${i}`, config);
+        if (name === 'LbNetworkLoadBalancer' && i > 0)
+          Findings.of(made).acknowledge('KV7020', 'All samples have the same values.');
         if (kind === 'resource') addresses.push(`${table.type}.${name}${i}`);
       }
     }
