@@ -50,7 +50,12 @@ export function importCluster({ words, values }: Given<'import'>, out: TextSink,
   const { draft } = program;
   if (draft.taken.size + draft.expectedFiles.size === 0)
     throw new CommandFault(
-      ['the input holds nothing to import', ...(cluster?.notes ?? []), ...verdict.leftAlone].join('\n  '),
+      [
+        'the input holds nothing to import',
+        ...(cluster?.notes ?? []),
+        ...machineConfigs(inventory),
+        ...verdict.leftAlone,
+      ].join('\n  '),
     );
   draft.notes.push(
     ...(cluster?.notes ?? []),
@@ -81,6 +86,13 @@ export function importCluster({ words, values }: Given<'import'>, out: TextSink,
     `${reportText(program)}\nThe program is ${join(into, 'cluster.ts')}. Next:\n${steps.map((step) => `  ${step}\n`).join('')}`,
   );
   return EXIT.fine;
+}
+
+function machineConfigs(inventory: Inventory): readonly string[] {
+  const names = [...inventory.filesOf('butane'), ...inventory.filesOf('ignition')].map(({ name }) => name);
+  return names.length === 0
+    ? []
+    : [`machine configs, which \`kvorum butane\` converts where they are: ${names.join(', ')}`];
 }
 
 function masterOf(given: string): ExistingHost {

@@ -11,6 +11,7 @@ import { metadataFaults } from '../deckhouse/object-metadata';
 import { DeckhouseRelease } from '../deckhouse/release';
 import { AUDIT_SECRET } from '../deckhouse/rules/audit';
 import { EXISTING } from './codes';
+import { meantKind } from './misspelled-kinds';
 import { secretsOfObject } from './object-secrets';
 import type { SourceObject } from './source-object';
 
@@ -49,13 +50,18 @@ export function tableFaults(object: SourceObject, ofCluster: DeckhouseRelease): 
   ].filter(({ details }) => !references.includes(details.property ?? ''));
 }
 
-/** Deckhouse has many more kinds than the library, so only one that differs in case or by a plural is reported. */
+/** Deckhouse has many more kinds than the library, so only one that is spelled almost as a known one is reported. */
 function kindFaults({ group, kind }: SourceObject): readonly ShapeFault[] {
-  const stem = (name: string): string => name.toLowerCase().replace(/s$/, '');
-  const meant = group === 'deckhouse.io' ? KINDS.find((table) => stem(table.kind) === stem(kind)) : undefined;
+  const meant =
+    group === 'deckhouse.io'
+      ? meantKind(
+          kind,
+          KINDS.map((table) => table.kind),
+        )
+      : undefined;
   return meant === undefined
     ? []
-    : [fault(CORE.notInSet, 'kind', 'Deckhouse has no such kind', { given: kind, fix: `write ${meant.kind}` })];
+    : [fault(CORE.notInSet, 'kind', 'Deckhouse has no such kind', { given: kind, fix: `write ${meant}` })];
 }
 
 /** The identities of the objects that some objects need, and that are not among them. */

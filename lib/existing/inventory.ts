@@ -94,7 +94,10 @@ export class Inventory {
     if (rest === undefined) return;
     const details = {
       message: 'the document ends here, and kubectl drops the rest',
-      fix: 'correct the indentation, or put --- before it',
+      // kubectl looks for --- only after a line feed.
+      fix: file.text.includes('\r---')
+        ? 'the lines end with a carriage return alone: save the file with LF or CRLF'
+        : 'correct the indentation, or put --- before it',
     };
     this.report(file, start, { start: rest, end: rest + 1 }, EXISTING.lostText, details);
   }

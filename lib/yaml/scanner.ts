@@ -144,7 +144,11 @@ export class Scanner {
         this.quoted(c === 0x27);
         return true;
     }
-    if (!beginsPlain(cursor, this.flowLevel > 0)) refuse('no token can begin with this character', cursor.at);
+    if (!beginsPlain(cursor, this.flowLevel > 0)) {
+      // Nobody sees a tab, so the character alone would not show the cause.
+      const cause = c === 0x09 ? ': it is a tab, and YAML is indented with spaces' : '';
+      refuse(`no token can begin with this character${cause}`, cursor.at);
+    }
     return this.plain();
   }
 

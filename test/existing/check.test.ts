@@ -82,6 +82,10 @@ it.each(
     ['a.cfg', HAPROXY, ' check-ssl', '', 'warning KV6030 9:1'],
     ['a.yaml', GROUP, 'deckhouse', 'Deckhouse', 'error KV9003 1:13'],
     ['a.yaml', GROUP, 'NodeGroup', 'Nodegroup', 'error KV1204 2:7'],
+    ['a.yaml', GROUP, 'NodeGroup', 'NodeGroup.', 'error KV1204 2:7'],
+    ['a.yaml', POLICY, 'Policy', 'policy', 'error KV1204 2:7'],
+    ['a.yaml', IN_SECRET, 'Secret', 'Secrets', 'error KV1204 2:7'],
+    ['a.yaml', KUBELET, 'KubeletConfiguration', 'kubeletConfiguration', 'error KV1204 2:7'],
     ['a.yaml', KUBEADM, '2h', '{ toString: 1 }', 'error KV1203 10:5'],
     ['a.yaml', POD, 'event-ttl', 'insecure-port', 'error KV6618 8:7'],
     ['a.bu', BUTANE, '/etc', 'etc', 'error KV5326 5:11'],
@@ -109,6 +113,20 @@ it.each(
 it.each(FORMS)('a manifest with %s', (_, isRead, write) => {
   const codes = places({ 'a.yaml': write(GROUP.replace('Static', 'Statik')) }).join();
   expect(codes).toMatch(isRead ? /^error KV1204 \d+:13$/ : /KV9002/);
+});
+
+it('leaves a kind alone that another group spells in its own way', () => {
+  expect(places({ 'a.yaml': 'apiVersion: example.com/v1\nkind: Secrets\nmetadata: { name: a }\n' })).toEqual([]);
+});
+
+it.each([
+  ['it is a tab', GROUP.replace('  name', '\tname'), GROUP.replace('  name', '  `name')],
+  ['carriage return alone', `${GROUP}---\n${GROUP}`.replaceAll('\n', '\r'), `${GROUP}...\r\nmore: 1\r\n---\r\n`],
+])('names a cause that nobody can see: %s', (cause, invisible, visible) => {
+  expect(check({ 'a.yaml': invisible }).err).toContain(cause);
+  const { err } = check({ 'a.yaml': visible });
+  expect(err).toMatch(/KV900[24]/);
+  expect(err).not.toContain(cause);
 });
 
 it('reads objects in JSON that follow each other', () => {

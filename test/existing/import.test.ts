@@ -169,6 +169,12 @@ it.each([
   expect(entriesOf(folder())).toEqual(['old']);
 });
 
+it('says why it imports no machine config', () => {
+  const { code, err } = start({ 'a.bu': 'variant: fcos\nversion: 1.5.0\n' });
+  expect(code).toBe(1);
+  expect(err).toMatch(/machine configs, .*a\.bu/);
+});
+
 it('leaves a folder alone that is in use', () => {
   const used = put(join(folder(), 'prod'), { 'cluster.ts': 'mine' });
   expect(start({ 'a.yaml': GROUP }).code).toBe(1);

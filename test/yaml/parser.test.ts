@@ -105,7 +105,11 @@ describe('the end of the first document', () => {
 
 describe('what is refused', () => {
   it.each([
-    ['a tab for indentation', 'a:\n\tb: 1', '3: no token can begin with this character'],
+    [
+      'a tab for indentation',
+      'a:\n\tb: 1',
+      '3: no token can begin with this character: it is a tab, and YAML is indented with spaces',
+    ],
     ['another version', '%YAML 1.2\n---\na', '0: only YAML 1.1 is read here, not 1.2'],
     ['an unknown directive', '%FOO\n---\na', '0: the directives are %YAML and %TAG'],
     ['an unknown anchor', 'a: *b', '3: the anchor b is not defined before this place'],
@@ -127,8 +131,8 @@ describe('what is refused', () => {
     const texts = ['?\t# c\n', '# a\n\t# b\na: 1\n'];
     expect(texts.map((text) => refusal(text, 'v3'))).toEqual(['read', 'read']);
     expect(texts.map((text) => refusal(text, 'v2'))).toEqual([
-      '1: no token can begin with this character',
-      '4: no token can begin with this character',
+      '1: no token can begin with this character: it is a tab, and YAML is indented with spaces',
+      '4: no token can begin with this character: it is a tab, and YAML is indented with spaces',
     ]);
   });
 

@@ -4,6 +4,7 @@ import { typedModule } from '../../deckhouse/settings/raw';
 import { describingRelease } from '../deckhouse-object';
 import type { Inventory } from '../inventory';
 import { EMBEDDED } from '../inventory';
+import { misspelledKindFaults } from '../misspelled-kinds';
 import { plainSecretFaults } from '../object-secrets';
 import { withoutRepeats } from '../repeated-objects';
 import type { ObjectFault, SourceObject } from '../source-object';
@@ -79,6 +80,7 @@ export function checkFiles(inventory: Inventory, options: CheckOptions = {}): Fi
     ...inventory.faults,
     ...repeated,
     ...own.flatMap(plainSecretFaults),
+    ...unknown.flatMap((object) => misspelledKindFaults(object).map((one) => object.placed(one))),
     ...(release === undefined
       ? []
       : [

@@ -13,7 +13,11 @@ export const READING: readonly RuleSpec[] = [
     'KV5180',
     [
       { config: 'storage: »]', path: '', message: 'a value is expected here' },
-      { config: 'storage:\n»\tfiles: []', path: '', message: 'no token can begin with this character' },
+      {
+        config: 'storage:\n»\tfiles: []',
+        path: '',
+        message: 'no token can begin with this character: it is a tab, and YAML is indented with spaces',
+      },
       { config: 'passwd: »*nobody', path: '', message: 'the anchor nobody is not defined before this place' },
     ],
     ['storage: {} # ]', 'passwd: {users: [&a {name: core}]}'],

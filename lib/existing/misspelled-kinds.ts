@@ -1,0 +1,32 @@
+import type { ShapeFault } from '../core/check-shape';
+import { CORE } from '../core/codes';
+import { fault } from '../core/fault';
+import type { SourceObject } from './source-object';
+
+/** The kinds outside Deckhouse that are checked, by their groups. Under another spelling they would pass unchecked. */
+const CHECKED_KINDS: ReadonlyMap<string, readonly string[]> = new Map([
+  ['', ['Secret', 'ConfigMap', 'Pod']],
+  ['audit.k8s.io', ['Policy']],
+  ['kubeadm.k8s.io', ['ClusterConfiguration', 'InitConfiguration', 'JoinConfiguration']],
+  ['kubelet.config.k8s.io', ['KubeletConfiguration']],
+]);
+
+/** The known kind from which another differs only in case, width of letters, punctuation or a plural. */
+export function meantKind(kind: string, known: readonly string[]): string | undefined {
+  if (known.includes(kind)) return undefined;
+  const stem = (name: string): string =>
+    name
+      .normalize('NFKC')
+      .toLowerCase()
+      .replace(/[^a-z\d]/g, '')
+      .replace(/s$/, '');
+  return known.find((one) => stem(one) === stem(kind));
+}
+
+/** A fault for a kind of Kubernetes that is misspelled. */
+export function misspelledKindFaults({ group, kind, apiVersion }: SourceObject): readonly ShapeFault[] {
+  // Other tools write versions without a group, too.
+  const meant = group === '' && apiVersion !== 'v1' ? undefined : meantKind(kind, CHECKED_KINDS.get(group) ?? []);
+  if (meant === undefined) return [];
+  return [fault(CORE.notInSet, 'kind', `${apiVersion} has no such kind`, { given: kind, fix: `write ${meant}` })];
+}
