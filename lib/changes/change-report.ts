@@ -118,33 +118,61 @@ function valuesOf({ property, before, after, effect }: Change): string {
   const isOneMissing = before === undefined || after === undefined;
   if (isOneMissing && (property === undefined || before === after)) return '';
   if (isPlain(before) && isPlain(after)) return fieldsThatDiffer(before, after);
-  return entriesThatDiffer(before, after) ?? `${shown(before)} -> ${shown(after)}`;
+  return entriesThatDiffer(before, after) ?? fromTo(before, after);
 }
 
 /** Of two lists, only the entries that come and go; undefined for other values, and where only their order differs. */
 function entriesThatDiffer(before: unknown, after: unknown): string | undefined {
-  if (!Array.isArray(before) || !Array.isArray(after)) return undefined;
+  const [from, to] = [before, after].map((value, i) => value ?? (hasObjects(i === 0 ? after : before) ? [] : value));
+  if (!Array.isArray(from) || !Array.isArray(to)) return undefined;
   const without = (list: readonly unknown[], other: readonly unknown[]): readonly unknown[] =>
     list.filter((entry) => !other.some((one) => isSame(one, entry)));
-  const [gone, come] = [without(before, after), without(after, before)];
-  const parts = [...gone.map((entry) => `- ${shown(entry)}`), ...come.map((entry) => `+ ${shown(entry)}`)];
+  const [gone, come] = [without(from, to), without(to, from)];
+  // Entries are not cut: what tells two of them apart may be at their ends.
+  const parts = [...gone.map((entry) => `- ${inFull(entry)}`), ...come.map((entry) => `+ ${inFull(entry)}`)];
   return parts.length === 0 ? undefined : parts.join(' ');
+}
+
+function hasObjects(value: unknown): boolean {
+  return Array.isArray(value) && value.some(isPlain);
 }
 
 /** Of two objects, only what differs: `count 2 -> 4`. */
 function fieldsThatDiffer(before: object, after: object): string {
   const [from, to] = [contentsOf(before), contentsOf(after)];
   const changed = keysOf(from, to).filter((place) => !isSame(from[place], to[place]));
-  return changed.map((place) => `${place} ${shown(from[place])} -> ${shown(to[place])}`).join(', ');
+  return changed.map((place) => `${place} ${fromTo(from[place], to[place])}`).join(', ');
 }
 
 const LONGEST = 40;
 
+/** What stays of the common beginning of two long values. */
+const CONTEXT = 10;
+
+/** Two values. Long ones that begin alike are shown from where they differ. */
+function fromTo(before: unknown, after: unknown): string {
+  const [from, to] = [textOf(before), textOf(after)];
+  let same = 0;
+  while (same < from.length && from[same] === to[same]) same += 1;
+  const isHidden = from !== to && shortened(from) === shortened(to);
+  return [from, to].map((text) => shortened(isHidden ? `...${text.slice(same - CONTEXT)}` : text)).join(' -> ');
+}
+
+function inFull(value: unknown): string {
+  if (Array.isArray(value)) return `[${value.map(inFull).join(', ')}]`;
+  if (!isPlain(value)) return textOf(value);
+  const fields = Object.entries(value).map(([key, inner]) => `${key}: ${inFull(inner)}`);
+  return `{${fields.join(', ')}}`;
+}
+
 /** A value in a line: of an object only its keys. */
-function shown(value: unknown): string {
+function textOf(value: unknown): string {
   if (value === undefined || value === null) return 'none';
-  const text =
-    typeof value === 'string' ? value : isPlain(value) ? `{${Object.keys(value).join(', ')}}` : JSON.stringify(value);
+  if (isPlain(value)) return `{${Object.keys(value).join(', ')}}`;
+  return typeof value === 'string' && value !== '' ? value : JSON.stringify(value);
+}
+
+function shortened(text: string): string {
   return text.length > LONGEST ? `${text.slice(0, LONGEST - 3)}...` : text;
 }
 

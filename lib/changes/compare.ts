@@ -2,9 +2,10 @@ import type { Change, ChangeEffect } from './change';
 import { inOrder } from './change';
 import { sentenceOf } from './change-report';
 import type { ClusterRecord } from './cluster-record';
-import { contentsOf, isWithin } from './contents';
+import { contentsOf, isDigest, isWithin, recordedContents } from './contents';
 import { guardedHostChanges, workerChanges } from './host-changes';
 import { valuesHeldBy } from './held-values';
+import type { Verdict } from './judge-field';
 import { isSame, judgeField } from './judge-field';
 import { objectChanges } from './object-changes';
 import { keysOf, presence, split, subjectOf, withoutAbsent } from './object-keys';
@@ -15,6 +16,10 @@ const CONVERGED = /^\w+ClusterConfiguration$/;
 /** What Deckhouse does to machines without asking. */
 const ALONE: readonly ChangeEffect[] = ['stops machines', 'adds or removes nodes'];
 const CONVERGES = 'Deckhouse does it by itself within an hour, once `dhctl config edit` has told it';
+
+const PAUSES = 'it pauses the hourly converge of Deckhouse first: do not run `dhctl config edit` before it';
+const COUNT = 'spec.staticInstances.count';
+const ANY_MACHINE = 'Deckhouse cleans up machines of its own choice';
 
 /** The changes that a program makes to a cluster: those that stop it come first. */
 export function compareClusters(before: ClusterRecord, after: ClusterRecord): readonly Change[] {
@@ -40,7 +45,9 @@ export function compareClusters(before: ClusterRecord, after: ClusterRecord): re
 }
 
 function fieldChanges(before: ClusterRecord, after: ClusterRecord): readonly Change[] {
-  return keysOf(before.fields, after.fields).flatMap((key): readonly Change[] => {
+  const keys = keysOf(before.fields, after.fields);
+  const groups = groupsThatComeOrGo(keys, before, after);
+  return keys.flatMap((key): readonly Change[] => {
     const [from, to] = [before.fields[key], after.fields[key]];
     const [object = '', property = ''] = split(key);
     // An object that comes or goes as a whole is said once.
@@ -48,6 +55,8 @@ function fieldChanges(before: ClusterRecord, after: ClusterRecord): readonly Cha
     if (isSame(from?.value, to?.value) || isThere(before) !== isThere(after)) return [];
     if (!isCompared(before, after, key)) return [];
     const { change } = (to ?? from)!;
+    const group = groups.find((one) => isWithin(key, one));
+    if (group !== undefined && key !== `${group}.replicas`) return [];
     // A machine that comes or goes does not move.
     if (change.startsWith('moves ') && (from === undefined || to === undefined)) return [];
     if (change === 'places machines' && isTracked(before, 'master', 'zone') === true) {
@@ -56,12 +65,37 @@ function fieldChanges(before: ClusterRecord, after: ClusterRecord): readonly Cha
         { subject: subjectOf(object), property, before: from?.value, after: to?.value, effect: 'in place', note },
       ];
     }
-    const values = { before: from?.value, after: to?.value };
+    const values = {
+      before: from === undefined ? writtenDefault(before, object, property) : from.value,
+      after: to === undefined ? writtenDefault(after, object, property) : to.value,
+    };
     const verdict = judgeField(from, to);
-    const note = verdict.note ?? (CONVERGED.test(object) && ALONE.includes(verdict.effect) ? CONVERGES : undefined);
+    const isFewer = property === COUNT && Number(to?.value ?? 0) < Number(from?.value);
+    const note = verdict.note ?? (isFewer ? ANY_MACHINE : convergerNote(object, verdict));
     const more = note === undefined ? {} : { note };
     return [{ subject: subjectOf(object), property, ...withoutAbsent(values), ...verdict, ...more }];
   });
+}
+
+function convergerNote(object: string, { effect, runbook }: Verdict): string | undefined {
+  if (!CONVERGED.test(object)) return undefined;
+  if (runbook === 'scale-masters' || runbook === 'rebuild-masters') return PAUSES;
+  return ALONE.includes(effect) ? CONVERGES : undefined;
+}
+
+/** Node groups of dhctl that only one side has. Their number of nodes says it all: no machine stops for their cores. */
+function groupsThatComeOrGo(keys: readonly string[], before: ClusterRecord, after: ClusterRecord): readonly string[] {
+  const isNamed = ({ fields }: ClusterRecord, group: string): boolean => Object.hasOwn(fields, `${group}.name`);
+  const isCounted = ({ fields }: ClusterRecord, group: string): boolean => Object.hasOwn(fields, `${group}.replicas`);
+  return keys
+    .flatMap((key) => /^(\w+ nodeGroups\..+)\.replicas$/.exec(key)?.[1] ?? [])
+    .filter((group) => [isNamed, isCounted].every((has) => has(before, group) !== has(after, group)));
+}
+
+/** A value that is the default of the platform is not among the fields of a record, although the object has it. */
+function writtenDefault(record: ClusterRecord, object: string, property: string): unknown {
+  const value = recordedContents(record, object)?.[property];
+  return isDigest(value) ? undefined : value;
 }
 
 /**

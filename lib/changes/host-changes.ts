@@ -24,6 +24,7 @@ export function guardedHostChanges(before: ClusterRecord, after: ClusterRecord):
     ...moved,
     ...leavingWorkers(before, after),
     ...adoptedNodes(before, after),
+    ...abandonedNodes(before, after),
   ];
 }
 
@@ -90,14 +91,38 @@ function leavingWorkers(before: ClusterRecord, after: ClusterRecord): readonly C
   );
 }
 
+function isManaged({ objects }: ClusterRecord, name: string): boolean {
+  return Object.hasOwn(objects, `StaticInstance/${name}`);
+}
+
+/** Hosts that keep their role, and have a StaticInstance in the second record only. */
+function managedOnlyIn(one: ClusterRecord, other: ClusterRecord): readonly string[] {
+  return Object.keys(one.hosts)
+    .filter((name) => one.hosts[name]!.role === other.hosts[name]?.role)
+    .filter((name) => !isManaged(one, name) && isManaged(other, name));
+}
+
 /** Nodes that get a StaticInstance. Without the runbook Deckhouse would set their hosts up again, or refuse the object. */
 function adoptedNodes(before: ClusterRecord, after: ClusterRecord): readonly Change[] {
-  const isManaged = ({ objects }: ClusterRecord, name: string): boolean =>
-    Object.hasOwn(objects, `StaticInstance/${name}`);
-  return Object.keys(before.hosts)
-    .filter((name) => before.hosts[name]!.role === after.hosts[name]?.role)
-    .filter((name) => !isManaged(before, name) && isManaged(after, name))
-    .map((name) => ({ subject: `node ${name}`, after: 'a StaticInstance', effect: 'needs a runbook', runbook: ADOPT }));
+  return managedOnlyIn(before, after).map((name) => ({
+    subject: `node ${name}`,
+    after: 'a StaticInstance',
+    effect: 'needs a runbook',
+    runbook: ADOPT,
+  }));
+}
+
+/**
+ * Nodes that are meant to stay, and lose their StaticInstance: by `bootstrapped: true`, or with `ssh`. The count of their group falls
+ * with it. For masters that may cost the quorum, so it is held back.
+ */
+function abandonedNodes(before: ClusterRecord, after: ClusterRecord): readonly Change[] {
+  const note = 'the count of its group falls, and Deckhouse cleans up a machine: keep its StaticInstance';
+  return managedOnlyIn(after, before).map((name): Change => {
+    const what = { subject: `node ${name}`, property: 'set up by', before: 'a StaticInstance', note };
+    const isWorker = after.hosts[name]!.role === 'worker';
+    return isWorker ? { ...what, effect: 'unknown' } : { ...what, effect: 'needs a runbook', runbook: SCALE };
+  });
 }
 
 /** Workers that come, go or move. */

@@ -3,15 +3,22 @@ import type { ClusterRecord } from './cluster-record';
 import { isDigest, isWithin, recordedContents } from './contents';
 import { isSame } from './judge-field';
 import { keysOf, presence, subjectOf, withoutAbsent } from './object-keys';
-import { FILE, isTracked, kindOf, RESOURCE, STACK } from './tracked-fields';
+import { presenceVerdicts } from './presence-effects';
+import { FILE, isTracked, kindOf, LIBVIRT_SCRIPT, RESOURCE, SETTINGS, STACK } from './tracked-fields';
 
 /** Sorts of digests that some writers of locks did not record. */
-const SORTS = [STACK, RESOURCE, FILE];
+const SORTS = [STACK, SETTINGS, RESOURCE, FILE];
 
 /** Nothing checks an imported balancer against its cluster, or installs it. */
 const IMPORTED_FILE = /^file\/[^/]+\/files\//;
 
-const OBJECT_EFFECTS: Readonly<Record<string, ChangeEffect>> = { machine: 'new machines only', [STACK]: 'unknown' };
+const OBJECT_EFFECTS: Readonly<Record<string, ChangeEffect>> = {
+  machine: 'new machines only',
+  [STACK]: 'unknown',
+  [SETTINGS]: 'unknown',
+};
+
+const OTHER_STATE = 'if the state moves, run `terraform init -migrate-state` first: without it all is created again';
 
 /**
  * Objects, machines, stacks and files that come, go or differ, with the places that do.
@@ -27,11 +34,13 @@ export function objectChanges(
   for (const change of known) bySubject.set(change.subject, [...(bySubject.get(change.subject) ?? []), change]);
   const changed = keysOf(before.objects, after.objects)
     .filter((key) => before.objects[key] !== after.objects[key])
-    .filter((key) => !SORTS.includes(kindOf(key)) || [before, after].every((record) => isTracked(record, kindOf(key))));
-  // dhctl reads the documents and objects of which there are rows already.
+    .filter((key) => !SORTS.includes(kindOf(key)) || [before, after].every((record) => isTracked(record, kindOf(key))))
+    .filter((key) => !LIBVIRT_SCRIPT.test(key) || Object.hasOwn(before.objects, key));
+  // The file of dhctl and the scripts of libvirt repeat what other rows say.
   const isSaid = known.length > 0 || changed.some((key) => kindOf(key) !== FILE);
+  const verdictOf = presenceVerdicts(before, after);
   return changed
-    .filter((key) => !key.endsWith('/dhctl/config.yml') || !isSaid)
+    .filter((key) => !isSaid || !(key.endsWith('/dhctl/config.yml') || LIBVIRT_SCRIPT.test(key)))
     .flatMap((key): readonly Change[] => {
       const subject = subjectOf(key);
       // The fields of a machine are about its hardware, and its digest is about its config.
@@ -39,16 +48,19 @@ export function objectChanges(
       const [was, is] = [before.objects[key], after.objects[key]];
       const effect = OBJECT_EFFECTS[kindOf(key)] ?? (IMPORTED_FILE.test(key) ? 'unknown' : 'in place');
       const parts = was === undefined || is === undefined ? [] : partsThatDiffer(before, after, key, said);
-      if (parts.length > 0) return parts.map((part) => ({ subject, ...part, effect }));
+      const noteOf = ({ property }: Part): Pick<Change, 'note'> =>
+        kindOf(key) === SETTINGS && property.startsWith('backend.') ? { note: OTHER_STATE } : {};
+      if (parts.length > 0) return parts.map((part) => ({ subject, ...part, effect, ...noteOf(part) }));
       // A stack differs with its resources, which have rows.
       const isOfResources =
         kindOf(key) === STACK && was !== undefined && is !== undefined && isRecorded(before, after, key);
       if (said.length > 0 || isOfResources) return [];
-      const files =
-        kindOf(key) === 'machine' && was !== undefined && is !== undefined
-          ? [...filesThatDiffer(before, after, key)]
-          : [];
-      return [{ subject, ...presence(was, is), effect, ...(files.length === 0 ? {} : { note: files.join(', ') }) }];
+      if (was === undefined || is === undefined) {
+        // The settings come and go with their stack.
+        return kindOf(key) === SETTINGS ? [] : [{ subject, ...presence(was, is), effect, ...verdictOf(key) }];
+      }
+      const files = kindOf(key) === 'machine' ? filesThatDiffer(before, after, key) : [];
+      return [{ subject, effect, ...(files.length === 0 ? {} : { note: files.join(', ') }) }];
     });
 }
 
@@ -72,15 +84,17 @@ function partsThatDiffer(
     changed
       // Something that was empty, or is, says nothing beside what is in it.
       .filter((place) => !changed.some((other) => other !== place && isWithin(other, place)))
-      .filter(
-        (place) =>
-          !said.some(({ property = '' }) => property === '' || isWithin(place, property) || isWithin(property, place)),
-      )
+      .filter((place) => !said.some(({ property = '' }) => isSaidBy(property, place)))
       .map((property) => {
         const values = { before: from[property], after: to[property] };
         return { property, ...(isDigest(values.before) || isDigest(values.after) ? {} : withoutAbsent(values)) };
       })
   );
+}
+
+/** A row about a field of an entry, such as `taints[0].effect`, does not say what else has changed in the list. */
+function isSaidBy(property: string, place: string): boolean {
+  return property === '' || isWithin(place, property) || property.startsWith(`${place}.`);
 }
 
 /** The entries of a machine config that differ, by their paths and names. */

@@ -51,10 +51,14 @@ const ALWAYS_TRACKED: TrackedFields = { kubeadm: ['auditLog', 'certSANs', 'encry
 
 /** The stacks of Terraform among the digests of a record. */
 export const STACK = 'stack';
-/** Their resources. */
+/** The block `terraform` of a stack: where its state lies, and the versions of its providers. */
+export const SETTINGS = 'terraform';
+/** The resources of stacks. */
 export const RESOURCE = 'resource';
 /** Files that are neither manifests nor part of a machine config. */
 export const FILE = 'file';
+/** The scripts that prepare hypervisors and create machines. Not every lock that has files has these. */
+export const LIBVIRT_SCRIPT = /\/libvirt\/[^/]+\.sh$/;
 
 /**
  * Whether the writer of a record looked at a field, or at a sort of objects.

@@ -102,7 +102,10 @@ function mixed(
     }),
     fields: chosen(deployed.fields, wanted.fields, (key) => {
       const [object = '', property = ''] = split(key);
-      return isTaken(object, property);
+      // A node group of dhctl that comes or goes has one row, that of its replicas.
+      const group = /^nodeGroups\.(?:"[^"]+"|[^.]+)/.exec(property)?.[0];
+      const [was, is] = [deployed, wanted].map(({ fields }) => Object.hasOwn(fields, `${object} ${group}.replicas`));
+      return isTaken(object, was === is ? property : `${group}.replicas`);
     }),
     // An adopted node may be a master or a worker, so its runbook shares what the others hold back.
     held: chosen(deployed.held, wanted.held, (name) => !runbooks.has(name) && !runbooks.has('adopt-nodes')),

@@ -4,7 +4,7 @@ import type { Contents } from '../changes/contents';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterDescription } from '../roles/cluster-description';
 import type { ConfiguredHost, HostPlan } from '../roles/plans';
-import { digest, digestsOfFiles, recordedMachines, recordedObjects, recordedStacks, SORTS } from './recorded-output';
+import { digest, digestsOfFiles, recordedMachines, recordedObjects, recordedStacks, sortsOf } from './recorded-output';
 
 /** A cluster whose strategies are bound, as its record is made of it. */
 export interface RecordedCluster {
@@ -33,7 +33,7 @@ export function recordOf({ context, platform, hosts, machines, moved, describe }
     library: LIBRARY_VERSION,
     tracked: {
       ...(Object.assign({}, ...descriptions.map(({ tracked }) => tracked)) as ClusterRecord['tracked']),
-      ...SORTS,
+      ...sortsOf(stacks),
     },
     platform,
     ...(version === undefined ? {} : { version }),

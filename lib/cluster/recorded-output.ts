@@ -1,10 +1,12 @@
+import { join, sep } from 'node:path';
+
 import { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 
 import type { ClusterRecord } from '../changes/cluster-record';
 import type { Contents } from '../changes/contents';
 import { contentsOf, digestsIn } from '../changes/contents';
-import { FILE, RESOURCE, STACK } from '../changes/tracked-fields';
+import { FILE, LIBVIRT_SCRIPT, RESOURCE, SETTINGS, STACK } from '../changes/tracked-fields';
 import { digestOf } from '../core/digest';
 import { propertyPath } from '../core/format';
 import { OutputFile } from '../core/output-file';
@@ -38,14 +40,18 @@ export function recordedObjects({ chart }: ClusterContext, held: ClusterRecord['
 }
 
 /** The sorts of things of which digests are recorded, beside objects and machines. */
-export const SORTS = { [STACK]: ['*'], [RESOURCE]: ['*'], [FILE]: ['*'] };
+export function sortsOf(stacks: Recorded): NonNullable<ClusterRecord['tracked']> {
+  const hasStacks = Object.keys(stacks.objects).length > 0;
+  return { [STACK]: ['*'], [RESOURCE]: ['*'], [FILE]: ['*'], ...(hasStacks && { [SETTINGS]: ['*'] }) };
+}
 
-/** cdktf resolves the values. What it says about itself in a stack, and where the state lies, is not part of the cluster. */
+/** cdktf resolves the values. What it says about itself in a stack is not part of the cluster. */
 export function recordedStacks({ chart }: ClusterContext): Recorded {
   const recorded: Recorded = { objects: {}, contents: {} };
   for (const stack of membersOf(chart)) {
     if (!('toTerraform' in stack)) continue;
-    const { '//': _about, terraform: _terraform, ...content } = (stack as Stack).toTerraform();
+    const { '//': _about, terraform: settings, ...content } = (stack as Stack).toTerraform();
+    add(recorded, `${SETTINGS}/${stack.node.id}`, withoutWorkingFolder(settings), digestsIn);
     const { resource: made = {}, ...others } = content;
     recorded.objects[`${STACK}/${stack.node.id}`] = digest(content);
     recorded.contents[`${STACK}/${stack.node.id}`] = withoutReferences(digestsIn(others));
@@ -57,6 +63,12 @@ export function recordedStacks({ chart }: ClusterContext): Recorded {
     }
   }
   return recorded;
+}
+
+/** cdktf begins the path of a local state with the working folder, which differs from one machine to the next. */
+function withoutWorkingFolder(settings: unknown = {}): unknown {
+  const start = JSON.stringify(join(process.cwd(), sep)).slice(0, -1);
+  return JSON.parse(JSON.stringify(settings).replaceAll(start, '"'));
 }
 
 /** cdktf passes values from stack to stack by data and outputs, which follow the resources. */
@@ -121,8 +133,6 @@ export function digestsOfFiles(
 ): Readonly<Record<string, string>> {
   const left = [
     'runbooks/',
-    // Everything in it is recorded as fields, which know their effects.
-    'libvirt/',
     'BOOT.md',
     'shape.json',
     'plan.json',
@@ -135,6 +145,8 @@ export function digestsOfFiles(
   return Object.fromEntries(
     files
       .filter(({ path, place }) => place === 'output' && !left.some((start) => path.startsWith(`${folder}/${start}`)))
+      // The domains are recorded as fields, which know their effects. Only the scripts have more: hypervisors and images.
+      .filter(({ path }) => !path.startsWith(`${folder}/libvirt/`) || LIBVIRT_SCRIPT.test(path))
       .flatMap((file) => {
         const content = contentOf(file);
         return content === undefined ? [] : [[`${FILE}/${file.path}`, digest(content)] as const];

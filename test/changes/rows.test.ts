@@ -1,0 +1,192 @@
+/** A row says what has changed, and what happens. */
+import { mkdtempSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { LocalBackend, S3Backend } from 'cdktf';
+import type { DeckhouseProps } from 'kvorum/deckhouse';
+import { Cni } from 'kvorum/deckhouse';
+import type { YandexCloudProps } from 'kvorum/yandex';
+
+import { kvorum } from '../cli/kvorum';
+import type { Program } from '../cluster/changed-programs';
+import { adopted, changed, edit } from '../cluster/changed-programs';
+import { inCloud, onHosts, workersOf } from '../cluster/deployed-programs';
+import { clusterOf, hypervisors, masters } from '../libvirt/clusters';
+import { freshFolder } from '../support/folders';
+import { silentStderr } from '../support/stderr';
+import { backend, cluster } from '../yandex/cloud-cluster';
+
+const folder = freshFolder();
+silentStderr();
+
+/** The rows of a plan, with a bar between their cells. */
+function rowsOf(text: string): readonly string[] {
+  return [...text.matchAll(/^ {2}([-+~>!?] .*)$/gm)].map(([, row]) => row!.replace(/ {2,}/g, ' | '));
+}
+const rows = (before: Program, after: Program): readonly string[] =>
+  rowsOf(changed(after, adopted(before, folder())).text);
+
+const inYandex =
+  (change: Partial<YandexCloudProps>): Program =>
+  (app) =>
+    void cluster(app, { backend, ...change });
+
+describe('the state of Terraform', () => {
+  const inBucket = (bucket: string): Program =>
+    inYandex({ backend: (stack) => void new S3Backend(stack, { bucket, key: stack.node.id }) });
+
+  it('has a row when it moves', () => {
+    expect(rows(inBucket('old'), inBucket('new'))).toContainEqual(
+      expect.stringMatching(/^~ terraform prod-master-0 \| backend\.s3\.bucket \| effect unknown.*-migrate-state/),
+    );
+  });
+
+  it('has none in a checkout at another place', () => {
+    const local = inYandex({ backend: (stack) => void new LocalBackend(stack, {}) });
+    const lock = adopted(local, folder());
+    const moved = jest.spyOn(process, 'cwd').mockReturnValue(folder());
+    try {
+      expect(changed(local, lock).code).toBe(0);
+    } finally {
+      moved.mockRestore();
+    }
+  });
+
+  it('has none against a lock that does not know it', () => {
+    const lock = adopted(inBucket('old'), folder());
+    edit(lock, (text) =>
+      JSON.stringify(JSON.parse(text, (key, value) => (/^terraform\b/.test(key) ? undefined : value))),
+    );
+    expect(changed(inBucket('old'), lock).code).toBe(0);
+  });
+});
+
+describe('the scripts of libvirt', () => {
+  const onLibvirt =
+    (change: Parameters<typeof clusterOf>[0]): Program =>
+    (app) =>
+      void clusterOf({ hypervisors: hypervisors(3), ...change }, {}, app);
+  const otherLogin = hypervisors(3).map((one) => ({ ...one, uri: one.uri.replace('//', '//ops@') }));
+
+  it('have a row when nothing else says that they differ', () => {
+    expect(rows(onLibvirt({}), onLibvirt({ hypervisors: otherLogin }))).toContain('~ lab/libvirt/apply.sh');
+  });
+
+  it('have none for the same program, or beside the rows of machines', () => {
+    const lock = adopted(onLibvirt({}), folder());
+    expect(changed(onLibvirt({}), lock).code).toBe(0);
+    const { text } = changed(onLibvirt(masters({ cores: 8 })), lock);
+    expect(text).toContain('cores');
+    expect(text).not.toContain('libvirt/');
+  });
+});
+
+describe('values', () => {
+  const tainted = (value: string): Program =>
+    onHosts({ group: { taints: [{ key: 'dedicated', value, effect: 'NoExecute' }] } });
+  const taints = '~ NodeGroup database | nodeTemplate.taints | ';
+  const logged = (path: string): Program =>
+    onHosts({ deckhouse: { controlPlaneManager: { apiserver: { auditLog: { path } } } } });
+
+  it('of entries of lists are shown', () => {
+    expect(rows(tainted('a'), tainted('b'))).toEqual([
+      `${taints}- {effect: NoExecute, key: dedicated, value: a} + {effect: NoExecute, key: dedicated, value: b}`,
+    ]);
+  });
+
+  it('of a new taint are shown beside its effect', () => {
+    expect(rows(onHosts(), tainted('a'))).toEqual([
+      expect.stringContaining('evicted'),
+      `${taints}+ {effect: NoExecute, key: dedicated, value: a}`,
+    ]);
+  });
+
+  it('that are empty are visible', () => {
+    expect(rows(onHosts(), onHosts({ group: { labels: { tier: '' } } }))).toEqual([
+      '~ NodeGroup database | nodeTemplate.labels.tier | none -> ""',
+    ]);
+  });
+
+  it('that are the default of the platform are not called absent', () => {
+    expect(rows(logged('/var/log/kube-audit'), logged('/var/log/a')).join()).toContain(
+      '/var/log/kube-audit -> /var/log/a',
+    );
+  });
+
+  it('that are long are shown where they differ', () => {
+    const long = (end: string): Program => logged(`/var/log/${'long/'.repeat(9)}${end}`);
+    expect(rows(long('a'), long('b')).join()).toContain('| ...long/long/a -> ...long/long/b |');
+  });
+});
+
+describe('what comes or goes as a whole', () => {
+  const NODES = 'adds or removes nodes';
+
+  it('a static worker', () => {
+    expect(rows(onHosts({ workers: [] }), onHosts())).toEqual([
+      `+ NodeGroup worker | ${NODES}`,
+      `+ StaticInstance worker-0 | ${NODES}`,
+    ]);
+  });
+
+  it('a group without nodes of its own has no effect', () => {
+    expect(rows(onHosts({ group: false }), onHosts())).toEqual(['+ NodeGroup database']);
+  });
+
+  it('the settings of a module have the effect of their fields', () => {
+    const cni = (deckhouse: DeckhouseProps): Program => onHosts({ deckhouse });
+    expect(rows(cni({ cni: Cni.cilium({ tunnelMode: 'VXLAN' }) }), cni({}))).toEqual([
+      expect.stringMatching(/^- ModuleConfig cni-cilium \| Pods may be unreachable/),
+    ]);
+  });
+
+  it('a machine in the cloud', () => {
+    const workers = (count: number): Program => inYandex({ workers: { count, cores: 4, memory: 16 } });
+    expect(rows(workers(2), workers(3))).toContain(`+ machine worker-2 | ${NODES}`);
+  });
+
+  it('a group of dhctl has one row, and is accepted whole beside a runbook', () => {
+    const instanceClass = { cores: 4, memory: 8192, imageID: 'fd80example0image000' };
+    const cloud = { nodeGroups: [{ name: 'front', replicas: 2, instanceClass }] };
+    const lock = adopted(inCloud(), folder());
+    const { app, text } = changed(inCloud({ cloud, release: '1.77' }), lock);
+    expect(rowsOf(text).filter((row) => row.includes('nodeGroups'))).toEqual([
+      expect.stringContaining(`nodeGroups.front.replicas | none -> 2 | ${NODES}`),
+    ]);
+    kvorum('accept', '--ordinary', '--lock', lock, '--output', app.kvorumOutdir);
+    expect(changed(inCloud({ cloud, release: '1.77' }), lock).text).not.toContain('nodeGroups');
+  });
+});
+
+it('says that a runbook pauses the converge of Deckhouse, where there is one', () => {
+  const text = (before: Program, after: Program, place: string): string =>
+    changed(after, adopted(before, mkdtempSync(join(folder(), place)))).text;
+  expect(text(inCloud(), inCloud({ masters: 5 }), 'cloud')).toContain('pauses the hourly converge');
+  expect(text(onHosts(), onHosts({ masters: 5 }), 'hosts')).not.toContain('converge');
+});
+
+describe('a node that stays, and loses its StaticInstance', () => {
+  it('is held back if it is a master', () => {
+    const { code, text, app } = changed(onHosts({ bootstrapped: 3 }), adopted(onHosts(), folder()));
+    expect(code).toBe(3);
+    expect(text).toMatch(/> node master-1 .*needs a runbook.*keep its StaticInstance/);
+    const manifests = readFileSync(join(app.outdir, 'prod.k8s.yaml'), 'utf8');
+    expect(manifests.match(/name: master-[12]$/gm)).toHaveLength(2);
+    expect(manifests).toContain('count: 2');
+  });
+
+  it('asks for a look if it is a worker', () => {
+    const [first, second] = workersOf(2);
+    const found = rows(
+      onHosts({ workers: workersOf(2) }),
+      onHosts({ workers: [first!, { ...second!, bootstrapped: true }] }),
+    );
+    expect(found[0]).toMatch(/^~ node worker-1 .*effect unknown/);
+    expect(found.join()).toContain('2 -> 1 | adds or removes nodes; Deckhouse cleans up machines of its own choice');
+  });
+
+  it('is not confused with a node that never had one', () => {
+    const more = onHosts({ bootstrapped: 3, workers: workersOf(2) });
+    expect(rows(onHosts({ bootstrapped: 3 }), more).join()).not.toMatch(/node master|cleans up/);
+  });
+});
