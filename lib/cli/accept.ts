@@ -7,7 +7,7 @@ import type { ChangedCluster } from '../changes/change-report';
 import { runbooksIn, sentenceOf } from '../changes/change-report';
 import { Lock } from '../changes/lock';
 import { acceptOrdinary } from './accept-ordinary';
-import { adoptedRecord, reportAssumed } from './adopted-record';
+import { adoptedRecord, reportAssumed, withUnread } from './adopted-record';
 import { keysIn } from './cluster-keys';
 import { CommandFault, UsageError } from './command-faults';
 import { corrected } from './corrections';
@@ -29,20 +29,34 @@ export function accept(given: Given<'accept'>, out: TextSink, err: TextSink): nu
   if (values['by-hand']?.trim() === '') throw new UsageError('--by-hand requires a reason');
   if (values.ordinary === true) return acceptOrdinary(given, out, err);
   if (values.context !== undefined && values.adopt !== true) throw new UsageError('--context requires --adopt');
-  if (values.forget !== true && values.correct === undefined && isOutdated(outputPath(values))) {
+  const isOld = values.forget !== true && values.correct === undefined && isOutdated(outputPath(values));
+  if (isOld) {
     err.write(
       'The program has changed since its last synth that succeeded. The lock gets what that synth has written.\n',
     );
   }
   const journals: string[] = [];
-  changeLock(lockPath(values), (lock) => {
+  const isChanged = changeLock(lockPath(values), (lock) => {
     if (values.forget === true) return forgotten(lock, words);
     if (values.correct !== undefined) return corrected(lock ?? Lock.EMPTY, words, values.correct);
+    if (isOld && lock !== undefined && values.adopt !== true) refuseEarlierSynth(lock, words, values);
     return accepted(lock, words, values, journals, out);
   });
   journals.forEach(putAside);
-  out.write(`${lockPath(values)} is up to date. Commit it.\n`);
+  out.write(`${lockPath(values)} ${isChanged ? 'is up to date. Commit it.' : 'stays as it is.'}\n`);
   return EXIT.fine;
+}
+
+/**
+ * A synth that saw no lock cannot tell that the lock has moved on since, for example by `--ordinary`. If the program has, too, accepting
+ * that output would take the lock back.
+ */
+function refuseEarlierSynth(lock: Lock, names: readonly string[], values: Values): void {
+  for (const cluster of synthesizedClusters(values, names)) {
+    const compared = changedCluster(lock, cluster);
+    if (compared === undefined || compared.plan !== undefined || compared.changes.length === 0) continue;
+    throw new CommandFault(`the output of ${cluster.name} is older than the lock: run the program again`);
+  }
 }
 
 /** To three masters, back to one and to three again is the same plan twice. A journal counts for one of them only. */
@@ -94,9 +108,11 @@ function accepted(
     if (values.adopt === true && context === undefined) return next;
     if (values.adopt === true) {
       const { formerly } = change;
-      return next.with(formerly, adoptedRecord(formerly, next.cluster(formerly)!, context, out));
+      return next.with(formerly, adoptedRecord(formerly, withUnread(next.cluster(formerly)!, record), context, out));
     }
-    const accepted = acceptanceOf(change, folder, values, journals);
+    // Accepting nothing must not erase how the last change was made.
+    const last = change.changes.length === 0 ? change.deployed.accepted : undefined;
+    const accepted = acceptanceOf(change, folder, values, journals) ?? last;
     out.write(`${name}: ${recorded(change)}\n`);
     if (change.changes.some(({ effect }) => effect === 'not compared')) reportAssumed(name, record, out);
     return next.without(change.formerly).with(name, { ...record, ...(accepted && { accepted }) });

@@ -30,6 +30,12 @@ export function adoptedRecord(
   return withFacts(record, wrong);
 }
 
+/** A record of the lock with the values that it lacks, as after an import of files, from the program: the cluster is asked for them. */
+export function withUnread(deployed: ClusterRecord, wanted: ClusterRecord): ClusterRecord {
+  const unread = assumedFacts(wanted).map(({ key }) => [key, wanted.fields[key]!] as const);
+  return { ...deployed, fields: { ...Object.fromEntries(unread), ...deployed.fields } };
+}
+
 /** Lists the values that the lock takes from the program, although only the cluster knows them. */
 export function reportAssumed(name: string, record: ClusterRecord, out: TextSink): void {
   const assumed = assumedFacts(record);

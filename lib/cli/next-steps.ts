@@ -23,6 +23,9 @@ export function acceptCommand({ lock, output }: ProgramPlaces, ...words: readonl
   return `\`${['npx kvorum accept', ...words, ...options].join(' ')}\``;
 }
 
+const ON_TRUST =
+  'Make sure that the program has the values of the cluster for what is not compared: the lock will trust it.';
+
 /** What to do after a plan, a line each. Empty when nothing changes. */
 export function nextSteps(clusters: readonly PlacedCluster[]): readonly string[] {
   const changed = clusters.filter(({ changes }) => changes.length > 0);
@@ -31,10 +34,13 @@ export function nextSteps(clusters: readonly PlacedCluster[]): readonly string[]
   const waiting = changed.flatMap(runbookSteps);
   const ordinary = changed.filter(({ changes }) => runbooksIn(changes).length === 0);
   const commands = [...new Set(ordinary.map(({ places }) => acceptCommand(places)))];
+  const effects = new Set(changed.flatMap(({ changes }) => changes.map(({ effect }) => effect)));
+  const first = effects.has('not compared') ? [ON_TRUST] : [];
   if (waiting.length > 0) {
-    return ['Merge, and apply the output: what needs a runbook is held back.', ...waiting];
+    return [...first, 'Merge, run the program, and apply its output: what needs a runbook is held back.', ...waiting];
   }
-  return commands.length === 0 ? [] : [`Merge, apply the output, and record it: ${commands.join(', ')}.`];
+  if (commands.length === 0) return [];
+  return [...first, `Merge, run the program, apply its output, and record it: ${commands.join(', ')}.`];
 }
 
 function runbookSteps({ name, changes, plan, places }: PlacedCluster): readonly string[] {
@@ -49,6 +55,6 @@ function runbookSteps({ name, changes, plan, places }: PlacedCluster): readonly 
   return [
     isByHand
       ? `Make the change ${runbook} of ${name} by hand, then record it: ${done}.`
-      : `Run the program, carry out ${places.output}/${name}/runbooks/${runbook}.md, then record it: ${done}.`,
+      : `Carry out ${places.output}/${name}/runbooks/${runbook}.md, then record it: ${done}.`,
   ];
 }

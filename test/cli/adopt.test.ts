@@ -42,7 +42,7 @@ describe('kvorum accept --adopt', () => {
   it('lists what it takes on trust, also what nobody has said', () => {
     const { out } = adopt(onHosts());
     expect(out).toContain('only prod knows it:\n  podSubnetCIDR: 10.111.0.0/16\n  serviceSubnetCIDR: 10.222.0.0/16\n');
-    expect(adopt(onHosts()).out).toBe(`${lock()} is up to date. Commit it.\n`);
+    expect(adopt(onHosts()).out).toBe(`${lock()} stays as it is.\n`);
   });
 
   it('reads it from the cluster, and the program has to follow', () => {
@@ -59,6 +59,20 @@ describe('kvorum accept --adopt', () => {
     kubectl(secret(configuration));
     expect(adopt(onHosts(), '--context', 'prod').out).toContain('podSubnetCIDR: 10.244.0.0/16');
     expect(adopt(networks('10.244.0.0/16'), '--context', 'prod').out).toMatch(/^prod has what the program says: /);
+  });
+
+  it('reads what a lock lacks, as after an import of files', () => {
+    adopt(onHosts());
+    const { clusters, ...others } = JSON.parse(readFileSync(lock(), 'utf8'));
+    for (const key of Object.keys(clusters.prod.fields)) {
+      if (key.startsWith('ClusterConfiguration ')) delete clusters.prod.fields[key];
+    }
+    delete clusters.prod.tracked.ClusterConfiguration;
+    writeFileSync(lock(), JSON.stringify({ ...others, clusters }));
+    expect(changed(onHosts(), lock()).text).toContain('1. Make sure that the program has the values of the cluster');
+    kubectl(secret(configuration));
+    expect(adopt(onHosts(), '--context', 'prod').out).toContain('podSubnetCIDR: 10.244.0.0/16');
+    expect(changed(onHosts(), lock()).text).toContain('10.244.0.0/16 -> 10.111.0.0/16');
   });
 
   it('knows where kubeadm keeps it', () => {

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 
 import { ClusterApp } from 'kvorum';
 
+import { rememberSynth } from '../../lib/app/last-synth';
 import type { ChangeResult, Program } from '../cluster/changed-programs';
 import { adopted, changed, edit, outputOf } from '../cluster/changed-programs';
 import { ofKubeadm, onHosts } from '../cluster/deployed-programs';
@@ -64,10 +65,10 @@ describe('kvorum plan', () => {
     };
     expect(next(onHosts())).toBe('');
     expect(next(onHosts({ group: { labels: { tier: 'db' } } }))).toBe(
-      'Merge, apply the output, and record it: `npx kvorum accept`.\n',
+      'Merge, run the program, apply its output, and record it: `npx kvorum accept`.\n',
     );
     expect(next(onHosts({ masters: 1 }))).toContain(
-      'carry out out/prod/runbooks/scale-masters.md, then record it: `npx kvorum accept prod`.',
+      'Carry out out/prod/runbooks/scale-masters.md, then record it: `npx kvorum accept prod`.',
     );
     const both = { install: { kubernetesVersion: '1.33' } } as const;
     edit(lock, (text) => text.replace('"value":"Automatic"', '"value":"1.32"'));
@@ -131,7 +132,7 @@ describe('kvorum accept', () => {
     });
     expect(accept(lock, change)).toMatchObject({
       code: 0,
-      out: expect.stringMatching(/^prod: nothing has changed\n/) as string,
+      out: expect.stringMatching(/^prod: nothing has changed\n.* stays as it is/) as string,
     });
   });
 
@@ -146,6 +147,26 @@ describe('kvorum accept', () => {
     const program = onHosts({ group: { labels: { tier: 'db' } } });
     expect(accept(lock, changed(program, lock)).code).toBe(0);
     expect(changed(program, lock).code).toBe(0);
+  });
+
+  it('does not take the lock back to an output from before it', () => {
+    const first = written(onHosts());
+    const lock = adopted(onHosts({ group: { labels: { tier: 'db' } } }), folder());
+    const before = process.cwd();
+    process.chdir(folder());
+    try {
+      mkdirSync('node_modules');
+      rememberSynth(first.app.kvorumOutdir);
+      writeFileSync('main.ts', 'changed');
+      expect(accept(lock, first)).toMatchObject({
+        code: 1,
+        err: expect.stringContaining('older than the lock') as string,
+      });
+      rememberSynth(first.app.kvorumOutdir);
+      expect(accept(lock, first).code).toBe(0);
+    } finally {
+      process.chdir(before);
+    }
   });
 
   it('wants the journal of the runbook, with the hash of the plan', () => {
