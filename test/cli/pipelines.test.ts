@@ -118,7 +118,7 @@ describe.each(['github', 'gitlab'] as const)('the job for merge requests of %s',
   ])('shows the plan; with exit code %i it ends with %i', (code, expected) => {
     writeFileSync(at('prod.lock.json'), '');
     expect(planned(code).status).toBe(expected);
-    expect(readFileSync(at(page), 'utf8')).toMatch(/^kvorum plan --since \.base\/preview\/kvorum\.out/);
+    expect(readFileSync(at(page), 'utf8')).toMatch(/^kvorum plan --since \.base\/preview\s/);
   });
 
   it('says how to begin where there is no lock', () => {

@@ -50,10 +50,10 @@ synth:
     - git fetch --depth=1 origin "$CI_MERGE_REQUEST_DIFF_BASE_SHA"
     - rm -rf .base
     - git worktree add --force .base "$CI_MERGE_REQUEST_DIFF_BASE_SHA"
-    - mkdir -p .base/preview/kvorum.out
+    - mkdir -p .base/preview
     - (cd .base && npm ci && npx tsc && node main.js --preview) || true
     - |
-${indented(ifLocked('npx kvorum plan --since .base/preview/kvorum.out | tee plan.txt || test $? -gt 1', 'plan.txt'), 6)}    - node main.js --preview
+${indented(ifLocked('npx kvorum plan --since .base/preview | tee plan.txt || test $? -gt 1', 'plan.txt'), 6)}    - node main.js --preview
     - |
 ${indented(COMPARISON, 6)}    - npm test
   artifacts:
@@ -92,9 +92,9 @@ jobs:
       - uses: actions/setup-node@v4
         with: { node-version: 22 }
       - run: npm ci && npx tsc
-      - run: mkdir -p .base/preview/kvorum.out && (cd .base && npm ci && npx tsc && node main.js --preview) || true
+      - run: mkdir -p .base/preview && (cd .base && npm ci && npx tsc && node main.js --preview) || true
       - run: |
-${indented(ifLocked('npx kvorum plan --since .base/preview/kvorum.out --markdown >> "$GITHUB_STEP_SUMMARY" || test $? -gt 1', '"$GITHUB_STEP_SUMMARY"'), 10)}      - run: node main.js --preview
+${indented(ifLocked('npx kvorum plan --since .base/preview --markdown >> "$GITHUB_STEP_SUMMARY" || test $? -gt 1', '"$GITHUB_STEP_SUMMARY"'), 10)}      - run: node main.js --preview
       - run: |
 ${indented(COMPARISON, 10)}      # A summary can have at most 1 MiB.
       - run: (echo '\`\`\`\`\`\`diff'; head -c 900000 output.diff; echo; echo '\`\`\`\`\`\`') >> "$GITHUB_STEP_SUMMARY"
