@@ -176,6 +176,13 @@ const GROUPS = {
     row('`kvorum check` of 1,000 files / js-yaml reading them, whole processes', ours, yaml, 'below 2');
   },
 
+  plan() {
+    const { command, program } = measure({ command: run('plan', 1), program: run('plan', 1, 'program') }, rounds);
+    row('`kvorum plan` of ten hosts / its program alone, by the clock', command, program, 'at most 1 s more', 'wall');
+    const { many, some } = measure({ many: run('plan', 1000), some: run('plan', 100) }, few);
+    row('`kvorum plan` of 1,000 clusters / 100, by the clock', many, some, 'at most 11', 'wall');
+  },
+
   butane() {
     for (const state of ['cold', 'warm']) {
       const { never, yaml, auto, spawn } = measure(
