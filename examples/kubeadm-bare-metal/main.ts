@@ -1,4 +1,4 @@
-import { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue } from 'kvorum';
+import { ClusterApp, ExistingHosts, Findings, MultiMasterCluster, SecretValue } from 'kvorum';
 import { AuditPolicy } from 'kvorum/audit';
 import { BalancerPrograms, KeepalivedEndpoint, NodeLocalEndpoint } from 'kvorum/balancer';
 import {
@@ -47,7 +47,7 @@ function everyMachine(): readonly IMachinePart[] {
       ],
       passwordHash: SecretValue.fromEnv('ALTCOS_PASSWORD_HASH'),
     }),
-    new SudoRules({ name: 'altcos', rules: [{ user: 'altcos', commands: 'ALL' }] }),
+    new SudoRules({ name: 'altcos', rules: [{ user: 'altcos', commands: 'ALL', noPassword: true }] }),
     new TimeSync({ servers: ['ntp1.example.org', 'ntp2.example.org'] }),
   ];
 }
@@ -73,7 +73,7 @@ export function program(app: ClusterApp): MultiMasterCluster {
     parts: [new HostNetwork({ mac, addresses: [`${address}/24`], gateway: '10.150.0.1', dns: ['10.150.0.1'] }), disk],
   });
   const programs = BalancerPrograms.inImage();
-  return new MultiMasterCluster(app, 'lab', {
+  const cluster = new MultiMasterCluster(app, 'lab', {
     replicas: 3,
     distribution: new Kubeadm({
       kubernetesVersion: KubernetesVersion.of('1.36.3'),
@@ -103,6 +103,8 @@ export function program(app: ClusterApp): MultiMasterCluster {
     }),
     audit: AuditPolicy.recommended(),
   });
+  Findings.of(cluster).acknowledge('KV5764', 'runbooks need sudo without a password');
+  return cluster;
 }
 
 if (require.main === module) {

@@ -1,5 +1,5 @@
 import { S3Backend } from 'cdktf';
-import { ClusterApp, MultiMasterCluster } from 'kvorum';
+import { ClusterApp, Findings, MultiMasterCluster } from 'kvorum';
 import { BalancerPrograms, NodeLocalEndpoint } from 'kvorum/balancer';
 import {
   ClusterNetwork,
@@ -9,7 +9,7 @@ import {
   KubernetesPrograms,
   KubernetesVersion,
 } from 'kvorum/kubeadm';
-import { LoginUser, MachineOs, TimeSync } from 'kvorum/machine';
+import { LoginUser, MachineOs, SudoRules, TimeSync } from 'kvorum/machine';
 import { YandexCloud } from 'kvorum/yandex';
 
 /** The state holds the keys of the cluster: it lies in an encrypted bucket of Object Storage, which is one of S3's kind. */
@@ -26,7 +26,7 @@ const state = {
 
 /** Three masters in three zones and three workers. Each machine has a balancer of its own; people come over a public one. */
 export function program(app: ClusterApp): MultiMasterCluster {
-  return new MultiMasterCluster(app, 'prod', {
+  const cluster = new MultiMasterCluster(app, 'prod', {
     replicas: 3,
     distribution: new Kubeadm({
       kubernetesVersion: KubernetesVersion.of('1.36.3'),
@@ -55,6 +55,7 @@ export function program(app: ClusterApp): MultiMasterCluster {
           admin: true,
           sshAuthorizedKeys: ['ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFTHIhdBR+hO4szyahwdyen/5CysSTPVxcr2Vj1ziq5F admin'],
         }),
+        new SudoRules({ name: 'altcos', rules: [{ user: 'altcos', commands: 'ALL', noPassword: true }] }),
       ],
       backend: (stack) => {
         new S3Backend(stack, { ...state, key: `${stack.node.id}.tfstate` });
@@ -65,6 +66,8 @@ export function program(app: ClusterApp): MultiMasterCluster {
       programs: BalancerPrograms.inImage(),
     }),
   });
+  Findings.of(cluster).acknowledge('KV5764', 'runbooks need sudo without a password, and altcos logs in only by key');
+  return cluster;
 }
 
 if (require.main === module) {

@@ -8,6 +8,7 @@ import { load } from 'js-yaml';
 import type { Outcome } from './built';
 import { run } from './built';
 import { EmptyRepo } from './empty-repo';
+import { textsBelow } from '../support/folders';
 import { AT_LENGTH } from '../support/seed';
 
 // What a new user does, with the packed package. Only the downloads are links.
@@ -75,7 +76,7 @@ it('the pipeline of a kubeadm cluster shows what changes on the hosts, and in th
   });
   expect(sh('mkdir .base; cp -r *.ts *.json .base; ln -s ../node_modules .base')).toMatchObject({ status: 0 });
   const program = readFileSync(inFolder('reviewed', 'cluster.ts'), 'utf8');
-  writeFileSync(inFolder('reviewed', 'cluster.ts'), program.replace("name: 'ops'", "name: 'intruder'"));
+  writeFileSync(inFolder('reviewed', 'cluster.ts'), program.replaceAll("'ops'", "'intruder'"));
   const { jobs } = load(readFileSync(inFolder('reviewed', '.github/workflows/synth.yml'), 'utf8')) as {
     readonly jobs: { readonly synth: { readonly steps: readonly { readonly run?: string }[] } };
   };
@@ -116,7 +117,16 @@ it('kvorum init: every distribution on every infrastructure compiles, and is wri
   writeFileSync(inFolder('tsconfig.json'), JSON.stringify({ extends: `./${names[0]}/tsconfig.json`, include }));
   expect(repo.tsc()).toMatchObject({ status: 0, stdout: '' });
   for (const name of names) {
-    expect(run(process.execPath, ['main.js', '--preview'], inFolder(name))).toMatchObject({ status: 0 });
+    expect(run(process.execPath, ['main.js', '--preview'], inFolder(name))).toMatchObject({
+      status: 0,
+      stderr: expect.not.stringContaining('KV5764'),
+    });
     expect(existsSync(inFolder(name, 'preview/kvorum.out/report.json'))).toBe(true);
+    if (!name.startsWith('kubeadm')) continue;
+    // Runbooks call `sudo -n`.
+    const output = Object.entries(textsBelow(inFolder(name, 'preview/kvorum.out')));
+    const configs = output.filter(([path]) => path.endsWith('.bu')).map(([, text]) => text);
+    expect(configs.length).toBeGreaterThanOrEqual(5);
+    for (const config of configs) expect(config).toContain('ops ALL=(root) NOPASSWD: ALL');
   }
 }, 120_000);

@@ -13,10 +13,15 @@ interface Part {
 
 const PUBLIC_KEY = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIGPbIRbpwIrMCUWJZNZmAtKqbVnYYzVbb3oVSECPjVKt you@example.com';
 
+const ACKNOWLEDGED_SUDO = `  Findings.of(prod).acknowledge('KV5764', 'runbooks need sudo without a password, and ops logs in only by key');
+  return prod;
+`;
+
 /** `cluster.ts`: the cluster that the choices describe. */
 export function clusterProgram(choices: Choices): string {
   const parts = [distribution(choices), infrastructure(choices), endpoint(choices)];
-  const own = { kvorum: ['MultiMasterCluster'], 'kvorum/audit': ['AuditPolicy'] };
+  const hasAdmin = choices.distribution === 'kubeadm';
+  const own = { kvorum: [...(hasAdmin ? ['Findings'] : []), 'MultiMasterCluster'], 'kvorum/audit': ['AuditPolicy'] };
   const above = parts.flatMap((part) => part.above ?? []);
   return `${imports([own, ...parts.map((part) => part.imports)])}
 /** The audit policy of the API servers. */
@@ -24,11 +29,11 @@ export const audit = AuditPolicy.recommended();
 ${above.map((text) => `\n${text}`).join('')}
 /** The cluster. Replace the example values with yours: errors say which ones cannot work, and how to fix them. */
 export function cluster(app: ClusterApp): MultiMasterCluster {
-  return new MultiMasterCluster(app, 'prod', {
+  ${hasAdmin ? 'const prod =' : 'return'} new MultiMasterCluster(app, 'prod', {
     replicas: ${choices.masters},
     audit,
 ${parts.map(({ code }) => indent(code, 4)).join('')}  });
-}
+${hasAdmin ? ACKNOWLEDGED_SUDO : ''}}
 `;
 }
 
@@ -127,7 +132,7 @@ function ignitionHosts({ masters }: Choices): Part {
   return {
     imports: {
       kvorum: ['ExistingHosts'],
-      'kvorum/machine': ['HostNetwork', 'Hostname', 'LoginUser', 'MachineOs', 'TimeSync'],
+      'kvorum/machine': ['HostNetwork', 'Hostname', 'LoginUser', 'MachineOs', 'SudoRules', 'TimeSync'],
     },
     above: `const masters = [\n${rows.join('')}];\n`,
     code: `infrastructure: new ExistingHosts({
@@ -152,7 +157,10 @@ function libvirt({ masters }: Choices): Part {
   );
   const addresses = (count: number, first: number): string => quoted(numbers(count).map((i) => `10.0.0.${first + i}`));
   return {
-    imports: { 'kvorum/libvirt': ['LibvirtHosts'], 'kvorum/machine': ['LoginUser', 'MachineOs', 'TimeSync'] },
+    imports: {
+      'kvorum/libvirt': ['LibvirtHosts'],
+      'kvorum/machine': ['LoginUser', 'MachineOs', 'SudoRules', 'TimeSync'],
+    },
     code: `infrastructure: new LibvirtHosts({
   os: MachineOs.altContainer(),
   // Put in what sha256sum prints for your image.
@@ -180,6 +188,8 @@ ${machineParts()}  ],
 
 function machineParts(): string {
   return `    new LoginUser({ name: 'ops', admin: true, sshAuthorizedKeys: [sshPublicKey] }),
+    // Runbooks log in as this user, and cannot type a password.
+    new SudoRules({ name: 'ops', rules: [{ user: 'ops', commands: 'ALL', noPassword: true }] }),
     new TimeSync({ servers: ['ntp.example.com'] }),
 `;
 }
@@ -216,7 +226,7 @@ function yandex(): Part {
   return {
     imports: {
       cdktf: ['S3Backend'],
-      'kvorum/machine': ['LoginUser', 'MachineOs', 'TimeSync'],
+      'kvorum/machine': ['LoginUser', 'MachineOs', 'SudoRules', 'TimeSync'],
       'kvorum/yandex': ['YandexCloud'],
     },
     above: `/** Yandex Object Storage is compatible with S3, except for the checks that are skipped here. */
