@@ -11,7 +11,10 @@ import { checkedOptions } from './file-findings';
 /** The files that the words of a command name; `-` is the standard input. */
 export function inputFiles(words: readonly string[]): readonly InputFile[] {
   const files = readFiles(words.filter((word) => word !== '-'));
-  return words.includes('-') ? [...files, { name: '<stdin>', content: readBytes(0, 'the standard input') }] : files;
+  if (!words.includes('-')) return files;
+  const piped = { name: '<stdin>', content: readBytes(0, 'the standard input') };
+  // Of two definitions of an object, the first one counts.
+  return words[0] === '-' ? [piped, ...files] : [...files, piped];
 }
 
 /** @throws UsageError for a release or a version that cannot be used. */

@@ -6,11 +6,11 @@ import { Ipv4 } from '../core/ip';
 import { checkFiles } from '../existing/check/check-files';
 import { missingObjects } from '../existing/deckhouse-object';
 import { Inventory } from '../existing/inventory';
-import { withoutRepeats } from '../existing/repeated-objects';
 import type { ExistingHost } from '../roles/existing-hosts-props';
 import { CommandFault, UsageError } from './command-faults';
 import { checkVersions, findingsInOrder, inputFiles } from './existing-input';
 import { EXIT } from './exit-codes';
+import { inputOf, keepOneDefinition, placeOf } from './import/definitions';
 import { importedProgram } from './import/imported-program';
 import { importedFiles } from './import/project';
 import { outcomesOf, reportText } from './import/report';
@@ -20,6 +20,10 @@ import type { Choices } from './init/choices';
 import type { Given } from './parse';
 import type { TextSink } from './text-sink';
 import { readable } from './text-sink';
+
+const SEVERAL_DEFINITIONS =
+  'The files define some objects in more than one way: see "Left out". If they describe several clusters, the program ' +
+  'mixes their objects: import the files of each cluster separately.';
 
 /** Writes a project whose program gives back what files or a cluster have, and prints how the two compare. */
 export function importCluster({ words, values }: Given<'import'>, out: TextSink, err: TextSink): number {
@@ -35,14 +39,9 @@ export function importCluster({ words, values }: Given<'import'>, out: TextSink,
   const files = inputFiles(words);
   const cluster = context === undefined ? undefined : readCluster(context);
   const inventory = new Inventory([...(cluster === undefined ? [] : [cluster.file]), ...files]);
-  const { unique: objects, faults: repeated } = withoutRepeats(inventory.objects);
-  const running = new Set(
-    objects.filter(({ file }) => (file.outer?.file ?? file).input === cluster?.file).map(({ identity }) => identity),
-  );
-  const unreadable = [
-    ...inventory.faults.filter(({ type }) => type.level === 'error'),
-    ...repeated.filter(({ object }) => !running.has(object!.identity)),
-  ];
+  const rivals = keepOneDefinition(inventory, files);
+  const { objects } = inventory;
+  const unreadable = inventory.faults.filter(({ type }) => type.level === 'error');
   for (const finding of findingsInOrder(unreadable)) err.write(`${finding.toString()}\n\n`);
   if (unreadable.length > 0) throw new CommandFault('nothing was written: a program would lack these objects');
   const verdict = checkFiles(inventory, { ...values, exists: missingObjects(objects) });
@@ -57,9 +56,13 @@ export function importCluster({ words, values }: Given<'import'>, out: TextSink,
         ...verdict.leftAlone,
       ].join('\n  '),
     );
+  const ofCluster = rivals.filter(({ taken }) => inputOf(taken) === cluster?.file);
+  const ofFiles = rivals.filter(({ taken }) => inputOf(taken) !== cluster?.file);
+  for (const { object, reason } of ofFiles) draft.leaveOut(object, reason, `${object.identity} at ${placeOf(object)}`);
   draft.notes.push(
+    ...(ofFiles.length === 0 ? [] : [SEVERAL_DEFINITIONS]),
     ...(cluster?.notes ?? []),
-    ...repeated.map(({ object }) => `${object!.identity} is taken from the cluster; ${object!.place} differs from it.`),
+    ...ofCluster.map(({ object }) => `${object.identity} is taken from the cluster; ${object.place} differs from it.`),
     ...inventory.faults.map(
       ({ file, span, details }) => `${file.name}:${file.lineOf(span.start)}: ${details.message}.`,
     ),

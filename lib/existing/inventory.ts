@@ -38,7 +38,7 @@ const LABELS = new Set(['labels', 'matchLabels', 'nodeSelector']);
 /** What a set of files holds, told by their content. */
 export class Inventory {
   /** All documents with an apiVersion and a kind, also those in lists and in the objects of `EMBEDDED`. */
-  public readonly objects: SourceObject[] = [];
+  public objects: SourceObject[] = [];
   /** The other files. */
   public readonly others = new Map<SourceText, FileFormat>();
   /** The faults that were found while reading. */
@@ -56,6 +56,12 @@ export class Inventory {
   /** The first object of a group with an identity, such as `NodeGroup/master`. */
   public find(group: string, identity: string): SourceObject | undefined {
     return this.objects.find((object) => object.group === group && object.identity === identity);
+  }
+
+  /** Forgets all other objects, so that they have no say in the versions and the checks. */
+  public keepOnly(objects: readonly SourceObject[]): void {
+    const kept = new Set(objects);
+    this.objects = this.objects.filter((object) => kept.has(object));
   }
 
   private read(file: SourceText): void {

@@ -3,13 +3,19 @@ import { isDeepStrictEqual } from 'node:util';
 import { EXISTING } from './codes';
 import type { ObjectFault, SourceObject } from './source-object';
 
+/** The fault of an object that differs from the first one of its identity. */
+export interface Repeat extends ObjectFault {
+  readonly object: SourceObject;
+  readonly first: SourceObject;
+}
+
 /** The first object of each identity, and a fault for each later one that differs from it. */
 export function withoutRepeats(objects: readonly SourceObject[]): {
   readonly unique: readonly SourceObject[];
-  readonly faults: readonly ObjectFault[];
+  readonly faults: readonly Repeat[];
 } {
   const first = new Map<string, SourceObject>();
-  const faults: ObjectFault[] = [];
+  const faults: Repeat[] = [];
   const unique = objects.filter((object) => {
     // Each host has its own SSHHost, JoinConfiguration and static Pods.
     if (
@@ -22,12 +28,8 @@ export function withoutRepeats(objects: readonly SourceObject[]): {
     const earlier = first.get(key);
     if (earlier === undefined) first.set(key, object);
     else if (!isDeepStrictEqual(earlier.value, object.value)) {
-      faults.push(
-        object.placed({
-          type: EXISTING.twice,
-          details: { message: `${object.identity} is also defined at ${earlier.place}` },
-        }),
-      );
+      const details = { message: `${object.identity} is also defined at ${earlier.place}` };
+      faults.push({ ...object.placed({ type: EXISTING.twice, details }), object, first: earlier });
     }
     return earlier === undefined;
   });

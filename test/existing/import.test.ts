@@ -161,7 +161,6 @@ it.each([
 
 it.each([
   [1, { 'a.yaml': `${GROUP}---\nkind: [` }, []],
-  [1, { 'a.yaml': GROUP, 'b.yaml': `${GROUP}  kubelet: {}\n` }, []],
   [1, { 'values.yaml': 'a: 1' }, []],
   [64, { 'a.yaml': GROUP }, ['--master', 'a']],
 ])('exits with %d, and writes nothing (%#)', (code, files, args) => {
@@ -184,4 +183,50 @@ it('leaves a folder alone that is in use', () => {
 it('does not take a cluster of kubeadm for Deckhouse because of a Secret with a policy', () => {
   const { program, subjects } = imported({ ...NODES, 'a.yaml': KUBEADM, 'b.yaml': stream(PLATFORM.at(-1)!) });
   expect([program, subjects('equal')]).toEqual([expect.stringContaining('new ExistingKubeadm'), ['audit-policy']]);
+});
+
+describe('an object with several definitions', () => {
+  const widget = (size: number): string => stream(d8('v1', 'Widget', 'a', { size }));
+  const old = (path: string): string => join(folder(), 'old', path);
+  const leftOut = (out: string): readonly string[] =>
+    JSON.parse(out)
+      .outcomes.filter(({ subject }: any) => subject.includes(' at '))
+      .map(({ result, subject, reasons }: any) => `${result}: ${subject}: ${reasons}`.replaceAll(old('/'), ''));
+  const ENVIRONMENTS = { 'prod/a.yaml': widget(1), 'same/a.yaml': widget(1), 'stage/a.yaml': widget(2) };
+
+  it('is the first one, and the report names both', () => {
+    const { out, project, notes, subjects } = imported(ENVIRONMENTS);
+    expect(project['manifests/widget-a.yaml']).toContain('size: 1');
+    expect(subjects('equal')).toEqual(['a']);
+    expect(leftOut(out)).toEqual([
+      expect.stringMatching(/^left out: Widget\/a at stage\/a.yaml:1: .* at prod\/a.yaml:1\. .* before the others$/),
+    ]);
+    expect(notes).toContain('import the files of each cluster separately');
+  });
+
+  it('is the other one if its folder is named first', () => {
+    const all = put(old(''), ENVIRONMENTS);
+    expect(kvorum('import', old('stage'), all, '--into', join(folder(), 'prod')).code).toBe(0);
+    expect(textsBelow(join(folder(), 'prod'))['manifests/widget-a.yaml']).toContain('size: 2');
+  });
+
+  it.each(['patches: [{ path: a.yaml }]', 'patchesStrategicMerge: [./a.yaml]'])('is not one of %s', (patches) => {
+    const { out, project } = imported({
+      'dev/kustomization.yaml': `resources: [../shared]\n${patches}\n`,
+      'dev/a.yaml': widget(2),
+      'shared/a.yaml': widget(1),
+    });
+    expect(project['manifests/widget-a.yaml']).toContain('size: 1');
+    expect(leftOut(out)).toEqual([expect.stringMatching(/at shared\/a.yaml:1.*kubectl kustomize '?dev'? \|/)]);
+  });
+
+  it('may be in one file', () => {
+    const { out } = imported({ 'a.yaml': `${widget(1)}\n---\n${widget(2)}` });
+    expect(leftOut(out)).toEqual([expect.stringContaining('remove that one from the file')]);
+  });
+
+  it('gives a whole cluster, with the version of the definition that was taken', () => {
+    const { obstacle, program } = imported({ ...NODES, 'a.yaml': KUBEADM, 'b.yaml': KUBEADM.replace('34.1', '33.1') });
+    expect([obstacle, program]).toEqual([undefined, expect.stringContaining("'1.34.1'")]);
+  });
 });

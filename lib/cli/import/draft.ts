@@ -92,12 +92,12 @@ export class Draft {
     return omitting(this.redacted(object), 'apiVersion', 'kind');
   }
 
-  public leaveOut(source: SourceObject | SourceText, reason: string): void {
-    this.settled.set(source, {
-      subject: 'identity' in source ? source.identity : source.name,
-      result: 'left out',
-      reasons: [reason],
-    });
+  public leaveOut(
+    source: SourceObject | SourceText,
+    reason: string,
+    subject = 'identity' in source ? source.identity : source.name,
+  ): void {
+    this.settled.set(source, { subject, result: 'left out', reasons: [reason] });
   }
 
   /** An object with references to environment variables in place of its secrets. */
