@@ -11,6 +11,8 @@ const NARROWEST = 28;
 const MASK = 'node-cidr-mask-size';
 /** About as many Pods of a node use the network of their host: kube-proxy, the Pod network, exporters. */
 const HOST_PODS = 3;
+/** The kubelet's default for maxPods. */
+export const USUAL_PODS = 110;
 
 type Networks = Pick<KubeadmProps, 'serviceSubnet' | 'extraArgs'> & {
   readonly network: { readonly podSubnet?: string };
@@ -64,17 +66,23 @@ export function nodeMaskFaults({ extraArgs }: Networks): readonly ShapeFault[] {
 export function podAddressAdvice({ props, hosts }: ClusterPlan): readonly ShapeFault[] {
   if (props.network.podSubnet === undefined) return [];
   const mask = nodeMask(props);
-  // Without the addresses of the network, its gateway and its broadcast.
-  const room = 2 ** (32 - mask) - 3;
-  // Pods in the network of the host need none.
-  const crowded = hosts.filter((host) => (kubeletSettings(props, host).maxPods ?? 110) > room + HOST_PODS);
+  const { message, mostPods } = podRoom(mask);
+  const crowded = hosts.filter((host) => (kubeletSettings(props, host).maxPods ?? USUAL_PODS) > mostPods);
   if (crowded.length === 0) return [];
-  const message = `a /${mask} has addresses for ${room} Pods`;
   const given = `maxPods of ${crowded[0]!.name}${crowded.length > 1 ? ` and ${crowded.length - 1} more` : ''}`;
   return [fault(CLUSTER.fewPodAddresses, 'distribution.kubelet.maxPods', message, { given })];
 }
 
-function nodeMask({ extraArgs }: Networks): number {
+/** The highest maxPods for a node with a network of this size, and the message for a higher one. */
+export function podRoom(mask: number): { readonly mostPods: number; readonly message: string } {
+  // Without the addresses of the network, its gateway and its broadcast.
+  const room = 2 ** (32 - mask) - 3;
+  // Pods in the network of the host need none.
+  return { mostPods: room + HOST_PODS, message: `a /${mask} has addresses for ${room} Pods` };
+}
+
+/** The length of the prefix of each node's IPv4 network. */
+export function nodeMask({ extraArgs }: Pick<Networks, 'extraArgs'>): number {
   const flags = extraArgs?.controllerManager ?? {};
   return Number(flags[`${MASK}-ipv4`] ?? flags[MASK] ?? 24);
 }

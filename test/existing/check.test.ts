@@ -37,6 +37,23 @@ const IN_SECRET = `apiVersion: v1\nkind: Secret\nmetadata: { name: audit-policy,
 const POD =
   'apiVersion: v1\nkind: Pod\nmetadata: { name: kube-apiserver, namespace: kube-system }\nspec:\n  containers:\n  - command:\n    - kube-apiserver\n    - --event-ttl=1h\n';
 const KUBELET = 'apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\nmaxPods: 90\n';
+const ETCD = `${KUBEADM}etcd:\n  local:\n    extraArgs:\n      log-format: json\n`;
+const ETCD_POD = `${POD.replaceAll('kube-apiserver', 'etcd').replace('event-ttl=1h', 'enable-v2')}    - --snapshot-count
+    - '100'
+    - --listen-metrics-urls=http://$(IP):2381
+    image: registry.example.com:5000/etcd:3.5.21-0
+`;
+const WEBHOOK = `${POD}    - --authorization-mode=Webhook
+    - --authorization-mode=RBAC
+    - --authorization-webhook-config-file
+    - webhook.yaml
+`;
+const AUTHENTICATION = `${KUBEADM}---\napiVersion: apiserver.config.k8s.io/v1\nkind: AuthenticationConfiguration\n`;
+const MASK = `${KUBEADM}controllerManager:\n  extraArgs:\n    node-cidr-mask-size: '25'\n`;
+const JOIN = `${KUBEADM}---\napiVersion: kubeadm.k8s.io/v1beta3\nkind: JoinConfiguration\nnodeRegistration:\n  kubeletExtraArgs: { max-pods: '90' }\n`;
+const MANAGER = `${POD.replaceAll('apiserver', 'controller-manager').replace('event-ttl=1h', 'cluster-cidr=10.244.0.0/16')}    - --node-cidr-mask-size=26
+    - --allocate-node-cidrs=false
+`;
 const ANCHORS = `apiVersion: v1
 kind: List
 metadata:
@@ -77,6 +94,20 @@ it.each(
     ['a.yaml', KUBEADM, 'networking', 'featureGates: { Nope: true }\nnetworking', 'error KV6616 5:23'],
     ['a.yaml', KUBEADM, '/16', '/25', 'error KV6620 6:14'],
     ['a.yaml', `${KUBEADM}etcd: { local: { extraArgs: { log-level: info } } }`, 'info', 'all', 'error KV6623 13:42'],
+    ['a.yaml', ETCD, 'log-format', 'log-fromat', 'error KV6618 16:19'],
+    ['a.yaml', ETCD, 'log-format: json', 'enable-v2: "true"', 'error KV6618 16:18'],
+    ['a.yaml', ETCD, 'v1.34.1', 'v1.33.1', 'error KV6618 16:19'],
+    ['a.yaml', ETCD, 'log-format: json', 'heartbeat-interval: "500"', 'error KV6623 16:27'],
+    ['a.yaml', `${ETCD}    imageTag: 3.6.4-0\n`, '3.6.4', '3.5.21', 'error KV6618 16:19'],
+    ['a.yaml', ETCD_POD, '3.5.21', '3.6.4', 'error KV6618 8:7'],
+    ['a.yaml', ETCD_POD, "'100'", 'many', 'error KV6623 9:7'],
+    ['a.yaml', KUBEADM, 'event-ttl: 2h', 'oidc-client-id: k8s', 'error KV6630 10:21'],
+    ['a.yaml', WEBHOOK, '=Webhook', '=Node', 'error KV6630 11:7'],
+    ['a.yaml', AUTHENTICATION, 'v1.34.1', 'v1.33.1', 'error KV6631 14:13'],
+    ['a.yaml', `${KUBEADM}---\n${KUBELET}`, '90', '300', 'warning KV6632 16:10'],
+    ['a.yaml', JOIN, '90', '300', 'warning KV6632 17:33'],
+    ['a.yaml', MASK, "'25'", "'26'", 'warning KV6632 15:26'],
+    ['a.yaml', MANAGER, 'false', 'true', 'warning KV6632 9:7'],
     ['a.yaml', KUBELET, 'maxPods', 'maxPod', 'warning KV6950 3:1'],
     ['a.yaml', KUBELET, 'maxPods', 'imageGCLowThresholdPercent', 'warning KV6625 2:7'],
     ['a.cfg', HAPROXY, ' check-ssl', '', 'warning KV6030 9:1'],

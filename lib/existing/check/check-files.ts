@@ -93,6 +93,14 @@ export function checkFiles(inventory: Inventory, options: CheckOptions = {}): Fi
         .documentFaults(object.value, kubernetes.version)
         .map((one) => object.placed(one)),
     ),
+    ...podAddressFaults([...ofKubeadm]),
+    ...objects
+      .filter(({ group }) => group === 'apiserver.config.k8s.io')
+      .flatMap((object) =>
+        kubeadm()
+          .serverFileFaults(object.value, kubernetes.version)
+          .map((one) => object.placed(one)),
+      ),
     ...machines.flat(),
     ...(ofBalancers?.faults ?? []),
   ];
@@ -120,6 +128,14 @@ export function checkFiles(inventory: Inventory, options: CheckOptions = {}): Fi
   ];
   const checked = own.length - unknown.length + machines.length + balancerFiles;
   return { deckhouse, kubernetes, faults, checked, assumed, leftAlone };
+}
+
+function podAddressFaults(objects: readonly SourceObject[]): readonly ObjectFault[] {
+  if (objects.length === 0) return [];
+  const byValue = new Map(objects.map((object) => [object.value, object]));
+  return kubeadm()
+    .podAddressFaults([...byValue.keys()])
+    .map(([document, found]) => byValue.get(document)!.placed(found));
 }
 
 function hasUnknownSettings({ kind, name, value }: SourceObject): boolean {

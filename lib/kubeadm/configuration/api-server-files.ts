@@ -8,19 +8,13 @@ import type { SourceNode } from '../../yaml/kubernetes/node';
 import { CLUSTER } from '../cluster-codes';
 import type { ApiServerFile, KubeadmProps } from '../kubeadm-props';
 import type { ComponentSettings } from './component';
+import { lateFormatFaults, STABLE_SINCE } from './late-formats';
 import { missingFlagFaults } from './missing-flags';
 
 const AUTHENTICATION = 'authentication-config';
 /** The pages that the kubelet and joining hosts ask for without credentials. */
 const PROBED = ['/livez', '/readyz'];
 const OPEN_PROBES = 'anonymous: { enabled: true, conditions: [{ path: /livez }, { path: /readyz }] }';
-
-const STABLE = 'apiserver.config.k8s.io/v1';
-/** The first minor version that reads the file of a flag in that format. */
-const STABLE_SINCE: ReadonlyMap<string, number> = new Map([
-  [AUTHENTICATION, 34],
-  ['authorization-config', 32],
-]);
 
 /** The folders that kubeadm mounts by itself. */
 const MOUNTED = [
@@ -89,11 +83,8 @@ export function apiServerFileFaults(
 }
 
 function versionFaults({ flag = '', content }: ApiServerFile, property: string, minor: number): readonly ShapeFault[] {
-  if (typeof content !== 'string' || !(minor < (STABLE_SINCE.get(flag) ?? 0))) return [];
-  const [given] = valuesAt(readSource(content).root, 'apiVersion');
-  if (given !== STABLE) return [];
-  const more = { given, allowed: `${STABLE}beta1`, fix: `write ${STABLE}beta1` };
-  return [fault(CLUSTER.lateFormat, property, `this format comes with Kubernetes 1.${STABLE_SINCE.get(flag)}`, more)];
+  if (typeof content !== 'string' || !STABLE_SINCE.has(flag)) return [];
+  return lateFormatFaults(flag, valuesAt(readSource(content).root, 'apiVersion')[0], property, minor);
 }
 
 /** The content of a file. That of a secret can only be checked when it is read. */

@@ -104,17 +104,27 @@ function tlsFaults(flags: Flags, at: string): readonly ShapeFault[] {
 /** Flags that the etcd of a Kubernetes version does not have. An upgrade of Kubernetes upgrades etcd, too. */
 export function unknownEtcdFlags(flags: Flags, at: string, { version }: KubernetesVersion): readonly ShapeFault[] {
   const { name: etcd } = etcdOfKubernetes(version)!;
+  return flagsUnknownTo(etcd, flags, at, `Kubernetes ${version} comes with etcd ${etcd}`);
+}
+
+/**
+ * Flags that a version of etcd does not have; none if the library does not know its flags.
+ *
+ * @param origin The start of the messages, which says why it is this version.
+ */
+export function flagsUnknownTo(etcd: string, flags: Flags, at: string, origin: string): readonly ShapeFault[] {
   const minor = Number(etcd.split('.')[1]);
   const known = [...ETCD_FLAG_NAMES].flatMap(([name, { since, until }]) =>
     since <= minor && minor <= until ? [name] : [],
   );
+  if (known.length === 0) return [];
   return Object.keys(flags)
     .filter((name) => !known.includes(name))
     .map((name) => {
       // 3.6 has dropped the prefix of many flags, and 3.7 their old names.
       const renamed = [name.replace(/^experimental-/, ''), `experimental-${name}`].find((one) => known.includes(one));
       const guess = renamed ?? (ETCD_FLAG_NAMES.has(name) ? undefined : closest(name, known));
-      const message = `Kubernetes ${version} comes with etcd ${etcd}, which has no flag --${name}`;
+      const message = `${origin}, which has no flag --${name}`;
       return fault(CLUSTER.unknownFlag, `${at}.${name}`, message, guess === undefined ? {} : { fix: `write ${guess}` });
     });
 }

@@ -17,10 +17,12 @@ const CONFIGURED_PLUGINS = ['EventRateLimit', 'ImagePolicyWebhook'];
  * Flags of the API server that it does not start with unless it has another one.
  *
  * @param placeOf The property that sets a flag.
+ * @param fixOf How to add a flag.
  */
 export function missingFlagFaults(
   flags: Readonly<Record<string, string>>,
   placeOf: (flag: string) => string,
+  fixOf: (needed: Setting) => string = fixInProps,
 ): readonly ShapeFault[] {
   const has = (setting: Setting): boolean => {
     const [flag = '', item] = setting.split('=');
@@ -39,9 +41,13 @@ export function missingFlagFaults(
     .filter(([setting, needed]) => has(setting) && !has(needed))
     .map(([setting, needed]) =>
       fault(CLUSTER.missingFlag, placeOf(setting.split('=')[0]!), `--${setting} needs --${needed}`, {
-        fix: needed.endsWith('-file')
-          ? `add a file with the flag ${needed} to \`files\``
-          : `add ${needed} to extraArgs.apiServer`,
+        fix: fixOf(needed),
       }),
     );
+}
+
+function fixInProps(needed: Setting): string {
+  return needed.endsWith('-file')
+    ? `add a file with the flag ${needed} to \`files\``
+    : `add ${needed} to extraArgs.apiServer`;
 }

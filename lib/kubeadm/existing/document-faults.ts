@@ -8,8 +8,10 @@ import { Cidr } from '../../core/ip';
 import { CLUSTER } from '../cluster-codes';
 import { gateFaults } from '../cluster-faults';
 import { SERVICE_SUBNET } from '../configuration/cluster-configuration';
-import { etcdFlagFaults } from '../configuration/etcd-flags';
+import { etcdFlagFaults, flagsUnknownTo, unknownEtcdFlags } from '../configuration/etcd-flags';
 import { kubeletConflicts } from '../configuration/kubelet-settings';
+import { lateFormatFaults } from '../configuration/late-formats';
+import { missingFlagFaults } from '../configuration/missing-flags';
 import { unknownFlagFaults } from '../configuration/unknown-flags';
 import type { KubeadmExtraArgs } from '../kubeadm-props';
 import { KUBERNETES } from '../kubernetes-facts';
@@ -18,11 +20,21 @@ import { subnetSizeFaults } from '../subnet-sizes';
 import { KUBEADM_FILE } from './codes';
 import { CERTIFICATES } from './configuration';
 import type { WrittenFlag } from './documents';
-import { COMPONENT_OF, componentOfPod, documentShape, flagsAt } from './documents';
+import {
+  COMPONENT_OF,
+  componentOfPod,
+  documentShape,
+  flagsAt,
+  flagsOfPod,
+  lastValues,
+  programOfPod,
+} from './documents';
+
+export { podAddressFaults } from './pod-addresses';
 
 /** Whether a document is a configuration of kubeadm, or a static Pod, that the library can check. */
 export function isKnownDocument(document: Fields): boolean {
-  return (documentShape(document) ?? componentOfPod(document)) !== undefined;
+  return (documentShape(document) ?? componentOfPod(document)) !== undefined || programOfPod(document) === 'etcd';
 }
 
 /** A version such as 1.31 or 1.31.4, if the library knows its flags. */
@@ -34,6 +46,10 @@ export function knownVersion(version: string): KubernetesVersion | undefined {
 /** The faults of a document for which `isKnownDocument` holds. */
 export function documentFaults(document: Fields, kubernetes: string): readonly ShapeFault[] {
   const version = knownVersion(kubernetes);
+  if (programOfPod(document) === 'etcd') {
+    const image = stringAt(itemsAt(document, 'spec', 'containers')[0], 'image') ?? '';
+    return etcdFaults(flagsOfPod(document), /:([^:/@]+)(?:@|$)/.exec(image)?.[1] ?? 'latest', version);
+  }
   const pod = componentOfPod(document);
   if (pod !== undefined) {
     const mounts = itemsAt(itemsAt(document, 'spec', 'containers')[0], 'volumeMounts');
@@ -69,11 +85,24 @@ export function documentFaults(document: Fields, kubernetes: string): readonly S
     ),
     ...networkFaults(document),
     ...sizeFaults(document),
-    ...etcdFaults(flagsAt(document, ETCD_FLAGS)),
+    ...etcdFaults(
+      flagsAt(document, 'etcd.local.extraArgs'),
+      stringAt(document, 'etcd', 'local', 'imageTag') ?? '',
+      version,
+    ),
   ];
 }
 
-const ETCD_FLAGS = 'etcd.local.extraArgs';
+const FLAG_OF_KIND: ReadonlyMap<unknown, string> = new Map([
+  ['AuthenticationConfiguration', 'authentication-config'],
+  ['AuthorizationConfiguration', 'authorization-config'],
+]);
+
+/** The faults of a file that the API server reads. Only its version is checked. */
+export function serverFileFaults({ kind, apiVersion }: Fields, kubernetes: string): readonly ShapeFault[] {
+  return lateFormatFaults(FLAG_OF_KIND.get(kind) ?? '', apiVersion, 'apiVersion', Number(kubernetes.split('.')[1]));
+}
+
 // kubeadm mounts them by itself.
 const CA_FOLDERS = [
   '/etc/ssl/certs',
@@ -93,7 +122,7 @@ function wrongFlags(
   version: KubernetesVersion | undefined,
 ): readonly ShapeFault[] {
   const hasOwnAuthentication = flags.some(({ name }) => name === 'authentication-config');
-  return flags.flatMap(({ name, value, property }) => {
+  const ofEach = flags.flatMap(({ name, value, property }) => {
     if (component === 'apiServer' && name === 'anonymous-auth' && value === 'false') {
       return [
         fault(
@@ -114,6 +143,18 @@ function wrongFlags(
       ? []
       : unknownFlagFaults({ [component]: { [name]: value } }, version).map((found) => at(property, found));
   });
+  return component === 'apiServer' ? [...ofEach, ...missingFlags(flags)] : ofEach;
+}
+
+function missingFlags(flags: readonly WrittenFlag[]): readonly ShapeFault[] {
+  // The items of a repeated flag add up.
+  const values = new Map<string, string>();
+  for (const { name, value } of flags) values.set(name, [values.get(name), value].filter(Boolean).join());
+  return missingFlagFaults(
+    Object.fromEntries(values),
+    (flag) => flags.findLast(({ name }) => name === flag)!.property,
+    (needed) => `add --${needed} to the flags of the API server`,
+  );
 }
 
 function mountFaults(flags: readonly WrittenFlag[], mounts: readonly unknown[]): readonly ShapeFault[] {
@@ -149,12 +190,26 @@ function sizeFaults(document: Fields): readonly ShapeFault[] {
   }).map((found) => at(`networking.${found.details.property!.split('.').at(-1)}`, found));
 }
 
-function etcdFaults(flags: readonly WrittenFlag[]): readonly ShapeFault[] {
-  return etcdFlagFaults(lastValues(flags), '').map((found) =>
-    at(flags.findLast(({ name }) => `.${name}` === found.details.property)?.property ?? ETCD_FLAGS, found),
+/** @param tag The tag of the image; empty for the one that comes with Kubernetes. */
+function etcdFaults(
+  flags: readonly WrittenFlag[],
+  tag: string,
+  version: KubernetesVersion | undefined,
+): readonly ShapeFault[] {
+  const values = lastValues(flags);
+  const own = /^v?(3\.\d+\.\d+)/.exec(tag)?.[1];
+  // The kubelet replaces $(NAME) by the value of a variable.
+  const literal = lastValues(flags.filter(({ value }) => !value.includes('$(')));
+  return [
+    ...(own === undefined ? [] : flagsUnknownTo(own, values, '', `the image has etcd ${own}`)),
+    ...(tag === '' && version !== undefined ? unknownEtcdFlags(values, '', version) : []),
+    ...etcdFlagFaults(literal, ''),
+  ].map((found) =>
+    // A default may be at fault: the election timeout, beside a long heartbeat.
+    at(
+      (flags.findLast(({ name }) => `.${name}` === found.details.property) ??
+        flags.findLast(({ name }) => name === 'heartbeat-interval'))!.property,
+      found,
+    ),
   );
-}
-
-function lastValues(flags: readonly WrittenFlag[]): Readonly<Record<string, string>> {
-  return Object.fromEntries(flags.map(({ name, value }) => [name, value]));
 }

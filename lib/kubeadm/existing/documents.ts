@@ -41,16 +41,37 @@ export function flagsAt(document: Fields, at: string): readonly WrittenFlag[] {
 export function componentOfPod(
   pod: Fields,
 ): { readonly component: (typeof COMPONENT_OF)[string]; readonly flags: readonly WrittenFlag[] } | undefined {
+  const program = programOfPod(pod);
+  return Object.hasOwn(COMPONENT_OF, program)
+    ? { component: COMPONENT_OF[program]!, flags: flagsOfPod(pod) }
+    : undefined;
+}
+
+/** The name of the program that the first container of a Pod runs. */
+export function programOfPod(pod: Fields): string {
+  return scalarText(itemsAt(itemsAt(pod, 'spec', 'containers')[0], 'command')[0])
+    .split('/')
+    .at(-1)!;
+}
+
+/** The flags of the first container of a Pod. */
+export function flagsOfPod(pod: Fields): readonly WrittenFlag[] {
   const [container] = itemsAt(pod, 'spec', 'containers');
-  const program = scalarText(itemsAt(container, 'command')[0]).split('/').at(-1)!;
-  if (!Object.hasOwn(COMPONENT_OF, program)) return undefined;
-  const flags = ['command', 'args'].flatMap((key) =>
-    itemsAt(container, key).flatMap((word, i) => {
-      const [, name, value = 'true'] = /^--([^=]+)(?:=(.*))?$/s.exec(scalarText(word)) ?? [];
-      return name === undefined ? [] : [{ name, value, property: `spec.containers[0].${key}[${i}]` }];
-    }),
+  return ['command', 'args'].flatMap((key) =>
+    itemsAt(container, key)
+      .map(scalarText)
+      .flatMap((word, i, words) => {
+        // These programs take no other arguments, so a word after a flag is its value.
+        const next = words[i + 1]?.startsWith('-') === false ? words[i + 1]! : 'true';
+        const [, name, value = next] = /^--([^=]+)(?:=(.*))?$/s.exec(word) ?? [];
+        return name === undefined ? [] : [{ name, value, property: `spec.containers[0].${key}[${i}]` }];
+      }),
   );
-  return { component: COMPONENT_OF[program]!, flags };
+}
+
+/** The values of flags by their names. Of a repeated flag, the last one counts. */
+export function lastValues(flags: readonly WrittenFlag[]): Readonly<Record<string, string>> {
+  return Object.fromEntries(flags.map(({ name, value }) => [name, value]));
 }
 
 type Table = ObjectShape['fields'];

@@ -1,0 +1,18 @@
+import type { ShapeFault } from '../../core/check-shape';
+import { fault } from '../../core/fault';
+import { CLUSTER } from '../cluster-codes';
+
+const STABLE = 'apiserver.config.k8s.io/v1';
+/** The first minor version that reads the file of a flag in that format. */
+export const STABLE_SINCE: ReadonlyMap<string, number> = new Map([
+  ['authentication-config', 34],
+  ['authorization-config', 32],
+]);
+
+/** A fault if the API server of a minor version cannot read the file of a flag with this apiVersion. */
+export function lateFormatFaults(flag: string, given: unknown, property: string, minor: number): readonly ShapeFault[] {
+  const since = STABLE_SINCE.get(flag) ?? 0;
+  if (given !== STABLE || !(minor < since)) return [];
+  const more = { given, allowed: `${STABLE}beta1`, fix: `write ${STABLE}beta1` };
+  return [fault(CLUSTER.lateFormat, property, `this format comes with Kubernetes 1.${since}`, more)];
+}
