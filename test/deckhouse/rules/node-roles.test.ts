@@ -1,3 +1,4 @@
+import { ApiObject } from 'cdk8s';
 import { MasterNodeGroup, StaticNodeGroup } from 'kvorum/deckhouse';
 import type { NodeTaint } from 'kvorum/deckhouse';
 
@@ -27,4 +28,38 @@ test('no role tolerates the taint of the masters', () => {
   expect(outcome('KV3340', (chart) => new MasterNodeGroup(chart, 'master', { labels: labelsOf('system') }))).toEqual([
     expect.stringContaining('(node-role.kubernetes.io/control-plane)'),
   ]);
+});
+
+describe('a label with the name of a module', () => {
+  const said = (module: string, taint: string, kind?: string, spec?: object): readonly string[] =>
+    outcome('KV3340', (chart) => {
+      new StaticNodeGroup(chart, 'group', { labels: labelsOf(module), taints: [dedicated(taint)] });
+      if (kind !== undefined)
+        new ApiObject(chart, 'other', { apiVersion: 'deckhouse.io/v1alpha1', kind, metadata: { name: module }, spec });
+    });
+
+  test.each([
+    ['prometheus', 'frontend', 1],
+    ['prometheus', 'prometheus', 0],
+    ['prometheus', 'monitoring', 0],
+    ['cert-manager', 'monitoring', 1],
+    ['cert-manager', 'system', 0],
+    ['ingress-nginx', 'system', 1],
+    ['database', 'frontend', 0],
+  ])('%s, with the taint %s: %d', (module, taint, count) => {
+    expect(said(module, taint)).toEqual(
+      Array(count).fill(expect.stringContaining(`the module ${module} can run on no node`)),
+    );
+  });
+
+  test.each([
+    ['prometheus', 'ModuleConfig', { enabled: false }, 0],
+    ['prometheus', 'ModuleConfig', { settings: { tolerations: [{ operator: 'Exists' }] } }, 0],
+    ['prometheus', 'ModuleConfig', { settings: { nodeSelector: { disk: 'ssd' } } }, 0],
+    ['prometheus', 'ModuleConfig', { settings: { tolerations: [] } }, 1],
+    ['ingress-nginx', 'IngressNginxController', { tolerations: [{ operator: 'Exists' }] }, 0],
+    ['ingress-nginx', 'IngressNginxController', { inlet: 'HostPort' }, 1],
+  ])('%s, with a %s of %j: %d', (module, kind, spec, count) => {
+    expect(said(module, 'other', kind, spec)).toHaveLength(count);
+  });
 });
