@@ -29,6 +29,7 @@ export function reportCluster(chart: Construct, plan: ClusterPlan, { apiServer }
   for (const { type, details } of [
     ...podSubnetAdvice(plan),
     ...podAddressAdvice(plan),
+    ...plan.props.runtime._advice(),
     ...unmountedFiles(plan.props, apiServer),
   ]) {
     Findings.of(chart).report(type, details);

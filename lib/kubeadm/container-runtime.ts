@@ -10,7 +10,7 @@ import { SystemdDropIn, SystemdUnit } from '../systemd/unit';
 import { HOST } from './host-codes';
 import type { KubernetesVersion } from './kubernetes-version';
 import { containerdFiles, crioFiles } from './runtime-files';
-import type { ContainerdOptions, CrioOptions, RuntimeProxy } from './runtime-options';
+import type { ContainerdOptions, ContainerRuntimeOptions, CrioOptions } from './runtime-options';
 import { CONTAINERD_OPTIONS, CRIO_OPTIONS } from './runtime-options';
 
 /** The facts of its cluster that a runtime needs. */
@@ -26,6 +26,9 @@ export interface RuntimeInput {
   readonly imageRepository?: string;
 }
 
+// What is sent there does not leave the host.
+const LOOPBACK = /^(?:localhost|127(?:\.\d+){3})(?:[:/]|$)/;
+
 const MARK = Symbol.for('kvorum/ContainerRuntime');
 
 /**
@@ -38,7 +41,7 @@ export class ContainerRuntime {
   /** CRI-O. */
   public static crio(options: CrioOptions = {}): ContainerRuntime {
     const given = checkedProps('', CRIO_OPTIONS, options);
-    return new ContainerRuntime('CRI-O', 'crio', given.proxy, (image) => crioFiles(given, image));
+    return new ContainerRuntime('CRI-O', 'crio', given, (image) => crioFiles(given, image));
   }
 
   /**
@@ -48,7 +51,7 @@ export class ContainerRuntime {
    */
   public static containerd(options: ContainerdOptions): ContainerRuntime {
     const given = checkedProps('', CONTAINERD_OPTIONS, options, versionFaults);
-    return new ContainerRuntime('containerd', 'containerd', given.proxy, (image) => containerdFiles(given, image));
+    return new ContainerRuntime('containerd', 'containerd', given, (image) => containerdFiles(given, image));
   }
 
   /** Whether `x` is a runtime, also one from another copy of the library. */
@@ -60,7 +63,7 @@ export class ContainerRuntime {
     /** `CRI-O` or `containerd`. */
     public readonly name: string,
     private readonly program: string,
-    private readonly proxy: RuntimeProxy | undefined,
+    private readonly options: ContainerRuntimeOptions,
     private readonly files: (pauseImage: string) => readonly (MachineFile | MachineLink)[],
   ) {
     Object.defineProperty(this, MARK, { value: true });
@@ -87,6 +90,21 @@ export class ContainerRuntime {
     return [{ name: 'container-runtime', bind: (machine) => this.bind(machine, files, noProxy) }];
   }
 
+  /**
+   * Warnings about its options.
+   *
+   * @internal
+   */
+  public _advice(): readonly ShapeFault[] {
+    return (this.options.mirrors ?? []).flatMap(({ mirror, plainHttp, login }, i) => {
+      if (login === undefined || plainHttp !== true || LOOPBACK.test(mirror)) return [];
+      const more = { given: `http://${mirror}`, allowed: 'a login over HTTPS' };
+      return [
+        fault(HOST.loginInClear, `distribution.runtime.mirrors[${i}].login`, 'the login is sent over plain HTTP', more),
+      ];
+    });
+  }
+
   private bind(machine: IMachine, files: readonly (MachineFile | MachineLink)[], noProxy: readonly string[]): void {
     for (const file of files) {
       if ('target' in file) machine.addLink(file);
@@ -94,7 +112,7 @@ export class ContainerRuntime {
     }
     if (this.program === 'containerd' && machine.os.variant === 'flatcar') machine.addFile(FLATCAR_CONFIG);
     machine.addUnit(new SystemdUnit({ name: this.unit, enabled: true }));
-    const { proxy } = this;
+    const { proxy } = this.options;
     const direct = [...new Set([...noProxy, ...(proxy?.noProxy ?? [])])].join(',');
     const Environment = proxy && {
       ...{ HTTP_PROXY: proxy.url, HTTPS_PROXY: proxy.url },

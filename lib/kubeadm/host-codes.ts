@@ -33,6 +33,16 @@ export const HOST = {
     fix: 'set the version in the host image, 1.6 or later',
     source: 'containerd, RELEASES.md',
   }),
+  loginInClear: defineFinding('kubeadm', {
+    code: 'KV6522',
+    level: 'warning',
+    title: 'the password of a mirror is sent without encryption',
+    explanation:
+      'Hosts send the login of a mirror when they pull. Over plain HTTP, anyone on the way can read the password, ' +
+      'and pull private images with it.',
+    fix: 'serve the mirror over HTTPS and remove plainHttp; `ca` takes a CA of your own',
+    source: 'RFC 7617, section 4',
+  }),
   programsOfOtherVersion: defineFinding('kubeadm', {
     code: 'KV6531',
     level: 'error',

@@ -3,7 +3,7 @@ import { load } from 'js-yaml';
 import { ClusterApp, SecretValue } from 'kvorum';
 import type { ExistingHostsProps, MultiMasterCluster } from 'kvorum';
 import { AuditPolicy } from 'kvorum/audit';
-import { ClusterNetwork, KubernetesVersion } from 'kvorum/kubeadm';
+import { ClusterNetwork, ContainerRuntime, KubernetesVersion } from 'kvorum/kubeadm';
 import type { ApiServerFile, KubeadmProps } from 'kvorum/kubeadm';
 import { BlockDevice, DataDisk, KernelParameters, MachineOs, SystemdUnit, UpdateReboots } from 'kvorum/machine';
 import type { IMachine, IMachinePart, RebootWindow } from 'kvorum/machine';
@@ -387,4 +387,17 @@ test('a preview is JSON, however long a file with a secret is', () => {
     expect(text).toContain('<secret:');
     expect(JSON.parse(text)).toHaveProperty('storage.files');
   }
+});
+
+describe('a mirror', () => {
+  const login = { username: 'robot', password: SecretValue.fromEnv('TOKEN') };
+  it.each([
+    ['a login over plain HTTP', { login, plainHttp: true }, ['KV6522']],
+    ['a login over HTTPS', { login }, []],
+    ['plain HTTP alone', { plainHttp: true }, []],
+    ['a login that stays on the host', { login, plainHttp: true, mirror: '127.0.0.1:5000' }, []],
+  ])('with %s', (_, options, codes) => {
+    const mirrors = [{ registry: 'docker.io', mirror: 'mirror.lab.internal', ...options }];
+    expect(said({ runtime: ContainerRuntime.crio({ mirrors }) })).toEqual(codes);
+  });
 });
