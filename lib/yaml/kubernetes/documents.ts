@@ -4,6 +4,7 @@ import { parseYaml } from '../parser';
 import { compose } from './compose';
 import { leadingJson } from './json';
 import type { SourceNode } from './node';
+import { simpleDocument } from './simple-document';
 
 /** A document of a file of manifests. Its span is in the file; all other offsets count from its start. */
 export interface StreamDocument extends Span {
@@ -42,6 +43,8 @@ function readPart(text: string, start: number, end: number, documents: StreamDoc
     start += root.end;
   }
   if (start === end) return;
+  const simple = simpleDocument(text.slice(start, end));
+  if (simple !== undefined) return void documents.push({ start, end, root: simple });
   try {
     const { root, rest } = parseYaml(text.slice(start, end), { dialect: 'v2' });
     documents.push({ start, end, root: root && compose(root), rest });

@@ -63,7 +63,8 @@ function typeOf({ value, isInteger }: Resolved, isTimestamp: boolean): string {
   return isTimestamp ? 'timestamp' : 'str';
 }
 
-function resolvePlain(text: string): Resolved {
+/** The value of a scalar without quotes or a tag. */
+export function resolvePlain(text: string): Resolved {
   if (FIRST_OF_WORDS.test(text)) {
     const word = WORDS.get(text);
     if (word !== undefined) return { value: word, isInteger: false };
