@@ -112,7 +112,8 @@ const codesAsData = {
     }),
 };
 // These commands have files of their own: no other one reads the codes, the rules or the constructs.
-const large = ['lib/cli/explain.ts', 'lib/cli/check.ts', 'lib/cli/import.ts', 'lib/cli/diff.ts'];
+const CHECK = 'lib/cli/check.ts';
+const large = ['lib/cli/explain.ts', CHECK, 'lib/cli/import.ts', 'lib/cli/diff.ts'];
 // What most folders do not have, `check` does not read either.
 large.push(
   'lib/existing/check/balancers.ts',
@@ -123,9 +124,30 @@ const command = await build({
   ...options,
   entryPoints: [
     { in: 'lib/cli/start.ts', out: 'cli/commands' },
-    ...large.map((file) => ({ in: file, out: outOf(file) })),
+    ...large.filter((file) => file !== CHECK).map((file) => ({ in: file, out: outOf(file) })),
   ],
   plugins: [outside(new Set([...large, 'lib/core/russian-codes.ts'])), codesAsData],
+});
+
+// `check` also starts by itself: reading the file of the other commands would take a tenth of its time.
+const onlyCheck = {
+  name: 'only-check',
+  setup: ({ onResolve }) =>
+    onResolve({ filter: /^\.\// }, ({ kind, path, importer }) =>
+      kind === 'require-call' && importer === join(root, 'lib/cli/run.ts') && path !== './check'
+        ? { path: '#build/cli/commands.js', external: true }
+        : undefined,
+    ),
+};
+const check = await build({
+  ...options,
+  outdir: undefined,
+  outfile: join(output, 'cli/check.js'),
+  stdin: {
+    contents: "export { check } from './check';\nexport { start } from './start';",
+    resolveDir: join(root, 'lib/cli'),
+  },
+  plugins: [onlyCheck, outside(new Set([...large.filter((file) => file !== CHECK), 'lib/core/russian-codes.ts']))],
 });
 
 const pathFrom = (file, to) => `./${relative(dirname(file), to)}`.replace('./../', '../');
@@ -173,7 +195,7 @@ try {
 // esbuild splits ES modules only: each file becomes one of CommonJS afterwards. What an ES module requires goes through a
 // function of esbuild's, which bundlers of programs do not look through.
 const codes = new Map([[join(output, 'cdktf.js'), CDKTF_OR_CDKTN]]);
-for (const { path, text } of [...library.outputFiles, ...command.outputFiles]) {
+for (const { path, text } of [...library.outputFiles, ...command.outputFiles, ...check.outputFiles]) {
   const { code } = await transform(withPlainNames(text), { format: 'cjs', platform: 'node', target: 'node20' });
   const plain = code.replace(/\b__require\(/g, 'require(').replaceAll('require("cdktf")', 'require("#build/cdktf.js")');
   const placed = plain.replace(/"#build\/([^"]+)"/g, (_, file) => JSON.stringify(pathFrom(path, join(output, file))));
@@ -205,6 +227,6 @@ const main = `#!/usr/bin/env node
 "use strict";
 const modules = /^.*[\\\\/]node_modules(?=[\\\\/])/.exec(__dirname);
 if (modules) require("node:module").enableCompileCache?.(modules[0] + "/.cache/kvorum");
-require("./commands.js").start();
+(process.argv[2] === "check" ? require("./check.js") : require("./commands.js")).start();
 `;
 writeFileSync(join(root, bin.kvorum), main, { mode: 0o755 });

@@ -163,12 +163,12 @@ class Checker {
   }
 
   private checkEnum(shape: EnumShape, value: unknown, at: string): void {
-    const known = shape.values.filter((v) => this.isKnown(shape.availability?.[String(v)] ?? {}));
     if (shape.values.includes(value as string)) {
       const availability = shape.availability?.[String(value)];
       if (availability !== undefined) this.checkAvailability(availability, `the value ${show(value)}`, at);
       return;
     }
+    const known = shape.values.filter((v) => this.isKnown(shape.availability?.[String(v)] ?? {}));
     const guess = typeof value === 'string' ? closest(value, known.map(String)) : undefined;
     this.fault(CORE.notInSet, at, {
       message: 'the value is not allowed',
@@ -221,8 +221,16 @@ class Checker {
         fix: `add ${key}`,
       });
     }
+    if (shape.choices !== undefined) this.checkChoices(shape.choices, value, at);
+  }
+
+  private checkChoices(
+    choices: NonNullable<ObjectShape['choices']>,
+    value: Readonly<Record<string, unknown>>,
+    at: string,
+  ): void {
     const said = new Set<string>();
-    for (const { of, required: isNeeded } of shape.choices ?? []) {
+    for (const { of, required: isNeeded } of choices) {
       const given = of.filter((key) => value[key] !== undefined && value[key] !== null);
       if (given.length > 1) {
         const message = `${given.join(' and ')} exclude each other`;

@@ -5,7 +5,11 @@ export type Fields = Readonly<Record<string, unknown>>;
 
 /** The value at a path of keys; undefined when the path leads nowhere. */
 export function fieldAt(value: unknown, ...path: readonly string[]): unknown {
-  return path.reduce((at, key) => (isPlain(at) && Object.hasOwn(at, key) ? at[key] : undefined), value);
+  return path.reduce(ownField, value);
+}
+
+function ownField(value: unknown, key: string): unknown {
+  return isPlain(value) && Object.hasOwn(value, key) ? value[key] : undefined;
 }
 
 /** The string at a path; undefined when there is none. */

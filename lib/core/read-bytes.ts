@@ -14,15 +14,19 @@ const FIRST_PIECE = 2048;
  *
  * @param file Its path, or 0.
  * @param name Its name in errors.
+ * @param size The size of a regular file, if it is known. It saves a call of the system, and a copy.
  * @throws KV1211 for one that is too long, such as a device without an end. Errors of the file system are passed on.
  */
-export function readBytes(file: string | 0, name: string): Buffer {
+export function readBytes(file: string | 0, name: string, size = 0): Buffer {
   const descriptor = file === 0 ? 0 : openSync(file, 'r');
   try {
     const parts: Buffer[] = [];
     for (let length = 0; length <= LONGEST_MIB * MIB;) {
-      const part = Buffer.allocUnsafe(length < FIRST_PIECE ? FIRST_PIECE : MIB);
-      const count = readSync(descriptor, part);
+      // One byte more tells whether the file has grown.
+      const isWhole = length === 0 && size > 0 && size < MIB;
+      const part = Buffer.allocUnsafe(isWhole ? size + 1 : length < FIRST_PIECE ? FIRST_PIECE : MIB);
+      const count = readSync(descriptor, part, 0, part.length, null);
+      if (isWhole && count === size) return part.subarray(0, count);
       if (count === 0) return Buffer.concat(parts, length);
       parts.push(part.subarray(0, count));
       length += count;

@@ -3,7 +3,8 @@ import { checkShape, isPlain } from '../core/check-shape';
 import { CORE } from '../core/codes';
 import { typeName } from '../core/format';
 import { LABEL_KEY_FORM, LABEL_VALUE_FORM } from '../core/labels';
-import type { AnyField } from '../core/shape';
+import { onceFor } from '../core/once-for';
+import type { AnyField, AnyShape } from '../core/shape';
 import { json, list, map, optional, text } from '../core/shape';
 import type { PlatformKind } from './kinds/kind';
 import type { DeckhouseRelease } from './release';
@@ -16,6 +17,11 @@ const METADATA: Readonly<Record<string, AnyField>> = {
   ownerReferences: optional(list(json())),
 };
 
+const metadataShape = onceFor((table: PlatformKind): AnyShape => ({
+  type: 'object',
+  fields: { ...METADATA, name: { shape: table.name, required: true } },
+}));
+
 /** The faults of the metadata of an object. */
 export function metadataFaults(
   table: PlatformKind,
@@ -27,8 +33,7 @@ export function metadataFaults(
     return [{ type: CORE.requiredField, details }];
   }
   const { namespace, ...rest } = metadata;
-  const fields = { ...METADATA, name: { shape: table.name, required: true } };
-  const faults = [...checkShape({ type: 'object', fields }, rest, 'metadata', target)];
+  const faults = [...checkShape(metadataShape(table), rest, 'metadata', target)];
   if (namespace !== undefined && namespace !== null) {
     const details = {
       message: `${table.kind} is cluster-scoped and has no namespace`,

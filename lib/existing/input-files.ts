@@ -30,12 +30,15 @@ export function readFiles(paths: readonly string[]): readonly InputFile[] {
   const seen = new Set<string>();
   const visit = (name: string, isFound: boolean): void => {
     try {
-      const stat = statSync(name, { bigint: true });
+      const stat = statSync(name);
       if (isFound && !stat.isDirectory() && !(stat.isFile() && READ.test(name))) return;
-      const identity = stat.ino === 0n ? name : `${stat.dev}:${stat.ino}`;
+      // Numbers of files may be too long for a number, on Windows above all.
+      const number = Number.isSafeInteger(stat.ino) ? stat.ino : statSync(name, { bigint: true }).ino;
+      const identity = number === 0 ? name : `${stat.dev}:${number}`;
       if (seen.has(identity)) return;
       seen.add(identity);
-      if (!stat.isDirectory()) return void files.push({ name, isFound, content: readBytes(name, name) });
+      if (!stat.isDirectory())
+        return void files.push({ name, isFound, content: readBytes(name, name, stat.isFile() ? stat.size : 0) });
       for (const entry of readdirSync(name).sort()) {
         if (!entry.startsWith('.') && entry !== 'node_modules') visit(join(name, entry), true);
       }

@@ -6,12 +6,13 @@ import { closest } from '../core/format';
 import { onceFor } from '../core/once-for';
 import { holdsPlaceholder } from '../core/secret-value';
 import type { AnyShape } from '../core/shape';
+import { canHoldSecret } from '../core/shape';
 import { isPlain } from '../core/type-guards';
 import { secretShape } from '../deckhouse/kinds/kind';
 import { AUDIT_SECRET } from '../deckhouse/rules/audit';
 import type { Span } from '../yaml/node';
 import { EXISTING } from './codes';
-import { referenceTo, secretsInText, variableName, variablesIn } from './secret-text';
+import { referenceTo, SECRET_HINT, secretsInText, variableName, variablesIn } from './secret-text';
 import type { ObjectFault, SourceObject } from './source-object';
 
 /** A string of an object that is a secret, or holds some. */
@@ -95,9 +96,17 @@ function fieldShape(shape: AnyShape | undefined, name: string): AnyShape | undef
 /** The secrets of an object. */
 export const secretsOfObject = onceFor((object: SourceObject): readonly ObjectSecret[] => {
   const found: ObjectSecret[] = [];
-  mapSecrets(object, (secret) => found.push(secret));
+  if (mayHaveSecrets(object)) mapSecrets(object, (secret) => found.push(secret));
   return found;
 });
+
+// Whatever `mapSecrets` takes for a secret outside of a table has one of these in its key, its text or its kind.
+const SIGNS = new RegExp(`${SECRET_HINT.source}|${SECRET_KEY.source.slice(0, -'$'.length)}|"annotations"`, 'i');
+
+/** Most objects have none, which one search tells much faster than a look at each field. */
+function mayHaveSecrets({ table, name, value }: SourceObject): boolean {
+  return (table !== undefined && canHoldSecret(secretShape(table, name))) || SIGNS.test(JSON.stringify(value));
+}
 
 /** Whether a secret is a placeholder of a preview, which names no value that could be read. */
 export function isFromPreview({ text }: ObjectSecret): boolean {

@@ -11,11 +11,12 @@ const IN_TEXT = [
   /\b(?:auth_pass|insecure-password|stats[ \t]{1,40}auth|user[ \t]{1,40}\S{1,99}[ \t]{1,40}password)[ \t]{1,40}(?!<secret:)("[^"\n]{1,999}"|\S{1,999})/dg,
   /\bAuthorization\W{1,4}(?:Bearer|Basic)\\? ([\w+/=.-]{8,16384})/dgi,
 ];
-const HINT = /private key|@|pass|token|secret|key|auth/i;
+/** Every text with a secret, or a reference to one, matches it. */
+export const SECRET_HINT = /private key|@|pass|token|secret|key|auth/i;
 
 /** The parts of a script or a configuration that look like secrets, in order and without overlaps. */
 export function secretsInText(text: string): readonly Span[] {
-  if (!HINT.test(text)) return [];
+  if (!SECRET_HINT.test(text)) return [];
   const found = IN_TEXT.flatMap((pattern) => [...text.matchAll(pattern)].map(({ indices }) => indices![1]!));
   const spans: Span[] = [];
   for (const [start, end] of found.sort((a, b) => a[0] - b[0])) {

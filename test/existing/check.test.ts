@@ -308,3 +308,15 @@ it('fails on empty input, and lets nobody acknowledge what the platform refuses'
   expect(check({ 'a.yaml': '' }).code).toBe(1);
   expect(check({ 'a.yaml': GROUP.replace('Static', 'x') }, '--acknowledge', 'KV1204=no').code).toBe(64);
 });
+
+// A quick search decides whether an object is looked at field by field.
+it.each([
+  'spec: { bindPW: hunter22 }',
+  'spec: { dockerCfg: hunter22 }',
+  'spec: { "\\x70assword": hunter22 }',
+  'spec: { url: "https://me:hunter22@example.com" }',
+  `  annotations: { copy: '{"kind":"SSHCredentials"}' }`,
+])('finds the only secret of an object in %s', (line) => {
+  const text = `apiVersion: example.com/v1\nkind: Widget\nmetadata:\n  name: a\n${line}\n`;
+  expect(check({ 'a.yaml': text }).err).toContain('Widget/a holds a secret in plain text');
+});

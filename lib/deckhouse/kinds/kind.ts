@@ -1,6 +1,7 @@
 import type { ShapeFault } from '../../core/check-shape';
 import { checkShape } from '../../core/check-shape';
 import { show } from '../../core/format';
+import { onceFor } from '../../core/once-for';
 import { KUBERNETES_SUBDOMAIN_PATTERN } from '../../core/patterns';
 import type { AnyField, FieldChange, ObjectShape, StringShape } from '../../core/shape';
 import { DECKHOUSE } from '../codes';
@@ -58,9 +59,7 @@ export function apiVersionOf(table: KindTable, release: DeckhouseRelease): strin
 }
 
 /** The table of the fields other than apiVersion, kind and metadata. */
-export function rootShape(table: KindTable): ObjectShape {
-  return { type: 'object', fields: table.fields };
-}
+export const rootShape = onceFor((table: KindTable): ObjectShape => ({ type: 'object', fields: table.fields }));
 
 /** The table by which the secrets of an object are found. */
 export function secretShape(table: KindTable, name: string): ObjectShape {
