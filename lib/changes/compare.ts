@@ -10,6 +10,7 @@ import { isSame, judgeField } from './judge-field';
 import { objectChanges } from './object-changes';
 import { keysOf, presence, split, subjectOf, withoutAbsent } from './object-keys';
 import { isTracked, kindOf, STACK } from './tracked-fields';
+import { zoneChanges } from './zone-changes';
 
 /** Documents of dhctl that say which machines there are. */
 const CONVERGED = /^\w+ClusterConfiguration$/;
@@ -41,7 +42,10 @@ export function compareClusters(before: ClusterRecord, after: ClusterRecord): re
   const objects = objectChanges(before, after, known);
   const said = new Set([...known, ...objects].map(({ subject }) => subject.split(' ').at(-1)));
   const others = workerChanges(before, after).filter(({ subject }) => !said.has(subject.split(' ').at(-1)));
-  return inOrder([...known, ...others, ...objects, ...notCompared(before, after)]);
+  const zones = zoneChanges(before, after).filter(
+    ({ subject }) => !known.some((other) => other.subject === subject && other.property === 'zone'),
+  );
+  return inOrder([...known, ...others, ...objects, ...zones, ...notCompared(before, after)]);
 }
 
 function fieldChanges(before: ClusterRecord, after: ClusterRecord): readonly Change[] {

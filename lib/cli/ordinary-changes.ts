@@ -3,6 +3,7 @@ import type { ClusterRecord } from '../changes/cluster-record';
 import { compareClusters } from '../changes/compare';
 import { sorted } from '../changes/lock-text';
 import { split, subjectOf } from '../changes/object-keys';
+import { withZones } from '../changes/zone-changes';
 
 /** A cluster of which the lock takes the ordinary changes. */
 export interface OrdinaryPart {
@@ -52,7 +53,7 @@ export function ordinaryPart(
     const { keys } = deployed;
     return { record: { ...wanted, ...(keys === undefined ? {} : { keys }) }, taken, left };
   }
-  const record = mixed(deployed, wanted, taken, left);
+  const record = withZones(mixed(deployed, wanted, taken, left), taken);
   // Whoever accepts the rest later must find all of it, and a guard that is gone would not be missed.
   const rest = new Set(compareClusters(record, wanted).map(textOf));
   const isWhole = left.every((change) => rest.has(textOf(change)));

@@ -5,7 +5,7 @@ import { program as kubeadmInCloud } from '../../examples/kubeadm-yandex/main';
 import type { Loss } from '../../lib/picture/losses';
 import { kvorum } from '../cli/kvorum';
 import type { Program } from '../cluster/changed-programs';
-import { adopted, changed } from '../cluster/changed-programs';
+import { adopted, changed, edit } from '../cluster/changed-programs';
 import { inCloud } from '../cluster/deployed-programs';
 import { byHand } from '../kubeadm/existing-clusters';
 import { freshFolder } from '../support/folders';
@@ -98,3 +98,46 @@ it('keeps the zones of an external etcd in the lock', () => {
     `prod after the loss of one zone: ${NO_SPARE} -> no quorum\n`,
   );
 });
+
+describe.each<readonly [string, Program, Program, string, string]>([
+  [
+    'an external member',
+    withExternal(etcdIn('abc')),
+    withExternal(etcdIn('abb')),
+    'etcd member 10.0.0.43 zone rack-c -> rack-b',
+    'no quorum',
+  ],
+  [
+    'a balancer host',
+    withExternal(etcdIn('abc'), balancersIn('rack-a', 'rack-b')),
+    withExternal(etcdIn('abc'), balancersIn('rack-a', 'rack-a')),
+    'balancer lb-1 zone rack-b -> rack-a',
+    'unreachable',
+  ],
+  ['a master', inRacks('abc'), inRacks('abb'), 'master master-2 zone rack-c -> rack-b', 'no quorum'],
+])('another zone of %s, and nothing else', (_, before, after, row, outcome) => {
+  it.each([[[]], [['--ordinary']]])('is in the plan until it is accepted %j', (options) => {
+    const lock = adopted(before, folder());
+    const { code, text, app } = changed(after, lock);
+    expect(code).toBe(2);
+    expect(text.replace(/ +/g, ' ')).toContain(`~ ${row}`);
+    expect(text).toContain(`prod after the loss of one zone: ${NO_SPARE} -> ${outcome}\n`);
+    expect(kvorum('accept', ...options, '--lock', lock, '--output', app.kvorumOutdir).out).toContain(row);
+    expect(changed(after, lock).code).toBe(0);
+    expect(changed(before, lock).text).toContain(`one zone: ${outcome} -> ${NO_SPARE}\n`);
+  });
+
+  it('is accepted beside a change that is left', () => {
+    const lock = adopted(before, folder());
+    // A file that the lock has, and whose removal somebody has to look at.
+    edit(lock, (text) => text.replace('"objects": {', '"objects": {"file/prod/files/haproxy.cfg": "000000000000",'));
+    kvorum('accept', '--ordinary', '--lock', lock, '--output', changed(after, lock).app.kvorumOutdir);
+    const { text } = changed(after, lock);
+    expect(text).toContain('haproxy.cfg');
+    expect(text).not.toContain('zone');
+  });
+});
+
+function balancersIn(...zones: readonly string[]): readonly { readonly name: string; readonly zone: string }[] {
+  return zones.map((zone, i) => ({ name: `lb-${i}`, zone }));
+}
