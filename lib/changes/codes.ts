@@ -74,4 +74,13 @@ export const CHANGES = {
     fix: 'take the change back, run `kvorum accept --adopt`, and make the change again',
     source: 'kvorum',
   }),
+  otherKey: defineFinding('operations', {
+    code: 'KV8516',
+    level: 'error',
+    title: 'a key is not the one that the running cluster has',
+    explanation:
+      'The lock has digests of the CAs, of the key of service accounts, and of the key that encrypts Secrets. A host with other keys could not join the cluster, or read its data.',
+    fix: 'restore the key from where the cluster was made, or from /etc/kubernetes of a master; if the cluster was re-created, run `kvorum accept --forget` with its name',
+    source: 'kvorum',
+  }),
 } as const;

@@ -198,6 +198,20 @@ export class SecretValue {
     return new SecretValue(this.source, (known) => this.#after(tidy, known), this.steps, this.#renderPlaceholder, this);
   }
 
+  /**
+   * The same secret with a check by the library itself, whose errors have codes of their own and never quote the value.
+   *
+   * @internal
+   */
+  public _guarded(guard: (value: string) => void): SecretValue {
+    const read = (known?: ReadSecrets): string => {
+      const value = this._resolve(known);
+      guard(value);
+      return value;
+    };
+    return new SecretValue(this.source, read, this.steps, this.#renderPlaceholder, this);
+  }
+
   /** The secret, encoded in base64 once. */
   public base64(): SecretValue {
     return this.transformed('base64', (value) => Buffer.from(value, 'utf8').toString('base64'));

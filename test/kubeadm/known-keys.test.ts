@@ -3,7 +3,7 @@ import { randomBytes } from 'node:crypto';
 import { cpSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { ClusterApp } from 'kvorum';
+import { ClusterApp, KvorumError } from 'kvorum';
 import { ClusterSecrets } from 'kvorum/kubeadm';
 
 import { kvorum } from '../cli/kvorum';
@@ -23,6 +23,18 @@ function synth(secrets = at('secrets')): ClusterApp {
   lab(app, kubeadm({ phase: 'steady', secrets: ClusterSecrets.fromDirectory(secrets) }));
   app.synth();
   return app;
+}
+
+/** The only error of a synth. */
+function refusalOf(secrets?: string): KvorumError {
+  try {
+    synth(secrets);
+  } catch (e) {
+    if (!KvorumError.isKvorumError(e)) throw e;
+    expect(e.all.map(({ code }) => code)).toEqual(['KV8516']);
+    return e.all[0]!;
+  }
+  throw new Error('the synth has taken the keys');
 }
 
 beforeAll(() => {
@@ -48,9 +60,16 @@ test('the same keys are taken, also with another line end', () => {
 
 test('another key is refused, and the message says where the right one is', () => {
   const key = readFileSync(at('secrets/encryption-key'), 'utf8');
-  writeFileSync(at('secrets/encryption-key'), `${randomBytes(32).toString('base64')}\n`);
-  expect(() => synth()).toThrow(/encryption-key of the running cluster.*\/etc\/kubernetes of a master/);
+  const other = randomBytes(32).toString('base64');
+  writeFileSync(at('secrets/encryption-key'), `${other}\n`);
+  const { message, path, given, allowed, fix } = refusalOf();
   writeFileSync(at('secrets/encryption-key'), key);
+  expect(message).toContain('is not encryption-key of the running cluster');
+  expect(message).not.toContain(other);
+  expect(path).toMatch(/^lab/);
+  expect(readFileSync(at('kvorum.lock.json'), 'utf8')).toContain(/[0-9a-f]{12}/.exec(allowed)![0]);
+  expect(given).toMatch(/digest [0-9a-f]{12}$/);
+  expect(fix).toMatch(/\/etc\/kubernetes of a master.*encryptionKeyNumber: 2.*--forget/);
 });
 
 test.each([
@@ -62,7 +81,9 @@ test.each([
   expect(kvorum('secrets', 'init', other).code).toBe(0);
   cpSync(at('secrets'), at(`mixed-${runs}`), { recursive: true });
   for (const file of files) cpSync(join(other, file), at(`mixed-${runs}/${file}`));
-  expect(() => synth(at(`mixed-${runs}`))).toThrow(`${files[0]} of the running cluster`);
+  const { message, fix } = refusalOf(at(`mixed-${runs}`));
+  expect(message).toContain(`${files[0]} of the running cluster`);
+  expect(fix).toContain(`/etc/kubernetes/${files[0]} of a master`);
 });
 
 test('a change that somebody accepts who cannot read the keys keeps their digests', () => {

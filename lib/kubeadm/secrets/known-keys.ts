@@ -1,6 +1,8 @@
 import { createHmac, X509Certificate } from 'node:crypto';
 
+import { CHANGES } from '../../changes/codes';
 import { digestOf } from '../../core/digest';
+import { KvorumError, raise } from '../../core/error';
 import { SecretValue } from '../../core/secret-value';
 import type { ClusterSecrets } from './cluster-secrets';
 import { AUTHORITIES, encryptionKeyFile, SERVICE_ACCOUNT } from './files';
@@ -27,7 +29,7 @@ export function keyDigests(
       JSON.stringify({
         [AUTHORITIES.kubernetesCa.certificate]: ofCertificate(ca),
         [AUTHORITIES.etcdCa.certificate]: ofCertificate(etcd),
-        [SERVICE_ACCOUNT.publicKey]: digestOf(sa.trim(), DIGITS),
+        [SERVICE_ACCOUNT.publicKey]: ofPublicKey(sa),
         [encryptionKeyFile(keyNumber)]: keyed(key, by),
       }),
   );
@@ -43,32 +45,59 @@ export function heldAgainst(secrets: ClusterSecrets, known: KeyDigests | undefin
   const encryptionKey = keyNumber === 1 ? secrets.encryptionKey : secrets._encryptionKey(keyNumber);
   if (known === undefined) return { ...secrets, encryptionKey };
   const { kubernetesCa, etcdCa, serviceAccount } = secrets;
-  const held = (secret: SecretValue, file: string, digest: (value: string) => string): SecretValue =>
-    secret.checked((value) => {
+  const held = (
+    secret: SecretValue,
+    file: string,
+    digest: (value: string) => string | undefined,
+    way: string,
+  ): SecretValue =>
+    secret._guarded((value) => {
       const expected = known[file];
-      return expected === undefined || digest(value) === expected
-        ? undefined
-        : `${file} of the running cluster, ${WAY}`;
+      const given = expected === undefined ? undefined : digest(value);
+      if (given === undefined || given === expected) return;
+      raise(
+        new KvorumError(CHANGES.otherKey, undefined, {
+          message: `the secret ${secret.source} is not ${file} of the running cluster`,
+          given: `a key with the digest ${given}`,
+          allowed: `the key with the digest ${expected}, which the lock has`,
+          fix: `${way}. If the cluster was re-created, run \`kvorum accept --forget\` with its name`,
+        }),
+      );
     });
-  const by = serviceAccount.privateKey;
+  const pair = (secret: SecretValue, file: string, digest: (value: string) => string): SecretValue =>
+    held(secret, file, digest, `restore it and its private key ${FROM} /etc/kubernetes/${file} of a master`);
+  // Under another key of service accounts, which has its own error, the right encryption key has another digest, too.
+  const ofEncryptionKey = (value: string): string | undefined =>
+    ofPublicKey(serviceAccount.publicKey._resolve()) === known[SERVICE_ACCOUNT.publicKey]
+      ? keyed(value, serviceAccount.privateKey._resolve())
+      : undefined;
+  const next = keyNumber + 1;
+  const rotation = `For a new key, run \`kvorum secrets init --encryption-key ${next}\` and set encryptionKeyNumber: ${next}`;
   return {
     ...secrets,
     kubernetesCa: {
       ...kubernetesCa,
-      certificate: held(kubernetesCa.certificate, AUTHORITIES.kubernetesCa.certificate, ofCertificate),
+      certificate: pair(kubernetesCa.certificate, AUTHORITIES.kubernetesCa.certificate, ofCertificate),
     },
-    etcdCa: { ...etcdCa, certificate: held(etcdCa.certificate, AUTHORITIES.etcdCa.certificate, ofCertificate) },
+    etcdCa: { ...etcdCa, certificate: pair(etcdCa.certificate, AUTHORITIES.etcdCa.certificate, ofCertificate) },
     serviceAccount: {
       ...serviceAccount,
-      publicKey: held(serviceAccount.publicKey, SERVICE_ACCOUNT.publicKey, (value) => digestOf(value.trim(), DIGITS)),
+      publicKey: pair(serviceAccount.publicKey, SERVICE_ACCOUNT.publicKey, ofPublicKey),
     },
-    encryptionKey: held(encryptionKey, encryptionKeyFile(keyNumber), (value) => keyed(value, by._resolve())),
+    encryptionKey: held(
+      encryptionKey,
+      encryptionKeyFile(keyNumber),
+      ofEncryptionKey,
+      `restore it ${FROM} the encryption configuration in /etc/kubernetes of a master. ${rotation}`,
+    ),
   };
 }
 
-const WAY =
-  'which the lock knows by its digest: take it from where the cluster was made, or from /etc/kubernetes of a master. ' +
-  'If the cluster was re-created, run `kvorum accept --forget`';
+const FROM = 'from where the cluster was made, or from';
+
+function ofPublicKey(pem: string): string {
+  return digestOf(pem.trim(), DIGITS);
+}
 
 /** A certificate may be renewed with the same key. */
 function ofCertificate(pem: string): string {
