@@ -1,5 +1,7 @@
 // The pages of docs/fields/: every field of a kind or of a module's settings, from the tables that check it and the
 // comments of its interface.
+import { effectOf as wordsOf } from '../lib/changes/change-report';
+import { OBJECT_EFFECTS } from '../lib/changes/object-effects';
 import type {
   AnyField,
   AnyShape,
@@ -60,6 +62,8 @@ function page(title: string, about: string, fields: readonly FieldDoc[]): string
     'Bold: required if the object around it is set. Until: the first release without the field. Fields without an entry exist in all releases, 1.66 to 1.78.';
   const isGuarded = fields.some(({ field }) => field.change !== undefined);
   const source = isGuarded ? [`Effects of changes: ${sourceOf(title)}.`, ''] : [];
+  const whole = OBJECT_EFFECTS[title];
+  if (whole !== undefined) source.push(`Effect of any change: ${wordsOf(whole)}. Source: ${whole.source}.`, '');
   const columns = ['field', 'type', 'default', 'releases', ...(isGuarded ? ['effect of a change'] : []), 'meaning'];
   return [
     `# ${title}`,
@@ -101,14 +105,15 @@ const SOURCES: Readonly<Record<string, string>> = {
   'cni-cilium': 'the schema of the module',
   'cni-flannel': 'the schema of the module',
   ClusterConfiguration: "`x-unsafe` in the platform's schema, and its documentation",
+  deckhouse: 'the schema of the module',
   global: "the platform's templates of the control plane",
-  NodeGroup: "the platform's documentation of NodeGroups, and its webhook for `nodeType`",
+  NodeGroup: "the platform's documentation of NodeGroups, its templates of kubelet, and its webhook for `nodeType`",
   StaticClusterConfiguration: "the platform's documentation",
   StaticInstance: "the platform's schema, which refuses another address",
   YandexClusterConfiguration:
     "`x-unsafe` in the platform's schema, and its Terraform modules `master-node` and `static-node`",
   YandexInstanceClass: 'the checksum by which node-manager compares machines',
-  'control-plane-manager': "the platform's documentation of the module",
+  'control-plane-manager': "the schema of the module, and the platform's templates of the control plane and of kubelet",
   'node-manager': "the platform's documentation of the module",
 };
 
@@ -138,6 +143,8 @@ const CHANGES: Readonly<Record<FieldChange, string>> = {
   'taints nodes': '`NoExecute` evicts Pods at once',
   'restarts kubelet': 'restarts kubelet',
   'restarts the control plane': 'restarts the control plane',
+  'restarts the control plane and kubelet': 'restarts the control plane, and kubelet if it reads the value',
+  'restarts the control plane, for new Pods': 'restarts the control plane; restart Pods afterwards',
   'rotates the encryption key': 'needs a runbook',
   'changes the members of etcd': 'needs a runbook',
   'is set when the cluster is made': 'not applied automatically',

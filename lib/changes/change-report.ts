@@ -30,6 +30,7 @@ const EFFECTS: Readonly<Record<ChangeEffect, string>> = {
   'adds or removes nodes': 'adds or removes nodes',
   'replaces nodes': 'replaces nodes, one after the other',
   'disrupts nodes': 'drains nodes, one after the other',
+  'runs on nodes': 'bashible runs on every node of its groups',
   'restarts kubelet': 'restarts kubelet, on one node after the other',
   'restarts the control plane': 'restarts the control plane, on one master after the other',
 };
@@ -176,7 +177,8 @@ function shortened(text: string): string {
   return text.length > LONGEST ? `${text.slice(0, LONGEST - 3)}...` : text;
 }
 
-function effectOf({ effect, runbook, note }: Change): string {
+/** What happens, in words. */
+export function effectOf({ effect, runbook, note }: Omit<Change, 'subject'>): string {
   const words = effect === 'needs a runbook' ? `needs a runbook: ${runbook}` : EFFECTS[effect];
   return [words, note].filter((text) => text !== undefined && text !== '').join('; ');
 }

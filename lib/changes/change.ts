@@ -12,6 +12,7 @@ import type { FieldChange } from '../core/shape';
  * - `unknown`: nobody has looked yet what it does. Look before you apply it.
  * - `not compared`: the library that wrote the lock did not look at these fields, so nobody can tell whether they change.
  * - `stops machines`: each machine is stopped for it, and started again.
+ * - `runs on nodes`: a script runs as root on every node of its groups.
  * - `replaces resources`: Terraform destroys them and creates them again.
  * - `refused by Terraform`: it would destroy what is guarded. No plan of Terraform goes through until the change is taken back.
  * - `by hand`: nothing applies it. It has to be done in the cloud.
@@ -25,6 +26,7 @@ export type ChangeEffect =
   | 'not compared'
   | 'stops machines'
   | 'replaces resources'
+  | 'runs on nodes'
   | Extract<
       FieldChange,
       | 'in place'

@@ -134,6 +134,7 @@ const CHANGES: readonly FieldChange[] = [
   ...(['in place', 'refused', 'refused once set', 'stays on', 'upgrades Kubernetes', 'upgrades Deckhouse'] as const),
   ...(['adds or removes nodes', 'replaces nodes', 'replaces masters'] as const),
   ...(['disrupts nodes', 'restarts kubelet', 'restarts the control plane'] as const),
+  ...(['restarts the control plane and kubelet', 'restarts the control plane, for new Pods'] as const),
   'changes the members of etcd',
   'rotates the encryption key',
   'is set when the cluster is made',

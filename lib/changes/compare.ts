@@ -9,6 +9,7 @@ import type { Verdict } from './judge-field';
 import { isSame, judgeField } from './judge-field';
 import { objectChanges } from './object-changes';
 import { keysOf, presence, split, subjectOf, withoutAbsent } from './object-keys';
+import { regroupedNodes } from './regrouped-nodes';
 import { isTracked, kindOf, STACK } from './tracked-fields';
 import { zoneChanges } from './zone-changes';
 
@@ -38,7 +39,7 @@ export function compareClusters(before: ClusterRecord, after: ClusterRecord): re
       (other) =>
         other.subject === subject && (other.property === undefined || `${property}.`.startsWith(`${other.property}.`)),
     );
-  const known = [...hosts, ...held, ...fields.filter((change) => !isHeld(change))];
+  const known = [...hosts, ...regroupedNodes(before, after), ...held, ...fields.filter((change) => !isHeld(change))];
   const objects = objectChanges(before, after, known);
   const said = new Set([...known, ...objects].map(({ subject }) => subject.split(' ').at(-1)));
   const others = workerChanges(before, after).filter(({ subject }) => !said.has(subject.split(' ').at(-1)));

@@ -44,6 +44,10 @@ export function judgeField(before: RecordedField | undefined, after: RecordedFie
         : { effect: 'in place' };
     case 'needs reboots':
       return { effect: 'in place', note: 'Pods may be unreachable until you have rebooted all nodes' };
+    case 'restarts the control plane and kubelet':
+      return { effect: 'restarts the control plane', note: 'kubelet restarts, too, if it reads the value' };
+    case 'restarts the control plane, for new Pods':
+      return { effect: 'restarts the control plane', note: 'Pods keep the old value until you restart them' };
     case 'scales masters':
       return { effect: 'needs a runbook', runbook: 'scale-masters' };
     case 'replaces masters':

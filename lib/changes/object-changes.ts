@@ -1,7 +1,10 @@
 import type { Change, ChangeEffect } from './change';
 import type { ClusterRecord } from './cluster-record';
+import type { Contents } from './contents';
 import { isDigest, isWithin, recordedContents } from './contents';
+import type { Verdict } from './judge-field';
 import { isSame } from './judge-field';
+import { objectVerdict } from './object-effects';
 import { keysOf, presence, subjectOf, withoutAbsent } from './object-keys';
 import { presenceVerdicts } from './presence-effects';
 import { FILE, isTracked, kindOf, LIBVIRT_SCRIPT, RESOURCE, SETTINGS, STACK } from './tracked-fields';
@@ -12,7 +15,7 @@ const SORTS = [STACK, SETTINGS, RESOURCE, FILE];
 /** Nothing checks an imported balancer against its cluster, or installs it. */
 const IMPORTED_FILE = /^file\/[^/]+\/files\//;
 
-const OBJECT_EFFECTS: Readonly<Record<string, ChangeEffect>> = {
+const SORT_EFFECTS: Readonly<Record<string, ChangeEffect>> = {
   machine: 'new machines only',
   [STACK]: 'unknown',
   [SETTINGS]: 'unknown',
@@ -46,21 +49,24 @@ export function objectChanges(
       // The fields of a machine are about its hardware, and its digest is about its config.
       const said = kindOf(key) === 'machine' ? [] : (bySubject.get(subject) ?? []);
       const [was, is] = [before.objects[key], after.objects[key]];
-      const effect = OBJECT_EFFECTS[kindOf(key)] ?? (IMPORTED_FILE.test(key) ? 'unknown' : 'in place');
+      const effect = SORT_EFFECTS[kindOf(key)] ?? (IMPORTED_FILE.test(key) ? 'unknown' : 'in place');
       const parts = was === undefined || is === undefined ? [] : partsThatDiffer(before, after, key, said);
-      const noteOf = ({ property }: Part): Pick<Change, 'note'> =>
-        kindOf(key) === SETTINGS && property.startsWith('backend.') ? { note: OTHER_STATE } : {};
-      if (parts.length > 0) return parts.map((part) => ({ subject, ...part, effect, ...noteOf(part) }));
+      const own = after.platform === 'Deckhouse' ? objectVerdict(key, is === undefined) : undefined;
+      const verdictAt = ({ property }: Part): Partial<Verdict> | undefined => {
+        if (kindOf(key) === SETTINGS && property.startsWith('backend.')) return { note: OTHER_STATE };
+        return isWithin(property, 'metadata') ? undefined : own;
+      };
+      if (parts.length > 0) return parts.map((part) => ({ subject, ...part, effect, ...verdictAt(part) }));
       // A stack differs with its resources, which have rows.
       const isOfResources =
         kindOf(key) === STACK && was !== undefined && is !== undefined && isRecorded(before, after, key);
       if (said.length > 0 || isOfResources) return [];
       if (was === undefined || is === undefined) {
         // The settings come and go with their stack.
-        return kindOf(key) === SETTINGS ? [] : [{ subject, ...presence(was, is), effect, ...verdictOf(key) }];
+        return kindOf(key) === SETTINGS ? [] : [{ subject, ...presence(was, is), effect, ...(own ?? verdictOf(key)) }];
       }
       const files = kindOf(key) === 'machine' ? filesThatDiffer(before, after, key) : [];
-      return [{ subject, effect, ...(files.length === 0 ? {} : { note: files.join(', ') }) }];
+      return [{ subject, effect, ...own, ...(files.length === 0 ? {} : { note: files.join(', ') }) }];
     });
 }
 
@@ -79,14 +85,24 @@ function partsThatDiffer(
 ): readonly Part[] {
   const [from, to] = [before, after].map((record) => recordedContents(record, object));
   if (from === undefined || to === undefined) return [];
-  const changed = keysOf(from, to).filter((place) => !isSame(from[place], to[place]));
+  // A value stands either among the fields of a record or in its contents, and two libraries need not agree on where.
+  const valueIn = (record: ClusterRecord, contents: Contents, place: string): unknown =>
+    Object.hasOwn(contents, place) ? contents[place] : record.fields[`${object} ${place}`]?.value;
+  const valuesAt = (place: string): Required<Pick<Change, 'before' | 'after'>> => ({
+    before: valueIn(before, from, place),
+    after: valueIn(after, to, place),
+  });
+  const changed = keysOf(from, to).filter((place) => {
+    const values = valuesAt(place);
+    return !isSame(values.before, values.after);
+  });
   return (
     changed
       // Something that was empty, or is, says nothing beside what is in it.
       .filter((place) => !changed.some((other) => other !== place && isWithin(other, place)))
       .filter((place) => !said.some(({ property = '' }) => isSaidBy(property, place)))
       .map((property) => {
-        const values = { before: from[property], after: to[property] };
+        const values = valuesAt(property);
         return { property, ...(isDigest(values.before) || isDigest(values.after) ? {} : withoutAbsent(values)) };
       })
   );

@@ -24,6 +24,7 @@ const ORDINARY: ReadonlySet<ChangeEffect> = new Set([
   'replaces resources',
   'stops machines',
   'disrupts nodes',
+  'runs on nodes',
   'restarts kubelet',
   'restarts the control plane',
 ]);

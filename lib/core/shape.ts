@@ -183,6 +183,8 @@ export interface AnyField extends Availability {
  * - `needs reboots`: somebody has to reboot all nodes afterwards.
  * - `restarts kubelet`: on one node after the other. Pods keep running.
  * - `restarts the control plane`: on one master after the other.
+ * - `restarts the control plane and kubelet`: the same, and kubelet on each node where it reads the value.
+ * - `restarts the control plane, for new Pods`: the same, and Pods that exist keep the old value until they are restarted.
  * - `rotates the encryption key`: all API servers get the new key, and every Secret is written again.
  * - `changes the members of etcd`: the API servers get the new list, one after the other.
  * - `is set when the cluster is made`: nothing applies a later change automatically.
@@ -219,6 +221,8 @@ export type FieldChange =
   | 'needs reboots'
   | 'restarts kubelet'
   | 'restarts the control plane'
+  | 'restarts the control plane and kubelet'
+  | 'restarts the control plane, for new Pods'
   | 'changes the members of etcd'
   | 'rotates the encryption key'
   | 'is set when the cluster is made'

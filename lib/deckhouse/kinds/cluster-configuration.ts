@@ -156,6 +156,7 @@ export const CLUSTER_CONFIGURATION_FIELDS: FieldsOf<ClusterConfigurationFields> 
   encryptionAlgorithm: optional(oneOf<EncryptionAlgorithm>(['RSA-2048', 'RSA-3072', 'RSA-4096', 'ECDSA-P256']), {
     since: '1.70',
     platformDefault: 'RSA-2048',
+    change: 'restarts the control plane',
   }),
   proxy: optional(
     object<ClusterProxy>({

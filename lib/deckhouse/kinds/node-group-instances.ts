@@ -257,6 +257,7 @@ export const CLOUD_OPTIONS: FieldsOf<CloudInstancesOptions> = {
   maxSurgePerZone: optional(integer({ min: 0 }), { platformDefault: '1' }),
   standby: optional(
     either(integer({ min: 0 }), text({ pattern: /^\d+%?$/, form: 'a number, or a percentage such as 10%' })),
+    SCALES,
   ),
   standbyHolder: optional(
     object<StandbyHolder>({

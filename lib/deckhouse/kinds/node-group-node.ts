@@ -202,7 +202,9 @@ export const CRI = object<NodeGroupCri>({
   containerdV2: optional(CONTAINERD, { since: '1.71' }),
   notManaged: optional(
     object<NotManagedCriOptions>({
-      criSocketPath: optional(text({ pattern: /^\/[^\s]*$/, form: 'an absolute path' })),
+      criSocketPath: optional(text({ pattern: /^\/[^\s]*$/, form: 'an absolute path' }), {
+        change: 'restarts kubelet',
+      }),
     }),
   ),
 });

@@ -287,7 +287,7 @@ export const COMMON_FIELDS: FieldsOf<CommonNodeGroupSpec> = {
       ),
     }),
   ),
-  gpu: optional(GPU, { since: '1.71' }),
+  gpu: optional(GPU, { since: '1.71', change: 'unknown' }),
   nodeDrainTimeoutSecond: optional(integer({ min: 0, unit: 's' }), { since: '1.69' }),
 };
 

@@ -109,7 +109,7 @@ export const YANDEX_INSTANCE_CLASS_SPEC = object<YandexInstanceClassSpec>({
   additionalLabels: optional(map(text())),
   networkType: optional(oneOf<YandexNetworkType>(['Standard', 'SoftwareAccelerated']), {
     platformDefault: 'Standard',
-    change: 'in place',
+    change: 'new machines only',
   }),
 });
 

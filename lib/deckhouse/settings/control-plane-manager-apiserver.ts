@@ -181,7 +181,7 @@ export interface ApiserverSettings {
 export const APISERVER = object<ApiserverSettings>({
   serviceAccount: optional(
     object<ServiceAccountTokens>({
-      issuer: optional(text()),
+      issuer: optional(text(), { change: 'restarts the control plane, for new Pods' }),
       additionalAPIAudiences: optional(list(text())),
       additionalAPIIssuers: optional(list(text())),
     }),

@@ -195,32 +195,36 @@ export const CONTROL_PLANE_MANAGER = object<ControlPlaneManagerSettings>({
       ),
     }),
   ),
-  // A quarter of it stands in the configuration of each kubelet.
+  // It is a flag of the controller manager, and a quarter of it stands in the configuration of each kubelet.
   nodeMonitorGracePeriodSeconds: optional(integer({ unit: 's' }), {
     platformDefault: '40',
-    change: 'restarts kubelet',
+    change: 'restarts the control plane and kubelet',
   }),
   // It becomes flags of the API servers.
   failedNodePodEvictionTimeoutSeconds: optional(integer({ unit: 's' }), {
     platformDefault: '300',
-    change: 'restarts the control plane',
+    change: 'restarts the control plane, for new Pods',
   }),
   enabledFeatureGates: optional(
     list(text({ pattern: /^[a-zA-Z]+$/, form: 'the name of a feature gate, letters only' })),
     {
       since: '1.74',
+      change: 'restarts the control plane and kubelet',
     },
   ),
   rootKubeconfigSymlink: optional(flag(), { since: '1.76', platformDefault: 'true' }),
   encryptionAlgorithm: optional(oneOf<EncryptionAlgorithm>(['RSA-2048', 'RSA-3072', 'RSA-4096', 'ECDSA-P256']), {
     since: '1.77',
     platformDefault: 'RSA-2048',
+    // The components get new certificates.
+    change: 'restarts the control plane',
     instead: 'from 1.70 to 1.76 use encryptionAlgorithm of ClusterConfiguration; before, it cannot be set',
   }),
   resourcesRequests: optional(
     object<ControlPlaneRequests>({ cpu: optional(CPU_REQUEST), memory: optional(MEMORY_REQUEST) }),
     {
       since: '1.77',
+      change: 'restarts the control plane',
       instead: 'before 1.77 use modules.resourcesRequests.controlPlane in the settings of the module global',
     },
   ),

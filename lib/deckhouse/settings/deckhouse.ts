@@ -217,7 +217,7 @@ export const DECKHOUSE_MODULE = object<DeckhouseModuleSettings>({
   releaseChannel: optional(
     oneOf(['Alpha', 'Beta', 'EarlyAccess', 'Stable', 'RockSolid', 'LTS'], { LTS: { since: '1.73' } }),
   ),
-  bundle: optional(oneOf(['Default', 'Minimal', 'Managed']), { platformDefault: 'Default' }),
+  bundle: optional(oneOf(['Default', 'Minimal', 'Managed']), { platformDefault: 'Default', change: 'refused' }),
   // Trace and retryMinTime were seen in the schemas of 1.76; the releases that introduced them are not known.
   logLevel: optional(oneOf(['Trace', 'Debug', 'Info', 'Error'], { Trace: { since: '1.76' } }), {
     platformDefault: 'Info',

@@ -19,6 +19,8 @@ export const RAW_SETTINGS: Readonly<Record<TypedModule, ObjectShape>> = {
   'cni-simple-bridge': byVersion(MODULES['cni-simple-bridge']),
   'control-plane-manager': change(byVersion(MODULES['control-plane-manager']), {
     'apiserver.loadBalancer': optional(BARE_LOAD_BALANCER, {
+      // It is a Service in front of the API servers.
+      change: 'in place',
       settings: [1, 2],
       instead: 'from settings version 3 on it is apiserver.publishAPI.loadBalancer with enabled: true',
     }),

@@ -1,0 +1,13 @@
+import { ClusterApp } from 'kvorum';
+import type { ClusterRecord } from 'kvorum/operations';
+import { Lock } from 'kvorum/operations';
+
+import type { Program } from '../cluster/changed-programs';
+
+/** The record of a program's only cluster, as a lock would have it. */
+export function recordOf(program: Program): ClusterRecord {
+  const app = ClusterApp.forTesting();
+  program(app);
+  const lock = Lock.parse(app.render().find(({ path }) => path.endsWith('/shape.json'))!.text);
+  return lock.cluster(lock.clusters[0]!)!;
+}
