@@ -124,7 +124,7 @@ function valuesOf({ property, before, after, effect }: Change): string {
 
 /** Of two lists, only the entries that come and go; undefined for other values, and where only their order differs. */
 function entriesThatDiffer(before: unknown, after: unknown): string | undefined {
-  const [from, to] = [before, after].map((value, i) => value ?? (hasObjects(i === 0 ? after : before) ? [] : value));
+  const [from, to] = [before, after].map((value, i) => value ?? (needsEntries(i === 0 ? after : before) ? [] : value));
   if (!Array.isArray(from) || !Array.isArray(to)) return undefined;
   const without = (list: readonly unknown[], other: readonly unknown[]): readonly unknown[] =>
     list.filter((entry) => !other.some((one) => isSame(one, entry)));
@@ -134,15 +134,18 @@ function entriesThatDiffer(before: unknown, after: unknown): string | undefined 
   return parts.length === 0 ? undefined : parts.join(' ');
 }
 
-function hasObjects(value: unknown): boolean {
-  return Array.isArray(value) && value.some(isPlain);
+/** Whether a list that comes or goes as a whole would be cut in a line. */
+function needsEntries(value: unknown): boolean {
+  return Array.isArray(value) && (value.some(isPlain) || textOf(value).length > LONGEST);
 }
 
 /** Of two objects, only what differs: `count 2 -> 4`. */
 function fieldsThatDiffer(before: object, after: object): string {
   const [from, to] = [contentsOf(before), contentsOf(after)];
   const changed = keysOf(from, to).filter((place) => !isSame(from[place], to[place]));
-  return changed.map((place) => `${place} ${fromTo(from[place], to[place])}`).join(', ');
+  return changed
+    .map((place) => `${place} ${entriesThatDiffer(from[place], to[place]) ?? fromTo(from[place], to[place])}`)
+    .join(', ');
 }
 
 const LONGEST = 40;

@@ -3,6 +3,7 @@ import { propertyPath } from '../core/format';
 import { holdsPlaceholder } from '../core/secret-value';
 import { isPlain } from '../core/type-guards';
 import type { ClusterRecord } from './cluster-record';
+import { isSame } from './judge-field';
 
 /** The values of an object, by their places: `spec.kubelet.maxPods`. */
 export type Contents = Readonly<Record<string, unknown>>;
@@ -12,12 +13,14 @@ const IDENTITY = ['apiVersion', 'kind', 'metadata.name', 'metadata.namespace'];
 
 const DIGITS = 8;
 const LONGEST = 100;
+/** A hundred networks or so. Beyond that a line of the lock cannot be reviewed. */
+const LONGEST_LIST = 2000;
 /** A deeper place says less about an object that the library does not know, and the lock would grow with it. */
 const DEEPEST = 3;
 
 /** The contents of an object that the library has made: with its values, for a plan that shows them. */
 export function contentsOf(document: unknown): Contents {
-  return leavesOf(document, Infinity, (value) => (isShort(value) ? value : mark(value)));
+  return leavesOf(document, Infinity, recorded);
 }
 
 /** The contents of an object that the program has made itself, as digests: nobody knows what is secret in it. */
@@ -38,6 +41,11 @@ export function isWithin(inner: string, outer: string): boolean {
 /** Whether a value stands for a longer one, and says nothing to people. */
 export function isDigest(value: unknown): boolean {
   return typeof value === 'string' && /^#[0-9a-f]{8}$/.test(value);
+}
+
+/** Whether two recorded values are the same. One library may have kept only the digest of what another one writes out. */
+export function isSameContent(a: unknown, b: unknown): boolean {
+  return isSame(a, b) || (a !== undefined && b !== undefined && (a === mark(b) || b === mark(a)));
 }
 
 /** What is in an object of a record; undefined where nobody recorded it. */
@@ -68,6 +76,21 @@ function entriesOf(value: unknown): readonly (readonly [string, unknown])[] | un
   const names = value.map((entry: unknown) => (isPlain(entry) ? entry.name : undefined));
   if (!names.every((name) => typeof name === 'string') || new Set(names).size < names.length) return undefined;
   return value.map((entry: unknown, i) => [names[i]!, entry] as const);
+}
+
+/** A value as the lock has it. A list keeps its entries, so that a plan can say which ones come and go. */
+function recorded(value: unknown): unknown {
+  if (isShort(value)) return value;
+  const entries = Array.isArray(value) ? withDigests(value) : undefined;
+  return entries !== undefined && JSON.stringify(entries).length <= LONGEST_LIST ? entries : mark(value);
+}
+
+/** A value with digests in place of its secrets and its long texts. */
+function withDigests(value: unknown): unknown {
+  if (isShort(value)) return value;
+  if (Array.isArray(value)) return value.map(withDigests);
+  if (!isPlain(value) || Object.keys(value).some(holdsPlaceholder)) return mark(value);
+  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, withDigests(inner)]));
 }
 
 function isShort(value: unknown): boolean {

@@ -1,12 +1,12 @@
 import type { Change, ChangeEffect } from './change';
 import type { ClusterRecord } from './cluster-record';
 import type { Contents } from './contents';
-import { isDigest, isWithin, recordedContents } from './contents';
+import { isDigest, isSameContent, isWithin, recordedContents } from './contents';
 import type { Verdict } from './judge-field';
-import { isSame } from './judge-field';
 import { objectVerdict } from './object-effects';
 import { keysOf, presence, subjectOf, withoutAbsent } from './object-keys';
 import { presenceVerdicts } from './presence-effects';
+import { allowedBy } from './security-rules';
 import { FILE, isTracked, kindOf, LIBVIRT_SCRIPT, RESOURCE, SETTINGS, STACK } from './tracked-fields';
 
 /** Sorts of digests that some writers of locks did not record. */
@@ -62,6 +62,8 @@ export function objectChanges(
         kindOf(key) === STACK && was !== undefined && is !== undefined && isRecorded(before, after, key);
       if (said.length > 0 || isOfResources) return [];
       if (was === undefined || is === undefined) {
+        const note = allowedBy(is === undefined ? before : after, key);
+        if (note !== undefined) return [{ subject, ...presence(was, is), effect, note }];
         // The settings come and go with their stack.
         return kindOf(key) === SETTINGS ? [] : [{ subject, ...presence(was, is), effect, ...(own ?? verdictOf(key)) }];
       }
@@ -94,7 +96,7 @@ function partsThatDiffer(
   });
   const changed = keysOf(from, to).filter((place) => {
     const values = valuesAt(place);
-    return !isSame(values.before, values.after);
+    return !isSameContent(values.before, values.after);
   });
   return (
     changed

@@ -6,6 +6,7 @@ import type { IConstruct } from 'constructs';
 import type { ClusterRecord } from '../changes/cluster-record';
 import type { Contents } from '../changes/contents';
 import { contentsOf, digestsIn } from '../changes/contents';
+import { SECURITY_RULES } from '../changes/security-rules';
 import { FILE, LIBVIRT_SCRIPT, RESOURCE, SETTINGS, STACK } from '../changes/tracked-fields';
 import { digestOf } from '../core/digest';
 import { propertyPath } from '../core/format';
@@ -58,7 +59,8 @@ export function recordedStacks({ chart }: ClusterContext): Recorded {
     const resources = made as Readonly<Record<string, Readonly<Record<string, object>>>>;
     for (const [type, ofType] of Object.entries(resources)) {
       for (const [name, resource] of Object.entries(ofType)) {
-        add(recorded, `${RESOURCE}/${type}.${name}`, withoutRemarks(resource), digestsIn);
+        const key = `${RESOURCE}/${type}.${name}`;
+        add(recorded, key, withoutRemarks(resource), SECURITY_RULES.test(key) ? contentsOf : digestsIn);
       }
     }
   }

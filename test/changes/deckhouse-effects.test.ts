@@ -5,7 +5,6 @@ import { AuditPolicy } from 'kvorum/audit';
 import type { NodeGroupConfigurationSpec } from 'kvorum/deckhouse';
 import { NodeGroupConfiguration } from 'kvorum/deckhouse';
 
-import { rowsAsText } from '../../lib/changes/change-report';
 import type { ClusterRecord } from '../../lib/changes/cluster-record';
 import { compareClusters } from '../../lib/changes/compare';
 import { judgeField } from '../../lib/changes/judge-field';
@@ -18,7 +17,7 @@ import { adopted, changed } from '../cluster/changed-programs';
 import { onHosts, workersOf } from '../cluster/deployed-programs';
 import { freshFolder } from '../support/folders';
 import { silentStderr } from '../support/stderr';
-import { recordOf } from './records';
+import { recordOf, rowsBetween } from './records';
 
 const folder = freshFolder();
 silentStderr();
@@ -125,8 +124,6 @@ describe.each<readonly [string, readonly (readonly [path: string, value: unknown
   });
 });
 
-const rowsBetween = (before: ClusterRecord, after: ClusterRecord): readonly string[] =>
-  rowsAsText(compareClusters(before, after)).map((row) => row.replace(/ {2,}/g, ' | '));
 const rows = (before: Program, after: Program): readonly string[] => rowsBetween(recordOf(before), recordOf(after));
 
 const beside =
@@ -181,13 +178,15 @@ describe('a NodeGroupConfiguration', () => {
 });
 
 it('another audit policy restarts the API servers', () => {
-  const audited = (level: 'Metadata' | 'None'): Program =>
+  const audited = (resource: string): Program =>
     onHosts({
       cluster: {
-        audit: AuditPolicy.fromYaml(`apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n- level: ${level}\n`),
+        audit: AuditPolicy.fromYaml(
+          `apiVersion: audit.k8s.io/v1\nkind: Policy\nrules:\n- level: None\n  resources: [{group: '', resources: [${resource}]}]\n- level: Metadata\n`,
+        ),
       },
     });
-  expect(rows(audited('Metadata'), audited('None'))).toEqual([
+  expect(rows(audited('events'), audited('endpoints'))).toEqual([
     expect.stringMatching(/^~ Secret kube-system\/audit-policy .*restarts the control plane.*only the API server/),
   ]);
 });

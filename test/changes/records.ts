@@ -2,6 +2,8 @@ import { ClusterApp } from 'kvorum';
 import type { ClusterRecord } from 'kvorum/operations';
 import { Lock } from 'kvorum/operations';
 
+import { rowsAsText } from '../../lib/changes/change-report';
+import { compareClusters } from '../../lib/changes/compare';
 import type { Program } from '../cluster/changed-programs';
 
 /** The record of a program's only cluster, as a lock would have it. */
@@ -11,3 +13,7 @@ export function recordOf(program: Program): ClusterRecord {
   const lock = Lock.parse(app.render().find(({ path }) => path.endsWith('/shape.json'))!.text);
   return lock.cluster(lock.clusters[0]!)!;
 }
+
+/** The rows of a plan, with a bar between their cells. */
+export const rowsBetween = (before: ClusterRecord, after: ClusterRecord): readonly string[] =>
+  rowsAsText(compareClusters(before, after)).map((row) => row.replace(/ {2,}/g, ' | '));

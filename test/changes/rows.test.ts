@@ -3,10 +3,13 @@ import { mkdtempSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { LocalBackend, S3Backend } from 'cdktf';
+import { SecretValue } from 'kvorum';
 import type { DeckhouseProps } from 'kvorum/deckhouse';
 import { Cni } from 'kvorum/deckhouse';
 import type { YandexCloudProps } from 'kvorum/yandex';
 
+import { compareClusters } from '../../lib/changes/compare';
+import { contentsOf, digestsIn } from '../../lib/changes/contents';
 import { kvorum } from '../cli/kvorum';
 import type { Program } from '../cluster/changed-programs';
 import { adopted, changed, edit } from '../cluster/changed-programs';
@@ -15,6 +18,7 @@ import { clusterOf, hypervisors, masters } from '../libvirt/clusters';
 import { freshFolder } from '../support/folders';
 import { silentStderr } from '../support/stderr';
 import { backend, cluster } from '../yandex/cloud-cluster';
+import { recordOf, rowsBetween } from './records';
 
 const folder = freshFolder();
 silentStderr();
@@ -188,5 +192,72 @@ describe('a node that stays, and loses its StaticInstance', () => {
   it('is not confused with a node that never had one', () => {
     const more = onHosts({ bootstrapped: 3, workers: workersOf(2) });
     expect(rows(onHosts({ bootstrapped: 3 }), more).join()).not.toMatch(/node master|cleans up/);
+  });
+});
+
+describe('rules of security groups', () => {
+  const RULE = 'yandex_vpc_security_group_rule.prod_masters_ingress';
+  const office = inYandex({ apiClients: ['10.0.0.0/9', '192.0.2.0/24'] });
+  const moved = inYandex({ apiClients: ['10.0.0.0/9', '198.51.100.0/24'] });
+
+  it('show the networks that come and go', () => {
+    expect(rows(office, moved)).toEqual([`~ ${RULE}_api | v4_cidr_blocks | - 192.0.2.0/24 + 198.51.100.0/24`]);
+  });
+
+  it('say what they allow when they come or go', () => {
+    const [closed, open] = [{}, { sshClients: ['192.0.2.0/24'] }].map((change) => recordOf(inYandex(change)));
+    expect(rowsBetween(closed!, open!)).toContain(`+ ${RULE}_ssh | TCP 22 from 192.0.2.0/24`);
+    expect(rowsBetween(open!, closed!)).toContain(`- ${RULE}_ssh | TCP 22 from 192.0.2.0/24`);
+    expect(rowsBetween(closed!, recordOf(inYandex({ podNetworkPorts: [4789] }))).join()).toContain(
+      '| UDP 4789 from prod_workers',
+    );
+  });
+
+  it('differ from the digests of an older lock only where they have changed', () => {
+    const now = recordOf(office);
+    const digests = Object.entries(now.contents!).map(
+      ([key, values]) => [key, key.includes('security_group') ? digestsIn(values) : values] as const,
+    );
+    const changes = compareClusters({ ...now, contents: Object.fromEntries(digests) }, recordOf(moved));
+    expect(changes).toEqual([{ subject: `${RULE}_api`, property: 'v4_cidr_blocks', effect: 'in place' }]);
+  });
+});
+
+describe('a long list', () => {
+  const keys = (count: number, first = 0): readonly string[] =>
+    Array.from({ length: count }, (_, i) => `dedicated-${first + i}.example.com`);
+  const tolerating = (customTolerationKeys: readonly string[]): Program =>
+    onHosts({ deckhouse: { global: { modules: { placement: { customTolerationKeys } } } } });
+  const CHANGE = '- dedicated-0.example.com + dedicated-9.example.com';
+
+  it('shows the entries that come and go, also in Markdown', () => {
+    const lock = adopted(tolerating(keys(9)), folder());
+    const { text, app } = changed(tolerating(keys(9, 1)), lock);
+    expect(rowsOf(text)).toEqual([`~ ModuleConfig global | modules.placement.customTolerationKeys | ${CHANGE}`]);
+    expect(kvorum('plan', '--markdown', '--lock', lock, '--output', app.kvorumOutdir).out).toContain(`| ${CHANGE} |`);
+  });
+
+  it('is not cut when it is new', () => {
+    expect(rows(onHosts(), tolerating(keys(9))).join()).toContain(
+      '+ dedicated-7.example.com + dedicated-8.example.com',
+    );
+  });
+
+  it('has digests in place of secrets and long texts', () => {
+    const digest: unknown = expect.stringMatching(/^#[0-9a-f]{8}$/);
+    const users = [
+      { login: 'a', password: SecretValue.fromEnv('PASSWORD').placeholder },
+      { login: 'b', certificate: 'one\ntwo', token: 'x'.repeat(101) },
+    ];
+    expect(contentsOf({ users })).toEqual({
+      users: [
+        { login: 'a', password: digest },
+        { login: 'b', certificate: digest, token: digest },
+      ],
+    });
+  });
+
+  it('is one digest where it would flood the lock', () => {
+    expect(contentsOf({ keys: keys(100) }).keys).toMatch(/^#[0-9a-f]{8}$/);
   });
 });
