@@ -1,5 +1,5 @@
 import { createHash } from 'node:crypto';
-import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, writeFileSync } from 'node:fs';
+import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync, writeFileSync } from 'node:fs';
 import { dirname, join, resolve } from 'node:path';
 
 import { digestOf } from '../core/digest';
@@ -34,6 +34,18 @@ export function isOutdated(output: string): boolean {
     return typeof folder === 'string' && (digestOfSources(folder) ?? sources) !== sources;
   } catch {
     return false;
+  }
+}
+
+/** When the program in the working folder last wrote an output, in milliseconds. Undefined where nobody can tell. */
+export function timeOfSynth(output: string): number | undefined {
+  try {
+    const record = recordOf(output);
+    if (record === undefined) return undefined;
+    const { folder } = JSON.parse(readFileSync(record, 'utf8')) as Readonly<Record<string, unknown>>;
+    return folder === resolve('.') ? statSync(record).mtimeMs : undefined;
+  } catch {
+    return undefined;
   }
 }
 

@@ -181,9 +181,11 @@ function shortened(text: string): string {
 }
 
 /** What happens, in words. */
-export function effectOf({ effect, runbook, note }: Omit<Change, 'subject'>): string {
+export function effectOf({ effect, runbook, note, madeBy }: Omit<Change, 'subject'>): string {
   const words = effect === 'needs a runbook' ? `needs a runbook: ${runbook}` : EFFECTS[effect];
-  return [words, note].filter((text) => text !== undefined && text !== '').join('; ');
+  return [words, note, madeBy && `by ${madeBy}, not by you`]
+    .filter((text) => text !== undefined && text !== '')
+    .join('; ');
 }
 
 /** Rows of three cells as lines, in columns. */

@@ -76,6 +76,12 @@ export interface Change {
    * @default - nothing
    */
   readonly note?: string;
+  /**
+   * The update of the library that has made it, while the program stayed the same: `kvorum 0.2.0 -> 0.3.0`.
+   *
+   * @default - the program has changed, or nobody can tell
+   */
+  readonly madeBy?: string;
 }
 
 /** Something to say about a change at a synth. */

@@ -116,7 +116,12 @@ export class ClusterChanges {
   }
 }
 
-/** A digest of a cluster, without how its last change was accepted, and without its keys: not every synth can read them. */
-export function digestOfCluster({ accepted: _accepted, keys: _keys, ...record }: ClusterRecord): string {
+/** A digest of a cluster, without how and from which files its last change was accepted, and without its keys: not every synth can read them. */
+export function digestOfCluster({
+  accepted: _accepted,
+  keys: _keys,
+  program: _program,
+  ...record
+}: ClusterRecord): string {
   return digestOf(JSON.stringify(sorted(record)), 16);
 }

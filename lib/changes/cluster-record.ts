@@ -65,6 +65,12 @@ export interface ClusterRecord {
    */
   readonly library?: string;
   /**
+   * A digest of the files of the program that wrote all of the record. While it stays the same, only the library can have made a change.
+   *
+   * @default - not known, or the record is not that of one program
+   */
+  readonly program?: string;
+  /**
    * The fields that the library looked at, by kind: what is not among them was not absent, but not recorded.
    *
    * @default - those of the library that wrote locks of version 1
@@ -153,6 +159,7 @@ const DIGEST = { pattern: /^[0-9a-f]{12}$/, form: 'a digest of 12 digits' };
 /** The table of `ClusterRecord`. */
 export const CLUSTER_RECORD = object<ClusterRecord>({
   library: optional(text(LINE)),
+  program: optional(text(DIGEST)),
   tracked: optional(map(list(text(LINE)))),
   platform: required(text(LINE)),
   version: optional(text(LINE)),

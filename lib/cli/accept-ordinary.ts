@@ -11,6 +11,7 @@ import { ordinaryPart } from './ordinary-changes';
 import type { Given } from './parse';
 import { appsOf, secondsOf } from './planned-apps';
 import { programOf } from './program';
+import { digestOfProgram } from './program-digest';
 import { planProgram } from './program-plan';
 import type { TextSink } from './text-sink';
 
@@ -35,7 +36,7 @@ export function acceptOrdinary(
   const program = values.output === undefined ? programOf('.') : undefined;
   if (program === undefined) {
     const clusters = synthesizedClusters({ output: outputPath(values) }, words);
-    return acceptIn([{ path: lockPath(values), clusters, isOfLock: true }], out);
+    return acceptIn([{ path: lockPath(values), clusters, isOfLock: true }], digestOfProgram(outputPath(values)), out);
   }
   const options = { folder: '.', seconds: secondsOf(undefined) };
   return planProgram(program, options, err, (apps) => {
@@ -51,19 +52,21 @@ export function acceptOrdinary(
     const isAsked = ({ name }: SynthesizedCluster): boolean => words.length === 0 || words.includes(name);
     return acceptIn(
       locked.map((one) => ({ ...one, clusters: one.clusters.filter(isAsked) })),
+      digestOfProgram(),
       out,
     );
   });
 }
 
-function acceptIn(locked: readonly LockedClusters[], out: TextSink): number {
+/** @param program The digest of the program that has written the clusters. */
+function acceptIn(locked: readonly LockedClusters[], program: string | undefined, out: TextSink): number {
   const paths = [...new Set(locked.map(({ path }) => path))];
   const changed = paths.filter((path) =>
     changeLock(path, (before) => {
       if (before === undefined) throw new CommandFault(`there is no ${path}: run \`kvorum accept --adopt\` first`);
       return locked
         .filter((one) => one.path === path)
-        .reduce((lock, one) => withOrdinary(lock, before, one, out), before);
+        .reduce((lock, one) => withOrdinary(lock, before, one, program, out), before);
     }),
   );
   out.write(changed.length === 0 ? 'There is nothing to commit.\n' : `Commit ${changed.join(' and ')}.\n`);
@@ -71,7 +74,13 @@ function acceptIn(locked: readonly LockedClusters[], out: TextSink): number {
 }
 
 /** @param before The lock with which the synth has compared its clusters. */
-function withOrdinary(lock: Lock, before: Lock, { clusters, isOfLock }: LockedClusters, out: TextSink): Lock {
+function withOrdinary(
+  lock: Lock,
+  before: Lock,
+  { clusters, isOfLock }: LockedClusters,
+  program: string | undefined,
+  out: TextSink,
+): Lock {
   return clusters.reduce((next, cluster) => {
     const { name } = cluster;
     const compared = changedCluster(before, cluster, isOfLock);
@@ -79,7 +88,7 @@ function withOrdinary(lock: Lock, before: Lock, { clusters, isOfLock }: LockedCl
       out.write(`${name}: not in the lock yet\n`);
       return next;
     }
-    const { record, taken, left } = ordinaryPart(compared.deployed, compared.wanted, compared.changes);
+    const { record, taken, left } = ordinaryPart(compared.deployed, { ...compared.wanted, program }, compared.changes);
     if (taken.length > 0) out.write(`${name}: accepted ${taken.map(sentenceOf).join('; ')}\n`);
     if (left.length > 0) out.write(`${name}: left ${left.map(sentenceOf).join('; ')}\n`);
     return taken.length === 0

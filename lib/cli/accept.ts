@@ -15,6 +15,7 @@ import { changedCluster, lockPath, outputPath, readPlan, synthesizedClusters } f
 import { EXIT } from './exit-codes';
 import { changeLock } from './locked-file';
 import type { Given } from './parse';
+import { digestOfProgram } from './program-digest';
 import type { TextSink } from './text-sink';
 
 type Values = Given<'accept'>['values'];
@@ -99,10 +100,13 @@ function accepted(
       `the lock does not know ${fresh.name}: once it runs, run \`kvorum accept --adopt ${fresh.name}\``,
     );
   }
+  const program = digestOfProgram(outputPath(values));
   return known.reduce((next, [{ name, folder, wanted }, change]) => {
     const { moved: _moved, ...record } = wanted;
     const keys = keysIn(folder) ?? change?.deployed.keys;
     if (keys !== undefined) Object.assign(record, { keys });
+    // The same program writes other output once what was held back for a runbook is accepted.
+    if (program !== undefined && runbooksIn(change?.changes ?? []).length === 0) Object.assign(record, { program });
     if (change === undefined) return next.with(name, adoptedRecord(name, record, context, out));
     // --adopt only adds clusters that are not in the lock yet. Of the others it can read what the lock took on trust.
     if (values.adopt === true && context === undefined) return next;

@@ -29,8 +29,11 @@ export function corrected(lock: Lock, names: readonly string[], corrections: rea
   });
 }
 
-/** A record with other values of its fields. */
-export function withFacts(record: ClusterRecord, facts: readonly ClusterFact[]): ClusterRecord {
+/** A record with other values of its fields, which no program has written. */
+export function withFacts(
+  { program: _program, ...record }: ClusterRecord,
+  facts: readonly ClusterFact[],
+): ClusterRecord {
   const fields = facts.map(({ key, value }) => [key, { ...record.fields[key]!, value }] as const);
   return { ...record, fields: { ...record.fields, ...Object.fromEntries(fields) } };
 }

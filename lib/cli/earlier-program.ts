@@ -9,9 +9,10 @@ import type { SynthesizedCluster } from './deployed-clusters';
 import { clustersBelow } from './deployed-clusters';
 import type { Program } from './program';
 import { programOf } from './program';
+import { digestOfFiles } from './program-digest';
 import { planProgram } from './program-plan';
 
-/** The clusters as an earlier state of the program has them, by name. */
+/** The clusters as an earlier state of the program has them, by name, with the digest of that program where it is known. */
 export type EarlierClusters = ReadonlyMap<string, ClusterRecord>;
 
 /** The clusters in the output of an earlier state of the program, which may have none; undefined for what is no folder. */
@@ -42,13 +43,18 @@ export async function clustersSince(reference: string, program: Program, seconds
     const env = { GIT_INDEX_FILE: join(place, 'index') };
     gitIn(top, env, 'read-tree', commit);
     gitIn(top, env, 'checkout-index', '--all', '--force', `--prefix=${files}/`);
+    const paths = gitIn(top, env, 'ls-files', '-z').split('\0');
+    const digest = digestOfFiles({ top, root: files, paths });
     linkPackages(top, files, below);
     const folder = join(files, below);
     const said: string[] = [];
     const before = programOf(folder) ?? program;
     try {
       return await planProgram(before, { folder, seconds }, { write: (text) => said.push(text) }, (apps) =>
-        byName(apps.flatMap((app) => clustersBelow(app.folder))),
+        byName(
+          apps.flatMap((app) => clustersBelow(app.folder)),
+          digest,
+        ),
       );
     } catch (e) {
       if (!(e instanceof CommandFault)) throw e;
@@ -59,8 +65,8 @@ export async function clustersSince(reference: string, program: Program, seconds
   }
 }
 
-function byName(clusters: readonly SynthesizedCluster[]): EarlierClusters {
-  return new Map(clusters.map(({ name, wanted }) => [name, wanted]));
+function byName(clusters: readonly SynthesizedCluster[], program?: string): EarlierClusters {
+  return new Map(clusters.map(({ name, wanted }) => [name, { ...wanted, program }]));
 }
 
 /** Packages lie beside the program, or above it. */

@@ -77,8 +77,9 @@ function textOf(change: Change): string {
   return JSON.stringify(sorted(change));
 }
 
+/** Two programs have a share in it, so it has the digest of neither. */
 function mixed(
-  deployed: ClusterRecord,
+  { program: _program, ...deployed }: ClusterRecord,
   wanted: ClusterRecord,
   taken: readonly Change[],
   left: readonly Change[],

@@ -1,10 +1,10 @@
 import type { ChangedCluster } from '../changes/change-report';
 import { changesAsMarkdown, changesAsText, summaryOf } from '../changes/change-report';
-import type { ClusterRecord } from '../changes/cluster-record';
 import { mapOf } from '../picture/cluster-map';
 import { changedOutcomes } from '../picture/losses';
 import { divideChanges } from './divided-changes';
 import type { EarlierClusters } from './earlier-program';
+import { markedAs, markedByLibrary, updateOf } from './library-changes';
 import type { PlacedCluster } from './next-steps';
 import { nextSteps } from './next-steps';
 
@@ -25,19 +25,20 @@ export function dividedClusters(known: readonly PlacedCluster[], earlier: Earlie
   return known.map((cluster) => {
     const { name, deployed, wanted, changes } = cluster;
     const then = earlier.get(name);
-    const { since, before } = divideChanges(changes, deployed, then, wanted);
+    const { since, before } = divideChanges(
+      changes.map(({ madeBy: _madeBy, ...change }) => change),
+      deployed,
+      then,
+      wanted,
+    );
+    const earlierOnes = then === undefined ? before : markedByLibrary(before, deployed, then, () => then.program);
     return {
-      since: { name, deployed, changes: since },
-      before: { name, deployed, changes: before },
+      since: { name, deployed, changes: markedAs(since, changes) },
+      before: { name, deployed, changes: earlierOnes },
       updateSince: updateOf(then ?? deployed, wanted),
       updateBefore: updateOf(deployed, then ?? deployed),
     };
   });
-}
-
-/** A newer library may write other output for the same program. */
-function updateOf({ library: from = 'an earlier version' }: ClusterRecord, to: ClusterRecord): string | undefined {
-  return to.library === undefined || from === to.library ? undefined : `kvorum ${from} -> ${to.library}`;
 }
 
 /** How a plan is printed. */
@@ -81,7 +82,7 @@ export function planPage(
 }
 
 function updateNote(known: readonly PlacedCluster[]): string {
-  const changed = known.filter(({ changes }) => changes.length > 0);
+  const changed = known.filter(({ changes }) => changes.some(({ madeBy }) => madeBy === undefined));
   const update = changed.map(({ deployed, wanted }) => updateOf(deployed, wanted)).find((one) => one !== undefined);
   if (update === undefined) return '';
   return `Some changes may come from the update ${update}. \`--since\` with a branch or commit shows yours apart.\n`;

@@ -7,6 +7,7 @@ import { changedCluster, clustersNamed, lockPath, outputPath, synthesizedCluster
 import type { EarlierClusters } from './earlier-program';
 import { clustersOfOutput, clustersSince } from './earlier-program';
 import { EXIT } from './exit-codes';
+import { markedByLibrary } from './library-changes';
 import type { PlacedCluster, ProgramPlaces } from './next-steps';
 import { acceptCommand } from './next-steps';
 import type { Given } from './parse';
@@ -16,6 +17,7 @@ import type { DividedCluster } from './plan-page';
 import { dividedClusters, planPage } from './plan-page';
 import type { Program } from './program';
 import { programOf } from './program';
+import { digestOfProgram } from './program-digest';
 import { planProgram } from './program-plan';
 import type { TextSink } from './text-sink';
 
@@ -49,7 +51,7 @@ export function plan({ words, values }: Given<'plan'>, out: TextSink, err: TextS
       'The program has changed since its last synth that succeeded: run it again. This is the plan of that synth.\n',
     );
   }
-  const compared = compare([{ places, lock, clusters, isOfLock: true }], words);
+  const compared = compare([{ places, lock, clusters, isOfLock: true }], words, places.output);
   return show({ ...compared, missing: [] }, earlier, { ...values, since: undefined }, out, err);
 }
 
@@ -76,19 +78,25 @@ function noLock(places: ProgramPlaces): CommandFault {
   return new CommandFault(`there is no ${places.lock} to compare with: run ${how} to create it, once the cluster runs`);
 }
 
-/** @throws CommandFault when there is no lock at all, or no cluster of a name that is asked for. */
-function compare(apps: readonly PlannedApp[], names: readonly string[]): Compared {
+/**
+ * @param output The folder of the last synth, where the program was not run.
+ * @throws CommandFault when there is no lock at all, or no cluster of a name that is asked for.
+ */
+function compare(apps: readonly PlannedApp[], names: readonly string[], output?: string): Compared {
   const [first] = apps;
   if (apps.every(({ lock }) => lock === undefined)) throw noLock(first!.places);
   const all = apps.flatMap(({ clusters, ...app }) => clusters.map((cluster) => ({ name: cluster.name, cluster, app })));
   const known: PlacedCluster[] = [];
   const unknown: Compared['unknown'][number][] = [];
   const claimed = new Set<string>();
+  let digest: { readonly value: string | undefined } | undefined;
+  const program = (): string | undefined => (digest ??= { value: digestOfProgram(output) }).value;
   for (const { name, cluster, app } of clustersNamed(all, names)) {
     const changed = changedCluster(app.lock ?? Lock.EMPTY, cluster, app.isOfLock);
     if (changed === undefined) unknown.push({ name, places: app.places });
     else {
-      known.push({ ...changed, places: app.places });
+      const changes = markedByLibrary(changed.changes, changed.deployed, changed.wanted, program);
+      known.push({ ...changed, changes, places: app.places });
       claimed.add(changed.formerly);
     }
   }

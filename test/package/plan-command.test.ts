@@ -196,6 +196,26 @@ describe('--since', () => {
     expect(run('git', ['status', '--short'], folder()).stdout).toBe('');
   });
 
+  it('marks what an update of the library has made, and not the change of the branch', () => {
+    expect(kvorum('accept', '--ordinary')).toMatchObject({ status: 0 });
+    // As if the earlier library had written another label for this program.
+    const lock = readFileSync(at('kvorum.lock.json'), 'utf8');
+    writeFileSync(
+      at('kvorum.lock.json'),
+      lock
+        .replace(/"library": "[^"]*"/, '"library": "0.0.1"')
+        .replaceAll('"db"', '"old"')
+        .replace(/("NodeGroup\/master": )"\w{12}"/, '$1"000000000000"'),
+    );
+    const marked = /labels\.tier +old -> db +by kvorum 0\.0\.1 -> [\d.]+, not by you\n/;
+    expect(kvorum('plan').stdout).toMatch(marked);
+    program(one(3, "{ tier: 'cache' }"));
+    expect(kvorum('plan').stdout).not.toContain('not by you');
+    const { stdout } = kvorum('plan', '--since', 'main');
+    expect(stdout).toMatch(/labels\.tier +db -> cache\n/);
+    expect(stdout).toMatch(marked);
+  });
+
   it('takes an output folder, too', () => {
     expect(run(process.execPath, ['main.js'], folder())).toMatchObject({ status: 0 });
     program(one(3, "{ tier: 'cache' }"));
