@@ -12,7 +12,9 @@ export function allowedBy(record: ClusterRecord, object: string): string | undef
   const rule = recordedContents(record, object) ?? {};
   const { protocol = 'ANY', port, from_port: first, to_port: last } = rule;
   const direction = record.fields[`${object} direction`]?.value ?? rule.direction;
-  const targets = TARGETS.flatMap((name) => rule[name] ?? []).map((target) => withoutReference(String(target)));
+  const targets = TARGETS.flatMap((name) => [rule[name]].flat())
+    .filter((target) => typeof target === 'string')
+    .map(withoutReference);
   if (targets.length === 0 || [protocol, port, first, ...targets].some(isDigest)) return undefined;
   const ports = first === undefined ? [port ?? []].flat() : [[first, last].join('-')];
   return [protocol, ...ports, direction === 'egress' ? 'to' : 'from', targets.join(', ')].join(' ');

@@ -8,6 +8,7 @@ import { NodeGroupConfiguration } from 'kvorum/deckhouse';
 import type { ClusterRecord } from '../../lib/changes/cluster-record';
 import { compareClusters } from '../../lib/changes/compare';
 import { judgeField } from '../../lib/changes/judge-field';
+import { fieldChanges } from '../../lib/cli/diff/field-changes';
 import { guardedFields } from '../../lib/core/guarded-fields';
 import { KINDS } from '../../lib/deckhouse/kinds';
 import { secretShape } from '../../lib/deckhouse/kinds/kind';
@@ -168,6 +169,16 @@ describe('a NodeGroupConfiguration', () => {
   it('has its effect against a lock without contents', () => {
     const { contents: _contents, ...old } = recordOf(script());
     expect(rowsBetween(old, recordOf(script({ weight: 10 })))).toEqual([`~ ${SUBJECT} | ${RUNS}`]);
+  });
+
+  it('has the same effect in `kvorum diff`', () => {
+    const [live, wanted] = [10, 20].map((weight) => ({
+      apiVersion: 'deckhouse.io/v1alpha1',
+      kind: 'NodeGroupConfiguration',
+      metadata: { name: 'tune.sh' },
+      spec: { weight },
+    }));
+    expect(fieldChanges(SUBJECT, wanted!, live!, wanted!)).toMatchObject([{ after: 20, effect: 'runs on nodes' }]);
   });
 
   it('is an ordinary change', () => {

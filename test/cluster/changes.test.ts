@@ -201,7 +201,7 @@ const CLUSTER: readonly Row[] = [
     onHosts(),
     onHosts({ deckhouse: { controlPlaneManager: { nodeMonitorGracePeriodSeconds: 20 } } }),
     2,
-    /nodeMonitorGracePeriodSeconds +none -> 20 +restarts kubelet/,
+    /nodeMonitorGracePeriodSeconds +none -> 20 +restarts the control plane.*kubelet restarts/,
   ],
   [
     'what the control plane requests',
@@ -515,7 +515,7 @@ const CLOUD: readonly Row[] = [
     inCloud(),
     inCloud({ machine: { networkType: 'SoftwareAccelerated' } }),
     2,
-    /YandexInstanceClass worker +networkType +none -> SoftwareAccelerated$/m,
+    /YandexInstanceClass worker +networkType +none -> SoftwareAccelerated +machines that exist keep/,
   ],
   [
     'the class of workers',

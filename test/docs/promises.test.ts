@@ -28,6 +28,7 @@ it('the library loads no module that opens connections or starts processes', () 
     'cli/verify.ts': 'runbooks/status.sh',
     'cli/shell.ts': 'Runs a line of the shell',
     'cli/earlier-program.ts': "spawnSync('git'",
+    'cli/program-digest.ts': "spawnSync('git'",
     'cli/kubectl.ts': "spawnSync('kubectl'",
     'core/named-command.ts': 'a command that the program has named',
   };

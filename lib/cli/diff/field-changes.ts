@@ -1,6 +1,7 @@
 import type { Change } from '../../changes/change';
 import { isWithin, valuesIn } from '../../changes/contents';
 import { isSame, judgeField } from '../../changes/judge-field';
+import { objectVerdict } from '../../changes/object-effects';
 import { keysOf, withoutAbsent } from '../../changes/object-keys';
 import type { GuardedField } from '../../core/guarded-fields';
 import { guardedFields } from '../../core/guarded-fields';
@@ -29,6 +30,8 @@ export function fieldChanges(
   const [from, to] = [valuesIn(declaredPart(live, manifest)), valuesIn(declaredPart(applied, manifest))];
   const [were, are] = [guardedFields(shape, live), guardedFields(shape, applied)];
   const secrets = literalSecrets(shape, live).map((secret) => JSON.stringify(secret));
+  const key = [manifest.kind, ...['namespace', 'name'].map((name) => fieldOf(manifest, 'metadata', name))];
+  const whole = objectVerdict(key.filter((part) => typeof part === 'string').join('/'), false);
   const ofProgram = valuesIn(manifest);
   const changed = keysOf(from, to).filter((place) => !isSame(from[place], to[place]));
   return changed
@@ -41,7 +44,8 @@ export function fieldChanges(
         holdsPlaceholder(text) ||
         SOUNDS_SECRET.test(text) ||
         secrets.some((secret) => text.includes(secret));
-      return { subject, property, ...(isSecret ? {} : values), ...effectAt(property, were, are) };
+      const verdict = (isWithin(property, 'metadata') ? undefined : whole) ?? effectAt(property, were, are);
+      return { subject, property, ...(isSecret ? {} : values), ...verdict };
     });
 }
 
