@@ -44,24 +44,14 @@ function crashOf(action: () => void, { code }: FindingType): FindingDetails | un
 /** What the rules about a single object find in one whose fields fit its table. */
 export function judge(view: ObjectView<unknown>): readonly [FindingType, FindingDetails][] {
   const found: [FindingType, FindingDetails][] = [];
-  for (const rule of rulesOf(view.kind)) {
+  for (const rule of OBJECT_RULES) {
+    if (!rule.kinds.includes(view.kind)) continue;
     const type = findingFor(rule, view.release);
     const report: Report = (property, details) => found.push([type, withProperty(property, details)]);
     const crash = crashOf(() => rule.check(view, report), type);
     if (crash !== undefined) found.push([CORE.checkFailed, crash]);
   }
   return found;
-}
-
-const rulesByKind = new Map<string, typeof OBJECT_RULES>();
-
-function rulesOf(kind: string): typeof OBJECT_RULES {
-  if (!rulesByKind.has(kind))
-    rulesByKind.set(
-      kind,
-      OBJECT_RULES.filter(({ kinds }) => kinds.includes(kind)),
-    );
-  return rulesByKind.get(kind)!;
 }
 
 function withProperty(property: string, details: Omit<FindingDetails, 'property'>): FindingDetails {
