@@ -44,7 +44,12 @@ export function compareClusters(before: ClusterRecord, after: ClusterRecord): re
   const said = new Set([...known, ...objects].map(({ subject }) => subject.split(' ').at(-1)));
   const others = workerChanges(before, after).filter(({ subject }) => !said.has(subject.split(' ').at(-1)));
   const zones = zoneChanges(before, after).filter(
-    ({ subject }) => !known.some((other) => other.subject === subject && other.property === 'zone'),
+    ({ subject }) =>
+      !known.some(
+        (other) =>
+          (other.subject === subject && other.property === 'zone') ||
+          (other.subject === subject.replace(/^\S+/, 'machine') && other.property === 'hypervisor'),
+      ),
   );
   return inOrder([...known, ...others, ...objects, ...zones, ...notCompared(before, after)]);
 }

@@ -42,7 +42,11 @@ const withNode4 = (state: 'leaving' | 'lost'): Props => ({
 });
 
 it.each<[string, Props, readonly string[]]>([
-  ['the order of the hypervisors', { hypervisors: hypervisors(5).toReversed() }, []],
+  [
+    'the order of the hypervisors',
+    { hypervisors: hypervisors(5).toReversed() },
+    ['lab/libvirt/apply.sh -: in place', 'lab/libvirt/prepare-hypervisor.sh -: in place'],
+  ],
   ['memory', masters({ memory: 6144 }), each('master', 'memory: change-machines')],
   ['a larger disk', workers({ rootDiskSize: 40 }), each('worker', 'rootDiskSize: change-machines')],
   ['another disk', workers({ extraDisks: { data: 5 } }), each('worker', 'extraDisks.data: change-machines')],
