@@ -168,7 +168,10 @@ describe('advice about a configuration, where it is written', () => {
     );
     const option = { 'ssl-hello-chk': true };
     expect(codes(new Haproxy({ ...RIGHT, backends: [{ ...blind, option }] }))).toEqual(['KV6011']);
-    expect(codes(new Haproxy({ ...RIGHT, backends: [{ ...blind, extra: ['option httpchk GET /'] }] }))).toEqual([]);
+    const extra = ['option httpchk GET /'];
+    expect(codes(new Haproxy({ ...RIGHT, backends: [{ ...blind, extra }] }))).toEqual(['KV6030']);
+    const withTls = { check: true, 'check-ssl': true, verify: 'none' } as const;
+    expect(codes(new Haproxy({ ...RIGHT, backends: [{ ...blind, extra, 'default-server': withTls }] }))).toEqual([]);
   });
 
   it('a frontend and a backend of one name, which haproxy 3.3 refuses', () => {
