@@ -170,8 +170,8 @@ describe('advice about a configuration, where it is written', () => {
     expect(codes(new Haproxy({ ...RIGHT, backends: [{ ...blind, option }] }))).toEqual(['KV6011']);
     const extra = ['option httpchk GET /'];
     expect(codes(new Haproxy({ ...RIGHT, backends: [{ ...blind, extra }] }))).toEqual(['KV6030']);
-    const withTls = { check: true, 'check-ssl': true, verify: 'none' } as const;
-    expect(codes(new Haproxy({ ...RIGHT, backends: [{ ...blind, extra, 'default-server': withTls }] }))).toEqual([]);
+    const withTls = [...extra, 'http-check connect ssl'];
+    expect(codes(new Haproxy({ ...RIGHT, backends: [{ ...blind, extra: withTls }] }))).toEqual([]);
   });
 
   it('a frontend and a backend of one name, which haproxy 3.3 refuses', () => {
