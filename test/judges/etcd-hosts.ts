@@ -173,9 +173,14 @@ export class EtcdHosts extends OperatorMachine {
     return run('nsenter', [...this.inOperator, join(this.folder, 'ssh'), hostNamed(name).address, command]);
   }
 
+  /** The command line of etcdctl with the member of a host, for a shell there. */
+  public etcdctlLine(name: string, ...args: readonly string[]): string {
+    return etcdctlOn(hostNamed(name), args);
+  }
+
   /** Runs etcdctl with the member of a host. */
   public async etcdctl(name: string, ...args: readonly string[]): Promise<string> {
-    const { code, stdout, stderr } = await this.shell(name, etcdctlOn(hostNamed(name), args));
+    const { code, stdout, stderr } = await this.shell(name, this.etcdctlLine(name, ...args));
     if (code !== 0) throw new Error(`etcdctl ${args.join(' ')} on ${name}: ${stdout}${stderr}`);
     return stdout;
   }

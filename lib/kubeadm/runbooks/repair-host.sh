@@ -160,6 +160,8 @@ mkdir -p /var/lib/kvorum/before-repair
 if [ -e @path@ ]; then cp -a @path@ "/var/lib/kvorum/before-repair/@name@-$(date +%s)"; fi
 # The file keeps its owner and its rights.
 cat /var/lib/kvorum/planned/@name@ > @path@
+# Otherwise systemd may refuse another start, and status.sh takes the restarts that it has counted for new ones.
+systemctl reset-failed @program@ || true
 systemctl restart @program@
 HOST
 }

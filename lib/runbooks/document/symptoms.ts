@@ -96,6 +96,11 @@ export function symptoms({ master }: ExampleHosts): readonly Symptom[] {
       ...run('restore-objects', '--snapshot FILE --kind secrets --namespace shop'),
     },
     {
+      sees: text('somebody has deleted a namespace'),
+      question: text('Is it in a snapshot?'),
+      ...run('restore-objects', '--snapshot FILE --kind all --namespace shop'),
+    },
+    {
       sees: text('the whole cluster has to go back to a snapshot'),
       question: text('May everything be lost that is newer?'),
       ...run('restore-cluster', '--snapshot FILE'),

@@ -824,7 +824,7 @@ export const RU: Readonly<Record<string, string>> = {
   'Workers that stay NotReady were off for months, too: `renew-kubelets` renews the certificates of their kubelets.':
     'Если рабочие узлы остались NotReady, они тоже были выключены месяцами: сертификаты их kubelet обновит `renew-kubelets`.',
   'No line says `<invalid>`.': 'Нигде нет `<invalid>`.',
-  'Your own kubeconfig is valid': 'Ваш собственный kubeconfig действителен',
+  'You have a valid kubeconfig': 'У вас есть действующий kubeconfig',
   'The nodes. The new kubeconfig is /etc/kubernetes/admin.conf of any master: it may do everything.':
     'Список узлов. Новый kubeconfig — это /etc/kubernetes/admin.conf с любого мастера; у него полные права.',
   'The kubelet has a certificate that is valid': 'У kubelet действующий сертификат',
@@ -1038,7 +1038,7 @@ export const RU: Readonly<Record<string, string>> = {
     'etcd запущен, но не отвечает%s. Он поднимется сам: подождите минуту, затем %s',
   'there are two clusters: %s and %s are not members of the same etcd, and both take writes. Switch off every master but the one that recover-quorum has kept, then %s':
     'кластеров стало два: %s и %s — участники разных etcd, и оба принимают записи. Выключите все мастера, кроме того, который оставил recover-quorum, затем %s',
-  'etcd does not run, because %s can only be read. The kernel does that to a disk that fails. Boot the host once. Is it still so? Then it needs another disk, or another machine, and this:':
+  'etcd does not run, because %s can only be read. The kernel does that to a disk that fails. Reboot the host once. Is it still so? Then it needs another disk, or another machine, and this:':
     'etcd не запущен: %s доступен только для чтения. Так ядро поступает со сбойным диском. Перезагрузите хост один раз. Не помогло? Нужен другой диск или другая машина, а затем',
   'etcd does not run: %s. Has that one not ended? Type the same command again. Was it recover-quorum, and has it ended?':
     'etcd не запущен: %s. Тот скрипт не закончил работу? Запустите ту же команду ещё раз. Это был recover-quorum, и он закончил?',
@@ -1051,6 +1051,9 @@ export const RU: Readonly<Record<string, string>> = {
   'etcd does not run on %s%s': 'etcd не запущен на %s%s',
   'All lost for good?': 'Все потеряны насовсем?',
   'All lost for good, and may the last writes be missing?': 'Все потеряны насовсем, и последние записи можно потерять?',
+  '%s has ended because it could not write to etcd. It comes back by itself, within five minutes: %s':
+    '%s завершился, потому что не смог записать в etcd. Он запустится сам в течение пяти минут: %s',
+  'somebody has deleted a namespace': 'кто-то удалил пространство имён',
   'Its database may still be readable, without the last writes. Save it: %s. Then %s':
     'Его база, возможно, ещё читается, но без последних записей. Сохраните её: %s. Затем запустите %s',
   'All lost for good? The disk of %s can still be read. Save its data: %s. Then set up new masters, and %s':

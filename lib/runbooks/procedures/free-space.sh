@@ -12,7 +12,7 @@ HOST
 do_compact() {
   on serving << 'HOST'
 revision=$(etcdctl endpoint status -w fields | sed -n 's/^"Revision" : //p')
-etcdctl compact "$revision"
+ETCDCTL_COMMAND_TIMEOUT=50s etcdctl compact --physical "$revision"
 HOST
 }
 
@@ -22,8 +22,9 @@ is_defragment() {
 status=$(etcdctl endpoint status -w json)
 size=$(sed 's/.*"dbSize":\([0-9]*\).*/\1/' <<< "$status")
 used=$(sed 's/.*"dbSizeInUse":\([0-9]*\).*/\1/' <<< "$status")
-# Below 10 MB it is not worth the pause.
-if [ "$size" -lt 10000000 ] || [ $((used * 2)) -gt "$size" ]; then echo yes; else echo "no: $used of $size bytes are used"; fi
+# The quota counts the empty space, too. While etcd refuses writes, a few percent decide; below 10 MB nothing is worth the pause.
+case $(etcdctl alarm list) in *NOSPACE*) percent=98 ;; *) percent=90 ;; esac
+if [ "$size" -lt 10000000 ] || [ $((used * 100)) -gt $((size * percent)) ]; then echo yes; else echo "no: $used of $size bytes are used"; fi
 HOST
 }
 do_defragment() {
@@ -37,7 +38,11 @@ HOST
 is_disarm() {
   on serving << 'HOST'
 alarms=$(etcdctl alarm list)
-if [ -n "$alarms" ]; then echo "no: $alarms" && return; fi
+case $alarms in
+  '') ;;
+  *CORRUPT*) echo 'no: the data of a member differ (alarm CORRUPT). Replace that master' && return ;;
+  *) echo 'no: the alarm NOSPACE is on. If it comes back, the data are too large: delete what fills etcd and run this again, or raise --quota-backend-bytes' && return ;;
+esac
 # Health checks are content without space. Only a write proves that there is some.
 etcdctl put kvorum/write-test ok > /dev/null
 etcdctl del kvorum/write-test > /dev/null
@@ -46,6 +51,8 @@ HOST
 }
 do_disarm() {
   on serving << 'HOST'
+# This would disarm every alarm, and a member with other data would serve them again.
+case $(etcdctl alarm list) in *CORRUPT*) echo 'the alarm CORRUPT is on: replace that master' >&2 && exit 1 ;; esac
 etcdctl alarm disarm
 HOST
 }

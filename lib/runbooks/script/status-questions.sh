@@ -33,7 +33,7 @@ etcd() {
     for _ in 1 2 3 4 5; do
       if [ $((SECONDS - began)) -lt 5 ]; then etcdctl endpoint health 2>&1; fi
     done | awk '
-      / is unhealthy/ { print 5000 }
+      / is unhealthy/ && !/Active Alarm/ { print 5000 }
       / took = / { print ($NF ~ /ms$/ ? int($NF) : $NF ~ /[0-9]s$/ ? int($NF * 1000) : 0) }
     ' | sort -n | awk '{ all[NR] = $1 } END { printf "%d", all[int((NR + 1) / 2)] }'
   }
@@ -58,8 +58,8 @@ etcd() {
       echo 'order slow'
     else
       echo "order $(in_order || echo unknown)"
-      echo "alarms $(etcdctl alarm list | tr '\n' ' ')"
     fi
+    echo "alarms $(etcdctl alarm list | tr '\n' ' ')"
   else
     echo 'etcd silent'
     unwell=etcd
@@ -210,7 +210,7 @@ programs() {
     (grep -E "$errors" <<< "$lines" || echo "$lines") | tail -n 1 |
       sed -E -e 's/^[0-9T:.Z+-]+ std(out|err) [FP] //' -e 's/^[IWEF][0-9]{4} [^]]*\] //' \
         -e 's/^\{.*"msg":"([^"]*)"(.*"error":"([^"]*)")?.*/\1: \3/' -e 's/^"command failed" err=//' -e 's/^\[ALERT\] *\([0-9]+\) : (config : )?(parsing )?//' \
-        -e 's/[:. ]+$//' | cut -c 1-200
+        -e 's/[:. ]+$//' -e 's/^(.{200}).+/\1 [...]/'
   }
   # failing_units UNIT...: what systemd starts again and again is seen among the processes now and then.
   failing_units() {

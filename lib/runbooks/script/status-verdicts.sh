@@ -153,6 +153,10 @@ judge_programs() {
   for program in kube-controller-manager kube-scheduler; do
     if [ -z "${said[$host stopped-$program]-}" ]; then continue; fi
     if starts "$program"; then wait_for "$program" && continue; fi
+    if [[ ${said[$host words-$program]-} = *[Ll]eaderelection' lost'* ]]; then
+      found 85 4 "$host" '%s has ended because it could not write to etcd. It comes back by itself, within five minutes: %s' "$program" ./status.sh
+      continue
+    fi
     found 70 4 "$host" '%s does not run%s. Is its manifest broken or gone? Put back the planned one: %s' "$program" "$(words "$program")" "$(put_back "$program")"
   done
 }
@@ -265,7 +269,7 @@ two_clusters() {
 why_broken() {
   local last=${said[$host words-etcd]-}
   if [ -n "${said[$host read-only]-}" ]; then
-    tell 'etcd does not run, because %s can only be read. The kernel does that to a disk that fails. Boot the host once. Is it still so? Then it needs another disk, or another machine, and this:' "${said[$host read-only]}"
+    tell 'etcd does not run, because %s can only be read. The kernel does that to a disk that fails. Reboot the host once. Is it still so? Then it needs another disk, or another machine, and this:' "${said[$host read-only]}"
   elif [ "$last" = 'a runbook has stopped it' ]; then
     tell 'etcd does not run: %s. Has that one not ended? Type the same command again. Was it recover-quorum, and has it ended?' "$last"
   else

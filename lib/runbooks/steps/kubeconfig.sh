@@ -1,4 +1,4 @@
-# Your own kubeconfig is valid
+# You have a valid kubeconfig
 is_own_kubeconfig() {
   # has_ended KUBECONFIG: where it cannot be told, it is good.
   has_ended() {
@@ -10,7 +10,7 @@ is_own_kubeconfig() {
   if ! has_ended "$work/own.conf"; then echo yes && return; fi
   if [ -s "$new" ] && ! has_ended "$new"; then
     echo "yes: yours has ended with the others. Type: export KUBECONFIG=$new"
-    echo "Your own kubeconfig has ended with the others. Type: export KUBECONFIG=$new" > "$work/at-the-end"
+    echo "Your own kubeconfig has ended with the others. Until you have replaced it, type in each shell: export KUBECONFIG=$new" > "$work/at-the-end"
   else
     echo 'no: its certificate has ended'
   fi

@@ -10,7 +10,7 @@ export function ownKubeconfig(): Step {
   return {
     ...BASH.step('own_kubeconfig'),
     id: 'kubeconfig',
-    title: text('Your own kubeconfig is valid'),
+    title: text('You have a valid kubeconfig'),
     hosts: ['workstation'],
     expect: text('The nodes. The new kubeconfig is /etc/kubernetes/admin.conf of any master: it may do everything.'),
     look: 'kubectl get nodes',

@@ -77,7 +77,11 @@ test.each([
   const path = `etc/${program}/${name}`;
   world.write(AT, path, text);
   const outcome = await run();
-  expect([outcome.stderr, outcome.code, world.changes]).toEqual(['', 0, [`${AT}: restart ${program}`]]);
+  expect([outcome.stderr, outcome.code, world.changes]).toEqual([
+    '',
+    0,
+    [`${AT}: reset-failed ${program}`, `${AT}: restart ${program}`],
+  ]);
   expect(world.read(AT, path)).toBe(world.find(`hosts/master-2/${name}`));
   const [kept = ''] = entriesOf(world.path(`disks/${AT}/${BEFORE}`));
   expect(world.read(AT, `${BEFORE}/${kept}`)).toBe(text);

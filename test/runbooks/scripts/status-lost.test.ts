@@ -183,7 +183,7 @@ describe('of an etcd that does not run', () => {
       4,
       [
         [
-          'master-2: etcd does not run, because /var/lib/etcd can only be read. The kernel does that to a disk that fails. Boot',
+          'master-2: etcd does not run, because /var/lib/etcd can only be read. The kernel does that to a disk that fails. Reboot',
           'Then it needs another disk, or another machine, and this: ./replace-master.sh --dead master-2',
         ],
       ],
@@ -248,6 +248,20 @@ describe('of an etcd that runs', () => {
       () => world.keep('alarms', 'memberID:12 alarm:NOSPACE \n'),
       4,
       [['etcd has no space left, and refuses writes', './free-space.sh']],
+    ],
+    [
+      'it says that first, and that a scheduler without its lease comes back',
+      three,
+      () => {
+        world.keep('alarms', 'memberID:12 alarm:NOSPACE \n');
+        world.stop('10.0.0.1', 'kube-scheduler');
+        world.log('10.0.0.1', 'kube-scheduler', 'E1222 00:18:11.1 1 server.go:337] "Leaderelection lost"');
+      },
+      4,
+      [
+        ['etcd has no space left, and refuses writes', './free-space.sh'],
+        ['master-1: kube-scheduler has ended because it could not write to etcd', './status.sh'],
+      ],
     ],
     [
       'it says that it comes near to its limit',

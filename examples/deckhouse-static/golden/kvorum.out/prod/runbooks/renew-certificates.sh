@@ -45,7 +45,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=renew-certificates
-plan=cad451b6da407ac7
+plan=4ec1b39c0f8f2a57
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -310,7 +310,7 @@ in_russian() {
     'the old certificate lies beside it in /var/lib/kubelet/pki') printf '%s\n' 'старый сертификат лежит рядом, в /var/lib/kubelet/pki' ;;
     'No certificate has ended') printf '%s\n' 'Ни один сертификат не истёк' ;;
     'unpack the archive in /var/lib/kvorum') printf '%s\n' 'распакуйте архив из /var/lib/kvorum' ;;
-    'Your own kubeconfig is valid') printf '%s\n' 'Ваш собственный kubeconfig действителен' ;;
+    'You have a valid kubeconfig') printf '%s\n' 'У вас есть действующий kubeconfig' ;;
     'remove the file') printf '%s\n' 'удалите файл' ;;
     'Every member of etcd is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
     'the certificates of the masters that answer are good again. One that is lost for good: replace-master, then this once more') printf '%s\n' 'на доступных мастерах сертификаты уже новые. Если какой-то мастер потерян насовсем, замените его (replace-master) и запустите этот скрипт ещё раз' ;;
@@ -512,7 +512,7 @@ step() {
         sleep 2
       fi
     else
-      if [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
+      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
       sleep 0.5
     fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
@@ -644,7 +644,7 @@ systemctl restart kubelet
 HOST
 }
 
-# Your own kubeconfig is valid
+# You have a valid kubeconfig
 is_own_kubeconfig() {
 about "$1"
 # has_ended KUBECONFIG: where it cannot be told, it is good.
@@ -657,7 +657,7 @@ new=$HOME/.kvorum/$cluster.conf
 if ! has_ended "$work/own.conf"; then echo yes && return; fi
 if [ -s "$new" ] && ! has_ended "$new"; then
   echo "yes: yours has ended with the others. Type: export KUBECONFIG=$new"
-  echo "Your own kubeconfig has ended with the others. Type: export KUBECONFIG=$new" > "$work/at-the-end"
+  echo "Your own kubeconfig has ended with the others. Until you have replaced it, type in each shell: export KUBECONFIG=$new" > "$work/at-the-end"
 else
   echo 'no: its certificate has ended'
 fi
@@ -752,7 +752,7 @@ fi
 all_steps() {
 step kubelets renew_own_kubelet 60 'master-0 master-1 master-2' 'The kubelet has a certificate that is valid' 'the old certificate lies beside it in /var/lib/kubelet/pki'
 step ended sign_ended 120 'master-0 master-1 master-2' 'No certificate has ended' 'unpack the archive in /var/lib/kvorum'
-step kubeconfig own_kubeconfig 120 workstation 'Your own kubeconfig is valid' 'remove the file'
+step kubeconfig own_kubeconfig 120 workstation 'You have a valid kubeconfig' 'remove the file'
 step members members_answer 300 serving 'Every member of etcd is known and answers' 'the certificates of the masters that answer are good again. One that is lost for good: replace-master, then this once more'
 step works-master-0 deckhouse_master_works 300 master-0 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
 step works-master-1 deckhouse_master_works 300 master-1 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'

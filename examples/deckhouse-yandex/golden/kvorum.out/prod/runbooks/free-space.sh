@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=free-space
-plan=10f954361f28f0ad
+plan=e1b2a66e64831d3b
 etcd=3.6 tools='etcdctl etcdutl'
 backups=$HOME/.kvorum/backups/prod
 masters='prod-master-0 prod-master-1 prod-master-2'
@@ -525,7 +525,7 @@ step() {
         sleep 2
       fi
     else
-      if [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
+      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
       sleep 0.5
     fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
@@ -668,7 +668,7 @@ find_masters
 about "$1"
 on serving << 'HOST'
 revision=$(etcdctl endpoint status -w fields | sed -n 's/^"Revision" : //p')
-etcdctl compact "$revision"
+ETCDCTL_COMMAND_TIMEOUT=50s etcdctl compact --physical "$revision"
 HOST
 }
 
@@ -680,8 +680,9 @@ on "$1" << 'HOST'
 status=$(etcdctl endpoint status -w json)
 size=$(sed 's/.*"dbSize":\([0-9]*\).*/\1/' <<< "$status")
 used=$(sed 's/.*"dbSizeInUse":\([0-9]*\).*/\1/' <<< "$status")
-# Below 10 MB it is not worth the pause.
-if [ "$size" -lt 10000000 ] || [ $((used * 2)) -gt "$size" ]; then echo yes; else echo "no: $used of $size bytes are used"; fi
+# The quota counts the empty space, too. While etcd refuses writes, a few percent decide; below 10 MB nothing is worth the pause.
+case $(etcdctl alarm list) in *NOSPACE*) percent=98 ;; *) percent=90 ;; esac
+if [ "$size" -lt 10000000 ] || [ $((used * 100)) -gt $((size * percent)) ]; then echo yes; else echo "no: $used of $size bytes are used"; fi
 HOST
 }
 do_defragment() {
@@ -701,7 +702,11 @@ find_masters
 about "$1"
 on serving << 'HOST'
 alarms=$(etcdctl alarm list)
-if [ -n "$alarms" ]; then echo "no: $alarms" && return; fi
+case $alarms in
+  '') ;;
+  *CORRUPT*) echo 'no: the data of a member differ (alarm CORRUPT). Replace that master' && return ;;
+  *) echo 'no: the alarm NOSPACE is on. If it comes back, the data are too large: delete what fills etcd and run this again, or raise --quota-backend-bytes' && return ;;
+esac
 # Health checks are content without space. Only a write proves that there is some.
 etcdctl put kvorum/write-test ok > /dev/null
 etcdctl del kvorum/write-test > /dev/null
@@ -712,6 +717,8 @@ do_disarm() {
 find_masters
 about "$1"
 on serving << 'HOST'
+# This would disarm every alarm, and a member with other data would serve them again.
+case $(etcdctl alarm list) in *CORRUPT*) echo 'the alarm CORRUPT is on: replace that master' >&2 && exit 1 ;; esac
 etcdctl alarm disarm
 HOST
 }

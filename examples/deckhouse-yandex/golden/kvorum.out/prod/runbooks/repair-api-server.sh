@@ -520,7 +520,7 @@ step() {
         sleep 2
       fi
     else
-      if [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
+      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
       sleep 0.5
     fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then

@@ -45,7 +45,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=free-space
-plan=2a8f757b65313c93
+plan=ead05ca2a0968485
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -510,7 +510,7 @@ step() {
         sleep 2
       fi
     else
-      if [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
+      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
       sleep 0.5
     fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
@@ -646,7 +646,7 @@ do_compact() {
 about "$1"
 on serving << 'HOST'
 revision=$(etcdctl endpoint status -w fields | sed -n 's/^"Revision" : //p')
-etcdctl compact "$revision"
+ETCDCTL_COMMAND_TIMEOUT=50s etcdctl compact --physical "$revision"
 HOST
 }
 
@@ -657,8 +657,9 @@ on "$1" << 'HOST'
 status=$(etcdctl endpoint status -w json)
 size=$(sed 's/.*"dbSize":\([0-9]*\).*/\1/' <<< "$status")
 used=$(sed 's/.*"dbSizeInUse":\([0-9]*\).*/\1/' <<< "$status")
-# Below 10 MB it is not worth the pause.
-if [ "$size" -lt 10000000 ] || [ $((used * 2)) -gt "$size" ]; then echo yes; else echo "no: $used of $size bytes are used"; fi
+# The quota counts the empty space, too. While etcd refuses writes, a few percent decide; below 10 MB nothing is worth the pause.
+case $(etcdctl alarm list) in *NOSPACE*) percent=98 ;; *) percent=90 ;; esac
+if [ "$size" -lt 10000000 ] || [ $((used * 100)) -gt $((size * percent)) ]; then echo yes; else echo "no: $used of $size bytes are used"; fi
 HOST
 }
 do_defragment() {
@@ -676,7 +677,11 @@ is_disarm() {
 about "$1"
 on serving << 'HOST'
 alarms=$(etcdctl alarm list)
-if [ -n "$alarms" ]; then echo "no: $alarms" && return; fi
+case $alarms in
+  '') ;;
+  *CORRUPT*) echo 'no: the data of a member differ (alarm CORRUPT). Replace that master' && return ;;
+  *) echo 'no: the alarm NOSPACE is on. If it comes back, the data are too large: delete what fills etcd and run this again, or raise --quota-backend-bytes' && return ;;
+esac
 # Health checks are content without space. Only a write proves that there is some.
 etcdctl put kvorum/write-test ok > /dev/null
 etcdctl del kvorum/write-test > /dev/null
@@ -686,6 +691,8 @@ HOST
 do_disarm() {
 about "$1"
 on serving << 'HOST'
+# This would disarm every alarm, and a member with other data would serve them again.
+case $(etcdctl alarm list) in *CORRUPT*) echo 'the alarm CORRUPT is on: replace that master' >&2 && exit 1 ;; esac
 etcdctl alarm disarm
 HOST
 }

@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=renew-certificates
-plan=830cb926d67216ae
+plan=a1b6b434a3fef07c
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -309,7 +309,7 @@ in_russian() {
     'the old certificate lies beside it in /var/lib/kubelet/pki') printf '%s\n' 'старый сертификат лежит рядом, в /var/lib/kubelet/pki' ;;
     'No certificate has ended') printf '%s\n' 'Ни один сертификат не истёк' ;;
     'unpack the archive in /var/lib/kvorum') printf '%s\n' 'распакуйте архив из /var/lib/kvorum' ;;
-    'Your own kubeconfig is valid') printf '%s\n' 'Ваш собственный kubeconfig действителен' ;;
+    'You have a valid kubeconfig') printf '%s\n' 'У вас есть действующий kubeconfig' ;;
     'remove the file') printf '%s\n' 'удалите файл' ;;
     'Every member of etcd is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
     'the certificates of the masters that answer are good again. One that is lost for good: replace-master, then this once more') printf '%s\n' 'на доступных мастерах сертификаты уже новые. Если какой-то мастер потерян насовсем, замените его (replace-master) и запустите этот скрипт ещё раз' ;;
@@ -518,7 +518,7 @@ step() {
         sleep 2
       fi
     else
-      if [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
+      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
       sleep 0.5
     fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
@@ -603,7 +603,7 @@ systemctl restart kubelet
 HOST
 }
 
-# Your own kubeconfig is valid
+# You have a valid kubeconfig
 is_own_kubeconfig() {
 about "$1"
 # has_ended KUBECONFIG: where it cannot be told, it is good.
@@ -616,7 +616,7 @@ new=$HOME/.kvorum/$cluster.conf
 if ! has_ended "$work/own.conf"; then echo yes && return; fi
 if [ -s "$new" ] && ! has_ended "$new"; then
   echo "yes: yours has ended with the others. Type: export KUBECONFIG=$new"
-  echo "Your own kubeconfig has ended with the others. Type: export KUBECONFIG=$new" > "$work/at-the-end"
+  echo "Your own kubeconfig has ended with the others. Until you have replaced it, type in each shell: export KUBECONFIG=$new" > "$work/at-the-end"
 else
   echo 'no: its certificate has ended'
 fi
@@ -873,7 +873,7 @@ fi
 all_steps() {
 step kubelets renew_own_kubelet 60 'master01 master02 master03' 'The kubelet has a certificate that is valid' 'the old certificate lies beside it in /var/lib/kubelet/pki'
 step ended renew_ended 60 'master01 master02 master03' 'No certificate has ended' 'unpack the archive in /var/lib/kvorum'
-step kubeconfig own_kubeconfig 120 workstation 'Your own kubeconfig is valid' 'remove the file'
+step kubeconfig own_kubeconfig 120 workstation 'You have a valid kubeconfig' 'remove the file'
 step members members_answer 120 serving 'Every member of etcd is known and answers' 'the certificates of the masters that answer are good again. One that is lost for good: replace-master, then this once more'
 step tools find_tools 20 serving 'The programs of etcd are on the hosts' 'nothing was done yet'
 step backup back_up 600 workstation 'A snapshot is proven by a restore, and on your machine' 'nothing was changed yet'

@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=repair-host
-plan=8ea27deacfba923d
+plan=f8b1270bfd1ff0b7
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -510,7 +510,7 @@ step() {
         sleep 2
       fi
     else
-      if [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
+      if [ -n "$reason" ] && [ "$reason" != "$shown" ]; then tell '      waits: %s' "$reason" && shown=$reason; fi
       sleep 0.5
     fi
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
@@ -585,6 +585,8 @@ mkdir -p /var/lib/kvorum/before-repair
 if [ -e /etc/haproxy/haproxy.cfg ]; then cp -a /etc/haproxy/haproxy.cfg "/var/lib/kvorum/before-repair/haproxy.cfg-$(date +%s)"; fi
 # The file keeps its owner and its rights.
 cat /var/lib/kvorum/planned/haproxy.cfg > /etc/haproxy/haproxy.cfg
+# Otherwise systemd may refuse another start, and status.sh takes the restarts that it has counted for new ones.
+systemctl reset-failed haproxy || true
 systemctl restart haproxy
 HOST
 }
@@ -612,6 +614,8 @@ mkdir -p /var/lib/kvorum/before-repair
 if [ -e /etc/keepalived/keepalived.conf ]; then cp -a /etc/keepalived/keepalived.conf "/var/lib/kvorum/before-repair/keepalived.conf-$(date +%s)"; fi
 # The file keeps its owner and its rights.
 cat /var/lib/kvorum/planned/keepalived.conf > /etc/keepalived/keepalived.conf
+# Otherwise systemd may refuse another start, and status.sh takes the restarts that it has counted for new ones.
+systemctl reset-failed keepalived || true
 systemctl restart keepalived
 HOST
 }

@@ -236,6 +236,7 @@ in_russian() {
     'the certificate of its kubelet has ended, on %s. %s') printf '%s\n' 'сертификат kubelet истёк %s. %s' ;;
     'the kubelet does not run%s. Start it: %s') printf '%s\n' 'kubelet не запущен%s. Запустите его: %s' ;;
     '%s does not run%s. Is its file broken? Put back the planned one: %s') printf '%s\n' '%s не запущен%s. Испорчен файл настроек? Верните исходный: %s' ;;
+    '%s has ended because it could not write to etcd. It comes back by itself, within five minutes: %s') printf '%s\n' '%s завершился, потому что не смог записать в etcd. Он запустится сам в течение пяти минут: %s' ;;
     '%s does not run%s. Is its manifest broken or gone? Put back the planned one: %s') printf '%s\n' '%s не запущен%s. Манифест испорчен или удалён? Верните исходный: %s' ;;
     'the API server refuses its audit policy%s. %s') printf '%s\n' 'API-сервер не принимает политику аудита%s. %s' ;;
     'the API server does not run%s. Is its manifest broken or gone? Put back the planned one: %s') printf '%s\n' 'API-сервер не запущен%s. Манифест испорчен или удалён? Верните исходный: %s' ;;
@@ -247,7 +248,7 @@ in_russian() {
     'Lost for good?') printf '%s\n' 'Потерян насовсем?' ;;
     'etcd runs and does not answer%s. It comes back by itself: wait a minute, then %s') printf '%s\n' 'etcd запущен, но не отвечает%s. Он поднимется сам: подождите минуту, затем %s' ;;
     'there are two clusters: %s and %s are not members of the same etcd, and both take writes. Switch off every master but the one that recover-quorum has kept, then %s') printf '%s\n' 'кластеров стало два: %s и %s — участники разных etcd, и оба принимают записи. Выключите все мастера, кроме того, который оставил recover-quorum, затем %s' ;;
-    'etcd does not run, because %s can only be read. The kernel does that to a disk that fails. Boot the host once. Is it still so? Then it needs another disk, or another machine, and this:') printf '%s\n' 'etcd не запущен: %s доступен только для чтения. Так ядро поступает со сбойным диском. Перезагрузите хост один раз. Не помогло? Нужен другой диск или другая машина, а затем' ;;
+    'etcd does not run, because %s can only be read. The kernel does that to a disk that fails. Reboot the host once. Is it still so? Then it needs another disk, or another machine, and this:') printf '%s\n' 'etcd не запущен: %s доступен только для чтения. Так ядро поступает со сбойным диском. Перезагрузите хост один раз. Не помогло? Нужен другой диск или другая машина, а затем' ;;
     'etcd does not run: %s. Has that one not ended? Type the same command again. Was it recover-quorum, and has it ended?') printf '%s\n' 'etcd не запущен: %s. Тот скрипт не закончил работу? Запустите ту же команду ещё раз. Это был recover-quorum, и он закончил?' ;;
     'etcd does not run%s. Are its data or its disk broken?') printf '%s\n' 'etcd не запущен%s. Повреждены данные или диск?' ;;
     'Lost for good, and %s, too?') printf '%s\n' 'Потерян насовсем, и %s тоже?' ;;
@@ -454,6 +455,10 @@ judge_programs() {
   for program in kube-controller-manager kube-scheduler; do
     if [ -z "${said[$host stopped-$program]-}" ]; then continue; fi
     if starts "$program"; then wait_for "$program" && continue; fi
+    if [[ ${said[$host words-$program]-} = *[Ll]eaderelection' lost'* ]]; then
+      found 85 4 "$host" '%s has ended because it could not write to etcd. It comes back by itself, within five minutes: %s' "$program" ./status.sh
+      continue
+    fi
     found 70 4 "$host" '%s does not run%s. Is its manifest broken or gone? Put back the planned one: %s' "$program" "$(words "$program")" "$(put_back "$program")"
   done
 }
@@ -566,7 +571,7 @@ two_clusters() {
 why_broken() {
   local last=${said[$host words-etcd]-}
   if [ -n "${said[$host read-only]-}" ]; then
-    tell 'etcd does not run, because %s can only be read. The kernel does that to a disk that fails. Boot the host once. Is it still so? Then it needs another disk, or another machine, and this:' "${said[$host read-only]}"
+    tell 'etcd does not run, because %s can only be read. The kernel does that to a disk that fails. Reboot the host once. Is it still so? Then it needs another disk, or another machine, and this:' "${said[$host read-only]}"
   elif [ "$last" = 'a runbook has stopped it' ]; then
     tell 'etcd does not run: %s. Has that one not ended? Type the same command again. Was it recover-quorum, and has it ended?' "$last"
   else
@@ -797,7 +802,7 @@ last_words() {
   (grep -E "$errors" <<< "$lines" || echo "$lines") | tail -n 1 |
     sed -E -e 's/^[0-9T:.Z+-]+ std(out|err) [FP] //' -e 's/^[IWEF][0-9]{4} [^]]*\] //' \
       -e 's/^\{.*"msg":"([^"]*)"(.*"error":"([^"]*)")?.*/\1: \3/' -e 's/^"command failed" err=//' -e 's/^\[ALERT\] *\([0-9]+\) : (config : )?(parsing )?//' \
-      -e 's/[:. ]+$//' | cut -c 1-200
+      -e 's/[:. ]+$//' -e 's/^(.{200}).+/\1 [...]/'
 }
 # failing_units UNIT...: what systemd starts again and again is seen among the processes now and then.
 failing_units() {
@@ -852,7 +857,7 @@ per_answer() {
   for _ in 1 2 3 4 5; do
     if [ $((SECONDS - began)) -lt 5 ]; then etcdctl endpoint health 2>&1; fi
   done | awk '
-    / is unhealthy/ { print 5000 }
+    / is unhealthy/ && !/Active Alarm/ { print 5000 }
     / took = / { print ($NF ~ /ms$/ ? int($NF) : $NF ~ /[0-9]s$/ ? int($NF * 1000) : 0) }
   ' | sort -n | awk '{ all[NR] = $1 } END { printf "%d", all[int((NR + 1) / 2)] }'
 }
@@ -877,8 +882,8 @@ if serves "$address" || { (runs_etcd) && etcdctl get kvorum > /dev/null; }; then
     echo 'order slow'
   else
     echo "order $(in_order || echo unknown)"
-    echo "alarms $(etcdctl alarm list | tr '\n' ' ')"
   fi
+  echo "alarms $(etcdctl alarm list | tr '\n' ' ')"
 else
   echo 'etcd silent'
   unwell=etcd
@@ -1025,7 +1030,7 @@ last_words() {
   (grep -E "$errors" <<< "$lines" || echo "$lines") | tail -n 1 |
     sed -E -e 's/^[0-9T:.Z+-]+ std(out|err) [FP] //' -e 's/^[IWEF][0-9]{4} [^]]*\] //' \
       -e 's/^\{.*"msg":"([^"]*)"(.*"error":"([^"]*)")?.*/\1: \3/' -e 's/^"command failed" err=//' -e 's/^\[ALERT\] *\([0-9]+\) : (config : )?(parsing )?//' \
-      -e 's/[:. ]+$//' | cut -c 1-200
+      -e 's/[:. ]+$//' -e 's/^(.{200}).+/\1 [...]/'
 }
 # failing_units UNIT...: what systemd starts again and again is seen among the processes now and then.
 failing_units() {
