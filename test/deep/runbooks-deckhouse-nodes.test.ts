@@ -54,7 +54,7 @@ describeConformance('static nodes of Deckhouse', needs, () => {
     await platform.register('etcd-1');
     for (const { name } of [...WORKERS, HOSTS[6]!]) await platform.newMachine(name);
     await platform.hosts.etcdctl('etcd-1', 'put', 'kept', 'there');
-    const { app } = changed(program(2), adopted(program(2), folder()));
+    const { app } = changed(program(2), adopted(program(2), platform.hosts.folder));
     await platform.kubectl(['apply', '--filename', app.outdir]);
     await until('there are two workers', async () => (await nodes()) === 'etcd-1 etcd-4 etcd-5', 100_000);
     // A machine in reserve, and one that a person has made a node of.
