@@ -17,6 +17,7 @@ const { availableParallelism } = require('node:os');
 module.exports = {
   // By default jest leaves one of two cores idle.
   maxWorkers: Math.max(2, availableParallelism() - 1),
+  globalSetup: '<rootDir>/test/support/own-tmp.cjs',
   testSequencer: '<rootDir>/test/support/longest-first.cjs',
   projects: [
     {
