@@ -44,6 +44,8 @@ const PATH = 'PATH=/opt/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/s
 export class Operator {
   private readonly folder = newFolder();
   private readonly worker: string;
+  /** The runs whose output is still open, by their process groups. */
+  private readonly unended = new Set<number>();
 
   /** @param variables More variables for the scripts. */
   public constructor(
@@ -176,7 +178,9 @@ export class Operator {
     await this.run(Operation.backUp(), shape);
   }
 
-  public stop(): void {
+  /** Ends what killed runs have left behind, and removes the files. */
+  public async stop(): Promise<void> {
+    for (const group of this.unended) await run('kill', ['-9', '--', `-${group}`]);
     removeFolder(this.folder);
   }
 
@@ -196,7 +200,9 @@ export class Operator {
     isTimeToKill: () => boolean = () => false,
   ): Promise<Outcome> {
     const env = { PATH: process.env.PATH ?? '', HOME: this.folder, ...this.environment };
-    const child = spawn(command, args, { env, stdio: 'pipe', timeout: limit * 1000 });
+    const child = spawn(command, args, { env, stdio: 'pipe', timeout: limit * 1000, detached: true });
+    this.unended.add(child.pid!);
+    child.on('close', () => this.unended.delete(child.pid!));
     const watch = setInterval(() => {
       if (isTimeToKill()) child.kill('SIGKILL');
     }, 10);

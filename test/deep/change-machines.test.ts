@@ -86,7 +86,7 @@ beforeAll(async () => {
 
 afterAll(async () => {
   await Promise.all([cluster.stop(), site.lab.stop()]);
-  operator.stop();
+  await operator.stop();
 });
 
 test('apply.sh recognizes real API servers and kubelets', async () => {

@@ -87,7 +87,7 @@ beforeAll(async () => {
 afterAll(async () => {
   await cluster.stop();
   removeFolder(folder);
-  operator.stop();
+  await operator.stop();
 }, 200_000);
 
 test('nodes have their taints and the settings of their kubelets', async () => {

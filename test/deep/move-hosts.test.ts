@@ -82,7 +82,7 @@ test('a master gets a new machine at another address, and the others find it the
       expect([name, files.includes(`${NEW}:6443`), files.includes(OLD)]).toEqual([name, true, false]);
     }
     await lab.settle(200);
-    operator.stop();
+    await operator.stop();
   } finally {
     await cluster.stop();
   }

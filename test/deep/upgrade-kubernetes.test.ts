@@ -59,7 +59,7 @@ test('1.34 to 1.35', async () => {
       all.map(({ name }) => expect.stringMatching(new RegExp(`^${name} +Ready .*v${NEXT}$`))),
     );
     await lab.settle(200);
-    operator.stop();
+    await operator.stop();
   } finally {
     await cluster.stop();
   }
