@@ -236,7 +236,7 @@ export function describeRunbooks(clusterOf: () => KubeadmCluster): void {
       LIMIT,
     );
 
-    test(
+    whole(
       'an API server that refuses its audit policy starts again',
       async () => {
         const policy = join(cluster.lab.diskOf('master02'), 'etc/kubernetes/audit/policy.yaml');
