@@ -22,7 +22,7 @@ export interface RunbookText {
 
 /** The texts that lines for bash say: each is the first word after `tell`, or after the host of `found`. */
 export function textsOfBash(lines: string): readonly RunbookText[] {
-  const said = lines.matchAll(/\b(?:tell|found \d+ \S+ (?:"[^"]*"|''|\S+)) '([^']*)'/g);
+  const said = lines.matchAll(/\b(?:tell|found (?:\d+|"\$\w+") \S+ (?:"[^"]*"|''|\S+)) '([^']*)'/g);
   const texts = [...said].map(([, en = '']) => en).filter((en) => /[a-z]{2}/.test(en));
   return texts.map((en) => ({ en, ru: CATALOGUES.ru[en] ?? en }));
 }

@@ -86,6 +86,13 @@ test.each([kubeadmShape(1), kubeadmShape(5), etcdShape(3)])('no text is left ope
   }
 });
 
+test('a document tells what a person has to do from what a person has to see', () => {
+  const sections = plan.markdown('en').split(/^### /m).slice(1);
+  const labels = sections.map((section) => /^\*\*(Your task|You must see):/m.exec(section)?.[1]);
+  expect(labels).toEqual(plan.steps.map(({ isByHand }) => (isByHand === true ? 'Your task' : 'You must see')));
+  expect(labels).toContain('Your task');
+});
+
 test('a document says where the cluster has no member to spare', () => {
   const two = Operation.scaleMasters({ to: ['master-1'] }).plan(kubeadmShape(3)) as Plan;
   expect(two.markdown()).toContain('members 2, alive 2, needed 2, spare 0 **Nothing else may fail or restart now.**');

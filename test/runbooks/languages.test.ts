@@ -36,7 +36,7 @@ test('a text is a literal: nobody could look for the translation of another one'
 });
 
 test('what bash says is a literal, too: each line of a verdict has a text that can be translated', () => {
-  const calls = bash.flatMap((lines) => lines.match(/\bfound \d+ \S+ .*/g) ?? []);
+  const calls = bash.flatMap((lines) => lines.match(/\bfound (?:\d+|"\$\w+") \S+ .*/g) ?? []);
   expect(calls.length).toBeGreaterThan(50);
   expect(calls.filter((call) => textsOfBash(call).length === 0 && !call.includes("'%s"))).toEqual([]);
 });

@@ -106,7 +106,7 @@ function section(step: Step, number: number, language: RunbookLanguage, hasEtcd:
     ...(toType === undefined
       ? []
       : [text('On your machine, this prints the commands to type:')[language], code(asBlock(withKubectl(toType)))]),
-    `**${text('You must see')[language]}:** ${expect[language]}`,
+    `**${(step.isByHand === true ? text('Your task') : text('You must see'))[language]}:** ${expect[language]}`,
     // A host that comes or goes cannot tell who the members are.
     ...(look?.includes('etcdctl member list') === true && !PLACE_NAMES.has(hosts[0]!)
       ? [PLACES.serving[language]]

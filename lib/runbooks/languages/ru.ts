@@ -118,6 +118,7 @@ export const RU: Readonly<Record<string, string>> = {
   'The cluster stands still.': 'Кластер не работает.',
   'This cannot be undone.': 'Этого не отменить.',
   'You must see': 'Вы должны увидеть',
+  'Your task': 'Сделайте сами',
   'The way back': 'Откат',
   Afterwards: 'После этого',
   'What it prints is `${variable}` below.': 'Сохраните вывод в переменную `${variable}`: ниже он понадобится.',
@@ -974,6 +975,10 @@ export const RU: Readonly<Record<string, string>> = {
   '%s is not Ready: haproxy does not run there%s. Is its file broken? Put back the planned one: %s':
     '%s не Ready: там не работает haproxy%s. Испорчен его файл? Верните запланированный: %s',
   '%s is not Ready: the kubelet does not run%s. Start it: %s': '%s не Ready: kubelet не запущен%s. Запустите его: %s',
+  'not Ready. A kubelet cannot report while etcd is slow or refuses writes. Look again when etcd is well: %s':
+    'не Ready. Пока etcd работает медленно или не принимает записи, kubelet не может сообщить о себе. Проверьте снова, когда etcd будет в порядке: %s',
+  'the certificate in your own kubeconfig has ended. Take that of a master, which may do everything: %s':
+    'у сертификата в вашем kubeconfig истёк срок. Возьмите kubeconfig с мастера, он даёт полные права: %s',
   '%s is not Ready: %s. Look with %s': '%s не Ready: %s. Подробности покажет %s',
   '%s is not Ready: %s. Is it off? Switch it on, and it comes back by itself. Lost for good? %s':
     '%s не Ready: %s. Он выключен? Включите, и он вернётся сам. Потерян насовсем? %s',
@@ -1022,6 +1027,8 @@ export const RU: Readonly<Record<string, string>> = {
   'the API server refuses its audit policy%s. %s': 'API-сервер не принимает политику аудита%s. %s',
   'the API server does not run%s. Is its manifest broken or gone? Put back the planned one: %s':
     'API-сервер не запущен%s. Манифест испорчен или удалён? Верните исходный: %s',
+  'the API server is not ready. It waits for etcd, and comes back with it: %s':
+    'API-сервер не готов. Он ждёт etcd и поднимется вместе с ним: %s',
   'the API server is not ready%s. It comes back by itself: wait a minute, then %s':
     'API-сервер ещё не готов%s. Он поднимется сам: подождите минуту, затем %s',
   'etcd needs %s s for an answer or a write. Is its disk slow, or the host busy? Look with %s':

@@ -39,6 +39,13 @@ judge_nodes() {
 
 # Why the node of the host is not Ready: the first reason that is found there.
 unready() {
+  etcd_ails() {
+    local one
+    for one in $masters; do
+      if [[ -n ${said[$one slow]-} || ${said[$one alarms]-} = *NOSPACE* ]]; then return 0; fi
+    done
+    return 1
+  }
   judge_unready() {
     local last=''
     if [ -e "$work/ssh-$host" ]; then last=$(last_of_ssh "$host"); fi
@@ -50,6 +57,8 @@ unready() {
       found 72 4 '' '%s is not Ready: haproxy does not run there%s. Is its file broken? Put back the planned one: %s' "$host" "$(words haproxy)" "$(repair 'systemctl status haproxy')"
     elif [ -n "${said[$host stopped-kubelet]-}" ]; then
       found 72 4 '' '%s is not Ready: the kubelet does not run%s. Start it: %s' "$host" "$(words kubelet)" "$(at "$host" 'systemctl restart kubelet')"
+    elif [ -n "${said[$host reached]-}" ] && etcd_ails; then
+      found 74 4 "$host" 'not Ready. A kubelet cannot report while etcd is slow or refuses writes. Look again when etcd is well: %s' ./status.sh
     elif [ -n "${said[$host reached]-}" ] || [ ! -e "$work/ssh-$host" ]; then
       found 72 4 '' '%s is not Ready: %s. Look with %s' "$host" "${reason:+${reason%.}}" "$(at "$host" 'journalctl -u kubelet -n 20')"
     elif ! address_of "$host" > /dev/null; then
@@ -60,4 +69,15 @@ unready() {
       found 72 4 '' '%s is not Ready, and does not answer: %s. Is it off? Switch it on, and it comes back by itself. Lost for good? %s' "$host" "$last" "$(lost_worker)"
     fi
   }
+}
+
+# The cluster is asked on its masters, so it can be well while kubectl on this machine gets nothing. That is a hint: it may be meant for another cluster.
+judge_kubeconfig() {
+  # @has_ended@
+  read -ra kubectl <<< "${KVORUM_KUBECTL:-kubectl}"
+  "${in_time[@]}" "${kubectl[@]}" config view --raw --flatten --minify > "$work/own.conf" 2> /dev/null || true
+  if [ -n "$answers" ] && [ -z "${said[$answers ended]-}" ] && has_ended "$work/own.conf" 2> /dev/null; then
+    found 88 0 '' 'the certificate in your own kubeconfig has ended. Take that of a master, which may do everything: %s' \
+      "(umask 077 && mkdir -p ~/.kvorum && $(at "$answers" 'cat /etc/kubernetes/admin.conf') > ~/.kvorum/@cluster@.conf) && export KUBECONFIG=~/.kvorum/@cluster@.conf"
+  fi
 }

@@ -36,9 +36,10 @@ is_refused() {
     *) return 1 ;;
   esac
 }
-# starts PROGRAM: whether a program that does not run was to start less than a minute ago. A manifest that the kubelet cannot read stays so.
+# starts PROGRAM: whether a program that does not run was to start less than a minute ago. Waiting mends neither a manifest that the kubelet
+# cannot read nor a damaged log.
 starts() {
-  [ -n "${said[$host starting-$1]-}" ] && [[ ${said[$host words-$1]-} != *manifests/* ]]
+  [ -n "${said[$host starting-$1]-}" ] && [[ ! ${said[$host words-$1]-} =~ manifests/|crc\ mismatch|failed\ to\ read\ WAL ]]
 }
 # wait_for PROGRAM
 wait_for() {
@@ -172,16 +173,20 @@ judge_api() {
     found 65 4 "$host" 'the API server refuses its audit policy%s. %s' "$(words kube-apiserver)" "$(runbook repair-api-server "--master $host" "$(at "$host" 'grep audit-policy-file /etc/kubernetes/manifests/kube-apiserver.yaml')")"
   elif [ -n "${said[$host stopped-kube-apiserver]-}" ]; then
     found 65 4 "$host" 'the API server does not run%s. Is its manifest broken or gone? Put back the planned one: %s' "$(words kube-apiserver)" "$(put_back kube-apiserver)"
-  elif [ -z "$slowest" ]; then
+  elif [ -n "$slowest" ]; then
+    found 74 4 "$host" 'the API server is not ready. It waits for etcd, and comes back with it: %s' ./status.sh
+  else
     found 65 4 "$host" 'the API server is not ready%s. It comes back by itself: wait a minute, then %s' "$(words kube-apiserver)" ./status.sh
   fi
 }
 
-# Members wait for each other, so that one slow disk is felt on all. API servers are silent now and then, too.
+# Members wait for each other, so that one slow disk is felt on all. API servers are silent now and then, too. It explains a member that
+# is silent, but no broken file: while all members answer, it comes after those.
 judge_speed() {
-  local slow=() most=0 seconds
+  local slow=() most=0 seconds rank=73
   slowest=''
   for host in $masters; do
+    if [ "${said[$host etcd]-silent}" = silent ]; then rank=57; fi
     if [ -z "${said[$host slow]-}" ]; then continue; fi
     slow+=("$host")
     if [ "${said[$host slow]}" -gt "$most" ]; then most=${said[$host slow]} slowest=$host; fi
@@ -189,9 +194,9 @@ judge_speed() {
   if [ -z "$slowest" ]; then return; fi
   printf -v seconds '%d.%02d' $((most / 1000)) $((most % 1000 / 10))
   if [ "${#slow[@]}" = 1 ]; then
-    found 57 4 "$slowest" 'etcd needs %s s for an answer or a write. Is its disk slow, or the host busy? Look with %s' "$seconds" "$(at "$slowest" 'vmstat 1 5')"
+    found "$rank" 4 "$slowest" 'etcd needs %s s for an answer or a write. Is its disk slow, or the host busy? Look with %s' "$seconds" "$(at "$slowest" 'vmstat 1 5')"
   else
-    found 57 4 '' 'etcd is slow on %s: it needs up to %s s for an answer or a write. Are their disks on the same storage? Is a host busy? Look with %s' "${slow[*]}" "$seconds" "$(at "$slowest" 'vmstat 1 5')"
+    found "$rank" 4 '' 'etcd is slow on %s: it needs up to %s s for an answer or a write. Are their disks on the same storage? Is a host busy? Look with %s' "${slow[*]}" "$seconds" "$(at "$slowest" 'vmstat 1 5')"
   fi
 }
 

@@ -1,5 +1,6 @@
 import { BashFile } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
+import { HAS_ENDED } from '../steps/kubeconfig';
 import { mayLoseMore } from '../steps/members';
 import { COPIES } from '../steps/processes';
 import { textsOfBash } from '../text';
@@ -9,6 +10,7 @@ import { hostFunctions } from './host-functions';
 import { languageOf } from './language';
 import { commented } from './quote';
 import { part } from './script';
+import { NODES } from './status-nodes';
 import questionsSource from './status-questions.sh';
 import verdicts from './status-verdicts.sh';
 import status from './status.sh';
@@ -78,7 +80,9 @@ export function statusScript(cluster: RunbookCluster): string {
       questions: questionsFor(cluster),
       ask_worker: hasKubernetes ? askWorker(cluster) : '',
       columns: [...(hasEtcd ? ['etcd', 'version'] : []), ...columns, 'days'].join(' '),
-      afterwards,
+      afterwards: hasKubernetes
+        ? `${afterwards}\n${NODES.lines('judge_kubeconfig', { has_ended: HAS_ENDED, cluster: name })}`
+        : afterwards,
     }),
   ];
   return `${[

@@ -1,10 +1,15 @@
-# You have a valid kubeconfig
-is_own_kubeconfig() {
+# Defines has_ended.
+has_ended() {
   # has_ended KUBECONFIG: where it cannot be told, it is good.
   has_ended() {
     sed -n 's/.*client-certificate-data: //p' "$1" | head -n 1 | base64 -d > "$work/own.crt"
     [ -s "$work/own.crt" ] && command -v openssl > /dev/null && ! openssl x509 -noout -checkend 0 -in "$work/own.crt" > /dev/null
   }
+}
+
+# You have a valid kubeconfig
+is_own_kubeconfig() {
+  # @has_ended@
   new=$HOME/.kvorum/$cluster.conf
   "${kubectl[@]}" config view --raw --flatten --minify > "$work/own.conf" || true
   if ! has_ended "$work/own.conf"; then echo yes && return; fi

@@ -5,10 +5,13 @@ import source from './kubeconfig.sh';
 
 const BASH = new BashFile(source);
 
+/** Lines that define `has_ended KUBECONFIG`. */
+export const HAS_ENDED = BASH.lines('has_ended');
+
 /** The operator can go on with kubectl. His own certificate is mostly as old as those of the cluster. */
 export function ownKubeconfig(): Step {
   return {
-    ...BASH.step('own_kubeconfig'),
+    ...BASH.step('own_kubeconfig', { has_ended: HAS_ENDED }),
     id: 'kubeconfig',
     title: text('You have a valid kubeconfig'),
     hosts: ['workstation'],

@@ -52,7 +52,11 @@ esac
 
 const OPENSSL = `#!/bin/bash
 # Certificates are lines that say when they end.
-if [ "$1" = pkcs7 ]; then sed -n 's/^ends /            Not After : /p'; else cat; fi
+case $1 in
+  pkcs7) sed -n 's/^ends /            Not After : /p' ;;
+  x509) [ "$(/usr/bin/date -d "$(sed -n 's/^ends //p' "\${@: -1}")" +%s)" -gt "$(/usr/bin/date +%s)" ] ;;
+  *) cat ;;
+esac
 `;
 const SYSTEMCTL = `#!/bin/bash
 # What systemd knows of units is in a file.

@@ -27,6 +27,7 @@ const FROM_DATABASE =
 const BACKUP = '~/.kvorum/backups/prod/20260301T100000Z/etcd.db';
 const DENIED = 'Authorized people only\nroot@10.0.0.2: Permission denied (publickey).\n';
 const CRASH = '{"level":"fatal","ts":"2026","caller":"a.go:1","msg":"discovery failed","error":"walpb: crc mismatch"}';
+const SLOW: Finding = ['master-1: etcd needs 1.73 s for an answer or a write', "ssh 10.0.0.1 'vmstat 1 5'"];
 const [one, three, five] = [1, 3, 5].map((masters) => kubeadmShape(masters)) as [
   ClusterShape,
   ClusterShape,
@@ -281,13 +282,7 @@ describe('of an etcd that runs', () => {
       [['master-1: etcd has 1811 MB of the 2048 MB', './free-space.sh']],
     ],
     ['it says nothing of half of that', three, () => grow('1100000000'), 0, []],
-    [
-      'it says that it is slow',
-      one,
-      () => world.keep('took', '1.734s\n'),
-      4,
-      [['master-1: etcd needs 1.73 s for an answer or a write', "ssh 10.0.0.1 'vmstat 1 5'"]],
-    ],
+    ['it says that it is slow', one, () => world.keep('took', '1.734s\n'), 4, [SLOW]],
     [
       'it says so in one line where all of them are',
       three,
@@ -301,6 +296,52 @@ describe('of an etcd that runs', () => {
       () => world.keep('seconds-per-write', '0.45\n'),
       4,
       [['master-1: etcd needs 0.4', "ssh 10.0.0.1 'vmstat 1 5'"]],
+    ],
+    [
+      'it says that after a broken file, which it does not explain',
+      one,
+      () => {
+        world.keep('took', '1.734s\n');
+        world.stop('10.0.0.1', 'kube-scheduler');
+      },
+      4,
+      [['master-1: kube-scheduler does not run', './repair-host.sh --node master-1'], SLOW],
+    ],
+    [
+      'it says that before a member is called lost',
+      three,
+      () => {
+        world.keep('took', '1.734s\n');
+        off('10.0.0.3');
+      },
+      5,
+      [
+        ['etcd is slow on master-1 master-2', "'vmstat 1 5'"],
+        ['master-3 does not answer', './replace-master.sh --dead master-3'],
+      ],
+    ],
+    [
+      'it says that an API server waits for it',
+      one,
+      () => {
+        world.keep('took', '1.734s\n');
+        world.write('10.0.0.1', 'silent-api');
+      },
+      4,
+      [SLOW, ['master-1: the API server is not ready. It waits for etcd', './status.sh']],
+    ],
+    [
+      'it does not blame the kubelets that cannot write to it',
+      three,
+      () => {
+        world.keep('alarms', 'memberID:12 alarm:NOSPACE \n');
+        world.showNodes(three.masters.map(({ name }, i) => ({ name, ready: i === 0 ? 'Unknown' : 'True' })));
+      },
+      4,
+      [
+        ['etcd has no space left, and refuses writes', './free-space.sh'],
+        ['master-1: not Ready. A kubelet cannot report while etcd is slow or refuses writes', './status.sh'],
+      ],
     ],
     ['it says nothing of one slow answer among others', one, () => world.keep('took', '5ms\n1.534s\n6ms\n'), 0, []],
     ['it says nothing of writes on a good disk', one, () => world.keep('seconds-per-write', '0.02\n'), 0, []],

@@ -274,6 +274,23 @@ describe('of certificates it says', () => {
       [['master-2: the certificate of its kubelet has ended, on 2020-01-01', './renew-certificates.sh']],
     ],
     [
+      "that the operator's own has ended, which is not a fault of the cluster",
+      () => world.keep('home/.kube/config', inside(ENDED)),
+      0,
+      [
+        [
+          'the certificate in your own kubeconfig has ended',
+          "ssh 10.0.0.3 'cat /etc/kubernetes/admin.conf' > ~/.kvorum/prod.conf) && export KUBECONFIG=~/.kvorum/prod.conf",
+        ],
+      ],
+    ],
+    [
+      "nothing of the operator's own while it is valid",
+      () => world.keep('home/.kube/config', inside('ends 2099-01-01\n')),
+      0,
+      [],
+    ],
+    [
       'that nobody knows how long they last',
       () => CERTIFICATES.forEach((path) => world.remove(`disks/10.0.0.2/${path}`)),
       5,
@@ -396,6 +413,16 @@ describe('of programs it says', () => {
       },
       4,
       [['master-2: etcd has been starting for 20 s. Do nothing', './status.sh']],
+    ],
+    [
+      'not to wait for an etcd that has found its log damaged',
+      () => {
+        world.write('10.0.0.2', 'seconds-on', '20\n');
+        world.log('10.0.0.2', 'etcd', '{"level":"fatal","msg":"failed to read WAL","error":"walpb: crc mismatch"}');
+        world.stop('10.0.0.2', 'etcd', 'kube-apiserver');
+      },
+      4,
+      [['master-2: etcd does not run: failed to read WAL', './replace-master.sh --dead master-2']],
     ],
     [
       'not to wait where the kubelet cannot read the new manifest',

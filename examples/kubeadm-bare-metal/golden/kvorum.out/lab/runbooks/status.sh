@@ -240,6 +240,7 @@ in_russian() {
     '%s does not run%s. Is its manifest broken or gone? Put back the planned one: %s') printf '%s\n' '%s не запущен%s. Манифест испорчен или удалён? Верните исходный: %s' ;;
     'the API server refuses its audit policy%s. %s') printf '%s\n' 'API-сервер не принимает политику аудита%s. %s' ;;
     'the API server does not run%s. Is its manifest broken or gone? Put back the planned one: %s') printf '%s\n' 'API-сервер не запущен%s. Манифест испорчен или удалён? Верните исходный: %s' ;;
+    'the API server is not ready. It waits for etcd, and comes back with it: %s') printf '%s\n' 'API-сервер не готов. Он ждёт etcd и поднимется вместе с ним: %s' ;;
     'the API server is not ready%s. It comes back by itself: wait a minute, then %s') printf '%s\n' 'API-сервер ещё не готов%s. Он поднимется сам: подождите минуту, затем %s' ;;
     'etcd needs %s s for an answer or a write. Is its disk slow, or the host busy? Look with %s') printf '%s\n' 'etcd отвечает или пишет за %s с. Медленный диск или хост перегружен? Посмотрите: %s' ;;
     'etcd is slow on %s: it needs up to %s s for an answer or a write. Are their disks on the same storage? Is a host busy? Look with %s') printf '%s\n' 'etcd тормозит на %s: ответ или запись занимает до %s с. Их диски на одном хранилище? Какой-то хост перегружен? Посмотрите: %s' ;;
@@ -280,6 +281,7 @@ in_russian() {
     '%s is not Ready: its disk is full. Old journals may go at once. Then remove what does not belong there: %s') printf '%s\n' '%s не Ready: диск заполнен. Старые журналы можно удалить сразу, затем уберите лишнее: %s' ;;
     '%s is not Ready: haproxy does not run there%s. Is its file broken? Put back the planned one: %s') printf '%s\n' '%s не Ready: там не работает haproxy%s. Испорчен его файл? Верните запланированный: %s' ;;
     '%s is not Ready: the kubelet does not run%s. Start it: %s') printf '%s\n' '%s не Ready: kubelet не запущен%s. Запустите его: %s' ;;
+    'not Ready. A kubelet cannot report while etcd is slow or refuses writes. Look again when etcd is well: %s') printf '%s\n' 'не Ready. Пока etcd работает медленно или не принимает записи, kubelet не может сообщить о себе. Проверьте снова, когда etcd будет в порядке: %s' ;;
     '%s is not Ready: %s. Look with %s') printf '%s\n' '%s не Ready: %s. Подробности покажет %s' ;;
     '%s is not Ready: %s. Is it off? Switch it on, and it comes back by itself. Lost for good? %s') printf '%s\n' '%s не Ready: %s. Он выключен? Включите, и он вернётся сам. Потерян насовсем? %s' ;;
     '%s is not Ready, and could not be asked: %s. Try %s') printf '%s\n' '%s не Ready, и зайти на него не удалось: %s. Проверьте: %s' ;;
@@ -294,6 +296,7 @@ in_russian() {
     'Is it on? It joins when it boots. See why it does not: %s') printf '%s\n' 'Он включён? Хост присоединяется сам при загрузке. Почему не присоединился, покажет %s' ;;
     '%s have the address %s at once. Is VRRP cut between them? Try %s') printf '%s\n' '%s одновременно держат адрес %s. Между ними не проходит VRRP? Проверьте: %s' ;;
     'no master has the address %s. keepalived takes it where haproxy and an API server work. Do they? Then %s') printf '%s\n' 'адреса %s нет ни на одном мастере. keepalived поднимает его там, где работают haproxy и API-сервер. Они работают? Тогда %s' ;;
+    'the certificate in your own kubeconfig has ended. Take that of a master, which may do everything: %s') printf '%s\n' 'у сертификата в вашем kubeconfig истёк срок. Возьмите kubeconfig с мастера, он даёт полные права: %s' ;;
     'No fault was found. Still to do:') printf '%s\n' 'Неисправностей не найдено. Осталось сделать:' ;;
     'No fault was found.') printf '%s\n' 'Неисправностей не найдено.' ;;
     'Begin with the first line, and look again: %s') printf '%s\n' 'Начните с первой строки, затем проверьте ещё раз: %s' ;;
@@ -339,9 +342,10 @@ is_refused() {
     *) return 1 ;;
   esac
 }
-# starts PROGRAM: whether a program that does not run was to start less than a minute ago. A manifest that the kubelet cannot read stays so.
+# starts PROGRAM: whether a program that does not run was to start less than a minute ago. Waiting mends neither a manifest that the kubelet
+# cannot read nor a damaged log.
 starts() {
-  [ -n "${said[$host starting-$1]-}" ] && [[ ${said[$host words-$1]-} != *manifests/* ]]
+  [ -n "${said[$host starting-$1]-}" ] && [[ ! ${said[$host words-$1]-} =~ manifests/|crc\ mismatch|failed\ to\ read\ WAL ]]
 }
 # wait_for PROGRAM
 wait_for() {
@@ -474,16 +478,20 @@ judge_api() {
     found 65 4 "$host" 'the API server refuses its audit policy%s. %s' "$(words kube-apiserver)" "$(runbook repair-api-server "--master $host" "$(at "$host" 'grep audit-policy-file /etc/kubernetes/manifests/kube-apiserver.yaml')")"
   elif [ -n "${said[$host stopped-kube-apiserver]-}" ]; then
     found 65 4 "$host" 'the API server does not run%s. Is its manifest broken or gone? Put back the planned one: %s' "$(words kube-apiserver)" "$(put_back kube-apiserver)"
-  elif [ -z "$slowest" ]; then
+  elif [ -n "$slowest" ]; then
+    found 74 4 "$host" 'the API server is not ready. It waits for etcd, and comes back with it: %s' ./status.sh
+  else
     found 65 4 "$host" 'the API server is not ready%s. It comes back by itself: wait a minute, then %s' "$(words kube-apiserver)" ./status.sh
   fi
 }
 
-# Members wait for each other, so that one slow disk is felt on all. API servers are silent now and then, too.
+# Members wait for each other, so that one slow disk is felt on all. API servers are silent now and then, too. It explains a member that
+# is silent, but no broken file: while all members answer, it comes after those.
 judge_speed() {
-  local slow=() most=0 seconds
+  local slow=() most=0 seconds rank=73
   slowest=''
   for host in $masters; do
+    if [ "${said[$host etcd]-silent}" = silent ]; then rank=57; fi
     if [ -z "${said[$host slow]-}" ]; then continue; fi
     slow+=("$host")
     if [ "${said[$host slow]}" -gt "$most" ]; then most=${said[$host slow]} slowest=$host; fi
@@ -491,9 +499,9 @@ judge_speed() {
   if [ -z "$slowest" ]; then return; fi
   printf -v seconds '%d.%02d' $((most / 1000)) $((most % 1000 / 10))
   if [ "${#slow[@]}" = 1 ]; then
-    found 57 4 "$slowest" 'etcd needs %s s for an answer or a write. Is its disk slow, or the host busy? Look with %s' "$seconds" "$(at "$slowest" 'vmstat 1 5')"
+    found "$rank" 4 "$slowest" 'etcd needs %s s for an answer or a write. Is its disk slow, or the host busy? Look with %s' "$seconds" "$(at "$slowest" 'vmstat 1 5')"
   else
-    found 57 4 '' 'etcd is slow on %s: it needs up to %s s for an answer or a write. Are their disks on the same storage? Is a host busy? Look with %s' "${slow[*]}" "$seconds" "$(at "$slowest" 'vmstat 1 5')"
+    found "$rank" 4 '' 'etcd is slow on %s: it needs up to %s s for an answer or a write. Are their disks on the same storage? Is a host busy? Look with %s' "${slow[*]}" "$seconds" "$(at "$slowest" 'vmstat 1 5')"
   fi
 }
 
@@ -1164,6 +1172,13 @@ done
 lost_worker() {
   runbook remove-nodes "--node $host" "${KVORUM_KUBECTL:-kubectl} delete node $host"
 }
+etcd_ails() {
+  local one
+  for one in $masters; do
+    if [[ -n ${said[$one slow]-} || ${said[$one alarms]-} = *NOSPACE* ]]; then return 0; fi
+  done
+  return 1
+}
 judge_unready() {
   local last=''
   if [ -e "$work/ssh-$host" ]; then last=$(last_of_ssh "$host"); fi
@@ -1175,6 +1190,8 @@ judge_unready() {
     found 72 4 '' '%s is not Ready: haproxy does not run there%s. Is its file broken? Put back the planned one: %s' "$host" "$(words haproxy)" "$(repair 'systemctl status haproxy')"
   elif [ -n "${said[$host stopped-kubelet]-}" ]; then
     found 72 4 '' '%s is not Ready: the kubelet does not run%s. Start it: %s' "$host" "$(words kubelet)" "$(at "$host" 'systemctl restart kubelet')"
+  elif [ -n "${said[$host reached]-}" ] && etcd_ails; then
+    found 74 4 "$host" 'not Ready. A kubelet cannot report while etcd is slow or refuses writes. Look again when etcd is well: %s' ./status.sh
   elif [ -n "${said[$host reached]-}" ] || [ ! -e "$work/ssh-$host" ]; then
     found 72 4 '' '%s is not Ready: %s. Look with %s' "$host" "${reason:+${reason%.}}" "$(at "$host" 'journalctl -u kubelet -n 20')"
   elif ! address_of "$host" > /dev/null; then
@@ -1241,6 +1258,17 @@ if [ "${#holders[@]}" -gt 1 ]; then
   found 70 4 '' '%s have the address %s at once. Is VRRP cut between them? Try %s' "${holders[*]}" 10.150.0.160 "$(at "${holders[0]}" "ping -c 3 $(address_of "${holders[1]}")")"
 elif [ "${#holders[@]}" = 0 ] && [ -n "$runs" ] && [ -z "$silent" ]; then
   found 71 4 '' 'no master has the address %s. keepalived takes it where haproxy and an API server work. Do they? Then %s' 10.150.0.160 "$(at "$runs" 'systemctl restart keepalived')"
+fi
+# has_ended KUBECONFIG: where it cannot be told, it is good.
+has_ended() {
+  sed -n 's/.*client-certificate-data: //p' "$1" | head -n 1 | base64 -d > "$work/own.crt"
+  [ -s "$work/own.crt" ] && command -v openssl > /dev/null && ! openssl x509 -noout -checkend 0 -in "$work/own.crt" > /dev/null
+}
+read -ra kubectl <<< "${KVORUM_KUBECTL:-kubectl}"
+"${in_time[@]}" "${kubectl[@]}" config view --raw --flatten --minify > "$work/own.conf" 2> /dev/null || true
+if [ -n "$answers" ] && [ -z "${said[$answers ended]-}" ] && has_ended "$work/own.conf" 2> /dev/null; then
+  found 88 0 '' 'the certificate in your own kubeconfig has ended. Take that of a master, which may do everything: %s' \
+    "(umask 077 && mkdir -p ~/.kvorum && $(at "$answers" 'cat /etc/kubernetes/admin.conf') > ~/.kvorum/lab.conf) && export KUBECONFIG=~/.kvorum/lab.conf"
 fi
 judge_backup
 if [ "$code" = 0 ] && [ -s "$work/findings" ]; then tell 'No fault was found. Still to do:'
