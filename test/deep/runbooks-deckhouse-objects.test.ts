@@ -4,6 +4,7 @@ import { ClusterShape, Operation } from 'kvorum/operations';
 import { apiServerJudges } from '../judges/apiserver';
 import { etcdJudges } from '../judges/etcd';
 import { PlatformApi } from '../judges/platform-api';
+import { until } from '../judges/run';
 import { describeConformance } from '../judges/shared';
 import { StaticPlatform } from '../judges/static-platform';
 import { scriptOf, snapshotOf } from '../conformance/runbooks-on-etcd';
@@ -36,6 +37,13 @@ describeConformance('objects of a Deckhouse in a cloud', needs, () => {
     expect(stdout).toContain('"nobody\\" cannot list resource \\"secrets\\"');
     // The token itself is known.
     expect(stdout).not.toContain('Unauthorized');
+  }, 200_000);
+
+  test('are served again when the API server of the snapshot has died', async () => {
+    const { hosts } = platform;
+    expect(await hosts.shell('etcd-1', 'pkill -9 -x apiserver')).toMatchObject({ code: 0 });
+    const ask = "curl -fsk -H 'Authorization: Bearer nobody' https://127.0.0.1:16443/readyz";
+    await until('it is ready again', async () => (await hosts.shell('etcd-1', ask)).stdout === 'ok', 150_000);
   }, 200_000);
 
   test('come back from a snapshot, also when the script is killed', async () => {

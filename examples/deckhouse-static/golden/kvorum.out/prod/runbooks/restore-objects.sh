@@ -49,7 +49,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=restore-objects
-plan=1cb279335a356ee0
+plan=c8b42643c61201d5
 etcd=3.6 tools='etcdctl etcdutl etcd'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -611,7 +611,8 @@ is_serve_snapshot() {
 about "$1"
 if [ -s "$found" ]; then echo yes && return; fi
 on "$1" << 'HOST'
-if kubectl --server=https://127.0.0.1:16443 --tls-server-name=kubernetes --request-timeout=5s get --raw=/readyz > /dev/null; then echo yes; else echo no; fi
+if kubectl --server=https://127.0.0.1:16443 --tls-server-name=kubernetes --request-timeout=5s get --raw=/readyz > /dev/null; then echo yes && return; fi
+if [ -e /var/lib/kvorum/objects ]; then echo "no: it is not ready. On $host, journalctl -u kvorum-objects-api -u kvorum-objects-etcd says why"; else echo no; fi
 HOST
 }
 do_serve_snapshot() {
@@ -649,7 +650,9 @@ done < "/proc/$(pgrep -o -x kube-apiserver)/cmdline"
 systemd-run --quiet --collect --unit=kvorum-objects-etcd timeout 900 "$(command -v etcd)" --data-dir="$PWD/data" \
   --listen-client-urls=https://127.0.0.1:23790 --advertise-client-urls=https://127.0.0.1:23790 --listen-peer-urls=http://127.0.0.1:23800 \
   --client-cert-auth --trusted-ca-file=/etc/kubernetes/pki/etcd/ca.crt --cert-file=/etc/kubernetes/pki/etcd/server.crt --key-file=/etc/kubernetes/pki/etcd/server.key
-systemd-run --quiet --collect --unit=kvorum-objects-api timeout 900 "$PWD/apiserver" "${flags[@]}" --etcd-servers=https://127.0.0.1:23790 \
+# An API server gives up when its etcd takes long to start, as on a busy master.
+echo 'until "$@"; do sleep 2; done' > again
+systemd-run --quiet --collect --unit=kvorum-objects-api timeout 900 sh "$PWD/again" "$PWD/apiserver" "${flags[@]}" --etcd-servers=https://127.0.0.1:23790 \
   --secure-port=16443 --bind-address=127.0.0.1 --authorization-mode=RBAC
 HOST
 }
