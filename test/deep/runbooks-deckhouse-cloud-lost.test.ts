@@ -62,6 +62,10 @@ describeConformance('masters of Deckhouse in a cloud are lost', needs, () => {
     expect(await members()).toBe(before);
   };
   const expectDone = (path: string, args: readonly string[]): Promise<void> => expectDoneOf(platform, path, args);
+  const expectNothingToReplace = async (name: string): Promise<void> => {
+    const outcome = await platform.hosts.operate(write(Operation.replaceMaster()), ['--dead', name]);
+    expect(outcome).toMatchObject({ code: 0, stdout: `${name} works: there is nothing to replace.\n` });
+  };
   const named = (step: string): Promise<void> => untilNamed(platform, step);
   const nodes = (): Promise<string> => platform.valueOf(['nodes'], '.items[*].metadata.name');
 
@@ -87,7 +91,7 @@ describeConformance('masters of Deckhouse in a cloud are lost', needs, () => {
     const path = write(Operation.replaceMaster());
     await Promise.all([hosts.operateWithKills(path, args, 'etcd-1'), operator]);
     expect(deeds.slice(before)).toEqual(['make etcd-1']);
-    await expectDone(path, args);
+    await expectNothingToReplace('etcd-1');
     await expectWhole(hosts, NAMES);
   }, 400_000);
 
@@ -102,7 +106,10 @@ describeConformance('masters of Deckhouse in a cloud are lost', needs, () => {
 
     const status = hosts.write('status', runbooksOf(SHAPE)[0]!.text());
     const seen = await hosts.operate(status);
-    expect([seen.code, seen.stdout]).toEqual([5, expect.stringMatching(/etcd-2: etcd silent[^]*/)]);
+    expect([seen.code, seen.stdout]).toEqual([
+      5,
+      expect.stringMatching(/^etcd-2 +silent [^]*^! etcd-1 does not answer/m),
+    ]);
     expect(seen.stderr).toContain('kubectl does not answer');
     const snapshot = ['--snapshot', snapshotOf(hosts), '--survivor'];
     await expectStop(write(Operation.restoreCluster()), [...snapshot, 'etcd-1'], 'Another master may stay');
@@ -129,7 +136,7 @@ describeConformance('masters of Deckhouse in a cloud are lost', needs, () => {
     await hosts.powerOff('etcd-3', true);
     const operator = named('join').then(() => dhctl.converge());
     await Promise.all([expectDone(write(Operation.replaceMaster()), ['--dead', 'etcd-3']), operator]);
-    await expectDone(write(Operation.replaceMaster()), ['--dead', 'etcd-1']);
+    await expectNothingToReplace('etcd-1');
     expect(deeds.slice(before)).toEqual(['make etcd-3', 'make etcd-1']);
     await expectWhole(hosts, NAMES);
   }, 400_000);

@@ -193,7 +193,7 @@ remote() {
 on() {
   local host=$1 name text
   text=$(cat)
-  if [ "$host" = serving ]; then host=$(serving); fi
+  if [ "$host" = serving ]; then host=$(serving) || return 1; fi
   {
     echo 'main() {'
     printf 'host=%q address=%q\n' "$host" "$(address_of "$host")"
