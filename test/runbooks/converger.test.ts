@@ -31,3 +31,18 @@ test('it is switched on again by whoever has switched it off', () => {
   expect(run('converger-on', 'question', 'paused')).toMatch(/^no: this runbook has switched it off/);
   expect(run('converger-on', 'command', '')).toMatch(/"kvorum.io\/converger":null[^]*"autoConvergerEnabled":null/);
 });
+
+test.each([
+  ['scale-masters', Operation.scaleMasters({ to: ['master-1'] }), 'leave_by_converge master-2'],
+  ['rebuild-masters', Operation.rebuildMasters({ image: 'new' }), 'come_back_by_converge master-1'],
+])('a finished %s leaves it alone, and one whose last task is open does not', (_, operation, last) => {
+  const plan = planOf(operation, deckhouseShape(3, { machines: 'cloud' }));
+  const { question } = plan.steps.find(({ id }) => id === 'converger-off')!;
+  const answer = (open: string): string => {
+    const ask = `ask() { if [ "$*" = '${open}' ]; then echo no; else echo yes; fi; }`;
+    return spawnSync('bash', ['-c', `kube() { :; }\n${ask}\nstep() {\n${question}\n}\nstep`], { encoding: 'utf8' })
+      .stdout;
+  };
+  expect(answer('')).toBe('yes: dhctl has nothing left to do\n');
+  expect(answer(last)).toBe('no: it converges each hour\n');
+});

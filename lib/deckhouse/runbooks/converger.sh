@@ -15,6 +15,15 @@ OBJECT
     --patch='{"metadata":{"annotations":{"kvorum.io/converger":"paused"}},"spec":{"version":1,"settings":{"autoConvergerEnabled":false}}}'
 }
 
+# Answers yes where no task is left. Each is a kind of step and its host.
+unless_converged() {
+  is_left=''
+  for task in @tasks@; do
+    if [ "$(ask "${task%%:*}" "${task#*:}")" != yes ]; then is_left=yes && break; fi
+  done
+  if [ -z "$is_left" ]; then echo 'yes: dhctl has nothing left to do' && return; fi
+}
+
 # Deckhouse looks after its machines again
 is_resume_converger() {
   value=$(kube get moduleconfig terraform-manager --ignore-not-found -o 'jsonpath={.metadata.annotations.kvorum\.io/converger}')

@@ -36,3 +36,11 @@ export function resumeConverger(): Step {
     back: text('switch it off again, until `dhctl terraform check` finds no changes'),
   };
 }
+
+/** Steps during which it rests. Once dhctl has done its part of them, another run leaves it alone. */
+export function withoutConverger(steps: readonly Step[]): readonly Step[] {
+  const pause = pauseConverger();
+  const tasks = steps.filter(({ isByHand }) => isByHand === true).map(({ kind, hosts }) => `${kind}:${hosts[0]}`);
+  const question = `${BASH.lines('unless_converged', { tasks: tasks.join(' ') })}\n${pause.question}`;
+  return [{ ...pause, question }, ...steps, resumeConverger()];
+}

@@ -8,7 +8,7 @@ import { listed, text } from '../../runbooks/text';
 import { hostWorks, queueEmpty, remainingWork } from './checks';
 import type { DeckhouseRunbookCluster } from './cluster';
 import { anotherLeads, comeBackByConverge, giveUpByConverge, setImage } from './converge';
-import { pauseConverger, resumeConverger } from './converger';
+import { withoutConverger } from './converger';
 import { INSTALLER, Installer } from './installer';
 import { setZones } from './set-zones';
 
@@ -70,22 +70,22 @@ export function rebuildCloudMasters(
       membersButOneAnswer(cluster),
       findTools(['serving']),
       backUp(cluster),
-      pauseConverger(),
-      ...(image === undefined ? [] : [installer.edits(setImage(image))]),
-      ...(moving.length === 0 ? [] : [installer.edits(setZones([...new Set(Object.values(zones))].sort()))]),
-      ...inTurn.flatMap((host, i) => [
-        queueEmpty(`queue-${host.name}`),
-        remainingWork(
-          masters.filter((other) => other !== host),
-          host,
-        ),
-        whileOld(anotherLeads(cluster, host)),
-        installer.converges(giveUpByConverge(host, inTurn.slice(i + 1))),
-        membersAnswerBeforeJoin(cluster, host),
-        comeBackByConverge(host),
-        hostWorks(cluster, host),
+      ...withoutConverger([
+        ...(image === undefined ? [] : [installer.edits(setImage(image))]),
+        ...(moving.length === 0 ? [] : [installer.edits(setZones([...new Set(Object.values(zones))].sort()))]),
+        ...inTurn.flatMap((host, i) => [
+          queueEmpty(`queue-${host.name}`),
+          remainingWork(
+            masters.filter((other) => other !== host),
+            host,
+          ),
+          whileOld(anotherLeads(cluster, host)),
+          installer.converges(giveUpByConverge(host, inTurn.slice(i + 1))),
+          membersAnswerBeforeJoin(cluster, host),
+          comeBackByConverge(host),
+          hostWorks(cluster, host),
+        ]),
       ]),
-      resumeConverger(),
     ],
   };
 }

@@ -12,7 +12,7 @@ import { text } from '../../runbooks/text';
 import { highAvailabilityOff, highAvailabilityOn, hostWorks, queueEmpty, remainingWork } from './checks';
 import type { DeckhouseRunbookCluster } from './cluster';
 import { anotherLeads, comeByConverge, leaveByConverge, setReplicas } from './converge';
-import { pauseConverger, resumeConverger } from './converger';
+import { withoutConverger } from './converger';
 import { INSTALLER, Installer } from './installer';
 import { ACCEPT } from './static-instances';
 
@@ -48,19 +48,19 @@ export function scaleCloudMasters(cluster: DeckhouseRunbookCluster, to: readonly
       findTools(['serving']),
       backUp(cluster),
       queueEmpty(),
-      pauseConverger(),
-      highAvailabilityOn(),
-      installer.edits(setReplicas(to.length)),
-      ...coming.flatMap((host) => [installer.converges(comeByConverge(host, coming)), hostWorks(cluster, host)]),
-      ...leaving.flatMap((host, i) => [
-        queueEmpty(`queue-${host.name}`),
-        remainingWork([...to, ...leaving.slice(i + 1)], host),
-        whileMember(anotherLeads(cluster, host)),
-        installer.converges(leaveByConverge(host, leaving.slice(i + 1))),
-        membersAnswer(cluster, { id: `members-after-${host.name}`, seconds: 60 }),
+      ...withoutConverger([
+        highAvailabilityOn(),
+        installer.edits(setReplicas(to.length)),
+        ...coming.flatMap((host) => [installer.converges(comeByConverge(host, coming)), hostWorks(cluster, host)]),
+        ...leaving.flatMap((host, i) => [
+          queueEmpty(`queue-${host.name}`),
+          remainingWork([...to, ...leaving.slice(i + 1)], host),
+          whileMember(anotherLeads(cluster, host)),
+          installer.converges(leaveByConverge(host, leaving.slice(i + 1))),
+          membersAnswer(cluster, { id: `members-after-${host.name}`, seconds: 60 }),
+        ]),
+        ...(to.length === 1 ? [highAvailabilityOff()] : []),
       ]),
-      ...(to.length === 1 ? [highAvailabilityOff()] : []),
-      resumeConverger(),
       queueEmpty('queue-after'),
     ],
     result: to.map(({ name }) => name),

@@ -47,7 +47,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=rebuild-masters
-plan=a4b8e81bc80f04cd
+plan=9b94b9200fc5b4c7
 etcd=3.6 tools='etcdctl etcdutl'
 backups=$HOME/.kvorum/backups/prod
 masters='prod-master-0 prod-master-1 prod-master-2'
@@ -677,6 +677,11 @@ HOST
 is_pause_converger() {
 find_masters
 about "$1"
+is_left=''
+for task in give_up_by_converge_of_member:prod-master-2 come_back_by_converge:prod-master-2 give_up_by_converge_of_member:prod-master-1 come_back_by_converge:prod-master-1 give_up_by_converge_of_member:prod-master-0 come_back_by_converge:prod-master-0; do
+  if [ "$(ask "${task%%:*}" "${task#*:}")" != yes ]; then is_left=yes && break; fi
+done
+if [ -z "$is_left" ]; then echo 'yes: dhctl has nothing left to do' && return; fi
 value=$(kube get moduleconfig terraform-manager --ignore-not-found -o 'jsonpath={.spec.settings.autoConvergerEnabled}')
 if [ "$value" = false ]; then echo yes; else echo 'no: it converges each hour'; fi
 }
