@@ -15,7 +15,7 @@ import { planProgram } from './program-plan';
 /** The clusters as an earlier state of the program has them, by name, with the digest of that program where it is known. */
 export type EarlierClusters = ReadonlyMap<string, ClusterRecord>;
 
-/** The clusters in the output of an earlier state of the program, which may have none; undefined for what is no folder. */
+/** The clusters in the output of an earlier state of the program, which may have none; undefined if it is not a folder. */
 export function clustersOfOutput(folder: string): EarlierClusters | undefined {
   return statSync(folder, { throwIfNoEntry: false })?.isDirectory() === true
     ? byName(clustersBelow(folder))

@@ -49,7 +49,7 @@ export function digestOfFiles({ top, root, paths }: ProgramFiles): string | unde
       hash.update(`${path}\0${content}\0`);
     }
   } catch {
-    // A file that is gone, a submodule, or a list of packages that is no JSON.
+    // A file that is gone, a submodule, or a list of packages that is not JSON.
     return undefined;
   }
   return hash.digest('hex').slice(0, 12);

@@ -129,7 +129,7 @@ export abstract class PlatformObject extends ApiObject {
   }
 
   /**
-   * The object as a document of a file that is no manifest.
+   * The object as a document of a file that is not a manifest.
    *
    * @param manifest The rendered object.
    * @internal

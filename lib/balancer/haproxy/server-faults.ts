@@ -33,7 +33,7 @@ export function effective(
 }
 
 function addressFaults(address: string, property: string): readonly ShapeFault[] {
-  // Four numbers that are no address would be looked up as a name, and found nowhere.
+  // Four numbers that are not an address would be looked up as a name, and found nowhere.
   const isName = DnsName.isSubdomain(address) && !/^\d+$/.test(address.split('.').at(-1) ?? '');
   return Ipv4.isValid(address) || isName
     ? []

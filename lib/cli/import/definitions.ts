@@ -51,7 +51,7 @@ export function placeOf({ file: { outer }, place }: SourceObject): string {
   return outer === undefined ? place : `${outer.file.name}:${outer.file.lineOf(outer.span.start)}`;
 }
 
-/** The paths that a kustomization names as patches, each with its folder. Many have no apiVersion, and so are no objects. */
+/** The paths that a kustomization names as patches, each with its folder. Many have no apiVersion, and so are not objects. */
 function patchesIn(file: InputFile): readonly (readonly [path: string, folder: string])[] {
   if (!/^(?:kustomization\.ya?ml|Kustomization)$/.test(basename(file.name))) return [];
   const root = readDocuments(new SourceText(file).text).find((document) => document.root?.type === 'map')?.root;

@@ -56,7 +56,7 @@ export function documentFaults(document: Fields, kubernetes: string): readonly S
     return [...wrongFlags(pod.component, pod.flags, version), ...mountFaults(pod.flags, mounts)];
   }
   const ofFields = checkShape(documentShape(document)!, document, '', ANY_TARGET)
-    // To kubeadm, an empty string is no value.
+    // To kubeadm, an empty string means unset.
     .filter(({ details }) => details.given !== '""')
     .map((found) => (found.type === CORE.unknownField ? { ...found, type: KUBEADM_FILE.ignoredField } : found));
   if (document.kind === 'KubeletConfiguration') {

@@ -52,7 +52,7 @@ function podLimitsOf(
 ): readonly { readonly property: string; readonly pods: number; readonly given: string }[] {
   const { kind, maxPods } = document;
   if (kind === 'KubeletConfiguration')
-    // To the kubelet, 0 is no value.
+    // To the kubelet, 0 means unset.
     return typeof maxPods === 'number' && maxPods !== 0
       ? [{ property: 'maxPods', pods: maxPods, given: String(maxPods) }]
       : [];
