@@ -209,12 +209,6 @@ describe('of a host it says', () => {
       4,
       [['master-2: its clock is 3', 'ssh 10.0.0.2 "date -s @$(date +%s)"']],
     ],
-    [
-      'so, too, when the clock of this machine is wrong',
-      () => world.addresses.slice(1).forEach((address) => world.write(address, 'clock', '-3600')),
-      4,
-      [['master-1: its clock is 3', `ssh 10.0.0.1 "date -s @$(ssh 10.0.0.3 'date +%s')"`]],
-    ],
     ['nothing of a clock that is a second off', () => world.write('10.0.0.2', 'clock', '1'), 0, []],
     [
       'that a copy lies among its manifests',
@@ -237,6 +231,13 @@ describe('of a host it says', () => {
       [],
     ],
   ])('%s', says);
+});
+
+test('where the clock of this machine is wrong, too, the time comes from either master that has it right', async () => {
+  for (const address of world.addresses.slice(1)) world.write(address, 'clock', '-3600');
+  const { code, stdout } = await world.look();
+  const line = /^! master-1: its clock is 3.* ssh 10\.0\.0\.1 "date -s @\$\(ssh 10\.0\.0\.[23] 'date \+%s'\)"$/;
+  expect([code, stdout.match(/^!.*/gm)]).toEqual([4, [expect.stringMatching(line)]]);
 });
 
 describe('of certificates it says', () => {
