@@ -1027,8 +1027,8 @@ export const RU: Readonly<Record<string, string>> = {
   'the API server refuses its audit policy%s. %s': 'API-сервер не принимает политику аудита%s. %s',
   'the API server does not run%s. Is its manifest broken or gone? Put back the planned one: %s':
     'API-сервер не запущен%s. Манифест испорчен или удалён? Верните исходный: %s',
-  'the API server is not ready. It waits for etcd, and comes back with it: %s':
-    'API-сервер не готов. Он ждёт etcd и поднимется вместе с ним: %s',
+  'the API server is not ready%s. It may be waiting for etcd. Look again when etcd is well: %s':
+    'API-сервер не готов%s. Возможно, он ждёт etcd. Проверьте снова, когда etcd будет в порядке: %s',
   'the API server is not ready%s. It comes back by itself: wait a minute, then %s':
     'API-сервер ещё не готов%s. Он поднимется сам: подождите минуту, затем %s',
   'etcd needs %s s for an answer or a write. Is its disk slow, or the host busy? Look with %s':

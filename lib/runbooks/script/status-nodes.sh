@@ -42,9 +42,9 @@ unready() {
   etcd_ails() {
     local one
     for one in $masters; do
-      if [[ -n ${said[$one slow]-} || ${said[$one alarms]-} = *NOSPACE* ]]; then return 0; fi
+      if [[ ${said[$one alarms]-} = *NOSPACE* ]]; then return 0; fi
     done
-    return 1
+    [ -n "$slowest" ]
   }
   judge_unready() {
     local last=''
@@ -57,10 +57,13 @@ unready() {
       found 72 4 '' '%s is not Ready: haproxy does not run there%s. Is its file broken? Put back the planned one: %s' "$host" "$(words haproxy)" "$(repair 'systemctl status haproxy')"
     elif [ -n "${said[$host stopped-kubelet]-}" ]; then
       found 72 4 '' '%s is not Ready: the kubelet does not run%s. Start it: %s' "$host" "$(words kubelet)" "$(at "$host" 'systemctl restart kubelet')"
-    elif [ -n "${said[$host reached]-}" ] && etcd_ails; then
-      found 74 4 "$host" 'not Ready. A kubelet cannot report while etcd is slow or refuses writes. Look again when etcd is well: %s' ./status.sh
     elif [ -n "${said[$host reached]-}" ] || [ ! -e "$work/ssh-$host" ]; then
-      found 72 4 '' '%s is not Ready: %s. Look with %s' "$host" "${reason:+${reason%.}}" "$(at "$host" 'journalctl -u kubelet -n 20')"
+      # A kubelet that says False has reported, and its reason is its own.
+      if [ "$ready" = Unknown ] && etcd_ails; then
+        found 74 4 "$host" 'not Ready. A kubelet cannot report while etcd is slow or refuses writes. Look again when etcd is well: %s' ./status.sh
+      else
+        found 72 4 '' '%s is not Ready: %s. Look with %s' "$host" "${reason:+${reason%.}}" "$(at "$host" 'journalctl -u kubelet -n 20')"
+      fi
     elif ! address_of "$host" > /dev/null; then
       found 72 4 '' '%s is not Ready: %s. Is it off? Switch it on, and it comes back by itself. Lost for good? %s' "$host" "${reason%.}" "$(lost_worker)"
     elif is_refused "$last"; then

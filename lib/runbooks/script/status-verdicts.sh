@@ -174,7 +174,7 @@ judge_api() {
   elif [ -n "${said[$host stopped-kube-apiserver]-}" ]; then
     found 65 4 "$host" 'the API server does not run%s. Is its manifest broken or gone? Put back the planned one: %s' "$(words kube-apiserver)" "$(put_back kube-apiserver)"
   elif [ -n "$slowest" ]; then
-    found 74 4 "$host" 'the API server is not ready. It waits for etcd, and comes back with it: %s' ./status.sh
+    found 74 4 "$host" 'the API server is not ready%s. It may be waiting for etcd. Look again when etcd is well: %s' "$(words kube-apiserver)" ./status.sh
   else
     found 65 4 "$host" 'the API server is not ready%s. It comes back by itself: wait a minute, then %s' "$(words kube-apiserver)" ./status.sh
   fi

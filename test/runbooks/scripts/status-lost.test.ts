@@ -328,7 +328,7 @@ describe('of an etcd that runs', () => {
         world.write('10.0.0.1', 'silent-api');
       },
       4,
-      [SLOW, ['master-1: the API server is not ready. It waits for etcd', './status.sh']],
+      [SLOW, ['master-1: the API server is not ready. It may be waiting for etcd', './status.sh']],
     ],
     [
       'it does not blame the kubelets that cannot write to it',
@@ -342,6 +342,16 @@ describe('of an etcd that runs', () => {
         ['etcd has no space left, and refuses writes', './free-space.sh'],
         ['master-1: not Ready. A kubelet cannot report while etcd is slow or refuses writes', './status.sh'],
       ],
+    ],
+    [
+      'it keeps the reason of a kubelet that has reported',
+      one,
+      () => {
+        world.keep('took', '1.734s\n');
+        world.showNodes([{ name: 'master-1', ready: 'False', reason: 'container runtime is down' }]);
+      },
+      4,
+      [['master-1 is not Ready: container runtime is down', "'journalctl -u kubelet -n 20'"], SLOW],
     ],
     ['it says nothing of one slow answer among others', one, () => world.keep('took', '5ms\n1.534s\n6ms\n'), 0, []],
     ['it says nothing of writes on a good disk', one, () => world.keep('seconds-per-write', '0.02\n'), 0, []],

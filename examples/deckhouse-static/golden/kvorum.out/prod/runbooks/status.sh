@@ -244,7 +244,7 @@ in_russian() {
     '%s does not run%s. Is its manifest broken or gone? Put back the planned one: %s') printf '%s\n' '%s не запущен%s. Манифест испорчен или удалён? Верните исходный: %s' ;;
     'the API server refuses its audit policy%s. %s') printf '%s\n' 'API-сервер не принимает политику аудита%s. %s' ;;
     'the API server does not run%s. Is its manifest broken or gone? Put back the planned one: %s') printf '%s\n' 'API-сервер не запущен%s. Манифест испорчен или удалён? Верните исходный: %s' ;;
-    'the API server is not ready. It waits for etcd, and comes back with it: %s') printf '%s\n' 'API-сервер не готов. Он ждёт etcd и поднимется вместе с ним: %s' ;;
+    'the API server is not ready%s. It may be waiting for etcd. Look again when etcd is well: %s') printf '%s\n' 'API-сервер не готов%s. Возможно, он ждёт etcd. Проверьте снова, когда etcd будет в порядке: %s' ;;
     'the API server is not ready%s. It comes back by itself: wait a minute, then %s') printf '%s\n' 'API-сервер ещё не готов%s. Он поднимется сам: подождите минуту, затем %s' ;;
     'etcd needs %s s for an answer or a write. Is its disk slow, or the host busy? Look with %s') printf '%s\n' 'etcd отвечает или пишет за %s с. Медленный диск или хост перегружен? Посмотрите: %s' ;;
     'etcd is slow on %s: it needs up to %s s for an answer or a write. Are their disks on the same storage? Is a host busy? Look with %s') printf '%s\n' 'etcd тормозит на %s: ответ или запись занимает до %s с. Их диски на одном хранилище? Какой-то хост перегружен? Посмотрите: %s' ;;
@@ -482,7 +482,7 @@ judge_api() {
   elif [ -n "${said[$host stopped-kube-apiserver]-}" ]; then
     found 65 4 "$host" 'the API server does not run%s. Is its manifest broken or gone? Put back the planned one: %s' "$(words kube-apiserver)" "$(put_back kube-apiserver)"
   elif [ -n "$slowest" ]; then
-    found 74 4 "$host" 'the API server is not ready. It waits for etcd, and comes back with it: %s' ./status.sh
+    found 74 4 "$host" 'the API server is not ready%s. It may be waiting for etcd. Look again when etcd is well: %s' "$(words kube-apiserver)" ./status.sh
   else
     found 65 4 "$host" 'the API server is not ready%s. It comes back by itself: wait a minute, then %s' "$(words kube-apiserver)" ./status.sh
   fi
@@ -1193,9 +1193,9 @@ lost_worker() {
 etcd_ails() {
   local one
   for one in $masters; do
-    if [[ -n ${said[$one slow]-} || ${said[$one alarms]-} = *NOSPACE* ]]; then return 0; fi
+    if [[ ${said[$one alarms]-} = *NOSPACE* ]]; then return 0; fi
   done
-  return 1
+  [ -n "$slowest" ]
 }
 judge_unready() {
   local last=''
@@ -1208,10 +1208,13 @@ judge_unready() {
     found 72 4 '' '%s is not Ready: haproxy does not run there%s. Is its file broken? Put back the planned one: %s' "$host" "$(words haproxy)" "$(repair 'systemctl status haproxy')"
   elif [ -n "${said[$host stopped-kubelet]-}" ]; then
     found 72 4 '' '%s is not Ready: the kubelet does not run%s. Start it: %s' "$host" "$(words kubelet)" "$(at "$host" 'systemctl restart kubelet')"
-  elif [ -n "${said[$host reached]-}" ] && etcd_ails; then
-    found 74 4 "$host" 'not Ready. A kubelet cannot report while etcd is slow or refuses writes. Look again when etcd is well: %s' ./status.sh
   elif [ -n "${said[$host reached]-}" ] || [ ! -e "$work/ssh-$host" ]; then
-    found 72 4 '' '%s is not Ready: %s. Look with %s' "$host" "${reason:+${reason%.}}" "$(at "$host" 'journalctl -u kubelet -n 20')"
+    # A kubelet that says False has reported, and its reason is its own.
+    if [ "$ready" = Unknown ] && etcd_ails; then
+      found 74 4 "$host" 'not Ready. A kubelet cannot report while etcd is slow or refuses writes. Look again when etcd is well: %s' ./status.sh
+    else
+      found 72 4 '' '%s is not Ready: %s. Look with %s' "$host" "${reason:+${reason%.}}" "$(at "$host" 'journalctl -u kubelet -n 20')"
+    fi
   elif ! address_of "$host" > /dev/null; then
     found 72 4 '' '%s is not Ready: %s. Is it off? Switch it on, and it comes back by itself. Lost for good? %s' "$host" "${reason%.}" "$(lost_worker)"
   elif is_refused "$last"; then
