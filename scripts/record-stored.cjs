@@ -19,7 +19,7 @@ const scratch = mkdtempSync(join(tmpdir(), 'kvorum-stored-'));
 try {
   process.chdir(scratch);
   const lock = 'kvorum.lock.json';
-  const hasLocks = existsSync(join(released, 'lib/operations/changes'));
+  const hasLocks = ['lib/operations/changes', 'lib/changes'].some((path) => existsSync(join(released, path)));
   const synth = (masters, output) => {
     const folders = { outdir: `${output}/dist`, kvorumOutdir: `${output}/kvorum.out` };
     const app = kvorum.ClusterApp.forTesting(hasLocks ? { ...folders, lock } : folders);

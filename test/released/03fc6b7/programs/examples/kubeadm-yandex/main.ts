@@ -1,0 +1,77 @@
+import { S3Backend } from 'cdktf';
+import { ClusterApp, Findings, MultiMasterCluster } from 'kvorum';
+import { BalancerPrograms, NodeLocalEndpoint } from 'kvorum/balancer';
+import {
+  ClusterNetwork,
+  ClusterSecrets,
+  ContainerRuntime,
+  Kubeadm,
+  KubernetesPrograms,
+  KubernetesVersion,
+} from 'kvorum/kubeadm';
+import { LoginUser, MachineOs, SudoRules, TimeSync } from 'kvorum/machine';
+import { YandexCloud } from 'kvorum/yandex';
+
+/** The state holds the keys of the cluster: it lies in an encrypted bucket of Object Storage, which is one of S3's kind. */
+const state = {
+  bucket: 'example-terraform-state',
+  region: 'ru-central1',
+  endpoints: { s3: 'https://storage.yandexcloud.net' },
+  skipCredentialsValidation: true,
+  skipMetadataApiCheck: true,
+  skipRegionValidation: true,
+  skipRequestingAccountId: true,
+  skipS3Checksum: true,
+};
+
+/** Three masters in three zones and three workers. Each machine has a balancer of its own; people come over a public one. */
+export function program(app: ClusterApp): MultiMasterCluster {
+  const cluster = new MultiMasterCluster(app, 'prod', {
+    replicas: 3,
+    distribution: new Kubeadm({
+      kubernetesVersion: KubernetesVersion.of('1.36.3'),
+      phase: 'bootstrap',
+      secrets: ClusterSecrets.fromDirectory('~/.kvorum/prod'),
+      programs: KubernetesPrograms.inImage(),
+      runtime: ContainerRuntime.crio(),
+      network: ClusterNetwork.manifest('/usr/share/k8s/flannel/kube-flannel.yml', { podSubnet: '10.244.0.0/16' }),
+    }),
+    infrastructure: new YandexCloud({
+      folderId: 'b1g4c2a3g6vkffp3qacq',
+      os: MachineOs.altContainer(),
+      imageId: 'fd8k5kam36qhmnojj8je',
+      network: { cidr: '10.10.0.0/16' },
+      zones: ['ru-central1-a', 'ru-central1-d', 'ru-central1-e'],
+      masters: { cores: 4, memory: 8 },
+      workers: { count: 3, cores: 4, memory: 16 },
+      // A new cloud has 200 GB of SSD: have that raised in the console first.
+      quotas: { ssd: 400 },
+      apiClients: ['0.0.0.0/0'],
+      publicApi: true,
+      parts: [
+        new TimeSync({ servers: ['ntp1.example.org', 'ntp2.example.org'] }),
+        new LoginUser({
+          name: 'altcos',
+          admin: true,
+          sshAuthorizedKeys: ['ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFTHIhdBR+hO4szyahwdyen/5CysSTPVxcr2Vj1ziq5F admin'],
+        }),
+        new SudoRules({ name: 'altcos', rules: [{ user: 'altcos', commands: 'ALL', noPassword: true }] }),
+      ],
+      backend: (stack) => {
+        new S3Backend(stack, { ...state, key: `${stack.node.id}.tfstate` });
+      },
+    }),
+    endpoint: new NodeLocalEndpoint({
+      ...{ name: 'api.prod.example.org', port: 8443, ca: Kubeadm.CA_FILE },
+      programs: BalancerPrograms.inImage(),
+    }),
+  });
+  Findings.of(cluster).acknowledge('KV5764', 'runbooks need sudo without a password, and altcos logs in only by key');
+  return cluster;
+}
+
+if (require.main === module) {
+  const app = new ClusterApp();
+  program(app);
+  app.synth();
+}

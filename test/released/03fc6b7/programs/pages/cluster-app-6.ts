@@ -1,0 +1,4 @@
+// fails
+import { ClusterApp } from 'kvorum';
+
+new ClusterApp({ outdir: 'out', kvorumOutdir: 'out/files' }).synth();

@@ -1,0 +1,4 @@
+// fails
+import { ClusterApp } from 'kvorum';
+
+new ClusterApp({ kvorumOutdir: '.' }).synth();

@@ -1,0 +1,4 @@
+// fails
+import { ClusterApp } from 'kvorum';
+
+new ClusterApp({ outDir: 'out' } as object);

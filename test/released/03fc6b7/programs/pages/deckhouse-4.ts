@@ -1,0 +1,4 @@
+// fails
+import { DeckhouseRelease } from 'kvorum/deckhouse';
+
+DeckhouseRelease.of('1.60');

@@ -1,0 +1,12 @@
+import { App, Chart } from 'cdk8s';
+import { EtcdRestorePod, EtcdVersion } from 'kvorum/etcd';
+
+const app = new App();
+const chart = new Chart(app, 'recovery', { namespace: 'recovery' });
+new EtcdRestorePod(chart, 'snapshot', {
+  version: EtcdVersion.V3_6,
+  image: 'registry.k8s.io/etcd:3.6.6-0',
+  nodeName: 'master-0',
+  snapshotPath: '/var/backups/etcd/etcd-20260801T060000Z/snapshot.db',
+});
+app.synth();

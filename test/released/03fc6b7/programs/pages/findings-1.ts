@@ -1,0 +1,12 @@
+// fails
+import { ClusterApp, ExistingHosts, MultiMasterCluster } from 'kvorum';
+
+new MultiMasterCluster(new ClusterApp(), 'prod', {
+  replicas: 3,
+  infrastructure: new ExistingHosts({
+    masters: [
+      { name: 'master-0', address: '10.0.0.10' },
+      { name: 'master-1', address: '10.0.0.11' },
+    ],
+  }),
+});

@@ -1,0 +1,4 @@
+// fails
+import { KubernetesVersion } from 'kvorum/kubeadm';
+
+KubernetesVersion.of('1.30.14');

@@ -1,0 +1,4 @@
+// fails
+import { ClusterSecrets } from 'kvorum/kubeadm';
+
+ClusterSecrets.fromEnv('my-lab');
