@@ -1,3 +1,4 @@
+import { STORED } from '../changes/stored-values';
 import { IPV4_FORM } from '../core/ip';
 import { checkedProps } from '../core/props';
 import { object, optional, text } from '../core/shape';
@@ -41,6 +42,6 @@ export class ExternalEndpoint implements IApiEndpoint {
 
   /** Requests go through a balancer that others run. */
   public describe(): ClusterDescription {
-    return { route: { balancer: 'external load balancer' } };
+    return { route: { balancer: STORED.externalBalancer } };
   }
 }

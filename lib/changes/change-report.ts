@@ -4,6 +4,7 @@ import type { ClusterRecord } from './cluster-record';
 import { contentsOf } from './contents';
 import { isSame } from './judge-field';
 import { keysOf } from './object-keys';
+import { valueLabel } from './stored-values';
 
 /** A cluster with the changes that the program makes to it. */
 export interface ChangedCluster {
@@ -119,7 +120,8 @@ function valuesOf({ property, before, after, effect }: Change): string {
   const isOneMissing = before === undefined || after === undefined;
   if (isOneMissing && (property === undefined || before === after)) return '';
   if (isPlain(before) && isPlain(after)) return fieldsThatDiffer(before, after);
-  return entriesThatDiffer(before, after) ?? fromTo(before, after);
+  const label = (value: unknown): unknown => valueLabel(property ?? '', value);
+  return entriesThatDiffer(before, after) ?? fromTo(label(before), label(after));
 }
 
 /** Of two lists, only the entries that come and go; undefined for other values, and where only their order differs. */

@@ -1,3 +1,4 @@
+import { bashWord } from '../core/bash-word';
 import { digestOf } from '../core/digest';
 import type { ManifestRevision } from '../core/written-manifests';
 import type { Plan } from '../runbooks/plan';
@@ -54,7 +55,7 @@ export class ClusterChanges {
     return [
       ...refused.map((change) => {
         const { subject, property, after, note } = change;
-        const correct = `\`kvorum accept ${this.name} --correct ${property}=${String(after)}\` when it has always been so`;
+        const correct = `\`kvorum accept ${this.name} --correct ${bashWord(`${property}=${String(after)}`)}\` when it has always been so`;
         const fix =
           note === undefined
             ? `take the change back, or say \`kvorum accept --forget ${this.name}\` when the cluster was re-created${typeof after === 'string' && property !== undefined ? `, or ${correct}` : ''}`

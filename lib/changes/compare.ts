@@ -1,6 +1,7 @@
 import type { Change, ChangeEffect } from './change';
 import { inOrder } from './change';
 import { sentenceOf } from './change-report';
+import { changedFields, fieldValue, isCompared } from './changed-fields';
 import type { ClusterRecord } from './cluster-record';
 import { contentsOf, isDigest, isWithin, recordedContents } from './contents';
 import { guardedHostChanges, workerChanges } from './host-changes';
@@ -55,15 +56,13 @@ export function compareClusters(before: ClusterRecord, after: ClusterRecord): re
 }
 
 function fieldChanges(before: ClusterRecord, after: ClusterRecord): readonly Change[] {
-  const keys = keysOf(before.fields, after.fields);
-  const groups = groupsThatComeOrGo(keys, before, after);
-  return keys.flatMap((key): readonly Change[] => {
+  const groups = groupsThatComeOrGo(keysOf(before.fields, after.fields), before, after);
+  return changedFields(before, after).flatMap((key): readonly Change[] => {
     const [from, to] = [before.fields[key], after.fields[key]];
     const [object = '', property = ''] = split(key);
     // An object that comes or goes as a whole is said once.
     const isThere = ({ objects }: ClusterRecord): boolean => Object.hasOwn(objects, object);
-    if (isSame(from?.value, to?.value) || isThere(before) !== isThere(after)) return [];
-    if (!isCompared(before, after, key)) return [];
+    if (isThere(before) !== isThere(after)) return [];
     const { change } = (to ?? from)!;
     const group = groups.find((one) => isWithin(key, one));
     if (group !== undefined && key !== `${group}.replicas`) return [];
@@ -76,8 +75,8 @@ function fieldChanges(before: ClusterRecord, after: ClusterRecord): readonly Cha
       ];
     }
     const values = {
-      before: from === undefined ? writtenDefault(before, object, property) : from.value,
-      after: to === undefined ? writtenDefault(after, object, property) : to.value,
+      before: from === undefined ? writtenDefault(before, object, property) : fieldValue(before, key),
+      after: to === undefined ? writtenDefault(after, object, property) : fieldValue(after, key),
     };
     const verdict = judgeField(from, to);
     const isFewer = property === COUNT && Number(to?.value ?? 0) < Number(from?.value);
@@ -106,17 +105,6 @@ function groupsThatComeOrGo(keys: readonly string[], before: ClusterRecord, afte
 function writtenDefault(record: ClusterRecord, object: string, property: string): unknown {
   const value = recordedContents(record, object)?.[property];
   return isDigest(value) ? undefined : value;
-}
-
-/**
- * Whether both sides of a difference were recorded. A field that only one of the two writers knows has not changed: the library has.
- */
-function isCompared(before: ClusterRecord, after: ClusterRecord, key: string): boolean {
-  const [object = '', property] = split(key);
-  const [were, are] = [before, after].map((record) => isTracked(record, object, property));
-  // Neither knows it: a strategy from elsewhere tells of it.
-  if (were === undefined && are === undefined) return true;
-  return (Object.hasOwn(before.fields, key) || were === true) && (Object.hasOwn(after.fields, key) || are === true);
 }
 
 /** Fields that the writer of the lock did not look at: one change for each kind. */

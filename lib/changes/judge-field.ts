@@ -1,6 +1,7 @@
 import type { ChangeEffect } from './change';
 import type { RecordedField } from './cluster-record';
 import { sorted } from './lock-text';
+import { obstacleLabel } from './stored-values';
 
 /** The effect of a change of one field. */
 export interface Verdict {
@@ -16,7 +17,7 @@ export function judgeField(before: RecordedField | undefined, after: RecordedFie
   const { change } = (after ?? before)!;
   // What stands in the way is in the cluster, and not in the program that wants something else.
   const { obstacle } = (before ?? after)!;
-  if (obstacle !== undefined) return { effect: 'unknown', note: obstacle };
+  if (obstacle !== undefined) return { effect: 'unknown', note: obstacleLabel(obstacle) };
   switch (change) {
     case 'refused':
       return REFUSED;

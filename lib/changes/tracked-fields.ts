@@ -68,7 +68,7 @@ export const LIBVIRT_SCRIPT = /\/libvirt\/[^/]+\.sh$/;
  * @returns Undefined for what no table knows: strategies from elsewhere tell of their own fields.
  */
 export function isTracked(
-  { tracked = OF_VERSION_1 }: ClusterRecord,
+  { tracked = OF_VERSION_1 }: Pick<ClusterRecord, 'tracked'>,
   object: string,
   property = '',
 ): boolean | undefined {

@@ -160,7 +160,8 @@ export interface AnyField extends Availability {
 }
 
 /**
- * The effect of a change of a field on what already exists.
+ * The effect of a change of a field on what already exists. Locks store these values, so they are identifiers that never change;
+ * the plan and the manual have their own wording for each.
  *
  * Terraform resources:
  * - `stops`: the machine is stopped for the change.

@@ -1,3 +1,4 @@
+import { storedRuntimeObstacle } from '../changes/stored-values';
 import { isPlain } from '../core/type-guards';
 import type { FieldValues } from './kinds/kind';
 
@@ -19,7 +20,7 @@ export function runtimeObstacle(group: string, documents: ReadonlyMap<string, Fi
     const isMeant = Array.isArray(nodeGroups) && nodeGroups.some((one) => one === name || one === '*');
     const [folder] = OWN_CONFIGURATION.exec(String(content)) ?? [];
     if (!isMeant || folder === undefined) continue;
-    return `refused while ${identity.replace('/', ' ')} writes to ${folder}: remove that first, and the files on the nodes`;
+    return storedRuntimeObstacle(identity.slice(identity.indexOf('/') + 1), folder);
   }
   return undefined;
 }

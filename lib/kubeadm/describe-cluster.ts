@@ -2,6 +2,7 @@ import { digestOf } from '../core/digest';
 import { guardedFields, guardedPaths } from '../core/guarded-fields';
 import type { AnyShape, FieldChange } from '../core/shape';
 import type { ClusterRecord, RecordedField } from '../changes/cluster-record';
+import { STORED } from '../changes/stored-values';
 import type { ClusterDescription } from '../roles/cluster-description';
 import type { ClusterLayout, ClusterPlan } from './cluster-plan';
 import { KUBEADM_PROPS } from './kubeadm-props';
@@ -45,12 +46,12 @@ export function describeByTable(
     ['endpoint', `${endpoint.host}:${endpoint.port}`, 'refused'],
     [
       'audit',
-      input.audit === undefined ? 'none' : digestOf(input.audit.toYaml(), 12),
+      input.audit === undefined ? STORED.none : digestOf(input.audit.toYaml(), 12),
       'is set when the cluster is made',
     ],
-    ['etcd', external === undefined ? 'on the masters' : 'outside the cluster', 'refused'],
+    ['etcd', external === undefined ? STORED.stackedEtcd : STORED.externalEtcd, 'refused'],
     ...(external?.endpoints ?? []).map(
-      (url) => [`${ETCD_MEMBER}${url}`, 'used', 'changes the members of etcd'] as const,
+      (url) => [`${ETCD_MEMBER}${url}`, STORED.usedEndpoint, 'changes the members of etcd'] as const,
     ),
   ];
   return {

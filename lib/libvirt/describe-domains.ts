@@ -1,5 +1,6 @@
 import type { ClusterRecord, RecordedField } from '../changes/cluster-record';
 import { isSame, judgeField } from '../changes/judge-field';
+import { STORED, storedPool } from '../changes/stored-values';
 import type { FieldChange } from '../core/shape';
 import type { ClusterDescription } from '../roles/cluster-description';
 import type { Domain } from './domain';
@@ -29,10 +30,10 @@ export function describeDomains(
   const wasRetired = [deployed?.fields['libvirt retired']?.value].flat();
   const shared = fieldsOf('libvirt', [
     ['prefix', prefix, 'refused'],
-    ['pool', `${pool.name} in ${pool.path}`, 'refused'],
+    ['pool', storedPool(pool.name, pool.path), 'refused'],
     ['image', `sha256:${image.sha256.slice(0, 12)}`, 'new machines only'],
     ['fwCfgName', fwCfgName, 'new machines only'],
-    ['replacing', replacing ?? 'none', replacing === undefined ? 'in place' : 'replaces nodes'],
+    ['replacing', replacing ?? STORED.none, replacing === undefined ? 'in place' : 'replaces nodes'],
     ['retired', retired, retired.every((host) => wasRetired.includes(host)) ? 'in place' : 'adds or removes nodes'],
   ]);
   const own = domains.map((domain) => domainFields(settings, domain, deployed));
@@ -72,7 +73,7 @@ function domainFields(settings: Settings, domain: Domain, deployed: ClusterRecor
     ['memory', memory, ifKept('restarts machines')],
     ['cores', cores, ifKept('restarts machines')],
     ...DOMAIN_SETTINGS.map((key): Row => [key, settings[key], ifKept('restarts machines')]),
-    ...disks.map(({ property, size }): Row => [property, size ?? 'as the image', ifKept('grows disks')]),
+    ...disks.map(({ property, size }): Row => [property, size ?? STORED.imageSize, ifKept('grows disks')]),
   ]);
 }
 

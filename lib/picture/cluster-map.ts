@@ -1,4 +1,5 @@
 import type { ClusterRecord } from '../changes/cluster-record';
+import { balancerLabel, STORED } from '../changes/stored-values';
 import type { ApiRoute, EtcdMemberPlace } from '../topology/api-route';
 import type { HostRole } from '../topology/host';
 
@@ -54,10 +55,11 @@ export function mapOf(name: string, record: ClusterRecord): ClusterMap {
   // Each node's own name for the API leads nowhere else, and neither does the address of a master.
   const isBalanced = route.endpoint !== undefined && route.nodeLocal !== true && holders.length === 0;
   const direct = isBalanced ? nodeAt(route.endpoint.replace(/:\d+$/, '')) : undefined;
+  const balancer = route.balancer ?? (isBalanced && direct === undefined ? STORED.externalBalancer : undefined);
   return {
     name,
     platform: `${platform} ${version}`.trim(),
-    route: isBalanced && direct === undefined ? { balancer: 'external load balancer', ...route } : route,
+    route: balancer === undefined ? route : { ...route, balancer: balancerLabel(balancer) },
     hosts: [...new Set([...nodes, ...members, ...holders])],
     masters,
     members,

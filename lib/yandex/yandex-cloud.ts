@@ -1,6 +1,7 @@
 import type { TerraformStack } from 'cdktf';
 import type { IConstruct } from 'constructs';
 
+import { STORED } from '../changes/stored-values';
 import type { ShapeFault } from '../core/check-shape';
 import type { FindingDetails } from '../core/error';
 import { fault, refuse } from '../core/fault';
@@ -133,7 +134,7 @@ export class YandexCloud implements IInfrastructure {
   public describe(context: ClusterContext): ClusterDescription {
     return {
       ...describeStacks(context),
-      route: this.props.publicApi === true ? { balancer: 'cloud load balancer' } : {},
+      route: this.props.publicApi === true ? { balancer: STORED.cloudBalancer } : {},
     };
   }
 
