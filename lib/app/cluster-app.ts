@@ -3,7 +3,7 @@ import { join } from 'node:path';
 import type { Chart } from 'cdk8s';
 import { App } from 'cdk8s';
 
-import { documentText } from '../core/yaml';
+import { streamText } from '../core/yaml';
 import type { Finding } from '../core';
 import { formatWarning, joinErrors, KvorumError, raise } from '../core';
 import { printWarning } from '../core/warn';
@@ -184,10 +184,7 @@ export class ClusterApp extends App {
    * @throws KvorumError as `render`.
    */
   public override synthYaml(): string {
-    return this.checked()
-      .charts.flatMap(({ documents }) => documents)
-      .map((document) => documentText(document.manifest))
-      .join('---\n');
+    return streamText(this.checked().charts.flatMap(({ documents }) => documents.map(({ manifest }) => manifest)));
   }
 
   /**

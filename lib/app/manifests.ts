@@ -3,7 +3,7 @@ import { Names, YamlOutputType } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 
 import type { SecretValue } from '../core/secret-value';
-import { documentText } from '../core/yaml';
+import { streamText } from '../core/yaml';
 import type { Reveal } from './pending-file';
 import { PendingFile } from './pending-file';
 import type { RenderedDocument } from './render';
@@ -150,7 +150,7 @@ function pendingFile(
   markers: Markers,
 ): PendingFile {
   const produce = (reveal: Reveal): string =>
-    documents.map((d) => documentText(isSecret(d) ? withSecrets(d.marked, markers, reveal) : d.manifest)).join('---\n');
+    streamText(documents.map((d) => (isSecret(d) ? withSecrets(d.marked, markers, reveal) : d.manifest)));
   const secrets = documents.flatMap((d) => d.secrets.map((secret) => ({ secret, scope: d.object ?? charts[0]! })));
   const file = {
     folder: 'manifests',

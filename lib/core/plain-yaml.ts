@@ -3,7 +3,8 @@ import { isPlain } from './type-guards';
 /**
  * A document of plain values as YAML: the same bytes as the library of cdk8s, at a tenth of its cost.
  *
- * Objects that occur twice are written twice. The key `<<`, which readers of YAML 1.1 would merge, is quoted.
+ * It differs where Kubernetes would misread the library's output: objects that occur twice are written twice, the key `<<` and
+ * Go's forms of numbers are quoted, and a block that begins with a tab states its indentation.
  *
  * @param document An object or a list.
  * @returns Undefined when the document holds something that this writer does not support: values that are not plain
@@ -98,7 +99,7 @@ class PlainWriter {
     if (!/[^ \t\n]/.test(value) || /\n[ \t]+$/.test(value) || /\n[ \t]+\n+$/.test(value)) return this.unknown();
     const breaks = value.length - end;
     const chomping = breaks === 0 ? '-' : breaks === 1 ? '' : '+';
-    const indicator = /^\n* /.test(value) ? '2' : '';
+    const indicator = /^\n*[ \t]/.test(value) ? '2' : '';
     const body = (breaks === 0 ? value : value.slice(0, -1)).replace(/\n(?!\n|$)/g, `\n${indent}`);
     return `|${indicator}${chomping}\n${indent}${body}`;
   }
@@ -136,8 +137,20 @@ function quoted(value: string): string {
 
 /** Whether a plain line would be read as something other than this text. */
 function needsQuotes(value: string): boolean {
-  return INDICATOR.test(value) || (MAYBE_A_VALUE.test(value) && (WORDS.has(value) || A_VALUE.test(value)));
+  if (INDICATOR.test(value)) return true;
+  return MAYBE_A_VALUE.test(value) && (WORDS.has(value) || A_VALUE.test(value) || isNumberOnlyInGo(value));
 }
+
+/**
+ * Whether Go's YAML readers take a string for a number although YAML 1.1 does not, such as `0X1F` or `-_1`. They drop all
+ * underscores first. `0o14` is not among them: `documentText` writes its document as JSON.
+ */
+export function isNumberOnlyInGo(value: string): boolean {
+  if (!/^[-+\d]/.test(value) || A_VALUE.test(value) || /^[-+]?0o[0-7_]+$/.test(value)) return false;
+  return GO_NUMBER.test(value.replaceAll('_', ''));
+}
+
+const GO_NUMBER = /^(?:[-+]?(?:0x[\da-f]+|0o[0-7]+|0b[01]+|(?:\.\d+|\d+(?:\.\d*)?)(?:e[-+]?\d+)?)|0b[-+][01]+)$/i;
 
 // Characters that have a meaning in YAML at their place.
 const INDICATOR = /^[\t ,[\]{}#&*!|>'"%@`]|^[-?](?:[\t ]|$)|:[\t ]|[\t ]#|[\t :]$/;

@@ -1,6 +1,6 @@
 import type * as Cdk8s from 'cdk8s';
 
-import { plainYaml } from './plain-yaml';
+import { isNumberOnlyInGo, plainYaml } from './plain-yaml';
 import { escaped, INVISIBLE } from './printable';
 import { isPlain } from './type-guards';
 
@@ -23,6 +23,12 @@ export function documentText(document: unknown): string {
   return text === undefined || (text.includes('0o') && OCTAL.test(text)) ? escapedJson(document) : text;
 }
 
+/** Documents as the text of one file. kubectl 1.32 reads a file that begins with `{` as JSON, and fails at the separator. */
+export function streamText(documents: readonly unknown[]): string {
+  const text = documents.map(documentText).join('---\n');
+  return documents.length > 1 && text.startsWith('{\n') ? `---\n${text}` : text;
+}
+
 /**
  * Like `documentText`, for a value as `JSON.stringify` sees it: without undefined values, and with dates as strings.
  *
@@ -35,25 +41,35 @@ export function toYaml(document: Readonly<Record<string, unknown>>): string {
 /**
  * The text that the library of cdk8s writes.
  *
- * @returns Undefined where it would write something that YAML cannot hold, or a key `<<`, which YAML 1.1 readers merge.
+ * @returns Undefined if it would write something that YAML cannot hold, or that Kubernetes would misread, such as the key `<<`.
  */
 function libraryText(document: unknown): string | undefined {
-  let isMerged = false;
+  let isMisread = false;
   const unshared = (value: unknown, above: readonly unknown[]): unknown => {
     // A value that contains itself is left to the library, which supports references.
     if (above.includes(value)) return value;
     if (Array.isArray(value)) return Array.from(value, (item) => unshared(item, [...above, value]));
+    if (typeof value === 'string') isMisread ||= isNumberOnlyInGo(value) || isMisreadBlock(value);
     if (!isPlain(value)) return value;
-    isMerged ||= Object.hasOwn(value, '<<');
+    isMisread ||= Object.keys(value).some((key) => key === '<<' || isNumberOnlyInGo(key));
     return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, unshared(item, [...above, value])]));
   };
   const copy = unshared(document, []);
-  if (isMerged) return undefined;
+  if (isMisread) return undefined;
   // Most documents do without it: `kvorum audit` starts in 140 ms instead of 230.
   // eslint-disable-next-line @typescript-eslint/no-require-imports
   const { Yaml } = require('cdk8s') as typeof Cdk8s;
   const text = Yaml.stringify(copy);
   return UNPRINTABLE.test(text) ? undefined : text;
+}
+
+/**
+ * Whether the library spoils a string of several lines. It does not state the indentation of a block that begins with a tab or has
+ * only white space, and in quotes it escapes a line of one space twice.
+ */
+function isMisreadBlock(value: string): boolean {
+  if (!value.includes('\n')) return false;
+  return /^\n*\t/.test(value) || (!/[^ \t\n]/.test(value) && value.includes(' ')) || value.includes('\n \n');
 }
 
 function escapedJson(document: unknown): string {

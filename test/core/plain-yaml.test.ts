@@ -62,6 +62,8 @@ function map(depth: number): Record<string, unknown> {
 function compare(document: unknown): boolean {
   const written = plainYaml(document);
   if (written === undefined) return false;
+  // Kubernetes would misread the library's text. test/conformance/yaml-writer.test.ts checks ours.
+  if (/[|]2[-+]?\n[ \n]*\t|"[-+]_[\d_.]/.test(written)) return true;
   if (written !== Yaml.stringify(document))
     expect({ document, written }).toEqual({ document, written: Yaml.stringify(document) });
   return true;

@@ -3,7 +3,10 @@ import { ApiObject, Chart, Yaml } from 'cdk8s';
 import { ClusterApp } from '../../lib/app';
 import type { SourceNode } from '../../lib/yaml/kubernetes/node';
 import { readSource } from '../../lib/audit/reader/source';
-import { documentText, toYaml } from '../../lib/core/yaml';
+import { readDocuments } from '../../lib/yaml/kubernetes/documents';
+import { documentText, streamText, toYaml } from '../../lib/core/yaml';
+import { SEED } from '../support/seed';
+import { arbitraryDocuments } from '../yaml/arbitrary-documents';
 
 /** Texts that some reader of YAML takes for something else. */
 const TEXTS = [
@@ -81,5 +84,31 @@ describe('YAML', () => {
       data: { text: '\u001b[31m\u007f' },
     });
     expect(read(app.synthYaml())).toMatchObject({ data: { text: '\u001b[31m\u007f' } });
+  });
+});
+
+describe('strings that Kubernetes would misread in the style of cdk8s', () => {
+  it.each([
+    ['\tsmall\ncpu\n', 'a: |2\n  \tsmall\n  cpu\n'],
+    ['0X1F', 'a: "0X1F"\n'],
+    ['-_1', 'a: "-_1"\n'],
+    [' \n', '{\n  "a": " \\n"\n}\n'],
+    // Similar strings keep their form.
+    ['small\n\tcpu\n', 'a: |\n  small\n  \tcpu\n'],
+    ['0X1G', 'a: 0X1G\n'],
+  ])('%j is written as %j', (a, text) => {
+    expect(documentText({ a })).toBe(text);
+  });
+
+  it('a file begins with a separator only if it has several documents, and the first is JSON', () => {
+    const json = { a: '\u2028' };
+    const starts = [[json, json], [json], [{ a: 1 }, json]].map((documents) => streamText(documents).slice(0, 2));
+    expect(starts).toEqual(['--', '{\n', 'a:']);
+  });
+
+  it(`arbitrary strings come back through the reader that follows Go's (seed ${SEED})`, () => {
+    for (const document of arbitraryDocuments(3000)) {
+      expect(readDocuments(documentText(document)).map(({ root }) => plain(root))).toEqual([document]);
+    }
   });
 });
