@@ -67,8 +67,8 @@ export function objectChanges(
         // The settings come and go with their stack.
         return kindOf(key) === SETTINGS ? [] : [{ subject, ...presence(was, is), effect, ...(own ?? verdictOf(key)) }];
       }
-      const files = kindOf(key) === 'machine' ? filesThatDiffer(before, after, key) : [];
-      return [{ subject, effect, ...own, ...(files.length === 0 ? {} : { note: files.join(', ') }) }];
+      const note = kindOf(key) === 'machine' ? describeMachineChange(before, after, key) : '';
+      return [{ subject, effect, ...own, ...(note === '' ? {} : { note }) }];
     });
 }
 
@@ -115,14 +115,17 @@ function isSaidBy(property: string, place: string): boolean {
   return property === '' || isWithin(place, property) || property.startsWith(`${place}.`);
 }
 
-/** The entries of a machine config that differ, by their paths and names. */
-function filesThatDiffer(
-  { machines: were = {} }: ClusterRecord,
-  { machines: are = {} }: ClusterRecord,
+/** Lists the entries of a machine config that differ, by their paths and names. */
+function describeMachineChange(
+  { machines: were }: ClusterRecord,
+  { machines: are }: ClusterRecord,
   machine: string,
-): readonly string[] {
+): string {
+  if (were === undefined || are === undefined) return 'the lock is too old to say which files differ';
   const host = machine.slice(machine.indexOf('/') + 1);
   const of = (entry: string | Readonly<Record<string, string>> | undefined): string | undefined =>
     typeof entry === 'object' ? entry[host] : entry;
-  return keysOf(were, are).filter((name) => of(were[name]) !== of(are[name]));
+  return keysOf(were, are)
+    .filter((name) => of(were[name]) !== of(are[name]))
+    .join(', ');
 }

@@ -8,7 +8,7 @@ import type { ClusterRecord } from './cluster-record';
 export type TrackedFields = Readonly<Record<string, readonly string[]>>;
 
 /** The fields that the library looked at when the lock had version 1, which does not list them. They never change. */
-const OF_VERSION_1: TrackedFields = {
+export const OF_VERSION_1: TrackedFields = {
   ClusterConfiguration: [
     ...['clusterType', 'cloud', 'podSubnetCIDR', 'serviceSubnetCIDR', 'podSubnetNodeCIDRPrefix'],
     ...['kubernetesVersion', 'defaultCRI'],

@@ -29,7 +29,7 @@ export function guardedFields(shape: ObjectShape, values: unknown, otherwise?: F
 
 /**
  * Which fields `guardedFields` looks at, whether an object has them or not: `spec.kubelet` for all that is in it, `!spec.kubelet.x` for
- * what is left out of it again, `nodeGroups.*.replicas` for all entries of a list.
+ * what is left out of it again, `nodeGroups.*.replicas` for all entries of a list. Secrets are never tracked.
  *
  * @param otherwise As for `guardedFields`.
  */
@@ -43,7 +43,8 @@ export function guardedPaths(shape: ObjectShape, otherwise?: FieldChange): reado
 function pathsOf({ fields }: ObjectShape, at: string, isAround: boolean, all: boolean): readonly string[] {
   return Object.entries(fields).flatMap(([key, { change, shape }]) => {
     const path = propertyPath(at, key);
-    const isLookedAt = change === undefined ? isAround : all || change !== 'in place';
+    const hasEffect = change === undefined ? isAround : all || change !== 'in place';
+    const isLookedAt = hasEffect && shape.type !== 'secret';
     const own = isLookedAt === isAround ? [] : [isLookedAt ? path : `!${path}`];
     const [inner, below] = shape.type === 'list' ? [shape.item, `${path}.*`] : [shape, path];
     return inner.type === 'object' ? [...own, ...pathsOf(inner, below, isLookedAt, all)] : own;

@@ -1,7 +1,7 @@
 import type { MastersOfCluster } from '../changes/changed-masters';
 import { hasOtherMasters, movedMasters } from '../changes/changed-masters';
 import type { ClusterRecord } from '../changes/cluster-record';
-import { isSame } from '../changes/judge-field';
+import { changedFields } from '../changes/changed-fields';
 import { hostsInOtherZones } from '../changes/moved-hosts';
 import { toYaml } from '../core/yaml';
 import type { ClusterDescription } from '../roles/cluster-description';
@@ -166,16 +166,14 @@ function settingsPlans(
 /** The runbook for changed settings, if it can bring all of them to the masters. */
 function reconfigurePlans(
   plan: ClusterLayout,
-  { fields = {} }: ClusterDescription,
+  { fields = {}, tracked }: ClusterDescription,
   settings: ReconfigureControlPlaneProps,
   deployed: ClusterRecord,
   runbooks: KubeadmRunbooks,
 ): readonly (Plan | Refusal)[] {
-  const changed = [...new Set([...Object.keys(fields), ...Object.keys(deployed.fields)])].filter((key) => {
-    const [before, after] = [deployed.fields[key], fields[key]];
-    const isSetting = (after ?? before)!.change === 'is set when the cluster is made';
-    return isSetting && !isSame(before?.value, after?.value);
-  });
+  const changed = changedFields(deployed, { fields, tracked }).filter(
+    (key) => (fields[key] ?? deployed.fields[key])?.change === 'is set when the cluster is made',
+  );
   if (changed.length === 0 || !changed.every((key) => IN_MANIFESTS.test(key))) return [];
   // The settings have the members of an external etcd in them, and those come in an order of their own.
   if (etcdPlans(plan, deployed, runbooks).length > 0) return [];

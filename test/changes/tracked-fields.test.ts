@@ -97,3 +97,15 @@ it('fields of strategies from elsewhere are compared as ever', () => {
   expect(changesOf({}, { fields })).toEqual([expect.objectContaining({ subject: 'rack', effect: 'refused' })]);
   expect(changesOf({ fields }, {})).toEqual([expect.objectContaining({ subject: 'rack', effect: 'refused' })]);
 });
+
+it('a machine config that differs lists its files, unless the lock has no digests of them', () => {
+  const machine = (digest: string, haproxy?: string): Partial<ClusterRecord> => ({
+    objects: { 'machine/m0': digest },
+    ...(haproxy === undefined ? {} : { machines: { '/etc/haproxy.cfg': haproxy, '/etc/ca.key': '00000000' } }),
+  });
+  const now = machine('222222222222', '22222222');
+  expect(changesOf(machine('111111111111', '11111111'), now)).toMatchObject([{ note: '/etc/haproxy.cfg' }]);
+  expect(changesOf(machine('111111111111'), now)).toMatchObject([
+    { note: 'the lock is too old to say which files differ' },
+  ]);
+});

@@ -91,3 +91,27 @@ test('a master that is rebuilt during a rotation has both keys, and afterwards t
   cpSync(at('secrets/encryption-key'), at('secrets/encryption-key-2'));
   expect(() => keysOfMaster(2)).toThrow('encryption-key-2 of the running cluster');
 });
+
+describe('a lock that has the content of a file, as release 0.1.0 recorded it', () => {
+  const files = [
+    { flag: 'admission-control-config-file', path: '/etc/kubernetes/admission.yaml', content: 'plugins: []' },
+  ];
+  function oldLock(): string {
+    const lock = adopted(program({ files }), folder());
+    const content = '"kubeadm files[0].content": {"change":"is set when the cluster is made","value":"plugins: []"},';
+    edit(lock, (text) => text.replace('"fields": {', `$&${content}`).replace('"!files.*.content",', ''));
+    return lock;
+  }
+
+  test('shows no change', () => {
+    expect(changed(program({ files }), oldLock()).code).toBe(0);
+  });
+
+  test('still gets the runbook for another change', () => {
+    const { code, app } = changed(program({ files, auditLog: { maxAge: 181 } }), oldLock());
+    expect([code, outputOf(app, 'lab/runbooks/reconfigure-control-plane.sh')]).toEqual([
+      3,
+      expect.stringContaining('"181"'),
+    ]);
+  });
+});
