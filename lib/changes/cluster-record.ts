@@ -152,24 +152,22 @@ const CHANGES: readonly FieldChange[] = [
   ...(['stops', 'replaces', 'replaces when smaller'] as const),
 ];
 
-const LINE = { pattern: /^[^\r\n]+$/, form: 'one line of text' };
-
 const DIGEST = { pattern: /^[0-9a-f]{12}$/, form: 'a digest of 12 digits' };
 
 /** The table of `ClusterRecord`. */
 export const CLUSTER_RECORD = object<ClusterRecord>({
-  library: optional(text(LINE)),
+  library: optional(text()),
   program: optional(text(DIGEST)),
-  tracked: optional(map(list(text(LINE)))),
-  platform: required(text(LINE)),
-  version: optional(text(LINE)),
+  tracked: optional(map(list(text()))),
+  platform: required(text()),
+  version: optional(text()),
   masters: required(integer({ min: 1 })),
   hosts: required(
     map(
       object<RecordedHost>({
         role: required(oneOf(['master', 'worker', 'arbiter'])),
-        address: optional(text(LINE)),
-        zone: optional(text(LINE)),
+        address: optional(text()),
+        zone: optional(text()),
       }),
     ),
   ),
@@ -179,7 +177,7 @@ export const CLUSTER_RECORD = object<ClusterRecord>({
       object<RecordedField>({
         value: optional(json()),
         change: required(oneOf(CHANGES)),
-        obstacle: optional(text(LINE)),
+        obstacle: optional(text()),
       }),
     ),
   ),
@@ -188,6 +186,6 @@ export const CLUSTER_RECORD = object<ClusterRecord>({
   contents: optional(map(map(json()))),
   machines: optional(map(json() as Shape<string | Readonly<Record<string, string>>>)),
   keys: optional(map(text(DIGEST))),
-  moved: optional(map(text(LINE))),
-  accepted: optional(object<Acceptance>({ plan: optional(text(LINE)), byHand: optional(text(LINE)) })),
+  moved: optional(map(text())),
+  accepted: optional(object<Acceptance>({ plan: optional(text()), byHand: optional(text()) })),
 });

@@ -93,8 +93,8 @@ function shapeAt(path: string): Lock {
     return Lock.parse(readFileSync(path, 'utf8'), path);
   } catch (e) {
     if (!KvorumError.isKvorumError(e)) throw e;
-    const isNewer = e.code === CHANGES.newerLock.code;
-    throw new CommandFault(`${path} ${isNewer ? BY_NEWER : 'cannot be read: run the program again'}`);
+    if (e.code === CHANGES.newerLock.code) throw new CommandFault(`${path} ${BY_NEWER}`);
+    throw new CommandFault(`${path} cannot be read: run the program again\n${e.message}`);
   }
 }
 

@@ -122,3 +122,11 @@ describe('kvorum accept --correct', () => {
     expect(readFileSync(lock(), 'utf8')).toBe(before);
   });
 });
+
+it('the lock can hold a zone and a reason with line breaks', () => {
+  const program = onHosts({ workers: [{ name: 'worker-0', address: '10.0.0.20', zone: 'rack-a\n' }] });
+  expect(adopt(program)).toMatchObject({ code: 0, err: '' });
+  const { app } = changed(program, lock());
+  expect(correct('--by-hand', 'one\ntwo', '--output', app.kvorumOutdir)).toMatchObject({ code: 0, err: '' });
+  expect(changed(program, lock()).code).toBe(0);
+});
