@@ -25,15 +25,21 @@ export function rememberSynth(output: string): void {
   }
 }
 
-/** Whether the sources of the program have changed since the last synth that succeeded. False where nobody can tell. */
+/** Whether the sources of the program have changed since the last synth that succeeded. False if that is unknown. */
 export function isOutdated(output: string): boolean {
+  return hasSameSources(output) === false;
+}
+
+/** Whether the sources of the program are those of the last synth that succeeded. Undefined if that is unknown. */
+export function hasSameSources(output: string): boolean | undefined {
   try {
     const record = recordOf(output);
-    if (record === undefined) return false;
+    if (record === undefined) return undefined;
     const { folder, sources } = JSON.parse(readFileSync(record, 'utf8')) as Readonly<Record<string, unknown>>;
-    return typeof folder === 'string' && (digestOfSources(folder) ?? sources) !== sources;
+    const current = typeof folder === 'string' ? digestOfSources(folder) : undefined;
+    return current === undefined ? undefined : current === sources;
   } catch {
-    return false;
+    return undefined;
   }
 }
 

@@ -13,6 +13,7 @@ import { appsOf, secondsOf } from './planned-apps';
 import { programOf } from './program';
 import { digestOfProgram } from './program-digest';
 import { planProgram } from './program-plan';
+import { compareWithLastSynth, describeMismatches } from './synth-mismatch';
 import type { TextSink } from './text-sink';
 
 /** The clusters that a lock has to take changes of. */
@@ -40,7 +41,11 @@ export function acceptOrdinary(
   }
   const options = { folder: '.', seconds: secondsOf(undefined) };
   return planProgram(program, options, err, (apps) => {
-    const locked = appsOf(apps, values.lock).map(({ places, clusters, isOfLock }) => ({
+    const planned = appsOf(apps, values.lock);
+    // The lock must get what was applied, which is the output of the last synth.
+    const mismatches = compareWithLastSynth(planned, words).filter(({ differences }) => differences !== undefined);
+    if (mismatches.length > 0) throw new CommandFault(`nothing was accepted.\n${describeMismatches(mismatches)}`);
+    const locked = planned.map(({ places, clusters, isOfLock }) => ({
       path: relative('.', places.lock),
       clusters,
       isOfLock,

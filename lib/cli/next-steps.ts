@@ -12,6 +12,8 @@ export interface ProgramPlaces {
 /** A cluster of a plan, and where its program keeps its files. */
 export interface PlacedCluster extends ComparedCluster {
   readonly places: ProgramPlaces;
+  /** Whether the program is unchanged, and the library tracks fields that the lock does not have yet. */
+  readonly hasNewFields: boolean;
 }
 
 /** The command that records something in the lock. */

@@ -4,9 +4,9 @@ import { mapOf } from '../picture/cluster-map';
 import { changedOutcomes } from '../picture/losses';
 import { divideChanges } from './divided-changes';
 import type { EarlierClusters } from './earlier-program';
-import { markedAs, markedByLibrary, updateOf } from './library-changes';
+import { markAsUpdate, markedAs, updateOf } from './library-changes';
 import type { PlacedCluster } from './next-steps';
-import { nextSteps } from './next-steps';
+import { acceptCommand, nextSteps } from './next-steps';
 
 /** A cluster with its changes in two parts. */
 export interface DividedCluster {
@@ -31,12 +31,14 @@ export function dividedClusters(known: readonly PlacedCluster[], earlier: Earlie
       then,
       wanted,
     );
-    const earlierOnes = then === undefined ? before : markedByLibrary(before, deployed, then, () => then.program);
+    const updateBefore = updateOf(deployed, then ?? deployed);
+    const wasSameProgram = deployed.program !== undefined && deployed.program === then?.program;
+    const earlierOnes = updateBefore !== undefined && wasSameProgram ? markAsUpdate(before, updateBefore) : before;
     return {
       since: { name, deployed, changes: markedAs(since, changes) },
       before: { name, deployed, changes: earlierOnes },
       updateSince: updateOf(then ?? deployed, wanted),
-      updateBefore: updateOf(deployed, then ?? deployed),
+      updateBefore,
     };
   });
 }
@@ -65,7 +67,11 @@ export function planPage(
   };
   const titled = (title: string, text: string): string =>
     `${markdown === true ? `## ${title}` : `${title}:`}\n\n${text}`;
-  const next = [...survivalPart(known, markdown === true), ...nextPart(nextSteps(known), markdown === true)];
+  const next = [
+    ...newFieldsPart(known),
+    ...survivalPart(known, markdown === true),
+    ...nextPart(nextSteps(known), markdown === true),
+  ];
   if (parts === undefined) return [tableOf(known) + updateNote(known), ...next].join('\n');
   const lately = since === undefined ? 'This change' : `Since ${since}`;
   const updateSince = parts.find((part) => part.updateSince !== undefined)?.updateSince;
@@ -86,6 +92,16 @@ function updateNote(known: readonly PlacedCluster[]): string {
   const update = changed.map(({ deployed, wanted }) => updateOf(deployed, wanted)).find((one) => one !== undefined);
   if (update === undefined) return '';
   return `Some changes may come from the update ${update}. \`--since\` with a branch or commit shows yours apart.\n`;
+}
+
+/** Fields that the update starts to track are no change, but nothing guards them until the lock has them. */
+function newFieldsPart(known: readonly PlacedCluster[]): readonly string[] {
+  return known
+    .filter(({ hasNewFields }) => hasNewFields)
+    .map(
+      ({ name, places }) =>
+        `This version of kvorum tracks more fields of ${name}. To add them to the lock, run the program and ${acceptCommand(places)}.\n`,
+    );
 }
 
 function survivalPart(known: readonly PlacedCluster[], isMarkdown: boolean): readonly string[] {

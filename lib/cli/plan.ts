@@ -1,13 +1,15 @@
 import { isOutdated } from '../app/last-synth';
+import type { Change } from '../changes/change';
 import type { ChangedCluster } from '../changes/change-report';
 import { runbooksIn } from '../changes/change-report';
 import { Lock } from '../changes/lock';
 import { CommandFault } from './command-faults';
+import type { ComparedCluster } from './deployed-clusters';
 import { changedCluster, clustersNamed, lockPath, outputPath, synthesizedClusters } from './deployed-clusters';
 import type { EarlierClusters } from './earlier-program';
 import { clustersOfOutput, clustersSince } from './earlier-program';
 import { EXIT } from './exit-codes';
-import { markedByLibrary } from './library-changes';
+import { isProgramOfLock, markAsUpdate, updateOf } from './library-changes';
 import type { PlacedCluster, ProgramPlaces } from './next-steps';
 import { acceptCommand } from './next-steps';
 import type { Given } from './parse';
@@ -19,6 +21,7 @@ import type { Program } from './program';
 import { programOf } from './program';
 import { digestOfProgram } from './program-digest';
 import { planProgram } from './program-plan';
+import { compareWithLastSynth, describeMismatches } from './synth-mismatch';
 import type { TextSink } from './text-sink';
 
 type Values = Given<'plan'>['values'];
@@ -63,14 +66,21 @@ async function planOfProgram(
   out: TextSink,
   err: TextSink,
 ): Promise<number> {
-  const compared = await planProgram(program, { folder: '.', seconds }, err, (apps) =>
-    compare(appsOf(apps, values.lock), words),
-  );
+  const { compared, mismatches } = await planProgram(program, { folder: '.', seconds }, err, (planned) => {
+    const apps = appsOf(planned, values.lock);
+    return { compared: compare(apps, words), mismatches: compareWithLastSynth(apps, words) };
+  });
   const { since, ...others } = values;
-  if (since === undefined) return show(compared, undefined, others, out, err);
-  const output = clustersOfOutput(since);
-  if (output !== undefined) return show(compared, output, others, out, err);
-  return show(compared, await clustersSince(since, program, seconds), values, out, err);
+  const output = since === undefined ? undefined : clustersOfOutput(since);
+  const code =
+    since === undefined || output !== undefined
+      ? show(compared, output, others, out, err)
+      : show(compared, await clustersSince(since, program, seconds), values, out, err);
+  if (mismatches.length === 0) return code;
+  err.write(`${describeMismatches(mismatches)}\n`);
+  // A pipeline applies the output of the last synth, so its changes count, too.
+  const codes = [code, exitCode(mismatches.flatMap(({ changes }) => changes))];
+  return [EXIT.failure, EXIT.runbookNeeded].find((grave) => codes.includes(grave)) ?? EXIT.differences;
 }
 
 function noLock(places: ProgramPlaces): CommandFault {
@@ -95,13 +105,36 @@ function compare(apps: readonly PlannedApp[], names: readonly string[], output?:
     const changed = changedCluster(app.lock ?? Lock.EMPTY, cluster, app.isOfLock);
     if (changed === undefined) unknown.push({ name, places: app.places });
     else {
-      const changes = markedByLibrary(changed.changes, changed.deployed, changed.wanted, program);
-      known.push({ ...changed, changes, places: app.places });
+      known.push(attributeToUpdate(changed, app.places, program));
       claimed.add(changed.formerly);
     }
   }
   const missing = apps.flatMap(({ lock }) => lock?.clusters ?? []).filter((name) => !claimed.has(name));
   return { known, unknown, missing: names.length > 0 ? [] : [...new Set(missing)] };
+}
+
+/**
+ * If only the library has changed since the lock was written, marks the rows as its changes. Fields that the lock lacks then get
+ * no row, because the program cannot have changed them.
+ *
+ * @param program Returns the digest of the program. It reads every file, so it is only called after an update.
+ */
+function attributeToUpdate(
+  cluster: ComparedCluster,
+  places: ProgramPlaces,
+  program: () => string | undefined,
+): PlacedCluster {
+  const update = updateOf(cluster.deployed, cluster.wanted);
+  if (update === undefined || cluster.changes.length === 0 || !isProgramOfLock(cluster, places.lock, program())) {
+    return { ...cluster, places, hasNewFields: false };
+  }
+  const compared = cluster.changes.filter(({ effect }) => effect !== 'not compared');
+  return {
+    ...cluster,
+    places,
+    changes: markAsUpdate(compared, update),
+    hasNewFields: compared.length < cluster.changes.length,
+  };
 }
 
 function show(
@@ -122,7 +155,7 @@ function show(
       `The lock also has ${missing.join(', ')}: clusters of other programs, or gone (\`kvorum accept --forget\`).\n`,
     );
   }
-  return exitCode([...known, ...(parts ?? []).map(({ since }) => since)]);
+  return exitCode([...known, ...(parts ?? []).map(({ since }) => since)].flatMap(({ changes }) => changes));
 }
 
 function asJson({ name, changes }: ChangedCluster, parts: DividedCluster | undefined): object {
@@ -130,8 +163,7 @@ function asJson({ name, changes }: ChangedCluster, parts: DividedCluster | undef
   return { cluster: name, changes, since: parts.since.changes, before: parts.before.changes };
 }
 
-function exitCode(clusters: readonly ChangedCluster[]): number {
-  const changes = clusters.flatMap((cluster) => cluster.changes);
+function exitCode(changes: readonly Change[]): number {
   if (changes.some(({ effect }) => effect === 'refused')) return EXIT.failure;
   if (runbooksIn(changes).length > 0) return EXIT.runbookNeeded;
   return changes.length > 0 ? EXIT.differences : EXIT.fine;

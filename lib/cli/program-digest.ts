@@ -44,7 +44,9 @@ export function digestOfFiles({ top, root, paths }: ProgramFiles): string | unde
   const hash = createHash('sha256');
   try {
     for (const path of inputs) {
-      const content = PACKAGES.test(path) ? otherPackages(join(top, path)) : readFileSync(join(root, path), 'latin1');
+      const content = PACKAGES.test(path)
+        ? otherPackages(path, readFileSync(join(top, path), 'utf8'))
+        : readFileSync(join(root, path), 'latin1');
       if (CODE.test(path) && !TEST.test(path) && OUTSIDE.test(content.replaceAll(PREVIEW, ''))) return undefined;
       hash.update(`${path}\0${content}\0`);
     }
@@ -78,6 +80,33 @@ export function digestOfProgram(output?: string): string | undefined {
   return inputs.some(isNewer) ? undefined : digestOfFiles({ top, root: top, paths: inputs });
 }
 
+/**
+ * Whether the files that make up the digest of the program are the same as in the commit that last changed a lock. False if the
+ * lock has uncommitted changes, and in a shallow clone, where the first commit seems to have added every file.
+ */
+export function isUnchangedSinceCommitOf(lock: string): boolean {
+  const [top = '', isShallow] = git('.', 'rev-parse', '--show-toplevel', '--is-shallow-repository')?.split('\n') ?? [];
+  const commit = git('.', 'log', '-1', '--format=%H', '--', lock)?.trim() ?? '';
+  if (isShallow !== 'false' || commit === '' || git('.', 'diff', '--quiet', commit, '--', lock) === undefined)
+    return false;
+  const changed = git(top, 'diff', '--name-only', '--no-renames', '-z', commit)?.split('\0');
+  if (changed === undefined) return false;
+  const inputs = new Set(inputsAmong([...(git(top, 'ls-files', '-z')?.split('\0') ?? []), ...changed]));
+  const hasSamePackages = (path: string): boolean => {
+    const committed = git(top, 'show', `${commit}:${path}`);
+    try {
+      return (
+        committed !== undefined &&
+        otherPackages(path, committed) === otherPackages(path, readFileSync(join(top, path), 'utf8'))
+      );
+    } catch {
+      // The file is gone, or is not JSON.
+      return false;
+    }
+  };
+  return changed.filter((path) => inputs.has(path)).every((path) => PACKAGES.test(path) && hasSamePackages(path));
+}
+
 /** Without the folders that a synth has written. */
 function inputsAmong(paths: readonly string[]): readonly string[] {
   const outputs = paths.filter((path) => basename(path) === LIST_NAME).map((path) => `${dirname(path)}/`);
@@ -87,8 +116,7 @@ function inputsAmong(paths: readonly string[]): readonly string[] {
 }
 
 /** A list of packages without the library, and without the packages that only others need. */
-function otherPackages(file: string): string {
-  const text = readFileSync(file, 'utf8');
+function otherPackages(file: string, text: string): string {
   if (!file.endsWith('.json')) return text;
   const json = JSON.parse(text, (key, value: unknown) =>
     key === 'kvorum' && typeof value === 'string' ? undefined : value,

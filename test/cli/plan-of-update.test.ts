@@ -4,6 +4,7 @@ import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs'
 
 import { rememberSynth } from '../../lib/app/last-synth';
 import { digestOfProgram } from '../../lib/cli/program-digest';
+import { recordOf } from '../changes/records';
 import type { Program } from '../cluster/changed-programs';
 import { changed, edit } from '../cluster/changed-programs';
 import { onHosts } from '../cluster/deployed-programs';
@@ -136,5 +137,68 @@ describe('the plan after an update', () => {
     expect(kvorum('accept', ...options, '--output', synth(program)).code).toBe(0);
     const { clusters } = JSON.parse(readFileSync(LOCK, 'utf8')) as { clusters: { prod: { program?: string } } };
     expect(clusters.prod.program).toBe(isKnown ? digestOfProgram() : undefined);
+  });
+});
+
+describe('the plan with a lock of format 1, which has no digest of the program', () => {
+  const program = (maxPods = 100): Program => onHosts({ group: { kubelet: { maxPods } } });
+  const git = (...args: readonly string[]) =>
+    execFileSync('git', ['-c', 'user.name=test', '-c', 'user.email=test@example.com', ...args], { stdio: 'pipe' });
+
+  function planOf(maxPods?: number) {
+    const { kvorumOutdir } = changed(program(maxPods), LOCK).app;
+    rememberSynth(kvorumOutdir);
+    return kvorum('plan', '--output', kvorumOutdir);
+  }
+
+  /** Commits a lock of format 1, in which one object differs from today's output, and then an update. */
+  function commitLock(more: object = {}): void {
+    const { platform, version, masters, hosts, fields, held, objects } = recordOf(program());
+    const prod = {
+      ...{ platform, version, masters, hosts, held, ...more },
+      fields: Object.fromEntries(Object.entries(fields).filter(([key]) => !key.includes('taints'))),
+      objects: { ...objects, 'NodeGroup/master': '000000000000' },
+    };
+    track({ [LOCK]: JSON.stringify({ version: 1, clusters: { prod } }) });
+    git('commit', '-qm', 'Adopt');
+    track({ ...packages('0.3.0'), 'README.md': 'a' });
+    git('commit', '-qm', 'Update');
+  }
+
+  it('marks the rows if the files are those of the commit of the lock, and has no rows for new fields', () => {
+    commitLock();
+    const { code, out } = planOf();
+    expect([code, out]).toEqual([
+      2,
+      expect.stringMatching(/NodeGroup master +by kvorum 0\.1\.0 -> [\d.]+, not by you/),
+    ]);
+    expect(out).not.toContain('not compared');
+    expect(out).toContain('This version of kvorum tracks more fields of prod');
+  });
+
+  it.each<readonly [string, () => void]>([
+    ['a source has changed', () => track({ 'main.ts': 'second' })],
+    ['a source is gone', () => git('rm', '-q', 'policies/audit.yaml')],
+    ['another package has changed', () => track(packages('0.3.0', '1.1.0'))],
+    ['the lock has uncommitted changes', () => appendFileSync(LOCK, '\n')],
+    ['the clone is shallow', () => writeFileSync('.git/shallow', git('rev-parse', 'HEAD'))],
+  ])('marks nothing if %s', (_, change) => {
+    commitLock();
+    change();
+    const { out } = planOf();
+    expect(out).toMatch(/not compared yet[^]*may come from the update kvorum 0\.1\.0/);
+    expect(out).not.toMatch(/not by you|tracks more fields/);
+  });
+
+  it('marks nothing if a runbook was accepted last', () => {
+    commitLock({ accepted: { byHand: 'a test' } });
+    expect(planOf().out).not.toContain('not by you');
+  });
+
+  it('marks nothing if a tracked field differs: the commit had changes that were never accepted', () => {
+    commitLock();
+    const { out } = planOf(110);
+    expect(out).toContain('maxPods');
+    expect(out).not.toContain('not by you');
   });
 });

@@ -244,3 +244,51 @@ it('without cdk8s.yaml, the plan is that of the last synth, which is said when t
   writeFileSync(at('main.js'), HEAD + one(1));
   expect(kvorum('plan')).toMatchObject({ status: 0, stderr: expect.stringContaining('The program has changed since') });
 });
+
+describe('a program that takes a value from a variable', () => {
+  const synth = (env: NodeJS.ProcessEnv) => expect(run(process.execPath, ['main.js'], folder(), env).status).toBe(0);
+  const SOURCE = `const { MASTERS = '3', TIER = 'a', NAME = 'prod' } = process.env;
+const app = new ClusterApp(); cluster(app, NAME, Number(MASTERS), { tier: TIER }); app.synth();`;
+
+  beforeEach(() => {
+    mkdirSync(at('node_modules'));
+    adopt(SOURCE);
+  });
+
+  it.each([
+    [{ MASTERS: '1' }, 3, 'prod: masters 1 -> 3'],
+    [{ TIER: 'b' }, 2, 'tier b -> a'],
+  ])('after a synth with %j, plan exits with %i, and accept --ordinary records nothing', (env, status, difference) => {
+    synth(env);
+    const lock = readFileSync(at('kvorum.lock.json'), 'utf8');
+    const stderr = expect.stringMatching(
+      new RegExp(`differs from the last synth[^]*${difference}[^]*--output kvorum.out`),
+    );
+    expect(kvorum('plan')).toMatchObject({ status, stderr });
+    expect(kvorum('accept', '--ordinary')).toMatchObject({ status: 1, stderr });
+    expect(readFileSync(at('kvorum.lock.json'), 'utf8')).toBe(lock);
+    const withVariable = run(process.execPath, [command, 'plan'], folder(), { ...env, CI: '' });
+    expect(withVariable).toMatchObject({ status, stderr: expect.not.stringContaining('last synth') });
+  });
+
+  it('plan reports another cluster of the last synth only if that changes', () => {
+    synth({ NAME: 'staging' });
+    expect(kvorum('accept', '--adopt').status).toBe(0);
+    expect(kvorum('plan').status).toBe(0);
+    synth({ NAME: 'staging', MASTERS: '1' });
+    expect(kvorum('plan')).toMatchObject({
+      status: 3,
+      stderr: expect.stringContaining('staging: only the last synth'),
+    });
+    expect(kvorum('plan', 'prod').status).toBe(0);
+  });
+
+  it('plan ignores the last synth once the sources have changed, or if its output is damaged', () => {
+    synth({ MASTERS: '1' });
+    program(`${SOURCE} // edited`);
+    expect(kvorum('plan')).toMatchObject({ status: 0, stderr: '' });
+    program(SOURCE);
+    writeFileSync(at('kvorum.out/prod/shape.json'), '{');
+    expect(kvorum('plan')).toMatchObject({ status: 0, stderr: '' });
+  });
+});
