@@ -254,7 +254,7 @@ export const CLOUD = {
     level: 'warning',
     title: 'machines would move, because the lock does not know their zones',
     explanation:
-      'Locks of kvorum 0.2.0 and earlier do not record the zones of hosts. So with another list of zones, all machines are ' +
+      'Locks of kvorum 0.1.0 do not record the zones of hosts. So with another list of zones, all machines are ' +
       'distributed anew, although most of them could stay.',
     fix: 'restore the old `zones`, run the program and `kvorum accept`, and then change them',
     source: 'kvorum',
