@@ -1,8 +1,9 @@
 // Records what the programs of a release write, so that later versions are held to it:
-//   node scripts/add-release.mjs COMMIT
-// Builds the commit in a temporary folder, and writes test/released/COMMIT: its examples, the programs of its pages and README,
-// what each of them wrote, and what users of the release have stored. Programs that were put into programs/own by hand stay, and are run as well.
-import { execFileSync } from 'node:child_process';
+//   node scripts/add-release.mjs COMMIT [BUILT_CHECKOUT]
+// Builds the commit in a temporary folder, unless a built checkout of it is given, and writes test/released/COMMIT: the release's
+// programs (examples, pages, `kvorum init`, test/released/options), their output, their locks, and other files that users store.
+// Programs that were added to programs/own by hand stay, and are run too.
+import { execFileSync, spawnSync } from 'node:child_process';
 import { cpSync, existsSync, mkdirSync, mkdtempSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
 import { tmpdir } from 'node:os';
@@ -17,9 +18,9 @@ require('./run-typescript.cjs');
 const { toText, writtenOf } = require('../test/released/written.ts');
 
 const run = (cwd, command, ...args) => execFileSync(command, args, { cwd, stdio: ['ignore', 'inherit', 'inherit'] });
-const [given] = process.argv.slice(2);
+const [given, built] = process.argv.slice(2);
 if (given === undefined) {
-  console.error('usage: node scripts/add-release.mjs COMMIT');
+  console.error('usage: node scripts/add-release.mjs COMMIT [BUILT_CHECKOUT]');
   process.exit(2);
 }
 const commit = execFileSync('git', ['rev-parse', '--short=7', '--verify', `${given}^{commit}`], {
@@ -29,20 +30,19 @@ const commit = execFileSync('git', ['rev-parse', '--short=7', '--verify', `${giv
 const folder = join(root, 'test/released', commit.trim());
 const scratch = mkdtempSync(join(tmpdir(), 'kvorum-release-'));
 try {
-  const archive = join(scratch, 'release.tar');
-  const released = join(scratch, 'kvorum');
-  mkdirSync(released);
-  run(root, 'git', 'archive', '--output', archive, commit.trim());
-  run(released, 'tar', '--extract', '--file', archive);
-  run(released, 'npm', 'ci', '--ignore-scripts', '--no-audit', '--no-fund');
-  run(released, 'npm', 'run', 'build', '--silent');
+  const released = built === undefined ? buildRelease() : resolve(built);
+  const command = join(released, 'build/cli/main.js');
+  const hasLocks = ['lib/operations/changes', 'lib/changes'].some((path) => existsSync(join(released, path)));
 
   // Inside of the package, its programs import it by its name.
   const programs = join(released, 'programs');
+  rmSync(programs, { recursive: true, force: true });
   takePrograms(released, programs);
+  if (hasLocks) initPrograms(command, join(programs, 'init'));
   nameExports(released, join(programs, 'exports'));
-  const own = join(folder, 'programs/own');
-  if (existsSync(own)) cpSync(own, join(programs, 'own'), { recursive: true });
+  for (const own of [join(released, 'test/released/options'), join(folder, 'programs/own')].filter(existsSync)) {
+    cpSync(own, join(programs, 'own'), { recursive: true });
+  }
 
   const outcomes = join(scratch, 'outcomes.json');
   run(root, process.execPath, 'scripts/run-programs.cjs', programs, outcomes);
@@ -52,14 +52,45 @@ try {
     write(join(folder, 'written', program.replace(/ts$/, 'txt')), toText(writtenOf(outcome)));
   }
   run(root, process.execPath, 'scripts/record-stored.cjs', released, join(folder, 'stored'));
+  if (hasLocks)
+    run(root, process.execPath, 'scripts/run-with-locks.cjs', 'adopt', programs, join(folder, 'locks'), command);
 } finally {
   rmSync(scratch, { recursive: true, force: true });
 }
 
+function buildRelease() {
+  const archive = join(scratch, 'release.tar');
+  const released = join(scratch, 'kvorum');
+  mkdirSync(released);
+  run(root, 'git', 'archive', '--output', archive, commit.trim());
+  run(released, 'tar', '--extract', '--file', archive);
+  run(released, 'npm', 'ci', '--ignore-scripts', '--no-audit', '--no-fund');
+  run(released, 'npm', 'run', 'build', '--silent');
+  return released;
+}
+
+/** The programs that `kvorum init` writes, for each distribution and infrastructure that it offers together. */
+function initPrograms(command, to) {
+  const help = execFileSync(process.execPath, [command, 'init', '--help'], { encoding: 'utf8' });
+  const choices = (option) => new RegExp(`--${option} .*: (.*)`).exec(help)[1].split(', ');
+  for (const distribution of choices('distribution')) {
+    for (const infrastructure of choices('infrastructure')) {
+      const name = `${distribution}-${infrastructure}`;
+      const options = ['--yes', '--distribution', distribution, '--infrastructure', infrastructure];
+      if (spawnSync(process.execPath, [command, 'init', join(scratch, name), ...options]).status !== 0) continue;
+      for (const file of readdirSync(join(scratch, name)).filter((one) => /(?<!\.test)\.ts$/.test(one))) {
+        cpSync(join(scratch, name, file), join(to, name, file));
+      }
+    }
+  }
+}
+
 /** The examples of a release, and the programs of its pages: blocks of TypeScript that import something. */
 function takePrograms(released, to) {
-  const constructs = readdirSync(join(released, 'docs/constructs')).map((page) => `docs/constructs/${page}`);
-  for (const page of ['README.md', 'docs/butane.md', ...constructs]) {
+  const pages = readdirSync(join(released, 'docs'), { recursive: true, encoding: 'utf8' })
+    .filter((page) => page.endsWith('.md') && !/^(?:api|ru)\//.test(page))
+    .map((page) => `docs/${page}`);
+  for (const page of ['README.md', ...pages]) {
     const blocks = readFileSync(join(released, page), 'utf8').matchAll(/^```ts\n(.*?)^```$/gms);
     [...blocks].forEach(([, text], i) => {
       if (/^import /m.test(text)) write(join(to, 'pages', `${basename(page, '.md')}-${i + 1}.ts`), text);

@@ -6,37 +6,29 @@
  * `test/released/meant.ts`.
  */
 import { spawn } from 'node:child_process';
-import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { differencesOf } from '../released/differences';
 import { MEANT } from '../released/meant';
-import { fromText, writtenOf } from '../released/written';
+import { releasedPath, releasesWith, resultsOf, writtenByRelease } from '../released/releases';
+import { writtenOf } from '../released/written';
 import type { Outcome } from '../released/written';
-import { newFolder, removeFolder } from '../support/folders';
 import { checkout } from './built';
 
-const FOLDER = join(checkout, 'test/released');
-const releases = readdirSync(FOLDER).filter((name) => existsSync(join(FOLDER, name, 'programs')));
+const releases = releasesWith('programs');
 
 /** The differences of each release, as `PROGRAM: DIFFERENCE`. */
 const found = new Map<string, readonly string[]>();
 
 beforeAll(async () => {
-  const scratch = newFolder();
-  try {
-    const compiled = printedBy('node_modules/typescript/bin/tsc', '--project', FOLDER, '--pretty', 'false');
-    for (const release of releases) {
-      const outcomes = join(scratch, `${release}.json`);
-      await printedBy('scripts/run-programs.cjs', join(FOLDER, release, 'programs'), outcomes);
-      found.set(release, ranOtherwise(release, JSON.parse(readFileSync(outcomes, 'utf8')) as Record<string, Outcome>));
-    }
-    const faults = await compiled;
-    for (const release of releases)
-      found.set(release, [...(found.get(release) ?? []), ...notCompiled(release, faults)]);
-  } finally {
-    removeFolder(scratch);
+  const compiled = printedBy('node_modules/typescript/bin/tsc', '--project', releasedPath(), '--pretty', 'false');
+  for (const release of releases) {
+    const outcomes = await resultsOf<Outcome>('scripts/run-programs.cjs', releasedPath(release, 'programs'));
+    found.set(release, ranOtherwise(release, outcomes));
   }
+  const faults = await compiled;
+  for (const release of releases) found.set(release, [...(found.get(release) ?? []), ...notCompiled(release, faults)]);
 }, 300_000);
 
 /** What a script of this checkout prints to stdout, once it has ended. */
@@ -52,8 +44,8 @@ function printedBy(script: string, ...args: readonly string[]): Promise<string> 
 
 function ranOtherwise(release: string, outcomes: Readonly<Record<string, Outcome>>): readonly string[] {
   return Object.entries(outcomes).flatMap(([program, outcome]) => {
-    const written = readFileSync(join(FOLDER, release, 'written', program.replace(/ts$/, 'txt')), 'utf8');
-    return differencesOf(fromText(written), writtenOf(outcome)).map((difference) => `${program}: ${difference}`);
+    const written = writtenByRelease(release, program);
+    return differencesOf(written, writtenOf(outcome)).map((difference) => `${program}: ${difference}`);
   });
 }
 
@@ -69,7 +61,7 @@ const isMeant = (difference: string): boolean => MEANT.some((row) => row.differe
 it('there are releases, and programs of each', () => {
   expect(releases.length).toBeGreaterThan(1);
   for (const release of releases) {
-    const programs = readdirSync(join(FOLDER, release, 'written'), { recursive: true, encoding: 'utf8' });
+    const programs = readdirSync(releasedPath(release, 'written'), { recursive: true, encoding: 'utf8' });
     expect(programs.length).toBeGreaterThan(100);
   }
 });

@@ -21,7 +21,7 @@ export const MEANT: readonly MeantDifference[] = [
     why: 'Scripts of backups are programs of the library, and get better with each release.',
   },
   {
-    difference: /^examples\/[^:]*: kvorum\.out\/\w+\/apply\.sh 755: /,
+    difference: /^(examples|init)\/[^:]*: kvorum\.out\/\w+\/apply\.sh 755: /,
     why: 'The script that applies a cluster in a cloud is a program of the library, too.',
   },
   {

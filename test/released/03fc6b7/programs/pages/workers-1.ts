@@ -1,0 +1,11 @@
+import { ExistingHosts, SecretValue } from 'kvorum';
+
+export const infrastructure = new ExistingHosts({
+  masters: [0, 1, 2].map((i) => ({ name: `master-${i}`, address: `10.0.0.1${i}` })),
+  workers: [
+    { name: 'worker-0', address: '10.0.0.20' },
+    { name: 'db-0', address: '10.0.0.30', group: 'database' },
+  ],
+  groups: { database: { labels: { disk: 'ssd' }, kubelet: { maxPods: 120 } } },
+  ssh: { user: 'ubuntu', privateKey: SecretValue.fromEnv('SSH_KEY') },
+});

@@ -1,0 +1,39 @@
+import { MultiMasterCluster, SecretValue } from 'kvorum';
+import type { ClusterApp } from 'kvorum';
+import { AuditPolicy } from 'kvorum/audit';
+import { Deckhouse, DeckhouseRelease, DhctlYandexCloud } from 'kvorum/deckhouse';
+
+/** The audit policy of the API servers. */
+export const audit = AuditPolicy.recommended();
+
+/** The whole cluster. Change what is said here: what cannot work is refused, with the change to make. */
+export function cluster(app: ClusterApp): MultiMasterCluster {
+  return new MultiMasterCluster(app, 'prod', {
+    replicas: 3,
+    audit,
+    distribution: new Deckhouse({
+      release: DeckhouseRelease.of('1.76'),
+      install: { podSubnetCIDR: '10.111.0.0/16', serviceSubnetCIDR: '10.222.0.0/16' },
+    }),
+    infrastructure: new DhctlYandexCloud({
+      cloudID: 'b1g0example0cloud000',
+      folderID: 'b1g0example0folder00',
+      // The key of a service account, as JSON text.
+      serviceAccountJSON: SecretValue.fromEnv('YC_SERVICE_ACCOUNT_KEY'),
+      sshPublicKey: 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIGPbIRbpwIrMCUWJZNZmAtKqbVnYYzVbb3oVSECPjVKt you@example.com',
+      layout: 'Standard',
+      nodeNetworkCIDR: '10.0.0.0/22',
+      masters: {
+        instanceClass: {
+          cores: 4,
+          memory: 8192,
+          imageID: 'fd80example0image000',
+          platform: 'standard-v3',
+          diskType: 'network-ssd',
+          diskSizeGB: 60,
+          etcdDiskSizeGb: 20,
+        },
+      },
+    }),
+  });
+}
