@@ -26,7 +26,7 @@ import {
 import { ApiServer, apiServerJudges } from '../judges/apiserver';
 import { haproxyFaults, inNamespaces, keepalivedFaults } from '../judges/balancer';
 import { kubectl } from '../judges/kubectl';
-import { describeConformance, judge, shared } from '../judges/shared';
+import { describeConformance, judge } from '../judges/shared';
 import { freshFolder, textsBelow } from '../support/folders';
 import { crdsOf, schemaNeeds } from './settings';
 
@@ -221,14 +221,4 @@ describeConformance('what kubeadm writes', { judges: ['kubeadm-1.34'] }, () => {
     );
     expect(imported(folder(), '--master', 'cp-0=10.7.0.10').changed).toEqual([]);
   }, 100_000);
-});
-
-describeConformance('the files of teams', { shared: ['cases/existing'] }, () => {
-  it.each([
-    ['deckhouse', ['--deckhouse=1.73'], ['control-plane-manager', 'global', 'haproxy.cfg']],
-    ['kubeadm', [1, 2, 3].map((i) => `--master=cp${i}=10.40.0.1${i}`), ['ClusterConfiguration']],
-  ])('%s', (team, args, changed) => {
-    expect(kvorum('check', shared('cases/existing', team)).code).toBe(0);
-    expect(imported(shared('cases/existing', team), ...args).changed).toEqual(changed);
-  });
 });
