@@ -12,7 +12,7 @@ import { edit } from '../cluster/changed-programs';
 import { onHosts } from '../cluster/deployed-programs';
 import { blocksOf } from '../docs/page';
 import { ApiServer, apiServerJudges } from '../judges/apiserver';
-import { describeConformance, judge } from '../judges/shared';
+import { describeConformance, judge, shared } from '../judges/shared';
 import { codesOf } from '../support/errors';
 import { entriesOf, freshFolder, textsBelow } from '../support/folders';
 import { silentStderr, stderrOf } from '../support/stderr';
@@ -104,7 +104,7 @@ describeConformance('manifests that sops encrypts', { judges: ['sops', 'age-keyg
   });
 });
 
-describeConformance('the page about GitOps', { judges: [...apiServerJudges, 'flux-crds', 'argo-cd-crds'] }, () => {
+describeConformance('the page about GitOps', { shared: ['upstream/gitops'], judges: apiServerJudges }, () => {
   const [kustomization, ...controllers] = blocksOf(
     readFileSync(join(__dirname, '../../docs/how-to/gitops.md'), 'utf8'),
   );
@@ -123,7 +123,7 @@ describeConformance('the page about GitOps', { judges: [...apiServerJudges, 'flu
   });
 
   it('has objects that fit the schemas of Argo CD and Flux', async () => {
-    const server = await ApiServer.start({ crds: `${judge('flux-crds')}/,${judge('argo-cd-crds')}/` });
+    const server = await ApiServer.start({ crds: shared('upstream/gitops') });
     try {
       for (const name of ['argocd', 'flux-system']) await server.createNamespace(name);
       expect(controllers).toHaveLength(2);
