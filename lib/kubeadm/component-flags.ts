@@ -1,6 +1,6 @@
-// Written by scripts/component-flags.mjs from the sources and programs of Kubernetes v1.31.14, v1.32.13, v1.33.13, v1.34.4, v1.35.12, v1.36.8, v1.37.3.
+// Updated by scripts/component-flags.mjs. Add a flag that `--help` hides by hand: the script keeps it if the binary accepts it.
 
-/** What the components of Kubernetes take on their command lines, and the admission plugins, by the minor versions that have them. */
+/** The flags of the Kubernetes components, and the admission plugins, by the range of minor versions that have them. */
 export const COMPONENT_FLAGS: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
   apiServer: {
     '31-32': ['cloud-config', 'cloud-provider'],
@@ -72,6 +72,7 @@ export const COMPONENT_FLAGS: Readonly<Record<string, Readonly<Record<string, re
       'disable-http2-serving',
       'disabled-metrics',
       'egress-selector-config-file',
+      'emulated-version',
       'enable-admission-plugins',
       'enable-aggregator-routing',
       'enable-bootstrap-token-auth',
@@ -173,7 +174,7 @@ export const COMPONENT_FLAGS: Readonly<Record<string, Readonly<Record<string, re
       'watch-cache',
       'watch-cache-sizes',
     ],
-    '32-37': ['emulated-version', 'requestheader-uid-headers', 'service-account-signing-endpoint'],
+    '32-37': ['requestheader-uid-headers', 'service-account-signing-endpoint'],
     '33-37': ['emulation-forward-compatible', 'runtime-config-emulation-forward-compatible'],
     '34-37': [
       'coordinated-leadership-lease-duration',
@@ -242,6 +243,7 @@ export const COMPONENT_FLAGS: Readonly<Record<string, Readonly<Record<string, re
       'disable-force-detach-on-timeout',
       'disable-http2-serving',
       'disabled-metrics',
+      'emulated-version',
       'enable-dynamic-provisioning',
       'enable-garbage-collector',
       'enable-hostpath-provisioner',
@@ -328,7 +330,7 @@ export const COMPONENT_FLAGS: Readonly<Record<string, Readonly<Record<string, re
       'version',
       'vmodule',
     ],
-    '32-37': ['concurrent-daemonset-syncs', 'emulated-version', 'requestheader-uid-headers'],
+    '32-37': ['concurrent-daemonset-syncs', 'requestheader-uid-headers'],
     '35-37': ['concurrent-device-taint-eviction-syncs', 'controller-shutdown-timeout', 'min-compatibility-version'],
     '36-37': [
       'concurrent-node-status-updates',
@@ -361,6 +363,7 @@ export const COMPONENT_FLAGS: Readonly<Record<string, Readonly<Record<string, re
       'contention-profiling',
       'disable-http2-serving',
       'disabled-metrics',
+      'emulated-version',
       'feature-gates',
       'help',
       'http2-max-streams-per-connection',
@@ -403,7 +406,7 @@ export const COMPONENT_FLAGS: Readonly<Record<string, Readonly<Record<string, re
       'vmodule',
       'write-config-to',
     ],
-    '32-37': ['emulated-version', 'requestheader-uid-headers'],
+    '32-37': ['requestheader-uid-headers'],
     '35-37': ['min-compatibility-version'],
     '36-37': ['tls-curve-preferences'],
   },
