@@ -1,84 +1,60 @@
-// Writes lib/kubeadm/component-flags.ts: the flags of Kubernetes' components by version. Run `scripts/judges.sh` first.
+// Updates lib/kubeadm/component-flags.ts from the binaries of the given Kubernetes versions, which scripts/judges.sh installs.
 //
-// The sources say which flags the packages of options define. Not every component takes all of them: what 1.34 refuses, other versions refuse,
-// too. Some flags get their names while the component runs: what only the component knows, it has in every version.
-import { execFileSync, spawnSync } from 'node:child_process';
-import { readdirSync, readFileSync, writeFileSync } from 'node:fs';
+//   node scripts/component-flags.mjs 1.33 1.34
+//
+// The entries of other versions stay as they are. A flag is removed from a version only if its binary rejects the flag.
+import { writeFileSync } from 'node:fs';
 import { createRequire } from 'node:module';
-import { join } from 'node:path';
 
 import { format, resolveConfig } from 'prettier';
 
 const require = createRequire(import.meta.url);
 require('./run-typescript.cjs');
-const { judge } = require('../test/judges/shared.ts');
+const FILE = require.resolve('../lib/kubeadm/component-flags.ts');
+const { COMPONENT_FLAGS } = require(FILE);
+const { acceptedNames, listedNames } = require('../test/judges/component-flags.ts');
+const { MINORS } = require('../test/judges/kubernetes-releases.ts');
 
-const COMPONENTS = {
-  apiServer: 'kube-apiserver',
-  controllerManager: 'kube-controller-manager',
-  scheduler: 'kube-scheduler',
-  kubelet: 'kubelet',
-};
-const SOURCES = judge('component-flags');
-const FILE = 'lib/kubeadm/component-flags.ts';
-
-const versions = readdirSync(SOURCES)
-  .map((name) => ({ name, minor: Number(name.split('.')[1]) }))
-  .sort((a, b) => a.minor - b.minor);
-const linesOf = (version, name) =>
-  readFileSync(join(SOURCES, version, name), 'utf8')
-    .split('\n')
-    .filter(Boolean);
-
-/** The flags that a program shows, and those of `others` that it takes without showing them. */
-function takenBy(program, others) {
-  const run = (...args) => spawnSync(judge(program), args, { encoding: 'utf8' });
-  const shown = [...run('--help').stdout.matchAll(/^ +(?:-\w, )?--([a-z0-9-]+)/gm)].map(([, name]) => name);
-  const hidden = others.filter((name) => {
-    const { stdout, stderr } = run(`--${name}=?`, '--help');
-    return !shown.includes(name) && !`${stdout}${stderr}`.includes(`unknown flag: --${name}`);
-  });
-  return new Set([...shown, ...hidden]);
-}
-
-/** Names by the range of versions that have them: `31-32`. */
-function byRange(namesOf) {
-  const all = new Map();
-  for (const version of versions) {
-    for (const name of namesOf(version)) all.set(name, [...(all.get(name) ?? []), version.minor]);
-  }
+/**
+ * Groups names by the range of minor versions that have them, such as `31-32`.
+ *
+ * @param {ReadonlyMap<number, readonly string[]>} namesByMinor In ascending order of the versions.
+ * @returns {Record<string, string[]>}
+ */
+function groupByRange(namesByMinor) {
   const ranges = {};
-  for (const [name, minors] of [...all].sort(([a], [b]) => (a < b ? -1 : 1))) {
-    const isWhole = minors.at(-1) - minors[0] === minors.length - 1;
-    if (!isWhole) throw new Error(`${name} comes and goes: ${minors.join(', ')}`);
+  for (const name of [...new Set([...namesByMinor.values()].flat())].sort()) {
+    const minors = [...namesByMinor.keys()].filter((minor) => namesByMinor.get(minor).includes(name));
+    if (minors.at(-1) - minors[0] !== minors.length - 1) {
+      throw new Error(
+        `${name} is in versions ${minors.join(', ')}, which is not a range: also update the missing ones`,
+      );
+    }
     (ranges[`${minors[0]}-${minors.at(-1)}`] ??= []).push(name);
   }
   return Object.fromEntries(Object.entries(ranges).sort(([a], [b]) => (a < b ? -1 : 1)));
 }
 
-const known = execFileSync(judge('kubelet'), ['--version'], { encoding: 'utf8' }).match(/v1\.(\d+)/)[1];
-const judged = versions.find(({ minor }) => minor === Number(known)).name;
-const table = {};
-for (const [component, program] of Object.entries(COMPONENTS)) {
-  const defined = linesOf(judged, component);
-  const taken = takenBy(program, defined);
-  const refused = new Set(defined.filter((name) => !taken.has(name)));
-  const own = [...taken].filter((name) => !defined.includes(name) && name !== 'help');
-  table[component] = byRange(({ name }) => [...linesOf(name, component).filter((flag) => !refused.has(flag)), ...own]);
+const requested = process.argv.slice(2);
+const supported = MINORS.map((minor) => `1.${minor}`);
+if (requested.length === 0 || requested.some((version) => !supported.includes(version))) {
+  console.error(`usage: node scripts/component-flags.mjs VERSION...\nversions: ${supported.join(' ')}`);
+  process.exit(2);
 }
-table.admissionPlugins = byRange(({ name }) => linesOf(name, 'admissionPlugins'));
 
-const rows = Object.entries(table).map(([component, ranges]) => {
-  const lines = Object.entries(ranges).map(
-    ([range, names]) => `'${range}': [${names.map((name) => `'${name}'`).join(', ')}],`,
-  );
-  return `  ${component}: {\n${lines.join('\n')}\n  },`;
-});
-const text = `// Written by scripts/component-flags.mjs from the sources and programs of Kubernetes ${versions.map(({ name }) => name).join(', ')}.
+const table = {};
+for (const [section, ranges] of Object.entries(COMPONENT_FLAGS)) {
+  const namesByMinor = new Map();
+  for (const minor of MINORS) {
+    const isRequested = requested.includes(`1.${minor}`);
+    namesByMinor.set(minor, isRequested ? await acceptedNames(section, ranges, minor) : listedNames(ranges, minor));
+  }
+  table[section] = groupByRange(namesByMinor);
+}
 
-/** What the components of Kubernetes take on their command lines, and the admission plugins, by the minor versions that have them. */
-export const COMPONENT_FLAGS: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = {
-${rows.join('\n')}
-};
+const source = `// Updated by scripts/component-flags.mjs. Add a flag that \`--help\` hides by hand: the script keeps it if the binary accepts it.
+
+/** The flags of the Kubernetes components, and the admission plugins, by the range of minor versions that have them. */
+export const COMPONENT_FLAGS: Readonly<Record<string, Readonly<Record<string, readonly string[]>>>> = ${JSON.stringify(table, undefined, 2)};
 `;
-writeFileSync(FILE, await format(text, { ...(await resolveConfig(FILE)), filepath: FILE }));
+writeFileSync(FILE, await format(source, { ...(await resolveConfig(FILE)), filepath: FILE }));

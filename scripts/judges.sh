@@ -9,9 +9,11 @@
 # $XDG_CACHE_HOME); KVORUM_JUDGES names another folder. Programs end up in its bin/.
 #
 # What a machine must bring: go (1.24 or newer), node with npm, terraform, and for Debian packages apt-get as root.
+# micromamba is optional: with it, Kubernetes and sops come from conda-forge instead of being built.
 set -euo pipefail
 
-KUBERNETES=v1.34.4
+# test/judges/kubernetes-releases.ts lists the same Kubernetes releases as the tables below.
+KUBERNETES=v1.34.3
 IGNITION=github.com/coreos/ignition/v2
 
 # One line a judge: its name, the function that provides it, and that function's arguments.
@@ -35,8 +37,6 @@ judges=(
   "age             debian_file         age 1.1 usr/bin/age"
   "age-keygen      debian_file         age 1.1 usr/bin/age-keygen"
   "sops            conda_or_go         go-sops 3.13.1 github.com/getsops/sops/v3 github.com/getsops/sops/v3/cmd/sops"
-  "flux-crds       module_file         github.com/fluxcd/kustomize-controller v1.10.3 config/crd/bases/kustomize.toolkit.fluxcd.io_kustomizations.yaml"
-  "argo-cd-crds    module_file         github.com/argoproj/argo-cd/v3 v3.6.7 manifests/crds/application-crd.yaml"
   "kube-apiserver  kubernetes_command  $KUBERNETES"
   "kube-scheduler  kubernetes_command  $KUBERNETES"
   "kube-controller-manager kubernetes_command $KUBERNETES"
@@ -45,8 +45,6 @@ judges=(
   "kubeadm-1.34    kubernetes_command  $KUBERNETES kubeadm"
   "kubeadm-1.37    kubernetes_command  v1.37.2 kubeadm"
   "component-config kubernetes_source  $KUBERNETES test/judges/component-config"
-  "kubeadm-sources kubeadm_sources     v1.31.14 v1.32.13 v1.33.13 v1.34.4 v1.35.12 v1.36.8 v1.37.3"
-  "component-flags component_flags     v1.31.14 v1.32.13 v1.33.13 v1.34.4 v1.35.12 v1.36.8 v1.37.3"
   "audit-loader-1.34 go_source k8s.io/apiserver v0.34.4 test/judges/audit-policy"
   "audit-loader-1.36 go_source k8s.io/apiserver v0.36.4 test/judges/audit-policy"
   "quadlet         go_command          github.com/containers/podman/v5 v5.6.2 github.com/containers/podman/v5/cmd/quadlet"
@@ -90,14 +88,37 @@ judges=(
   "node-24         node_binary         24.22.1"
 )
 
-# Those that take long to build, and that no landing asks: they are only provided when they are named.
+# CI does not need these, and many take long to build: they are installed only when named.
 on_request=(
-  "kubeadm-1.35    kubernetes_command  v1.35.12 kubeadm"
-  "kubeadm-1.36    kubernetes_command  v1.36.8 kubeadm"
-  "kubelet-1.35    kubernetes_command  v1.35.12 kubelet"
-  "kube-apiserver-1.35 kubernetes_command v1.35.12 kube-apiserver"
-  "kube-scheduler-1.35 kubernetes_command v1.35.12 kube-scheduler"
-  "kube-controller-manager-1.35 kubernetes_command v1.35.12 kube-controller-manager"
+  "kubeadm-1.31    kubernetes_command v1.31.4 kubeadm"
+  "kubelet-1.31    kubernetes_command v1.31.4 kubelet"
+  "kube-apiserver-1.31 kubernetes_command v1.31.4 kube-apiserver"
+  "kube-scheduler-1.31 kubernetes_command v1.31.4 kube-scheduler"
+  "kube-controller-manager-1.31 kubernetes_command v1.31.4 kube-controller-manager"
+  "kubeadm-1.32    kubernetes_command v1.32.3 kubeadm"
+  "kubelet-1.32    kubernetes_command v1.32.3 kubelet"
+  "kube-apiserver-1.32 kubernetes_command v1.32.3 kube-apiserver"
+  "kube-scheduler-1.32 kubernetes_command v1.32.3 kube-scheduler"
+  "kube-controller-manager-1.32 kubernetes_command v1.32.3 kube-controller-manager"
+  "kubeadm-1.33    kubernetes_command v1.33.4 kubeadm"
+  "kubelet-1.33    kubernetes_command v1.33.4 kubelet"
+  "kube-apiserver-1.33 kubernetes_command v1.33.4 kube-apiserver"
+  "kube-scheduler-1.33 kubernetes_command v1.33.4 kube-scheduler"
+  "kube-controller-manager-1.33 kubernetes_command v1.33.4 kube-controller-manager"
+  "kubeadm-1.35    kubernetes_command v1.35.4 kubeadm"
+  "kubelet-1.35    kubernetes_command v1.35.4 kubelet"
+  "kube-apiserver-1.35 kubernetes_command v1.35.4 kube-apiserver"
+  "kube-scheduler-1.35 kubernetes_command v1.35.4 kube-scheduler"
+  "kube-controller-manager-1.35 kubernetes_command v1.35.4 kube-controller-manager"
+  "kubeadm-1.36    kubernetes_command v1.36.3 kubeadm"
+  "kubelet-1.36    kubernetes_command v1.36.3 kubelet"
+  "kube-apiserver-1.36 kubernetes_command v1.36.3 kube-apiserver"
+  "kube-scheduler-1.36 kubernetes_command v1.36.3 kube-scheduler"
+  "kube-controller-manager-1.36 kubernetes_command v1.36.3 kube-controller-manager"
+  "kubelet-1.37    kubernetes_command v1.37.2 kubelet"
+  "kube-apiserver-1.37 kubernetes_command v1.37.2 kube-apiserver"
+  "kube-scheduler-1.37 kubernetes_command v1.37.2 kube-scheduler"
+  "kube-controller-manager-1.37 kubernetes_command v1.37.2 kube-controller-manager"
   "ignition-image  disk_image          test/judges/hypervisors/build-image.sh"
   "tofu            opentofu_command    v1.12.6"
   "yandex-provider provider_command    github.com/yandex-cloud/terraform-provider-yandex v0.130.0"
@@ -151,33 +172,24 @@ go_command() {
   echo "$version"
 }
 
-# conda_or_go NAME CONDA_PACKAGE VERSION MODULE PACKAGE: a Go program that takes minutes to build, from conda-forge if possible.
-conda_or_go() {
-  local name=$1 version=$3
-  if [ ! -x "$cache/programs/$name-v$version/$name" ] && command -v micromamba > /dev/null &&
-    micromamba create --yes --quiet --root-prefix "$PWD/root" --prefix "$PWD/env" --override-channels --channel conda-forge "$2=$version" >&2; then
+# try_conda NAME VERSION PACKAGE COMMAND: caches a command from conda-forge. It does nothing if micromamba is missing or
+# conda-forge lacks this version, and the caller then builds the command.
+try_conda() {
+  local name=$1 version=$2 package=$3 command=$4
+  if [ ! -x "$cache/programs/$name-$version/$name" ] && command -v micromamba > /dev/null &&
+    micromamba create --yes --quiet --root-prefix "$work/conda" --prefix "$PWD/env" --override-channels \
+      --channel conda-forge "$package==${version#v}" >&2; then
     mkdir out
-    cp "env/bin/$name" out/
-    keep out "$name-v$version"
-    echo -n 'installed '
-  fi
-  go_command "$name" "$4" "v$version" "$5"
-}
-
-# module_file NAME MODULE VERSION FILE: a folder with one file of a Go module.
-module_file() {
-  local name=$1 version=$3
-  if [ ! -d "$cache/programs/$name-$version" ]; then
-    need go "Go 1.24 or newer downloads $name"
-    # A module that wants a newer Go ends with an error, after it has been downloaded.
-    GOMODCACHE=$PWD/modules GOFLAGS=-modcacherw GOTOOLCHAIN=local go mod download "$2@$version" >&2 || true
-    mkdir out
-    cp "modules/$2@$version/$4" out/
+    cp "env/bin/$command" "out/$name"
     keep out "$name-$version"
     echo -n 'installed '
   fi
-  link "$name" "programs/$name-$version"
-  echo "$version"
+}
+
+# conda_or_go NAME CONDA_PACKAGE VERSION MODULE PACKAGE: a Go program that takes minutes to build, from conda-forge if possible.
+conda_or_go() {
+  try_conda "$1" "v$3" "$2" "$1"
+  go_command "$1" "$4" "v$3" "$5"
 }
 
 # go_source NAME MODULE VERSION FOLDER: a program of this repository, built with one version of a module. Its key holds the
@@ -211,9 +223,16 @@ kubernetes_module() {
   done < <(sed -n 's|^\(replace\)\{0,1\}[[:space:]]*\(k8s.io/.* => ./staging/.*\)|\2|p' "$manifest")
 }
 
-# kubernetes_command NAME VERSION [COMMAND]: a command of k8s.io/kubernetes, by default the one called NAME.
+# kubernetes_command NAME VERSION [COMMAND]: a Kubernetes command, by default the one called NAME. It comes from conda-forge if
+# possible, because a build takes minutes.
 kubernetes_command() {
-  local name=$1 version=$2 command=${3:-$1} minor stamp=k8s.io/component-base/version
+  local name=$1 version=$2 command=${3:-$1} package minor stamp=k8s.io/component-base/version
+  case $command in
+    kubectl) package=kubernetes-client ;;
+    kubeadm | kubelet) package=kubernetes-node ;;
+    *) package=kubernetes-server ;;
+  esac
+  try_conda "$name" "$version" "$package" "$command"
   if [ ! -x "$cache/programs/$name-$version/$name" ]; then
     need go "Go 1.24 or newer builds $name"
     kubernetes_module "$version"
@@ -276,80 +295,6 @@ provider_command() {
   fi
   link "$name" "programs/$name-$version/$name"
   echo "$version"
-}
-
-# kubeadm_sources NAME VERSION...: a folder for each version, with the sources of kubeadm and the kubelet that say what the
-# version puts into a cluster. The rest of the module, 300 MB each, is not kept.
-kubeadm_sources() {
-  local name=$1 key version module
-  shift
-  key=$(printf '%s ' "$@" | sha256sum | cut -c1-12)
-  if [ ! -d "$cache/programs/$name-$key" ]; then
-    need go 'Go 1.24 or newer downloads the sources of kubeadm'
-    export GOMODCACHE=$PWD/modules GOFLAGS=-modcacherw
-    for version in "$@"; do
-      module=$(go mod download -json "k8s.io/kubernetes@$version" | sed -n 's/^\t"Dir": "\(.*\)",$/\1/p')
-      [ -d "$module" ] || fail "go mod download does not say where k8s.io/kubernetes $version is"
-      mkdir -p "out/$version"
-      cp "$module"/cmd/kubeadm/app/{constants/constants,features/features,phases/controlplane/volumes}.go \
-        "$module/pkg/kubelet/apis/config/v1beta1/defaults.go" "out/$version"
-      rm -rf modules
-    done
-    keep out "$name-$key"
-    echo -n 'installed '
-  fi
-  link "$name" "programs/$name-$key"
-  echo "$*"
-}
-
-# component_flags NAME VERSION...: a folder for each version of Kubernetes, with the flags that the sources of its components define, and
-# the admission plugins. They are the packages of options alone: components are made of thousands of others.
-component_flags() {
-  local name=$1 key version of module kubernetes staging component shared scanner
-  shift
-  key=$({ printf '%s ' "$@" && declare -f component_flags && cat "$checkout"/test/judges/component-flags/*.go; } | sha256sum | cut -c1-12)
-  if [ ! -d "$cache/programs/$name-$key" ]; then
-    need go 'Go 1.24 or newer reads the sources of Kubernetes'
-    cp "$checkout"/test/judges/component-flags/*.go .
-    go mod init judge >&2
-    go build -o scanner . >&2
-    scanner=$PWD/scanner
-    export GOMODCACHE=$PWD/modules GOFLAGS=-modcacherw
-    for version in "$@"; do
-      of=v0.${version#v1.}
-      for module in "kubernetes@$version" "apiserver@$of" "component-base@$of" "controller-manager@$of" "cloud-provider@$of"; do
-        go mod download "k8s.io/$module" >&2 || fail "the Go proxy does not have k8s.io/$module"
-      done
-      kubernetes=modules/k8s.io/kubernetes@$version
-      staging() { echo "modules/k8s.io/$1@$of/$2"; }
-      shared="$(staging component-base logs/api/v1) $(staging component-base metrics) $(staging component-base featuregate)
-        $(staging component-base compatibility) $(staging component-base cli/globalflag) $(staging component-base config/options)"
-      declare -A packages=(
-        [apiServer]="$kubernetes/pkg/kubeapiserver/options $kubernetes/pkg/controlplane/apiserver/options
-          $kubernetes/plugin/pkg/admission/defaulttolerationseconds $(staging apiserver pkg/server/options)"
-        [controllerManager]="$(staging controller-manager options) $(staging controller-manager pkg/leadermigration/options)
-          $(staging cloud-provider options) $(staging apiserver pkg/server/options)"
-        [scheduler]="$(staging apiserver pkg/server/options)"
-        [kubelet]="$kubernetes/pkg/kubelet/config"
-      )
-      declare -A commands=([apiServer]=kube-apiserver [controllerManager]=kube-controller-manager [scheduler]=kube-scheduler [kubelet]=kubelet)
-      mkdir -p "out/$version"
-      for component in "${!packages[@]}"; do
-        # shellcheck disable=SC2086 # each is a list of folders
-        "$scanner" ${packages[$component]} $shared "$kubernetes/cmd/${commands[$component]}"/app{,/options} > "out/$version/$component"
-      done
-      sed -n 's#^\t\(.* \)\{0,1\}"k8s.io/\(kubernetes\|apiserver\)/\(.*admission.*\)"$#\2 \3#p' "$kubernetes/pkg/kubeapiserver/options/plugins.go" |
-        while read -r module folder; do
-          [ "$module" = kubernetes ] && folder=$kubernetes/$folder || folder=$(staging apiserver "$folder")
-          sed -n 's/^\(const \|\t\)\{0,1\}PluginName *= *"\(.*\)"$/\2/p' "$folder"/*.go
-        done | sort -u > "out/$version/admissionPlugins"
-      rm -rf modules
-    done
-    keep out "$name-$key"
-    echo -n 'installed '
-  fi
-  link "$name" "programs/$name-$key"
-  echo "$*"
 }
 
 # path_only NAME VERSION: a program that only the machine can bring: neither Debian nor the Go proxy has it.

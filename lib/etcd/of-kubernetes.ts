@@ -4,8 +4,8 @@ import { EtcdVersion } from './version';
 export type TagsByPatch = Readonly<Record<number, string>>;
 
 /**
- * The tags of the etcd that the kubeadm of a minor version of Kubernetes runs beside the API server, of `cmd/kubeadm/app/constants`. A
- * conformance test holds them against the newest patch of each minor.
+ * The tags of the etcd image that kubeadm installs, by Kubernetes minor version. Tests compare them with
+ * `kubeadm config images list` of one patch release of each.
  */
 export const ETCD_OF_KUBERNETES: Readonly<Record<number, TagsByPatch>> = {
   31: { 0: '3.5.15-0', 14: '3.5.24-0' },

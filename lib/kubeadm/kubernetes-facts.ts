@@ -6,7 +6,7 @@ export interface KubeadmFeatureGate {
   readonly name: string;
   /** Whether it is enabled if the configuration does not set it. */
   readonly enabledByDefault: boolean;
-  /** Whether kubeadm refuses any other value. */
+  /** Whether the gate is generally available, and so locked to its default. The library rejects any other value. */
   readonly locked: boolean;
 }
 
@@ -21,7 +21,7 @@ export interface KubernetesFacts {
   readonly mountsFlexVolumes: boolean;
 }
 
-/** The oldest etcd outside the cluster that kubeadm accepts: the newest patches of all minor versions agree on it. */
+/** The oldest external etcd that the newest patch releases of kubeadm accept. Some earlier ones accept 3.5.11. */
 export const OLDEST_EXTERNAL_ETCD = '3.5.24';
 
 type GateState = 'on' | 'off' | 'locked';
@@ -35,8 +35,7 @@ function gates(states: Readonly<Record<string, GateState>>): readonly KubeadmFea
 }
 
 /**
- * The facts by minor version, of `cmd/kubeadm/app/constants`, `cmd/kubeadm/app/features` and the kubelet's defaults in
- * the sources of Kubernetes. A conformance test holds them against the newest patch of each minor.
+ * The facts by minor version. Tests compare them with kubeadm and the kubelet of one patch release of each.
  */
 export const KUBERNETES: Readonly<Record<number, KubernetesFacts>> = {
   31: {

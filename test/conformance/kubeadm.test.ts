@@ -14,6 +14,7 @@ import { initSecrets } from '../../lib/cli/secrets-init';
 import { toYaml } from '../../lib/core/yaml';
 import { KUBERNETES } from '../../lib/kubeadm/kubernetes-facts';
 import { IgnitionHost } from '../judges/ignition-host';
+import { CI_RELEASE, RELEASES } from '../judges/kubernetes-releases';
 import { LineJudge } from '../judges/line-judge';
 import { run } from '../judges/run';
 import { describeConformance, judge } from '../judges/shared';
@@ -25,14 +26,14 @@ import type { HostConfig } from './host-checks';
 import { checkHost, verifyUnits } from './host-checks';
 
 const VERSIONS = [
-  ['1.34.4', 'kubeadm-1.34'] as const,
+  [CI_RELEASE, 'kubeadm-1.34'] as const,
   ...(AT_LENGTH
     ? ([
-        ['1.35.12', 'kubeadm-1.35'],
-        ['1.36.8', 'kubeadm-1.36'],
+        [RELEASES[35], 'kubeadm-1.35'],
+        [RELEASES[36], 'kubeadm-1.36'],
       ] as const)
     : []),
-  ['1.37.2', 'kubeadm-1.37'] as const,
+  [RELEASES[37], 'kubeadm-1.37'] as const,
 ];
 const SIZES: readonly (Replicas & number)[] = AT_LENGTH ? [1, 3, 5, 7] : [1, 3];
 const IMAGE_UNITS = [

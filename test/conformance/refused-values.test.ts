@@ -5,6 +5,7 @@ import { join } from 'node:path';
 
 import { toYaml } from '../../lib/core/yaml';
 import { ETCD_FLAG_NAMES } from '../../lib/kubeadm/configuration/etcd-flag-names';
+import { CI_RELEASE, RELEASES } from '../judges/kubernetes-releases';
 import { LineJudge } from '../judges/line-judge';
 import { freePorts } from '../judges/loopback';
 import { run } from '../judges/run';
@@ -68,8 +69,8 @@ describe.each([
 });
 
 describe.each([
-  ['kubeadm-1.34', 'v1.34.4'],
-  ['kubeadm-1.37', 'v1.37.2'],
+  ['kubeadm-1.34', `v${CI_RELEASE}`],
+  ['kubeadm-1.37', `v${RELEASES[37]}`],
 ] as const)('%s', (kubeadm, kubernetesVersion) => {
   describeConformance('', { judges: [kubeadm] }, () => {
     it.each(SUBNETS)('refuses %j: %s', async (networking, isRefused) => {

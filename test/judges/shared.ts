@@ -7,6 +7,8 @@ import { accessSync, constants, existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { delimiter, join, resolve } from 'node:path';
 
+import type { CI_MINOR, Component, Minor } from './kubernetes-releases';
+
 const checkout = resolve(__dirname, '..', '..');
 
 /** The folder of the shared data: KVORUM_SHARED, else `../shared` beside the checkout. */
@@ -22,21 +24,10 @@ export type Judge =
   | 'audit-loader-1.34'
   | 'audit-loader-1.36'
   | 'etcd'
-  | 'kube-apiserver'
-  | 'kube-scheduler'
-  | 'kube-controller-manager'
-  | 'kubelet'
-  | 'kubeadm-1.34'
-  | 'kubeadm-1.35'
-  | 'kubeadm-1.36'
-  | 'kubelet-1.35'
-  | 'kube-apiserver-1.35'
-  | 'kube-scheduler-1.35'
-  | 'kube-controller-manager-1.35'
-  | 'kubeadm-1.37'
+  | Component
+  | `${Component}-1.${Exclude<Minor, typeof CI_MINOR>}`
+  | `kubeadm-1.${Minor}`
   | 'component-config'
-  | 'kubeadm-sources'
-  | 'component-flags'
   | 'kubectl'
   | 'containerd'
   | 'skopeo'
@@ -59,8 +50,6 @@ export type Judge =
   | 'age'
   | 'age-keygen'
   | 'sops'
-  | 'flux-crds'
-  | 'argo-cd-crds'
   | 'curl'
   | 'openssl'
   | 'quadlet'
