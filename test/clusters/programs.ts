@@ -5,6 +5,7 @@ import { BalancerPrograms, KeepalivedEndpoint, NodeLocalEndpoint } from 'kvorum/
 import { ClusterNetwork, ClusterSecrets, ContainerRuntime, KubernetesVersion } from 'kvorum/kubeadm';
 import type { KubeadmProps } from 'kvorum/kubeadm';
 
+import { CI_RELEASE } from '../judges/kubernetes-releases';
 import { ENDPOINT, hosts, kubeadm, lab, MASTERS } from '../kubeadm/clusters';
 import { VIRTUAL_IP } from './kubeadm-cluster';
 import type { Program } from './kubeadm-cluster';
@@ -75,7 +76,7 @@ export function clusterWith(endpoint: () => IApiEndpoint, options: LabClusterOpt
   const { phase = 'bootstrap', masters = 3, audit = AuditPolicy.recommended() } = options;
   return (app, secrets) => {
     const distribution = kubeadm({
-      kubernetesVersion: KubernetesVersion.of('1.34.4'),
+      kubernetesVersion: KubernetesVersion.of(CI_RELEASE),
       phase,
       secrets: ClusterSecrets.fromDirectory(secrets),
       runtime: ContainerRuntime.containerd({ version: '1.6.20' }),

@@ -16,6 +16,7 @@ import { clusterWith, nodeLocal } from '../clusters/programs';
 import { APPLY, LibvirtSite, MASTERS, refusal } from '../conformance/libvirt-site';
 import { ClusterLab } from '../judges/cluster-lab';
 import { HYPERVISORS } from '../judges/hypervisors';
+import { CI_RELEASE } from '../judges/kubernetes-releases';
 import type { Outcome } from '../judges/run';
 import { must, run } from '../judges/run';
 import { judge, shared } from '../judges/shared';
@@ -39,7 +40,7 @@ function synth(changes: Partial<LibvirtHostsProps> = {}): void {
 /** Writes the virsh that pairs hosts with domains. */
 function pairedVirsh(): string {
   const lab = (command: string): string =>
-    `python3 ${shared('tools/kubeadm-lab/lab.py')} ${command} ${dirname(cluster.lab.filesOf('host'))} "\${5#lab-}"`;
+    `KUBEADM_LAB_K8S=${CI_RELEASE} python3 ${shared('tools/kubeadm-lab/lab.py')} ${command} ${dirname(cluster.lab.filesOf('host'))} "\${5#lab-}"`;
   const script = `#!/bin/bash
 case $4 in
   shutdown)

@@ -11,6 +11,7 @@ import { KubeadmCluster } from '../clusters/kubeadm-cluster';
 import { Operator } from '../clusters/operator';
 import { clusterWith, nodeLocal } from '../clusters/programs';
 import { ClusterLab } from '../judges/cluster-lab';
+import { CI_RELEASE } from '../judges/kubernetes-releases';
 import { until } from '../judges/run';
 import { freshFolder } from '../support/folders';
 import { silentStderr } from '../support/stderr';
@@ -67,7 +68,7 @@ test('a master gets a new machine at another address, and the others find it the
     };
     const all = hosts.map(({ name, address }) => ({ name, address }));
     const shape = ClusterShape.kubeadm({
-      ...{ name: 'lab', kubernetes: '1.34.4', etcd: EtcdVersion.V3_6, endpoint: 'api.lab.internal:8443' },
+      ...{ name: 'lab', kubernetes: CI_RELEASE, etcd: EtcdVersion.V3_6, endpoint: 'api.lab.internal:8443' },
       ...{ masters: all.slice(0, 3), workers: all.slice(3), joins: 'boot' },
     });
     const operation = Operation.moveHosts({ to: [{ name: NAME, address: NEW }] });

@@ -7,9 +7,10 @@ import { KubeadmCluster } from '../clusters/kubeadm-cluster';
 import { Operator } from '../clusters/operator';
 import { clusterWith, nodeLocal } from '../clusters/programs';
 import { ClusterLab } from '../judges/cluster-lab';
+import { CI_RELEASE, RELEASES } from '../judges/kubernetes-releases';
 import { silentStderr } from '../support/stderr';
 
-const NEXT = '1.35.12';
+const NEXT = RELEASES[35];
 const HASH = '0'.repeat(64);
 silentStderr();
 
@@ -25,7 +26,7 @@ const ALLOW_CGROUP_V1 = [
 test('1.34 to 1.35', async () => {
   // The lab serves downloads itself, and does not look at their hashes.
   const sha256 = { kubeadm: HASH, kubelet: HASH, kubectl: HASH };
-  const programs = KubernetesPrograms.download({ baseUrl: 'https://mirror.lab.internal/v1.34.4', sha256 });
+  const programs = KubernetesPrograms.download({ baseUrl: `https://mirror.lab.internal/v${CI_RELEASE}`, sha256 });
   const cluster = KubeadmCluster.of(
     clusterWith(() => nodeLocal(true), { kubeadm: { programs } }),
     true,
@@ -47,7 +48,7 @@ test('1.34 to 1.35', async () => {
     });
     const all = hosts.map(({ name, address }) => ({ name, address }));
     const shape = ClusterShape.kubeadm({
-      ...{ name: 'lab', kubernetes: '1.34.4', etcd: EtcdVersion.V3_6, endpoint: 'api.lab.internal:8443' },
+      ...{ name: 'lab', kubernetes: CI_RELEASE, etcd: EtcdVersion.V3_6, endpoint: 'api.lab.internal:8443' },
       ...{ masters: all.slice(0, 3), workers: all.slice(3) },
     });
     const args = ['--programs', ClusterLab.programsOf(NEXT)];

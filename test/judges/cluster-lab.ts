@@ -4,6 +4,9 @@ import { once } from 'node:events';
 import { copyFileSync, existsSync, mkdirSync, readdirSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { CI_RELEASE } from './kubernetes-releases';
+import type { RELEASES } from './kubernetes-releases';
+import { writeImageWithLoader } from './lab-images';
 import { judge, shared } from './shared';
 import type { Judge } from './shared';
 
@@ -49,7 +52,7 @@ interface Outcome {
 }
 
 /** A release of Kubernetes that the lab has: the one that it runs, and the next one. */
-export type LabRelease = '1.34.4' | '1.35.12';
+export type LabRelease = typeof CI_RELEASE | (typeof RELEASES)[35];
 
 /** The programs of its hosts, by their names there. */
 const PROGRAMS: Readonly<Record<string, Judge>> = {
@@ -81,11 +84,22 @@ const cacheOf = (kind: 'bin' | 'img', release: LabRelease): string =>
 /** A cluster in the lab. */
 export class ClusterLab {
   /** Makes the images of the hosts, once for each version of their programs. */
-  public static async build(release: LabRelease = '1.34.4'): Promise<void> {
+  public static async build(release: LabRelease = CI_RELEASE): Promise<void> {
     const folder = ClusterLab.programsOf(release);
     mkdirSync(folder, { recursive: true });
-    for (const [name, program] of Object.entries(release === '1.34.4' ? PROGRAMS : { ...PROGRAMS, ...NEXT_PROGRAMS })) {
+    for (const [name, program] of Object.entries(
+      release === CI_RELEASE ? PROGRAMS : { ...PROGRAMS, ...NEXT_PROGRAMS },
+    )) {
       if (!existsSync(join(folder, name))) copyFileSync(judge(program), join(folder, name));
+    }
+    const images = cacheOf('img', release);
+    mkdirSync(images, { recursive: true });
+    for (const name of ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler']) {
+      await writeImageWithLoader(
+        join(folder, name),
+        `registry.k8s.io/${name}:v${release}`,
+        join(images, `${name}.tar`),
+      );
     }
     const { code, stderr } = await runLab(['build'], 900, release);
     if (code !== 0) throw new Error(`lab.py build: exit code ${code}\n${stderr}`);
@@ -196,7 +210,7 @@ export class ClusterLab {
   }
 }
 
-async function runLab(words: readonly string[], limit: number, release: LabRelease = '1.34.4'): Promise<Outcome> {
+async function runLab(words: readonly string[], limit: number, release: LabRelease = CI_RELEASE): Promise<Outcome> {
   const script = shared('tools/kubeadm-lab/lab.py');
   const env = { ...process.env, KUBEADM_LAB_K8S: release };
   const child = spawn('python3', [script, ...words], { env, stdio: ['ignore', 'pipe', 'pipe'], timeout: limit * 1000 });

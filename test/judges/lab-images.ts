@@ -1,0 +1,52 @@
+/**
+ * Container images for binaries that need the dynamic loader, as conda-forge's Kubernetes binaries do. The images that
+ * lab.py makes contain only the binary, which then fails with "no such file or directory".
+ */
+import { createHash } from 'node:crypto';
+import { chmodSync, cpSync, existsSync, mkdirSync, readFileSync, realpathSync, statSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
+
+import { newFolder, removeFolder } from '../support/folders';
+import { must } from './run';
+
+/** The path of the loader that an ELF file names in its first page; undefined for a static binary. */
+function loaderOf(binary: string): string | undefined {
+  return /\/lib(?:64)?\/ld-linux[\w.-]+/.exec(readFileSync(binary).toString('latin1', 0, 4096))?.[0];
+}
+
+/**
+ * Writes a Docker archive with a binary and its loader, unless the binary is static or the archive is up to date.
+ * lab.py keeps an archive that is newer than its binary and has the image's name in a `.ref` file next to it.
+ */
+export async function writeImageWithLoader(binary: string, image: string, archive: string): Promise<void> {
+  if (existsSync(`${archive}.ref`) && statSync(archive).mtimeMs > statSync(binary).mtimeMs) return;
+  const loader = loaderOf(binary);
+  if (loader === undefined) return;
+  const folder = newFolder();
+  try {
+    const root = join(folder, 'root');
+    cpSync(binary, join(root, 'usr/local/bin', basename(binary)));
+    cpSync(realpathSync(loader), join(root, loader));
+    for (const name of ['etc', 'tmp']) mkdirSync(join(root, name));
+    chmodSync(join(root, 'tmp'), 0o1777);
+    writeFileSync(join(root, 'etc/passwd'), 'root:x:0:0:root:/root:/sbin/nologin\n');
+    await must('tar', ['-cf', 'layer.tar', '-C', root, '.'], { cwd: folder });
+
+    const digest = createHash('sha256')
+      .update(readFileSync(join(folder, 'layer.tar')))
+      .digest('hex');
+    const config = {
+      architecture: process.arch === 'x64' ? 'amd64' : process.arch,
+      os: 'linux',
+      config: { Env: ['PATH=/usr/local/bin'] },
+      rootfs: { type: 'layers', diff_ids: [`sha256:${digest}`] },
+    };
+    const manifest = [{ Config: 'config.json', RepoTags: [image], Layers: ['layer.tar'] }];
+    writeFileSync(join(folder, 'config.json'), JSON.stringify(config));
+    writeFileSync(join(folder, 'manifest.json'), JSON.stringify(manifest));
+    await must('tar', ['-cf', archive, 'config.json', 'manifest.json', 'layer.tar'], { cwd: folder });
+    writeFileSync(`${archive}.ref`, image);
+  } finally {
+    removeFolder(folder);
+  }
+}
