@@ -1,4 +1,4 @@
-import { copyFileSync, cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
+import { cpSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import os from 'node:os';
 import { join } from 'node:path';
 
@@ -13,6 +13,7 @@ import { program } from '../../examples/kubeadm-bare-metal/main';
 import { initSecrets } from '../../lib/cli/secrets-init';
 import { toYaml } from '../../lib/core/yaml';
 import { KUBERNETES } from '../../lib/kubeadm/kubernetes-facts';
+import { copyWithLoader } from '../judges/dynamic-loader';
 import { IgnitionHost } from '../judges/ignition-host';
 import { CI_RELEASE, RELEASES } from '../judges/kubernetes-releases';
 import { LineJudge } from '../judges/line-judge';
@@ -124,7 +125,7 @@ describe.each(VERSIONS)('hosts of a cluster of Kubernetes %s', (version, kubeadm
               const config = JSON.parse(text) as HostConfig;
               checkHost(config, host);
               await checkReaders(text, host);
-              copyFileSync(judge(kubeadm), at('kubeadm'));
+              copyWithLoader(judge(kubeadm), host.root, 'kubeadm');
               const file = '--config=/etc/kvorum/kubeadm.yaml';
               expect(await inside('config', 'validate', file)).toEqual({ name, code: 0, said: '' });
               const documents = loadAll(readFileSync(at('etc/kvorum/kubeadm.yaml'), 'utf8')) as { kind: string }[];

@@ -3,16 +3,12 @@
  * lab.py makes contain only the binary, which then fails with "no such file or directory".
  */
 import { createHash } from 'node:crypto';
-import { chmodSync, cpSync, existsSync, mkdirSync, readFileSync, realpathSync, statSync, writeFileSync } from 'node:fs';
+import { chmodSync, existsSync, mkdirSync, readFileSync, statSync, writeFileSync } from 'node:fs';
 import { basename, join } from 'node:path';
 
 import { newFolder, removeFolder } from '../support/folders';
+import { copyWithLoader, loaderOf } from './dynamic-loader';
 import { must } from './run';
-
-/** The path of the loader that an ELF file names in its first page; undefined for a static binary. */
-function loaderOf(binary: string): string | undefined {
-  return /\/lib(?:64)?\/ld-linux[\w.-]+/.exec(readFileSync(binary).toString('latin1', 0, 4096))?.[0];
-}
 
 /**
  * Writes a Docker archive with a binary and its loader, unless the binary is static or the archive is up to date.
@@ -20,13 +16,11 @@ function loaderOf(binary: string): string | undefined {
  */
 export async function writeImageWithLoader(binary: string, image: string, archive: string): Promise<void> {
   if (existsSync(`${archive}.ref`) && statSync(archive).mtimeMs > statSync(binary).mtimeMs) return;
-  const loader = loaderOf(binary);
-  if (loader === undefined) return;
+  if (loaderOf(binary) === undefined) return;
   const folder = newFolder();
   try {
     const root = join(folder, 'root');
-    cpSync(binary, join(root, 'usr/local/bin', basename(binary)));
-    cpSync(realpathSync(loader), join(root, loader));
+    copyWithLoader(binary, root, join('usr/local/bin', basename(binary)));
     for (const name of ['etc', 'tmp']) mkdirSync(join(root, name));
     chmodSync(join(root, 'tmp'), 0o1777);
     writeFileSync(join(root, 'etc/passwd'), 'root:x:0:0:root:/root:/sbin/nologin\n');
