@@ -44,7 +44,8 @@ judges=(
   "kubectl         path_or_kubernetes  $KUBERNETES"
   "kubeadm-1.34    kubernetes_command  $KUBERNETES kubeadm"
   "kubeadm-1.37    kubernetes_command  v1.37.2 kubeadm"
-  "component-config kubernetes_source  $KUBERNETES test/judges/component-config"
+  # Not $KUBERNETES: this needs Go modules, and k8s.io/kube-proxy 0.34 cannot be downloaded everywhere that CI runs.
+  "component-config kubernetes_source  v1.37.2 test/judges/component-config"
   "audit-loader-1.34 go_source k8s.io/apiserver v0.34.4 test/judges/audit-policy"
   "audit-loader-1.36 go_source k8s.io/apiserver v0.36.4 test/judges/audit-policy"
   "quadlet         go_command          github.com/containers/podman/v5 v5.6.2 github.com/containers/podman/v5/cmd/quadlet"

@@ -79,7 +79,10 @@ func judge(document []byte) error {
 		if err != nil {
 			return err
 		}
-		return kubeletvalidation.ValidateKubeletConfiguration(config.(*kubeletconfig.KubeletConfiguration), utilfeature.DefaultFeatureGate)
+		kubelet := config.(*kubeletconfig.KubeletConfiguration)
+		// Otherwise the result would depend on the cgroup version of the machine that runs the test.
+		kubelet.FailCgroupV1 = false
+		return kubeletvalidation.ValidateKubeletConfiguration(kubelet, utilfeature.DefaultFeatureGate)
 	case "KubeProxyConfiguration":
 		config, err := runtime.Decode(proxyscheme.Codecs.UniversalDecoder(), document)
 		if err != nil {
