@@ -9,7 +9,7 @@
 # $XDG_CACHE_HOME); KVORUM_JUDGES names another folder. Programs end up in its bin/.
 #
 # What a machine must bring: go (1.24 or newer), node with npm, terraform, and for Debian packages apt-get as root.
-# micromamba is optional: with it, Kubernetes and sops come from conda-forge instead of being built.
+# micromamba is optional: with it, Kubernetes, sops and quadlet come from conda-forge instead of being built.
 set -euo pipefail
 
 # test/judges/kubernetes-releases.ts lists the same Kubernetes releases as the tables below.
@@ -36,7 +36,7 @@ judges=(
   "busybox         debian_file         busybox-static 1:1.35 bin/busybox"
   "age             debian_file         age 1.1 usr/bin/age"
   "age-keygen      debian_file         age 1.1 usr/bin/age-keygen"
-  "sops            conda_or_go         go-sops 3.13.1 github.com/getsops/sops/v3 github.com/getsops/sops/v3/cmd/sops"
+  "sops            conda_or_go         go-sops 3.13.1 bin/sops github.com/getsops/sops/v3 github.com/getsops/sops/v3/cmd/sops"
   "kube-apiserver  kubernetes_command  $KUBERNETES"
   "kube-scheduler  kubernetes_command  $KUBERNETES"
   "kube-controller-manager kubernetes_command $KUBERNETES"
@@ -48,15 +48,15 @@ judges=(
   "component-config kubernetes_source  v1.37.2 test/judges/component-config"
   "audit-loader-1.34 go_source k8s.io/apiserver v0.34.4 test/judges/audit-policy"
   "audit-loader-1.36 go_source k8s.io/apiserver v0.36.4 test/judges/audit-policy"
-  "quadlet         go_command          github.com/containers/podman/v5 v5.6.2 github.com/containers/podman/v5/cmd/quadlet"
+  "quadlet         conda_or_go         podman 5.6.2 libexec/podman/quadlet github.com/containers/podman/v5 github.com/containers/podman/v5/cmd/quadlet"
   "butane          go_command          $IGNITION v2.27.0 $IGNITION/butane/internal $IGNITION/butane/internal/version.Raw"
   "ignition-validate-2.26 go_command   $IGNITION v2.26.0 $IGNITION/validate $IGNITION/internal/version.Raw"
-  "ignition-validate-2.24 go_command   $IGNITION v2.24.0 $IGNITION/validate $IGNITION/internal/version.Raw"
+  "ignition-validate-2.24 with_debian_go_json go_command $IGNITION v2.24.0 $IGNITION/validate $IGNITION/internal/version.Raw"
   "ignition-validate-2.14 debian_file  ignition 2.14 usr/bin/ignition-validate"
   "ignition-2.14   debian_file         ignition 2.14 usr/lib/dracut/modules.d/30ignition/ignition"
   "butane-judge    go_source           $IGNITION v2.27.0 test/judges/butane"
   "ignition-judge-2.26 go_source       $IGNITION v2.26.0 test/judges/ignition"
-  "ignition-judge-2.24 go_source       $IGNITION v2.24.0 test/judges/ignition"
+  "ignition-judge-2.24 with_debian_go_json go_source $IGNITION v2.24.0 test/judges/ignition"
   "yaml-reader     go_source           gopkg.in/yaml.v3 v3.0.1 test/judges/yaml-reader"
   "manifest-reader go_source           k8s.io/apimachinery v0.34.4 test/judges/manifest-reader"
   "terraform       path_only           1.11"
@@ -88,6 +88,10 @@ judges=(
   "node-22         node_binary         22.22.0"
   "node-24         node_binary         24.22.1"
 )
+
+# Only Go modules provide these, and not every Go proxy serves them. If it rejects the download, they are marked as unavailable:
+# their suites are then skipped, and .ci/run lists them. Any other failure is still an error.
+optional=(butane butane-judge ignition-validate-2.26 ignition-judge-2.26)
 
 # CI does not need these, and many take long to build: they are installed only when named.
 on_request=(
@@ -151,6 +155,13 @@ keep() {
 
 # go_build NAME VERSION PACKAGE LDFLAGS: builds in the throw-away module of the current folder.
 go_build() {
+  local go_json=$PWD/unpacked/usr/share/gocode/src/github.com/coreos/go-json
+  if ${use_debian_go_json:-false}; then
+    download_debian golang-github-coreos-go-json-dev
+    dpkg-deb --extract ./*.deb unpacked
+    echo 'module github.com/coreos/go-json' > "$go_json/go.mod"
+    go mod edit -replace "github.com/coreos/go-json=$go_json"
+  fi
   mkdir out
   CGO_ENABLED=0 GOWORK=off GOFLAGS='-mod=mod -trimpath -buildvcs=false' \
     go build -ldflags "-s -w $4" -o "out/$1" "$3" >&2
@@ -173,24 +184,32 @@ go_command() {
   echo "$version"
 }
 
-# try_conda NAME VERSION PACKAGE COMMAND: caches a command from conda-forge. It does nothing if micromamba is missing or
+# try_conda NAME VERSION PACKAGE FILE: caches a program from conda-forge. It does nothing if micromamba is missing or
 # conda-forge lacks this version, and the caller then builds the command.
 try_conda() {
-  local name=$1 version=$2 package=$3 command=$4
+  local name=$1 version=$2 package=$3 file=$4
   if [ ! -x "$cache/programs/$name-$version/$name" ] && command -v micromamba > /dev/null &&
-    micromamba create --yes --quiet --root-prefix "$work/conda" --prefix "$PWD/env" --override-channels \
+    micromamba create --yes --quiet --no-deps --root-prefix "$work/conda" --prefix "$PWD/env" --override-channels \
       --channel conda-forge "$package==${version#v}" >&2; then
     mkdir out
-    cp "env/bin/$command" "out/$name"
+    cp "env/$file" "out/$name"
     keep out "$name-$version"
     echo -n 'installed '
   fi
 }
 
-# conda_or_go NAME CONDA_PACKAGE VERSION MODULE PACKAGE: a Go program that takes minutes to build, from conda-forge if possible.
+# conda_or_go NAME CONDA_PACKAGE VERSION FILE MODULE PACKAGE: a Go program that takes minutes to build, from conda-forge if possible.
 conda_or_go() {
-  try_conda "$1" "v$3" "$2" "$1"
-  go_command "$1" "$4" "v$3" "$5"
+  try_conda "$1" "v$3" "$2" "$4"
+  go_command "$1" "$5" "v$3" "$6"
+}
+
+# with_debian_go_json NAME FUNCTION ARGUMENT...: builds a program with Debian's package of Ignition's JSON decoder. That module
+# has no release, so not every Go proxy has it.
+with_debian_go_json() {
+  local name=$1 build=$2 use_debian_go_json=true
+  shift 2
+  "$build" "$name" "$@"
 }
 
 # go_source NAME MODULE VERSION FOLDER: a program of this repository, built with one version of a module. Its key holds the
@@ -203,7 +222,6 @@ go_source() {
     cp "$source"/*.go .
     go mod init judge >&2
     go mod edit -require "$module@$version"
-    go mod tidy >&2
     go_build "$name" "$key" . ''
     echo -n 'built '
   fi
@@ -233,7 +251,7 @@ kubernetes_command() {
     kubeadm | kubelet) package=kubernetes-node ;;
     *) package=kubernetes-server ;;
   esac
-  try_conda "$name" "$version" "$package" "$command"
+  try_conda "$name" "$version" "$package" "bin/$command"
   if [ ! -x "$cache/programs/$name-$version/$name" ]; then
     need go "Go 1.24 or newer builds $name"
     kubernetes_module "$version"
@@ -332,19 +350,24 @@ path_or_debian() {
   echo "on the machine: $(command -v "$1")"
 }
 
+# download_debian PACKAGE...: downloads Debian packages into the current folder.
+download_debian() {
+  need apt-get "it downloads the package $1"
+  need dpkg-deb "it unpacks the package $1"
+  if ! apt-get -q download "$@" >&2; then
+    [ "$(id -u)" = 0 ] || fail "apt knows no package $1, and only root can update its lists"
+    apt-get -q -o DPkg::Lock::Timeout=300 update >&2
+    apt-get -q download "$@" >&2
+  fi
+}
+
 # debian_file NAME PACKAGE VERSION FILE [LIBRARY...]: one file of a Debian package, which is unpacked and not installed: a
 # package of a server would start it. Its version must begin with VERSION. LIBRARY is a package whose libraries it needs.
 debian_file() {
   local name=$1 package=$2 version=$3 file=$4 found
   shift 4
   if [ ! -x "$cache/programs/$name-debian/$name" ]; then
-    need apt-get "it downloads the package $package"
-    need dpkg-deb "it unpacks the package $package"
-    if ! apt-get -q download "$package" "$@" >&2; then
-      [ "$(id -u)" = 0 ] || fail "apt knows no package $package, and only root can update its lists"
-      apt-get -q -o DPkg::Lock::Timeout=300 update >&2
-      apt-get -q download "$package" "$@" >&2
-    fi
+    download_debian "$package" "$@"
     found=$(dpkg-deb --field "$package"_*.deb Version)
     [[ $found == "$version".* ]] || fail "$package is $found here, and $version is needed"
     for deb in ./*.deb; do dpkg-deb --extract "$deb" unpacked; done
@@ -511,12 +534,16 @@ for name in "${names[@]}"; do
   outcome=$(set -e; cd "$folder"; "$provide" "$name" $arguments 2> "$log")
   status=$?
   set -e
+  rm -f "$cache/bin/$name.unavailable"
   if [ "$status" = 0 ]; then
     case $outcome in
       built* | installed*) echo "$name: $outcome, $((SECONDS - begin)) s" ;;
       on*) echo "$name: $outcome" ;;
       *) echo "$name: cached $outcome" ;;
     esac
+  elif [[ " ${optional[*]} " = *" $name "* ]] && grep -qE '\.(zip|mod|info): (403|404|410) ' "$log"; then
+    touch "$cache/bin/$name.unavailable"
+    echo "$name: UNAVAILABLE, the Go proxy does not serve it. Its suites are skipped. See $log"
   else
     broken+=("$name")
     echo "$name: FAILED after $((SECONDS - begin)) s, the end of $log:"

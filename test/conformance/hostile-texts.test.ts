@@ -95,7 +95,7 @@ interface Machine {
 
 describeConformance(
   `hostile texts (${AT_LENGTH ? 'all' : `${SAMPLE}, seed ${SEED}`})`,
-  { judges: ['manifest-reader', 'butane-judge', 'systemd-analyze', 'visudo'] },
+  { judges: ['manifest-reader', 'systemd-analyze', 'visudo'] },
   () => {
     const written = new Written();
     const all = changes();
@@ -156,20 +156,22 @@ describeConformance(
       LONG,
     );
 
-    it(
-      'in machine configs are read by Butane',
-      async () => {
-        const butane = new ButaneJudge();
-        const texts = [...written.butane.keys()];
-        const answers = await butane.translate(texts.map((input) => ({ input })));
-        await butane.stop();
-        expect(texts.length).toBeGreaterThan(50);
-        expect(
-          answers.flatMap(({ error }, i) => (error === '' ? [] : [`${written.butane.get(texts[i]!)}: ${error}`])),
-        ).toEqual([]);
-      },
-      LONG,
-    );
+    describeConformance('with Butane', { judges: ['butane-judge'] }, () => {
+      it(
+        'in machine configs are read by Butane',
+        async () => {
+          const butane = new ButaneJudge();
+          const texts = [...written.butane.keys()];
+          const answers = await butane.translate(texts.map((input) => ({ input })));
+          await butane.stop();
+          expect(texts.length).toBeGreaterThan(50);
+          expect(
+            answers.flatMap(({ error }, i) => (error === '' ? [] : [`${written.butane.get(texts[i]!)}: ${error}`])),
+          ).toEqual([]);
+        },
+        LONG,
+      );
+    });
 
     it(
       'in units are taken by systemd as they are',

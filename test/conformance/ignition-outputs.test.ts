@@ -6,8 +6,6 @@ import { describeConformance, type Judge, judge } from '../judges/shared';
 import { run } from '../judges/run';
 import { CORPUS, CorpusFolder, corpusCases, FILES } from './butane-corpus';
 
-const LIMIT = 60_000;
-
 /** The releases, and the specs that each has the last word on. */
 const RELEASES: readonly {
   readonly program: Judge;
@@ -20,27 +18,24 @@ const RELEASES: readonly {
   { program: 'ignition-validate-2.26', least: 6, most: 6, count: 10 },
 ];
 
-describeConformance(
-  'configs made of the corpus',
-  { shared: [CORPUS], judges: RELEASES.map(({ program }) => program) },
-  () => {
-    let folder: CorpusFolder;
-    beforeAll(() => (folder = new CorpusFolder()));
-    afterAll(() => folder.remove());
+describeConformance('configs made of the corpus', { shared: [CORPUS] }, () => {
+  let folder: CorpusFolder;
+  beforeAll(() => (folder = new CorpusFolder()));
+  afterAll(() => folder.remove());
 
-    const made = (): readonly { readonly name: string; readonly json: string; readonly isClean: boolean }[] =>
-      corpusCases().flatMap(({ name, input }) => {
-        const { json, report } = transpile(input, { filesDir: FILES });
-        return json === undefined ? [] : [{ name, json, isClean: report.isClean }];
-      });
-
-    it('are 188, 156 of them without a word', () => {
-      expect([made().length, made().filter(({ isClean }) => isClean).length]).toEqual([188, 156]);
+  const made = (): readonly { readonly name: string; readonly json: string; readonly isClean: boolean }[] =>
+    corpusCases().flatMap(({ name, input }) => {
+      const { json, report } = transpile(input, { filesDir: FILES });
+      return json === undefined ? [] : [{ name, json, isClean: report.isClean }];
     });
 
-    it.each(RELEASES)(
-      'are taken by $program from spec 3.$least to 3.$most',
-      async ({ program, least, most, count }) => {
+  it('are 188, 156 of them without a word', () => {
+    expect([made().length, made().filter(({ isClean }) => isClean).length]).toEqual([188, 156]);
+  });
+
+  for (const { program, least, most, count } of RELEASES) {
+    describeConformance(program, { judges: [program] }, () => {
+      it(`takes those from spec 3.${least} to 3.${most}`, async () => {
         const inSpecs = made().filter(({ json }) => {
           const spec = Number(/"version":"3\.(\d)\.0"/.exec(json)?.[1]);
           return spec >= least && spec <= most;
@@ -52,8 +47,7 @@ describeConformance(
           // Whoever is clean for us is for Ignition.
           expect({ name, code, said: isClean ? stdout : '' }).toEqual({ name, code: 0, said: '' });
         }
-      },
-      LIMIT,
-    );
-  },
-);
+      });
+    });
+  }
+});

@@ -58,35 +58,27 @@ const CASES: Readonly<Record<string, Case>> = {
 };
 const WRITTEN = Object.keys(CASES).filter((host) => CASES[host]!.isWritten);
 
-describeConformance(
-  'machines with everything',
-  {
-    judges: [
-      ...(['butane-judge', 'ignition-2.14', 'systemd-analyze'] as const),
-      ...(['ignition-validate-2.14', 'ignition-validate-2.24', 'ignition-validate-2.26'] as const),
-    ],
-  },
-  () => {
-    let folder: string;
+describeConformance('machines with everything', { judges: ['ignition-2.14', 'systemd-analyze'] }, () => {
+  let folder: string;
+  const hostOf = (id: string): string => CASES[id]!.host ?? id;
+  const at = (host: string, name = ''): string => join(folder, 'kvorum.out/hosts', host, name);
+  const read = (host: string, name: string): string => readFileSync(at(host, name), 'utf8');
+  beforeAll(() => {
+    folder = newFolder();
+    stderrOf(() => {
+      const app = new ClusterApp({ outdir: join(folder, 'dist'), kvorumOutdir: join(folder, 'kvorum.out') });
+      for (const [host, { os, ...more }] of Object.entries(CASES)) {
+        everything(app, host, os, { ...more, host: more.host ?? host });
+      }
+      app.synth();
+    });
+  });
+  afterAll(() => removeFolder(folder));
+
+  describeConformance('with Butane', { judges: ['butane-judge'] }, () => {
     let butane: ButaneJudge;
-    const hostOf = (id: string): string => CASES[id]!.host ?? id;
-    const at = (host: string, name = ''): string => join(folder, 'kvorum.out/hosts', host, name);
-    const read = (host: string, name: string): string => readFileSync(at(host, name), 'utf8');
-    beforeAll(() => {
-      butane = new ButaneJudge();
-      folder = newFolder();
-      stderrOf(() => {
-        const app = new ClusterApp({ outdir: join(folder, 'dist'), kvorumOutdir: join(folder, 'kvorum.out') });
-        for (const [host, { os, ...more }] of Object.entries(CASES)) {
-          everything(app, host, os, { ...more, host: more.host ?? host });
-        }
-        app.synth();
-      });
-    });
-    afterAll(async () => {
-      await butane.stop();
-      removeFolder(folder);
-    });
+    beforeAll(() => (butane = new ButaneJudge()));
+    afterAll(() => butane.stop());
 
     it.each(Object.keys(CASES))('%s: butane makes of each Butane text the Ignition config beside it', async (host) => {
       const names = readdirSync(at(host)).filter((name) => name.endsWith('.bu'));
@@ -100,45 +92,49 @@ describeConformance(
       });
       expect(names.length > 1).toBe(CASES[host]!.form === 'layered');
     });
+  });
 
-    it.each(Object.keys(CASES))('%s: Ignition accepts each config, without a warning', async (host) => {
-      for (const name of readdirSync(at(host)).filter((file) => file.endsWith('.ign'))) {
-        const { code, stdout, stderr } = await run(judge(CASES[host]!.validate), [at(host, name)]);
-        expect([name, code, stdout, stderr]).toEqual([name, 0, '', '']);
-      }
-    });
-
-    it.each(WRITTEN)(
-      '%s: Ignition writes what the config says, and systemd takes the units',
-      async (host) => {
-        const written = await IgnitionHost.write(read(host, `${hostOf(host)}.ign`), ['wheel', 'sudo']);
-        try {
-          // A layered machine is the same as the one in one config.
-          const config = JSON.parse(read(hostOf(host), `${hostOf(host)}.ign`)) as HostConfig;
-          checkHost(config, written);
-          for (const [path, text] of Object.entries(TEXTS)) {
-            expect(readFileSync(join(written.root, path), 'utf8')).toBe(text);
-          }
-          expect(readFileSync(join(written.root, 'opt/bytes'))).toEqual(Buffer.from(BYTES));
-          await verifyUnits(config, written, IMAGE_UNITS);
-        } finally {
-          written.remove();
+  for (const [host, { validate }] of Object.entries(CASES)) {
+    describeConformance(host, { judges: [validate] }, () => {
+      it('Ignition accepts each config, without a warning', async () => {
+        for (const name of readdirSync(at(host)).filter((file) => file.endsWith('.ign'))) {
+          const { code, stdout, stderr } = await run(judge(validate), [at(host, name)]);
+          expect([name, code, stdout, stderr]).toEqual([name, 0, '', '']);
         }
-      },
-      60_000,
-    );
+      });
+    });
+  }
 
-    it('a unit that goes on into the next line would have been seen', async () => {
-      const text = read('fcos', 'fcos.ign');
-      const config = JSON.parse(text) as HostConfig;
-      const written = await IgnitionHost.write(text, ['wheel', 'sudo']);
+  it.each(WRITTEN)(
+    '%s: Ignition writes what the config says, and systemd takes the units',
+    async (host) => {
+      const written = await IgnitionHost.write(read(host, `${hostOf(host)}.ign`), ['wheel', 'sudo']);
       try {
-        const file = join(written.root, 'etc/systemd/system/job.path');
-        writeFileSync(file, readFileSync(file, 'utf8').replace('[Install]', 'DirectoryNotEmpty=x\\\n[Install]'));
-        await expect(verifyUnits(config, written, IMAGE_UNITS)).rejects.toThrow('job.path');
+        // A layered machine is the same as the one in one config.
+        const config = JSON.parse(read(hostOf(host), `${hostOf(host)}.ign`)) as HostConfig;
+        checkHost(config, written);
+        for (const [path, text] of Object.entries(TEXTS)) {
+          expect(readFileSync(join(written.root, path), 'utf8')).toBe(text);
+        }
+        expect(readFileSync(join(written.root, 'opt/bytes'))).toEqual(Buffer.from(BYTES));
+        await verifyUnits(config, written, IMAGE_UNITS);
       } finally {
         written.remove();
       }
-    });
-  },
-);
+    },
+    60_000,
+  );
+
+  it('a unit that goes on into the next line would have been seen', async () => {
+    const text = read('fcos', 'fcos.ign');
+    const config = JSON.parse(text) as HostConfig;
+    const written = await IgnitionHost.write(text, ['wheel', 'sudo']);
+    try {
+      const file = join(written.root, 'etc/systemd/system/job.path');
+      writeFileSync(file, readFileSync(file, 'utf8').replace('[Install]', 'DirectoryNotEmpty=x\\\n[Install]'));
+      await expect(verifyUnits(config, written, IMAGE_UNITS)).rejects.toThrow('job.path');
+    } finally {
+      written.remove();
+    }
+  });
+});

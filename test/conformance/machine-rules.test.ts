@@ -26,7 +26,7 @@ import {
   unitNameFault,
 } from '../../lib/machine/syntax/unit';
 import { ButaneJudge } from '../judges/butane';
-import { IgnitionJudge } from '../judges/ignition';
+import { IgnitionJudge, ignitionVersions } from '../judges/ignition';
 import { describeConformance } from '../judges/shared';
 import { DATA_URLS, mutated, UNITS, URLS } from './machine-texts';
 import { Mulberry } from './mulberry';
@@ -245,44 +245,39 @@ function rule<T>(of: Rule<T>): Rule<never> {
   return of as unknown as Rule<never>;
 }
 
-describeConformance('a rule of Ignition', { judges: ['ignition-judge-2.24', 'ignition-judge-2.26'] }, () => {
-  let old: IgnitionJudge;
-  let recent: IgnitionJudge;
-  beforeAll(() => {
-    old = new IgnitionJudge('2.24');
-    recent = new IgnitionJudge('2.26');
-  });
-  afterAll(async () => {
-    await old.stop();
-    await recent.stop();
-  });
+describe.each(ignitionVersions)('Ignition %s', (version) =>
+  describeConformance(`its rules (seed ${SEED})`, { judges: [`ignition-judge-${version}`] }, () => {
+    let judge: IgnitionJudge;
+    beforeAll(() => (judge = new IgnitionJudge(version)));
+    afterAll(() => judge.stop());
 
-  process.stdout.write(`rules: seed ${SEED}, ${urls.length} URLs\n`);
-  describe.each(rules.map((each) => [each.name, each] as const))('%s', (_, each) => {
-    // The experimental spec is that of a later release, which judges it as a part of butane.
-    const specs = IGNITION_SPECS.filter((spec) => isSince(spec, each.since ?? '3.0.0') && !isSince(spec, EXPERIMENTAL));
-    it.each(specs)('of %s', async (spec) => {
-      const configs = each.values.map((value) => {
-        const config = each.config(value) as { readonly ignition?: object };
-        return JSON.stringify({ ...config, ignition: { ...config.ignition, version: spec } });
-      });
-      const ours = each.values.map((value) =>
-        each
-          .ours(value, spec)
-          .filter((line) => line !== undefined)
-          .sort(),
+    describe.each(rules.map((each) => [each.name, each] as const))('%s', (_, each) => {
+      // The experimental spec is that of a later release, which judges it as a part of butane.
+      const specs = IGNITION_SPECS.filter(
+        (spec) => isSince(spec, each.since ?? '3.0.0') && !isSince(spec, EXPERIMENTAL),
       );
-      for (const judge of spec === '3.6.0' ? [recent] : [old, recent]) {
-        const verdicts = await judge.validate(configs);
-        const theirs = verdicts.map(({ entries }) => entries.flatMap((entry) => spokenOf(entry, each.at)).sort());
-        const pairs = each.values.map((value, i) => ({ value, ours: ours[i], theirs: theirs[i] }));
-        // Each rule speaks about some of its values, and is silent about others.
-        expect(new Set(theirs.map(({ length }) => length > 0)).size).toBe(2);
-        expect(pairs.filter((pair) => pair.ours?.join() !== pair.theirs?.join()).slice(0, 5)).toEqual([]);
-      }
+      for (const spec of specs.filter((one) => version !== '2.24' || one !== '3.6.0'))
+        it(`of ${spec}`, async () => {
+          const configs = each.values.map((value) => {
+            const config = each.config(value) as { readonly ignition?: object };
+            return JSON.stringify({ ...config, ignition: { ...config.ignition, version: spec } });
+          });
+          const ours = each.values.map((value) =>
+            each
+              .ours(value, spec)
+              .filter((line) => line !== undefined)
+              .sort(),
+          );
+          const verdicts = await judge.validate(configs);
+          const theirs = verdicts.map(({ entries }) => entries.flatMap((entry) => spokenOf(entry, each.at)).sort());
+          const pairs = each.values.map((value, i) => ({ value, ours: ours[i], theirs: theirs[i] }));
+          // Each rule speaks about some of its values, and is silent about others.
+          expect(new Set(theirs.map(({ length }) => length > 0)).size).toBe(2);
+          expect(pairs.filter((pair) => pair.ours?.join() !== pair.theirs?.join()).slice(0, 5)).toEqual([]);
+        });
     });
-  });
-});
+  }),
+);
 
 describeConformance('the warning about modes without a leading zero', { judges: ['butane-judge'] }, () => {
   let butane: ButaneJudge;

@@ -31,9 +31,9 @@ const BLOCKS = [
 ] as const;
 const SEED = Number(process.env.KVORUM_SEED ?? 20261);
 
-describeConformance('a text of an Ignition config', { judges: ['ignition-judge-2.26', 'butane-judge'] }, () => {
+describeConformance('a text of an Ignition config', { judges: ['ignition-judge-2.24'] }, () => {
   let ignition: IgnitionJudge;
-  beforeAll(() => (ignition = new IgnitionJudge('2.26')));
+  beforeAll(() => (ignition = new IgnitionJudge('2.24')));
   afterAll(() => ignition.stop());
 
   /** Random texts of a kind, each judged by both; fails with the first few on which they differ. */

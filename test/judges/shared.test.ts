@@ -62,6 +62,17 @@ describe('a conformance suite', () => {
     ]);
   });
 
+  it('is skipped even then if it lacks only programs that the Go proxy does not serve', () => {
+    process.env.KVORUM_CONFORMANCE = 'required';
+    provide('shared/upstream/deckhouse/README.md');
+    provide('judges/bin/etcd.unavailable');
+    expect(declare(load())).toContain('it has everything that it needs');
+    declared = [];
+    jest.restoreAllMocks();
+    provide('judges/bin/cdk8s', 0o755);
+    expect(declare(load())).toEqual(['skip name', 'it unavailable: etcd']);
+  });
+
   it('does not take a file that cannot be executed for a program', () => {
     provide('judges/bin/etcd', 0o644);
     expect(load().missingOf({ judges: ['etcd'] })).toBe('no etcd: run scripts/judges.sh etcd');

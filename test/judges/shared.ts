@@ -158,7 +158,8 @@ export function judge(name: Judge): string {
 
 /**
  * A `describe` for a suite that needs more than Node. Where something is missing, the suite is skipped,
- * and one line says what is missing and how to get it. With KVORUM_CONFORMANCE=required it fails instead.
+ * and one line says what is missing and how to get it. With KVORUM_CONFORMANCE=required it fails instead, unless
+ * it lacks only programs that scripts/judges.sh has marked as unavailable.
  *
  * The body runs only when everything is there, so it may call `shared` and `judge` while it declares tests.
  */
@@ -166,6 +167,13 @@ export function describeConformance(name: string, needs: Needs, body: () => void
   const missing = missingOf(needs);
   if (missing === undefined) {
     describe(name, body);
+  } else if (
+    missingOf({ ...needs, judges: needs.judges?.filter((program) => !isUnavailable(program)) }) === undefined
+  ) {
+    describe.skip(name, () => {
+      // .ci/run recognizes this title.
+      it(`unavailable: ${needs.judges?.filter(isUnavailable).join(', ')}`, () => undefined);
+    });
   } else if (process.env.KVORUM_CONFORMANCE === 'required') {
     describe(name, () => {
       it('has everything that it needs', () => {
@@ -199,6 +207,10 @@ export function missingOf(needs: Needs): string | undefined {
 function setting(name: string): string | undefined {
   const value = process.env[name];
   return value === '' ? undefined : value;
+}
+
+function isUnavailable(name: Judge): boolean {
+  return existsSync(join(judgesFolder, 'bin', `${name}.unavailable`));
 }
 
 function find(name: Judge): string | undefined {
