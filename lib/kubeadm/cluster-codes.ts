@@ -164,7 +164,7 @@ export const CLUSTER = {
     level: 'error',
     title: 'this version of kubeadm refuses a feature gate',
     explanation:
-      'A gate exists only in some versions. Before it is removed, its value is locked, and kubeadm refuses any other.',
+      'A gate exists only in some versions. Once it is generally available, only its default is supported, and a later version removes it.',
     fix: 'leave the gate out',
     source: 'kubeadm',
   }),

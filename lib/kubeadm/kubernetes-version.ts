@@ -97,7 +97,7 @@ export class KubernetesVersion {
     ].map((image) => `${repository}/${image}`);
   }
 
-  /** The feature gates of this kubeadm. It refuses others, and other values for locked ones. */
+  /** The feature gates of this kubeadm. It rejects other gates. A locked one supports only its default. */
   public get featureGates(): readonly KubeadmFeatureGate[] {
     return this.facts.featureGates;
   }
