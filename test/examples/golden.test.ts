@@ -25,6 +25,8 @@ const examples = join(__dirname, '../../examples');
 // UPDATE_GOLDEN=1 npm test -- golden writes the golden output anew. Read the difference before you commit it.
 const update = process.env.UPDATE_GOLDEN === '1';
 
+const REPORT = 'kvorum.out/report.json';
+
 type Files = Readonly<Record<string, string>>;
 
 function compare(example: string, files: Files): void {
@@ -46,8 +48,16 @@ function filesOf(folder: string): Files {
   return Object.fromEntries(files.sort().map((path) => [path, readFileSync(join(folder, path), 'utf8')]));
 }
 
-/** The examples whose runbooks are kept: one for each platform. The others would repeat them with other names. */
-const WITH_RUNBOOKS = ['deckhouse-static', 'deckhouse-yandex', 'kubeadm-bare-metal'];
+/** Runbooks are long and mostly alike, so only one Deckhouse example and one kubeadm example keep them. */
+const WITH_RUNBOOKS = ['deckhouse-static', 'kubeadm-bare-metal'];
+
+/**
+ * The report still lists every runbook, but without its digest. Otherwise an edit of the bash that all runbooks share would
+ * change dozens of unreadable lines in every example.
+ */
+function maskRunbookDigests(report: string): string {
+  return report.replace(/("path": "[^"]*\/runbooks\/[^}]*?"sha256": ")[0-9a-f]{64}/g, '$1(not compared)');
+}
 
 /** The files of an app, by the folders in which they are written. */
 function rendered(app: ClusterApp): Files {
@@ -97,7 +107,8 @@ describe('the examples', () => {
     const all = Object.entries(rendered(app));
     const isKept = ([path]: readonly [string, string]): boolean =>
       !path.includes('/runbooks/') || WITH_RUNBOOKS.includes(example);
-    compare(example, Object.fromEntries(all.filter(isKept)));
+    const files = Object.fromEntries(all.filter(isKept));
+    compare(example, { ...files, [REPORT]: maskRunbookDigests(files[REPORT]!) });
   });
 
   it('etcd-restore writes what its golden output says, in a plain app', () => {
