@@ -95,7 +95,7 @@ test('a random program gives the bytes of cdk8s, in its order, wherever cdk8s fi
   );
   expect(compared).toBeGreaterThan(cases(50));
   expect(circular).toBeGreaterThan(0);
-}, 60_000);
+});
 
 test.each(types.map((type) => [YamlOutputType[type], type] as const))(
   '%s gives the files of cdk8s',

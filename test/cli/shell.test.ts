@@ -37,7 +37,7 @@ it('gives no input to a command that waits for some', async () => {
 });
 
 it('ends a command that takes too long, and what it has started', async () => {
-  const { isLate, status } = await ran('sleep 600 & echo $! > pid; wait', 0.3);
+  const { isLate, status } = await ran('sleep 600 & echo $! > pid; wait', 3);
   expect([isLate, status]).toEqual([true, null]);
   expect(await isGone()).toBe(true);
 });

@@ -205,7 +205,7 @@ test('3: the compiler names the values of replicas', () => {
   const [fault = ''] = typeFaults([{ page: 'mistake', line: 1, text, language: 'ts', fails: true, shown: [] }]);
   expect(fault).toContain("mistake:2: Type '4' is not assignable to type");
   for (const value of ['1', '3', '5', '7', '"2+arbiter"']) expect(fault).toContain(value);
-}, 120_000);
+});
 
 test('none of them is made: the cluster is written', () => {
   expect(() => synth({})).not.toThrow();

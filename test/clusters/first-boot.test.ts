@@ -70,7 +70,7 @@ describeConformance('a cluster that forms itself', { shared: ['tools/kubeadm-lab
     await cluster.lab.shell('master02', 'systemctl start kvorum-token');
     const tokens = await cluster.lab.shell('master02', 'kubeadm token list -o json');
     expect(tokens).toContain('system:bootstrappers:kubeadm:default-node-token');
-  }, 60_000);
+  });
 
   // Hosts that lose their power while the cluster forms are in the deep tier, too.
   whole(

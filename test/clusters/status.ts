@@ -67,7 +67,7 @@ export function describeStatus(clusterOf: () => KubeadmCluster): void {
     test('finds nothing on a cluster that works', async () => {
       expect(await type('./status.sh')).toMatchObject({ code: 0, stderr: '' });
       expect(await findings()).toEqual([]);
-    }, 60_000);
+    });
 
     test.each(FAULTS)(
       'finds %s, and says how to repair it',

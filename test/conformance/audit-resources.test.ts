@@ -17,7 +17,7 @@ describeConformance('the table of resources', { judges: apiServerJudges }, () =>
   let server: ApiServer;
   beforeAll(async () => {
     server = await ApiServer.start();
-  }, 60_000);
+  });
   afterAll(() => server.stop());
   const raw = async (path: string): Promise<unknown> =>
     JSON.parse((await kubectl(server.kubeconfig, ['get', '--raw', path])).stdout);

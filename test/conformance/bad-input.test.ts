@@ -4,7 +4,6 @@ import { Ignition } from '../../lib/machine/ignition/ignition';
 
 const LONG = 100_000_000;
 const HEAD = Buffer.from('variant: fcos\nversion: 1.5.0\n');
-const LIMIT = 120_000;
 
 describe('a line of 100 MB', () => {
   it.each<readonly [string, Buffer, boolean]>([
@@ -14,25 +13,17 @@ describe('a line of 100 MB', () => {
     ['nothing but a word', Buffer.alloc(LONG, 'a'), false],
     ['zeros', Buffer.alloc(LONG), false],
     ['no text', Buffer.alloc(LONG, 0xff), false],
-  ])(
-    'is read, or refused: %s',
-    (_, input, isTaken) => {
-      const { failure, report } = transpile(input, { compress: 'never' });
-      expect([failure === undefined, report.isFatal]).toEqual([isTaken, !isTaken]);
-    },
-    LIMIT,
-  );
+  ])('is read, or refused: %s', (_, input, isTaken) => {
+    const { failure, report } = transpile(input, { compress: 'never' });
+    expect([failure === undefined, report.isFatal]).toEqual([isTaken, !isTaken]);
+  });
 
   it.each<readonly [string, Buffer]>([
     ['blanks', Buffer.alloc(LONG, ' ')],
     ['brackets', Buffer.alloc(LONG, '[')],
     ['digits', Buffer.alloc(LONG, '1')],
     ['a text without an end', Buffer.alloc(LONG, '"a')],
-  ])(
-    'is refused as a ready config: %s',
-    (_, input) => {
-      expect(Ignition.validate(input).failure).toBe('config is not valid');
-    },
-    LIMIT,
-  );
+  ])('is refused as a ready config: %s', (_, input) => {
+    expect(Ignition.validate(input).failure).toBe('config is not valid');
+  });
 });

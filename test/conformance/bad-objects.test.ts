@@ -17,7 +17,7 @@ describeConformance(
     let server: ApiServer;
     beforeAll(async () => {
       server = await ApiServer.start({ crds: crdsOf('v1.76') });
-    }, 120_000);
+    });
     afterAll(() => server.stop());
 
     describe.each(OBJECT_KINDS)('$kind', (table) => {

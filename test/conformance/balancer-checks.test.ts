@@ -37,7 +37,7 @@ describeConformance('the checks of the balancer', { judges: ['haproxy', 'openssl
     // Only root can become another user.
     writeFileSync(file, haproxy.toString().replace(/^ {4}(?:user|group) .*\n/gm, ''));
     programs.start('haproxy', judge('haproxy'), ['-db', '-f', file]);
-  }, 60_000);
+  });
   afterAll(async () => {
     await programs.stop();
     await new Promise((resolve) => server.close(resolve));
@@ -48,13 +48,9 @@ describeConformance('the checks of the balancer', { judges: ['haproxy', 'openssl
     ['refuses anonymous requests, and is healthy', 401, 200],
     ['answers 500, and is not', 500, 503],
     ['is healthy again', 200, 200],
-  ])(
-    'an API server that %s',
-    async (_, answer, expected) => {
-      status = answer;
-      await new Promise((resolve) => setTimeout(resolve, 3000));
-      await until(`the health page says ${expected}`, async () => (await request({ url: health })).status === expected);
-    },
-    60_000,
-  );
+  ])('an API server that %s', async (_, answer, expected) => {
+    status = answer;
+    await new Promise((resolve) => setTimeout(resolve, 3000));
+    await until(`the health page says ${expected}`, async () => (await request({ url: health })).status === expected);
+  });
 });

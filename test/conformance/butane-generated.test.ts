@@ -11,7 +11,6 @@ import { cases } from '../support/seed';
 
 const SEED = Number(process.env.KVORUM_SEED ?? 20265);
 const COUNT = cases(3000);
-const LIMIT = 120_000;
 
 /** What is said of keys, in an order that is random in the real program. */
 const OF_KEYS = /: (unused key |context tree does not match)/;
@@ -72,6 +71,5 @@ describeConformance('generated Butane configs', { shared: [CORPUS], judges: ['bu
       expect(taken).toBeGreaterThan(COUNT / 10);
       expect(COUNT - taken).toBeGreaterThan(COUNT / 10);
     },
-    LIMIT,
   );
 });

@@ -14,7 +14,6 @@ import { cases } from '../support/seed';
 
 const SEED = Number(process.env.KVORUM_SEED ?? 20262);
 const COUNT = cases(3000);
-const LIMIT = 60_000;
 
 function ours(input: string | object): Said {
   const { failure = '', report, json = '' } = transpile(input, { filesDir: FILES, compat: true, compress: 'never' });
@@ -65,95 +64,75 @@ describeConformance('damaged Butane configs', { shared: [CORPUS], judges: ['buta
     .filter(isText)
     .map(({ input }) => input.toString());
 
-  it(
-    'are those of the corpus when they are not damaged',
-    async () => {
-      expect(differences(texts, await judged(texts))).toEqual([]);
-    },
-    LIMIT,
-  );
+  it('are those of the corpus when they are not damaged', async () => {
+    expect(differences(texts, await judged(texts))).toEqual([]);
+  });
 
-  it.each(NEWEST)(
-    'are those of the corpus as %s %s',
-    async (variant, version) => {
-      const moved = texts.map((text) =>
-        text.replace(/^variant:.*$/m, `variant: ${variant}`).replace(/^version:.*$/m, `version: ${version}`),
-      );
-      const verdicts = await judged(moved);
-      expect(differences(moved, verdicts)).toEqual([]);
-      expect(counts(verdicts)[0]).toBeGreaterThan(50);
-    },
-    LIMIT,
-  );
+  it.each(NEWEST)('are those of the corpus as %s %s', async (variant, version) => {
+    const moved = texts.map((text) =>
+      text.replace(/^variant:.*$/m, `variant: ${variant}`).replace(/^version:.*$/m, `version: ${version}`),
+    );
+    const verdicts = await judged(moved);
+    expect(differences(moved, verdicts)).toEqual([]);
+    expect(counts(verdicts)[0]).toBeGreaterThan(50);
+  });
 
-  it.each([SEED, SEED + 1, SEED + 2])(
-    `${COUNT} of seed %i get the same JSON and the same words`,
-    async (seed) => {
-      const random = new Mulberry(seed);
-      const mutations = new ButaneMutations(texts, random);
-      const inputs = Array.from({ length: COUNT }, () => mutations.mutate(random.pick(texts)));
-      const verdicts = await judged(inputs);
-      expect(differences(inputs, verdicts).slice(0, 5)).toEqual([]);
-      expect(Math.min(...counts(verdicts))).toBeGreaterThan(COUNT / 100);
-    },
-    LIMIT,
-  );
+  it.each([SEED, SEED + 1, SEED + 2])(`${COUNT} of seed %i get the same JSON and the same words`, async (seed) => {
+    const random = new Mulberry(seed);
+    const mutations = new ButaneMutations(texts, random);
+    const inputs = Array.from({ length: COUNT }, () => mutations.mutate(random.pick(texts)));
+    const verdicts = await judged(inputs);
+    expect(differences(inputs, verdicts).slice(0, 5)).toEqual([]);
+    expect(Math.min(...counts(verdicts))).toBeGreaterThan(COUNT / 100);
+  });
 
-  it(
-    `${COUNT} configs in configs of seed ${SEED} get the same words`,
-    async () => {
-      const random = new Mulberry(SEED);
-      const configs = corpusCases().flatMap(({ json }) => (json === '' ? [] : [json.trimEnd()]));
-      const mutations = new IgnitionMutations(configs, random);
-      const inputs = Array.from({ length: COUNT }, () => {
-        // Half a byte is no text of a YAML file.
-        const inline = mutations
-          .mutate(random.pick(configs))
-          .toString()
-          .replace(/\ufffd/g, '?');
-        // A config of the experimental spec is one of the spec before it, under another version.
-        const isNewest = random.below(8) === 0;
-        const inner = isNewest ? inline.replace(/"version":"3\.\d\.0"/, '"version":"3.7.0-experimental"') : inline;
-        const spec = Number(/"version":"3\.([0-6])\.0"/.exec(inline)?.[1] ?? random.below(7));
-        const stable = `1.${random.below(10) === 0 ? random.below(8) : spec + (spec > 1 ? 1 : 0)}.0`;
-        const version = isNewest ? '1.8.0-experimental' : stable;
-        return JSON.stringify({ variant: 'fcos', version, ignition: { config: { merge: [{ inline: inner }] } } });
-      });
-      const verdicts = await judged(inputs);
-      expect(differences(inputs, verdicts).slice(0, 5)).toEqual([]);
-      expect(Math.min(...counts(verdicts).slice(0, 2))).toBeGreaterThan(COUNT / 10);
-    },
-    LIMIT,
-  );
+  it(`${COUNT} configs in configs of seed ${SEED} get the same words`, async () => {
+    const random = new Mulberry(SEED);
+    const configs = corpusCases().flatMap(({ json }) => (json === '' ? [] : [json.trimEnd()]));
+    const mutations = new IgnitionMutations(configs, random);
+    const inputs = Array.from({ length: COUNT }, () => {
+      // Half a byte is no text of a YAML file.
+      const inline = mutations
+        .mutate(random.pick(configs))
+        .toString()
+        .replace(/\ufffd/g, '?');
+      // A config of the experimental spec is one of the spec before it, under another version.
+      const isNewest = random.below(8) === 0;
+      const inner = isNewest ? inline.replace(/"version":"3\.\d\.0"/, '"version":"3.7.0-experimental"') : inline;
+      const spec = Number(/"version":"3\.([0-6])\.0"/.exec(inline)?.[1] ?? random.below(7));
+      const stable = `1.${random.below(10) === 0 ? random.below(8) : spec + (spec > 1 ? 1 : 0)}.0`;
+      const version = isNewest ? '1.8.0-experimental' : stable;
+      return JSON.stringify({ variant: 'fcos', version, ignition: { config: { merge: [{ inline: inner }] } } });
+    });
+    const verdicts = await judged(inputs);
+    expect(differences(inputs, verdicts).slice(0, 5)).toEqual([]);
+    expect(Math.min(...counts(verdicts).slice(0, 2))).toBeGreaterThan(COUNT / 10);
+  });
 
-  it(
-    `${COUNT} objects of seed ${SEED} are what their JSON is to butane`,
-    async () => {
-      const random = new Mulberry(SEED);
-      const mutations = new ButaneMutations(texts, random);
-      const objects = Array.from({ length: COUNT }, () => objectOf(mutations.mutate(random.pick(texts)))).flat();
-      const verdicts = await judged(objects.map(jsonOf));
-      const different = objects.flatMap((object, i) => {
-        const { error, json, entries } = theirs(verdicts[i]!);
-        const we = ours(object);
-        // An object has no field that its version does not have: for a text that is a warning.
-        const hasUnused = entries.some((entry) => entry.includes('unused key'));
-        // And an object has no lines.
-        const said = [
-          ...new Set(entries.map((entry) => entry.replace(/,? ?line \d+ col \d+/, '').replace(' at :', ':'))),
-        ];
-        const isRefused = we.error !== '' && (error !== '' || hasUnused);
-        const isSame =
-          isRefused || error !== ''
-            ? isRefused
-            : we.json === json && JSON.stringify([...new Set(we.entries)].sort()) === JSON.stringify(said.sort());
-        return isSame || we.entries.some((entry) => entry.includes(DROPPED)) ? [] : [{ object, we, error, json, said }];
-      });
-      expect(different.slice(0, 3)).toEqual([]);
-      expect(verdicts.filter(({ error }) => error === '').length).toBeGreaterThan(COUNT / 10);
-    },
-    LIMIT,
-  );
+  it(`${COUNT} objects of seed ${SEED} are what their JSON is to butane`, async () => {
+    const random = new Mulberry(SEED);
+    const mutations = new ButaneMutations(texts, random);
+    const objects = Array.from({ length: COUNT }, () => objectOf(mutations.mutate(random.pick(texts)))).flat();
+    const verdicts = await judged(objects.map(jsonOf));
+    const different = objects.flatMap((object, i) => {
+      const { error, json, entries } = theirs(verdicts[i]!);
+      const we = ours(object);
+      // An object has no field that its version does not have: for a text that is a warning.
+      const hasUnused = entries.some((entry) => entry.includes('unused key'));
+      // And an object has no lines.
+      const said = [
+        ...new Set(entries.map((entry) => entry.replace(/,? ?line \d+ col \d+/, '').replace(' at :', ':'))),
+      ];
+      const isRefused = we.error !== '' && (error !== '' || hasUnused);
+      const isSame =
+        isRefused || error !== ''
+          ? isRefused
+          : we.json === json && JSON.stringify([...new Set(we.entries)].sort()) === JSON.stringify(said.sort());
+      return isSame || we.entries.some((entry) => entry.includes(DROPPED)) ? [] : [{ object, we, error, json, said }];
+    });
+    expect(different.slice(0, 3)).toEqual([]);
+    expect(verdicts.filter(({ error }) => error === '').length).toBeGreaterThan(COUNT / 10);
+  });
 });
 
 /** JSON that YAML reads as it stands: it has more line breaks, and fewer characters. */

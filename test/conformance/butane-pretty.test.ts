@@ -14,7 +14,6 @@ import { cases } from '../support/seed';
 
 const SEED = Number(process.env.KVORUM_SEED ?? 20267);
 const COUNT = cases(500);
-const LIMIT = 120_000;
 
 const FLAGS: readonly (readonly string[])[] = [
   ...[
@@ -102,34 +101,30 @@ describeConformance('what butane prints', { shared: [CORPUS], judges: ['butane']
     return { code, out, err: withoutSyntax(Buffer.from(err).toString()) };
   };
 
-  it.each([SEED, SEED + 1])(
-    `is the same for ${COUNT} configs of seed %i`,
-    (seed) => {
-      const random = new Mulberry(seed);
-      const configs = new RandomButane(random);
-      const texts = corpusCases()
-        .filter(({ name }) => !/neg-yaml|utf16/.test(name))
-        .map(({ input }) => input.toString());
-      const mutations = new ButaneMutations(texts, random);
-      let printed = 0;
-      const different = Array.from({ length: COUNT }).flatMap(() => {
-        const config = random.below(3) === 0 ? mutations.mutate(random.pick(texts)) : configs.config();
-        const lines = config.split('\n').map((line) => (random.below(12) === 0 ? line + random.pick(TAILS) : line));
-        const text = random.below(4) === 0 ? lines.join('\n').trimEnd() : lines.join('\n');
-        writeFileSync('config.bu', text);
-        const args = ['-d', FILES, ...random.pick(FLAGS), 'config.bu'];
-        const [they, we] = [theirs(args), ours(args)];
-        if (we.err.includes(DROPPED)) return [];
-        printed += /^ +\|.*\^/m.test(they.err) ? 1 : 0;
-        const isSame =
-          they.code === we.code &&
-          sameJson(they.out, we.out) &&
-          JSON.stringify(blocksOf(readableText(they.err))) === JSON.stringify(blocksOf(we.err));
-        return isSame ? [] : [{ text, args, they, we }];
-      });
-      expect(different.slice(0, 3)).toEqual([]);
-      expect(printed).toBeGreaterThan(COUNT / 10);
-    },
-    LIMIT,
-  );
+  it.each([SEED, SEED + 1])(`is the same for ${COUNT} configs of seed %i`, (seed) => {
+    const random = new Mulberry(seed);
+    const configs = new RandomButane(random);
+    const texts = corpusCases()
+      .filter(({ name }) => !/neg-yaml|utf16/.test(name))
+      .map(({ input }) => input.toString());
+    const mutations = new ButaneMutations(texts, random);
+    let printed = 0;
+    const different = Array.from({ length: COUNT }).flatMap(() => {
+      const config = random.below(3) === 0 ? mutations.mutate(random.pick(texts)) : configs.config();
+      const lines = config.split('\n').map((line) => (random.below(12) === 0 ? line + random.pick(TAILS) : line));
+      const text = random.below(4) === 0 ? lines.join('\n').trimEnd() : lines.join('\n');
+      writeFileSync('config.bu', text);
+      const args = ['-d', FILES, ...random.pick(FLAGS), 'config.bu'];
+      const [they, we] = [theirs(args), ours(args)];
+      if (we.err.includes(DROPPED)) return [];
+      printed += /^ +\|.*\^/m.test(they.err) ? 1 : 0;
+      const isSame =
+        they.code === we.code &&
+        sameJson(they.out, we.out) &&
+        JSON.stringify(blocksOf(readableText(they.err))) === JSON.stringify(blocksOf(we.err));
+      return isSame ? [] : [{ text, args, they, we }];
+    });
+    expect(different.slice(0, 3)).toEqual([]);
+    expect(printed).toBeGreaterThan(COUNT / 10);
+  });
 });

@@ -21,5 +21,5 @@ describeConformance('a calendar expression', { judges: ['systemd-analyze'] }, ()
     const differing = texts.filter((text) => isCalendar(text) !== isTaken(text));
     expect(texts.filter(isCalendar).length).toBeGreaterThan(texts.length / 4);
     expect(differing).toEqual([]);
-  }, 60_000);
+  });
 });

@@ -65,7 +65,7 @@ describeConformance('three masters become one, and GitOps applies every merge', 
   let server: ApiServer;
   beforeAll(async () => {
     server = await ApiServer.start({ crds: crdsOf('v1.76') });
-  }, 120_000);
+  });
   afterAll(() => server.stop());
 
   const apply = async (outdir: string): Promise<void> => {
@@ -108,5 +108,5 @@ describeConformance('three masters become one, and GitOps applies every merge', 
     expect(kvorum('accept', ...words)).toMatchObject({ code: 0 });
     await apply(changed(program, lock).app.outdir);
     expect(await state()).toEqual(['', '', 'false', '120']);
-  }, 120_000);
+  });
 });

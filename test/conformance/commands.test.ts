@@ -58,7 +58,7 @@ describeConformance('cdk8s-cli and cdktf-cli', { judges: ['cdk8s', 'cdktf'] }, (
     const golden = join(checkout, 'examples/quick-start/golden');
     expect(output(join(checkout, 'dist'))).toEqual(output(join(golden, 'dist')));
     expect(output(join(checkout, 'kvorum.out'))).toEqual(output(join(golden, 'kvorum.out')));
-  }, 60_000);
+  });
 
   it("cdktf synth on the repo's own cdktf.json leaves manifests and files alone", () => {
     const before = snapshot(join(checkout, 'dist'));
@@ -66,7 +66,7 @@ describeConformance('cdk8s-cli and cdktf-cli', { judges: ['cdk8s', 'cdktf'] }, (
     expect([status, text]).toEqual([0, expect.stringContaining('Generated Terraform code')]);
     expect(snapshot(join(checkout, 'dist'))).toEqual(before);
     expect(readdirSync(join(checkout, 'cdktf.out'))).toContain('manifest.json');
-  }, 60_000);
+  });
 
   it('each command writes its part, with the bytes that Node alone writes', () => {
     const [all, charts, stacks] = [workingFolder(), workingFolder(), workingFolder()];
@@ -89,7 +89,7 @@ describeConformance('cdk8s-cli and cdktf-cli', { judges: ['cdk8s', 'cdktf'] }, (
     expect(output(join(stacks, 'cdktf.out'))).toEqual(output(join(all, 'cdktf.out')));
     expect(existsSync(join(stacks, 'dist'))).toBe(false);
     expect(existsSync(join(stacks, 'kvorum.out'))).toBe(false);
-  }, 120_000);
+  });
 
   it('cdk8s synth takes several apps that write below the output of cdk8s.yaml, as the page of clusters says', () => {
     const folder = workingFolder();
@@ -110,7 +110,7 @@ describeConformance('cdk8s-cli and cdktf-cli', { judges: ['cdk8s', 'cdktf'] }, (
     // Without the line, the command looks in dist/.
     writeFileSync(join(folder, 'cdk8s.yaml'), settings.replace(/^output.*\n/m, ''));
     expect(command(judge('cdk8s'), ['synth'], folder).status).not.toBe(0);
-  }, 120_000);
+  });
 
   it('an error ends every command, its message comes first, and Node alone leaves everything as it was', () => {
     const folder = workingFolder();
@@ -130,5 +130,5 @@ describeConformance('cdk8s-cli and cdktf-cli', { judges: ['cdk8s', 'cdktf'] }, (
     expect([cdk8s.status === 0, cdk8s.text]).toEqual([false, expect.stringContaining('KV2001')]);
     const cdktf = command(judge('cdktf'), ['synth'], folder, { BROKEN: '1' });
     expect([cdktf.status === 0, cdktf.text]).toEqual([false, expect.stringContaining('KV2001')]);
-  }, 120_000);
+  });
 });

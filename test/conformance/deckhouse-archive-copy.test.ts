@@ -43,7 +43,7 @@ describeConformance("the copy of Deckhouse's archive", { judges }, () => {
   beforeAll(async () => {
     server = await EtcdServer.start('3.6');
     await server.put('/registry/', 10);
-  }, 60_000);
+  });
   beforeEach(async () => {
     folder = newFolder();
     path = join(folder, 'bin');
@@ -142,5 +142,5 @@ describeConformance("the copy of Deckhouse's archive", { judges }, () => {
     }
     const script = manifest.spec.jobTemplate.spec.template.spec.initContainers[0].command[2] as string;
     expect(await podScriptFaults(script)).toEqual([]);
-  }, 120_000);
+  });
 });

@@ -42,8 +42,8 @@ describeConformance('the state of dhctl', { judges: apiServerJudges }, () => {
   let api: ApiServer;
   beforeAll(async () => {
     api = await ApiServer.start();
-  }, 60_000);
-  afterAll(() => api.stop(), 60_000);
+  });
+  afterAll(() => api.stop());
 
   const kubectl = (...args: readonly string[]): ReturnType<typeof run> =>
     run(judge('kubectl'), [`--kubeconfig=${api.kubeconfig}`, ...args], { env: { HOME: api.folder } });
@@ -75,5 +75,5 @@ describeConformance('the state of dhctl', { judges: apiServerJudges }, () => {
     expect(await run('bash', ['-c', text], { env: { HOME: api.folder } })).toMatchObject({ code: 0 });
     const { stdout } = await kubectl('-n', 'd8-system', 'get', 'secret', 'd8-cluster-terraform-state', '-o', 'yaml');
     expect(stdout).toContain(Buffer.from('now').toString('base64'));
-  }, 60_000);
+  });
 });

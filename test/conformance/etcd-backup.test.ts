@@ -74,7 +74,7 @@ describeConformance('the backup', { judges }, () => {
     beforeAll(async () => {
       server = await EtcdServer.start(version);
       await server.put('/registry/configmaps/default/c', KEYS);
-    }, 60_000);
+    });
     beforeEach(() => {
       folder = newFolder();
       mkdirSync(join(folder, 'backups'));
@@ -154,26 +154,22 @@ describeConformance('the backup', { judges }, () => {
       bytes[1000]! ^= 1;
       writeFileSync(join(stored, 'snapshot.db'), bytes);
       expect(await runPod(podOf(drill))).toMatchObject({ container: 'check' });
-    }, 90_000);
+    });
 
-    once(
-      'keeps as many as it is told, the newest, and touches nothing else',
-      async () => {
-        await earlier(...OLD);
-        mkdirSync(join(folder, 'backups/etcd-by-hand'));
-        mkdirSync(join(folder, 'backups/etcd-20240101T000000Z'));
-        expect(await runPod(podOf(manifestsOf(version)[0]))).toBeUndefined();
-        const [unfinished, third, fresh, byHand, ...more] = backups();
-        expect([unfinished, third, byHand, more]).toEqual([
-          'etcd-20240101T000000Z',
-          'etcd-20250103T000000Z',
-          'etcd-by-hand',
-          [],
-        ]);
-        expect(fresh).toMatch(/^etcd-20[3-9]\d|^etcd-202[6-9]/);
-      },
-      60_000,
-    );
+    once('keeps as many as it is told, the newest, and touches nothing else', async () => {
+      await earlier(...OLD);
+      mkdirSync(join(folder, 'backups/etcd-by-hand'));
+      mkdirSync(join(folder, 'backups/etcd-20240101T000000Z'));
+      expect(await runPod(podOf(manifestsOf(version)[0]))).toBeUndefined();
+      const [unfinished, third, fresh, byHand, ...more] = backups();
+      expect([unfinished, third, byHand, more]).toEqual([
+        'etcd-20240101T000000Z',
+        'etcd-20250103T000000Z',
+        'etcd-by-hand',
+        [],
+      ]);
+      expect(fresh).toMatch(/^etcd-20[3-9]\d|^etcd-202[6-9]/);
+    });
 
     it('goes on after a restore, and keeps the last one from before it', async () => {
       await earlier(...OLD);
@@ -185,17 +181,13 @@ describeConformance('the backup', { judges }, () => {
       await new Promise((resolve) => setTimeout(resolve, 1000));
       expect(await runPod(spec)).toBeUndefined();
       expect(backups()).toEqual(['etcd-20250103T000000Z', expect.any(String)]);
-    }, 90_000);
+    });
 
-    once(
-      'keeps the new one when the clock of the node was ahead before',
-      async () => {
-        await earlier('20990101T000000Z', '20990102T000000Z');
-        expect(await runPod(podOf(manifestsOf(version, { keep: 1 })[0]))).toBeUndefined();
-        expect(backups()).toEqual([expect.not.stringMatching('2099')]);
-      },
-      60_000,
-    );
+    once('keeps the new one when the clock of the node was ahead before', async () => {
+      await earlier('20990101T000000Z', '20990102T000000Z');
+      expect(await runPod(podOf(manifestsOf(version, { keep: 1 })[0]))).toBeUndefined();
+      expect(backups()).toEqual([expect.not.stringMatching('2099')]);
+    });
 
     describe('ends as failed, with nothing pruned,', () => {
       const snapshotOf = (pod: PodRun) => join(pod.volume('work'), 'snapshot.db');
@@ -234,19 +226,15 @@ describeConformance('the backup', { judges }, () => {
           /damaged, nothing is pruned/,
         ],
       ];
-      it.each(faults)(
-        'when %s',
-        async (_fault, container, before, says) => {
-          await earlier(...OLD);
-          const spec = podOf(manifestsOf(version)[0]);
-          const short = { ...spec, initContainers: spec.initContainers!.map((c) => patient(c)) };
-          const ended = await runPod(short, { before });
-          expect([ended?.container, ended?.stderr]).toEqual([container, expect.stringMatching(says)]);
-          expect(backups().filter((name) => OLD.includes(name.slice(5)))).toHaveLength(OLD.length);
-          if (container !== 'prune') expect(backups()).toHaveLength(OLD.length);
-        },
-        60_000,
-      );
+      it.each(faults)('when %s', async (_fault, container, before, says) => {
+        await earlier(...OLD);
+        const spec = podOf(manifestsOf(version)[0]);
+        const short = { ...spec, initContainers: spec.initContainers!.map((c) => patient(c)) };
+        const ended = await runPod(short, { before });
+        expect([ended?.container, ended?.stderr]).toEqual([container, expect.stringMatching(says)]);
+        expect(backups().filter((name) => OLD.includes(name.slice(5)))).toHaveLength(OLD.length);
+        if (container !== 'prune') expect(backups()).toHaveLength(OLD.length);
+      });
 
       it('when the disk is too full for another backup: it is not even saved', async () => {
         await earlier(...OLD);
@@ -260,45 +248,37 @@ describeConformance('the backup', { judges }, () => {
         expect(backups()).toEqual(OLD.map((stamp) => `etcd-${stamp}`));
       });
 
-      it.each(['save', 'restore', 'store'])(
-        'when nothing can be written any more in %s',
-        async (name) => {
-          await earlier(...OLD);
-          const spec = podOf(manifestsOf(version)[0]);
-          const small = spec.initContainers!.map((c) => (c.name === name ? { ...c, fileLimit: 8 } : c));
-          expect(await runPod({ ...spec, initContainers: small })).toMatchObject({ container: name });
-          expect(backups()).toEqual(OLD.map((stamp) => `etcd-${stamp}`));
-        },
-        60_000,
-      );
+      it.each(['save', 'restore', 'store'])('when nothing can be written any more in %s', async (name) => {
+        await earlier(...OLD);
+        const spec = podOf(manifestsOf(version)[0]);
+        const small = spec.initContainers!.map((c) => (c.name === name ? { ...c, fileLimit: 8 } : c));
+        expect(await runPod({ ...spec, initContainers: small })).toMatchObject({ container: name });
+        expect(backups()).toEqual(OLD.map((stamp) => `etcd-${stamp}`));
+      });
 
       // A real disk that is full, where the tests may mount one.
       for (const container of mayMount() ? (['save', 'store'] as const) : []) {
-        once(
-          `when the disk is full in ${container}`,
-          async () => {
-            const disk = join(folder, 'disk');
-            mkdirSync(disk);
-            await must('mount', ['-t', 'tmpfs', '-o', 'size=600m', 'none', disk]);
-            try {
-              await earlier(...OLD);
-              const volume = container === 'save' ? 'work' : 'backups';
-              if (volume === 'backups') cpSync(join(folder, 'backups'), disk, { recursive: true });
-              // Another program takes the room in the meantime.
-              const fill = () => run('dd', ['if=/dev/zero', `of=${disk}/other`, 'bs=1M']).then(() => undefined);
-              const ended = await runPod(podOf(manifestsOf(version)[0]), {
-                volumes: { [volume]: disk },
-                before: { [container]: fill },
-              });
-              expect([ended?.container, ended?.stderr]).toEqual([container, expect.stringMatching(/no space left/i)]);
-              const left = readdirSync(volume === 'backups' ? disk : join(folder, 'backups'));
-              expect(left.filter((n) => n !== 'other').sort()).toEqual(OLD.map((stamp) => `etcd-${stamp}`));
-            } finally {
-              await must('umount', [disk]);
-            }
-          },
-          60_000,
-        );
+        once(`when the disk is full in ${container}`, async () => {
+          const disk = join(folder, 'disk');
+          mkdirSync(disk);
+          await must('mount', ['-t', 'tmpfs', '-o', 'size=600m', 'none', disk]);
+          try {
+            await earlier(...OLD);
+            const volume = container === 'save' ? 'work' : 'backups';
+            if (volume === 'backups') cpSync(join(folder, 'backups'), disk, { recursive: true });
+            // Another program takes the room in the meantime.
+            const fill = () => run('dd', ['if=/dev/zero', `of=${disk}/other`, 'bs=1M']).then(() => undefined);
+            const ended = await runPod(podOf(manifestsOf(version)[0]), {
+              volumes: { [volume]: disk },
+              before: { [container]: fill },
+            });
+            expect([ended?.container, ended?.stderr]).toEqual([container, expect.stringMatching(/no space left/i)]);
+            const left = readdirSync(volume === 'backups' ? disk : join(folder, 'backups'));
+            expect(left.filter((n) => n !== 'other').sort()).toEqual(OLD.map((stamp) => `etcd-${stamp}`));
+          } finally {
+            await must('umount', [disk]);
+          }
+        });
       }
 
       it("when the restored keys are not the member's", async () => {
@@ -316,7 +296,7 @@ describeConformance('the backup', { judges }, () => {
         } finally {
           await other.stop();
         }
-      }, 60_000);
+      });
 
       it('when the member does not answer', async () => {
         await earlier(...OLD);
@@ -325,38 +305,30 @@ describeConformance('the backup', { judges }, () => {
         expect(backups()).toHaveLength(OLD.length);
       });
 
-      once(
-        'when the place off the cluster cannot be reached; the new backup is there',
-        async () => {
-          await earlier(...OLD);
-          const offCluster = new ResticRepository(RESTIC);
-          const spec = podOf(manifestsOf(version, { offCluster })[0]);
-          expect(
-            await runPod(withEnv(spec, { RESTIC_REPOSITORY: '/proc/nonexistent', RESTIC_PASSWORD: 'x' })),
-          ).toMatchObject({
-            container: 'copy-off-cluster',
-          });
-          expect(backups()).toHaveLength(OLD.length + 1);
-        },
-        60_000,
-      );
+      once('when the place off the cluster cannot be reached; the new backup is there', async () => {
+        await earlier(...OLD);
+        const offCluster = new ResticRepository(RESTIC);
+        const spec = podOf(manifestsOf(version, { offCluster })[0]);
+        expect(
+          await runPod(withEnv(spec, { RESTIC_REPOSITORY: '/proc/nonexistent', RESTIC_PASSWORD: 'x' })),
+        ).toMatchObject({
+          container: 'copy-off-cluster',
+        });
+        expect(backups()).toHaveLength(OLD.length + 1);
+      });
 
-      once(
-        'when the place off the cluster is full; the new backup is there',
-        async () => {
-          await earlier(...OLD);
-          const spec = podOf(manifestsOf(version, { offCluster: new ResticRepository(RESTIC) })[0]);
-          const initContainers = spec.initContainers!.map((c) =>
-            c.name === 'copy-off-cluster' ? { ...c, fileLimit: 1 } : c,
-          );
-          const repository = { RESTIC_REPOSITORY: join(folder, 'repository'), RESTIC_PASSWORD: 'x' };
-          expect(await runPod(withEnv({ ...spec, initContainers }, repository))).toMatchObject({
-            container: 'copy-off-cluster',
-          });
-          expect(backups()).toHaveLength(OLD.length + 1);
-        },
-        60_000,
-      );
+      once('when the place off the cluster is full; the new backup is there', async () => {
+        await earlier(...OLD);
+        const spec = podOf(manifestsOf(version, { offCluster: new ResticRepository(RESTIC) })[0]);
+        const initContainers = spec.initContainers!.map((c) =>
+          c.name === 'copy-off-cluster' ? { ...c, fileLimit: 1 } : c,
+        );
+        const repository = { RESTIC_REPOSITORY: join(folder, 'repository'), RESTIC_PASSWORD: 'x' };
+        expect(await runPod(withEnv({ ...spec, initContainers }, repository))).toMatchObject({
+          container: 'copy-off-cluster',
+        });
+        expect(backups()).toHaveLength(OLD.length + 1);
+      });
     });
 
     it('in the network of the host, serves the restored store to nobody else', async () => {
@@ -387,144 +359,120 @@ describeConformance('the backup', { judges }, () => {
       expect(await runPod(podOf(backup), { before: { store: ask } })).toBeUndefined();
       expect(answers).toEqual([true, false, false]);
       expect(backups()).toHaveLength(1);
-    }, 60_000);
+    });
 
-    once(
-      'goes off the cluster by restic, and comes back',
-      async () => {
-        const repository = { RESTIC_REPOSITORY: join(folder, 'repository'), RESTIC_PASSWORD: 'secret' };
-        const offCluster = new ResticRepository({ ...RESTIC, retention: { keep: 2 } });
-        const [backup, drill] = manifestsOf(version, { offCluster });
-        const snapshots = async (): Promise<readonly { readonly id: string; readonly hostname: string }[]> =>
-          JSON.parse(await must(judge('restic'), ['snapshots', '--json'], { env: { ...repository, HOME: folder } }));
+    once('goes off the cluster by restic, and comes back', async () => {
+      const repository = { RESTIC_REPOSITORY: join(folder, 'repository'), RESTIC_PASSWORD: 'secret' };
+      const offCluster = new ResticRepository({ ...RESTIC, retention: { keep: 2 } });
+      const [backup, drill] = manifestsOf(version, { offCluster });
+      const snapshots = async (): Promise<readonly { readonly id: string; readonly hostname: string }[]> =>
+        JSON.parse(await must(judge('restic'), ['snapshots', '--json'], { env: { ...repository, HOME: folder } }));
 
-        // The first run makes the repository.
-        expect(await runPod(withEnv(podOf(backup), repository))).toBeUndefined();
-        const [first] = await snapshots();
-        await must(judge('restic'), ['backup', '--host=other', '--tag=etcd-backup', join(folder, 'backups')], {
-          env: { ...repository, HOME: folder },
-        });
-        for (let i = 0; i < 2; i += 1) expect(await runPod(withEnv(podOf(backup), repository))).toBeUndefined();
-        const left = await snapshots();
-        expect(left.map(({ hostname }) => hostname).sort()).toEqual(['etcd-backup', 'etcd-backup', 'other']);
-        expect(left.map(({ id }) => id)).not.toContain(first!.id);
+      // The first run makes the repository.
+      expect(await runPod(withEnv(podOf(backup), repository))).toBeUndefined();
+      const [first] = await snapshots();
+      await must(judge('restic'), ['backup', '--host=other', '--tag=etcd-backup', join(folder, 'backups')], {
+        env: { ...repository, HOME: folder },
+      });
+      for (let i = 0; i < 2; i += 1) expect(await runPod(withEnv(podOf(backup), repository))).toBeUndefined();
+      const left = await snapshots();
+      expect(left.map(({ hostname }) => hostname).sort()).toEqual(['etcd-backup', 'etcd-backup', 'other']);
+      expect(left.map(({ id }) => id)).not.toContain(first!.id);
 
-        rmSync(join(folder, 'backups'), { recursive: true });
-        expect(await runPod(withEnv(podOf(drill), repository))).toBeUndefined();
+      rmSync(join(folder, 'backups'), { recursive: true });
+      expect(await runPod(withEnv(podOf(drill), repository))).toBeUndefined();
 
-        // A password that is not that of the repository makes no new one.
-        mkdirSync(join(folder, 'backups'));
-        const ended = await runPod(withEnv(podOf(backup), { ...repository, RESTIC_PASSWORD: 'other' }));
-        expect([ended?.container, ended?.stderr]).toEqual([
-          'copy-off-cluster',
-          expect.stringMatching(/the repository cannot be opened: .*wrong password/),
-        ]);
-        expect(await snapshots()).toHaveLength(3);
-      },
-      120_000,
-    );
+      // A password that is not that of the repository makes no new one.
+      mkdirSync(join(folder, 'backups'));
+      const ended = await runPod(withEnv(podOf(backup), { ...repository, RESTIC_PASSWORD: 'other' }));
+      expect([ended?.container, ended?.stderr]).toEqual([
+        'copy-off-cluster',
+        expect.stringMatching(/the repository cannot be opened: .*wrong password/),
+      ]);
+      expect(await snapshots()).toHaveLength(3);
+    });
 
-    once(
-      'goes off the cluster by age and rclone, and comes back',
-      async () => {
-        const { recipient, identity } = await ageKey();
-        const remote = { RCLONE_CONFIG_SITE_TYPE: 'alias', RCLONE_CONFIG_SITE_REMOTE: join(folder, 'site') };
-        const encryption = new AgeEncryption({ image: AGE, recipients: [recipient], identitySecretName: 'age' });
-        const offCluster = new RcloneRemote(RCLONE);
-        const [backup, drill] = manifestsOf(version, { encryption, offCluster });
-        expect(await runPod(withEnv(podOf(backup), remote))).toBeUndefined();
-        const site = join(folder, 'site/etcd/prod/etcd-backup');
-        expect(readdirSync(site).sort()).toEqual(['etcd-backup-29377860-abcde', 'latest']);
-        for (const place of [join(site, 'latest'), join(folder, 'backups', backups()[0]!)]) {
-          expect(readdirSync(place).sort()).toEqual(['SHA256SUMS', 'manifest.json', 'members.json', 'snapshot.db.age']);
-        }
-        const options = { volumes: { identity } };
-        expect(await runPod(withEnv(podOf(drill), remote), options)).toBeUndefined();
-        // A key that is not the one of a recipient.
-        rmSync(join(identity, 'identity'));
-        await run(judge('age-keygen'), ['--output', join(identity, 'identity')]);
-        expect(await runPod(withEnv(podOf(drill), remote), options)).toMatchObject({ container: 'decrypt' });
-      },
-      90_000,
-    );
+    once('goes off the cluster by age and rclone, and comes back', async () => {
+      const { recipient, identity } = await ageKey();
+      const remote = { RCLONE_CONFIG_SITE_TYPE: 'alias', RCLONE_CONFIG_SITE_REMOTE: join(folder, 'site') };
+      const encryption = new AgeEncryption({ image: AGE, recipients: [recipient], identitySecretName: 'age' });
+      const offCluster = new RcloneRemote(RCLONE);
+      const [backup, drill] = manifestsOf(version, { encryption, offCluster });
+      expect(await runPod(withEnv(podOf(backup), remote))).toBeUndefined();
+      const site = join(folder, 'site/etcd/prod/etcd-backup');
+      expect(readdirSync(site).sort()).toEqual(['etcd-backup-29377860-abcde', 'latest']);
+      for (const place of [join(site, 'latest'), join(folder, 'backups', backups()[0]!)]) {
+        expect(readdirSync(place).sort()).toEqual(['SHA256SUMS', 'manifest.json', 'members.json', 'snapshot.db.age']);
+      }
+      const options = { volumes: { identity } };
+      expect(await runPod(withEnv(podOf(drill), remote), options)).toBeUndefined();
+      // A key that is not the one of a recipient.
+      rmSync(join(identity, 'identity'));
+      await run(judge('age-keygen'), ['--output', join(identity, 'identity')]);
+      expect(await runPod(withEnv(podOf(drill), remote), options)).toMatchObject({ container: 'decrypt' });
+    });
 
-    once(
-      'removes old copies from a remote of rclone, and nothing else there',
-      async () => {
-        const site = join(folder, 'site/etcd/prod/etcd-backup');
-        const old = [29_000_001, 29_000_002, 29_000_003].map((minute) => `etcd-backup-${minute}-aaaaa`);
-        const remote = { RCLONE_CONFIG_SITE_TYPE: 'alias', RCLONE_CONFIG_SITE_REMOTE: join(folder, 'site') };
-        for (const name of [...old, 'etcd-backup-by-hand', 'other']) {
-          mkdirSync(join(site, name), { recursive: true });
-          writeFileSync(join(site, name, 'manifest.json'), '{}');
-        }
-        const copy = async (retention: CopyRetention) => {
-          const offCluster = new RcloneRemote({ ...RCLONE, retention });
-          const fields = {
-            'metadata.name': `etcd-backup-${30_000_000 + retention.keep}-abcde`,
-            'status.hostIP': '127.0.0.1',
-          };
-          const spec = podOf(manifestsOf(version, { offCluster })[0]);
-          expect(await runPod(withEnv(spec, remote), { fields })).toBeUndefined();
-          return readdirSync(site).filter((name) => !/^(?:latest|other|etcd-backup-by-hand)$/.test(name));
+    once('removes old copies from a remote of rclone, and nothing else there', async () => {
+      const site = join(folder, 'site/etcd/prod/etcd-backup');
+      const old = [29_000_001, 29_000_002, 29_000_003].map((minute) => `etcd-backup-${minute}-aaaaa`);
+      const remote = { RCLONE_CONFIG_SITE_TYPE: 'alias', RCLONE_CONFIG_SITE_REMOTE: join(folder, 'site') };
+      for (const name of [...old, 'etcd-backup-by-hand', 'other']) {
+        mkdirSync(join(site, name), { recursive: true });
+        writeFileSync(join(site, name, 'manifest.json'), '{}');
+      }
+      const copy = async (retention: CopyRetention) => {
+        const offCluster = new RcloneRemote({ ...RCLONE, retention });
+        const fields = {
+          'metadata.name': `etcd-backup-${30_000_000 + retention.keep}-abcde`,
+          'status.hostIP': '127.0.0.1',
         };
-        expect(await copy({ keep: 1, keepDays: 36_500 })).toEqual([...old, 'etcd-backup-30000001-abcde']);
-        expect(await copy({ keep: 3 })).toEqual([old[2], 'etcd-backup-30000001-abcde', 'etcd-backup-30000003-abcde']);
-        expect(readdirSync(site)).toEqual(expect.arrayContaining(['etcd-backup-by-hand', 'latest', 'other']));
-      },
-      90_000,
-    );
+        const spec = podOf(manifestsOf(version, { offCluster })[0]);
+        expect(await runPod(withEnv(spec, remote), { fields })).toBeUndefined();
+        return readdirSync(site).filter((name) => !/^(?:latest|other|etcd-backup-by-hand)$/.test(name));
+      };
+      expect(await copy({ keep: 1, keepDays: 36_500 })).toEqual([...old, 'etcd-backup-30000001-abcde']);
+      expect(await copy({ keep: 3 })).toEqual([old[2], 'etcd-backup-30000001-abcde', 'etcd-backup-30000003-abcde']);
+      expect(readdirSync(site)).toEqual(expect.arrayContaining(['etcd-backup-by-hand', 'latest', 'other']));
+    });
 
-    once(
-      'keeps young backups beyond the number',
-      async () => {
-        await earlier(...OLD);
-        const path = join(folder, 'backups', 'etcd-20250102T000000Z', 'manifest.json');
-        writeFileSync(path, `{"seconds":${Math.floor(Date.now() / 1000) - 6 * 86_400},"revision":"1"}\n`);
-        expect(await runPod(podOf(manifestsOf(version, { keep: 1, keepDays: 7 })[0]))).toBeUndefined();
-        expect(backups()).toEqual(['etcd-20250102T000000Z', expect.any(String)]);
-      },
-      60_000,
-    );
+    once('keeps young backups beyond the number', async () => {
+      await earlier(...OLD);
+      const path = join(folder, 'backups', 'etcd-20250102T000000Z', 'manifest.json');
+      writeFileSync(path, `{"seconds":${Math.floor(Date.now() / 1000) - 6 * 86_400},"revision":"1"}\n`);
+      expect(await runPod(podOf(manifestsOf(version, { keep: 1, keepDays: 7 })[0]))).toBeUndefined();
+      expect(backups()).toEqual(['etcd-20250102T000000Z', expect.any(String)]);
+    });
 
-    once(
-      'leaves backups alone that a newer version has stored',
-      async () => {
-        await earlier(...OLD);
-        const path = join(folder, 'backups', 'etcd-20250102T000000Z', 'manifest.json');
-        writeFileSync(path, '{"version":2,"revision":"1"}\n');
-        expect(await runPod(podOf(manifestsOf(version, { keep: 1 })[0]))).toBeUndefined();
-        expect(backups()).toEqual(['etcd-20250102T000000Z', expect.any(String)]);
-      },
-      60_000,
-    );
+    once('leaves backups alone that a newer version has stored', async () => {
+      await earlier(...OLD);
+      const path = join(folder, 'backups', 'etcd-20250102T000000Z', 'manifest.json');
+      writeFileSync(path, '{"version":2,"revision":"1"}\n');
+      expect(await runPod(podOf(manifestsOf(version, { keep: 1 })[0]))).toBeUndefined();
+      expect(backups()).toEqual(['etcd-20250102T000000Z', expect.any(String)]);
+    });
 
-    once(
-      'holds the keys of the control plane, encrypted',
-      async () => {
-        const { recipient, identity } = await ageKey();
-        mkdirSync(join(folder, 'kubernetes-pki/etcd'), { recursive: true });
-        writeFileSync(join(folder, 'kubernetes-pki/etcd/ca.key'), 'key of the CA');
-        writeFileSync(join(folder, 'encryption.yaml'), 'key of Secrets');
-        const [backup] = manifestsOf(version, {
-          encryption: new AgeEncryption({ image: AGE, recipients: [recipient], identitySecretName: 'age' }),
-          controlPlaneFiles: { encryptionConfigPath: '/etc/kubernetes/encryption.yaml' },
-        });
-        const volumes = {
-          'control-plane': join(folder, 'kubernetes-pki'),
-          'encryption-config': join(folder, 'encryption.yaml'),
-        };
-        expect(await runPod(podOf(backup), { volumes })).toBeUndefined();
-        const stored = join(folder, 'backups', backups()[0]!);
-        const files = ['SHA256SUMS', 'control-plane.tar.age', 'manifest.json', 'members.json', 'snapshot.db.age'];
-        expect(readdirSync(stored).sort()).toEqual(files);
-        const archive = join(folder, 'control-plane.tar');
-        const key = ['--identity', join(identity, 'identity'), '--output', archive];
-        await must(judge('age'), ['--decrypt', ...key, join(stored, 'control-plane.tar.age')]);
-        expect(await must('tar', ['-xOf', archive])).toBe('key of the CAkey of Secrets');
-      },
-      60_000,
-    );
+    once('holds the keys of the control plane, encrypted', async () => {
+      const { recipient, identity } = await ageKey();
+      mkdirSync(join(folder, 'kubernetes-pki/etcd'), { recursive: true });
+      writeFileSync(join(folder, 'kubernetes-pki/etcd/ca.key'), 'key of the CA');
+      writeFileSync(join(folder, 'encryption.yaml'), 'key of Secrets');
+      const [backup] = manifestsOf(version, {
+        encryption: new AgeEncryption({ image: AGE, recipients: [recipient], identitySecretName: 'age' }),
+        controlPlaneFiles: { encryptionConfigPath: '/etc/kubernetes/encryption.yaml' },
+      });
+      const volumes = {
+        'control-plane': join(folder, 'kubernetes-pki'),
+        'encryption-config': join(folder, 'encryption.yaml'),
+      };
+      expect(await runPod(podOf(backup), { volumes })).toBeUndefined();
+      const stored = join(folder, 'backups', backups()[0]!);
+      const files = ['SHA256SUMS', 'control-plane.tar.age', 'manifest.json', 'members.json', 'snapshot.db.age'];
+      expect(readdirSync(stored).sort()).toEqual(files);
+      const archive = join(folder, 'control-plane.tar');
+      const key = ['--identity', join(identity, 'identity'), '--output', archive];
+      await must(judge('age'), ['--decrypt', ...key, join(stored, 'control-plane.tar.age')]);
+      expect(await must('tar', ['-xOf', archive])).toBe('key of the CAkey of Secrets');
+    });
 
     it('goes on without the comparison when the revision is compacted meanwhile', async () => {
       const compact = async () => {
@@ -535,51 +483,38 @@ describeConformance('the backup', { judges }, () => {
       expect(await runPod(podOf(manifestsOf(version)[0]), { before: { verify: compact } })).toBeUndefined();
       const manifest = readFileSync(join(folder, 'backups', backups()[0]!, 'manifest.json'), 'utf8');
       expect(JSON.parse(manifest)).toMatchObject({ keysCompared: false, keys: String(KEYS) });
-    }, 60_000);
+    });
 
-    once(
-      'runs on BusyBox and curl, the same',
-      async () => {
-        const path = await smallImage(join(folder, 'bin'));
-        const program = (image: string, name: string) =>
-          image === TOOLS ? join(path, 'sh') : programOf(version, name);
-        const [backup, drill] = manifestsOf(version);
-        await earlier(...OLD);
-        expect(await runPod(withPath(podOf(backup), path), { program })).toBeUndefined();
-        expect(backups()).toHaveLength(2);
-        expect(await runPod(withPath(podOf(drill), path), { program })).toBeUndefined();
-      },
-      60_000,
-    );
+    once('runs on BusyBox and curl, the same', async () => {
+      const path = await smallImage(join(folder, 'bin'));
+      const program = (image: string, name: string) => (image === TOOLS ? join(path, 'sh') : programOf(version, name));
+      const [backup, drill] = manifestsOf(version);
+      await earlier(...OLD);
+      expect(await runPod(withPath(podOf(backup), path), { program })).toBeUndefined();
+      expect(backups()).toHaveLength(2);
+      expect(await runPod(withPath(podOf(drill), path), { program })).toBeUndefined();
+    });
 
-    once(
-      'the drill fails when the newest backup is too old',
-      async () => {
-        const [backup, drill] = manifestsOf(version, { drill: { maxAge: '1h' } });
-        expect(await runPod(podOf(backup))).toBeUndefined();
-        const stored = join(folder, 'backups', backups()[0]!);
-        setJson(join(stored, 'manifest.json'), /"seconds":\d+/, '"seconds":1000000000');
-        const sums = await must('/bin/sh', ['-c', 'sha256sum manifest.json members.json snapshot.db'], { cwd: stored });
-        writeFileSync(join(stored, 'SHA256SUMS'), sums);
-        const ended = await runPod(podOf(drill));
-        expect([ended?.container, ended?.stderr]).toEqual(['check', expect.stringContaining('seconds old')]);
-      },
-      60_000,
-    );
+    once('the drill fails when the newest backup is too old', async () => {
+      const [backup, drill] = manifestsOf(version, { drill: { maxAge: '1h' } });
+      expect(await runPod(podOf(backup))).toBeUndefined();
+      const stored = join(folder, 'backups', backups()[0]!);
+      setJson(join(stored, 'manifest.json'), /"seconds":\d+/, '"seconds":1000000000');
+      const sums = await must('/bin/sh', ['-c', 'sha256sum manifest.json members.json snapshot.db'], { cwd: stored });
+      writeFileSync(join(stored, 'SHA256SUMS'), sums);
+      const ended = await runPod(podOf(drill));
+      expect([ended?.container, ended?.stderr]).toEqual(['check', expect.stringContaining('seconds old')]);
+    });
 
-    once(
-      'clears away what a run has left that was ended in the middle',
-      async () => {
-        const left = join(folder, 'backups/.incomplete-20250101T000000Z');
-        mkdirSync(left);
-        utimesSync(left, 1_700_000_000, 1_700_000_000);
-        mkdirSync(join(folder, 'backups/.incomplete-20260101T000000Z'));
-        expect(await runPod(podOf(manifestsOf(version)[0]))).toBeUndefined();
-        expect(existsSync(left)).toBe(false);
-        expect(backups()).toContain('.incomplete-20260101T000000Z');
-      },
-      60_000,
-    );
+    once('clears away what a run has left that was ended in the middle', async () => {
+      const left = join(folder, 'backups/.incomplete-20250101T000000Z');
+      mkdirSync(left);
+      utimesSync(left, 1_700_000_000, 1_700_000_000);
+      mkdirSync(join(folder, 'backups/.incomplete-20260101T000000Z'));
+      expect(await runPod(podOf(manifestsOf(version)[0]))).toBeUndefined();
+      expect(existsSync(left)).toBe(false);
+      expect(backups()).toContain('.incomplete-20260101T000000Z');
+    });
   });
 });
 
@@ -645,14 +580,14 @@ describeConformance('the CronJobs of a backup', { judges: [...apiServerJudges, '
   let api: ApiServer;
   beforeAll(async () => {
     api = await ApiServer.start();
-  }, 120_000);
+  });
   afterAll(() => api.stop());
 
   it('are accepted by the API server', async () => {
     for (const manifests of variants) {
       expect(await api.createDryRun(Yaml.stringify(...manifests))).toMatchObject({ accepted: true, stderr: '' });
     }
-  }, 60_000);
+  });
 
   it('hold scripts that shellcheck accepts, and that Kubernetes does not change', async () => {
     const containers = variants.flat().flatMap((job) => {
@@ -662,5 +597,5 @@ describeConformance('the CronJobs of a backup', { judges: [...apiServerJudges, '
     const scripts = [...new Set(containers.filter((c) => c.command[0] === '/bin/sh').map((c) => c.command[2]!))];
     expect(scripts).toHaveLength(11);
     for (const script of scripts) expect(await podScriptFaults(script)).toEqual([]);
-  }, 60_000);
+  });
 });

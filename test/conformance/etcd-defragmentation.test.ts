@@ -109,7 +109,6 @@ describeConformance('the defragmentation', { judges: [...etcdJudges, 'busybox', 
       const again = await defragment(cluster);
       expect([again.code, again.stdout.match(/is left as it is/g)]).toEqual([0, Array(3).fill('is left as it is')]);
     },
-    90_000,
   );
 
   it('does nothing while a member is down, and says so', async () => {
@@ -125,13 +124,13 @@ describeConformance('the defragmentation', { judges: [...etcdJudges, 'busybox', 
     const why = /nothing is done: https:\S+ does not (answer|follow the leader)/;
     expect([code, stderr]).toEqual([1, expect.stringMatching(why)]);
     expect(await sizes()).toEqual(before);
-  }, 60_000);
+  });
 
   it('does nothing where the cluster would stand still', async () => {
     const cluster = await started('3.6', 1, 'systemd');
     const { code, stderr } = await defragment(cluster);
     expect([code, stderr]).toEqual([1, expect.stringContaining('the cluster has 1 members, and would stand still')]);
-  }, 60_000);
+  });
 });
 
 describeConformance('the CronJob of the defragmentation', { judges: [...apiServerJudges, 'shellcheck'] }, () => {
@@ -144,7 +143,7 @@ describeConformance('the CronJob of the defragmentation', { judges: [...apiServe
     } finally {
       await api.stop();
     }
-  }, 120_000);
+  });
 
   it('has a script that shellcheck accepts, and that Kubernetes does not change', async () => {
     expect(await podScriptFaults(DEFRAGMENTATION_SCRIPT)).toEqual([]);

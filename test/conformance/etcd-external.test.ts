@@ -40,47 +40,42 @@ describeConformance('the external etcd', { judges: [...etcdJudges, ...apiServerJ
     it.each([
       ['the SANs that it needs', (): undefined => undefined, true],
       ["no SAN of the balancer's host", (address: string) => [address], false],
-    ])(
-      'with %s',
-      async (_sans, sansOf, works) => {
-        const cluster = await make('3.6', 1, 'systemd', { loadBalancer: { host: 'localhost', port } });
-        const [member] = cluster.external.members;
-        target = { host: member!.address, port: Number(new URL(member!.clientUrl).port) };
-        const sans = sansOf(member!.address);
-        await cluster.certify(sans);
-        const started = cluster.start();
-        if (works) await started;
-        else await expect(Promise.race([started, settled(cluster, member!.clientUrl)])).resolves.toBeUndefined();
-        const outcome = await cluster.etcdctl(['put', 'a', 'b']);
-        expect(outcome.code === 0).toBe(works);
-        if (!works) {
-          expect(outcome.stderr).toContain('x509');
-          started.catch(() => undefined);
-        }
+    ])('with %s', async (_sans, sansOf, works) => {
+      const cluster = await make('3.6', 1, 'systemd', { loadBalancer: { host: 'localhost', port } });
+      const [member] = cluster.external.members;
+      target = { host: member!.address, port: Number(new URL(member!.clientUrl).port) };
+      const sans = sansOf(member!.address);
+      await cluster.certify(sans);
+      const started = cluster.start();
+      if (works) await started;
+      else await expect(Promise.race([started, settled(cluster, member!.clientUrl)])).resolves.toBeUndefined();
+      const outcome = await cluster.etcdctl(['put', 'a', 'b']);
+      expect(outcome.code === 0).toBe(works);
+      if (!works) {
+        expect(outcome.stderr).toContain('x509');
+        started.catch(() => undefined);
+      }
 
-        // The library says the same of the certificate that the real etcd has.
-        const folder = join(cluster.programs.folder, 'etcd-0');
-        const described = () =>
-          new ExternalEtcd({
-            version: EtcdVersion.V3_6,
-            members: [
-              {
-                name: 'etcd-0',
-                address: member!.address,
-                serverCertificate: readFileSync(join(folder, 'server.crt'), 'utf8'),
-                peerCertificate: readFileSync(join(folder, 'peer.crt'), 'utf8'),
-              },
-            ],
-            token: 'judged-1',
-            form: MemberForm.systemd({ program: '/usr/local/bin/etcd' }),
-            loadBalancer: { host: 'localhost', port },
-          });
-        if (works) expect(described).not.toThrow();
-        else
-          expect(described).toThrow('KV4544 [members[0].serverCertificate]: the certificate does not name localhost');
-      },
-      60_000,
-    );
+      // The library says the same of the certificate that the real etcd has.
+      const folder = join(cluster.programs.folder, 'etcd-0');
+      const described = () =>
+        new ExternalEtcd({
+          version: EtcdVersion.V3_6,
+          members: [
+            {
+              name: 'etcd-0',
+              address: member!.address,
+              serverCertificate: readFileSync(join(folder, 'server.crt'), 'utf8'),
+              peerCertificate: readFileSync(join(folder, 'peer.crt'), 'utf8'),
+            },
+          ],
+          token: 'judged-1',
+          form: MemberForm.systemd({ program: '/usr/local/bin/etcd' }),
+          loadBalancer: { host: 'localhost', port },
+        });
+      if (works) expect(described).not.toThrow();
+      else expect(described).toThrow('KV4544 [members[0].serverCertificate]: the certificate does not name localhost');
+    });
   });
 });
 
@@ -154,7 +149,7 @@ describeConformance('what a member runs', { judges: [...apiServerJudges, 'system
     } finally {
       removeFolder(folder);
     }
-  }, 60_000);
+  });
 
   it('is a static Pod that the API server takes', async () => {
     const api = await ApiServer.start();
@@ -167,5 +162,5 @@ describeConformance('what a member runs', { judges: [...apiServerJudges, 'system
     } finally {
       await api.stop();
     }
-  }, 120_000);
+  });
 });

@@ -34,7 +34,7 @@ describeConformance('the restore Pod refuses', { judges: [...etcdJudges, 'busybo
     server = await EtcdServer.start('3.6');
     await server.put('/registry/', 10);
     saved = await server.save('snapshot.db');
-  }, 60_000);
+  });
   beforeEach(() => {
     folder = newFolder();
   });
@@ -238,5 +238,5 @@ describeConformance('the restore Pod with other sources', { judges: apiServerJud
     } finally {
       await api.stop();
     }
-  }, 120_000);
+  });
 });

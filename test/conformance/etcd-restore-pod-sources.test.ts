@@ -57,7 +57,7 @@ describeConformance('the restore Pod reads what backups have written', { judges 
       const chart = new Chart(new App(), 'deckhouse');
       new DeckhouseArchiveCopy(chart, 'archive', { toolImage, offCluster: rclone, encryption });
       await runJob(chart, { archive: join(folder, 'etcd-backup.tar.gz') });
-    }, 180_000);
+    });
     afterAll(async () => {
       await server.stop();
       removeFolder(folder);
@@ -104,36 +104,32 @@ describeConformance('the restore Pod reads what backups have written', { judges 
 
     it('the folder of a backup', async () => {
       expect(await restored({ snapshotPath: BACKUP, toolImage }, backupIn('plain'))).toHaveLength(KEYS);
-    }, 60_000);
+    });
 
     it('the folder of an encrypted one, and the encrypted file in it', async () => {
       const stored = backupIn('encrypted');
       expect(await restored({ snapshotPath: BACKUP, toolImage, encryption }, stored)).toHaveLength(KEYS);
       const file = { snapshotPath: `${BACKUP}/snapshot.db.age`, encryption };
       expect(await restored(file, join(stored, 'snapshot.db.age'))).toHaveLength(KEYS);
-    }, 60_000);
+    });
 
     it.each([
       ['/var/lib/etcd/etcd-backup.tar.gz', 'etcd-backup.tar.gz'],
       ['/root/copy.tgz', 'etcd-backup.tar.gz'],
       ['/root/snapshot.db.gz', 'snapshot.db.gz'],
-    ])(
-      'the archive %s',
-      async (snapshotPath, file) => {
-        expect(await restored({ snapshotPath, toolImage }, file)).toHaveLength(KEYS);
-      },
-      60_000,
-    );
+    ])('the archive %s', async (snapshotPath, file) => {
+      expect(await restored({ snapshotPath, toolImage }, file)).toHaveLength(KEYS);
+    });
 
     it('the newest copy in a repository of restic', async () => {
       expect(await restored({ offCluster: restic, backupName: 'plain', toolImage })).toHaveLength(KEYS);
-    }, 60_000);
+    });
 
     it('the newest copy on a remote of rclone, encrypted', async () => {
       const source = { offCluster: rclone, toolImage, encryption };
       expect(await restored({ ...source, backupName: 'encrypted' })).toHaveLength(KEYS);
       // That of Deckhouse's archive, which is packed below the encryption.
       expect(await restored({ ...source, backupName: 'archive' })).toHaveLength(KEYS);
-    }, 60_000);
+    });
   });
 });

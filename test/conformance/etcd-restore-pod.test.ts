@@ -29,7 +29,7 @@ describeConformance('the restore Pod', { judges: etcdJudges }, () => {
       snapshot = await server.save('snapshot.db');
       // What is written later is not in it.
       await server.put('/registry/later/', 3);
-    }, 60_000);
+    });
     afterAll(() => server.stop());
 
     it('serves the keys of the snapshot, and no others', async () => {
@@ -38,13 +38,13 @@ describeConformance('the restore Pod', { judges: etcdJudges }, () => {
       expect(found).toHaveLength(KEYS);
       expect(found).not.toContain('/registry/later/0');
       expect((await etcdctl('get', '/registry/configmaps/default/c7', '--print-value-only')).stdout).toBe('value 7\n');
-    }, 60_000);
+    });
 
     it('restores where the volume brings lost+found along', async () => {
       const { pod, keys } = await podOf(manifestOf(version));
       mkdirSync(join(pod.volume('store'), 'lost+found'));
       expect(await keys()).toHaveLength(KEYS);
-    }, 60_000);
+    });
 
     it('never serves an empty store: without a restore etcd ends with a fault', async () => {
       const { pod, healthy } = await podOf(manifestOf(version));
@@ -52,7 +52,7 @@ describeConformance('the restore Pod', { judges: etcdJudges }, () => {
       await until('etcd has ended', () => pod.programs.ended('etcd') !== undefined);
       expect(pod.programs.ended('etcd')).toBe('exit code 1');
       expect(await healthy()).toBe(false);
-    }, 60_000);
+    });
 
     it.each([
       ['a flipped byte', (bytes: Buffer) => flipped(bytes)],
@@ -73,7 +73,7 @@ describeConformance('the restore Pod', { judges: etcdJudges }, () => {
       const told = await podOf(manifestOf(version, { copiedDatabase: true }), file);
       const found = await told.keys();
       expect(found.filter((key) => key.startsWith('/registry/configmaps/'))).toHaveLength(KEYS);
-    }, 60_000);
+    });
 
     it('the table says which flags and directories a restore takes', async () => {
       const facts = EtcdVersion.of(version);
@@ -97,7 +97,7 @@ describeConformance('the restore Pod', { judges: etcdJudges }, () => {
       mkdirSync(cwd);
       expect((await run(other!, ['snapshot', 'restore', snapshot], { cwd })).code).toBe(0);
       expect(existsSync(join(cwd, 'default.etcd'))).toBe(false);
-    }, 60_000);
+    });
   });
 });
 
@@ -105,7 +105,7 @@ describeConformance('the restore Pod, judged by the API server', { judges: apiSe
   let api: ApiServer;
   beforeAll(async () => {
     api = await ApiServer.start();
-  }, 120_000);
+  });
   afterAll(() => api.stop());
 
   it.each(ETCD_VERSIONS)('for etcd %s is accepted', async (version) => {

@@ -55,7 +55,7 @@ beforeAll(() => {
   writeFileSync(process.env.YC_SERVICE_ACCOUNT_KEY, JSON.stringify({ id: 'test', private_key: 'none' }), {
     mode: 0o600,
   });
-}, 120_000);
+});
 afterAll(() => {
   repo.remove();
   removeFolder(folder);
@@ -75,7 +75,7 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
       });
       cpSync(crdsOf(schemas), crds, { recursive: true });
       server = await ApiServer.start({ crds });
-    }, 120_000);
+    });
     afterAll(() => server.stop());
     silentStderr();
 
@@ -90,14 +90,10 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
       return app;
     };
 
-    it.each(EXAMPLES)(
-      '%s: kubectl create takes all of dist/',
-      async (_example, program) => {
-        const verdict = await server.createDryRun(synth(program).outdir, { validate: 'strict' });
-        expect(verdict).toMatchObject({ accepted: true });
-      },
-      60_000,
-    );
+    it.each(EXAMPLES)('%s: kubectl create takes all of dist/', async (_example, program) => {
+      const verdict = await server.createDryRun(synth(program).outdir, { validate: 'strict' });
+      expect(verdict).toMatchObject({ accepted: true });
+    });
 
     it('platform-repo: kubectl create takes all of dist/', async () => {
       expect(repo.synth(version)).toMatchObject({ status: 0 });
@@ -107,7 +103,7 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
       const settings = loadAll(readFileSync(join(repo.folder, 'dist/nodes.k8s.yaml'), 'utf8')) as Manifest[];
       const controlPlane = settings.find((m) => m.kind === 'ModuleConfig');
       expect(judgeSettings(schemas, 'control-plane-manager', controlPlane?.spec.settings ?? {})).toEqual([]);
-    }, 60_000);
+    });
 
     it.each(EXAMPLES)('%s: the settings fit the schemas of their modules', (_example, program) => {
       const app = synth(program);

@@ -32,5 +32,5 @@ describeConformance('the configuration of an existing kubeadm cluster', { judges
     const manifest = readFileSync(join(app.outdir, 'kube-apiserver.yaml'), 'utf8');
     expect(manifest.match(/--service-account-issuer=/g)).toHaveLength(2);
     expect(manifest).toContain('mountPath: /etc/kubernetes/audit/policy.yaml');
-  }, 120_000);
+  });
 });

@@ -149,14 +149,10 @@ describeConformance('kvorum import --context', { shared: schemaNeeds, judges: ap
       });
     }, 200_000);
 
-    it.each(FORMS)(
-      'kubectl agrees about %s',
-      async (_, isRead, write) => {
-        put(folder(), { 'a.yaml': write(GROUP.replace('web', 'new')) });
-        expect(await server.createDryRun(join(folder(), 'a.yaml'))).toMatchObject({ accepted: isRead });
-      },
-      100_000,
-    );
+    it.each(FORMS)('kubectl agrees about %s', async (_, isRead, write) => {
+      put(folder(), { 'a.yaml': write(GROUP.replace('web', 'new')) });
+      expect(await server.createDryRun(join(folder(), 'a.yaml'))).toMatchObject({ accepted: isRead });
+    });
   });
 });
 
@@ -220,5 +216,5 @@ describeConformance('what kubeadm writes', { judges: ['kubeadm-1.34'] }, () => {
       'Checked 5 documents in 4 files: 0 errors, 0 warnings',
     );
     expect(imported(folder(), '--master', 'cp-0=10.7.0.10').changed).toEqual([]);
-  }, 100_000);
+  });
 });

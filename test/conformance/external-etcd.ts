@@ -142,52 +142,42 @@ export function describeExternalEtcd(version: EtcdMinor): void {
     it.each([
       [3, 'systemd'],
       [5, 'static Pod'],
-    ] as const)(
-      '%i members, as %s: survive the loss of a minority, and serve an API server',
-      async (size, form) => {
-        const cluster = await make(version, size, form);
-        await cluster.certify();
-        await cluster.start();
-        expect((await cluster.etcdctl(['put', 'all', 'there'])).code).toBe(0);
-        const { stdout } = await cluster.etcdctl(['member', 'list']);
-        expect(
-          stdout
-            .trim()
-            .split('\n')
-            .filter((line) => line.includes('started')),
-        ).toHaveLength(size);
+    ] as const)('%i members, as %s: survive the loss of a minority, and serve an API server', async (size, form) => {
+      const cluster = await make(version, size, form);
+      await cluster.certify();
+      await cluster.start();
+      expect((await cluster.etcdctl(['put', 'all', 'there'])).code).toBe(0);
+      const { stdout } = await cluster.etcdctl(['member', 'list']);
+      expect(
+        stdout
+          .trim()
+          .split('\n')
+          .filter((line) => line.includes('started')),
+      ).toHaveLength(size);
 
-        // Only for those who have a certificate.
-        const [endpoint = ''] = cluster.external.connection.endpoints;
-        const stranger = [
-          `--endpoints=${endpoint}`,
-          '--insecure-skip-tls-verify',
-          '--command-timeout=2s',
-          'get',
-          'all',
-        ];
-        expect((await run(etcdProgram(version, 'etcdctl')!, stranger)).code).not.toBe(0);
+      // Only for those who have a certificate.
+      const [endpoint = ''] = cluster.external.connection.endpoints;
+      const stranger = [`--endpoints=${endpoint}`, '--insecure-skip-tls-verify', '--command-timeout=2s', 'get', 'all'];
+      expect((await run(etcdProgram(version, 'etcdctl')!, stranger)).code).not.toBe(0);
 
-        const minority = (size - 1) / 2;
-        for (let i = 0; i < minority; i += 1) await cluster.programs.kill(`etcd-${i}`);
-        const living = cluster.external.connection.endpoints.slice(minority);
-        await until('writes go on', async () => (await cluster.etcdctl(['put', 'some', 'left'], living)).code === 0);
-        expect((await cluster.etcdctl(['get', 'all', '--print-value-only'], living)).stdout).toBe('there\n');
+      const minority = (size - 1) / 2;
+      for (let i = 0; i < minority; i += 1) await cluster.programs.kill(`etcd-${i}`);
+      const living = cluster.external.connection.endpoints.slice(minority);
+      await until('writes go on', async () => (await cluster.etcdctl(['put', 'some', 'left'], living)).code === 0);
+      expect((await cluster.etcdctl(['get', 'all', '--print-value-only'], living)).stdout).toBe('there\n');
 
-        const api = await ApiServer.start({ etcdFlags: cluster.apiServerFlags() });
-        try {
-          await api.createNamespace('kept');
-          const { stdout: found } = await cluster.etcdctl(['get', '/registry/namespaces/kept', '--keys-only'], living);
-          expect(found.trim()).toBe('/registry/namespaces/kept');
-        } finally {
-          await api.stop();
-        }
+      const api = await ApiServer.start({ etcdFlags: cluster.apiServerFlags() });
+      try {
+        await api.createNamespace('kept');
+        const { stdout: found } = await cluster.etcdctl(['get', '/registry/namespaces/kept', '--keys-only'], living);
+        expect(found.trim()).toBe('/registry/namespaces/kept');
+      } finally {
+        await api.stop();
+      }
 
-        // The one that is one too many: what was said of the minority says nothing when this does not fail.
-        await cluster.programs.kill(`etcd-${minority}`);
-        expect((await cluster.etcdctl(['put', 'none', 'left'], living.slice(1))).code).not.toBe(0);
-      },
-      120_000,
-    );
+      // The one that is one too many: what was said of the minority says nothing when this does not fail.
+      await cluster.programs.kill(`etcd-${minority}`);
+      expect((await cluster.etcdctl(['put', 'none', 'left'], living.slice(1))).code).not.toBe(0);
+    });
   });
 }

@@ -157,22 +157,18 @@ describeConformance('the network of a host', { judges: ['systemd-analyze', 'nmcl
     return { found: stdout.split('\n'), faults: log.match(/^\/etc\/systemd\/network\/.*:\d+: .*$/gm) ?? [] };
   }
 
-  it.each(Object.entries(CASES))(
-    'is what systemd-networkd makes of it: %s',
-    async (_what, [parts, has]) => {
-      writeFiles(folder, parts, MachineOs.altContainer());
-      const expected = has.filter((fact) => !missing.some((type) => fact.includes(type)));
-      const { found, faults } = await configured(expected);
-      expect([faults, found]).toEqual([[], expect.arrayContaining([...expected])]);
-    },
-    30_000,
-  );
+  it.each(Object.entries(CASES))('is what systemd-networkd makes of it: %s', async (_what, [parts, has]) => {
+    writeFiles(folder, parts, MachineOs.altContainer());
+    const expected = has.filter((fact) => !missing.some((type) => fact.includes(type)));
+    const { found, faults } = await configured(expected);
+    expect([faults, found]).toEqual([[], expect.arrayContaining([...expected])]);
+  });
 
   it('would be seen if systemd-networkd did not read a line', async () => {
     const [path = ''] = writeFiles(folder, [lan], MachineOs.altContainer());
     appendFileSync(path, 'Via=10.0.0.1\n');
     expect((await configured(['eth0 10.0.0.5/24'])).faults).toEqual([expect.stringContaining("Unknown key 'Via'")]);
-  }, 30_000);
+  });
 
   it.each(Object.entries(CASES))('is read by NetworkManager: %s', async (_what, [parts]) => {
     const files = writeFiles(folder, parts, MachineOs.fedoraCoreOs({ ignition: '2.20.0' }));

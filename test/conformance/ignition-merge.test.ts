@@ -12,7 +12,6 @@ import { cases } from '../support/seed';
 const SEED = Number(process.env.KVORUM_SEED ?? 20262);
 /** Pairs for each pair of specs. */
 const COUNT = cases(40);
-const LIMIT = 120_000;
 
 type Pair = readonly [parent: string, child: string];
 
@@ -88,36 +87,28 @@ describeConformance('merged configs', { shared: [CORPUS], judges: ignitionJudges
     return texts.filter((_, i) => verdicts[i]!.error === '');
   };
 
-  it.each(FINISHED)(
-    `are those of Ignition when the parent is of spec 3.%i.0 (seed ${SEED})`,
-    async (spec) => {
-      const random = new Mulberry(SEED + spec);
-      let merged = 0;
-      for (const other of FINISHED) {
-        const sample = (of: (typeof FINISHED)[number], seed: number): readonly object[] =>
-          fc.sample(randomConfig(of, 'fitting'), { seed, numRuns: 2 * COUNT });
-        const parents = await valid(sample(spec, SEED + spec));
-        const children = await valid(sample(other, SEED + 10 + other));
-        const pairs = Array.from({ length: COUNT }, () => comparable([random.pick(parents), random.pick(children)]));
-        expect((await differences(pairs)).slice(0, 3)).toEqual([]);
-        merged += (await Promise.all(pairs.map(judged))).filter((json) => json !== '').length;
-      }
-      expect(merged).toBeGreaterThan((COUNT * FINISHED.length) / 2);
-    },
-    LIMIT,
-  );
+  it.each(FINISHED)(`are those of Ignition when the parent is of spec 3.%i.0 (seed ${SEED})`, async (spec) => {
+    const random = new Mulberry(SEED + spec);
+    let merged = 0;
+    for (const other of FINISHED) {
+      const sample = (of: (typeof FINISHED)[number], seed: number): readonly object[] =>
+        fc.sample(randomConfig(of, 'fitting'), { seed, numRuns: 2 * COUNT });
+      const parents = await valid(sample(spec, SEED + spec));
+      const children = await valid(sample(other, SEED + 10 + other));
+      const pairs = Array.from({ length: COUNT }, () => comparable([random.pick(parents), random.pick(children)]));
+      expect((await differences(pairs)).slice(0, 3)).toEqual([]);
+      merged += (await Promise.all(pairs.map(judged))).filter((json) => json !== '').length;
+    }
+    expect(merged).toBeGreaterThan((COUNT * FINISHED.length) / 2);
+  });
 
-  it(
-    `are those of Ignition for pairs of the corpus (seed ${SEED})`,
-    async () => {
-      const random = new Mulberry(SEED);
-      const configs = corpusCases().flatMap(({ json }) => (json === '' ? [] : [json.trimEnd()]));
-      const pairs = Array.from({ length: cases(500) }, () => comparable([random.pick(configs), random.pick(configs)]));
-      const same = configs.map((config): Pair => [config, config]);
-      expect((await differences([...pairs, ...same])).slice(0, 3)).toEqual([]);
-    },
-    LIMIT,
-  );
+  it(`are those of Ignition for pairs of the corpus (seed ${SEED})`, async () => {
+    const random = new Mulberry(SEED);
+    const configs = corpusCases().flatMap(({ json }) => (json === '' ? [] : [json.trimEnd()]));
+    const pairs = Array.from({ length: cases(500) }, () => comparable([random.pick(configs), random.pick(configs)]));
+    const same = configs.map((config): Pair => [config, config]);
+    expect((await differences([...pairs, ...same])).slice(0, 3)).toEqual([]);
+  });
 
   it('keep the advertisement of a tang server, which Ignition loses between 3.4 and 3.5', async () => {
     const tang = { url: 'http://a', thumbprint: 'b', advertisement: '{"keys":[]}' };

@@ -12,7 +12,6 @@ import { cases } from '../support/seed';
 
 const SEED = Number(process.env.KVORUM_SEED ?? 20262);
 const COUNT = cases(2000);
-const LIMIT = 60_000;
 const UNKNOWN = 'unsupported config version';
 
 /**
@@ -97,16 +96,12 @@ describeConformance('ready configs', { shared: [CORPUS], judges: ignitionJudges 
     });
   };
 
-  it(
-    'of the corpus are taken',
-    async () => {
-      const configs = corpusCases().flatMap(({ json }) => (json === '' ? [] : [json]));
-      expect(configs.length).toBe(188);
-      expect(await differences(configs)).toEqual([]);
-      expect((await judged(configs)).filter(({ error }) => error !== '')).toEqual([]);
-    },
-    LIMIT,
-  );
+  it('of the corpus are taken', async () => {
+    const configs = corpusCases().flatMap(({ json }) => (json === '' ? [] : [json]));
+    expect(configs.length).toBe(188);
+    expect(await differences(configs)).toEqual([]);
+    expect((await judged(configs)).filter(({ error }) => error !== '')).toEqual([]);
+  });
 
   it.each<Quality>(['fitting', 'any'])(
     `made from the tables (%s, ${COUNT} of seed ${SEED}) get the same verdict and words`,
@@ -118,20 +113,15 @@ describeConformance('ready configs', { shared: [CORPUS], judges: ignitionJudges 
       const taken = (await judged(configs)).filter(({ error }) => error === '').length;
       expect(taken).toBeGreaterThan(COUNT / 20);
     },
-    LIMIT,
   );
 
-  it(
-    `of the corpus, damaged (${COUNT} of seed ${SEED}), get the same verdict and words`,
-    async () => {
-      const random = new Mulberry(SEED);
-      const starts = corpusCases().flatMap(({ json }) => (json === '' ? [] : [json]));
-      const mutations = new IgnitionMutations(starts, random);
-      const configs = Array.from({ length: COUNT }, () => mutations.mutate(random.pick(starts)));
-      expect((await differences(configs)).slice(0, 5)).toEqual([]);
-      const taken = (await judged(configs)).filter(({ error }) => error === '').length;
-      expect(Math.min(taken, COUNT - taken)).toBeGreaterThan(COUNT / 10);
-    },
-    LIMIT,
-  );
+  it(`of the corpus, damaged (${COUNT} of seed ${SEED}), get the same verdict and words`, async () => {
+    const random = new Mulberry(SEED);
+    const starts = corpusCases().flatMap(({ json }) => (json === '' ? [] : [json]));
+    const mutations = new IgnitionMutations(starts, random);
+    const configs = Array.from({ length: COUNT }, () => mutations.mutate(random.pick(starts)));
+    expect((await differences(configs)).slice(0, 5)).toEqual([]);
+    const taken = (await judged(configs)).filter(({ error }) => error === '').length;
+    expect(Math.min(taken, COUNT - taken)).toBeGreaterThan(COUNT / 10);
+  });
 });

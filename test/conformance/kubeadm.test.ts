@@ -187,7 +187,7 @@ describeConformance('the hosts of examples/kubeadm-bare-metal', { judges: HOST_J
         host.remove();
       }
     }
-  }, 100_000);
+  });
 });
 
 describeConformance('the judge of component configurations', { judges: ['component-config'] }, () => {

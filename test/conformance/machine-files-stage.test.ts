@@ -55,7 +55,6 @@ describeConformance(
           host.remove();
         }
       },
-      60_000,
     );
   },
 );

@@ -105,25 +105,21 @@ describeConformance('machines with everything', { judges: ['ignition-2.14', 'sys
     });
   }
 
-  it.each(WRITTEN)(
-    '%s: Ignition writes what the config says, and systemd takes the units',
-    async (host) => {
-      const written = await IgnitionHost.write(read(host, `${hostOf(host)}.ign`), ['wheel', 'sudo']);
-      try {
-        // A layered machine is the same as the one in one config.
-        const config = JSON.parse(read(hostOf(host), `${hostOf(host)}.ign`)) as HostConfig;
-        checkHost(config, written);
-        for (const [path, text] of Object.entries(TEXTS)) {
-          expect(readFileSync(join(written.root, path), 'utf8')).toBe(text);
-        }
-        expect(readFileSync(join(written.root, 'opt/bytes'))).toEqual(Buffer.from(BYTES));
-        await verifyUnits(config, written, IMAGE_UNITS);
-      } finally {
-        written.remove();
+  it.each(WRITTEN)('%s: Ignition writes what the config says, and systemd takes the units', async (host) => {
+    const written = await IgnitionHost.write(read(host, `${hostOf(host)}.ign`), ['wheel', 'sudo']);
+    try {
+      // A layered machine is the same as the one in one config.
+      const config = JSON.parse(read(hostOf(host), `${hostOf(host)}.ign`)) as HostConfig;
+      checkHost(config, written);
+      for (const [path, text] of Object.entries(TEXTS)) {
+        expect(readFileSync(join(written.root, path), 'utf8')).toBe(text);
       }
-    },
-    60_000,
-  );
+      expect(readFileSync(join(written.root, 'opt/bytes'))).toEqual(Buffer.from(BYTES));
+      await verifyUnits(config, written, IMAGE_UNITS);
+    } finally {
+      written.remove();
+    }
+  });
 
   it('a unit that goes on into the next line would have been seen', async () => {
     const text = read('fcos', 'fcos.ign');

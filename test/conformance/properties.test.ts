@@ -56,7 +56,7 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
     let server: ApiServer;
     beforeAll(async () => {
       server = await ApiServer.start({ crds: crdsOf(schemas) });
-    }, 120_000);
+    });
     afterAll(() => server.stop());
 
     const bodies = (table: PlatformKind): fc.Arbitrary<Record<string, unknown>> =>
@@ -64,45 +64,37 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
         Record<string, unknown>
       >;
 
-    it.each(kinds)(
-      '%s: what the library accepts, the server accepts',
-      async (_kind, table, Make) => {
-        let accepted = 0;
-        await fc.assert(
-          fc.asyncProperty(text, bodies(table), async (name, body) => {
-            const result = judged(Make, release, { metadata: { name }, ...body });
-            if ('errors' in result) return;
-            accepted += 1;
-            expect(await server.dryRun(result.manifest)).toMatchObject({ accepted: true });
-          }),
-          runs(RUNS),
-        );
-        // Random fields break rules now and then; when they nearly always do, nothing is shown.
-        expect(accepted).toBeGreaterThan(RUNS / 25);
-      },
-      120_000,
-    );
+    it.each(kinds)('%s: what the library accepts, the server accepts', async (_kind, table, Make) => {
+      let accepted = 0;
+      await fc.assert(
+        fc.asyncProperty(text, bodies(table), async (name, body) => {
+          const result = judged(Make, release, { metadata: { name }, ...body });
+          if ('errors' in result) return;
+          accepted += 1;
+          expect(await server.dryRun(result.manifest)).toMatchObject({ accepted: true });
+        }),
+        runs(RUNS),
+      );
+      // Random fields break rules now and then; when they nearly always do, nothing is shown.
+      expect(accepted).toBeGreaterThan(RUNS / 25);
+    });
 
-    it.each(kinds)(
-      '%s: one damaged value is refused with a code, or harmless',
-      async (_kind, table, Make) => {
-        await fc.assert(
-          fc.asyncProperty(text, bodies(table), fc.nat(), DAMAGES, async (name, body, where, damage) => {
-            const props = { metadata: { name }, ...body };
-            const paths = pathsOf(props).filter((path) => path.length > 0);
-            const path = paths[where % paths.length] ?? [];
-            const result = judged(Make, release, damaged(props, path, damage) as object);
-            if ('errors' in result) {
-              expect(result.errors.length).toBeGreaterThan(0);
-              return;
-            }
-            expect(await server.dryRun(result.manifest)).toMatchObject({ accepted: true });
-          }),
-          runs(RUNS * 2),
-        );
-      },
-      120_000,
-    );
+    it.each(kinds)('%s: one damaged value is refused with a code, or harmless', async (_kind, table, Make) => {
+      await fc.assert(
+        fc.asyncProperty(text, bodies(table), fc.nat(), DAMAGES, async (name, body, where, damage) => {
+          const props = { metadata: { name }, ...body };
+          const paths = pathsOf(props).filter((path) => path.length > 0);
+          const path = paths[where % paths.length] ?? [];
+          const result = judged(Make, release, damaged(props, path, damage) as object);
+          if ('errors' in result) {
+            expect(result.errors.length).toBeGreaterThan(0);
+            return;
+          }
+          expect(await server.dryRun(result.manifest)).toMatchObject({ accepted: true });
+        }),
+        runs(RUNS * 2),
+      );
+    });
 
     it('no error, placeholder or manifest leaks the secret of damaged credentials', () => {
       const password = release.isAtLeast('1.71') ? 'sudoPasswordEncoded' : 'sudoPassword';
@@ -141,7 +133,7 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
         ),
         runs(RUNS),
       );
-    }, 120_000);
+    });
 
     it('ModuleConfig: one damaged value is refused with a code, or harmless', async () => {
       await fc.assert(
@@ -164,6 +156,6 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
         ),
         runs(RUNS * 2),
       );
-    }, 120_000);
+    });
   });
 });

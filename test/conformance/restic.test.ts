@@ -75,7 +75,7 @@ describeConformance('a repository of restic', { judges: ['restic', 'shellcheck']
     expect(await runs()).toEqual({ code: 0, stderr: '' });
     expect(readdirSync(join(folder, 'repository/locks'))).toEqual([]);
     expect(await runs('fetchNewest')).toEqual({ code: 0, stderr: '' });
-  }, 120_000);
+  });
 
   it('lets a run wait for that of another cluster, and does not take its lock away', async () => {
     expect(await runs()).toEqual({ code: 0, stderr: '' });
@@ -89,14 +89,14 @@ describeConformance('a repository of restic', { judges: ['restic', 'shellcheck']
       await must(judge('restic'), ['--no-cache', 'snapshots', '--json'], { env }),
     ) as object[];
     expect(snapshots).toHaveLength(2);
-  }, 120_000);
+  });
 
   it('says at once what else is wrong', async () => {
     expect(await runs()).toEqual({ code: 0, stderr: '' });
     env = { ...env, RESTIC_PASSWORD: 'other' };
     expect(await runs()).toEqual({ code: 1, stderr: expect.stringContaining('wrong password') as string });
     expect(await runs('fetchNewest')).toEqual({ code: 1, stderr: expect.stringContaining('wrong password') as string });
-  }, 60_000);
+  });
 
   it('is asked by scripts that shellcheck has nothing against', async () => {
     for (const way of ['copyTo', 'fetchNewest'] as const) {
@@ -104,5 +104,5 @@ describeConformance('a repository of restic', { judges: ['restic', 'shellcheck']
       writeFileSync(file, `#!/bin/sh\n${containerOf(way).command[2]}`);
       await must(judge('shellcheck'), [file]);
     }
-  }, 60_000);
+  });
 });

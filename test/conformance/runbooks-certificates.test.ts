@@ -9,8 +9,8 @@ const NAMES = HOSTS.slice(0, 3).map(({ name }) => name);
 
 describeConformance('members of etcd whose certificates have ended', { judges: etcdJudges }, () => {
   let hosts: EtcdHosts;
-  beforeAll(async () => (hosts = await EtcdHosts.start('3.6', 3)), 100_000);
-  afterAll(() => hosts.stop(), 60_000);
+  beforeAll(async () => (hosts = await EtcdHosts.start('3.6', 3)));
+  afterAll(() => hosts.stop());
 
   test('are no lost majority, and answer again with new ones, without a restart', async () => {
     await hosts.etcdctl('etcd-1', 'put', 'kept', 'there');

@@ -42,7 +42,7 @@ describeConformance('the masters of Deckhouse on static hosts', needs, () => {
     platform = await StaticPlatform.start(crdsOf('v1.76'));
     for (const name of ['etcd-2', 'etcd-3']) await platform.newMachine(name);
   }, 200_000);
-  afterAll(() => platform.stop(), 60_000);
+  afterAll(() => platform.stop());
 
   const change = (from: 1 | 3, to: 1 | 3): Promise<string> =>
     changeMasters(platform, folder(), program(from), program(to));
@@ -97,7 +97,7 @@ describeConformance('the masters of Deckhouse on static hosts', needs, () => {
     const { stdout } = await hosts.operate(hosts.write('status', runbooksOf(shape)[0]!.text()));
     await platform.kubectl(['label', 'staticinstance', 'etcd-3', 'kvorum/in-reserve-']);
     expect(stdout).toContain('! Deckhouse may not use etcd-3: finish remove-nodes or adopt-nodes\n');
-  }, 100_000);
+  });
 
   test('three become one, after each of the others was asked', async () => {
     const { hosts } = platform;

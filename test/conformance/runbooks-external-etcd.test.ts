@@ -28,7 +28,7 @@ describeConformance('API servers of an external etcd', { judges: [...apiServerJu
     hosts = await EtcdHosts.start('3.6', 3);
     masters = await EtcdMasters.start(hosts, urlsOf(OLD));
   }, 200_000);
-  afterAll(() => hosts.stop(), 60_000);
+  afterAll(() => hosts.stop());
 
   /** Its lines in the journal, each with the time. */
   const journalOf = (path: string): string => readFileSync(path.replace(/sh$/, 'journal'), 'utf8');
@@ -74,7 +74,7 @@ describeConformance('API servers of an external etcd', { judges: [...apiServerJu
     };
     expect(await said(NEW)).toEqual([]);
     expect(await said(OLD)).toEqual([expect.stringMatching(/^! etcd-7, etcd-8: the API server uses /)]);
-  }, 100_000);
+  });
 
   test('an etcd of somebody else is never taken', async () => {
     await hosts.install('etcd-9', ['etcd-9']);
@@ -84,5 +84,5 @@ describeConformance('API servers of an external etcd', { judges: [...apiServerJu
     const script = scriptOf(Operation.changeEtcdServers({ to }), mastersWith(NEW)).replace(' 7200 ', ' 3 ');
     const { code, stderr } = await hosts.operate(hosts.write('wrong', script));
     expect([code, stderr]).toEqual([10, expect.stringContaining('belongs to another etcd')]);
-  }, 100_000);
+  });
 });

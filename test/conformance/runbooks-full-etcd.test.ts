@@ -23,8 +23,8 @@ describeConformance('an etcd that has reached its quota', { judges: etcdJudges }
       await hosts.powerOff('etcd-1');
       await hosts.boot('etcd-1');
       await hosts.healthy(['etcd-1']);
-    }, 100_000);
-    afterAll(() => hosts.stop(), 60_000);
+    });
+    afterAll(() => hosts.stop());
 
     /** Writes until etcd refuses. With `keys` below the number of writes, old versions of them are left behind. */
     const fill = async (prefix: string, keys: number): Promise<void> => {

@@ -11,7 +11,7 @@ describeConformance('of five members of etcd, two are lost', { judges: etcdJudge
   beforeAll(async () => {
     hosts = await EtcdHosts.start('3.6', 5);
   }, 200_000);
-  afterAll(() => hosts.stop(), 60_000);
+  afterAll(() => hosts.stop());
 
   test('both are replaced, one after the other', async () => {
     await hosts.etcdctl('etcd-1', 'put', 'kept', 'there');

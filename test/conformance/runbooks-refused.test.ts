@@ -30,8 +30,8 @@ describeConformance('a cluster that is not as the runbook expects it', { judges:
     await hosts.etcdctl('etcd-1', 'put', 'kept', 'there');
     await run(Operation.backUp());
     before = await hosts.etcdctl('etcd-1', 'member', 'list');
-  }, 100_000);
-  afterAll(() => hosts.stop(), 60_000);
+  });
+  afterAll(() => hosts.stop());
 
   const run = (operation: Operation, args: readonly string[] = [], typed = 'judged'): Promise<Outcome> =>
     hosts.operate(hosts.write(operation.name, scriptOf(operation, hosts.shape(3))), args, typed);
@@ -55,7 +55,7 @@ describeConformance('a cluster that is not as the runbook expects it', { judges:
       await hosts.cable('etcd-3', true);
       await hosts.healthy(NAMES);
     }
-  }, 100_000);
+  });
 
   test('a member is frozen', async () => {
     const signal = (name: string): Promise<Outcome> => hosts.shell('etcd-3', `pkill -${name} -f '^/opt/bin/etcd '`);
@@ -66,7 +66,7 @@ describeConformance('a cluster that is not as the runbook expects it', { judges:
       await signal('CONT');
       await hosts.healthy(NAMES);
     }
-  }, 100_000);
+  });
 
   test('etcd has a member that nobody has planned', async () => {
     await hosts.etcdctl('etcd-1', 'member', 'add', 'stranger', '--learner', '--peer-urls=https://10.77.0.99:2380');
@@ -79,7 +79,7 @@ describeConformance('a cluster that is not as the runbook expects it', { judges:
       await hosts.etcdctl('etcd-1', 'member', 'remove', id);
       before = planned;
     }
-  }, 100_000);
+  });
 
   test('a host lacks the program that restores', async () => {
     const tool = join(hosts.folder, 'etcd-2/opt/bin/etcdutl');
@@ -90,7 +90,7 @@ describeConformance('a cluster that is not as the runbook expects it', { judges:
     } finally {
       renameSync(`${tool}.away`, tool);
     }
-  }, 100_000);
+  });
 
   test.each([
     ['is cut off', (file: string) => truncateSync(file, 9000)],
@@ -103,16 +103,12 @@ describeConformance('a cluster that is not as the runbook expects it', { judges:
       },
     ],
     ['is empty', (file: string) => writeFileSync(file, '')],
-  ])(
-    'a snapshot %s',
-    async (_, damage) => {
-      const file = join(hosts.folder, 'damaged.db');
-      copyFileSync(snapshotOf(hosts), file);
-      damage(file);
-      await expectRefusal(await run(Operation.restoreCluster(), ['--snapshot', file]), 'It failed');
-    },
-    100_000,
-  );
+  ])('a snapshot %s', async (_, damage) => {
+    const file = join(hosts.folder, 'damaged.db');
+    copyFileSync(snapshotOf(hosts), file);
+    damage(file);
+    await expectRefusal(await run(Operation.restoreCluster(), ['--snapshot', file]), 'It failed');
+  });
 
   test('a snapshot is of another cluster', async () => {
     const other = await EtcdServer.start('3.6');
@@ -122,7 +118,7 @@ describeConformance('a cluster that is not as the runbook expects it', { judges:
     } finally {
       await other.stop();
     }
-  }, 100_000);
+  });
 
   test('the disk is full', async () => {
     const mount = 'mkdir -p /var/lib/kvorum && mount -t tmpfs -o size=8k none /var/lib/kvorum';
@@ -132,7 +128,7 @@ describeConformance('a cluster that is not as the runbook expects it', { judges:
     } finally {
       for (const name of NAMES) await hosts.shell(name, 'umount /var/lib/kvorum');
     }
-  }, 100_000);
+  });
 
   test('somebody else is at work', async () => {
     const holder = 'exec 9>> /run/kvorum.lock; flock 9; echo 1 elsewhere restart-masters > /run/kvorum.lock; sleep 20';
@@ -144,7 +140,7 @@ describeConformance('a cluster that is not as the runbook expects it', { judges:
     );
     await hosts.shell('etcd-2', 'pkill -f "sleep 20"');
     await other;
-  }, 100_000);
+  });
 
   test('--check says what is to do, and leaves no journal', async () => {
     const path = hosts.write('restart-masters', scriptOf(Operation.restartMasters(), hosts.shape(3)));
@@ -154,7 +150,7 @@ describeConformance('a cluster that is not as the runbook expects it', { judges:
     expect([code, existsSync(journal)]).toEqual([0, false]);
     expect(stdout).toContain('todo  reboot-etcd-1');
     expect(stdout).not.toContain('Done');
-  }, 100_000);
+  });
 
   test('nobody confirms', async () => {
     const { code, stderr } = await run(Operation.restoreCluster(), ['--snapshot', snapshotOf(hosts)], 'no');
@@ -162,7 +158,7 @@ describeConformance('a cluster that is not as the runbook expects it', { judges:
     expect(stderr).toContain('It was not confirmed.');
     await hosts.healthy(NAMES);
     expect(readFileSync(join(hosts.folder, 'operator/restore-cluster.journal'), 'utf8')).not.toContain('stop-etcd');
-  }, 100_000);
+  });
 
   test.each([
     [[], '--dead is missing'],

@@ -8,8 +8,8 @@ describeConformance('status.sh of an etcd that answers late', { judges: etcdJudg
   let hosts: EtcdHosts;
   beforeAll(async () => {
     hosts = await EtcdHosts.start('3.6', 3);
-  }, 100_000);
-  afterAll(() => hosts.stop(), 60_000);
+  });
+  afterAll(() => hosts.stop());
 
   test('it names the slow members, and no others', async () => {
     const path = hosts.write('status', runbooksOf(hosts.shape(3))[0]!.text());

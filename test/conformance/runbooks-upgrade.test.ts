@@ -15,8 +15,8 @@ describeConformance('the upgrade of a real etcd', { judges: etcdJudges }, () => 
   beforeAll(async () => {
     hosts = await EtcdHosts.start('3.4', 3);
     await hosts.etcdctl('etcd-1', 'put', 'kept', 'there');
-  }, 100_000);
-  afterAll(() => hosts.stop(), 60_000);
+  });
+  afterAll(() => hosts.stop());
 
   const write = (from: EtcdMinor, to: EtcdMinor): string => {
     const operation = Operation.upgradeEtcd({ to: EtcdVersion.of(to), programs: '/opt/bin' });
@@ -59,5 +59,5 @@ describeConformance('the upgrade of a real etcd', { judges: etcdJudges }, () => 
     const { code, stderr } = await hosts.operate(write('3.6', '3.7'), ['--programs', hosts.programsOf('3.7')]);
     expect([code, stderr]).toEqual([10, expect.stringContaining('it has flags that 3.7 does not know')]);
     expect(await versions()).toEqual(['3.6', '3.6', '3.6']);
-  }, 100_000);
+  });
 });

@@ -85,19 +85,15 @@ describeConformance('kube-scheduler', { judges: ['kube-scheduler'] }, () => {
 });
 
 describeConformance('the API server', { shared: schemaNeeds, judges: apiServerJudges }, () => {
-  it.each(JUDGED_RELEASES)(
-    'takes the extenders of %s',
-    async (release, schemas) => {
-      const server = await ApiServer.start({ crds: crdsOf(schemas) });
-      try {
-        const { chart } = program(release);
-        new SchedulerExtenders(chart, 'extenders', { extenders: [extender, { ...extender, weight: 3 }] });
-        for (const manifest of Testing.synth(chart))
-          expect(await server.dryRun(manifest)).toMatchObject({ accepted: true });
-      } finally {
-        await server.stop();
-      }
-    },
-    120_000,
-  );
+  it.each(JUDGED_RELEASES)('takes the extenders of %s', async (release, schemas) => {
+    const server = await ApiServer.start({ crds: crdsOf(schemas) });
+    try {
+      const { chart } = program(release);
+      new SchedulerExtenders(chart, 'extenders', { extenders: [extender, { ...extender, weight: 3 }] });
+      for (const manifest of Testing.synth(chart))
+        expect(await server.dryRun(manifest)).toMatchObject({ accepted: true });
+    } finally {
+      await server.stop();
+    }
+  });
 });

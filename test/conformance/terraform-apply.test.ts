@@ -37,7 +37,7 @@ describeConformance('apply.sh', { ...terraformNeeds, judges: [...terraformJudges
     synth();
     const { code, stdout } = await run(judge('shellcheck'), [at('kvorum.out/prod/apply.sh')]);
     expect([code, stdout]).toEqual([0, '']);
-  }, 60_000);
+  });
 
   it('makes the machines, one master after the other, each when the one before is ready', async () => {
     setState('down', MASTERS[1], true);
@@ -146,5 +146,5 @@ describeConformance('apply.sh', { ...terraformNeeds, judges: [...terraformJudges
       expect.stringContaining('there are no stacks in'),
     ]);
     expect(await said([], { KVORUM_CA: at('nothing') })).toEqual([1, expect.stringContaining('KVORUM_CA')]);
-  }, 60_000);
+  });
 });

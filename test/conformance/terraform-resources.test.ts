@@ -10,8 +10,6 @@ import { providerVersions, Terraform, terraformNeeds } from '../judges/terraform
 import { freshFolder } from '../support/folders';
 import { BINDINGS, samplesOf } from '../yandex/bindings';
 
-jest.setTimeout(120_000);
-
 describeConformance('every resource of Yandex Cloud, with all of its properties', terraformNeeds, () => {
   const folder = freshFolder();
 

@@ -6,8 +6,6 @@ import { describeConformance } from '../judges/shared';
 import { mostDown, Terraform, terraformNeeds } from '../judges/terraform';
 import { freshFolder } from '../support/folders';
 
-jest.setTimeout(120_000);
-
 /** A machine as people write it, without any guard. */
 const machine = (name: string, zone = 'a') => ({
   name,

@@ -7,21 +7,17 @@ describeConformance('TypeScript 7', { judges: ['tsc'] }, () => {
   let repo: PlatformRepo;
   beforeAll(() => {
     repo = new PlatformRepo();
-  }, 120_000);
+  });
   afterAll(() => repo.remove());
 
   it.each([
     ['nodenext', 'nodenext'],
     ['bundler', 'esnext'],
-  ])(
-    'resolves the types of every subpath with moduleResolution %s',
-    (moduleResolution, module) => {
-      const file = `${moduleResolution}/all.mts`;
-      repo.importAll(file);
-      const options = ['--moduleResolution', moduleResolution, '--module', module, '--target', 'es2022'];
-      const more = ['--ignoreConfig', '--noEmit', '--strict', '--types', 'node', file];
-      expect(run(judge('tsc'), [...options, ...more], repo.folder)).toMatchObject({ status: 0, stdout: '' });
-    },
-    60_000,
-  );
+  ])('resolves the types of every subpath with moduleResolution %s', (moduleResolution, module) => {
+    const file = `${moduleResolution}/all.mts`;
+    repo.importAll(file);
+    const options = ['--moduleResolution', moduleResolution, '--module', module, '--target', 'es2022'];
+    const more = ['--ignoreConfig', '--noEmit', '--strict', '--types', 'node', file];
+    expect(run(judge('tsc'), [...options, ...more], repo.folder)).toMatchObject({ status: 0, stdout: '' });
+  });
 });

@@ -135,7 +135,7 @@ describeConformance('values of typed directives', { judges: ['systemd-analyze'] 
   it('are read by systemd, all of them', () => {
     expect(taken.length).toBeGreaterThan(150);
     expect(ignored(verify(taken))).toEqual([]);
-  }, 120_000);
+  });
 
   it('which it would say otherwise', () => {
     writeFileSync(join(folder, 'bad.service'), '[Service]\nExecStart=/usr/bin/true\nRuntimeDirectory=/etc/passwd\n');

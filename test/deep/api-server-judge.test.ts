@@ -185,7 +185,7 @@ describeConformance('the API server judge', { shared: schemaNeeds, judges: apiSe
 
     beforeAll(async () => {
       server = await ApiServer.start({ crds: crdsOf(release) });
-    }, 60_000);
+    });
 
     afterAll(async () => {
       await server?.stop();
@@ -207,7 +207,7 @@ describeConformance('the API server judge', { shared: schemaNeeds, judges: apiSe
             stderr: expect.stringContaining(reason) as string,
           });
         }
-      }, 20_000);
+      });
     }
   });
 
@@ -217,7 +217,7 @@ describeConformance('the API server judge', { shared: schemaNeeds, judges: apiSe
 
     beforeAll(async () => {
       server = await ApiServer.start({ crds: crdsOf('v1.76') });
-    }, 60_000);
+    });
 
     afterAll(async () => {
       await server?.stop();

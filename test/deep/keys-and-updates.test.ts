@@ -101,7 +101,7 @@ test('nodes have their taints and the settings of their kubelets', async () => {
     ...MASTERS.map(() => '55 node-role.kubernetes.io/control-plane'),
     '77 example.org/storage',
   ]);
-}, 60_000);
+});
 
 test('more names in the certificate', async () => {
   const ask = 'kubectl ITSELF --tls-server-name=tunnel.example.org get --raw /livez 2> /dev/null || echo refused';

@@ -64,7 +64,7 @@ describeConformance('two masters of Deckhouse and an etcd arbiter', needs, () =>
     await hosts.shell('etcd-1', 'systemctl start etcd.service');
     await hosts.etcdctl('etcd-1', 'put', 'kept', 'there');
   }, 200_000);
-  afterAll(() => platform.stop(), 60_000);
+  afterAll(() => platform.stop());
 
   const change = (from: Form, to: Form): Promise<string> =>
     changeMasters(platform, folder(), program(from), program(to));
@@ -129,7 +129,7 @@ describeConformance('two masters of Deckhouse and an etcd arbiter', needs, () =>
     expect(await hosts.operate(write(Operation.backUp()))).toMatchObject({ code: 0 });
     expect(existsSync(snapshotOf(hosts))).toBe(true);
     expect(await hosts.operate(write(Operation.freeSpace()))).toMatchObject({ code: 0 });
-  }, 100_000);
+  });
 
   test('a lost arbiter stops everything but its own runbook', async () => {
     await exchange(ARBITER);

@@ -42,7 +42,7 @@ describeConformance('masters of Deckhouse in a cloud are lost', needs, () => {
     await hosts.etcdctl('etcd-1', 'put', 'kept', 'there');
     expect(await hosts.operate(write(Operation.backUp()))).toMatchObject({ code: 0 });
   }, 200_000);
-  afterAll(() => platform.stop(), 60_000);
+  afterAll(() => platform.stop());
 
   /** Writes a runbook, which may have no patience with one of its steps. */
   const write = (operation: Operation, hasty = ''): string => {

@@ -26,7 +26,7 @@ describeConformance('the masters of Deckhouse in a cloud', needs, () => {
     await dhctl.edit(1);
     await platform.hosts.etcdctl('etcd-1', 'put', 'kept', 'there');
   }, 200_000);
-  afterAll(() => platform.stop(), 60_000);
+  afterAll(() => platform.stop());
 
   /** Writes a runbook for a cluster of some masters. One for people without patience waits three seconds at most. */
   const write = (operation: Operation, masters: number, isHasty = false): string => {

@@ -49,7 +49,7 @@ describeConformance('masters of Deckhouse on static hosts are lost', needs, () =
     await until('there are three masters', async () => (await nodes()) === NAMES.join(' '), 100_000);
     await hosts.etcdctl('etcd-1', 'put', 'kept', 'there');
   }, 200_000);
-  afterAll(() => platform.stop(), 60_000);
+  afterAll(() => platform.stop());
 
   const nodes = (): Promise<string> => platform.valueOf(['nodes'], '.items[*].metadata.name');
   const labels = async (): Promise<string> =>

@@ -62,7 +62,7 @@ describeConformance('static nodes of Deckhouse', needs, () => {
     await platform.addWorker('etcd-6');
     platform.deeds.length = 0;
   }, 200_000);
-  afterAll(() => platform.stop(), 60_000);
+  afterAll(() => platform.stop());
 
   const valueOf = (object: readonly string[], path: string): Promise<string> => platform.valueOf(object, path);
   const nodes = (): Promise<string> => valueOf(['nodes'], '.items[*].metadata.name');

@@ -25,7 +25,7 @@ describeConformance('objects of a Deckhouse in a cloud', needs, () => {
     const { hosts } = platform;
     expect(await hosts.operate(hosts.write('back-up', scriptOf(Operation.backUp(), SHAPE)))).toMatchObject({ code: 0 });
   }, 200_000);
-  afterAll(() => platform.stop(), 60_000);
+  afterAll(() => platform.stop());
 
   test('are shown to nobody who has no rights in the cluster', async () => {
     const { hosts } = platform;

@@ -51,7 +51,7 @@ describe('what errors name as an example', () => {
       return { page: `advice-${i}`, line: 1, language: 'ts', text, fails: false, shown: [] };
     });
     expect(typeFaults(programs)).toEqual([]);
-  }, 60_000);
+  });
 
   it.each(examples.filter((code) => !code.includes('fromDirectory')))('does not throw: %s', (code) => {
     const [, name = '', method = '', args = ''] = /^(\w+)\.(\w+)\((.*)\)$/.exec(code) ?? [];

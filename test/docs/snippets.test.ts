@@ -49,7 +49,7 @@ describe('the pages of the constructs', () => {
 
   it('hold programs that compile, the README too', () => {
     expect(typeFaults([...programs, ...readmePrograms()])).toEqual([]);
-  }, 60_000);
+  });
 
   it.each(programs.map((program) => [`${program.page}:${program.line}`, program] as const))(
     '%s does what the page says',
@@ -151,5 +151,5 @@ app.synth();
     expect(typeFaults(programsOf('page.md', `# Title\n\n${fence('ts', wrong)}`))).toEqual([
       "page.md:7: Type 'number' is not assignable to type 'string'.",
     ]);
-  }, 60_000);
+  });
 });

@@ -23,25 +23,21 @@ afterEach(() => {
 
 let written = 0;
 
-test.each(PROGRAMS)(
-  '$name tells nobody of a secret, wherever it is put',
-  ({ props, around, make }) => {
-    const good: unknown = props();
-    const texts = placesOf(good).filter((place) => typeof valueAt(good, place) === 'string');
-    const tried = [undefined, ...texts].flatMap((place) => {
-      const given: unknown = props();
-      const secret = SecretValue.fromEnv('KVORUM_TEST_SECRET');
-      const { text, isWritten } = told(folder(), (app) =>
-        make(around(app), place === undefined ? given : replacedAt(given, place, secret)),
-      );
-      removeFolder(folder());
-      if (isWritten) written += 1;
-      return [VALUE, PEM].some((one) => shows(text, one)) ? [place?.join('.') ?? 'as it is'] : [];
-    });
-    expect(tried).toEqual([]);
-  },
-  120_000,
-);
+test.each(PROGRAMS)('$name tells nobody of a secret, wherever it is put', ({ props, around, make }) => {
+  const good: unknown = props();
+  const texts = placesOf(good).filter((place) => typeof valueAt(good, place) === 'string');
+  const tried = [undefined, ...texts].flatMap((place) => {
+    const given: unknown = props();
+    const secret = SecretValue.fromEnv('KVORUM_TEST_SECRET');
+    const { text, isWritten } = told(folder(), (app) =>
+      make(around(app), place === undefined ? given : replacedAt(given, place, secret)),
+    );
+    removeFolder(folder());
+    if (isWritten) written += 1;
+    return [VALUE, PEM].some((one) => shows(text, one)) ? [place?.join('.') ?? 'as it is'] : [];
+  });
+  expect(tried).toEqual([]);
+});
 
 test('many of these programs are written', () => {
   expect(written).toBeGreaterThan(PROGRAMS.length / 2);

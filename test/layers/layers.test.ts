@@ -4,9 +4,6 @@ import { dirname, join } from 'node:path';
 
 import { newFolder, removeFolder } from '../support/folders';
 
-// A process for each library.
-jest.setTimeout(120_000);
-
 const ROOT = join(__dirname, '../..');
 const DEPCRUISE = join(ROOT, 'node_modules/dependency-cruiser/bin/dependency-cruise.mjs');
 

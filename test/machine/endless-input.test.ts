@@ -131,7 +131,7 @@ describe('a bad text', () => {
         soon(() => Ignition.validate(input));
       }
     }
-  }, 60_000);
+  });
 });
 
 /** Aliases of aliases, nine times as many at each step. */

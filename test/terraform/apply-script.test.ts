@@ -375,5 +375,5 @@ done
     rmSync(at('down-10.0.0.2'));
     expect((await exit)[0]).toBe(0);
     expect(isApplied()).toBe(true);
-  }, 30_000);
+  });
 });

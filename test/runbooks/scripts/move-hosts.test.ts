@@ -92,7 +92,7 @@ test('one after the other, and those that stay learn the new addresses', async (
   );
   const again = await world.run(script);
   expect([again.stderr, again.code, world.changes]).toEqual(['', 0, [...BOTH, restart, ...OF_WORKER]]);
-}, 120_000);
+});
 
 test('a run that has ended halfway goes on', async () => {
   expect(await world.run(script, ['--until', 'remove-master-2'])).toMatchObject({ code: 0, stderr: '' });
@@ -100,7 +100,7 @@ test('a run that has ended halfway goes on', async () => {
   const until = ['--until', 'works-master-2'];
   const [outcome] = await Promise.all([world.run(script, until), makeAnew(MASTER)]);
   expect([outcome.stderr, outcome.code, world.changes]).toEqual(['', 0, BOTH]);
-}, 120_000);
+});
 
 test('the operator hears what to type', () => {
   expect(script).toContain('../apply.sh --replace master-2');

@@ -219,28 +219,24 @@ const ALL = Object.entries(SHAPES).flatMap(([name, shape]) =>
 const STATES = AT_LENGTH ? ALL : ALL.filter((_, i) => i % 53 === 7);
 const known = new Map<string, Awaited<ReturnType<typeof next>>>();
 
-test.each(STATES)(
-  '%s: %s',
-  async (kind, _, shape, begin) => {
-    const seen: string[] = [];
-    for (let state = begin; ;) {
-      const key = `${kind} ${JSON.stringify(state)}`;
-      seen.push(key);
-      const after = known.get(key) ?? (await next(shape, state));
-      known.set(key, after);
-      expect([seen, typeof after === 'object' && 'fault' in after ? after.fault : '']).toEqual([seen, '']);
-      if (after === 'out' || Object.keys(after).length === 0) return;
-      expect(seen).not.toContain(`${kind} ${JSON.stringify(after)}`);
-      // Masters that were given up come back one after the other, in the same way.
-      if (
-        Object.values(after)
-          .flat()
-          .every((fault) => fault === 'given up') &&
-        Object.keys(after).length < Object.keys(state).length
-      )
-        return;
-      state = after as State;
-    }
-  },
-  120_000,
-);
+test.each(STATES)('%s: %s', async (kind, _, shape, begin) => {
+  const seen: string[] = [];
+  for (let state = begin; ;) {
+    const key = `${kind} ${JSON.stringify(state)}`;
+    seen.push(key);
+    const after = known.get(key) ?? (await next(shape, state));
+    known.set(key, after);
+    expect([seen, typeof after === 'object' && 'fault' in after ? after.fault : '']).toEqual([seen, '']);
+    if (after === 'out' || Object.keys(after).length === 0) return;
+    expect(seen).not.toContain(`${kind} ${JSON.stringify(after)}`);
+    // Masters that were given up come back one after the other, in the same way.
+    if (
+      Object.values(after)
+        .flat()
+        .every((fault) => fault === 'given up') &&
+      Object.keys(after).length < Object.keys(state).length
+    )
+      return;
+    state = after as State;
+  }
+});
