@@ -17,30 +17,40 @@ import { join } from 'node:path';
 
 import { applyScript } from '../../lib/terraform/apply-script';
 import { run, until } from '../judges/run';
+import { assertNoUnknownCommands, stubShellEnv } from '../runbooks/stub-shell';
 import { newFolder, removeFolder } from '../support/folders';
 
 // Like Terraform with a backend: it knows no state before `init`.
 const TERRAFORM = `#!/bin/bash
 stack=\${1#-chdir=}
-case "$2 $3" in
-  init*) touch "$stack/ready" ;;
-  plan*) [ -e "$stack/unchanged" ] || { echo 'a key' > "$stack/kvorum.tfplan"; exit 2; } ;;
-  show*) cat "$stack/changes" ;;
-  apply*)
+case "\${*:2}" in
+  'init -input=false -no-color') [ ! -e "$stack/no-backend" ] && touch "$stack/ready" ;;
+  'plan -input=false -no-color -detailed-exitcode -out=kvorum.tfplan'*)
+    echo "$*" >> "$stack/plans"
+    [ ! -e "$stack/invalid" ] || exit 1
+    [ -e "$stack/unchanged" ] || { echo 'a key' > "$stack/kvorum.tfplan"; exit 2; }
+    ;;
+  'show -json kvorum.tfplan') cat "$stack/changes" ;;
+  'apply -input=false -no-color -parallelism='*' kvorum.tfplan')
+    echo "$*" >> "$stack/applies"
     touch "$stack/applied"
     while [ -e "$stack/hangs" ]; do sleep 0.05; done
     [ ! -e "$stack/fails" ]
     ;;
-  *) if [ ! -e "$stack/ready" ] || [ -e "$stack/lost" ]; then exit 1; fi; cat "$stack/state" ;;
+  'state pull') if [ ! -e "$stack/ready" ] || [ -e "$stack/lost" ]; then exit 1; fi; cat "$stack/state" ;;
+  *) unknown_command "$@" ;;
 esac
 `;
 // A master is down while there is a file for it.
 const REACH = `#!/bin/bash
+[[ $* = 'curl '*' https://'*:6443/readyz ]] || unknown_command "$@"
 cat > /dev/null
 url=\${!#} address=\${url#https://}
 echo "$address" >> "$(dirname "$0")/asked"
 [ ! -e "$(dirname "$0")/down-\${address%%:*}" ]
 `;
+// In seconds of the fake clock: the script waits until the test ends it, or lets it go on.
+const NO_LIMIT = '1000000000';
 const FORCE = 'SIGKILL';
 const MACHINE = {
   type: 'yandex_compute_instance',
@@ -74,12 +84,17 @@ describe('apply.sh', () => {
     for (const child of started) {
       if (child.exitCode === null && child.signalCode === null && child.kill(FORCE)) await once(child, 'exit');
     }
-    removeFolder(folder);
+    try {
+      assertNoUnknownCommands(folder);
+    } finally {
+      removeFolder(folder);
+    }
   });
 
   const env = () => ({
     ...{ TF: at('terraform'), KVORUM_REACH: at('reach'), KVORUM_CA: at('ca'), KVORUM_LIMIT: '0' },
     KVORUM_STACKS: folder,
+    ...stubShellEnv(folder),
   });
 
   async function apply(words: readonly string[] = ['--only', 'master-1'], more: Readonly<Record<string, string>> = {}) {
@@ -112,6 +127,24 @@ describe('apply.sh', () => {
   it('changes nothing while the state of another master cannot be read', async () => {
     put('master-2/lost');
     expect((await apply()).said).toContain('the state of master-2 cannot be read');
+    expect(isApplied()).toBe(false);
+  });
+
+  it('changes nothing while the backend of another master cannot be initialized', async () => {
+    put('master-2/no-backend');
+    expect((await apply()).said).toContain('master-2 cannot be prepared');
+    expect(isApplied()).toBe(false);
+  });
+
+  it('applies nothing after a failed plan', async () => {
+    put('master-1/invalid');
+    expect(await apply()).toEqual({ code: 1, said: 'apply.sh: the plan of master-1 failed' });
+    expect(isApplied()).toBe(false);
+  });
+
+  it('applies nothing without its lock', async () => {
+    mkdirSync(at('master-1/kvorum-apply.lock'));
+    expect((await apply()).said).toContain('kvorum-apply.lock cannot be written');
     expect(isApplied()).toBe(false);
   });
 
@@ -158,7 +191,7 @@ describe('apply.sh', () => {
 
     it.each(['SIGTERM', 'SIGINT', 'SIGHUP'] as const)('after %s, while it waits', async (signal) => {
       put('down-10.0.0.2');
-      const child = start('60');
+      const child = start(NO_LIMIT);
       const exit = once(child, 'exit');
       await until('it waits', () => existsSync(at('asked')));
       expect(plans()).toEqual(['master-1/kvorum.tfplan']);
@@ -170,7 +203,7 @@ describe('apply.sh', () => {
 
     it('with the next run, after a kill by force', async () => {
       put('down-10.0.0.2');
-      const child = start('60');
+      const child = start(NO_LIMIT);
       const exit = once(child, 'exit');
       await until('it waits', () => existsSync(at('asked')));
       child.kill(FORCE);
@@ -251,15 +284,15 @@ describe('apply.sh', () => {
     // Each question is noted, and a node is Ready unless there is a file for it.
     const KUBECTL = `#!/bin/bash
 here=$(dirname "$0")
-if [[ "$*" = *config* ]]; then cat "$here/context"; exit; fi
+case $* in
+  'config view --minify --flatten -o '*) exec cat "$here/context" ;;
+  '--request-timeout=15s get nodes -o '*) ;;
+  *) unknown_command "$@" ;;
+esac
 for node in worker-0 worker-1; do
   if [ -e "$here/down-$node" ]; then echo -n "$node=False "; else echo -n "$node=True "; fi
 done
 `;
-    const TURNS = TERRAFORM.replace('plan*)', 'plan*) echo "$*" >> "$stack/plans";').replace(
-      'apply*)',
-      'apply*) echo "$*" >> "$stack/applies";',
-    );
     const applies = (): number => readFileSync(at('workers/applies'), 'utf8').trim().split('\n').length;
 
     beforeEach(() => {
@@ -268,10 +301,7 @@ done
       put('apply.sh', applyScript(MACHINE, 'prod', stacks));
       put('ca', 'a certificate\n');
       put('context', Buffer.from('a certificate\n').toString('base64'));
-      for (const [name, text] of Object.entries({ terraform: TURNS, kubectl: KUBECTL })) {
-        put(name, text);
-        chmodSync(at(name), 0o755);
-      }
+      writeFileSync(at('kubectl'), KUBECTL, { mode: 0o755 });
     });
     const run = (...words: readonly string[]) => apply(words, { KVORUM_KUBECTL: at('kubectl') });
 
@@ -359,7 +389,7 @@ done
     put('master-3/state', '{"resources": [{"type": "yandex_compute_instance"}]}');
     put('apply.sh', applyScript(MACHINE, 'prod', stacks));
     put('down-10.0.0.3');
-    const child = start('60');
+    const child = start(NO_LIMIT);
     const exit = once(child, 'exit');
     const asked = (): readonly string[] =>
       existsSync(at('asked')) ? readFileSync(at('asked'), 'utf8').split('\n') : [];

@@ -67,11 +67,10 @@ esac
     world.write(AT, 'run/.keep');
     named('edge-1');
     world.keep('programs/own-kubectl', KUBECTL, 0o755);
-    world.keep('programs/systemctl', '#!/bin/sh\nexit 3\n', 0o755);
-    world.keep(
-      'programs/systemd-run',
-      '#!/bin/bash\necho "$ADDRESS: script" >> "$LAB/changes"\nexec "${@: -2}"\n',
-      0o755,
+    world.override('systemctl', "'--quiet is-active kvorum-bootstrap') exit 3 ;;");
+    world.override(
+      'systemd-run',
+      `*' --unit=kvorum-bootstrap '*) echo "$ADDRESS: script" >> "$LAB/changes"; exec "\${@: -2}" ;;`,
     );
   });
   afterEach(() => world.end());

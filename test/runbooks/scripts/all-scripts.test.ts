@@ -221,8 +221,9 @@ describe('back-up', () => {
 
 test('a host that hangs is asked for a while, and the others do the work', async () => {
   world.keep('hangs-10.0.0.1', '');
-  // Nobody waits for a minute here.
-  world.keep('programs/timeout', '#!/bin/bash\nexec /usr/bin/timeout 1 "${@:2}"\n', 0o755);
+  // Only the connection that hangs gets a short limit: the others may take as long as they need.
+  const timeout = 'if [[ $* = *"ssh 10.0.0.1 "* ]]; then set -- 0.1 "${@:2}"; fi\nexec /usr/bin/timeout "$@"';
+  world.keep('programs/timeout', `#!/bin/bash\n${timeout}\n`, 0o755);
   expect((await world.run(planOf(Operation.backUp(), THREE).script())).code).toBe(0);
   const status = runbooksOf(THREE).find(({ name }) => name === 'status.sh')!;
   expect(await world.run(status.text())).toMatchObject({

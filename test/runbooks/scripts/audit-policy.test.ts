@@ -13,7 +13,7 @@ let world: StubHosts;
 beforeEach(() => {
   world = new StubHosts(hosts(3));
   // No API server answers.
-  world.keep('programs/curl', '#!/bin/bash\nexit 7\n', 0o755);
+  world.override('curl', '*:6443/readyz) exit 7 ;;');
   const manifest = `    - --audit-policy-file=/etc/kubernetes/audit/policy.yaml\n`;
   world.write('10.0.0.2', 'etc/kubernetes/manifests/kube-apiserver.yaml', manifest);
   world.write('10.0.0.2', POLICY, 'the policy of the program\n');

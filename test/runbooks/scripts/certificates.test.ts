@@ -14,35 +14,22 @@ const renewal = planOf(Operation.renewCertificates(), shape).script();
 const THREE = hosts(3).map(({ address }) => address);
 
 /** A certificate is a file with the name of its owner, and the word `ended` once it has. */
-const OPENSSL = `#!/bin/bash
-file=\${@: -1}
-case "$*" in
-  *checkend*) ! grep -q ended "$file" ;;
-  *subject*) echo "subject=O = system:nodes, CN = $(head -n 1 "$file")" ;;
-esac
-`;
-const KUBEADM = `#!/bin/bash
-case "$*" in
-  'version -o short') echo v1.34.4 ;;
-  'certs renew all')
-    echo "$ADDRESS: new certificates" >> "$LAB/changes"
-    rm -f "$DISK/certificates-have-ended" "$DISK"/etc/kubernetes/pki/etcd/*
-    ;;
-  'kubeconfig user'*)
+const OPENSSL = `'x509 -noout -subject -in '*) echo "subject=O = system:nodes, CN = $(head -n 1 "$5")" ;;`;
+const KUBEADM = `
+  'kubeconfig user --config='*)
     [[ $* =~ --client-name=([^ ]+) ]]
     echo "$ADDRESS: signs for \${BASH_REMATCH[1]}" >> "$LAB/changes"
     echo "    client-certificate-data: $(base64 -w 0 <<< "\${BASH_REMATCH[1]}")"
     echo "    client-key-data: $(base64 -w 0 <<< 'PRIVATE KEY')"
-    ;;
-esac
-`;
+    ;;`;
 
 let world: StubHosts;
 beforeEach(() => {
   world = new StubHosts([...hosts(3), WORKER]);
   world.knowMembers(hosts(3));
-  world.keep('programs/openssl', OPENSSL, 0o755);
-  world.keep('programs/kubeadm', KUBEADM, 0o755);
+  world.addCertificates();
+  world.override('openssl', OPENSSL);
+  world.override('kubeadm', KUBEADM);
 });
 afterEach(() => world.end());
 
@@ -79,7 +66,6 @@ test('a master with good ones is left alone, and one without power does not keep
 
 test('where etcd runs elsewhere, the certificate of its client is left to its own CA', async () => {
   const alone = planOf(Operation.renewCertificates(), mastersAlone(3)).script();
-  world.write('10.0.0.1', 'etc/kubernetes/pki/apiserver.crt', 'good');
   world.write('10.0.0.1', 'etc/kubernetes/pki/apiserver-etcd-client.crt', 'ended');
   const outcome = await world.run(alone.replace('ended renew_ended 60 ', 'ended renew_ended 1 '));
   expect(outcome).toMatchObject({ code: 20, stderr: expect.stringContaining('signed by the CA of the external etcd') });

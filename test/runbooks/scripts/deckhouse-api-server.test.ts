@@ -8,19 +8,15 @@ import { StubHosts } from './stub-hosts';
 const AT = '10.0.0.2';
 const MANIFEST = 'etc/kubernetes/manifests/kube-apiserver.yaml';
 const FLAGS = ['--advertise-address=10.0.0.2', '--audit-policy-file=/a', '--audit-log-path=-', '--log-levl=1', '--v=2'];
-const KUBECTL = `#!/bin/bash
-case "$*" in
-  *'config view'*) cat "$HOME/.kube/config" ;;
-  *readyz*) if [[ "$*" = *"$(cat "$LAB/answers" 2> /dev/null || echo nobody)"* ]] || [ -e "$LAB/restarted" ]; then echo ok; fi ;;
-esac
-`;
+const KUBECTL = `
+  *readyz*) if [[ "$*" = *"$(cat "$LAB/answers" 2> /dev/null || echo nobody)"* ]] || [ -e "$LAB/restarted" ]; then echo ok; fi ;;`;
 const script = planOf(Operation.repairApiServer(), deckhouseShape(3)).script();
 let world: StubHosts;
 
 beforeEach(() => {
   world = new StubHosts(hosts(3));
-  world.keep('programs/kubectl', KUBECTL, 0o755);
-  world.keep('programs/systemctl', '#!/bin/bash\ntouch "$LAB/restarted"\n', 0o755);
+  world.override('kubectl', KUBECTL);
+  world.override('systemctl', `'restart kubelet') touch "$LAB/restarted" ;;`);
   world.write(AT, MANIFEST, FLAGS.map((flag) => `    - ${flag}\n`).join(''));
   world.write(AT, 'var/lib/kvorum/format', 'format 1\n');
 });

@@ -14,9 +14,11 @@ case $* in
   */version*) printf v1.76.3 ;;
   *'node master-2 '*) printf 'Unknown 10.0.0.2' ;;
   *'node master-'*) printf 'True 10.0.0.%s' "\${3#master-}" ;;
+  *) unknown_command "$@" ;;
 esac
 `;
 const SSH = `#!/bin/bash
+if [[ " $* " != *' -G '* ]]; then unknown_command "$@"; fi
 echo "ssh $*" >> "$LAB/calls"
 printf 'user ubuntu\\nidentityfile ~/.ssh/id_rsa\\nidentityfile ~/.ssh/my key\\n'
 if [ "$1" = -J ]; then echo "proxyjump $2"; fi

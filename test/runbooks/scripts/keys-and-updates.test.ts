@@ -42,12 +42,12 @@ describe('rotate-encryption-key', () => {
     world.run(script, ['--key', world.path('key'), ...more]);
   const onAll = (what: string): readonly string[] => world.addresses.map((address) => `${address}: ${what}`);
   const kubectl = (patch: string): void =>
-    program('kubectl', `case $* in 'get secrets'*) echo shop db ;; patch*) cat > /dev/null; ${patch} ;; esac`);
+    world.override('kubectl', `'get secrets'*) echo shop db ;; patch*) cat > /dev/null; ${patch} ;;`);
 
   beforeEach(() => {
     for (const address of world.addresses) world.write(address, CONFIG, config({ key1: OLD }));
     world.keep('key', `${NEW}\r\n`);
-    program('pgrep', 'echo none');
+    world.override('pgrep', "*'-f ^kube-apiserver ') echo none ;;");
     program(
       'restart',
       `cp "$DISK/${CONFIG}" "$DISK/running"; echo "$ADDRESS:" $(grep -o 'key[12]' "$DISK/running") >> "$LAB/changes"`,
@@ -83,7 +83,7 @@ describe('rotate-encryption-key', () => {
     ['key7', 10],
   ])('a snapshot with %s on masters with key1: exit code %d', async (key, code) => {
     world.keep('etcd.db', `\0k8s:enc:secretbox:v1:key6:\0k8s:enc:secretbox:v1:${key}:\0`);
-    program('pgrep', 'exit 1');
+    world.override('pgrep', "'-f '* | '-o -f '*) exit 1 ;;");
     const restore = planOf(Operation.restoreCluster(), kubeadmShape(3, { encryptionKeyNumber: 2 })).script();
     expect(await world.run(restore, ['--snapshot', world.path('etcd.db'), '--until', 'key'])).toMatchObject({ code });
   });
@@ -96,14 +96,17 @@ describe('update-masters on Fedora CoreOS', () => {
   );
   const reboots = (): readonly string[] => world.changes.filter((change) => change.endsWith('reboot'));
   const bootInto = (release: number): void =>
-    program(
+    world.override(
       'systemd-run',
-      `echo "$ADDRESS: reboot" >> "$LAB/changes"; rm -r "$DISK/run/ostree"; echo VERSION=${release} > "$DISK/etc/os-release"`,
+      `*' systemctl reboot') echo "$ADDRESS: reboot" >> "$LAB/changes"; rm -r "$DISK/run/ostree"; echo VERSION=${release} > "$DISK/etc/os-release" ;;`,
     );
 
   beforeEach(() => {
     for (const address of world.addresses) world.write(address, 'etc/os-release', 'VERSION=1\n');
-    program('rpm-ostree', 'if [ "$ADDRESS" != 10.0.0.2 ]; then mkdir -p "$DISK/run/ostree/staged-deployment"; fi');
+    program(
+      'rpm-ostree',
+      '[ "$*" = "upgrade --bypass-driver" ] || unknown_command "$@"\nif [ "$ADDRESS" != 10.0.0.2 ]; then mkdir -p "$DISK/run/ostree/staged-deployment"; fi',
+    );
   });
 
   it('reboots the masters that have an update, once, and turns Zincati off', async () => {

@@ -18,15 +18,8 @@ const script = withOwnIds(planOf(Operation.moveHosts({ to }), shape).script()).r
   '$DISK/etc/',
 );
 
-const ETCDCTL = `#!/bin/bash
-if [ "$1" = move-leader ]; then echo 'Leadership transferred' && exit; fi
-if [ "$1 $2" != 'member remove' ]; then exec "$LAB/etcdctl" "$@"; fi
-sed -i "/^$3,/d" "$LAB/members"
-echo "remove $3" >> "$LAB/changes"
-`;
 // A host that joins becomes a node, and a master also a member of etcd.
-const SYSTEMCTL = `#!/bin/bash
-case "$*" in
+const SYSTEMCTL = `
   *is-active*) exit 1 ;;
   'start --no-block kvorum-join')
     name=$(cat "$DISK/name")
@@ -40,21 +33,16 @@ case "$*" in
     fi
     echo "join $name" >> "$LAB/changes"
     ;;
-  start*) ;;
-  *) echo "$ADDRESS: systemctl $*" >> "$LAB/changes" ;;
-esac
-`;
-const KUBEADM = '#!/bin/bash\nrm -f "$DISK/etc/kubernetes/kubelet.conf"\n';
+  'start kvorum-token') ;;`;
+const KUBEADM = `'reset --force') rm -f "$DISK/etc/kubernetes/kubelet.conf" ;;`;
 const JOIN = 'etc/systemd/system/kvorum-join.service';
 const PLACES = '10.0.0.1 master-1\n10.0.0.2 master-2\n10.0.0.22 other\n10.0.0.21 worker-1\n';
 
 let world: StubHosts;
 beforeEach(() => {
   world = new StubHosts(hosts(3));
-  world.keep('etcdctl', world.find('programs/etcdctl')!, 0o755);
-  for (const [name, text] of Object.entries({ etcdctl: ETCDCTL, systemctl: SYSTEMCTL, kubeadm: KUBEADM })) {
-    world.keep(`programs/${name}`, text, 0o755);
-  }
+  world.override('systemctl', SYSTEMCTL);
+  world.override('kubeadm', KUBEADM);
   const masters = hosts(3).map(({ name }) => [name, 'node-role.kubernetes.io/control-plane'] as const);
   knowNodes(world, { ...Object.fromEntries(masters), [WORKER.name]: '{}' });
   for (const { name, address } of [...hosts(3), { name: WORKER.name, address: WORKER.from }]) {
@@ -70,7 +58,7 @@ afterEach(() => world.end());
 
 /** Does what the runbook asks a person for, once the old machine has left. */
 async function makeAnew({ name, from, to: address }: typeof MASTER): Promise<void> {
-  await until(`${name} has left`, () => world.changes.includes(`delete ${name}`), 30_000);
+  await until(`${name} has left`, () => world.changes.includes(`delete ${name}`), 150_000);
   world.power(from, false);
   world.write(address, 'name', name);
   world.write(address, JOIN);

@@ -22,6 +22,7 @@ case "\${words[*]}" in
   'get pods '*) node=\${words[3]#*nodeName=}; if [ ! -e "$LAB/nodes/\${node%%,*}/cordoned" ]; then echo ReplicaSet/web; fi ;;
   drain*) touch "$LAB/nodes/\${words[1]}/cordoned" && echo "drain \${words[1]}" >> "$LAB/changes" ;;
   'delete node '*) rm -r "$node" && echo "delete \${words[2]}" >> "$LAB/changes" ;;
+  *) unknown_command "$@" ;;
 esac
 `;
 

@@ -40,6 +40,7 @@ test('so is everything when a master comes back that had to have no power', asyn
 
 describe('masters that nobody hears because of their certificates', () => {
   const ended = (): void => {
+    world.addCertificates();
     for (const address of world.addresses) {
       world.power(address, true);
       world.write(address, PEER, 'ended');

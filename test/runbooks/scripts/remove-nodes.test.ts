@@ -11,16 +11,11 @@ const workers = [{ name: 'worker-1', address: AT }];
 const script = withOwnIds(
   planOf(Operation.removeNodes({ nodes: ['worker-1'] }), kubeadmShape(3, { workers })).script(),
 ).replace('step worker-worker-1 worker 120', 'step worker-worker-1 worker 1');
-const KUBEADM = `#!/bin/bash
-echo "$ADDRESS: kubeadm $*" >> "$LAB/changes"
-rm "$DISK/etc/kubernetes/kubelet.conf"
-`;
 let world: StubHosts;
 
 beforeEach(() => {
   world = new StubHosts(hosts(3));
   knowNodes(world, { 'worker-1': '{}' });
-  world.keep('programs/kubeadm', KUBEADM, 0o755);
   world.write(AT, 'etc/kubernetes/kubelet.conf');
   world.write(AT, 'etc/machine-id', 'id-of-worker-1\n');
   world.power(AT, true);

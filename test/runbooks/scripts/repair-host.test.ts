@@ -17,21 +17,26 @@ case "$*" in
   *:6443/*) pod=kube-apiserver ;;
   *:10257/*) pod=kube-controller-manager ;;
   *:10259/*) pod=kube-scheduler ;;
+  *) unknown_command "$@" ;;
 esac
 ! grep -qs broken "$DISK/${MANIFESTS}/$pod"*
 `;
 const KUBEADM = `#!/bin/bash
-case "$*" in *' etcd local'*) pods=etcd ;; *) pods='kube-apiserver kube-controller-manager kube-scheduler' ;; esac
+case $* in
+  'init phase etcd local --dry-run '*) pods=etcd ;;
+  'init phase control-plane all --dry-run '*) pods='kube-apiserver kube-controller-manager kube-scheduler' ;;
+  *) exec "$STUBS/kubeadm" "$@" ;;
+esac
 for pod in $pods; do printf 'planned\\n  name: %s\\n    - --initial-cluster=one\\n' $pod > "$KUBEADM_INIT_DRYRUN_DIR/$pod.yaml"; done
 `;
 const KUBECTL = `#!/bin/bash
-case "$*" in *kubeadm-config*) echo 'kind: ClusterConfiguration' ;; *'config view'*) cat "$HOME/.kube/config" ;; esac
+case "$*" in *kubeadm-config*) echo 'kind: ClusterConfiguration' ;; *) exec "$STUBS/kubectl" "$@" ;; esac
 `;
 const SYSTEMCTL = `#!/bin/bash
 if [ "$1" = is-active ]; then
   if grep -qs broken "$DISK/etc/$2/"*; then echo failed; else echo active; fi
 else
-  echo "$ADDRESS: $*" >> "$LAB/changes"
+  exec "$STUBS/systemctl" "$@"
 fi
 `;
 
@@ -80,7 +85,7 @@ test.each([
   expect([outcome.stderr, outcome.code, world.changes]).toEqual([
     '',
     0,
-    [`${AT}: reset-failed ${program}`, `${AT}: restart ${program}`],
+    [`${AT}: systemctl reset-failed ${program}`, `${AT}: systemctl restart ${program}`],
   ]);
   expect(world.read(AT, path)).toBe(world.find(`hosts/master-2/${name}`));
   const [kept = ''] = entriesOf(world.path(`disks/${AT}/${BEFORE}`));
@@ -92,7 +97,7 @@ test.each([
 test.each(PODS.slice(1))('a broken manifest of %s comes from kubeadm again', async (pod) => {
   world.write(AT, `${MANIFESTS}/${pod}.yaml`, `broken\n  name: ${pod}\n`);
   const outcome = await run();
-  expect([outcome.stderr, outcome.code, world.changes]).toEqual(['', 0, [`${AT}: restart kubelet`]]);
+  expect([outcome.stderr, outcome.code, world.changes]).toEqual(['', 0, [`${AT}: systemctl restart kubelet`]]);
   expect(world.read(AT, `${MANIFESTS}/${pod}.yaml`)).toMatch(/^planned/);
   expect(outcome.stdout).toMatch(/^-broken$/m);
 });

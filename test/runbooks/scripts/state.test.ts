@@ -93,12 +93,18 @@ describe('a backup', () => {
   });
 
   test('does not land inside of one of the same second', async () => {
-    const stampIn = (seconds: number): string =>
-      new Date(Date.now() + seconds * 1000).toISOString().replace(/[-:]|\.\d+/g, '');
-    const taken = [0, 1, 2, 3].map(stampIn);
+    // Each look at the clock finds it one second later.
+    const date = 'echo >> "$LAB/looks"; printf "20260301T1000%02dZ\\n" "$(wc -l < "$LAB/looks")"';
+    world.keep(
+      'programs/date',
+      `#!/bin/bash\nif [ "$2" = +%Y%m%dT%H%M%SZ ]; then ${date}; else exec /usr/bin/date "$@"; fi\n`,
+      0o755,
+    );
+    const taken = ['20260301T100001Z', '20260301T100002Z'];
     for (const stamp of taken) world.keep(`home/.kvorum/backups/prod/${stamp}/other`, '');
     expect((await world.run(plan.script())).code).toBe(0);
     for (const stamp of taken) expect(entriesOf(world.path(`home/.kvorum/backups/prod/${stamp}`))).toEqual(['other']);
+    expect(world.find('home/.kvorum/backups/prod/20260301T100003Z/etcd.db')).toBeDefined();
   });
 });
 

@@ -46,22 +46,16 @@ case "$*" in
         'BEGIN { print name "_sum " looks * 3 * each; print name "_count " looks * 3 }'
     done
     ;;
-  *) [ -e "$DISK/etcd" ] && [ ! -e "$DISK/silent-api" ] ;;
+  *) "$STUBS/curl" "$@" && [ ! -e "$DISK/silent-api" ] ;;
 esac
 `;
 
-const OPENSSL = `#!/bin/bash
-# Certificates are lines that say when they end.
-case $1 in
-  pkcs7) sed -n 's/^ends /            Not After : /p' ;;
-  x509) [ "$(/usr/bin/date -d "$(sed -n 's/^ends //p' "\${@: -1}")" +%s)" -gt "$(/usr/bin/date +%s)" ] ;;
-  *) cat ;;
-esac
-`;
-const SYSTEMCTL = `#!/bin/bash
-# What systemd knows of units is in a file.
-cat "$DISK/units" 2> /dev/null
-`;
+// Certificates are lines that say when they expire.
+const OPENSSL = `'x509 -noout -checkend 0 -in '*) [ "$(/usr/bin/date -d "$(sed -n 's/^ends //p' "$6")" +%s)" -gt "$(/usr/bin/date +%s)" ] ;;`;
+const KUBECTL = `
+  *'get configmap kubeadm-config '*) [ ! -e "$LAB/no-api" ] ;;
+  *'queue list') [ ! -e "$LAB/no-api" ] && cat "$LAB/queue" ;;
+  *'get --raw'*readyz*) [ ! -e "$LAB/no-api" ] && [ ! -e "$DISK/silent-api" ] ;;`;
 
 const STAT = `#!/bin/bash
 # Manifests were changed long ago, or as many seconds ago as a file says.
@@ -87,15 +81,8 @@ export class StatusHosts extends StubHosts {
     this.program('date', DATE);
     this.program('stat', STAT);
     this.program('curl', CURL);
-    this.program('openssl', OPENSSL);
-    this.program('systemctl', SYSTEMCTL);
-    this.program(
-      'kubectl',
-      stub('kubectl').replace(
-        /^case "\$\{words.*$/m,
-        '$&\n  *"queue list") cat "$LAB/queue" ;;\n  *readyz*) [ ! -e "$DISK/silent-api" ] || exit 1 ;;',
-      ),
-    );
+    this.override('openssl', OPENSSL);
+    this.override('kubectl', KUBECTL);
     // Logs of Pods are on the disk of their host, too, and ssh may have something to say.
     const refusal = 'if [ -e "$lab/ssh-$1" ]; then cat "$lab/ssh-$1" >&2 && exit 255; fi';
     const ssh = stub('ssh').replace('-e "s#/var/lib/#', '-e "s#/var/log/#$disk/var/log/#g" $&');

@@ -2,16 +2,16 @@
 import type { ChildProcess } from 'node:child_process';
 import { execFileSync, spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { chmodSync, copyFileSync, cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { cpSync, existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import type { ShapeHost } from 'kvorum/operations';
 
 import type { Outcome } from '../../judges/run';
 import { newFolder, removeFolder } from '../../support/folders';
+import { assertNoUnknownCommands, stubShellEnv } from '../stub-shell';
 
 const STUBS = join(__dirname, 'stubs');
-const OTHER_PROGRAMS = ['id', 'etcd', 'openssl', 'pgrep', 'curl', 'systemctl', 'crictl', 'kubeadm', 'systemd-run'];
 
 // Less than the limit of a test, which says nothing of what the script was doing.
 const LONGEST_RUN = 150_000;
@@ -35,10 +35,6 @@ export class StubHosts {
     const programs = join(folder, 'programs');
     for (const path of ['power', 'home/.kube']) mkdirSync(join(folder, path), { recursive: true });
     cpSync(STUBS, programs, { recursive: true });
-    for (const name of OTHER_PROGRAMS) {
-      copyFileSync(join(STUBS, 'program'), join(programs, name));
-      chmodSync(join(programs, name), 0o755);
-    }
     for (const { address } of members) {
       this.write(address, 'etcd');
       this.write(address, 'etc/kubernetes/admin.conf', 'current-context: prod\n');
@@ -61,6 +57,14 @@ export class StubHosts {
     const file = join(this.folder, 'power', address);
     if (isOn) writeFileSync(file, '');
     else rmSync(file, { force: true });
+  }
+
+  /** Gives every host valid certificates for the stub of openssl. */
+  public addCertificates(): void {
+    for (const address of this.addresses) {
+      for (const name of ['apiserver', 'apiserver-kubelet-client', 'front-proxy-client', 'etcd/server'])
+        this.write(address, `etc/kubernetes/pki/${name}.crt`, 'valid');
+    }
   }
 
   /** Writes a file on a host. */
@@ -94,10 +98,21 @@ export class StubHosts {
   }
 
   /** Writes a file of the operator. */
-  public keep(path: string, text: string, mode = 0o644): void {
+  public keep(path: string, text: string | Uint8Array, mode = 0o644): void {
     const file = join(this.folder, path);
     mkdirSync(join(file, '..'), { recursive: true });
     writeFileSync(file, text, { mode });
+  }
+
+  /**
+   * Overrides some commands of a program. The others go to its file in `stubs/`, or are unknown if it has none.
+   *
+   * @param cases The branches of a bash `case` over all arguments.
+   */
+  public override(program: string, cases: string): void {
+    const otherwise = existsSync(join(STUBS, program)) ? `exec "$STUBS/${program}"` : 'unknown_command';
+    const script = `#!/bin/bash\ncase $* in\n${cases}\n*) ${otherwise} "$@" ;;\nesac\n`;
+    this.keep(`programs/${program}`, script, 0o755);
   }
 
   /** Removes a file of the operator, or one on the disk of a host. */
@@ -124,7 +139,7 @@ export class StubHosts {
     return this.find('calls') !== undefined;
   }
 
-  /** Runs a script as the operator. */
+  /** Runs a script as the operator, with a fake clock. Throws if it uses a command that the stubs do not know. */
   public async run(
     script: string,
     args: readonly string[] = [],
@@ -140,7 +155,7 @@ export class StubHosts {
     const child = spawn('bash', [path, ...args], {
       env: {
         ...{ PATH: `${programs}:${process.env.PATH ?? ''}`, HOME: join(folder, 'home'), TMPDIR: tmp, LAB: folder },
-        ...{ KVORUM_SSH: join(programs, 'ssh'), ...env },
+        ...{ KVORUM_SSH: join(programs, 'ssh'), STUBS, ...stubShellEnv(folder), ...env },
       },
       stdio: 'pipe',
       detached: true,
@@ -168,6 +183,7 @@ export class StubHosts {
     const [code] = (await once(child, 'close')) as [number | null];
     clearTimeout(alarm);
     if (hung !== '') throw new Error(`the script hangs\n${stdout}${stderr}\n${hung}`);
+    assertNoUnknownCommands(folder);
     return { code, stdout, stderr };
   }
 

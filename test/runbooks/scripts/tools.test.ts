@@ -58,9 +58,10 @@ describe('etcdctl of etcd 3.5', () => {
 
   test('restores where the image has no etcdutl', async () => {
     world.remove('programs/etcdutl');
-    world.keep('programs/etcdctl-3.6', world.find('programs/etcdctl')!, 0o755);
-    const version = 'if [ "$1" = version ]; then echo "etcdctl version: 3.5.21" && exit; fi';
-    world.keep('programs/etcdctl', `#!/bin/bash\n${version}\nexec "$0-3.6" "$@"\n`, 0o755);
+    world.override(
+      'etcdctl',
+      `version) echo 'etcdctl version: 3.5.21' ;; 'snapshot restore '*) exec "$STUBS/etcdutl" "$@" ;;`,
+    );
     expect(await world.run(planOf(Operation.backUp(), shape).script())).toMatchObject({ code: 0, stderr: '' });
     expect(world.read('10.0.0.1', FOUND)).toContain('exec etcdctl');
   });
