@@ -52,7 +52,8 @@ HOST
 do_disarm() {
   on serving << 'HOST'
 # This would disarm every alarm, and a member with other data would serve them again.
-case $(etcdctl alarm list) in *CORRUPT*) echo 'the alarm CORRUPT is on: replace that master' >&2 && exit 1 ;; esac
+alarms=$(etcdctl alarm list)
+case $alarms in *CORRUPT*) echo 'the alarm CORRUPT is on: replace that master' >&2 && exit 1 ;; esac
 etcdctl alarm disarm
 HOST
 }

@@ -45,7 +45,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=free-space
-plan=dccae9c690b92cf8
+plan=997c55e539188324
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -694,7 +694,8 @@ do_disarm() {
 about "$1"
 on serving << 'HOST'
 # This would disarm every alarm, and a member with other data would serve them again.
-case $(etcdctl alarm list) in *CORRUPT*) echo 'the alarm CORRUPT is on: replace that master' >&2 && exit 1 ;; esac
+alarms=$(etcdctl alarm list)
+case $alarms in *CORRUPT*) echo 'the alarm CORRUPT is on: replace that master' >&2 && exit 1 ;; esac
 etcdctl alarm disarm
 HOST
 }

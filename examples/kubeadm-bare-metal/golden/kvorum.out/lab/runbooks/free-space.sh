@@ -45,7 +45,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=free-space
-plan=ead05ca2a0968485
+plan=e1cd2acdc4f98b30
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -692,7 +692,8 @@ do_disarm() {
 about "$1"
 on serving << 'HOST'
 # This would disarm every alarm, and a member with other data would serve them again.
-case $(etcdctl alarm list) in *CORRUPT*) echo 'the alarm CORRUPT is on: replace that master' >&2 && exit 1 ;; esac
+alarms=$(etcdctl alarm list)
+case $alarms in *CORRUPT*) echo 'the alarm CORRUPT is on: replace that master' >&2 && exit 1 ;; esac
 etcdctl alarm disarm
 HOST
 }
