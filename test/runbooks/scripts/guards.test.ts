@@ -1,0 +1,443 @@
+/** Runbooks stop where going on would lose data, quorum or a master. Each guard has a case in which it must not fire, too. */
+import { execFileSync } from 'node:child_process';
+import { hostname } from 'node:os';
+
+import { EtcdVersion } from 'kvorum/etcd';
+import type { ClusterShape } from 'kvorum/operations';
+import { Operation } from 'kvorum/operations';
+
+import { entriesOf } from '../../support/folders';
+import { planOf } from '../plan-of';
+import { ARBITER, arbiterShape, deckhouseShape, etcdShape, hosts, kubeadmShape, mastersAlone } from '../shapes';
+import { withOwnIds } from './nodes-kubectl';
+import { StubHosts } from './stub-hosts';
+
+const BACKUPS = 'home/.kvorum/backups/prod';
+let world: StubHosts;
+beforeEach(() => (world = new StubHosts(hosts(3))));
+afterEach(() => world.end());
+
+interface Result {
+  readonly code: number | null;
+  readonly output: string;
+}
+
+/**
+ * Returns a function that runs a runbook with only one of its steps, which gives up after one pause.
+ *
+ * @param id The step. Without one, only the checks before the first step run.
+ */
+function stepOf(operation: Operation, shape: ClusterShape, id?: string) {
+  const whole = withOwnIds(planOf(operation, shape).script());
+  if (id !== undefined && !whole.includes(`\nstep ${id} `)) throw new Error(`${operation.name} has no step ${id}`);
+  const script = whole.replace(/^step (\S+) (\S+) \d+/gm, (_, step: string, kind: string) =>
+    step === id ? `step ${step} ${kind} 1` : ':',
+  );
+  return async (args: readonly string[] = [], confirmation?: string): Promise<Result> => {
+    const typed = confirmation === undefined ? undefined : { after: `Type ${confirmation}`, line: confirmation };
+    const { code, stdout, stderr } = await world.run(script, args, typed);
+    return { code, output: stdout + stderr };
+  };
+}
+
+function expectStopped(result: Result, reason: string, code = 10): void {
+  expect(result).toEqual({ code, output: expect.stringContaining(reason) });
+  expect(world.changes).toEqual([]);
+}
+
+function expectPassed(result: Result, changes: readonly string[] = []): void {
+  // The output explains a failure.
+  expect(result.code === 0 ? '' : `exit code ${result.code}\n${result.output}`).toBe('');
+  expect(world.changes).toEqual(changes);
+}
+
+const stopEtcd = (...addresses: readonly string[]): void =>
+  addresses.forEach((address) => world.remove(`disks/${address}/etcd`));
+const editMembers = (from: string, to: string): void => world.keep('members', world.find('members')!.replace(from, to));
+/** The host accepts connections, but its commands fail, as when sudo asks for a password. */
+const denyCommands = (address: string): void => world.keep(`denies-${address}`, '');
+
+describe('free-space', () => {
+  const disarm = stepOf(Operation.freeSpace(), kubeadmShape(3), 'disarm');
+  const [NOSPACE, CORRUPT] = ['memberID:1 alarm:NOSPACE\n', 'memberID:2 alarm:CORRUPT\n'];
+
+  it('clears a NOSPACE alarm', async () => {
+    world.keep('alarms', NOSPACE);
+    expectPassed(await disarm(), ['disarm']);
+  });
+
+  it.each([
+    ['alone', CORRUPT],
+    ['next to NOSPACE', NOSPACE + CORRUPT],
+  ])('does not clear a CORRUPT alarm %s', async (_, alarms) => {
+    world.keep('alarms', alarms);
+    expectStopped(await disarm(), 'the alarm CORRUPT is on', 20);
+  });
+
+  it('clears nothing if the alarms cannot be listed just before', async () => {
+    world.keep('alarms', CORRUPT);
+    const once = 'if [ -e "$LAB/listed" ]; then echo timed out >&2; exit 1; fi; touch "$LAB/listed"; cat "$LAB/alarms"';
+    world.override('etcdctl', `'alarm list') ${once} ;;`);
+    expectStopped(await disarm(), 'timed out', 20);
+  });
+});
+
+describe('the check of the etcd members', () => {
+  const check = stepOf(Operation.freeSpace(), kubeadmShape(3), 'members');
+
+  it('passes if all of them vote', async () => expectPassed(await check()));
+
+  it.each([
+    ['was added and never started', 'a2, started', 'a2, unstarted'],
+    ['does not vote yet', '10.0.0.3:2379, false', '10.0.0.3:2379, true'],
+  ])('stops at a member that %s', async (reason, from, to) => {
+    editMembers(from, to);
+    expectStopped(await check(), `the member at 10.0.0.3 ${reason}`);
+  });
+});
+
+describe.each([
+  ['a Kubernetes cluster', stepOf(Operation.backUp(), kubeadmShape(3), 'backup'), BACKUPS],
+  ['an external etcd', stepOf(Operation.backUp(), etcdShape(3, EtcdVersion.V3_6), 'backup'), `${BACKUPS}-etcd`],
+])('the backup of %s', (_, backUp, folder) => {
+  const finished = (): readonly string[] => entriesOf(world.path(folder)).filter((name) => name !== 'new');
+
+  it('is kept if it is intact', async () => {
+    expectPassed(await backUp());
+    expect(finished()).toHaveLength(1);
+  });
+
+  it.each([
+    ['the download is truncated', 'truncates-downloads', 'the copy is not what was copied'],
+    ['the snapshot cannot be restored', 'damaged', 'the snapshot is damaged'],
+  ])('is not kept if %s', async (_, problem, reason) => {
+    world.keep(problem, '');
+    expectStopped(await backUp(), reason);
+    expect(finished()).toEqual([]);
+  });
+});
+
+describe('the only snapshot of an arbiter', () => {
+  const keep = stepOf(Operation.backUpArbiter(), arbiterShape(), 'keep');
+  const SNAPSHOT = 'var/lib/kvorum/snapshot.db';
+  beforeEach(() => {
+    world.write(ARBITER.address, SNAPSHOT, 'data');
+    world.write(ARBITER.address, 'run/.keep');
+    world.power(ARBITER.address, true);
+  });
+
+  it('is deleted from the host after an intact download', async () => {
+    expectPassed(await keep());
+    expect(world.read(ARBITER.address, SNAPSHOT)).toBeUndefined();
+  });
+
+  it('stays on the host after a truncated download', async () => {
+    world.keep('truncates-downloads', '');
+    expectStopped(await keep(), 'the copy is not what was copied', 20);
+    expect(world.read(ARBITER.address, SNAPSHOT)).toBe('data');
+  });
+});
+
+describe('restore-cluster', () => {
+  const prepare = stepOf(Operation.restoreCluster(), kubeadmShape(1), 'prepare');
+  const snapshot = (): readonly string[] => ['--snapshot', world.path('etcd.db')];
+  const prepared = (): readonly string[] =>
+    entriesOf(world.path('disks/10.0.0.1/var/lib/etcd')).filter((name) => name.startsWith('restored-'));
+  const archive = (): void => {
+    execFileSync('tar', ['-czf', 'backup.tar.gz', 'etcd.db'], { cwd: world.path('') });
+  };
+  // A database has the magic number of bbolt at offset 16, and names its members.
+  const writeDatabase = (): void =>
+    world.keep('etcd.db', Buffer.from(`${'.'.repeat(16)}\xed\xda\x0c\xedhttps://10.0.0.1:2380`, 'latin1'));
+  beforeEach(() => {
+    writeDatabase();
+    world.write('10.0.0.1', 'var/lib/etcd/member/snap/db');
+  });
+
+  it('prepares the database in an archive', async () => {
+    archive();
+    expectPassed(await prepare(['--snapshot', world.path('backup.tar.gz')]));
+    expect(prepared()).toHaveLength(1);
+  });
+
+  it('rejects an archive without a database', async () => {
+    world.keep('etcd.db', 'a log that mentions https://10.0.0.1:2380');
+    archive();
+    expectStopped(await prepare(['--snapshot', world.path('backup.tar.gz')]), 'the archive holds no database');
+    expect(prepared()).toEqual([]);
+  });
+
+  it('rejects the snapshot of an etcd that was never written to', async () => {
+    world.keep('revision', '1');
+    expectStopped(await prepare(snapshot()), 'the snapshot is empty');
+    expect(prepared()).toEqual([]);
+  });
+
+  describe('on static Deckhouse hosts', () => {
+    const begin = stepOf(Operation.restoreCluster(), deckhouseShape(3));
+
+    it('begins while another master is off', async () => {
+      world.power('10.0.0.3', false);
+      expectPassed(await begin(snapshot()));
+    });
+
+    it('does not begin while the master that keeps the data is off', async () => {
+      world.power('10.0.0.1', false);
+      expectStopped(await begin(snapshot()), 'master-1 cannot be asked');
+    });
+
+    it('does not begin while another master is on and cannot be stopped', async () => {
+      denyCommands('10.0.0.3');
+      expectStopped(await begin(snapshot()), 'master-3 answers, and cannot be asked');
+    });
+  });
+
+  describe('in a cloud whose API is down', () => {
+    const begin = stepOf(Operation.restoreCluster(), deckhouseShape(3, { machines: 'cloud' }));
+    const args = (): readonly string[] => [
+      ...snapshot(),
+      ...hosts(3).flatMap(({ name, address }) => ['--address', `${name}=${address}`]),
+    ];
+    beforeEach(() => {
+      world.keep('no-api', '');
+      world.override('uname', '-n) echo "master-${ADDRESS##*.}" ;;');
+    });
+
+    it('does not begin, because the current state of dhctl would be lost', async () => {
+      expectStopped(await begin(args()), 'only it knows the machines of today');
+    });
+
+    it('begins with --state old', async () => expectPassed(await begin([...args(), '--state', 'old'])));
+  });
+});
+
+describe('recover-quorum', () => {
+  const begin = stepOf(Operation.recoverQuorum(), kubeadmShape(3));
+
+  it('does not begin while etcd has quorum', async () => {
+    world.power('10.0.0.3', false);
+    expectStopped(await begin(), 'etcd has its majority');
+  });
+
+  it('does not begin while a master is on and cannot be stopped', async () => {
+    stopEtcd('10.0.0.2', '10.0.0.3');
+    denyCommands('10.0.0.3');
+    expectStopped(await begin(['--survivor', 'master-1']), 'master-3 answers, and cannot be asked');
+  });
+
+  it('does not choose a survivor while a stopped member may have newer data', async () => {
+    stopEtcd('10.0.0.2', '10.0.0.3');
+    expectStopped(await begin(), 'may have the newest data');
+  });
+
+  it('takes the survivor that the operator names', async () => {
+    stopEtcd('10.0.0.2', '10.0.0.3');
+    const result = await begin(['--survivor', 'master-1'], 'prod');
+    expectPassed(result);
+    expect(result.output).toContain('The data of master-1 are kept.');
+  });
+});
+
+describe('replace-master', () => {
+  const DEAD = ['--dead', 'master-3'];
+  const step = (id: string) => stepOf(Operation.replaceMaster(), kubeadmShape(3), id);
+  const DATA = 'var/lib/etcd/member/snap/db';
+  // An interrupted run goes on even if the master works again.
+  beforeEach(() => world.keep('runbook.journal', 'format 1\n2026-03-01T10:00:00Z begins join\n'));
+
+  it('removes a member that is down', async () => {
+    stopEtcd('10.0.0.3');
+    expectPassed(await step('remove')(DEAD, 'master-3'), ['remove a2']);
+  });
+
+  it('does not remove a member that works', async () => expectPassed(await step('remove')(DEAD, 'master-3')));
+
+  it('resets a host that is no longer a member, and keeps a copy of its data', async () => {
+    world.knowMembers(hosts(2));
+    stopEtcd('10.0.0.3');
+    world.remove('disks/10.0.0.3/etc/kubernetes/admin.conf');
+    world.write('10.0.0.3', DATA, 'data');
+    const reset = '10.0.0.3: kubeadm reset --force --skip-phases=remove-etcd-member';
+    expectPassed(await step('clear')(DEAD, 'master-3'), [reset]);
+    const [copy] = entriesOf(world.path('disks/10.0.0.3/var/lib/etcd-old'));
+    expect(world.read('10.0.0.3', `var/lib/etcd-old/${copy}/snap/db`)).toBe('data');
+  });
+
+  it('does not reset a host that is a member', async () => {
+    world.write('10.0.0.3', DATA, 'data');
+    expectPassed(await step('clear')(DEAD, 'master-3'));
+    expect(world.read('10.0.0.3', DATA)).toBe('data');
+  });
+
+  it('goes on if kubectl uses this cluster', async () => expectPassed(await step('kubectl')(DEAD)));
+
+  it('stops if kubectl uses another cluster', async () => {
+    world.chooseContext('stage');
+    expectStopped(await step('kubectl')(DEAD), 'it talks to another cluster');
+  });
+});
+
+describe('a new master', () => {
+  const check = stepOf(Operation.scaleMasters({ to: hosts(3) }), kubeadmShape(1), 'machine-master-2');
+  const nameEtcd = (name: string): void =>
+    world.write('10.0.0.2', 'etc/kubernetes/manifests/etcd.yaml', `    - --name=${name}\n`);
+
+  it('may have been a master of this cluster', async () => {
+    nameEtcd('master-2');
+    expectPassed(await check());
+  });
+
+  it('must not be a master of another cluster', async () => {
+    nameEtcd('stage-2');
+    expectStopped(await check(), 'it is stage-2, of another cluster');
+  });
+});
+
+describe('an etcd member that leaves', () => {
+  const check = stepOf(Operation.scaleMasters({ to: hosts(1) }), etcdShape(3), 'clients-master-2');
+  const connectFrom = (client: string): void =>
+    world.override('ss', `'-Htn state established ( sport = :2379 )') echo '0 0 10.0.0.2:2379 ${client}:40000' ;;`);
+
+  it('may be connected to itself', async () => {
+    connectFrom('10.0.0.2');
+    expectPassed(await check());
+  });
+
+  it('stays while a client uses it', async () => {
+    connectFrom('10.0.5.1');
+    expectStopped(await check(), '10.0.5.1 still uses it');
+  });
+});
+
+describe('the upgrade of etcd 3.5 to 3.6', () => {
+  const check = stepOf(Operation.upgradeEtcd({ to: EtcdVersion.V3_6 }), etcdShape(3), 'ready');
+  const setVersions = (server: string, cluster: string): void => {
+    world.override('etcdctl', `'endpoint status -w json') echo '[{"Status":{"version":"${server}"}}]' ;;`);
+    world.override('curl', `*:2379/version) echo '{"etcdserver":"${server}","etcdcluster":"${cluster}"}' ;;`);
+  };
+
+  it('begins from a recent patch release', async () => {
+    setVersions('3.5.99', '3.5.0');
+    expectPassed(await check());
+  });
+
+  it.each([
+    ['from an old patch release', '3.5.9', '3.5.0', 'its etcd is 3.5.9'],
+    ['before the previous upgrade has finished', '3.5.99', '3.4.0', 'the members still work as 3.4'],
+  ])('does not begin %s', async (_, server, cluster, reason) => {
+    setVersions(server, cluster);
+    expectStopped(await check(), reason);
+  });
+});
+
+describe('masters with an external etcd', () => {
+  const step = (id: string) => stepOf(Operation.restartMasters(), mastersAlone(3), id);
+  const stopApiServers = (pattern: string): void => world.override('curl', `*//${pattern}:6443/readyz) exit 7 ;;`);
+  beforeEach(() => {
+    world.keep(
+      'nodes',
+      hosts(3).reduce((lines, { name, address }) => `${lines}${name} ${address}\n`, ''),
+    );
+  });
+
+  it('one is rebooted while another API server is ready', async () => {
+    stopApiServers('10.0.0.2');
+    expectPassed(await step('before-reboot-master-1')());
+  });
+
+  it('the last one with a ready API server is not rebooted', async () => {
+    stopApiServers('10.0.0.[23]');
+    expectStopped(await step('before-reboot-master-1')(), 'master-1 is the only one that answers');
+  });
+
+  it('the check of all masters passes if their API servers are ready', async () => {
+    expectPassed(await step('members')());
+  });
+
+  it('the check of all masters stops at an API server that is down', async () => {
+    stopApiServers('10.0.0.2');
+    expectStopped(await step('members')(), 'the API server of master-2 does not answer');
+  });
+});
+
+describe('a Deckhouse master that leaves', () => {
+  const check = stepOf(Operation.scaleMasters({ to: hosts(1) }), deckhouseShape(3), 'remaining-master-3');
+  beforeEach(() => {
+    for (const name of ['ModuleConfig-global', 'NodeGroup-master']) world.keep(`runbook/01-${name}.yaml`, '');
+    world.override(
+      'kubectl',
+      `*'get --raw /readyz') echo ok ;;
+       *'get node '*Ready*) cat "$DISK/node" 2> /dev/null || echo True ;;
+       *'get pods '*control-plane-manager*) cat "$DISK/manager" 2> /dev/null || echo True ;;`,
+    );
+  });
+
+  it('may leave while the remaining ones work', async () => expectPassed(await check()));
+
+  it.each([
+    ['etcd does not answer', () => stopEtcd('10.0.0.2')],
+    ['the node is not Ready', () => world.write('10.0.0.2', 'node', 'False')],
+    ['its control-plane-manager is not ready', () => world.write('10.0.0.2', 'manager', 'False')],
+  ])('stays if a remaining one reports: %s', async (reason, breakMaster) => {
+    breakMaster();
+    expectStopped(await check(), reason);
+  });
+});
+
+describe.each([
+  ['remove-nodes', Operation.removeNodes(), 'worker'],
+  ['adopt-nodes', Operation.adoptNodes(), 'node'],
+])('%s of Deckhouse', (_, operation, id) => {
+  const WORKER = { name: 'worker-1', address: '10.0.0.21' };
+  const check = stepOf(operation, deckhouseShape(3, { workers: [WORKER] }), id);
+  beforeEach(() => {
+    world.power(WORKER.address, true);
+    world.override(
+      'kubectl',
+      `*'get node worker-1 '*'-o name' | *'get sshcredentials '*) echo found ;;
+       *'get node worker-1 '*machineID*) echo id-of-worker-1 ;;
+       *'get node worker-1 '*Ready*) echo True ;;
+       *'get node worker-1 '*providerID*) echo static:// ;;
+       *'get node worker-1 '*group*) echo worker ;;
+       *'get staticinstance'* | *'get nodegroup worker '*) ;;`,
+    );
+  });
+
+  it('accepts the machine of the node', async () => {
+    world.write(WORKER.address, 'etc/machine-id', 'id-of-worker-1\n');
+    expectPassed(await check(['--node', WORKER.name]));
+  });
+
+  it('stops if another machine has its address', async () => {
+    world.write(WORKER.address, 'etc/machine-id', 'id-of-another\n');
+    expectStopped(await check(['--node', WORKER.name]), 'another machine answers at 10.0.0.21');
+  });
+});
+
+describe('every runbook', () => {
+  const whole = planOf(Operation.backUp(), kubeadmShape(3)).script();
+  const backUp = async (): Promise<Result> => {
+    const { code, stdout, stderr } = await world.run(whole.replace('begin)) -gt 600 ', 'begin)) -gt 3 '));
+    return { code, output: stdout + stderr };
+  };
+  /** The lock of master-2 belongs to a run on this machine whose process is gone. */
+  const leaveLock = (isReleased: string): void => {
+    world.write('10.0.0.2', 'run/kvorum.lock', `99999999 ${hostname()} restore-cluster\n`);
+    world.override('flock', `'-n 9') [ "$ADDRESS" != 10.0.0.2 ] || ${isReleased} ;;`);
+  };
+
+  it('waits until the last command of a killed run has ended', async () => {
+    leaveLock('! mkdir "$LAB/tried" 2> /dev/null');
+    expectPassed(await backUp());
+  });
+
+  it('does not begin while that command keeps running', async () => {
+    leaveLock('false');
+    expectStopped(await backUp(), 'the last command of a run that was killed does not end on master-2');
+  });
+
+  it('does not begin without a journal', async () => {
+    world.keep('runbook.journal/not-a-file', '');
+    expectStopped(await backUp(), 'runbook.journal cannot be written');
+  });
+});
