@@ -13,7 +13,12 @@ import { describeConformance } from '../judges/shared';
 import { StaticPlatform } from '../judges/static-platform';
 import { freshFolder } from '../support/folders';
 import { silentStderr } from '../support/stderr';
-import { changeMasters, expectDone as expectDoneOf, expectStop as expectStopOf, hasty } from './runbooks-on-platform';
+import {
+  changeMasters,
+  expectDone as expectDoneOf,
+  expectGivesUp,
+  expectStop as expectStopOf,
+} from './runbooks-on-platform';
 import { expectWhole, scriptOf } from './runbooks-on-etcd';
 import { crdsOf } from './settings';
 
@@ -54,7 +59,7 @@ describeConformance('the masters of Deckhouse on static hosts', needs, () => {
     await hosts.etcdctl('etcd-1', 'put', 'kept', 'there');
     const path = await change(1, 3);
     platform.setQueue('busy');
-    await expectStop(hosts.operate(hasty(path)), 'Deckhouse is at work');
+    await expectGivesUp(platform, path, 'Deckhouse is at work');
     platform.setQueue('empty');
     await hosts.shell('etcd-2', 'mkdir /var/lib/etcd/member');
     await expectStop(hosts.operate(path, [], 'no'), 'It was not confirmed.');
@@ -70,7 +75,7 @@ describeConformance('the masters of Deckhouse on static hosts', needs, () => {
     const upgrade = Operation.upgradeDeckhouse({ to: '1.77', oldestKubernetes: '1.32' });
     const path = hosts.write(upgrade.name, scriptOf(upgrade, shape));
     for (const name of NAMES) await platform.setKubelet(name, name === 'etcd-3' ? 'v1.31.9' : 'v1.33.1');
-    await expectStop(hosts.operate(path), 'a node has v1.31.9');
+    await expectGivesUp(platform, path, 'a node has v1.31.9');
     await platform.setKubelet('etcd-3', 'v1.32.0');
     await bringRelease(platform, 'v1.77.2');
     await expectStop(hosts.operate(path, [], 'no'), 'It was not confirmed.');
@@ -103,10 +108,10 @@ describeConformance('the masters of Deckhouse on static hosts', needs, () => {
     const { hosts } = platform;
     const path = await change(3, 1);
     await hosts.shell('etcd-1', 'touch /var/lib/no-api');
-    await expectStop(hosts.operate(hasty(path)), 'its API server is not ready');
+    await expectGivesUp(platform, path, 'its API server is not ready');
     await hosts.shell('etcd-1', 'rm /var/lib/no-api');
     await hosts.etcdctl('etcd-1', 'member', 'add', 'late', '--learner', '--peer-urls=https://10.77.0.14:2380');
-    await expectStop(hosts.operate(hasty(path)), 'a member that the plan does not know');
+    await expectGivesUp(platform, path, 'a member that the plan does not know');
     const list = await hosts.etcdctl('etcd-1', 'member', 'list');
     await hosts.etcdctl('etcd-1', 'member', 'remove', /^(\w+), .*10\.77\.0\.14/m.exec(list)![1]!);
     await expectDone(path);

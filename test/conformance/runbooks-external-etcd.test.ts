@@ -8,7 +8,7 @@ import { etcdJudges } from '../judges/etcd';
 import { EtcdHosts, HOSTS } from '../judges/etcd-hosts';
 import { EtcdMasters, MASTERS } from '../judges/etcd-masters';
 import { describeConformance } from '../judges/shared';
-import { expectWhole, scriptOf } from './runbooks-on-etcd';
+import { expectWhole, givingUpOn, scriptOf } from './runbooks-on-etcd';
 
 const OLD = HOSTS.slice(0, 3);
 const NEW = [...HOSTS.slice(0, 2), HOSTS[3]!];
@@ -81,8 +81,9 @@ describeConformance('API servers of an external etcd', { judges: [...apiServerJu
     await hosts.boot('etcd-9');
     await hosts.healthy(['etcd-9']);
     const to = urlsOf([...NEW, HOSTS[8]!]);
-    const script = scriptOf(Operation.changeEtcdServers({ to }), mastersWith(NEW)).replace(' 7200 ', ' 3 ');
+    const why = 'belongs to another etcd';
+    const script = givingUpOn(why, scriptOf(Operation.changeEtcdServers({ to }), mastersWith(NEW)));
     const { code, stderr } = await hosts.operate(hosts.write('wrong', script));
-    expect([code, stderr]).toEqual([10, expect.stringContaining('belongs to another etcd')]);
+    expect([code, stderr]).toEqual([10, expect.stringContaining(why)]);
   });
 });

@@ -6,19 +6,39 @@ import { dirname, join } from 'node:path';
 import { Operation, Plan } from 'kvorum/operations';
 import type { ClusterShape } from 'kvorum/operations';
 
+import { singleQuoted } from '../../lib/core/bash-word';
 import type { EtcdMinor } from '../judges/etcd';
 import { EtcdHosts, HOSTS } from '../judges/etcd-hosts';
 import { until } from '../judges/run';
+import { AT_LENGTH } from '../support/seed';
 
+const OPTIONS = '\n# --- options\n';
+const SHORT_PAUSES = readFileSync(join(__dirname, '../judges/etcd-hosts/short-pauses.sh'), 'utf8');
 const THREE = HOSTS.slice(0, 3);
 const HASH_LENGTH = 32;
 const NAMES = THREE.map(({ name }) => name);
+
+/** Inserts lines before the first step of a runbook can run. */
+function insertLines(script: string, lines: string): string {
+  if (!script.includes(OPTIONS)) throw new Error('the script is not a runbook');
+  return script.replace(OPTIONS, () => `\n${lines}${OPTIONS}`);
+}
+
+/** A runbook that checks and retries sooner. The deep tier runs it with the pauses that users get. */
+export function withShortPauses(script: string): string {
+  return AT_LENGTH ? script : insertLines(script, SHORT_PAUSES);
+}
+
+/** A runbook whose step gives up as soon as it waits for this reason. Steps that wait for another reason keep their time. */
+export function givingUpOn(reason: string, script: string): string {
+  return insertLines(script, `${SHORT_PAUSES}\nexpected_reason=${singleQuoted(reason)}`);
+}
 
 /** The script of an operation. */
 export function scriptOf(operation: Operation, shape: ClusterShape): string {
   const plan = operation.plan(shape);
   if (Plan.isRefusal(plan)) throw new Error(plan.reason);
-  return plan.script();
+  return withShortPauses(plan.script());
 }
 
 /** The newest snapshot on the machine of the operator: that of an arbiter, where there is one. */
@@ -179,7 +199,7 @@ export class EtcdLife {
       const other = NAMES.find((one) => one !== name)!;
       const hasLeft = async (): Promise<boolean> =>
         !(await this.hosts.etcdctl(other, 'member', 'list').catch(() => name)).includes(name);
-      await until(`${name} has left`, hasLeft, 100_000);
+      await until(`${name} has left`, hasLeft, 600_000);
       await this.hosts.powerOff(name, true);
       await this.newMachine(name);
     }

@@ -7,6 +7,7 @@ import { adopted, changed } from '../cluster/changed-programs';
 import type { Outcome } from '../judges/run';
 import { until } from '../judges/run';
 import type { StaticPlatform } from '../judges/static-platform';
+import { givingUpOn, withShortPauses } from './runbooks-on-etcd';
 
 /**
  * Changes a program, applies what it writes for as long as the runbook is not done, and takes the runbook to the operator.
@@ -26,7 +27,9 @@ export async function changeMasters(
   const operator = join(platform.hosts.folder, 'operator');
   rmSync(join(operator, 'scale-masters'), { recursive: true, force: true });
   cpSync(join(app.kvorumOutdir, 'prod/runbooks'), operator, { recursive: true });
-  return join(operator, 'scale-masters.sh');
+  const path = join(operator, 'scale-masters.sh');
+  writeFileSync(path, withShortPauses(readFileSync(path, 'utf8')));
+  return path;
 }
 
 /** The same runbook for people without patience: each step waits for three seconds at most. */
@@ -47,6 +50,18 @@ export async function expectStop(platform: StaticPlatform, run: Promise<Outcome>
   expect(`${stdout}${stderr}`).toContain(why);
   expect([10, 20, 30]).toContain(code);
   expect(platform.deeds).toEqual(before);
+}
+
+/** A runbook waits for this reason until it gives up, and no master has come or gone. */
+export async function expectGivesUp(platform: StaticPlatform, path: string, why: string): Promise<void> {
+  const script = readFileSync(path, 'utf8');
+  // It finds its manifests by its own name.
+  writeFileSync(path, givingUpOn(why, script));
+  try {
+    await expectStop(platform, platform.hosts.operate(path), why);
+  } finally {
+    writeFileSync(path, script);
+  }
 }
 
 /** A finished runbook finds nothing to do. */

@@ -17,8 +17,9 @@ import { Operation } from 'kvorum/operations';
 import { EtcdServer, etcdJudges } from '../judges/etcd';
 import { EtcdHosts, HOSTS } from '../judges/etcd-hosts';
 import type { Outcome } from '../judges/run';
+import { until } from '../judges/run';
 import { describeConformance } from '../judges/shared';
-import { scriptOf, snapshotOf } from './runbooks-on-etcd';
+import { givingUpOn, scriptOf, snapshotOf } from './runbooks-on-etcd';
 
 const NAMES = HOSTS.slice(0, 3).map(({ name }) => name);
 
@@ -44,13 +45,18 @@ describeConformance('a cluster that is not as the runbook expects it', { judges:
     expect(await hosts.etcdctl('etcd-1', 'get', 'kept', '--print-value-only')).toBe('there\n');
   };
 
+  const expectGivesUp = async (why: string): Promise<void> => {
+    const script = givingUpOn(why, scriptOf(Operation.freeSpace(), hosts.shape(3)));
+    await expectRefusal(await hosts.operate(hosts.write('free-space', script)), why);
+  };
+
   test('another member has no power', async () => {
     await hosts.cable('etcd-3', false);
     try {
       expect(await run(Operation.replaceMaster(), ['--dead', 'etcd-2'])).toMatchObject({
         ...{ code: 0, stdout: 'etcd-2 works: there is nothing to replace.\n' },
       });
-      await expectRefusal(await run(Operation.freeSpace()), 'does not answer');
+      await expectGivesUp('does not answer');
     } finally {
       await hosts.cable('etcd-3', true);
       await hosts.healthy(NAMES);
@@ -61,7 +67,7 @@ describeConformance('a cluster that is not as the runbook expects it', { judges:
     const signal = (name: string): Promise<Outcome> => hosts.shell('etcd-3', `pkill -${name} -f '^/opt/bin/etcd '`);
     await signal('STOP');
     try {
-      await expectRefusal(await run(Operation.freeSpace()), 'does not answer');
+      await expectGivesUp('does not answer');
     } finally {
       await signal('CONT');
       await hosts.healthy(NAMES);
@@ -73,7 +79,7 @@ describeConformance('a cluster that is not as the runbook expects it', { judges:
     const planned = before;
     before = await hosts.etcdctl('etcd-1', 'member', 'list');
     try {
-      await expectRefusal(await run(Operation.freeSpace()), 'a member that the plan does not know');
+      await expectGivesUp('a member that the plan does not know');
     } finally {
       const id = /^(\w+), .*10\.77\.0\.99/m.exec(before)![1]!;
       await hosts.etcdctl('etcd-1', 'member', 'remove', id);
@@ -131,15 +137,19 @@ describeConformance('a cluster that is not as the runbook expects it', { judges:
   });
 
   test('somebody else is at work', async () => {
-    const holder = 'exec 9>> /run/kvorum.lock; flock 9; echo 1 elsewhere restart-masters > /run/kvorum.lock; sleep 20';
-    const other = hosts.shell('etcd-2', holder);
-    await new Promise((resolve) => setTimeout(resolve, 500));
-    await expectRefusal(
-      await run(Operation.freeSpace()),
-      'another run works on etcd-2: restart-masters, process 1 on elsewhere',
-    );
-    await hosts.shell('etcd-2', 'pkill -f "sleep 20"');
-    await other;
+    const [held, release] = [join(hosts.folder, 'held'), join(hosts.folder, 'release')];
+    const take = 'exec 9>> /run/kvorum.lock; flock 9; echo 1 elsewhere restart-masters > /run/kvorum.lock';
+    const other = hosts.shell('etcd-2', `${take}; touch ${held}; until [ -e ${release} ]; do sleep 0.1; done`);
+    try {
+      await until('the lock is held', () => existsSync(held));
+      await expectRefusal(
+        await run(Operation.freeSpace()),
+        'another run works on etcd-2: restart-masters, process 1 on elsewhere',
+      );
+    } finally {
+      writeFileSync(release, '');
+      await other;
+    }
   });
 
   test('--check says what is to do, and leaves no journal', async () => {

@@ -8,6 +8,7 @@ import { kvorum } from '../cli/kvorum';
 import { run, until } from '../judges/run';
 import { describeConformance, judge } from '../judges/shared';
 import { terraformJudges, terraformNeeds } from '../judges/terraform';
+import { stubShellEnv } from '../runbooks/stub-shell';
 import { silentStderr } from '../support/stderr';
 import type { Applied } from './applied-cluster';
 import { AppliedCluster } from './applied-cluster';
@@ -21,7 +22,9 @@ describeConformance('apply.sh', { ...terraformNeeds, judges: [...terraformJudges
   const at = (path: string): string => cluster.at(path);
   const synth: AppliedCluster['synth'] = (...change) => cluster.synth(...change);
   const setState: AppliedCluster['setState'] = (...state) => cluster.setState(...state);
-  const apply = async (...words: readonly string[]): Promise<Applied> => cluster.apply(words);
+  // The gate answers at once, so nothing is gained by waiting between two checks.
+  const fakeClock = () => stubShellEnv(at(''));
+  const apply = async (...words: readonly string[]): Promise<Applied> => cluster.apply(words, fakeClock());
 
   beforeAll(() => {
     // Each synth stands for a run of its own.
@@ -81,7 +84,7 @@ describeConformance('apply.sh', { ...terraformNeeds, judges: [...terraformJudges
 
   it('makes a machine again that somebody has deleted, alone, and shows its keys to nobody', async () => {
     setState('down', MASTERS[2], true);
-    const gone = { KVORUM_TERRAFORM_GONE: 'prod-master-1', KVORUM_LIMIT: '60' };
+    const gone = { ...fakeClock(), KVORUM_TERRAFORM_GONE: 'prod-master-1', KVORUM_LIMIT: '1000000000' };
     const running = cluster.apply(['--only', 'master-1'], gone);
     await until('it asks the last master', () => cluster.asked.includes(MASTERS[2]));
     expect(cluster.leftovers).toHaveLength(1);

@@ -17,6 +17,7 @@ import { EtcdVersion, ExternalEtcd, MemberForm } from 'kvorum/etcd';
 import { ClusterShape } from 'kvorum/operations';
 import type { ShapeHost } from 'kvorum/operations';
 
+import { assertNoUnknownCommands } from '../runbooks/stub-shell';
 import { TestCa } from './certificates';
 import type { EtcdMinor } from './etcd';
 import { etcdProgram } from './etcd';
@@ -168,6 +169,13 @@ export class EtcdHosts extends OperatorMachine {
     return folder;
   }
 
+  /** Also throws if the script uses a command that the stand-ins on the hosts do not know. */
+  public override async operate(...args: Parameters<OperatorMachine['operate']>): Promise<Outcome> {
+    const outcome = await super.operate(...args);
+    assertNoUnknownCommands(this.folder);
+    return outcome;
+  }
+
   /** Runs a command on a host. */
   public shell(name: string, command: string): Promise<Outcome> {
     return run('nsenter', [...this.inOperator, join(this.folder, 'ssh'), hostNamed(name).address, command]);
@@ -193,7 +201,7 @@ export class EtcdHosts extends OperatorMachine {
     }
   }
 
-  /** Starts a client that writes without a pause. The function that it returns ends it: the longest time without a success, in ms. */
+  /** Starts a client that keeps writing. The function that it returns ends it: the longest time without a success, in ms. */
   public startWriter(members: readonly string[]): () => Promise<number> {
     const urls = members.map((name) => `https://${hostNamed(name).address}:2379`);
     return this.startClient('writer.sh', [join(this.folder, 'client'), ...urls], (lines) => {
