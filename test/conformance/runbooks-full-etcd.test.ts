@@ -56,6 +56,9 @@ describeConformance('an etcd that has reached its quota', { judges: etcdJudges }
       await hosts.etcdctl('etcd-1', 'del', '--prefix', 'log-');
       expect(await freeSpace()).toMatchObject({ code: 0, stderr: '' });
       expect(await hosts.etcdctl('etcd-1', 'alarm', 'list')).toBe('');
+      // Defragmentation alone may get just below the quota. The deleted values are gone only after a compaction.
+      const status = await hosts.etcdctl('etcd-1', 'endpoint', 'status', '-w', 'json');
+      expect(Number(/"dbSize":(\d+)/.exec(status)![1])).toBeLessThan(QUOTA * 0.8);
     }, 200_000);
   });
 });

@@ -45,7 +45,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=free-space
-plan=997c55e539188324
+plan=60af286c40781652
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -635,12 +635,14 @@ HOST
 # Old versions of keys are forgotten
 is_compact() {
 about "$1"
+# Once in a run is enough: expiring leases keep adding revisions. `step` sets the variable.
+# shellcheck disable=SC2154
+if [ -n "$acted" ]; then echo yes && return; fi
 on serving << 'HOST'
 alarms=$(etcdctl alarm list)
 if [ -z "$alarms" ]; then echo yes && return; fi
 revision=$(etcdctl endpoint status -w fields | sed -n 's/^"Revision" : //p')
-if [ "$revision" -lt 200 ]; then echo yes && return; fi
-said=$(etcdctl get kvorum --rev=$((revision - 100)) 2>&1 || true)
+said=$(etcdctl get kvorum --rev=$((revision - 1)) 2>&1 || true)
 case $said in *compacted*) echo yes ;; *) echo no ;; esac
 HOST
 }

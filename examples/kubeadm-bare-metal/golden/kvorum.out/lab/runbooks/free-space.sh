@@ -45,7 +45,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=free-space
-plan=e1cd2acdc4f98b30
+plan=a83874c9bf273fa3
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -633,12 +633,14 @@ HOST
 # Old versions of keys are forgotten
 is_compact() {
 about "$1"
+# Once in a run is enough: expiring leases keep adding revisions. `step` sets the variable.
+# shellcheck disable=SC2154
+if [ -n "$acted" ]; then echo yes && return; fi
 on serving << 'HOST'
 alarms=$(etcdctl alarm list)
 if [ -z "$alarms" ]; then echo yes && return; fi
 revision=$(etcdctl endpoint status -w fields | sed -n 's/^"Revision" : //p')
-if [ "$revision" -lt 200 ]; then echo yes && return; fi
-said=$(etcdctl get kvorum --rev=$((revision - 100)) 2>&1 || true)
+said=$(etcdctl get kvorum --rev=$((revision - 1)) 2>&1 || true)
 case $said in *compacted*) echo yes ;; *) echo no ;; esac
 HOST
 }
