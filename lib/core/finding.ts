@@ -59,7 +59,7 @@ export interface FindingSet {
  *
  * @returns What is wrong; empty when nothing is.
  */
-export type FindingCheck = () => readonly (Finding | FindingOfKind)[];
+export type FindingCheck = () => readonly Finding[];
 
 /** What a check returned, with `type` in place of `kind`. */
 export function withType(returned: Finding | FindingOfKind): Finding {

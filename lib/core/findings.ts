@@ -5,7 +5,7 @@ import { describe, KvorumError, raise } from './error';
 import type { FindingDetails } from './error';
 import type { FindingType } from './finding-type';
 import { faultOf, withKind, withType } from './finding';
-import type { AcknowledgedFinding, Finding, FindingCheck, FindingSet } from './finding';
+import type { AcknowledgedFinding, Finding, FindingOfKind, FindingSet } from './finding';
 import { findingType, isAcknowledgeable, isForgedType } from './finding-type';
 import { requireConstruct } from './construct-path';
 import { retiredCode } from './retired-codes';
@@ -43,7 +43,7 @@ export class Findings {
   }
 
   private readonly reported: Finding[] = [];
-  private readonly checks: FindingCheck[] = [];
+  private readonly checks: AnyCheck[] = [];
   private readonly acknowledgements: Acknowledgement[] = [];
 
   private constructor(private readonly scope: IConstruct) {
@@ -106,9 +106,9 @@ export class Findings {
   /**
    * Adds a check that runs at synth.
    *
-   * @param check Called once a synth. Its findings may be about any construct.
+   * @param check A `FindingCheck`, called once a synth. Its findings may be about any construct.
    */
-  public addCheck(check: FindingCheck): void {
+  public addCheck(check: () => readonly (Finding | FindingOfKind)[]): void {
     if (typeof check !== 'function') {
       const details = { message: `the check is ${typeName(check)}`, allowed: 'a function' };
       raise(new KvorumError(CORE.wrongType, this.scope, details));
@@ -149,14 +149,16 @@ export class Findings {
   }
 }
 
+type AnyCheck = Parameters<Findings['addCheck']>[0];
+
 // `addCheck` is public, and a check may call it for any construct: no argument tells it that checks run.
 let checksRunning = false;
 
-function whileChecking(check: FindingCheck): ReturnType<FindingCheck> {
+function whileChecking(check: AnyCheck): ReturnType<AnyCheck> {
   checksRunning = true;
   try {
     const found: unknown = check();
-    if (Array.isArray(found)) return found as ReturnType<FindingCheck>;
+    if (Array.isArray(found)) return found as ReturnType<AnyCheck>;
     throw new TypeError(`it returned ${typeName(found)} where a list of findings is expected`);
   } finally {
     checksRunning = false;
