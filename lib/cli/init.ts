@@ -12,9 +12,9 @@ import { EXIT } from './exit-codes';
 import type { Choices } from './init/choices';
 import type { Versions } from './init/project-files';
 import { needs, projectFiles } from './init/project-files';
-import type { Origin } from './init/own-package';
-import { origin, packagePath, putPackage } from './init/own-package';
-import { packageManifest } from './package-manifest';
+import { findOrigin } from './init/origin';
+import { packSelf } from './init/package-archive';
+import { packageFolder, packageManifest } from './package-manifest';
 import type { Given } from './parse';
 import type { Ask } from './question';
 import { terminalQuestion } from './question';
@@ -49,20 +49,25 @@ export function createProject(
   folder: string,
   filesFor: (versions: Versions) => Readonly<Record<string, string>>,
 ): readonly string[] {
-  const library = origin();
-  const files = filesFor(versions(library));
-  // It comes first: it may fail.
-  const packed = library?.packed === undefined ? [] : [putPackage(library.packed, folder)];
+  const { version, peerDependencies, devDependencies } = packageManifest();
+  const origin = findOrigin(packageFolder(), version);
+  // A path outside of the program's repository would exist only on this machine.
+  const archive = `vendor/kvorum-${version}.tgz`;
+  const kvorum = origin.type === 'git' ? origin.url : origin.type === 'registry' ? `^${version}` : `file:${archive}`;
+  const files = {
+    ...filesFor({ ...devDependencies, ...peerDependencies, kvorum }),
+    ...(origin.type === 'other' && { [archive]: packSelf() }),
+  };
   writeProject(folder, files);
-  return [...Object.keys(files), ...packed];
+  return Object.keys(files);
 }
 
 /** Writes new files below a folder. */
-export function writeProject(folder: string, files: Readonly<Record<string, string>>): void {
-  for (const [path, text] of Object.entries(files)) {
+export function writeProject(folder: string, files: Readonly<Record<string, string | Buffer>>): void {
+  for (const [path, content] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
     // Another process may have made one since the folder was looked at.
-    writeFileSync(join(folder, path), text, { flag: 'wx' });
+    writeFileSync(join(folder, path), content, { flag: 'wx' });
   }
 }
 
@@ -125,13 +130,6 @@ export function nameOf(folder: string): string {
     .split(/[^a-z0-9]/);
   const name = words.filter((word) => word !== '').join('-');
   return name === '' || name === 'kvorum' ? 'my-cluster' : name;
-}
-
-/** The versions with which the library is tested, and the library from where it came. */
-function versions(library: Origin | undefined): Versions {
-  const { version, peerDependencies, devDependencies } = packageManifest();
-  const kvorum = library?.url ?? (library?.packed === undefined ? `^${version}` : `file:${packagePath(version)}`);
-  return { ...devDependencies, ...peerDependencies, kvorum };
 }
 
 function nextSteps(given: string, files: readonly string[], choices: Choices): string {

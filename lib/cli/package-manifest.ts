@@ -1,6 +1,9 @@
+import { resolve } from 'node:path';
+
 /** The fields of the package's own package.json that are read. */
 export interface PackageManifest {
   readonly version: string;
+  readonly files: readonly string[];
   readonly peerDependencies: Readonly<Record<string, string>>;
   readonly devDependencies: Readonly<Record<string, string>>;
 }
@@ -9,6 +12,11 @@ export interface PackageManifest {
 export function packageManifest(): PackageManifest {
   // eslint-disable-next-line @typescript-eslint/no-require-imports -- the file lies beside build/, outside of the sources
   return require('../../package.json') as PackageManifest;
+}
+
+/** The folder of the package. This file is two levels below it, both in lib/ and in build/. */
+export function packageFolder(): string {
+  return resolve(__dirname, '../..');
 }
 
 /** The version of the package. */

@@ -3,6 +3,7 @@ import { join } from 'node:path';
 
 import { init } from '../../lib/cli/init';
 import { terraformPackages } from '../../lib/cli/init/project-files';
+import { packageVersion } from '../../lib/cli/package-manifest';
 import type { Ask } from '../../lib/cli/question';
 import { DeckhouseRelease } from '../../lib/deckhouse/release';
 import { freshFolder, textsBelow } from '../support/folders';
@@ -13,6 +14,8 @@ import { kvorum } from './kvorum';
 const VERSIONS = DeckhouseRelease.all().map(({ version }) => version);
 const RELEASES = `${VERSIONS[0]} to ${VERSIONS.at(-1)}`;
 
+const ARCHIVE = `vendor/kvorum-${packageVersion()}.tgz`;
+
 const root = freshFolder();
 const at = (...path: string[]): string => join(root(), ...path);
 
@@ -21,14 +24,14 @@ it('writes a program into a new folder, and says what to do next', () => {
   expect([code, err]).toEqual([0, '']);
   expect(Object.keys(textsBelow(at('Prod Cluster'))).sort()).toEqual([
     '.github/workflows/accept.yml',
-    ...['.github/workflows/synth.yml', '.gitignore', 'README.md', 'cdk8s.yaml', 'cluster.ts'],
-    ...['compile-cache.ts', 'main.test.ts', 'main.ts', 'package.json', 'tsconfig.json'],
+    ...['.github/workflows/synth.yml', '.gitignore', '.npmrc', 'README.md', 'cdk8s.yaml', 'cluster.ts'],
+    ...['compile-cache.ts', 'main.test.ts', 'main.ts', 'package.json', 'tsconfig.json', ARCHIVE],
   ]);
   expect(out).toContain(`\n  cd '${at('Prod Cluster')}'\n`);
   expect(out).toContain('\n  npm install\n  npm run preview ');
   expect(out).toMatch(/\n {2}npx kvorum accept --adopt {3}# when the cluster runs: .*\n$/);
   const manifest = JSON.parse(readFileSync(at('Prod Cluster/package.json'), 'utf8')) as Record<string, object>;
-  expect(manifest).toMatchObject({ name: 'prod-cluster', dependencies: { kvorum: expect.stringMatching(/^\^\d/) } });
+  expect(manifest).toMatchObject({ name: 'prod-cluster', dependencies: { kvorum: `file:${ARCHIVE}` } });
   expect(JSON.stringify(manifest)).not.toContain('"*"');
 });
 

@@ -86,6 +86,11 @@ describe.each(['github', 'gitlab'] as const)('the job accept of %s', (ci) => {
   });
 });
 
+it.each(['github', 'gitlab'] as const)('no job of %s lets npx download a package named kvorum', (ci) => {
+  const commands = [...commandsOf(ci, 'synth'), ...commandsOf(ci, 'accept')].join('\n');
+  expect(commands.match(/^ *npx .*?kvorum/gm)?.map((call) => call.trim())).toEqual(Array(2).fill('npx --no kvorum'));
+});
+
 it('the job accept starts for the branch that is deployed, and by hand', () => {
   const gitlab = parse(pipeline('gitlab')['.gitlab-ci.yml']!) as { accept: { rules: object[] } };
   expect(gitlab.accept.rules).toEqual([
@@ -118,7 +123,7 @@ describe.each(['github', 'gitlab'] as const)('the job for merge requests of %s',
   ])('shows the plan; with exit code %i it ends with %i', (code, expected) => {
     writeFileSync(at('prod.lock.json'), '');
     expect(planned(code).status).toBe(expected);
-    expect(readFileSync(at(page), 'utf8')).toMatch(/^kvorum plan --since \.base\/preview\s/);
+    expect(readFileSync(at(page), 'utf8')).toMatch(/^--no kvorum plan --since \.base\/preview\s/);
   });
 
   it('says how to begin where there is no lock', () => {

@@ -1,6 +1,10 @@
 import type { Choices } from './choices';
 
-/** The files of pipelines: one shows what a merge request changes, the other records in the lock what was applied. */
+/**
+ * The files of pipelines: one shows what a merge request changes, the other records in the lock what was applied. They run
+ * `npx --no kvorum`, because in CI npx downloads a missing package without asking, and people copy these files into
+ * repositories without our .npmrc.
+ */
 export function pipeline(ci: Choices['ci']): Readonly<Record<string, string>> {
   if (ci === 'none') return {};
   if (ci === 'gitlab') return { '.gitlab-ci.yml': GITLAB };
@@ -20,7 +24,7 @@ const ifLocked = (command: string, file: string): readonly string[] => [
 const LEFT_OUT = ['runbooks', 'report.json', 'shape.json', 'plan.json', "'.written*'"];
 
 const COMPARISON: readonly string[] = [
-  `find .base/preview preview ${LEFT_OUT.map((name) => `-name ${name}`).join(' -o ')} | xargs rm -rf`,
+  `find .base/preview preview \\( ${LEFT_OUT.map((name) => `-name ${name}`).join(' -o ')} \\) -prune -exec rm -rf {} +`,
   'git diff --no-index --stat --patch .base/preview preview > output.diff || test -d preview',
 ];
 
@@ -53,7 +57,7 @@ synth:
     - mkdir -p .base/preview
     - (cd .base && npm ci && npx tsc && node main.js --preview) || true
     - |
-${indented(ifLocked('npx kvorum plan --since .base/preview | tee plan.txt || test $? -gt 1', 'plan.txt'), 6)}    - node main.js --preview
+${indented(ifLocked('npx --no kvorum plan --since .base/preview | tee plan.txt || test $? -gt 1', 'plan.txt'), 6)}    - node main.js --preview
     - |
 ${indented(COMPARISON, 6)}    - npm test
   artifacts:
@@ -71,7 +75,7 @@ accept:
   variables: { BRANCH: $CI_DEFAULT_BRANCH }
   script:
     - npm ci
-    - npx kvorum accept --ordinary
+    - npx --no kvorum accept --ordinary
     - |
 ${indented(push('see Settings, CI/CD, Job token permissions, Allow Git push requests'), 6)}  rules:
     - if: $CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH
@@ -92,9 +96,9 @@ jobs:
       - uses: actions/setup-node@v4
         with: { node-version: 22 }
       - run: npm ci && npx tsc
-      - run: mkdir -p .base/preview && (cd .base && npm ci && npx tsc && node main.js --preview) || true
+      - run: mkdir -p .base/preview; (cd .base && npm ci && npx tsc && node main.js --preview) || true
       - run: |
-${indented(ifLocked('npx kvorum plan --since .base/preview --markdown >> "$GITHUB_STEP_SUMMARY" || test $? -gt 1', '"$GITHUB_STEP_SUMMARY"'), 10)}      - run: node main.js --preview
+${indented(ifLocked('npx --no kvorum plan --since .base/preview --markdown >> "$GITHUB_STEP_SUMMARY" || test $? -gt 1', '"$GITHUB_STEP_SUMMARY"'), 10)}      - run: node main.js --preview
       - run: |
 ${indented(COMPARISON, 10)}      # A summary can have at most 1 MiB.
       - run: (echo '\`\`\`\`\`\`diff'; head -c 900000 output.diff; echo; echo '\`\`\`\`\`\`') >> "$GITHUB_STEP_SUMMARY"
@@ -118,6 +122,6 @@ jobs:
       - uses: actions/setup-node@v4
         with: { node-version: 22 }
       - run: npm ci
-      - run: npx kvorum accept --ordinary
+      - run: npx --no kvorum accept --ordinary
       - run: |
 ${indented(push('it needs the permission contents: write'), 10)}`;

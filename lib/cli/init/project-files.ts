@@ -14,10 +14,11 @@ export function projectFiles(choices: Choices, versions: Versions): Readonly<Rec
     'compile-cache.ts': COMPILE_CACHE,
     'main.test.ts': TEST,
     'package.json': packageJson(choices, versions),
+    '.npmrc': npmrc(versions),
     'tsconfig.json': TSCONFIG,
     'cdk8s.yaml': CDK8S,
     '.gitignore': GITIGNORE,
-    'README.md': readme(choices),
+    'README.md': readme(choices, versions),
     ...pipeline(choices.ci),
   };
 }
@@ -104,6 +105,19 @@ const GITIGNORE = `/node_modules/
 /plan.txt
 `;
 
+const NO_DOWNLOADS = `# npx runs only installed packages, unless you pass --yes. Otherwise \`npx kvorum\` before \`npm install\` would download
+# whichever package has that name in the registry.
+yes=false
+`;
+
+const ALLOW_GIT = `# kvorum is installed from git, which npm 12 rejects by default. The narrower value \`root\` fails with npm 11.11.
+allow-git=all
+`;
+
+function npmrc({ kvorum = '' }: Versions): string {
+  return kvorum.startsWith('git') ? NO_DOWNLOADS + ALLOW_GIT : NO_DOWNLOADS;
+}
+
 function packageJson({ name, distribution, infrastructure, esm }: Choices, versions: Versions): string {
   const pick = (...names: readonly string[]): Versions =>
     Object.fromEntries([...names].sort().map((key) => [key, versions[key] ?? '*']));
@@ -152,18 +166,21 @@ const ACCEPTED_BY: Readonly<Record<Choices['ci'], string>> = {
   none: '',
 };
 
-function readme(choices: Choices): string {
+const VENDOR_ROW = '| `vendor/` | the kvorum package, which `npm install` reads. Commit it |\n';
+
+function readme(choices: Choices, { kvorum = '' }: Versions): string {
   const page = choices.infrastructure === 'libvirt' ? 'libvirt-hosts' : 'multi-master-cluster';
   return `# ${choices.name}
 
-This program generates the files from which the cluster is built.
+This program generates the files from which the cluster is built. Use Node 22 or 24; Node 20.19 also works.
+Run \`npm install\` first, and commit \`package-lock.json\`.
 
 | command | what it does |
 |---|---|
 | \`npm run preview\` | writes all files to \`preview/\`, with placeholders for secrets |
 | \`npm test\` | runs \`main.test.ts\` |
 | \`${needs(choices)}\` | writes all files, including secrets |
-| \`npx cdk8s-cli synth\` | does the same with the cdk8s command |
+| \`npx --yes cdk8s-cli synth\` | does the same with the cdk8s command |
 | \`npx kvorum plan\` | shows what the program would change in the running cluster |
 
 | file | contents |
@@ -171,7 +188,7 @@ This program generates the files from which the cluster is built.
 | \`cluster.ts\` | the cluster: names, addresses, versions. Replace the example values with yours |
 | \`main.ts\` | runs the synth |
 | \`compile-cache.ts\` | makes it start faster on Node 22 and later |
-| \`dist/\` | manifests, for kubectl or GitOps; \`*-secrets.k8s.yaml\` contain secrets |
+${kvorum.startsWith('file:') ? VENDOR_ROW : ''}| \`dist/\` | manifests, for kubectl or GitOps; \`*-secrets.k8s.yaml\` contain secrets |
 | \`kvorum.out/\` | files of installers and machines, and \`report.json\` with the list of files and the warnings |
 
 How the cluster is installed from these files: "Steps" in \`node_modules/kvorum/docs/constructs/${page}.md\`.
