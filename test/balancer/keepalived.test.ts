@@ -70,7 +70,6 @@ describe('VrrpInstance', () => {
     expect(weighted).not.toContain('nopreempt');
     expect(weighted).toContain('    preempt_delay 5\n');
     expect(weighted).toContain('        health weight -20\n');
-    // @ts-expect-error -- does not compile either
     expect(refusals(() => VrrpInstance.nopreempt({ ...base, track: ['health'], weights: [] }))).toEqual([
       'KV1201 weights',
     ]);

@@ -53,7 +53,6 @@ function programOf(code: string, example: string): Program {
     jest.requireActual(name.startsWith('.') ? join(__dirname, '../../examples', example, name) : name);
   return (app) => {
     const exports: { program?: Program } = {};
-    // eslint-disable-next-line @typescript-eslint/no-implied-eval -- the code is that of an example
     const run = new Function('module', 'exports', 'require', code) as (...given: readonly unknown[]) => void;
     run({}, exports, load);
     exports.program!(app);

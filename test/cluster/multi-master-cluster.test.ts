@@ -77,24 +77,19 @@ describe('the number of masters', () => {
     expect(manifestsOf(new MultiMasterCluster(Testing.app(), 'prod', { replicas })).length).toBe(4);
   });
 
-  it('an even number does not compile, and is refused from JavaScript', () => {
+  it('an even number is rejected at run time, too', () => {
     for (const replicas of [0, 2, 4, 6, 8, 9, -1, 1.5, NaN, '3', null, undefined]) {
-      // @ts-expect-error -- the type is what is tested
       expect(refusalsWithPath(() => new MultiMasterCluster(new App(), 'prod', { replicas }))).toEqual([
         'KV2001 prod replicas',
       ]);
     }
-    // @ts-expect-error -- 2 masters tolerate no loss
     expect(refusalsWithPath(() => new MultiMasterCluster(new App(), 'prod', { replicas: 2 }))).toEqual([
       'KV2001 prod replicas',
     ]);
-    // @ts-expect-error -- 4 masters tolerate as many losses as 3
     expect(refusalsWithPath(() => new MultiMasterCluster(new App(), 'prod', { replicas: 4 }))).toEqual([
       'KV2001 prod replicas',
     ]);
-    // @ts-expect-error -- a cluster says how many masters it has
     expect(refusalsWithPath(() => new MultiMasterCluster(new App(), 'prod', {}))).toEqual(['KV2001 prod replicas']);
-    // @ts-expect-error -- a widened number may be even
     expect(refusalsWithPath(() => new MultiMasterCluster(new App(), 'prod', { replicas: Number('3') }))).toEqual([]);
   });
 

@@ -62,7 +62,6 @@ function load(source: string, library: object): void {
   const { code } = transformSync(source, options);
   // eslint-disable-next-line @typescript-eslint/no-require-imports -- only the program knows what it imports
   const modules = (name: string): unknown => (name === 'kvorum' ? library : require(name));
-  // eslint-disable-next-line @typescript-eslint/no-implied-eval -- the page's own code is what is tested
   new Function('require', 'exports', code)(modules, {});
 }
 
