@@ -69,5 +69,4 @@ it.each([
     expect(Object.keys(here).length).toBeGreaterThan(2);
     expect(there).toEqual(Object.fromEntries(expected));
   },
-  60_000,
 );

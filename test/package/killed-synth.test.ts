@@ -86,22 +86,25 @@ test(
   LONG,
 );
 
-/** Sends a signal some time after the program has begun to write; gives how it ended. */
+/** Sends a signal while the program is paused at a change on disk; gives how it ended. */
 async function interrupted(
   path: string,
   signal: NodeJS.Signals,
-  wait: number,
+  change: number,
   before: readonly string[] = [],
 ): Promise<{ readonly code: number | null; readonly signal: NodeJS.Signals | null; readonly stdout: string }> {
-  const env = { ...process.env, SAY_READY: '1' };
+  const env = { ...process.env, PAUSE_AT: String(change) };
   const child = spawn(process.execPath, [...before, ...COMMAND, path, 'two'], {
     cwd: folder,
     env,
-    stdio: ['ignore', 'pipe', 'ignore'],
+    stdio: ['pipe', 'pipe', 'ignore'],
   });
   let stdout = '';
   child.stdout.on('data', (text: Buffer) => {
-    if (stdout === '') setTimeout(() => child.kill(signal), wait);
+    if (stdout === '') {
+      child.kill(signal);
+      child.stdin.destroy();
+    }
     stdout += String(text);
   });
   return new Promise((resolve) => child.on('close', (code, by) => resolve({ code, signal: by, stdout })));
@@ -113,17 +116,13 @@ test(
     const random = randomNumbers();
     const path = at('interrupted');
     const signals = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
-    let met = 0;
     for (let i = 0; i < INTERRUPTS; i++) {
       removeFolder(path);
       cpSync(at('one'), path, { recursive: true });
       const signal = signals[i % signals.length]!;
-      const end = await interrupted(path, signal, random(changes));
-      if (end.signal === signal) met += 1;
-      else expect(end).toMatchObject({ code: 0 });
+      expect(await interrupted(path, signal, 1 + random(changes))).toMatchObject({ signal });
       expectWhole(path);
     }
-    expect(met).toBeGreaterThan(INTERRUPTS / 2);
   },
   LONG,
 );
@@ -134,7 +133,7 @@ test("a program's own handler runs when the synth is done, and nothing is left",
   const { code, stdout } = await interrupted(path, 'SIGINT', 20, ['-r', OWN_HANDLER]);
   expect({ code, stdout }).toEqual({ code: 7, stdout: 'ready\nown handler\n' });
   expect(treeOf(path)).toEqual(two);
-}, 60_000);
+});
 
 test('a synth adds no handler of a signal', () => {
   const script = `const { ClusterApp } = require(${JSON.stringify(library)});
@@ -183,7 +182,7 @@ test(`${PAIRS} pairs at once in one folder: the files are those of one`, async (
     expect(texts).toEqual((version === 'one' ? one : two).texts);
     expect(foldersBelow(path).filter((name) => name.includes('.kvorum-run-'))).toEqual([]);
   }
-}, 120_000);
+});
 
 test('pairs that share only dist/ do not mix its files either', async () => {
   for (let i = 0; i < 4; i++) {
@@ -193,35 +192,31 @@ test('pairs that share only dist/ do not mix its files either', async () => {
     const dist = Object.values(textsBelow(at('shared/dist'))).map((text) => /version: (\w+)/.exec(text)?.[1]);
     expect(new Set(dist).size).toBe(1);
   }
-}, 60_000);
+});
 
 const memory = '/dev/shm';
-(existsSync(memory) ? test : test.skip)(
-  'an output folder in another file system is staged there',
-  () => {
-    const elsewhere = join(memory, `kvorum-test-${process.pid}`);
-    const env = { OWN_FOLDER: at('apart') };
-    try {
+(existsSync(memory) ? test : test.skip)('an output folder in another file system is staged there', () => {
+  const elsewhere = join(memory, `kvorum-test-${process.pid}`);
+  const env = { OWN_FOLDER: at('apart') };
+  try {
+    synth(elsewhere, 'one', env);
+    synth(elsewhere, 'two', { ...env, COUNT_TO: at('count-apart') });
+    const expected = [treeOf(elsewhere), treeOf(at('apart'))];
+    const count = Number(readFileSync(at('count-apart'), 'utf8'));
+    for (const part of [0.2, 0.5, 0.7, 0.9]) {
+      for (const path of [elsewhere, at('apart')]) removeFolder(path);
       synth(elsewhere, 'one', env);
-      synth(elsewhere, 'two', { ...env, COUNT_TO: at('count-apart') });
-      const expected = [treeOf(elsewhere), treeOf(at('apart'))];
-      const count = Number(readFileSync(at('count-apart'), 'utf8'));
-      for (const part of [0.2, 0.5, 0.7, 0.9]) {
-        for (const path of [elsewhere, at('apart')]) removeFolder(path);
-        synth(elsewhere, 'one', env);
-        const outcome = run(process.execPath, [...COMMAND, elsewhere, 'two'], folder, {
-          ...env,
-          KILL_AT: String(Math.round(part * count)),
-          KILL_SIGNAL: 'SIGKILL',
-        });
-        expect(outcome.status).toBe(null);
-        synth(elsewhere, 'two', env);
-        synth(elsewhere, 'two', env);
-        expect([treeOf(elsewhere), treeOf(at('apart'))]).toEqual(expected);
-      }
-    } finally {
-      removeFolder(elsewhere);
+      const outcome = run(process.execPath, [...COMMAND, elsewhere, 'two'], folder, {
+        ...env,
+        KILL_AT: String(Math.round(part * count)),
+        KILL_SIGNAL: 'SIGKILL',
+      });
+      expect(outcome.status).toBe(null);
+      synth(elsewhere, 'two', env);
+      synth(elsewhere, 'two', env);
+      expect([treeOf(elsewhere), treeOf(at('apart'))]).toEqual(expected);
     }
-  },
-  60_000,
-);
+  } finally {
+    removeFolder(elsewhere);
+  }
+});

@@ -1,5 +1,5 @@
-import { spawn, spawnSync } from 'node:child_process';
-import { existsSync, readdirSync } from 'node:fs';
+import { spawnSync } from 'node:child_process';
+import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { freshFolder, textsBelow } from '../support/folders';
@@ -26,16 +26,18 @@ describe('kvorum secrets, as a command', () => {
     expect(loaded.filter((file) => file.includes('node_modules'))).toEqual([]);
   });
 
-  it('is killed, and goes on the next time', async () => {
+  it('is killed, and goes on the next time', () => {
     const lab = join(root(), 'lab');
-    // Keys of this length take a while.
-    const child = spawn(process.execPath, [command, 'secrets', 'init', lab, '--algorithm', 'RSA-4096']);
-    const ended = new Promise((resolve) => child.once('exit', resolve));
-    while (!existsSync(join(lab, 'pki/ca.key')) && child.exitCode === null) {
-      await new Promise((resolve) => setTimeout(resolve, 5));
-    }
-    child.kill('SIGKILL');
-    await ended;
+    const program = `
+      const fs = require('node:fs');
+      const { linkSync } = fs;
+      fs.linkSync = (from, to) => {
+        linkSync(from, to);
+        if (to === ${JSON.stringify(join(lab, 'pki/ca.key'))}) process.kill(process.pid, 'SIGKILL');
+      };
+      process.argv = [process.argv[0], 'kvorum', 'secrets', 'init', ${JSON.stringify(lab)}, '--algorithm', 'RSA-4096'];
+      require(${JSON.stringify(command)});`;
+    expect(spawnSync(process.execPath, ['-e', program]).signal).toBe('SIGKILL');
     const before = textsBelow(join(lab, 'pki'));
     expect(before).toHaveProperty(['ca.key']);
     expect(before).not.toHaveProperty(['sa.pub']);
@@ -44,5 +46,5 @@ describe('kvorum secrets, as a command', () => {
     expect(textsBelow(join(lab, 'pki'))).toMatchObject(before);
     expect(kvorum('check', lab)).toMatchObject({ status: 0, stderr: '' });
     expect(readdirSync(lab).sort()).toEqual(['bootstrap-token', 'encryption-key', 'pki']);
-  }, 60_000);
+  });
 });

@@ -1,5 +1,5 @@
 // Preloaded: kills its own process at a change on disk, KILL_AT, with KILL_SIGNAL. Prints the number of changes to the file
-// COUNT_TO. It tells its parent when the program begins to write, and there are two pauses, so that it can be met from outside.
+// COUNT_TO. At the change PAUSE_AT it prints `ready`, and waits until its standard input is closed.
 const fs = require('node:fs');
 
 const at = Number(process.env.KILL_AT ?? 0);
@@ -14,13 +14,26 @@ const changes = [
   'unlinkSync',
   'rmdirSync',
 ];
+
+function waitForEndOfInput() {
+  try {
+    fs.readSync(0, Buffer.alloc(1));
+  } catch (error) {
+    // A signal with a handler can interrupt the read.
+    if (error.code !== 'EINTR') throw error;
+  }
+}
+
 let count = 0;
 for (const name of changes) {
   const original = fs[name];
   fs[name] = (...args) => {
     if (name === 'openSync' && (args[1] === undefined || args[1] === 'r')) return original(...args);
     count += 1;
-    if (count === 1 && process.env.SAY_READY) fs.writeSync(1, 'ready\n');
+    if (count === Number(process.env.PAUSE_AT)) {
+      fs.writeSync(1, 'ready\n');
+      waitForEndOfInput();
+    }
     if (count === at) {
       if (name === 'writeFileSync') {
         const content = Buffer.from(args[1]);
@@ -28,10 +41,8 @@ for (const name of changes) {
       }
       process.kill(process.pid, process.env.KILL_SIGNAL);
       // The signal may take a moment.
-      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 10_000);
+      Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0);
     }
-    // Slow enough that a signal from outside finds it at work.
-    if (process.env.SAY_READY) Atomics.wait(new Int32Array(new SharedArrayBuffer(4)), 0, 0, 1);
     return original(...args);
   };
 }
