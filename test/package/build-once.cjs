@@ -1,8 +1,11 @@
-// Compiles the library as it stands, once before the tests that run it as its users do.
+// Builds and packs the library once, before the tests that run it as its users do.
 const { spawnSync } = require('node:child_process');
 const { join } = require('node:path');
 
 module.exports = () => {
-  const build = spawnSync('npm', ['run', 'build', '--silent'], { cwd: join(__dirname, '../..'), encoding: 'utf8' });
-  if (build.status !== 0) throw new Error(`the build failed:\n${build.stdout}${build.stderr}`);
+  const { status, stdout, stderr } = spawnSync(process.execPath, [join(__dirname, '../../scripts/pack.mjs')], {
+    encoding: 'utf8',
+  });
+  if (status !== 0) throw new Error(`the package could not be built:\n${stdout}${stderr}`);
+  process.env.KVORUM_TEST_ARCHIVE = stdout.trim();
 };

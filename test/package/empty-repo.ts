@@ -1,8 +1,8 @@
-import { mkdirSync, readdirSync, rmSync, symlinkSync } from 'node:fs';
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
 import type { Outcome } from './built';
-import { checkout, run } from './built';
+import { checkout, packedArchive, run } from './built';
 import { newFolder, removeFolder } from '../support/folders';
 
 /** A folder with nothing but the packed package in its node_modules, as a user gets it, and packages beside it. */
@@ -12,20 +12,33 @@ export class EmptyRepo {
 
   /**
    * @param packages Those beside it, by the names that they have in the checkout.
-   * @throws when the package cannot be packed.
+   * @throws when the package cannot be unpacked.
    */
   public constructor(packages: readonly string[]) {
-    this.mustRun('npm', ['pack', '--silent', '--pack-destination', this.folder], checkout);
-    const tarball = readdirSync(this.folder).find((name) => name.endsWith('.tgz')) ?? '';
-    mkdirSync(join(this.folder, 'node_modules/kvorum'), { recursive: true });
-    this.mustRun('tar', ['-xzf', tarball, '-C', 'node_modules/kvorum', '--strip-components=1'], this.folder);
-    rmSync(join(this.folder, tarball));
+    const target = join(this.folder, 'node_modules/kvorum');
+    mkdirSync(target, { recursive: true });
+    const { status, stderr } = run('tar', ['-xzf', packedArchive(), '--strip-components=1'], target);
+    if (status !== 0) throw new Error(`the package could not be unpacked:\n${stderr}`);
     for (const name of packages) this.link(name, name);
   }
 
   /** The compiler, with the options of the folder's tsconfig.json unless others are given. */
   public tsc(...args: readonly string[]): Outcome {
-    return this.node(join(this.folder, 'node_modules/typescript/bin/tsc'), ...args);
+    // Checking the compiler's own declarations takes time, and says nothing about ours.
+    return this.node(join(this.folder, 'node_modules/typescript/bin/tsc'), '--skipDefaultLibCheck', ...args);
+  }
+
+  /**
+   * Writes what npm records about an installation. Without a record, `init` and `import` pack the package for each program.
+   *
+   * @param spec The dependency in package.json.
+   * @param resolved Where npm has found it.
+   */
+  public recordOrigin(spec = '*', resolved?: string): void {
+    const { version } = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8'));
+    const packages = { 'node_modules/kvorum': { version, resolved } };
+    writeFileSync(join(this.folder, 'package.json'), JSON.stringify({ dependencies: { kvorum: spec } }));
+    writeFileSync(join(this.folder, 'node_modules/.package-lock.json'), JSON.stringify({ packages }));
   }
 
   /** A program of the folder. */
@@ -47,10 +60,5 @@ export class EmptyRepo {
     const path = join(this.folder, 'node_modules', name);
     mkdirSync(dirname(path), { recursive: true });
     symlinkSync(join(checkout, 'node_modules', target), path);
-  }
-
-  private mustRun(command: string, args: readonly string[], cwd: string): void {
-    const { status, stderr } = run(command, args, cwd);
-    if (status !== 0) throw new Error(`${command} ${args.join(' ')} failed:\n${stderr}`);
   }
 }

@@ -24,7 +24,8 @@ beforeAll(() => {
     'undici-types',
     '.bin/tsc',
   ]);
-}, 200_000);
+  repo.recordOrigin();
+});
 afterAll(() => repo.remove());
 
 const MAIN = 'node_modules/kvorum/build/cli/main.js';
@@ -89,7 +90,7 @@ it('the imported program holds no secret, gives every object back, and has a pla
     stdout: expect.stringMatching(/NodeGroup.web/),
   });
   expect(run('node', [MAIN, 'accept'], at('prod')).stdout).toMatch(/Taken on trust.*\n {2}podSubnetCIDR: /);
-}, 400_000);
+});
 
 it('the programs of other kinds of clusters compile', () => {
   put(at('kubeadm'), { 'a.yaml': KUBEADM, 'b.yaml': POLICY, 'haproxy.cfg': HAPROXY });
@@ -109,4 +110,4 @@ it('the programs of other kinds of clusters compile', () => {
     status: 0,
     stdout: '',
   });
-}, 400_000);
+});

@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { load } from 'js-yaml';
 
 import type { Outcome } from './built';
-import { run } from './built';
+import { hasScript, run } from './built';
 import { EmptyRepo } from './empty-repo';
 import { textsBelow } from '../support/folders';
 import { AT_LENGTH } from '../support/seed';
@@ -18,7 +18,8 @@ beforeAll(() => {
   const library = ['cdk8s', 'cdktf', 'constructs', 'ignore', 'ipaddr.js'];
   const tools = ['typescript', 'jest', '@types/jest', '@types/node', 'undici-types', '.bin/tsc', '.bin/jest'];
   repo = new EmptyRepo([...library, ...tools]);
-}, 120_000);
+  repo.recordOrigin();
+});
 afterAll(() => repo.remove());
 
 function init(name: string, ...options: readonly string[]): Outcome {
@@ -54,7 +55,6 @@ it.each([['CommonJS', 'commonjs', []] as const, ...(AT_LENGTH ? [['ES modules', 
     expect(run('npm', ['run', 'synth'], inFolder(type), { SSH_KEY: key })).toMatchObject({ status: 0 });
     expect(existsSync(inFolder(type, 'dist/prod-secrets.k8s.yaml'))).toBe(true);
   },
-  180_000,
 );
 
 it('the pipeline of a kubeadm cluster shows what changes on the hosts, and in the running cluster', () => {
@@ -64,14 +64,23 @@ it('the pipeline of a kubeadm cluster shows what changes on the hosts, and in th
   mkdirSync(inFolder('commands'));
   const command = join(repo.folder, 'node_modules/kvorum/build/cli/main.js');
   writeFileSync(inFolder('commands', 'npm'), '#!/bin/sh\n', { mode: 0o755 });
-  const npx = `#!/bin/sh\nif [ "$1" = kvorum ]; then shift; exec node ${command} "$@"; fi\nexec "${repo.folder}/node_modules/.bin/$@"\n`;
+  // The last test checks the types of this program, so three compilations here need not.
+  const npx = `#!/bin/sh
+case "$*" in
+  tsc) exec "${repo.folder}/node_modules/.bin/tsc" --noCheck ;;
+  '--no kvorum '*) shift 2; exec node ${command} "$@" ;;
+  *) echo "unexpected: npx $*" >&2; exit 1 ;;
+esac
+`;
   writeFileSync(inFolder('commands', 'npx'), npx, { mode: 0o755 });
   const env = {
     PATH: `${inFolder('commands')}:${process.env.PATH}`,
     GITHUB_STEP_SUMMARY: inFolder('reviewed', 'summary'),
   };
   const sh = (line: string): Outcome => run('bash', ['-e', '-o', 'pipefail', '-c', line], inFolder('reviewed'), env);
-  expect(sh('npx tsc; node main.js --preview; npx kvorum accept --adopt --output preview/kvorum.out')).toMatchObject({
+  expect(
+    sh('npx tsc; node main.js --preview; npx --no kvorum accept --adopt --output preview/kvorum.out'),
+  ).toMatchObject({
     status: 0,
   });
   expect(sh('mkdir .base; cp -r *.ts *.json .base; ln -s ../node_modules .base')).toMatchObject({ status: 0 });
@@ -88,9 +97,9 @@ it('the pipeline of a kubeadm cluster shows what changes on the hosts, and in th
   expect(difference).toContain('master-2');
   expect(difference).not.toMatch(/runbooks|PRIVATE KEY/);
   expect(readFileSync(inFolder('reviewed', 'summary'), 'utf8')).toMatch(/^## This change\n[^]*machine master-0/);
-}, 120_000);
+});
 
-it('kvorum init asks on a terminal, until the answer is one that it takes', () => {
+(hasScript() ? it : it.skip)('kvorum init asks on a terminal, until the answer is one that it takes', () => {
   const command = `${process.execPath} node_modules/kvorum/build/cli/main.js init asked`;
   // script gives the command a terminal of its own, and types what it reads.
   const { status } = spawnSync('script', ['-qec', command, '/dev/null'], {
@@ -102,7 +111,7 @@ it('kvorum init asks on a terminal, until the answer is one that it takes', () =
   const program = readFileSync(inFolder('asked', 'cluster.ts'), 'utf8');
   expect(program).toMatch(/replicas: 5,[^]*new Kubeadm[^]*new ExistingHosts/);
   expect(existsSync(inFolder('asked', '.github'))).toBe(false);
-}, 60_000);
+});
 
 it('kvorum init: every distribution on every infrastructure compiles, and is written without an error', () => {
   const names = ['deckhouse', 'kubeadm'].flatMap((distribution) =>
@@ -129,4 +138,4 @@ it('kvorum init: every distribution on every infrastructure compiles, and is wri
     expect(configs.length).toBeGreaterThanOrEqual(5);
     for (const config of configs) expect(config).toContain('ops ALL=(root) NOPASSWD: ALL');
   }
-}, 120_000);
+});

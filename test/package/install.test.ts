@@ -1,9 +1,10 @@
-import { existsSync, mkdirSync, readFileSync, renameSync, rmSync } from 'node:fs';
+import { copyFileSync, existsSync, mkdirSync, renameSync, rmSync } from 'node:fs';
 import nodeModule from 'node:module';
 import { join } from 'node:path';
 
 import type { Outcome } from './built';
-import { checkout, run } from './built';
+import { packedArchive, run } from './built';
+import { commitCheckout } from './git-snapshot';
 import { newFolder, removeFolder } from '../support/folders';
 import { AT_LENGTH } from '../support/seed';
 
@@ -21,21 +22,17 @@ function must(cwd: string, command: string, ...args: readonly string[]): Outcome
   return outcome;
 }
 
-/** A repository with the checkout as it is now, also with what is not committed yet. */
 function repository(): string {
-  const git = (...args: readonly string[]): Outcome =>
-    must(checkout, 'git', `--git-dir=${at('kvorum.git')}`, `--work-tree=${checkout}`, ...args);
-  git('init', '--quiet');
-  git('add', '--all');
-  git('-c', 'user.name=test', '-c', 'user.email=test@example.com', 'commit', '--quiet', '--message=all');
+  commitCheckout(at('kvorum.git'));
   return `git+file://${at('kvorum.git')}`;
 }
 
 function packed(): string {
-  must(checkout, 'npm', 'pack', '--silent', '--pack-destination', folder);
-  const { version } = JSON.parse(readFileSync(join(checkout, 'package.json'), 'utf8')) as { readonly version: string };
-  return at(`kvorum-${version}.tgz`);
+  copyFileSync(packedArchive(), at('kvorum.tgz'));
+  return at('kvorum.tgz');
 }
+
+const INSTALL = ['install', '--no-audit', '--no-fund', '--prefer-offline'];
 
 it.each([
   ['the packed file', packed] as const,
@@ -46,14 +43,14 @@ it.each([
   (_, source) => {
     mkdirSync(at('user'));
     const library = source();
-    must(at('user'), 'npm', 'install', '--no-audit', '--no-fund', library, 'cdk8s', 'constructs');
+    must(at('user'), 'npm', ...INSTALL, '--allow-git=all', library, 'cdk8s', 'constructs');
     must(at('user'), 'npx', '--no-install', 'kvorum', 'init', 'prod', '--yes');
     expect(existsSync(at('user/node_modules/.cache/kvorum'))).toBe('enableCompileCache' in nodeModule);
     // Elsewhere there is nothing but the program.
     renameSync(at('user/prod'), at('clone'));
     rmSync(at('user'), { recursive: true });
     rmSync(library.replace('git+file://', ''), { recursive: true });
-    must(at('clone'), 'npm', 'install', '--no-audit', '--no-fund');
+    must(at('clone'), 'npm', ...INSTALL);
     must(at('clone'), 'npm', 'run', 'preview');
     expect(existsSync(at('clone/preview/dist/prod.k8s.yaml'))).toBe(true);
   },

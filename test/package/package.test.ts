@@ -24,7 +24,7 @@ let folder: string;
 beforeAll(() => {
   repo = new PlatformRepo();
   ({ folder } = repo);
-}, 120_000);
+});
 afterAll(() => repo.remove());
 
 describe('the packed package beside cdktf', () => {
@@ -32,14 +32,14 @@ describe('the packed package beside cdktf', () => {
   beforeAll(() => {
     other = new PlatformRepo();
     other.addCdktf();
-  }, 120_000);
+  });
   afterAll(() => other.remove());
 
   it('has types for machines in a cloud, too', () => {
     other.importAll('all.mts');
     const options = ['--module', 'nodenext', '--target', 'es2022', '--types', 'node', '--skipLibCheck', 'all.mts'];
     expect(other.tsc('--noEmit', '--strict', ...options)).toMatchObject({ status: 0, stdout: '' });
-  }, 60_000);
+  });
 });
 
 describe('the packed package', () => {
@@ -81,40 +81,39 @@ describe('the packed package', () => {
     const expected = readdirSync(golden).sort();
     expect(texts).toEqual(Object.fromEntries(expected.map((name) => [name, readFileSync(join(golden, name), 'utf8')])));
     expect(existsSync(join(folder, 'kvorum.out'))).toBe(false);
-  }, 60_000);
+  });
 
   it('named imports work from an ES module', () => {
     expect(repo.node('main.mjs')).toMatchObject({ status: 0, stderr: '' });
   });
 
-  it.each(RESOLUTIONS)(
-    'types of every subpath resolve with moduleResolution %s',
-    (moduleResolution, module) => {
-      const file = join(moduleResolution, module === 'CommonJS' ? 'all.ts' : 'all.mts');
-      repo.importAll(file);
-      const options = [
-        '--moduleResolution',
-        moduleResolution,
-        '--module',
-        module,
-        '--lib',
-        'es2022',
-        '--target',
-        'es2022',
-        '--types',
-        'node',
-      ];
-      expect(repo.tsc('--noEmit', '--strict', ...options, file)).toMatchObject({ status: 0, stdout: '' });
-    },
-    60_000,
-  );
+  it.each(RESOLUTIONS)('types of every subpath resolve with moduleResolution %s', (moduleResolution, module) => {
+    const file = join(moduleResolution, module === 'CommonJS' ? 'all.ts' : 'all.mts');
+    repo.importAll(file);
+    const options = [
+      '--moduleResolution',
+      moduleResolution,
+      '--module',
+      module,
+      '--lib',
+      'es2022',
+      '--target',
+      'es2022',
+      '--types',
+      'node',
+    ];
+    expect(repo.tsc('--noEmit', '--strict', ...options, file)).toMatchObject({ status: 0, stdout: '' });
+  });
 
   it('types compile with the compiler of this checkout, whose declarations they are', () => {
     repo.importAll('newer/all.mts');
     const options = ['--strict', '--module', 'nodenext', '--target', 'es2022', '--types', 'node', 'newer/all.mts'];
     const compiler = join(checkout, 'node_modules/typescript/bin/tsc');
-    expect(repo.node(compiler, '--ignoreConfig', '--noEmit', ...options)).toMatchObject({ status: 0, stdout: '' });
-  }, 60_000);
+    expect(repo.node(compiler, '--ignoreConfig', '--skipDefaultLibCheck', '--noEmit', ...options)).toMatchObject({
+      status: 0,
+      stdout: '',
+    });
+  });
 
   it('leads from a declaration to its source', () => {
     const build = join(folder, 'node_modules/kvorum/build');

@@ -16,6 +16,12 @@ const block = (language: string, word: string): string => {
   return found.text;
 };
 const program = block('ts', 'new MultiMasterCluster');
+const PROGRAMS = {
+  main: program,
+  forgotten: program.replace(/.*master-2.*\n/, ''),
+  review: program.replace('const app = new ClusterApp();\n', block('ts', '--preview')),
+};
+type Name = keyof typeof PROGRAMS;
 
 let repo: EmptyRepo;
 beforeAll(() => {
@@ -35,7 +41,8 @@ beforeAll(() => {
   write('tsconfig.json', block('json', 'compilerOptions'));
   write('cdk8s.yaml', block('yaml', 'app: '));
   write('.gitignore', block('gitignore', ''));
-}, 120_000);
+  compileAll();
+});
 beforeEach(() => {
   for (const name of ['dist', 'kvorum.out', 'preview'])
     rmSync(join(repo.folder, name), { recursive: true, force: true });
@@ -44,14 +51,27 @@ afterAll(() => repo.remove());
 
 const write = (name: string, text: string): void => writeFileSync(join(repo.folder, name), text);
 
-/** The program that `main.js` was compiled from. */
-let compiled = '';
+const EXTENSIONS = ['ts', 'js', 'js.map'];
 
-/** `npx tsc`, and the command of cdk8s.yaml. */
-function compileAndRun(text: string, env: NodeJS.ProcessEnv = { HOME: join(repo.folder, 'home') }, options = '') {
-  write('main.ts', text);
-  if (text !== compiled) expect(repo.tsc()).toMatchObject({ status: 0, stdout: '' });
-  compiled = text;
+/** The source and the compiler's output of each program, by file name. */
+const compiled = new Map<string, string>();
+
+/** `npx tsc`, once for all programs. */
+function compileAll(): void {
+  for (const [name, text] of Object.entries(PROGRAMS)) write(`${name}.ts`, text);
+  expect(repo.tsc()).toMatchObject({ status: 0, stdout: '' });
+  for (const file of Object.keys(PROGRAMS).flatMap((name) => EXTENSIONS.map((extension) => `${name}.${extension}`))) {
+    compiled.set(file, readFileSync(join(repo.folder, file), 'utf8'));
+    rmSync(join(repo.folder, file));
+  }
+}
+
+/** Makes a program the main.ts of the folder, and runs the command of cdk8s.yaml. */
+function synth(name: Name, env: NodeJS.ProcessEnv = { HOME: join(repo.folder, 'home') }, options = '') {
+  for (const extension of EXTENSIONS) {
+    const text = compiled.get(`${name}.${extension}`)!;
+    write(`main.${extension}`, text.replaceAll(`${name}.js`, 'main.js').replaceAll(`${name}.ts`, 'main.ts'));
+  }
   const command = /^app: (.*)$/m.exec(readFileSync(join(repo.folder, 'cdk8s.yaml'), 'utf8'))?.[1] ?? '';
   expect(block('sh', 'npx tsc')).toContain(`npx tsc && ${command}\n`);
   return run('sh', ['-c', `${command}${options}`], repo.folder, env);
@@ -59,12 +79,12 @@ function compileAndRun(text: string, env: NodeJS.ProcessEnv = { HOME: join(repo.
 
 describe('README.md, in an empty folder', () => {
   it('its program compiles and runs', () => {
-    expect(compileAndRun(program)).toEqual({ status: 0, stdout: '', stderr: '' });
+    expect(synth('main')).toEqual({ status: 0, stdout: '', stderr: '' });
     expect(readdirSync(join(repo.folder, 'dist')).sort()).toEqual(['prod-secrets.k8s.yaml', 'prod.k8s.yaml']);
-  }, 60_000);
+  });
 
   it('its .gitignore leaves what is to be committed, and no secret', () => {
-    expect(compileAndRun(program)).toMatchObject({ status: 0 });
+    expect(synth('main')).toMatchObject({ status: 0 });
     const untracked = (): readonly string[] => {
       rmSync(join(repo.folder, '.git'), { recursive: true, force: true });
       expect(run('git', ['init', '--quiet'], repo.folder)).toMatchObject({ status: 0 });
@@ -82,32 +102,31 @@ describe('README.md, in an empty folder', () => {
     expect(readme).toContain('`/dist/*-secrets.k8s.yaml` in place of `/dist/`');
     expect(untracked()).toEqual(['.gitignore', 'cdk8s.yaml', 'dist/prod.k8s.yaml', 'main.ts', 'tsconfig.json']);
     write('.gitignore', ignored);
-  }, 60_000);
+  });
 
   it('the error that it shows is what the process prints when a master is forgotten', () => {
-    const { status, stderr } = compileAndRun(program.replace(/.*master-2.*\n/, ''));
+    const { status, stderr } = synth('forgotten');
     expect(status).toBe(1);
     const shown = block('', 'KvorumError: ');
     expect(stderr.replaceAll(repo.folder, '/repo').slice(0, shown.length)).toBe(shown);
     expect(existsSync(join(repo.folder, 'dist'))).toBe(false);
-  }, 60_000);
+  });
 
   it('for a review it needs no secret, and writes none', () => {
-    const review = program.replace('const app = new ClusterApp();\n', block('ts', '--preview'));
     const nobody = { HOME: join(repo.folder, 'nobody') };
-    const refused = compileAndRun(review, nobody);
+    const refused = synth('review', nobody);
     expect(refused).toMatchObject({ status: 1, stderr: expect.stringContaining('id_ed25519') });
     expect(existsSync(join(repo.folder, 'dist'))).toBe(false);
-    expect(compileAndRun(review, nobody, ' --preview')).toEqual({ status: 0, stdout: '', stderr: '' });
+    expect(synth('review', nobody, ' --preview')).toEqual({ status: 0, stdout: '', stderr: '' });
     const placeholders = readFileSync(join(repo.folder, 'preview/dist/prod-secrets.k8s.yaml'), 'utf8');
     expect(placeholders).toContain('kind: SSHCredentials');
-    expect(compileAndRun(review)).toMatchObject({ status: 0 });
+    expect(synth('review')).toMatchObject({ status: 0 });
     const real = readFileSync(join(repo.folder, 'dist/prod-secrets.k8s.yaml'), 'utf8');
     // The key, and nothing else, is another one.
     const withoutKey = (text: string): string => text.replace(/privateSSHKey: .*(\n {4,}.*)*/, '');
     expect(placeholders).not.toBe(real);
     expect(withoutKey(placeholders)).toBe(withoutKey(real));
-  }, 60_000);
+  });
 });
 
 describe('the pages of the package', () => {

@@ -18,7 +18,7 @@ let repo: EmptyRepo;
 beforeAll(() => {
   repo = new EmptyRepo(['cdk8s', 'constructs', 'ignore', 'ipaddr.js']);
   writeFileSync(join(repo.folder, 'main.js'), QUICK_START);
-}, 120_000);
+});
 afterAll(() => repo.remove());
 
 /** The files of a folder that a synth wrote, by their paths. */
@@ -106,4 +106,4 @@ test('docs/start-up.md: one file and its cache write the same, and read nothing 
   } finally {
     rmSync(away, { recursive: true });
   }
-}, 60_000);
+});

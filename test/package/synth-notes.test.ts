@@ -3,7 +3,7 @@ import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { freshFolder } from '../support/folders';
-import { checkout, run } from './built';
+import { checkout, hasScript, run } from './built';
 
 // What a program says at its end: to people, and to the log of a pipeline.
 
@@ -36,7 +36,7 @@ describe('a synth that succeeds', () => {
     expect(node(program('app.synth();'), { CI: 'true', KVORUM_QUIET: '1' }).stderr).toBe('');
   });
 
-  it('is a few lines on a terminal', () => {
+  (hasScript() ? it : it.skip)('is a few lines on a terminal', () => {
     mkdirSync(join(folder(), 'work'));
     const command = `${process.execPath} -e '${program('app.synth();', ['a', 'bb']).replaceAll("'", `'\\''`)}'`;
     // script gives the program a terminal of its own.
