@@ -5,7 +5,7 @@ import { basename, delimiter, join } from 'node:path';
 import { load } from 'js-yaml';
 
 import { blocksOf } from '../docs/page';
-import { PLATFORM, put, stream } from '../existing/samples';
+import { MASTER_NODES, PLATFORM, put, stream } from '../existing/samples';
 import { describeConformance, judge } from '../judges/shared';
 import { checkout, packedArchive, run } from '../package/built';
 import { commitCheckout } from '../package/git-snapshot';
@@ -80,7 +80,7 @@ describeConformance('npm', { judges: ['node-24'] }, () => {
 
     it('imports a cluster with the packed file, and runs the pipeline of the new program', () => {
       copyFileSync(packedArchive(), at(basename(packedArchive())));
-      put(at('old'), { 'a.yaml': stream(...PLATFORM) });
+      put(at('old'), { 'a.yaml': stream(...PLATFORM, ...MASTER_NODES) });
       const [command] = /npx --package \S+\.tgz kvorum/.exec(readme)!;
       mustRun(`${confirmed(command)} import old --into imported --ci github && rm ./*.tgz`);
       expect(dependencyOf('imported')).toMatch(/^file:vendor\//);
@@ -90,6 +90,7 @@ describeConformance('npm', { judges: ['node-24'] }, () => {
       // The pipeline ignores a failure of the base. The difference is empty only if the base ran, too.
       expect(readFileSync(at('runner/output.diff'), 'utf8')).toBe('');
       expect(readFileSync(at('summary'), 'utf8')).toMatch(/^## This change\n/);
+      mustRun('npx --no kvorum accept --ordinary', 'runner');
     });
 
     it('installs this repository, whose build and tests need no install scripts', () => {
