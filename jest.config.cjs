@@ -1,5 +1,5 @@
 const shared = {
-  testEnvironment: 'node',
+  testEnvironment: '<rootDir>/test/support/quiet-environment.cjs',
   setupFiles: ['<rootDir>/test/support/no-terminal.cjs'],
   transform: {
     '^.+\\.ts$': ['@swc/jest', { jsc: { target: 'es2022', parser: { syntax: 'typescript' } } }],
@@ -11,6 +11,28 @@ const shared = {
 
 // These run the compiled library.
 const compiled = { ...shared, globalSetup: '<rootDir>/test/package/build-once.cjs' };
+
+// Tests that need only Node, bash and git, but take several seconds a file. `npm run test:all` runs them, and `npm test` does not.
+const SLOW = [
+  // Bash, with many processes.
+  'runbooks/scripts/(?!tools|objects|typed-blocks|status-language)[^/]+',
+  'terraform/apply-script',
+  // Random or exhaustive.
+  'app/killed',
+  'audit/earlier-rules',
+  'changes/(plan-laws|example-laws)',
+  'hostile/(expressions|ways-out)',
+  'machine/endless-input',
+  'picture/losses',
+  // Many whole clusters, or the compiler.
+  'changes/rows',
+  'cluster/(many-hosts|mistakes|changes)',
+  'docs/(snippets|ci|docstrings)',
+  'existing/import',
+  'layers/layers',
+  'libvirt/changes',
+  'yandex/(yandex-cloud|zones-of-hosts)',
+].map((pattern) => `/test/${pattern}\\.test\\.ts$`);
 
 const { availableParallelism } = require('node:os');
 
@@ -24,12 +46,18 @@ module.exports = {
       ...shared,
       displayName: 'unit',
       testMatch: ['<rootDir>/test/**/*.test.ts', '<rootDir>/examples/**/*.test.ts'],
-      testPathIgnorePatterns: ['/node_modules/', '<rootDir>/test/(conformance|clusters|package|deep)/'],
+      testPathIgnorePatterns: ['/node_modules/', '<rootDir>/test/(conformance|clusters|package|deep)/', ...SLOW],
     },
+    { ...shared, displayName: 'slow', testRegex: SLOW },
     { ...compiled, displayName: 'package', testMatch: ['<rootDir>/test/package/**/*.test.ts'] },
     { ...compiled, displayName: 'conformance', testMatch: ['<rootDir>/test/conformance/**/*.test.ts'] },
-    // A real cluster on this machine, one at a time.
-    { ...shared, displayName: 'clusters', testMatch: ['<rootDir>/test/clusters/**/*.test.ts'] },
+    // A real cluster on this machine, one at a time. It prints how long each procedure takes.
+    {
+      ...shared,
+      testEnvironment: 'node',
+      displayName: 'clusters',
+      testMatch: ['<rootDir>/test/clusters/**/*.test.ts'],
+    },
     // What needs a cluster of its own, and minutes: only the deep tier runs it.
     { ...compiled, displayName: 'deep', testMatch: ['<rootDir>/test/deep/**/*.test.ts'] },
   ],

@@ -9,7 +9,7 @@
 # $XDG_CACHE_HOME); KVORUM_JUDGES names another folder. Programs end up in its bin/.
 #
 # What a machine must bring: go (1.24 or newer), node with npm, terraform, and for Debian packages apt-get as root.
-# micromamba is optional: with it, Kubernetes, sops and quadlet come from conda-forge instead of being built.
+# micromamba is optional: with it, Kubernetes and a few other programs come from conda-forge instead of being built.
 set -euo pipefail
 
 # test/judges/kubernetes-releases.ts lists the same Kubernetes releases as the tables below.
@@ -81,6 +81,7 @@ judges=(
   "chromium        path_or_debian      chromium"
   "fish            path_or_debian      fish"
   "zsh             path_or_debian      zsh"
+  "actionlint      conda_or_go         actionlint 1.7.12 bin/actionlint github.com/rhysd/actionlint github.com/rhysd/actionlint/cmd/actionlint"
   "cdk8s-cli       npm_command         cdk8s 2.207.60"
   "cdktf-cli       npm_command         cdktf 0.21.0"
   "cdktn           npm_packages        cdktf@npm:cdktn@0.24.0 constructs@10.7.2 cdk8s@2.70.106"

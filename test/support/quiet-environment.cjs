@@ -1,0 +1,36 @@
+// Holds back what tests print, such as the warnings of a synth, and shows it only if one of them fails.
+const { dirname } = require('node:path');
+
+const ofJest = { paths: [dirname(require.resolve('@jest/core', { paths: [require.resolve('jest')] }))] };
+const { TestEnvironment } = require(require.resolve('jest-environment-node', ofJest));
+
+const STREAMS = [process.stdout, process.stderr];
+
+module.exports = class QuietEnvironment extends TestEnvironment {
+  #originals = STREAMS.map((stream) => stream.write);
+  #printed = '';
+
+  async setup() {
+    await super.setup();
+    // The deep tier is run for its figures.
+    if (process.env.KVORUM_AT_LENGTH === '1') return;
+    for (const stream of STREAMS) {
+      stream.write = (chunk, ...rest) => {
+        this.#printed += String(chunk);
+        rest.find((argument) => typeof argument === 'function')?.();
+        return true;
+      };
+    }
+  }
+
+  handleTestEvent({ name, test }) {
+    if (name !== 'test_done') return;
+    if (test.errors.length > 0) this.#originals[1].call(process.stderr, this.#printed);
+    this.#printed = '';
+  }
+
+  async teardown() {
+    STREAMS.forEach((stream, i) => (stream.write = this.#originals[i]));
+    await super.teardown();
+  }
+};
