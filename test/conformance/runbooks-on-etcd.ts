@@ -24,9 +24,13 @@ function insertLines(script: string, lines: string): string {
   return script.replace(OPTIONS, () => `\n${lines}${OPTIONS}`);
 }
 
-/** A runbook that checks and retries sooner. The deep tier runs it with the pauses that users get. */
+/** A runbook that checks and retries sooner, and does not wait for a member that is off. The deep tier runs it unchanged. */
 export function withShortPauses(script: string): string {
-  return AT_LENGTH ? script : insertLines(script, SHORT_PAUSES);
+  if (AT_LENGTH) return script;
+  return insertLines(script, SHORT_PAUSES).replace(
+    /ETCDCTL_ENDPOINTS=\S+\$1:2379 etcdctl get kvorum/,
+    'is-listening "$$1" && $&',
+  );
 }
 
 /** A runbook whose step gives up as soon as it waits for this reason. Steps that wait for another reason keep their time. */
@@ -202,6 +206,8 @@ export class EtcdLife {
       await until(`${name} has left`, hasLeft, 600_000);
       await this.hosts.powerOff(name, true);
       await this.newMachine(name);
+      // The new machine has another MAC address, and the old ARP entries would take seconds to expire.
+      for (const one of NAMES) await this.hosts.shell(one, 'ip neigh flush all');
     }
   }
 

@@ -88,7 +88,7 @@ export class EtcdHosts extends OperatorMachine {
     for (const file of SYSTEM_FILES) copyFileSync(`/etc/${file}`, join(disk, 'etc', file));
     writeFileSync(join(disk, 'etc/machine-id'), `${randomBytes(16).toString('hex')}\n`);
     cpSync('/etc/alternatives', join(disk, 'etc/alternatives'), { recursive: true, verbatimSymlinks: true });
-    copyFileSync(join(SCRIPTS, 'systemctl'), join(disk, 'opt/bin/systemctl'));
+    for (const file of ['systemctl', 'is-listening']) copyFileSync(join(SCRIPTS, file), join(disk, 'opt/bin', file));
     for (const tool of TOOLS) {
       const program = etcdProgram(this.version, tool);
       if (program !== undefined) symlinkSync(program, join(disk, 'opt/bin', tool));
