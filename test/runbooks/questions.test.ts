@@ -8,6 +8,7 @@ import { Operation } from 'kvorum/operations';
 import { must } from '../judges/run';
 import { freshFolder } from '../support/folders';
 import { arbiterShape, deckhouseShape, hosts } from './shapes';
+import { assertNoUnknownCommands, stubShellEnv } from './stub-shell';
 
 const folder = freshFolder();
 
@@ -25,7 +26,9 @@ async function said(operation: Operation, shape: ClusterShape, world: string, ca
     steps,
     call,
   ];
-  return (await must('bash', ['-c', lines.join('\n')])).trim();
+  const output = await must('bash', ['-c', lines.join('\n')], { env: stubShellEnv(folder()) });
+  assertNoUnknownCommands(folder());
+  return output.trim();
 }
 
 describe('the count of a group that adopts a node', () => {
@@ -38,6 +41,7 @@ describe('the count of a group that adopts a node', () => {
     *matchLabels*) echo '{"node-group":"worker"}' ;;
     *'get node '*) echo worker ;;
     patch*) echo "$*" ;;
+    *) unknown_command "$@" ;;
   esac
 }`;
   const asks = (count: number, phase: string, call: string): Promise<string> =>
@@ -72,7 +76,8 @@ describe('the count that a group has without a worker', () => {
     *kvorum/group-after*) echo '${noted}' ;;
     *currentStatus*) echo ${phase} ;;
     *'get nodegroup'*) echo 3 ;;
-    *) echo worker-2 ;;
+    *'get staticinstance worker-2 '*) echo worker-2 ;;
+    *) unknown_command "$@" ;;
   esac
 }`;
     const shape = deckhouseShape(3, { workers: [{ name: 'worker-2', address: '10.0.0.9' }] });
