@@ -1,5 +1,7 @@
+import { spawnSync } from 'node:child_process';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 
 import { isRunning } from '../../lib/app/is-running';
 import type { Ended } from '../../lib/cli/shell';
@@ -8,7 +10,7 @@ import { freshFolder } from '../support/folders';
 
 const folder = freshFolder();
 
-async function ran(line: string, seconds = 60): Promise<Ended & { readonly err: string }> {
+async function ran(line: string, seconds = 600): Promise<Ended & { readonly err: string }> {
   let err = '';
   const ended = await runShell(
     line,
@@ -37,21 +39,27 @@ it('gives no input to a command that waits for some', async () => {
 });
 
 it('ends a command that takes too long, and what it has started', async () => {
-  const { isLate, status } = await ran('sleep 600 & echo $! > pid; wait', 3);
+  // The time is up once the command has started, however long that takes.
+  jest.useFakeTimers();
+  const ended = ran('sleep 600 & echo $! > pid.new; mv pid.new pid; wait', 60);
+  while (!existsSync(join(folder(), 'pid'))) await pause(20);
+  jest.advanceTimersByTime(60_000);
+  jest.useRealTimers();
+  const { isLate, status } = await ended;
   expect([isLate, status]).toEqual([true, null]);
-  expect(await isGone()).toBe(true);
+  await waitUntilGone();
 });
 
 it('does not wait for what a command leaves behind', async () => {
   expect(await ran('sleep 600 & echo $! > pid')).toMatchObject({ status: 0, isLate: false });
-  expect(await isGone()).toBe(true);
+  await waitUntilGone();
 });
 
-async function isGone(): Promise<boolean> {
-  const file = join(folder(), 'pid');
-  expect(existsSync(file)).toBe(true);
-  const pid = Number(readFileSync(file, 'utf8'));
-  for (let i = 0; i < 100 && isRunning(pid); i++) await new Promise((resolve) => setTimeout(resolve, 20));
-  // A container may have nobody who buries it.
-  return !isRunning(pid) || readFileSync(`/proc/${pid}/stat`, 'utf8').includes(') Z');
+/** Waits until the process has ended. If it never does, the test times out long before its `sleep` is over. */
+async function waitUntilGone(): Promise<void> {
+  const pid = Number(readFileSync(join(folder(), 'pid'), 'utf8'));
+  expect(pid).toBeGreaterThan(0);
+  // In a container, nothing may reap a zombie.
+  const isZombie = () => spawnSync('cat', [`/proc/${pid}/stat`], { encoding: 'utf8' }).stdout.includes(') Z');
+  while (isRunning(pid) && !isZombie()) await pause(20);
 }

@@ -35,7 +35,8 @@ const KUBECTL = `#!/bin/sh
 here=$(dirname "$0")
 case "$*" in
   *'config view'*) base64 -w 0 < "$here/kvorum.out/prod/ca.crt" ;;
-  *) for node in $(cat "$here/nodes"); do printf '%s=True ' "$node"; done ;;
+  *' get nodes '*) for node in $(cat "$here/nodes"); do printf '%s=True ' "$node"; done ;;
+  *) echo "kubectl: the stub does not know this command: $*" >&2; exit 127 ;;
 esac
 `;
 

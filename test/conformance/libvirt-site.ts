@@ -98,7 +98,7 @@ export class LibvirtSite {
 
   /** Replaces curl: from now on, only the hosts whose addresses end in these numbers answer. */
   public answering(...numbers: readonly string[]): void {
-    const script = `#!/bin/bash\n[[ $* =~ //10.150.0.(${['none', ...numbers].join('|')}): ]]\n`;
+    const script = `#!/bin/bash\n[[ $* =~ \\ https://10.150.0.(${['none', ...numbers].join('|')}):(6443/readyz|10250/healthz)$ ]]\n`;
     writeFileSync(this.path('bin/curl'), script, { mode: 0o755 });
   }
 

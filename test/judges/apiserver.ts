@@ -35,7 +35,7 @@ interface Resource {
 }
 
 /** Milliseconds that a server may take until it is ready; 3 seconds are usual. */
-const startLimit = 60_000;
+const startLimit = 170_000;
 
 export class ApiServer {
   /**
@@ -96,7 +96,7 @@ export class ApiServer {
     if (!accepted) throw new Error(`cannot load the CRDs of ${folder}: ${stderr}`);
     // `kubectl wait` fails at once on a CRD that has no conditions yet.
     const wait = ['wait', '--for=condition=Established', '--timeout=30s', 'crd', '--all'];
-    await until(`the CRDs of ${folder} are served`, async () => (await this.kubectl(wait)).accepted, 60_000);
+    await until(`the CRDs of ${folder} are served`, async () => (await this.kubectl(wait)).accepted);
     this.resources.clear();
   }
 

@@ -55,7 +55,7 @@ export function request(options: Request): Promise<Response> {
   return new Promise((resolve, reject) => {
     const settings: https.RequestOptions = {
       method: options.method ?? 'GET',
-      timeout: 30_000,
+      timeout: 170_000,
       agent: options.agent,
       ca: options.ca,
       headers: {

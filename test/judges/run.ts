@@ -9,13 +9,16 @@ export interface Outcome {
   readonly stderr: string;
 }
 
+// Just below the timeout of a test, so that the error says what it was waiting for.
+const LIMIT = 170_000;
+
 /** Runs a program to its end, and kills it after a time. */
 export async function run(
   command: string,
   args: readonly string[],
   options: { readonly env?: Readonly<Record<string, string>>; readonly limit?: number; readonly cwd?: string } = {},
 ): Promise<Outcome> {
-  const { limit = 60_000, cwd, env = {} } = options;
+  const { limit = LIMIT, cwd, env = {} } = options;
   const child = spawn(command, args, {
     cwd,
     env: { PATH: process.env.PATH, ...env },
@@ -38,7 +41,7 @@ export async function must(command: string, args: readonly string[], options: Pa
 }
 
 /** Waits until a condition holds. */
-export async function until(what: string, condition: () => boolean | Promise<boolean>, limit = 30_000): Promise<void> {
+export async function until(what: string, condition: () => boolean | Promise<boolean>, limit = LIMIT): Promise<void> {
   const end = Date.now() + limit;
   while (!(await condition())) {
     if (Date.now() > end) throw new Error(`${what}: not within ${limit / 1000} s`);

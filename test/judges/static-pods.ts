@@ -9,6 +9,7 @@ const CRICTL = `#!/bin/sh
 case $1 in
   ps) if pgrep -x 'etcd|kube-apiserver' > /dev/null; then echo all; fi ;;
   stop) touch /var/lib/no-api && pkill -x kube-apiserver; /opt/bin/systemctl-of-etcd stop etcd.service ;;
+  *) echo "crictl $*" | tee -a "$UNKNOWN_COMMANDS" >&2; exit 127 ;;
 esac
 `;
 

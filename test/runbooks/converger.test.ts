@@ -14,7 +14,7 @@ function run(id: string, part: 'question' | 'command', value: string): string {
     part === 'question'
       ? step.question
       : step.commands.map((command) => ('run' in command ? command.run : '')).join('\n');
-  const kube = `kube() { case " $* " in *" get "*) printf '%s' '${value}' ;; *) printf '%s ' "$1" "$3" "\${@: -1}" ;; esac; }`;
+  const kube = `kube() { case " $* " in *" get "*) printf '%s' '${value}' ;; " create "* | " patch "*) printf '%s ' "$1" "$3" "\${@: -1}" ;; *) echo "unknown: $*" >&2 ;; esac; }`;
   const { stdout, stderr } = spawnSync('bash', ['-c', `${kube}\nstep() {\n${body}\n}\nstep`], { encoding: 'utf8' });
   expect(stderr).toBe('');
   return stdout.trim();
@@ -40,8 +40,11 @@ test.each([
   const { question } = plan.steps.find(({ id }) => id === 'converger-off')!;
   const answer = (open: string): string => {
     const ask = `ask() { if [ "$*" = '${open}' ]; then echo no; else echo yes; fi; }`;
-    return spawnSync('bash', ['-c', `kube() { :; }\n${ask}\nstep() {\n${question}\n}\nstep`], { encoding: 'utf8' })
-      .stdout;
+    return spawnSync(
+      'bash',
+      ['-c', `kube() { [ "$1" = get ] || echo "unknown: $*"; }\n${ask}\nstep() {\n${question}\n}\nstep`],
+      { encoding: 'utf8' },
+    ).stdout;
   };
   expect(answer('')).toBe('yes: dhctl has nothing left to do\n');
   expect(answer(last)).toBe('no: it converges each hour\n');

@@ -83,7 +83,7 @@ describe('masters that move to other zones', () => {
     ['["ru-central1-a","ru-central1-b","ru-central1-d"]', 'no: ru-central1-e is not among them'],
   ])('wait until dhctl knows them: %s', (configured, answer) => {
     const { question } = plan.steps.find(({ id }) => id === 'zones')!;
-    const kube = `kube() { case "$*" in *patch*) echo '${configured}' ;; *) echo e30= ;; esac; }`;
+    const kube = `kube() { case "$*" in *patch*) echo '${configured}' ;; *get*) echo e30= ;; *) echo "unknown: $*" ;; esac; }`;
     const { stdout } = spawnSync('bash', ['-c', `${kube}\nask() {\n${question}\n}\nask`], { encoding: 'utf8' });
     expect(stdout.trim()).toBe(answer);
   });
