@@ -15,23 +15,30 @@ const compiled = { ...shared, globalSetup: '<rootDir>/test/package/build-once.cj
 // Tests that need only Node, bash and git, but take several seconds a file. `npm run test:all` runs them, and `npm test` does not.
 const SLOW = [
   // Bash, with many processes.
+  'etcd/defragmentation-script',
+  'libvirt/apply-script',
   'runbooks/scripts/(?!tools|objects|typed-blocks|status-language)[^/]+',
   'terraform/apply-script',
   // Random or exhaustive.
-  'app/killed',
+  'app/(killed|leak|same-as-cdk8s)',
   'audit/earlier-rules',
-  'changes/(plan-laws|example-laws)',
-  'hostile/(expressions|ways-out)',
+  'changes/(plan-laws|example-laws|deckhouse-effects)',
+  'hostile/(expressions|ways-out|wrong-types|unknown-properties)',
   'machine/endless-input',
   'picture/losses',
+  'runbooks/ways-out',
   // Many whole clusters, or the compiler.
+  'app/secrets',
   'changes/rows',
-  'cluster/(many-hosts|mistakes|changes)',
-  'docs/(snippets|ci|docstrings)',
+  'cli/(plan-of-update|adopt|ordinary-changes)',
+  'cluster/(many-hosts|mistakes|changes|held-changes|foreign-strategies)',
+  'deckhouse/host-groups',
+  'docs/(snippets|ci|docstrings|advice)',
   'existing/import',
+  'kubeadm/(options|option-changes|existing-kubeadm|change-plans)',
   'layers/layers',
   'libvirt/changes',
-  'yandex/(yandex-cloud|zones-of-hosts)',
+  'yandex/(yandex-cloud|zones-of-hosts|cloud-options|moving-hosts|leaving-workers)',
 ].map((pattern) => `/test/${pattern}\\.test\\.ts$`);
 
 const { availableParallelism } = require('node:os');
