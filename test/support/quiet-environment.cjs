@@ -1,4 +1,5 @@
 // Holds back what tests print, such as the warnings of a synth, and shows it only if one of them fails.
+const { Console } = require('node:console');
 const { dirname } = require('node:path');
 
 const ofJest = { paths: [dirname(require.resolve('@jest/core', { paths: [require.resolve('jest')] }))] };
@@ -14,6 +15,8 @@ module.exports = class QuietEnvironment extends TestEnvironment {
     await super.setup();
     // The deep tier is run for its figures.
     if (process.env.KVORUM_AT_LENGTH === '1') return;
+    // The console of jest reports to its main process, past the streams.
+    this.global.console = new Console(process.stdout, process.stderr);
     for (const stream of STREAMS) {
       stream.write = (chunk, ...rest) => {
         this.#printed += String(chunk);
