@@ -11,3 +11,8 @@ require.extensions['.ts'] = (module, filename) => {
   });
   module._compile(code, filename);
 };
+
+// The library imports its bash files as text.
+require.extensions['.sh'] = (module, filename) => {
+  module.exports = readFileSync(filename, 'utf8');
+};

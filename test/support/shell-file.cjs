@@ -1,2 +1,6 @@
-// What the build does with files for bash: their text is the module.
-module.exports = { process: (text) => ({ code: `module.exports = ${JSON.stringify(text)};` }) };
+// What the build does with files for bash: their text is the module. It is read again, because Jest drops a `#!` line.
+const { readFileSync } = require('node:fs');
+
+module.exports = {
+  process: (_, path) => ({ code: `module.exports = ${JSON.stringify(readFileSync(path, 'utf8'))};` }),
+};
