@@ -16,6 +16,7 @@ const compiled = { ...shared, globalSetup: '<rootDir>/test/package/build-once.cj
 const SLOW = [
   // Bash, with many processes.
   'etcd/defragmentation-script',
+  'kubeadm/installer/apply-script',
   'libvirt/apply-script',
   'runbooks/scripts/(?!tools|objects|typed-blocks|status-language)[^/]+',
   'terraform/apply-script',

@@ -1,6 +1,7 @@
 import type { ShapeFault } from '../core/check-shape';
 import { fault } from '../core/fault';
 import type { IMachine } from '../machine/config/machine';
+import { requestPackages } from '../machine/installer/requests';
 import { SystemdDropIn, SystemdUnit } from '../systemd/unit';
 import type { SystemdSections } from '../systemd/unit-props';
 import { BALANCER } from './codes';
@@ -32,13 +33,15 @@ export function imageFaults({ images }: BalancerPrograms, program: BalancerProgr
 }
 
 /** Adds the unit: that of the image with a drop-in, or one that runs a container. */
-export function addProgramUnit(machine: IMachine, { images }: BalancerPrograms, unit: ProgramUnit): void {
+export function addProgramUnit(machine: IMachine, { images, _arePackages }: BalancerPrograms, unit: ProgramUnit): void {
   const { program, sections } = unit;
   const name = `${program}.service`;
   const image = images?.[program];
   if (image === undefined) {
-    // Packages create their users when they are installed, but image builds do not run their scripts.
-    if (!OF_EVERY_IMAGE.includes(unit.user)) {
+    if (_arePackages) {
+      requestPackages(machine, 'BalancerPrograms.packages()', [program]);
+    } else if (!OF_EVERY_IMAGE.includes(unit.user) && machine.os.setup !== 'installer') {
+      // Packages create their users when they are installed, but builds of Ignition images do not run their scripts.
       machine.addUser({ name: unit.user, system: true, noCreateHome: true, shell: '/usr/sbin/nologin' });
     }
     machine.addUnit(new SystemdUnit({ name, enabled: true }));

@@ -40,6 +40,11 @@ export class BalancerPrograms {
     return new BalancerPrograms(undefined);
   }
 
+  /** The installer of Debian and Ubuntu hosts installs the distribution's packages. On other systems the synth fails with KV5651. */
+  public static packages(): BalancerPrograms {
+    return new BalancerPrograms(undefined, true);
+  }
+
   /**
    * They run in containers, with podman, docker or containerd, depending on the operating system.
    *
@@ -57,8 +62,10 @@ export class BalancerPrograms {
   }
 
   private constructor(
-    /** The images; undefined when the image of the machine has the programs. */
+    /** The images; undefined if the programs do not run in containers. */
     public readonly images: BalancerImages | undefined,
+    /** @internal */
+    public readonly _arePackages = false,
   ) {
     Object.defineProperty(this, MARK, { value: true });
   }

@@ -310,4 +310,13 @@ export const CLUSTER = {
     fix: 'lower maxPods, or give the nodes larger networks with node-cidr-mask-size of the controller manager',
     source: 'kubelet, kube-controller-manager',
   }),
+  notInstallable: defineFinding('kubeadm', {
+    code: 'KV6633',
+    level: 'error',
+    title: 'apply.sh cannot set up a host of the cluster',
+    explanation:
+      'If one host runs Debian or Ubuntu, apply.sh connects to every host by its address, and runs its installer.',
+    fix: 'give every host a fixed address, and MachineOs.debian() or MachineOs.ubuntu()',
+    source: 'kvorum',
+  }),
 } as const;

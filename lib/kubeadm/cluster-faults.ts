@@ -17,6 +17,7 @@ import { etcdFlagFaults, unknownEtcdFlags } from './configuration/etcd-flags';
 import { kubeletFaults } from './configuration/kubelet-settings';
 import { flagFaults } from './configuration/owned-flags';
 import { unknownFlagFaults } from './configuration/unknown-flags';
+import { validateInstalledHosts } from './installer/installed-hosts';
 import type { KubeadmProps } from './kubeadm-props';
 import { OLDEST_EXTERNAL_ETCD } from './kubernetes-facts';
 import { nodeMaskFaults, subnetSizeFaults } from './subnet-sizes';
@@ -35,6 +36,7 @@ export function clusterFaults(plan: ClusterPlan, controlPlane: ControlPlane): re
     ...(input.etcd?.external === undefined ? localEtcdFaults(props) : []),
     ...kubeletFaults(plan),
     ...idleOptions(plan),
+    ...validateInstalledHosts(plan),
     ...hosts.flatMap(nameFaults),
     ...hosts.flatMap(labelFaults),
     ...hosts.flatMap(zoneFaults),

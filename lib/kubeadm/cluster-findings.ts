@@ -12,6 +12,7 @@ import { unmountedFiles } from './configuration/api-server-files';
 import type { ControlPlane } from './configuration/cluster-configuration';
 import { kubeletNeeds } from './hosts/kubelet-parts';
 import { rebootAdvice } from './hosts/master-reboots';
+import { usesInstaller } from './installer/installed-hosts';
 import type { AuditLogRetention } from './kubeadm-props';
 import { podAddressAdvice, podSubnetAdvice } from './subnet-sizes';
 
@@ -21,7 +22,7 @@ const CLOCKS = ['systemd-timesyncd.service', 'chronyd.service', 'ntpd.service'];
 export function reportCluster(chart: Construct, plan: ClusterPlan, { apiServer }: ControlPlane): void {
   if (plan.props.phase === 'bootstrap') {
     Findings.of(chart).report(CLUSTER.bootstrap, {
-      message: `${plan.firstMaster.name} creates a new cluster on its first boot`,
+      message: `${plan.firstMaster.name} creates a new cluster ${usesInstaller(plan) ? 'when apply.sh runs' : 'on its first boot'}`,
       property: 'distribution.phase',
       given: 'bootstrap',
     });
@@ -56,7 +57,10 @@ function machineFindings(chart: Construct, { props, hosts }: ClusterPlan): reado
 }
 
 function unsetClocks(machines: readonly MachineConfig[]): readonly ShapeFault[] {
-  const open = machines.filter((machine) => !CLOCKS.some((unit) => machine._hasUnit(unit)));
+  // On a host with an installer, apply.sh checks the clock.
+  const open = machines.filter(
+    (machine) => machine.os.setup !== 'installer' && !CLOCKS.some((unit) => machine._hasUnit(unit)),
+  );
   if (open.length === 0) return [];
   const given = open.map(({ host }) => host).join(', ');
   return [{ type: CLUSTER.noTimeSync, details: { message: 'no part sets the clock', given } }];

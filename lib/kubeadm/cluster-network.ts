@@ -8,6 +8,8 @@ import type { Shape } from '../core/shape';
 import { instance, object, optional, required, text } from '../core/shape';
 import { typeName } from '../core/type-name';
 import { CLUSTER } from './cluster-codes';
+import type { FlannelOptions } from './flannel';
+import { FLANNEL_DEFAULTS, FLANNEL_OPTIONS, renderFlannel } from './flannel';
 import { manifestFault } from './manifest';
 
 /** Options of `ClusterNetwork.manifest`. */
@@ -34,6 +36,17 @@ const MARK = Symbol.for('kvorum/ClusterNetwork');
  * The Pod network. There is no default, because no choice fits all hosts. Without a Pod network no node becomes Ready.
  */
 export class ClusterNetwork {
+  /**
+   * flannel, which the first master applies as soon as its API server answers. The hosts need the standard CNI plugins, and
+   * flannel does not enforce NetworkPolicies.
+   *
+   * @throws KV12xx for invalid options.
+   */
+  public static flannel(options: FlannelOptions = {}): ClusterNetwork {
+    const settings = { ...FLANNEL_DEFAULTS, ...checkedProps('', FLANNEL_OPTIONS, options) };
+    return new ClusterNetwork(settings.podSubnet, undefined, renderFlannel(settings));
+  }
+
   /**
    * A manifest that the first master applies as soon as its API server answers.
    *
@@ -88,6 +101,6 @@ export class ClusterNetwork {
 
 /** A ClusterNetwork among props. */
 export const CLUSTER_NETWORK: Shape<ClusterNetwork> = instance(
-  "ClusterNetwork.manifest('...', { podSubnet: '10.244.0.0/16' }), or ClusterNetwork.none()",
+  "ClusterNetwork.flannel(), ClusterNetwork.manifest('...', { podSubnet: '10.244.0.0/16' }), or ClusterNetwork.none()",
   (value) => ClusterNetwork.isClusterNetwork(value),
 );

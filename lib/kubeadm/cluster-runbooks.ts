@@ -22,6 +22,7 @@ import { auditFile, existingConfiguration } from './existing/configuration';
 import { describeExisting } from './existing/describe';
 import { isUpdatedByRunbook } from './hosts/master-reboots';
 import { PATCHES } from './hosts/paths';
+import { usesInstaller } from './installer/installed-hosts';
 import { KubernetesVersion } from './kubernetes-version';
 import type { KubeadmRunbooksProps } from './runbooks/cluster';
 import type { UpgradeKubernetesProps } from './runbooks/kubeadm-runbooks';
@@ -125,8 +126,8 @@ function versionPlans(
   runbooks: KubeadmRunbooks,
 ): readonly (Plan | Refusal)[] {
   const { kubernetesVersion, programs, coreDns } = props;
-  // Below /usr only packages and images write.
-  const folder = programs.directory.startsWith('/usr/') ? {} : { programs: programs.directory };
+  // Only packages and images write to /usr/bin.
+  const folder = programs.directory === '/usr/bin' ? {} : { programs: programs.directory };
   const checks = coreDns === false ? WITHOUT_COREDNS : {};
   return upgradePlans({ to: kubernetesVersion.version, patches: PATCHES, ...folder, ...checks }, deployed, runbooks);
 }
@@ -242,6 +243,7 @@ function runbooksOf(
     masters: deployed === undefined ? masters : recordedHosts(deployed, 'master'),
     workers: deployed === undefined ? plannedHosts(workersOf(input.hosts)) : recordedHosts(deployed, 'worker'),
     joins,
+    hasInstaller: own !== undefined && usesInstaller(own),
     encryptionKeyNumber: (deployed && recordedKeyNumber(deployed)) ?? own?.props.encryptionKeyNumber ?? 1,
     updatesByRunbook: own !== undefined && isUpdatedByRunbook(own),
     ...balancersOf(plan),

@@ -5,13 +5,14 @@ import type { Shape } from '../core/shape';
 import { instance } from '../core/shape';
 import type { IMachine, IMachinePart } from '../machine/config/machine';
 import type { MachineFile, MachineLink } from '../machine/entries/files';
+import { requestPackages, requestProxy } from '../machine/installer/requests';
 import { SystemdCommand } from '../systemd/command';
 import { SystemdDropIn, SystemdUnit } from '../systemd/unit';
 import { HOST } from './host-codes';
 import type { KubernetesVersion } from './kubernetes-version';
-import { containerdFiles, crioFiles } from './runtime-files';
+import { containerdFiles, crioFiles, packagedContainerdFiles, SELECT_CONFIG } from './runtime-files';
 import type { ContainerdOptions, ContainerRuntimeOptions, CrioOptions } from './runtime-options';
-import { CONTAINERD_OPTIONS, CRIO_OPTIONS } from './runtime-options';
+import { CONTAINERD_OPTIONS, CRIO_OPTIONS, RUNTIME_OPTIONS } from './runtime-options';
 
 /** The facts of its cluster that a runtime needs. */
 export interface RuntimeInput {
@@ -32,7 +33,7 @@ const LOOPBACK = /^(?:localhost|127(?:\.\d+){3})(?:[:/]|$)/;
 const MARK = Symbol.for('kvorum/ContainerRuntime');
 
 /**
- * The container runtime of the hosts. It is part of their image; this class configures it for Kubernetes: cgroups
+ * The container runtime of the hosts. It is part of their image, or a package; this class configures it for Kubernetes: cgroups
  * managed by systemd, the pause image of the version, CNI plugins from /opt/cni/bin. Default networks of the image are
  * removed, because Pods that start before the Pod network is ready would get addresses of a subnet that exists on every
  * host.
@@ -54,6 +55,24 @@ export class ContainerRuntime {
     return new ContainerRuntime('containerd', 'containerd', given, (image) => containerdFiles(given, image));
   }
 
+  /**
+   * The distribution's packages of containerd and the CNI plugins, on Debian and Ubuntu hosts. Each host selects the config format
+   * for its version. On other systems the synth fails with KV5651.
+   *
+   * @param options The proxy also applies to the installer's packages and downloads.
+   * @throws KV12xx for invalid options.
+   */
+  public static containerdPackage(options: ContainerRuntimeOptions = {}): ContainerRuntime {
+    const given = checkedProps('', RUNTIME_OPTIONS, options);
+    return new ContainerRuntime(
+      'containerd',
+      'containerd',
+      given,
+      (image) => packagedContainerdFiles(given, image),
+      true,
+    );
+  }
+
   /** Whether `x` is a runtime, also one from another copy of the library. */
   public static isContainerRuntime(x: unknown): x is ContainerRuntime {
     return typeof x === 'object' && x !== null && MARK in x;
@@ -65,6 +84,7 @@ export class ContainerRuntime {
     private readonly program: string,
     private readonly options: ContainerRuntimeOptions,
     private readonly files: (pauseImage: string) => readonly (MachineFile | MachineLink)[],
+    private readonly isPackage = false,
   ) {
     Object.defineProperty(this, MARK, { value: true });
   }
@@ -118,11 +138,15 @@ export class ContainerRuntime {
       ...{ HTTP_PROXY: proxy.url, HTTPS_PROXY: proxy.url },
       ...(direct !== '' && { NO_PROXY: direct }),
     };
+    if (this.isPackage)
+      requestPackages(machine, 'ContainerRuntime.containerdPackage()', ['containerd', 'containernetworking-plugins']);
+    if (proxy !== undefined) requestProxy(machine, { url: proxy.url, noProxy: direct });
+    const ExecStartPre = [REMOVE_NETWORKS, ...(this.isPackage ? [SystemdCommand.of([SELECT_CONFIG])] : [])];
     machine.addDropIn(
       new SystemdDropIn({
         of: this.unit,
         name: '50-kubernetes',
-        service: { ...(Environment && { Environment }), ExecStartPre: [REMOVE_NETWORKS] },
+        service: { ...(Environment && { Environment }), ExecStartPre },
       }),
     );
   }

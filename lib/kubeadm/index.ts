@@ -22,6 +22,7 @@ export type {
 } from './existing/props';
 export { ClusterNetwork } from './cluster-network';
 export type { ClusterNetworkOptions, NoClusterNetworkOptions } from './cluster-network';
+export type { FlannelOptions } from './flannel';
 export { KubeSchedulerConfiguration } from './kube-scheduler-configuration';
 export type {
   ComponentArgument,
@@ -44,4 +45,9 @@ export type {
   RuntimeProxy,
 } from './runtime-options';
 export { KubernetesPrograms } from './kubernetes-programs';
-export type { KubernetesDownloadProps, KubernetesProgramHashes, KubernetesSysextProps } from './kubernetes-programs';
+export type {
+  KubernetesDownloadProps,
+  KubernetesProgramHashes,
+  KubernetesReleaseOptions,
+  KubernetesSysextProps,
+} from './kubernetes-programs';

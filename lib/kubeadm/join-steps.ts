@@ -3,19 +3,32 @@ import { ApiObject } from 'cdk8s';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterStep } from '../topology/cluster-step';
 import type { ClusterPlan } from './cluster-plan';
+import { usesInstaller } from './installer/installed-hosts';
 
 const READY = ['kubectl', 'wait', '--for=condition=Ready', '--timeout=30m'];
 
-/** The steps that make the cluster: the hosts boot, and do the rest by themselves. Then its objects are applied, if it has any. */
-export function joinSteps(context: ClusterContext, { hosts, props }: ClusterPlan): readonly ClusterStep[] {
+/** The steps that make the cluster: the hosts boot or are installed, and join. Then its objects are applied, if it has any. */
+export function joinSteps(context: ClusterContext, plan: ClusterPlan): readonly ClusterStep[] {
+  const { hosts, props } = plan;
+  const folder = `files/${context.folder}`;
+  const setUp: ClusterStep = usesInstaller(plan)
+    ? {
+        id: 'install',
+        title: 'Install and join the hosts over SSH',
+        where: 'workstation',
+        run: [{ file: `${folder}/apply.sh` }],
+      }
+    : {
+        id: 'boot',
+        title: 'Boot each host with its own Ignition config, in any order',
+        where: 'host',
+        hosts: hosts.map(({ name }) => name),
+        files: hosts.map(({ name }) => ({ file: `${folder}/hosts/${name}/${name}.ign` })),
+        once: true,
+      };
   return [
     {
-      id: 'boot',
-      title: 'Boot each host with its own Ignition config, in any order',
-      where: 'host',
-      hosts: hosts.map(({ name }) => name),
-      files: hosts.map(({ name }) => ({ file: `files/${context.folder}/hosts/${name}/${name}.ign` })),
-      once: true,
+      ...setUp,
       until:
         props.network.path === undefined && props.network.text === undefined
           ? { title: 'every host is a node; they become Ready once you have installed a Pod network' }

@@ -28,6 +28,9 @@ import { hostParts, sharedHostParts } from './hosts/host-parts';
 import { Membership } from './hosts/membership';
 import { CA_FILE } from './hosts/paths';
 import { clusterImages } from './images';
+import { renderApplyScript } from './installer/apply-script';
+import { renderInstallGuide } from './installer/install-guide';
+import { usesInstaller } from './installer/installed-hosts';
 import type { KubeadmProps } from './kubeadm-props';
 import { KUBEADM_PROPS } from './kubeadm-props';
 import { joinSteps } from './join-steps';
@@ -35,7 +38,7 @@ import { heldAgainst, keyDigests } from './secrets/known-keys';
 import { runbooksModule } from './runbooks-module';
 
 /**
- * Kubernetes with kubeadm, on hosts that boot from Ignition.
+ * Kubernetes with kubeadm, on hosts that boot from Ignition, or on running Debian and Ubuntu hosts, which `apply.sh` sets up.
  *
  * Each host gets everything that it needs to join by itself: the first master creates the control plane, then the other
  * masters join one after the other, then the workers. Nobody has to log in, and a power cut at any time only causes a
@@ -129,7 +132,17 @@ export class Kubeadm implements IDistribution {
       // The runbook takes it from here, so that running masters get the same key as new ones.
       new OutputFile(files, 'new-key', { path: `${context.folder}/encryption-key`, content: secrets.encryptionKey });
     }
-    const guide = bootGuide(plan, plan.input.infrastructure?._bootNotes?.(context));
+    if (usesInstaller(plan)) {
+      new OutputFile(files, 'apply', {
+        path: `${context.folder}/apply.sh`,
+        content: renderApplyScript(plan),
+        mode: 0o755,
+      });
+      new OutputFile(files, 'ca', { path: `${context.folder}/ca.crt`, content: secrets.kubernetesCa.certificate });
+    }
+    const guide = usesInstaller(plan)
+      ? renderInstallGuide(plan)
+      : bootGuide(plan, plan.input.infrastructure?._bootNotes?.(context));
     new OutputFile(files, 'boot', { path: `${context.folder}/BOOT.md`, content: guide });
     const images = clusterImages(plan).map((image) => `${image}\n`);
     new OutputFile(files, 'images', { path: `${context.folder}/images.txt`, content: images.join('') });

@@ -3,9 +3,11 @@ import { fault, refuse } from '../core/fault';
 import type { TextPattern } from '../core/patterns';
 import { checkedProps } from '../core/props';
 import type { Shape } from '../core/shape';
-import { instance, object, required, text } from '../core/shape';
+import { instance, object, optional, required, text } from '../core/shape';
 import type { IMachine, IMachinePart } from '../machine/config/machine';
 import { urlFaults } from '../machine/entries/remote-content';
+import type { Download } from '../machine/installer/requests';
+import { requestDownloads, requestPackages } from '../machine/installer/requests';
 import { SystemdCommand } from '../systemd/command';
 import { SystemdUnit } from '../systemd/unit';
 import { HOST } from './host-codes';
@@ -44,23 +46,53 @@ export interface KubernetesSysextProps {
   readonly sha256: string;
 }
 
+/** Options of `KubernetesPrograms.release`. */
+export interface KubernetesReleaseOptions {
+  /**
+   * The URL of a mirror with the layout of the official site: `MIRROR/v1.36.3/bin/linux/amd64/kubeadm`.
+   *
+   * @default https://dl.k8s.io/release
+   */
+  readonly mirror?: string;
+  /**
+   * The checksums for amd64 hosts. Change them with the Kubernetes version.
+   *
+   * @default - those that are published next to the binaries, such as `kubeadm.sha256`
+   */
+  readonly amd64?: KubernetesProgramHashes;
+  /**
+   * The checksums for arm64 hosts.
+   *
+   * @default - those that are published next to the binaries
+   */
+  readonly arm64?: KubernetesProgramHashes;
+}
+
 const SHA_256: TextPattern = { pattern: /^[0-9a-f]{64}$/, form: '64 hexadecimal digits in lower case' };
 const URL_TEXT = text({ maxLength: 4096 });
-const DOWNLOAD = object<KubernetesDownloadProps>({
-  baseUrl: required(URL_TEXT),
-  sha256: required(
-    object<KubernetesProgramHashes>({
-      kubeadm: required(text(SHA_256)),
-      kubelet: required(text(SHA_256)),
-      kubectl: required(text(SHA_256)),
-    }),
-  ),
+const HASHES = object<KubernetesProgramHashes>({
+  kubeadm: required(text(SHA_256)),
+  kubelet: required(text(SHA_256)),
+  kubectl: required(text(SHA_256)),
+});
+const DOWNLOAD = object<KubernetesDownloadProps>({ baseUrl: required(URL_TEXT), sha256: required(HASHES) });
+// No credentials: the URL is in a file that every user of the host can read.
+const MIRROR: TextPattern = {
+  pattern: /^https?:\/\/[A-Za-z0-9][\w.:-]*(?:\/[\w.~%/+-]*)?$/,
+  form: 'an HTTP or HTTPS URL without credentials or a query, for example https://mirror.lab.internal/k8s',
+};
+const RELEASE = object<KubernetesReleaseOptions>({
+  mirror: optional(text({ ...MIRROR, maxLength: 4096 })),
+  amd64: optional(HASHES),
+  arm64: optional(HASHES),
 });
 const SYSEXT = object<KubernetesSysextProps>({ url: required(URL_TEXT), sha256: required(text(SHA_256)) });
 
 const MARK = Symbol.for('kvorum/KubernetesPrograms');
 const IN_USR = '/usr/bin';
 const IN_OPT = '/opt/bin';
+const IN_USR_LOCAL = '/usr/local/bin';
+const BINARIES = ['kubeadm', 'kubelet', 'kubectl'] as const;
 
 /** Something that a machine fetches on its first boot. */
 interface Fetched {
@@ -80,11 +112,21 @@ export class KubernetesPrograms {
   /** Each host downloads them to /opt/bin on its first boot, before any unit starts. */
   public static download(props: KubernetesDownloadProps): KubernetesPrograms {
     const { baseUrl, sha256 } = checkedProps('', DOWNLOAD, props, (given) => urlFaults('baseUrl', given.baseUrl));
-    const fetched = (['kubeadm', 'kubelet', 'kubectl'] as const).map((name): Fetched => ({
+    const fetched = BINARIES.map((name): Fetched => ({
       ...{ path: `${IN_OPT}/${name}`, url: `${baseUrl.replace(/\/$/, '')}/${name}` },
       ...{ sha256: sha256[name], mode: 0o755 },
     }));
     return new KubernetesPrograms(IN_OPT, fetched);
+  }
+
+  /**
+   * The installer of Debian and Ubuntu hosts downloads the cluster's version for each host's architecture to /usr/local/bin, and
+   * verifies the checksums. On other systems the synth fails with KV5651.
+   *
+   * @throws KV12xx for invalid options.
+   */
+  public static release(options: KubernetesReleaseOptions = {}): KubernetesPrograms {
+    return new KubernetesPrograms(IN_USR_LOCAL, [], checkedProps('', RELEASE, options));
   }
 
   /** A systemd extension image for /usr, which each host downloads on its first boot. */
@@ -99,9 +141,10 @@ export class KubernetesPrograms {
   }
 
   private constructor(
-    /** Their directory on the hosts: `/usr/bin` or `/opt/bin`. */
+    /** Their directory on the hosts: `/usr/bin`, `/usr/local/bin` or `/opt/bin`. */
     public readonly directory: string,
     private readonly fetched: readonly Fetched[],
+    private readonly releaseOptions?: KubernetesReleaseOptions,
   ) {
     Object.defineProperty(this, MARK, { value: true });
   }
@@ -114,10 +157,22 @@ export class KubernetesPrograms {
    */
   public _parts(version: KubernetesVersion): readonly IMachinePart[] {
     refuse('', [...new Set(this.fetched.flatMap(({ url }) => versionFaults(url, version)))].slice(0, 1));
-    return [{ name: 'kubernetes-programs', bind: (machine) => this.bind(machine) }];
+    return [{ name: 'kubernetes-programs', bind: (machine) => this.bind(machine, version) }];
   }
 
-  private bind(machine: IMachine): void {
+  private bind(machine: IMachine, version: KubernetesVersion): void {
+    if (this.releaseOptions !== undefined) {
+      requestDownloads(
+        machine,
+        'KubernetesPrograms.release()',
+        'kubernetes',
+        releaseDownloads(this.releaseOptions, version),
+      );
+      // kubeadm 1.31 requires conntrack, and the kubelet needs iptables.
+      if (machine.os.setup === 'installer') requestPackages(machine, 'Kubernetes', ['conntrack', 'curl', 'iptables']);
+      machine.addUnit(kubeletUnit(`${this.directory}/kubelet`));
+      return;
+    }
     if (this.fetched.length === 0) {
       machine.addUnit(new SystemdUnit({ name: 'kubelet.service', enabled: true }));
       return;
@@ -143,6 +198,18 @@ export const KUBERNETES_PROGRAMS: Shape<KubernetesPrograms> = instance(
 
 const SYSEXT_IMAGE = '/opt/extensions/kubernetes.raw';
 const CONFIG = '/var/lib/kubelet/config.yaml';
+
+function releaseDownloads(options: KubernetesReleaseOptions, { tag }: KubernetesVersion): readonly Download[] {
+  const mirror = (options.mirror ?? 'https://dl.k8s.io/release').replace(/\/$/, '');
+  return (['amd64', 'arm64'] as const).flatMap((architecture) =>
+    BINARIES.map((name) => ({
+      path: `${IN_USR_LOCAL}/${name}`,
+      architecture,
+      url: `${mirror}/${tag}/bin/linux/${architecture}/${name}`,
+      sha256: options[architecture]?.[name],
+    })),
+  );
+}
 
 /** The kubelet as kubeadm wants it: it writes these files, and starts the unit when they are there. */
 function kubeletUnit(program: string): SystemdUnit {

@@ -3,7 +3,14 @@ import { withoutByteOrderMark } from '../core/saved-text';
 import { SecretValue } from '../core/secret-value';
 import { FileText } from '../machine/entries/file-text';
 import type { MachineFile, MachineLink } from '../machine/entries/files';
-import type { ContainerdOptions, CrioOptions, RegistryLogin, RegistryMirror } from './runtime-options';
+import selectConfig from './installer/select-containerd-config.sh';
+import type {
+  ContainerdOptions,
+  ContainerRuntimeOptions,
+  CrioOptions,
+  RegistryLogin,
+  RegistryMirror,
+} from './runtime-options';
 
 /** Where Pod networks put their plugins. /usr is read-only on the hosts. */
 const PLUGINS = '/opt/cni/bin';
@@ -47,17 +54,39 @@ export function crioFiles(options: CrioOptions, pauseImage: string): readonly (M
 }
 
 /** The files of containerd. */
-export function containerdFiles(
-  { version, mirrors = [] }: ContainerdOptions,
+export function containerdFiles({ version, mirrors }: ContainerdOptions, pauseImage: string): readonly MachineFile[] {
+  return [
+    file('/etc/containerd/config.toml', containerdConfig(version, pauseImage)),
+    ...containerdMirrorFiles(mirrors),
+  ];
+}
+
+/** The script that gives a packaged containerd the config for its version. */
+export const SELECT_CONFIG = '/etc/kvorum/containerd/select-config.sh';
+
+/** The files of a containerd whose version is known only on the host: a config in each format, and the script that selects one. */
+export function packagedContainerdFiles(
+  { mirrors }: ContainerRuntimeOptions,
   pauseImage: string,
 ): readonly MachineFile[] {
+  const versions = { '1': '1.7', '2.0': '2.0', '2': '2.1' };
+  return [
+    ...Object.entries(versions).map(([name, version]) =>
+      file(`/etc/kvorum/containerd/config-${name}.toml`, containerdConfig(version, pauseImage)),
+    ),
+    { path: SELECT_CONFIG, overwrite: true, contents: selectConfig, mode: 0o755 },
+    ...containerdMirrorFiles(mirrors),
+  ];
+}
+
+function containerdMirrorFiles(mirrors: readonly RegistryMirror[] = []): readonly MachineFile[] {
   const hosts = byRegistry(mirrors).map(([registry, copies]) =>
     fileWithLogins(`${REGISTRIES}/${registry}/hosts.toml`, copies, (basic) =>
       FileText.toml({ host: Object.fromEntries(copies.map((one) => hostEntry(one, basic(one)))) }),
     ),
   );
   const cas = mirrors.flatMap(({ mirror, ca = '' }) => (isCertificates(ca) ? [caFile(containerdCa(mirror), ca)] : []));
-  return [file('/etc/containerd/config.toml', containerdConfig(version, pauseImage)), ...hosts, ...cas];
+  return [...hosts, ...cas];
 }
 
 const REGISTRIES = '/etc/containerd/certs.d';

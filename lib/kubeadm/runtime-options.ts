@@ -138,4 +138,5 @@ const COMMON = {
 } as const;
 
 export const CRIO_OPTIONS = object<CrioOptions>({ ...COMMON, pluginDirectory: optional(text(PLAIN_PATH_PATTERN)) });
+export const RUNTIME_OPTIONS = object<ContainerRuntimeOptions>(COMMON);
 export const CONTAINERD_OPTIONS = object<ContainerdOptions>({ ...COMMON, version: required(text(VERSION)) });

@@ -26,12 +26,15 @@ export type {
 } from './config/machine';
 export { MachineOs } from './config/machine-os';
 export type {
+  DebianOptions,
   FcosImageOptions,
   FlatcarImageOptions,
   ImageStore,
   MachineOsTraits,
+  MachineSetup,
   NetworkService,
   TimeService,
+  UbuntuOptions,
 } from './config/machine-os';
 export type { MachinePlatform } from './config/platform';
 

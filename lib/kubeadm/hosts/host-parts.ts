@@ -9,6 +9,7 @@ import type { PlannedHost } from '../../roles/plans';
 import type { ClusterPlan } from '../cluster-plan';
 import type { ControlPlane } from '../configuration/cluster-configuration';
 import { componentFiles, DNS_DOMAIN, SERVICE_SUBNET } from '../configuration/cluster-configuration';
+import { NO_UNATTENDED_RESTARTS, usesInstaller } from '../installer/installed-hosts';
 import { BootstrapToken, NetworkManifest } from './cluster-services';
 import { kubeletParts } from './kubelet-parts';
 import { rebootParts } from './master-reboots';
@@ -70,6 +71,7 @@ export function sharedHostParts(plan: ClusterPlan, controlPlane: ControlPlane): 
     ...runtime._parts({ ...version, ...(imageRepository === undefined ? {} : { imageRepository }) }),
     ...programs._parts(kubernetesVersion),
     ...KERNEL,
+    ...(usesInstaller(plan) ? [NO_UNATTENDED_RESTARTS] : []),
     new HostsEntries({ name: 'cluster-hosts', entries }),
   ];
   const ofMasters = [

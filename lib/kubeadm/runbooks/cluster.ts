@@ -47,6 +47,12 @@ export interface KubeadmRunbooksProps {
    */
   readonly joins?: 'kubeadm' | 'boot';
   /**
+   * With `joins: 'boot'`: whether `apply.sh` sets up a new machine, instead of an Ignition config.
+   *
+   * @default false
+   */
+  readonly hasInstaller?: boolean;
+  /**
    * The load balancers that run on every master. `status.sh` looks at them.
    *
    * @default - none
@@ -89,6 +95,7 @@ const PROPS = object<KubeadmRunbooksProps>({
   externalEtcd: optional(ETCD_SERVERS),
   workers: optional(HOSTS),
   joins: optional(oneOf(['kubeadm', 'boot'])),
+  hasInstaller: optional(flag()),
   balancers: optional(list(oneOf(['haproxy', 'keepalived']), { unique: true })),
   virtualIp: optional(text(IPV4_FORM)),
   encryptionKeyNumber: optional(integer({ min: 1 })),
@@ -105,6 +112,8 @@ export class KubeadmRunbookCluster extends RunbookCluster {
   public readonly endpoint: string;
   /** How a new host becomes a member. */
   public readonly joins: 'kubeadm' | 'boot';
+  /** Whether `apply.sh` sets up a new machine. */
+  public readonly hasInstaller: boolean;
   /** The number of the key that encrypts its Secrets. */
   public readonly encryptionKeyNumber: number;
   /** Whether a runbook updates the operating system of its masters. */
@@ -122,6 +131,7 @@ export class KubeadmRunbookCluster extends RunbookCluster {
     this.kubernetes = kubernetes;
     this.endpoint = given.endpoint;
     this.joins = given.joins ?? 'kubeadm';
+    this.hasInstaller = given.hasInstaller ?? false;
     this.encryptionKeyNumber = given.encryptionKeyNumber ?? 1;
     this.updatesByRunbook = given.updatesByRunbook ?? false;
   }

@@ -28,7 +28,13 @@ export function newMaster(
 }
 
 /** A person gives the host a machine. */
-export function newMachine({ joins }: KubeadmRunbookCluster, machine: Machine): Step {
+export function newMachine({ joins, hasInstaller }: KubeadmRunbookCluster, machine: Machine): Step {
+  if (hasInstaller) {
+    const task = text(
+      'Install the operating system, and run `../apply.sh` with the name of this host. It joins the cluster.',
+    );
+    return provideMachine(machine, installed(task));
+  }
   const task =
     joins === 'boot'
       ? text('Boot a machine with the Ignition config of this host. It joins by itself.')

@@ -1,4 +1,7 @@
+import type { ShapeFault } from '../../core/check-shape';
+import { fault } from '../../core/fault';
 import { instance, object, oneOf, optional, required, text } from '../../core/shape';
+import { INSTALLER } from '../codes/installer';
 import { NODE_NAME_PATTERN } from '../entries/patterns';
 import type { IMachinePart } from './machine';
 import { MachineOs } from './machine-os';
@@ -58,3 +61,15 @@ export const MACHINE_CONFIG_PROPS = object<MachineConfigProps>({
   form: optional(oneOf(['flat', 'layered'])),
   pointer: optional(text({ maxLength: 4096 })),
 });
+
+/** Reports the props that only a system with Ignition can use. */
+export function ignitionOnlyFaults({ os, platform, pointer, form }: MachineConfigProps): readonly ShapeFault[] {
+  if (os.setup !== 'installer') return [];
+  return Object.entries({
+    platform: platform === 'metal' ? undefined : platform,
+    pointer,
+    form: form === 'flat' ? undefined : form,
+  })
+    .filter(([, value]) => value !== undefined)
+    .map(([name, given]) => fault(INSTALLER.noIgnition, name, `${os.toString()} has no Ignition config`, { given }));
+}

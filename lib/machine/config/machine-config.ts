@@ -2,6 +2,7 @@ import { Construct } from 'constructs';
 
 import { CORE } from '../../core/codes';
 import type { FindingDetails } from '../../core/error';
+import { KvorumError, raise } from '../../core/error';
 import type { FindingType } from '../../core/finding-type';
 import type { Finding } from '../../core/finding';
 import { Findings } from '../../core/findings';
@@ -14,13 +15,15 @@ import type { MachineDisk, MachineFilesystem } from '../entries/disks';
 import type { MachineDirectory, MachineFile, MachineLink } from '../entries/files';
 import { fault, refuse } from '../../core/fault';
 import { checkedProps } from '../../core/props';
+import { INSTALLER } from '../codes/installer';
 import { MACHINE } from '../codes/machine';
 import { NODE_NAME_PATTERN } from '../entries/patterns';
+import { validateForInstaller } from '../installer/validate';
 import type { IMachine, IMachinePart, MachineButane, MachineHostsEntry, MachineKernelArguments } from './machine';
 import { LastTranspiled } from './last-transpiled';
 import { configFindings } from './machine-checks';
 import type { MachineConfigProps } from './machine-config-props';
-import { MACHINE_CONFIG_PROPS } from './machine-config-props';
+import { ignitionOnlyFaults, MACHINE_CONFIG_PROPS } from './machine-config-props';
 import type { MachineOs } from './machine-os';
 import { MachineOutput } from './machine-output';
 import type { PlatformLimit } from './platform';
@@ -39,6 +42,7 @@ export type { MachineConfigProps } from './machine-config-props';
  *
  * It collects parts, refuses parts that contradict each other, and writes a Butane config for reviews (`HOST.bu`) and
  * the Ignition config that the machine boots with (`HOST.ign`). If they contain a secret, only the owner can read them.
+ * For Debian and Ubuntu it writes an installer instead, `install.sh`.
  */
 export class MachineConfig extends Construct implements IMachine {
   /** The operating system. */
@@ -47,8 +51,7 @@ export class MachineConfig extends Construct implements IMachine {
   public readonly host: string;
   /** The folder of the files below the output folder. */
   public readonly folder: string;
-  /** The file with the Ignition config, `HOST.ign`. Its `path` is relative to the output folder. */
-  public readonly ignitionFile: OutputFile;
+  private readonly ignitionOutput: OutputFile | undefined;
   private readonly form: 'flat' | 'layered';
   private readonly pointer: string | undefined;
   private readonly limit: PlatformLimit | undefined;
@@ -58,7 +61,8 @@ export class MachineConfig extends Construct implements IMachine {
   private readonly transpiled = new LastTranspiled();
 
   /**
-   * @throws KV12xx for invalid props, KV5621 to KV5628 for parts that contradict each other.
+   * @throws KV12xx for invalid props, KV5621 to KV5628 for parts that contradict each other, KV5652 for options of Ignition
+   * on a system with an installer.
    */
   public constructor(scope: Construct, id: string, props: MachineConfigProps) {
     const path = pathOf(scope, id);
@@ -70,6 +74,7 @@ export class MachineConfig extends Construct implements IMachine {
       const more = { given: host, allowed: NODE_NAME_PATTERN.form, fix: 'give `host`' };
       refuse(path, [fault(CORE.wrongFormat, 'id', 'the id is not a host name', more)]);
     }
+    refuse(path, ignitionOnlyFaults(given));
     // A refused construct must not be added to the tree.
     const collection = new PartCollection(path, given.os, host);
     const findings = (given.parts ?? []).flatMap((part) => collection.add(part));
@@ -81,8 +86,15 @@ export class MachineConfig extends Construct implements IMachine {
     this.form = given.form ?? 'flat';
     this.pointer = given.pointer;
     this.limit = given.platform && PLATFORM_LIMITS[given.platform];
-    this.file('Butane', `${host}.bu`, (output) => output.butane());
-    this.ignitionFile = this.file('Ignition', `${host}.ign`, (output) => output.ignition());
+    if (this.os.setup === 'installer') {
+      this.file('Installer', 'install.sh', (output) => output.installer());
+      Findings.of(this).addCheck(() =>
+        validateForInstaller(this.toButane(), this.os).map(([type, details]) => ({ type, scope: this, details })),
+      );
+    } else {
+      this.file('Butane', `${host}.bu`, (output) => output.butane());
+      this.ignitionOutput = this.file('Ignition', `${host}.ign`, (output) => output.ignition());
+    }
     if (this.pointer !== undefined) {
       this.file('PointerButane', `${host}.pointer.bu`, (output) => output.pointerButane());
       this.file('PointerIgnition', `${host}.pointer.ign`, (output) => output.pointerIgnition());
@@ -94,6 +106,15 @@ export class MachineConfig extends Construct implements IMachine {
     ]);
     this.report(findings);
     for (const name of collection.parts) this.addLayer(name);
+  }
+
+  /**
+   * The file with the Ignition config, `HOST.ign`. Its `path` is relative to the output folder.
+   *
+   * @throws KV5652 for a system with an installer.
+   */
+  public get ignitionFile(): OutputFile {
+    return this.ignitionOutput ?? this.rejectIgnition();
   }
 
   /**
@@ -124,8 +145,11 @@ export class MachineConfig extends Construct implements IMachine {
    *
    * You can add parts until the synth. Read the config in a value that is produced then, such as `Lazy.string` of cdktf
    * or `FileContent.lazy`: if a part is added after it was read, the synth fails.
+   *
+   * @throws KV5652 for a system with an installer.
    */
   public ignition(): string | SecretValue {
+    if (this.os.setup === 'installer') this.rejectIgnition();
     this.takenAt = this.additions;
     const output = this.output();
     return this.pointer === undefined ? output.ignition() : output.pointerIgnition();
@@ -231,6 +255,12 @@ export class MachineConfig extends Construct implements IMachine {
   public _setting(name: string): string | undefined {
     return this.collection.entries.ofKind('settings').find(({ key }) => key === name)?.value.value as
       string | undefined;
+  }
+
+  private rejectIgnition(): never {
+    return raise(
+      new KvorumError(INSTALLER.noIgnition, this, { message: `${this.os.toString()} has no Ignition config` }),
+    );
   }
 
   private staleText(): readonly Finding[] {

@@ -7,7 +7,7 @@ import { USER_NAME_PATTERN } from '../../core/patterns';
 import { fault, refuse } from '../../core/fault';
 import { checkedProps } from '../../core/props';
 import { MACHINE } from '../codes/machine';
-import { object, oneOf, optional, text } from '../../core/shape';
+import { object, oneOf, optional, required, text } from '../../core/shape';
 import type { FcosVersion, FlatcarVersion } from '../butane/config';
 import type { Path } from '../report/path';
 import type { Dialect } from '../schema/versions';
@@ -90,6 +90,28 @@ export interface FlatcarImageOptions extends MachineOsTraits {
   readonly butane?: FlatcarVersion;
 }
 
+/** How a machine gets its config: from Ignition at its first boot, or from an installer script while it is running. */
+export type MachineSetup = 'ignition' | 'installer';
+
+/** Options of `MachineOs.debian`. */
+export interface DebianOptions {
+  /** The major release. */
+  readonly release: '12' | '13';
+}
+
+/** Options of `MachineOs.ubuntu`. */
+export interface UbuntuOptions {
+  /** The release, 24.04 or later. */
+  readonly release: string;
+}
+
+const DEBIAN_OPTIONS = object<DebianOptions>({ release: required(oneOf(['12', '13'])) });
+const UBUNTU_OPTIONS = object<UbuntuOptions>({
+  release: required(
+    text({ pattern: /^(?:2[4-9]|[3-9]\d)\.(?:04|10)$/, form: 'a release from 24.04 on, for example 24.04' }),
+  ),
+});
+
 const VERSION_PATTERN: TextPattern = {
   pattern: /^\d{1,5}\.\d{1,5}\.\d{1,5}$/,
   form: 'three numbers, for example 2.20.0',
@@ -121,6 +143,8 @@ const FIRST_FLATCAR = '3185.0.0';
 const IGNITION_OF_FIRST_FLATCAR = '2.14.0';
 // The specification that the public images of ALT Container OS read, according to their documentation.
 const ALT_SPEC = '1.3.0';
+// An installer reads no Butane config, but the parts are still collected and checked in this specification.
+const INSTALLER_SPEC = '1.5.0';
 
 const MACHINE_OS = Symbol.for('kvorum/MachineOs');
 
@@ -172,11 +196,36 @@ export class MachineOs {
     });
   }
 
+  /**
+   * Debian, on a host that is already running. Its machine config is written as an installer, `install.sh`.
+   *
+   * @throws KV12xx for another release.
+   */
+  public static debian(options: DebianOptions): MachineOs {
+    return MachineOs.withInstaller('Debian', checkedProps('', DEBIAN_OPTIONS, options).release);
+  }
+
+  /**
+   * Ubuntu, on a host that is already running. Its machine config is written as an installer, `install.sh`.
+   *
+   * @throws KV12xx for a release before 24.04.
+   */
+  public static ubuntu(options: UbuntuOptions): MachineOs {
+    return MachineOs.withInstaller('Ubuntu', checkedProps('', UBUNTU_OPTIONS, options).release);
+  }
+
+  private static withInstaller(name: string, release: string): MachineOs {
+    const traits = { network: 'systemd-networkd', adminGroup: 'sudo', images: 'containerd' } as const;
+    return new MachineOs(name, dialectFor('fcos', undefined, INSTALLER_SPEC), traits, release);
+  }
+
   /** Whether `x` is a MachineOs, also one from another copy of the library. */
   public static isMachineOs(x: unknown): x is MachineOs {
     return hasMark(x, MACHINE_OS);
   }
 
+  /** How its machines get their config. With an installer, the three versions below do not apply. */
+  public readonly setup: MachineSetup;
   /** The variant of the Butane config. */
   public readonly variant: 'fcos' | 'flatcar';
   /** The version of Butane's specification. */
@@ -198,7 +247,9 @@ export class MachineOs {
     public readonly name: string,
     dialect: Dialect,
     traits: MachineOsTraits & { readonly network: NetworkService },
+    private readonly installerRelease?: string,
   ) {
+    this.setup = installerRelease === undefined ? 'ignition' : 'installer';
     this.dialect = dialect;
     this.variant = dialect.variant as 'fcos' | 'flatcar';
     this.butane = dialect.version as FcosVersion;
@@ -210,8 +261,9 @@ export class MachineOs {
     Object.defineProperty(this, MACHINE_OS, { value: true });
   }
 
-  /** The name with the specification, for example `ALT Container OS, fcos 1.3.0`. */
+  /** The name with the specification, for example `ALT Container OS, fcos 1.3.0`, or with the release: `Debian 13`. */
   public toString(): string {
+    if (this.installerRelease !== undefined) return `${this.name} ${this.installerRelease}`;
     return `${this.name}, ${this.variant} ${this.butane}`;
   }
 

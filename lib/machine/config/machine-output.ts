@@ -7,6 +7,7 @@ import { butaneText } from './butane-text';
 import type { Reveal } from '../entries/content';
 import type { MachineEntries } from '../entries/entries';
 import { configOf } from '../entries/entries-config';
+import { renderInstaller } from '../installer/installer-script';
 import type { LastTranspiled } from './last-transpiled';
 import type { MachineOs } from './machine-os';
 import type { PlatformLimit } from './platform';
@@ -69,6 +70,15 @@ export class MachineOutput {
       (config, isShown) => this.ignitionText(config, isShown, WHOLE),
     );
     return this.source.pointer === undefined ? this.limited(text) : text;
+  }
+
+  /** The installer script of the config. */
+  public installer(): string | SecretValue {
+    const { os, entries } = this.source;
+    return withSecrets(
+      (reveal) => configOf(entries, os, reveal),
+      (config) => renderInstaller(config, this.comment()),
+    );
   }
 
   /** The Butane text of a layer. */

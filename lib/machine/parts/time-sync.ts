@@ -4,6 +4,7 @@ import { HOST_NAME_PATTERN, LABEL_PATTERN } from '../../core/patterns';
 import { checkedProps } from '../../core/props';
 import type { IMachine, IMachinePart } from '../config/machine';
 import { SystemdUnit } from '../../systemd/unit';
+import { requestPackages } from '../installer/requests';
 import { iniText } from './ini';
 
 /** Props of `TimeSync`. */
@@ -50,6 +51,7 @@ export class TimeSync implements IMachinePart {
       const contents = iniText([{ name: 'Time', lines: [{ key: 'NTP', value: servers.join(' ') }] }]);
       const path = '/etc/systemd/timesyncd.conf.d/10-servers.conf';
       machine.addFile({ path, overwrite: true, contents, mode: 0o644 });
+      if (machine.os.setup === 'installer') requestPackages(machine, 'TimeSync', ['systemd-timesyncd']);
       machine.addUnit(new SystemdUnit({ name: 'systemd-timesyncd.service', enabled: true }));
     }
   }

@@ -5,6 +5,7 @@ import { instance, object, optional, required, text } from '../../core/shape';
 import { SystemdCommand } from '../../systemd/command';
 import { SystemdUnit } from '../../systemd/unit';
 import type { IMachine, IMachinePart } from '../config/machine';
+import { CA_DIRECTORY } from '../installer/installer-script';
 
 /** Props of `TrustedCa`. */
 export interface TrustedCaProps {
@@ -47,11 +48,13 @@ export class TrustedCa implements IMachinePart {
 
   /** Adds the entries of the part to a machine. */
   public bind(machine: IMachine): void {
+    if (machine.os.setup === 'installer') {
+      // The installer updates the bundle itself, before it downloads anything.
+      this.addFiles(machine, CA_DIRECTORY, 'crt');
+      return;
+    }
     const { folder, update } = STORES[machine.os.variant];
-    // OpenSSL finds only one certificate in each file of a folder.
-    this.certificates.forEach((contents, i) => {
-      machine.addFile({ path: `${folder}/${this.name}-${i + 1}.pem`, overwrite: true, contents, mode: 0o644 });
-    });
+    this.addFiles(machine, folder, 'pem');
     machine.addUnit(
       new SystemdUnit({
         name: 'kvorum-trust.service',
@@ -64,5 +67,12 @@ export class TrustedCa implements IMachinePart {
         install: { WantedBy: ['multi-user.target'] },
       }),
     );
+  }
+
+  /** OpenSSL finds only one certificate in each file of a folder. */
+  private addFiles(machine: IMachine, folder: string, extension: string): void {
+    this.certificates.forEach((contents, i) => {
+      machine.addFile({ path: `${folder}/${this.name}-${i + 1}.${extension}`, overwrite: true, contents, mode: 0o644 });
+    });
   }
 }

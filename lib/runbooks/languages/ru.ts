@@ -776,6 +776,8 @@ export const RU: Readonly<Record<string, string>> = {
   'The version that runs, on each host.': 'Работающая версия на каждом хосте.',
   'Boot a machine with the Ignition config of this host. It joins by itself.':
     'Загрузите машину с конфигурацией Ignition этого хоста. Она присоединится сама.',
+  'Install the operating system, and run `../apply.sh` with the name of this host. It joins the cluster.':
+    'Установите операционную систему и запустите `../apply.sh` с именем этого хоста. Он присоединится к кластеру.',
   'Install a machine as you have installed the other masters, up to `kubeadm join`.':
     'Установите машину так же, как остальные мастера, до `kubeadm join`.',
   'Install a machine as you have installed the others, with {unit} and its certificates. Do not start etcd.':

@@ -1,0 +1,46 @@
+import type { ShapeFault } from '../../core/check-shape';
+import { fault } from '../../core/fault';
+import type { IMachinePart } from '../../machine/config/machine';
+import { CLUSTER } from '../cluster-codes';
+import type { ClusterLayout } from '../cluster-plan';
+
+/** Whether an installer sets up the hosts of a cluster. Otherwise they boot from Ignition configs. */
+export function usesInstaller({ hosts }: ClusterLayout): boolean {
+  return hosts.some(({ machine }) => machine?.os?.setup === 'installer');
+}
+
+/** Reports the hosts that `apply.sh` could not set up. */
+export function validateInstalledHosts(layout: ClusterLayout): readonly ShapeFault[] {
+  if (!usesInstaller(layout)) return [];
+  return layout.hosts.flatMap(({ name, address, machine }) => {
+    if (machine?.os?.setup === 'ignition') {
+      const message = `${name} boots from an Ignition config, but other hosts have an installer`;
+      return [
+        fault(CLUSTER.notInstallable, 'infrastructure', message, { given: machine.os.name, allowed: 'Debian, Ubuntu' }),
+      ];
+    }
+    return address.ifFixed === undefined
+      ? [fault(CLUSTER.notInstallable, 'infrastructure', `${name} has no fixed address`)]
+      : [];
+  });
+}
+
+const PACKAGES = ['containerd', 'runc', 'haproxy', 'keepalived'];
+const SERVICES = ['containerd', 'kubelet', 'haproxy', 'keepalived', 'systemd-networkd'];
+
+/** Automatic updates run on all hosts in the same hour. They must not restart the control plane or its address. */
+export const NO_UNATTENDED_RESTARTS: IMachinePart = {
+  name: 'no-unattended-restarts',
+  bind: (machine) => {
+    const write = (path: string, lines: readonly string[]): void =>
+      machine.addFile({ path, contents: `${lines.join('\n')}\n`, mode: 0o644, overwrite: true });
+    write('/etc/apt/apt.conf.d/52kvorum-unattended-upgrades', [
+      '// An upgrade of these packages restarts them. Upgrade them yourself, on one master at a time.',
+      ...PACKAGES.map((name) => `Unattended-Upgrade::Package-Blacklist:: "${name}$";`),
+    ]);
+    write('/etc/needrestart/conf.d/50-kvorum.conf', [
+      '# needrestart would restart these services after an upgrade of a library.',
+      ...SERVICES.map((name) => `$nrconf{override_rc}{qr(^${name}\\.service$)} = 0;`),
+    ]);
+  },
+};

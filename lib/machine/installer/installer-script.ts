@@ -1,0 +1,96 @@
+import { bashWord, singleQuoted } from '../../core/bash-word';
+import type { ButaneConfig, ButaneDirectory, ButaneFile, ButaneOwner, ButaneUnit } from '../butane/config';
+import source from './install.sh';
+import type { Download, InstallerProxy } from './requests';
+import { readRequests } from './requests';
+
+/** Where Debian and Ubuntu look for additional CA certificates. */
+export const CA_DIRECTORY = '/usr/local/share/ca-certificates';
+
+/** The prefix of file contents that are bytes. */
+export const BASE64_URL = 'data:;base64,';
+
+const UNITS = '/etc/systemd/system';
+
+/**
+ * Renders the script that gives a running Debian or Ubuntu host the state of a machine config. `validateForInstaller` reports the
+ * entries that it would leave out.
+ *
+ * @param title One line for the comment at the top.
+ */
+export function renderInstaller(config: ButaneConfig, title: string): string {
+  const { files = [], directories = [], links = [] } = config.storage ?? {};
+  const units = config.systemd?.units ?? [];
+  const { packages, downloads, proxy } = readRequests(files);
+  const isCertificate = ({ path }: ButaneFile): boolean => path.startsWith(`${CA_DIRECTORY}/`);
+  const unitNames = (enabled: boolean): readonly string[] =>
+    units.filter((unit) => unit.enabled === enabled && unit.mask !== true).map(({ name }) => name);
+  const lines = [
+    ...(proxy === undefined ? [] : [renderProxy(proxy)]),
+    renderArray('packages', packages),
+    renderArray('enabled_units', unitNames(true)),
+    renderArray('disabled_units', unitNames(false)),
+    renderFunction('put_certificates', files.filter(isCertificate).map(renderFile)),
+    renderFunction('put_files', [
+      ...directories.map((directory) => `put_directory ${attributes(directory, 0o755)}`),
+      ...downloads.map(renderDownload),
+      ...files.filter((file) => !isCertificate(file)).map(renderFile),
+      ...links.map(({ path, target = '' }) => `put_link ${bashWord(path)} ${bashWord(target)}`),
+      ...units.flatMap(renderUnit),
+    ]),
+  ];
+  // Functions as replacements, because `$&` in a file's contents would be expanded otherwise.
+  return source.replace('@title@', () => title).replace('# @config@', () => lines.join('\n'));
+}
+
+function renderProxy({ url, noProxy }: InstallerProxy): string {
+  return `export http_proxy=${bashWord(url)} https_proxy=${bashWord(url)} no_proxy=${singleQuoted(noProxy)}`;
+}
+
+function renderArray(name: string, words: readonly string[]): string {
+  return `${name}=(${words.map(bashWord).join(' ')})`;
+}
+
+function renderFunction(name: string, commands: readonly string[]): string {
+  const body = (commands.length === 0 ? [':'] : commands).map((command) => `  ${command}`);
+  return [
+    '',
+    '# shellcheck disable=SC2016,SC1003 # the contents of files are quoted text',
+    `${name}() {`,
+    ...body,
+    '}',
+  ].join('\n');
+}
+
+function renderFile(file: ButaneFile): string {
+  const { inline = '', source: url, verification } = file.contents ?? {};
+  if (file.path === '/etc/hosts') return `put_hosts ${singleQuoted(inline.replace(/^\S+ localhost .*\n/gm, ''))}`;
+  const target = attributes(file, 0o644);
+  if (url?.startsWith(BASE64_URL) === true) return `put_base64 ${target} ${bashWord(url.slice(BASE64_URL.length))}`;
+  if (url !== undefined) return `put_download ${target} any ${bashWord(url)} ${bashWord(verification?.hash ?? '')}`;
+  // bash cannot hold a NUL byte in a string.
+  if (inline.includes('\0')) return `put_base64 ${target} ${Buffer.from(inline).toString('base64')}`;
+  return `put_text ${target} ${singleQuoted(inline)}`;
+}
+
+function renderDownload({ path, architecture, url, sha256 }: Download): string {
+  const digest = sha256 === undefined ? 'published' : `sha256-${sha256}`;
+  return `put_download ${attributes({ path }, 0o755)} ${[architecture, url, digest].map(bashWord).join(' ')}`;
+}
+
+function renderUnit({ name, contents, mask, dropins = [] }: ButaneUnit): readonly string[] {
+  const path = `${UNITS}/${name}`;
+  if (mask === true) return [`put_link ${bashWord(path)} /dev/null`];
+  return [
+    ...(contents === undefined ? [] : [renderFile({ path, contents: { inline: contents } })]),
+    ...dropins.map((dropIn) =>
+      renderFile({ path: `${path}.d/${dropIn.name}`, contents: { inline: dropIn.contents ?? '' } }),
+    ),
+  ];
+}
+
+/** The arguments PATH MODE USER GROUP. */
+function attributes({ path, mode, user, group }: ButaneDirectory, defaultMode: number): string {
+  const owner = (given: ButaneOwner | undefined): string => given?.name ?? String(given?.id ?? 'root');
+  return [path, (mode ?? defaultMode).toString(8), owner(user), owner(group)].map(bashWord).join(' ');
+}

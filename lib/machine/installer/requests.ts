@@ -1,0 +1,81 @@
+import type { ButaneFile } from '../butane/config';
+import { INSTALLER } from '../codes/installer';
+import type { IMachine } from '../config/machine';
+
+// A machine config has no entries for what only an installer can do, so a part requests it with a small file. The lock and the
+// plan then track the request like any other file, and the host keeps a record of it.
+const PACKAGES = '/etc/kvorum/installer/packages/';
+const DOWNLOADS = '/etc/kvorum/installer/downloads/';
+const PROXY = '/etc/kvorum/installer/proxy.json';
+
+/** A processor architecture, by its name in Debian and Kubernetes. */
+export type Architecture = 'amd64' | 'arm64';
+
+/** A binary that hosts of one architecture download. */
+export interface Download {
+  readonly path: string;
+  readonly architecture: Architecture;
+  readonly url: string;
+  /** Its SHA-256. Undefined for the one that is published as `URL.sha256`. */
+  readonly sha256?: string | undefined;
+}
+
+/** The HTTP proxy for packages and downloads. */
+export interface InstallerProxy {
+  readonly url: string;
+  readonly noProxy: string;
+}
+
+/** What the parts of a machine request from its installer. */
+export interface InstallerRequests {
+  readonly packages: readonly string[];
+  readonly downloads: readonly Download[];
+  readonly proxy: InstallerProxy | undefined;
+}
+
+/**
+ * Installs packages of the distribution.
+ *
+ * @param option The option of the program that asks for them, for the error KV5651 on a system without an installer.
+ */
+export function requestPackages(machine: IMachine, option: string, names: readonly string[]): void {
+  if (!hasInstaller(machine, option)) return;
+  for (const name of names) machine.addFile({ path: `${PACKAGES}${name}`, contents: '', mode: 0o644, overwrite: true });
+}
+
+/** Downloads binaries, and verifies their checksums. `option` is as for `requestPackages`. */
+export function requestDownloads(
+  machine: IMachine,
+  option: string,
+  name: string,
+  downloads: readonly Download[],
+): void {
+  if (hasInstaller(machine, option)) addJson(machine, `${DOWNLOADS}${name}.json`, downloads);
+}
+
+/** Sets the proxy of the installer. It does nothing on a system without one. */
+export function requestProxy(machine: IMachine, proxy: InstallerProxy): void {
+  if (machine.os.setup === 'installer') addJson(machine, PROXY, proxy);
+}
+
+/** Collects the requests from the files of a machine config. */
+export function readRequests(files: readonly ButaneFile[]): InstallerRequests {
+  const below = (prefix: string): readonly ButaneFile[] => files.filter(({ path }) => path.startsWith(prefix));
+  const parse = ({ contents }: ButaneFile): unknown => JSON.parse(contents?.inline ?? 'null');
+  return {
+    packages: below(PACKAGES).map(({ path }) => path.slice(PACKAGES.length)),
+    downloads: below(DOWNLOADS).flatMap((file) => parse(file) as readonly Download[]),
+    proxy: below(PROXY).map((file) => parse(file) as InstallerProxy)[0],
+  };
+}
+
+function addJson(machine: IMachine, path: string, value: unknown): void {
+  machine.addFile({ path, contents: `${JSON.stringify(value, undefined, 2)}\n`, mode: 0o644, overwrite: true });
+}
+
+function hasInstaller(machine: IMachine, option: string): boolean {
+  if (machine.os.setup === 'installer') return true;
+  const message = `${option} needs an installer, but ${machine.os.name} boots from an Ignition config`;
+  machine.addFinding(INSTALLER.needsInstaller, { message, given: machine.os.name, allowed: 'Debian, Ubuntu' });
+  return false;
+}

@@ -1,0 +1,47 @@
+import { ExistingHosts, MultiMasterCluster } from 'kvorum';
+import type { ClusterApp, ExistingHostsProps } from 'kvorum';
+import { BalancerPrograms, KeepalivedEndpoint, NodeLocalEndpoint } from 'kvorum/balancer';
+import {
+  ClusterNetwork,
+  ClusterSecrets,
+  ContainerRuntime,
+  Kubeadm,
+  KubernetesPrograms,
+  KubernetesVersion,
+} from 'kvorum/kubeadm';
+import type { KubeadmProps } from 'kvorum/kubeadm';
+import { MachineOs } from 'kvorum/machine';
+
+/** Three masters and a worker on Debian 13, at the addresses of the stock lab. */
+export function debianCluster(
+  app: ClusterApp,
+  props: Partial<KubeadmProps> = {},
+  hosts: Partial<ExistingHostsProps> = {},
+): MultiMasterCluster {
+  const api = { name: 'api.lab.internal', port: 8443, ca: Kubeadm.CA_FILE, programs: BalancerPrograms.packages() };
+  const virtualAddress = {
+    on: 'masters',
+    interface: 'eth0',
+    subnet: '10.77.0.0/24',
+    virtualIp: '10.77.0.100',
+  } as const;
+  return new MultiMasterCluster(app, 'lab', {
+    replicas: 3,
+    distribution: new Kubeadm({
+      kubernetesVersion: KubernetesVersion.of('1.34.3'),
+      phase: 'bootstrap',
+      secrets: ClusterSecrets.fromDirectory('secrets'),
+      programs: KubernetesPrograms.release(),
+      runtime: ContainerRuntime.containerdPackage(),
+      network: ClusterNetwork.flannel(),
+      ...props,
+    }),
+    infrastructure: new ExistingHosts({
+      os: MachineOs.debian({ release: '13' }),
+      masters: [1, 2, 3].map((i) => ({ name: `m${i}`, address: `10.77.0.1${i}` })),
+      workers: [{ name: 'w1', address: '10.77.0.21' }],
+      ...hosts,
+    }),
+    endpoint: new NodeLocalEndpoint({ ...api, public: new KeepalivedEndpoint({ ...api, ...virtualAddress }) }),
+  });
+}

@@ -1,0 +1,211 @@
+import { spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { existsSync, mkdirSync, readFileSync, readlinkSync, writeFileSync } from 'node:fs';
+import { userInfo } from 'node:os';
+import { join } from 'node:path';
+
+import { ClusterApp, FileContent, SecretValue } from 'kvorum';
+import { BlockDevice, HostNetwork, LoginUser, MachineConfig, MachineOs, RemoteContent, TimeSync } from 'kvorum/machine';
+import type { IMachine, MachineConfigProps } from 'kvorum/machine';
+
+import { requestDownloads, requestProxy } from '../../lib/machine/installer/requests';
+import { freshFolder, modeOf } from '../support/folders';
+
+const folder = freshFolder();
+const at = (...path: readonly string[]) => join(folder(), ...path);
+const owner = { user: userInfo().uid, group: userInfo().gid };
+const DEBIAN = MachineOs.debian({ release: '13' });
+const sha256 = (text: string) => createHash('sha256').update(text).digest('hex');
+
+function render(bind: (machine: IMachine) => void, props: Partial<MachineConfigProps> = {}) {
+  const app = ClusterApp.forTesting();
+  new MachineConfig(app, 'host', { os: DEBIAN, parts: [{ name: 'test', bind }], ...props });
+  return app.render().filter(({ path }) => path !== 'report.json');
+}
+
+/**
+ * Runs the function of an installer that writes the files, in a folder and as this user. test/deep/stock-debian.test.ts runs whole
+ * installers as root. `curl` serves the folder `www`.
+ */
+function putFiles(mode: 'diff' | 'install', bind: (machine: IMachine) => void) {
+  const script = render(bind)[0]!
+    .text.replace(
+      /(?<=\n {2}put_\w+ |PENDING=| in | )\/(?=etc\/|var\/lib\/kvorum|usr\/local\/bin\/kube)/g,
+      `${folder()}/`,
+    )
+    .replaceAll(' root root ', ` ${owner.user} ${owner.group} `)
+    .replace(/\nmain .*\n$/, '\n');
+  const stubs = `
+    dpkg() { [ "$*" = --print-architecture ] && echo arm64; }
+    curl() {
+      echo "\${https_proxy:-direct} \${*: -1}" >> ${at('requests')}
+      local file=${at('www')}/\${*: -1}; file=\${file/https:\\/\\/example.org\\//}
+      if [ "\${*: -3:1}" = --output ]; then cp "$file" "\${*: -2:1}"; else cat "$file"; fi
+    }`;
+  return spawnSync('bash', ['-s'], {
+    input: `${script}${stubs}\nmode=${mode}\nput_files`,
+    encoding: 'utf8',
+    env: { PATH: process.env.PATH },
+  });
+}
+
+function serve(files: Readonly<Record<string, string>>): void {
+  mkdirSync(at('www'), { recursive: true });
+  for (const [name, text] of Object.entries(files)) writeFileSync(at('www', name), text);
+}
+
+it('a Debian or Ubuntu machine gets an installer, and no Ignition config', () => {
+  for (const os of [DEBIAN, MachineOs.ubuntu({ release: '24.04' })]) {
+    expect(render(() => undefined, { os }).map(({ path }) => path)).toEqual(['hosts/host/install.sh']);
+  }
+  const config = new MachineConfig(ClusterApp.forTesting(), 'host', { os: DEBIAN });
+  expect(() => config.ignition()).toThrow('KV5652');
+  expect(() => config.ignitionFile).toThrow('KV5652');
+  expect(() => render(() => undefined, { platform: 'qemu' })).toThrow(/KV5652 .*platform/);
+  expect(() => MachineOs.ubuntu({ release: '22.04' })).toThrow('24.04');
+});
+
+it('an installer with a secret can be read only by its owner', () => {
+  const [file] = render((machine) =>
+    machine.addFile({ path: '/etc/key', contents: SecretValue.fromEnv('KEY'), mode: 0o600 }),
+  );
+  expect(file?.mode).toBe(0o600);
+});
+
+it('writes every string and byte unchanged, and runs none of it', () => {
+  const texts = [
+    "it's",
+    '$(touch ran) `touch ran` $& $1 \\n %s',
+    '\n\ttrailing\n\n',
+    '',
+    'nul\0byte',
+    'ключ',
+    '# @config@',
+  ];
+  const bytes = Uint8Array.from([0, 255, 10]);
+  const bind = (machine: IMachine) => {
+    texts.forEach((contents, i) => machine.addFile({ path: at(`it's ${i}`), contents, mode: 0o640 }));
+    machine.addFile({ path: at('deep/bytes'), contents: FileContent.bytes(bytes) });
+    machine.addDirectory({ path: at('private'), mode: 0o700 });
+    machine.addLink({ path: at('link'), target: '-$(touch ran)' });
+  };
+  expect(putFiles('install', bind)).toMatchObject({ status: 0, stderr: '' });
+  expect(texts.map((_, i) => readFileSync(at(`it's ${i}`), 'utf8'))).toEqual(texts);
+  expect([...readFileSync(at('deep/bytes'))]).toEqual([...bytes]);
+  expect([modeOf(at("it's 0")), modeOf(at('private')), readlinkSync(at('link'))]).toEqual([
+    '0640',
+    '0700',
+    '-$(touch ran)',
+  ]);
+  expect(putFiles('diff', bind)).toMatchObject({ status: 0, stdout: '' });
+});
+
+it('diff lists other contents and modes, and writes nothing', () => {
+  const bind = (machine: IMachine) =>
+    ['same', 'text', 'mode', 'missing'].forEach((name) =>
+      machine.addFile({ path: at(name), contents: 'a', mode: 0o600 }),
+    );
+  writeFileSync(at('same'), 'a', { mode: 0o600 });
+  writeFileSync(at('text'), 'b', { mode: 0o600 });
+  writeFileSync(at('mode'), 'a', { mode: 0o400 });
+  expect(putFiles('diff', bind).stdout).toBe(['text', 'mode', 'missing'].map((name) => `${at(name)}\n`).join(''));
+  expect([existsSync(at('missing')), existsSync(at('var')), readFileSync(at('text'), 'utf8')]).toEqual([
+    false,
+    false,
+    'b',
+  ]);
+});
+
+it("adds its names to /etc/hosts and to cloud-init's template, and keeps the other lines", () => {
+  const files = [at('etc/hosts'), at('etc/cloud/templates/hosts.debian.tmpl')];
+  mkdirSync(at('etc/cloud/templates'), { recursive: true });
+  for (const file of files) writeFileSync(file, '127.0.0.1 localhost\n10.0.0.9 old # kvorum\n10.0.0.8 printer');
+  expect(putFiles('install', (machine) => machine.addHostsEntry({ address: '10.0.0.1', names: ['api'] })).status).toBe(
+    0,
+  );
+  for (const file of files)
+    expect(readFileSync(file, 'utf8')).toBe('127.0.0.1 localhost\n10.0.0.8 printer\n10.0.0.1 api # kvorum\n');
+});
+
+describe('a download', () => {
+  const download = (checksum?: string) => (machine: IMachine) => {
+    requestProxy(machine, { url: 'http://proxy.example.org:3128', noProxy: 'localhost' });
+    const both = (['amd64', 'arm64'] as const).map((architecture) => ({
+      path: at('binary'),
+      architecture,
+      url: `https://example.org/${architecture}`,
+      sha256: checksum,
+    }));
+    requestDownloads(machine, 'a test', 'test', both);
+  };
+
+  it("is that of the host's architecture, goes through the proxy, and happens once", () => {
+    serve({ arm64: 'right', 'arm64.sha256': sha256('right') });
+    expect([putFiles('install', download()).status, putFiles('install', download()).status]).toEqual([0, 0]);
+    expect([readFileSync(at('binary'), 'utf8'), modeOf(at('binary'))]).toEqual(['right', '0755']);
+    const requests = ['arm64.sha256', 'arm64', 'arm64.sha256'].map(
+      (name) => `http://proxy.example.org:3128 https://example.org/${name}\n`,
+    );
+    expect(readFileSync(at('requests'), 'utf8')).toBe(requests.join(''));
+  });
+
+  it.each([
+    [
+      'differs from the published checksum',
+      { 'arm64.sha256': sha256('other') },
+      undefined,
+      'does not have the checksum',
+    ],
+    [
+      "differs from the user's checksum",
+      { 'arm64.sha256': sha256('right') },
+      sha256('other'),
+      'does not have the checksum',
+    ],
+    ['has no published checksum', {}, undefined, 'cannot download the checksum'],
+    ['has a page in place of its checksum', { 'arm64.sha256': '<html>' }, undefined, 'does not contain a SHA-256'],
+  ])('is not installed if it %s', (_, files, checksum, message) => {
+    serve({ arm64: 'right', ...files });
+    expect(putFiles('install', download(checksum))).toMatchObject({
+      status: 1,
+      stderr: expect.stringContaining(message),
+    });
+    expect([existsSync(at('binary')), existsSync(at('binary.kvorum-new'))]).toEqual([false, false]);
+  });
+});
+
+describe('what the installer cannot deliver', () => {
+  it.each<readonly [string, (machine: IMachine) => void]>([
+    [
+      'storage.filesystems',
+      (machine) => machine.addFilesystem({ device: BlockDevice.byId('virtio-data'), format: 'xfs' }),
+    ],
+    ['passwd.users', (machine) => new LoginUser({ name: 'ops' }).bind(machine)],
+    ['kernel_arguments', (machine) => machine.addKernelArguments({ shouldExist: ['quiet'] })],
+    [
+      'the network',
+      (machine) => new HostNetwork({ mac: '52:54:00:00:00:01', addresses: ['10.0.0.1/24'] }).bind(machine),
+    ],
+    ['text that is appended', (machine) => machine.addFile({ path: '/etc/a', append: ['a'] })],
+    ['a hard link', (machine) => machine.addLink({ path: '/etc/a', target: '/etc/b', hard: true })],
+    [
+      'a download without a checksum',
+      (machine) =>
+        machine.addButane({ storage: { files: [{ path: '/etc/a', contents: { source: 'https://example.org/a' } }] } }),
+    ],
+  ])('is an error: %s', (what, bind) => {
+    expect(() => render(bind)).toThrow(new RegExp(`KV5650 .*cannot set up ${what}`));
+  });
+
+  it('does not include the clock, or a download with a checksum', () => {
+    const [file] = render((machine) => {
+      new TimeSync({ servers: ['ntp.example.org'] }).bind(machine);
+      machine.addFile({
+        path: '/opt/a',
+        contents: RemoteContent.of({ url: 'https://example.org/a', sha256: sha256('a') }),
+      });
+    });
+    expect(file?.text).toContain('packages=(systemd-timesyncd)');
+    expect(file?.text).toContain(`put_download /opt/a 644 root root any https://example.org/a sha256-${sha256('a')}`);
+  });
+});
