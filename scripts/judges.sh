@@ -125,6 +125,17 @@ on_request=(
   "kube-apiserver-1.37 kubernetes_command v1.37.2 kube-apiserver"
   "kube-scheduler-1.37 kubernetes_command v1.37.2 kube-scheduler"
   "kube-controller-manager-1.37 kubernetes_command v1.37.2 kube-controller-manager"
+  "kubectl-1.34    kubernetes_command  $KUBERNETES kubectl"
+  "kube-proxy      kubernetes_command  $KUBERNETES"
+  "coredns         conda_or_go         coredns 1.8.4 bin/coredns github.com/coredns/coredns github.com/coredns/coredns"
+  "flanneld        flannel_command     v0.28.11 ."
+  "install-conf    flannel_command     v0.28.11 ./cmd/install_conf"
+  "docker-registry path_or_debian      docker-registry"
+  "debootstrap     path_or_debian      debootstrap"
+  "apt-ftparchive  path_or_debian      apt-utils"
+  "conntrack       path_or_debian      conntrack"
+  "nft             path_or_debian      nftables"
+  "ssh             path_or_debian      openssh-client"
   "ignition-image  disk_image          test/judges/hypervisors/build-image.sh"
   "tofu            opentofu_command    v1.12.6"
   "yandex-provider provider_command    github.com/yandex-cloud/terraform-provider-yandex v0.130.0"
@@ -249,7 +260,7 @@ kubernetes_command() {
   local name=$1 version=$2 command=${3:-$1} package minor stamp=k8s.io/component-base/version
   case $command in
     kubectl) package=kubernetes-client ;;
-    kubeadm | kubelet) package=kubernetes-node ;;
+    kubeadm | kubelet | kube-proxy) package=kubernetes-node ;;
     *) package=kubernetes-server ;;
   esac
   try_conda "$name" "$version" "$package" "bin/$command"
@@ -279,6 +290,22 @@ kubernetes_source() {
     echo -n 'built '
   fi
   link "$name" "programs/$name-$key/$name"
+  echo "$version"
+}
+
+# flannel_command NAME VERSION PACKAGE: a static flannel program, compiled without the backends that need cgo or rare modules.
+flannel_command() {
+  local name=$1 version=$2 source
+  if [ ! -x "$cache/programs/$name-$version/$name" ]; then
+    need go "Go 1.24 or newer builds $name"
+    source=$(go mod download -json "github.com/flannel-io/flannel@$version" | sed -n 's/^\t"Dir": "\(.*\)",$/\1/p')
+    [ -d "$source" ] || fail "go mod download does not say where flannel is"
+    cp -R --no-preserve=mode "$source/." .
+    sed -i -E '/_ ".*\/backend\/(udp|tencentvpc|wireguard)"/d' main.go
+    go_build "$name" "$version" "$3" ''
+    echo -n 'built '
+  fi
+  link "$name" "programs/$name-$version/$name"
   echo "$version"
 }
 

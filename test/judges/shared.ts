@@ -66,6 +66,17 @@ export type Judge =
   | 'qemu-img'
   | 'iptables'
   | 'ignition-image'
+  | 'kubectl-1.34'
+  | 'kube-proxy'
+  | 'coredns'
+  | 'flanneld'
+  | 'install-conf'
+  | 'docker-registry'
+  | 'debootstrap'
+  | 'apt-ftparchive'
+  | 'conntrack'
+  | 'nft'
+  | 'ssh'
   | 'fish'
   | 'zsh'
   | 'butane'
@@ -119,6 +130,12 @@ const alsoInPath: readonly Judge[] = [
     'fish',
     'zsh',
     'terraform',
+    'docker-registry',
+    'debootstrap',
+    'apt-ftparchive',
+    'conntrack',
+    'nft',
+    'ssh',
   ] as const),
 ];
 
