@@ -7,8 +7,8 @@ import { ClusterSecrets, ContainerRuntime, KubernetesPrograms } from 'kvorum/kub
 import type { KubeadmProps } from 'kvorum/kubeadm';
 
 import { initSecrets } from '../../lib/cli/secrets-init';
-import { describeConformance, shared } from '../judges/shared';
-import { inLab, KNOWN_HOSTS, lab, SERVER, startLab, STOCK_LAB } from '../judges/stock-lab';
+import { describeConformance, judge, shared } from '../judges/shared';
+import { destroyHost, inLab, KNOWN_HOSTS, lab, SERVER, startLab, STOCK_LAB } from '../judges/stock-lab';
 import { debianCluster } from '../kubeadm/debian-cluster';
 import { newFolder, removeFolder } from '../support/folders';
 import { stderrOf, tell } from '../support/stderr';
@@ -175,6 +175,31 @@ describeConformance('a kubeadm cluster on stock Debian', STOCK_LAB, () => {
     const restarted = `until [ "$(kubectl --kubeconfig=/etc/kubernetes/admin.conf get pods -A --no-headers 2> /dev/null | grep -cE ' 1/1 +Running +[1-9]')" -ge 26 ]; do sleep 2; done`;
     await lab('exec', 'm2', restarted);
     expect((await restarts()).split(' ')).not.toContain('0');
+    await hasTraffic();
+  });
+
+  it('replace-master.sh and apply.sh replace the first master', async () => {
+    output = synth('steady', { phase: 'steady' });
+    // The lab's etcd image lacks etcdutl, which the real one has.
+    for (const name of ['m2', 'm3'])
+      await inLab('sh', '-c', `ssh ${name} sudo install /dev/stdin /usr/local/bin/etcdutl < ${judge('etcdutl-3.6')}`);
+    const kubeconfig = join(folder, 'admin.conf');
+    writeFileSync(kubeconfig, await lab('exec', 'm2', 'cat /etc/kubernetes/admin.conf'));
+    const command = `${judge('kubectl-1.34')} --kubeconfig=${kubeconfig} --server=https://10.77.0.100:8443`;
+    const replace = (args: string) =>
+      inLab(
+        'sh',
+        '-c',
+        `cd ${folder} && echo m1 | HOME=${folder} KVORUM_KUBECTL='${command}' ${output}/runbooks/replace-master.sh --dead m1 ${args}`,
+      );
+
+    await destroyHost('m1', '10.77.0.11');
+    expect(await replace('--until node')).toMatchObject({ code: 0, stderr: '' });
+    await lab('up', 'm1=11');
+    expect((await replace('--check')).stdout).toContain('apply.sh has not installed it yet');
+    const [replaced, applied] = await Promise.all([replace(''), apply('m1')]);
+    tell(replaced.stdout + applied.stdout);
+    expect([replaced, applied]).toMatchObject([{ code: 0 }, { code: 0 }]);
     await hasTraffic();
   });
 });

@@ -1,5 +1,5 @@
 /** Unmodified Debian hosts in namespaces, with a package mirror, a file server and a registry: `tools/stock-lab` of the shared data. */
-import { mkdirSync, symlinkSync } from 'node:fs';
+import { mkdirSync, rmSync, symlinkSync } from 'node:fs';
 import { join } from 'node:path';
 
 import type { Outcome } from './run';
@@ -27,6 +27,7 @@ export const STOCK_LAB = {
   shared: ['tools/stock-lab'],
   judges: [
     ...Object.values(BINARIES),
+    'etcdutl-3.6',
     'docker-registry',
     'debootstrap',
     'apt-ftparchive',
@@ -73,4 +74,12 @@ export async function startLab(folder: string, hosts: Readonly<Record<string, nu
   await lab('down');
   await lab('build', binaries);
   await lab('up', ...Object.entries(hosts).map(([name, number]) => `${name}=${number}`));
+}
+
+/** Cuts the power of a host, and removes its disk and its SSH key. */
+export async function destroyHost(name: string, address: string): Promise<void> {
+  const powerOff = 'import runpy, sys; runpy.run_path(sys.argv[1])["Host"](sys.argv[2]).off()';
+  await must('python3', ['-c', powerOff, script(), name], options);
+  rmSync(join(RUN, NAME, 'hosts', name), { recursive: true });
+  await must('ssh-keygen', ['-f', KNOWN_HOSTS, '-R', address]);
 }

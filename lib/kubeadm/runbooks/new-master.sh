@@ -27,6 +27,11 @@ if [ -e /etc/kvorum/pki ]; then mkdir -p /etc/kubernetes/pki && cp -R /etc/kvoru
 HOST
 }
 
+# apply.sh enables the unit once the installer has finished.
+is_installed() {
+  if systemctl is-enabled --quiet kvorum-join.service; then echo yes; else echo "no: apply.sh has not installed it yet"; fi
+}
+
 stop_joining() {
   for unit in kvorum-init kvorum-join; do
     if [ -e "/etc/systemd/system/$unit.service" ]; then systemctl stop "$unit"; fi

@@ -33,7 +33,7 @@ export function newMachine({ joins, hasInstaller }: KubeadmRunbookCluster, machi
     const task = text(
       'Install the operating system, and run `../apply.sh` with the name of this host. It joins the cluster.',
     );
-    return provideMachine(machine, installed(task));
+    return provideMachine(machine, installed(task), BASH.lines('is_installed'));
   }
   const task =
     joins === 'boot'
