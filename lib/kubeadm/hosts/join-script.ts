@@ -27,6 +27,13 @@ function knownFrom({ isMaster }: ScriptInput): readonly string[] {
   ];
 }
 
+/** The preflight checks that every try ignores. */
+function ignoredChecks({ plan }: ScriptInput): readonly string[] {
+  // kubeadm 1.31 requires conntrack, which Fedora CoreOS lacks. Only kube-proxy calls it, and its image has one.
+  const conntrack = plan.props.kubernetesVersion.isAtLeast(32) ? [] : ['FileExisting-conntrack'];
+  return ['FileAvailable--etc-kubernetes-pki-ca.crt', ...conntrack];
+}
+
 /** Exists once a host has begun to join, or the first master to make the cluster. */
 const BEGUN = { init: `${STATE}/begun-init`, join: `${STATE}/begun-join` } as const;
 
@@ -124,7 +131,7 @@ function preparation(input: ScriptInput, command: keyof typeof BEGUN): readonly 
   return [
     '',
     `mkdir -p ${STATE}`,
-    'known=FileAvailable--etc-kubernetes-pki-ca.crt',
+    `known=${ignoredChecks(input).join(',')}`,
     `if [ -e ${BEGUN[command]} ]; then`,
     "  echo 'an earlier try was not finished: this one goes on with what it left'",
     '  systemctl stop kubelet.service',
@@ -147,6 +154,8 @@ function preparation(input: ScriptInput, command: keyof typeof BEGUN): readonly 
     'for unit in /etc/systemd/system/*.swap; do',
     `  [ ! -e "$unit" ] || echo 'failSwapOn: false' > ${PATCHES}/kubeletconfiguration+merge.yaml`,
     'done',
+    '# Swap in zram or from /etc/fstab has no unit there.',
+    `! grep -qs '^/' /proc/swaps || echo 'failSwapOn: false' > ${PATCHES}/kubeletconfiguration+merge.yaml`,
     `touch ${BEGUN[command]}`,
     'sync',
     '',
