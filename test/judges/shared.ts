@@ -15,7 +15,7 @@ const checkout = resolve(__dirname, '..', '..');
 const sharedFolder = resolve(setting('KVORUM_SHARED') ?? join(checkout, '..', 'shared'));
 
 /** The cache of scripts/judges.sh: the same rule as there. */
-const judgesFolder = resolve(
+export const judgesFolder = resolve(
   setting('KVORUM_JUDGES') ?? join(setting('XDG_CACHE_HOME') ?? join(homedir(), '.cache'), 'kvorum-judges'),
 );
 
@@ -65,9 +65,14 @@ export type Judge =
   | 'qemu-system-x86_64'
   | 'qemu-img'
   | 'iptables'
+  | 'xorrisofs'
+  | 'sfdisk'
+  | 'mkfs.xfs'
   | 'ignition-image'
-  | 'kubectl-1.34'
+  | 'cloud-image'
+  | `kubectl-1.${33 | 34 | 35}`
   | 'kube-proxy'
+  | `kube-proxy-1.${33 | 35}`
   | 'coredns'
   | 'flanneld'
   | 'install-conf'
@@ -125,6 +130,9 @@ const alsoInPath: readonly Judge[] = [
     'xmllint',
     'qemu-system-x86_64',
     'qemu-img',
+    'xorrisofs',
+    'sfdisk',
+    'mkfs.xfs',
     'iptables',
     'skopeo',
     'fish',
