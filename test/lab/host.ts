@@ -1,0 +1,133 @@
+/** A host: systemd as process 1 of its own namespaces. Its state is in its folder, so any process can operate it. */
+import { existsSync, readFileSync, readlinkSync, rmSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { must, until } from '../judges/run';
+import { createCgroups, inCgroups, removeCgroups } from './cgroups';
+import { startDaemon } from './daemon';
+import { write } from './files';
+import { inNamespace } from './network';
+import type { Network } from './network';
+
+const ENVIRONMENT = [
+  'HOME=/root',
+  'PATH=/opt/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin',
+  'KUBECONFIG=/etc/kubernetes/admin.conf',
+];
+
+/** What a host is created with. */
+interface Hardware {
+  readonly address: string;
+  /** Whether the lab configures its eth0. */
+  readonly assignsAddress: boolean;
+}
+
+export class Host {
+  /** Its root folder, without /usr. */
+  public readonly disk: string;
+  /** What differs between its /usr and the image's. Write there only while it is off. */
+  public readonly usr: string;
+
+  /** @param namespace The name of its network namespace and of its cgroups. */
+  public constructor(
+    public readonly name: string,
+    public readonly folder: string,
+    public readonly namespace: string,
+    private readonly network: Network,
+  ) {
+    this.disk = join(folder, 'root');
+    this.usr = join(folder, 'usr');
+  }
+
+  public get address(): string {
+    return this.read('address');
+  }
+
+  /** The process ID of its systemd; undefined if it is off. */
+  public get pid(): number | undefined {
+    const pid = this.read('pid');
+    // The ID may have been reused.
+    const root = statSync(`/proc/${pid}/root`, { throwIfNoEntry: false });
+    return root !== undefined && root.ino === statSync(this.disk, { throwIfNoEntry: false })?.ino
+      ? Number(pid)
+      : undefined;
+  }
+
+  public create({ address, assignsAddress }: Hardware): void {
+    if (existsSync(this.folder)) throw new Error(`the host ${this.name} already exists`);
+    write(join(this.folder, 'address'), address);
+    if (assignsAddress) write(join(this.folder, 'assigns-address'), '');
+  }
+
+  /** Boots it, and returns as soon as systemd runs. */
+  public async powerOn(): Promise<void> {
+    if (this.pid !== undefined) return;
+    // A host that has shut itself down still has its cable and its cgroups.
+    await this.powerOff();
+    await this.network.connect(this.namespace, this.address);
+    if (existsSync(join(this.folder, 'assigns-address')))
+      await this.network.assignAddress(this.namespace, this.address);
+    write(join(this.folder, 'cgroups'), createCgroups(this.namespace).join('\n'));
+
+    const unshare = ['unshare', '--mount', '--uts', '--ipc', '--pid', '--cgroup', '--fork', '--kill-child=KILL'];
+    const boot = ['ip', ...inNamespace(this.namespace, ...unshare, 'sh', join(__dirname, 'boot.sh'))];
+    const parent = startDaemon('sh', inCgroups(this.cgroups, boot), join(this.folder, 'console.log'));
+    await until(`${this.name} boots`, () => {
+      if (parent.exitCode !== null) throw new Error(`${this.name} did not boot:\n${this.read('console.log')}`);
+      const pid = findSystemd(parent.pid!);
+      if (pid !== undefined) write(join(this.folder, 'pid'), pid);
+      return pid !== undefined;
+    });
+  }
+
+  /** Cuts its power. */
+  public async powerOff(): Promise<void> {
+    const { pid } = this;
+    // The cable goes first: the kernel would otherwise close the host's connections properly.
+    await this.network.disconnect(this.namespace, this.address);
+    if (pid !== undefined) {
+      process.kill(pid, 'SIGKILL');
+      await until(`${this.name} stops`, () => !existsSync(`/proc/${pid}`));
+    }
+    await removeCgroups(this.cgroups);
+    for (const name of ['pid', 'cgroups']) rmSync(join(this.folder, name), { force: true });
+  }
+
+  /** Cuts its power, and removes its disk. */
+  public async destroy(): Promise<void> {
+    await this.powerOff();
+    await must('rm', ['-rf', '--one-file-system', this.folder]);
+  }
+
+  /** Runs a shell command as root, as on its console, and returns the output. It must succeed. */
+  public async exec(command: string): Promise<string> {
+    return must('sh', this.consoleArguments(command));
+  }
+
+  /** The arguments for `sh` that run a shell command on this host. */
+  public consoleArguments(command: string): readonly string[] {
+    const { pid } = this;
+    if (pid === undefined) throw new Error(`${this.name} is off`);
+    const enter = ['nsenter', `--target=${pid}`, '--all', '--root', '--wd', 'env', '-i', ...ENVIRONMENT];
+    return inCgroups(this.cgroups, [...enter, 'sh', '-c', command]);
+  }
+
+  private get cgroups(): readonly string[] {
+    return this.read('cgroups').split('\n').filter(Boolean);
+  }
+
+  private read(name: string): string {
+    const file = join(this.folder, name);
+    return existsSync(file) ? readFileSync(file, 'utf8') : '';
+  }
+}
+
+/** The child of a process, once that child has become systemd. */
+function findSystemd(parent: number): string | undefined {
+  try {
+    const child = readFileSync(`/proc/${parent}/task/${parent}/children`, 'utf8').trim();
+    return readlinkSync(`/proc/${child}/exe`).endsWith('/systemd') ? child : undefined;
+  } catch {
+    return undefined;
+  }
+}

@@ -1,0 +1,102 @@
+/** The container images of a cluster. They have upstream's names and paths, but are made of the reference programs. */
+import { readdirSync } from 'node:fs';
+import { basename, join } from 'node:path';
+
+import { must } from '../judges/run';
+import { judge } from '../judges/shared';
+import { buildLayer } from './layers';
+import type { Layer } from './layers';
+import { binaryOf } from './releases';
+import type { Binary, LabRelease } from './releases';
+
+export interface Image {
+  /** Its repository, without the registry: one registry mirrors all. */
+  readonly name: string;
+  readonly tag: string;
+  readonly layers: readonly Layer[];
+  readonly entrypoint?: readonly string[];
+}
+
+/** An image for test Pods. */
+export const BUSYBOX_IMAGE = 'docker.io/library/busybox:lab';
+
+// Not imported from the library: a tag that changes there must be changed here on purpose.
+const FLANNEL_IMAGES = ['ghcr.io/flannel-io/flannel:v0.28.9', 'ghcr.io/flannel-io/flannel-cni-plugin:v1.9.1-flannel3'];
+
+const XTABLES = '/usr/lib/x86_64-linux-gnu/xtables';
+const script = (name: string): string => join(__dirname, `${name}.sh`);
+
+export async function listImages(release: LabRelease): Promise<readonly Image[]> {
+  const list = await must(binaryOf(release, 'kubeadm'), [
+    'config',
+    'images',
+    'list',
+    `--kubernetes-version=${release}`,
+  ]);
+  const images: Image[] = [];
+  for (const reference of [...list.trim().split('\n'), ...FLANNEL_IMAGES, BUSYBOX_IMAGE]) {
+    const [name = '', tag = ''] = reference.slice(reference.indexOf('/') + 1).split(':');
+    images.push({ name, tag, ...(await buildImage(basename(name), release)) });
+  }
+  return images;
+}
+
+async function buildImage(name: string, release: LabRelease): Promise<Pick<Image, 'layers' | 'entrypoint'>> {
+  const withBinaries = (...names: readonly Binary[]): Promise<Layer> =>
+    buildLayer({ binaries: Object.fromEntries(names.map((one) => [`usr/local/bin/${one}`, binaryOf(release, one)])) });
+  const withShim = (binary: string): Promise<Layer> =>
+    buildLayer({
+      binaries: { [`opt/${name}`]: binary },
+      files: { [`usr/local/bin/${name}`]: script(`shims/${name}`) },
+    });
+
+  switch (name) {
+    case 'kube-apiserver':
+    case 'kube-controller-manager':
+    case 'kube-scheduler':
+      return { layers: [await withBinaries(name)] };
+    case 'etcd':
+      return { layers: [await withBinaries('etcd', 'etcdctl', 'etcdutl')] };
+    case 'kube-proxy':
+      return { layers: [await busybox(), await iptables(), await withShim(binaryOf(release, name))] };
+    case 'coredns':
+      return { layers: [await busybox(), await withShim(judge(name))], entrypoint: ['/usr/local/bin/coredns'] };
+    case 'flannel': {
+      const binaries = { 'opt/bin/flanneld': judge('flanneld'), 'opt/bin/install-conf': judge('install-conf') };
+      return { layers: [await busybox(), await iptables(), await buildLayer({ binaries })] };
+    }
+    case 'flannel-cni-plugin':
+      return { layers: [await busybox(), await buildLayer({ files: { flannel: script('shims/flannel') } })] };
+    case 'pause':
+      return {
+        layers: [await busybox(), await buildLayer({ files: { pause: script('pause') } })],
+        entrypoint: ['/pause'],
+      };
+    case 'busybox':
+      return { layers: [await busybox()] };
+    default:
+      throw new Error(`the lab cannot build the image ${name}`);
+  }
+}
+
+async function busybox(): Promise<Layer> {
+  const applets = (await must(judge('busybox'), ['--list'])).split('\n').filter((name) => !/^(busybox)?$/.test(name));
+  return buildLayer({
+    binaries: { 'bin/busybox': judge('busybox') },
+    links: Object.fromEntries(applets.map((name) => [`bin/${name}`, 'busybox'])),
+  });
+}
+
+/** This machine's iptables with the nft backend, nft and conntrack. */
+function iptables(): Promise<Layer> {
+  const commands = ['iptables', 'ip6tables'].flatMap((name) => [name, `${name}-save`, `${name}-restore`]);
+  return buildLayer({
+    binaries: {
+      'usr/local/bin/xtables-nft-multi': '/usr/sbin/xtables-nft-multi',
+      'usr/local/bin/nft': judge('nft'),
+      'usr/local/bin/conntrack': judge('conntrack'),
+      ...Object.fromEntries(readdirSync(XTABLES).map((name) => [join(XTABLES, name), join(XTABLES, name)])),
+    },
+    links: Object.fromEntries(commands.map((name) => [`usr/local/bin/${name}`, 'xtables-nft-multi'])),
+  });
+}

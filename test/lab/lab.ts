@@ -1,0 +1,111 @@
+/** Hosts, a network and servers in namespaces of this machine. See README.md. */
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { CI_RELEASE } from '../judges/kubernetes-releases';
+import { must, run } from '../judges/run';
+import type { Outcome } from '../judges/run';
+import { judge } from '../judges/shared';
+import { sha256 } from './cache';
+import { link, write } from './files';
+import { Host } from './host';
+import { inNamespace, Network } from './network';
+import type { LabRelease } from './releases';
+import { Servers } from './servers';
+import { Ssh } from './ssh';
+import { createStockDisk } from './stock-disk';
+import type { StockOptions } from './stock-disk';
+
+/** The disks cannot be on an overlay, which the temporary folder often is. */
+const LABS = process.env.KVORUM_LAB_DISKS || '/var/tmp/kvorum-lab';
+const HALF_AN_HOUR = 1_800_000;
+
+export class Lab {
+  /** A lab whose name no other suite or checkout has, so that a run removes only what its killed predecessor has left. */
+  public static forSuite(suite: string, prefix?: string): Lab {
+    return new Lab(`${suite}-${sha256(__dirname).slice(0, 6)}`, prefix);
+  }
+
+  public readonly folder: string;
+  public readonly network: Network;
+  public readonly servers: Servers;
+  public readonly ssh: Ssh;
+
+  /** @param prefix The first three numbers of its addresses, which labs can share. By default those of the running lab, or 10.77.0. */
+  public constructor(
+    public readonly name: string,
+    prefix?: string,
+  ) {
+    this.folder = join(LABS, checkedName(name));
+    const saved = join(this.folder, 'prefix');
+    this.network = new Network(
+      `kvorum.${name}`,
+      prefix ?? (existsSync(saved) ? readFileSync(saved, 'utf8') : '10.77.0'),
+    );
+    this.servers = new Servers(join(this.folder, 'servers'), this.network);
+    this.ssh = new Ssh(join(this.folder, 'ssh'), join(this.folder, 'bin/ssh'), this.network);
+  }
+
+  public get hosts(): readonly Host[] {
+    const folder = join(this.folder, 'hosts');
+    return existsSync(folder) ? readdirSync(folder).map((name) => this.host(name)) : [];
+  }
+
+  /** The PATH of commands on the lab's network. It has the lab's `ssh`, and `kubectl`. */
+  public get path(): string {
+    return `${join(this.folder, 'bin')}:${process.env.PATH}`;
+  }
+
+  public host(name: string): Host {
+    const folder = join(this.folder, 'hosts', checkedName(name));
+    return new Host(name, folder, `${this.network.namespace}.${name}`, this.network);
+  }
+
+  /** Starts the network and the servers, without hosts. It first removes an earlier lab of this name. */
+  public async up(releases: readonly LabRelease[] = [CI_RELEASE]): Promise<void> {
+    await this.down();
+    write(join(this.folder, 'prefix'), this.network.prefix);
+    await this.network.create();
+    await this.ssh.setUp();
+    link(join(this.folder, 'bin/kubectl'), judge('kubectl-1.34'));
+    await this.servers.start();
+    for (const release of releases) await this.servers.publish(release);
+  }
+
+  /**
+   * Boots new hosts with unmodified Debian, and waits until they accept a login.
+   *
+   * @param numbers The last number of each host's address, by its name.
+   */
+  public async addStockHosts(numbers: Readonly<Record<string, number>>, options: StockOptions = {}): Promise<void> {
+    const hosts = Object.keys(numbers).map((name) => this.host(name));
+    for (const host of hosts) {
+      host.create({ address: `${this.network.prefix}.${numbers[host.name]}`, assignsAddress: false });
+      this.ssh.addHost(host);
+      await createStockDisk(this, host, options);
+    }
+    for (const host of hosts) await host.powerOn();
+    for (const host of hosts) await this.ssh.waitForLogin(host);
+  }
+
+  /** Runs a shell command on the lab's network, as on an operator's machine. */
+  public run(command: string, options: Parameters<typeof run>[2] = {}): Promise<Outcome> {
+    const env = { PATH: this.path, HOME: this.folder, ...options.env };
+    const args = inNamespace(this.network.namespace, 'bash', '-c', command);
+    return run('ip', args, { limit: HALF_AN_HOUR, ...options, env });
+  }
+
+  /** Ends all processes of the lab, and removes its namespaces, cgroups and disks. */
+  public async down(): Promise<void> {
+    await Promise.all(this.hosts.map((host) => host.destroy()));
+    await this.network.remove();
+    await must('rm', ['-rf', '--one-file-system', this.folder]);
+  }
+}
+
+/** Names become parts of paths that are removed. */
+function checkedName(name: string): string {
+  if (!/^[a-z0-9][a-z0-9-]*$/.test(name))
+    throw new Error(`"${name}" is not a name of lowercase letters, digits and "-"`);
+  return name;
+}

@@ -1,0 +1,68 @@
+/** The Kubernetes releases that the lab can serve, and the programs that it needs for them. */
+import { readFileSync, realpathSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { CI_RELEASE, RELEASES } from '../judges/kubernetes-releases';
+import { judge } from '../judges/shared';
+import type { Judge } from '../judges/shared';
+import { cached, sha256 } from './cache';
+import { link, write } from './files';
+
+/** The binaries that hosts download. */
+export const DOWNLOADS = ['kubeadm', 'kubelet', 'kubectl'] as const;
+
+const ETCD_3_6 = { etcd: 'etcd', etcdctl: 'etcdctl-3.6', etcdutl: 'etcdutl-3.6' } as const;
+
+const kubernetes = <Minor extends 33 | 35>(minor: Minor) =>
+  ({
+    kubeadm: `kubeadm-1.${minor}`,
+    kubelet: `kubelet-1.${minor}`,
+    kubectl: `kubectl-1.${minor}`,
+    'kube-apiserver': `kube-apiserver-1.${minor}`,
+    'kube-controller-manager': `kube-controller-manager-1.${minor}`,
+    'kube-scheduler': `kube-scheduler-1.${minor}`,
+    'kube-proxy': `kube-proxy-1.${minor}`,
+  }) as const;
+
+/** For each release, the names that scripts/judges.sh has for its binaries. */
+export const BINARIES = {
+  [RELEASES[33]]: { ...kubernetes(33), etcd: 'etcd-3.5', etcdctl: 'etcdctl-3.5', etcdutl: 'etcdutl-3.5' },
+  [CI_RELEASE]: {
+    kubeadm: 'kubeadm-1.34',
+    kubelet: 'kubelet',
+    kubectl: 'kubectl-1.34',
+    'kube-apiserver': 'kube-apiserver',
+    'kube-controller-manager': 'kube-controller-manager',
+    'kube-scheduler': 'kube-scheduler',
+    'kube-proxy': 'kube-proxy',
+    ...ETCD_3_6,
+  },
+  [RELEASES[35]]: { ...kubernetes(35), ...ETCD_3_6 },
+} as const;
+
+export type LabRelease = keyof typeof BINARIES;
+export type Binary = keyof (typeof BINARIES)[LabRelease];
+
+const TOOLS: readonly Judge[] = [
+  ...(['debootstrap', 'apt-ftparchive', 'docker-registry', 'busybox', 'ssh', 'ignition-2.14', 'kubectl-1.34'] as const),
+  ...(['coredns', 'flanneld', 'install-conf', 'iptables', 'nft', 'conntrack'] as const),
+];
+
+/** Everything that a lab with these releases needs from scripts/judges.sh. */
+export function labJudges(releases: readonly LabRelease[] = [CI_RELEASE]): readonly Judge[] {
+  return [...new Set([...TOOLS, ...releases.flatMap((release) => Object.values(BINARIES[release]))])];
+}
+
+/** The file of a binary. Its path names the version. */
+export const binaryOf = (release: LabRelease, name: Binary): string => realpathSync(judge(BINARIES[release][name]));
+
+/** Returns a folder like one of Kubernetes' download site, where a .sha256 file holds only the digest. */
+export function buildDownloads(release: LabRelease): Promise<string> {
+  const files = DOWNLOADS.map((name) => binaryOf(release, name));
+  return cached('downloads', files, async (folder) => {
+    for (const name of DOWNLOADS) {
+      link(join(folder, name), binaryOf(release, name));
+      write(join(folder, `${name}.sha256`), sha256(readFileSync(binaryOf(release, name))));
+    }
+  });
+}
