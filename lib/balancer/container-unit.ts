@@ -1,8 +1,13 @@
 import { dirname } from 'node:path/posix';
 
+import { fullImageName } from '../core/image-name';
+import type { IMachine } from '../machine/config/machine';
 import type { ImageStore } from '../machine/config/machine-os';
+import { FileText } from '../machine/entries/file-text';
 import { SystemdCommand } from '../systemd/command';
 import type { SystemdSections } from '../systemd/unit-props';
+import { containerSpec } from './container-spec';
+import prepareContainer from './prepare-container.sh';
 
 /** A program that runs in a container of the machine, in the network of the host. */
 export interface HostContainer {
@@ -15,15 +20,19 @@ export interface HostContainer {
   readonly files: readonly string[];
   /** Capabilities of the kernel, beside the usual ones. */
   readonly capabilities: readonly string[];
+  /** The number of open files that it needs. podman and Docker allow enough by default. */
+  readonly openFiles: number;
 }
 
-// Images of the kubelet's own namespace go when no Pod uses them.
-const NAMESPACE = 'balancer';
+const PREPARE_SCRIPT = '/etc/kvorum/prepare-container.sh';
 const STOP_SECONDS = '35';
 
-/** The service that runs it. */
-export function containerService(container: HostContainer, store: ImageStore): NonNullable<SystemdSections['service']> {
-  return store === 'containerd' ? ctrService(container) : dockerLike(container, `/usr/bin/${store}`, store);
+/** Adds the files that the container needs, and returns the settings of its unit. */
+export function addContainer(machine: IMachine, container: HostContainer): SystemdSections {
+  const store = machine.os.images;
+  return store === 'containerd'
+    ? addCtrContainer(machine, container)
+    : { service: dockerLike(container, `/usr/bin/${store}`, store) };
 }
 
 function dockerLike(
@@ -49,32 +58,22 @@ function dockerLike(
   };
 }
 
-function ctrService(container: HostContainer): NonNullable<SystemdSections['service']> {
-  const { name, image, command, capabilities } = container;
-  const ctr = ['/usr/bin/ctr', '--namespace', NAMESPACE];
-  const pull = `${ctr.join(' ')} images list --quiet | grep -qxF ${image} || exec ${ctr.join(' ')} images pull ${image}`;
-  const mounts = folders(container).flatMap((folder) => [
-    '--mount',
-    `type=bind,src=${folder},dst=${folder},options=rbind:ro`,
-  ]);
-  const leftovers = [
-    [...ctr, 'tasks', 'delete', '--force', name],
-    [...ctr, 'containers', 'delete', name],
-  ];
+function addCtrContainer(machine: IMachine, container: HostContainer): SystemdSections {
+  const { name, image } = container;
+  const specFile = `/etc/kvorum/${name}/container.json`;
+  const spec = FileText.json(containerSpec({ ...container, folders: folders(container) }));
+  machine.addFile({ path: specFile, contents: spec, mode: 0o644, overwrite: true });
+  machine.addFile({ path: PREPARE_SCRIPT, contents: prepareContainer, mode: 0o644, overwrite: true });
+  // Without a directory, because a downloaded containerd is in /usr/local/bin.
+  const ctr = ['ctr', '--namespace', 'balancer'];
   return {
-    Type: 'exec',
-    ExecStartPre: [
-      SystemdCommand.of(['/bin/sh', '-c', pull]),
-      ...leftovers.map((words) => SystemdCommand.of(words, { ignoreFailure: true })),
-    ],
-    ExecStart: [
-      SystemdCommand.of([
-        ...[...ctr, 'run', '--rm', '--net-host'],
-        ...capabilities.flatMap((capability) => ['--cap-add', `CAP_${capability}`]),
-        ...[...mounts, image, name, ...command],
-      ]),
-    ],
-    ExecStop: [SystemdCommand.of([...ctr, 'tasks', 'kill', name])],
+    unit: { Wants: ['containerd.service'], After: ['containerd.service'] },
+    service: {
+      Type: 'exec',
+      ExecStartPre: [SystemdCommand.of(['/bin/bash', PREPARE_SCRIPT, name, fullImageName(image)])],
+      ExecStart: [SystemdCommand.of([...ctr, 'run', '--rm', '--config', specFile, name])],
+      ExecStop: [SystemdCommand.of([...ctr, 'tasks', 'kill', name])],
+    },
   };
 }
 

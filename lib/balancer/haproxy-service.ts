@@ -64,6 +64,11 @@ export class HaproxyService implements IMachinePart {
     return this.props.programs.images?.haproxy;
   }
 
+  /** @internal */
+  public get _programs(): BalancerPrograms {
+    return this.props.programs;
+  }
+
   /** Adds the entries of the part to a machine. */
   public bind(machine: IMachine): void {
     const { haproxy, programs, before = ['kubelet.service'] } = this.props;
@@ -79,6 +84,7 @@ export class HaproxyService implements IMachinePart {
       command: ['haproxy', '-W', '-db', '-f', HAPROXY_FILE],
       files: [HAPROXY_FILE, ...haproxy._caFiles()],
       capabilities: [],
+      openFiles: haproxy._openFiles(),
     });
   }
 

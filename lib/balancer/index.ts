@@ -44,7 +44,7 @@ export type { HaproxyServiceProps } from './haproxy-service';
 export { KeepalivedService } from './keepalived-service';
 export type { KeepalivedServiceProps } from './keepalived-service';
 export { BalancerPrograms } from './programs';
-export type { BalancerImages } from './programs';
+export type { BalancerExtensions, BalancerImages } from './programs';
 
 // Endpoints.
 export { BalancerHosts } from './balancer-hosts';

@@ -63,6 +63,11 @@ export class KeepalivedService implements IMachinePart {
     return this.props.programs.images?.keepalived;
   }
 
+  /** @internal */
+  public get _programs(): BalancerPrograms {
+    return this.props.programs;
+  }
+
   /** Adds the entries of the part to a machine. */
   public bind(machine: IMachine): void {
     const { keepalived, programs } = this.props;
@@ -78,6 +83,7 @@ export class KeepalivedService implements IMachinePart {
       command: ['keepalived', '--dont-fork', '--log-console', '--use-file', KEEPALIVED_FILE],
       files: [KEEPALIVED_FILE],
       capabilities: ['NET_ADMIN', 'NET_BROADCAST', 'NET_RAW'],
+      openFiles: 1024,
     });
   }
 }

@@ -1,11 +1,14 @@
 import type { ShapeFault } from '../core/check-shape';
 import { fault } from '../core/fault';
 import type { IMachine } from '../machine/config/machine';
+import { addBakeryExtension, disableDropIn } from '../machine/downloads/bakery';
+import type { ReleaseDownload } from '../machine/downloads/release';
 import { requestPackages } from '../machine/installer/requests';
+import { SystemdCommand } from '../systemd/command';
 import { SystemdDropIn, SystemdUnit } from '../systemd/unit';
 import type { SystemdSections } from '../systemd/unit-props';
 import { BALANCER } from './codes';
-import { containerService } from './container-unit';
+import { addContainer } from './container-unit';
 import type { BalancerProgram, BalancerPrograms } from './programs';
 
 /** A program of a balancer as a unit of a machine. */
@@ -17,50 +20,91 @@ export interface ProgramUnit {
   readonly sections: SystemdSections;
   /** The user that it needs beside root, where it does not bring its own. */
   readonly user: string;
-  /** The program and its arguments, in a container. */
+  /** The program and its arguments, in a container or from an extension. */
   readonly command: readonly string[];
   /** Files that a container reads. */
   readonly files: readonly string[];
   /** Capabilities that a container needs. */
   readonly capabilities: readonly string[];
+  /** The number of open files that a container needs. */
+  readonly openFiles: number;
 }
 
-/** The fault of containers without an image of a program. */
-export function imageFaults({ images }: BalancerPrograms, program: BalancerProgram): readonly ShapeFault[] {
+/** Reports containers or extensions that lack a program. */
+export function imageFaults(
+  { images, _extensions }: BalancerPrograms,
+  program: BalancerProgram,
+): readonly ShapeFault[] {
+  if (_extensions !== undefined && _extensions[program] === undefined) {
+    const fix = `set the release: BalancerPrograms.bakery({ ${program}: { version: ... } })`;
+    return [fault(BALANCER.noPrograms, 'programs', `there is no ${program} extension`, { fix })];
+  }
   if (images === undefined || images[program] !== undefined) return [];
   const more = { fix: `set the image: BalancerPrograms.container({ ${program}: ... })` };
   return [fault(BALANCER.noPrograms, 'programs', `there is no image of ${program}`, more)];
 }
 
-/** Adds the unit: that of the image with a drop-in, or one that runs a container. */
-export function addProgramUnit(machine: IMachine, { images, _arePackages }: BalancerPrograms, unit: ProgramUnit): void {
+/** Adds the unit: the one of the image or package with a drop-in, or our own for a container or an extension. */
+export function addProgramUnit(machine: IMachine, programs: BalancerPrograms, unit: ProgramUnit): void {
   const { program, sections } = unit;
   const name = `${program}.service`;
-  const image = images?.[program];
-  if (image === undefined) {
-    if (_arePackages) {
-      requestPackages(machine, 'BalancerPrograms.packages()', [program]);
-    } else if (!OF_EVERY_IMAGE.includes(unit.user) && machine.os.setup !== 'installer') {
-      // Packages create their users when they are installed, but builds of Ignition images do not run their scripts.
-      machine.addUser({ name: unit.user, system: true, noCreateHome: true, shell: '/usr/sbin/nologin' });
-    }
-    machine.addUnit(new SystemdUnit({ name, enabled: true }));
-    machine.addDropIn(new SystemdDropIn({ of: name, name: '10-always', ...sections }));
+  const image = programs.images?.[program];
+  const extension = programs._extensions?.[program];
+  if (image !== undefined) {
+    addOwnUnit(machine, unit, addContainer(machine, { ...unit, name: program, image }));
     return;
   }
-  const { command, files, capabilities } = unit;
-  const service = containerService({ name: program, image, command, files, capabilities }, machine.os.images);
+  if (programs._source === 'packages') {
+    requestPackages(machine, 'BalancerPrograms.packages()', [program]);
+  } else if (!OF_EVERY_IMAGE.includes(unit.user) && machine.os.setup !== 'installer') {
+    // Packages create their users when they are installed, but builds of Ignition images do not run their scripts.
+    machine.addUser({ name: unit.user, system: true, noCreateHome: true, shell: '/usr/sbin/nologin' });
+  }
+  if (extension !== undefined) {
+    addOwnUnit(machine, unit, addExtension(machine, unit, extension));
+    return;
+  }
+  machine.addUnit(new SystemdUnit({ name, enabled: true }));
+  machine.addDropIn(new SystemdDropIn({ of: name, name: '10-always', ...sections }));
+}
+
+/** The extension's own unit is not used: it does not exist yet when the first boot begins, so nothing could wait for it. */
+function addExtension(machine: IMachine, unit: ProgramUnit, release: ReleaseDownload): SystemdSections {
+  const { program, user } = unit;
+  const version = program === 'keepalived' ? `v${release.version}` : release.version;
+  addBakeryExtension(machine, { name: program, version, source: release, before: [`${program}.service`] });
+  if (program === 'keepalived') {
+    // One replaces the command. The other would undo `systemctl stop`.
+    disableDropIn(machine, 'keepalived.service.d/10-keepalived.conf');
+    disableDropIn(machine, 'multi-user.target.d/10-keepalived.conf');
+  }
+  // The binaries are static and read only /etc/passwd, but Flatcar keeps its own users, such as nobody, in /usr.
+  const copyUser = `grep -q ^${user}: /etc/passwd || getent passwd ${user} >> /etc/passwd`;
+  return {
+    service: {
+      Type: 'exec',
+      ExecStartPre: [SystemdCommand.of(['/bin/sh', '-c', copyUser])],
+      ExecStart: [SystemdCommand.of([`/usr/bin/${program}`, ...unit.command.slice(1)])],
+      KillMode: 'mixed',
+    },
+  };
+}
+
+function addOwnUnit(machine: IMachine, { program, description, sections }: ProgramUnit, own: SystemdSections): void {
+  // The first start pulls the image, or waits for the download.
+  const units = (key: 'Wants' | 'After'): readonly string[] => [
+    ...(sections.unit?.[key] ?? ['network-online.target']),
+    ...(own.unit?.[key] ?? []),
+  ];
   machine.addUnit(
     new SystemdUnit({
-      name,
+      name: `${program}.service`,
       enabled: true,
-      // The first start pulls the image.
-      unit: { Description: unit.description, Wants: ONLINE, After: ONLINE, ...sections.unit },
-      service: { ...service, ...sections.service },
+      unit: { Description: description, ...sections.unit, Wants: units('Wants'), After: units('After') },
+      service: { ...own.service, ...sections.service },
       install: { WantedBy: ['multi-user.target'] },
     }),
   );
 }
 
-const ONLINE = ['network-online.target'];
 const OF_EVERY_IMAGE = ['root', 'nobody'];

@@ -5,6 +5,8 @@ import { hasMark } from '../core/mark';
 import { checkedProps } from '../core/props';
 import type { Shape } from '../core/shape';
 import { instance, object, optional, text } from '../core/shape';
+import type { ReleaseDownload } from '../machine/downloads/release';
+import { RELEASE_DOWNLOAD } from '../machine/downloads/release';
 import { BALANCER } from './codes';
 
 /** Images for haproxy and keepalived. */
@@ -23,6 +25,22 @@ export interface BalancerImages {
   readonly keepalived?: string;
 }
 
+/** The releases of haproxy and keepalived in Flatcar's sysext bakery. */
+export interface BalancerExtensions {
+  /**
+   * The haproxy extension, for example `{ version: '3.2.5' }`.
+   *
+   * @default - none: haproxy is not used
+   */
+  readonly haproxy?: ReleaseDownload;
+  /**
+   * The keepalived extension, for example `{ version: '2.3.1' }`.
+   *
+   * @default - none: keepalived is not used
+   */
+  readonly keepalived?: ReleaseDownload;
+}
+
 /** A program of a balancer. */
 export type BalancerProgram = 'haproxy' | 'keepalived';
 
@@ -31,18 +49,32 @@ const IMAGES = object<BalancerImages>({
   keepalived: optional(text(IMAGE_PATTERN)),
 });
 
+const EXTENSIONS = object<BalancerExtensions>({
+  haproxy: optional(RELEASE_DOWNLOAD),
+  keepalived: optional(RELEASE_DOWNLOAD),
+});
+
 const MARK = Symbol.for('kvorum/BalancerPrograms');
 
 /** Where haproxy and keepalived on the machines come from. There is no default, because machine images differ. */
 export class BalancerPrograms {
   /** The machine image contains them, as packages with the units haproxy.service and keepalived.service. */
   public static inImage(): BalancerPrograms {
-    return new BalancerPrograms(undefined);
+    return new BalancerPrograms('image');
   }
 
   /** The installer of Debian and Ubuntu hosts installs the distribution's packages. On other systems the synth fails with KV5651. */
   public static packages(): BalancerPrograms {
-    return new BalancerPrograms(undefined, true);
+    return new BalancerPrograms('packages');
+  }
+
+  /**
+   * Flatcar hosts download them from the sysext bakery on their first boot. On other systems the synth fails with KV5659.
+   *
+   * @throws KV12xx for invalid options.
+   */
+  public static bakery(extensions: BalancerExtensions): BalancerPrograms {
+    return new BalancerPrograms('bakery', undefined, checkedProps('', EXTENSIONS, extensions));
   }
 
   /**
@@ -53,7 +85,7 @@ export class BalancerPrograms {
    */
   public static container(image: string | BalancerImages): BalancerPrograms {
     const given = typeof image === 'string' ? { haproxy: image, keepalived: image } : image;
-    return new BalancerPrograms(checkedProps('', IMAGES, given, imageFaults));
+    return new BalancerPrograms('container', checkedProps('', IMAGES, given, imageFaults));
   }
 
   /** Whether `x` is one, also when it comes from another copy of the library. */
@@ -62,10 +94,12 @@ export class BalancerPrograms {
   }
 
   private constructor(
-    /** The images; undefined if the programs do not run in containers. */
-    public readonly images: BalancerImages | undefined,
     /** @internal */
-    public readonly _arePackages = false,
+    public readonly _source: 'image' | 'packages' | 'bakery' | 'container',
+    /** The images; undefined if the programs do not run in containers. */
+    public readonly images: BalancerImages | undefined = undefined,
+    /** @internal */
+    public readonly _extensions?: BalancerExtensions,
   ) {
     Object.defineProperty(this, MARK, { value: true });
   }

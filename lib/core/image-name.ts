@@ -23,3 +23,11 @@ export function whyFloating(image: string): string | undefined {
   if (tag === undefined) return 'the image lacks a tag, which means latest';
   return tag === 'latest' ? 'the tag of the image is latest' : undefined;
 }
+
+/** The name with its registry, as Docker completes it: `docker.io/library/haproxy:3.2.4` for `haproxy:3.2.4`. */
+export function fullImageName(image: string): string {
+  const [first = '', ...rest] = image.split('/');
+  if (rest.length === 0) return `docker.io/library/${image}`;
+  if (first === 'docker.io' && rest.length === 1) return `docker.io/library/${rest[0]}`;
+  return /[.:]|^localhost$/.test(first) ? image : `docker.io/${image}`;
+}

@@ -1,5 +1,6 @@
 import { HaproxyService } from '../balancer/haproxy-service';
 import { KeepalivedService } from '../balancer/keepalived-service';
+import type { BalancerProgram, BalancerPrograms } from '../balancer/programs';
 import type { ClusterLayout } from './cluster-plan';
 import { CA_FILE } from './hosts/paths';
 import type { ClusterSecrets } from './secrets/cluster-secrets';
@@ -22,14 +23,26 @@ export function balancerFiles({ input }: ClusterLayout): readonly BalancerFile[]
   );
 }
 
-/** The images of the balancers, where they run in containers. */
-export function balancerImages({ input }: ClusterLayout): readonly string[] {
-  return (input.endpoint?.parts ?? []).flatMap(({ parts }) =>
-    parts.flatMap((part) => {
-      const image = part instanceof HaproxyService || part instanceof KeepalivedService ? part.image : undefined;
-      return image === undefined ? [] : [image];
+/** haproxy or keepalived on a host. */
+export interface BalancerService {
+  readonly host: string;
+  readonly program: BalancerProgram;
+  readonly programs: BalancerPrograms;
+}
+
+/** The services that the endpoint puts on the hosts. */
+export function balancerServices({ input }: ClusterLayout): readonly BalancerService[] {
+  return (input.endpoint?.parts ?? []).flatMap(({ host, parts }) =>
+    parts.flatMap((part): readonly BalancerService[] => {
+      if (part instanceof HaproxyService) return [{ host, program: 'haproxy', programs: part._programs }];
+      return part instanceof KeepalivedService ? [{ host, program: 'keepalived', programs: part._programs }] : [];
     }),
   );
+}
+
+/** The images of the balancers, where they run in containers. */
+export function balancerImages(layout: ClusterLayout): readonly string[] {
+  return balancerServices(layout).flatMap(({ program, programs }) => programs.images?.[program] ?? []);
 }
 
 /** The secrets, with a check that the CA has its whole chain, if a haproxy on the hosts verifies API servers by it. */

@@ -1,7 +1,11 @@
 import { printable } from '../core/printable';
+import type { MachineOs } from '../machine/config/machine-os';
+import { balancerServices } from './balancers';
 import type { ClusterPlan } from './cluster-plan';
 import { API_SERVER_PORT, apiUrl } from './cluster-plan';
 import { ADMIN_CONFIG, MEMBER_MARK, NETWORK_MARK, STATE } from './hosts/paths';
+import { imageNeeds } from './image-needs';
+import type { ImageNeed } from './image-needs';
 
 /**
  * `BOOT.md`: what happens when the hosts are booted, and where to look when it does not.
@@ -11,6 +15,7 @@ import { ADMIN_CONFIG, MEMBER_MARK, NETWORK_MARK, STATE } from './hosts/paths';
 export function bootGuide(plan: ClusterPlan, notes?: readonly string[]): string {
   const sections = [
     opening(plan),
+    images(plan),
     ...(notes === undefined ? [] : [notes]),
     order(plan),
     trouble(plan),
@@ -36,10 +41,57 @@ function opening({ name, hosts, props }: ClusterPlan): readonly string[] {
   ];
 }
 
-function order({ props, masters, firstMaster, endpoint }: ClusterPlan): readonly string[] {
+function images(plan: ClusterPlan): readonly string[] {
+  const lists = [...imageNeeds(plan)].map(([os, needs]) =>
+    ['', `${os.name}:`, '', ...[...needs.map(describeNeed), ...systemNeeds(os)].map((line) => `- ${line}`)].join('\n'),
+  );
+  return ['## What the image must contain', ...new Set(lists)];
+}
+
+function describeNeed({ item, name, version, directories = [] }: ImageNeed): string {
+  switch (item) {
+    case 'kubernetes':
+      return `kubeadm, the kubelet and kubectl ${version} in /usr/bin, with \`kubelet.service\` and kubeadm's drop-in for it`;
+    case 'cniPlugins':
+      return `${name} in ${directories.join(' or ')}`;
+    case 'podman':
+      return name;
+    default:
+      return `${[name, version].join(' ').trim()}, with \`${item}.service\``;
+  }
+}
+
+/** Flatcar and Fedora CoreOS are known to have all of this. */
+function systemNeeds({ name }: MachineOs): readonly string[] {
+  const tools = 'bash, curl, tar, iptables, and the mkfs tools for the filesystems of the data disks';
+  if (name !== 'ALT Container OS') return [tools];
+  return [
+    tools,
+    'cgroup v2, for Kubernetes 1.35 and later',
+    '`console=ttyS0` on the kernel command line, or a failed boot prints nothing on the serial console',
+    'no default password for `altcos`: some builds have one, and it stays unless the program sets `passwordHash`',
+  ];
+}
+
+function hasDownloads(plan: ClusterPlan): boolean {
+  const { programs, runtime } = plan.props;
+  const { options } = runtime._source;
+  return (
+    programs._source !== 'image' ||
+    'cniPlugins' in options ||
+    'crictl' in options ||
+    balancerServices(plan).some((service) => service.programs._source === 'bakery')
+  );
+}
+
+function order(plan: ClusterPlan): readonly string[] {
+  const { props, masters, firstMaster, endpoint } = plan;
   const isNew = props.phase === 'bootstrap';
   const [, ...others] = masters;
   const steps = [
+    ...(hasDownloads(plan)
+      ? ['Each host downloads and verifies its binaries once it has its address (`kvorum-download`).']
+      : []),
     ...(isNew
       ? [
           `**${firstMaster.name}** creates the control plane (\`kvorum-init\`). If ${apiUrl(endpoint.host, endpoint.port)} already answers, it joins instead.`,
@@ -67,9 +119,13 @@ function order({ props, masters, firstMaster, endpoint }: ClusterPlan): readonly
   ];
 }
 
-function trouble({ firstMaster, masters, props }: ClusterPlan): readonly string[] {
+function trouble(plan: ClusterPlan): readonly string[] {
+  const { firstMaster, masters, props } = plan;
   const isNew = props.phase === 'bootstrap';
   const rows = [
+    ...(hasDownloads(plan)
+      ? [['nothing starts on a host', '`journalctl -u kvorum-download` shows the download that it is retrying.']]
+      : []),
     ['a host does not join', '`journalctl -u kvorum-join` on the host shows which API server it is waiting for.'],
     ...(isNew
       ? [
@@ -119,6 +175,8 @@ function after({ firstMaster, props }: ClusterPlan): readonly string[] {
   return [
     '## When all nodes are Ready',
     '',
+    '- `npx kvorum kubeconfig` writes a kubeconfig for your machine.',
+    '- If the program has written objects to `dist/`, such as the etcd backup, apply them: `kubectl apply -f dist/`.',
     `- On each master, \`kubectl\` works for root, with ${ADMIN_CONFIG}.`,
     ...(isNew
       ? [

@@ -12,6 +12,7 @@ import { unmountedFiles } from './configuration/api-server-files';
 import type { ControlPlane } from './configuration/cluster-configuration';
 import { kubeletNeeds } from './hosts/kubelet-parts';
 import { rebootAdvice } from './hosts/master-reboots';
+import { btrfsAdvice, containerdAdvice, imageAdvice } from './host-software';
 import { usesInstaller } from './installer/installed-hosts';
 import type { AuditLogRetention } from './kubeadm-props';
 import { podAddressAdvice, podSubnetAdvice } from './subnet-sizes';
@@ -31,6 +32,8 @@ export function reportCluster(chart: Construct, plan: ClusterPlan, { apiServer }
     ...podSubnetAdvice(plan),
     ...podAddressAdvice(plan),
     ...plan.props.runtime._advice(),
+    ...imageAdvice(plan),
+    ...containerdAdvice(plan.props),
     ...unmountedFiles(plan.props, apiServer),
   ]) {
     Findings.of(chart).report(type, details);
@@ -51,6 +54,7 @@ function machineFindings(chart: Construct, { props, hosts }: ClusterPlan): reado
   return [
     ...unsetClocks(machines),
     ...rebootAdvice(masters),
+    ...btrfsAdvice(props, machines),
     ...auditDiskAdvice(props.auditLog ?? {}, masters),
     ...new Map(needs.map((need) => [need.details.message, need])).values(),
   ].map((found) => ({ ...found, scope: chart }));

@@ -1,3 +1,5 @@
+import type { Chart } from 'cdk8s';
+
 import { CORE } from '../core/codes';
 import { fault, refuse } from '../core/fault';
 import { NETWORK_FORM } from '../core/ip';
@@ -11,8 +13,9 @@ import { CLUSTER } from './cluster-codes';
 import type { FlannelOptions } from './flannel';
 import { FLANNEL_DEFAULTS, FLANNEL_OPTIONS, renderFlannel } from './flannel';
 import { manifestFault } from './manifest';
+import { renderNetworkChart } from './network-chart';
 
-/** Options of `ClusterNetwork.manifest`. */
+/** Options of `ClusterNetwork.manifest` and `ClusterNetwork.chart`. */
 export interface ClusterNetworkOptions {
   /** The Pod network, for example 10.244.0.0/16. Each node gets a part of it. */
   readonly podSubnet: string;
@@ -74,6 +77,18 @@ export class ClusterNetwork {
   }
 
   /**
+   * The objects of a cdk8s chart, which the first master applies as soon as its API server answers. They are read in this call,
+   * so complete the chart first.
+   *
+   * @throws KV12xx for invalid arguments, KV6610 for an empty chart, KV6611 if flannel, Calico or Cilium has another subnet in it,
+   * KV6705 if it contains a secret.
+   */
+  public static chart(chart: Chart, options: ClusterNetworkOptions): ClusterNetwork {
+    const { podSubnet } = checkedProps('', OPTIONS, options);
+    return new ClusterNetwork(podSubnet, undefined, renderNetworkChart(chart, podSubnet));
+  }
+
+  /**
    * No Pod network: you install one yourself. Until then all nodes stay NotReady.
    *
    * @throws KV12xx for invalid options.
@@ -97,10 +112,19 @@ export class ClusterNetwork {
   ) {
     Object.defineProperty(this, MARK, { value: true });
   }
+
+  /**
+   * Whether it is flannel, which calls the standard CNI plugins. Calico and Cilium install all that they need.
+   *
+   * @internal
+   */
+  public get _needsStandardPlugins(): boolean {
+    return this.path?.includes('flannel') ?? /"type\\?"\s*:\s*\\?"flannel\b/.test(this.text ?? '');
+  }
 }
 
 /** A ClusterNetwork among props. */
 export const CLUSTER_NETWORK: Shape<ClusterNetwork> = instance(
-  "ClusterNetwork.flannel(), ClusterNetwork.manifest('...', { podSubnet: '10.244.0.0/16' }), or ClusterNetwork.none()",
+  "ClusterNetwork.flannel(), ClusterNetwork.manifest('...', { podSubnet: '10.244.0.0/16' }), ClusterNetwork.chart(...), or ClusterNetwork.none()",
   (value) => ClusterNetwork.isClusterNetwork(value),
 );

@@ -53,4 +53,61 @@ export const HOST = {
     fix: "use the folder of the cluster's version, and the hashes of its files",
     source: 'kubeadm; the version skew policy of Kubernetes',
   }),
+  notInImage: defineFinding('kubeadm', {
+    code: 'KV6700',
+    level: 'warning',
+    title: 'the program relies on software that the host image does not contain',
+    explanation:
+      'The hosts would boot, but never join. Flatcar and Fedora CoreOS have containerd, but no Kubernetes, CRI-O, haproxy ' +
+      'or keepalived. The k8s stream of ALT Container OS has CRI-O and Kubernetes 1.22, but no haproxy or keepalived.',
+    fix: 'choose another source for the software, or declare the contents of your own image with `contains` of its MachineOs',
+    source: 'the package lists of Flatcar and Fedora CoreOS; the build recipes of ALT Container OS',
+  }),
+  otherVersionInImage: defineFinding('kubeadm', {
+    code: 'KV6701',
+    level: 'warning',
+    title: 'the host image contains another version than the program expects',
+    explanation:
+      "kubeadm and the kubelet must have the cluster's version. The version of containerd determines the format of its " +
+      'config: if the program and the image disagree, the config is written for the older one.',
+    fix: 'correct the version, or declare the contents of your own image with `contains` of its MachineOs',
+    source: 'the package lists of Flatcar; the build recipes of ALT Container OS',
+  }),
+  noCniPlugins: defineFinding('kubeadm', {
+    code: 'KV6702',
+    level: 'warning',
+    title: 'the Pod network needs the standard CNI plugins, but nothing installs them',
+    explanation:
+      'flannel installs only its own plugin, which calls bridge, host-local and portmap. Without them the nodes become ' +
+      'Ready, but no ordinary Pod starts, not even CoreDNS.',
+    fix: "set `cniPlugins` in the runtime's options, or declare the contents of your own image with `contains` of its MachineOs",
+    source: 'flannel, README',
+  }),
+  unlistedContainerd: defineFinding('kubeadm', {
+    code: 'KV6703',
+    level: 'warning',
+    title: 'containerd does not list the downloaded release for this Kubernetes version',
+    explanation:
+      'The containerd project recommends the releases that it has tested with each Kubernetes version. Others may work.',
+    fix: 'choose a release from the message',
+    source: 'containerd, RELEASES.md',
+  }),
+  noBtrfs: defineFinding('kubeadm', {
+    code: 'KV6704',
+    level: 'warning',
+    title: 'CRI-O has the btrfs storage driver, but the host has no btrfs filesystem',
+    explanation: 'CRI-O does not start unless /var/lib/containers is on btrfs.',
+    fix: "add a DataDisk with format: 'btrfs' for /var/lib/containers, or remove storageDriver",
+    source: 'containers/storage',
+  }),
+  secretInNetwork: defineFinding('kubeadm', {
+    code: 'KV6705',
+    level: 'error',
+    title: 'the chart of the Pod network contains a secret',
+    explanation:
+      'The manifest of the Pod network is a file that every user of the first master can read. Keys that a Helm chart ' +
+      'generates also change at every synth.',
+    fix: 'let the Pod network create its keys in the cluster, or move the object to a chart that you apply later',
+    source: 'kvorum',
+  }),
 } as const;

@@ -38,11 +38,13 @@ export type { CertificateAuthority, ServiceAccountKeys } from './secrets/cluster
 export { ContainerRuntime } from './container-runtime';
 export type {
   ContainerdOptions,
+  ContainerdReleaseOptions,
   ContainerRuntimeOptions,
   CrioOptions,
   RegistryLogin,
   RegistryMirror,
   RuntimeProxy,
+  RuntimeTools,
 } from './runtime-options';
 export { KubernetesPrograms } from './kubernetes-programs';
 export type {

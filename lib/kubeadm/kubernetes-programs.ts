@@ -1,10 +1,15 @@
 import type { ShapeFault } from '../core/check-shape';
 import { fault, refuse } from '../core/fault';
-import type { TextPattern } from '../core/patterns';
 import { checkedProps } from '../core/props';
 import type { Shape } from '../core/shape';
 import { instance, object, optional, required, text } from '../core/shape';
 import type { IMachine, IMachinePart } from '../machine/config/machine';
+import type { MachineOs } from '../machine/config/machine-os';
+import { addBakeryExtension, disableDropIn, extensionPath } from '../machine/downloads/bakery';
+import type { HostDownload } from '../machine/downloads/downloads';
+import { addDownloads } from '../machine/downloads/downloads';
+import type { ReleaseSource } from '../machine/downloads/release';
+import { MIRROR_URL, RELEASE_SOURCE, SHA_256 } from '../machine/downloads/release';
 import { urlFaults } from '../machine/entries/remote-content';
 import type { Download } from '../machine/installer/requests';
 import { requestDownloads, requestPackages } from '../machine/installer/requests';
@@ -68,7 +73,6 @@ export interface KubernetesReleaseOptions {
   readonly arm64?: KubernetesProgramHashes;
 }
 
-const SHA_256: TextPattern = { pattern: /^[0-9a-f]{64}$/, form: '64 hexadecimal digits in lower case' };
 const URL_TEXT = text({ maxLength: 4096 });
 const HASHES = object<KubernetesProgramHashes>({
   kubeadm: required(text(SHA_256)),
@@ -76,13 +80,8 @@ const HASHES = object<KubernetesProgramHashes>({
   kubectl: required(text(SHA_256)),
 });
 const DOWNLOAD = object<KubernetesDownloadProps>({ baseUrl: required(URL_TEXT), sha256: required(HASHES) });
-// No credentials: the URL is in a file that every user of the host can read.
-const MIRROR: TextPattern = {
-  pattern: /^https?:\/\/[A-Za-z0-9][\w.:-]*(?:\/[\w.~%/+-]*)?$/,
-  form: 'an HTTP or HTTPS URL without credentials or a query, for example https://mirror.lab.internal/k8s',
-};
 const RELEASE = object<KubernetesReleaseOptions>({
-  mirror: optional(text({ ...MIRROR, maxLength: 4096 })),
+  mirror: optional(text(MIRROR_URL)),
   amd64: optional(HASHES),
   arm64: optional(HASHES),
 });
@@ -94,29 +93,43 @@ const IN_OPT = '/opt/bin';
 const IN_USR_LOCAL = '/usr/local/bin';
 const BINARIES = ['kubeadm', 'kubelet', 'kubectl'] as const;
 
-/** Something that a machine fetches on its first boot. */
-interface Fetched {
-  readonly path: string;
-  readonly url: string;
-  readonly sha256: string;
-  readonly mode: number;
+/** A file with a URL and a checksum from the program. */
+interface Fetched extends HostDownload {
+  readonly kind: 'binary' | 'extension';
 }
+
+type Source =
+  | { readonly type: 'image' }
+  | { readonly type: 'download' | 'sysext'; readonly files: readonly Fetched[] }
+  | { readonly type: 'release'; readonly options: KubernetesReleaseOptions }
+  | { readonly type: 'bakery'; readonly options: ReleaseSource };
 
 /** Where kubeadm, the kubelet and kubectl on the hosts come from. There is no default, because host images differ. */
 export class KubernetesPrograms {
-  /** The host image has them in /usr/bin, with the kubelet unit and the drop-in of the kubeadm package. */
+  /**
+   * The host image has them in /usr/bin, with the kubelet unit and the drop-in of the kubeadm package. No public image has a
+   * supported version: declare yours with `contains` of its `MachineOs`.
+   */
   public static inImage(): KubernetesPrograms {
-    return new KubernetesPrograms(IN_USR, []);
+    return new KubernetesPrograms(IN_USR, { type: 'image' });
   }
 
-  /** Each host downloads them to /opt/bin on its first boot, before any unit starts. */
+  /**
+   * Each host downloads them to /opt/bin on its first boot, once it has its address. A URL other than HTTP or HTTPS is fetched
+   * earlier by Ignition, which needs DHCP.
+   *
+   * @throws KV12xx for invalid props, KV5645 for an unsupported URL.
+   */
   public static download(props: KubernetesDownloadProps): KubernetesPrograms {
     const { baseUrl, sha256 } = checkedProps('', DOWNLOAD, props, (given) => urlFaults('baseUrl', given.baseUrl));
-    const fetched = BINARIES.map((name): Fetched => ({
-      ...{ path: `${IN_OPT}/${name}`, url: `${baseUrl.replace(/\/$/, '')}/${name}` },
-      ...{ sha256: sha256[name], mode: 0o755 },
+    const files = BINARIES.map((name): Fetched => ({
+      kind: 'binary',
+      architecture: 'any',
+      target: `${IN_OPT}/${name}`,
+      url: `${baseUrl.replace(/\/$/, '')}/${name}`,
+      checksum: sha256[name],
     }));
-    return new KubernetesPrograms(IN_OPT, fetched);
+    return new KubernetesPrograms(IN_OPT, { type: 'download', files });
   }
 
   /**
@@ -126,13 +139,28 @@ export class KubernetesPrograms {
    * @throws KV12xx for invalid options.
    */
   public static release(options: KubernetesReleaseOptions = {}): KubernetesPrograms {
-    return new KubernetesPrograms(IN_USR_LOCAL, [], checkedProps('', RELEASE, options));
+    return new KubernetesPrograms(IN_USR_LOCAL, { type: 'release', options: checkedProps('', RELEASE, options) });
   }
 
-  /** A systemd extension image for /usr, which each host downloads on its first boot. */
+  /**
+   * Flatcar hosts download the cluster's version from the sysext bakery on their first boot. The extension includes the standard
+   * CNI plugins. On other systems the synth fails with KV5659.
+   *
+   * @throws KV12xx for invalid options.
+   */
+  public static bakery(options: ReleaseSource = {}): KubernetesPrograms {
+    return new KubernetesPrograms(IN_USR, { type: 'bakery', options: checkedProps('', RELEASE_SOURCE, options) });
+  }
+
+  /**
+   * A systemd extension image for /usr, which each host downloads on its first boot, in the same way as for `download`.
+   *
+   * @throws KV12xx for invalid props, KV5645 for an unsupported URL.
+   */
   public static sysext(props: KubernetesSysextProps): KubernetesPrograms {
     const { url, sha256 } = checkedProps('', SYSEXT, props, (given) => urlFaults('url', given.url));
-    return new KubernetesPrograms(IN_USR, [{ path: SYSEXT_IMAGE, url, sha256, mode: 0o644 }]);
+    const file: Fetched = { kind: 'extension', architecture: 'any', target: SYSEXT_IMAGE, url, checksum: sha256 };
+    return new KubernetesPrograms(IN_USR, { type: 'sysext', files: [file] });
   }
 
   /** Whether `x` are programs, also from another copy of the library. */
@@ -143,10 +171,14 @@ export class KubernetesPrograms {
   private constructor(
     /** Their directory on the hosts: `/usr/bin`, `/usr/local/bin` or `/opt/bin`. */
     public readonly directory: string,
-    private readonly fetched: readonly Fetched[],
-    private readonly releaseOptions?: KubernetesReleaseOptions,
+    private readonly source: Source,
   ) {
     Object.defineProperty(this, MARK, { value: true });
+  }
+
+  /** @internal */
+  public get _source(): 'image' | 'download' | 'sysext' | 'release' | 'bakery' {
+    return this.source.type;
   }
 
   /**
@@ -156,38 +188,60 @@ export class KubernetesPrograms {
    * @internal
    */
   public _parts(version: KubernetesVersion): readonly IMachinePart[] {
-    refuse('', [...new Set(this.fetched.flatMap(({ url }) => versionFaults(url, version)))].slice(0, 1));
+    const files = 'files' in this.source ? this.source.files : [];
+    refuse('', files.flatMap(({ url }) => versionFaults(url, version)).slice(0, 1));
     return [{ name: 'kubernetes-programs', bind: (machine) => this.bind(machine, version) }];
   }
 
   private bind(machine: IMachine, version: KubernetesVersion): void {
-    if (this.releaseOptions !== undefined) {
+    const { source } = this;
+    if (source.type === 'image') {
+      machine.addUnit(new SystemdUnit({ name: 'kubelet.service', enabled: true }));
+      return;
+    }
+    if (source.type === 'release') {
       requestDownloads(
         machine,
         'KubernetesPrograms.release()',
         'kubernetes',
-        releaseDownloads(this.releaseOptions, version),
+        releaseDownloads(source.options, version),
       );
       // kubeadm 1.31 requires conntrack, and the kubelet needs iptables.
       if (machine.os.setup === 'installer') requestPackages(machine, 'Kubernetes', ['conntrack', 'curl', 'iptables']);
-      machine.addUnit(kubeletUnit(`${this.directory}/kubelet`));
-      return;
+    } else if (source.type === 'bakery') {
+      addBakeryExtension(machine, {
+        name: 'kubernetes',
+        version: version.tag,
+        source: source.options,
+        before: NEEDED_BY,
+      });
+    } else {
+      addFetched(machine, source.files);
     }
-    if (this.fetched.length === 0) {
-      machine.addUnit(new SystemdUnit({ name: 'kubelet.service', enabled: true }));
-      return;
+    if (source.type === 'bakery' || source.type === 'sysext') {
+      // With the `Upholds=` of the bakery's extension, systemd would undo each `systemctl stop kubelet` of the runbooks.
+      disableDropIn(machine, 'multi-user.target.d/10-kubelet-service.conf');
     }
-    const files = this.fetched.map(({ path, url, sha256, mode }) => ({
-      ...{ path, mode, overwrite: true },
-      contents: { source: url, verification: { hash: `sha256-${sha256}` } },
-    }));
-    machine.addButane({ storage: { files } });
-    if (this.fetched.some(({ path }) => path === SYSEXT_IMAGE)) {
-      machine.addLink({ path: '/etc/extensions/kubernetes.raw', target: SYSEXT_IMAGE, overwrite: true });
-      machine.addUnit(new SystemdUnit({ name: 'systemd-sysext.service', enabled: true }));
-    }
-    machine.addUnit(kubeletUnit(`${this.directory}/kubelet`));
+    machine.addUnit(kubeletUnit(this.directory, machine.os));
   }
+}
+
+function addFetched(machine: IMachine, files: readonly Fetched[]): void {
+  const isExtension = files.some(({ kind }) => kind === 'extension');
+  if (isExtension) machine.addUnit(new SystemdUnit({ name: 'systemd-sysext.service', enabled: true }));
+  if (machine.os.setup === 'ignition' && files.every(({ url }) => /^https?:/.test(url))) {
+    addDownloads(machine, 'kubernetes', files, isExtension ? [...NEEDED_BY, 'containerd.service'] : NEEDED_BY);
+    return;
+  }
+  // An installer runs when the host has its address. The other schemes, such as s3, are known only to Ignition.
+  const entries = files.map(({ kind, target, url, checksum }) => ({
+    path: target,
+    mode: kind === 'binary' ? 0o755 : 0o644,
+    overwrite: true,
+    contents: { source: url, verification: { hash: `sha256-${checksum}` } },
+  }));
+  machine.addButane({ storage: { files: entries } });
+  if (isExtension) machine.addLink({ path: '/etc/extensions/kubernetes.raw', target: SYSEXT_IMAGE, overwrite: true });
 }
 
 /** KubernetesPrograms among props. */
@@ -196,7 +250,8 @@ export const KUBERNETES_PROGRAMS: Shape<KubernetesPrograms> = instance(
   (value) => KubernetesPrograms.isKubernetesPrograms(value),
 );
 
-const SYSEXT_IMAGE = '/opt/extensions/kubernetes.raw';
+const SYSEXT_IMAGE = extensionPath('kubernetes');
+const NEEDED_BY = ['kubelet.service', 'kvorum-init.service', 'kvorum-join.service'];
 const CONFIG = '/var/lib/kubelet/config.yaml';
 
 function releaseDownloads(options: KubernetesReleaseOptions, { tag }: KubernetesVersion): readonly Download[] {
@@ -212,7 +267,12 @@ function releaseDownloads(options: KubernetesReleaseOptions, { tag }: Kubernetes
 }
 
 /** The kubelet as kubeadm wants it: it writes these files, and starts the unit when they are there. */
-function kubeletUnit(program: string): SystemdUnit {
+function kubeletUnit(directory: string, os: MachineOs): SystemdUnit {
+  const program = `${directory}/kubelet`;
+  // Before late 2025, the SELinux policy of Fedora CoreOS did not let systemd run files in /opt. An upgrade replaces the files.
+  const relabel = SystemdCommand.of(['chcon', '--type=bin_t', ...BINARIES.map((name) => `${directory}/${name}`)], {
+    ignoreFailure: true,
+  });
   const files = '/etc/kubernetes';
   return new SystemdUnit({
     name: 'kubelet.service',
@@ -226,6 +286,7 @@ function kubeletUnit(program: string): SystemdUnit {
     },
     service: {
       EnvironmentFile: ['-/var/lib/kubelet/kubeadm-flags.env', '-/etc/default/kubelet'],
+      ...(directory === IN_OPT && os.name === 'Fedora CoreOS' && { ExecStartPre: [relabel] }),
       ExecStart: [
         SystemdCommand.of(
           [

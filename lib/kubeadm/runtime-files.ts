@@ -13,15 +13,20 @@ import type {
 } from './runtime-options';
 
 /** Where Pod networks put their plugins. /usr is read-only on the hosts. */
-const PLUGINS = '/opt/cni/bin';
+export const PLUGINS = '/opt/cni/bin';
+/** Where CRI-O also looks for plugins by default. */
+export const CRIO_PLUGINS = '/usr/libexec/cni';
 const NETWORKS = '/etc/cni/net.d';
 const CRIO_LOGINS = '/etc/crio/auth.json';
+const STORAGE_PATHS = { runroot: '/run/containers/storage', graphroot: '/var/lib/containers/storage' };
 
 /** The files of CRI-O. */
 export function crioFiles(options: CrioOptions, pauseImage: string): readonly (MachineFile | MachineLink)[] {
-  const { pluginDirectory = '/usr/libexec/cni', mirrors = [] } = options;
+  const { pluginDirectory = CRIO_PLUGINS, mirrors = [], storageDriver } = options;
   const accounts = mirrors.filter(({ login }) => login !== undefined);
   const crio = {
+    // The image's options are for its own driver, and another one rejects them.
+    ...(storageDriver !== undefined && { storage_driver: storageDriver, storage_option: [] }),
     runtime: { cgroup_manager: 'systemd' },
     image: {
       pause_image: pauseImage,
@@ -35,6 +40,10 @@ export function crioFiles(options: CrioOptions, pauseImage: string): readonly (M
   }));
   return [
     file('/etc/crio/crio.conf.d/50-kubernetes.conf', { crio }),
+    // podman loads image archives into the same store.
+    ...(storageDriver === undefined
+      ? []
+      : [file('/etc/containers/storage.conf', { storage: { driver: storageDriver, ...STORAGE_PATHS } })]),
     ...(registries.length === 0
       ? []
       : [file('/etc/containers/registries.conf.d/50-mirrors.conf', { registry: registries })]),

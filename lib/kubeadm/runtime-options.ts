@@ -2,7 +2,9 @@ import { isCertificates } from '../core/certificate';
 import type { TextPattern } from '../core/patterns';
 import { PLAIN_PATH_PATTERN } from '../core/patterns';
 import { SecretValue } from '../core/secret-value';
-import { flag, instance, list, object, optional, required, text } from '../core/shape';
+import { flag, instance, list, object, oneOf, optional, required, text } from '../core/shape';
+import type { ReleaseDownload } from '../machine/downloads/release';
+import { RELEASE_DOWNLOAD } from '../machine/downloads/release';
 
 /** An account of a registry, such as a robot account of Harbor. */
 export interface RegistryLogin {
@@ -62,15 +64,37 @@ export interface ContainerRuntimeOptions {
    */
   readonly mirrors?: readonly RegistryMirror[];
   /**
-   * A proxy for pulling images.
+   * A proxy for pulling images, and for the downloads of the hosts.
    *
    * @default - none
    */
   readonly proxy?: RuntimeProxy;
 }
 
+/** Tools for a runtime, which hosts download. */
+export interface RuntimeTools {
+  /**
+   * The standard CNI plugins, for /opt/cni/bin. flannel needs them.
+   *
+   * @default - not downloaded
+   */
+  readonly cniPlugins?: ReleaseDownload;
+  /**
+   * crictl, for /usr/local/bin, or /opt/bin on Flatcar. The runbooks suggest it for troubleshooting.
+   *
+   * @default - not downloaded
+   */
+  readonly crictl?: ReleaseDownload;
+}
+
 /** Options of `ContainerRuntime.crio`. */
-export interface CrioOptions extends ContainerRuntimeOptions {
+export interface CrioOptions extends ContainerRuntimeOptions, RuntimeTools {
+  /**
+   * The storage driver of CRI-O and podman. `btrfs` needs a btrfs filesystem at /var/lib/containers.
+   *
+   * @default - as the host image configures it
+   */
+  readonly storageDriver?: 'overlay' | 'btrfs';
   /**
    * The directory of the CNI plugins in the host image. It must exist: otherwise CRI-O tries to create it, and does not
    * start if /usr is read-only. Plugins that a Pod network installs are in /opt/cni/bin, which has precedence.
@@ -81,10 +105,27 @@ export interface CrioOptions extends ContainerRuntimeOptions {
 }
 
 /** Options of `ContainerRuntime.containerd`. */
-export interface ContainerdOptions extends ContainerRuntimeOptions {
+export interface ContainerdOptions extends ContainerRuntimeOptions, RuntimeTools {
   /** The version in the host image, for example 2.1 or 1.7.27. It determines the format of the configuration. */
   readonly version: string;
 }
+
+/** Options of `ContainerRuntime.containerdRelease`. */
+export interface ContainerdReleaseOptions extends ContainerRuntimeOptions, RuntimeTools {
+  /** The containerd release, 1.6 or later. */
+  readonly containerd: ReleaseDownload;
+  /** The runc release. */
+  readonly runc: ReleaseDownload;
+  /** The release of the standard CNI plugins. */
+  readonly cniPlugins: ReleaseDownload;
+}
+
+/** Where a runtime comes from, with its options. */
+export type RuntimeSource =
+  | { readonly type: 'crio'; readonly options: CrioOptions }
+  | { readonly type: 'containerd'; readonly options: ContainerdOptions }
+  | { readonly type: 'package'; readonly options: ContainerRuntimeOptions }
+  | { readonly type: 'release'; readonly options: ContainerdReleaseOptions };
 
 const HOST = '[A-Za-z0-9](?:[A-Za-z0-9.-]{0,252}[A-Za-z0-9])?(?::\\d{1,5})?';
 const REGISTRY: TextPattern = {
@@ -137,6 +178,20 @@ const COMMON = {
   proxy: optional(object<RuntimeProxy>({ url: required(text(PROXY)), noProxy: optional(list(text(NO_PROXY))) })),
 } as const;
 
-export const CRIO_OPTIONS = object<CrioOptions>({ ...COMMON, pluginDirectory: optional(text(PLAIN_PATH_PATTERN)) });
+const TOOLS = { cniPlugins: optional(RELEASE_DOWNLOAD), crictl: optional(RELEASE_DOWNLOAD) } as const;
+
+export const CRIO_OPTIONS = object<CrioOptions>({
+  ...COMMON,
+  ...TOOLS,
+  storageDriver: optional(oneOf(['overlay', 'btrfs'])),
+  pluginDirectory: optional(text(PLAIN_PATH_PATTERN)),
+});
 export const RUNTIME_OPTIONS = object<ContainerRuntimeOptions>(COMMON);
-export const CONTAINERD_OPTIONS = object<ContainerdOptions>({ ...COMMON, version: required(text(VERSION)) });
+export const CONTAINERD_OPTIONS = object<ContainerdOptions>({ ...COMMON, ...TOOLS, version: required(text(VERSION)) });
+export const CONTAINERD_RELEASE_OPTIONS = object<ContainerdReleaseOptions>({
+  ...COMMON,
+  ...TOOLS,
+  containerd: required(RELEASE_DOWNLOAD),
+  runc: required(RELEASE_DOWNLOAD),
+  cniPlugins: required(RELEASE_DOWNLOAD),
+});

@@ -36,6 +36,8 @@ export type {
   TimeService,
   UbuntuOptions,
 } from './config/machine-os';
+export type { ImageContents } from './config/image-contents';
+export type { ReleaseChecksums, ReleaseDownload, ReleaseSource } from './downloads/release';
 export type { MachinePlatform } from './config/platform';
 
 // What parts add.

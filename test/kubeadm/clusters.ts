@@ -17,6 +17,8 @@ export function masters(count: number): readonly { readonly name: string; readon
   return Array.from({ length: count }, (_, i) => ({ name: `master0${i + 1}`, address: `10.150.0.16${i + 1}` }));
 }
 
+/** What an image needs for `inImage()`. */
+export const OWN_IMAGE = { kubernetes: true, haproxy: true, keepalived: true };
 export const MASTERS = masters(3);
 export const WORKERS = [{ name: 'worker01', address: '10.150.0.171' }];
 export const ENDPOINT = { name: 'api.lab.internal', port: 8443, ca: Kubeadm.CA_FILE };
@@ -37,7 +39,13 @@ export function kubeadm(change: Partial<KubeadmProps> = {}): Kubeadm {
 /** Hosts with all that a cluster needs, with changes. */
 export function hosts(change: Partial<ExistingHostsProps> = {}): ExistingHosts {
   const parts = [new TimeSync({ servers: ['ntp.example.org'] })];
-  return new ExistingHosts({ os: MachineOs.altContainer(), masters: MASTERS, workers: WORKERS, parts, ...change });
+  return new ExistingHosts({
+    os: MachineOs.altContainer({ contains: OWN_IMAGE }),
+    masters: MASTERS,
+    workers: WORKERS,
+    parts,
+    ...change,
+  });
 }
 
 /** Three masters and a worker, with a balancer on each. */

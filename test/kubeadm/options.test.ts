@@ -13,7 +13,7 @@ import { textOf, unitOf } from '../machine/machines';
 import { codesOf, errorOf } from '../support/errors';
 import { findingsOf } from '../support/findings';
 import { silentStderr } from '../support/stderr';
-import { hosts, kubeadm, lab, MASTERS, WORKERS } from './clusters';
+import { hosts, kubeadm, lab, MASTERS, WORKERS, OWN_IMAGE } from './clusters';
 import { API_SERVER_FLAGS, ETCD_FLAGS, KUBELET_SETTINGS, SUBNETS } from './refused-values';
 import { AUTHORIZATION_FILES } from './webhook-files';
 
@@ -323,8 +323,9 @@ describe('taints', () => {
 });
 
 describe('reboots of masters for updates', () => {
-  const flatcar = { os: MachineOs.flatcar({ release: '4230.2.0' }) };
-  const fcos = { os: MachineOs.fedoraCoreOs({ ignition: '2.20.0' }) };
+  const contains = { ...OWN_IMAGE, crio: true, cniPlugins: '/usr/libexec/cni' };
+  const flatcar = { os: MachineOs.flatcar({ release: '4230.2.0', contains }) };
+  const fcos = { os: MachineOs.fedoraCoreOs({ ignition: '2.20.0', contains }) };
   const window = { day: 'Sat', start: '23:30' } as const;
   const ZINCATI = '/etc/zincati/config.d/90-reboots.toml';
 
@@ -344,6 +345,11 @@ describe('reboots of masters for updates', () => {
     expect(fileOf(cluster({ masterReboots: 'runbook' }, fcos), 'master01', ZINCATI)).toBe(
       '[updates]\nenabled = false\n',
     );
+  });
+
+  it('are set for Zincati on ALT Container OS, but only on request', () => {
+    expect(fileOf(cluster({ masterReboots: 'runbook' }), 'master01', ZINCATI)).toBe('[updates]\nenabled = false\n');
+    expect(fileOf(cluster({}), 'master01', ZINCATI)).toBe('');
   });
 
   it('are a day apart', () => {

@@ -11,7 +11,7 @@ import { ENDPOINT, kubeadm } from '../kubeadm/clusters';
 
 export const PROPS: YandexCloudProps = {
   folderId: 'b1g4c2a3g6vkffp3qacq',
-  os: MachineOs.altContainer(),
+  os: MachineOs.altContainer({ contains: { kubernetes: true, haproxy: true, keepalived: true } }),
   imageId: 'fd8k5kam36qhmnojj8je',
   network: { cidr: '10.10.0.0/16' },
   masters: { cores: 4, memory: 8 },

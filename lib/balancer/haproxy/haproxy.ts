@@ -67,6 +67,16 @@ export class Haproxy {
     return [...frontends.flatMap(({ bind }) => bind), ...(stats === undefined ? [] : [stats.bind ?? STATS_BIND])];
   }
 
+  /**
+   * The number of open files that haproxy needs: two for each connection, and some for listeners, checks and threads.
+   * Without `maxconn`, haproxy derives it from the limit.
+   *
+   * @internal
+   */
+  public _openFiles(): number {
+    return 2 * (this.props.global?.maxconn ?? 8000) + 1024;
+  }
+
   /** @internal */
   public _caFiles(): readonly string[] {
     const { defaults = {}, backends = [] } = this.props;

@@ -1,11 +1,13 @@
 import type { IMachinePart } from '../../machine/config/machine';
 import { sameOnAllHosts } from '../../machine/config/shared-parts';
+import { DOWNLOAD_UNIT } from '../../machine/downloads/downloads';
 import { HostsEntries } from '../../machine/parts/hosts-entries';
 import { ImageArchives } from '../../machine/parts/image-archives';
 import { KernelModules } from '../../machine/parts/kernel-modules';
 import { KernelParameters } from '../../machine/parts/kernel-parameters';
 import { LoginEnvironment } from '../../machine/parts/login-environment';
 import type { PlannedHost } from '../../roles/plans';
+import { balancerServices } from '../balancers';
 import type { ClusterPlan } from '../cluster-plan';
 import type { ControlPlane } from '../configuration/cluster-configuration';
 import { componentFiles, DNS_DOMAIN, SERVICE_SUBNET } from '../configuration/cluster-configuration';
@@ -18,7 +20,7 @@ import { ADMIN_CONFIG } from './paths';
 
 /** The parts of a host beside the unit that makes it a member: runtime, programs, kernel, names, files. */
 export function hostParts(plan: ClusterPlan, host: PlannedHost, shared: SharedHostParts): readonly IMachinePart[] {
-  const { network, imageArchives, phase } = plan.props;
+  const { network, imageArchives, phase, runtime } = plan.props;
   const isMaster = host.role === 'master';
   const isFirst = isMaster && host.name === plan.firstMaster.name && phase === 'bootstrap';
   return [
@@ -29,6 +31,7 @@ export function hostParts(plan: ClusterPlan, host: PlannedHost, shared: SharedHo
           new ImageArchives({
             name: 'kvorum-images',
             archives: imageArchives,
+            store: runtime._source.type === 'crio' ? 'podman' : 'containerd',
             before: ['kubelet.service', isFirst ? 'kvorum-init.service' : 'kvorum-join.service'],
           }),
         ]),
@@ -66,7 +69,11 @@ export function sharedHostParts(plan: ClusterPlan, controlPlane: ControlPlane): 
   const entries = plan.hosts.flatMap(({ name, address }) =>
     address.ifFixed === undefined ? [] : [{ address: address.ifFixed, names: [name] }],
   );
-  const version = { version: kubernetesVersion, noProxy: addressesWithoutProxy(plan) };
+  const version = {
+    version: kubernetesVersion,
+    noProxy: addressesWithoutProxy(plan),
+    proxyClients: proxyClients(plan),
+  };
   const ofAll = [
     ...runtime._parts({ ...version, ...(imageRepository === undefined ? {} : { imageRepository }) }),
     ...programs._parts(kubernetesVersion),
@@ -85,6 +92,15 @@ export function sharedHostParts(plan: ClusterPlan, controlPlane: ControlPlane): 
     ofMasters: ofMasters.map(sameOnAllHosts),
     ofWorkers: ofWorkers.map(sameOnAllHosts),
   };
+}
+
+/** The units other than the runtime that pull images or download files. */
+function proxyClients(plan: ClusterPlan): readonly string[] {
+  const ofBalancers = balancerServices(plan).flatMap(({ program, programs: { _source } }) => {
+    if (_source === 'bakery') return [DOWNLOAD_UNIT];
+    return _source === 'container' ? [`${program}.service`] : [];
+  });
+  return [...new Set([...(plan.props.programs._source === 'image' ? [] : [DOWNLOAD_UNIT]), ...ofBalancers])];
 }
 
 /** Where connections go without a proxy: everything inside of the cluster. */

@@ -1,9 +1,11 @@
 import type { ShapeFault } from '../../core/check-shape';
 import { fault } from '../../core/fault';
-import type { IMachinePart } from '../../machine/config/machine';
+import type { IMachine, IMachinePart } from '../../machine/config/machine';
 import type { MachineConfig } from '../../machine/config/machine-config';
+import { sameOnAllHosts } from '../../machine/config/shared-parts';
 import { FileText } from '../../machine/entries/file-text';
 import { KernelParameters } from '../../machine/parts/kernel-parameters';
+import type { PlannedHost } from '../../roles/plans';
 import type { NodeOptions } from '../../topology/host';
 import { CLUSTER } from '../cluster-codes';
 import { enforcedCgroups, kubeletSettings } from '../configuration/kubelet-settings';
@@ -16,13 +18,26 @@ const CHANGED = { 'vm.overcommit_memory': 1, 'kernel.panic': 10, 'kernel.panic_o
 const USUAL = { 'vm.panic_on_oom': 0, 'kernel.keys.root_maxkeys': 1_000_000, 'kernel.keys.root_maxbytes': 25_000_000 };
 const KERNEL = new KernelParameters({ name: 'kubelet-parameters', parameters: { ...CHANGED, ...USUAL } });
 
+/** An automatic update of Fedora CoreOS can turn on swap in zram long after the join. The patch with the program's settings sorts later. */
+const ALLOW_SWAP: IMachinePart = sameOnAllHosts({
+  name: 'kubelet-swap',
+  bind: (machine: IMachine) =>
+    machine.addFile({
+      path: `${PATCHES}/kubeletconfiguration-os+merge.json`,
+      contents: FileText.json({ failSwapOn: false }),
+      mode: 0o644,
+      overwrite: true,
+    }),
+});
+
 /**
  * The parts for the settings of a host's kubelet. Also those of all hosts are a patch: the configuration that kubeadm keeps in
  * the cluster is written only once, and new machines would never see a change.
  */
-export function kubeletParts({ kubelet }: KubeadmProps, host: NodeOptions): readonly IMachinePart[] {
+export function kubeletParts({ kubelet }: KubeadmProps, host: PlannedHost): readonly IMachinePart[] {
+  const ofSystem = host.machine?.os?.name === 'Fedora CoreOS' ? [ALLOW_SWAP] : [];
   const settings = { ...kubelet, ...host.kubelet };
-  if (Object.keys(settings).length === 0) return [];
+  if (Object.keys(settings).length === 0) return ofSystem;
   const file = {
     path: `${PATCHES}/kubeletconfiguration-settings+merge.json`,
     contents: FileText.json(settings),
@@ -30,6 +45,7 @@ export function kubeletParts({ kubelet }: KubeadmProps, host: NodeOptions): read
     overwrite: true,
   };
   return [
+    ...ofSystem,
     { name: 'kubelet-settings', bind: (machine) => machine.addFile(file) },
     ...(settings.protectKernelDefaults === true ? [KERNEL] : []),
   ];

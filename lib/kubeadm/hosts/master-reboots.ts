@@ -58,8 +58,10 @@ interface Window {
 function windowOf(machine: MachineConfig): Window | undefined {
   const { host, os } = machine;
   const setting = machine._setting(REBOOT_SETTING);
-  if (rebootUnitOf(os) === undefined || setting === 'never') return undefined;
-  if (setting === undefined) return hasOwnStrategy(machine) ? undefined : { host, start: 0, minutes: WEEK };
+  if (setting === 'never') return undefined;
+  if (setting === undefined) {
+    return rebootUnitOf(os) === undefined || hasOwnStrategy(machine) ? undefined : { host, start: 0, minutes: WEEK };
+  }
   const [day, hour, minute, minutes] = setting.split(/[ :]/);
   const start = REBOOT_DAYS.indexOf(day as RebootDay) * DAY + Number(hour) * 60 + Number(minute);
   return { host, start, minutes: Number(minutes) };

@@ -30,4 +30,12 @@ export const FETCHING = {
     fix: 'use https, or acknowledge it with a reason',
     source: 'RFC 6750, 5.3',
   }),
+  needsFlatcar: defineFinding('machine', {
+    code: 'KV5659',
+    level: 'error',
+    title: "an extension of Flatcar's bakery is used on another system",
+    explanation: 'The extensions of the bakery rely on the directory layout and the systemd units of Flatcar.',
+    fix: 'use MachineOs.flatcar(), or choose another source for the software',
+    source: 'flatcar/sysext-bakery',
+  }),
 } as const;

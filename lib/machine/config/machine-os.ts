@@ -13,6 +13,8 @@ import type { Path } from '../report/path';
 import type { Dialect } from '../schema/versions';
 import { DIALECTS, dialectOf, specText } from '../schema/versions';
 import { ignitionFor, isAtLeast, newestDialect } from '../schema/ignition-release';
+import type { ImageContents } from './image-contents';
+import { ALT_CONTENTS, FEDORA_COREOS_CONTENTS, flatcarContents, IMAGE_CONTENTS } from './image-contents';
 import { whyTooNew } from './specs';
 
 /** The service that configures the network. */
@@ -50,6 +52,12 @@ export interface MachineOsTraits {
    * @default - containerd for Flatcar, otherwise podman
    */
   readonly images?: ImageStore;
+  /**
+   * The software in your own image, where it differs from the public image.
+   *
+   * @default - the contents of the public image
+   */
+  readonly contains?: ImageContents;
 }
 
 /** An image of Fedora CoreOS, or one that boots in the same way. */
@@ -97,19 +105,35 @@ export type MachineSetup = 'ignition' | 'installer';
 export interface DebianOptions {
   /** The major release. */
   readonly release: '12' | '13';
+  /**
+   * The software that you have installed on the hosts yourself.
+   *
+   * @default - none
+   */
+  readonly contains?: ImageContents;
 }
 
 /** Options of `MachineOs.ubuntu`. */
 export interface UbuntuOptions {
   /** The release, 24.04 or later. */
   readonly release: string;
+  /**
+   * The software that you have installed on the hosts yourself.
+   *
+   * @default - none
+   */
+  readonly contains?: ImageContents;
 }
 
-const DEBIAN_OPTIONS = object<DebianOptions>({ release: required(oneOf(['12', '13'])) });
+const DEBIAN_OPTIONS = object<DebianOptions>({
+  release: required(oneOf(['12', '13'])),
+  contains: optional(IMAGE_CONTENTS),
+});
 const UBUNTU_OPTIONS = object<UbuntuOptions>({
   release: required(
     text({ pattern: /^(?:2[4-9]|[3-9]\d)\.(?:04|10)$/, form: 'a release from 24.04 on, for example 24.04' }),
   ),
+  contains: optional(IMAGE_CONTENTS),
 });
 
 const VERSION_PATTERN: TextPattern = {
@@ -122,6 +146,7 @@ const TRAITS = {
   time: optional(oneOf(['systemd-timesyncd', 'chrony'])),
   adminGroup: optional(text(USER_NAME_PATTERN)),
   images: optional(oneOf(['podman', 'docker', 'containerd'])),
+  contains: optional(IMAGE_CONTENTS),
 } as const;
 
 const FCOS_OPTIONS = object<FcosImageOptions>({
@@ -166,6 +191,7 @@ export class MachineOs {
     return new MachineOs('ALT Container OS', dialectFor('fcos', ignition, butane), {
       ...{ network: 'systemd-networkd', time: 'systemd-timesyncd', adminGroup: 'wheel', images: 'podman' },
       ...given,
+      contains: { ...ALT_CONTENTS, ...given.contains },
     });
   }
 
@@ -179,6 +205,7 @@ export class MachineOs {
     return new MachineOs('Fedora CoreOS', dialectFor('fcos', given.ignition, given.butane), {
       ...{ network: 'NetworkManager', time: 'chrony', adminGroup: 'wheel', images: 'podman' },
       ...given,
+      contains: { ...FEDORA_COREOS_CONTENTS, ...given.contains },
     });
   }
 
@@ -193,6 +220,7 @@ export class MachineOs {
     return new MachineOs('Flatcar', dialectFor('flatcar', ignition, given.butane), {
       ...{ network: 'systemd-networkd', time: 'systemd-timesyncd', adminGroup: 'sudo', images: 'containerd' },
       ...given,
+      contains: { ...flatcarContents(release), ...given.contains },
     });
   }
 
@@ -202,7 +230,7 @@ export class MachineOs {
    * @throws KV12xx for another release.
    */
   public static debian(options: DebianOptions): MachineOs {
-    return MachineOs.withInstaller('Debian', checkedProps('', DEBIAN_OPTIONS, options).release);
+    return MachineOs.withInstaller('Debian', checkedProps('', DEBIAN_OPTIONS, options));
   }
 
   /**
@@ -211,11 +239,11 @@ export class MachineOs {
    * @throws KV12xx for a release before 24.04.
    */
   public static ubuntu(options: UbuntuOptions): MachineOs {
-    return MachineOs.withInstaller('Ubuntu', checkedProps('', UBUNTU_OPTIONS, options).release);
+    return MachineOs.withInstaller('Ubuntu', checkedProps('', UBUNTU_OPTIONS, options));
   }
 
-  private static withInstaller(name: string, release: string): MachineOs {
-    const traits = { network: 'systemd-networkd', adminGroup: 'sudo', images: 'containerd' } as const;
+  private static withInstaller(name: string, { release, contains = {} }: UbuntuOptions): MachineOs {
+    const traits = { network: 'systemd-networkd', adminGroup: 'sudo', images: 'containerd', contains } as const;
     return new MachineOs(name, dialectFor('fcos', undefined, INSTALLER_SPEC), traits, release);
   }
 
@@ -240,13 +268,15 @@ export class MachineOs {
   public readonly adminGroup: string;
   /** The program that stores container images. */
   public readonly images: ImageStore;
+  /** The software in the image: that of the public image, with your `contains`. */
+  public readonly contains: ImageContents;
   private readonly dialect: Dialect;
 
   private constructor(
     /** The name in messages. */
     public readonly name: string,
     dialect: Dialect,
-    traits: MachineOsTraits & { readonly network: NetworkService },
+    traits: MachineOsTraits & { readonly network: NetworkService; readonly contains: ImageContents },
     private readonly installerRelease?: string,
   ) {
     this.setup = installerRelease === undefined ? 'ignition' : 'installer';
@@ -258,6 +288,7 @@ export class MachineOs {
     this.time = traits.time ?? 'systemd-timesyncd';
     this.adminGroup = traits.adminGroup ?? 'wheel';
     this.images = traits.images ?? 'podman';
+    this.contains = traits.contains;
     Object.defineProperty(this, MACHINE_OS, { value: true });
   }
 

@@ -1,5 +1,6 @@
 import { bashWord, singleQuoted } from '../../core/bash-word';
 import type { ButaneConfig, ButaneDirectory, ButaneFile, ButaneOwner, ButaneUnit } from '../butane/config';
+import { DOWNLOAD_SCRIPT } from '../downloads/downloads';
 import source from './install.sh';
 import type { Download, InstallerProxy } from './requests';
 import { readRequests } from './requests';
@@ -37,6 +38,8 @@ export function renderInstaller(config: ButaneConfig, title: string): string {
       ...files.filter((file) => !isCertificate(file)).map(renderFile),
       ...links.map(({ path, target = '' }) => `put_link ${bashWord(path)} ${bashWord(target)}`),
       ...units.flatMap(renderUnit),
+      // The lists of downloads are files, so `diff` has already reported any change.
+      ...(files.some(({ path }) => path === DOWNLOAD_SCRIPT) ? [`[ "$mode" = diff ] || bash ${DOWNLOAD_SCRIPT}`] : []),
     ]),
   ];
   // Functions as replacements, because `$&` in a file's contents would be expanded otherwise.

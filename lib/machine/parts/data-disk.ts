@@ -26,6 +26,9 @@ export interface DataDiskBinding {
   readonly mode?: number;
 }
 
+/** The setting with which a container runtime claims the filesystem that its storage needs, such as `btrfs`. */
+export const CONTAINER_FILESYSTEM_SETTING = 'the filesystem for container storage';
+
 /** Props of `DataDisk`. */
 export interface DataDiskProps {
   /** The disk, or a volume such as the `device` of a LuksVolume. It is wiped on first boot. */

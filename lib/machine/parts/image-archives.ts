@@ -1,5 +1,5 @@
 import type { ShapeFault } from '../../core/check-shape';
-import { list, object, optional, required, text } from '../../core/shape';
+import { list, object, oneOf, optional, required, text } from '../../core/shape';
 import { PARTS } from '../codes/parts';
 import { LABEL_PATTERN, PLAIN_PATH_PATTERN, UNIT_NAME_PATTERN } from '../../core/patterns';
 import { fault } from '../../core/fault';
@@ -19,6 +19,12 @@ export interface ImageArchivesProps {
   /** Units that need the images, for example kubelet.service. They wait, and do not start if loading fails. */
   readonly before: readonly string[];
   /**
+   * The program that loads them: `podman` for CRI-O.
+   *
+   * @default - `images` of the operating system
+   */
+  readonly store?: ImageStore;
+  /**
    * The name of the part and of its unit.
    *
    * @default load-images
@@ -29,12 +35,14 @@ export interface ImageArchivesProps {
 const PROPS = object<ImageArchivesProps>({
   archives: required(list(text(PLAIN_PATH_PATTERN), { minItems: 1, unique: true })),
   before: required(list(text(UNIT_NAME_PATTERN), { unique: true })),
+  store: optional(oneOf(['podman', 'docker', 'containerd'])),
   name: optional(text(LABEL_PATTERN)),
 });
 
 interface Loader {
-  /** The command before the path of an archive. */
-  readonly command: readonly string[];
+  readonly binary: string;
+  /** The arguments before the path of an archive. */
+  readonly args: readonly string[];
   /** The directory of the images. */
   readonly store: string;
   /** The service that must run. */
@@ -42,14 +50,16 @@ interface Loader {
 }
 
 const LOADERS: Readonly<Record<ImageStore, Loader>> = {
-  podman: { command: ['/usr/bin/podman', 'load', '--quiet', '--input'], store: '/var/lib/containers' },
+  podman: { binary: 'podman', args: ['load', '--quiet', '--input'], store: '/var/lib/containers' },
   docker: {
-    command: ['/usr/bin/docker', 'load', '--quiet', '--input'],
+    binary: 'docker',
+    args: ['load', '--quiet', '--input'],
     store: '/var/lib/docker',
     service: 'docker.service',
   },
   containerd: {
-    command: ['/usr/bin/ctr', '--namespace', 'k8s.io', 'images', 'import'],
+    binary: 'ctr',
+    args: ['--namespace', 'k8s.io', 'images', 'import'],
     store: '/var/lib/containerd',
     service: 'containerd.service',
   },
@@ -72,7 +82,9 @@ export class ImageArchives implements IMachinePart {
   /** Adds the entries of the part to a machine. */
   public bind(machine: IMachine): void {
     const { archives, before } = this.props;
-    const { command, store, service } = LOADERS[machine.os.images];
+    const { binary, args, store, service } = LOADERS[this.props.store ?? machine.os.images];
+    // On Debian and Ubuntu the binary can also be a download in /usr/local/bin, which systemd searches first.
+    const program = machine.os.setup === 'installer' ? binary : `/usr/bin/${binary}`;
     // Loading them again would take minutes at every boot.
     const done = `/var/lib/${this.name}.done`;
     machine.addUnit(
@@ -89,7 +101,7 @@ export class ImageArchives implements IMachinePart {
         service: {
           Type: 'oneshot',
           RemainAfterExit: true,
-          ExecStart: archives.map((archive) => SystemdCommand.of([...command, archive])),
+          ExecStart: archives.map((archive) => SystemdCommand.of([program, ...args, archive])),
           ExecStartPost: [SystemdCommand.of(['/usr/bin/touch', done])],
           TimeoutStartSec: '30min',
         },

@@ -53,14 +53,16 @@ const PROPS = object<UpdateRebootsProps>({
 /** The setting that the part claims: `never`, or a window as `Mon 03:00 60`. */
 export const REBOOT_SETTING = 'the time of reboots for updates';
 
-/** The unit that reboots a system for updates; undefined if it has none. */
+const LOCKSMITH = 'locksmithd.service';
+
+/** The unit that reboots a system for updates; undefined if none is known to be enabled. */
 export function rebootUnitOf({ name }: MachineOs): string | undefined {
-  return { Flatcar: 'locksmithd.service', 'Fedora CoreOS': 'zincati.service' }[name];
+  return { Flatcar: LOCKSMITH, 'Fedora CoreOS': 'zincati.service' }[name];
 }
 
 /**
  * When a machine reboots for updates of its operating system. Without it, Flatcar and Fedora CoreOS do so as soon as
- * there is a release. ALT Container OS gets no settings.
+ * there is a release. ALT Container OS gets the same Zincati settings as Fedora CoreOS.
  */
 export class UpdateReboots implements IMachinePart {
   /** The name of the part. */
@@ -77,8 +79,7 @@ export class UpdateReboots implements IMachinePart {
   /** Adds the entries of the part to a machine. */
   public bind(machine: IMachine): void {
     const { window } = this;
-    const unit = rebootUnitOf(machine.os);
-    if (unit === undefined) return;
+    if (machine.os.setup === 'installer') return;
     machine.claimSetting(
       REBOOT_SETTING,
       window === undefined ? 'never' : `${window.day} ${window.start} ${window.minutes}`,
@@ -88,14 +89,14 @@ export class UpdateReboots implements IMachinePart {
       machine.addFile({ path: '/etc/zincati/config.d/90-reboots.toml', overwrite: true, contents, mode: 0o644 });
     } else if (window === undefined) {
       // Not by update.conf, which is left to the program for its channel and its server.
-      machine.addUnit(new SystemdUnit({ name: unit, masked: true }));
+      machine.addUnit(new SystemdUnit({ name: LOCKSMITH, masked: true }));
     } else {
       const Environment = {
         TZ: 'UTC',
         LOCKSMITHD_REBOOT_WINDOW_START: `${window.day} ${window.start}`,
         LOCKSMITHD_REBOOT_WINDOW_LENGTH: `${window.minutes}m`,
       };
-      machine.addDropIn(new SystemdDropIn({ of: unit, name: '50-window', service: { Environment } }));
+      machine.addDropIn(new SystemdDropIn({ of: LOCKSMITH, name: '50-window', service: { Environment } }));
     }
   }
 }

@@ -1,0 +1,64 @@
+import { SystemdCommand } from '../../systemd/command';
+import { SystemdDropIn, SystemdUnit } from '../../systemd/unit';
+import type { IMachine } from '../config/machine';
+import type { Architecture } from '../installer/requests';
+import source from './download.sh';
+
+/** The script that downloads everything in the lists of a host. */
+export const DOWNLOAD_SCRIPT = '/etc/kvorum/download.sh';
+/** The unit that runs the script on a host that boots from Ignition. */
+export const DOWNLOAD_UNIT = 'kvorum-download.service';
+
+/** A file that a running host downloads. */
+export interface HostDownload {
+  /** An `archive` is a .tar.gz that is unpacked into `target`. An `extension` is an image for systemd-sysext. */
+  readonly kind: 'binary' | 'archive' | 'extension';
+  readonly architecture: Architecture | 'any';
+  readonly target: string;
+  readonly url: string;
+  /** The SHA-256, or the URL of a published checksum file. */
+  readonly checksum: string;
+}
+
+const UNIT = new SystemdUnit({
+  name: DOWNLOAD_UNIT,
+  enabled: true,
+  unit: {
+    Description: 'Download and verify binaries',
+    Wants: ['network-online.target'],
+    After: ['network-online.target'],
+  },
+  service: {
+    Type: 'oneshot',
+    RemainAfterExit: true,
+    ExecStart: [SystemdCommand.of(['/bin/bash', DOWNLOAD_SCRIPT, '--retry'])],
+  },
+  install: { WantedBy: ['multi-user.target'] },
+});
+
+/**
+ * Adds downloads that run once the host has its address. Ignition's own downloads run in the initramfs, which knows only DHCP.
+ * On Debian and Ubuntu the installer runs them.
+ *
+ * @param name The name of the list, unique in a machine.
+ * @param before The units that need the files.
+ */
+export function addDownloads(
+  machine: IMachine,
+  name: string,
+  downloads: readonly HostDownload[],
+  before: readonly string[],
+): void {
+  const lines = downloads.map((one) => `${one.kind} ${one.architecture} ${one.target} ${one.url} ${one.checksum}\n`);
+  // A URL can contain credentials.
+  machine.addFile({
+    path: `/etc/kvorum/downloads/${name}.list`,
+    contents: lines.join(''),
+    mode: 0o600,
+    overwrite: true,
+  });
+  machine.addFile({ path: DOWNLOAD_SCRIPT, contents: source, mode: 0o644, overwrite: true });
+  if (machine.os.setup === 'installer') return;
+  machine.addUnit(UNIT);
+  machine.addDropIn(new SystemdDropIn({ of: DOWNLOAD_UNIT, name: `50-${name}`, unit: { Before: before } }));
+}
