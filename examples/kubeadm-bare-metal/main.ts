@@ -1,4 +1,4 @@
-import { ClusterApp, ExistingHosts, Findings, MultiMasterCluster, SecretValue } from 'kvorum';
+import { ClusterApp, ExistingHosts, MultiMasterCluster } from 'kvorum';
 import { AuditPolicy } from 'kvorum/audit';
 import { BalancerPrograms, KeepalivedEndpoint, NodeLocalEndpoint } from 'kvorum/balancer';
 import {
@@ -9,16 +9,7 @@ import {
   KubernetesPrograms,
   KubernetesVersion,
 } from 'kvorum/kubeadm';
-import {
-  BlockDevice,
-  DataDisk,
-  Hostname,
-  HostNetwork,
-  LoginUser,
-  MachineOs,
-  SudoRules,
-  TimeSync,
-} from 'kvorum/machine';
+import { BlockDevice, DataDisk, Hostname, HostNetwork, LoginUser, MachineOs, TimeSync } from 'kvorum/machine';
 import type { IMachinePart } from 'kvorum/machine';
 
 const masters = [
@@ -32,39 +23,34 @@ const workers = [
   { name: 'worker03', address: '10.150.0.173', mac: '52:54:00:96:00:b3' },
 ];
 
-/** The API by its name: each host reaches it over its own balancer, people over the address that moves between the masters. */
+/** Each host reaches the API through its own balancer. Clients use the virtual address, which moves between the masters. */
 const api = { name: 'api.lab.internal', port: 8443, ca: Kubeadm.CA_FILE };
 
-/** What every machine has, beside what its cluster needs. */
+// Replace it with your own public key.
+const sshKey = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFTHIhdBR+hO4szyahwdyen/5CysSTPVxcr2Vj1ziq5F you@example.com';
+
+/** The parts of every machine, in addition to those of the cluster. */
 function everyMachine(): readonly IMachinePart[] {
   return [
     new Hostname(),
-    new LoginUser({
-      name: 'altcos',
-      admin: true,
-      sshAuthorizedKeys: [
-        'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFTHIhdBR+hO4szyahwdyen/5CysSTPVxcr2Vj1ziq5F altcos@admin',
-      ],
-      passwordHash: SecretValue.fromEnv('ALTCOS_PASSWORD_HASH'),
-    }),
-    new SudoRules({ name: 'altcos', rules: [{ user: 'altcos', commands: 'ALL', noPassword: true }] }),
+    // Flatcar's own user, who can already use sudo without a password.
+    new LoginUser({ name: 'core', sshAuthorizedKeys: [sshKey] }),
     new TimeSync({ servers: ['ntp1.example.org', 'ntp2.example.org'] }),
   ];
 }
 
-/** The disk on which images and containers lie. */
+/** The disk for images and containers. */
 function containerDisk(): IMachinePart {
   return new DataDisk({
     name: 'containers',
     device: BlockDevice.byId('virtio-containers'),
     format: 'xfs',
-    mountPoint: '/var/mnt/containers',
-    bindings: [{ from: 'containers', to: '/var/lib/containers' }],
-    neededBy: ['crio.service', 'kubelet.service'],
+    mountPoint: '/var/lib/containerd',
+    neededBy: ['containerd.service', 'kubelet.service'],
   });
 }
 
-/** Three masters and three workers that form a cluster by themselves. */
+/** Three masters and three workers that boot the public Flatcar image and form a cluster. */
 export function program(app: ClusterApp): MultiMasterCluster {
   const disk = containerDisk();
   const withNetwork = ({ name, address, mac }: (typeof masters)[number]) => ({
@@ -72,19 +58,21 @@ export function program(app: ClusterApp): MultiMasterCluster {
     address,
     parts: [new HostNetwork({ mac, addresses: [`${address}/24`], gateway: '10.150.0.1', dns: ['10.150.0.1'] }), disk],
   });
-  const programs = BalancerPrograms.inImage();
-  const cluster = new MultiMasterCluster(app, 'lab', {
+  const programs = BalancerPrograms.bakery({ haproxy: { version: '3.2.5' }, keepalived: { version: '2.3.1' } });
+  return new MultiMasterCluster(app, 'lab', {
     replicas: 3,
     distribution: new Kubeadm({
-      kubernetesVersion: KubernetesVersion.of('1.36.3'),
+      // The newest minor version for which containerd lists the release in this image.
+      kubernetesVersion: KubernetesVersion.of('1.35.4'),
       phase: 'bootstrap',
       secrets: ClusterSecrets.fromDirectory('~/.kvorum/lab'),
-      programs: KubernetesPrograms.inImage(),
-      runtime: ContainerRuntime.crio(),
-      network: ClusterNetwork.manifest('/usr/share/k8s/flannel/kube-flannel.yml', { podSubnet: '10.244.0.0/16' }),
+      programs: KubernetesPrograms.bakery(),
+      runtime: ContainerRuntime.containerd({ version: '2.1' }),
+      network: ClusterNetwork.flannel(),
+      masterReboots: 'runbook',
     }),
     infrastructure: new ExistingHosts({
-      os: MachineOs.altContainer(),
+      os: MachineOs.flatcar({ release: '4593.2.5' }),
       platform: 'qemu',
       parts: everyMachine(),
       masters: masters.map(withNetwork),
@@ -103,8 +91,6 @@ export function program(app: ClusterApp): MultiMasterCluster {
     }),
     audit: AuditPolicy.recommended(),
   });
-  Findings.of(cluster).acknowledge('KV5764', 'runbooks need sudo without a password');
-  return cluster;
 }
 
 if (require.main === module) {

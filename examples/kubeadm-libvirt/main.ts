@@ -1,6 +1,6 @@
 import { ClusterApp, Findings, MultiMasterCluster } from 'kvorum';
 import { AuditPolicy } from 'kvorum/audit';
-import { BalancerPrograms, KeepalivedEndpoint, NodeLocalEndpoint } from 'kvorum/balancer';
+import { BalancerHosts, KeepalivedEndpoint } from 'kvorum/balancer';
 import {
   ClusterNetwork,
   ClusterSecrets,
@@ -12,6 +12,7 @@ import {
 import { LibvirtHosts } from 'kvorum/libvirt';
 import type { Hypervisor, LibvirtHostsProps } from 'kvorum/libvirt';
 import { LoginUser, MachineOs, SudoRules, TimeSync } from 'kvorum/machine';
+import type { IMachinePart } from 'kvorum/machine';
 
 export const servers: readonly Hypervisor[] = [
   { name: 'node3', uri: 'qemu+ssh://root@10.150.0.3/system', uplink: 'eno1' },
@@ -20,12 +21,24 @@ export const servers: readonly Hypervisor[] = [
 ];
 export const laptop: readonly Hypervisor[] = [{ name: 'laptop', uri: 'qemu:///system', nat: true }];
 
-const sshKey = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFTHIhdBR+hO4szyahwdyen/5CysSTPVxcr2Vj1ziq5F altcos@admin';
+/** haproxy and keepalived run on the hypervisors, because the image has neither. */
+const balancers = BalancerHosts.of(
+  [3, 4, 5].map((i) => ({ name: `node${i}`, address: `10.150.0.${i}/24`, interface: 'br0' })),
+);
+
+/** Some builds of the image give altcos a well-known password. `*` matches no password. */
+const noPassword: IMachinePart = {
+  name: 'no-password',
+  bind: (machine) => machine.addButane({ passwd: { users: [{ name: 'altcos', password_hash: '*' }] } }),
+};
+
+// Replace it with your own public key.
+const sshKey = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFTHIhdBR+hO4szyahwdyen/5CysSTPVxcr2Vj1ziq5F you@example.com';
 
 export const machines: LibvirtHostsProps = {
-  // To try it on one machine: `hypervisors: laptop`.
   hypervisors: servers,
-  os: MachineOs.altContainer(),
+  // Your own build of the k8s stream: the published ones have Kubernetes 1.22. BOOT.md lists what it must contain.
+  os: MachineOs.altContainer({ contains: { kubernetes: '1.36.3' } }),
   // Put in what `sha256sum images/k8s.qcow2` prints.
   image: { file: 'images/k8s.qcow2', sha256: '0'.repeat(64) },
   bridge: 'br0',
@@ -36,15 +49,14 @@ export const machines: LibvirtHostsProps = {
   workers: { memory: 6144, cores: 2, addresses: ['10.150.0.171', '10.150.0.172', '10.150.0.173'] },
   parts: [
     new LoginUser({ name: 'altcos', admin: true, sshAuthorizedKeys: [sshKey] }),
+    noPassword,
     new SudoRules({ name: 'altcos', rules: [{ user: 'altcos', commands: 'ALL', noPassword: true }] }),
     new TimeSync({ servers: ['ntp1.example.org', 'ntp2.example.org'] }),
   ],
 };
 
-/** Three masters and three workers in virtual machines, which form a cluster by themselves. */
+/** Three masters and three workers in virtual machines, laid out as in ALT's guide to an HA cluster. */
 export function program(app: ClusterApp, hosts = machines, secrets = '~/.kvorum/lab'): MultiMasterCluster {
-  const api = { name: 'api.lab.internal', port: 8443, ca: Kubeadm.CA_FILE };
-  const virtualAddress = { virtualIp: '10.150.0.160', interface: LibvirtHosts.INTERFACE, subnet: hosts.subnet };
   const cluster = new MultiMasterCluster(app, 'lab', {
     replicas: 3,
     infrastructure: new LibvirtHosts(hosts),
@@ -53,13 +65,15 @@ export function program(app: ClusterApp, hosts = machines, secrets = '~/.kvorum/
       phase: 'bootstrap',
       secrets: ClusterSecrets.fromDirectory(secrets),
       programs: KubernetesPrograms.inImage(),
-      runtime: ContainerRuntime.crio(),
-      network: ClusterNetwork.manifest('/usr/share/k8s/flannel/kube-flannel.yml', { podSubnet: '10.244.0.0/16' }),
+      runtime: ContainerRuntime.crio({ storageDriver: 'btrfs' }),
+      network: ClusterNetwork.flannel(),
     }),
-    endpoint: new NodeLocalEndpoint({
-      ...api,
-      programs: BalancerPrograms.inImage(),
-      public: new KeepalivedEndpoint({ ...api, ...virtualAddress, on: 'masters' }),
+    endpoint: new KeepalivedEndpoint({
+      name: 'api.lab.internal',
+      port: 8443,
+      virtualIp: '10.150.0.160',
+      on: balancers,
+      ca: '/etc/haproxy/kubernetes-ca.crt',
     }),
     audit: AuditPolicy.recommended(),
   });
