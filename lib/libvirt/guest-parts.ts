@@ -2,7 +2,7 @@ import { Cidr } from '../core/ip';
 import type { IMachine, IMachinePart } from '../machine/config/machine';
 import type { MachineConfig } from '../machine/config/machine-config';
 import { BlockDevice } from '../machine/entries/block-device';
-import { DataDisk } from '../machine/parts/data-disk';
+import { CONTAINER_FILESYSTEM_SETTING, DataDisk } from '../machine/parts/data-disk';
 import { HostNetwork } from '../machine/parts/host-network';
 import { Hostname } from '../machine/parts/hostname';
 import { SystemdCommand } from '../systemd/command';
@@ -74,7 +74,13 @@ export function containerDisk(config: MachineConfig): IMachinePart {
     ? ['crio.service', '/var/lib/containers']
     : ['containerd.service', '/var/lib/containerd'];
   const name = SERIALS.containers;
-  return new DataDisk({ name, device: deviceOf(name), mountPoint, neededBy: [unit, 'kubelet.service'] });
+  return new DataDisk({
+    name,
+    device: deviceOf(name),
+    mountPoint,
+    neededBy: [unit, 'kubelet.service'],
+    ...(config._setting(CONTAINER_FILESYSTEM_SETTING) === 'btrfs' && { format: 'btrfs' }),
+  });
 }
 
 /** The kernel's name for the interface depends on the machine type and on the image. */

@@ -45,7 +45,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=back-up
-plan=ca9bd082022c3240
+plan=38d242ecac034565
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'

@@ -45,7 +45,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=free-space
-plan=a83874c9bf273fa3
+plan=07a51fe0e90fdfeb
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'

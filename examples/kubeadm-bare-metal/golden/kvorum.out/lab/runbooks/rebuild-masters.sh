@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=rebuild-masters
-plan=ce4154cdb19018c3
+plan=843949960b7b3488
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'

@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=recover-quorum
-plan=88b350214aa5a378
+plan=2e51b4bf10140314
 etcd=3.6 tools='etcdctl etcdutl etcd'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'

@@ -47,7 +47,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=replace-master
-plan=28a42a04b6df1865
+plan=3577fa41eb6fe418
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'

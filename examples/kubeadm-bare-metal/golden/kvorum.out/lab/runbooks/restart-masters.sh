@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=restart-masters
-plan=4c0e7d56f42a5519
+plan=5b5f685f51b6d959
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'

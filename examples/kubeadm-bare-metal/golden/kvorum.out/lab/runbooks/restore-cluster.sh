@@ -48,7 +48,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=restore-cluster
-plan=5bbfd27481bb82e1
+plan=89e54fe01e42e571
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'

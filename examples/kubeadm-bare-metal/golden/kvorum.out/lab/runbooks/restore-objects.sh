@@ -49,7 +49,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=restore-objects
-plan=c89dbe0bb242f5a0
+plan=14862860994d9696
 etcd=3.6 tools='etcdctl etcdutl etcd'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'

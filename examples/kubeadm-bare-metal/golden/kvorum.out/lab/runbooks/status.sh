@@ -1223,8 +1223,8 @@ wait
 for name in "${!nodes[@]}"; do
   IFS='|' read -r ready pressure version labels reason <<< "${nodes[$name]}"
   case "$version " in
-    v1.36.3' ' | v1.36.3.* | ' ') ;;
-    *) case " $masters " in *" $name "*) found 75 4 '' '%s runs Kubernetes %s, and %s is planned. %s' "$name" "${version#v}" 1.36.3 "$(runbook upgrade-kubernetes '' "$(tell 'Was it upgraded by hand? Give the program the same version')")" ;; esac ;;
+    v1.35.4' ' | v1.35.4.* | ' ') ;;
+    *) case " $masters " in *" $name "*) found 75 4 '' '%s runs Kubernetes %s, and %s is planned. %s' "$name" "${version#v}" 1.35.4 "$(runbook upgrade-kubernetes '' "$(tell 'Was it upgraded by hand? Give the program the same version')")" ;; esac ;;
   esac
   case "$labels/ $masters " in
     *" $name "*) ;;

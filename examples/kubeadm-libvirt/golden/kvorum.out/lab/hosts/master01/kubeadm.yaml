@@ -38,13 +38,13 @@ apiServer:
   certSANs:
     - api.lab.internal
     - 10.150.0.160
-    - 127.0.0.1
     - master01
     - 10.150.0.161
     - master02
     - 10.150.0.162
     - master03
     - 10.150.0.163
+    - 127.0.0.1
   extraArgs:
     - name: shutdown-delay-duration
       value: 10s
