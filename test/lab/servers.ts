@@ -62,8 +62,8 @@ export class Servers {
     for (const image of await listImages(release)) this.addImage(image);
   }
 
-  /** Writes into the registry's storage, so that layers can be links into the cache instead of uploaded copies. */
-  private addImage({ name, tag, layers, entrypoint }: Image): void {
+  /** Serves an image. It writes into the registry's storage, so that layers can be links into the cache instead of uploaded copies. */
+  public addImage({ name, tag, layers, entrypoint, user }: Image): void {
     const storage = join(this.folder, 'docker/registry/v2');
     const repository = join(storage, 'repositories', name);
     const blobFile = (hash: string): string => join(storage, 'blobs/sha256', hash.slice(0, 2), hash, 'data');
@@ -80,7 +80,7 @@ export class Servers {
     const config = JSON.stringify({
       architecture: 'amd64',
       os: 'linux',
-      config: { Env: ['PATH=/usr/local/bin:/bin'], Entrypoint: entrypoint },
+      config: { Env: ['PATH=/usr/local/bin:/bin'], Entrypoint: entrypoint, User: user },
       rootfs: { type: 'layers', diff_ids: parts.map(({ digest }) => digest) },
     });
     const manifest = JSON.stringify({

@@ -1,6 +1,8 @@
 /** Checks the Pod network: from a Pod on each node to the Pods on all nodes, to a ClusterIP, and to two DNS names. */
 import { join } from 'node:path';
+import { setTimeout as pause } from 'node:timers/promises';
 
+import { until } from '../judges/run';
 import { write } from './files';
 import { BUSYBOX_IMAGE } from './images';
 import type { Lab } from './lab';
@@ -77,4 +79,21 @@ export async function checkTraffic(lab: Lab, kubeconfig: string, nodes: readonly
     }
   }
   return traffic;
+}
+
+/** Waits for a check in which every request succeeds: Pods, routes and Service rules follow a change with a delay. */
+export async function waitForTraffic(lab: Lab, kubeconfig: string, nodes: readonly string[]): Promise<void> {
+  let problems: readonly string[] = [];
+  const works = async (): Promise<boolean> => {
+    problems = await checkTraffic(lab, kubeconfig, nodes).then(
+      ({ failed }) => failed,
+      (error: Error) => [error.message],
+    );
+    // A check takes CPU time from the cluster.
+    if (problems.length > 0) await pause(2000);
+    return problems.length === 0;
+  };
+  await until('all requests succeed', works, 600_000).catch((error: Error) => {
+    throw new Error([error.message, ...problems].join('\n'));
+  });
 }

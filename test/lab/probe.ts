@@ -1,0 +1,51 @@
+/** Measures what a client of the API loses while something happens to the cluster. */
+import { spawn } from 'node:child_process';
+import { once } from 'node:events';
+import { join } from 'node:path';
+import { createInterface } from 'node:readline';
+
+import { until } from '../judges/run';
+import type { Host } from './host';
+import { inNamespace } from './network';
+
+/** One request. The times are in milliseconds since 1970. */
+export interface Request {
+  readonly sentAt: number;
+  readonly endedAt: number;
+  readonly isOk: boolean;
+}
+
+export interface Requests {
+  readonly sent: number;
+  readonly failed: number;
+  /** The longest time between two that succeeded, in seconds. */
+  readonly gap: number;
+}
+
+/** Runs `action` while probe-client.ts sends requests from a host to an address, and returns them. */
+export async function underProbe(
+  client: { readonly host: Host; readonly kubeconfig: string; readonly address: string },
+  action: () => Promise<void>,
+): Promise<readonly Request[]> {
+  const node = [process.execPath, '--require', join(__dirname, '../../scripts/run-typescript.cjs')];
+  const command = [...node, join(__dirname, 'probe-client.ts'), client.kubeconfig, client.address];
+  const child = spawn('ip', inNamespace(client.host.namespace, ...command), { stdio: ['pipe', 'pipe', 'inherit'] });
+  const closed = once(child, 'close');
+  const requests: Request[] = [];
+  createInterface({ input: child.stdout }).on('line', (line) => requests.push(JSON.parse(line) as Request));
+  try {
+    await until('the probe runs', () => requests.length > 0 || child.exitCode !== null);
+    if (child.exitCode === null) await action();
+  } finally {
+    child.stdin.end();
+    await closed;
+  }
+  if (child.exitCode !== 0) throw new Error('the probe has failed');
+  return requests;
+}
+
+export function summarize(requests: readonly Request[]): Requests {
+  const answers = requests.filter(({ isOk }) => isOk).map(({ endedAt }) => endedAt);
+  const gap = answers.reduce((longest, time, i) => Math.max(longest, time - (answers[i - 1] ?? time)), 0);
+  return { sent: requests.length, failed: requests.length - answers.length, gap: Math.round(gap / 10) / 100 };
+}
