@@ -21,6 +21,7 @@ const EFFECTS: Readonly<Record<ChangeEffect, string>> = {
   'needs a runbook': 'needs a runbook',
   'held back': 'held back until the runbook is done',
   'new machines only': 'machines that exist keep what they have',
+  'needs apply.sh': 'apply.sh delivers it, to one host at a time',
   unknown: 'effect unknown: look before you apply',
   'not compared': 'not compared yet: `kvorum accept` takes it into the lock',
   'stops machines': 'stops the machine, and starts it again',

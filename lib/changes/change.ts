@@ -9,6 +9,7 @@ import type { FieldChange } from '../core/shape';
  * - `needs a runbook`: it would cost the quorum or lose data if it were applied in one go.
  * - `held back`: a part of such a change. It is written once the runbook is done.
  * - `new machines only`: machines that exist keep what they were made with.
+ * - `needs apply.sh`: the cluster's `apply.sh` delivers it over SSH, to one host at a time.
  * - `unknown`: nobody has looked yet what it does. Look before you apply it.
  * - `not compared`: the library that wrote the lock did not look at these fields, so nobody can tell whether they change.
  * - `stops machines`: each machine is stopped for it, and started again.
@@ -23,6 +24,7 @@ export type ChangeEffect =
   | 'needs a runbook'
   | 'held back'
   | 'new machines only'
+  | 'needs apply.sh'
   | 'not compared'
   | 'stops machines'
   | 'replaces resources'

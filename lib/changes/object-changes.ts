@@ -2,6 +2,7 @@ import type { Change, ChangeEffect } from './change';
 import type { ClusterRecord } from './cluster-record';
 import type { Contents } from './contents';
 import { isDigest, isSameContent, isWithin, recordedContents } from './contents';
+import { judgeInstalledMachine } from './installer-changes';
 import type { Verdict } from './judge-field';
 import { objectVerdict } from './object-effects';
 import { keysOf, presence, subjectOf, withoutAbsent } from './object-keys';
@@ -62,13 +63,15 @@ export function objectChanges(
         kindOf(key) === STACK && was !== undefined && is !== undefined && isRecorded(before, after, key);
       if (said.length > 0 || isOfResources) return [];
       if (was === undefined || is === undefined) {
+        if (kindOf(key) === 'machine' && was === undefined) {
+          return [{ subject, ...presence(was, is), effect, ...(judgeInstalledMachine(after, []) ?? verdictOf(key)) }];
+        }
         const note = allowedBy(is === undefined ? before : after, key);
         if (note !== undefined) return [{ subject, ...presence(was, is), effect, note }];
         // The settings come and go with their stack.
         return kindOf(key) === SETTINGS ? [] : [{ subject, ...presence(was, is), effect, ...(own ?? verdictOf(key)) }];
       }
-      const note = kindOf(key) === 'machine' ? describeMachineChange(before, after, key) : '';
-      return [{ subject, effect, ...own, ...(note === '' ? {} : { note }) }];
+      return [{ subject, effect, ...own, ...(kindOf(key) === 'machine' && judgeMachine(before, after, key)) }];
     });
 }
 
@@ -116,16 +119,12 @@ function isSaidBy(property: string, place: string): boolean {
 }
 
 /** Lists the entries of a machine config that differ, by their paths and names. */
-function describeMachineChange(
-  { machines: were }: ClusterRecord,
-  { machines: are }: ClusterRecord,
-  machine: string,
-): string {
-  if (were === undefined || are === undefined) return 'the lock is too old to say which files differ';
+function judgeMachine({ machines: were }: ClusterRecord, after: ClusterRecord, machine: string): Partial<Verdict> {
+  const are = after.machines;
+  if (were === undefined || are === undefined) return { note: 'the lock is too old to say which files differ' };
   const host = machine.slice(machine.indexOf('/') + 1);
   const of = (entry: string | Readonly<Record<string, string>> | undefined): string | undefined =>
     typeof entry === 'object' ? entry[host] : entry;
-  return keysOf(were, are)
-    .filter((name) => of(were[name]) !== of(are[name]))
-    .join(', ');
+  const entries = keysOf(were, are).filter((name) => of(were[name]) !== of(are[name]));
+  return judgeInstalledMachine(after, entries) ?? (entries.length === 0 ? {} : { note: entries.join(', ') });
 }

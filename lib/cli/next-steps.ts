@@ -42,7 +42,8 @@ export function nextSteps(clusters: readonly PlacedCluster[]): readonly string[]
     return [...first, 'Merge, run the program, and apply its output: what needs a runbook is held back.', ...waiting];
   }
   if (commands.length === 0) return [];
-  return [...first, `Merge, run the program, apply its output, and record it: ${commands.join(', ')}.`];
+  const hosts = effects.has('needs apply.sh') ? ' run apply.sh as BOOT.md describes,' : '';
+  return [...first, `Merge, run the program, apply its output,${hosts} and record it: ${commands.join(', ')}.`];
 }
 
 function runbookSteps({ name, changes, plan, places }: PlacedCluster): readonly string[] {

@@ -22,6 +22,7 @@ import { auditFile, existingConfiguration } from './existing/configuration';
 import { describeExisting } from './existing/describe';
 import { isUpdatedByRunbook } from './hosts/master-reboots';
 import { PATCHES } from './hosts/paths';
+import { applyScriptPath } from './installer/apply-script';
 import { usesInstaller } from './installer/installed-hosts';
 import { KubernetesVersion } from './kubernetes-version';
 import type { KubeadmRunbooksProps } from './runbooks/cluster';
@@ -243,7 +244,8 @@ function runbooksOf(
     masters: deployed === undefined ? masters : recordedHosts(deployed, 'master'),
     workers: deployed === undefined ? plannedHosts(workersOf(input.hosts)) : recordedHosts(deployed, 'worker'),
     joins,
-    hasInstaller: own !== undefined && usesInstaller(own),
+    ...(own !== undefined && usesInstaller(own) && { installer: applyScriptPath(own) }),
+    tokenExpires: own?.props.phase === 'steady' && own.props.acceptJoins !== true,
     encryptionKeyNumber: (deployed && recordedKeyNumber(deployed)) ?? own?.props.encryptionKeyNumber ?? 1,
     updatesByRunbook: own !== undefined && isUpdatedByRunbook(own),
     ...balancersOf(plan),

@@ -2,9 +2,11 @@ import { digestOf } from '../core/digest';
 import { guardedFields, guardedPaths } from '../core/guarded-fields';
 import type { AnyShape, FieldChange } from '../core/shape';
 import type { ClusterRecord, RecordedField } from '../changes/cluster-record';
+import { INSTALLER_FIELD } from '../changes/installer-changes';
 import { STORED } from '../changes/stored-values';
 import type { ClusterDescription } from '../roles/cluster-description';
 import type { ClusterLayout, ClusterPlan } from './cluster-plan';
+import { usesInstaller } from './installer/installed-hosts';
 import { KUBEADM_PROPS } from './kubeadm-props';
 
 /** The record has a property for each member of an external etcd, so that a plan names those that change. This is before its URL. */
@@ -31,7 +33,13 @@ export function describeCluster(plan: ClusterPlan): ClusterDescription {
     network: network.podSubnet,
     certSANs: certSANs.length === 0 ? undefined : [...certSANs].sort(),
   };
-  return describeByTable(plan, KUBEADM_PROPS, given);
+  const description = describeByTable(plan, KUBEADM_PROPS, given);
+  if (!usesInstaller(plan)) return description;
+  return {
+    ...description,
+    tracked: { kubeadm: [...(description.tracked?.kubeadm ?? []), 'installer'] },
+    fields: { ...description.fields, [INSTALLER_FIELD]: { value: true, change: 'refused' } },
+  };
 }
 
 /** The description of a cluster whose settings have a table. */

@@ -3,6 +3,7 @@ import { ApiObject } from 'cdk8s';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterStep } from '../topology/cluster-step';
 import type { ClusterPlan } from './cluster-plan';
+import { applyScriptPath } from './installer/apply-script';
 import { usesInstaller } from './installer/installed-hosts';
 
 const READY = ['kubectl', 'wait', '--for=condition=Ready', '--timeout=30m'];
@@ -16,7 +17,7 @@ export function joinSteps(context: ClusterContext, plan: ClusterPlan): readonly 
         id: 'install',
         title: 'Install and join the hosts over SSH',
         where: 'workstation',
-        run: [{ file: `${folder}/apply.sh` }],
+        run: [{ file: `${folder}/${applyScriptPath(plan)}` }],
       }
     : {
         id: 'boot',

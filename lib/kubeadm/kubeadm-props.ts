@@ -176,10 +176,10 @@ export interface KubeadmProps {
    */
   readonly coreDns?: boolean;
   /**
-   * Whether the masters keep the bootstrap token valid, so that hosts can join. Otherwise it expires after a day;
-   * `systemctl start kvorum-token` on a master extends it by another day.
+   * Whether the masters keep the bootstrap token valid, so that hosts can join at any time. Otherwise it expires after a day;
+   * `systemctl start kvorum-token` on a master extends it by another day. Runbooks and `apply.sh` create their own tokens.
    *
-   * @default - true with bootstrap, false with steady
+   * @default - with bootstrap, until all hosts of the program have joined; false with steady
    */
   readonly acceptJoins?: boolean;
   /**
@@ -234,8 +234,8 @@ export interface KubeadmProps {
    */
   readonly auditLog?: AuditLogRetention;
   /**
-   * Fields of the KubeletConfiguration of all hosts, for example `{ maxPods: 200 }`. A host can have its own. A change
-   * applies only to new machines.
+   * Fields of the KubeletConfiguration of all hosts, for example `{ maxPods: 200 }`. A host can have its own. On Debian
+   * and Ubuntu, `apply.sh` delivers a change to running nodes. On other systems it applies only to new machines.
    *
    * @default - the defaults of kubeadm
    */

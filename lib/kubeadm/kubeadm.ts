@@ -28,7 +28,7 @@ import { hostParts, sharedHostParts } from './hosts/host-parts';
 import { Membership } from './hosts/membership';
 import { CA_FILE } from './hosts/paths';
 import { clusterImages } from './images';
-import { renderApplyScript } from './installer/apply-script';
+import { applyScriptPath, renderApplyScript } from './installer/apply-script';
 import { renderInstallGuide } from './installer/install-guide';
 import { usesInstaller } from './installer/installed-hosts';
 import type { KubeadmProps } from './kubeadm-props';
@@ -134,15 +134,14 @@ export class Kubeadm implements IDistribution {
     }
     if (usesInstaller(plan)) {
       new OutputFile(files, 'apply', {
-        path: `${context.folder}/apply.sh`,
-        content: renderApplyScript(plan),
+        path: `${context.folder}/${applyScriptPath(plan)}`,
+        content: renderApplyScript(plan, controlPlane),
         mode: 0o755,
       });
       new OutputFile(files, 'ca', { path: `${context.folder}/ca.crt`, content: secrets.kubernetesCa.certificate });
     }
-    const guide = usesInstaller(plan)
-      ? renderInstallGuide(plan)
-      : bootGuide(plan, plan.input.infrastructure?._bootNotes?.(context));
+    const notes = plan.input.infrastructure?._bootNotes?.(context);
+    const guide = usesInstaller(plan) ? renderInstallGuide(plan, notes) : bootGuide(plan, notes);
     new OutputFile(files, 'boot', { path: `${context.folder}/BOOT.md`, content: guide });
     const images = clusterImages(plan).map((image) => `${image}\n`);
     new OutputFile(files, 'images', { path: `${context.folder}/images.txt`, content: images.join('') });

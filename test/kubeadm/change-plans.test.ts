@@ -65,7 +65,7 @@ describe('an etcd on machines of its own', () => {
 
   test('its masters have runbooks', () => {
     const { app } = changed(withMembers(21, 22, 23), adopted(withMembers(21, 22, 23), folder()));
-    expect(outputOf(app, 'lab/runbooks/replace-master.sh')).toContain('systemctl start kvorum-token');
+    expect(outputOf(app, 'lab/runbooks/replace-master.sh')).toContain('kubeadm token create');
     expect(outputOf(app, 'lab/runbooks/status.sh')).toContain('https://10.150.0.21:2379');
   });
 

@@ -31,11 +31,17 @@ describe('in bootstrap', () => {
     const cluster = lab(ClusterApp.forTesting());
     expect(unitsOf(cluster, 'master01')).toEqual([
       'kvorum-token.service',
-      'kvorum-token.timer',
+      'kvorum-await-joins.service',
+      'kvorum-await-joins.timer',
       'kvorum-network.service',
       'kvorum-init.service',
     ]);
-    expect(unitsOf(cluster, 'master02')).toEqual(['kvorum-token.service', 'kvorum-token.timer', 'kvorum-join.service']);
+    expect(unitsOf(cluster, 'master02')).toEqual([
+      'kvorum-token.service',
+      'kvorum-await-joins.service',
+      'kvorum-await-joins.timer',
+      'kvorum-join.service',
+    ]);
     expect(unitsOf(cluster, 'worker01')).toEqual(['kvorum-join.service']);
   });
 

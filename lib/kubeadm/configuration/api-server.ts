@@ -5,7 +5,7 @@ import type { KubeadmProps } from '../kubeadm-props';
 import { checkedContent } from './api-server-files';
 import type { ComponentSettings, HostPathMount } from './component';
 import { fileFlag, joined, plainFlags } from './component';
-import { encryptionConfiguration } from './encryption';
+import { ENCRYPTION_FILE, encryptionConfiguration } from './encryption';
 
 /** The first release in which anonymous requests can be limited to some paths by a configuration of version 1. */
 export const LIMITED_ANONYMOUS = 34;
@@ -25,14 +25,7 @@ export function apiServerSettings(plan: ClusterPlan): ComponentSettings {
     ...(audit === undefined ? [] : [auditSettings(audit.forApiServer(auditLog))]),
     ...(encryption === 'none'
       ? []
-      : [
-          fileFlag(
-            'encryption-provider-config',
-            'encryption',
-            '/etc/kubernetes/encryption/config.yaml',
-            encryptionConfiguration(plan),
-          ),
-        ]),
+      : [fileFlag('encryption-provider-config', 'encryption', ENCRYPTION_FILE, encryptionConfiguration(plan))]),
     ...(isOwnAuthentication || !kubernetesVersion.isAtLeast(LIMITED_ANONYMOUS) ? [] : [anonymousSettings()]),
     ownSettings(props),
   ]);

@@ -2,6 +2,9 @@ import { holdsPlaceholder, SecretValue } from '../../core/secret-value';
 import { toYaml } from '../../core/yaml';
 import type { ClusterPlan } from '../cluster-plan';
 
+/** The path of the encryption config on the masters. */
+export const ENCRYPTION_FILE = '/etc/kubernetes/encryption/config.yaml';
+
 /**
  * Secrets are encrypted with the key; what was written before stays readable.
  *

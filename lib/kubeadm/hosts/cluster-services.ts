@@ -3,6 +3,8 @@ import { SystemdCommand } from '../../systemd/command';
 import { SystemdUnit } from '../../systemd/unit';
 import type { ClusterPlan } from '../cluster-plan';
 import { tokenConfiguration } from '../configuration/node-configuration';
+import { usesInstaller } from '../installer/installed-hosts';
+import awaitJoins from './await-joins.sh';
 import { ADMIN_CONFIG, FOLDER, NETWORK_FILE, NETWORK_MARK, TOKEN_FILE } from './paths';
 
 /** The unit that applies the manifest of the Pod network, once, on the master that makes the cluster. */
@@ -17,7 +19,9 @@ export class NetworkManifest implements IMachinePart {
     const { network, programs } = this.plan.props;
     const { text, path = NETWORK_FILE } = network;
     if (text !== undefined) machine.addFile({ path, contents: text, mode: 0o644, overwrite: true });
-    const apply = [`${programs.directory}/kubectl`, `--kubeconfig=${ADMIN_CONFIG}`, 'apply', `--filename=${path}`];
+    // The CRDs of some Pod networks are too large for the annotation of a client-side apply.
+    const words = ['apply', '--server-side', '--force-conflicts', `--filename=${path}`];
+    const apply = [`${programs.directory}/kubectl`, `--kubeconfig=${ADMIN_CONFIG}`, ...words];
     machine.addUnit(
       new SystemdUnit({
         name: 'kvorum-network.service',
@@ -51,7 +55,7 @@ export class BootstrapToken implements IMachinePart {
 
   /** Adds the unit, the timer and the token. */
   public bind(machine: IMachine): void {
-    const { phase, acceptJoins = phase === 'bootstrap', programs } = this.plan.props;
+    const { phase, acceptJoins, programs } = this.plan.props;
     const script = `${FOLDER}/token.sh`;
     machine.addFile({ path: TOKEN_FILE, contents: tokenConfiguration(this.plan), mode: 0o600, overwrite: true });
     machine.addFile({ path: script, contents: tokenScript(programs.directory), mode: 0o644, overwrite: true });
@@ -71,18 +75,41 @@ export class BootstrapToken implements IMachinePart {
         },
       }),
     );
-    if (!acceptJoins) return;
+    if (acceptJoins === true) machine.addUnit(tokenTimer('kvorum-token.timer'));
+    // apply.sh creates its own tokens. Hosts that boot from Ignition may come at any time, and have only this one.
+    if (acceptJoins === undefined && phase === 'bootstrap' && !usesInstaller(this.plan)) this.renewUntilJoined(machine);
+  }
+
+  private renewUntilJoined(machine: IMachine): void {
+    const { props, hosts } = this.plan;
+    const script = `${FOLDER}/await-joins.sh`;
+    const contents = awaitJoins
+      .replace('@kubectl@', `${props.programs.directory}/kubectl`)
+      .replace('@hosts@', hosts.map(({ name }) => name).join(' '));
+    machine.addFile({ path: script, contents, mode: 0o644, overwrite: true });
     machine.addUnit(
       new SystemdUnit({
-        name: 'kvorum-token.timer',
-        enabled: true,
-        unit: { Description: 'Keep the bootstrap token valid' },
-        // An interval since the last run would never elapse on a host that has never run the service.
-        timer: { OnCalendar: ['*-*-* 00/8:00:00'], RandomizedDelaySec: '1h' },
-        install: { WantedBy: ['timers.target'] },
+        name: 'kvorum-await-joins.service',
+        unit: {
+          Description: 'Renew the bootstrap token unless all planned hosts have joined',
+          conditions: [{ test: 'PathExists', value: ADMIN_CONFIG }],
+        },
+        service: { Type: 'oneshot', ExecStart: [SystemdCommand.of(['/bin/sh', script])] },
       }),
     );
+    machine.addUnit(tokenTimer('kvorum-await-joins.timer'));
   }
+}
+
+function tokenTimer(name: string): SystemdUnit {
+  return new SystemdUnit({
+    name,
+    enabled: true,
+    unit: { Description: 'Keep the bootstrap token valid' },
+    // An interval since the last run would never elapse on a host that has never run the service.
+    timer: { OnCalendar: ['*-*-* 00/8:00:00'], RandomizedDelaySec: '1h' },
+    install: { WantedBy: ['timers.target'] },
+  });
 }
 
 function tokenScript(programs: string): string {

@@ -1,35 +1,67 @@
+import { JOIN_FILES, JOIN_UNITS } from '../../changes/installer-changes';
 import { bashWord } from '../../core/bash-word';
 import { printable } from '../../core/printable';
 import type { PlannedHost } from '../../roles/plans';
-import type { ClusterPlan } from '../cluster-plan';
+import type { ClusterLayout, ClusterPlan } from '../cluster-plan';
 import { API_SERVER_PORT, workersOf } from '../cluster-plan';
+import type { ControlPlane } from '../configuration/cluster-configuration';
+import { componentFiles } from '../configuration/cluster-configuration';
+import { ENCRYPTION_FILE } from '../configuration/encryption';
+import { supportedContainerd } from '../containerd-support';
 import source from './apply.sh';
+import checks from './checks.sh';
 import inspectHost from './inspect-host.sh';
+import join from './join.sh';
+import runbookSteps from './runbook-steps.sh';
+import ssh from './ssh.sh';
+import update from './update.sh';
 
 const CONTROL_PLANE_PORTS = [API_SERVER_PORT, 10257, 10259];
 const ETCD_PORTS = [2379, 2380];
 
-/** Renders `apply.sh`, which checks the hosts of a cluster over SSH, runs their installers, and joins them. */
-export function renderApplyScript({ name, props, hosts, masters, firstMaster, input }: ClusterPlan): string {
-  const others = masters.filter((master) => master.name !== firstMaster.name);
-  const names = (list: readonly { readonly name: string }[]): string =>
-    list.map((host) => bashWord(host.name)).join(' ');
+/** The path of the script in the cluster's folder. An infrastructure that creates machines has an `apply.sh` of its own. */
+export function applyScriptPath(layout: ClusterLayout): string {
+  return createsMachines(layout) ? 'hosts/apply.sh' : 'apply.sh';
+}
+
+function createsMachines({ input }: ClusterLayout): boolean {
+  return (input.infrastructure?.name ?? 'existing hosts') !== 'existing hosts';
+}
+
+/** Renders `apply.sh`, which checks the hosts of a cluster over SSH, runs their installers, and joins or updates them. */
+export function renderApplyScript(plan: ClusterPlan, controlPlane: ControlPlane): string {
+  const title = `Sets up the hosts of the cluster ${printable(plan.name).replaceAll('\n', ' ')}. Written by kvorum: change the program.`;
+  return source
+    .replace('# @includes@\n', () => [ssh, inspectHost, checks, join, update, runbookSteps].join('\n'))
+    .replace('# @config@', () => renderVariables(plan, controlPlane).join('\n'))
+    .replace('@title@', () => title);
+}
+
+function renderVariables(plan: ClusterPlan, controlPlane: ControlPlane): readonly string[] {
+  const { props, hosts, masters, firstMaster, input } = plan;
+  const others = masters.filter(({ name }) => name !== firstMaster.name);
+  const array = (words: readonly (string | number)[]): string => `(${words.map(String).map(bashWord).join(' ')})`;
   const byHost = (value: (host: PlannedHost) => string | undefined): string =>
-    hosts.map((host) => `[${host.name}]=${bashWord(value(host) ?? '')}`).join(' ');
-  const config = [
-    `masters=(${names([firstMaster, ...others])})`,
-    `workers=(${names(workersOf(input.hosts))})`,
-    `address=(${byHost(({ address }) => address.ifFixed)})`,
-    `system=(${byHost(({ machine }) => machine?.os?.toString().toLowerCase())})`,
-    `master_ports=(${[...CONTROL_PLANE_PORTS, ...(input.etcd?.external === undefined ? ETCD_PORTS : [])].join(' ')})`,
+    `(${hosts.map((host) => `[${host.name}]=${bashWord(value(host) ?? '')}`).join(' ')})`;
+  const joinUnits = JOIN_UNITS.flatMap((unit) => [`/etc/systemd/system/${unit}`, `unit ${unit}`]);
+  return [
+    `cluster_directory=${createsMachines(plan) ? '..' : '.'}`,
+    `may_be_booting=${String(createsMachines(plan) && props.phase === 'bootstrap')}`,
+    `masters=${array([firstMaster, ...others].map(({ name }) => name))}`,
+    `workers=${array(workersOf(input.hosts).map(({ name }) => name))}`,
+    `address=${byHost(({ address }) => address.ifFixed)}`,
+    `system=${byHost(({ machine }) => machine?.os?.toString().toLowerCase())}`,
+    `master_ports=${array([...CONTROL_PLANE_PORTS, ...(input.etcd?.external === undefined ? ETCD_PORTS : [])])}`,
     `phase=${props.phase}`,
+    `version=${props.kubernetesVersion.tag}`,
+    `supported_containerd=${array(supportedContainerd(props.kubernetesVersion))}`,
+    `accept_joins=${String(props.acceptJoins === true)}`,
     `has_network=${String((props.network.path ?? props.network.text) !== undefined)}`,
     `has_coredns=${String(props.coreDns !== false)}`,
-    `kubectl=${props.programs.directory}/kubectl`,
+    `binary_directory=${props.programs.directory}`,
+    `encryption_file=${ENCRYPTION_FILE}`,
+    `control_plane_files=${array([...new Set([ENCRYPTION_FILE, ...componentFiles(controlPlane).map(({ path }) => path)])])}`,
+    `join_units=${array(JOIN_UNITS)}`,
+    `join_items=${array([...JOIN_FILES, ...joinUnits])}`,
   ];
-  const title = `Sets up the hosts of the cluster ${printable(name).replaceAll('\n', ' ')}. Written by kvorum: change the program.`;
-  return source
-    .replace('# @inspect_host@\n', () => inspectHost)
-    .replace('# @config@', () => config.join('\n'))
-    .replace('@title@', () => title);
 }

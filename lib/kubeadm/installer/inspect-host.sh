@@ -1,22 +1,38 @@
-# inspect_host ADDRESS SYSTEM PORT...: runs on a host as root, and changes nothing. It prints the host's `time` and `state`, and a
-# line for each `problem` and `warning`. The state is one of:
+# inspect_host ADDRESS SYSTEM INTERFACE PORT...: runs on a host as root, and changes nothing. Each line is the name of a fact and its value:
+# `time`, `state`, versions, and any number of `problem` and `warning`. The state is one of:
 #   member    it has joined this cluster
 #   joining   an earlier run has begun to join it
 #   empty     it has nothing of a cluster
 #   foreign   it has the remains of another cluster
 inspect_host() {
-  local address=$1 system=$2 found port
-  export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C
+  local address=$1 system=$2 interface=$3 found port
+  set +eo pipefail
   # sshd answers before cloud-init has finished. Exit code 2 means that it has finished with warnings.
   if command -v cloud-init > /dev/null && [ ! -e /var/lib/kvorum/member ]; then
     timeout 300 cloud-init status --wait > /dev/null 2>&1 || [ $? = 2 ] || echo 'warning cloud-init has not finished without errors'
   fi
   echo "time $(date +%s)"
+  if command -v containerd > /dev/null; then
+    found=$(containerd --version)
+  else
+    found=$(apt-cache policy containerd 2> /dev/null | grep Candidate:)
+  fi
+  if [[ $found =~ [\ v]([0-9]+\.[0-9]+\.[0-9]+) ]]; then echo "containerd ${BASH_REMATCH[1]}"; fi
 
   if [ -e /var/lib/kvorum/member ] || compgen -G '/var/lib/kvorum/begun-*' > /dev/null; then
-    echo "ca $(tr -d '[:space:]' < /etc/kvorum/pki/ca.crt | sha256sum | cut -d ' ' -f 1)"
-    if [ -e /var/lib/kvorum/member ]; then echo 'state member'; else echo 'state joining'; fi
-    return
+    found=$(cat /etc/kvorum/pki/ca.crt 2> /dev/null || cat /etc/kubernetes/pki/ca.crt)
+    echo "ca $(tr -d '[:space:]' <<< "$found" | sha256sum | cut -d ' ' -f 1)"
+    [ -e /var/lib/kvorum/member ] || { echo 'state joining' && return; }
+    echo 'state member'
+    echo "kubeadm $(kubeadm version --output short 2> /dev/null)"
+    echo "kubelet $(kubelet --version 2> /dev/null | cut -d ' ' -f 2)"
+    if kubectl version --client &> /dev/null; then echo 'kubectl works'; fi
+    if [ -e /var/lib/kvorum/updating ]; then echo 'update unfinished'; fi
+    if systemctl is-active --quiet keepalived; then echo 'keepalived running'; fi
+    [ -e /etc/kubernetes/admin.conf ] || return 0
+    sed -n 's|^ *image: .*/kube-apiserver:|apiserver |p' /etc/kubernetes/manifests/kube-apiserver.yaml
+    if kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=5s get --raw /readyz &> /dev/null; then echo 'api ready'; fi
+    return 0
   fi
   found=$(find /var/lib/etcd/member /etc/kubernetes/kubelet.conf /etc/kubernetes/manifests/*.yaml -maxdepth 0 2> /dev/null || true)
   if [ -n "$found" ]; then
@@ -32,9 +48,13 @@ inspect_host() {
   found=$(uname -m)
   [[ $found = x86_64 || $found = aarch64 ]] || echo "problem its architecture is $found. Only amd64 and arm64 are supported"
   [[ $(ip -o address) = *" $address/"* ]] || echo "problem it does not have the address $address. Correct \`address\`"
+  if [ -n "$interface" ] && ! ip link show dev "$interface" &> /dev/null; then
+    found=$(ip -o address show to "$address" | cut -d ' ' -f 2)
+    echo "problem it has no interface $interface for the virtual IP; its address is on ${found:-none}. Correct \`interface\`"
+  fi
   [ "$(wc -l < /proc/swaps)" -le 1 ] || echo 'problem swap is on, so the kubelet would exit. Turn it off, also in /etc/fstab'
   [ "$(timedatectl show --property NTPSynchronized --value 2> /dev/null)" = yes ] || echo 'warning its clock is not synchronized'
-  for port in "${@:3}"; do
+  for port in "${@:4}"; do
     [ -z "$(ss -Hlnt "sport = :$port")" ] || echo "problem port $port is in use. \`ss -lntp\` shows by which process"
   done
 }

@@ -1,11 +1,16 @@
 import { printable } from '../../core/printable';
 import type { ClusterPlan } from '../cluster-plan';
-import { ADMIN_CONFIG } from '../hosts/paths';
+import { applyScriptPath } from './apply-script';
 
-/** Renders `BOOT.md` for hosts that an installer sets up. */
-export function renderInstallGuide({ name, hosts, props, firstMaster, endpoint }: ClusterPlan): string {
+/**
+ * Renders `BOOT.md` for hosts that an installer sets up.
+ *
+ * @param notes The infrastructure's lines about creating the machines.
+ */
+export function renderInstallGuide(plan: ClusterPlan, notes: readonly string[] = []): string {
+  const { name, hosts, props, firstMaster } = plan;
+  const script = applyScriptPath(plan);
   const isNew = props.phase === 'bootstrap';
-  const kubectl = `ssh ${firstMaster.address} sudo kubectl --kubeconfig=${ADMIN_CONFIG}`;
   const lines = [
     `# Install ${printable(name).replace(/[[\]<>*_`\\]/g, '\\$&')}`,
     '',
@@ -19,26 +24,26 @@ export function renderInstallGuide({ name, hosts, props, firstMaster, endpoint }
     '',
     'The installers in `hosts/` contain keys of the cluster. Do not commit them.',
     '',
-    '## Run apply.sh',
+    ...(notes.length === 0 ? [] : [...notes, '']),
+    `## Run ${script}`,
     '',
     '```sh',
-    './apply.sh --check   # reports every problem, and changes nothing',
-    './apply.sh',
+    `./${script} --check   # reports every problem, and changes nothing`,
+    `./${script}`,
     '```',
     '',
     isNew
       ? `${firstMaster.name} creates the cluster, but only if every master answers and has no etcd data.`
-      : 'New workers join the running cluster. A new master needs a runbook, and no host creates a cluster.',
+      : 'New workers join the running cluster, and changes reach the other hosts one at a time. A new master needs a runbook.',
     "You can interrupt the script and run it again. For another user or a jump host, set `KVORUM_SSH='ssh -l ops -J JUMP_HOST'`.",
     '',
     '## When all nodes are Ready',
     '',
-    `- Check them: \`${kubectl} get nodes\`.`,
-    `- Apply the manifests in \`dist/\`, or no backups run: \`${kubectl} apply -f - < FILE\` for each file.`,
-    `- To use kubectl from another machine, copy ${ADMIN_CONFIG} from a master. That machine must reach ${endpoint.host}:${endpoint.port}.`,
-    ...(isNew
-      ? ["- Set `phase: 'steady'` in the program. Until then the masters keep the bootstrap token valid."]
-      : []),
+    'In the folder of the program:',
+    '',
+    '- Get a kubeconfig: `npx kvorum kubeconfig`. Run the `export` command that it prints, then `kubectl get nodes`.',
+    '- Apply the manifests, or no backups run: `kubectl apply -f dist/`.',
+    ...(isNew ? ["- Set `phase: 'steady'` in the program, and run the synth again."] : []),
     '- Record the cluster in the lock: `npx kvorum accept --adopt`.',
     '',
     '## If it fails',

@@ -47,11 +47,17 @@ export interface KubeadmRunbooksProps {
    */
   readonly joins?: 'kubeadm' | 'boot';
   /**
-   * With `joins: 'boot'`: whether `apply.sh` sets up a new machine, instead of an Ignition config.
+   * With `joins: 'boot'`: the script that installs hosts over SSH, as a path in the folder that contains `runbooks/`.
+   *
+   * @default - hosts boot from Ignition configs
+   */
+  readonly installer?: string;
+  /**
+   * Whether the bootstrap token should expire. `status.sh` then reports masters that keep renewing it.
    *
    * @default false
    */
-  readonly hasInstaller?: boolean;
+  readonly tokenExpires?: boolean;
   /**
    * The load balancers that run on every master. `status.sh` looks at them.
    *
@@ -95,7 +101,8 @@ const PROPS = object<KubeadmRunbooksProps>({
   externalEtcd: optional(ETCD_SERVERS),
   workers: optional(HOSTS),
   joins: optional(oneOf(['kubeadm', 'boot'])),
-  hasInstaller: optional(flag()),
+  installer: optional(text({ pattern: /^[\w-]+(?:\/[\w-]+)*\.sh$/, form: 'a relative path such as apply.sh' })),
+  tokenExpires: optional(flag()),
   balancers: optional(list(oneOf(['haproxy', 'keepalived']), { unique: true })),
   virtualIp: optional(text(IPV4_FORM)),
   encryptionKeyNumber: optional(integer({ min: 1 })),
@@ -112,8 +119,8 @@ export class KubeadmRunbookCluster extends RunbookCluster {
   public readonly endpoint: string;
   /** How a new host becomes a member. */
   public readonly joins: 'kubeadm' | 'boot';
-  /** Whether `apply.sh` sets up a new machine. */
-  public readonly hasInstaller: boolean;
+  /** The script that installs hosts over SSH. Undefined if there is none. */
+  public readonly installer: string | undefined;
   /** The number of the key that encrypts its Secrets. */
   public readonly encryptionKeyNumber: number;
   /** Whether a runbook updates the operating system of its masters. */
@@ -131,7 +138,7 @@ export class KubeadmRunbookCluster extends RunbookCluster {
     this.kubernetes = kubernetes;
     this.endpoint = given.endpoint;
     this.joins = given.joins ?? 'kubeadm';
-    this.hasInstaller = given.hasInstaller ?? false;
+    this.installer = given.installer;
     this.encryptionKeyNumber = given.encryptionKeyNumber ?? 1;
     this.updatesByRunbook = given.updatesByRunbook ?? false;
   }
@@ -156,6 +163,7 @@ function partsOf(props: KubeadmRunbooksProps): ScriptParts {
       columns: ['api', 'kubelet'],
       questions: [
         ...(virtualIp === undefined ? [] : [BASH.lines('ask_for_address', { address })]),
+        ...(props.tokenExpires === true ? [BASH.lines('ask_for_token')] : []),
         BASH.lines('questions', {
           ask_for_nodes: NODES.lines('ask_for_nodes'),
           programs: [...(externalEtcd === undefined ? ['etcd'] : []), ...programs].join(' '),
@@ -175,6 +183,7 @@ function partsOf(props: KubeadmRunbooksProps): ScriptParts {
           joins: BASH.lines(MISSING[joins]).trim(),
         }),
         ...(virtualIp === undefined ? [] : [BASH.lines('judge_address', { address })]),
+        ...(props.tokenExpires === true ? [BASH.lines('judge_token')] : []),
       ].join('\n'),
       renewal: BASH.lines('renewal'),
     },

@@ -24,6 +24,7 @@ import { text } from '../../runbooks/text';
 import { changeEtcdServers } from './change-etcd-servers';
 import type { KubeadmRunbooksProps } from './cluster';
 import { ETCD_SERVERS, KubeadmRunbookCluster } from './cluster';
+import { withInstaller } from './installer-steps';
 import { withoutMembers } from './masters-alone';
 import { moveHosts } from './move-hosts';
 import { rebuildMasters } from './rebuild-masters';
@@ -287,8 +288,9 @@ export class KubeadmRunbooks extends Runbooks {
 
   /** @internal */
   public override _plan(procedure: Procedure | Refusal): Plan | Refusal {
-    if (this._cluster.hasEtcd || isRefusal(procedure)) return super._plan(procedure);
-    return super._plan({ ...procedure, steps: withoutMembers(this._cluster, procedure.steps) });
+    if (isRefusal(procedure)) return super._plan(procedure);
+    const steps = this._cluster.hasEtcd ? procedure.steps : withoutMembers(this._cluster, procedure.steps);
+    return super._plan(withInstaller(this._cluster, { ...procedure, steps }));
   }
 
   /** An operation on the members of etcd. Masters whose etcd runs elsewhere leave it to the runbooks of that etcd. */

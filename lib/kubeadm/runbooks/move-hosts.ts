@@ -17,6 +17,7 @@ import { masterWorks } from '../../runbooks/steps/works';
 import { listed, text } from '../../runbooks/text';
 import { bashWord } from '../../core/bash-word';
 import type { KubeadmRunbookCluster } from './cluster';
+import { updateBalancers } from './installer-steps';
 import source from './move-hosts.sh';
 import { newMaster, startWorker } from './new-master';
 import { takeOutNode } from './remove-nodes';
@@ -75,6 +76,7 @@ export function moveHosts(cluster: KubeadmRunbookCluster, to: readonly RunbookHo
         newPlace(move),
         { ...startWorker(cluster, move.host), id: stepId('join', move.host) },
       ]),
+      ...updateBalancers(cluster),
     ],
     afterwards: text(
       'Say `kvorum accept`, and run the program again. The next `apply.sh` removes subnets that are empty.',

@@ -18,7 +18,7 @@ do_clear_host() {
   on "$1" << 'HOST'
 # @stop_joining@
 # Without this phase kubeadm leaves the data of etcd alone: it would delete the last copy, too.
-kubeadm reset --force --skip-phases=remove-etcd-member
+if command -v kubeadm > /dev/null; then kubeadm reset --force --skip-phases=remove-etcd-member; fi
 mkdir -p /var/lib/etcd-old
 if [ -e /var/lib/etcd/member ]; then mv /var/lib/etcd/member "/var/lib/etcd-old/$(date +%s)"; fi
 rm -rf /etc/kubernetes/stopped /var/lib/kvorum/member /var/lib/kvorum/begun-*
@@ -27,27 +27,26 @@ if [ -e /etc/kvorum/pki ]; then mkdir -p /etc/kubernetes/pki && cp -R /etc/kvoru
 HOST
 }
 
-# apply.sh enables the unit once the installer has finished.
-is_installed() {
-  if systemctl is-enabled --quiet kvorum-join.service; then echo yes; else echo "no: apply.sh has not installed it yet"; fi
-}
-
 stop_joining() {
   for unit in kvorum-init kvorum-join; do
     if [ -e "/etc/systemd/system/$unit.service" ]; then systemctl stop "$unit"; fi
   done
 }
 
-# Token and key are in files of root, and in no list of processes. The kubeconfig has a token, because clusters that let nobody in without a name
-# do not tell strangers who they are.
+# Prints a kubeconfig with a new bootstrap token. Discovery by token alone fails in clusters that reject anonymous requests.
+print_discovery() {
+  token=$(kubeadm token create --ttl=1h)
+  server=$(kubectl config view -o 'jsonpath={.clusters[0].cluster.server}')
+  ca=$(base64 -w 0 /etc/kubernetes/pki/ca.crt)
+  clusters="[{name: c, cluster: {server: \"$server\", certificate-authority-data: $ca}}]"
+  users="[{name: u, user: {token: $token}}]"
+  echo "{apiVersion: v1, kind: Config, clusters: $clusters, users: $users, contexts: [{name: x, context: {cluster: c, user: u}}], current-context: x}"
+}
+
+# Token and key are in files of root, and in no list of processes.
 do_join_master() {
   discovery=$(on serving << 'HOST'
-token=$(kubeadm token create --ttl=1h)
-server=$(kubectl config view -o 'jsonpath={.clusters[0].cluster.server}')
-ca=$(base64 -w 0 /etc/kubernetes/pki/ca.crt)
-clusters="[{name: c, cluster: {server: \"$server\", certificate-authority-data: $ca}}]"
-users="[{name: u, user: {token: $token}}]"
-echo "{apiVersion: v1, kind: Config, clusters: $clusters, users: $users, contexts: [{name: x, context: {cluster: c, user: u}}], current-context: x}"
+# @print_discovery@
 HOST
   )
   certificate_key=$(on serving << 'HOST'
@@ -72,13 +71,18 @@ rm -r /run/kvorum-join
 HOST
 }
 
-# A host that joins when it boots: one that is at work already is left alone.
+# A host that joins when it boots. An attempt that has not got in yet is restarted: it would wait for minutes with an expired token.
 do_start_join() {
-  on serving << 'HOST'
-# The token with which hosts join ends after a day.
-systemctl start kvorum-token
+  discovery=$(on serving << 'HOST'
+# @print_discovery@
 HOST
+  )
   on "$1" << 'HOST'
+if [ -e /var/lib/kvorum/member ]; then return; fi
+(umask 077 && echo "$discovery" > /etc/kvorum/discovery.conf)
+if [ ! -e /etc/kubernetes/kubelet.conf ] && [ ! -e /etc/kubernetes/bootstrap-kubelet.conf ]; then
+# @stop_joining@
+fi
 for unit in kvorum-init kvorum-join; do
   if [ -e "/etc/systemd/system/$unit.service" ]; then systemctl start --no-block "$unit"; fi
 done
@@ -100,12 +104,7 @@ is_join_worker() {
 }
 do_join_worker() {
   discovery=$(on serving << 'HOST'
-token=$(kubeadm token create --ttl=1h)
-server=$(kubectl config view -o 'jsonpath={.clusters[0].cluster.server}')
-ca=$(base64 -w 0 /etc/kubernetes/pki/ca.crt)
-clusters="[{name: c, cluster: {server: \"$server\", certificate-authority-data: $ca}}]"
-users="[{name: u, user: {token: $token}}]"
-echo "{apiVersion: v1, kind: Config, clusters: $clusters, users: $users, contexts: [{name: x, context: {cluster: c, user: u}}], current-context: x}"
+# @print_discovery@
 HOST
   )
   on "$1" << 'HOST'

@@ -5,6 +5,7 @@ import { installed, provideMachine } from '../../runbooks/steps/machines';
 import { IS_MASTER, membersAnswerBeforeJoin } from '../../runbooks/steps/members';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
+import { INSTALL_AND_JOIN } from './installer-steps';
 import source from './new-master.sh';
 
 const BASH = new BashFile(source);
@@ -28,12 +29,10 @@ export function newMaster(
 }
 
 /** A person gives the host a machine. */
-export function newMachine({ joins, hasInstaller }: KubeadmRunbookCluster, machine: Machine): Step {
-  if (hasInstaller) {
-    const task = text(
-      'Install the operating system, and run `../apply.sh` with the name of this host. It joins the cluster.',
-    );
-    return provideMachine(machine, installed(task), BASH.lines('is_installed'));
+export function newMachine({ joins, installer }: KubeadmRunbookCluster, machine: Machine): Step {
+  if (installer !== undefined) {
+    const task = text('Install the operating system, and log in once with ssh to confirm its host key.');
+    return provideMachine(machine, installed(task));
   }
   const task =
     joins === 'boot'
@@ -92,14 +91,20 @@ export function kubeadmApi({ kubernetes }: KubeadmRunbookCluster): string {
 }
 
 function joinValues(cluster: KubeadmRunbookCluster): Readonly<Record<string, string>> {
-  return { api: kubeadmApi(cluster), leftovers: LEFTOVERS };
+  return { api: kubeadmApi(cluster), leftovers: LEFTOVERS, print_discovery: BASH.lines('print_discovery') };
+}
+
+/** The commands that let a host join with its own unit. */
+function startJoin(cluster: KubeadmRunbookCluster): Step['commands'] {
+  if (cluster.installer !== undefined) return INSTALL_AND_JOIN;
+  return BASH.commandsOf('do_start_join', { ...joinValues(cluster), stop_joining: BASH.lines('stop_joining') });
 }
 
 /** A host becomes a master. kubeadm lets its etcd copy the data before it votes, so that the others never wait for it. */
 export function joinMaster(cluster: KubeadmRunbookCluster, machine: Machine): Step {
   const step: Step = {
     ...(cluster.joins === 'boot'
-      ? { kind: 'start_join', commands: BASH.commandsOf('do_start_join') }
+      ? { kind: 'start_join', commands: startJoin(cluster) }
       : { kind: 'join_master', commands: BASH.commandsOf('do_join_master', joinValues(cluster)) }),
     question: IS_MASTER,
     id: stepId('join', machine),
@@ -128,7 +133,7 @@ export function joinMaster(cluster: KubeadmRunbookCluster, machine: Machine): St
 export function startWorker(cluster: KubeadmRunbookCluster, machine: Machine): Step {
   const step = joinWorker(cluster, machine);
   if (cluster.joins === 'kubeadm') return step;
-  return { ...step, kind: 'start_worker', commands: BASH.commandsOf('do_start_join') };
+  return { ...step, kind: 'start_worker', commands: startJoin(cluster) };
 }
 
 /** A host that was a master becomes a worker. */

@@ -15,6 +15,7 @@ import {
 import { masterWorks } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
+import { updateBalancers } from './installer-steps';
 import { newMachine, newMaster } from './new-master';
 import { withdraw } from './scale-masters';
 
@@ -44,6 +45,7 @@ export function rebuildMasters(cluster: KubeadmRunbookCluster): Procedure | Refu
         forgetNode(host),
         ...newMaster(cluster, host, rebuildMachine(newMachine(cluster, host))),
         masterWorks(cluster, host, true),
+        ...updateBalancers(cluster, `balancers-${host.name}`),
       ]),
     ],
   };

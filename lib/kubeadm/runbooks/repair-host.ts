@@ -4,6 +4,7 @@ import type { Step } from '../../runbooks/step';
 import { COPIES, MOVE_COPIES } from '../../runbooks/steps/processes';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
+import { reinstall } from './installer-steps';
 import { kubeadmApi } from './new-master';
 import source from './repair-host.sh';
 
@@ -47,7 +48,7 @@ export function repairHost(cluster: KubeadmRunbookCluster): Procedure {
     steps: [
       putCopiesAway(),
       // The others reach the API through them.
-      ...BALANCERS.map(putConfigurationBack),
+      ...(cluster.installer === undefined ? BALANCERS.map(putConfigurationBack) : [reinstall()]),
       ...(hasEtcd ? [putManifestsBack(lines, 'etcd', ['etcd'])] : []),
       putManifestsBack(lines, 'api-server', ['kube-apiserver'], hasEtcd ? 'etcd' : undefined),
       putManifestsBack(lines, 'controllers', ['kube-controller-manager', 'kube-scheduler'], 'kube-apiserver'),

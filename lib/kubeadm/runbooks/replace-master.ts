@@ -15,6 +15,7 @@ import { forgetNode, rightKubectl } from '../../runbooks/steps/nodes';
 import { masterWorks } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
+import { CHECK_NEW_ADDRESS, updateBalancers } from './installer-steps';
 import { newMaster } from './new-master';
 
 /**
@@ -37,7 +38,12 @@ export function replaceMaster(cluster: KubeadmRunbookCluster, dead?: string): Pr
     ),
     options: [deadMaster(dead), ...otherLostMasters(cluster), NEW_ADDRESS],
     // `address_of` gives the new address of the lost master once there is one: here it is the old one that counts.
-    opening: ['dead_address=$(new_address= && address_of "$dead")', findOthers(cluster), END_IF_IT_WORKS].join('\n'),
+    opening: [
+      'dead_address=$(new_address= && address_of "$dead")',
+      ...(cluster.installer === undefined ? [] : [CHECK_NEW_ADDRESS]),
+      findOthers(cluster),
+      END_IF_IT_WORKS,
+    ].join('\n'),
     variables: ['dead_address', 'lost_addresses'],
     steps: [
       othersAnswer(cluster, machine),
@@ -50,6 +56,7 @@ export function replaceMaster(cluster: KubeadmRunbookCluster, dead?: string): Pr
       forgetNode(machine),
       ...newMaster(cluster, machine),
       masterWorks(cluster, machine),
+      ...updateBalancers(cluster),
     ],
     cases: lostCases(cluster, dead),
   };

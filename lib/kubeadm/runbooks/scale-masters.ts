@@ -14,7 +14,8 @@ import { stopControlPlane } from '../../runbooks/steps/processes';
 import { masterWorks } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
-import { clearHost, joinWorker, newMaster } from './new-master';
+import { updateBalancers } from './installer-steps';
+import { clearHost, joinWorker, newMaster, startWorker } from './new-master';
 import source from './scale-masters.sh';
 
 const BASH = new BashFile(source);
@@ -61,12 +62,17 @@ export function scaleMasters(
         masterWorks(cluster, host),
       ]),
       ...(coming.length === 0 ? [] : [membersAnswer(cluster, { id: 'members-after', seconds: 60 })]),
+      // The keepalived of a leaving master would no longer hear the others, and take the virtual address, too.
+      ...(cluster.installer === undefined
+        ? []
+        : leaving.map((host) => ({ ...stopBalancer(host), id: stepId('address', host) }))),
+      ...updateBalancers(cluster),
       ...leaving.flatMap((host) => [
         ...withdraw(host).map(whileMember),
         removeMember(cluster, host),
         forgetNode(host),
         clearHost(cluster, host),
-        ...(former === 'workers' ? [joinWorker(cluster, host)] : []),
+        ...(former === 'workers' ? [(cluster.installer === undefined ? joinWorker : startWorker)(cluster, host)] : []),
         membersAnswer(cluster, { id: `members-after-${host.name}`, seconds: 60 }),
       ]),
     ],

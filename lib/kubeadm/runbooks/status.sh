@@ -13,6 +13,16 @@ ask_for_address() {
   if [ -n "$(ip -o address show to @address@)" ]; then echo 'holds yes'; fi
 }
 
+ask_for_token() {
+  if [ -e /etc/systemd/system/timers.target.wants/kvorum-token.timer ]; then echo 'renews-token yes'; fi
+}
+judge_token() {
+  for host in $masters; do
+    if [ -z "${said[$host renews-token]-}" ]; then continue; fi
+    found 90 0 "$host" 'it keeps the bootstrap token valid, although the program does not accept joins. Run: %s' "$(at "$host" 'systemctl disable --now kvorum-token.timer')"
+  done
+}
+
 # Whether the API server of a master uses the members of the external etcd that the definition names.
 judge_servers() {
     servers=${said[$host servers]-}

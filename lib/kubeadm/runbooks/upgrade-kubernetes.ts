@@ -20,6 +20,7 @@ import {
 import { masterWorks } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
+import { downloadCommands } from './installer-steps';
 import source from './upgrade-kubernetes.sh';
 
 const BASH = new BashFile(source);
@@ -59,7 +60,12 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
         { version },
       ),
     ),
-    options: programsOption(folder, ['kubeadm', 'kubelet']),
+    options: cluster.installer === undefined ? programsOption(folder, ['kubeadm', 'kubelet']) : [],
+    ...(cluster.installer !== undefined && {
+      afterwards: text(
+        'Run `kvorum accept`, the synth, and then `apply.sh`, which delivers the other files of the new version.',
+      ),
+    }),
     ...(hasEtcd ? { opening: EITHER_VERSION } : {}),
     steps: [
       ...beforeUpgrade(cluster),
@@ -72,14 +78,14 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
       ]),
       ...masters.flatMap((host) => [
         drainForUpgrade(host, kubernetes),
-        newKubelet(host, kubernetes),
+        withDownload(cluster, newKubelet(host, kubernetes), 'kubelet'),
         restartKubelet(cluster, host, kubernetes),
         { ...masterWorks(cluster, host), id: `ready-${host.name}` },
         uncordon(host),
       ]),
       ...workers.flatMap((host) => [
         drainForUpgrade(host, kubernetes),
-        newKubelet(host, kubernetes),
+        withDownload(cluster, newKubelet(host, kubernetes), 'kubelet'),
         upgradeWorker(host, kubernetes),
         uncordon(host),
       ]),
@@ -88,14 +94,21 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
 }
 
 /** The new kubeadm is on all hosts. It changes nothing before it is run. */
-function newKubeadm({ masters, workers }: KubeadmRunbookCluster, { version, folder }: NewKubernetes): Step {
-  return newPrograms({
+function newKubeadm(cluster: KubeadmRunbookCluster, { version, folder }: NewKubernetes): Step {
+  const { masters, workers } = cluster;
+  const step = newPrograms({
     ...{ id: 'kubeadm', kind: 'new_kubeadm', hosts: [...masters, ...workers].map(({ name }) => name), folder },
     names: ['kubeadm'],
     find: BASH.lines('find_kubeadm'),
     version: `v${version}`,
     hint: text('Leave the kubelet as it is for now.'),
   });
+  return withDownload(cluster, step, 'kubeadm');
+}
+
+/** With an installer, hosts download the binaries that the operator would have to provide otherwise. */
+function withDownload({ installer }: KubeadmRunbookCluster, step: Step, name: 'kubeadm' | 'kubelet'): Step {
+  return installer === undefined || step.isByHand === true ? step : { ...step, commands: downloadCommands(name) };
 }
 
 /** The last master leads etcd until it is its own turn. */

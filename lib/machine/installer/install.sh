@@ -3,22 +3,48 @@
 #
 # Run it as root on the host, from standard input, so that its secrets are never in an argument or a temporary file:
 #
-#   bash -s diff                  lists what differs, and changes nothing
-#   bash -s install [UNIT...]     installs everything, but neither enables nor starts the given units
+#   bash -s diff [OPTION...]      lists the items that differ, and changes nothing
+#   bash -s install [OPTION...]   installs them
 #
-# It can be interrupted and run again. It restarts only the services whose files have changed.
+# An item is a path, `package NAME` or `unit NAME`. `--only=PATTERN` and `--skip=PATTERN` select items. For files that match
+# `--loose=PATTERN`, differences in quotes, white space and permissions do not count. All options can be repeated.
+#
+# It can be interrupted and run again. It restarts only the services whose files have changed, and removes the files of an earlier
+# run that the program no longer has.
 set -euo pipefail
 umask 022
 export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C DEBIAN_FRONTEND=noninteractive
 
 # The paths whose services have not been restarted yet. It is a file, so that the next run finishes an interrupted one.
 readonly PENDING=/var/lib/kvorum/changed-files
+# The files and links of the last run.
+readonly INSTALLED=/var/lib/kvorum/installed-files
+# The previous version of each file that was replaced.
+readonly REPLACED=/var/lib/kvorum/replaced
+only=() skip=() loose=() paths=()
 
 # @config@
 
 fail() {
   echo "$*" >&2
   exit 1
+}
+
+# matches ITEM PATTERN...
+matches() {
+  local pattern
+  for pattern in "${@:2}"; do
+    # shellcheck disable=SC2053 # it is a pattern
+    [[ $1 != $pattern ]] || return 0
+  done
+  return 1
+}
+is_selected() { matches "$1" "${only[@]:-*}" && ! matches "$1" "${skip[@]}"; }
+
+# claim PATH: records that the program has this file or link, and tells whether this run handles it.
+claim() {
+  paths+=("$1")
+  is_selected "$1"
 }
 
 # record_change PATH: in the mode `diff` it prints the path, and fails so that the caller leaves the path alone.
@@ -37,15 +63,20 @@ has_attributes() {
 
 # replace PATH MODE USER GROUP: moves the staged file into place in one step.
 replace() {
+  if [ -f "$1" ]; then install -d -m 700 "$REPLACED" && cp -a --parents "$1" "$REPLACED"; fi
   chown "$3:$4" "$1.kvorum-new"
   chmod "$2" "$1.kvorum-new"
   sync "$1.kvorum-new"
   mv -T "$1.kvorum-new" "$1"
 }
 
+squeeze() { tr -d "[:space:]\"'"; }
+
 # put_bytes PATH MODE USER GROUP COMMAND...: the file gets what the command prints.
 put_bytes() {
+  claim "$1" || return 0
   if [ -f "$1" ] && "${@:5}" | cmp -s - "$1" && has_attributes "$@"; then return; fi
+  if [ -f "$1" ] && matches "$1" "${loose[@]}" && [ "$("${@:5}" | squeeze)" = "$(squeeze < "$1")" ]; then return; fi
   record_change "$1" || return 0
   rm -f "$1.kvorum-new"
   (umask 077 && "${@:5}" > "$1.kvorum-new")
@@ -62,6 +93,7 @@ put_base64() { put_bytes "${@:1:4}" decode "$5"; }
 
 # put_directory PATH MODE USER GROUP
 put_directory() {
+  is_selected "$1" || return 0
   if [ -d "$1" ] && has_attributes "$1/." "${@:2}"; then return; fi
   record_change "$1" || return 0
   mkdir -p "$1"
@@ -71,6 +103,7 @@ put_directory() {
 
 # put_link PATH TARGET
 put_link() {
+  claim "$1" || return 0
   [ "$(readlink "$1" || true)" != "$2" ] || return 0
   record_change "$1" || return 0
   ln -sfT -- "$2" "$1"
@@ -94,6 +127,7 @@ has_digest() { [ -f "$1" ] && [ "$("${2%%-*}sum" < "$1")" = "${2#*-}  -" ]; }
 put_download() {
   local path=$1 architecture=$5 url=$6 digest=$7
   [[ $architecture = any || $architecture = "$(dpkg --print-architecture)" ]] || return 0
+  claim "$path" || return 0
   if [ "$digest" = published ]; then
     # The URL is recorded in a file of its own, so `diff` notices another version without the network.
     if [ "$mode" = diff ]; then [ -f "$path" ] || echo "$path" && return; fi
@@ -111,9 +145,38 @@ put_download() {
   replace "$@"
 }
 
+# A unit stops with its file, unless the system has one of that name. A mount stays until the next boot.
+retire_unit() {
+  [[ $1 =~ ^/etc/systemd/system/([^/]+\.(service|timer|socket|path))$ && ! -L $1 ]] || return 0
+  [ -e "/usr/lib/systemd/system/${BASH_REMATCH[1]}" ] || systemctl disable --quiet --now "${BASH_REMATCH[1]}"
+}
+
+remove_old_files() {
+  local path
+  [ -e "$INSTALLED" ] || return 0
+  while IFS= read -r path; do
+    # The system needs these, whoever wrote them last.
+    ! matches "$path" /etc/hostname /etc/hosts '/etc/cloud/templates/*' || continue
+    [[ -f $path || -L $path ]] || continue
+    if ! is_selected "$path"; then
+      paths+=("$path")
+    elif record_change "$path"; then
+      retire_unit "$path"
+      rm "$path"
+    fi
+  done < <(printf '%s\n' "${paths[@]}" | grep -vxFf - "$INSTALLED")
+}
+
+record_installed_files() {
+  mkdir -p "${INSTALLED%/*}"
+  printf '%s\n' "${paths[@]}" > "$INSTALLED.new"
+  mv "$INSTALLED.new" "$INSTALLED"
+}
+
 install_packages() {
   local name missing=() log=/var/log/kvorum-apt.log
   for name in "${packages[@]}"; do
+    is_selected "package $name" || continue
     [ "$(dpkg-query --show --showformat '${db:Status-Status}' "$name" 2> /dev/null)" = installed ] || missing+=("$name")
   done
   [ ${#missing[@]} != 0 ] || return 0
@@ -131,32 +194,84 @@ install_packages() {
 # has_changed PATTERN: whether a pending path begins with the extended regular expression.
 has_changed() { grep -qE "^($1)" "$PENDING" 2> /dev/null; }
 
-load_kernel_settings() {
+# changed_files PATTERN: the pending paths that match, without those that were removed.
+changed_files() {
   local file
-  while read -r file; do xargs --no-run-if-empty modprobe --all < "$file"; done < <(grep '^/etc/modules-load\.d/.*\.conf$' "$PENDING" | sort -u)
-  while read -r file; do sysctl --quiet --load="$file"; done < <(grep '^/etc/sysctl\.d/.*\.conf$' "$PENDING" | sort -u)
+  while read -r file; do [ ! -e "$file" ] || echo "$file"; done < <(grep "$1" "$PENDING" | sort -u)
 }
 
-# start_units HELD...
-start_units() {
-  local unit name
-  for unit in "${disabled_units[@]}"; do systemctl disable --quiet --now "$unit"; done
+load_kernel_settings() {
+  local file
+  while read -r file; do xargs --no-run-if-empty modprobe --all < "$file"; done < <(changed_files '^/etc/modules-load\.d/.*\.conf$')
+  while read -r file; do sysctl --quiet --load="$file"; done < <(changed_files '^/etc/sysctl\.d/.*\.conf$')
+}
+
+# is_running UNIT: a one-shot service, and a unit whose condition is not met, count as running.
+is_running() {
+  local state
+  state=" $(systemctl show --property UnitFileState,ActiveState,Type,ConditionResult,ConditionTimestampMonotonic "$1" | tr '\n' ' ')"
+  [[ $state =~ \ UnitFileState=(enabled|static|alias|indirect|generated)\  ]] || return 1
+  [[ ! $state =~ \ ActiveState=(inactive|failed)\  ]] && return
+  [[ $state = *' Type=oneshot '* && $state != *' ActiveState=failed '* ]] && return
+  [[ $state = *' ConditionResult=no '* && $state != *' ConditionTimestampMonotonic=0 '* ]]
+}
+
+list_unfinished() {
+  local item unit
+  if [ -e "$PENDING" ]; then
+    while IFS= read -r item; do ! is_selected "$item" || echo "$item"; done < "$PENDING"
+  fi
   for unit in "${enabled_units[@]}"; do
-    [[ " $* " != *" $unit "* ]] || continue
-    systemctl enable --quiet "$unit"
+    if is_selected "unit $unit" && ! is_running "$unit"; then echo "unit $unit"; fi
+  done
+  for unit in "${disabled_units[@]}"; do
+    if is_selected "unit $unit" && [ "$(systemctl is-enabled "$unit" 2> /dev/null)" = enabled ]; then echo "unit $unit"; fi
+  done
+}
+
+start_units() {
+  local unit name action
+  for unit in "${disabled_units[@]}"; do ! is_selected "unit $unit" || systemctl disable --quiet --now "$unit"; done
+  for unit in "${enabled_units[@]}"; do
+    ! matches "unit $unit" "${skip[@]}" || continue
     name=${unit%.*}
     # apt starts a service with its packaged settings, so `start` alone would not load ours.
-    if has_changed "/etc/systemd/system/$unit|/etc/(kvorum/)?$name/|/etc/systemd/${name#systemd-}\.conf"; then
-      systemctl restart "$unit" || fail "$unit does not start: $(journalctl --unit "$unit" --lines 5 --output cat --no-pager)"
+    if [[ $unit = *.mount ]]; then
+      # A restart would take the disk away from the services that use it.
+      is_selected "unit $unit" || continue
+      action=start
+    elif has_changed "/etc/systemd/system/$unit"; then
+      action=restart
+    elif has_changed "/etc/(kvorum/)?$name/|/etc/systemd/${name#systemd-}\.conf"; then
+      action=reload-or-restart
+    elif is_selected "unit $unit"; then
+      action=start
     else
-      systemctl start "$unit"
+      continue
     fi
+    [ "$(systemctl is-enabled "$unit")" != masked ] || systemctl unmask --quiet "$unit"
+    systemctl enable --quiet "$unit"
+    systemctl reset-failed "$unit" 2> /dev/null || true
+    systemctl "$action" "$unit" || fail "$unit does not start: $(journalctl --unit "$unit" --lines 5 --output cat --no-pager)"
+  done
+}
+
+parse_arguments() {
+  local option usage='usage: bash -s diff | install [--only=PATTERN] [--skip=PATTERN] [--loose=PATTERN]'
+  mode=${1:-}
+  [[ $mode = diff || $mode = install ]] || fail "$usage"
+  for option in "${@:2}"; do
+    case $option in
+      --only=*) only+=("${option#*=}") ;;
+      --skip=*) skip+=("${option#*=}") ;;
+      --loose=*) loose+=("${option#*=}") ;;
+      *) fail "$usage" ;;
+    esac
   done
 }
 
 main() {
-  mode=${1:-}
-  [[ $mode = diff || $mode = install ]] || fail 'usage: bash -s diff | install [UNIT...]'
+  parse_arguments "$@"
   if [ "$mode" = install ]; then
     # The installer of an interrupted run may still be at work.
     exec 9> /run/kvorum-install.lock
@@ -167,14 +282,17 @@ main() {
   if [ "$mode" = install ] && has_changed /usr/local/share/ca-certificates/; then update-ca-certificates > /dev/null; fi
   install_packages
   put_files
-  [ "$mode" = install ] || return 0
+  remove_old_files
+  [ "$mode" = install ] || { list_unfinished; return; }
+  record_installed_files
   if [ -e "$PENDING" ]; then
     systemctl daemon-reload
     load_kernel_settings
+    if has_changed /usr/local/share/ca-certificates/; then update-ca-certificates > /dev/null; fi
     if has_changed '/etc/hostname$'; then hostname --file /etc/hostname; fi
   fi
-  start_units "${@:2}"
-  if [ -e "$PENDING" ]; then echo "$(sort -u "$PENDING" | wc -l) files written"; fi
+  start_units
+  if [ -e "$PENDING" ]; then echo "$(sort -u "$PENDING" | wc -l) files changed"; fi
   rm -f "$PENDING"
 }
 

@@ -21,6 +21,7 @@ export const VARIABLES: Readonly<Record<string, RunbookText>> = {
   dhctl_state: text('a file for the state of dhctl'),
   planned: text('the folder `hosts/$node` beside the one with this document'),
   apply: text('the path of `libvirt/apply.sh` in the folder of the cluster'),
+  installer: text('the path of the `apply.sh` that installs the hosts: `BOOT.md` names it'),
   found: text('a file for the objects'),
   work: text('an empty folder'),
 };

@@ -776,8 +776,18 @@ export const RU: Readonly<Record<string, string>> = {
   'The version that runs, on each host.': 'Работающая версия на каждом хосте.',
   'Boot a machine with the Ignition config of this host. It joins by itself.':
     'Загрузите машину с конфигурацией Ignition этого хоста. Она присоединится сама.',
-  'Install the operating system, and run `../apply.sh` with the name of this host. It joins the cluster.':
-    'Установите операционную систему и запустите `../apply.sh` с именем этого хоста. Он присоединится к кластеру.',
+  'Install the operating system, and log in once with ssh to confirm its host key.':
+    'Установите операционную систему и один раз войдите по ssh, чтобы подтвердить ключ хоста.',
+  'the path of the `apply.sh` that installs the hosts: `BOOT.md` names it':
+    'путь к `apply.sh`, который настраивает хосты; он указан в `BOOT.md`',
+  'The balancers of all hosts know the masters': 'Балансировщики всех хостов знают актуальные master-узлы',
+  'The host has its packages, files and services': 'На хосте есть нужные пакеты, файлы и службы',
+  'No differences are listed.': 'Список различий пуст.',
+  'the previous files are in /var/lib/kvorum/replaced': 'прежние файлы находятся в /var/lib/kvorum/replaced',
+  'Run `kvorum accept`, the synth, and then `apply.sh`, which delivers the other files of the new version.':
+    'Выполните `kvorum accept`, синтез и затем `apply.sh`: он доставит остальные файлы новой версии.',
+  'it keeps the bootstrap token valid, although the program does not accept joins. Run: %s':
+    'узел продлевает bootstrap-токен, хотя программа не разрешает присоединение. Выполните: %s',
   'Install a machine as you have installed the other masters, up to `kubeadm join`.':
     'Установите машину так же, как остальные мастера, до `kubeadm join`.',
   'Install a machine as you have installed the others, with {unit} and its certificates. Do not start etcd.':

@@ -1,7 +1,7 @@
-/** The decisions of apply.sh, with a mock of ssh. test/deep/stock-debian.test.ts runs it on real hosts. */
+/** The decisions of apply.sh, with a mock of ssh. The tests in the lab run it on real hosts. */
 import { spawnSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
-import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { existsSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { ClusterApp } from 'kvorum';
@@ -11,7 +11,12 @@ import { initSecrets } from '../../../lib/cli/secrets-init';
 import { freshFolder, newFolder, removeFolder } from '../../support/folders';
 import { debianCluster } from '../debian-cluster';
 
-type Phase = 'bootstrap' | 'steady';
+const PROGRAMS = {
+  bootstrap: { phase: 'bootstrap' },
+  steady: { phase: 'steady' },
+  open: { phase: 'bootstrap', acceptJoins: true },
+} as const;
+type Phase = keyof typeof PROGRAMS;
 
 const ADDRESSES = { m1: '10.77.0.11', m2: '10.77.0.12', m3: '10.77.0.13', w1: '10.77.0.21' };
 const hosts = freshFolder();
@@ -21,13 +26,13 @@ let ca: string;
 beforeAll(() => {
   const secrets = join(output, 'secrets');
   initSecrets(secrets, 'ECDSA-P256');
-  for (const phase of ['bootstrap', 'steady'] as const) {
+  for (const [phase, props] of Object.entries(PROGRAMS)) {
     const app = new ClusterApp({
       outdir: join(output, phase, 'dist'),
       kvorumOutdir: join(output, phase, 'out'),
       lock: false,
     });
-    debianCluster(app, { phase, secrets: ClusterSecrets.fromDirectory(secrets) });
+    debianCluster(app, { ...props, secrets: ClusterSecrets.fromDirectory(secrets) });
     app.synth();
   }
   const certificate = readFileSync(join(output, 'steady/out/lab/ca.crt'), 'utf8');
@@ -41,9 +46,12 @@ function apply(phase: Phase | 'preview', states: readonly string[], ...args: rea
   Object.values(ADDRESSES).forEach((address, i) => {
     const [state, ...more] = states[i]!.split('; ');
     const facts = [`state ${state}`, ...more];
-    const defaults = [`ca ${ca}`, `time ${Math.round(Date.now() / 1000)}`].filter(
-      (one) => !facts.some((fact) => fact.split(' ')[0] === one.split(' ')[0]),
-    );
+    const ofMember = ['kubeadm v1.34.3', 'kubelet v1.34.3', 'kubectl works', 'apiserver v1.34.3', 'api ready'];
+    const defaults = [
+      `ca ${ca}`,
+      `time ${Math.round(Date.now() / 1000)}`,
+      ...(state === 'member' ? ofMember : []),
+    ].filter((one) => !facts.some((fact) => fact.split(' ')[0] === one.split(' ')[0]));
     if (state !== 'down') writeFileSync(join(hosts(), address), `${[...facts, ...defaults].join('\n')}\n`);
   });
   const env = { PATH: process.env.PATH, HOSTS: hosts(), KVORUM_SSH: join(__dirname, 'ssh') };
@@ -57,49 +65,194 @@ function apply(phase: Phase | 'preview', states: readonly string[], ...args: rea
     .split('\n')
     .slice(0, -1);
   // The hosts are installed in parallel.
-  const installs = steps.filter((step) => step.startsWith('install '));
-  return {
-    status,
-    stdout,
-    stderr,
-    steps: [...steps.slice(0, installs.length).sort(), ...steps.slice(installs.length)].join(', '),
-  };
+  const parallel =
+    Math.max(
+      0,
+      steps.findIndex((step) => /^(create|token) /.test(step)),
+    ) || (states.includes('empty') ? steps.length : 0);
+  return { status, stdout, stderr, steps: [...steps.slice(0, parallel).sort(), ...steps.slice(parallel)].join(', ') };
+}
+
+const MEMBERS = ['member', 'member', 'member', 'member'];
+const HAPROXY = '/etc/haproxy/haproxy.cfg';
+const onHost = (name: keyof typeof ADDRESSES, suffix: string) => join(hosts(), `${ADDRESSES[name]}.${suffix}`);
+const differ = (name: keyof typeof ADDRESSES, ...items: readonly string[]) =>
+  writeFileSync(onHost(name, 'diff'), `${items.join('\n')}\n`);
+
+/** Runs a function while the plan waits for a runbook. */
+function whilePending<T>(runbook: string, run: () => T): T {
+  const plan = join(output, 'steady/out/lab/plan.json');
+  writeFileSync(plan, JSON.stringify({ changes: [], runbooks: { [runbook]: null } }, undefined, 2));
+  try {
+    return run();
+  } finally {
+    rmSync(plan);
+  }
 }
 
 it('installs all hosts, and then joins the masters in order, and the workers', () => {
   expect(apply('bootstrap', ['empty', 'empty', 'empty', 'empty'])).toMatchObject({
     status: 0,
-    steps: 'install m1, install m2, install m3, install w1, join m1, join m2, join m3, join w1, wait m1',
+    steps:
+      'install m1, install m2, install m3, install w1, create m1, token m1, join m2, join m3, join w1, revoke m1, expire m1, wait m1',
   });
+  expect(readFileSync(join(hosts(), 'commands'), 'utf8')).not.toContain('0123456789abcdef');
 });
 
 it('continues an interrupted run', () => {
   expect(apply('bootstrap', ['member', 'joining', 'empty', 'member'])).toMatchObject({
     status: 0,
-    steps: 'install m2, install m3, token m1, join m2, join m3, wait m1',
+    steps: 'install m2, install m3, token m1, join m2, join m3, revoke m1, expire m1, wait m1',
   });
 });
 
 it('restarts CoreDNS if its Pods share a node', () => {
   writeFileSync(join(hosts(), 'coredns'), 'm1\nm1\n');
-  expect(apply('bootstrap', ['member', 'member', 'member', 'member']).steps).toBe('wait m1, spread m1');
+  expect(apply('bootstrap', ['member', 'member', 'member', 'member']).steps).toBe('expire m1, wait m1, spread m1');
 });
 
-it('joins a worker to a running cluster, and a master if it is named', () => {
-  expect(apply('steady', ['down', 'member', 'empty', 'empty'], 'w1')).toMatchObject({
+it("keeps the program's token with acceptJoins", () => {
+  expect(apply('open', MEMBERS)).toMatchObject({ status: 0, steps: 'wait m1' });
+});
+
+it('joins a worker to a running cluster with a new token, from a master whose API is ready', () => {
+  expect(apply('steady', ['member; api silent', 'member', 'down', 'empty'], 'w1')).toMatchObject({
     status: 0,
-    steps: 'install w1, token m2, join w1, wait m2',
+    steps: 'install w1, token m2, join w1, revoke m2, wait m2',
   });
-  expect(apply('steady', ['down', 'member', 'empty', 'empty'], 'm3').steps).toContain('install m3');
 });
 
-it('changes nothing on members, and lists what differs', () => {
-  writeFileSync(join(hosts(), `${ADDRESSES.m2}.diff`), 'a banner\n/etc/kvorum/pki/sa.key\n');
-  expect(apply('steady', ['member', 'member', 'member', 'member'])).toMatchObject({
-    status: 0,
-    stdout:
-      'm2: already a member, so these differences are NOT applied:\n  /etc/kvorum/pki/sa.key\nAll hosts are members.\n',
-    steps: '',
+it.each([
+  ['1.7.24', true],
+  ['2.2.1', true],
+  ['1.7.28', false],
+  ['2.1.10', false],
+])('containerd %s gets a warning: %s', (version, isWarned) => {
+  const { status, stdout } = apply('bootstrap', Array(4).fill(`empty; containerd ${version}`), '--check');
+  expect([status, stdout.split(`containerd ${version} is not listed`).length - 1]).toEqual([0, Number(isWarned)]);
+});
+
+describe('members', () => {
+  it('get nothing if only the files for a join differ', () => {
+    differ('m1', 'a banner', '/etc/kvorum/kubeadm.yaml', '/etc/kvorum/discovery.conf', 'unit kvorum-join.service');
+    expect(apply('steady', MEMBERS)).toMatchObject({ status: 0, stdout: 'All hosts are up to date.\n', steps: '' });
+  });
+
+  it('are updated one at a time: workers first, and masters behind the gate', () => {
+    for (const name of ['m1', 'm3', 'w1'] as const) differ(name, HAPROXY);
+    expect(apply('steady', MEMBERS, '--check')).toMatchObject({
+      stdout: expect.stringContaining(`To update on w1:\n  ${HAPROXY}\n`),
+      steps: '',
+    });
+    expect(apply('steady', MEMBERS)).toMatchObject({
+      status: 0,
+      steps: 'install w1, finish w1, gate m1, install m1, finish m1, gate m3, install m3, finish m3',
+    });
+  });
+
+  it('continue with the host that an earlier run left unfinished', () => {
+    differ('w1', HAPROXY);
+    expect(apply('steady', ['member', 'member; update unfinished', 'member', 'member']).steps).toBe(
+      'gate m2, install m2, finish m2, install w1, finish w1',
+    );
+  });
+
+  it.each([
+    ['gate', 'gate m1'],
+    ['finish', 'gate m1, install m1, finish m1'],
+  ])('are left alone once the step %s has failed', (step, steps) => {
+    for (const name of ['m1', 'm2'] as const) differ(name, HAPROXY);
+    writeFileSync(onHost('m1', `${step}-fails`), '');
+    expect(apply('steady', MEMBERS)).toMatchObject({ status: 1, steps });
+  });
+
+  it('are left alone while a runbook holds the lock', () => {
+    differ('w1', HAPROXY);
+    writeFileSync(onHost('m3', 'busy'), '');
+    expect(apply('steady', MEMBERS)).toMatchObject({
+      status: 1,
+      steps: '',
+      stderr: expect.stringContaining('replace-master'),
+    });
+  });
+
+  it.each([
+    ['/etc/kvorum/pki/sa.key', 'restore the secrets'],
+    ['/etc/kvorum/pki/etcd/ca.key', 'restore the secrets'],
+    ['/etc/kubernetes/encryption/config.yaml', 'rotate-encryption-key'],
+    ['/etc/kubernetes/authentication/config.yaml', 'reconfigure-control-plane'],
+    ['/usr/local/bin/kubelet', 'upgrade-kubernetes'],
+    ['/etc/systemd/system/var-lib-etcd.mount', 'rebuild-masters'],
+  ])('never get another %s', (path, advice) => {
+    differ('w1', HAPROXY);
+    differ('m2', path);
+    expect(apply('steady', MEMBERS)).toMatchObject({
+      status: 1,
+      steps: '',
+      stderr: expect.stringMatching(`m2: ${path} differs.*${advice}`),
+    });
+  });
+
+  it('get nothing while the plan waits for a runbook', () => {
+    expect(whilePending('scale-masters', () => apply('steady', MEMBERS)).status).toBe(0);
+    differ('w1', HAPROXY);
+    expect(whilePending('scale-masters', () => apply('steady', MEMBERS))).toMatchObject({
+      status: 1,
+      steps: '',
+      stderr: expect.stringContaining('held back. Run the runbook scale-masters'),
+    });
+  });
+});
+
+describe('steps of runbooks', () => {
+  const step = (states: readonly string[], ...args: readonly string[]) =>
+    whilePending('scale-masters', () => apply('steady', states, '--runbook-step', ...args));
+  const installed = (name: keyof typeof ADDRESSES) => readFileSync(onHost(name, 'installed'), 'utf8');
+
+  it('join adds a master while another one is down, and does not start its keepalived', () => {
+    differ('m3', HAPROXY, '/etc/keepalived/keepalived.conf', 'unit keepalived.service');
+    expect(step(['down', 'member', 'empty', 'down'], 'join', 'm3')).toMatchObject({
+      status: 0,
+      steps: 'install m3, token m2, join m3, revoke m2',
+    });
+    expect(installed('m3')).toBe(`${HAPROXY}\n`);
+  });
+
+  it('join never creates a cluster', () => {
+    expect(apply('bootstrap', Array(4).fill('empty'), '--runbook-step', 'join', 'm1')).toMatchObject({
+      status: 1,
+      steps: '',
+    });
+  });
+
+  it('balancers starts the new keepalived last, delivers nothing else, and skips hosts that are down', () => {
+    for (const name of ['m1', 'm2'] as const) differ(name, '/etc/keepalived/keepalived.conf', '/etc/containerd/x');
+    expect(step(['member', 'member; keepalived running', 'member', 'down'], 'balancers')).toMatchObject({
+      status: 0,
+      steps: 'install m2, install m1',
+      stderr: expect.stringContaining('warning: w1 is unreachable'),
+    });
+    expect(installed('m1')).toBe('/etc/keepalived/keepalived.conf\n');
+  });
+
+  it('repair needs no other host, and leaves keys alone', () => {
+    differ('m1', HAPROXY, 'unit kubelet.service', '/etc/kvorum/pki/sa.key', '/usr/local/bin/kubelet');
+    const states = ['member; api silent; time 1000', 'down', 'down', 'down'];
+    expect(step(states, 'repair', 'm1', '--check').stdout).toBe(`m1: ${HAPROXY}\nm1: unit kubelet.service\n`);
+    expect(step(states, 'repair', 'm1')).toMatchObject({ status: 0, steps: 'install m1' });
+    expect(installed('m1')).toBe(`${HAPROXY}\nunit kubelet.service\n`);
+  });
+
+  it('repair restores a damaged binary, but does not upgrade the host', () => {
+    const check = (facts: string) => step(['member', 'member', 'member', facts], 'repair', 'w1', '--check').stdout;
+    expect(check('member; kubelet ')).toBe('w1: the Kubernetes binaries\n');
+    expect(check('member; kubelet ; kubeadm v1.33.4')).toBe('');
+  });
+
+  it('kubeadm leaves the kubelet as it is', () => {
+    differ('w1', '/usr/local/bin/kubeadm', '/usr/local/bin/kubelet');
+    expect(step(['down', 'down', 'down', 'member; kubelet v1.33.4'], 'kubeadm', 'w1').status).toBe(0);
+    expect(installed('w1')).toBe('/usr/local/bin/kubeadm\n');
   });
 });
 
@@ -148,6 +301,27 @@ it.each<readonly [string, Phase, readonly string[], readonly string[], string]>(
     ['w1'],
     'm1: it belongs to a cluster with another CA',
   ],
+  [
+    'a named master is new in a running cluster',
+    'steady',
+    ['member', 'member', 'empty', 'member'],
+    ['m3'],
+    'm3: a master joins a running cluster through',
+  ],
+  [
+    'a new worker would be newer than the API servers',
+    'steady',
+    ['member; apiserver v1.33.4', 'member; apiserver v1.33.4', 'down', 'empty'],
+    ['w1'],
+    'new hosts would get Kubernetes v1.34.3, but m1 runs v1.33.4',
+  ],
+  [
+    'a member has another version',
+    'steady',
+    ['member', 'member', 'member', 'member; kubelet v1.33.4'],
+    [],
+    'w1: kubelet is v1.33.4, but the program has v1.34.3. Use the runbook upgrade-kubernetes',
+  ],
   ['a clock is wrong', 'steady', ['member', 'member', 'member', 'empty; time 1000'], [], 'w1: its clock differs'],
   [
     'a host reports a problem',
@@ -174,7 +348,7 @@ it('--check changes nothing, and a warning does not fail it', () => {
 
 it.each([
   ['install', 'install m1, install m2, install m3, install w1'],
-  ['join', 'install m1, install m2, install m3, install w1, join m1, join m2'],
+  ['join', 'install m1, install m2, install m3, install w1, create m1, token m1, join m2'],
 ])('stops when the step %s fails on a host', (step, steps) => {
   writeFileSync(join(hosts(), `${ADDRESSES.m2}.${step}-fails`), '');
   expect(apply('bootstrap', ['empty', 'empty', 'empty', 'empty'])).toMatchObject({

@@ -33,7 +33,7 @@ it('each host gets an installer with its packages, and only masters get the keys
   expect(
     [...files].filter(([path, text]) => !path.endsWith('.json') && text.includes('Ignition')).map(([path]) => path),
   ).toEqual([]);
-  expect(files.get('lab/runbooks/replace-master.md')).toContain('../apply.sh');
+  expect(files.get('lab/runbooks/replace-master.md')).toContain('"$installer" --runbook-step join');
 });
 
 it("the user's checksums and the runtime's proxy reach the installer", () => {

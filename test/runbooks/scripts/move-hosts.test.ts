@@ -33,8 +33,9 @@ const SYSTEMCTL = `
     fi
     echo "join $name" >> "$LAB/changes"
     ;;
-  'start kvorum-token') ;;`;
-const KUBEADM = `'reset --force') rm -f "$DISK/etc/kubernetes/kubelet.conf" ;;`;
+  'stop kvorum-join') ;;`;
+const KUBEADM = `'reset --force') rm -f "$DISK/etc/kubernetes/kubelet.conf" ;;
+  'token create --ttl=1h') echo abcdef.0123456789abcdef ;;`;
 const JOIN = 'etc/systemd/system/kvorum-join.service';
 const PLACES = '10.0.0.1 master-1\n10.0.0.2 master-2\n10.0.0.22 other\n10.0.0.21 worker-1\n';
 

@@ -1,0 +1,119 @@
+# --- checks
+
+readonly MAX_CLOCK_SKEW=60
+declare -A state
+problems=()
+
+# contains WORD WORD...: whether the first word is among the others.
+contains() { [[ $1 =~ ^[^\ ]+$ && " ${*:2} " = *" $1 "* ]]; }
+is_master() { contains "$1" "${masters[@]}"; }
+is_selected() { contains "$1" "${selected[@]}"; }
+
+# The runbooks that the last synth has found necessary, by comparing the program with the lock.
+pending_runbooks() { sed -n '/^  "runbooks": {$/,/^  }/s/^    "\([a-z-]*\)": .*/\1/p' plan.json 2> /dev/null || true; }
+
+stop_on_problems() {
+  [ ${#problems[@]} != 0 ] || return 0
+  printf 'error: %s\n' "${problems[@]}" >&2
+  fail 'Nothing was changed.'
+}
+
+inspect() {
+  local ports=(10250) interface
+  if is_master "$1"; then ports+=("${master_ports[@]}"); fi
+  interface=$(awk '$1 == "interface" { print $2; exit }' "hosts/$1/keepalived.conf" 2> /dev/null || true)
+  echo "before $(date +%s)"
+  call "$1" inspect_host "${address[$1]}" "${system[$1]}" "$interface" "${ports[@]}"
+  echo "after $(date +%s)"
+}
+
+# fact HOST NAME: what the inspection of a host printed under a name.
+fact() { sed -n "s/^$2 //p" "$work/$1.inspect"; }
+
+# inspect_hosts HOST...: sets their states, and `control` to the master that runs commands for the cluster.
+inspect_hosts() {
+  local host
+  in_parallel inspect "$@"
+  for host; do
+    state[$host]=$(fact "$host" state)
+    succeeded inspect "$host" && [ -n "${state[$host]}" ] || state[$host]=unreachable
+    if [[ ${state[$host]} = member || ${state[$host]} = joining ]] && [ "$(fact "$host" ca)" != "$ca" ]; then
+      state[$host]=foreign
+      problems+=("$host: it belongs to a cluster with another CA. Check its address, and the secrets of the program")
+    fi
+  done
+  control=
+  for host in "${masters[@]}"; do
+    [ "${state[$host]:-}" = member ] || continue
+    if [ "$(fact "$host" api)" = ready ]; then control=$host && break; fi
+    control=${control:-$host}
+  done
+}
+
+check_reachable() {
+  [ "${state[$1]}" = unreachable ] || return 0
+  problems+=("$1: cannot run commands as root at ${address[$1]}: $(last_line inspect "$1")")
+  return 1
+}
+
+check_host() {
+  local host=$1 line time
+  check_reachable "$host" || return 0
+  while read -r line; do problems+=("$host: $line"); done < <(fact "$host" problem)
+  fact "$host" warning | sed "s/^/warning: $host: /"
+  time=$(fact "$host" time)
+  [[ $time =~ ^[0-9]+$ ]] || time=0
+  if ((time < $(fact "$host" before) - MAX_CLOCK_SKEW || time > $(fact "$host" after) + MAX_CLOCK_SKEW)); then
+    problems+=("$host: its clock differs from this machine's by more than $MAX_CLOCK_SKEW s, so certificates may be rejected")
+  fi
+}
+
+# check_containerd HOST...: warns once of each version that containerd does not list for this Kubernetes.
+check_containerd() {
+  local host found minimum
+  [ ${#supported_containerd[@]} != 0 ] || return 0
+  for host; do
+    found=$(fact "$host" containerd)
+    [[ $found =~ ^[0-9]+\.[0-9]+\.[0-9]+$ && ! -e $work/containerd-$found ]] || continue
+    touch "$work/containerd-$found"
+    for minimum in "${supported_containerd[@]}"; do
+      if [ "${found%.*}" = "${minimum%.*}" ] && [ "${found##*.}" -ge "${minimum##*.}" ]; then continue 2; fi
+    done
+    echo "warning: $host: containerd $found is not listed for Kubernetes $version; ${supported_containerd[*]} and their later patches are." \
+      'ContainerRuntime.containerdRelease() installs one of them'
+  done
+}
+
+# Only the first master creates a cluster, and only if no master can have one: an unreachable host is not an empty one.
+check_cluster() {
+  local host first=${masters[0]}
+  if [ "$phase" = bootstrap ] && [ "${state[$first]}" != member ]; then
+    is_selected "$first" || [ -n "$control" ] || problems+=("no master has a cluster yet. Include $first, which creates it")
+    is_selected "$first" || return 0
+    for host in "${masters[@]:1}"; do
+      case ${state[$host]} in
+        empty) ;;
+        member | joining) problems+=("$first would create a second cluster, because $host already has one. Set phase: 'steady'") ;;
+        *) problems+=("$first cannot create the cluster while $host is ${state[$host]}: it may have the data of one") ;;
+      esac
+    done
+  elif [ -z "$control" ]; then
+    problems+=("no master that answers is a member of a cluster. For a new cluster, set phase: 'bootstrap'; otherwise see runbooks/README.md")
+  elif [ "$phase" = steady ]; then
+    for host in "${masters[@]}"; do
+      if is_selected "$host" && [[ ${state[$host]} = empty || ${state[$host]} = joining ]]; then
+        problems+=("$host: a master joins a running cluster through runbooks/replace-master.md or runbooks/scale-masters.md")
+      fi
+    done
+  fi
+}
+
+# A kubelet must not be newer than the API servers.
+check_version_for_join() {
+  local host
+  [ -n "$control" ] || return 0
+  for host in "${masters[@]}"; do
+    if [ "${state[$host]}" = member ] && [ "$(fact "$host" apiserver)" = "$version" ]; then return; fi
+  done
+  problems+=("new hosts would get Kubernetes $version, but $control runs $(fact "$control" apiserver). Run the runbook upgrade-kubernetes first, or correct the program")
+}

@@ -1,0 +1,85 @@
+# --- SSH
+
+read -ra ssh <<< "${KVORUM_SSH:-ssh}"
+ssh+=(-o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=10 -o ServerAliveCountMax=6)
+# By default, the sshd of a jump host drops connections once more than 10 are logging in.
+readonly MAX_PARALLEL=10
+
+# on HOST ARGUMENT...: runs the bash script on standard input as root.
+on() {
+  local arguments=
+  [ $# = 1 ] || arguments=$(printf ' %q' "${@:2}")
+  "${ssh[@]}" -o StrictHostKeyChecking=yes "${address[$1]}" \
+    "if [ \"\$(id -u)\" = 0 ]; then exec bash -s --$arguments; else exec sudo -n bash -s --$arguments; fi"
+}
+
+# call HOST FUNCTION ARGUMENT...: runs a function of this script on a host. The arguments travel on standard input, too.
+call() { printf '%s\n' "$(declare -f "$2")" "set -euo pipefail; export PATH=$host_path LC_ALL=C" "$(printf '%q ' "${@:2}")< /dev/null" | on "$1"; }
+
+run_kubectl() { kubectl --kubeconfig=/etc/kubernetes/admin.conf "$@"; }
+# kube ARGUMENT...: runs kubectl on a master that is a member.
+kube() { call "$control" run_kubectl "$@"; }
+
+# in_parallel FUNCTION HOST...: each call prints to $work/HOST.FUNCTION, and leaves its exit code in $work/HOST.FUNCTION.code.
+in_parallel() {
+  local host running=()
+  for host in "${@:2}"; do
+    (
+      set +e
+      (set -e && "$1" "$host") > "$work/$host.$1" 2>&1 < /dev/null
+      echo $? > "$work/$host.$1.code"
+    ) &
+    running+=($!)
+    if [ ${#running[@]} = $MAX_PARALLEL ]; then wait "${running[@]}" && running=(); fi
+  done
+  [ ${#running[@]} = 0 ] || wait "${running[@]}"
+}
+succeeded() { [ "$(< "$work/$2.$1.code")" = 0 ]; }
+last_line() { tr -d '\r' < "$work/$2.$1" | grep -v '^debug' | tail -n 1; }
+
+# run_step FUNCTION DONE HOST...: runs a step on hosts in parallel, and stops if it failed on one.
+run_step() {
+  local host failed=()
+  in_parallel "$1" "${@:3}"
+  for host in "${@:3}"; do
+    if succeeded "$1" "$host"; then echo "$host: $2 ($SECONDS s)" && continue; fi
+    sed "s/^/$host: /" "$work/$host.$1" >&2
+    failed+=("$host")
+  done
+  [ ${#failed[@]} = 0 ] || fail "The step \"$1\" failed on ${failed[*]}. Fix the cause, and run apply.sh again."
+}
+
+connect() { "${ssh[@]}" -v -o "StrictHostKeyChecking=${2:-yes}" "${address[$1]}" true; }
+# With a jump host, the last key is that of the target.
+fingerprint() { tr -d '\r' | sed -n 's/.*Server host key: //p' | tail -n 1; }
+
+# verify_host_keys HOST...: shows the keys of unknown hosts, and records them once the operator agrees. A changed key stops the run.
+verify_host_keys() {
+  local host answer unknown=()
+  in_parallel connect "$@"
+  # A machine that was created a moment ago starts its sshd within a minute.
+  while $may_be_booting && ((SECONDS < 90)) && grep -qE 'Connection (refused|timed out|reset)|No route to host|connect failed' "$work"/*.connect; do
+    sleep 3
+    in_parallel connect "$@"
+  done
+  for host; do
+    if grep -q 'REMOTE HOST IDENTIFICATION HAS CHANGED' "$work/$host.connect"; then
+      fail "$host: its SSH host key has changed. If you have reinstalled it, run: ssh-keygen -R ${address[$host]}"
+    fi
+    if ! succeeded connect "$host" && grep -qE 'No \S+ host key is known' "$work/$host.connect"; then unknown+=("$host"); fi
+  done
+  [ ${#unknown[@]} != 0 ] || return 0
+  echo 'These hosts are new. Compare their keys with "ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub" on their consoles:'
+  for host in "${unknown[@]}"; do echo "  $host ${address[$host]} $(fingerprint < "$work/$host.connect")"; done
+  if ! $accept_host_keys; then
+    [ -t 0 ] || fail 'Nothing was changed. Run this on a terminal, or with --accept-host-keys.'
+    read -rp 'Trust these keys? [y/N] ' answer
+    [[ $answer = [yY]* ]] || fail 'Nothing was changed.'
+  fi
+  for host in "${unknown[@]}"; do
+    # A failed login is reported with the other problems.
+    answer=$(connect "$host" accept-new 2>&1 < /dev/null | fingerprint || true)
+    [ "$answer" = "$(fingerprint < "$work/$host.connect")" ] ||
+      fail "$host: it now offers another key than the one shown. Run: ssh-keygen -R ${address[$host]}"
+  done
+}

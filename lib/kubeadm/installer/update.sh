@@ -1,0 +1,162 @@
+# --- hosts that have joined
+
+readonly HEALTHY_SECONDS=180
+# The installer's options for members. Files that only a join reads are left alone there, and runbooks format their files differently.
+selection=("${join_items[@]/#/--skip=}" "${control_plane_files[@]/#/--loose=}")
+# Only runbooks change these items on members.
+protected=('/etc/kvorum/pki/*' '/etc/kubernetes/pki/*' '/etc/systemd/system/*.mount' "${control_plane_files[@]}" "${binaries[@]}")
+
+compare() { run_installer "$1" diff "${selection[@]}"; }
+
+# compare_hosts HOST...: writes the items that differ to $work/HOST.items, and sets `changed` to the hosts that have some.
+compare_hosts() {
+  local host
+  changed=()
+  in_parallel compare "$@"
+  for host; do
+    succeeded compare "$host" || problems+=("$host: cannot compare its files: $(last_line compare "$host")")
+    grep -E '^(/|package |unit )' "$work/$host.compare" | sort -u > "$work/$host.items" || true
+    if [ -s "$work/$host.items" ]; then changed+=("$host"); fi
+  done
+}
+
+# check_protected HOST: reports each difference that needs a runbook.
+check_protected() {
+  local host=$1 item name
+  while read -r item; do
+    if [ "$item" = "$encryption_file" ]; then
+      problems+=("$host: $item differs. Use the runbook rotate-encryption-key, or restore the cluster's key in the program")
+    elif contains "$item" "${control_plane_files[@]}"; then
+      problems+=("$host: $item differs. Use the runbook reconfigure-control-plane")
+    elif contains "$item" "${binaries[@]}"; then
+      problems+=("$host: $item differs. Use the runbook upgrade-kubernetes, or repair-host if the file is damaged")
+    elif [[ $item = /etc/kvorum/pki/* || $item = /etc/kubernetes/pki/* ]]; then
+      problems+=("$host: $item differs. The keys of a running cluster cannot change: restore the secrets that it was created with")
+    elif [[ $item = /etc/systemd/system/*.mount ]]; then
+      problems+=("$host: $item differs, and a new mount would hide data. Use the runbook rebuild-masters, or replace the worker")
+    fi
+  done < "$work/$host.items"
+  for name in kubeadm kubelet; do
+    item=$(fact "$host" "$name")
+    [ "$item" = "$version" ] && continue
+    [ -z "$item" ] || problems+=("$host: $name is $item, but the program has $version. Use the runbook upgrade-kubernetes")
+    [ -n "$item" ] || problems+=("$host: $name does not run. Use the runbook repair-host")
+  done
+}
+
+# plan_updates HOST...: sets `changed` to the members to update, in order. A host that an earlier run left unfinished comes first,
+# because it may be down. Workers come before masters, so that a bad setting does not reach the control plane.
+plan_updates() {
+  local host runbook unfinished=() other_workers=() other_masters=()
+  compare_hosts "$@"
+  for host; do
+    check_protected "$host"
+    if [ -n "$(fact "$host" update)" ]; then
+      unfinished+=("$host")
+    elif contains "$host" "${changed[@]}"; then
+      if is_master "$host"; then other_masters+=("$host"); else other_workers+=("$host"); fi
+    fi
+  done
+  changed=("${unfinished[@]}" "${other_workers[@]}" "${other_masters[@]}")
+  [ ${#changed[@]} != 0 ] || return 0
+  for runbook in $(pending_runbooks); do
+    problems+=("the changes to ${changed[*]} are held back. Run the runbook $runbook first, then \`kvorum accept\` and the synth")
+  done
+}
+
+# take_lock OWNER: runs on a master, and holds the lock of the runbooks until the connection ends.
+take_lock() {
+  exec 9>> /run/kvorum.lock
+  flock --timeout 10 9 || { echo "lock busy: $(cat /run/kvorum.lock)" && exit; }
+  echo "$1" > /run/kvorum.lock
+  echo 'lock held'
+  exec cat
+}
+
+# Two runs at once could restart two masters at once.
+lock_masters() {
+  local host connection answer
+  for host in "${masters[@]}"; do
+    [ "${state[$host]}" = member ] || continue
+    : > "$work/$host.lock"
+    exec {connection}> >(on "$host" > "$work/$host.lock" 2> /dev/null || true; echo 'lock lost' >> "$work/$host.lock" 2> /dev/null)
+    printf '%s\n' "$(declare -f take_lock)" "take_lock $(printf %q "$$ $HOSTNAME apply.sh")" >&"$connection"
+    until answer=$(grep -m 1 '^lock ' "$work/$host.lock"); do sleep 0.05; done
+    [ "$answer" = 'lock held' ] || fail "$host: another apply.sh or a runbook may be running ($answer). No member was changed."
+  done
+}
+
+# check_other_masters OWN_ADDRESS ADDRESS...: runs on a master. An API server is ready only while its etcd member has a quorum.
+check_other_masters() {
+  local kube=(kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=5s) addresses other nodes=
+  # The cluster may have masters that the program does not know.
+  for other; do
+    nodes=$("${kube[@]}" "--server=https://$other:6443" get nodes --selector node-role.kubernetes.io/control-plane \
+      --output 'jsonpath={.items[*].status.addresses[?(@.type=="InternalIP")].address}' 2> /dev/null) && break
+  done
+  read -ra addresses <<< "${*:2} $nodes"
+  for other in $(printf '%s\n' "${addresses[@]}" | sort -u); do
+    [ "$other" != "$1" ] || continue
+    until "${kube[@]}" "--server=https://$other:6443" get --raw /readyz > /dev/null 2>&1; do
+      ((SECONDS < 30)) || { echo "the master at $other is not ready" && return 1; }
+      sleep 2
+    done
+  done
+}
+
+# begin_update ITEM...: runs on a host. The file tells the next run what an interrupted one has left to do.
+begin_update() { printf '%s\n' "$@" >> /var/lib/kvorum/updating; }
+
+# finish_update SECONDS NAME ADDRESS: runs on a host. It activates the kubelet's settings, and waits until the host works.
+finish_update() {
+  local reason
+  if grep -q '^/etc/kvorum/patches/' /var/lib/kvorum/updating; then
+    kubeadm upgrade node phase kubelet-config --patches /etc/kvorum/patches > /dev/null
+    systemctl restart kubelet.service
+  fi
+  find_problem() {
+    local unit started renewed
+    for unit in containerd kubelet; do
+      systemctl is-active --quiet "$unit" || { echo "$unit is not running" && return; }
+      started=$(date +%s --date "$(systemctl show --property ExecMainStartTimestamp --value "$unit")")
+      # A bad setting can make it exit some seconds after its start.
+      (($(date +%s) - started >= 10)) || { echo "$unit keeps restarting" && return; }
+    done
+    [[ ! $(ctr plugins list) =~ cri[^$'\n']*error ]] || { echo 'the CRI plugin of containerd has failed' && return; }
+    renewed=$(kubectl --kubeconfig=/etc/kubernetes/kubelet.conf --request-timeout=5s --namespace kube-node-lease get lease "$1" \
+      --output 'jsonpath={.spec.renewTime}' 2> /dev/null) || { echo 'the host cannot reach the API' && return; }
+    (($(date +%s --date "$renewed") >= started)) || { echo 'the kubelet does not report to the API' && return; }
+    [ ! -e /etc/kubernetes/admin.conf ] ||
+      kubectl --kubeconfig=/etc/kubernetes/admin.conf --request-timeout=5s "--server=https://$2:6443" get --raw /readyz &> /dev/null ||
+      echo 'its API server is not ready'
+  }
+  while reason=$(find_problem "$2" "$3") && [ -n "$reason" ]; do
+    if ((SECONDS > $1)); then
+      journalctl --unit kubelet --unit containerd --lines 5 --output cat --no-pager
+      echo "after the change, $reason"
+      return 1
+    fi
+    sleep 1
+  done
+  rm /var/lib/kvorum/updating
+}
+
+update() {
+  local host others=() items
+  if is_master "$1"; then
+    for host in "${masters[@]}"; do others+=("${address[$host]}"); done
+    call "$1" check_other_masters "${address[$1]}" "${others[@]}" ||
+      fail 'Changing this master could cost the quorum. Run runbooks/status.sh.'
+  fi
+  mapfile -t items < "$work/$1.items"
+  call "$1" begin_update "${items[@]}"
+  run_installer "$1" install "${selection[@]}" "${protected[@]/#/--skip=}"
+  call "$1" finish_update "$HEALTHY_SECONDS" "$1" "${address[$1]}"
+}
+
+# update_members HOST...: one at a time. The first failure stops the run.
+update_members() {
+  local host
+  lock_masters
+  for host; do run_step update updated "$host"; done
+}

@@ -1,0 +1,38 @@
+opening() {
+  installer=$(cd "$(dirname "$0")/.." && pwd)/@path@
+}
+
+# The installer has the address of the program in it.
+check_new_address() {
+  if [ -n "$new_address" ] && ! grep -qx " *advertiseAddress: $new_address" "$(dirname "$0")/../hosts/$dead/kubeadm.yaml"; then
+    refuse "the program has another address for $dead. Change it to $new_address, and run the synth again"
+  fi
+}
+
+do_install_and_join() {
+  "$installer" --runbook-step join "$1"
+}
+
+# The balancers of all hosts know the masters
+is_update_balancers() {
+  differences=$("$installer" --check --runbook-step balancers 2> "$work/skipped") || { cat "$work/skipped" >&2 && return 1; }
+  skipped=$(sed -n 's/^warning: //p' "$work/skipped" | head -n 1)
+  if [ -z "$differences" ]; then echo "yes${skipped:+: $skipped}"; else echo "no: ${differences%%$'\n'*}"; fi
+}
+do_update_balancers() {
+  "$installer" --runbook-step balancers
+}
+
+# The host has its packages, files and services
+is_reinstall() {
+  if [ ! -e "$planned/install.sh" ]; then echo 'yes: the program no longer has this host' && return; fi
+  differences=$("$installer" --check --runbook-step repair "$1")
+  if [ -z "$differences" ]; then echo yes; else echo "no: ${differences%%$'\n'*}"; fi
+}
+do_reinstall() {
+  "$installer" --runbook-step repair "$1"
+}
+
+do_download() {
+  "$installer" --runbook-step @name@ "$1"
+}
