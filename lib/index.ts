@@ -38,7 +38,7 @@ export { HostAddress } from './topology';
 export type { ClusterStep, Host, HostRole, Replicas, SshAccess, StepCondition, StepFile, StepWord } from './topology';
 
 // Files and secrets.
-export { FileContent, OutputFile, SecretValue } from './core';
+export { FileContent, OutputFile, SecretValue, SSH_KEY_PLACEHOLDER } from './core';
 export type { OutputFileProps, SecretStep } from './core';
 
 // Findings and errors.

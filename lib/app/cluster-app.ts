@@ -13,6 +13,7 @@ import { APP } from './codes';
 import { Dependencies } from './dependencies';
 import { settleEndedRuns } from './ended-runs';
 import { inOrder } from './error-order';
+import { findExampleKeys } from './example-keys';
 import { rememberSynth } from './last-synth';
 import { SynthOrder } from './order';
 import { OutputLock } from './output-lock';
@@ -129,17 +130,20 @@ export class ClusterApp extends App {
     const secrets = this.#isTesting ? placeholders : resolveSecrets(files);
     const hasStacks = files.some(({ folder }) => folder === 'terraform');
     const outputs = outputsOf(places, caller, hasStacks);
-    const all = [...errors, ...secrets.errors, ...placeErrors];
+    // Files can be rendered only if there is no error.
+    const keys = findExampleKeys(this, this.#isTesting || errors.length > 0 ? [] : files);
+    const warnings = [...findings.warnings, ...keys.warnings];
+    const all = [...errors, ...keys.errors, ...secrets.errors, ...placeErrors];
     const ready = all.length > 0 ? files : this.encrypted(files, secrets.reveal);
     const written = writeOutput({
       outputs,
       errors: all,
       holdsSecrets: !this.#isTesting,
       plan: () => writersOf(this, places, outputs, ready, secrets.reveal),
-      warn: () => printWarnings(findings.warnings.filter(({ type }) => type !== APP.cutOff)),
+      warn: () => printWarnings(warnings.filter(({ type }) => type !== APP.cutOff)),
     });
     if (this.#isSilent) return;
-    noteSynth(this, written, findings.warnings.length);
+    noteSynth(this, written, warnings.length);
     if (!this.#isTesting) noteUnguarded(this, written);
     rememberSynth(places.files);
   }

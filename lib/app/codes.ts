@@ -344,6 +344,24 @@ export const APP = {
     fix: 'leave the character out',
     source: 'kvorum',
   }),
+  placeholderKey: defineFinding('app', {
+    code: 'KV1580',
+    level: 'error',
+    title: 'the program still has the placeholder for an SSH key',
+    explanation: 'Nobody could log in to the machines. Previews and tests accept the placeholder.',
+    fix: 'replace it with your public key, such as the line in ~/.ssh/id_ed25519.pub',
+    source: 'kvorum',
+  }),
+  exampleKey: defineFinding('app', {
+    code: 'KV1581',
+    level: 'warning',
+    title: "the program has an SSH key from kvorum's examples",
+    explanation:
+      'The key is not yours, and usually gets sudo. Machines that already exist keep it: remove it from their ' +
+      'authorized_keys, too. Previews and tests do not report it.',
+    fix: 'replace it with your public key, such as the line in ~/.ssh/id_ed25519.pub',
+    source: 'kvorum',
+  }),
   notEncrypted: defineFinding('app', {
     code: 'KV1570',
     level: 'error',

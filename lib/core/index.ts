@@ -13,5 +13,6 @@ export { FileContent, OutputFile } from './output-file';
 export type { OutputFileProps } from './output-file';
 export { Quantity } from './quantity';
 export { renderedManifest } from './rendered';
+export { SSH_KEY_PLACEHOLDER } from './example-ssh-keys';
 export { SecretValue } from './secret-value';
 export type { SecretStep } from './secret-value';
