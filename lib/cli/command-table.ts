@@ -69,6 +69,17 @@ export const COMMANDS = {
         choices: ['hosts', 'libvirt', 'yandex'],
         says: 'which machines: existing hosts, or new ones on libvirt or in Yandex Cloud (default hosts)',
       },
+      os: {
+        type: 'string',
+        value: 'NAME',
+        choices: ['debian', 'ubuntu'],
+        says: 'which operating system (for kubeadm; default debian)',
+      },
+      'ssh-key': {
+        type: 'string',
+        value: 'FILE',
+        says: 'your public SSH key, for machines that the program creates (default: a placeholder)',
+      },
       ci: {
         type: 'string',
         value: 'NAME',
@@ -222,6 +233,24 @@ export const COMMANDS = {
     summary: 'check whether the running clusters match the program',
     details: `${CLUSTERS} It runs their runbooks/status.sh, which contacts the masters but changes nothing.`,
     options: { output: clusterFiles.output },
+  },
+  kubeconfig: {
+    words: '[CLUSTER]',
+    summary: "write an administrator's kubeconfig that works from this machine",
+    details:
+      'Run the program first. The command reads admin.conf from a master over SSH, with the command in KVORUM_SSH if that is set. ' +
+      'It takes the first address at which kubectl can log in: the virtual IP, the endpoint, or a master. The file has mode 0600.',
+    options: {
+      file: { type: 'string', value: 'FILE', says: 'the file to write (default ~/.kvorum/CLUSTER.conf)' },
+      force: { type: 'boolean', says: 'replace an existing file without asking' },
+      server: { type: 'string', value: 'URL', says: 'the address of the API, such as a public one or an SSH tunnel' },
+      host: {
+        type: 'string',
+        value: 'ADDRESS',
+        says: 'the master to log in to, also as USER@ADDRESS (default: those of the program)',
+      },
+      output: clusterFiles.output,
+    },
   },
   graph: {
     words: '[CLUSTER...]',

@@ -11,7 +11,8 @@ import { COMMANDS, NEW_PROGRAM } from './command-table';
 import { EXIT } from './exit-codes';
 import type { Choices } from './init/choices';
 import type { Versions } from './init/project-files';
-import { needs, projectFiles } from './init/project-files';
+import { projectFiles } from './init/project-files';
+import { askForSshKey, readSshKey } from './init/ssh-key';
 import { findOrigin } from './init/origin';
 import { packSelf } from './init/package-archive';
 import { packageFolder, packageManifest } from './package-manifest';
@@ -21,7 +22,13 @@ import { terminalQuestion } from './question';
 import type { TextSink } from './text-sink';
 
 const { options: OPTIONS } = COMMANDS.init;
-const DEFAULTS = { distribution: 'deckhouse', masters: '3', infrastructure: 'hosts', ci: 'github' } as const;
+const DEFAULTS = {
+  distribution: 'deckhouse',
+  masters: '3',
+  infrastructure: 'hosts',
+  os: 'debian',
+  ci: 'github',
+} as const;
 
 /**
  * Writes a new program for a cluster.
@@ -40,7 +47,7 @@ export function init(
   refuseUsed(folder, given);
   const choices = choicesOf(values, nameOf(folder), values.yes === true ? undefined : ask);
   const files = createProject(folder, (packages) => projectFiles(choices, packages));
-  out.write(nextSteps(given, files, choices));
+  out.write(nextSteps(given, files));
   return EXIT.fine;
 }
 
@@ -95,18 +102,27 @@ function choicesOf(values: Given<'init'>['values'], name: string, ask: Ask | und
   const isLibvirt = values.infrastructure === 'libvirt';
   if (isLibvirt && values.distribution === 'deckhouse') {
     throw new UsageError(
-      'machines on libvirt boot from Ignition: use --distribution kubeadm, or --infrastructure hosts',
+      'Deckhouse cannot use machines on libvirt: use --distribution kubeadm, or --infrastructure hosts',
     );
   }
-  const distribution = isLibvirt ? 'kubeadm' : choose('distribution');
+  if (values.os !== undefined && values.distribution === 'deckhouse') {
+    throw new UsageError('a Deckhouse program does not name its system: use --distribution kubeadm, or leave out --os');
+  }
+  const givenKey = values['ssh-key'] === undefined ? undefined : readSshKey(values['ssh-key']);
+  const distribution = isLibvirt || values.os !== undefined ? 'kubeadm' : choose('distribution');
   const usual = NEW_PROGRAM[distribution];
-  const release = values.release ?? ask?.('which release?', usual, undefined) ?? usual;
+  const release = checkedRelease(distribution, values.release ?? ask?.('which release?', usual, undefined) ?? usual);
+  const infrastructure = choose('infrastructure', distribution === 'deckhouse' ? 'libvirt' : undefined);
+  const os = distribution === 'kubeadm' ? choose('os') : DEFAULTS.os;
+  const needsKey = infrastructure !== 'hosts';
   return {
     name,
     distribution,
-    release: checkedRelease(distribution, release),
-    infrastructure: choose('infrastructure', distribution === 'deckhouse' ? 'libvirt' : undefined),
+    release,
+    infrastructure,
+    os,
     masters: Number(choose('masters')),
+    sshKey: givenKey ?? (needsKey && ask !== undefined ? askForSshKey(ask) : undefined),
     ci: choose('ci'),
     esm: values.esm === true,
   };
@@ -132,14 +148,12 @@ export function nameOf(folder: string): string {
   return name === '' || name === 'kvorum' ? 'my-cluster' : name;
 }
 
-function nextSteps(given: string, files: readonly string[], choices: Choices): string {
+function nextSteps(given: string, files: readonly string[]): string {
   const steps = [
     ...(given === '.' ? [] : [[`cd ${printable(bashWord(given))}`, '']]),
     ['npm install', ''],
     ['npm run preview', 'writes all files to preview/, with placeholders for secrets'],
     ['npm test', ''],
-    [needs(choices), 'when cluster.ts has your names and addresses'],
-    ['npx kvorum accept --adopt', 'when the cluster runs: from then on, changes are compared with it'],
   ].map(([command = '', says = '']) => `  ${says === '' ? command : `${command}   # ${says}`}\n`);
-  return `Created ${files.join(', ')} in ${printable(given)}.\n\nNext:\n${steps.join('')}`;
+  return `Created ${files.join(', ')} in ${printable(given)}.\n\nNext:\n${steps.join('')}\nREADME.md has the commands that create the cluster.\n`;
 }

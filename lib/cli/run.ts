@@ -15,6 +15,7 @@ import { helpOf, overview, usage } from './help';
 import type * as Ignition from './ignition';
 import type * as Import from './import';
 import type * as Init from './init';
+import type * as Kubeconfig from './kubeconfig';
 import { packageVersion } from './package-manifest';
 import type { Given } from './parse';
 import { parse } from './parse';
@@ -39,6 +40,7 @@ const HANDLERS: { readonly [N in Exclude<CommandName, 'butane'>]: () => Handler<
   diff: () => (require('./diff') as typeof Diff).diff,
   accept: () => (require('./accept') as typeof Accept).accept,
   verify: () => (require('./verify') as typeof Verify).verify,
+  kubeconfig: () => (require('./kubeconfig') as typeof Kubeconfig).kubeconfig,
   graph: () => (require('./graph') as typeof Graph).graph,
   'audit check': () => (require('./audit') as typeof Audit).checkPolicy,
   'audit explain': () => (require('./audit') as typeof Audit).explainRequest,

@@ -1,6 +1,8 @@
 import { mkdirSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
+import { SSH_KEY_PLACEHOLDER } from 'kvorum';
+
 import { init } from '../../lib/cli/init';
 import { terraformPackages } from '../../lib/cli/init/project-files';
 import { packageVersion } from '../../lib/cli/package-manifest';
@@ -29,7 +31,7 @@ it('writes a program into a new folder, and says what to do next', () => {
   ]);
   expect(out).toContain(`\n  cd '${at('Prod Cluster')}'\n`);
   expect(out).toContain('\n  npm install\n  npm run preview ');
-  expect(out).toMatch(/\n {2}npx kvorum accept --adopt {3}# when the cluster runs: .*\n$/);
+  expect(out).toMatch(/\nREADME.md has the commands .*\n$/);
   const manifest = JSON.parse(readFileSync(at('Prod Cluster/package.json'), 'utf8')) as Record<string, object>;
   expect(manifest).toMatchObject({ name: 'prod-cluster', dependencies: { kvorum: `file:${ARCHIVE}` } });
   expect(JSON.stringify(manifest)).not.toContain('"*"');
@@ -61,6 +63,9 @@ it.each([
   [['--distribution', 'kubeadm', '--release', '1.36'], 'for example 1.36.3'],
   [['--distribution', 'k3s'], '--distribution is one of deckhouse, kubeadm, not "k3s"'],
   [['--distribution', 'deckhouse', '--infrastructure', 'libvirt'], 'use --distribution kubeadm'],
+  [['--distribution', 'deckhouse', '--os', 'debian'], 'leave out --os'],
+  [['--ssh-key', 'missing.pub'], 'there is no such file'],
+  [['--ssh-key', __filename], 'is not a public SSH key'],
   [['other'], 'only one folder can be given'],
 ])('refuses %j, and writes nothing', (options, message) => {
   expect(kvorum('init', at('new'), '--yes', ...options)).toMatchObject({
@@ -73,7 +78,7 @@ it.each([
 
 it('asks for what no option says', () => {
   const ask = jest.fn<string, Parameters<Ask>>((_, usual, choices) =>
-    usual === '3' ? '5' : (choices?.at(-1) ?? usual),
+    usual === '3' ? '5' : _.includes('SSH key') ? 'later' : (choices?.at(-1) ?? usual),
   );
   const out = { write: jest.fn() };
   expect(init({ words: [at('new')], values: { ci: 'gitlab' } }, out, out, ask)).toBe(0);
@@ -81,9 +86,38 @@ it('asks for what no option says', () => {
     'which Kubernetes distribution?',
     'which release?',
     'which machines: existing hosts, or new ones on libvirt or in Yandex Cloud?',
+    'which operating system?',
     'how many masters?',
+    'which file has your public SSH key (or "later")?',
   ]);
   expect(readFileSync(at('new/cluster.ts'), 'utf8')).toMatch(/replicas: 5,[^]*new Kubeadm[^]*new YandexCloud/);
+});
+
+describe('the SSH key', () => {
+  const KEY = `${SSH_KEY_PLACEHOLDER.split(' ', 2).join(' ').replace(/0$/, '1')} it's \\ mine`;
+  const LITERAL = `'${KEY.replace("it's \\", "it\\'s \\\\")}'`;
+  const program = () => readFileSync(at('new/cluster.ts'), 'utf8');
+
+  it.each(['deckhouse', 'kubeadm'])('of %s is a placeholder by default', (distribution) => {
+    kvorum('init', at('new'), '--yes', '--distribution', distribution, '--infrastructure', 'yandex');
+    expect(program()).toContain('const sshPublicKey = SSH_KEY_PLACEHOLDER;');
+  });
+
+  it('comes from a file as Windows saves it, and stays a string', () => {
+    writeFileSync(at('id.pub'), `\ufeff${KEY}\r\n`);
+    kvorum('init', at('new'), '--yes', '--infrastructure', 'libvirt', '--ssh-key', at('id.pub'));
+    expect(program()).toContain(LITERAL);
+  });
+
+  it('is asked for again after a private key', () => {
+    writeFileSync(at('id'), '-----BEGIN OPENSSH PRIVATE KEY-----\nsecret\n');
+    writeFileSync(at('id.pub'), KEY);
+    const ask = jest.fn().mockReturnValueOnce(at('id')).mockReturnValueOnce(at('id.pub'));
+    const values = { infrastructure: 'libvirt', release: '1.34.3', os: 'debian', masters: '3', ci: 'none' } as const;
+    init({ words: [at('new')], values }, { write: jest.fn() }, { write: jest.fn() }, ask);
+    expect(ask.mock.calls[1][0]).toMatch(/is a private key\. Which file\?$/);
+    expect(program()).toContain(LITERAL);
+  });
 });
 
 it('asks nothing where nobody can answer', () => {

@@ -85,7 +85,10 @@ esac
   });
   expect(sh('mkdir .base; cp -r *.ts *.json .base; ln -s ../node_modules .base')).toMatchObject({ status: 0 });
   const program = readFileSync(inFolder('reviewed', 'cluster.ts'), 'utf8');
-  writeFileSync(inFolder('reviewed', 'cluster.ts'), program.replaceAll("'ops'", "'intruder'"));
+  writeFileSync(
+    inFolder('reviewed', 'cluster.ts'),
+    program.replace("phase: 'bootstrap',", "$& kubelet: { providerID: 'intruder' },"),
+  );
   const { jobs } = load(readFileSync(inFolder('reviewed', '.github/workflows/synth.yml'), 'utf8')) as {
     readonly jobs: { readonly synth: { readonly steps: readonly { readonly run?: string }[] } };
   };
@@ -104,7 +107,7 @@ esac
   // script gives the command a terminal of its own, and types what it reads.
   const { status } = spawnSync('script', ['-qec', command, '/dev/null'], {
     cwd: repo.folder,
-    input: 'kubeadm\n\n\n4\n5\nnone\n',
+    input: 'kubeadm\n\n\n\n4\n5\nnone\n',
     env: { ...process.env, SHELL: '/bin/sh' },
   });
   expect(status).toBe(0);
@@ -132,9 +135,13 @@ it('kvorum init: every distribution on every infrastructure compiles, and is wri
     });
     expect(existsSync(inFolder(name, 'preview/kvorum.out/report.json'))).toBe(true);
     if (!name.startsWith('kubeadm')) continue;
+    // The README names only scripts that the program writes.
+    const scripts = readFileSync(inFolder(name, 'README.md'), 'utf8').match(/kvorum\.out\/\S+\.sh/g)!;
+    expect(scripts.filter((path) => !existsSync(inFolder(name, 'preview', path)))).toEqual([]);
+    if (name === 'kubeadm-hosts') continue;
     // Runbooks call `sudo -n`.
     const output = Object.entries(textsBelow(inFolder(name, 'preview/kvorum.out')));
-    const configs = output.filter(([path]) => path.endsWith('.bu')).map(([, text]) => text);
+    const configs = output.filter(([path]) => path.endsWith('install.sh')).map(([, text]) => text);
     expect(configs.length).toBeGreaterThanOrEqual(5);
     for (const config of configs) expect(config).toContain('ops ALL=(root) NOPASSWD: ALL');
   }

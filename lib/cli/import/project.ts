@@ -25,6 +25,7 @@ export function importedFiles(
         masters: 3,
         distribution: 'deckhouse',
         infrastructure: 'hosts',
+        os: 'debian',
         ci,
         esm: false,
       },

@@ -14,6 +14,10 @@ export interface Choices {
   readonly masters: number;
   /** Where the machines come from. */
   readonly infrastructure: Options['infrastructure']['choices'][number];
+  /** The operating system of kubeadm hosts. */
+  readonly os: Options['os']['choices'][number];
+  /** The user's public SSH key. Undefined for a placeholder. */
+  readonly sshKey?: string | undefined;
   /** Whose pipeline is written. */
   readonly ci: Options['ci']['choices'][number];
   /** Whether the program is an ES module. */

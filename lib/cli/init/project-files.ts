@@ -2,6 +2,7 @@ import { sorted } from '../../changes/lock-text';
 import type { Choices } from './choices';
 import { clusterProgram, importLine } from './cluster-programs';
 import { pipeline } from './pipelines';
+import { readme } from './readme';
 
 /** The versions that a new program asks for, by the names of packages. */
 export type Versions = Readonly<Record<string, string>>;
@@ -18,7 +19,7 @@ export function projectFiles(choices: Choices, versions: Versions): Readonly<Rec
     'tsconfig.json': TSCONFIG,
     'cdk8s.yaml': CDK8S,
     '.gitignore': GITIGNORE,
-    'README.md': readme(choices, versions),
+    'README.md': readme(choices, versions.kvorum?.startsWith('file:') === true),
     ...pipeline(choices.ci),
   };
 }
@@ -150,66 +151,4 @@ function packageJson({ name, distribution, infrastructure, esm }: Choices, versi
 export function terraformPackages(node: string, cdktf: Versions): Versions {
   const [major = 0, minor = 0] = node.split('.').map(Number);
   return major > 22 || (major === 22 && minor >= 19) ? { cdktf: 'npm:cdktn@^0.24.0', constructs: '~10.7.2' } : cdktf;
-}
-
-/** The commands before the first synth that is not a preview. */
-export function needs({ distribution, infrastructure }: Choices): string {
-  if (distribution === 'kubeadm') return 'npx kvorum secrets init secrets && npm run synth';
-  return infrastructure === 'hosts'
-    ? 'SSH_KEY="$(cat ~/.ssh/id_ed25519)" npm run synth'
-    : 'YC_SERVICE_ACCOUNT_KEY="$(cat key.json)" npm run synth';
-}
-
-const ACCEPTED_BY: Readonly<Record<Choices['ci'], string>> = {
-  github: ' The workflow `accept` does it for changes without a runbook: start it after each apply.',
-  gitlab: ' The job `accept` does it for changes without a runbook: start it after each apply.',
-  none: '',
-};
-
-const VENDOR_ROW = '| `vendor/` | the kvorum package, which `npm install` reads. Commit it |\n';
-
-function readme(choices: Choices, { kvorum = '' }: Versions): string {
-  const page = choices.infrastructure === 'libvirt' ? 'libvirt-hosts' : 'multi-master-cluster';
-  return `# ${choices.name}
-
-This program generates the files from which the cluster is built. Use Node 22 or 24; Node 20.19 also works.
-Run \`npm install\` first, and commit \`package-lock.json\`.
-
-| command | what it does |
-|---|---|
-| \`npm run preview\` | writes all files to \`preview/\`, with placeholders for secrets |
-| \`npm test\` | runs \`main.test.ts\` |
-| \`${needs(choices)}\` | writes all files, including secrets |
-| \`npx --yes cdk8s-cli synth\` | does the same with the cdk8s command |
-| \`npx kvorum plan\` | shows what the program would change in the running cluster |
-
-| file | contents |
-|---|---|
-| \`cluster.ts\` | the cluster: names, addresses, versions. Replace the example values with yours |
-| \`main.ts\` | runs the synth |
-| \`compile-cache.ts\` | makes it start faster on Node 22 and later |
-${kvorum.startsWith('file:') ? VENDOR_ROW : ''}| \`dist/\` | manifests, for kubectl or GitOps; \`*-secrets.k8s.yaml\` contain secrets |
-| \`kvorum.out/\` | files of installers and machines, and \`report.json\` with the list of files and the warnings |
-
-How the cluster is installed from these files: "Steps" in \`node_modules/kvorum/docs/constructs/${page}.md\`.
-
-## Once the cluster runs
-
-Record it, and commit the file. Until then nothing compares a change with the cluster, and a program with fewer masters
-removes them at once:
-
-\`\`\`sh
-npx kvorum accept --adopt
-git add kvorum.lock.json
-\`\`\`
-
-1. Before a merge, \`npx kvorum plan\` shows what the change does. What could cost the majority of the masters is held back
-   until its runbook is done.
-2. Merge, run the program, and apply its output.
-3. \`npx kvorum accept\` records the change.${ACCEPTED_BY[choices.ci]}
-
-The runbooks for those who are on call are in \`kvorum.out/prod/runbooks/\`.
-
-\`npx kvorum explain CODE\` explains an error. The documentation is in \`node_modules/kvorum/docs/\`.
-`;
 }

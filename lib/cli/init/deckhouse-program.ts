@@ -1,0 +1,74 @@
+import { DeckhouseRelease } from '../../deckhouse/release';
+import { newZones } from '../../deckhouse/rules/yandex-zones';
+import type { Choices } from './choices';
+import type { Part } from './program-part';
+import { numbers, quoted, sshPublicKey } from './program-part';
+
+/** The parts of a Deckhouse program. */
+export function deckhouseParts(choices: Choices): readonly Part[] {
+  const machines =
+    choices.infrastructure === 'hosts' ? [sshHosts(choices)] : [sshPublicKey(choices), dhctlYandex(choices)];
+  return [distribution(choices), ...machines];
+}
+
+function distribution({ release, infrastructure: machines }: Choices): Part {
+  // In a cloud, dhctl knows the network and chooses the CNI.
+  const isStatic = machines === 'hosts';
+  const network = isStatic
+    ? `  cni: Cni.cilium({ tunnelMode: 'VXLAN' }),\n  internalNetworkCIDRs: ['10.0.0.0/24'],\n`
+    : '';
+  return {
+    imports: { 'kvorum/deckhouse': [...(isStatic ? ['Cni'] : []), 'Deckhouse', 'DeckhouseRelease'] },
+    code: `distribution: new Deckhouse({
+  release: DeckhouseRelease.of('${release}'),
+  install: { podSubnetCIDR: '10.111.0.0/16', serviceSubnetCIDR: '10.222.0.0/16' },
+${network}}),
+`,
+  };
+}
+
+function sshHosts({ masters }: Choices): Part {
+  const rows = numbers(masters).map((i) => {
+    const first = i === 0 ? ', bootstrapped: true' : '';
+    return `    { name: 'master-${i}', address: '10.0.0.${10 + i}'${first} },\n`;
+  });
+  return {
+    imports: { kvorum: ['ExistingHosts', 'SecretValue'] },
+    code: `infrastructure: new ExistingHosts({
+  // dhctl sets up the first master, and the cluster the others.
+  masters: [
+${rows.join('')}  ],
+  // The private key itself, from the environment: SSH_KEY="$(cat ~/.ssh/id_ed25519)" npm run synth
+  ssh: { user: 'ubuntu', privateKey: SecretValue.fromEnv('SSH_KEY') },
+}),
+`,
+  };
+}
+
+function dhctlYandex({ release }: Choices): Part {
+  return {
+    imports: { kvorum: ['SecretValue'], 'kvorum/deckhouse': ['DhctlYandexCloud'] },
+    code: `infrastructure: new DhctlYandexCloud({
+  cloudID: 'b1g0example0cloud000',
+  folderID: 'b1g0example0folder00',
+  // The key of a service account, as JSON text.
+  serviceAccountJSON: SecretValue.fromEnv('YC_SERVICE_ACCOUNT_KEY'),
+  sshPublicKey,
+  layout: 'Standard',
+  nodeNetworkCIDR: '10.0.0.0/22',
+  zones: [${quoted(newZones(DeckhouseRelease.of(release)))}],
+  masters: {
+    instanceClass: {
+      cores: 4,
+      memory: 8192,
+      imageID: 'fd80example0image000',
+      platform: 'standard-v3',
+      diskType: 'network-ssd',
+      diskSizeGB: 60,
+      etcdDiskSizeGb: 20,
+    },
+  },
+}),
+`,
+  };
+}

@@ -1,0 +1,209 @@
+import { NEW_ZONES } from '../../yandex/facts/zones';
+import type { Choices } from './choices';
+import type { Part } from './program-part';
+import { numbers, quoted, sshPublicKey } from './program-part';
+
+/** An operating system with its public image, and where its hosts get their software. All values are expressions or names. */
+interface System {
+  readonly os: string;
+  readonly kubernetes: string;
+  readonly runtime: string;
+  readonly balancers: string;
+  /** The directory of its cloud image, the image, and the file with its checksum. */
+  readonly image: readonly [directory: string, file: string, checksums: string];
+  /** Its image family in Yandex Cloud. */
+  readonly family: string;
+}
+
+const PACKAGES = {
+  kubernetes: 'KubernetesPrograms.release()',
+  runtime: 'ContainerRuntime.containerdPackage()',
+  balancers: 'BalancerPrograms.packages()',
+};
+
+const SYSTEMS: Readonly<Record<Choices['os'], System>> = {
+  debian: {
+    ...PACKAGES,
+    os: "MachineOs.debian({ release: '13' })",
+    image: ['https://cloud.debian.org/images/cloud/trixie/latest', 'debian-13-genericcloud-amd64.qcow2', 'SHA512SUMS'],
+    family: 'debian-13',
+  },
+  ubuntu: {
+    ...PACKAGES,
+    os: "MachineOs.ubuntu({ release: '24.04' })",
+    image: [
+      'https://cloud-images.ubuntu.com/releases/noble/release',
+      'ubuntu-24.04-server-cloudimg-amd64.img',
+      'SHA256SUMS',
+    ],
+    family: 'ubuntu-2404-lts-oslogin',
+  },
+};
+
+/** The parts of a kubeadm program. */
+export function kubeadmParts(choices: Choices): readonly Part[] {
+  return [distribution(choices), ...infrastructure(choices), endpoint(choices)];
+}
+
+function distribution({ release, os }: Choices): Part {
+  const { kubernetes, runtime } = SYSTEMS[os];
+  return {
+    imports: {
+      'kvorum/kubeadm': [
+        ...['ClusterNetwork', 'ClusterSecrets', 'ContainerRuntime', 'Kubeadm', 'KubernetesPrograms'],
+        'KubernetesVersion',
+      ],
+    },
+    code: `distribution: new Kubeadm({
+  kubernetesVersion: KubernetesVersion.of('${release}'),
+  // Set it to 'steady' when the cluster runs.
+  phase: 'bootstrap',
+  // Create them with \`npx kvorum secrets init secrets\`.
+  secrets: ClusterSecrets.fromDirectory('secrets'),
+  programs: ${kubernetes},
+  runtime: ${runtime},
+  network: ClusterNetwork.flannel({ podSubnet: '10.244.0.0/16' }),
+  // For the etcd backups: any image with a shell and curl.
+  toolImage: 'docker.io/curlimages/curl:8.14.1',
+}),
+// A snapshot every six hours, on the masters. Copy them to another place, too: see EtcdBackup.
+etcd: { backup: {} },
+`,
+  };
+}
+
+function infrastructure(choices: Choices): readonly Part[] {
+  if (choices.infrastructure === 'hosts') return [existingHosts(choices)];
+  return [sshPublicKey(choices), OPERATOR, choices.infrastructure === 'libvirt' ? libvirt(choices) : yandex(choices)];
+}
+
+/** Declares `parts`, for machines that start without a user. */
+const OPERATOR: Part = {
+  imports: { kvorum: ['Findings'], 'kvorum/machine': ['LoginUser', 'SudoRules', 'TimeSync'] },
+  above: `/** What every machine gets in addition to Kubernetes. */
+const parts = [
+  new LoginUser({ name: 'ops', admin: true, sshAuthorizedKeys: [sshPublicKey] }),
+  // Scripts log in as this user, and cannot type a password.
+  new SudoRules({ name: 'ops', rules: [{ user: 'ops', commands: 'ALL', noPassword: true }] }),
+  new TimeSync({ servers: ['0.pool.ntp.org', '1.pool.ntp.org'] }),
+];
+`,
+  code: '',
+  after:
+    "Findings.of(prod).acknowledge('KV5764', 'runbooks need sudo without a password, and ops logs in only by key');\n",
+};
+
+function existingHosts({ masters, os }: Choices): Part {
+  const rows = numbers(masters).map((i) => `    { name: 'master-${i}', address: '10.0.0.${10 + i}' },\n`);
+  return {
+    imports: { kvorum: ['ExistingHosts'], 'kvorum/machine': ['MachineOs'] },
+    code: `// Running hosts with nothing but the operating system, SSH, and sudo without a password.
+infrastructure: new ExistingHosts({
+  os: ${SYSTEMS[os].os},
+  masters: [
+${rows.join('')}  ],
+  workers: [{ name: 'worker-0', address: '10.0.0.20' }],
+}),
+`,
+  };
+}
+
+function libvirt({ masters, os }: Choices): Part {
+  const [directory, file, checksums] = SYSTEMS[os].image;
+  const rows = numbers(masters).map(
+    (i) => `    { name: 'kvm-${i + 1}', uri: 'qemu+ssh://root@10.0.0.${2 + i}/system' },\n`,
+  );
+  const addresses = (count: number, first: number): string => quoted(numbers(count).map((i) => `10.0.0.${first + i}`));
+  return {
+    imports: { 'kvorum/libvirt': ['LibvirtHosts'], 'kvorum/machine': ['MachineOs'] },
+    code: `infrastructure: new LibvirtHosts({
+  os: ${SYSTEMS[os].os},
+  image: {
+    url: '${directory}/${file}',
+    checksumsUrl: '${directory}/${checksums}',
+  },
+  // To try it on this machine: [{ name: 'laptop', uri: 'qemu:///system', nat: true }]
+  hypervisors: [
+${rows.join('')}  ],
+  bridge: 'br0',
+  subnet: '10.0.0.0/24',
+  gateway: '10.0.0.1',
+  dns: ['10.0.0.1'],
+  // Memory is in MiB.
+  masters: {
+    memory: 4096,
+    cores: 2,
+    addresses: [${addresses(masters, 11)}],
+  },
+  workers: { memory: 6144, cores: 2, addresses: [${addresses(3, 21)}] },
+  parts,
+}),
+`,
+  };
+}
+
+function yandex({ os }: Choices): Part {
+  return {
+    imports: { cdktf: ['S3Backend'], 'kvorum/machine': ['MachineOs'], 'kvorum/yandex': ['YandexCloud'] },
+    above: `/** The public networks from which you work. Only they can reach SSH and the API. */
+const operators = ['203.0.113.0/24'];
+
+/** Yandex Object Storage is compatible with S3, except for the checks that are skipped here. */
+const state = {
+  bucket: 'example-terraform-state',
+  region: 'ru-central1',
+  endpoints: { s3: 'https://storage.yandexcloud.net' },
+  skipCredentialsValidation: true,
+  skipMetadataApiCheck: true,
+  skipRegionValidation: true,
+  skipRequestingAccountId: true,
+  skipS3Checksum: true,
+};
+`,
+    code: `infrastructure: new YandexCloud({
+  folderId: 'b1g0example0folder00',
+  os: ${SYSTEMS[os].os},
+  imageFamily: '${SYSTEMS[os].family}',
+  network: { cidr: '10.0.0.0/16' },
+  zones: [${quoted(NEW_ZONES)}],
+  // A master is the jump host for SSH.
+  masters: { cores: 4, memory: 8, publicAddresses: true },
+  workers: { count: 3, cores: 4, memory: 16 },
+  sshClients: operators,
+  apiClients: operators,
+  publicApi: true,
+  parts,
+  backend: (stack) => {
+    new S3Backend(stack, { ...state, key: \`\${stack.node.id}.tfstate\` });
+  },
+}),
+`,
+  };
+}
+
+/** Nodes reach the API through their own haproxy. Clients get a virtual IP, or the cloud's load balancer. */
+function endpoint({ os, infrastructure: machines }: Choices): Part {
+  const above = `/** The name and port of the API. */
+const api = { name: 'api.prod.internal', port: 8443, ca: Kubeadm.CA_FILE, programs: ${SYSTEMS[os].balancers} };
+`;
+  const names = ['BalancerPrograms', 'NodeLocalEndpoint'];
+  if (machines === 'yandex') {
+    return { imports: { 'kvorum/balancer': names }, above, code: 'endpoint: new NodeLocalEndpoint(api),\n' };
+  }
+  return {
+    imports: { 'kvorum/balancer': [...names, 'KeepalivedEndpoint'] },
+    above,
+    code: `endpoint: new NodeLocalEndpoint({
+  ...api,
+  // The address for kubectl: a free one in the masters' subnet. It moves if a master fails.
+  public: new KeepalivedEndpoint({
+    ...api,
+    on: 'masters',
+    interface: ${machines === 'libvirt' ? 'LibvirtHosts.INTERFACE' : "'eth0'"},
+    subnet: '10.0.0.0/24',
+    virtualIp: '10.0.0.100',
+  }),
+}),
+`,
+  };
+}

@@ -1,0 +1,122 @@
+/** With mocks of ssh and kubectl. The tests in the lab use the file on a real cluster. */
+import { existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { load } from 'js-yaml';
+import { ClusterApp, MultiMasterCluster } from 'kvorum';
+import { ClusterSecrets } from 'kvorum/kubeadm';
+
+import { initSecrets } from '../../lib/cli/secrets-init';
+import { debianCluster } from '../kubeadm/debian-cluster';
+import { freshFolder, modeOf, newFolder, removeFolder } from '../support/folders';
+import { stderrOf } from '../support/stderr';
+import { kvorum } from './kvorum';
+
+const program = newFolder();
+const folder = freshFolder();
+const at = (name: string) => join(folder(), name);
+const environment = process.env;
+let ca: string;
+
+beforeAll(() => {
+  initSecrets(join(program, 'secrets'), 'ECDSA-P256');
+  const app = new ClusterApp({ outdir: join(program, 'kubeadm/dist'), lock: false });
+  debianCluster(app, { secrets: ClusterSecrets.fromDirectory(join(program, 'secrets')) });
+  const other = ClusterApp.forTesting({ kvorumOutdir: join(program, 'deckhouse/kvorum.out') });
+  new MultiMasterCluster(other, 'cloud', { replicas: 3 });
+  stderrOf(() => [app.synth(), other.synth()]);
+  ca = readFileSync(join(program, 'kubeadm/kvorum.out/lab/ca.crt')).toString('base64');
+});
+afterAll(() => removeFolder(program));
+
+beforeEach(() => {
+  mkdirSync(at('bin'));
+  const script = (name: string, line: string) =>
+    writeFileSync(at(`bin/${name}`), `#!/bin/sh\n${line}\n`, { mode: 0o755 });
+  script('ssh', `/bin/cat "${folder()}/host-$3" 2> /dev/null || { echo "no route to $3" >&2; exit 255; }`);
+  script('kubectl', `/bin/grep -qFf "${at('answering')}" "\${1#*=}" || { echo 'connection refused' >&2; exit 1; }`);
+  process.env = { ...environment, PATH: at('bin'), KVORUM_SSH: 'ssh -l ops' };
+  answers('https://');
+});
+afterEach(() => void (process.env = environment));
+
+const answers = (server: string) => writeFileSync(at('answering'), server);
+
+/** The CA stands in for the administrator's certificate. */
+function master(address: string, authority = ca): void {
+  const lines = [
+    'Welcome: [a banner',
+    `    certificate-authority-data: ${authority}`,
+    '    server: https://127.0.0.1:6445',
+    `    client-certificate-data: ${ca}`,
+    '    client-key-data: a2V5',
+  ];
+  writeFileSync(at(`host-${address}`), lines.join('\n'));
+}
+
+const run = (distribution: string, ...args: readonly string[]) =>
+  kvorum('kubeconfig', '--output', join(program, distribution, 'kvorum.out'), '--file', at('kube/config'), ...args);
+const written = () => load(readFileSync(at('kube/config'), 'utf8'));
+const withServer = (server: string) => ({ clusters: [{ cluster: { server, 'tls-server-name': 'kubernetes' } }] });
+
+it('takes the credentials from a master that answers, and the virtual IP', () => {
+  master('10.77.0.12');
+  const { code, out, err } = run('kubeadm');
+  expect([code, err, out.split('\n')[1]]).toEqual([0, '', `export KUBECONFIG=${at('kube/config')}`]);
+  expect(written()).toMatchObject({
+    ...withServer('https://10.77.0.100:8443'),
+    users: [{ user: { 'client-key-data': 'a2V5' } }],
+  });
+  expect([modeOf(at('kube/config')), readdirSync(at('kube'))]).toEqual(['0600', ['config']]);
+});
+
+it('falls back to a single master, with a warning', () => {
+  master('10.77.0.11');
+  answers('10.77.0.13');
+  expect(run('kubeadm')).toMatchObject({ code: 0, err: expect.stringContaining('is a single master') });
+  expect(written()).toMatchObject(withServer('https://10.77.0.13:6443'));
+});
+
+it('says that it has not checked the address without kubectl', () => {
+  master('10.77.0.11');
+  rmSync(at('bin/kubectl'));
+  expect(run('kubeadm')).toMatchObject({ code: 0, err: expect.stringContaining('was not checked') });
+});
+
+it("replaces Deckhouse's loopback address, and needs --host where the program has no addresses", () => {
+  master('ubuntu@198.51.100.7');
+  expect(run('deckhouse')).toMatchObject({ code: 1, err: expect.stringContaining('--host') });
+  expect(run('deckhouse', '--host', 'ubuntu@198.51.100.7').code).toBe(0);
+  expect(written()).toMatchObject(withServer('https://198.51.100.7:6443'));
+  expect(run('deckhouse', '--host', 'ubuntu@198.51.100.7', '--server', 'https://127.0.0.1:6443', '--force').code).toBe(
+    0,
+  );
+  expect(written()).toMatchObject(withServer('https://127.0.0.1:6443'));
+});
+
+it("replaces the user's file only with --force, and can be repeated", () => {
+  master('10.77.0.11');
+  mkdirSync(at('kube'));
+  writeFileSync(at('kube/config'), 'mine', { mode: 0o644 });
+  expect(run('kubeadm')).toMatchObject({ code: 1, out: '', err: expect.stringContaining('--force') });
+  expect([written(), readdirSync(at('kube'))]).toEqual(['mine', ['config']]);
+  expect([run('kubeadm', '--force').code, run('kubeadm').code, modeOf(at('kube/config'))]).toEqual([0, 0, '0600']);
+});
+
+it.each([
+  ['no master answers', () => undefined, [], 1, 'no route to 10.77.0.13'],
+  ['the master has another CA', () => master('10.77.0.11', 'b3RoZXI='), [], 1, 'another CA'],
+  [
+    'no address answers',
+    () => [master('10.77.0.11'), answers('nothing')],
+    [],
+    1,
+    '10.77.0.100:8443: connection refused',
+  ],
+  ['--host is an option of ssh', () => undefined, ['--host=-oProxyCommand=x'], 64, 'is not an address'],
+  ['--server is not a URL', () => undefined, ['--server', '10.0.0.1'], 64, 'is not a URL'],
+])('writes nothing if %s', (_, prepare, args, code, message) => {
+  prepare();
+  expect(run('kubeadm', ...args)).toMatchObject({ code, out: '', err: expect.stringContaining(message) });
+  expect(existsSync(at('kube/config'))).toBe(false);
+});
