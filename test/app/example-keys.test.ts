@@ -17,7 +17,7 @@ function synth(app: ClusterApp, key: string): string {
 }
 
 it('a real synth rejects the placeholder, and writes nothing', () => {
-  expect(() => synth(realApp(), SSH_KEY_PLACEHOLDER)).toThrow(/KV1580 .*SSH_KEY_PLACEHOLDER is in authorized_keys/);
+  expect(() => synth(realApp(), SSH_KEY_PLACEHOLDER)).toThrow(/KV1580: SSH_KEY_PLACEHOLDER is in authorized_keys/);
   expect(existsSync(join(folder(), 'kvorum.out/authorized_keys'))).toBe(false);
 });
 

@@ -27,10 +27,10 @@ function render(bind: (machine: IMachine) => void, props: Partial<MachineConfigP
  * Runs the function of an installer that writes the files, in a folder and as this user. test/deep/stock-debian.test.ts runs whole
  * installers as root. `curl` serves the folder `www`.
  */
-function putFiles(mode: 'diff' | 'install', bind: (machine: IMachine) => void) {
+function putFiles(mode: 'diff' | 'install', bind: (machine: IMachine) => void, options = '') {
   const script = render(bind)[0]!
     .text.replace(
-      /(?<=\n {2}put_\w+ |PENDING=| in | )\/(?=etc\/|var\/lib\/kvorum|usr\/local\/bin\/kube)/g,
+      /(?<=\n {2}put_\w+ |(?:PENDING|INSTALLED|REPLACED)=| in | )\/(?=etc\/|var\/lib\/kvorum|usr\/local\/bin\/kube)/g,
       `${folder()}/`,
     )
     .replaceAll(' root root ', ` ${owner.user} ${owner.group} `)
@@ -43,7 +43,7 @@ function putFiles(mode: 'diff' | 'install', bind: (machine: IMachine) => void) {
       if [ "\${*: -3:1}" = --output ]; then cp "$file" "\${*: -2:1}"; else cat "$file"; fi
     }`;
   return spawnSync('bash', ['-s'], {
-    input: `${script}${stubs}\nmode=${mode}\nput_files`,
+    input: `${script}${stubs}\nparse_arguments ${mode} ${options}\nput_files\nremove_old_files\n[ $mode = diff ] || record_installed_files`,
     encoding: 'utf8',
     env: { PATH: process.env.PATH },
   });
@@ -114,6 +114,36 @@ it('diff lists other contents and modes, and writes nothing', () => {
     false,
     'b',
   ]);
+});
+
+describe('on a host that has been installed', () => {
+  const files = (contents: Readonly<Record<string, string>>) => (machine: IMachine) =>
+    Object.entries(contents).forEach(([name, text]) => machine.addFile({ path: at(name), contents: text }));
+  beforeEach(() => {
+    putFiles('install', files({ a: 'old', b: 'old', c: 'key: "x"' }));
+    writeFileSync(at('foreign'), '');
+  });
+  const texts = () =>
+    ['a', 'b', 'foreign'].map((name) => (existsSync(at(name)) ? readFileSync(at(name), 'utf8') : null));
+
+  it('removes its own files that the program no longer has, and keeps a copy of those that it replaces', () => {
+    expect(putFiles('diff', files({ a: 'new', c: 'key: "x"' })).stdout).toBe(`${at('a')}\n${at('b')}\n`);
+    putFiles('install', files({ a: 'new' }));
+    expect(texts()).toEqual(['new', null, '']);
+    expect(readFileSync(at('var/lib/kvorum/replaced', at('a')), 'utf8')).toBe('old');
+  });
+
+  it('leaves skipped files for a later run', () => {
+    putFiles('install', files({ a: 'new' }), `'--skip=*/[ab]'`);
+    expect(texts()).toEqual(['old', 'old', '']);
+    putFiles('install', files({ a: 'new' }), `'--only=*/b'`);
+    expect(texts()).toEqual(['old', null, '']);
+  });
+
+  it('--loose ignores quotes and white space, but not other values', () => {
+    const diff = (c: string) => putFiles('diff', files({ a: 'old', b: 'old', c }), `'--loose=*/c'`).stdout;
+    expect([diff('key: x\n'), diff('key: y')]).toEqual(['', `${at('c')}\n`]);
+  });
 });
 
 it("adds its names to /etc/hosts and to cloud-init's template, and keeps the other lines", () => {

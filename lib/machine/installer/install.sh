@@ -63,7 +63,7 @@ has_attributes() {
 
 # replace PATH MODE USER GROUP: moves the staged file into place in one step.
 replace() {
-  if [ -f "$1" ]; then install -d -m 700 "$REPLACED" && cp -a --parents "$1" "$REPLACED"; fi
+  if [ -f "$1" ]; then (umask 077 && mkdir -p "$REPLACED${1%/*}" && cp -a "$1" "$REPLACED$1"); fi
   chown "$3:$4" "$1.kvorum-new"
   chmod "$2" "$1.kvorum-new"
   sync "$1.kvorum-new"
