@@ -175,8 +175,8 @@ function after({ firstMaster, props }: ClusterPlan): readonly string[] {
   return [
     '## When all nodes are Ready',
     '',
-    '- `npx kvorum kubeconfig` writes a kubeconfig for your machine.',
-    '- If the program has written objects to `dist/`, such as the etcd backup, apply them: `kubectl apply -f dist/`.',
+    '- Get a kubeconfig: `npx kvorum kubeconfig`, in the folder of the program. Run the `export` command that it prints.',
+    '- If the program has written manifests, such as those of the etcd backup, apply them: `kubectl apply -f dist/`.',
     `- On each master, \`kubectl\` works for root, with ${ADMIN_CONFIG}.`,
     ...(isNew
       ? [
@@ -184,8 +184,10 @@ function after({ firstMaster, props }: ClusterPlan): readonly string[] {
             `${firstMaster.name} would create a second cluster if it were rebuilt while the others cannot be reached.`,
         ]
       : []),
-    '- A rebuilt host joins with the bootstrap token. Unless the masters renew it, it expires after a day: ' +
-      '`systemctl start kvorum-token` on any master renews it for another day.',
+    props.acceptJoins === true
+      ? '- The masters keep the bootstrap token valid, so that new hosts can join at any time.'
+      : '- The bootstrap token expires within two days after the last planned host has joined. For a new or rebuilt host, ' +
+        '`systemctl start kvorum-token` on any master makes it valid for another day.',
     `- Do not remove \`${MEMBER_MARK}\` and \`${NETWORK_MARK}\`: without them, a host would repeat its set-up.`,
   ];
 }

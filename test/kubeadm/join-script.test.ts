@@ -1,5 +1,5 @@
 /** join.sh of a worker, run on a host that is a folder, with stubs for curl and kubeadm. */
-import { execFileSync } from 'node:child_process';
+import { spawnSync } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
@@ -22,6 +22,7 @@ function runJoin(files: Readonly<Record<string, string>>, version = '1.36.3') {
       'usr/bin/curl': '#!/bin/sh\n',
       'usr/bin/sync': '#!/bin/sh\n',
       'usr/bin/kubeadm': '#!/bin/sh\necho "$@"\n',
+      'etc/kvorum/discovery.conf': 'token',
       'etc/kvorum/pki/ca.crt': '',
       'etc/kvorum/patches/other.json': '',
       'etc/kubernetes/pki/ca.crt': '',
@@ -32,9 +33,10 @@ function runJoin(files: Readonly<Record<string, string>>, version = '1.36.3') {
       mkdirSync(dirname(join(root, path)), { recursive: true });
       writeFileSync(join(root, path), text, { mode: 0o755 });
     }
-    const command = execFileSync('sh', [join(root, 'join.sh')], { encoding: 'utf8' });
+    const { stdout: command } = spawnSync('sh', [join(root, 'join.sh')], { encoding: 'utf8' });
+    const hasToken = existsSync(join(root, 'etc/kvorum/discovery.conf'));
     const patch = join(root, 'etc/kvorum/patches/kubeletconfiguration+merge.yaml');
-    return { command, patch: existsSync(patch) ? readFileSync(patch, 'utf8') : undefined };
+    return { command, hasToken, patch: existsSync(patch) ? readFileSync(patch, 'utf8') : undefined };
   } finally {
     removeFolder(root);
   }
@@ -48,7 +50,12 @@ it.each([
 });
 
 it('leaves the kubelet alone on a host without swap', () => {
-  expect(runJoin({}).patch).toBeUndefined();
+  expect(runJoin({})).toMatchObject({ command: expect.stringMatching(/^join /) as string, patch: undefined });
+});
+
+it('removes the bootstrap token once the host has joined', () => {
+  expect(runJoin({}).hasToken).toBe(false);
+  expect(runJoin({ 'usr/bin/kubeadm': '#!/bin/sh\nexit 1\n' }).hasToken).toBe(true);
 });
 
 it('skips the check for conntrack only with kubeadm 1.31', () => {

@@ -120,6 +120,8 @@ function header({ plan: { props } }: ScriptInput, purpose: string): readonly str
     '  kubeadm "$command" --config="$config" --ignore-preflight-errors="$known" "$@"',
     `  touch ${MEMBER_MARK}`,
     '  sync',
+    '  # It contains the bootstrap token. A runbook that joins this host again brings a new one.',
+    `  rm -f ${DISCOVERY_FILE}`,
     '}',
     '',
   ];
