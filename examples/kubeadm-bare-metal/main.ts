@@ -1,4 +1,4 @@
-import { ClusterApp, ExistingHosts, MultiMasterCluster } from 'kvorum';
+import { ClusterApp, ExistingHosts, MultiMasterCluster, SSH_KEY_PLACEHOLDER } from 'kvorum';
 import { AuditPolicy } from 'kvorum/audit';
 import { BalancerPrograms, KeepalivedEndpoint, NodeLocalEndpoint } from 'kvorum/balancer';
 import {
@@ -11,6 +11,9 @@ import {
 } from 'kvorum/kubeadm';
 import { BlockDevice, DataDisk, Hostname, HostNetwork, LoginUser, MachineOs, TimeSync } from 'kvorum/machine';
 import type { IMachinePart } from 'kvorum/machine';
+
+// Replace it with your own public key. Until then the synth fails.
+const SSH_KEY: string = SSH_KEY_PLACEHOLDER;
 
 const masters = [
   { name: 'master01', address: '10.150.0.161', mac: '52:54:00:96:00:a1' },
@@ -26,11 +29,8 @@ const workers = [
 /** Each host reaches the API through its own balancer. Clients use the virtual address, which moves between the masters. */
 const api = { name: 'api.lab.internal', port: 8443, ca: Kubeadm.CA_FILE };
 
-// Replace it with your own public key.
-const sshKey = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFTHIhdBR+hO4szyahwdyen/5CysSTPVxcr2Vj1ziq5F you@example.com';
-
 /** The parts of every machine, in addition to those of the cluster. */
-function everyMachine(): readonly IMachinePart[] {
+function everyMachine(sshKey: string): readonly IMachinePart[] {
   return [
     new Hostname(),
     // Flatcar's own user, who can already use sudo without a password.
@@ -51,7 +51,7 @@ function containerDisk(): IMachinePart {
 }
 
 /** Three masters and three workers that boot the public Flatcar image and form a cluster. */
-export function program(app: ClusterApp): MultiMasterCluster {
+export function program(app: ClusterApp, sshKey = SSH_KEY): MultiMasterCluster {
   const disk = containerDisk();
   const withNetwork = ({ name, address, mac }: (typeof masters)[number]) => ({
     name,
@@ -74,7 +74,7 @@ export function program(app: ClusterApp): MultiMasterCluster {
     infrastructure: new ExistingHosts({
       os: MachineOs.flatcar({ release: '4593.2.5' }),
       platform: 'qemu',
-      parts: everyMachine(),
+      parts: everyMachine(sshKey),
       masters: masters.map(withNetwork),
       workers: workers.map(withNetwork),
     }),

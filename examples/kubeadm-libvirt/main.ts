@@ -1,4 +1,4 @@
-import { ClusterApp, Findings, MultiMasterCluster } from 'kvorum';
+import { ClusterApp, Findings, MultiMasterCluster, SSH_KEY_PLACEHOLDER } from 'kvorum';
 import { AuditPolicy } from 'kvorum/audit';
 import { BalancerHosts, KeepalivedEndpoint } from 'kvorum/balancer';
 import {
@@ -32,8 +32,8 @@ const noPassword: IMachinePart = {
   bind: (machine) => machine.addButane({ passwd: { users: [{ name: 'altcos', password_hash: '*' }] } }),
 };
 
-// Replace it with your own public key.
-const sshKey = 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFTHIhdBR+hO4szyahwdyen/5CysSTPVxcr2Vj1ziq5F you@example.com';
+// Replace it with your own public key. Until then the synth fails.
+const sshKey = SSH_KEY_PLACEHOLDER;
 
 export const machines: LibvirtHostsProps = {
   hypervisors: servers,

@@ -20,6 +20,7 @@ import { LineJudge } from '../judges/line-judge';
 import { run } from '../judges/run';
 import { describeConformance, judge } from '../judges/shared';
 import { hosts, kubeadm, lab, masters, WORKERS } from '../kubeadm/clusters';
+import { OTHER_KEY } from '../machine/machines';
 import { newFolder, removeFolder } from '../support/folders';
 import { AT_LENGTH } from '../support/seed';
 import { silentStderr } from '../support/stderr';
@@ -165,15 +166,13 @@ describeConformance('the hosts of examples/kubeadm-bare-metal', { judges: HOST_J
   beforeAll(() => {
     initSecrets(join(folder, '.kvorum/lab'), 'ECDSA-P256');
     jest.spyOn(os, 'homedir').mockReturnValue(folder);
-    process.env.ALTCOS_PASSWORD_HASH = HASH;
   });
   afterAll(() => {
     jest.restoreAllMocks();
-    delete process.env.ALTCOS_PASSWORD_HASH;
   });
 
   it('are written by Ignition, and systemd and sudo take their files', async () => {
-    const configs = configsOf('example', program);
+    const configs = configsOf('example', (app) => program(app, OTHER_KEY));
     expect(configs.size).toBe(6);
     for (const text of configs.values()) {
       const host = await IgnitionHost.write(text, GROUPS);

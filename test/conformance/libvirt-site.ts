@@ -5,16 +5,21 @@ import { join } from 'node:path';
 
 import { ClusterApp, Findings } from 'kvorum';
 import type { LibvirtHostsProps, LibvirtImage } from 'kvorum/libvirt';
+import { LoginUser } from 'kvorum/machine';
 
 import { machines, program } from '../../examples/kubeadm-libvirt/main';
 import { initSecrets } from '../../lib/cli/secrets-init';
 import { HYPERVISORS, Hypervisors } from '../judges/hypervisors';
 import type { HypervisorName } from '../judges/hypervisors';
 import type { Outcome } from '../judges/run';
+import { OTHER_KEY } from '../machine/machines';
 import { stderrOf } from '../support/stderr';
 
 /** The masters of the example with a small disk for etcd, whose space is really allocated. */
 export const MASTERS = { ...machines.masters, etcdDiskSize: 1 };
+
+/** The parts of the example, with a key in place of its placeholder. */
+const PARTS = [new LoginUser({ name: 'altcos', admin: true, sshAuthorizedKeys: [OTHER_KEY] }), ...machines.parts!.slice(1)];
 
 export const APPLY = 'kvorum.out/lab/libvirt/apply.sh';
 
@@ -54,7 +59,7 @@ export class LibvirtSite {
       uri: `qemu+unix:///system?socket=${this.lab.pathOn(name, '/run/libvirt/libvirt-sock')}`,
     }));
     const image = imageOf(this.path('blank.qcow2'));
-    return { ...machines, hypervisors, domainType: 'qemu', image, masters: MASTERS, ...changes };
+    return { ...machines, hypervisors, domainType: 'qemu', image, masters: MASTERS, parts: PARTS, ...changes };
   }
 
   /** Runs the example with other props. */
