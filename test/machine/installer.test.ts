@@ -5,7 +5,7 @@ import { userInfo } from 'node:os';
 import { join } from 'node:path';
 
 import { ClusterApp, FileContent, SecretValue } from 'kvorum';
-import { BlockDevice, HostNetwork, LoginUser, MachineConfig, MachineOs, RemoteContent, TimeSync } from 'kvorum/machine';
+import { HostNetwork, MachineConfig, MachineOs, RemoteContent, TimeSync } from 'kvorum/machine';
 import type { IMachine, MachineConfigProps } from 'kvorum/machine';
 
 import { requestDownloads, requestProxy } from '../../lib/machine/installer/requests';
@@ -206,11 +206,6 @@ describe('a download', () => {
 
 describe('what the installer cannot deliver', () => {
   it.each<readonly [string, (machine: IMachine) => void]>([
-    [
-      'storage.filesystems',
-      (machine) => machine.addFilesystem({ device: BlockDevice.byId('virtio-data'), format: 'xfs' }),
-    ],
-    ['passwd.users', (machine) => new LoginUser({ name: 'ops' }).bind(machine)],
     ['kernel_arguments', (machine) => machine.addKernelArguments({ shouldExist: ['quiet'] })],
     [
       'the network',

@@ -7,8 +7,9 @@ export const INSTALLER = {
     level: 'error',
     title: 'the installer cannot deliver a part of the machine config',
     explanation:
-      'On Debian and Ubuntu, a script sets up a host that is already running. It installs packages, and writes files, ' +
-      'directories, symbolic links and units. It does not change disks, users, the network or the boot loader.',
+      'On Debian and Ubuntu, a script sets up a host that is already running. It sets up packages, files, ' +
+      'directories, symbolic links, units and users. It formats and mounts a DataDisk. It does not set up RAID, ' +
+      'encryption, swap or the boot loader. HostNetwork works only on libvirt, where cloud-init applies it.',
     fix: 'remove the part, and set this up when you install the operating system',
     source: 'kvorum',
   }),
@@ -25,8 +26,18 @@ export const INSTALLER = {
     code: 'KV5652',
     level: 'error',
     title: 'an Ignition config is needed, but the system is set up by an installer',
-    explanation: 'Debian and Ubuntu do not read Ignition configs. They are supported on existing hosts only.',
-    fix: 'use ExistingHosts without `platform` and `pointer`, or a system that boots from Ignition',
+    explanation: 'Debian and Ubuntu do not read Ignition configs.',
+    fix: 'remove the option, or use a system that boots from Ignition',
+    source: 'kvorum',
+  }),
+  noLogin: defineFinding('machine', {
+    code: 'KV5655',
+    level: 'error',
+    title: 'the installer could not log in to a new machine',
+    explanation:
+      'A cloud image has no SSH key and no password. cloud-init creates only the users of the program, and the ' +
+      'installer needs one that can log in with a key and become root without a password.',
+    fix: 'add a LoginUser with `sshAuthorizedKeys`, and SudoRules with `noPassword` for it, to `parts`',
     source: 'kvorum',
   }),
 } as const;

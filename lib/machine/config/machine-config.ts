@@ -15,6 +15,7 @@ import type { MachineDisk, MachineFilesystem } from '../entries/disks';
 import type { MachineDirectory, MachineFile, MachineLink } from '../entries/files';
 import { fault, refuse } from '../../core/fault';
 import { checkedProps } from '../../core/props';
+import { renderNetworkConfig } from '../cloud-init/netplan';
 import { INSTALLER } from '../codes/installer';
 import { MACHINE } from '../codes/machine';
 import { NODE_NAME_PATTERN } from '../entries/patterns';
@@ -89,7 +90,11 @@ export class MachineConfig extends Construct implements IMachine {
     if (this.os.setup === 'installer') {
       this.file('Installer', 'install.sh', (output) => output.installer());
       Findings.of(this).addCheck(() =>
-        validateForInstaller(this.toButane(), this.os).map(([type, details]) => ({ type, scope: this, details })),
+        validateForInstaller(this.toButane(), collection.entries, this.os).map(([type, details]) => ({
+          type,
+          scope: this,
+          details,
+        })),
       );
     } else {
       this.file('Butane', `${host}.bu`, (output) => output.butane());
@@ -255,6 +260,15 @@ export class MachineConfig extends Construct implements IMachine {
   public _setting(name: string): string | undefined {
     return this.collection.entries.ofKind('settings').find(({ key }) => key === name)?.value.value as
       string | undefined;
+  }
+
+  /**
+   * The `network-config` for cloud-init, on a system with an installer.
+   *
+   * @internal
+   */
+  public _networkConfig(): string {
+    return renderNetworkConfig(this.collection.entries);
   }
 
   private rejectIgnition(): never {

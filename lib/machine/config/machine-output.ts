@@ -7,6 +7,7 @@ import { butaneText } from './butane-text';
 import type { Reveal } from '../entries/content';
 import type { MachineEntries } from '../entries/entries';
 import { configOf } from '../entries/entries-config';
+import { withoutMountPoints } from '../installer/disks';
 import { renderInstaller } from '../installer/installer-script';
 import type { LastTranspiled } from './last-transpiled';
 import type { MachineOs } from './machine-os';
@@ -77,7 +78,7 @@ export class MachineOutput {
     const { os, entries } = this.source;
     return withSecrets(
       (reveal) => configOf(entries, os, reveal),
-      (config) => renderInstaller(config, this.comment()),
+      (config) => renderInstaller(withoutMountPoints(config), this.comment()),
     );
   }
 

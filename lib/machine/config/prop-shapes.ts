@@ -2,10 +2,9 @@ import { instance } from '../../core/shape';
 import type { IMachinePart } from './machine';
 import { MachineOs } from './machine-os';
 
-/** The operating system of an infrastructure that passes Ignition configs to its machines. */
-export const MACHINE_OS = instance<MachineOs>(
-  'a MachineOs that boots from Ignition, for example MachineOs.altContainer()',
-  (value) => MachineOs.isMachineOs(value) && value.setup !== 'installer',
+/** The operating system in the props of an infrastructure. */
+export const MACHINE_OS = instance<MachineOs>("a MachineOs, for example MachineOs.debian({ release: '13' })", (value) =>
+  MachineOs.isMachineOs(value),
 );
 
 /** A part of a machine, in the props of an infrastructure. */

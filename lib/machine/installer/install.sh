@@ -280,6 +280,7 @@ main() {
   # A mirror may need these certificates.
   put_certificates
   if [ "$mode" = install ] && has_changed /usr/local/share/ca-certificates/; then update-ca-certificates > /dev/null; fi
+  set_up_host
   install_packages
   put_files
   remove_old_files

@@ -1,6 +1,7 @@
 import { bashWord, singleQuoted } from '../../core/bash-word';
 import type { ButaneConfig, ButaneDirectory, ButaneFile, ButaneOwner, ButaneUnit } from '../butane/config';
 import { DOWNLOAD_SCRIPT } from '../downloads/downloads';
+import { renderHostSetup } from './host-setup';
 import source from './install.sh';
 import type { Download, InstallerProxy } from './requests';
 import { readRequests } from './requests';
@@ -31,6 +32,7 @@ export function renderInstaller(config: ButaneConfig, title: string): string {
     renderArray('packages', packages),
     renderArray('enabled_units', unitNames(true)),
     renderArray('disabled_units', unitNames(false)),
+    renderHostSetup(config),
     renderFunction('put_certificates', files.filter(isCertificate).map(renderFile)),
     renderFunction('put_files', [
       ...directories.map((directory) => `put_directory ${attributes(directory, 0o755)}`),

@@ -1,11 +1,15 @@
 import type { ButaneConfig, ButaneFile } from '../butane/config';
+import { hasUndeliveredNetwork } from '../cloud-init/netplan';
 import { INSTALLER } from '../codes/installer';
 import type { MachineOs } from '../config/machine-os';
 import type { Found } from '../config/place-checks';
+import type { MachineEntries } from '../entries/entries';
+import { unsupportedDisks } from './disks';
 import { BASE64_URL } from './installer-script';
 
 const SUPPORTED: Readonly<Record<string, readonly string[] | undefined>> = {
-  storage: ['files', 'directories', 'links'],
+  storage: ['files', 'directories', 'links', 'disks', 'filesystems'],
+  passwd: ['users', 'groups'],
   systemd: ['units'],
 };
 
@@ -13,9 +17,10 @@ const SUPPORTED: Readonly<Record<string, readonly string[] | undefined>> = {
 const NETWORK_FILE = /^\/etc\/(?:systemd\/network|NetworkManager|netplan|network)\//;
 
 /** Reports everything in a machine config that the installer cannot deliver. */
-export function validateForInstaller(config: ButaneConfig, os: MachineOs): readonly Found[] {
+export function validateForInstaller(config: ButaneConfig, entries: MachineEntries, os: MachineOs): readonly Found[] {
   const { variant: _variant, version: _version, ...sections } = config;
   const { files = [], links = [] } = config.storage ?? {};
+  const { users = [], groups = [] } = config.passwd ?? {};
   const problems: readonly (readonly [property: string, what: string])[] = [
     ...Object.entries(sections).flatMap(([section, entries]) =>
       Object.keys(entries as object)
@@ -24,6 +29,14 @@ export function validateForInstaller(config: ButaneConfig, os: MachineOs): reado
     ),
     ...files.flatMap((file) => unsupportedInFile(file).map((what) => [`path ${file.path}`, what] as const)),
     ...links.filter(({ hard }) => hard === true).map(({ path }) => [`path ${path}`, 'a hard link'] as const),
+    ...unsupportedDisks(config).map(([device, what]) => [`device ${device}`, what] as const),
+    ...users
+      .filter((user) => user.ssh_authorized_keys_local !== undefined)
+      .map(({ name }) => [`user ${name}`, 'SSH keys from `ssh_authorized_keys_local`'] as const),
+    ...groups
+      .filter((group) => group.password_hash !== undefined)
+      .map(({ name }) => [`group ${name}`, 'the password of a group'] as const),
+    ...(hasUndeliveredNetwork(entries) ? [['parts', 'the network'] as const] : []),
   ];
   return problems.map(([property, what]) => [
     INSTALLER.notDeliverable,

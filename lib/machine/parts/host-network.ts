@@ -4,6 +4,7 @@ import { IP_FORM, IPV6_FORM, isIpv6Neighbour, isSameHost } from '../../core/host
 import { Cidr, Ipv4, IPV4_FORM } from '../../core/ip';
 import { flag, integer, list, object, optional, required, text } from '../../core/shape';
 import { show } from '../../core/format';
+import { addNetplanNetwork } from '../cloud-init/netplan';
 import { PARTS } from '../codes/parts';
 import { HOST_NAME_PATTERN, LABEL_PATTERN } from '../../core/patterns';
 import { INTERFACE_ADDRESS_PATTERN, INTERFACE_PATTERN, MAC_PATTERN, ROUTE_PATTERN } from '../entries/patterns';
@@ -45,6 +46,7 @@ const PROPS = object<HostNetworkProps>({
 /**
  * The network of an interface: static addresses, or DHCP. The interface can be a bridge, a bond or a VLAN, which is
  * created with it. The part writes files for systemd-networkd or keyfiles for NetworkManager, depending on the machine.
+ * On Debian and Ubuntu it becomes the network config of cloud-init, which only `LibvirtHosts` delivers.
  */
 export class HostNetwork implements IMachinePart, IVlanParent {
   /** The name of the part. */
@@ -66,12 +68,8 @@ export class HostNetwork implements IMachinePart, IVlanParent {
 
   /** Adds the entries of the part to a machine. */
   public bind(machine: IMachine): void {
-    // NetworkManager ignores keyfiles that others can read.
-    const [files, mode] =
-      machine.os.network === 'systemd-networkd'
-        ? [networkdFiles(this.network), 0o644]
-        : [keyfiles(this.network), 0o600];
-    for (const { path, contents } of files) machine.addFile({ path, overwrite: true, contents, mode });
+    if (machine.os.setup === 'installer') addNetplanNetwork(machine, this.network);
+    else addNetworkFiles(machine, this.network);
     const { mac, interfaceName = '' } = this._interface;
     const { device } = this.network;
     // systemd-networkd reads what an interface carries only beside its own file. Added twice, it is the same.
@@ -81,6 +79,13 @@ export class HostNetwork implements IMachinePart, IVlanParent {
       machine.claimSetting(`the network of the interface ${port}`, as);
     }
   }
+}
+
+function addNetworkFiles(machine: IMachine, network: InterfaceNetwork): void {
+  // NetworkManager ignores keyfiles that others can read.
+  const [files, mode] =
+    machine.os.network === 'systemd-networkd' ? [networkdFiles(network), 0o644] : [keyfiles(network), 0o600];
+  for (const { path, contents } of files) machine.addFile({ path, overwrite: true, contents, mode });
 }
 
 function networkFaults(props: HostNetworkProps): readonly ShapeFault[] {

@@ -1,0 +1,72 @@
+# begin_change PATH: whether this run may change the path now.
+begin_change() { is_selected "$1" && record_change "$1"; }
+
+# put_group NAME GID OPTION...: GID may be empty. The options are those of groupadd.
+put_group() {
+  local gid
+  gid=$(getent group "$1" | cut -d : -f 3 || true)
+  [[ -z $gid || $gid != "${2:-$gid}" ]] || return 0
+  begin_change /etc/group || return 0
+  # cloud-init creates the groups of its users with the next free ID.
+  if [ -z "$gid" ]; then groupadd ${2:+"--gid=$2"} "${@:3}" "$1"; else groupmod "--gid=$2" "$1"; fi
+}
+
+# put_user NAME OPTION...: the options are those of useradd. An existing user keeps the groups that are not among them.
+put_user() {
+  local name=$1 uid comment home shell option group changes=()
+  is_selected /etc/passwd || return 0
+  if ! getent passwd "$name" > /dev/null; then
+    begin_change /etc/passwd || return 0
+    if [[ " ${*:2} " = *' --system '* ]]; then shell=/usr/sbin/nologin; else shell=/bin/bash; fi
+    useradd "--shell=$shell" "${@:2}" "$name" || fail "cannot create the user $name"
+    return
+  fi
+  IFS=: read -r _ _ uid _ comment home shell < <(getent passwd "$name")
+  for option in "${@:2}"; do
+    case $option in
+      "--uid=$uid" | "--home-dir=$home" | "--comment=$comment" | "--shell=$shell" | "--gid=$(id -gn "$name")") ;;
+      --uid=* | --home-dir=*) fail "the user $name already has the ID $uid and the home $home, but the program says $option" ;;
+      --comment=* | --shell=* | --gid=*) changes+=("$option") ;;
+      --groups=*)
+        for group in $(tr , ' ' <<< "${option#*=}"); do
+          if [[ " $(id -Gn "$name") " != *" $group "* ]]; then changes+=(--append "$option") && break; fi
+        done
+        ;;
+    esac
+  done
+  [ ${#changes[@]} != 0 ] || return 0
+  begin_change /etc/passwd || return 0
+  usermod "${changes[@]}" "$name" || fail "cannot change the user $name"
+}
+
+# remove_account passwd|group NAME: the files of the account stay.
+remove_account() {
+  getent "$1" "$2" > /dev/null || return 0
+  begin_change "/etc/$1" || return 0
+  if [ "$1" = passwd ]; then userdel "$2"; else groupdel "$2"; fi
+}
+
+# put_password USER HASH. printf is a builtin, so the hash is in no process's arguments.
+put_password() {
+  [ "$(getent shadow "$1" | cut -d : -f 2 || true)" != "$2" ] || return 0
+  begin_change /etc/shadow || return 0
+  printf '%s:%s\n' "$1" "$2" | chpasswd --encrypted
+}
+
+# put_ssh_keys USER KEY...: removes the keys that the program had at the last run and has no more. Other people's keys stay.
+put_ssh_keys() {
+  local record=/var/lib/kvorum/ssh-keys/$1 home keys previous present wanted
+  keys=$(printf '%s\n' "${@:2}") previous=$(cat "$record" 2> /dev/null || true)
+  [ -n "$keys$previous" ] || return 0
+  home=$(getent passwd "$1" | cut -d : -f 6 || true)
+  # The user owns these paths, and could turn them into links to root's files. So they are read and written as that user.
+  present=$(runuser -u "$1" -- cat "$home/.ssh/authorized_keys" 2> /dev/null || true)
+  wanted=$(grep -vxF -f <(printf '%s\n' "$previous" "$keys") <<< "$present" || true)
+  wanted=$(printf '%s\n' "$wanted" "$keys" | sed '/^$/d')
+  [[ $(sed '/^$/d' <<< "$present" | sort) != "$(sort <<< "$wanted")" || $keys != "$previous" ]] || return 0
+  begin_change "$record" || return 0
+  # shellcheck disable=SC2016 # the variables are for the inner shell
+  runuser -u "$1" -- sh -c 'umask 077 && mkdir -p "${1%/*}" && cat > "$1.new" && sync "$1.new" && mv -T "$1.new" "$1"' \
+    sh "$home/.ssh/authorized_keys" <<< "$wanted" || fail "cannot write the SSH keys of $1"
+  printf '%s\n' "$keys" > "$record"
+}

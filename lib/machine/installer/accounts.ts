@@ -1,0 +1,40 @@
+import { bashWord, singleQuoted } from '../../core/bash-word';
+import type { ButaneConfig, ButaneGroup, ButaneUser } from '../butane/config';
+
+/** The calls of accounts.sh that set up the users and groups of a config. */
+export function renderAccountCommands({ passwd }: ButaneConfig): readonly string[] {
+  const { users = [], groups = [] } = passwd ?? {};
+  const isRemoved = (account: ButaneUser | ButaneGroup): boolean => account.should_exist === false;
+  return [
+    ...users.filter(isRemoved).map(({ name }) => `remove_account passwd ${bashWord(name)}`),
+    ...groups.map((group) => (isRemoved(group) ? `remove_account group ${bashWord(group.name)}` : renderGroup(group))),
+    ...users.filter((user) => !isRemoved(user)).flatMap(renderUser),
+  ];
+}
+
+function renderGroup({ name, gid, system }: ButaneGroup): string {
+  return `put_group ${bashWord(name)} ${gid ?? "''"}${system === true ? ' --system' : ''}`;
+}
+
+function renderUser(user: ButaneUser): readonly string[] {
+  const { name, password_hash: hash, ssh_authorized_keys: keys = [], groups = [] } = user;
+  const options = Object.entries({
+    uid: user.uid,
+    gid: user.primary_group,
+    groups: groups.length === 0 ? undefined : groups.join(','),
+    comment: user.gecos,
+    'home-dir': user.home_dir,
+    shell: user.shell,
+  }).flatMap(([option, value]) => (value === undefined ? [] : [`--${option}=${value}`]));
+  const flags = [
+    user.no_create_home === true ? '--no-create-home' : '--create-home',
+    user.no_user_group === true && '--no-user-group',
+    user.no_log_init === true && '--no-log-init',
+    user.system === true && '--system',
+  ].filter((flag) => flag !== false);
+  return [
+    ['put_user', name, ...options, ...flags].map(bashWord).join(' '),
+    ...(hash === undefined ? [] : [`put_password ${bashWord(name)} ${singleQuoted(hash)}`]),
+    ['put_ssh_keys', name, ...keys].map(bashWord).join(' '),
+  ];
+}
