@@ -1,10 +1,12 @@
 import type { ClusterRecord, RecordedField } from '../changes/cluster-record';
 import { isSame, judgeField } from '../changes/judge-field';
 import { STORED, storedPool } from '../changes/stored-values';
+import { digestOf } from '../core/digest';
 import type { FieldChange } from '../core/shape';
+import type { MachineConfig } from '../machine/config/machine-config';
 import type { ClusterDescription } from '../roles/cluster-description';
 import type { Domain } from './domain';
-import type { Settings } from './libvirt-hosts-props';
+import type { LibvirtImage, Settings } from './libvirt-hosts-props';
 
 type Row = readonly [property: string, value: unknown, change: FieldChange];
 type Fields = Readonly<Record<string, RecordedField>>;
@@ -20,24 +22,40 @@ const TRACKED = {
   ],
 };
 
-/** What the lock records about the domains, and what a change of each value does. */
+/**
+ * What the lock records about the domains, and what a change of each value does.
+ *
+ * @param seeded The configs of the machines that get their network from cloud-init. It is not among their files.
+ */
 export function describeDomains(
   settings: Settings,
   domains: readonly Domain[],
   deployed: ClusterRecord | undefined,
+  seeded: readonly MachineConfig[],
 ): ClusterDescription {
   const { prefix, pool, image, fwCfgName, replacing, retired = [] } = settings;
   const wasRetired = [deployed?.fields['libvirt retired']?.value].flat();
   const shared = fieldsOf('libvirt', [
     ['prefix', prefix, 'refused'],
     ['pool', storedPool(pool.name, pool.path), 'refused'],
-    ['image', `sha256:${image.sha256.slice(0, 12)}`, 'new machines only'],
+    ['image', imageDigest(image), 'new machines only'],
     ['fwCfgName', fwCfgName, 'new machines only'],
     ['replacing', replacing ?? STORED.none, replacing === undefined ? 'in place' : 'replaces nodes'],
     ['retired', retired, retired.every((host) => wasRetired.includes(host)) ? 'in place' : 'adds or removes nodes'],
   ]);
   const own = domains.map((domain) => domainFields(settings, domain, deployed));
-  return { tracked: TRACKED, fields: Object.fromEntries([shared, ...own].flatMap((one) => Object.entries(one))) };
+  const networks = seeded.map((config) =>
+    fieldsOf(`machine/${config.host}`, [['network', digestOf(config._networkConfig(), 12), 'new machines only']]),
+  );
+  return {
+    tracked: seeded.length === 0 ? TRACKED : { ...TRACKED, machine: [...TRACKED.machine, 'network'] },
+    fields: Object.fromEntries([shared, ...own, ...networks].flatMap((one) => Object.entries(one))),
+  };
+}
+
+function imageDigest({ sha256, file, url, checksumsUrl }: LibvirtImage): string {
+  if (sha256 !== undefined) return `sha256:${sha256.slice(0, 12)}`;
+  return `published:${digestOf(`${file ?? url} ${checksumsUrl}`, 12)}`;
 }
 
 /** The domains with a change that waits for a runbook. */

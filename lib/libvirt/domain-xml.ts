@@ -1,9 +1,15 @@
 import { digestOf } from '../core/digest';
+import type { MachineOs } from '../machine/config/machine-os';
 import type { Disk, Domain } from './domain';
 import { SERIALS } from './domain';
 import type { Settings } from './libvirt-hosts-props';
 
 const CPU_MODES = ['host-passthrough', 'host-model', 'maximum'];
+
+/** A screen, without which the boot loader of Debian's cloud images may not start. Only `virsh screenshot` shows it. */
+const VIDEO = `    <video>
+      <model type='vga'/>
+    </video>`;
 
 /**
  * A domain in libvirt's XML. The table of the props admits no character that XML would interpret. `apply.sh` fills in
@@ -12,16 +18,23 @@ const CPU_MODES = ['host-passthrough', 'host-model', 'maximum'];
 export function domainXml({ name, memory, cores, mac, disks }: Domain, settings: Settings): string {
   const { domainType, machine, cpu, fwCfgName, pool, bridge } = settings;
   const files = `${pool.path}/${name}`;
+  const hasSeed = settings.os.setup === 'installer';
+  const fwCfg = `  <sysinfo type='fwcfg'>
+    <entry name='${fwCfgName}' file='${files}.ign'/>
+  </sysinfo>
+`;
+  const devices = [
+    ...disks.map((disk, i) => diskXml(disk, i, files)),
+    ...(hasSeed ? [seedXml(disks.length, files)] : []),
+    ...(hasSeed || !hasSerialConsole(settings.os) ? [VIDEO] : []),
+  ];
   return `<domain type='${domainType}'>
   <name>${name}</name>
   <uuid>${uuidOf(name)}</uuid>
   <metadata/>
   <memory unit='MiB'>${memory}</memory>
   <vcpu>${cores}</vcpu>
-  <sysinfo type='fwcfg'>
-    <entry name='${fwCfgName}' file='${files}.ign'/>
-  </sysinfo>
-  <os>
+${hasSeed ? '' : fwCfg}  <os>
     <type arch='x86_64' machine='${machine}'>hvm</type>
     <boot dev='hd'/>
   </os>
@@ -32,7 +45,7 @@ export function domainXml({ name, memory, cores, mac, disks }: Domain, settings:
   ${CPU_MODES.includes(cpu) ? `<cpu mode='${cpu}'/>` : `<cpu mode='custom'><model>${cpu}</model></cpu>`}
   <clock offset='utc'/>
   <devices>
-${disks.map((disk, i) => diskXml(disk, i, files)).join('\n')}
+${devices.join('\n')}
     <interface type='bridge'>
       <mac address='${mac}'/>
       <source bridge='${bridge}'/>
@@ -52,6 +65,11 @@ ${disks.map((disk, i) => diskXml(disk, i, files)).join('\n')}
 `;
 }
 
+/** Whether the public image of a system prints its boot messages on the serial console. */
+export function hasSerialConsole(os: MachineOs): boolean {
+  return os.name !== 'ALT Container OS';
+}
+
 /** Disks are files, because AppArmor's helper does not follow references to volumes. */
 function diskXml({ serial }: Disk, index: number, files: string): string {
   // Discarding would give back the space that was allocated for etcd.
@@ -59,9 +77,23 @@ function diskXml({ serial }: Disk, index: number, files: string): string {
   return `    <disk type='file' device='disk'>
       <driver name='qemu' type='qcow2' cache='none' discard='${discard}'/>
       <source file='${files}-${serial}.qcow2'/>
-      <target dev='vd${String.fromCharCode('a'.charCodeAt(0) + index)}' bus='virtio'/>
+      <target dev='${targetName(index)}' bus='virtio'/>
       <serial>${serial}</serial>
     </disk>`;
+}
+
+/** A virtio disk and not a CD-ROM, for which the kernel of Debian's `genericcloud` image may have no driver. */
+function seedXml(index: number, files: string): string {
+  return `    <disk type='file' device='disk'>
+      <driver name='qemu' type='raw'/>
+      <source file='${files}.iso'/>
+      <target dev='${targetName(index)}' bus='virtio'/>
+      <readonly/>
+    </disk>`;
+}
+
+function targetName(index: number): string {
+  return `vd${String.fromCharCode('a'.charCodeAt(0) + index)}`;
 }
 
 /** libvirt redefines a domain only if its UUID is the same. Version 8 is for UUIDs that an application derives. */

@@ -12,6 +12,9 @@ export const SERIALS = { root: 'root', etcd: 'etcd', containers: 'containers' } 
 /** The size of the disk of etcd in GiB, where none is given. */
 export const ETCD_DISK_SIZE = 10;
 
+/** The size in GiB of the system disk of Debian and Ubuntu, if none is given. Their images have almost no free space. */
+const CLOUD_ROOT_DISK_SIZE = 20;
+
 /** A disk of a domain. */
 export interface Disk {
   readonly serial: string;
@@ -51,7 +54,7 @@ export function planDomains(settings: Settings, deployed: ClusterRecord | undefi
       activeHypervisors(settings),
       (host) => settings.hosts?.[host]?.hypervisor ?? deployed?.hosts[host]?.zone,
     );
-    const disks = disksOf(role, machines);
+    const disks = disksOf(role, machines, settings.os.setup === 'installer' ? CLOUD_ROOT_DISK_SIZE : undefined);
     return hosts.map((host, i): Domain => {
       const [name, address, own] = [`${settings.prefix}-${host}`, addresses[i]!, settings.hosts?.[host]];
       const mac = own?.mac?.toLowerCase() ?? derivedMac(name, address);
@@ -87,10 +90,10 @@ function derivedMac(domain: string, address: string): string {
   return `52:54:00${digestOf(`${domain} ${address}`, 6).replace(/../g, ':$&')}`;
 }
 
-function disksOf(role: Domain['role'], machines: LibvirtMasters): readonly Disk[] {
+function disksOf(role: Domain['role'], machines: LibvirtMasters, defaultRootSize: number | undefined): readonly Disk[] {
   const { rootDiskSize, etcdDiskSize = ETCD_DISK_SIZE, containerDiskSize = 30, extraDisks = {} } = machines;
   return [
-    { serial: SERIALS.root, size: rootDiskSize, property: 'rootDiskSize' },
+    { serial: SERIALS.root, size: rootDiskSize ?? defaultRootSize, property: 'rootDiskSize' },
     ...(role === 'master' ? [{ serial: SERIALS.etcd, size: etcdDiskSize, property: 'etcdDiskSize' }] : []),
     { serial: SERIALS.containers, size: containerDiskSize, property: 'containerDiskSize' },
     ...Object.keys(extraDisks)

@@ -4,6 +4,7 @@ import type { ShapeFault } from '../core/check-shape';
 import { CORE } from '../core/codes';
 import { fault } from '../core/fault';
 import { Cidr, Ipv4 } from '../core/ip';
+import { INSTALLER } from '../machine/codes/installer';
 import type { MachineConfig } from '../machine/config/machine-config';
 import type { EndpointPlan } from '../roles/plans';
 import { tolerated } from '../topology/quorum';
@@ -24,6 +25,10 @@ export function* propsFaults(props: LibvirtHostsProps): Iterable<ShapeFault> {
     if (props.masters[key] >= least) continue;
     const more = { given: `${props.masters[key]}`, allowed: `at least ${least}` };
     yield fault(LIBVIRT.smallMaster, `masters.${key}`, 'kubeadm would refuse the masters', more);
+  }
+  if (props.os.setup === 'installer' && props.fwCfgName !== undefined) {
+    const message = `${props.os.toString()} has no Ignition config`;
+    yield fault(INSTALLER.noIgnition, 'fwCfgName', message, { given: props.fwCfgName });
   }
   yield* hypervisorFaults(props);
   if (Cidr.isValid(props.subnet)) {

@@ -1,4 +1,5 @@
 import { Cidr } from '../core/ip';
+import { seedNetwork } from '../machine/cloud-init/netplan';
 import type { IMachine, IMachinePart } from '../machine/config/machine';
 import type { MachineConfig } from '../machine/config/machine-config';
 import { BlockDevice } from '../machine/entries/block-device';
@@ -58,10 +59,12 @@ const GROW_DISKS: IMachinePart = {
 /** The parts that follow from the domain of a host, and then those of the program. */
 export function guestParts({ role, address, mac, parts }: Domain, settings: Settings): readonly IMachinePart[] {
   const { subnet, gateway, dns } = settings;
+  const network = { mac, addresses: [`${address}/${Cidr.parse(subnet).prefix}`], gateway, dns };
   return [
     new Hostname(),
-    interfaceName(mac),
-    new HostNetwork({ mac, addresses: [`${address}/${Cidr.parse(subnet).prefix}`], gateway, dns }),
+    ...(settings.os.setup === 'installer'
+      ? [seedNetwork(INTERFACE, { ...network, name: 'network', dhcp: false, acceptRa: true })]
+      : [interfaceName(mac), new HostNetwork(network)]),
     ...(role === 'master' ? [ETCD_DISK] : []),
     GROW_DISKS,
     ...parts,

@@ -35,8 +35,19 @@ export interface LibvirtImage {
    * @default - it is read from `file`
    */
   readonly url?: string;
-  /** The SHA-256 digest of that file, as `sha256sum` prints it. */
-  readonly sha256: string;
+  /**
+   * The SHA-256 digest of that file, as `sha256sum` prints it.
+   *
+   * @default - it is read from `checksumsUrl`
+   */
+  readonly sha256?: string;
+  /**
+   * The HTTP or HTTPS URL of the publisher's `SHA256SUMS` or `SHA512SUMS`, which lists the image under its file name.
+   * `apply.sh` reads it whenever it creates a machine, so an image such as `latest` may change.
+   *
+   * @default - `sha256` is required
+   */
+  readonly checksumsUrl?: string;
 }
 
 /** A server that runs libvirt 6.5 or later on x86-64. */
@@ -98,7 +109,7 @@ export interface LibvirtMachines extends LibvirtNodeOptions {
   /**
    * Size of the system disk in GiB. It is never smaller than the image.
    *
-   * @default - the size of the image
+   * @default - 20 for Debian and Ubuntu, otherwise the size of the image
    */
   readonly rootDiskSize?: number;
   /**
@@ -163,7 +174,7 @@ export interface LibvirtPool {
 
 /** Props of `LibvirtHosts`. */
 export interface LibvirtHostsProps {
-  /** The operating system in the image. */
+  /** The operating system in the image. For Debian and Ubuntu, that is a cloud image with cloud-init. */
   readonly os: MachineOs;
   /** The image from which new machines are made. Each gets a copy of its own. */
   readonly image: LibvirtImage;
@@ -204,7 +215,7 @@ export interface LibvirtHostsProps {
    */
   readonly prefix?: string;
   /**
-   * The pool for the disks and the Ignition configs. It cannot change later.
+   * The pool for the disks, and for the Ignition configs or the seeds of cloud-init. It cannot change later.
    *
    * @default { name: 'default', path: '/var/lib/libvirt/images' }
    */
@@ -279,13 +290,18 @@ const MACHINES = {
   parts: PARTS,
 };
 
+const URL = optional(
+  text({ pattern: /^https?:\/\/[\w.:[\]-]+\/[!-~]+$/, form: 'an HTTP or HTTPS URL without a user' }),
+);
+
 const IMAGE = object<LibvirtImage>(
   {
     file: optional(text({ pattern: /^\P{Cc}+$/u, form: 'a path without control characters' })),
-    url: optional(text({ pattern: /^https?:\/\/[\w.:[\]-]+\/[!-~]+$/, form: 'an HTTP or HTTPS URL without a user' })),
-    sha256: required(text({ pattern: /^[0-9a-f]{64}$/, form: '64 hexadecimal digits, as sha256sum prints them' })),
+    url: URL,
+    checksumsUrl: URL,
+    sha256: optional(text({ pattern: /^[0-9a-f]{64}$/, form: '64 hexadecimal digits, as sha256sum prints them' })),
   },
-  [exactlyOneOf('file', 'url')],
+  [exactlyOneOf('file', 'url'), exactlyOneOf('sha256', 'checksumsUrl')],
 );
 
 const HYPERVISOR = object<Hypervisor>({

@@ -2,9 +2,12 @@ import { Construct } from 'constructs';
 
 import type { FindingDetails } from '../core/error';
 import { Findings } from '../core/findings';
+import type { FileContent } from '../core/output-file';
 import { OutputFile } from '../core/output-file';
 import { checkedProps } from '../core/props';
 import type { SecretValue } from '../core/secret-value';
+import { validateLogins } from '../machine/cloud-init/user-data';
+import type { MachineConfig } from '../machine/config/machine-config';
 import { checkMasterCount, HostFaults } from '../roles/check-hosts';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterDescription } from '../roles/cluster-description';
@@ -27,12 +30,14 @@ import { LIBVIRT_HOSTS, withDefaults } from './libvirt-hosts-props';
 import { changeMachines } from './runbooks/change-machines';
 import { applyScript, machineTable } from './scripts/apply';
 import { hypervisorScript } from './scripts/prepare-hypervisor';
+import { seedFiles } from './seed';
 
 /**
  * Virtual machines on libvirt hypervisors, for distributions that write machine configs, such as `Kubeadm`.
  *
  * It writes the folder `libvirt/` of the cluster: the XML of a domain for each host, `prepare-hypervisor.sh`, and
  * `apply.sh`, which creates the machines that are missing. The `zone` of a host is the name of its hypervisor.
+ * Debian and Ubuntu boot from a cloud image, and get only their users and network from cloud-init.
  */
 export class LibvirtHosts implements IInfrastructure {
   /** The name of the network interface of every machine, for `interface` of a `KeepalivedEndpoint`. */
@@ -41,6 +46,8 @@ export class LibvirtHosts implements IInfrastructure {
   /** `libvirt`. */
   public readonly name = 'libvirt';
   private readonly props: LibvirtHostsProps;
+  /** The configs of the machines that boot with cloud-init. */
+  private seeded: readonly MachineConfig[] = [];
 
   /** @throws KV12xx for invalid props, KV7503 to KV7507 for sizes, addresses and hypervisors that cannot work. */
   public constructor(props: LibvirtHostsProps) {
@@ -50,7 +57,7 @@ export class LibvirtHosts implements IInfrastructure {
   /** Refuses Deckhouse, which writes no machine configs. */
   public conflicts({ distribution }: ClusterChoice): readonly FindingDetails[] {
     if (distribution.name !== 'Deckhouse') return [];
-    const message = 'the machines boot from Ignition configs, and Deckhouse writes none';
+    const message = 'the machines are set up from machine configs, and Deckhouse writes none';
     const fix = 'use distribution: new Kubeadm({ ... }), or create the machines yourself and use ExistingHosts';
     return [{ message, property: 'infrastructure', given: this.name, fix }];
   }
@@ -67,13 +74,14 @@ export class LibvirtHosts implements IInfrastructure {
     checkMasterCount(context, settings.masters.addresses.length, faults);
     for (const { type, details } of domainFaults(settings, domains, context.deployed)) faults.add(type, details);
     faults.throwAll();
+    const platform = settings.os.setup === 'ignition' ? ({ platform: 'qemu' } as const) : {};
     const hosts = domains.map((domain): PlannedHost => ({
       name: domain.host,
       role: domain.role,
       address: HostAddress.fixed(domain.address),
       zone: domain.hypervisor,
       ...nodeOptions(settings[`${domain.role}s`]!, settings.hosts?.[domain.host] ?? {}),
-      machine: { os: settings.os, platform: 'qemu', parts: guestParts(domain, settings) },
+      machine: { os: settings.os, ...platform, parts: guestParts(domain, settings) },
     }));
     return { hosts };
   }
@@ -84,8 +92,10 @@ export class LibvirtHosts implements IInfrastructure {
     const { settings, domains } = this.planOf(context);
     const configs = new Map(machines.map(({ host, config }) => [host.name, config]));
     for (const config of configs.values()) config.add(containerDisk(config));
+    this.seeded = [...configs.values()].filter(({ os }) => os.setup === 'installer');
     Findings.of(chart).addCheck(() =>
       [
+        ...validateLogins(this.seeded),
         ...placementFaults(settings, domains),
         ...endpointFaults(settings, endpoint),
         ...etcdDiskAdvice(distribution, settings.masters.etcdDiskSize ?? ETCD_DISK_SIZE),
@@ -94,21 +104,28 @@ export class LibvirtHosts implements IInfrastructure {
     );
 
     const scope = new Construct(chart, 'libvirt');
-    const write = (name: string, content: string | SecretValue): void => {
+    const write = (name: string, content: string | SecretValue | FileContent): void => {
       const mode = name.endsWith('.sh') ? { mode: 0o755 } : {};
-      new OutputFile(scope, name, { path: `${folder}/libvirt/${name}`, content, ...mode });
+      new OutputFile(scope, name.replace('/', '-'), { path: `${folder}/libvirt/${name}`, content, ...mode });
     };
     for (const domain of domains) write(`${domain.host}.xml`, domainXml(domain, settings));
+    for (const config of this.seeded) {
+      const files = seedFiles(
+        domains.find(({ host }) => host === config.host)!,
+        config,
+      );
+      for (const [name, content] of Object.entries(files)) write(`${config.host}/${name}`, content);
+    }
     write('prepare-hypervisor.sh', hypervisorScript(settings));
     write('apply.sh', applyScript(settings, domains));
     if (distribution.ca !== undefined) write('ca.crt', distribution.ca);
-    return { steps: steps(`files/${folder}/libvirt`) };
+    return { steps: steps(`files/${folder}/libvirt`, settings) };
   }
 
   /** What a change of the machines, their disks and their hypervisors does. */
   public describe(context: ClusterContext): ClusterDescription {
     const { settings, domains } = this.planOf(context);
-    return describeDomains(settings, domains, context.deployed);
+    return describeDomains(settings, domains, context.deployed, this.seeded);
   }
 
   /** @internal */
@@ -150,8 +167,14 @@ function nodeOptions(ofRole: LibvirtNodeOptions, own: LibvirtNodeOptions): Libvi
   };
 }
 
-function steps(folder: string): readonly ClusterStep[] {
+function steps(folder: string, { os }: Settings): readonly ClusterStep[] {
   const apply = { file: `${folder}/apply.sh` };
+  const erase: ClusterStep = {
+    id: 'erase-configs',
+    title: 'Wait until the hosts have joined, and erase their Ignition configs from the hypervisors',
+    where: 'workstation',
+    run: [apply, '--erase-configs'],
+  };
   return [
     {
       id: 'prepare-hypervisors',
@@ -161,11 +184,6 @@ function steps(folder: string): readonly ClusterStep[] {
       once: true,
     },
     { id: 'create-machines', title: 'Create and start the missing machines', where: 'workstation', run: [apply] },
-    {
-      id: 'erase-configs',
-      title: 'Wait until the hosts have joined, and erase their Ignition configs from the hypervisors',
-      where: 'workstation',
-      run: [apply, '--erase-configs'],
-    },
+    ...(os.setup === 'ignition' ? [erase] : []),
   ];
 }

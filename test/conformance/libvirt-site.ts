@@ -4,6 +4,8 @@ import { mkdtempSync, readFileSync, rmSync, symlinkSync, writeFileSync } from 'n
 import { join } from 'node:path';
 
 import { ClusterApp, Findings } from 'kvorum';
+import { ClusterSecrets } from 'kvorum/kubeadm';
+import { LibvirtHosts } from 'kvorum/libvirt';
 import type { LibvirtHostsProps, LibvirtImage } from 'kvorum/libvirt';
 import { LoginUser } from 'kvorum/machine';
 
@@ -12,6 +14,7 @@ import { initSecrets } from '../../lib/cli/secrets-init';
 import { HYPERVISORS, Hypervisors } from '../judges/hypervisors';
 import type { HypervisorName } from '../judges/hypervisors';
 import type { Outcome } from '../judges/run';
+import { cloudCluster, ON_LIBVIRT } from '../machine/cloud-clusters';
 import { OTHER_KEY } from '../machine/machines';
 import { stderrOf } from '../support/stderr';
 
@@ -66,6 +69,19 @@ export class LibvirtSite {
   public synth(changes: Partial<LibvirtHostsProps> = {}, secrets = 'secrets'): void {
     this.write((app) => {
       Findings.of(program(app, this.props(changes), this.path(secrets))).acknowledge('KV7501', 'there are only three');
+    });
+  }
+
+  /** Runs a program for Debian, with other props. */
+  public synthDebian(changes: Partial<LibvirtHostsProps> = {}): void {
+    const { hypervisors, domainType, image } = this.props();
+    const masters = { ...ON_LIBVIRT.masters, etcdDiskSize: 1 };
+    const infrastructure = new LibvirtHosts({ ...ON_LIBVIRT, hypervisors, domainType, image, masters, ...changes });
+    this.write((app) => {
+      const cluster = cloudCluster(app, infrastructure, {
+        secrets: ClusterSecrets.fromDirectory(this.path('secrets')),
+      });
+      Findings.of(cluster).acknowledge('KV7501', 'there are only three');
     });
   }
 

@@ -1,5 +1,5 @@
 /** The files of the example kubeadm-libvirt, on three real libvirt daemons. Each test continues where the one before ended. */
-import { readFileSync, statSync, writeFileSync } from 'node:fs';
+import { mkdirSync, readFileSync, rmSync, statSync, writeFileSync } from 'node:fs';
 
 import { laptop, servers } from '../../examples/kubeadm-libvirt/main';
 import { HYPERVISORS, LIBVIRT_JUDGES } from '../judges/hypervisors';
@@ -48,6 +48,20 @@ describeConformance('machines on libvirt', { judges }, () => {
     expect((await site.prepare('node3', 'node3 --bridge-filter keep')).stdout).toContain('Nothing to do.');
   });
 
+  it('enables the network daemon too, if libvirt has several daemons and the bridge is behind NAT', async () => {
+    const systemd = site.lab.pathOn('node3', '/run/systemd/system');
+    mkdirSync(systemd, { recursive: true });
+    writeFileSync(site.path('bin/systemctl'), '#!/bin/sh\n[ "$*" = "--quiet is-active virtqemud.service" ]\n', {
+      mode: 0o755,
+    });
+    const enabled = async (name: string) =>
+      (await site.prepare('node3', `${name} --check --bridge-filter keep`)).stdout.match(/\w+(?=\.service at boot)/g);
+    expect(await enabled('node3')).toEqual(['virtqemud']);
+    site.synth({ hypervisors: laptop, bridge: 'nat0' });
+    expect(await enabled('laptop')).toEqual(['virtqemud', 'virtnetworkd']);
+    for (const path of [systemd, site.path('bin/systemctl')]) rmSync(path, { recursive: true });
+  });
+
   it("refuses other people's domains and volumes, all at once, and creates nothing", async () => {
     await site.lab.virsh('node4', `define ${output('master02.xml')}`);
     await site.lab.virsh('node5', 'vol-create-as default lab-worker03-root.qcow2 1M');
@@ -81,6 +95,8 @@ describeConformance('machines on libvirt', { judges }, () => {
       }
     }
     expect(statSync(site.lab.volume('node3', 'lab-master01-etcd.qcow2')).blocks * 512).toBeGreaterThanOrEqual(2 ** 30);
+    // BOOT.md sends the operator of ALT Container OS there.
+    await site.lab.virsh('node3', `screenshot lab-master01 ${site.path('screen')}`);
   });
 
   it('only reads in a second run, even if a machine is off or the program has changed', async () => {

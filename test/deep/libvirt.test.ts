@@ -1,16 +1,21 @@
-/** The scripts for libvirt on real daemons: killed at each step, with hypervisors that are lost, and on unprepared servers. */
+/** The scripts for libvirt on real daemons: killed at each step, with hypervisors that are lost, and on unprepared servers. And a Debian machine that boots. */
 import { existsSync, readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
 
 import { ClusterSecrets } from 'kvorum/kubeadm';
 import { LibvirtHosts } from 'kvorum/libvirt';
+import type { LibvirtHostsProps } from 'kvorum/libvirt';
+import { HostNetwork, LoginUser, NetworkDevice } from 'kvorum/machine';
 
 import { laptop, machines, servers } from '../../examples/kubeadm-libvirt/main';
 import { initSecrets } from '../../lib/cli/secrets-init';
 import { APPLY, imageOf, LibvirtSite, MASTERS, refusal } from '../conformance/libvirt-site';
 import { LIBVIRT_JUDGES } from '../judges/hypervisors';
 import type { HypervisorName } from '../judges/hypervisors';
-import { describeConformance } from '../judges/shared';
+import { until } from '../judges/run';
+import { describeConformance, judge } from '../judges/shared';
 import { kubeadm, lab } from '../kubeadm/clusters';
+import { basicParts, ON_LIBVIRT, SSH_KEY } from '../machine/cloud-clusters';
 import { modeOf } from '../support/folders';
 
 jest.setTimeout(3_000_000);
@@ -181,3 +186,131 @@ describeConformance('the scripts for libvirt', { judges: [...LIBVIRT_JUDGES, 'ip
     expect((await site.prepare('node3', 'node3')).stdout).toContain('Nothing to do.');
   });
 });
+
+describeConformance(
+  'Debian with cloud-init',
+  { judges: [...LIBVIRT_JUDGES, 'xorrisofs', 'ssh', 'cloud-image'] },
+  () => {
+    let site: LibvirtSite;
+
+    beforeAll(async () => {
+      site = await LibvirtSite.start();
+    });
+    afterAll(() => site.lab.stop());
+
+    it('cloud-init and netplan accept the seed, and reject a misspelt one', async () => {
+      const bond = NetworkDevice.bond({ name: 'bond0', ports: ['52:54:00:12:34:56', 'eth5'], mode: '802.3ad' });
+      const device = NetworkDevice.bridge({ name: 'br1', ports: [NetworkDevice.vlan({ id: 7, parent: bond })] });
+      const routes = [{ to: '10.9.0.0/16' }, { to: '10.8.0.0/16', via: '10.1.0.1', metric: 5 }];
+      const ipv6 = { addresses: ['10.1.0.2/24', 'fd00::2/64'], ipv6Gateway: 'fd00::1', acceptRa: false };
+      const user = { uid: 2000, primaryGroup: 'users', noUserGroup: true, homeDir: '/srv/no', groups: ['adm'] };
+      const parts = [
+        ...basicParts(),
+        new HostNetwork({ name: 'all', device, routes, ...ipv6, searchDomains: ['example.org'], mtu: 1400 }),
+        new LoginUser({ name: 'no', sshAuthorizedKeys: [`${SSH_KEY}: {{ x }} # 'y'`], ...user }),
+      ];
+      site.synthDebian({ parts });
+      const root = join(judge('cloud-image'), 'root');
+      const mounts = `for f in run tmp var/log; do mount -t tmpfs tmpfs ${root}/$f; done; mount --bind /dev ${root}/dev`;
+      const inImage = (line: string) =>
+        site.lab.shell(
+          `unshare --mount --net sh -ec "$1" sh "$2"`,
+          `${mounts}; cp kvorum.out/lab/libvirt/master01/* ${root}/tmp; chroot ${root} env -i -C /tmp PATH=/usr/sbin:/usr/bin sh -ec "$1"`,
+          line,
+        );
+      const validations = ['cloud-init schema -c user-data', 'cloud-init schema -t network-config -c network-config'];
+      for (const command of validations) {
+        expect(await inImage(command)).toMatchObject({
+          code: 0,
+          stdout: expect.stringMatching(/^Valid schema \S+\n$/) as string,
+        });
+        expect((await inImage(`sed -i 's/shell:/shel:/; s/set-name:/setname:/' *; ${command}`)).code).toBe(1);
+      }
+      const { code, stdout, stderr } = await inImage(
+        `cloud-init devel net-convert -p network-config -k yaml -d out -D debian -O netplan
+      /usr/libexec/netplan/generate --root-dir /tmp/out; cat out/run/systemd/network/*`,
+      );
+      expect([code, code === 0 ? '' : stderr]).toEqual([0, '']);
+      const lines = [
+        'Name=lan0',
+        'Mode=802.3ad',
+        'Bond=bond0',
+        'VLAN=vlan7',
+        'Bridge=br1',
+        'Gateway=fd00::1',
+        'Scope=link',
+        'Metric=5',
+      ];
+      expect(stdout.split('\n')).toEqual(expect.arrayContaining(lines));
+    });
+
+    it('a master boots, gets its disks from the installer, and keeps all that after a move with larger disks', async () => {
+      const options =
+        '-F none -i key -o BatchMode=yes -o ConnectTimeout=120 -o StrictHostKeyChecking=accept-new -o UserKnownHostsFile=known';
+      const ssh = `${judge('ssh')} ${options} ops@10.150.0.161 sudo -n`;
+      const guest = (command: string) => site.lab.must(`${ssh} bash <<< "$1"`, command);
+      const booted = async (): Promise<void> => {
+        await until(
+          'master01 answers',
+          async () => (await site.lab.shell(`sleep 5; ${ssh} true`)).code === 0,
+          1_500_000,
+        );
+        expect(await guest('cloud-init status --wait; systemctl is-system-running --wait')).toMatch(
+          /status: done\nrunning$/,
+        );
+      };
+      // There is no mirror, so the image has nothing of Kubernetes afterwards.
+      const skipped = [
+        'package containe*',
+        'package runc',
+        'package haproxy',
+        'package *conntrack',
+        '*/bin/kube*',
+        'unit containerd*',
+        'unit kubelet*',
+        'unit haproxy*',
+        'unit kvorum-[!g]*',
+      ];
+      const installer = (mode: string) =>
+        site.lab.must(
+          `${ssh} bash -s ${mode} "$1" < kvorum.out/lab/hosts/master01/install.sh`,
+          skipped.map((item) => `'--skip=${item}'`).join(' '),
+        );
+      const sizes = async () =>
+        (await guest('df --output=size --block-size=1G / /var/lib/etcd /var/lib/containerd'))
+          .split('\n')
+          .slice(1)
+          .map(Number);
+
+      const key = await site.lab.must("ssh-keygen -q -t ed25519 -N '' -C operator -f key && cat key.pub");
+      const device = NetworkDevice.vlan({ id: 7, parent: LibvirtHosts.INTERFACE });
+      const props: Partial<LibvirtHostsProps> = {
+        image: imageOf(join(judge('cloud-image'), 'image.qcow2')),
+        // The simplest CPU is the fastest to emulate.
+        cpu: 'qemu64',
+        parts: [...basicParts(key), new HostNetwork({ name: 'storage', device, addresses: ['10.7.0.1/24'] })],
+      };
+      site.synthDebian(props);
+      await site.prepareAll();
+      await site.applied('--only master01');
+      await booted();
+      const network =
+        /^master01\nlan0 +UP +10\.150\.0\.161\/24 *\nvlan7@lan0 +UP +10\.7\.0\.1\/24 *\ndefault via 10\.150\.0\.1 dev lan0/;
+      const showNetwork = 'uname -n; ip -4 -brief address show scope global; ip route show default';
+      expect(await guest(showNetwork)).toMatch(network);
+
+      expect((await installer('install')).match(/^formatting /gm)).toHaveLength(2);
+      expect(await installer('diff')).toBe('');
+      expect(await sizes()).toEqual([20, 1, 30]);
+      await guest('echo kept > /var/lib/etcd/data');
+
+      const masters = { ...ON_LIBVIRT.masters, rootDiskSize: 24, etcdDiskSize: 2, containerDiskSize: 40 };
+      site.synthDebian({ ...props, masters, hosts: { master01: { hypervisor: 'node4' } } });
+      await site.applied('--update master01 --force --timeout 900');
+      await booted();
+      expect(await guest(showNetwork)).toMatch(network);
+      expect(await guest('cat /var/lib/etcd/data')).toBe('kept');
+      expect(await sizes()).toEqual([24, 2, 40]);
+    });
+  },
+);

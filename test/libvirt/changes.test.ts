@@ -3,6 +3,7 @@ import { join } from 'node:path';
 
 import { ClusterApp } from 'kvorum';
 import type { MultiMasterCluster } from 'kvorum';
+import { LibvirtHosts } from 'kvorum/libvirt';
 
 import type { WrittenPlan } from '../../lib/changes/written-plan';
 import { changeMachines } from '../../lib/libvirt/runbooks/change-machines';
@@ -10,6 +11,7 @@ import { KubeadmRunbooks } from '../../lib/kubeadm/runbooks/kubeadm-runbooks';
 import { EtcdVersion } from '../../lib/etcd/version';
 import { isRefusal } from '../../lib/runbooks/refusal';
 import { MASTERS, WORKERS } from '../kubeadm/clusters';
+import { cloudCluster, ON_LIBVIRT } from '../machine/cloud-clusters';
 import { codesOf, errorOf } from '../support/errors';
 import { freshFolder } from '../support/folders';
 import type { Props } from './clusters';
@@ -145,4 +147,15 @@ describe('the runbook change-machines', () => {
       );
     },
   );
+});
+
+it('on Debian, the network is recorded although it is in no file of the machine config', () => {
+  const debian = (changes: Props, app: ClusterApp) =>
+    filesOf(cloudCluster(app, new LibvirtHosts({ ...ON_LIBVIRT, ...changes })));
+  const lock = join(folder(), 'kvorum.lock.json');
+  writeFileSync(lock, debian({}, ClusterApp.forTesting())['shape.json']!);
+  expect(rowsOf(debian({ dns: ['10.150.0.2'] }, ClusterApp.forTesting({ lock })))).toEqual([
+    ...each('master', 'network: new machines only'),
+    'machine worker01 network: new machines only',
+  ]);
 });

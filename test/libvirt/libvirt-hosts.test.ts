@@ -1,12 +1,15 @@
+import { ClusterApp } from 'kvorum';
 import type { MultiMasterCluster } from 'kvorum';
 import { BalancerPrograms, KeepalivedEndpoint } from 'kvorum/balancer';
 import { Deckhouse, DeckhouseRelease } from 'kvorum/deckhouse';
 import { ContainerRuntime } from 'kvorum/kubeadm';
+import { LibvirtHosts } from 'kvorum/libvirt';
 import type { Hypervisor } from 'kvorum/libvirt';
 import { BlockDevice, DataDisk, MachineOs } from 'kvorum/machine';
 
 import { laptop, machines } from '../../examples/kubeadm-libvirt/main';
 import { ENDPOINT, hosts, kubeadm } from '../kubeadm/clusters';
+import { cloudCluster, ON_LIBVIRT } from '../machine/cloud-clusters';
 import { codeAndProperty, codesOf, refusals, sentence } from '../support/errors';
 import { findingsOf } from '../support/findings';
 import type { Props } from './clusters';
@@ -114,9 +117,9 @@ it.each<[string, Props]>([
   expect(ownFindings(clusterOf(changes))).toEqual([]);
 });
 
-it('BOOT.md names the console of each host, and says nothing of libvirt for other hosts', () => {
+it('BOOT.md says how to look at each host, and says nothing of libvirt for other hosts', () => {
   expect(filesOf(clusterOf())['BOOT.md']).toContain(
-    "virsh -c 'qemu+ssh://root@10.150.0.4/system' console lab-worker02",
+    "virsh -c 'qemu+ssh://root@10.150.0.4/system' screenshot lab-worker02",
   );
   expect(filesOf(clusterOf({}, { infrastructure: hosts() }))['BOOT.md']).not.toContain('libvirt');
 });
@@ -171,4 +174,24 @@ it.each([
   const distribution = kubeadm({ extraArgs: { etcd: quota === undefined ? {} : { 'quota-backend-bytes': quota } } });
   const found = findingsOf(clusterOf(masters({ etcdDiskSize }), { distribution }).node.root);
   expect(found.filter(({ code }) => code === 'KV2212').map(codeAndProperty)).toEqual(expected);
+});
+
+it.each<readonly [string, Props, RegExp]>([
+  ['`fwCfgName` on Debian', { fwCfgName: 'opt/a' }, /KV5652 .*fwCfgName/],
+  ['an image without a digest', { image: { file: 'a' } }, /sha256.*checksumsUrl/],
+])('rejects %s', (_, changes, error) => {
+  expect(() => new LibvirtHosts({ ...ON_LIBVIRT, ...changes })).toThrow(error);
+});
+
+it('only a system without a serial console, or with the boot loader of a cloud image, gets a screen', () => {
+  const screenOf = (files: Readonly<Record<string, string>>) => [
+    files['libvirt/master01.xml']!.includes('<video>'),
+    / (console|screenshot) lab-master01/.exec(files['BOOT.md']!)?.[1],
+  ];
+  expect(screenOf(filesOf(clusterOf()))).toEqual([true, 'screenshot']);
+  expect(screenOf(filesOf(clusterOf({ os: MachineOs.flatcar({ release: '4593.2.5' }) })))).toEqual([false, 'console']);
+  expect(screenOf(filesOf(cloudCluster(ClusterApp.forTesting(), new LibvirtHosts(ON_LIBVIRT))))).toEqual([
+    true,
+    'console',
+  ]);
 });

@@ -50,7 +50,7 @@ has() {
 
 # --- the plan: everything is checked before anything is changed
 
-titles=() actions=() obstacles=() doomed=() needs_image='' has_keys=''
+titles=() actions=() obstacles=() doomed=() needs_image='' is_starting='' has_keys=''
 
 # plan TITLE FUNCTION ARGUMENT...
 plan() {
@@ -124,8 +124,9 @@ check_definition() {
 }
 
 plan_new() {
-  if [ ! -f "$here/../hosts/$1/$1.ign" ]; then obstacle "the Ignition config of $1 is missing. Run the program again"; fi
-  needs_image=yes has_keys=yes
+  if [ "$setup" = ignition ] && [ ! -f "$here/../hosts/$1/$1.ign" ]; then obstacle "the Ignition config of $1 is missing. Run the program again"; fi
+  if [ "$setup" = installer ] && [ ! -f "$here/$1/user-data" ]; then obstacle "the user data of $1 is missing. Run the program again"; fi
+  needs_image=yes is_starting=yes
   plan "create $1 on ${home[$1]}" create "$1"
   plan "start $1" start "$1"
 }
@@ -154,7 +155,7 @@ plan_create() {
       plan_new "$1"
       ;;
     starting)
-      has_keys=yes
+      is_starting=yes
       plan "start $1" start "$1"
       ;;
     ready)
@@ -311,7 +312,7 @@ for program in "${virsh[0]}" curl; do command -v "$program" > /dev/null || fail 
 identity=$prefix
 if [ -e "$here/ca.crt" ]; then
   grep -q 'BEGIN CERTIFICATE' "$here/ca.crt" || fail 'this is a preview, with placeholders for secrets. Use the output of a real synth'
-  identity=$(tr -d ' \r\n' < "$here/ca.crt" | sha256)
+  identity=$(tr -d ' \r\n' < "$here/ca.crt" | sha 256)
 fi
 exec 7<&0 < /dev/null 8< "$here"
 if [ -z "$check" ] && command -v flock > /dev/null; then flock --nonblock 8 || fail 'another apply.sh is running in this folder'; fi
@@ -333,6 +334,7 @@ if [ "$task" = create ] && [ -z "$only" ]; then
     fi
   done | sort
 fi
+if [ -n "$needs_image" ] && [ "$setup" = installer ]; then find_iso_tool; fi
 if [ ${#obstacles[@]} -gt 0 ]; then
   printf 'apply.sh: %s\n' "${obstacles[@]}" >&2
   exit
@@ -358,6 +360,8 @@ if [ -z "$check" ]; then
     echo "      ${titles[i]}"
     ${actions[i]}
   done
+  if [ -n "$is_starting" ] && [ "$setup" = ignition ]; then has_keys=yes; fi
+  if [ -n "$is_starting" ] && [ "$setup" = installer ]; then echo "Next, once the machines answer on SSH: $here/../hosts/apply.sh"; fi
   if [ -n "$has_keys" ]; then echo "The Ignition configs on the hypervisors contain keys of the cluster. Next: $0 --erase-configs"; fi
 fi
 exit_code=0

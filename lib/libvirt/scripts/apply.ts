@@ -8,6 +8,7 @@ import type { Settings } from '../libvirt-hosts-props';
 import source from './apply.sh';
 import domainFunctions from './domains.sh';
 import imageFunctions from './image.sh';
+import seedFunctions from './seed.sh';
 import volumeFunctions from './volumes.sh';
 
 /** `apply.sh`: creates the machines that are missing, and changes or destroys one when it is told to. */
@@ -20,7 +21,9 @@ export function applyScript(settings: Settings, domains: readonly Domain[]): str
     autostart: `${autostart}`,
     image_file: image.file ?? '',
     image_url: image.url ?? '',
-    image_sha256: image.sha256,
+    image_digest: image.sha256 ?? '',
+    checksums_url: image.checksumsUrl ?? '',
+    setup: os.setup,
     empty_config: JSON.stringify({ ignition: { version: os.ignitionSpec } }),
     replacing,
     retired: retired.join(' '),
@@ -33,7 +36,7 @@ export function applyScript(settings: Settings, domains: readonly Domain[]): str
       ...reachableHypervisors(settings).map(({ name, uri }) => `add_hypervisor ${name} ${bashWord(uri)}`),
       machineTable(settings, domains),
     ].join('\n'),
-    functions: [imageFunctions, volumeFunctions, domainFunctions].join('\n').trimEnd(),
+    functions: [imageFunctions, seedFunctions, volumeFunctions, domainFunctions].join('\n').trimEnd(),
   });
 }
 

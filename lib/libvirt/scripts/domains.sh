@@ -101,7 +101,11 @@ power_of() {
 create() {
   define "$1" creating
   upload "${home[$1]}" "$prefix-$1-root.qcow2" < "$image"
-  upload "${home[$1]}" "$prefix-$1.ign" < "$here/../hosts/$1/$1.ign"
+  if [ "$setup" = ignition ]; then
+    upload "${home[$1]}" "$prefix-$1.ign" < "$here/../hosts/$1/$1.ign"
+  else
+    build_seed "$1" | upload "${home[$1]}" "$prefix-$1.iso"
+  fi
   size_disks "$1"
   mark "$1" "${home[$1]}" starting
 }

@@ -67,15 +67,17 @@ plan_start() {
   if ! is_listed "$1" "$2" --all --autostart; then plan "start the ${1/net/network} $2 at boot" libvirt "$1-autostart" "$2"; fi
 }
 
-# A daemon that only its socket activates starts no machines at boot.
+# A daemon that only its socket activates starts no machines or networks at boot.
 plan_daemon() {
-  local unit=libvirtd.service
+  local unit units=(libvirtd.service)
   if [ ! -d /run/systemd/system ]; then
     echo 'note  systemd is not running: make sure that libvirt starts at boot'
     return
   fi
-  if systemctl --quiet is-active virtqemud.service; then unit=virtqemud.service; fi
-  if ! systemctl --quiet is-enabled "$unit"; then plan "start $unit at boot" systemctl enable "$unit"; fi
+  if systemctl --quiet is-active virtqemud.service; then units=(virtqemud.service ${nat_network:+virtnetworkd.service}); fi
+  for unit in "${units[@]}"; do
+    if ! systemctl --quiet is-enabled "$unit"; then plan "start $unit at boot" systemctl enable "$unit"; fi
+  done
 }
 
 plan_pool() {

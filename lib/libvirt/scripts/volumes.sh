@@ -4,7 +4,7 @@
 volumes_of() {
   local disk
   for disk in ${disks[$1]}; do echo "$prefix-$1-${disk%:*}.qcow2"; done
-  echo "$prefix-$1.ign"
+  if [ "$setup" = ignition ]; then echo "$prefix-$1.ign"; else echo "$prefix-$1.iso"; fi
 }
 # pool_volumes HYPERVISOR
 pool_volumes() {
@@ -26,8 +26,8 @@ upload() {
 # copy_volume FROM TO VOLUME: the copy is read back, because the original is deleted afterwards.
 copy_volume() {
   local sent stored
-  sent=$({ download "$1" "$3" | tee /dev/fd/4 | upload "$2" "$3" >&2; } 4>&1 | sha256)
-  stored=$(download "$2" "$3" | sha256)
+  sent=$({ download "$1" "$3" | tee /dev/fd/4 | upload "$2" "$3" >&2; } 4>&1 | sha 256)
+  stored=$(download "$2" "$3" | sha 256)
   if [ "$sent" != "$stored" ]; then fail "the copy of $3 on $2 differs from the original on $1"; fi
 }
 
@@ -50,9 +50,10 @@ size_disks() {
   done
 }
 
-# config_of HOST: "erased" or "present".
+# config_of HOST: "erased" or "present". A machine that boots with cloud-init has no Ignition config.
 config_of() {
   local rest
+  if ! has "$pool_path/$prefix-$1.ign" "$(files_of "$1" "${home[$1]}")"; then echo erased && return; fi
   rest=$(download "${home[$1]}" "$prefix-$1.ign" | tr -d ' ')
   if [[ $rest =~ ^\{\"ignition\":\{\"version\":\"[^\"]*\"\}\}$ ]]; then echo erased; else echo present; fi
 }

@@ -62,7 +62,9 @@ pool_path=/var/lib/libvirt/images
 autostart=true
 image_file=images/k8s.qcow2
 image_url=''
-image_sha256=0000000000000000000000000000000000000000000000000000000000000000
+image_digest=0000000000000000000000000000000000000000000000000000000000000000
+checksums_url=''
+setup=ignition
 empty_config='{"ignition":{"version":"3.2.0"}}'
 replacing=''
 retired=''
@@ -88,33 +90,48 @@ has() {
 
 # --- the image
 
-sha256() {
-  if command -v sha256sum > /dev/null; then sha256sum; else shasum -a 256; fi | cut -c 1-64
+# sha BITS
+sha() {
+  if command -v "sha$1sum" > /dev/null; then "sha$1sum"; else shasum -a "$1"; fi | cut -d ' ' -f 1
+}
+fetch() {
+  curl --fail --silent --show-error --location --globoff --connect-timeout 30 --speed-time 60 "$@"
 }
 magic_of() {
   od -A n -t x1 -N 4 < "$1" | tr -d ' \n'
 }
 
+# Sets image_digest to the one that the publisher lists. A line of the list is DIGEST, a space, a space or *, and the file name.
+read_published_digest() {
+  local name=${image_url%%\?*} list digest file
+  name=${name:-$image_file} && name=${name##*/}
+  list=$(fetch "$checksums_url") || fail "cannot download $checksums_url"
+  while read -r digest file; do
+    if [[ ${file#\*} = "$name" && $digest =~ ^([0-9a-f]{64}){1,2}$ ]]; then image_digest=$digest && return; fi
+  done <<< "$list"
+  fail "$checksums_url has no SHA-256 or SHA-512 digest of $name"
+}
+
 # Sets image to a qcow2 file that comes from one with the right digest.
 provide_image() {
   local cache=${XDG_CACHE_HOME:-$HOME/.cache}/kvorum/images found unpack=''
+  if [ -n "$checksums_url" ]; then read_published_digest; fi
   image=${image_file/#\~\//$HOME/}
   if [ -z "$image" ]; then
-    image=$cache/$image_sha256
+    image=$cache/$image_digest
     if [ ! -e "$image" ]; then
       echo "download $image_url"
       if [ -n "$check" ]; then return; fi
       mkdir -p "$cache"
-      curl --fail --silent --show-error --location --globoff --connect-timeout 30 --speed-time 60 \
-        --output "$image.part" "$image_url" || fail "cannot download $image_url"
+      fetch --output "$image.part" "$image_url" || fail "cannot download $image_url"
       mv "$image.part" "$image"
     fi
   fi
   if [ ! -f "$image" ]; then fail "the image $image is missing. Run this in the folder of the program, or use --image FILE"; fi
-  found=$(sha256 < "$image")
-  if [ "$found" != "$image_sha256" ]; then
+  found=$(sha $((${#image_digest} * 4)) < "$image")
+  if [ "$found" != "$image_digest" ]; then
     if [ -z "$image_file" ]; then rm "$image"; fi
-    fail "the digest of ${image_file:-$image_url} is $found, but the program expects $image_sha256"
+    fail "the digest of ${image_file:-$image_url} is $found, but ${checksums_url:-the program} expects $image_digest"
   fi
   case $(magic_of "$image") in
     fd377a58) unpack=xz ;;
@@ -130,13 +147,26 @@ provide_image() {
   fi
 }
 
+# --- the seed of cloud-init
+
+# The three programs take the same options.
+find_iso_tool() {
+  iso_tool=$(type -P xorrisofs genisoimage mkisofs | sed -n 1p || true)
+  if [ -z "$iso_tool" ]; then obstacle 'xorrisofs is needed for the seed of cloud-init. Install the package xorriso'; fi
+}
+# build_seed HOST: prints an ISO image. cloud-init finds it by its label.
+build_seed() {
+  "$iso_tool" -quiet -volid cidata -joliet -rational-rock "$here/$1"/{user-data,meta-data,network-config} 2> "$work/iso.log" ||
+    fail "cannot build the seed of $1: $(cat "$work/iso.log")"
+}
+
 # --- volumes
 
 # volumes_of HOST: the names of the volumes that the program gives it.
 volumes_of() {
   local disk
   for disk in ${disks[$1]}; do echo "$prefix-$1-${disk%:*}.qcow2"; done
-  echo "$prefix-$1.ign"
+  if [ "$setup" = ignition ]; then echo "$prefix-$1.ign"; else echo "$prefix-$1.iso"; fi
 }
 # pool_volumes HYPERVISOR
 pool_volumes() {
@@ -158,8 +188,8 @@ upload() {
 # copy_volume FROM TO VOLUME: the copy is read back, because the original is deleted afterwards.
 copy_volume() {
   local sent stored
-  sent=$({ download "$1" "$3" | tee /dev/fd/4 | upload "$2" "$3" >&2; } 4>&1 | sha256)
-  stored=$(download "$2" "$3" | sha256)
+  sent=$({ download "$1" "$3" | tee /dev/fd/4 | upload "$2" "$3" >&2; } 4>&1 | sha 256)
+  stored=$(download "$2" "$3" | sha 256)
   if [ "$sent" != "$stored" ]; then fail "the copy of $3 on $2 differs from the original on $1"; fi
 }
 
@@ -182,9 +212,10 @@ size_disks() {
   done
 }
 
-# config_of HOST: "erased" or "present".
+# config_of HOST: "erased" or "present". A machine that boots with cloud-init has no Ignition config.
 config_of() {
   local rest
+  if ! has "$pool_path/$prefix-$1.ign" "$(files_of "$1" "${home[$1]}")"; then echo erased && return; fi
   rest=$(download "${home[$1]}" "$prefix-$1.ign" | tr -d ' ')
   if [[ $rest =~ ^\{\"ignition\":\{\"version\":\"[^\"]*\"\}\}$ ]]; then echo erased; else echo present; fi
 }
@@ -298,7 +329,11 @@ power_of() {
 create() {
   define "$1" creating
   upload "${home[$1]}" "$prefix-$1-root.qcow2" < "$image"
-  upload "${home[$1]}" "$prefix-$1.ign" < "$here/../hosts/$1/$1.ign"
+  if [ "$setup" = ignition ]; then
+    upload "${home[$1]}" "$prefix-$1.ign" < "$here/../hosts/$1/$1.ign"
+  else
+    build_seed "$1" | upload "${home[$1]}" "$prefix-$1.iso"
+  fi
   size_disks "$1"
   mark "$1" "${home[$1]}" starting
 }
@@ -359,7 +394,7 @@ remove() {
 
 # --- the plan: everything is checked before anything is changed
 
-titles=() actions=() obstacles=() doomed=() needs_image='' has_keys=''
+titles=() actions=() obstacles=() doomed=() needs_image='' is_starting='' has_keys=''
 
 # plan TITLE FUNCTION ARGUMENT...
 plan() {
@@ -433,8 +468,9 @@ check_definition() {
 }
 
 plan_new() {
-  if [ ! -f "$here/../hosts/$1/$1.ign" ]; then obstacle "the Ignition config of $1 is missing. Run the program again"; fi
-  needs_image=yes has_keys=yes
+  if [ "$setup" = ignition ] && [ ! -f "$here/../hosts/$1/$1.ign" ]; then obstacle "the Ignition config of $1 is missing. Run the program again"; fi
+  if [ "$setup" = installer ] && [ ! -f "$here/$1/user-data" ]; then obstacle "the user data of $1 is missing. Run the program again"; fi
+  needs_image=yes is_starting=yes
   plan "create $1 on ${home[$1]}" create "$1"
   plan "start $1" start "$1"
 }
@@ -463,7 +499,7 @@ plan_create() {
       plan_new "$1"
       ;;
     starting)
-      has_keys=yes
+      is_starting=yes
       plan "start $1" start "$1"
       ;;
     ready)
@@ -620,7 +656,7 @@ for program in "${virsh[0]}" curl; do command -v "$program" > /dev/null || fail 
 identity=$prefix
 if [ -e "$here/ca.crt" ]; then
   grep -q 'BEGIN CERTIFICATE' "$here/ca.crt" || fail 'this is a preview, with placeholders for secrets. Use the output of a real synth'
-  identity=$(tr -d ' \r\n' < "$here/ca.crt" | sha256)
+  identity=$(tr -d ' \r\n' < "$here/ca.crt" | sha 256)
 fi
 exec 7<&0 < /dev/null 8< "$here"
 if [ -z "$check" ] && command -v flock > /dev/null; then flock --nonblock 8 || fail 'another apply.sh is running in this folder'; fi
@@ -642,6 +678,7 @@ if [ "$task" = create ] && [ -z "$only" ]; then
     fi
   done | sort
 fi
+if [ -n "$needs_image" ] && [ "$setup" = installer ]; then find_iso_tool; fi
 if [ ${#obstacles[@]} -gt 0 ]; then
   printf 'apply.sh: %s\n' "${obstacles[@]}" >&2
   exit
@@ -667,6 +704,8 @@ if [ -z "$check" ]; then
     echo "      ${titles[i]}"
     ${actions[i]}
   done
+  if [ -n "$is_starting" ] && [ "$setup" = ignition ]; then has_keys=yes; fi
+  if [ -n "$is_starting" ] && [ "$setup" = installer ]; then echo "Next, once the machines answer on SSH: $here/../hosts/apply.sh"; fi
   if [ -n "$has_keys" ]; then echo "The Ignition configs on the hypervisors contain keys of the cluster. Next: $0 --erase-configs"; fi
 fi
 exit_code=0

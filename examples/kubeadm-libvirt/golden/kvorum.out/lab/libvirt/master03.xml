@@ -36,6 +36,9 @@
       <target dev='vdc' bus='virtio'/>
       <serial>containers</serial>
     </disk>
+    <video>
+      <model type='vga'/>
+    </video>
     <interface type='bridge'>
       <mac address='52:54:00:95:c7:91'/>
       <source bridge='br0'/>

@@ -30,6 +30,9 @@
       <target dev='vdb' bus='virtio'/>
       <serial>containers</serial>
     </disk>
+    <video>
+      <model type='vga'/>
+    </video>
     <interface type='bridge'>
       <mac address='52:54:00:b8:a3:a1'/>
       <source bridge='br0'/>
