@@ -21,7 +21,7 @@ const MODULES = {
   deckhouse: ['audit', 'etcd', 'runbooks', 'changes', 'roles', 'yandex/facts'],
   kubeadm: ['yaml', 'audit', 'etcd', 'systemd', 'machine', 'runbooks', 'changes', 'roles', 'balancer'],
   // What every infrastructure has in common that is made by Terraform.
-  terraform: ['roles'],
+  terraform: ['machine', 'roles'],
   yandex: ['machine', 'changes/stored-values', 'roles', 'balancer', 'terraform'],
   libvirt: ['systemd', 'machine', 'runbooks', 'changes', 'roles', 'balancer'],
   'libvirt/runbooks': ['runbooks'],

@@ -12,7 +12,7 @@ import {
 import { LoginUser, MachineOs, SudoRules, TimeSync } from 'kvorum/machine';
 import { YandexCloud } from 'kvorum/yandex';
 
-/** The state holds the keys of the cluster: it lies in an encrypted bucket of Object Storage, which is one of S3's kind. */
+/** The Terraform state is in a bucket of Object Storage, which is S3-compatible apart from the checks skipped here. */
 const state = {
   bucket: 'example-terraform-state',
   region: 'ru-central1',
@@ -24,38 +24,43 @@ const state = {
   skipS3Checksum: true,
 };
 
-/** Three masters in three zones and three workers. Each machine has a balancer of its own; people come over a public one. */
+/** The public addresses from which you connect. */
+const OFFICE = '203.0.113.0/24';
+
+/** Three masters in three zones and three workers, on the public Debian image. Clients reach the API through a public load balancer. */
 export function program(app: ClusterApp): MultiMasterCluster {
   const cluster = new MultiMasterCluster(app, 'prod', {
     replicas: 3,
     distribution: new Kubeadm({
-      kubernetesVersion: KubernetesVersion.of('1.36.3'),
+      kubernetesVersion: KubernetesVersion.of('1.34.3'),
       phase: 'bootstrap',
       secrets: ClusterSecrets.fromDirectory('~/.kvorum/prod'),
-      programs: KubernetesPrograms.inImage(),
-      runtime: ContainerRuntime.crio(),
-      network: ClusterNetwork.manifest('/usr/share/k8s/flannel/kube-flannel.yml', { podSubnet: '10.244.0.0/16' }),
+      programs: KubernetesPrograms.release(),
+      runtime: ContainerRuntime.containerdPackage(),
+      network: ClusterNetwork.flannel(),
     }),
     infrastructure: new YandexCloud({
       folderId: 'b1g4c2a3g6vkffp3qacq',
-      os: MachineOs.altContainer(),
-      imageId: 'fd8k5kam36qhmnojj8je',
+      os: MachineOs.debian({ release: '13' }),
+      imageFamily: 'debian-13',
       network: { cidr: '10.10.0.0/16' },
       zones: ['ru-central1-a', 'ru-central1-d', 'ru-central1-e'],
-      masters: { cores: 4, memory: 8 },
+      // With a public address, each master can be the jump host for SSH.
+      masters: { cores: 4, memory: 8, publicAddresses: true },
       workers: { count: 3, cores: 4, memory: 16 },
       // A new cloud has 200 GB of SSD: have that raised in the console first.
       quotas: { ssd: 400 },
-      apiClients: ['0.0.0.0/0'],
+      apiClients: [OFFICE],
+      sshClients: [OFFICE],
       publicApi: true,
       parts: [
-        new TimeSync({ servers: ['ntp1.example.org', 'ntp2.example.org'] }),
+        new TimeSync({ servers: ['0.debian.pool.ntp.org', '1.debian.pool.ntp.org'] }),
         new LoginUser({
-          name: 'altcos',
+          name: 'ops',
           admin: true,
           sshAuthorizedKeys: ['ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFTHIhdBR+hO4szyahwdyen/5CysSTPVxcr2Vj1ziq5F admin'],
         }),
-        new SudoRules({ name: 'altcos', rules: [{ user: 'altcos', commands: 'ALL', noPassword: true }] }),
+        new SudoRules({ name: 'ops', rules: [{ user: 'ops', commands: 'ALL', noPassword: true }] }),
       ],
       backend: (stack) => {
         new S3Backend(stack, { ...state, key: `${stack.node.id}.tfstate` });
@@ -63,10 +68,10 @@ export function program(app: ClusterApp): MultiMasterCluster {
     }),
     endpoint: new NodeLocalEndpoint({
       ...{ name: 'api.prod.example.org', port: 8443, ca: Kubeadm.CA_FILE },
-      programs: BalancerPrograms.inImage(),
+      programs: BalancerPrograms.packages(),
     }),
   });
-  Findings.of(cluster).acknowledge('KV5764', 'runbooks need sudo without a password, and altcos logs in only by key');
+  Findings.of(cluster).acknowledge('KV5764', 'the scripts need sudo without a password, and ops logs in only by key');
   return cluster;
 }
 

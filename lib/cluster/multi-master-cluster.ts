@@ -89,7 +89,8 @@ export class MultiMasterCluster extends Chart {
     this.replicas = given.replicas;
     const { infrastructure, endpoint, audit, etcd, scheduler } = given;
     this.infrastructure = infrastructure;
-    this.context = new OwnedContext(this, given.replicas);
+    const wantsRunbooks = given.runbooks !== false;
+    this.context = new OwnedContext(this, given.replicas, wantsRunbooks);
     const taken: object[] = [];
     const secrets = new Set<SecretValue>();
     try {
@@ -112,7 +113,6 @@ export class MultiMasterCluster extends Chart {
       const { defaultChild } = cluster.distribution;
       if (defaultChild !== undefined) this.node.defaultChild = defaultChild;
       recordSteps(this, this.steps);
-      const wantsRunbooks = given.runbooks !== false;
       const plans = this.context.deployed === undefined || !wantsRunbooks ? [] : cluster.changePlans();
       const earlier = new EarlierRuns(this.context);
       if (wantsRunbooks) writeRunbooks(this.context, cluster.runbooks(), plans, earlier);

@@ -30,6 +30,7 @@ export class OwnedContext implements ClusterContext {
   public constructor(
     public readonly chart: Chart,
     public readonly replicas: Replicas,
+    public readonly _hasRunbooks = true,
   ) {
     this.name = chart.node.id;
     this.folder = chart.node.path;

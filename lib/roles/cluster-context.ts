@@ -33,6 +33,12 @@ export interface ClusterContext {
   readonly firstMaster: Host | undefined;
   /** The cluster as recorded in the lock; undefined if the lock does not have it. */
   readonly deployed: ClusterRecord | undefined;
+  /**
+   * Whether the cluster writes runbooks.
+   *
+   * @internal
+   */
+  readonly _hasRunbooks?: boolean;
   /** The second chart of the cluster, for objects with secrets. It is created at the first call. */
   secretsChart(): Chart;
   /**

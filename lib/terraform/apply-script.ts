@@ -1,5 +1,7 @@
 import type { ClusterStack } from './cluster-stacks';
 import { singleQuoted } from '../core/bash-word';
+import type { MachineSetup } from '../machine/config/machine-os';
+import eraseConfigs from './erase-configs.sh';
 
 /** The resources that are machines, in the words of a provider. */
 export interface MachineResource {
@@ -11,6 +13,10 @@ export interface MachineResource {
   readonly stops: readonly string[];
   /** Matches a value that a machine may lack, and gets or loses only while it is stopped. */
   readonly stopsToSwitch?: string;
+  /** How they are set up. With an installer, a new machine has no API server until another script has run. */
+  readonly setup: MachineSetup;
+  /** The arguments of an override that removes the user data from a machine, and changes nothing else. */
+  readonly withoutConfig: object;
 }
 
 /**
@@ -37,6 +43,9 @@ ${stacks.map(row).join('\n')}
 )
 # Masters that are about to leave: the others change only while these are ready, too.
 leaving='${leaving.join(' ')}'
+setup=${machine.setup}
+machine_type=${machine.type}
+without_config=${singleQuoted(JSON.stringify(machine.withoutConfig))}
 here=$(cd "$(dirname "$0")" && pwd)
 folder=\${KVORUM_STACKS:-$here/${up}cdktf.out/stacks}
 ${bodyFor(machine)}`;
@@ -50,6 +59,7 @@ const HEAD = `#!/usr/bin/env bash
 #   apply.sh --only NAME      one stack, or that of one host
 #   apply.sh --replace NAME   makes the machine of one host anew, when a runbook asks for it; in another zone its disk, too
 #   apply.sh --destroy NAME   lets it destroy this machine without a question, once for each
+#   apply.sh --erase-configs  waits until the hosts have joined, and erases their Ignition configs from the metadata
 #
 #   TF              the program: terraform (default) or tofu
 #   KVORUM_REACH    a command that runs another one where the masters can be reached, for example "ssh bastion"
@@ -72,6 +82,8 @@ only=
 replace=
 destroy=
 mode=apply
+erase=
+created=
 words=$*
 plan=kvorum.tfplan
 override=kvorum_override.tf.json
@@ -85,6 +97,7 @@ fail() {
 while [ $# -gt 0 ]; do
   case $1 in
     --plan) mode=plan ;;
+    --erase-configs) erase=yes ;;
     --only | --replace | --destroy)
       [ $# -gt 1 ] || fail "$1 needs a name"
       case $1 in
@@ -94,10 +107,12 @@ while [ $# -gt 0 ]; do
       esac
       shift
       ;;
-    *) fail "there is no option $1; there are: --plan, --only NAME, --replace NAME, --destroy NAME" ;;
+    *) fail "there is no option $1; there are: --plan, --only NAME, --replace NAME, --destroy NAME, --erase-configs" ;;
   esac
   shift
 done
+[ -z "$erase" ] || [ -z "$replace$destroy" ] || fail '--erase-configs cannot be combined with --replace or --destroy'
+if [ -n "$erase" ] && [ "$setup" = installer ]; then echo 'The user data has no keys of the cluster: there is nothing to erase.' && exit; fi
 command -v "$tf" > /dev/null || fail "$tf is missing: install it, or name another program in TF"
 [ -d "$folder" ] || fail "there are no stacks in $folder: synthesize the program, or name their folder in KVORUM_STACKS"
 
@@ -222,6 +237,13 @@ destroys() {
   grep -Eq '"change":\\{"actions":\\[("delete"|"create","delete")' <<< "$changes"
 }
 
+# creates ID: whether the plan of a stack creates a machine that does not exist.
+creates() {
+  local changes
+  changes=$(resource_changes "$1") || fail "the plan of $1 cannot be read"
+  grep -Eq '^${type}\\..*"change":\\{"actions":\\["create"\\]' <<< "$changes"
+}
+
 # machines ID: the machines that the plan of a stack stops or destroys, one a line: stops worker_0.
 machines() {
   resource_changes "$1" | awk -v type='${type}.' '
@@ -340,12 +362,14 @@ replace_machine() {
   [ "$mode" = apply ] || return 0
   [ "$address" = - ] || wait_for_others "$id"
   apply_plan "$id"
+  created=yes
   echo "$replace has a new machine. The runbook goes on"
 }
 
+${eraseConfigs}
 # apply_stack ID ADDRESS LETS-GO HOST...
 apply_stack() {
-  local id=$1 address=$2 lets_go=$3 status=0 found stopping
+  local id=$1 address=$2 lets_go=$3 status=0 found stopping gate=$2 awaited=$2
   destroy="$destroy $lets_go"
   shift 3
   echo "== $id"
@@ -356,8 +380,16 @@ apply_stack() {
     return
   fi
   make_plan "$id" || status=$?
+  # A machine that waits for its installer has no API server, and creating one does not affect etcd.
+  if [ "$status$mode" = 2apply ] && creates "$id"; then
+    created=yes
+    [ "$setup" != installer ] || gate=-
+  fi
+  if [ "$setup" = installer ]; then
+    [ "$status$mode" = 2apply ] && [ "$gate" != - ] && is_ready "$address" || awaited=-
+  fi
   case $status in
-    0) [ "$address" = - ] || [ "$mode" = plan ] || wait_for "$address" "$id has not changed, and is not ready" ;;
+    0) [ "$awaited" = - ] || [ "$mode" = plan ] || wait_for "$address" "$id has not changed, and is not ready" ;;
     2)
       if [ "$address" != - ] && [ "$lets_go" = - ] && destroys "$id"; then
         fail "the plan of $id destroys something of a master. Name the host in \\\`replacing\\\` of the program if that is meant"
@@ -373,11 +405,11 @@ apply_stack() {
             in_turn "$id" "$*" "\${stopping[@]}"
             make_plan "$id" > /dev/null || [ $? = 2 ] || fail "the plan of $id failed"
           fi
-        else
+        elif [ "$gate" != - ]; then
           wait_for_others "$id"
         fi
         apply_plan "$id"
-        [ "$address" = - ] || wait_for "$address" "$id was applied"
+        [ "$awaited" = - ] || wait_for "$address" "$id was applied"
       fi
       ;;
     *) fail "the plan of $id failed" ;;
@@ -400,7 +432,11 @@ for row in "\${stacks[@]}"; do
   esac
   found=yes
   # shellcheck disable=SC2086
-  apply_stack "$id" "$address" "$lets_go" $hosts
+  if [ -n "$erase" ]; then erase_configs "$id" "$address" $hosts; else apply_stack "$id" "$address" "$lets_go" $hosts; fi
 done
 [ -n "$found" ] || fail "there is no stack and no host $only"
+case $created/$setup in
+  yes/installer) echo "Next, once the machines answer on SSH: $here/hosts/apply.sh" ;;
+  yes/ignition) echo "The metadata of new machines contains keys of the cluster. Next: $0 --erase-configs" ;;
+esac
 `;

@@ -33,11 +33,21 @@ export function writeApplyScript(
   leaving: ReturnType<typeof recordedHosts>,
   ca: SecretValue | undefined,
 ): readonly ClusterStep[] {
-  if (ca !== undefined) new OutputFile(chart, 'ca.crt', { path: `${folder}/ca.crt`, content: ca });
+  // A distribution with an installer writes this file for its own script.
+  if (ca !== undefined && machine.setup === 'ignition') {
+    new OutputFile(chart, 'ca.crt', { path: `${folder}/ca.crt`, content: ca });
+  }
   const addresses = leaving.map(({ address }) => address);
   const content = applyScript(machine, folder, stacks, addresses);
   new OutputFile(chart, 'apply.sh', { path: `${folder}/apply.sh`, content, mode: 0o755 });
-  return applySteps(folder, stacks, ca !== undefined);
+  if (machine.setup === 'installer') return applySteps(folder, stacks, false).map(({ until: _, ...step }) => step);
+  const erase: ClusterStep = {
+    id: 'erase-configs',
+    title: 'Wait until the hosts have joined, and erase their Ignition configs from the metadata',
+    where: 'workstation',
+    run: [{ file: `files/${folder}/apply.sh` }, '--erase-configs'],
+  };
+  return [...applySteps(folder, stacks, ca !== undefined), erase];
 }
 
 /** The steps that make or change the machines: a stack each, and after a master the wait for its API server. */

@@ -6,6 +6,8 @@ import { Construct } from 'constructs';
 
 import { OWNER_ONLY } from '../core/owner-only';
 import { FileContent, OutputFile } from '../core/output-file';
+import { renderUserData } from '../machine/cloud-init/user-data';
+import type { MachineSetup } from '../machine/config/machine-os';
 import type { ConfiguredHost } from '../roles/plans';
 import { TerraformExpression } from './terraform-expression';
 
@@ -43,22 +45,27 @@ export class UserDataFile extends Construct {
   }
 }
 
-/** A config in which nothing is set. */
-const EMPTY = '{"ignition":{"version":"3.4.0"}}\n';
+/** The extension of a config file, and a config in which nothing is set. */
+const FORMATS = {
+  ignition: { extension: 'ign', empty: '{"ignition":{"version":"3.4.0"}}\n' },
+  installer: { extension: 'user-data', empty: '#cloud-config\n{}\n' },
+} as const;
 
 /**
  * Writes a config for a host that leaves the cluster, so that its stack stays as it is. Its machine has long read the real one.
  *
+ * @param setup How the machines of the cluster are set up.
  * @returns Its path in the folder of the stack.
  */
-export function writeEmptyConfig(stack: TerraformStack, host: string): string {
-  const path = `${host}.ign`;
-  new OutputFile(stack, path, { path, place: 'stack', content: EMPTY, mode: 0o600 });
+export function writeEmptyConfig(stack: TerraformStack, host: string, setup: MachineSetup): string {
+  const path = `${host}.${FORMATS[setup].extension}`;
+  new OutputFile(stack, path, { path, place: 'stack', content: FORMATS[setup].empty, mode: 0o600 });
   return path;
 }
 
 /**
- * Writes the config of a host beside its stack. It is read there when Terraform runs, and so can hold secrets.
+ * Writes the config of a host beside its stack. It is read there when Terraform runs, and so can hold secrets. The user data
+ * of a system with an installer holds none.
  *
  * @returns Its path in the folder of the stack; undefined when the host has no config.
  */
@@ -69,11 +76,12 @@ export function writeConfigOf(
 ): string | undefined {
   const config = machines.find((machine) => machine.host.name === host)?.config;
   if (config === undefined) return undefined;
-  const path = `${host}.ign`;
+  const { setup } = config.os;
+  const path = `${host}.${FORMATS[setup].extension}`;
   new OutputFile(stack, path, {
     path,
     place: 'stack',
-    content: FileContent.lazy(() => config.ignition()),
+    content: FileContent.lazy(() => (setup === 'ignition' ? config.ignition() : renderUserData(config))),
     mode: 0o600,
   });
   return path;

@@ -35,6 +35,7 @@ export const RULE = object<SecurityRule>({
 export class ClusterSecurityGroup extends Construct {
   /** ID of the group in the cloud. */
   public readonly id: string;
+  private readonly inbound: SecurityRule[] = [];
 
   /** @internal */
   public constructor(
@@ -57,7 +58,22 @@ export class ClusterSecurityGroup extends Construct {
    * @throws KV12xx, KV7007 with all faults in one error, KV7101 when the group has a rule of this name.
    */
   public allow(rule: SecurityRule): void {
-    this.add('ingress', checkedProps(this.node.path, RULE, rule));
+    const checked = checkedProps(this.node.path, RULE, rule);
+    this.add('ingress', checked);
+    this.inbound.push(checked);
+  }
+
+  /**
+   * Whether a rule opens a TCP port to something other than the group itself.
+   *
+   * @internal
+   */
+  public _isOpen(port: number): boolean {
+    return this.inbound.some(({ from, protocol, ports = [1, 65535] }) => {
+      const [first, last] = typeof ports === 'number' ? [ports, ports] : ports;
+      const isExternal = from._fields().predefinedTarget === undefined;
+      return isExternal && (protocol === 'TCP' || protocol === 'ANY') && first <= port && port <= last;
+    });
   }
 
   private add(direction: 'ingress' | 'egress', { name, from, protocol, ports }: SecurityRule): void {

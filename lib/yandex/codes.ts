@@ -296,4 +296,25 @@ export const CLOUD = {
     fix: 'reserve an address for each machine, or set publicAddresses: true',
     source: 'kvorum',
   }),
+  keysInMetadata: defineFinding('yandex', {
+    code: 'KV7124',
+    level: 'warning',
+    title: 'keys of the cluster are in the metadata of its machines',
+    explanation:
+      "Ignition reads its config from the metadata. A master's config has the CA keys, and a worker's the bootstrap " +
+      'token. Metadata is not encrypted. Every process on the machine can read it, Pods included, and so can every ' +
+      'account that may view the machine in the cloud. Debian and Ubuntu get their keys over SSH instead.',
+    fix: 'run `apply.sh --erase-configs` after each new machine has joined, and acknowledge this warning',
+    source: "Ignition's operator notes; the documentation of Compute Cloud on metadata",
+  }),
+  noSsh: defineFinding('yandex', {
+    code: 'KV7125',
+    level: 'warning',
+    title: 'no security group rule allows SSH to the masters',
+    explanation:
+      'The runbooks, `kvorum kubeconfig` and the installer of Debian and Ubuntu log in with SSH. The security groups ' +
+      'block it, even from a jump host in the same network.',
+    fix: "set `sshClients` to the network of your jump host, VPN or office, for example ['10.0.0.0/8']",
+    source: 'kvorum',
+  }),
 } as const;

@@ -13,6 +13,8 @@ import { readFromFile, UserDataFile } from '../terraform/user-data';
 const CLOSED = 2;
 const OPEN = 1;
 
+const METADATA = { 'serial-port-enable': '1' };
+
 /**
  * Makes the machine of a host.
  *
@@ -53,25 +55,28 @@ export function makeMachine(
         natIpAddress: publicAddress === ANY_ADDRESS ? undefined : publicAddress,
       },
     ],
-    metadata: { 'serial-port-enable': '1', ...(userData === undefined ? {} : { 'user-data': userData }) },
+    metadata: { ...METADATA, ...(userData === undefined ? {} : { 'user-data': userData }) },
     metadataOptions: { gceHttpToken: serviceAccountId === undefined ? CLOSED : OPEN },
     placementPolicy: placementGroupId === undefined ? undefined : { placementGroupId },
     serviceAccountId,
     labels: props.labels,
     allowStoppingForUpdate: true,
-    lifecycle: props.replacing === true ? undefined : props.keepsPlace === true ? KEPT_IN_PLACE : KEPT,
+    lifecycle: props.replacing === true ? REPLACED : props.keepsPlace === true ? KEPT_IN_PLACE : KEPT,
   });
   setStateAddress(instance, host);
   return instance;
 }
 
-const IGNORED = ['metadata', 'boot_disk[0].initialize_params[0].image_id'];
-const KEPT: TerraformResourceLifecycle = { preventDestroy: true, ignoreChanges: IGNORED };
+const IMAGE = 'boot_disk[0].initialize_params[0].image_id';
+const PLACE = ['zone', 'network_interface[0].subnet_id', 'network_interface[0].ip_address'];
 
-const KEPT_IN_PLACE: TerraformResourceLifecycle = {
-  ...KEPT,
-  ignoreChanges: [...IGNORED, 'zone', 'network_interface[0].subnet_id', 'network_interface[0].ip_address'],
-};
+// Only a new machine gets user data: an update would restore a config that has been erased.
+const REPLACED: TerraformResourceLifecycle = { ignoreChanges: ['metadata'] };
+const KEPT: TerraformResourceLifecycle = { preventDestroy: true, ignoreChanges: ['metadata', IMAGE] };
+const KEPT_IN_PLACE: TerraformResourceLifecycle = { ...KEPT, ignoreChanges: ['metadata', IMAGE, ...PLACE] };
+
+/** The arguments of a Terraform override that removes the user data from a machine. */
+export const WITHOUT_USER_DATA = { metadata: METADATA, lifecycle: { ignore_changes: [IMAGE, ...PLACE] } };
 
 function userDataOf(scope: Construct, { host, userData, userDataFile }: YandexMachineProps): string | undefined {
   if (userDataFile !== undefined) return readFromFile(userDataFile);

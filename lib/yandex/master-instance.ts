@@ -64,6 +64,15 @@ export class MasterInstance extends Construct {
     return this.instance.id;
   }
 
+  /**
+   * The public address of the machine, if it has one.
+   *
+   * @internal
+   */
+  public get _publicAddress(): string {
+    return this.instance.networkInterface.get(0).natIpAddress;
+  }
+
   private make(props: MasterInstanceProps): ComputeInstance {
     const { cluster, host, subnet, labels, diskType = 'network-ssd' } = props;
     const size = etcdDiskSizeOf(props);

@@ -70,7 +70,8 @@ export function plannedMachines(
     const dealt = dealtZones(names, zones, deployed);
     const { taints, kubelet } = own;
     const disks = role === 'master' ? [ETCD_DISK] : [];
-    const machine = { os, platform: 'yandex' as const, parts: [...disks, ...parts, ...(own.parts ?? [])] };
+    const platform = os.setup === 'ignition' ? ({ platform: 'yandex' } as const) : {};
+    const machine = { os, ...platform, parts: [...disks, ...parts, ...(own.parts ?? [])] };
     return names.map((name, i) => {
       const subnet = network.subnet(dealt.get(name)!);
       const address = subnet.address(first + i);

@@ -39,7 +39,8 @@ export interface SecurityGroupsProps {
 
 const API_PORT = 6443;
 const KUBELET_PORT = 10250;
-const SSH_PORT = 22;
+/** The port of sshd. */
+export const SSH_PORT = 22;
 
 const PORT = integer({ min: 1, max: 65535 });
 const NETWORKS = list(text(NETWORK_FORM));

@@ -3,6 +3,7 @@ import type { Construct } from 'constructs';
 import type { FieldsOf } from '../core/shape';
 import {
   either,
+  exactlyOneOf,
   flag,
   instance,
   integer,
@@ -135,8 +136,18 @@ export interface YandexCloudProps {
   readonly folderId: string;
   /** The operating system of the image. */
   readonly os: MachineOs;
-  /** ID of the boot image. A newer image does not affect existing machines: see `replacing`. */
-  readonly imageId: string;
+  /**
+   * ID of the boot image. A newer image does not affect existing machines: see `replacing`.
+   *
+   * @default - `imageFamily` is required
+   */
+  readonly imageId?: string;
+  /**
+   * A family of the cloud's public images, for example `debian-13`. A new machine gets its newest image.
+   *
+   * @default - `imageId` is required
+   */
+  readonly imageFamily?: string;
   /** The network: a new one, or an existing one (`YandexNetwork.fromIds`). */
   readonly network: YandexClusterNetwork | IYandexNetwork;
   /** The masters. */
@@ -157,9 +168,10 @@ export interface YandexCloudProps {
   /** Networks from which people and programs reach the API, for example `10.0.0.0/8`. */
   readonly apiClients: readonly string[];
   /**
-   * Networks from which the machines can be reached with SSH.
+   * Networks from which the machines can be reached with SSH. The runbooks need it, and so does the installer of Debian
+   * and Ubuntu.
    *
-   * @default - none
+   * @default - none, with the warning KV7125
    */
   readonly sshClients?: readonly string[];
   /**
@@ -189,14 +201,15 @@ export interface YandexCloudProps {
    */
   readonly parts?: readonly IMachinePart[];
   /**
-   * Creates the backend for the state of each stack: `(stack) => new S3Backend(stack, { ... })`. The state contains the
-   * machine configs, with the secrets of the cluster.
+   * Creates the backend for the state of each stack: `(stack) => new S3Backend(stack, { ... })`. With Ignition, the state
+   * contains the machine configs, with the secrets of the cluster.
    *
-   * @default - files next to the program, which is an error that you can acknowledge
+   * @default - files next to the program. With Ignition, that is an error that you can acknowledge
    */
   readonly backend?: (stack: Construct) => void;
   /**
-   * Name of a single machine that the next apply rebuilds, for example `master-1`. Remove the option afterwards.
+   * Name of a single machine that the next apply rebuilds, for example `master-1`, if its image or zone has changed.
+   * Remove the option afterwards.
    *
    * @default - none: no apply destroys a machine
    */
@@ -242,39 +255,43 @@ const isNetwork = (value: unknown): boolean =>
   typeof value === 'object' && value !== null && ('cidr' in value || 'networkId' in value);
 
 /** The table of `YandexCloudProps`. */
-export const YANDEX_CLOUD = object<YandexCloudProps>({
-  folderId: required(CLOUD_ID),
-  os: required(MACHINE_OS),
-  imageId: MACHINE_FIELDS.imageId,
-  network: required(instance("{ cidr: '10.10.0.0/16' }, or YandexNetwork.fromIds({ ... })", isNetwork)),
-  masters: required(object<YandexMasters>({ ...MACHINES, etcdDiskSize: optional(integer({ min: 1, unit: 'GB' })) })),
-  workers: optional(
-    object<YandexWorkers>({
-      ...MACHINES,
-      ...SAVINGS_FIELDS,
-      balancer: optional(WORKERS_BALANCER),
-      count: required(integer({ min: 0, max: 200 })),
-    }),
-  ),
-  zones: optional(list(oneOf<YandexZone>(YANDEX_ZONES), { minItems: 1, unique: true })),
-  apiClients: required(list(text(NETWORK_FORM))),
-  sshClients: optional(list(text(NETWORK_FORM))),
-  publicApi: optional(flag()),
-  podNetworkPorts: optional(list(integer({ min: 1, max: 65535 }), { minItems: 1, unique: true })),
-  quotas: optional(
-    object<YandexQuotas>({
-      machines: QUOTA,
-      cores: QUOTA,
-      memory: QUOTA,
-      disks: QUOTA,
-      ssd: QUOTA,
-      nonreplicatedSsd: QUOTA,
-      publicAddresses: QUOTA,
-    }),
-  ),
-  parts: optional(list(PART)),
-  backend: optional(instance('a function that makes the backend of a stack', (value) => typeof value === 'function')),
-  replacing: optional(HOST),
-  retired: optional(list(HOST, { maxItems: 1 })),
-  labels: optional(map(text())),
-});
+export const YANDEX_CLOUD = object<YandexCloudProps>(
+  {
+    folderId: required(CLOUD_ID),
+    os: required(MACHINE_OS),
+    imageId: optional(CLOUD_ID),
+    imageFamily: optional(text(LABEL_PATTERN)),
+    network: required(instance("{ cidr: '10.10.0.0/16' }, or YandexNetwork.fromIds({ ... })", isNetwork)),
+    masters: required(object<YandexMasters>({ ...MACHINES, etcdDiskSize: optional(integer({ min: 1, unit: 'GB' })) })),
+    workers: optional(
+      object<YandexWorkers>({
+        ...MACHINES,
+        ...SAVINGS_FIELDS,
+        balancer: optional(WORKERS_BALANCER),
+        count: required(integer({ min: 0, max: 200 })),
+      }),
+    ),
+    zones: optional(list(oneOf<YandexZone>(YANDEX_ZONES), { minItems: 1, unique: true })),
+    apiClients: required(list(text(NETWORK_FORM))),
+    sshClients: optional(list(text(NETWORK_FORM))),
+    publicApi: optional(flag()),
+    podNetworkPorts: optional(list(integer({ min: 1, max: 65535 }), { minItems: 1, unique: true })),
+    quotas: optional(
+      object<YandexQuotas>({
+        machines: QUOTA,
+        cores: QUOTA,
+        memory: QUOTA,
+        disks: QUOTA,
+        ssd: QUOTA,
+        nonreplicatedSsd: QUOTA,
+        publicAddresses: QUOTA,
+      }),
+    ),
+    parts: optional(list(PART)),
+    backend: optional(instance('a function that makes the backend of a stack', (value) => typeof value === 'function')),
+    replacing: optional(HOST),
+    retired: optional(list(HOST, { maxItems: 1 })),
+    labels: optional(map(text())),
+  },
+  [exactlyOneOf('imageId', 'imageFamily')],
+);

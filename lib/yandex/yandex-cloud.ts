@@ -1,14 +1,12 @@
 import type { TerraformStack } from 'cdktf';
-import type { IConstruct } from 'constructs';
+import { TerraformOutput } from 'cdktf';
 
 import { STORED } from '../changes/stored-values';
 import type { ShapeFault } from '../core/check-shape';
 import type { FindingDetails } from '../core/error';
 import { fault, refuse } from '../core/fault';
-import type { Finding } from '../core/finding';
 import { Findings } from '../core/findings';
 import { checkedProps } from '../core/props';
-import { SecretValue } from '../core/secret-value';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterDescription } from '../roles/cluster-description';
 import { etcdDiskAdvice } from '../roles/etcd-disk';
@@ -19,12 +17,16 @@ import { ClusterStacks } from '../terraform/cluster-stacks';
 import { describeStacks } from '../terraform/describe-stacks';
 import { setStateAddress } from '../terraform/state-address';
 import { writeConfigOf, writeEmptyConfig } from '../terraform/user-data';
+import { validateAccess } from './access-checks';
 import { ApiLoadBalancer } from './api-load-balancer';
 import { ComputeDisk } from './bindings/compute-disk';
 import { ComputeInstance } from './bindings/compute-instance';
 import { ComputePlacementGroup } from './bindings/compute-placement-group';
+import { DataYandexComputeImage } from './bindings/data-yandex-compute-image';
 import { YandexProvider } from './bindings/yandex-provider';
+import { bootNotes } from './boot-notes';
 import { CLOUD } from './codes';
+import { WITHOUT_USER_DATA } from './machine';
 import type { YandexMachineProps } from './machine-props';
 import { speakFor, zoneAdvice } from './full-zone';
 import { ANY_ADDRESS } from './machine-props';
@@ -59,6 +61,7 @@ const MACHINE = {
   disk: ComputeDisk.tfResourceType,
   stopsToSwitch: '"preemptible":true',
   stops: ['"platform_id":"[^"]*"', '"resources":\\[[^]]*"cores":[^]]*]'],
+  withoutConfig: WITHOUT_USER_DATA,
 } as const;
 
 const API_PORT = 6443;
@@ -147,15 +150,16 @@ export class YandexCloud implements IInfrastructure {
     for (const { type, details } of etcdDiskAdvice(distribution, etcdDiskSizeOf(props.masters))) {
       Findings.of(context.chart).report(type, details);
     }
-    const shared = { cluster: context.name, imageId: props.imageId, labels: props.labels };
+    const shared = { cluster: context.name, labels: props.labels };
     for (const { host, subnet, address, formerly } of masters) {
       const { name } = host;
       const isReplaced = name === props.replacing;
       const destroys = isReplaced ? name : undefined;
       const stack = stacks.add(name, { hosts: [name], master: address, formerly: formerly?.address, destroys });
-      new MasterInstance(stack, name, {
+      const master = new MasterInstance(stack, name, {
         ...{
           ...shared,
+          imageId: imageIdIn(stack, props),
           ...sizeOf(props.masters),
           host: name,
           subnet,
@@ -171,6 +175,8 @@ export class YandexCloud implements IInfrastructure {
         ...{ securityGroupIds: [groups.masters.id], etcdDiskSize: props.masters.etcdDiskSize },
         userDataFile: writeConfigOf(stack, name, machines),
       });
+      if (publicAddressOf(props.masters, name) !== undefined)
+        this.addOutput(stack, 'public_address', master._publicAddress);
     }
     if (props.workers !== undefined) this.addWorkers(planned, { ...shared, ...sizeOf(props.workers) }, machines);
     else if (planned.leaving.length > 0) {
@@ -189,8 +195,21 @@ export class YandexCloud implements IInfrastructure {
       const details = { message: 'it is still a master in the lock', property: 'infrastructure.retired', given: host };
       Findings.of(context.chart).report(CLOUD.stillMaster, details);
     }
-    if (props.backend === undefined) Findings.of(context.chart).addCheck(() => localState(context.chart, machines));
-    return { steps: writeApplyScript(context, MACHINE, stacks.made, leaving, distribution.ca) };
+    Findings.of(context.chart).addCheck(() =>
+      validateAccess(context, props, machines, groups).map((found) => ({ ...found, scope: context.chart })),
+    );
+    const machine = { ...MACHINE, setup: props.os.setup };
+    return { steps: writeApplyScript(context, machine, stacks.made, leaving, distribution.ca) };
+  }
+
+  /** @internal */
+  public _bootNotes(): readonly string[] {
+    return bootNotes(this.props);
+  }
+
+  /** Has Terraform print an address that the operator needs to install the machines. */
+  private addOutput(stack: TerraformStack, name: string, value: string): void {
+    if (this.props.os.setup === 'installer') new TerraformOutput(stack, name, { value }).overrideLogicalId(name);
   }
 
   /** The security groups and the load balancers. */
@@ -207,7 +226,10 @@ export class YandexCloud implements IInfrastructure {
       ...{ cluster, networkId, apiClients, sshClients, podNetworkPorts },
       ...(publicApi ? { balancedPort: API_PORT } : {}),
     });
-    if (publicApi) new ApiLoadBalancer(stack, 'api', { cluster, masters: targetsOf(masters) });
+    if (publicApi) {
+      const api = new ApiLoadBalancer(stack, 'api', { cluster, masters: targetsOf(masters) });
+      this.addOutput(stack, 'api_address', api.address);
+    }
     const balancer = props.workers?.balancer;
     if (balancer !== undefined) balanceWorkers(stack, cluster, balancer, targetsOf(workers), groups.workers);
     for (const role of ['masters', 'workers'] as const) {
@@ -219,17 +241,18 @@ export class YandexCloud implements IInfrastructure {
   /** The stack of the workers. */
   private addWorkers(
     { stacks, workers, leaving, groups }: Planned,
-    shared: Omit<YandexMachineProps, 'host' | 'subnet' | 'address'>,
+    shared: Omit<YandexMachineProps, 'host' | 'subnet' | 'address' | 'imageId'>,
     machines: readonly ConfiguredHost[],
   ): void {
     const own = this.props.workers!;
     const names = workers.map(({ host }) => host.name);
     const replaced = names.find((name) => name === this.props.replacing);
     const stack = stacks.add('workers', { hosts: names, destroys: replaced });
+    const imageId = imageIdIn(stack, this.props);
     const add = (name: string, place: MachinePlace, userDataFile: string | undefined, keepsPlace = false): void => {
       const { subnet, address } = place;
       new WorkerInstance(stack, name, {
-        ...{ ...shared, host: name, subnet, address, replacing: name === replaced, keepsPlace },
+        ...{ ...shared, imageId, host: name, subnet, address, replacing: name === replaced, keepsPlace },
         ...{ securityGroupIds: [groups.workers.id], userDataFile, serviceAccountId: own.serviceAccountId },
         ...{ coreFraction: own.coreFraction, preemptible: own.preemptible, publicAddress: publicAddressOf(own, name) },
       });
@@ -237,7 +260,7 @@ export class YandexCloud implements IInfrastructure {
     for (const { host, formerly, ...place } of workers) {
       add(host.name, place, writeConfigOf(stack, host.name, machines), formerly !== undefined);
     }
-    for (const { name, ...place } of leaving) add(name, place, writeEmptyConfig(stack, name));
+    for (const { name, ...place } of leaving) add(name, place, writeEmptyConfig(stack, name, this.props.os.setup));
   }
 }
 
@@ -263,6 +286,10 @@ function addressFaults(props: YandexCloudProps, masters: number): readonly Shape
     const property = `infrastructure.${role}.publicAddresses`;
     return [fault(CLOUD.fewAddresses, property, `there are ${counts[role]} ${role}`, { given: addresses.join(', ') })];
   });
+}
+
+function imageIdIn(stack: TerraformStack, { imageId, imageFamily }: YandexCloudProps): string {
+  return imageId ?? new DataYandexComputeImage(stack, 'image', { family: imageFamily, folderId: 'standard-images' }).id;
 }
 
 function spreadGroup(stack: TerraformStack, name: string): string {
@@ -295,10 +322,4 @@ function hostFaults(
       fault(CLOUD.noSuchHost, 'infrastructure.retired', 'the host is still in the cluster', { given }),
     ),
   ];
-}
-
-function localState(scope: IConstruct, machines: readonly ConfiguredHost[]): readonly Finding[] {
-  if (!machines.some(({ config }) => SecretValue.isSecretValue(config.ignition()))) return [];
-  const details = { message: 'the stacks have no backend', property: 'infrastructure.backend' };
-  return [{ type: CLOUD.localState, scope, details }];
 }

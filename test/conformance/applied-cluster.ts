@@ -15,6 +15,7 @@ import { run } from '../judges/run';
 import { judge } from '../judges/shared';
 import { mostDown, Terraform, terraformJudges } from '../judges/terraform';
 import { ENDPOINT, kubeadm } from '../kubeadm/clusters';
+import { cloudCluster, IN_YANDEX_CLOUD } from '../machine/cloud-clusters';
 import { newFolder, removeFolder } from '../support/folders';
 
 const MACHINE = 'yandex_compute_instance';
@@ -35,7 +36,8 @@ const KUBECTL = `#!/bin/sh
 here=$(dirname "$0")
 case "$*" in
   *'config view'*) base64 -w 0 < "$here/kvorum.out/prod/ca.crt" ;;
-  *' get nodes '*) for node in $(cat "$here/nodes"); do printf '%s=True ' "$node"; done ;;
+  *' get nodes -o '*) for node in $(cat "$here/nodes"); do printf '%s=True ' "$node"; done ;;
+  *' get nodes '*) grep -qw -- "$4" "$here/nodes" && printf True ;;
   *) echo "kubectl: the stub does not know this command: $*" >&2; exit 127 ;;
 esac
 `;
@@ -83,9 +85,7 @@ export class AppliedCluster {
     masters: Partial<YandexCloudProps['masters']> = {},
     replicas: Replicas = 3,
   ): void {
-    const outdirs = { outdir: this.at('dist'), kvorumOutdir: this.at('kvorum.out') };
-    const app = new ClusterApp({ ...outdirs, lock: this.at('kvorum.lock.json') });
-    Object.assign(app, { terraformOutdir: this.at('cdktf.out') });
+    const app = this.newApp();
     const infrastructure = new YandexCloud({
       ...{ folderId: 'b1g', os: MachineOs.altContainer(), imageId: 'fd8', network: { cidr: '10.10.0.0/16' } },
       ...{ apiClients: ['10.0.0.0/8'], parts: [new TimeSync({ servers: ['ntp.example.org'] })] },
@@ -95,6 +95,14 @@ export class AppliedCluster {
     const distribution = kubeadm({ phase: 'steady', secrets: ClusterSecrets.fromDirectory(this.at('secrets')) });
     new MultiMasterCluster(app, 'prod', { replicas, distribution, infrastructure, endpoint });
     Findings.of(app).acknowledge('KV7112', 'the state is in the folder of the test');
+    app.synth();
+  }
+
+  /** Writes a program for Debian, with other props. */
+  public synthDebian(change: Partial<YandexCloudProps> = {}): void {
+    const app = this.newApp();
+    const secrets = ClusterSecrets.fromDirectory(this.at('secrets'));
+    cloudCluster(app, new YandexCloud({ ...IN_YANDEX_CLOUD, ...change }), { secrets }, {}, 'prod');
     app.synth();
   }
 
@@ -142,5 +150,11 @@ export class AppliedCluster {
   public end(): void {
     this.terraform.stop();
     removeFolder(this.folder);
+  }
+
+  private newApp(): ClusterApp {
+    const outdirs = { outdir: this.at('dist'), kvorumOutdir: this.at('kvorum.out') };
+    const app = new ClusterApp({ ...outdirs, lock: this.at('kvorum.lock.json') });
+    return Object.assign(app, { terraformOutdir: this.at('cdktf.out') });
   }
 }

@@ -56,7 +56,9 @@ const MACHINE = {
   type: 'yandex_compute_instance',
   disk: 'yandex_compute_disk',
   stops: ['"platform_id":"[^"]*"', '"resources":\\[[^]]*"cores":[^]]*]'],
-};
+  setup: 'ignition',
+  withoutConfig: {},
+} as const;
 
 describe('apply.sh', () => {
   let folder: string;

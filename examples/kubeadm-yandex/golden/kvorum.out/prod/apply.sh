@@ -6,6 +6,7 @@
 #   apply.sh --only NAME      one stack, or that of one host
 #   apply.sh --replace NAME   makes the machine of one host anew, when a runbook asks for it; in another zone its disk, too
 #   apply.sh --destroy NAME   lets it destroy this machine without a question, once for each
+#   apply.sh --erase-configs  waits until the hosts have joined, and erases their Ignition configs from the metadata
 #
 #   TF              the program: terraform (default) or tofu
 #   KVORUM_REACH    a command that runs another one where the masters can be reached, for example "ssh bastion"
@@ -29,6 +30,9 @@ stacks=(
 )
 # Masters that are about to leave: the others change only while these are ready, too.
 leaving=''
+setup=installer
+machine_type=yandex_compute_instance
+without_config='{"metadata":{"serial-port-enable":"1"},"lifecycle":{"ignore_changes":["boot_disk[0].initialize_params[0].image_id","zone","network_interface[0].subnet_id","network_interface[0].ip_address"]}}'
 here=$(cd "$(dirname "$0")" && pwd)
 folder=${KVORUM_STACKS:-$here/../../cdktf.out/stacks}
 tf=${TF:-terraform}
@@ -40,6 +44,8 @@ only=
 replace=
 destroy=
 mode=apply
+erase=
+created=
 words=$*
 plan=kvorum.tfplan
 override=kvorum_override.tf.json
@@ -53,6 +59,7 @@ fail() {
 while [ $# -gt 0 ]; do
   case $1 in
     --plan) mode=plan ;;
+    --erase-configs) erase=yes ;;
     --only | --replace | --destroy)
       [ $# -gt 1 ] || fail "$1 needs a name"
       case $1 in
@@ -62,10 +69,12 @@ while [ $# -gt 0 ]; do
       esac
       shift
       ;;
-    *) fail "there is no option $1; there are: --plan, --only NAME, --replace NAME, --destroy NAME" ;;
+    *) fail "there is no option $1; there are: --plan, --only NAME, --replace NAME, --destroy NAME, --erase-configs" ;;
   esac
   shift
 done
+[ -z "$erase" ] || [ -z "$replace$destroy" ] || fail '--erase-configs cannot be combined with --replace or --destroy'
+if [ -n "$erase" ] && [ "$setup" = installer ]; then echo 'The user data has no keys of the cluster: there is nothing to erase.' && exit; fi
 command -v "$tf" > /dev/null || fail "$tf is missing: install it, or name another program in TF"
 [ -d "$folder" ] || fail "there are no stacks in $folder: synthesize the program, or name their folder in KVORUM_STACKS"
 
@@ -190,6 +199,13 @@ destroys() {
   grep -Eq '"change":\{"actions":\[("delete"|"create","delete")' <<< "$changes"
 }
 
+# creates ID: whether the plan of a stack creates a machine that does not exist.
+creates() {
+  local changes
+  changes=$(resource_changes "$1") || fail "the plan of $1 cannot be read"
+  grep -Eq '^yandex_compute_instance\..*"change":\{"actions":\["create"\]' <<< "$changes"
+}
+
 # machines ID: the machines that the plan of a stack stops or destroys, one a line: stops worker_0.
 machines() {
   resource_changes "$1" | awk -v type='yandex_compute_instance.' '
@@ -308,12 +324,56 @@ replace_machine() {
   [ "$mode" = apply ] || return 0
   [ "$address" = - ] || wait_for_others "$id"
   apply_plan "$id"
+  created=yes
   echo "$replace has a new machine. The runbook goes on"
+}
+
+# wait_for_join HOST: until its node is Ready. It has read its config by then.
+wait_for_join() {
+  local end=$((SECONDS + limit))
+  until [ "$("${kubectl[@]}" --request-timeout=15s get nodes "$1" \
+    -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}' 2> /dev/null 9>&-)" = True ]; do
+    [ "$SECONDS" -lt "$end" ] || fail "the node $1 was not Ready for $limit s, so its config is not erased. See BOOT.md"
+    sleep 2
+  done
+}
+
+# erase_configs ID ADDRESS HOST...: removes the user data from machines. The stacks ignore it, so no later apply restores it.
+erase_configs() {
+  local id=$1 address=$2 host hosts=() targets=() machines='' status=0 found
+  for host in "${@:3}"; do
+    [ -z "$only" ] || [ "$only" = "$id" ] || [ "$only" = "$host" ] || continue
+    hosts+=("$host") targets+=("-target=$machine_type.${host//-/_}") machines+="${machines:+, }\"${host//-/_}\": $without_config"
+  done
+  [ -n "$machines" ] || return 0
+  in_stack "$id" init -input=false -no-color > /dev/null
+  make_plan "$id" "${targets[@]}" > /dev/null || fail "$id differs from the program, or its plan failed. Run apply.sh first"
+  echo "{\"resource\": {\"$machine_type\": {$machines}}}" > "$folder/$id/$override"
+  make_plan "$id" "${targets[@]}" > /dev/null || status=$?
+  case $status/$mode in
+    0/*) echo "${hosts[*]}: no config in the metadata" ;;
+    2/plan) echo "${hosts[*]}: a config would be erased" ;;
+    2/apply)
+      found=$(machines "$id") || fail "the plan of $id cannot be read"
+      [ -z "$found" ] || fail "the plan of $id does more than erase configs: it $found"
+      if [ "$address" != - ]; then
+        wait_for "$address" "the config of ${hosts[*]} is erased only after it has joined"
+      else
+        same_cluster || fail 'kubectl has to tell whether the workers have joined, but does not talk to this cluster. Set KVORUM_KUBECTL'
+        for host in "${hosts[@]}"; do wait_for_join "$host"; done
+      fi
+      apply_plan "$id" 1 > /dev/null
+      echo "${hosts[*]}: config erased"
+      ;;
+    *) fail "the plan of $id failed" ;;
+  esac
+  clean_up
+  planned=
 }
 
 # apply_stack ID ADDRESS LETS-GO HOST...
 apply_stack() {
-  local id=$1 address=$2 lets_go=$3 status=0 found stopping
+  local id=$1 address=$2 lets_go=$3 status=0 found stopping gate=$2 awaited=$2
   destroy="$destroy $lets_go"
   shift 3
   echo "== $id"
@@ -324,8 +384,16 @@ apply_stack() {
     return
   fi
   make_plan "$id" || status=$?
+  # A machine that waits for its installer has no API server, and creating one does not affect etcd.
+  if [ "$status$mode" = 2apply ] && creates "$id"; then
+    created=yes
+    [ "$setup" != installer ] || gate=-
+  fi
+  if [ "$setup" = installer ]; then
+    [ "$status$mode" = 2apply ] && [ "$gate" != - ] && is_ready "$address" || awaited=-
+  fi
   case $status in
-    0) [ "$address" = - ] || [ "$mode" = plan ] || wait_for "$address" "$id has not changed, and is not ready" ;;
+    0) [ "$awaited" = - ] || [ "$mode" = plan ] || wait_for "$address" "$id has not changed, and is not ready" ;;
     2)
       if [ "$address" != - ] && [ "$lets_go" = - ] && destroys "$id"; then
         fail "the plan of $id destroys something of a master. Name the host in \`replacing\` of the program if that is meant"
@@ -341,11 +409,11 @@ apply_stack() {
             in_turn "$id" "$*" "${stopping[@]}"
             make_plan "$id" > /dev/null || [ $? = 2 ] || fail "the plan of $id failed"
           fi
-        else
+        elif [ "$gate" != - ]; then
           wait_for_others "$id"
         fi
         apply_plan "$id"
-        [ "$address" = - ] || wait_for "$address" "$id was applied"
+        [ "$awaited" = - ] || wait_for "$address" "$id was applied"
       fi
       ;;
     *) fail "the plan of $id failed" ;;
@@ -368,6 +436,10 @@ for row in "${stacks[@]}"; do
   esac
   found=yes
   # shellcheck disable=SC2086
-  apply_stack "$id" "$address" "$lets_go" $hosts
+  if [ -n "$erase" ]; then erase_configs "$id" "$address" $hosts; else apply_stack "$id" "$address" "$lets_go" $hosts; fi
 done
 [ -n "$found" ] || fail "there is no stack and no host $only"
+case $created/$setup in
+  yes/installer) echo "Next, once the machines answer on SSH: $here/hosts/apply.sh" ;;
+  yes/ignition) echo "The metadata of new machines contains keys of the cluster. Next: $0 --erase-configs" ;;
+esac

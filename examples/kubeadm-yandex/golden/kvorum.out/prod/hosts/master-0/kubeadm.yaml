@@ -10,7 +10,7 @@ bootstrapTokens:
       - system:bootstrappers:kubeadm:default-node-token
 nodeRegistration:
   name: master-0
-  criSocket: unix:///var/run/crio/crio.sock
+  criSocket: unix:///var/run/containerd/containerd.sock
   kubeletExtraArgs:
     - name: node-ip
       value: 10.10.0.10
@@ -25,7 +25,7 @@ patches:
 apiVersion: kubeadm.k8s.io/v1beta4
 kind: ClusterConfiguration
 clusterName: prod
-kubernetesVersion: v1.36.3
+kubernetesVersion: v1.34.3
 controlPlaneEndpoint: api.prod.example.org:8443
 networking:
   podSubnet: 10.244.0.0/16
@@ -62,6 +62,10 @@ apiServer:
       mountPath: /etc/kubernetes/authentication/config.yaml
       readOnly: true
       pathType: File
+controllerManager:
+  extraArgs:
+    - name: flex-volume-plugin-dir
+      value: /var/lib/kubelet/volumeplugins
 ---
 apiVersion: kubelet.config.k8s.io/v1beta1
 kind: KubeletConfiguration

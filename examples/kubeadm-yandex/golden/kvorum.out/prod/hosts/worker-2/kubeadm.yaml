@@ -5,7 +5,7 @@ discovery:
     kubeConfigPath: /etc/kvorum/discovery.conf
 nodeRegistration:
   name: worker-2
-  criSocket: unix:///var/run/crio/crio.sock
+  criSocket: unix:///var/run/containerd/containerd.sock
   kubeletExtraArgs:
     - name: node-ip
       value: 10.10.192.22

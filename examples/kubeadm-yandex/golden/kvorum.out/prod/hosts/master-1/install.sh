@@ -1,0 +1,914 @@
+#!/bin/bash
+# master-1: Debian 13. Written by kvorum: change the program.
+#
+# Run it as root on the host, from standard input, so that its secrets are never in an argument or a temporary file:
+#
+#   bash -s diff [OPTION...]      lists the items that differ, and changes nothing
+#   bash -s install [OPTION...]   installs them
+#
+# An item is a path, `package NAME` or `unit NAME`. `--only=PATTERN` and `--skip=PATTERN` select items. For files that match
+# `--loose=PATTERN`, differences in quotes, white space and permissions do not count. All options can be repeated.
+#
+# It can be interrupted and run again. It restarts only the services whose files have changed, and removes the files of an earlier
+# run that the program no longer has.
+set -euo pipefail
+umask 022
+export PATH=/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin LC_ALL=C DEBIAN_FRONTEND=noninteractive
+
+# The paths whose services have not been restarted yet. It is a file, so that the next run finishes an interrupted one.
+readonly PENDING=/var/lib/kvorum/changed-files
+# The files and links of the last run.
+readonly INSTALLED=/var/lib/kvorum/installed-files
+# The previous version of each file that was replaced.
+readonly REPLACED=/var/lib/kvorum/replaced
+only=() skip=() loose=() paths=()
+
+packages=(systemd-timesyncd haproxy containerd containernetworking-plugins conntrack curl iptables)
+enabled_units=(var-lib-etcd.mount kubelet.service systemd-timesyncd.service haproxy.service containerd.service kvorum-join.service)
+disabled_units=()
+
+# probe DEVICE TAG: prints nothing if the device lacks the tag.
+probe() { blkid --probe --output value --match-tag "$2" "$1" || [ $? = 2 ]; }
+
+# require_empty DEVICE MIB: no signature anywhere, and only zeros at the start. Some data has no signature, such as that of plain dm-crypt.
+require_empty() {
+  local found
+  found=$(wipefs --no-act --noheadings --output TYPE "$1" | sort -u | xargs) || fail "cannot read $1"
+  if [ -z "$found" ] && cmp --silent --bytes "${2}M" "$1" /dev/zero; then return; fi
+  fail "$1 holds data (${found:-of an unknown type}), so it is not formatted. Name another disk in the program." \
+    "If nothing needs the data, erase it: wipefs --all $1; dd if=/dev/zero of=$1 bs=1M count=16"
+}
+
+# require_unused DIRECTORY: a mount would hide its files.
+require_unused() {
+  [ ! -e "$1" ] || [ -z "$(ls -A "$1")" ] || fail "$1 is not empty, and a mount would hide its files. Move them away first"
+}
+
+# find_partition DISK LABEL: prints the partition that has the label, if any.
+find_partition() {
+  local name
+  for name in $(lsblk --list --noheadings --paths --output NAME "$1"); do
+    if [ "$(probe "$name" PART_ENTRY_NAME)" = "$2" ]; then echo "$name" && return; fi
+  done
+}
+
+# put_disk DEVICE PARTITION_LABEL FORMAT LABEL MOUNT_POINT OPTIONS PACKAGE...: mounts a filesystem, and first creates it if the device
+# is empty. Without a partition label, the filesystem fills the device.
+put_disk() {
+  local device=$1 link=/dev/disk/by-partlabel/$2 format=$3 where=$5 found packages=("${@:7}")
+  [ -b "$1" ] || fail "the disk $1 for $where does not exist"
+  [ -z "$2" ] || device=$(find_partition "$1" "$2")
+  if found=$(findmnt --noheadings --nofsroot --output SOURCE --mountpoint "$where"); then
+    [[ -n $device && $(realpath -m "${found##*$'\n'}") = "$(realpath "$device")" ]] || fail "$where is mounted from $found, not from $1"
+    return
+  fi
+  record_change "$where" || return 0
+  require_unused "$where"
+  # At boot, the mount unit finds the partition by this link.
+  if [[ -n $2 && -e $link && ! $link -ef $device ]]; then fail "another disk has a partition labeled $2. Set another \`label\`"; fi
+  install_packages
+  if [ -z "$device" ]; then
+    require_empty "$1" 16
+    printf 'label: gpt\nname="%s"\n' "$2" | sfdisk --quiet --lock --wipe never "$1" || fail "cannot partition $1"
+    udevadm settle
+    # Not every kernel reads the new table.
+    [ -n "$(find_partition "$1" "$2")" ] || partx --update "$1"
+    device=$(find_partition "$1" "$2")
+    [ -n "$device" ] || fail "the new partition of $1 has not appeared"
+  fi
+  if [ "$(probe "$device" TYPE)" != "$format" ]; then
+    require_empty "$device" 8
+    echo "formatting $device for $where"
+    "mkfs.$format" -q ${4:+-L "$4"} "$device" || fail "cannot format $device"
+  fi
+  mkdir -p "$where"
+  mount -t "$format" ${6:+-o "$6"} "$device" "$where" || fail "cannot mount $device at $where"
+}
+
+# put_bind_mount DIRECTORY MOUNT_POINT OPTIONS
+put_bind_mount() {
+  ! [ "$1" -ef "$2" ] || return 0
+  record_change "$2" || return 0
+  require_unused "$2"
+  mkdir -p "$1" "$2"
+  mount -o "$3" "$1" "$2" || fail "cannot mount $1 at $2"
+}
+
+# begin_change PATH: whether this run may change the path now.
+begin_change() { is_selected "$1" && record_change "$1"; }
+
+# put_group NAME GID OPTION...: GID may be empty. The options are those of groupadd.
+put_group() {
+  local gid
+  gid=$(getent group "$1" | cut -d : -f 3 || true)
+  [[ -z $gid || $gid != "${2:-$gid}" ]] || return 0
+  begin_change /etc/group || return 0
+  # cloud-init creates the groups of its users with the next free ID.
+  if [ -z "$gid" ]; then groupadd ${2:+"--gid=$2"} "${@:3}" "$1"; else groupmod "--gid=$2" "$1"; fi
+}
+
+# put_user NAME OPTION...: the options are those of useradd. An existing user keeps the groups that are not among them.
+put_user() {
+  local name=$1 uid comment home shell option group changes=()
+  is_selected /etc/passwd || return 0
+  if ! getent passwd "$name" > /dev/null; then
+    begin_change /etc/passwd || return 0
+    if [[ " ${*:2} " = *' --system '* ]]; then shell=/usr/sbin/nologin; else shell=/bin/bash; fi
+    useradd "--shell=$shell" "${@:2}" "$name" || fail "cannot create the user $name"
+    return
+  fi
+  IFS=: read -r _ _ uid _ comment home shell < <(getent passwd "$name")
+  for option in "${@:2}"; do
+    case $option in
+      "--uid=$uid" | "--home-dir=$home" | "--comment=$comment" | "--shell=$shell" | "--gid=$(id -gn "$name")") ;;
+      --uid=* | --home-dir=*) fail "the user $name already has the ID $uid and the home $home, but the program says $option" ;;
+      --comment=* | --shell=* | --gid=*) changes+=("$option") ;;
+      --groups=*)
+        for group in $(tr , ' ' <<< "${option#*=}"); do
+          if [[ " $(id -Gn "$name") " != *" $group "* ]]; then changes+=(--append "$option") && break; fi
+        done
+        ;;
+    esac
+  done
+  [ ${#changes[@]} != 0 ] || return 0
+  begin_change /etc/passwd || return 0
+  usermod "${changes[@]}" "$name" || fail "cannot change the user $name"
+}
+
+# remove_account passwd|group NAME: the files of the account stay.
+remove_account() {
+  getent "$1" "$2" > /dev/null || return 0
+  begin_change "/etc/$1" || return 0
+  if [ "$1" = passwd ]; then userdel "$2"; else groupdel "$2"; fi
+}
+
+# put_password USER HASH. printf is a builtin, so the hash is in no process's arguments.
+put_password() {
+  [ "$(getent shadow "$1" | cut -d : -f 2 || true)" != "$2" ] || return 0
+  begin_change /etc/shadow || return 0
+  printf '%s:%s\n' "$1" "$2" | chpasswd --encrypted
+}
+
+# put_ssh_keys USER KEY...: removes the keys that the program had at the last run and has no more. Other people's keys stay.
+put_ssh_keys() {
+  local record=/var/lib/kvorum/ssh-keys/$1 home keys previous present wanted
+  keys=$(printf '%s\n' "${@:2}") previous=$(cat "$record" 2> /dev/null || true)
+  [ -n "$keys$previous" ] || return 0
+  home=$(getent passwd "$1" | cut -d : -f 6 || true)
+  # The user owns these paths, and could turn them into links to root's files. So they are read and written as that user.
+  present=$(runuser -u "$1" -- cat "$home/.ssh/authorized_keys" 2> /dev/null || true)
+  wanted=$(grep -vxF -f <(printf '%s\n' "$previous" "$keys") <<< "$present" || true)
+  wanted=$(printf '%s\n' "$wanted" "$keys" | sed '/^$/d')
+  [[ $(sed '/^$/d' <<< "$present" | sort) != "$(sort <<< "$wanted")" || $keys != "$previous" ]] || return 0
+  begin_change "$record" || return 0
+  # shellcheck disable=SC2016 # the variables are for the inner shell
+  runuser -u "$1" -- sh -c 'umask 077 && mkdir -p "${1%/*}" && cat > "$1.new" && sync "$1.new" && mv -T "$1.new" "$1"' \
+    sh "$home/.ssh/authorized_keys" <<< "$wanted" || fail "cannot write the SSH keys of $1"
+  printf '%s\n' "$keys" > "$record"
+}
+
+# shellcheck disable=SC2016 # password hashes are quoted text
+set_up_host() {
+  if is_selected /etc/systemd/system/var-lib-etcd.mount; then put_disk /dev/disk/by-id/virtio-etcd etcd xfs etcd /var/lib/etcd '' fdisk xfsprogs; fi
+  put_user ops --groups=sudo --create-home
+  put_ssh_keys ops 'ssh-ed25519 AAAAC3NzaC1lZDI1NTE5AAAAIFTHIhdBR+hO4szyahwdyen/5CysSTPVxcr2Vj1ziq5F admin'
+}
+
+# shellcheck disable=SC2016,SC1003 # the contents of files are quoted text
+put_certificates() {
+  :
+}
+
+# shellcheck disable=SC2016,SC1003 # the contents of files are quoted text
+put_files() {
+  put_directory /etc/kvorum/patches 755 root root
+  put_download /usr/local/bin/kubeadm 755 root root amd64 https://dl.k8s.io/release/v1.34.3/bin/linux/amd64/kubeadm published
+  put_download /usr/local/bin/kubelet 755 root root amd64 https://dl.k8s.io/release/v1.34.3/bin/linux/amd64/kubelet published
+  put_download /usr/local/bin/kubectl 755 root root amd64 https://dl.k8s.io/release/v1.34.3/bin/linux/amd64/kubectl published
+  put_download /usr/local/bin/kubeadm 755 root root arm64 https://dl.k8s.io/release/v1.34.3/bin/linux/arm64/kubeadm published
+  put_download /usr/local/bin/kubelet 755 root root arm64 https://dl.k8s.io/release/v1.34.3/bin/linux/arm64/kubelet published
+  put_download /usr/local/bin/kubectl 755 root root arm64 https://dl.k8s.io/release/v1.34.3/bin/linux/arm64/kubectl published
+  put_text /etc/systemd/timesyncd.conf.d/10-servers.conf 644 root root '[Time]
+NTP=0.debian.pool.ntp.org 1.debian.pool.ntp.org
+'
+  put_text /etc/kvorum/installer/packages/systemd-timesyncd 644 root root ''
+  put_text /etc/sudoers.d/ops 440 root root 'ops ALL=(root) NOPASSWD: ALL
+'
+  put_text /etc/haproxy/haproxy.cfg 644 root root 'global
+    log stdout format raw daemon info
+    user haproxy
+    group haproxy
+    maxconn 4000
+    hard-stop-after 30s
+    spread-checks 5
+
+defaults
+    log global
+    mode tcp
+    option tcplog
+    option dontlognull
+    option dontlog-normal
+    option redispatch 1
+    option clitcpka
+    option srvtcpka
+    retries 3
+    clitcpka-idle 15s
+    clitcpka-intvl 5s
+    clitcpka-cnt 3
+    srvtcpka-idle 10s
+    srvtcpka-intvl 3s
+    srvtcpka-cnt 3
+    maxconn 3800
+    timeout connect 500ms
+    timeout queue 5s
+    timeout client 60s
+    timeout server 60s
+    timeout tunnel 1h
+    timeout client-fin 10s
+    timeout server-fin 10s
+    timeout check 5s
+
+frontend kube-apiserver
+    bind 127.0.0.1:8443
+    default_backend api-servers
+
+frontend health
+    bind 127.0.0.1:8404
+    mode http
+    option dontlog-normal
+    timeout client 2s
+    timeout http-request 2s
+    monitor-uri /healthz
+    monitor fail if { nbsrv(api-servers) lt 1 }
+
+backend api-servers
+    balance leastconn
+    option httpchk
+    http-check connect ssl sni kubernetes
+    http-check send meth GET uri /livez ver HTTP/1.1 hdr Host kubernetes hdr User-Agent haproxy-check
+    http-check expect status 200,401
+    http-check connect ssl sni kubernetes
+    http-check send meth GET uri /readyz ver HTTP/1.1 hdr Host kubernetes hdr User-Agent haproxy-check
+    http-check expect status 200,401 error-status L7OKC
+    default-server check inter 1s fastinter 100ms downinter 1s fall 3 rise 2 verify required ca-file /etc/kubernetes/pki/ca.crt tcp-ut 8s observe layer4 error-limit 3 on-error mark-down on-marked-down shutdown-sessions
+    server master-0 10.10.0.10:6443
+    server master-1 10.10.128.11:6443
+    server master-2 10.10.192.12:6443
+'
+  put_text /etc/kvorum/installer/packages/haproxy 644 root root ''
+  put_hosts '127.0.0.1 api.prod.example.org
+10.10.0.10 master-0
+10.10.128.11 master-1
+10.10.192.12 master-2
+10.10.0.20 worker-0
+10.10.128.21 worker-1
+10.10.192.22 worker-2
+'
+  put_text /etc/kvorum/containerd/config-1.toml 644 root root 'version = 2
+
+[plugins."io.containerd.grpc.v1.cri"]
+sandbox_image = "registry.k8s.io/pause:3.10.1"
+
+[plugins."io.containerd.grpc.v1.cri".cni]
+bin_dir = "/opt/cni/bin"
+conf_dir = "/etc/cni/net.d"
+
+[plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc]
+runtime_type = "io.containerd.runc.v2"
+
+[plugins."io.containerd.grpc.v1.cri".containerd.runtimes.runc.options]
+SystemdCgroup = true
+
+[plugins."io.containerd.grpc.v1.cri".registry]
+config_path = "/etc/containerd/certs.d"
+'
+  put_text /etc/kvorum/containerd/config-2.toml 644 root root 'version = 3
+
+[plugins."io.containerd.cri.v1.images".pinned_images]
+sandbox = "registry.k8s.io/pause:3.10.1"
+
+[plugins."io.containerd.cri.v1.images".registry]
+config_path = "/etc/containerd/certs.d"
+
+[plugins."io.containerd.cri.v1.runtime".cni]
+bin_dirs = ["/opt/cni/bin"]
+conf_dir = "/etc/cni/net.d"
+
+[plugins."io.containerd.cri.v1.runtime".containerd.runtimes.runc]
+runtime_type = "io.containerd.runc.v2"
+
+[plugins."io.containerd.cri.v1.runtime".containerd.runtimes.runc.options]
+SystemdCgroup = true
+'
+  put_text /etc/kvorum/containerd/config-2.0.toml 644 root root 'version = 3
+
+[plugins."io.containerd.cri.v1.images".pinned_images]
+sandbox = "registry.k8s.io/pause:3.10.1"
+
+[plugins."io.containerd.cri.v1.images".registry]
+config_path = "/etc/containerd/certs.d"
+
+[plugins."io.containerd.cri.v1.runtime".cni]
+bin_dir = "/opt/cni/bin"
+conf_dir = "/etc/cni/net.d"
+
+[plugins."io.containerd.cri.v1.runtime".containerd.runtimes.runc]
+runtime_type = "io.containerd.runc.v2"
+
+[plugins."io.containerd.cri.v1.runtime".containerd.runtimes.runc.options]
+SystemdCgroup = true
+'
+  put_text /etc/kvorum/containerd/select-config.sh 755 root root '#!/bin/sh
+# Runs before each start of containerd. Ubuntu moves to new major versions within a release, and each has its own config format.
+set -eu
+version=$(containerd --version | awk '\''{ sub(/^v/, "", $3); print $3 }'\'')
+case $version in
+  1.*) config=1 ;;
+  2.0.*) config=2.0 ;;
+  *) config=2 ;;
+esac
+mkdir -p /etc/containerd /opt/cni/bin
+cp "/etc/kvorum/containerd/config-$config.toml" /etc/containerd/config.toml
+
+# The package has its plugins in /usr/lib/cni, Pod networks install theirs into /opt/cni/bin, and 1.x searches only one directory.
+for plugin in /usr/lib/cni/*; do
+  [ ! -e "$plugin" ] || [ -e "/opt/cni/bin/${plugin##*/}" ] || ln -sf "$plugin" /opt/cni/bin/
+done
+'
+  put_text /etc/kvorum/installer/packages/containerd 644 root root ''
+  put_text /etc/kvorum/installer/packages/containernetworking-plugins 644 root root ''
+  put_text /etc/kvorum/installer/downloads/kubernetes.json 644 root root '[
+  {
+    "path": "/usr/local/bin/kubeadm",
+    "architecture": "amd64",
+    "url": "https://dl.k8s.io/release/v1.34.3/bin/linux/amd64/kubeadm"
+  },
+  {
+    "path": "/usr/local/bin/kubelet",
+    "architecture": "amd64",
+    "url": "https://dl.k8s.io/release/v1.34.3/bin/linux/amd64/kubelet"
+  },
+  {
+    "path": "/usr/local/bin/kubectl",
+    "architecture": "amd64",
+    "url": "https://dl.k8s.io/release/v1.34.3/bin/linux/amd64/kubectl"
+  },
+  {
+    "path": "/usr/local/bin/kubeadm",
+    "architecture": "arm64",
+    "url": "https://dl.k8s.io/release/v1.34.3/bin/linux/arm64/kubeadm"
+  },
+  {
+    "path": "/usr/local/bin/kubelet",
+    "architecture": "arm64",
+    "url": "https://dl.k8s.io/release/v1.34.3/bin/linux/arm64/kubelet"
+  },
+  {
+    "path": "/usr/local/bin/kubectl",
+    "architecture": "arm64",
+    "url": "https://dl.k8s.io/release/v1.34.3/bin/linux/arm64/kubectl"
+  }
+]
+'
+  put_text /etc/kvorum/installer/packages/conntrack 644 root root ''
+  put_text /etc/kvorum/installer/packages/curl 644 root root ''
+  put_text /etc/kvorum/installer/packages/iptables 644 root root ''
+  put_text /etc/modules-load.d/kubernetes-modules.conf 644 root root 'overlay
+br_netfilter
+'
+  put_text /etc/sysctl.d/90-kubernetes-parameters.conf 644 root root 'net.ipv4.ip_forward = 1
+net.bridge.bridge-nf-call-iptables = 1
+'
+  put_text /etc/apt/apt.conf.d/52kvorum-unattended-upgrades 644 root root '// An upgrade of these packages restarts them. Upgrade them yourself, on one master at a time.
+Unattended-Upgrade::Package-Blacklist:: "containerd$";
+Unattended-Upgrade::Package-Blacklist:: "runc$";
+Unattended-Upgrade::Package-Blacklist:: "haproxy$";
+Unattended-Upgrade::Package-Blacklist:: "keepalived$";
+'
+  put_text /etc/needrestart/conf.d/50-kvorum.conf 644 root root '# needrestart would restart these services after an upgrade of a library.
+$nrconf{override_rc}{qr(^containerd\.service$)} = 0;
+$nrconf{override_rc}{qr(^kubelet\.service$)} = 0;
+$nrconf{override_rc}{qr(^haproxy\.service$)} = 0;
+$nrconf{override_rc}{qr(^keepalived\.service$)} = 0;
+$nrconf{override_rc}{qr(^systemd-networkd\.service$)} = 0;
+'
+  put_text /etc/kubernetes/pki/ca.crt 644 root root '<secret:file:~/.kvorum/prod/pki/ca.crt>'
+  put_text /etc/kvorum/pki/ca.crt 644 root root '<secret:file:~/.kvorum/prod/pki/ca.crt>'
+  put_text /etc/kvorum/discovery.conf 600 root root 'apiVersion: v1
+kind: Config
+clusters:
+  - name: prod
+    cluster:
+      server: https://api.prod.example.org:8443
+      certificate-authority-data: <secret:file:~/.kvorum/prod/pki/ca.crt|base64>
+users:
+  - name: joining
+    user:
+      token: <secret:file:~/.kvorum/prod/bootstrap-token|line>
+contexts:
+  - name: prod
+    context:
+      cluster: prod
+      user: joining
+current-context: prod
+'
+  put_text /etc/kvorum/pki/ca.key 600 root root '<secret:file:~/.kvorum/prod/pki/ca.key+file:~/.kvorum/prod/pki/ca.crt>'
+  put_text /etc/kvorum/pki/front-proxy-ca.crt 644 root root '<secret:file:~/.kvorum/prod/pki/front-proxy-ca.crt>'
+  put_text /etc/kvorum/pki/front-proxy-ca.key 600 root root '<secret:file:~/.kvorum/prod/pki/front-proxy-ca.key+file:~/.kvorum/prod/pki/front-proxy-ca.crt>'
+  put_text /etc/kvorum/pki/sa.pub 644 root root '<secret:file:~/.kvorum/prod/pki/sa.pub>'
+  put_text /etc/kvorum/pki/sa.key 600 root root '<secret:file:~/.kvorum/prod/pki/sa.key+file:~/.kvorum/prod/pki/sa.pub>'
+  put_text /etc/kvorum/pki/etcd/ca.crt 644 root root '<secret:file:~/.kvorum/prod/pki/etcd/ca.crt>'
+  put_text /etc/kvorum/pki/etcd/ca.key 600 root root '<secret:file:~/.kvorum/prod/pki/etcd/ca.key+file:~/.kvorum/prod/pki/etcd/ca.crt>'
+  put_text /etc/kubernetes/encryption/config.yaml 600 root root 'apiVersion: apiserver.config.k8s.io/v1
+kind: EncryptionConfiguration
+resources:
+  - resources:
+      - secrets
+    providers:
+      - secretbox:
+          keys:
+            - name: key1
+              secret: <secret:file:~/.kvorum/prod/encryption-key|line>
+      - identity: {}
+'
+  put_text /etc/kubernetes/authentication/config.yaml 644 root root 'apiVersion: apiserver.config.k8s.io/v1
+kind: AuthenticationConfiguration
+anonymous:
+  enabled: true
+  conditions:
+    - path: /livez
+    - path: /readyz
+    - path: /healthz
+'
+  put_text /etc/kvorum/token.yaml 600 root root 'apiVersion: kubeadm.k8s.io/v1beta4
+kind: InitConfiguration
+bootstrapTokens:
+  - token: <secret:file:~/.kvorum/prod/bootstrap-token|line>
+    ttl: 24h0m0s
+    usages:
+      - signing
+      - authentication
+    groups:
+      - system:bootstrappers:kubeadm:default-node-token
+---
+apiVersion: kubeadm.k8s.io/v1beta4
+kind: ClusterConfiguration
+kubernetesVersion: v1.34.3
+'
+  put_text /etc/kvorum/token.sh 644 root root '#!/bin/sh
+# Makes the bootstrap token of the cluster valid for another day. kubeadm prints the token: it must not reach the journal.
+set -eu
+KUBECONFIG=/etc/kubernetes/admin.conf
+export KUBECONFIG
+id=$(sed -n '\''s/^ *- token: "\{0,1\}\([a-z0-9]\{6\}\)\..*/\1/p'\'' /etc/kvorum/token.yaml)
+/usr/local/bin/kubeadm token delete "$id" > /dev/null 2>&1 || true
+/usr/local/bin/kubeadm token create --config=/etc/kvorum/token.yaml > /dev/null
+'
+  put_text /etc/profile.d/kubeconfig.sh 644 root root 'if [ "$(id -u)" = 0 ]; then
+  export KUBECONFIG='\''/etc/kubernetes/admin.conf'\''
+fi
+'
+  put_text /etc/kvorum/kubeadm.yaml 644 root root 'apiVersion: kubeadm.k8s.io/v1beta4
+kind: JoinConfiguration
+discovery:
+  file:
+    kubeConfigPath: /etc/kvorum/discovery.conf
+nodeRegistration:
+  name: master-1
+  criSocket: unix:///var/run/containerd/containerd.sock
+  kubeletExtraArgs:
+    - name: node-ip
+      value: 10.10.128.11
+    - name: node-labels
+      value: topology.kubernetes.io/zone=ru-central1-d
+controlPlane:
+  localAPIEndpoint:
+    advertiseAddress: 10.10.128.11
+    bindPort: 6443
+patches:
+  directory: /etc/kvorum/patches
+'
+  put_text /etc/kvorum/join.sh 644 root root '#!/bin/sh
+# Makes the host master-1 a member of the cluster prod.
+#
+# A unit of systemd runs it until it succeeds, and never again after that. Data of etcd are never removed here: this may be the
+# last host that has them.
+set -eu
+umask 022
+PATH=/usr/local/bin:$PATH
+export PATH
+
+# ready URL: whether the API server there is ready, and one of this cluster.
+ready() {
+  curl --silent --fail --output /dev/null --max-time 5 --cacert /etc/kubernetes/pki/ca.crt "$1/readyz"
+}
+
+# run_kubeadm COMMAND CONFIG [OPTION...]
+run_kubeadm() {
+  command=$1
+  config=$2
+  shift 2
+  kubeadm "$command" --config="$config" --ignore-preflight-errors="$known" "$@"
+  touch /var/lib/kvorum/member
+  sync
+}
+
+ready https://10.10.0.10:6443 || echo '\''waiting for https://10.10.0.10:6443'\''
+until ready https://10.10.0.10:6443; do sleep 2; done
+
+# has_earlier_node: whether the cluster still counts an earlier machine of this name among its masters.
+has_earlier_node() {
+  [ ! -e /var/lib/kvorum/begun-join ] || return 1
+  kubectl --kubeconfig=/etc/kvorum/discovery.conf --request-timeout=10s get node master-1 --ignore-not-found --output=jsonpath='\''{.metadata.labels}'\'' | grep -q node-role.kubernetes.io/control-plane
+}
+
+! has_earlier_node || echo '\''waiting until the cluster has no node master-1 any more: replace-master removes that of the machine before'\''
+while has_earlier_node; do sleep 5; done
+
+mkdir -p /var/lib/kvorum
+known=FileAvailable--etc-kubernetes-pki-ca.crt
+if [ -e /var/lib/kvorum/begun-join ]; then
+  echo '\''an earlier try was not finished: this one goes on with what it left'\''
+  systemctl stop kubelet.service
+  # A power cut may have left any of them empty. kubeadm makes them anew, from the cluster'\''s CAs.
+  find /etc/kubernetes -maxdepth 1 -name '\''*.conf'\'' -delete
+  find /etc/kubernetes/pki -type f ! -path /etc/kubernetes/pki/ca.crt -delete
+  rm -rf /var/lib/kubelet/pki
+  known=$known,Port-6443,Port-10257,Port-10259,Port-2379,Port-2380,Port-10250,FileAvailable--etc-kubernetes-manifests-kube-apiserver.yaml,FileAvailable--etc-kubernetes-manifests-kube-controller-manager.yaml,FileAvailable--etc-kubernetes-manifests-kube-scheduler.yaml,FileAvailable--etc-kubernetes-manifests-etcd.yaml,DirAvailable--var-lib-etcd
+elif [ -e /var/lib/etcd/member ]; then
+  echo '\''there are data of etcd in /var/lib/etcd, from an earlier life of this host. BOOT.md says what to do with them'\'' >&2
+  exit 1
+fi
+cp -R /etc/kvorum/pki/. /etc/kubernetes/pki/
+# The kubelet refuses to start on a host with swap, unless it is told that it is meant.
+rm -f /etc/kvorum/patches/kubeletconfiguration+merge.yaml
+for unit in /etc/systemd/system/*.swap; do
+  [ ! -e "$unit" ] || echo '\''failSwapOn: false'\'' > /etc/kvorum/patches/kubeletconfiguration+merge.yaml
+done
+# Swap in zram or from /etc/fstab has no unit there.
+! grep -qs '\''^/'\'' /proc/swaps || echo '\''failSwapOn: false'\'' > /etc/kvorum/patches/kubeletconfiguration+merge.yaml
+touch /var/lib/kvorum/begun-join
+sync
+
+run_kubeadm join /etc/kvorum/kubeadm.yaml
+'
+  put_text /etc/systemd/system/var-lib-etcd.mount 644 root root '[Unit]
+Description=/var/lib/etcd
+Before=local-fs.target
+
+[Mount]
+What=/dev/disk/by-partlabel/etcd
+Where=/var/lib/etcd
+Type=xfs
+
+[Install]
+WantedBy=local-fs.target
+'
+  put_text /etc/systemd/system/kubelet.service 644 root root '[Unit]
+Description=The Kubernetes node agent
+Wants=network-online.target
+After=network-online.target
+StartLimitIntervalSec=0
+ConditionPathExists=/var/lib/kubelet/config.yaml
+
+[Service]
+EnvironmentFile=-/var/lib/kubelet/kubeadm-flags.env
+EnvironmentFile=-/etc/default/kubelet
+ExecStart=/usr/local/bin/kubelet \
+  --bootstrap-kubeconfig=/etc/kubernetes/bootstrap-kubelet.conf \
+  --kubeconfig=/etc/kubernetes/kubelet.conf \
+  --config=/var/lib/kubelet/config.yaml \
+  $KUBELET_KUBEADM_ARGS \
+  $KUBELET_EXTRA_ARGS
+Restart=always
+RestartSec=10
+
+[Install]
+WantedBy=multi-user.target
+'
+  put_text /etc/systemd/system/kubelet.service.d/10-etcd.conf 644 root root '[Unit]
+RequiresMountsFor=/var/lib/etcd
+'
+  put_text /etc/systemd/system/haproxy.service.d/10-always.conf 644 root root '[Unit]
+Before=kubelet.service
+StartLimitIntervalSec=0
+
+[Service]
+Restart=always
+RestartSec=500ms
+'
+  put_text /etc/systemd/system/containerd.service.d/50-kubernetes.conf 644 root root '[Service]
+ExecStartPre=rm \
+  -f \
+  /etc/cni/net.d/10-containerd-net.conflist \
+  /etc/cni/net.d/10-crio-bridge.conf \
+  /etc/cni/net.d/10-crio-bridge.conflist \
+  /etc/cni/net.d/11-crio-ipv4-bridge.conflist \
+  /etc/cni/net.d/87-podman-bridge.conflist \
+  /etc/cni/net.d/100-crio-bridge.conf \
+  /etc/cni/net.d/100-crio-bridge.conflist
+ExecStartPre=/etc/kvorum/containerd/select-config.sh
+'
+  put_text /etc/systemd/system/kvorum-token.service 644 root root '[Unit]
+Description=Make the bootstrap token valid for another day
+ConditionPathExists=/etc/kubernetes/admin.conf
+
+[Service]
+Type=oneshot
+ExecStart=/bin/sh /etc/kvorum/token.sh
+Restart=on-failure
+RestartSec=30
+'
+  put_text /etc/systemd/system/kvorum-join.service 644 root root '[Unit]
+Description=Join the Kubernetes cluster
+Wants=network-online.target containerd.service
+After=network-online.target containerd.service haproxy.service time-sync.target
+StartLimitIntervalSec=0
+ConditionPathExists=!/var/lib/kvorum/member
+
+[Service]
+Type=oneshot
+RemainAfterExit=yes
+ExecStart=/bin/sh /etc/kvorum/join.sh
+Restart=on-failure
+RestartSec=15
+
+[Install]
+WantedBy=multi-user.target
+'
+}
+
+fail() {
+  echo "$*" >&2
+  exit 1
+}
+
+# matches ITEM PATTERN...
+matches() {
+  local pattern
+  for pattern in "${@:2}"; do
+    # shellcheck disable=SC2053 # it is a pattern
+    [[ $1 != $pattern ]] || return 0
+  done
+  return 1
+}
+is_selected() { matches "$1" "${only[@]:-*}" && ! matches "$1" "${skip[@]}"; }
+
+# claim PATH: records that the program has this file or link, and tells whether this run handles it.
+claim() {
+  paths+=("$1")
+  is_selected "$1"
+}
+
+# record_change PATH: in the mode `diff` it prints the path, and fails so that the caller leaves the path alone.
+record_change() {
+  if [ "$mode" = diff ]; then echo "$1" && return 1; fi
+  mkdir -p "$(dirname "$1")" "${PENDING%/*}" || fail "cannot create the directory of $1"
+  echo "$1" >> "$PENDING" || fail "cannot write to $PENDING"
+}
+
+# has_attributes PATH MODE USER GROUP: an owner is a name or a number.
+has_attributes() {
+  local permissions user uid group gid
+  read -r permissions user uid group gid < <(stat -c '%a %U %u %G %g' "$1")
+  [[ $permissions = "$2" && ($3 = "$user" || $3 = "$uid") && ($4 = "$group" || $4 = "$gid") ]]
+}
+
+# replace PATH MODE USER GROUP: moves the staged file into place in one step.
+replace() {
+  if [ -f "$1" ]; then (umask 077 && mkdir -p "$REPLACED${1%/*}" && cp -a "$1" "$REPLACED$1"); fi
+  chown "$3:$4" "$1.kvorum-new"
+  chmod "$2" "$1.kvorum-new"
+  sync "$1.kvorum-new"
+  mv -T "$1.kvorum-new" "$1"
+}
+
+squeeze() { tr -d "[:space:]\"'"; }
+
+# put_bytes PATH MODE USER GROUP COMMAND...: the file gets what the command prints.
+put_bytes() {
+  claim "$1" || return 0
+  if [ -f "$1" ] && "${@:5}" | cmp -s - "$1" && has_attributes "$@"; then return; fi
+  if [ -f "$1" ] && matches "$1" "${loose[@]}" && [ "$("${@:5}" | squeeze)" = "$(squeeze < "$1")" ]; then return; fi
+  record_change "$1" || return 0
+  rm -f "$1.kvorum-new"
+  (umask 077 && "${@:5}" > "$1.kvorum-new")
+  replace "$@"
+}
+
+# put_text PATH MODE USER GROUP TEXT. printf is a builtin, so the text is in no process's arguments.
+put_text() { put_bytes "${@:1:4}" printf '%s' "$5"; }
+
+decode() { printf '%s' "$1" | base64 --decode; }
+
+# put_base64 PATH MODE USER GROUP BASE64
+put_base64() { put_bytes "${@:1:4}" decode "$5"; }
+
+# put_directory PATH MODE USER GROUP
+put_directory() {
+  is_selected "$1" || return 0
+  if [ -d "$1" ] && has_attributes "$1/." "${@:2}"; then return; fi
+  record_change "$1" || return 0
+  mkdir -p "$1"
+  chown "$3:$4" "$1"
+  chmod "0$2" "$1"
+}
+
+# put_link PATH TARGET
+put_link() {
+  claim "$1" || return 0
+  [ "$(readlink "$1" || true)" != "$2" ] || return 0
+  record_change "$1" || return 0
+  ln -sfT -- "$2" "$1"
+}
+
+# put_hosts LINES: the other lines of /etc/hosts stay. cloud-init may rewrite that file from its template at every boot.
+put_hosts() {
+  local file others
+  for file in /etc/hosts /etc/cloud/templates/hosts.debian.tmpl; do
+    [ -e "$file" ] || continue
+    others=$(sed '/ # kvorum$/d' "$file")
+    put_text "$file" 644 root root "$others"$'\n'"${1//$'\n'/ # kvorum$'\n'}"
+  done
+}
+
+fetch() { curl --fail --silent --show-error --location --globoff --connect-timeout 30 --speed-time 60 --retry 3 "$@"; }
+
+has_digest() { [ -f "$1" ] && [ "$("${2%%-*}sum" < "$1")" = "${2#*-}  -" ]; }
+
+# put_download PATH MODE USER GROUP ARCHITECTURE URL DIGEST: DIGEST is like sha256-HEX, or `published` for the one in URL.sha256.
+put_download() {
+  local path=$1 architecture=$5 url=$6 digest=$7
+  [[ $architecture = any || $architecture = "$(dpkg --print-architecture)" ]] || return 0
+  claim "$path" || return 0
+  if [ "$digest" = published ]; then
+    # The URL is recorded in a file of its own, so `diff` notices another version without the network.
+    if [ "$mode" = diff ]; then [ -f "$path" ] || echo "$path" && return; fi
+    digest=$(fetch "$url.sha256") || fail "cannot download the checksum $url.sha256"
+    [[ $digest =~ ^([0-9a-f]{64})([[:space:]]|$) ]] || fail "$url.sha256 does not contain a SHA-256 checksum"
+    digest=sha256-${BASH_REMATCH[1]}
+  fi
+  if has_digest "$path" "$digest" && has_attributes "$@"; then return; fi
+  record_change "$path" || return 0
+  (umask 077 && fetch --output "$path.kvorum-new" "$url") || fail "cannot download $url"
+  if ! has_digest "$path.kvorum-new" "$digest"; then
+    rm "$path.kvorum-new"
+    fail "$url does not have the checksum $digest"
+  fi
+  replace "$@"
+}
+
+# A unit stops with its file, unless the system has one of that name. A mount stays until the next boot.
+retire_unit() {
+  [[ $1 =~ ^/etc/systemd/system/([^/]+\.(service|timer|socket|path))$ && ! -L $1 ]] || return 0
+  [ -e "/usr/lib/systemd/system/${BASH_REMATCH[1]}" ] || systemctl disable --quiet --now "${BASH_REMATCH[1]}"
+}
+
+remove_old_files() {
+  local path
+  [ -e "$INSTALLED" ] || return 0
+  while IFS= read -r path; do
+    # The system needs these, whoever wrote them last.
+    ! matches "$path" /etc/hostname /etc/hosts '/etc/cloud/templates/*' || continue
+    [[ -f $path || -L $path ]] || continue
+    if ! is_selected "$path"; then
+      paths+=("$path")
+    elif record_change "$path"; then
+      retire_unit "$path"
+      rm "$path"
+    fi
+  done < <(printf '%s\n' "${paths[@]}" | grep -vxFf - "$INSTALLED")
+}
+
+record_installed_files() {
+  mkdir -p "${INSTALLED%/*}"
+  printf '%s\n' "${paths[@]}" > "$INSTALLED.new"
+  mv "$INSTALLED.new" "$INSTALLED"
+}
+
+install_packages() {
+  local name missing=() log=/var/log/kvorum-apt.log
+  for name in "${packages[@]}"; do
+    is_selected "package $name" || continue
+    [ "$(dpkg-query --show --showformat '${db:Status-Status}' "$name" 2> /dev/null)" = installed ] || missing+=("$name")
+  done
+  [ ${#missing[@]} != 0 ] || return 0
+  if [ "$mode" = diff ]; then printf 'package %s\n' "${missing[@]}" && return; fi
+  echo "installing ${missing[*]}"
+  # Without --force-confold, dpkg asks about a config file that is already there, and fails.
+  local apt=(apt-get --quiet --yes -o DPkg::Lock::Timeout=600 -o Dpkg::Options::=--force-confold)
+  {
+    # An interrupted run leaves packages half configured. The next command reports whatever this one cannot repair.
+    dpkg --force-confold --configure --pending || true
+    "${apt[@]}" update && "${apt[@]}" install --no-install-recommends --no-remove "${missing[@]}"
+  } > "$log" 2>&1 || fail "apt-get failed: $(tail -n 5 "$log")"
+}
+
+# has_changed PATTERN: whether a pending path begins with the extended regular expression.
+has_changed() { grep -qE "^($1)" "$PENDING" 2> /dev/null; }
+
+# changed_files PATTERN: the pending paths that match, without those that were removed.
+changed_files() {
+  local file
+  while read -r file; do [ ! -e "$file" ] || echo "$file"; done < <(grep "$1" "$PENDING" | sort -u)
+}
+
+load_kernel_settings() {
+  local file
+  while read -r file; do xargs --no-run-if-empty modprobe --all < "$file"; done < <(changed_files '^/etc/modules-load\.d/.*\.conf$')
+  while read -r file; do sysctl --quiet --load="$file"; done < <(changed_files '^/etc/sysctl\.d/.*\.conf$')
+}
+
+# is_running UNIT: a one-shot service, and a unit whose condition is not met, count as running.
+is_running() {
+  local state
+  state=" $(systemctl show --property UnitFileState,ActiveState,Type,ConditionResult,ConditionTimestampMonotonic "$1" | tr '\n' ' ')"
+  [[ $state =~ \ UnitFileState=(enabled|static|alias|indirect|generated)\  ]] || return 1
+  [[ ! $state =~ \ ActiveState=(inactive|failed)\  ]] && return
+  [[ $state = *' Type=oneshot '* && $state != *' ActiveState=failed '* ]] && return
+  [[ $state = *' ConditionResult=no '* && $state != *' ConditionTimestampMonotonic=0 '* ]]
+}
+
+list_unfinished() {
+  local item unit
+  if [ -e "$PENDING" ]; then
+    while IFS= read -r item; do ! is_selected "$item" || echo "$item"; done < "$PENDING"
+  fi
+  for unit in "${enabled_units[@]}"; do
+    if is_selected "unit $unit" && ! is_running "$unit"; then echo "unit $unit"; fi
+  done
+  for unit in "${disabled_units[@]}"; do
+    if is_selected "unit $unit" && [ "$(systemctl is-enabled "$unit" 2> /dev/null)" = enabled ]; then echo "unit $unit"; fi
+  done
+}
+
+start_units() {
+  local unit name action
+  for unit in "${disabled_units[@]}"; do ! is_selected "unit $unit" || systemctl disable --quiet --now "$unit"; done
+  for unit in "${enabled_units[@]}"; do
+    ! matches "unit $unit" "${skip[@]}" || continue
+    name=${unit%.*}
+    # apt starts a service with its packaged settings, so `start` alone would not load ours.
+    if [[ $unit = *.mount ]]; then
+      # A restart would take the disk away from the services that use it.
+      is_selected "unit $unit" || continue
+      action=start
+    elif has_changed "/etc/systemd/system/$unit"; then
+      action=restart
+    elif has_changed "/etc/(kvorum/)?$name/|/etc/systemd/${name#systemd-}\.conf"; then
+      action=reload-or-restart
+    elif is_selected "unit $unit"; then
+      action=start
+    else
+      continue
+    fi
+    [ "$(systemctl is-enabled "$unit")" != masked ] || systemctl unmask --quiet "$unit"
+    systemctl enable --quiet "$unit"
+    systemctl reset-failed "$unit" 2> /dev/null || true
+    systemctl "$action" "$unit" || fail "$unit does not start: $(journalctl --unit "$unit" --lines 5 --output cat --no-pager)"
+  done
+}
+
+parse_arguments() {
+  local option usage='usage: bash -s diff | install [--only=PATTERN] [--skip=PATTERN] [--loose=PATTERN]'
+  mode=${1:-}
+  [[ $mode = diff || $mode = install ]] || fail "$usage"
+  for option in "${@:2}"; do
+    case $option in
+      --only=*) only+=("${option#*=}") ;;
+      --skip=*) skip+=("${option#*=}") ;;
+      --loose=*) loose+=("${option#*=}") ;;
+      *) fail "$usage" ;;
+    esac
+  done
+}
+
+main() {
+  parse_arguments "$@"
+  if [ "$mode" = install ]; then
+    # The installer of an interrupted run may still be at work.
+    exec 9> /run/kvorum-install.lock
+    flock --timeout 900 9 || fail 'another installer is still running'
+  fi
+  # A mirror may need these certificates.
+  put_certificates
+  if [ "$mode" = install ] && has_changed /usr/local/share/ca-certificates/; then update-ca-certificates > /dev/null; fi
+  set_up_host
+  install_packages
+  put_files
+  remove_old_files
+  [ "$mode" = install ] || { list_unfinished; return; }
+  record_installed_files
+  if [ -e "$PENDING" ]; then
+    systemctl daemon-reload
+    load_kernel_settings
+    if has_changed /usr/local/share/ca-certificates/; then update-ca-certificates > /dev/null; fi
+    if has_changed '/etc/hostname$'; then hostname --file /etc/hostname; fi
+  fi
+  start_units
+  if [ -e "$PENDING" ]; then echo "$(sort -u "$PENDING" | wc -l) files changed"; fi
+  rm -f "$PENDING"
+}
+
+# Nothing runs unless the whole script has arrived, and no command can read the rest of it.
+main "$@" < /dev/null

@@ -1,0 +1,42 @@
+# wait_for_join HOST: until its node is Ready. It has read its config by then.
+wait_for_join() {
+  local end=$((SECONDS + limit))
+  until [ "$("${kubectl[@]}" --request-timeout=15s get nodes "$1" \
+    -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}' 2> /dev/null 9>&-)" = True ]; do
+    [ "$SECONDS" -lt "$end" ] || fail "the node $1 was not Ready for $limit s, so its config is not erased. See BOOT.md"
+    sleep 2
+  done
+}
+
+# erase_configs ID ADDRESS HOST...: removes the user data from machines. The stacks ignore it, so no later apply restores it.
+erase_configs() {
+  local id=$1 address=$2 host hosts=() targets=() machines='' status=0 found
+  for host in "${@:3}"; do
+    [ -z "$only" ] || [ "$only" = "$id" ] || [ "$only" = "$host" ] || continue
+    hosts+=("$host") targets+=("-target=$machine_type.${host//-/_}") machines+="${machines:+, }\"${host//-/_}\": $without_config"
+  done
+  [ -n "$machines" ] || return 0
+  in_stack "$id" init -input=false -no-color > /dev/null
+  make_plan "$id" "${targets[@]}" > /dev/null || fail "$id differs from the program, or its plan failed. Run apply.sh first"
+  echo "{\"resource\": {\"$machine_type\": {$machines}}}" > "$folder/$id/$override"
+  make_plan "$id" "${targets[@]}" > /dev/null || status=$?
+  case $status/$mode in
+    0/*) echo "${hosts[*]}: no config in the metadata" ;;
+    2/plan) echo "${hosts[*]}: a config would be erased" ;;
+    2/apply)
+      found=$(machines "$id") || fail "the plan of $id cannot be read"
+      [ -z "$found" ] || fail "the plan of $id does more than erase configs: it $found"
+      if [ "$address" != - ]; then
+        wait_for "$address" "the config of ${hosts[*]} is erased only after it has joined"
+      else
+        same_cluster || fail 'kubectl has to tell whether the workers have joined, but does not talk to this cluster. Set KVORUM_KUBECTL'
+        for host in "${hosts[@]}"; do wait_for_join "$host"; done
+      fi
+      apply_plan "$id" 1 > /dev/null
+      echo "${hosts[*]}: config erased"
+      ;;
+    *) fail "the plan of $id failed" ;;
+  esac
+  clean_up
+  planned=
+}

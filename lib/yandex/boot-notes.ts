@@ -1,0 +1,28 @@
+import type { YandexCloudProps } from './yandex-cloud-props';
+
+/** The section of `BOOT.md` about Yandex Cloud. */
+export function bootNotes({ os, masters, publicApi = false }: YandexCloudProps): readonly string[] {
+  const jump =
+    (masters.publicAddresses ?? false) === false
+      ? 'Add `-J USER@JUMP_HOST` unless you are in the network of the machines.'
+      : 'From outside the network, add `-J USER@ADDRESS`, with a `public_address` that `apply.sh` has printed.';
+  const steps =
+    os.setup === 'installer'
+      ? [
+          '1. `./apply.sh` creates the machines. cloud-init gives them their users and SSH keys, and no key of the cluster.',
+          `2. \`KVORUM_SSH='ssh -l USER' hosts/apply.sh\` installs them. ${jump}`,
+        ]
+      : [
+          '1. `./apply.sh` creates the machines, and passes each its config in the metadata.',
+          '2. `./apply.sh --erase-configs` waits until they have joined, and erases the configs. Until then, every Pod can read the',
+          '   keys of its host from the metadata service. Run it again after you add or replace a machine.',
+        ];
+  return [
+    '## In Yandex Cloud',
+    '',
+    ...steps,
+    ...(publicApi && os.setup === 'installer'
+      ? ['', 'Clients reach the API on port 6443 of the `api_address` that `apply.sh` has printed.']
+      : []),
+  ];
+}
