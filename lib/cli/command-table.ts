@@ -72,13 +72,13 @@ export const COMMANDS = {
       os: {
         type: 'string',
         value: 'NAME',
-        choices: ['debian', 'ubuntu'],
+        choices: ['debian', 'ubuntu', 'flatcar'],
         says: 'which operating system (for kubeadm; default debian)',
       },
       'ssh-key': {
         type: 'string',
         value: 'FILE',
-        says: 'your public SSH key, for machines that the program creates (default: a placeholder)',
+        says: 'your public SSH key, for machines whose users the program creates (default: a placeholder)',
       },
       ci: {
         type: 'string',

@@ -10,6 +10,7 @@ import { CommandFault, UsageError } from './command-faults';
 import { COMMANDS, NEW_PROGRAM } from './command-table';
 import { EXIT } from './exit-codes';
 import type { Choices } from './init/choices';
+import { needsSshKey } from './init/choices';
 import type { Versions } from './init/project-files';
 import { projectFiles } from './init/project-files';
 import { askForSshKey, readSshKey } from './init/ssh-key';
@@ -113,8 +114,11 @@ function choicesOf(values: Given<'init'>['values'], name: string, ask: Ask | und
   const usual = NEW_PROGRAM[distribution];
   const release = checkedRelease(distribution, values.release ?? ask?.('which release?', usual, undefined) ?? usual);
   const infrastructure = choose('infrastructure', distribution === 'deckhouse' ? 'libvirt' : undefined);
-  const os = distribution === 'kubeadm' ? choose('os') : DEFAULTS.os;
-  const needsKey = infrastructure !== 'hosts';
+  const os =
+    distribution === 'kubeadm' ? choose('os', infrastructure === 'yandex' ? 'flatcar' : undefined) : DEFAULTS.os;
+  if (os === 'flatcar' && infrastructure === 'yandex') {
+    throw new UsageError('Yandex Cloud has no public Flatcar image: use --os debian or --os ubuntu');
+  }
   return {
     name,
     distribution,
@@ -122,7 +126,7 @@ function choicesOf(values: Given<'init'>['values'], name: string, ask: Ask | und
     infrastructure,
     os,
     masters: Number(choose('masters')),
-    sshKey: givenKey ?? (needsKey && ask !== undefined ? askForSshKey(ask) : undefined),
+    sshKey: givenKey ?? (needsSshKey({ infrastructure, os }) && ask !== undefined ? askForSshKey(ask) : undefined),
     ci: choose('ci'),
     esm: values.esm === true,
   };

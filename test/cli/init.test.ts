@@ -66,6 +66,7 @@ it.each([
   [['--distribution', 'deckhouse', '--os', 'debian'], 'leave out --os'],
   [['--ssh-key', 'missing.pub'], 'there is no such file'],
   [['--ssh-key', __filename], 'is not a public SSH key'],
+  [['--os', 'flatcar', '--infrastructure', 'yandex'], 'no public Flatcar image'],
   [['other'], 'only one folder can be given'],
 ])('refuses %j, and writes nothing', (options, message) => {
   expect(kvorum('init', at('new'), '--yes', ...options)).toMatchObject({

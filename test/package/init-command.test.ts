@@ -117,21 +117,23 @@ esac
 });
 
 it('kvorum init: every distribution on every infrastructure compiles, and is written without an error', () => {
-  const names = ['deckhouse', 'kubeadm'].flatMap((distribution) =>
-    ['hosts', 'yandex', ...(distribution === 'kubeadm' ? ['libvirt'] : [])].map((infrastructure) => {
-      const name = `${distribution}-${infrastructure}`;
-      const options = ['--distribution', distribution, '--infrastructure', infrastructure, '--masters', '5'];
-      expect(init(name, ...options)).toMatchObject({ status: 0 });
-      return name;
-    }),
-  );
+  const names = [
+    ...['hosts', 'yandex'].map((infrastructure) => ['deckhouse', infrastructure]),
+    ...['hosts', 'yandex', 'libvirt'].map((infrastructure) => ['kubeadm', infrastructure]),
+    ...['hosts', 'libvirt'].map((infrastructure) => ['kubeadm', infrastructure, 'flatcar']),
+    ['kubeadm', 'libvirt', 'ubuntu'],
+  ].map((choices) => {
+    const options = choices.flatMap((choice, i) => [['--distribution', '--infrastructure', '--os'][i]!, choice]);
+    expect(init(choices.join('-'), ...options, '--masters', '5')).toMatchObject({ status: 0 });
+    return choices.join('-');
+  });
   const include = names.map((name) => `${name}/*.ts`);
   writeFileSync(inFolder('tsconfig.json'), JSON.stringify({ extends: `./${names[0]}/tsconfig.json`, include }));
   expect(repo.tsc()).toMatchObject({ status: 0, stdout: '' });
   for (const name of names) {
     expect(run(process.execPath, ['main.js', '--preview'], inFolder(name))).toMatchObject({
       status: 0,
-      stderr: expect.not.stringContaining('KV5764'),
+      stderr: expect.not.stringMatching(/KV5764|KV670/),
     });
     expect(existsSync(inFolder(name, 'preview/kvorum.out/report.json'))).toBe(true);
     if (!name.startsWith('kubeadm')) continue;
@@ -141,7 +143,7 @@ it('kvorum init: every distribution on every infrastructure compiles, and is wri
     if (name === 'kubeadm-hosts') continue;
     // Runbooks call `sudo -n`.
     const output = Object.entries(textsBelow(inFolder(name, 'preview/kvorum.out')));
-    const configs = output.filter(([path]) => path.endsWith('install.sh')).map(([, text]) => text);
+    const configs = output.filter(([path]) => /install\.sh$|\.bu$/.test(path)).map(([, text]) => text);
     expect(configs.length).toBeGreaterThanOrEqual(5);
     for (const config of configs) expect(config).toContain('ops ALL=(root) NOPASSWD: ALL');
   }

@@ -23,3 +23,8 @@ export interface Choices {
   /** Whether the program is an ES module. */
   readonly esm: boolean;
 }
+
+/** Whether the program creates the users of its machines, and so needs a public SSH key. */
+export function needsSshKey({ infrastructure, os }: Pick<Choices, 'infrastructure' | 'os'>): boolean {
+  return infrastructure !== 'hosts' || os === 'flatcar';
+}

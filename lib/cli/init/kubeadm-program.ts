@@ -1,5 +1,6 @@
 import { NEW_ZONES } from '../../yandex/facts/zones';
 import type { Choices } from './choices';
+import { needsSshKey } from './choices';
 import type { Part } from './program-part';
 import { numbers, quoted, sshPublicKey } from './program-part';
 
@@ -11,8 +12,10 @@ interface System {
   readonly balancers: string;
   /** The directory of its cloud image, the image, and the file with its checksum. */
   readonly image: readonly [directory: string, file: string, checksums: string];
-  /** Its image family in Yandex Cloud. */
-  readonly family: string;
+  /** Its image family in Yandex Cloud. Undefined if the cloud has no public image of it. */
+  readonly family?: string;
+  /** More lines for the props of `Kubeadm`. */
+  readonly props?: string;
 }
 
 const PACKAGES = {
@@ -38,6 +41,20 @@ const SYSTEMS: Readonly<Record<Choices['os'], System>> = {
     ],
     family: 'ubuntu-2404-lts-oslogin',
   },
+  flatcar: {
+    os: "MachineOs.flatcar({ release: '4593.2.5' })",
+    kubernetes: 'KubernetesPrograms.bakery()',
+    runtime: "ContainerRuntime.containerd({ version: '2.1' })",
+    balancers: "BalancerPrograms.bakery({ haproxy: { version: '3.2.5' }, keepalived: { version: '2.3.1' } })",
+    image: [
+      'https://stable.release.flatcar-linux.net/amd64-usr/4593.2.5',
+      'flatcar_production_qemu_image.img',
+      'flatcar_production_qemu_image.img.DIGESTS',
+    ],
+    props: `  // Only the runbook update-masters reboots masters for updates, one at a time.
+  masterReboots: 'runbook',
+`,
+  },
 };
 
 /** The parts of a kubeadm program. */
@@ -46,7 +63,7 @@ export function kubeadmParts(choices: Choices): readonly Part[] {
 }
 
 function distribution({ release, os }: Choices): Part {
-  const { kubernetes, runtime } = SYSTEMS[os];
+  const { kubernetes, runtime, props = '' } = SYSTEMS[os];
   return {
     imports: {
       'kvorum/kubeadm': [
@@ -63,7 +80,7 @@ function distribution({ release, os }: Choices): Part {
   programs: ${kubernetes},
   runtime: ${runtime},
   network: ClusterNetwork.flannel({ podSubnet: '10.244.0.0/16' }),
-  // For the etcd backups: any image with a shell and curl.
+${props}  // For the etcd backups: any image with a shell and curl.
   toolImage: 'docker.io/curlimages/curl:8.14.1',
 }),
 // A snapshot every six hours, on the masters. Copy them to another place, too: see EtcdBackup.
@@ -73,8 +90,9 @@ etcd: { backup: {} },
 }
 
 function infrastructure(choices: Choices): readonly Part[] {
-  if (choices.infrastructure === 'hosts') return [existingHosts(choices)];
-  return [sshPublicKey(choices), OPERATOR, choices.infrastructure === 'libvirt' ? libvirt(choices) : yandex(choices)];
+  if (!needsSshKey(choices)) return [existingHosts(choices)];
+  const machines = { hosts: ignitionHosts, libvirt, yandex }[choices.infrastructure];
+  return [sshPublicKey(choices), OPERATOR, machines(choices)];
 }
 
 /** Declares `parts`, for machines that start without a user. */
@@ -103,6 +121,32 @@ infrastructure: new ExistingHosts({
   masters: [
 ${rows.join('')}  ],
   workers: [{ name: 'worker-0', address: '10.0.0.20' }],
+}),
+`,
+  };
+}
+
+function ignitionHosts({ masters, os }: Choices): Part {
+  const row = (name: string, number: number): string =>
+    `    host('${name}', '10.0.0.${number}', '52:54:00:00:00:${number}'),\n`;
+  return {
+    imports: { kvorum: ['ExistingHosts'], 'kvorum/machine': ['HostNetwork', 'Hostname', 'MachineOs'] },
+    above: `/** A host with a static address on the interface that has this MAC address. */
+function host(name: string, address: string, mac: string) {
+  const network = new HostNetwork({ mac, addresses: [\`\${address}/24\`], gateway: '10.0.0.1', dns: ['10.0.0.1'] });
+  return { name, address, parts: [new Hostname(), network] };
+}
+`,
+    code: `infrastructure: new ExistingHosts({
+  os: ${SYSTEMS[os].os},
+  platform: 'metal',
+  parts,
+  masters: [
+${numbers(masters)
+  .map((i) => row(`master-${i}`, 10 + i))
+  .join('')}  ],
+  workers: [
+${row('worker-0', 20)}  ],
 }),
 `,
   };
@@ -183,8 +227,13 @@ const state = {
 
 /** Nodes reach the API through their own haproxy. Clients get a virtual IP, or the cloud's load balancer. */
 function endpoint({ os, infrastructure: machines }: Choices): Part {
-  const above = `/** The name and port of the API. */
-const api = { name: 'api.prod.internal', port: 8443, ca: Kubeadm.CA_FILE, programs: ${SYSTEMS[os].balancers} };
+  const above = `/** The name and port of the API, and where its balancers come from. */
+const api = {
+  name: 'api.prod.internal',
+  port: 8443,
+  ca: Kubeadm.CA_FILE,
+  programs: ${SYSTEMS[os].balancers},
+};
 `;
   const names = ['BalancerPrograms', 'NodeLocalEndpoint'];
   if (machines === 'yandex') {

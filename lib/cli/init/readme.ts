@@ -99,22 +99,32 @@ function kubeadmSteps(choices: Choices): string {
   ].join('\n\n');
 }
 
-function installSteps({ infrastructure }: Choices): readonly string[] {
+function installSteps({ infrastructure, os }: Choices): readonly string[] {
+  const login = "export KVORUM_SSH='ssh -l ops'";
+  const joinsAtBoot = `The hosts form the cluster within some minutes. \`${OUTPUT}/BOOT.md\` says where to look if they do not.`;
   switch (infrastructure) {
     case 'hosts':
+      if (os === 'flatcar') {
+        return [
+          `Install each host with its own file from \`${OUTPUT}/hosts/\`: \`flatcar-install -d DISK -V 4593.2.5 -i HOST.ign\`.`,
+          joinsAtBoot,
+          commands(login),
+        ];
+      }
       return [
         'Install the hosts. Replace `ops` with a user who may use sudo without a password; for a jump host, add `-J JUMP_HOST`:',
-        commands("export KVORUM_SSH='ssh -l ops'", `${OUTPUT}/apply.sh`),
+        commands(login, `${OUTPUT}/apply.sh`),
       ];
     case 'libvirt':
       return [
-        'Prepare each hypervisor, create the machines, and install them. That also needs virsh, curl and xorriso here:',
+        `Prepare each hypervisor, and create the machines. That also needs ${os === 'flatcar' ? 'virsh and curl' : 'virsh, curl and xorriso'} here:`,
         commands(
           `ssh root@10.0.0.2 bash -s -- kvm-1 < ${OUTPUT}/libvirt/prepare-hypervisor.sh   # for each hypervisor`,
           `${OUTPUT}/libvirt/apply.sh`,
-          "export KVORUM_SSH='ssh -l ops'",
-          `${OUTPUT}/hosts/apply.sh`,
+          login,
+          ...(os === 'flatcar' ? [] : [`${OUTPUT}/hosts/apply.sh`]),
         ),
+        ...(os === 'flatcar' ? [joinsAtBoot] : []),
       ];
     case 'yandex':
       return [
