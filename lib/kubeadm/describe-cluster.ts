@@ -38,7 +38,7 @@ export function describeCluster(plan: ClusterPlan): ClusterDescription {
   return {
     ...description,
     tracked: { kubeadm: [...(description.tracked?.kubeadm ?? []), 'installer'] },
-    fields: { ...description.fields, [INSTALLER_FIELD]: { value: true, change: 'refused' } },
+    fields: { ...description.fields, [INSTALLER_FIELD]: { value: true, change: 'new machines only' } },
   };
 }
 

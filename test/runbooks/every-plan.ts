@@ -14,6 +14,12 @@ export const SHAPES: Readonly<Record<string, ClusterShape>> = {
   'one master': kubeadmShape(1),
   'three masters': kubeadmShape(3, { workers }),
   'three masters that join when they boot': kubeadmShape(3, { joins: 'boot', encryptionKeyNumber: 3 }),
+  'three masters with an installer': kubeadmShape(3, {
+    workers,
+    joins: 'boot',
+    installer: 'apply.sh',
+    tokenExpires: true,
+  }),
   'Deckhouse with one master': deckhouseShape(1),
   'Deckhouse with three masters': deckhouseShape(3),
   'Deckhouse with workers': deckhouseShape(3, { workers, bootstrapped: hosts(3).map(({ name }) => name) }),

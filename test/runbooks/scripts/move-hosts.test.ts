@@ -14,7 +14,7 @@ const [MASTER, WORKER] = [
 const to = [MASTER, WORKER].map(({ name, to: address }) => ({ name, address }));
 const shape = kubeadmShape(3, { joins: 'boot', workers: [{ name: WORKER.name, address: WORKER.from }] });
 const script = withOwnIds(planOf(Operation.moveHosts({ to }), shape).script()).replace(
-  /\/etc\/(?=hosts|haproxy\/|keepalived\/)/g,
+  /\/etc\/(?=hosts|haproxy\/|keepalived\/|kvorum\/)/g,
   '$DISK/etc/',
 );
 
@@ -49,6 +49,7 @@ beforeEach(() => {
   for (const { name, address } of [...hosts(3), { name: WORKER.name, address: WORKER.from }]) {
     world.keep(`nodes/${name}/address`, `${address}\n`);
     world.write(address, 'etc/hosts', PLACES);
+    world.write(address, 'etc/kubernetes/pki/ca.crt', 'CA');
   }
   world.write('10.0.0.1', 'etc/haproxy/haproxy.cfg', 'server master-2 10.0.0.2:6443 check\n');
   world.write(WORKER.from, 'etc/machine-id', `id-of-${WORKER.name}\n`);
@@ -63,6 +64,7 @@ async function makeAnew({ name, from, to: address }: typeof MASTER): Promise<voi
   world.power(from, false);
   world.write(address, 'name', name);
   world.write(address, JOIN);
+  world.write(address, 'etc/kvorum/discovery.conf', 'token: expired');
   if (name === MASTER.name) world.write(address, 'is-master');
   world.power(address, true);
 }
@@ -73,6 +75,7 @@ const OF_WORKER = ['drain worker-1', 'delete worker-1', 'join worker-1'];
 test('one after the other, and those that stay learn the new addresses', async () => {
   const [outcome] = await Promise.all([world.run(script), makeAnew(MASTER), makeAnew(WORKER)]);
   expect([outcome.stderr, outcome.code]).toEqual(['', 0]);
+  expect(world.read(WORKER.to, 'etc/kvorum/discovery.conf')).toContain('token: abcdef.0123456789abcdef');
   const restart = '10.0.0.1: systemctl restart haproxy';
   expect(world.changes).toEqual([...BOTH, restart, ...OF_WORKER]);
   expect(world.read('10.0.0.1', 'etc/haproxy/haproxy.cfg')).toBe('server master-2 10.0.9.2:6443 check\n');

@@ -7,7 +7,7 @@ import type { Finding, StubNode } from './status-hosts';
 import { CERTIFICATE, CERTIFICATES, MANIFESTS, StatusHosts } from './status-hosts';
 
 const VIRTUAL_IP = '10.0.0.100';
-const SHAPE = kubeadmShape(3, { balancers: ['haproxy', 'keepalived'], virtualIp: VIRTUAL_IP });
+const SHAPE = kubeadmShape(3, { balancers: ['haproxy', 'keepalived'], virtualIp: VIRTUAL_IP, tokenExpires: true });
 let world: StatusHosts;
 
 beforeEach(() => {
@@ -36,6 +36,12 @@ describe('of the whole it says', () => {
       () => world.remove('home/.kvorum/backups/prod/20260301T100000Z/etcd.db'),
       0,
       [['there is no backup, neither on this machine nor on a master', './back-up.sh']],
+    ],
+    [
+      'that a master keeps the bootstrap token valid, which does not count as a fault',
+      () => world.write('10.0.0.2', 'etc/systemd/system/timers.target.wants/kvorum-token.timer'),
+      0,
+      [['master-2: it keeps the bootstrap token valid', "'systemctl disable --now kvorum-token.timer'"]],
     ],
     [
       'how old the last backup is',

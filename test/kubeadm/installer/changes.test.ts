@@ -1,0 +1,53 @@
+import { KubernetesVersion } from 'kvorum/kubeadm';
+
+import { kvorum } from '../../cli/kvorum';
+import { adopted, changed, outputOf } from '../../cluster/changed-programs';
+import type { Program } from '../../cluster/changed-programs';
+import { ofKubeadm } from '../../cluster/deployed-programs';
+import { newFolder, freshFolder, removeFolder } from '../../support/folders';
+import { silentStderr } from '../../support/stderr';
+import { debianCluster } from '../debian-cluster';
+
+const deployed = newFolder();
+const folder = freshFolder();
+silentStderr();
+
+const program =
+  (props: Parameters<typeof debianCluster>[1] = {}, hosts: Parameters<typeof debianCluster>[2] = {}): Program =>
+  (app) =>
+    debianCluster(app, { phase: 'steady', ...props }, hosts);
+const worker = { name: 'w1', address: '10.77.0.21' };
+
+let lock: string;
+beforeAll(() => void (lock = adopted(program(), deployed)));
+afterAll(() => removeFolder(deployed));
+
+it('a kubelet setting is a row for apply.sh', () => {
+  const { app, code, text } = changed(program({}, { workers: [{ ...worker, kubelet: { maxPods: 50 } }] }), lock);
+  expect([code, text.match(/^ +~ .*/gm)]).toEqual([
+    2,
+    [expect.stringMatching(/machine w1 +apply.sh delivers it, to one host at a time; \/etc\/kvorum\/patches\/kubelet/)],
+  ]);
+  expect(kvorum('plan', '--lock', lock, '--output', app.kvorumOutdir).out).toContain('run apply.sh');
+});
+
+it('a label reaches only new machines', () => {
+  const { text } = changed(program({}, { workers: [{ ...worker, labels: { team: 'a' } }] }), lock);
+  expect(text).toMatch(/machine w1 +machines that exist keep what they have; \/etc\/kvorum\/kubeadm.yaml/);
+  expect(text).not.toContain('apply.sh');
+});
+
+it('a kubelet setting on hosts with Ignition reaches only new machines', () => {
+  const { text } = changed(ofKubeadm(3, { kubelet: { maxPods: 50 } }), adopted(ofKubeadm(3), folder()));
+  expect([text.includes('keep what they have'), text.includes('apply.sh')]).toEqual([true, false]);
+});
+
+it('an upgrade downloads the binaries, and apply.sh finds the runbook in the plan', () => {
+  const { app } = changed(program({ kubernetesVersion: KubernetesVersion.of('1.34.4') }), lock);
+  const script = outputOf(app, 'lab/runbooks/upgrade-kubernetes.sh');
+  expect([script.match(/--runbook-step \w+/g), script.includes('--programs')]).toEqual([
+    ['--runbook-step kubeadm', '--runbook-step kubelet'],
+    false,
+  ]);
+  expect(outputOf(app, 'lab/plan.json')).toMatch(/^ {2}"runbooks": \{\n {4}"upgrade-kubernetes": /m);
+});
