@@ -395,7 +395,8 @@ done
     const exit = once(child, 'exit');
     const asked = (): readonly string[] =>
       existsSync(at('asked')) ? readFileSync(at('asked'), 'utf8').split('\n') : [];
-    await until('it waits for the last one', () => asked().some((address) => address.startsWith('10.0.0.3')));
+    // The stub records a question before it answers it, so only the second one shows that the script is waiting.
+    await until('it waits for the last one', () => asked().filter((one) => one.startsWith('10.0.0.3')).length > 1);
     // The first one goes while the last one is waited for.
     put('down-10.0.0.2');
     rmSync(at('down-10.0.0.3'));

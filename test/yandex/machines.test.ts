@@ -73,7 +73,7 @@ describe('MasterInstance', () => {
     const stack = newStack();
     master({ replacing: true }, stack);
     const { yandex_compute_disk: disks, yandex_compute_instance: machines } = written(stack).resource!;
-    expect(machines!.master_0).not.toHaveProperty('lifecycle');
+    expect(machines!.master_0!.lifecycle).toEqual({ ignore_changes: ['metadata'] });
     expect(disks!.master_0_etcd!.lifecycle).toEqual({ prevent_destroy: true });
   });
 

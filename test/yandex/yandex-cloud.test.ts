@@ -189,19 +189,22 @@ describe('refuses', () => {
   it('secrets in a local state, unless that is acknowledged', () => {
     const codes = (change: Partial<YandexCloudProps>) => {
       const app = ClusterApp.forTesting();
-      cluster(app, change);
+      cluster(app, { sshClients: ['10.0.0.0/8'], ...change });
       return found(app);
     };
-    expect(codes({ zones, backend })).toEqual([]);
-    expect(codes({ zones })).toEqual(['KV7112 prod infrastructure.backend']);
+    const inMetadata = 'KV7124 prod infrastructure.os';
+    expect(codes({ zones, backend })).toEqual([inMetadata]);
+    expect(codes({ zones }).toSorted()).toEqual(['KV7112 prod infrastructure.backend', inMetadata]);
   });
 });
 
 describe('a zone that takes no machines', () => {
   const said = (change: Partial<YandexCloudProps>, replicas: Replicas = 3) => {
     const app = ClusterApp.forTesting();
-    cluster(app, { backend, ...change }, replicas);
-    return findingsOf(app).map((finding) => `${codeAndProperty(finding)}: ${finding.fix}`);
+    cluster(app, { backend, sshClients: ['10.0.0.0/8'], ...change }, replicas);
+    return findingsOf(app)
+      .map((finding) => `${codeAndProperty(finding)}: ${finding.fix}`)
+      .filter((line) => !line.startsWith('KV7124'));
   };
   const fix =
     "KV7115 infrastructure.zones: set zones: ['ru-central1-a', 'ru-central1-d', 'ru-central1-e']. If the cluster runs, say " +
