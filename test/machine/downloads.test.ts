@@ -2,7 +2,16 @@
 import { execFileSync } from 'node:child_process';
 import { createHash } from 'node:crypto';
 import { once } from 'node:events';
-import { existsSync, mkdirSync, readdirSync, readFileSync, readlinkSync, rmSync, statSync, writeFileSync } from 'node:fs';
+import {
+  existsSync,
+  mkdirSync,
+  readdirSync,
+  readFileSync,
+  readlinkSync,
+  rmSync,
+  statSync,
+  writeFileSync,
+} from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
 import { dirname, join } from 'node:path';
@@ -47,7 +56,9 @@ function write(path: string, content: string): void {
 
 function download(lines: readonly string[], ...args: readonly string[]) {
   write('etc/kvorum/downloads/test.list', lines.map((line) => `${line}\n`).join(''));
-  return run('bash', [at('download.sh'), ...args], { env: { PATH: `${at('bin')}:${process.env.PATH}`, no_proxy: '*' } });
+  return run('bash', [at('download.sh'), ...args], {
+    env: { PATH: `${at('bin')}:${process.env.PATH}`, no_proxy: '*' },
+  });
 }
 
 const tool = (checksum = sha256('one')): string => `binary any ${at('opt/tool')} ${base}/tool ${checksum}`;
@@ -108,9 +119,12 @@ it("unpacks the archive of the host's architecture next to other files", async (
 it('merges an extension until it is merged', async () => {
   const line = `extension any ${at('opt/tool.raw')} ${base}/tool ${sha256('one')}`;
   await download([line]);
-  await download([line]);
+  expect(await download([line])).toMatchObject({
+    code: 1,
+    stderr: expect.stringContaining('tool is not merged') as string,
+  });
   write('usr/lib/extension-release.d/extension-release.tool', '');
-  await download([line]);
+  expect((await download([line])).code).toBe(0);
   expect(readlinkSync(at('etc/extensions/tool.raw'))).toBe(at('opt/tool.raw'));
   expect(readFileSync(at('systemctl.log'), 'utf8')).toBe('restart systemd-sysext.service\ndaemon-reload\n'.repeat(2));
 });

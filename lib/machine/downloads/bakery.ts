@@ -1,3 +1,4 @@
+import { SystemdUnit } from '../../systemd/unit';
 import { FETCHING } from '../codes/fetching';
 import type { IMachine } from '../config/machine';
 import { addDownloads } from './downloads';
@@ -38,6 +39,7 @@ export function addBakeryExtension(machine: IMachine, { name, version, source, b
     },
     source,
   );
+  machine.addUnit(new SystemdUnit({ name: 'systemd-sysext.service', enabled: true }));
   // Flatcar's containerd is an extension too, and is missing for a moment while the extensions are merged again.
   addDownloads(machine, name, downloads, [...before, 'containerd.service']);
 }

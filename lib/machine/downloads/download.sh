@@ -68,8 +68,10 @@ install_line() {
   rm -r "$stage"
 }
 
+is_merged() { [ -e "/usr/lib/extension-release.d/extension-release.$1" ]; }
+
 download_all() {
-  local list line kind architecture target url checksum record paths name must_merge=no own=amd64
+  local list line kind architecture target url checksum record paths name extensions=() must_merge=no own=amd64
   [ "$(uname -m)" != aarch64 ] || own=arm64
   mkdir -p "$RECORDS"
   for list in "$LISTS"/*.list; do
@@ -87,13 +89,16 @@ download_all() {
       name=${target##*/}
       mkdir -p /etc/extensions
       ln -sfT "$target" "/etc/extensions/$name"
-      [ -e "/usr/lib/extension-release.d/extension-release.${name%.raw}" ] || must_merge=yes
+      extensions+=("${name%.raw}")
+      is_merged "${name%.raw}" || must_merge=yes
     done < "$list"
   done
   [ "$must_merge" = yes ] || return 0
   # Flatcar advises against `systemd-sysext refresh`: its own units are bound to this one.
   systemctl restart systemd-sysext.service
   systemctl daemon-reload
+  # systemd-sysext skips an extension that was built for another system, and still succeeds.
+  for name in "${extensions[@]}"; do is_merged "$name" || fail "the extension $name is not merged: see journalctl -u systemd-sysext"; done
 }
 
 if [ "${1:-}" = --retry ]; then
