@@ -3,7 +3,13 @@ import { realpathSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { ClusterApp } from 'kvorum';
-import { ApiServerBalancer, BalancerPrograms, HaproxyService, KeepalivedService, VirtualAddress } from 'kvorum/balancer';
+import {
+  ApiServerBalancer,
+  BalancerPrograms,
+  HaproxyService,
+  KeepalivedService,
+  VirtualAddress,
+} from 'kvorum/balancer';
 import { ContainerRuntime, KubernetesVersion } from 'kvorum/kubeadm';
 import { MachineConfig, MachineOs } from 'kvorum/machine';
 
@@ -90,7 +96,11 @@ systemd-run --quiet openssl s_server -quiet -www -accept 6443 -key /root/key -ce
 const holds = async (condition: string): Promise<boolean> =>
   (await host.exec(`if ${condition} > /dev/null 2>&1; then echo yes; else sleep 1; fi`)) !== '';
 const waitForAnswer = (): Promise<void> =>
-  until('the virtual address answers', () => holds(`curl --fail --insecure --max-time 5 https://${VIRTUAL_IP}:8443/`), 170_000);
+  until(
+    'the virtual address answers',
+    () => holds(`curl --fail --insecure --max-time 5 https://${VIRTUAL_IP}:8443/`),
+    170_000,
+  );
 
 describeConformance(
   'a host with a containerd release',
@@ -132,7 +142,9 @@ describeConformance(
 
     it('releases the address when it is stopped', async () => {
       await host.exec('systemctl stop keepalived haproxy');
-      expect(await host.exec('ip -4 address; pgrep -l "haproxy|keepalived" || true')).not.toMatch(/10\.77\.0\.100|haproxy|keepalived/);
+      expect(await host.exec('ip -4 address; pgrep -l "haproxy|keepalived" || true')).not.toMatch(
+        /10\.77\.0\.100|haproxy|keepalived/,
+      );
     });
 
     it('starts after a power cut, without the registry', async () => {

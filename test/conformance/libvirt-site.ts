@@ -22,7 +22,10 @@ import { stderrOf } from '../support/stderr';
 export const MASTERS = { ...machines.masters, etcdDiskSize: 1 };
 
 /** The parts of the example, with a key in place of its placeholder. */
-const PARTS = [new LoginUser({ name: 'altcos', admin: true, sshAuthorizedKeys: [OTHER_KEY] }), ...machines.parts!.slice(1)];
+const PARTS = [
+  new LoginUser({ name: 'altcos', admin: true, sshAuthorizedKeys: [OTHER_KEY] }),
+  ...machines.parts!.slice(1),
+];
 
 export const APPLY = 'kvorum.out/lab/libvirt/apply.sh';
 
