@@ -49,16 +49,11 @@ function images(plan: ClusterPlan): readonly string[] {
 }
 
 function describeNeed({ item, name, version, directories = [] }: ImageNeed): string {
-  switch (item) {
-    case 'kubernetes':
-      return `kubeadm, the kubelet and kubectl ${version} in /usr/bin, with \`kubelet.service\` and kubeadm's drop-in for it`;
-    case 'cniPlugins':
-      return `${name} in ${directories.join(' or ')}`;
-    case 'podman':
-      return name;
-    default:
-      return `${[name, version].join(' ').trim()}, with \`${item}.service\``;
+  if (item === 'kubernetes') {
+    return `kubeadm, the kubelet and kubectl ${version} in /usr/bin, with \`kubelet.service\` and kubeadm's drop-in for it`;
   }
+  if (item === 'cniPlugins') return `${name} in ${directories.join(' or ')}`;
+  return item === 'podman' ? name : `${[name, version].join(' ').trim()}, with \`${item}.service\``;
 }
 
 /** Flatcar and Fedora CoreOS are known to have all of this. */
