@@ -85,6 +85,8 @@ ${props}  // For the etcd backups: any image with a shell and curl.
 }),
 // A snapshot every six hours, on the masters. Copy them to another place, too: see EtcdBackup.
 etcd: { backup: {} },
+// The namespace of the cluster's manifests. The backup needs privileged Pods.
+namespace: 'kube-system',
 `,
   };
 }
