@@ -11,7 +11,7 @@ import { AppliedCluster } from './applied-cluster';
 
 jest.setTimeout(400_000);
 
-const MASTERS = ['10.10.0.10', '10.10.64.11', '10.10.128.12'] as const;
+const MASTERS = ['10.10.0.10', '10.10.128.11', '10.10.192.12'] as const;
 
 describeConformance(
   'user data in Yandex Cloud',
@@ -21,8 +21,7 @@ describeConformance(
     silentStderr();
 
     const apply = (...words: readonly string[]) => cluster.apply(words, stubShellEnv(cluster.at('')));
-    const stateOf = (stack: string): string =>
-      readFileSync(cluster.at(`cdktf.out/stacks/prod-${stack}/terraform.prod-${stack}.tfstate`), 'utf8');
+    const stateOf = (stack: string): string => readFileSync(cluster.at(`terraform.prod-${stack}.tfstate`), 'utf8');
     const hasConfig = (stack: string): boolean => stateOf(stack).includes('/pki/ca.crt');
     const failure = (reason: string) => ({ code: 1, done: [], said: [expect.stringContaining(reason)] });
 

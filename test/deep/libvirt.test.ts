@@ -261,10 +261,7 @@ describeConformance(
       };
       // There is no mirror, so the image has nothing of Kubernetes afterwards.
       const skipped = [
-        'package containe*',
-        'package runc',
-        'package haproxy',
-        'package *conntrack',
+        'package *',
         '*/bin/kube*',
         'unit containerd*',
         'unit kubelet*',

@@ -21,8 +21,12 @@ export const MEANT: readonly MeantDifference[] = [
     why: 'Scripts of backups are programs of the library, and get better with each release.',
   },
   {
-    difference: /^(examples|init)\/[^:]*: kvorum\.out\/\w+\/apply\.sh 755: /,
-    why: 'The script that applies a cluster in a cloud is a program of the library, too.',
+    difference: /: kvorum\.out\/\w+\/(apply|libvirt\/(apply|prepare-hypervisor))\.sh 755: line /,
+    why: 'The scripts that create the machines of a cluster are programs of the library, too.',
+  },
+  {
+    difference: /\/libvirt\/\w+\.xml: line \d+ .* -> " +<video>"$/,
+    why: 'ALT Container OS has no serial console, so a failed boot could not be seen without a screen.',
   },
   {
     difference: /: PrometheusRule\/\S+\.annotations\.description /,
