@@ -161,7 +161,7 @@ describeConformance('systemd takes the units', { judges: ['systemd-analyze'] }, 
     const parts = [new HaproxyService({ haproxy, programs }), new KeepalivedService({ keepalived, programs })];
     const { systemd } = configWith(parts, { os });
     const units = join(folder, os.images, 'etc/systemd/system');
-    for (const program of ['bin/sh', 'bin/sleep', 'usr/bin/ctr', 'usr/bin/docker', 'usr/bin/podman']) {
+    for (const program of ['bin/bash', 'bin/sleep', 'usr/bin/ctr', 'usr/bin/docker', 'usr/bin/podman']) {
       mkdirSync(dirname(join(folder, os.images, program)), { recursive: true });
       writeFileSync(join(folder, os.images, program), '#!/bin/sh\n', { mode: 0o755 });
     }
