@@ -211,7 +211,7 @@ describeConformance(
       ];
       site.synthDebian({ parts });
       const root = join(judge('cloud-image'), 'root');
-      const mounts = `for f in run tmp var/log; do mount -t tmpfs tmpfs ${root}/$f; done; mount --bind /dev ${root}/dev`;
+      const mounts = `for f in run tmp var/log etc/netplan; do mount -t tmpfs tmpfs ${root}/$f; done; mount --bind /dev ${root}/dev`;
       const inImage = (line: string) =>
         site.lab.shell(
           `unshare --mount --net sh -ec "$1" sh "$2"`,
@@ -226,9 +226,10 @@ describeConformance(
         });
         expect((await inImage(`sed -i 's/shell:/shel:/; s/set-name:/setname:/' *; ${command}`)).code).toBe(1);
       }
+      // net-convert ignores its directory, and writes to /etc/netplan.
       const { code, stdout, stderr } = await inImage(
         `cloud-init devel net-convert -p network-config -k yaml -d out -D debian -O netplan
-      /usr/libexec/netplan/generate --root-dir /tmp/out; cat out/run/systemd/network/*`,
+      cp -r --parents /etc/netplan out; /usr/libexec/netplan/generate --root-dir /tmp/out; cat out/run/systemd/network/*`,
       );
       expect([code, code === 0 ? '' : stderr]).toEqual([0, '']);
       const lines = [
