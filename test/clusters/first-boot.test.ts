@@ -2,8 +2,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { ClusterLab, LAB_JUDGES } from '../judges/cluster-lab';
 import { describeConformance } from '../judges/shared';
+import { labJudges } from '../lab/releases';
 import { silentStderr } from '../support/stderr';
 import { KubeadmCluster } from './kubeadm-cluster';
 import { clusterWith, nodeLocal } from './programs';
@@ -18,12 +18,11 @@ function say(what: string, seconds: number): void {
   process.stdout.write(`${what}: ok after ${seconds} s\n`);
 }
 
-describeConformance('a cluster that forms itself', { shared: ['tools/kubeadm-lab'], judges: LAB_JUDGES }, () => {
+describeConformance('a cluster that forms itself', { judges: labJudges() }, () => {
   let cluster: KubeadmCluster;
   silentStderr();
 
   beforeAll(async () => {
-    await ClusterLab.build();
     cluster = KubeadmCluster.of(
       clusterWith(() => nodeLocal(true)),
       true,

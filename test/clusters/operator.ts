@@ -1,25 +1,19 @@
 /** The machine of an operator who reaches the hosts of the lab, and runs runbooks against them. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
-import { copyFileSync, existsSync, mkdirSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
-import { basename, dirname, join } from 'node:path';
+import { copyFileSync, existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { basename, join } from 'node:path';
 
 import { Operation, Plan } from 'kvorum/operations';
 import type { ClusterShape, Refusal } from 'kvorum/operations';
 
 import type { Outcome } from '../judges/run';
 import { run, until } from '../judges/run';
-import { judge, shared } from '../judges/shared';
+import { summarize, underProbe } from '../lab/probe';
+import type { Requests } from '../lab/probe';
 import { newFolder, removeFolder } from '../support/folders';
+import { ignitionLab } from './cluster-lab';
 import type { KubeadmCluster } from './kubeadm-cluster';
-
-/** The answers that clients of the API got while a runbook ran. */
-export interface Requests {
-  readonly sent: number;
-  readonly failed: number;
-  /** The longest time between two that succeeded, in seconds. */
-  readonly gap: number;
-}
 
 /** How a runbook is run. */
 export interface RunOptions {
@@ -38,9 +32,6 @@ export interface RunOptions {
   readonly limit?: number;
 }
 
-const ENTER = 'exec nsenter -t "$pid" -m -u -i -n -p -C -r -w env -i HOME=/root';
-const PATH = 'PATH=/opt/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
-
 export class Operator {
   private readonly folder = newFolder();
   private readonly worker: string;
@@ -53,22 +44,11 @@ export class Operator {
     private readonly variables: Readonly<Record<string, string>> = {},
   ) {
     this.worker = cluster.hosts.find(({ role }) => role === 'worker')!.name;
-    const hosts = cluster.hosts.map(({ name, address }) => `  ${address}) pid=$(cat ${this.machineOf(name)}/pid) ;;`);
-    const isUp = 'readlink "/proc/$pid/ns/mnt" > /dev/null 2>&1 || { echo "no route to $1" >&2; exit 255; }';
-    // As with ssh, files that are open here are not open there.
-    const close = 'for fd in /proc/self/fd/*; do if [ "${fd##*/}" -gt 2 ]; then eval "exec ${fd##*/}>&-"; fi; done';
-    this.program('ssh', ['case $1 in', ...hosts, 'esac 2> /dev/null', isUp, `(${close}; ${ENTER} ${PATH} sh -c "$2")`]);
-    const pid = `pid=$(cat ${this.machineOf(this.worker)}/pid)`;
-    this.program('kubectl', [pid, `${ENTER} ${PATH} KUBECONFIG=/root/admin.conf kubectl "$@"`]);
+    const enter = `bash ${join(__dirname, 'enter-host.sh')} ${join(ignitionLab.folder, 'hosts')}`;
+    const { address } = cluster.lab.host(this.worker);
+    this.program('ssh', `exec ${enter} "$@"`);
+    this.program('kubectl', `exec ${enter} ${address} "KUBECONFIG=/root/admin.conf kubectl \${*@Q}"`);
     this.takeKubeconfig();
-    for (const name of cluster.masters) this.equip(name);
-  }
-
-  /** Puts the program that reads snapshots on a host: the image of etcd in the lab has none. */
-  public equip(host: string): void {
-    const folder = join(this.cluster.lab.diskOf(host), 'var/lib/kvorum/bin');
-    mkdirSync(folder, { recursive: true });
-    copyFileSync(judge('etcdutl-3.6'), join(folder, 'etcdutl'));
   }
 
   /** The variables by which scripts reach the hosts of the lab. */
@@ -78,16 +58,16 @@ export class Operator {
 
   /** Takes the power of a host, and its disk. */
   public async destroy(host: string): Promise<void> {
-    await this.cluster.lab.cutPower(host);
-    rmSync(this.machineOf(host), { recursive: true, force: true });
+    await this.cluster.lab.host(host).destroy();
   }
 
   /** Waits until a host has shut itself down. Nobody gives it power again: the lab has no firmware that would. */
   public async untilOff(host: string, milliseconds: number): Promise<void> {
-    const pid = readFileSync(join(this.machineOf(host), 'pid'), 'utf8').trim();
+    const { pid } = this.cluster.lab.host(host);
+    if (pid === undefined) return;
     const isOff = async (): Promise<boolean> => {
       // A shutdown stops all processes of the host, and nsenter stops with its child. Until it goes on, the host cannot end.
-      const { stdout } = await run('pgrep', ['--runstates', 'T', '-f', `^nsenter -t ${pid} `]);
+      const { stdout } = await run('pgrep', ['--runstates', 'T', '-f', `^nsenter --target=${pid} `]);
       for (const stopped of stdout.split('\n').filter(Boolean)) await run('kill', ['-CONT', stopped]);
       return !existsSync(`/proc/${pid}`);
     };
@@ -146,9 +126,8 @@ export class Operator {
     const name = basename(path, '.sh');
     const journal = path.replace(/sh$/, 'journal');
     rmSync(journal, { force: true });
-    const stopProbe = this.probe();
     const begin = Date.now();
-    try {
+    const seen = await underProbe(this.client, async () => {
       if (killAt !== undefined) {
         const isThere = (): boolean =>
           existsSync(journal) && readFileSync(journal, 'utf8').includes(`begins ${killAt}`);
@@ -162,10 +141,8 @@ export class Operator {
       }
       const last = readFileSync(journal, 'utf8').trim().split('\n').at(-1);
       expect(last === `END ${hash}`).toBe(!isPartial);
-    } finally {
-      await stopProbe();
-    }
-    const requests = await stopProbe();
+    });
+    const requests = summarize(seen);
     const { sent, failed, gap } = requests;
     const seconds = Math.round((Date.now() - begin) / 1000);
     process.stdout.write(`${name}: ${seconds} s, ${failed} of ${sent} requests failed, longest gap ${gap} s\n`);
@@ -184,12 +161,19 @@ export class Operator {
     removeFolder(this.folder);
   }
 
-  private machineOf(host: string): string {
-    return dirname(this.cluster.lab.diskOf(host));
+  /** The probe runs on the worker, and uses the address that the API's name has there. */
+  private get client(): Parameters<typeof underProbe>[0] {
+    const host = this.cluster.lab.host(this.worker);
+    const kubeconfig = join(host.disk, 'root/admin.conf');
+    const [, name = ''] = /server: https:\/\/(.+):/.exec(readFileSync(kubeconfig, 'utf8')) ?? [];
+    const entries = readFileSync(join(host.disk, 'etc/hosts'), 'utf8')
+      .split('\n')
+      .map((line) => line.split(/\s+/));
+    return { host, kubeconfig, address: entries.find((words) => words.includes(name))![0]! };
   }
 
-  private program(name: string, lines: readonly string[]): void {
-    writeFileSync(join(this.folder, name), `#!/bin/bash\n${lines.join('\n')}\n`, { mode: 0o755 });
+  private program(name: string, line: string): void {
+    writeFileSync(join(this.folder, name), `#!/bin/bash\n${line}\n`, { mode: 0o755 });
   }
 
   private async start(
@@ -214,46 +198,5 @@ export class Operator {
     const [code] = (await once(child, 'exit')) as [number | null];
     clearInterval(watch);
     return { code, stdout, stderr };
-  }
-
-  /** Asks the API ten times a second, over its endpoint. The function that it returns ends that, and may be called twice. */
-  private probe(): () => Promise<Requests> {
-    const output = join(this.folder, `probe-${Date.now()}`);
-    const config = join(this.cluster.lab.diskOf(this.worker), 'root/admin.conf');
-    const [, host = '', port = ''] = /server: https:\/\/(.+):(\d+)/.exec(readFileSync(config, 'utf8')) ?? [];
-    const hostsFile = readFileSync(join(this.cluster.lab.diskOf(this.worker), 'etc/hosts'), 'utf8');
-    const address = hostsFile
-      .split('\n')
-      .find((line) => line.split(/\s+/).includes(host))!
-      .split(/\s+/)[0]!;
-    const script = shared('tools/kubeadm-lab/probe.py');
-    const args = [
-      'netns',
-      'exec',
-      `kvorum-${this.worker}`,
-      'python3',
-      script,
-      config,
-      address,
-      port,
-      '900',
-      '0.1',
-      output,
-      host,
-    ];
-    const child = spawn('ip', args, { stdio: 'ignore' });
-    const gone = once(child, 'exit');
-    return async () => {
-      child.kill('SIGKILL');
-      await gone;
-      const lines = readFileSync(output, 'utf8').split('\n').slice(0, -1);
-      const rows = lines.map((line) => JSON.parse(line) as [number, string, number | string, number]);
-      const good = rows
-        .filter(([, , status]) => status === 200 || status === 201)
-        .map(([time, , , took]) => time + took);
-      good.sort((a, b) => a - b);
-      const gap = Math.max(0, ...good.slice(1).map((time, i) => time - good[i]!));
-      return { sent: rows.length, failed: rows.length - good.length, gap: Math.round(gap * 100) / 100 };
-    };
   }
 }

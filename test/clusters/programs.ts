@@ -7,6 +7,7 @@ import type { KubeadmProps } from 'kvorum/kubeadm';
 
 import { CI_RELEASE } from '../judges/kubernetes-releases';
 import { ENDPOINT, hosts, kubeadm, lab, MASTERS } from '../kubeadm/clusters';
+import { ignitionLab } from './cluster-lab';
 import { VIRTUAL_IP } from './kubeadm-cluster';
 import type { Program } from './kubeadm-cluster';
 
@@ -79,8 +80,8 @@ export function clusterWith(endpoint: () => IApiEndpoint, options: LabClusterOpt
       kubernetesVersion: KubernetesVersion.of(CI_RELEASE),
       phase,
       secrets: ClusterSecrets.fromDirectory(secrets),
-      runtime: ContainerRuntime.containerd({ version: '1.6.20' }),
-      // The lab has no images of these two.
+      runtime: ContainerRuntime.containerd({ version: '1.6.20', mirrors: ignitionLab.servers.registryMirrors }),
+      // They need a Pod network.
       coreDns: false,
       kubeProxy: false,
       network: ClusterNetwork.manifest(MANIFEST, { podSubnet: '10.244.0.0/16' }),

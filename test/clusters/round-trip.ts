@@ -25,9 +25,7 @@ export async function roundTrip(cluster: KubeadmCluster, operator: Operator): Pr
   await withLock(operator, programOf(3), async (follow) => {
     await follow(programOf(1), 'scale-masters', 'remove-master02');
     for (const name of ['master02', 'master03']) await operator.destroy(name);
-    const boot = cluster.lab.boot(['master02', 'master03']).then(() => {
-      for (const name of ['master02', 'master03']) operator.equip(name);
-    });
+    const boot = cluster.lab.boot(['master02', 'master03']);
     const [output] = await Promise.all([follow(programOf(3), 'scale-masters', 'join-master02'), boot]);
 
     await cluster.lab.cutPower('master03');

@@ -50,10 +50,7 @@ export function describeRunbooks(clusterOf: () => KubeadmCluster): void {
       'a master that is lost with its disk is replaced',
       async () => {
         await operator.destroy('master03');
-        const boot = (async () => {
-          await cluster.lab.boot(['master03']);
-          operator.equip('master03');
-        })();
+        const boot = cluster.lab.boot(['master03']);
         const options = { args: ['--dead', 'master03'], typed: 'master03', killAt: 'remove' };
         const { failed } = await operator.run(Operation.replaceMaster(), shapeOf(3, 'boot'), options);
         await boot;
@@ -71,7 +68,6 @@ export function describeRunbooks(clusterOf: () => KubeadmCluster): void {
           await until(`${name} has left`, async () => (await node().catch(() => name)) === '', LIMIT);
           await operator.destroy(name);
           await cluster.lab.boot([name]);
-          operator.equip(name);
         };
         for (const { name } of shapeOf(3).masters) {
           const args = ['--since', since, '--until', `works-${name}`];
@@ -272,7 +268,6 @@ export function describeRunbooks(clusterOf: () => KubeadmCluster): void {
         await operator.freshSnapshot(shapeOf(3));
         for (const name of cluster.masters) await operator.destroy(name);
         await cluster.lab.boot(cluster.masters);
-        for (const name of cluster.masters) operator.equip(name);
         // The worker has no Node until the snapshot is back.
         const ready = ['get', 'nodes', '--no-headers'];
         const areReady = async (): Promise<boolean> =>

@@ -2,6 +2,8 @@
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 
+import { ignitionLab } from './cluster-lab';
+
 /**
  * Lets the etcd of some hosts work for 30 ms of every 480.
  *
@@ -9,8 +11,8 @@ import { once } from 'node:events';
  */
 export function slowDown(hosts: readonly string[]): () => Promise<void> {
   const lines = [
-    `for name in ${hosts.join(' ')}; do`,
-    '  for pid in $(ip netns pids "kvorum-$name"); do',
+    `for name in ${hosts.map((name) => ignitionLab.host(name).namespace).join(' ')}; do`,
+    '  for pid in $(ip netns pids "$name"); do',
     '    if [ "$(cat "/proc/$pid/comm")" = etcd ]; then pids="$pids $pid"; fi',
     '  done',
     'done',

@@ -3,23 +3,22 @@
  * paired with an empty domain on a real libvirtd: it shuts down and starts when virsh is told to do that to the domain.
  */
 import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 
 import { LibvirtHosts } from 'kvorum/libvirt';
 import type { LibvirtHostsProps } from 'kvorum/libvirt';
 
 import { machines } from '../../examples/kubeadm-libvirt/main';
 import { kvorum } from '../cli/kvorum';
+import { ignitionLab } from '../clusters/cluster-lab';
 import { KubeadmCluster } from '../clusters/kubeadm-cluster';
 import { Operator } from '../clusters/operator';
 import { clusterWith, nodeLocal } from '../clusters/programs';
 import { APPLY, LibvirtSite, MASTERS, refusal } from '../conformance/libvirt-site';
-import { ClusterLab } from '../judges/cluster-lab';
 import { HYPERVISORS } from '../judges/hypervisors';
-import { CI_RELEASE } from '../judges/kubernetes-releases';
 import type { Outcome } from '../judges/run';
 import { must, run } from '../judges/run';
-import { judge, shared } from '../judges/shared';
+import { judge } from '../judges/shared';
 import { hosts } from '../kubeadm/clusters';
 
 jest.setTimeout(2_400_000);
@@ -40,11 +39,11 @@ function synth(changes: Partial<LibvirtHostsProps> = {}): void {
 /** Writes the virsh that pairs hosts with domains. */
 function pairedVirsh(): string {
   const lab = (command: string): string =>
-    `KUBEADM_LAB_K8S=${CI_RELEASE} python3 ${shared('tools/kubeadm-lab/lab.py')} ${command} ${dirname(cluster.lab.filesOf('host'))} "\${5#lab-}"`;
+    `KVORUM_LAB=${ignitionLab.name} KVORUM_LAB_DISKS=${join(ignitionLab.folder, '..')} ${join(__dirname, '../lab/lab.sh')} ${command} "\${5#lab-}"`;
   const script = `#!/bin/bash
 case $4 in
   shutdown)
-    pid=$(cat "${join(cluster.lab.diskOf('${5#lab-}'), '../pid')}")
+    pid=$(cat "${ignitionLab.folder}/hosts/\${5#lab-}/pid")
     ${lab('exec')} 'systemctl poweroff' || true
     while [ -n "$pid" ] && [ -e "/proc/$pid/ns/mnt" ]; do sleep 0.2; done
     ${lab('off')} ;;
@@ -71,7 +70,6 @@ async function carryOut(killAt?: string): ReturnType<Operator['runScript']> {
 }
 
 beforeAll(async () => {
-  await ClusterLab.build();
   site = await LibvirtSite.start();
   // The lab has no block devices, so its hosts boot from configs without disks.
   const infrastructure = hosts({ workers: [{ name: 'worker01', address: '10.150.0.171', zone: 'node3' }] });
@@ -93,7 +91,7 @@ afterAll(async () => {
 test('apply.sh recognizes real API servers and kubelets', async () => {
   const options = { env: { KVORUM_VIRSH: `${site.lab.enter} virsh` }, limit: 600_000 };
   const apply = (...args: readonly string[]): Promise<Outcome> =>
-    run('ip', ['netns', 'exec', 'kvorum-worker01', site.path(APPLY), ...args], options);
+    run('ip', ['netns', 'exec', cluster.lab.host('worker01').namespace, site.path(APPLY), ...args], options);
   expect(await apply('--replace', 'master02')).toEqual(refusal('master02 is a working master'));
   expect(await apply('--erase-configs')).toMatchObject({ code: 0, stderr: '' });
 });

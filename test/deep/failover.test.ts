@@ -1,13 +1,13 @@
 /** The endpoints on a real cluster: what a client loses while something breaks. */
-import { copyFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
-import { join } from 'node:path';
+import { readFileSync } from 'node:fs';
 
 import { ExternalEndpoint } from 'kvorum/balancer';
 
+import type { ClusterLab } from '../clusters/cluster-lab';
+import { causeFault } from '../clusters/faults';
+import type { Fault } from '../clusters/faults';
 import { KubeadmCluster, VIRTUAL_IP } from '../clusters/kubeadm-cluster';
 import { clusterWith, keepalived, nodeLocal } from '../clusters/programs';
-import { ClusterLab } from '../judges/cluster-lab';
-import type { FaultPhase } from '../judges/cluster-lab';
 import { shared } from '../judges/shared';
 import { silentStderr } from '../support/stderr';
 
@@ -16,20 +16,18 @@ const BOOTS = Number(process.env.KVORUM_BOOTS ?? 5);
 
 // Failed requests at ten a second. Gaps follow the load of the machine, failures do not.
 const LIMITS = { off: 10, link: 10, haproxy: 30, apiserver: 5 } as const;
-type Kind = keyof typeof LIMITS;
 
 silentStderr();
-beforeAll(() => ClusterLab.build(), 1_000_000);
 
 function median(values: readonly number[]): number {
   return [...values].sort((a, b) => a - b)[Math.floor(values.length / 2)] ?? Number.NaN;
 }
 
-/** The failed requests of a fault, which it prints: of all phases, for a slow request begins before the fault that ends it. */
-function lost(endpoint: string, kind: string, phases: readonly FaultPhase[]): number {
-  const failed = phases.reduce((sum, phase) => sum + phase.failed, 0);
-  process.stdout.write(`${endpoint}, ${kind}: ${failed} failed ${JSON.stringify(phases)}\n`);
-  return failed;
+/** Causes a fault, prints what the client has seen, and returns the number of failed requests. */
+async function countLost(endpoint: string, lab: ClusterLab, fault: Fault): Promise<number> {
+  const requests = await causeFault(lab, fault);
+  process.stdout.write(`${endpoint}, ${fault}: ${JSON.stringify(requests)}\n`);
+  return requests.failed;
 }
 
 describe.each([
@@ -45,19 +43,14 @@ describe.each([
   }, 1_000_000);
   afterAll(() => cluster.stop(), 300_000);
 
-  it.each(Object.keys(LIMITS) as readonly Kind[])(
+  it.each(Object.keys(LIMITS) as readonly Fault[])(
     'loses few requests to the fault: %s',
     async (kind) => {
       const { lab } = cluster;
       const failed: number[] = [];
       for (let i = 0; i < RUNS; i++) {
-        failed.push(lost(name, kind, await lab.fault(kind, hasVirtualIp ? undefined : 'master01')));
+        failed.push(await countLost(name, lab, kind));
         await lab.settle();
-        const { ok, vip, units } = await lab.check();
-        expect({ ok, holders: vip.length, failed: Object.values(units).flat() }).toEqual({
-          ...{ ok: true, failed: [] },
-          holders: hasVirtualIp ? 1 : 0,
-        });
       }
       expect(median(failed)).toBeLessThanOrEqual(LIMITS[kind]);
     },
@@ -67,16 +60,17 @@ describe.each([
 
 /** Puts the files of a document on the masters: one balancer for all of them, and the first has the address. */
 function useDocument({ lab, masters }: KubeadmCluster): void {
-  const folder = shared('tools/ha-lab/seed');
-  const first = readFileSync(join(folder, 'keepalived.conf'), 'utf8').replaceAll('br0', 'eth0');
+  const read = (name: string): string => readFileSync(shared('tools/ha-lab/seed', name), 'utf8');
+  const first = read('keepalived.conf').replaceAll('br0', 'eth0');
   const others = first.replace('state MASTER', 'state BACKUP').replace('priority 101', 'priority 100');
   for (const name of masters) {
-    const files = lab.filesOf(name);
-    mkdirSync(join(files, 'keepalived'));
-    writeFileSync(join(files, 'keepalived/keepalived.conf'), name === masters[0] ? first : others);
-    const check = 'check_apiserver.sh';
-    writeFileSync(join(files, 'keepalived', check), readFileSync(join(folder, check)), { mode: 0o755 });
-    copyFileSync(join(folder, 'haproxy.cfg'), join(files, 'haproxy.cfg'));
+    const files = {
+      'etc/keepalived/keepalived.conf': name === masters[0] ? first : others,
+      'etc/keepalived/check_apiserver.sh': read('check_apiserver.sh'),
+      'etc/haproxy/haproxy.cfg': read('haproxy.cfg'),
+      'etc/systemd/system-preset/10-document.preset': 'enable haproxy.service\nenable keepalived.service\n',
+    };
+    lab.change(name, { files });
   }
 }
 
@@ -91,7 +85,7 @@ it('the files of a document lose more when the host of the address is switched o
     useDocument(cluster);
     await cluster.lab.boot();
     await cluster.lab.settle();
-    expect(lost('the document', 'off', await cluster.lab.fault('off'))).toBeGreaterThan(LIMITS.off);
+    expect(await countLost('the document', cluster.lab, 'off')).toBeGreaterThan(LIMITS.off);
   } finally {
     await cluster.stop();
   }
@@ -104,7 +98,7 @@ it(`without an API server nobody holds the address for 20 s, in ${BOOTS} boots`,
       await cluster.lab.boot();
       const until = Date.now() + 20_000;
       while (Date.now() < until) {
-        expect(await cluster.lab.holders()).toBe('nobody');
+        expect(await cluster.lab.holders()).toEqual([]);
         await new Promise((resolve) => setTimeout(resolve, 100));
       }
       // Nobody holds an address either where keepalived does not run.

@@ -13,7 +13,6 @@ import { kvorum } from '../cli/kvorum';
 import { KubeadmCluster } from '../clusters/kubeadm-cluster';
 import { Operator } from '../clusters/operator';
 import { clusterWith, nodeLocal } from '../clusters/programs';
-import { ClusterLab } from '../judges/cluster-lab';
 import { hosts, MASTERS, WORKERS } from '../kubeadm/clusters';
 import { AUTHORIZATION_FILES } from '../kubeadm/webhook-files';
 import { newFolder, removeFolder } from '../support/folders';
@@ -72,7 +71,6 @@ async function onMasters(command: string): Promise<readonly string[]> {
 }
 
 beforeAll(async () => {
-  await ClusterLab.build();
   cluster = KubeadmCluster.of(
     clusterWith(() => nodeLocal(true), { kubeadm, infrastructure: hosts({ workers }) }),
     true,
@@ -143,6 +141,7 @@ test('updates of masters', async () => {
   const write = (host: string, path: string, text: string): void =>
     writeFileSync(join(cluster.lab.diskOf(host), path), text, { mode: 0o755 });
   await onMasters('rm -f /etc/os-release; echo VERSION=1 > /etc/os-release');
+  await onMasters('mkdir -p /var/lib/kvorum/bin');
   for (const { name } of MASTERS) write(name, 'var/lib/kvorum/bin/update_engine_client', UPDATE_ENGINE);
   const firmware = async (): Promise<void> => {
     for (const name of ['master01', 'master02']) {

@@ -4,16 +4,14 @@ import { join } from 'node:path';
 
 import type { IApiEndpoint } from 'kvorum';
 
+import { causeFault } from '../clusters/faults';
 import { KubeadmCluster } from '../clusters/kubeadm-cluster';
 import { clusterWith, keepalived, nodeLocal } from '../clusters/programs';
-import { ClusterLab } from '../judges/cluster-lab';
 import { silentStderr } from '../support/stderr';
 
 const RUNS = Number(process.env.KVORUM_CUTS ?? 3);
 const LIMIT = 900;
 silentStderr();
-
-beforeAll(() => ClusterLab.build(), 1_000_000);
 
 async function withCluster(
   endpoint: () => IApiEndpoint,
@@ -52,11 +50,10 @@ describe.each([
         () => nodeLocal(true),
         true,
         async ({ lab }) => {
-          const boot = lab.boot();
+          await lab.boot();
           await until(join(lab.diskOf(host), 'var/lib/kvorum', `begun-${command}`));
           await new Promise((resolve) => setTimeout(resolve, seconds * 1000));
           await lab.cutPower(host);
-          await boot.catch(() => undefined); // It looks at a host that is off.
           await lab.powerOn(host);
           say(`${host} cut ${seconds} s into its ${command}`, await lab.settle(LIMIT));
         },
@@ -91,10 +88,9 @@ it('clients lose few requests when the host of the virtual address dies, or its 
         ['off', 10],
         ['haproxy', 30],
       ] as const) {
-        const phases = await lab.fault(kind);
-        process.stdout.write(`${kind}: ${JSON.stringify(phases)}\n`);
-        const failed = phases.filter(({ phase }) => phase !== 'before').map((phase) => phase.failed);
-        expect(failed.reduce((sum, count) => sum + count, 0)).toBeLessThanOrEqual(limit);
+        const requests = await causeFault(lab, kind);
+        process.stdout.write(`${kind}: ${JSON.stringify(requests)}\n`);
+        expect(requests.failed).toBeLessThanOrEqual(limit);
         await lab.settle(LIMIT);
       }
     },

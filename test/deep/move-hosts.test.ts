@@ -1,7 +1,5 @@
 /** A master of a cluster in the lab moves to another address by its runbook, which is killed on the way. */
-import { execFileSync } from 'node:child_process';
-import { copyFileSync, readFileSync, writeFileSync } from 'node:fs';
-import { dirname, join } from 'node:path';
+import { join } from 'node:path';
 
 import { ClusterApp } from 'kvorum';
 import { EtcdVersion } from 'kvorum/etcd';
@@ -10,7 +8,6 @@ import { ClusterShape, Operation } from 'kvorum/operations';
 import { KubeadmCluster } from '../clusters/kubeadm-cluster';
 import { Operator } from '../clusters/operator';
 import { clusterWith, nodeLocal } from '../clusters/programs';
-import { ClusterLab } from '../judges/cluster-lab';
 import { CI_RELEASE } from '../judges/kubernetes-releases';
 import { until } from '../judges/run';
 import { freshFolder } from '../support/folders';
@@ -22,26 +19,6 @@ const LIMIT = 900_000;
 const folder = freshFolder();
 silentStderr();
 
-beforeAll(() => ClusterLab.build(), 1_000_000);
-
-/** Takes the old address from the network of the host, and gives it the new one. */
-function changeAddress(lab: ClusterLab): void {
-  const file = join(dirname(lab.filesOf(NAME)), 'cluster.json');
-  writeFileSync(file, readFileSync(file, 'utf8').replace(OLD, NEW));
-  const ip = (...words: readonly string[]): unknown => execFileSync('ip', ['-n', `kvorum-${NAME}`, ...words]);
-  ip('addr', 'del', `${OLD}/24`, 'dev', 'eth0');
-  ip('addr', 'add', `${NEW}/24`, 'dev', 'eth0');
-  ip('route', 'replace', 'default', 'via', '10.150.0.1');
-}
-
-/** Hosts answer at the address that they have now. */
-function reachByAddress({ KVORUM_SSH: file = '' }: Readonly<Record<string, string>>): void {
-  const text = readFileSync(file, 'utf8');
-  const place = `if ! ip -n kvorum-${NAME} -o addr | grep -q " $1/"; then echo "no route to $1" >&2; exit 255; fi`;
-  const line = text.split('\n').find((one) => one.startsWith(`  ${OLD}) `))!;
-  writeFileSync(file, text.replace(line, line.replace(`${OLD}) `, `${OLD} | ${NEW}) ${place}; `)));
-}
-
 test('a master gets a new machine at another address, and the others find it there', async () => {
   const cluster = KubeadmCluster.of(
     clusterWith(() => nodeLocal(false)),
@@ -52,7 +29,6 @@ test('a master gets a new machine at another address, and the others find it the
     await lab.boot();
     await lab.settle(600);
     const operator = new Operator(cluster);
-    reachByAddress(operator.environment);
     const makeAnew = async (): Promise<void> => {
       const node = (): Promise<string> => operator.kubectl('get', 'node', NAME, '--ignore-not-found', '-o', 'name');
       await until(`${NAME} has left`, async () => (await node().catch(() => NAME)) === '', LIMIT);
@@ -61,10 +37,8 @@ test('a master gets a new machine at another address, and the others find it the
       const moved = clusterWith(() => nodeLocal(false), { phase: 'steady', addresses: { [NAME]: NEW } });
       const { ignitionFile } = moved(app, cluster.secrets).machine(NAME);
       app.synth();
-      copyFileSync(join(app.kvorumOutdir, ignitionFile.path), join(lab.filesOf(NAME), 'config.ign'));
-      changeAddress(lab);
+      lab.change(NAME, { address: NEW, config: join(app.kvorumOutdir, ignitionFile.path) });
       await lab.boot([NAME]);
-      operator.equip(NAME);
     };
     const all = hosts.map(({ name, address }) => ({ name, address }));
     const shape = ClusterShape.kubeadm({
