@@ -16,7 +16,7 @@ const compiled = { ...shared, globalSetup: '<rootDir>/test/package/build-once.cj
 const SLOW = [
   // Bash, with many processes.
   'etcd/defragmentation-script',
-  'kubeadm/installer/apply-script',
+  'kubeadm/installer/(apply-script|changes)',
   'libvirt/apply-script',
   'runbooks/scripts/(?!tools|objects|typed-blocks|status-language)[^/]+',
   'terraform/apply-script',
@@ -36,10 +36,11 @@ const SLOW = [
   'deckhouse/host-groups',
   'docs/(snippets|ci|docstrings|advice)',
   'existing/import',
-  'kubeadm/(options|option-changes|existing-kubeadm|change-plans)',
+  'kubeadm/(host-software|options|option-changes|existing-kubeadm|change-plans)',
   'layers/layers',
   'libvirt/changes',
-  'yandex/(yandex-cloud|zones-of-hosts|cloud-options|moving-hosts|leaving-workers)',
+  'machine/(cloud-init|downloads)',
+  'yandex/(access|yandex-cloud|zones-of-hosts|cloud-options|moving-hosts|leaving-workers)',
 ].map((pattern) => `/test/${pattern}\\.test\\.ts$`);
 
 const { availableParallelism } = require('node:os');
@@ -54,12 +55,14 @@ module.exports = {
       ...shared,
       displayName: 'unit',
       testMatch: ['<rootDir>/test/**/*.test.ts', '<rootDir>/examples/**/*.test.ts'],
-      testPathIgnorePatterns: ['/node_modules/', '<rootDir>/test/(conformance|clusters|package|deep)/', ...SLOW],
+      testPathIgnorePatterns: ['/node_modules/', '<rootDir>/test/(conformance|clusters|lab|package|deep)/', ...SLOW],
     },
     { ...shared, displayName: 'slow', testRegex: SLOW },
     { ...compiled, displayName: 'package', testMatch: ['<rootDir>/test/package/**/*.test.ts'] },
     { ...compiled, displayName: 'conformance', testMatch: ['<rootDir>/test/conformance/**/*.test.ts'] },
-    // A real cluster on this machine, one at a time. It prints how long each procedure takes.
+    // From `kvorum init` to a working cluster on unmodified Debian hosts.
+    { ...compiled, displayName: 'lab', testMatch: ['<rootDir>/test/lab/**/*.test.ts'] },
+    // A cluster of hosts that boot from Ignition configs. It prints how long each procedure takes.
     {
       ...shared,
       testEnvironment: 'node',

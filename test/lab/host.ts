@@ -2,7 +2,7 @@
 import { existsSync, readFileSync, readlinkSync, rmSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { must, until } from '../judges/run';
+import { must, run, until } from '../judges/run';
 import { createCgroups, inCgroups, removeCgroups } from './cgroups';
 import { startDaemon } from './daemon';
 import { write } from './files';
@@ -101,7 +101,9 @@ export class Host {
 
   /** Runs a shell command as root, as on its console, and returns the output. It must succeed. */
   public async exec(command: string): Promise<string> {
-    return must('sh', this.consoleArguments(command));
+    const { code, stdout, stderr } = await run('sh', this.consoleArguments(command));
+    if (code !== 0) throw new Error(`${this.name}: ${command}: exit code ${code}\n${stdout}${stderr}`);
+    return stdout;
   }
 
   /** The arguments for `sh` that run a shell command on this host. */

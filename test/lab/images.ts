@@ -21,8 +21,9 @@ export interface Image {
 /** An image for test Pods. */
 export const BUSYBOX_IMAGE = 'docker.io/library/busybox:lab';
 
-// Not imported from the library: a tag that changes there must be changed here on purpose.
+// Not imported from the library, so that a wrong name or tag there fails to pull.
 const FLANNEL_IMAGES = ['ghcr.io/flannel-io/flannel:v0.28.9', 'ghcr.io/flannel-io/flannel-cni-plugin:v1.9.1-flannel3'];
+const CURL_IMAGE = 'docker.io/curlimages/curl:8.14.1';
 
 const XTABLES = '/usr/lib/x86_64-linux-gnu/xtables';
 const script = (name: string): string => join(__dirname, `${name}.sh`);
@@ -35,14 +36,14 @@ export async function listImages(release: LabRelease): Promise<readonly Image[]>
     `--kubernetes-version=${release}`,
   ]);
   const images: Image[] = [];
-  for (const reference of [...list.trim().split('\n'), ...FLANNEL_IMAGES, BUSYBOX_IMAGE]) {
+  for (const reference of [...list.trim().split('\n'), ...FLANNEL_IMAGES, CURL_IMAGE, BUSYBOX_IMAGE]) {
     const [name = '', tag = ''] = reference.slice(reference.indexOf('/') + 1).split(':');
     images.push({ name, tag, ...(await buildImage(basename(name), release)) });
   }
   return images;
 }
 
-async function buildImage(name: string, release: LabRelease): Promise<Pick<Image, 'layers' | 'entrypoint'>> {
+async function buildImage(name: string, release: LabRelease): Promise<Omit<Image, 'name' | 'tag'>> {
   const withBinaries = (...names: readonly Binary[]): Promise<Layer> =>
     buildLayer({ binaries: Object.fromEntries(names.map((one) => [`usr/local/bin/${one}`, binaryOf(release, one)])) });
   const withShim = (binary: string): Promise<Layer> =>
@@ -73,6 +74,12 @@ async function buildImage(name: string, release: LabRelease): Promise<Pick<Image
         layers: [await busybox(), await buildLayer({ files: { pause: script('pause') } })],
         entrypoint: ['/pause'],
       };
+    case 'curl': {
+      // Like upstream's, it does not run as root unless the Pod says so.
+      const texts = { 'etc/passwd': 'root:x:0:0::/:/bin/sh\ncurl_user:x:100:101::/:/bin/sh\n' };
+      const curl = await buildLayer({ binaries: { 'usr/local/bin/curl': judge('curl') }, texts });
+      return { layers: [await busybox(), curl], entrypoint: ['curl'], user: 'curl_user' };
+    }
     case 'busybox':
       return { layers: [await busybox()] };
     default:

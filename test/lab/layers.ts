@@ -18,14 +18,17 @@ export interface Layer {
 export interface Contents {
   /** Binaries and plugins of this machine. Their libraries are added. */
   readonly binaries?: Readonly<Record<string, string>>;
-  /** Scripts of the lab, and other small files. */
+  /** Scripts of the lab. */
   readonly files?: Readonly<Record<string, string>>;
+  /** The contents of more files. */
+  readonly texts?: Readonly<Record<string, string>>;
   readonly links?: Readonly<Record<string, string>>;
 }
 
-export async function buildLayer({ binaries = {}, files = {}, links = {} }: Contents): Promise<Layer> {
+export async function buildLayer({ binaries = {}, files = {}, texts = {}, links = {} }: Contents): Promise<Layer> {
   const versions = Object.entries(binaries).map(([path, file]) => [path, realpathSync(file), statSync(file).mtimeMs]);
   const contents = Object.entries(files).map(([path, file]) => [path, readFileSync(file, 'utf8')] as const);
+  contents.push(...Object.entries(texts));
   const entry = await cached('layer', [versions, contents, links], async (folder) => {
     const root = join(folder, 'root');
     mkdirSync(join(root, 'tmp'), { recursive: true });

@@ -45,7 +45,7 @@ export type Binary = keyof (typeof BINARIES)[LabRelease];
 
 const TOOLS: readonly Judge[] = [
   ...(['debootstrap', 'apt-ftparchive', 'docker-registry', 'busybox', 'ssh', 'ignition-2.14', 'kubectl-1.34'] as const),
-  ...(['coredns', 'flanneld', 'install-conf', 'iptables', 'nft', 'conntrack'] as const),
+  ...(['coredns', 'flanneld', 'install-conf', 'iptables', 'nft', 'conntrack', 'curl'] as const),
 ];
 
 /** Everything that a lab with these releases needs from scripts/judges.sh. */

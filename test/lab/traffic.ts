@@ -71,8 +71,11 @@ export async function checkTraffic(lab: Lab, kubeconfig: string, nodes: readonly
   const script = targets.map(({ label, host }) => `echo "${label}=$(timeout 5 wget -qO- http://${host}/)" &`).join(' ');
 
   const traffic = { succeeded: [] as string[], failed: [] as string[] };
-  for (const { node, name } of pods) {
-    const lines = (await kubectl(lab, kubeconfig, `exec ${name} -- sh -c '${script} wait'`)).split('\n');
+  const outputs = await Promise.all(
+    pods.map(({ name }) => kubectl(lab, kubeconfig, `exec ${name} -- sh -c '${script} wait'`)),
+  );
+  for (const [i, { node }] of pods.entries()) {
+    const lines = outputs[i]!.split('\n');
     for (const { label, answers } of targets) {
       const isAnswered = answers.some((answer) => lines.includes(`${label}=${answer}`));
       traffic[isAnswered ? 'succeeded' : 'failed'].push(`${node} -> ${label}`);
