@@ -133,6 +133,8 @@ describeConformance('the program of kvorum init on stock Debian', { judges: labJ
   });
 
   it('the first backup works, on a master and on this machine', async () => {
+    // The backup needs a quarter of its disk to be free, and the hosts' disk is this machine's.
+    for (const host of lab.hosts) await host.exec('mount --mkdir --types tmpfs backups /var/backups/etcd');
     await followReadme('back-up.sh');
     expect(pathsBelow(join(home, '.kvorum/backups/prod'))).toContainEqual(expect.stringMatching(/\/etcd\.db$/));
   });
