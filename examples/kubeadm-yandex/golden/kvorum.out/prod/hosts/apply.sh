@@ -489,7 +489,7 @@ lock_masters() {
   for host in "${masters[@]}"; do
     [ "${state[$host]}" = member ] || continue
     : > "$work/$host.lock"
-    exec {connection}> >(on "$host" > "$work/$host.lock" 2> /dev/null || true; echo 'lock lost' >> "$work/$host.lock" 2> /dev/null)
+    exec {connection}> >(on "$host" > "$work/$host.lock" 2> /dev/null || true; echo 'lock lost' 2> /dev/null >> "$work/$host.lock")
     printf '%s\n' "$(declare -f take_lock)" "take_lock $(printf %q "$$ $HOSTNAME apply.sh")" >&"$connection"
     until answer=$(grep -m 1 '^lock ' "$work/$host.lock"); do sleep 0.05; done
     [ "$answer" = 'lock held' ] || fail "$host: another apply.sh or a runbook may be running ($answer). No member was changed."
