@@ -53,7 +53,7 @@ export function withoutMountPoints(config: ButaneConfig): ButaneConfig {
   const kept = directories?.filter(
     ({ path, mode, user, group }) => !paths.includes(path) || (mode ?? user ?? group) !== undefined,
   );
-  return { ...config, storage: { ...config.storage, directories: kept } } as ButaneConfig;
+  return { ...config, storage: { ...config.storage, directories: kept } };
 }
 
 /** What the installer cannot set up among the disks and filesystems of a config, by device. */
