@@ -34,15 +34,21 @@ join() { call "$1" join_cluster "$JOIN_SECONDS" "$token" "${join_units[@]}"; }
 # create_token MINUTES: runs on a master. The token expires even if this script is killed.
 create_token() { echo "token $(kubeadm token create --kubeconfig=/etc/kubernetes/admin.conf "--ttl=$1m" --description=apply.sh)"; }
 
-# delete_token [ID]: runs on a master. The default is the program's token, which `kubeadm init` has created.
+# delete_token [ID [all]]: runs on a master. The default is the program's token, which `kubeadm init` has created. With `all`, it
+# also deletes the tokens of interrupted runs.
 delete_token() {
   local id=${1:-$(sed -n 's/^ *- token: "\{0,1\}\([a-z0-9]\{6\}\)\..*/\1/p' /etc/kvorum/token.yaml)}
-  kubectl --kubeconfig=/etc/kubernetes/admin.conf --namespace kube-system delete secret "bootstrap-token-$id" --ignore-not-found > /dev/null
+  local kube=(kubectl --kubeconfig=/etc/kubernetes/admin.conf --namespace kube-system) others=()
+  if [ "${2:-}" = all ]; then
+    read -ra others <<< "$("${kube[@]}" get secrets --field-selector type=bootstrap.kubernetes.io/token \
+      --output "jsonpath={.items[?(@.data.description=='$(printf apply.sh | base64)')].metadata.name}")"
+  fi
+  "${kube[@]}" delete secret "bootstrap-token-$id" "${others[@]}" --ignore-not-found > /dev/null
 }
 
 # join_hosts HOST...: installs them in parallel, and joins the masters one at a time, then the workers.
 join_hosts() {
-  local host unknown=() new_workers=()
+  local host unknown=() new_workers=() scope=own
   run_step install installed "$@"
   # apt does not know the version of containerd before its first update.
   for host; do [ -n "$(fact "$host" containerd)" ] || unknown+=("$host"); done
@@ -60,7 +66,9 @@ join_hosts() {
     if is_master "$host"; then run_step join joined "$host"; else new_workers+=("$host"); fi
   done
   run_step join joined "${new_workers[@]}"
-  retry call "$control" delete_token "${token%.*}" || echo "warning: the bootstrap token ${token%.*} is valid until it expires"
+  # Another run may be joining the hosts that this one leaves out.
+  if [ ${#selected[@]} = ${#hosts[@]} ]; then scope=all; fi
+  retry call "$control" delete_token "${token%.*}" "$scope" || echo "warning: the bootstrap token ${token%.*} is valid until it expires"
 }
 
 # retry COMMAND...: the API can be away for a moment after etcd has gained a member.
