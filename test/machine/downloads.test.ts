@@ -14,9 +14,10 @@ import {
 } from 'node:fs';
 import { createServer } from 'node:http';
 import type { AddressInfo } from 'node:net';
-import { dirname, join } from 'node:path';
+import { basename, dirname, join } from 'node:path';
 
 import source from '../../lib/machine/downloads/download.sh';
+import { withIgnitionSettings } from '../../lib/machine/downloads/ignition-settings';
 import { run } from '../judges/run';
 import { freshFolder } from '../support/folders';
 
@@ -70,6 +71,37 @@ it('installs a binary once, and keeps one that an upgrade has replaced', async (
   await download([tool()]);
   expect([readFileSync(at('opt/tool'), 'utf8'), requests]).toEqual(['upgraded', ['/tool']]);
   expect(existsSync(at('systemctl.log'))).toBe(false);
+});
+
+it("uses Ignition's proxy", async () => {
+  served = { 'http://files.invalid/tool': 'one' };
+  write('etc/kvorum/downloads/http_proxy', base);
+  write('etc/kvorum/downloads/no_proxy', 'other.invalid');
+  expect(await download([tool().replace(base, 'http://files.invalid')])).toMatchObject({ code: 0, stderr: '' });
+  expect(requests).toEqual(['http://files.invalid/tool']);
+});
+
+it("adds Ignition's CAs to those of the system", async () => {
+  write('etc/ssl/certs/ca-certificates.crt', 'system');
+  write('etc/kvorum/downloads/ca-0.pem', 'own');
+  await download([tool()]);
+  expect(readFileSync(at('var/lib/kvorum/downloads/ca-bundle.pem'), 'utf8')).toBe('system\nown\n');
+});
+
+it("a config passes Ignition's settings on only if it has downloads", () => {
+  const ignition = {
+    proxy: { http_proxy: 'http://gate:3128' },
+    security: { tls: { certificate_authorities: [{ inline: 'own' }] } },
+  };
+  const files = (name: string) =>
+    withIgnitionSettings({ variant: 'fcos', version: '1.6.0', ignition, systemd: { units: [{ name }] } }).storage
+      ?.files;
+  expect(files('other.service')).toBeUndefined();
+  expect(files('kvorum-download.service')?.map(({ path, contents }) => [basename(path), contents?.inline])).toEqual([
+    ['http_proxy', 'http://gate:3128'],
+    ['https_proxy', 'http://gate:3128'],
+    ['ca-0.pem', 'own'],
+  ]);
 });
 
 it('downloads again after a change of the line, or if the file is gone', async () => {

@@ -70,10 +70,24 @@ install_line() {
 
 is_merged() { [ -e "/usr/lib/extension-release.d/extension-release.$1" ]; }
 
+# The proxy and the CAs that the machine config sets for Ignition.
+use_ignition_settings() {
+  local name certificates=("$LISTS"/ca-*.pem)
+  for name in http_proxy https_proxy no_proxy; do
+    [ ! -f "$LISTS/$name" ] || export "$name=$(< "$LISTS/$name")"
+  done
+  [ ${#certificates[@]} != 0 ] || return 0
+  export CURL_CA_BUNDLE=$RECORDS/ca-bundle.pem
+  for name in /etc/ssl/certs/ca-certificates.crt /etc/pki/tls/certs/ca-bundle.crt "${certificates[@]}"; do
+    [ ! -f "$name" ] || { cat "$name" && echo; }
+  done > "$CURL_CA_BUNDLE"
+}
+
 download_all() {
   local list line kind architecture target url checksum record paths name extensions=() must_merge=no own=amd64
   [ "$(uname -m)" != aarch64 ] || own=arm64
   mkdir -p "$RECORDS"
+  use_ignition_settings
   for list in "$LISTS"/*.list; do
     while IFS= read -r line; do
       read -r kind architecture target url checksum <<< "$line"

@@ -1,6 +1,7 @@
 import { isPlain } from '../../core/check-shape';
 import { SecretValue } from '../../core/secret-value';
 import type { ButaneConfig, ButaneIgnition, ButaneResource } from '../butane/config';
+import { withIgnitionSettings } from '../downloads/ignition-settings';
 import type { Reveal } from './content';
 import { resourceOf } from './content';
 import type { MachineEntries } from './entries';
@@ -41,12 +42,12 @@ export function configOf(
   }
   if (layers.length > 0) sections.ignition = withLayers(sections.ignition as ButaneIgnition | undefined, layers);
   const args = kernelArguments(entries);
-  return {
+  return withIgnitionSettings({
     variant: os.variant,
     version: os.butane,
     ...sections,
     ...(args && { kernel_arguments: args }),
-  } as ButaneConfig;
+  } as ButaneConfig);
 }
 
 function withLayers(ignition: ButaneIgnition = {}, layers: readonly ButaneResource[]): ButaneIgnition {

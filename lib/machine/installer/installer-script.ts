@@ -41,7 +41,9 @@ export function renderInstaller(config: ButaneConfig, title: string): string {
       ...links.map(({ path, target = '' }) => `put_link ${bashWord(path)} ${bashWord(target)}`),
       ...units.flatMap(renderUnit),
       // The lists of downloads are files, so `diff` has already reported any change.
-      ...(files.some(({ path }) => path === DOWNLOAD_SCRIPT) ? [`[ "$mode" = diff ] || bash ${DOWNLOAD_SCRIPT}`] : []),
+      ...(files.some(({ path }) => path === DOWNLOAD_SCRIPT)
+        ? [`[ "$mode" = diff ] || ! is_selected ${DOWNLOAD_SCRIPT} || bash ${DOWNLOAD_SCRIPT}`]
+        : []),
     ]),
   ];
   // Functions as replacements, because `$&` in a file's contents would be expanded otherwise.
