@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=rebuild-masters
-plan=843949960b7b3488
+plan=d9fbba907b10e229
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -65,7 +65,7 @@ address_of() {
   esac
 }
 # Hosts get these variables.
-shared='cluster etcd tools addresses its_name its_address KVORUM_NAMES since sums'
+shared='cluster etcd tools addresses its_name its_address KVORUM_NAMES since sums discovery'
 IFS= read -r -d '' host_functions << 'FUNCTIONS' || true
 set -euo pipefail
 shopt -s inherit_errexit
@@ -847,7 +847,7 @@ for unit in kvorum-init kvorum-join; do
   if [ -e "/etc/systemd/system/$unit.service" ]; then systemctl stop "$unit"; fi
 done
 # Without this phase kubeadm leaves the data of etcd alone: it would delete the last copy, too.
-kubeadm reset --force --skip-phases=remove-etcd-member
+if command -v kubeadm > /dev/null; then kubeadm reset --force --skip-phases=remove-etcd-member; fi
 mkdir -p /var/lib/etcd-old
 if [ -e /var/lib/etcd/member ]; then mv /var/lib/etcd/member "/var/lib/etcd-old/$(date +%s)"; fi
 rm -rf /etc/kubernetes/stopped /var/lib/kvorum/member /var/lib/kvorum/begun-*
@@ -876,11 +876,23 @@ HOST
 }
 do_start_join() {
 about "$1"
-on serving << 'HOST'
-# The token with which hosts join ends after a day.
-systemctl start kvorum-token
+discovery=$(on serving << 'HOST'
+token=$(kubeadm token create --ttl=1h)
+server=$(kubectl config view -o 'jsonpath={.clusters[0].cluster.server}')
+ca=$(base64 -w 0 /etc/kubernetes/pki/ca.crt)
+clusters="[{name: c, cluster: {server: \"$server\", certificate-authority-data: $ca}}]"
+users="[{name: u, user: {token: $token}}]"
+echo "{apiVersion: v1, kind: Config, clusters: $clusters, users: $users, contexts: [{name: x, context: {cluster: c, user: u}}], current-context: x}"
 HOST
+)
 on "$1" << 'HOST'
+if [ -e /var/lib/kvorum/member ]; then return; fi
+(umask 077 && echo "$discovery" > /etc/kvorum/discovery.conf)
+if [ ! -e /etc/kubernetes/kubelet.conf ] && [ ! -e /etc/kubernetes/bootstrap-kubelet.conf ]; then
+for unit in kvorum-init kvorum-join; do
+  if [ -e "/etc/systemd/system/$unit.service" ]; then systemctl stop "$unit"; fi
+done
+fi
 for unit in kvorum-init kvorum-join; do
   if [ -e "/etc/systemd/system/$unit.service" ]; then systemctl start --no-block "$unit"; fi
 done

@@ -383,6 +383,8 @@ run_kubeadm() {
   kubeadm "$command" --config="$config" --ignore-preflight-errors="$known" "$@"
   touch /var/lib/kvorum/member
   sync
+  # It contains the bootstrap token. A runbook that joins this host again brings a new one.
+  rm -f /etc/kvorum/discovery.conf
 }
 
 ready https://api.prod.example.org:8443 || echo '\''waiting for https://api.prod.example.org:8443'\''
