@@ -30,6 +30,8 @@ it('the library loads no module that opens connections or starts processes', () 
     'cli/earlier-program.ts': "spawnSync('git'",
     'cli/program-digest.ts': "spawnSync('git'",
     'cli/kubectl.ts': "spawnSync('kubectl'",
+    'cli/kubeconfig.ts': "spawnSync('kubectl'",
+    'cli/kubeconfig/admin-credentials.ts': 'KVORUM_SSH',
     'core/named-command.ts': 'a command that the program has named',
   };
   for (const [path, what] of Object.entries(started)) {

@@ -92,7 +92,8 @@ it.each<[string, Props]>([
 
 it.each<[string, Props]>([
   ['subnet', { subnet: '10.150.0.7/24' }],
-  ['image.sha256', { image: { file: 'a.qcow2' } as never }],
+  ['image', { image: { file: 'a.qcow2' } }],
+  ['image.sha256', { image: { file: 'a.qcow2', sha256: 'abc' } }],
   ['image.url', { image: { url: 'https://user:password@example.org/a.qcow2', sha256: machines.image.sha256 } }],
   ['pool.path', { pool: { name: 'fast', path: '/srv/a,b' } }],
   ['hypervisors[0].uri', { hypervisors: [{ ...node3, uri: 'qemu:///session' }] }],

@@ -77,8 +77,10 @@ it('what a step does has its question, or is done by another step', () => {
     ...[
       'back_up_etcd',
       'change_master',
+      'download',
       'drain_for_restart',
       'fence_unit',
+      'install_and_join',
       'join_master',
       'start_etcd_unit',
       'start_join',

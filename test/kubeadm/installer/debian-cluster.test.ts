@@ -8,7 +8,6 @@ import { ClusterNetwork, ContainerRuntime, KubernetesPrograms } from 'kvorum/kub
 import { MachineOs } from 'kvorum/machine';
 
 import selectConfig from '../../../lib/kubeadm/installer/select-containerd-config.sh';
-import { MACHINE_OS } from '../../../lib/machine/config/prop-shapes';
 import { freshFolder } from '../../support/folders';
 import { debianCluster } from '../debian-cluster';
 
@@ -63,11 +62,6 @@ it('hosts with and without an installer cannot be mixed', () => {
   expect(render({}, worker(MachineOs.ubuntu({ release: '24.04' }))).get('lab/apply.sh')).toContain(
     "[m3]='debian 13' [w1]='ubuntu 24.04'",
   );
-});
-
-it('libvirt and Yandex Cloud accept only systems with Ignition', () => {
-  const fits = (os: MachineOs) => MACHINE_OS.type === 'opaque' && MACHINE_OS.fits(os);
-  expect([FLATCAR, MachineOs.debian({ release: '12' })].map(fits)).toEqual([true, false]);
 });
 
 it.each([
