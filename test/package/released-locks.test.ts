@@ -96,7 +96,7 @@ describe.each(releasesWith('locks'))('the locks of %s', (release) => {
     const differences = differencesOf(written, writtenOf(outcome));
     // The output of a program that writes to a temporary folder is not recorded.
     const isReal = (row: Change) =>
-      withCluster.includes(program) ? isInOutput(row, differences) : row.subject.startsWith('machine ');
+      withCluster.includes(program) ? isInOutput(row, differences) : /^machine |\/apply\.sh$/.test(row.subject);
 
     for (const { lock, json, plan, accept, accepted } of apps) {
       const all = (JSON.parse(json.out) as { changes: Change[] }[]).flatMap(({ changes }) => changes);
