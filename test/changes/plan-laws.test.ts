@@ -100,6 +100,7 @@ const CLOUD: Readonly<Record<keyof YandexCloudProps, Partial<YandexCloudProps>>>
   folderId: { folderId: 'b1g4c2a3g6vkffp3qacz' },
   os: { os: MachineOs.altContainer({ butane: '1.2.0' }) },
   imageId: { imageId: 'fd8k5kam36qhmnojj8jz' },
+  imageFamily: { imageId: undefined as never, imageFamily: 'own-images' },
   network: { network: { cidr: '10.10.0.0/16', natGateway: false } },
   masters: { masters: { cores: 4, memory: 8, etcdDiskSize: 64 } },
   workers: { workers: { count: 2, cores: 4, memory: 16, bootDiskSize: 80 } },

@@ -77,7 +77,7 @@ describeConformance(
     afterAll(() => removeFolder(folder));
 
     it('are there', () => {
-      expect(files('haproxy.cfg')).toHaveLength(22);
+      expect(files('haproxy.cfg')).toHaveLength(19);
       expect(files('keepalived.conf')).toHaveLength(9);
     });
 

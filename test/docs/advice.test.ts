@@ -56,7 +56,7 @@ describe('what errors name as an example', () => {
   it.each(examples.filter((code) => !code.includes('fromDirectory')))('does not throw: %s', (code) => {
     const [, name = '', method = '', args = ''] = /^(\w+)\.(\w+)\((.*)\)$/.exec(code) ?? [];
     const owner = MODULES[moduleOf(code)]?.[name] as Readonly<Record<string, (...all: unknown[]) => unknown>>;
-    const given = args === '' ? [] : [args.slice(1, -1)];
+    const given = new Function(`return [${args}]`)() as unknown[];
     expect(() => owner[method]!(...given)).not.toThrow();
   });
 });

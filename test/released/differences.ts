@@ -73,8 +73,9 @@ function fieldsOf(value: object): ReadonlyMap<string, unknown> {
 }
 
 function nameOf(item: unknown): string | undefined {
-  const { kind, name, metadata } = (item ?? {}) as Readonly<Record<string, unknown>>;
+  const { kind, name, metadata, path } = (item ?? {}) as Readonly<Record<string, unknown>>;
   if (typeof name === 'string') return name;
+  if (typeof path === 'string') return path;
   if (typeof kind !== 'string') return undefined;
   const { name: own } = (metadata ?? {}) as { readonly name?: string };
   return own === undefined ? kind : `${kind}/${own}`;

@@ -33,6 +33,22 @@ export const MEANT: readonly MeantDifference[] = [
     why: 'People read it, and it names its page among the runbooks.',
   },
   {
+    difference: /\.(bu|ign) 600: \S*(kvorum-token\.timer is gone|await-joins\.(sh|service|timer) is new)$/,
+    why: 'The timer kept the bootstrap token valid forever. Its successor stops once all hosts have joined.',
+  },
+  {
+    difference: /\.(bu|ign) 600: \S*\/etc\/kvorum\/(init|join)\.sh\.contents/,
+    why: 'The scripts missed swap in zram and fstab, and left the bootstrap token on the host.',
+  },
+  {
+    difference: /\.(bu|ign) 600: \S*kvorum-network\.service\.contents line 10 /,
+    why: 'Large CRDs do not fit a client-side apply.',
+  },
+  {
+    difference: /\/etc\/zincati\/config\.d\/90-reboots\.toml is new$/,
+    why: '`masterReboots` had no effect on ALT Container OS.',
+  },
+  {
     difference: /\/BOOT\.md: line \d+ /,
     why: 'People read it, and it is worded more clearly.',
   },

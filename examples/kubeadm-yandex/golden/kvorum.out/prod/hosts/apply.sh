@@ -55,7 +55,8 @@ run_installer() { on "$@" < "hosts/$1/install.sh"; }
 # --- SSH
 
 read -ra ssh <<< "${KVORUM_SSH:-ssh}"
-ssh+=(-o BatchMode=yes -o ConnectTimeout=10 -o ServerAliveInterval=10 -o ServerAliveCountMax=6)
+# The timeout includes the login at a jump host.
+ssh+=(-o BatchMode=yes -o ConnectTimeout=30 -o ServerAliveInterval=10 -o ServerAliveCountMax=6)
 # By default, the sshd of a jump host drops connections once more than 10 are logging in.
 readonly MAX_PARALLEL=10
 
