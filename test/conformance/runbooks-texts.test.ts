@@ -18,7 +18,9 @@ describeConformance('the texts of runbooks', { judges: ['shellcheck'] }, () => {
         writeFileSync(file, script);
         return file;
       });
-      expect(await run(judge('shellcheck'), files, { limit: 280_000 })).toEqual({ code: 0, stdout: '', stderr: '' });
+      // A list that the library writes may have one name.
+      const outcome = await run(judge('shellcheck'), ['--exclude=SC2043', ...files], { limit: 280_000 });
+      expect(outcome).toEqual({ code: 0, stdout: '', stderr: '' });
     },
     300_000,
   );
