@@ -132,7 +132,7 @@ function chooseAddress(
       env: process.env,
       timeout: 60_000,
     });
-    if ((error as NodeJS.ErrnoException | undefined)?.code === 'ENOENT') {
+    if (error !== undefined && 'code' in error && error.code === 'ENOENT') {
       err.write(`warning: kubectl is not installed, so ${address.server} was not checked\n`);
       return address;
     }
