@@ -181,7 +181,8 @@ describeConformance('the hosts of examples/kubeadm-bare-metal', { judges: HOST_J
         checkHost(config, host);
         await checkReaders(text, host);
         host.addProgram('/usr/bin/rm');
-        await verifyUnits(config, host, IMAGE_UNITS);
+        host.addProgram('/usr/bin/containerd');
+        await verifyUnits(config, host, [...IMAGE_UNITS, 'containerd.service', 'systemd-sysext.service']);
       } finally {
         host.remove();
       }
