@@ -125,6 +125,7 @@ describe.each(VERSIONS)('hosts of a cluster of Kubernetes %s', (version, kubeadm
             try {
               const config = JSON.parse(text) as HostConfig;
               checkHost(config, host);
+              expect(readdirSync(at('etc/sudoers.d')).length).toBeGreaterThan(0);
               await checkReaders(text, host);
               copyWithLoader(judge(kubeadm), host.root, 'kubeadm');
               const file = '--config=/etc/kvorum/kubeadm.yaml';
