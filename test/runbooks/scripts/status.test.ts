@@ -16,9 +16,9 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-/** The backup on this machine was made a while ago. */
+/** The backup on this machine is eight and a half days old: at a whole number, the result would depend on rounding. */
 const DAYS_AGO = `#!/bin/bash
-if [ "$1" = -r ]; then echo $(($(/usr/bin/date +%s) - 8 * 86400)); else exec /usr/bin/date "$@"; fi
+if [ "$1" = -r ]; then echo $(($(/usr/bin/date +%s) - 204 * 3600)); else exec /usr/bin/date "$@"; fi
 `;
 
 type Case = readonly [name: string, change: () => void, code: number, findings: readonly Finding[]];
