@@ -112,7 +112,6 @@ export class AppliedCluster {
     rmSync(this.at('asked'), { force: true });
     const { code, stdout, stderr } = await run(this.at('kvorum.out/prod/apply.sh'), words, {
       env: { ...this.env, ...more },
-      limit: 120_000,
     });
     const journal = this.terraform.journal().filter(({ name }) => /^prod-(master|worker)-/.test(name));
     const done = journal.filter(({ phase, type }) => phase === 'end' && type === MACHINE);

@@ -40,7 +40,6 @@ describeConformance('haproxy takes what the model makes', { judges: HAPROXY_RELE
         expect({ text, said: await haproxyFaults(folder, text, release) }).toEqual({ text, said: '' });
       }
     },
-    600_000,
   );
 
   it('one name for a frontend and a backend: what KV6016 says of it is true', async () => {
@@ -113,7 +112,7 @@ describeConformance('keepalived takes what the model makes', { judges: ['keepali
         expect({ text, said: await keepalivedFaults(folder, text, [name]) }).toEqual({ text, said: '' });
       }
     }
-  }, 600_000);
+  });
 
   it('an instance that preempts, with weights', async () => {
     const { global, script } = {

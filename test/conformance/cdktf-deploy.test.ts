@@ -15,41 +15,36 @@ describeConformance('cdktf deploy', { shared: ['upstream/yandex'], judges: [...t
   it.each([
     ['all masters at once when their stacks are independent', '0', 3],
     ['one master after the other when their stacks depend on each other', '1', 1],
-  ])(
-    'makes %s',
-    async (_, CHAINED, most) => {
-      // Longer than the commands take to start one after the other.
-      const terraform = new Terraform(['0.150.0'], '5s');
-      const settings = { language: 'typescript', app: `node ${program}`, projectId: 'test', sendCrashReports: 'false' };
-      writeFileSync(join(folder(), 'cdktf.json'), JSON.stringify(settings));
-      try {
-        const { code, stdout, stderr } = await run(
-          judge('cdktf'),
-          ['deploy', 'prod-*', '--auto-approve', '--skip-provider-lock'],
-          {
-            cwd: folder(),
-            env: {
-              ...terraform.env,
-              HOME: folder(),
-              DISABLE_VERSION_CHECK: '1',
-              CHAINED,
-            },
-            limit: 240_000,
+  ])('makes %s', async (_, CHAINED, most) => {
+    // Longer than the commands take to start one after the other.
+    const terraform = new Terraform(['0.150.0'], '5s');
+    const settings = { language: 'typescript', app: `node ${program}`, projectId: 'test', sendCrashReports: 'false' };
+    writeFileSync(join(folder(), 'cdktf.json'), JSON.stringify(settings));
+    try {
+      const { code, stdout, stderr } = await run(
+        judge('cdktf'),
+        ['deploy', 'prod-*', '--auto-approve', '--skip-provider-lock'],
+        {
+          cwd: folder(),
+          env: {
+            ...terraform.env,
+            HOME: folder(),
+            DISABLE_VERSION_CHECK: '1',
+            CHAINED,
           },
-        );
-        expect([code, code === 0 ? '' : stdout + stderr]).toEqual([0, '']);
-        const journal = terraform.journal();
-        expect(
-          journal
-            .filter(({ phase }) => phase === 'end')
-            .map(({ name }) => name)
-            .sort(),
-        ).toEqual(['master-0', 'master-1', 'master-2']);
-        expect(mostDown(journal)).toBe(most);
-      } finally {
-        terraform.stop();
-      }
-    },
-    240_000,
-  );
+        },
+      );
+      expect([code, code === 0 ? '' : stdout + stderr]).toEqual([0, '']);
+      const journal = terraform.journal();
+      expect(
+        journal
+          .filter(({ phase }) => phase === 'end')
+          .map(({ name }) => name)
+          .sort(),
+      ).toEqual(['master-0', 'master-1', 'master-2']);
+      expect(mostDown(journal)).toBe(most);
+    } finally {
+      terraform.stop();
+    }
+  });
 });

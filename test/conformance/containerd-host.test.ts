@@ -96,11 +96,7 @@ systemd-run --quiet openssl s_server -quiet -www -accept 6443 -key /root/key -ce
 const holds = async (condition: string): Promise<boolean> =>
   (await host.exec(`if ${condition} > /dev/null 2>&1; then echo yes; else sleep 1; fi`)) !== '';
 const waitForAnswer = (): Promise<void> =>
-  until(
-    'the virtual address answers',
-    () => holds(`curl --fail --insecure --max-time 5 https://${VIRTUAL_IP}:8443/`),
-    170_000,
-  );
+  until('the virtual address answers', () => holds(`curl --fail --insecure --max-time 5 https://${VIRTUAL_IP}:8443/`));
 
 describeConformance(
   'a host with a containerd release',

@@ -65,7 +65,7 @@ describeConformance('kvorum diff', { shared: schemaNeeds, judges: apiServerJudge
     writeFileSync(at('contexts'), JSON.stringify(config));
     await admin('create clusterrole reader --verb=get --resource=nodegroups,moduleconfigs,staticinstances,deployments');
     await admin('create clusterrolebinding reader --clusterrole=reader --user=reader');
-  }, 200_000);
+  });
   afterAll(() => server.stop());
 
   const CHANGED = { group: { kubelet: { maxPods: 120 } }, env: [{ name: 'B', value: 'hunter' }], word: 'hunter2' };
@@ -76,7 +76,7 @@ describeConformance('kvorum diff', { shared: schemaNeeds, judges: apiServerJudge
       await admin(`${apply} -f`, at('dist'));
       await admin('label nodegroup worker added=by-a-controller');
       await admin('set env deployment/web INJECTED=1');
-    }, 200_000);
+    });
 
     it('finds nothing in what servers and controllers have filled in', () => {
       const outcome = diff({});

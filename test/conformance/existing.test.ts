@@ -77,7 +77,7 @@ describeConformance('kvorum import --context', { shared: schemaNeeds, judges: ap
       ...MASTER_NODES,
       nodeObject('by-hand', '10.7.0.29', { 'node.deckhouse.io/group': 'web' }),
     );
-  }, 300_000);
+  });
   afterAll(async () => {
     process.env = environment;
     await server.stop();
@@ -110,7 +110,7 @@ describeConformance('kvorum import --context', { shared: schemaNeeds, judges: ap
     const { project, notes } = imported('--context', 'reader');
     expect(project['cluster.ts']).toMatch(/replicas: 3[^]*'1.34.1'[^]*profiling: 'false'[^]*by-hand/);
     expect(notes).toContain('copy /etc/audit/policy.yaml from a master');
-  }, 200_000);
+  });
 
   describe('with Deckhouse', () => {
     beforeAll(async () => {
@@ -123,7 +123,7 @@ describeConformance('kvorum import --context', { shared: schemaNeeds, judges: ap
       await server.createNamespace('d8-system');
       await admin('-n d8-system create deployment deckhouse --image=a');
       await admin('-n d8-system annotate deployment deckhouse core.deckhouse.io/version=v1.75.3');
-    }, 300_000);
+    });
 
     it('reads objects, hosts, networks and the release, and prefers them to files', () => {
       const { changed, project, notes } = imported(
@@ -138,7 +138,7 @@ describeConformance('kvorum import --context', { shared: schemaNeeds, judges: ap
       expect(project['cluster.ts']).not.toMatch(/last-applied|managedFields|uid/);
       expect(project['kvorum.lock.json']).toContain('10.244.0.0/16');
       expect(notes).toContain('NodeGroup/web is taken from the cluster');
-    }, 200_000);
+    });
 
     it('says what it may not read', () => {
       const { notes } = imported('--context', 'guest', ...[0, 1, 2].map((i) => `--master=cp-${i}=10.7.0.1${i}`));
@@ -147,7 +147,7 @@ describeConformance('kvorum import --context', { shared: schemaNeeds, judges: ap
         code: 1,
         err: expect.stringContaining('does not show its ModuleConfig'),
       });
-    }, 200_000);
+    });
 
     it.each(FORMS)('kubectl agrees about %s', async (_, isRead, write) => {
       put(folder(), { 'a.yaml': write(GROUP.replace('web', 'new')) });

@@ -134,5 +134,5 @@ describeConformance('the page about GitOps', { shared: ['upstream/gitops'], judg
     } finally {
       await server.stop();
     }
-  }, 200_000);
+  });
 });

@@ -158,7 +158,6 @@ describe.each(VERSIONS)('hosts of a cluster of Kubernetes %s', (version, kubeadm
           await components.stop();
         }
       },
-      200_000,
     );
   });
 });

@@ -8,8 +8,6 @@ import { describeConformance, judge } from '../judges/shared';
 import { ON_LIBVIRT } from '../machine/cloud-clusters';
 import { APPLY, LibvirtSite, refusal } from './libvirt-site';
 
-jest.setTimeout(600_000);
-
 const judges = [...LIBVIRT_JUDGES, 'virt-xml-validate', 'xmllint', 'shellcheck', 'xorrisofs'] as const;
 const VOLUMES = ['lab-worker01-containers.qcow2', 'lab-worker01-root.qcow2', 'lab-worker01.iso'];
 

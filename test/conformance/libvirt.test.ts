@@ -8,8 +8,6 @@ import { describeConformance, judge } from '../judges/shared';
 import { modeOf } from '../support/folders';
 import { imageOf, LibvirtSite, MASTERS, refusal } from './libvirt-site';
 
-jest.setTimeout(600_000);
-
 const judges = [...LIBVIRT_JUDGES, 'virt-xml-validate', 'xmllint', 'shellcheck'] as const;
 
 describeConformance('machines on libvirt', { judges }, () => {

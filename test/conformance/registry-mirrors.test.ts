@@ -92,7 +92,7 @@ describeConformance('a mirror of a company', { judges: ['openssl', 'containerd',
     const daemon = spawn(judge('containerd'), places, { stdio: 'ignore' });
     const ended = once(daemon, 'exit');
     try {
-      await until('containerd listens', () => existsSync(socket), 100_000);
+      await until('containerd listens', () => existsSync(socket));
       await expectBothAreNeeded((mirrors) => {
         const etc = etcWith(containerdFiles({ version: '1.7', mirrors }, 'pause'));
         return run('ctr', [

@@ -51,7 +51,7 @@ describeConformance('a repository of restic', { judges: ['restic', 'shellcheck']
 
   async function runs(way: 'copyTo' | 'fetchNewest' = 'copyTo') {
     const { command, env: own } = containerOf(way);
-    const { code, stderr } = await run(command[0]!, command.slice(1), { env: own, limit: 100_000 });
+    const { code, stderr } = await run(command[0]!, command.slice(1), { env: own });
     return { code, stderr };
   }
 

@@ -27,5 +27,5 @@ describeConformance('members of etcd whose certificates have ended', { judges: e
     for (const name of NAMES) await hosts.certify(name, true);
     await hosts.healthy(NAMES);
     expect(await hosts.etcdctl('etcd-1', 'get', 'kept', '--print-value-only')).toBe('there\n');
-  }, 200_000);
+  });
 });

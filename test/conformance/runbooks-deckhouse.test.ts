@@ -46,7 +46,7 @@ describeConformance('the masters of Deckhouse on static hosts', needs, () => {
   beforeAll(async () => {
     platform = await StaticPlatform.start(crdsOf('v1.76'));
     for (const name of ['etcd-2', 'etcd-3']) await platform.newMachine(name);
-  }, 200_000);
+  });
   afterAll(() => platform.stop());
 
   const change = (from: 1 | 3, to: 1 | 3): Promise<string> =>
@@ -67,7 +67,7 @@ describeConformance('the masters of Deckhouse on static hosts', needs, () => {
     expect(platform.deeds).toEqual(['join etcd-2', 'join etcd-3']);
     expect(await platform.valueOf(['moduleconfig', 'global'], '.spec.settings.highAvailability')).toBe('true');
     await expectWhole(hosts, NAMES);
-  }, 400_000);
+  });
 
   test('the next release is approved when every node has a Kubernetes that it runs', async () => {
     const { hosts } = platform;
@@ -80,7 +80,7 @@ describeConformance('the masters of Deckhouse on static hosts', needs, () => {
     await bringRelease(platform, 'v1.77.2');
     await expectStop(hosts.operate(path, [], 'no'), 'It was not confirmed.');
     await Promise.all([expectDone(path, 'v1.77'), installRelease(platform, 'v1.77.2')]);
-  }, 200_000);
+  });
 
   test('status.sh finds nothing but what the hosts of the test lack, also where the API has to tell the addresses', async () => {
     const { hosts } = platform;
@@ -120,5 +120,5 @@ describeConformance('the masters of Deckhouse on static hosts', needs, () => {
     expect(await platform.valueOf(['nodegroup', 'master'], '.spec.staticInstances.count')).toBe('0');
     expect(await platform.valueOf(['staticinstances'], '.items[*].metadata.name')).toBe('');
     await expectWhole(hosts, ['etcd-1']);
-  }, 400_000);
+  });
 });

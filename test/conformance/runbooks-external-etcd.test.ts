@@ -27,7 +27,7 @@ describeConformance('API servers of an external etcd', { judges: [...apiServerJu
   beforeAll(async () => {
     hosts = await EtcdHosts.start('3.6', 3);
     masters = await EtcdMasters.start(hosts, urlsOf(OLD));
-  }, 200_000);
+  });
   afterAll(() => hosts.stop());
 
   /** Its lines in the journal, each with the time. */
@@ -65,7 +65,7 @@ describeConformance('API servers of an external etcd', { judges: [...apiServerJu
       const again = await hosts.operate(path);
       expect([again.code, again.stdout.split('\n').filter((line) => /^ {6}/.test(line))]).toEqual([0, []]);
     }
-  }, 400_000);
+  });
 
   test('status.sh says which API server uses other members than planned', async () => {
     const said = async (members: typeof HOSTS): Promise<readonly string[]> => {

@@ -49,7 +49,7 @@ describeConformance('an etcd that has reached its quota', { judges: etcdJudges }
       expect(
         (await hosts.etcdctl('etcd-1', 'get', '--prefix', '--keys-only', 'report-')).match(/report-/g),
       ).toHaveLength(42);
-    }, 200_000);
+    });
 
     test('what was deleted while it is full gives room, too', async () => {
       await fill('log-', 1000);
@@ -59,6 +59,6 @@ describeConformance('an etcd that has reached its quota', { judges: etcdJudges }
       // Defragmentation alone may get just below the quota. The deleted values are gone only after a compaction.
       const status = await hosts.etcdctl('etcd-1', 'endpoint', 'status', '-w', 'json');
       expect(Number(/"dbSize":(\d+)/.exec(status)![1])).toBeLessThan(QUOTA * 0.8);
-    }, 200_000);
+    });
   });
 });

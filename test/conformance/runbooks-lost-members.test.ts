@@ -10,7 +10,7 @@ describeConformance('of five members of etcd, two are lost', { judges: etcdJudge
   let hosts: EtcdHosts;
   beforeAll(async () => {
     hosts = await EtcdHosts.start('3.6', 5);
-  }, 200_000);
+  });
   afterAll(() => hosts.stop());
 
   test('both are replaced, one after the other', async () => {
@@ -32,5 +32,5 @@ describeConformance('of five members of etcd, two are lost', { judges: etcdJudge
     await hosts.boot('etcd-5');
     expect(await hosts.operate(path, ['--dead', 'etcd-5'])).toMatchObject({ code: 0, stderr: '' });
     await expectWhole(hosts, ['etcd-1', 'etcd-2', 'etcd-3', 'etcd-4', 'etcd-5']);
-  }, 400_000);
+  });
 });

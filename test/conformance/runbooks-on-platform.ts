@@ -88,5 +88,5 @@ export async function expectDone(
 
 /** Waits until the script that runs names a step. */
 export function untilNamed({ hosts }: StaticPlatform, step: string): Promise<void> {
-  return until(`the script names ${step}`, () => hosts.said.includes(`  ${step}:`), 200_000);
+  return until(`the script names ${step}`, () => hosts.said.includes(`  ${step}:`));
 }

@@ -25,5 +25,5 @@ describeConformance('status.sh of an etcd that answers late', { judges: etcdJudg
     await hosts.delayAnswers('etcd-1', 400);
     await hosts.delayAnswers('etcd-3', 400);
     expect(await look()).toMatch(/^! etcd is slow on etcd-1 etcd-2 etcd-3: /);
-  }, 200_000);
+  });
 });

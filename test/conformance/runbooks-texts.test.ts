@@ -10,20 +10,16 @@ import { sampleOf } from '../support/seed';
 describeConformance('the texts of runbooks', { judges: ['shellcheck'] }, () => {
   const folder = freshFolder();
 
-  test.each(sampleOf(Object.entries(SHAPES)))(
-    '%s: shellcheck finds nothing',
-    async (_, shape) => {
-      const files = scriptsOf(shape).map((script, i) => {
-        const file = join(folder(), `${i}.sh`);
-        writeFileSync(file, script);
-        return file;
-      });
-      // A list that the library writes may have one name.
-      const outcome = await run(judge('shellcheck'), ['--exclude=SC2043', ...files], { limit: 280_000 });
-      expect(outcome).toEqual({ code: 0, stdout: '', stderr: '' });
-    },
-    300_000,
-  );
+  test.each(sampleOf(Object.entries(SHAPES)))('%s: shellcheck finds nothing', async (_, shape) => {
+    const files = scriptsOf(shape).map((script, i) => {
+      const file = join(folder(), `${i}.sh`);
+      writeFileSync(file, script);
+      return file;
+    });
+    // A list that the library writes may have one name.
+    const outcome = await run(judge('shellcheck'), ['--exclude=SC2043', ...files]);
+    expect(outcome).toEqual({ code: 0, stdout: '', stderr: '' });
+  });
 
   test('what runs on hosts is sound, too', async () => {
     // Functions and variables that the script sends along; a list of one; sed where bash would do.
@@ -39,8 +35,8 @@ describeConformance('the texts of runbooks', { judges: ['shellcheck'] }, () => {
       return file;
     });
     expect(files.length).toBeGreaterThan(30);
-    expect(await run(judge('shellcheck'), [`--exclude=${known.join(',')}`, ...files], { limit: 280_000 })).toEqual({
+    expect(await run(judge('shellcheck'), [`--exclude=${known.join(',')}`, ...files])).toEqual({
       ...{ code: 0, stdout: '', stderr: '' },
     });
-  }, 300_000);
+  });
 });

@@ -33,27 +33,23 @@ describeConformance('the upgrade of a real etcd', { judges: etcdJudges }, () => 
   test.each([
     ['3.4', '3.5', 'without a disturbance'],
     ['3.5', '3.6', 'killed before and after each step'],
-  ] as const)(
-    '%s to %s, %s',
-    async (from, to, how) => {
-      const path = write(from, to);
-      const args = ['--programs', hosts.programsOf(to)];
-      const stopWriter = hosts.startWriter(NAMES);
-      const kills = how.startsWith('killed') ? await hosts.operateWithKills(path, args, '') : 0;
-      expect(await hosts.operate(path, args)).toMatchObject({ code: 0 });
-      const pause = await stopWriter();
-      process.stdout.write(`etcd ${from} to ${to}: ended ${kills} times, longest pause ${pause} ms\n`);
-      expect(pause).toBeLessThan(10_000);
-      expect(await versions()).toEqual([to, to, to]);
-      await expectWhole(hosts, NAMES);
-      const again: Outcome = await hosts.operate(path, args);
-      expect([again.code, again.stdout]).toEqual([
-        0,
-        expect.stringContaining('Nothing in the cluster had to be changed.'),
-      ]);
-    },
-    300_000,
-  );
+  ] as const)('%s to %s, %s', async (from, to, how) => {
+    const path = write(from, to);
+    const args = ['--programs', hosts.programsOf(to)];
+    const stopWriter = hosts.startWriter(NAMES);
+    const kills = how.startsWith('killed') ? await hosts.operateWithKills(path, args, '') : 0;
+    expect(await hosts.operate(path, args)).toMatchObject({ code: 0 });
+    const pause = await stopWriter();
+    process.stdout.write(`etcd ${from} to ${to}: ended ${kills} times, longest pause ${pause} ms\n`);
+    expect(pause).toBeLessThan(10_000);
+    expect(await versions()).toEqual([to, to, to]);
+    await expectWhole(hosts, NAMES);
+    const again: Outcome = await hosts.operate(path, args);
+    expect([again.code, again.stdout]).toEqual([
+      0,
+      expect.stringContaining('Nothing in the cluster had to be changed.'),
+    ]);
+  });
 
   test('3.7 does not know the flags of a unit that was written for 3.4', async () => {
     const why = 'it has flags that 3.7 does not know';

@@ -54,7 +54,7 @@ describeConformance('apply.sh', { ...terraformNeeds, judges: [...terraformJudges
     setState('down', MASTERS[1], false);
     expect(await apply()).toMatchObject({ code: 0, done: ['create prod-master-2'], said: [] });
     expect(await apply()).toMatchObject({ code: 0, done: [], said: [] });
-  }, 200_000);
+  });
 
   it('changes no master while another one is not ready', async () => {
     synth({}, { cores: 8 });
@@ -63,7 +63,7 @@ describeConformance('apply.sh', { ...terraformNeeds, judges: [...terraformJudges
     setState('down', MASTERS[2], false);
     expect(await apply('--plan')).toMatchObject({ code: 0, done: [] });
     expect(await apply('--only', 'master-1')).toMatchObject({ code: 0, done: ['update prod-master-1'] });
-  }, 200_000);
+  });
 
   it('can be killed, and goes on with the rest', async () => {
     setState('hangs', MASTERS[2], true);
@@ -80,7 +80,7 @@ describeConformance('apply.sh', { ...terraformNeeds, judges: [...terraformJudges
     await closed;
     setState('hangs', MASTERS[2], false);
     expect(await apply()).toMatchObject({ code: 0, done: ['update prod-master-0', 'update prod-master-2'] });
-  }, 200_000);
+  });
 
   it('makes a machine again that somebody has deleted, alone, and shows its keys to nobody', async () => {
     setState('down', MASTERS[2], true);
@@ -96,7 +96,7 @@ describeConformance('apply.sh', { ...terraformNeeds, judges: [...terraformJudges
     ]);
     setState('down', MASTERS[2], false);
     expect(await running).toMatchObject({ code: 0, said: [], done: ['create prod-master-1'] });
-  }, 200_000);
+  });
 
   it('destroys the machine of a master only when the program names it', async () => {
     // What prevent_destroy would stop is let through, as if somebody had taken it out of the stack.
@@ -116,7 +116,7 @@ describeConformance('apply.sh', { ...terraformNeeds, judges: [...terraformJudges
     expect(await apply()).toMatchObject({ code: 0, done: ['delete prod-master-1', 'create prod-master-1'] });
     synth({ imageId: 'fd9' }, { cores: 8 });
     expect(await apply()).toMatchObject({ code: 0, done: [] });
-  }, 200_000);
+  });
 
   it('changes no master while one that is about to leave is not ready', async () => {
     synth();
@@ -131,7 +131,7 @@ describeConformance('apply.sh', { ...terraformNeeds, judges: [...terraformJudges
     });
     setState('down', MASTERS[2], false);
     expect(await apply()).toMatchObject({ code: 0, done: ['update prod-master-0'] });
-  }, 200_000);
+  });
 
   it('says what is missing', async () => {
     const said = async (words: readonly string[], more: Readonly<Record<string, string>>) => {

@@ -184,5 +184,5 @@ describeConformance('masters in Yandex Cloud', terraformNeeds, () => {
     } finally {
       terraform.stop();
     }
-  }, 600_000);
+  });
 });

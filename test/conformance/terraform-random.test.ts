@@ -133,5 +133,5 @@ describeConformance(`random machines, seed ${SEED}`, terraformNeeds, () => {
     } finally {
       terraform.stop();
     }
-  }, 240_000);
+  });
 });

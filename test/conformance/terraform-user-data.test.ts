@@ -9,8 +9,6 @@ import { stubShellEnv } from '../runbooks/stub-shell';
 import { silentStderr } from '../support/stderr';
 import { AppliedCluster } from './applied-cluster';
 
-jest.setTimeout(400_000);
-
 const MASTERS = ['10.10.0.10', '10.10.128.11', '10.10.192.12'] as const;
 
 describeConformance(

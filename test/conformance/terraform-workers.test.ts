@@ -35,13 +35,13 @@ describeConformance('workers', terraformNeeds, () => {
     const done = ['update prod-worker-0', 'update prod-worker-1', 'update prod-worker-2'];
     expect(await cluster.apply()).toMatchObject({ code: 0, done, said: [] });
     expect(await cluster.apply()).toMatchObject({ code: 0, done: [] });
-  }, 200_000);
+  });
 
   it('need nobody who knows their nodes for a change that does not stop them', async () => {
     synth(3, 8, { team: 'shop' });
     const { code, done } = await cluster.apply(['--only', 'prod-workers'], { KVORUM_KUBECTL: 'none' });
     expect([code, done.length]).toEqual([0, 3]);
-  }, 200_000);
+  });
 
   it('are destroyed only when somebody says so', async () => {
     synth(2, 8, { team: 'shop' });
@@ -51,7 +51,7 @@ describeConformance('workers', terraformNeeds, () => {
     });
     const done = ['delete prod-worker-2'];
     expect(await cluster.apply(['--only', 'prod-workers', '--destroy', 'worker-2'])).toMatchObject({ code: 0, done });
-  }, 200_000);
+  });
 
   it('get a balancer and public addresses while they run, and stop to become preemptible', async () => {
     const balancer = { ports: [{ port: 443, targetPort: 30443 }], clients: ['0.0.0.0/0'] };
@@ -63,5 +63,5 @@ describeConformance('workers', terraformNeeds, () => {
       code: 1,
       done: [],
     });
-  }, 200_000);
+  });
 });

@@ -26,7 +26,7 @@ describeConformance('a zone that is left', terraformNeeds, () => {
     expect(await cluster.apply()).toMatchObject({ code: 0 });
     accept('--adopt');
     synth('a', 'd', 'e');
-  }, 300_000);
+  });
   afterAll(() => {
     ProcessWrites.isKept = true;
     cluster.end();
@@ -36,14 +36,14 @@ describeConformance('a zone that is left', terraformNeeds, () => {
     const others = ['create subnet prod-ru-central1-e'];
     expect(await cluster.apply()).toMatchObject({ code: 0, said: [], done: [], others });
     expect(await cluster.apply()).toMatchObject({ code: 0, said: [], done: [], others: [] });
-  }, 200_000);
+  });
 
   it('keeps a master that still works, whatever somebody types', async () => {
     expect(await cluster.apply(['--replace', 'master-1'])).toMatchObject({
       ...{ code: 1, done: [], others: [] },
       said: [expect.stringContaining('master-1 still works as a master')],
     });
-  }, 200_000);
+  });
 
   it('loses a master with its disk when the runbook asks for it, and no apply takes it back', async () => {
     // Its old API server is off, and the new one does not answer yet.
@@ -54,25 +54,25 @@ describeConformance('a zone that is left', terraformNeeds, () => {
     });
     cluster.setState('down', '10.10.192.11', false);
     expect(await cluster.apply()).toMatchObject({ code: 0, said: [], done: [], others: [] });
-  }, 200_000);
+  });
 
   it('loses a worker alone', async () => {
     const done = ['delete prod-worker-1', 'create prod-worker-1'];
     expect(await cluster.apply(['--replace', 'worker-1'])).toMatchObject({ code: 0, said: [], done, others: [] });
     expect(await cluster.apply()).toMatchObject({ code: 0, said: [], done: [], others: [] });
-  }, 200_000);
+  });
 
   it('is not needed for a new machine at the same place, whose disk stays', async () => {
     cluster.setState('down', '10.10.0.10', true);
     const done = ['delete prod-master-0', 'create prod-master-0'];
     expect(await cluster.apply(['--replace', 'master-0'])).toMatchObject({ code: 0, said: [], done, others: [] });
     cluster.setState('down', '10.10.0.10', false);
-  }, 200_000);
+  });
 
   it('loses its subnet last', async () => {
     accept('prod', '--by-hand', 'the test has no hosts');
     synth('a', 'd', 'e');
     const others = ['delete subnet prod-ru-central1-b'];
     expect(await cluster.apply()).toMatchObject({ code: 0, said: [], done: [], others });
-  }, 200_000);
+  });
 });

@@ -57,7 +57,7 @@ describeConformance('masters of Deckhouse in a cloud are lost', needs, () => {
   const expectStop = async (path: string, args: readonly string[], why: string): Promise<void> => {
     const members = (): Promise<string> => platform.hosts.etcdctl('etcd-2', 'member', 'list').catch(() => 'silent');
     const before = await members();
-    const { code, stdout, stderr } = await platform.hosts.operate(path, args, 'no', 60_000);
+    const { code, stdout, stderr } = await platform.hosts.operate(path, args, 'no');
     expect([code, `${stdout}${stderr}`]).toEqual([expect.any(Number), expect.stringContaining(why)]);
     expect(await members()).toBe(before);
   };

@@ -52,7 +52,7 @@ describeConformance('objects of a Deckhouse in a cloud', needs, () => {
     const path = hosts.write('restore-objects', script);
     const hasty = hosts.write('hasty', script.replace('find_objects 60', 'find_objects 3'));
     const args = ['--snapshot', snapshotOf(hosts), '--kind', 'configmaps', '--namespace', 'default', '--name'];
-    const other = await hosts.operate(hasty, [...args, 'other'], '', 50_000);
+    const other = await hosts.operate(hasty, [...args, 'other'], '');
     expect([other.code, other.stdout]).toEqual([20, expect.stringContaining('the snapshot has no such object')]);
     await hosts.operateWithKills(path, [...args, 'precious'], '');
     const value = ['-n', 'default', 'get', 'configmap', 'precious', '-o', 'jsonpath={.data.key}'];

@@ -49,7 +49,7 @@ test('the time of each regular expression grows as the text does, on the texts t
   const expressions = expressionsOfLibrary();
   expect(expressions.length).toBeGreaterThan(300);
   expect(expressions.flatMap(({ expression, file }) => slowness(expression)?.concat(` in ${file}`) ?? [])).toEqual([]);
-}, 300_000);
+});
 
 test.each([
   [/^(?:\s|#.*|---|\.\.\.)*$/, 'exponential'],

@@ -39,8 +39,7 @@ const startLimit = 170_000;
 
 export class ApiServer {
   /**
-   * Starts etcd and kube-apiserver and waits until the server is ready. Takes about 3 seconds; give
-   * `beforeAll` a minute.
+   * Starts etcd and kube-apiserver and waits until the server is ready. Takes about 3 seconds.
    *
    * @param options.crds the folder of CRDs to load, see `loadCrds`. Default: none.
    * @param options.etcdFlags the server's flags for an etcd that runs already. Default: an own one is started.

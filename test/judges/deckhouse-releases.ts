@@ -41,7 +41,7 @@ export async function bringRelease(platform: StaticPlatform, version: string): P
 /** Installs it once it is approved. */
 export async function installRelease(platform: StaticPlatform, version: string): Promise<void> {
   const approved = ['get', 'deckhouserelease', version, '-o', 'jsonpath={.approved}'];
-  await until(`${version} is approved`, async () => (await platform.kubectl(approved)) === 'true', 120_000);
+  await until(`${version} is approved`, async () => (await platform.kubectl(approved)) === 'true');
   await setPhase(platform, version, 'Deployed', '');
 }
 

@@ -48,7 +48,7 @@ export class EtcdMasters {
     for (const { name } of MASTERS) await made.boot(name, servers, { 'sa.key': key, 'sa.pub': publicKey });
     for (const { name } of MASTERS) {
       const isReady = async (): Promise<boolean> => (await made.kubectl(name, 'get --raw /readyz')) === 'ok';
-      await until(`the API server of ${name} is ready`, isReady, 150_000).catch((error: unknown) => {
+      await until(`the API server of ${name} is ready`, isReady).catch((error: unknown) => {
         const log = readFileSync(join(hosts.folder, name, 'var/lib/kubelet.log'), 'utf8');
         throw new Error(`${String(error)}\n${log.slice(-3000)}`);
       });

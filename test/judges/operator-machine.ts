@@ -5,7 +5,7 @@ import { existsSync, mkdirSync, readFileSync, rmSync, writeFileSync } from 'node
 import { join } from 'node:path';
 
 import type { Outcome } from './run';
-import { run } from './run';
+import { LIMIT, run } from './run';
 
 export abstract class OperatorMachine {
   /** The command that runbooks take for kubectl. Default: that of the machine. */
@@ -32,9 +32,8 @@ export abstract class OperatorMachine {
    * it has started on a host goes on.
    *
    * @param typed What the operator types.
-   * @param kill The time after which it is killed, in ms.
    */
-  public async operate(path: string, args: readonly string[] = [], typed = 'judged', kill = 150_000): Promise<Outcome> {
+  public async operate(path: string, args: readonly string[] = [], typed = 'judged'): Promise<Outcome> {
     const env = {
       PATH: process.env.PATH ?? '',
       HOME: join(this.folder, 'operator'),
@@ -48,7 +47,7 @@ export abstract class OperatorMachine {
     child.stderr.setEncoding('utf8').on('data', (text: string) => (stderr += text));
     child.stdin.on('error', () => undefined);
     child.stdin.end(typed.endsWith('\n') ? typed : `${typed}\n`);
-    const timer = setTimeout(() => void this.killRun(path), kill);
+    const timer = setTimeout(() => void this.killRun(path), LIMIT);
     const [code] = (await once(child, 'close')) as [number | null];
     clearTimeout(timer);
     return { code, stdout, stderr };

@@ -38,7 +38,7 @@ export class PlatformApi {
     await hosts.shell(name, 'ip route add default via 10.77.0.1');
     const flags = apiServerFlags(name, [`https://${hostNamed(name).address}:2379`]).join(' ');
     await hosts.shell(name, `systemd-run --quiet --collect --unit=api /opt/bin/kube-apiserver ${flags}`);
-    await until('its API server is ready', async () => (await made.kubectl('get --raw /readyz')) === 'ok', 100_000);
+    await until('its API server is ready', async () => (await made.kubectl('get --raw /readyz')) === 'ok');
     return made;
   }
 

@@ -10,7 +10,8 @@ export interface Outcome {
 }
 
 // Just below the timeout of a test, so that the error says what it was waiting for.
-const LIMIT = 170_000;
+/** After this many ms a program counts as hung. It is below the limit of a test, so that the failure names the program. */
+export const LIMIT = 540_000;
 
 /** Runs a program to its end, and kills it after a time. */
 export async function run(

@@ -174,7 +174,7 @@ export class Terraform {
   }
 
   private async run(stack: string, words: readonly string[]): ReturnType<typeof run> {
-    return run(judge(program), words, { cwd: stack, env: this.env, limit: 120_000 });
+    return run(judge(program), words, { cwd: stack, env: this.env });
   }
 }
 

@@ -38,21 +38,17 @@ it.each([
   ['the packed file', packed] as const,
   // npm installs all tools of the checkout there, and compiles it.
   ...(AT_LENGTH ? [['a git URL', repository] as const] : []),
-])(
-  '%s: installed, it makes a program that a pipeline can install and run',
-  (_, source) => {
-    mkdirSync(at('user'));
-    const library = source();
-    must(at('user'), 'npm', ...INSTALL, '--allow-git=all', library, 'cdk8s', 'constructs');
-    must(at('user'), 'npx', '--no-install', 'kvorum', 'init', 'prod', '--yes');
-    expect(existsSync(at('user/node_modules/.cache/kvorum'))).toBe('enableCompileCache' in nodeModule);
-    // Elsewhere there is nothing but the program.
-    renameSync(at('user/prod'), at('clone'));
-    rmSync(at('user'), { recursive: true });
-    rmSync(library.replace('git+file://', ''), { recursive: true });
-    must(at('clone'), 'npm', ...INSTALL);
-    must(at('clone'), 'npm', 'run', 'preview');
-    expect(existsSync(at('clone/preview/dist/prod.k8s.yaml'))).toBe(true);
-  },
-  600_000,
-);
+])('%s: installed, it makes a program that a pipeline can install and run', (_, source) => {
+  mkdirSync(at('user'));
+  const library = source();
+  must(at('user'), 'npm', ...INSTALL, '--allow-git=all', library, 'cdk8s', 'constructs');
+  must(at('user'), 'npx', '--no-install', 'kvorum', 'init', 'prod', '--yes');
+  expect(existsSync(at('user/node_modules/.cache/kvorum'))).toBe('enableCompileCache' in nodeModule);
+  // Elsewhere there is nothing but the program.
+  renameSync(at('user/prod'), at('clone'));
+  rmSync(at('user'), { recursive: true });
+  rmSync(library.replace('git+file://', ''), { recursive: true });
+  must(at('clone'), 'npm', ...INSTALL);
+  must(at('clone'), 'npm', 'run', 'preview');
+  expect(existsSync(at('clone/preview/dist/prod.k8s.yaml'))).toBe(true);
+});

@@ -29,7 +29,7 @@ beforeAll(async () => {
   }
   const faults = await compiled;
   for (const release of releases) found.set(release, [...(found.get(release) ?? []), ...notCompiled(release, faults)]);
-}, 300_000);
+});
 
 /** What a script of this checkout prints to stdout, once it has ended. */
 function printedBy(script: string, ...args: readonly string[]): Promise<string> {

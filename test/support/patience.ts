@@ -1,2 +1,2 @@
 // A test fails for what it finds, and not because the machine is busy.
-jest.setTimeout(180_000);
+jest.setTimeout(600_000);

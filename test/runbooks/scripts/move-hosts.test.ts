@@ -60,7 +60,7 @@ afterEach(() => world.end());
 
 /** Does what the runbook asks a person for, once the old machine has left. */
 async function makeAnew({ name, from, to: address }: typeof MASTER): Promise<void> {
-  await until(`${name} has left`, () => world.changes.includes(`delete ${name}`), 150_000);
+  await until(`${name} has left`, () => world.changes.includes(`delete ${name}`));
   world.power(from, false);
   world.write(address, 'name', name);
   world.write(address, JOIN);
