@@ -9,6 +9,7 @@ import { ENCRYPTION_FILE, encryptionConfiguration } from './encryption';
 
 /** The first release in which anonymous requests can be limited to some paths by a configuration of version 1. */
 export const LIMITED_ANONYMOUS = 34;
+const ANONYMOUS_FILE = '/etc/kubernetes/authentication/config.yaml';
 const HEALTH_PAGES = ['/livez', '/readyz', '/healthz'];
 /** Longer than two checks of a balancer, so that it has stopped sending requests when the server closes its port. */
 const DRAIN = '10s';
@@ -17,18 +18,26 @@ const DEFAULT_EVICTION = '5m';
 /** The API server: flags, volumes, and the files that they name. */
 export function apiServerSettings(plan: ClusterPlan): ComponentSettings {
   const { props, input } = plan;
-  const { encryption = 'secretbox', files = [], nodeFailure, auditLog, kubernetesVersion } = props;
+  const { encryption = 'secretbox', nodeFailure, auditLog } = props;
   const { audit } = input;
-  const isOwnAuthentication = files.some(({ flag }) => flag === 'authentication-config');
   return joined([
     plainFlags({ 'shutdown-delay-duration': DRAIN, ...tolerations(nodeFailure?.evictAfter) }),
     ...(audit === undefined ? [] : [auditSettings(audit.forApiServer(auditLog))]),
     ...(encryption === 'none'
       ? []
       : [fileFlag('encryption-provider-config', 'encryption', ENCRYPTION_FILE, encryptionConfiguration(plan))]),
-    ...(isOwnAuthentication || !kubernetesVersion.isAtLeast(LIMITED_ANONYMOUS) ? [] : [anonymousSettings()]),
+    ...(limitsAnonymous(props) ? [anonymousSettings()] : []),
     ownSettings(props),
   ]);
+}
+
+function limitsAnonymous({ files = [], kubernetesVersion }: KubeadmProps): boolean {
+  return kubernetesVersion.isAtLeast(LIMITED_ANONYMOUS) && !files.some(({ flag }) => flag === 'authentication-config');
+}
+
+/** The files of the API server that a cluster lacks if it was created with an earlier version of Kubernetes. */
+export function filesOfLaterVersions(props: KubeadmProps): readonly string[] {
+  return limitsAnonymous(props) ? [ANONYMOUS_FILE] : [];
 }
 
 /** How long a Pod stays bound to a node that does not answer. */
@@ -72,5 +81,5 @@ function anonymousSettings(): ComponentSettings {
     kind: 'AuthenticationConfiguration',
     anonymous: { enabled: true, conditions: HEALTH_PAGES.map((path) => ({ path })) },
   });
-  return fileFlag('authentication-config', 'authentication', '/etc/kubernetes/authentication/config.yaml', text);
+  return fileFlag('authentication-config', 'authentication', ANONYMOUS_FILE, text);
 }

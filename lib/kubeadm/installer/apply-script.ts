@@ -6,6 +6,7 @@ import type { ClusterLayout, ClusterPlan } from '../cluster-plan';
 import { API_SERVER_PORT, workersOf } from '../cluster-plan';
 import type { ControlPlane } from '../configuration/cluster-configuration';
 import { componentFiles } from '../configuration/cluster-configuration';
+import { filesOfLaterVersions } from '../configuration/api-server';
 import { ENCRYPTION_FILE } from '../configuration/encryption';
 import { supportedContainerd } from '../containerd-support';
 import source from './apply.sh';
@@ -61,6 +62,7 @@ function renderVariables(plan: ClusterPlan, controlPlane: ControlPlane): readonl
     `binary_directory=${props.programs.directory}`,
     `encryption_file=${ENCRYPTION_FILE}`,
     `control_plane_files=${array([...new Set([ENCRYPTION_FILE, ...componentFiles(controlPlane).map(({ path }) => path)])])}`,
+    `later_files=${array(filesOfLaterVersions(props))}`,
     `join_units=${array(JOIN_UNITS)}`,
     `join_items=${array([...JOIN_FILES, ...joinUnits])}`,
   ];

@@ -193,6 +193,16 @@ describe('members', () => {
     });
   });
 
+  it('get a file that came with a later version of Kubernetes, but no other missing file of the control plane', () => {
+    const path = '/etc/kubernetes/authentication/config.yaml';
+    writeFileSync(onHost('m2', 'absent'), '');
+    differ('m2', path);
+    expect(apply('steady', MEMBERS).status).toBe(0);
+    expect(readFileSync(onHost('m2', 'installed'), 'utf8')).toBe(`${path}\n`);
+    differ('m2', '/etc/kubernetes/encryption/config.yaml');
+    expect(apply('steady', MEMBERS).stderr).toContain('rotate-encryption-key');
+  });
+
   it('get nothing while the plan waits for a runbook', () => {
     expect(whilePending('scale-masters', () => apply('steady', MEMBERS)).status).toBe(0);
     differ('w1', HAPROXY);
