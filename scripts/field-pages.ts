@@ -92,7 +92,7 @@ function effectOf({ change, changeTo = {} }: AnyField): string {
 }
 
 function nameOf({ path, field }: FieldDoc): string {
-  return field.required ? `**\`${path}\`**` : `\`${path}\``;
+  return field.required || field.optionalSince !== undefined ? `**\`${path}\`**` : `\`${path}\``;
 }
 
 function defaultOf({ defaults: [said = ''] }: FieldDoc): string {
@@ -107,6 +107,7 @@ const SOURCES: Readonly<Record<string, string>> = {
   ClusterConfiguration: "`x-unsafe` in the platform's schema, and its documentation",
   deckhouse: 'the schema of the module',
   global: "the platform's templates of the control plane",
+  IngressNginxController: "the platform's webhook, which refuses another inlet",
   NodeGroup: "the platform's documentation of NodeGroups, its templates of kubelet, and its webhook for `nodeType`",
   StaticClusterConfiguration: "the platform's documentation",
   StaticInstance: "the platform's schema, which refuses another address",

@@ -8,7 +8,7 @@ import type { Change, ChangeFinding } from './change';
 import { runbooksIn, sentenceOf } from './change-report';
 import type { ClusterRecord } from './cluster-record';
 import { CHANGES } from './codes';
-import { compareClusters } from './compare';
+import { compareClusters, ONLY_MASTER } from './compare';
 import { holdBack } from './hold-back';
 import { isSame } from './judge-field';
 import { sorted } from './lock-text';
@@ -73,7 +73,8 @@ export class ClusterChanges {
         const message = `${causes.map(sentenceOf).join('; ')}: it waits for the runbook ${runbook}`;
         const fix =
           this.planOf(runbook) === undefined
-            ? `carry it out by hand, then say \`kvorum accept ${this.name} --by-hand REASON\``
+            ? (causes.find(({ note }) => note === ONLY_MASTER)?.note ??
+              `carry it out by hand, then say \`kvorum accept ${this.name} --by-hand REASON\``)
             : `carry out ${folder}/${runbook}.md, then say \`kvorum accept ${this.name}\``;
         return { type: CHANGES.pending, details: { message, fix } };
       }),

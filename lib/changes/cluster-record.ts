@@ -84,6 +84,12 @@ export interface ClusterRecord {
    * @default - the distribution does not say it
    */
   readonly version?: string;
+  /**
+   * The Kubernetes minor version that results from the program, where the platform can choose it: `1.34`.
+   *
+   * @default - it is one of the fields, or unknown
+   */
+  readonly kubernetes?: string;
   /** The number of masters. */
   readonly masters: number;
   /** Its hosts, by their names. */
@@ -161,6 +167,7 @@ export const CLUSTER_RECORD = object<ClusterRecord>({
   tracked: optional(map(list(text()))),
   platform: required(text()),
   version: optional(text()),
+  kubernetes: optional(text()),
   masters: required(integer({ min: 1 })),
   hosts: required(
     map(

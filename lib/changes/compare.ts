@@ -21,6 +21,9 @@ const ALONE: readonly ChangeEffect[] = ['stops machines', 'adds or removes nodes
 const CONVERGES = 'Deckhouse does it by itself within an hour, once `dhctl config edit` has told it';
 
 const PAUSES = 'it pauses the hourly converge of Deckhouse first: do not run `dhctl config edit` before it';
+/** What to do in place of a change that replaces the only master in a cloud. */
+export const ONLY_MASTER =
+  'dhctl would delete the only master. Revert this change, scale to three masters, make the change, and scale back';
 const COUNT = 'spec.staticInstances.count';
 const ANY_MACHINE = 'Deckhouse cleans up machines of its own choice';
 
@@ -31,7 +34,8 @@ export function compareClusters(before: ClusterRecord, after: ClusterRecord): re
     return [{ subject: 'distribution', before: before.platform, after: after.platform, effect: 'refused', note }];
   }
   const hosts = guardedHostChanges(before, after);
-  const fields = fieldChanges(before, after);
+  const own = fieldChanges(before, after);
+  const fields = [...own, ...impliedUpgrade(before, after, own)];
   const runbooks = new Set([...hosts, ...fields].flatMap(({ runbook }) => runbook ?? []));
   const held = heldChanges(before, after, runbooks, fields);
   const isHeld = ({ subject, property = '', effect }: Change): boolean =>
@@ -78,12 +82,35 @@ function fieldChanges(before: ClusterRecord, after: ClusterRecord): readonly Cha
       before: from === undefined ? writtenDefault(before, object, property) : fieldValue(before, key),
       after: to === undefined ? writtenDefault(after, object, property) : fieldValue(after, key),
     };
-    const verdict = judgeField(from, to);
+    const staysAt =
+      change === 'upgrades Kubernetes' && before.kubernetes === after.kubernetes ? after.kubernetes : undefined;
+    const verdict: Verdict =
+      staysAt === undefined ? judgeField(from, to) : { effect: 'in place', note: `Kubernetes stays at ${staysAt}` };
     const isFewer = property === COUNT && Number(to?.value ?? 0) < Number(from?.value);
-    const note = verdict.note ?? (isFewer ? ANY_MACHINE : convergerNote(object, verdict));
+    const isOnlyMaster = verdict.runbook === 'rebuild-masters' && CONVERGED.test(object) && before.masters === 1;
+    const note = isOnlyMaster
+      ? ONLY_MASTER
+      : (verdict.note ?? (isFewer ? ANY_MACHINE : convergerNote(object, verdict)));
     const more = note === undefined ? {} : { note };
     return [{ subject: subjectOf(object), property, ...withoutAbsent(values), ...verdict, ...more }];
   });
+}
+
+/** A release with another default version also upgrades Kubernetes, unless the program names a version. */
+function impliedUpgrade(before: ClusterRecord, after: ClusterRecord, fields: readonly Change[]): readonly Change[] {
+  const runbook = 'upgrade-deckhouse';
+  const isNamed = Object.values(after.fields).some(
+    ({ change, value }) => change === 'upgrades Kubernetes' && value === after.kubernetes,
+  );
+  const isUpgraded = fields.some((change) => change.runbook === runbook);
+  if (!isUpgraded || isNamed || (after.kubernetes !== undefined && before.kubernetes === after.kubernetes)) return [];
+  const isKnown = before.kubernetes !== undefined && after.kubernetes !== undefined;
+  const note = `Deckhouse upgrades every node to the default version of the new release${isKnown ? '' : ', if that is newer'}`;
+  const values = withoutAbsent({
+    before: before.kubernetes ?? 'the old default',
+    after: after.kubernetes ?? 'the new default',
+  });
+  return [{ subject: 'Kubernetes', ...values, effect: 'needs a runbook', runbook, note }];
 }
 
 function convergerNote(object: string, { effect, runbook }: Verdict): string | undefined {

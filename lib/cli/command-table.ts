@@ -5,7 +5,7 @@ import type { Command } from './command';
 export const KEY_ALGORITHMS = ['ECDSA-P256', 'ECDSA-P384', 'RSA-2048', 'RSA-3072', 'RSA-4096'] as const;
 
 /** The releases that a new program names. */
-export const NEW_PROGRAM = { deckhouse: '1.76', kubeadm: '1.36.3' } as const;
+export const NEW_PROGRAM = { deckhouse: '1.77', kubeadm: '1.36.3' } as const;
 
 const json = { type: 'boolean', says: 'print the result as JSON' } as const;
 

@@ -25,7 +25,7 @@ export interface RecordedCluster {
 /** A cluster as the program has it, for the lock. During a synth it counts patches in. */
 export function recordOf({ context, platform, hosts, machines, moved, describe }: RecordedCluster): ClusterRecord {
   const descriptions = describe();
-  const { version } = descriptions.find((one) => one.version !== undefined) ?? {};
+  const { version, kubernetes } = descriptions.find((one) => one.version !== undefined) ?? {};
   const held = heldBy(descriptions);
   const fields = Object.assign({}, ...descriptions.map((one) => one.fields)) as ClusterRecord['fields'];
   const [objects, stacks] = [recordedObjects(context, held), recordedStacks(context)];
@@ -37,6 +37,7 @@ export function recordOf({ context, platform, hosts, machines, moved, describe }
     },
     platform,
     ...(version === undefined ? {} : { version }),
+    ...(kubernetes === undefined ? {} : { kubernetes }),
     masters: context.masters,
     ...(moved === undefined ? {} : { moved }),
     hosts: Object.fromEntries(

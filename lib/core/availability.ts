@@ -1,7 +1,7 @@
 import { CORE } from './codes';
 import type { FindingDetails } from './error';
 import type { FindingType } from './finding-type';
-import type { Availability } from './shape';
+import type { AnyField, Availability } from './shape';
 
 /** The release of a platform that an object is checked against. */
 export interface Target {
@@ -11,6 +11,14 @@ export interface Target {
   isAtLeast(release: string): boolean;
   /** The version of a module's settings. @default - the object is not the settings of a module */
   readonly settings?: number;
+  /** Whether the target is newer than the tables, so that fields and values that they lack may be valid. @default false */
+  readonly isNewerThanKnown?: boolean;
+}
+
+/** Whether a target requires a field. */
+export function isRequiredBy(target: Target, field: AnyField): boolean {
+  const { required, optionalSince } = field;
+  return (required || (optionalSince !== undefined && !target.isAtLeast(optionalSince))) && isKnownTo(target, field);
 }
 
 /** Whether a target has a field or value. */

@@ -1,5 +1,5 @@
 import type { Target } from './availability';
-import { isKnownTo, unavailable } from './availability';
+import { isKnownTo, isRequiredBy, unavailable } from './availability';
 import { CORE } from './codes';
 import type { FindingDetails } from './error';
 import type { FindingType } from './finding-type';
@@ -32,6 +32,11 @@ export interface ShapeFault {
   readonly details: FindingDetails;
 }
 
+/** Whether a fault makes a value unusable. Only a target that is newer than the tables gets others. */
+export function isError({ type }: ShapeFault): boolean {
+  return type.level === 'error';
+}
+
 /**
  * Checks a value against a shape.
  *
@@ -57,7 +62,7 @@ const MOST_FAULTS = 50;
 
 /** The required fields of a table. Tables have many fields, and few of them are required. */
 const requiredFields = onceFor((fields: ObjectShape['fields']): readonly (readonly [string, AnyField])[] =>
-  Object.entries(fields).filter(([, field]) => field.required),
+  Object.entries(fields).filter(([, field]) => field.required || field.optionalSince !== undefined),
 );
 
 class Checker {
@@ -170,6 +175,9 @@ class Checker {
     }
     const known = shape.values.filter((v) => this.isKnown(shape.availability?.[String(v)] ?? {}));
     const guess = typeof value === 'string' ? closest(value, known.map(String)) : undefined;
+    if (this.target.isNewerThanKnown === true && typeof value === 'string') {
+      return this.mayBeNew(`the value ${show(value)}`, at, guess);
+    }
     this.fault(CORE.notInSet, at, {
       message: 'the value is not allowed',
       given: show(value),
@@ -210,12 +218,13 @@ class Checker {
     for (const key of Object.keys(value)) {
       if (value[key] === undefined || value[key] === null) continue;
       const field = Object.prototype.hasOwnProperty.call(shape.fields, key) ? shape.fields[key] : undefined;
-      if (field === undefined) this.unknownField(shape, key, at);
+      if (field === undefined && shape.isOpen === true) this.checkJson(value[key], propertyPath(at, key), []);
+      else if (field === undefined) this.unknownField(shape, key, at);
       else if (this.isKnown(field)) this.check(field.shape, value[key], propertyPath(at, key));
       else this.checkAvailability(field, `the field ${key}`, propertyPath(at, key));
     }
     for (const [key, field] of requiredFields(shape.fields)) {
-      if ((value[key] !== undefined && value[key] !== null) || !this.isKnown(field)) continue;
+      if ((value[key] !== undefined && value[key] !== null) || !isRequiredBy(this.target, field)) continue;
       this.fault(CORE.requiredField, propertyPath(at, key), {
         message: `the field ${key} is missing`,
         fix: `add ${key}`,
@@ -288,11 +297,18 @@ class Checker {
   private unknownField(shape: ObjectShape, key: string, at: string): void {
     const known = Object.keys(shape.fields).filter((k) => this.isKnown(shape.fields[k] ?? {}));
     const guess = closest(key, known);
+    if (this.target.isNewerThanKnown === true)
+      return this.mayBeNew(`the field ${show(key)}`, propertyPath(at, key), guess);
     this.fault(CORE.unknownField, propertyPath(at, key), {
       message: `the field ${show(key)} is unknown`,
       allowed: known.join(', '),
       ...(guess === undefined ? {} : { fix: `did you mean ${guess}?` }),
     });
+  }
+
+  private mayBeNew(what: string, at: string, guess: string | undefined): void {
+    const message = `${what} is not checked, because it may be new in ${this.target.name}`;
+    this.fault(CORE.mayBeNew, at, { message, ...(guess === undefined ? {} : { fix: `did you mean ${guess}?` }) });
   }
 
   private isKnown(availability: Availability): boolean {
@@ -319,7 +335,7 @@ class Checker {
   }
 
   private add(type: FindingType, details: FindingDetails): void {
-    if (this.faults.length < MOST_FAULTS) this.faults.push({ type, details });
+    if (this.faults.length < MOST_FAULTS || type.level !== 'error') this.faults.push({ type, details });
     else this.more++;
   }
 }

@@ -151,6 +151,14 @@ export const CORE = {
     fix: 'check the spelling, or leave the field out',
     source: 'the schema of the kind',
   }),
+  mayBeNew: defineFinding('core', {
+    code: 'KV1214',
+    level: 'warning',
+    title: 'a field or value is unknown, and the release is newer than the library',
+    explanation: 'It may be new in that release, so it is written as it is. It may also be a typo.',
+    fix: "compare it with the release's documentation, or update kvorum",
+    source: 'kvorum',
+  }),
   requiredField: defineFinding('core', {
     code: 'KV1202',
     level: 'error',

@@ -1,6 +1,7 @@
 import { propertyPath } from './format';
 import { holdsPlaceholder } from './secret-value';
-import type { AnyField, AnyShape, FieldChange, ObjectShape } from './shape';
+import type { AnyField, AnyShape, FieldChange, ObjectShape, Shape } from './shape';
+import { json, openObject, optional } from './shape';
 import { isPlain } from './type-guards';
 import { onceFor } from './once-for';
 
@@ -61,13 +62,22 @@ function fieldsOf(
   if (!isPlain(values)) return [];
   // Most tables have few guarded fields, and a fleet has many objects.
   const fields = around === undefined ? guardedEntries(shape.fields) : Object.entries(shape.fields);
-  return fields.flatMap(([key, field]) => {
-    const value = Object.hasOwn(values, key) ? values[key] : undefined;
-    const { change, platformDefault, shape: inner } = field;
-    if (change === 'refused once set') return [{ property: propertyPath(at, key), value: value ?? null, change }];
-    if (value === undefined || value === null || isDefault(value, platformDefault)) return [];
-    return valueOf(inner, value, propertyPath(at, key), changeOf(field, value, around, all), all);
-  });
+  const others =
+    shape.isOpen === true ? Object.entries(values).filter(([key]) => !Object.hasOwn(shape.fields, key)) : [];
+  return [...fields, ...others.map(([key, value]) => [key, optional(shapeOfJson(value))] as const)].flatMap(
+    ([key, field]) => {
+      const value = Object.hasOwn(values, key) ? values[key] : undefined;
+      const { change, platformDefault, shape: inner } = field;
+      if (change === 'refused once set') return [{ property: propertyPath(at, key), value: value ?? null, change }];
+      if (value === undefined || value === null || isDefault(value, platformDefault)) return [];
+      return valueOf(inner, value, propertyPath(at, key), changeOf(field, value, around, all), all);
+    },
+  );
+}
+
+/** Objects are compared field by field, and everything else as a whole. */
+function shapeOfJson(value: unknown): Shape<never> {
+  return (isPlain(value) ? openObject({}) : json()) as Shape<never>;
 }
 
 /** The fields of a table that are guarded, or have guarded ones inside. */

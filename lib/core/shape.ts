@@ -84,12 +84,14 @@ export interface FieldChoice<K extends string = string> {
   readonly required: boolean;
 }
 
-/** Named fields. Others are refused. */
+/** Named fields. */
 export interface ObjectShape {
   readonly type: 'object';
   readonly fields: Readonly<Record<string, AnyField>>;
   /** @default - every field may be beside every other */
   readonly choices?: readonly FieldChoice[];
+  /** Whether it may have other fields, with any JSON value. @default false */
+  readonly isOpen?: boolean;
 }
 
 /** A value that fits one of several shapes, for example a number or a percentage. */
@@ -151,6 +153,8 @@ export type AnyShape =
 export interface AnyField extends Availability {
   readonly shape: AnyShape;
   readonly required: boolean;
+  /** The first release in which an optional field may be left out. @default - every release */
+  readonly optionalSince?: string;
   /** The platform's own default, as its documentation writes it. @default - none */
   readonly platformDefault?: string;
   /** The effect of a change on what exists already. @default - as that of the field around it, else it is changed in place */
@@ -259,6 +263,7 @@ export type FieldsOf<T> = {
 
 /** The releases that have a field, its default, and what a change of it does. */
 export interface FieldNotes extends Availability {
+  readonly optionalSince?: string;
   readonly platformDefault?: string;
   readonly change?: FieldChange;
   readonly changeTo?: Readonly<Record<string, FieldChange>>;
@@ -326,6 +331,11 @@ export function object<T>(fields: FieldsOf<T>, choices?: readonly FieldChoice<ke
   return { type: 'object', fields: fields, ...(choices && { choices }) };
 }
 
+/** An object of which only some fields are known. */
+export function openObject(fields: ObjectShape['fields']): Shape<Readonly<Record<string, unknown>>> {
+  return { type: 'object', fields, isOpen: true };
+}
+
 /** Fields of which one must be given, and only one. */
 export function exactlyOneOf<const K extends string>(...of: readonly K[]): FieldChoice<K> {
   return { of, required: true };
@@ -368,7 +378,10 @@ export function instance<T>(allowed: string, fits: (value: unknown) => boolean):
 
 /** Whether a value of a shape can contain a secret. */
 export const canHoldSecret: (shape: AnyShape) => boolean = onceFor(
-  (shape) => innerShapes(shape).some(canHoldSecret) || ['secret', 'json', 'opaque'].includes(shape.type),
+  (shape) =>
+    innerShapes(shape).some(canHoldSecret) ||
+    ['secret', 'json', 'opaque'].includes(shape.type) ||
+    (shape.type === 'object' && shape.isOpen === true),
 );
 
 function innerShapes(shape: AnyShape): readonly AnyShape[] {

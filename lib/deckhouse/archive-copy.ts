@@ -2,8 +2,10 @@ import type { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 
 import type { ShapeFault } from '../core/check-shape';
+import { CORE } from '../core/codes';
 import { Duration } from '../core/duration';
 import { pathOf } from '../core/construct-path';
+import { fault } from '../core/fault';
 import { Findings } from '../core/findings';
 import { checkedProps, readProps } from '../core/props';
 import { flag, object, optional, required, text } from '../core/shape';
@@ -35,6 +37,13 @@ export interface DeckhouseArchiveCopyProps {
    * @default - none: only the storage may encrypt it; if it does not, there is a warning
    */
   readonly encryption?: AgeEncryption;
+  /**
+   * Also copies /etc/kubernetes, as `kubernetes.tar.age`. It has the keys of the CAs, and the key without which the encrypted
+   * Secrets of a snapshot cannot be read. It needs `encryption`.
+   *
+   * @default false
+   */
+  readonly withKeys?: boolean;
   /**
    * The folder on the masters in which Deckhouse puts its archive: the setting `etcd.backup.hostPath` of
    * control-plane-manager. Prefer a folder outside etcd's data directory.
@@ -114,6 +123,7 @@ const PROPS = object<DeckhouseArchiveCopyProps>({
   toolImage: required(text(IMAGE_PATTERN)),
   offCluster: required(OFF_CLUSTER_COPY),
   encryption: optional(AGE_ENCRYPTION),
+  withKeys: optional(flag()),
   hostPath: optional(text(PLAIN_PATH_PATTERN)),
   maxAge: optional(text(SPAN_PATTERN)),
   schedule: optional(text()),
@@ -145,6 +155,7 @@ type Filled = DeckhouseArchiveCopyProps & Required<Pick<DeckhouseArchiveCopyProp
 /** A Pod keeps 58 characters of the name of its Job, which adds eight digits between hyphens. */
 const LONGEST_NAME = 48;
 const ARCHIVE = 'etcd-backup.tar.gz';
+const KEYS: VolumeMount = { name: 'keys', mountPath: '/host/etc/kubernetes', readOnly: true };
 const SOURCE: VolumeMount = { name: 'archive', mountPath: `/archive/${ARCHIVE}`, readOnly: true };
 
 /**
@@ -157,7 +168,7 @@ export class DeckhouseArchiveCopy extends Construct {
   public readonly resource: ApiObject;
 
   /**
-   * @throws KV12xx for invalid props, KV1306 for a schedule, KV4529 for a time zone, KV4502 for an image without a fixed tag.
+   * @throws KV12xx for invalid props and for `withKeys` without `encryption`, KV1306 for a schedule, KV4529 for a time zone, KV4502 for an image without a fixed tag.
    */
   public constructor(scope: Construct, id: string, props: DeckhouseArchiveCopyProps) {
     const path = pathOf(scope, id);
@@ -173,12 +184,48 @@ export class DeckhouseArchiveCopy extends Construct {
   }
 }
 
-function valueFaults({ toolImage, schedule, timeZone }: DeckhouseArchiveCopyProps): readonly ShapeFault[] {
-  return [...imageFaults(toolImage, 'toolImage'), ...scheduleFaults(schedule, 'schedule'), ...timeZoneFaults(timeZone)];
+function valueFaults({
+  toolImage,
+  schedule,
+  timeZone,
+  withKeys,
+  encryption,
+}: DeckhouseArchiveCopyProps): readonly ShapeFault[] {
+  const unencrypted = fault(CORE.requiredField, 'encryption', 'the keys would be copied unencrypted', {
+    fix: 'add encryption, or remove withKeys',
+  });
+  return [
+    ...imageFaults(toolImage, 'toolImage'),
+    ...scheduleFaults(schedule, 'schedule'),
+    ...timeZoneFaults(timeZone),
+    ...(withKeys === true && encryption === undefined ? [unencrypted] : []),
+  ];
+}
+
+/** The containers that put the encrypted keys among the files to copy. */
+function keySteps(image: string, encryption: AgeEncryption): readonly ContainerSpec[] {
+  const archive = `${WORK.mountPath}/kubernetes.tar`;
+  // With the name of the CA's key, tar fails if that is missing.
+  const command = ['tar', '-cf', archive, '-C', '/host', 'etc/kubernetes/pki/ca.key', 'etc/kubernetes'];
+  return [
+    { name: 'pack-keys', image, command, volumeMounts: [WORK, KEYS] },
+    { ...encryption.encrypt(archive, `${WORK.mountPath}/out/kubernetes.tar.age`, [WORK]), name: 'encrypt-keys' },
+  ];
 }
 
 function podSpec(props: Filled): Readonly<Record<string, unknown>> {
-  const { toolImage, offCluster, encryption, hostPath, maxAge, node, workSize, memoryLimit, name } = props;
+  const {
+    toolImage,
+    offCluster,
+    encryption,
+    hostPath,
+    maxAge,
+    node,
+    workSize,
+    memoryLimit,
+    name,
+    withKeys = false,
+  } = props;
   const env = [
     { name: 'WORK', value: WORK.mountPath },
     { name: 'ARCHIVE', value: SOURCE.mountPath },
@@ -203,6 +250,7 @@ function podSpec(props: Filled): Readonly<Record<string, unknown>> {
     ...(encryption === undefined
       ? []
       : [encryption.encrypt(SOURCE.mountPath, `${WORK.mountPath}/out/${ARCHIVE}.age`, [WORK, SOURCE])]),
+    ...(withKeys ? keySteps(toolImage, encryption!) : []),
     ...offCluster.copyTo(transport),
   ];
   const resources = { cpu: '100m', memory: '128Mi', memoryLimit };
@@ -215,6 +263,7 @@ function podSpec(props: Filled): Readonly<Record<string, unknown>> {
       { name: WORK.name, emptyDir: { sizeLimit: workSize } },
       // The file alone: its folder may be etcd's data directory.
       { name: SOURCE.name, hostPath: { path: `${hostPath}/${ARCHIVE}`, type: 'File' } },
+      ...(withKeys ? [{ name: KEYS.name, hostPath: { path: '/etc/kubernetes', type: 'Directory' } }] : []),
     ],
   };
 }

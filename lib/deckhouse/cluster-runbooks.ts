@@ -1,6 +1,7 @@
 import { hasOtherMasters, movedMasters } from '../changes/changed-masters';
 import type { MastersOfCluster } from '../changes/changed-masters';
 import type { ClusterRecord } from '../changes/cluster-record';
+import { stringAt } from '../core/fields-at';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { DistributionInput } from '../roles/roles';
 import { plannedHosts, recordedHosts, runbookName } from '../roles/runbook-hosts';
@@ -76,11 +77,20 @@ export function changePlans(
 function releasePlans(
   runbooks: DeckhouseRunbooks,
   deployed: string,
-  { release, modules }: DeckhouseCluster,
+  { release, modules, dhctl, controlPlaneManager }: DeckhouseCluster,
 ): readonly (Plan | Refusal)[] {
   if (release.version === deployed) return [];
   const [oldestKubernetes = ''] = release.kubernetesVersions;
+  const chosen =
+    stringAt(controlPlaneManager.resource._document(), 'spec', 'settings', 'kubernetesVersion') ??
+    stringAt(dhctl?.cluster._document(), 'kubernetesVersion');
+  const kubernetes = release.defaultKubernetesVersion;
+  const isUpgraded =
+    chosen?.startsWith('1.') !== true &&
+    dhctl !== undefined &&
+    kubernetes !== DeckhouseRelease.of(deployed).defaultKubernetesVersion;
   const plan = runbooks.upgradeDeckhouse({
+    ...(isUpgraded ? { kubernetes } : {}),
     ...{ to: release.version, oldestKubernetes },
     ...(modules.some(isOnLts) ? { channel: 'LTS' as const } : {}),
   });
@@ -130,7 +140,7 @@ function cloudPlans(
   runbooks: CloudDeckhouseRunbooks,
   deployed: DeckhouseRunbooksProps,
   to: readonly RunbookHost[],
-  rebuild: RebuildMastersProps,
+  rebuild: RebuildMastersProps | undefined,
 ): readonly (Plan | Refusal)[] {
   const from = deployed.masters.length;
   // No runbook adds an arbiter in a cloud, or removes one.
@@ -138,7 +148,7 @@ function cloudPlans(
   return [
     ...(to.length === from ? [] : [runbooks.scaleMasters({ to })]),
     // A single master goes to three first.
-    ...(from === 1 ? [] : [runbooks.rebuildMasters(rebuild)]),
+    ...(from === 1 || rebuild === undefined ? [] : [runbooks.rebuildMasters(rebuild)]),
   ];
 }
 
@@ -274,11 +284,15 @@ function prefixOf({ dhctl }: DeckhouseCluster): string | undefined {
 }
 
 /**
- * What is new about the machines of the masters that dhctl makes: their image, or the zones of some. Yandex Cloud is the only one that it is
- * told of.
+ * What is new about the machines of the masters that dhctl makes: their image, or the zones of some. Undefined in other clouds than
+ * Yandex Cloud, whose fields the library does not know.
  */
-function rebuildOf(cluster: DeckhouseCluster, deployed: ClusterRecord | undefined): RebuildMastersProps {
-  const document = cluster.dhctl!.yandex!._document();
+function rebuildOf(cluster: DeckhouseCluster, deployed: ClusterRecord | undefined): RebuildMastersProps | undefined {
+  const yandex = [cluster.dhctl?.yandex, cluster.dhctl?.cloud].find(
+    (one) => one?.kind === 'YandexClusterConfiguration',
+  );
+  if (yandex === undefined) return undefined;
+  const document = yandex._document();
   const { masterNodeGroup } = document as unknown as YandexClusterConfigurationProps;
   const now = machineZones(prefixOf(cluster)!, document);
   const moving = Object.entries(now).filter(([key, { value, change }]) => {
@@ -286,7 +300,7 @@ function rebuildOf(cluster: DeckhouseCluster, deployed: ClusterRecord | undefine
     return change === 'moves masters' && before !== undefined && before.value !== value;
   });
   const zones = Object.fromEntries(moving.map(([key, { value }]) => [/^master\/(\S+)/.exec(key)![1]!, String(value)]));
-  const fields = new Map(cluster.dhctl!.yandex!._guardedFields().map(({ property, value }) => [property, value]));
+  const fields = new Map(yandex._guardedFields().map(({ property, value }) => [property, value]));
   const isSame = ['imageID', 'diskSizeGB', 'diskType'].every((field) => {
     const property = `masterNodeGroup.instanceClass.${field}`;
     return deployed?.fields[`YandexClusterConfiguration ${property}`]?.value === fields.get(property);

@@ -11,8 +11,8 @@ export const DECKHOUSE = {
     title: 'the library does not know this Deckhouse release',
     explanation:
       'Fields, versions of settings and defaults differ between releases, and the library knows those of ' +
-      '1.66 to 1.78.',
-    fix: 'name a minor release from 1.66 to 1.78, for example DeckhouseRelease.of("1.76")',
+      '1.66 to 1.78. Later releases are treated like the newest of these.',
+    fix: 'name a minor release from 1.66 on, for example DeckhouseRelease.of("1.76")',
     source: 'kvorum',
   }),
   releaseNotNamed: defineFinding('deckhouse', {

@@ -11,7 +11,7 @@ import { CloudPermanentNodeGroup } from './cloud-node-group';
 import { ARBITER, ARBITER_TRAITS } from './arbiter';
 import type { DeckhouseProps } from './deckhouse-props';
 import { dhctlHost, hostsAfterDhctl, refuseLabels } from './cluster-hosts';
-import { auditOf, withDefaults } from './defaults';
+import { auditOf, initConfiguration, installOptions, withDefaults } from './defaults';
 import { DhctlConfiguration } from './dhctl-configuration';
 import type { DhctlProviderPlan } from './dhctl-infrastructure';
 import { isDhctlInfrastructure } from './dhctl-infrastructure';
@@ -77,7 +77,13 @@ export class DeckhouseCluster {
     // Whatever follows would be wrong without these.
     errors.throwAll();
     const { global, controlPlaneManager } = settings!;
-    this.globalSettings = attempt(() => new GlobalSettings(chart, 'global', { settings: global }));
+    this.globalSettings = attempt(
+      () =>
+        new GlobalSettings(chart, 'global', {
+          settings: global,
+          newestVersion: controlPlaneManager.network !== undefined,
+        }),
+    );
     this.controlPlaneManager = attempt(
       () =>
         new ControlPlaneManager(chart, 'control-plane-manager', {
@@ -221,16 +227,11 @@ export class DeckhouseCluster {
     return new DhctlConfiguration(this.context.chart, 'dhctl', {
       path: `${this.context.folder}/dhctl/config.yml`,
       cluster: withoutAbsent({
-        podSubnetCIDR: '10.111.0.0/16',
-        serviceSubnetCIDR: '10.222.0.0/16',
-        podSubnetNodeCIDRPrefix: '24',
-        clusterDomain: 'cluster.local',
-        kubernetesVersion: 'Automatic' as const,
-        ...props.install,
+        ...installOptions(props),
         clusterType: cloud === undefined ? ('Static' as const) : ('Cloud' as const),
         cloud,
       }),
-      init: props.init ?? { deckhouse: { imagesRepo: 'registry.deckhouse.io/deckhouse/ce' } },
+      ...withoutAbsent({ init: initConfiguration(props, this.release), cloud: provider?.cloud }),
       ...(networks === undefined ? {} : { static: { internalNetworkCIDRs: networks } }),
       ...(provider?.yandex === undefined ? {} : { yandex: provider.yandex }),
       ...(sshConfig === undefined || host === undefined ? {} : { sshConfig, sshHosts: [{ host }] }),

@@ -77,14 +77,16 @@ export interface DeckhouseProps {
   readonly masters?: MasterOptions;
   /**
    * The ClusterConfiguration for dhctl, in `kvorum.out/<cluster>/dhctl/config.yml`. The CIDRs cannot be changed later.
+   * From 1.78 on, set the networks and the Kubernetes version in `controlPlaneManager` instead.
    *
-   * @default - Pods 10.111.0.0/16, Services 10.222.0.0/16, domain cluster.local, Kubernetes version Automatic
+   * @default - Pods 10.111.0.0/16, Services 10.222.0.0/16, domain cluster.local, Kubernetes version Automatic; none of these if
+   * `controlPlaneManager.network` is set
    */
   readonly install?: InstallOptions;
   /**
    * How dhctl reaches the registry.
    *
-   * @default - the public registry of the Community Edition
+   * @default - the public registry of the Community Edition, unless `deckhouse.registry` is set
    */
   readonly init?: InitConfigurationProps;
   /**

@@ -1,12 +1,15 @@
 import { AuditPolicy } from '../audit/policy';
 import { defineFinding } from '../core/finding-type';
 import { KvorumError, raise } from '../core/error';
+import { isPlain } from '../core/type-guards';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { DistributionInput } from '../roles/roles';
 import type { AuditLogOptions } from './audit-options';
 import type { DeckhouseProps } from './deckhouse-props';
+import type { InstallOptions } from './install-options';
 import { withoutAbsent } from './node-group-options';
 import type { DeckhouseRelease } from './release';
+import type { InitConfigurationProps } from './resources/dhctl-documents';
 import type { ControlPlaneManagerSettings } from './settings/control-plane-manager';
 import type { GlobalModuleSettings } from './settings/global';
 
@@ -47,6 +50,7 @@ export function withDefaults(
     global: { highAvailability: context.masters > 1, ...props.global },
     controlPlaneManager: {
       ...rest,
+      ...networkSettings(props),
       apiserver: {
         basicAuditPolicyEnabled: builtInRules,
         ...apiserver,
@@ -55,6 +59,38 @@ export function withDefaults(
       ...(Object.keys(withEtcd).length === 0 ? {} : { etcd: withEtcd }),
     },
   };
+}
+
+const NETWORKS = { podSubnetCIDR: '10.111.0.0/16', serviceSubnetCIDR: '10.222.0.0/16' } as const;
+
+/** The fields of ClusterConfiguration. A program with `network` in control-plane-manager gets none that 1.78 has deprecated. */
+export function installOptions({ install, controlPlaneManager }: DeckhouseProps): InstallOptions {
+  if (controlPlaneManager?.network !== undefined) return install ?? {};
+  return {
+    ...NETWORKS,
+    podSubnetNodeCIDRPrefix: '24',
+    clusterDomain: 'cluster.local',
+    kubernetesVersion: 'Automatic',
+    ...install,
+  };
+}
+
+/** `network` of control-plane-manager, with the defaults of the networks that the program sets in neither place. */
+function networkSettings({ install, controlPlaneManager }: DeckhouseProps): ControlPlaneManagerSettings {
+  const network = controlPlaneManager?.network;
+  if (!isPlain(network)) return {};
+  const missing = Object.entries(NETWORKS).filter(([key]) => install?.[key as keyof typeof NETWORKS] === undefined);
+  return { network: { ...Object.fromEntries(missing), ...withoutAbsent(network) } };
+}
+
+/** The InitConfiguration. It names no registry if the settings of the module deckhouse do: dhctl accepts only one. */
+export function initConfiguration(
+  { init, deckhouse }: DeckhouseProps,
+  release: DeckhouseRelease,
+): InitConfigurationProps | undefined {
+  if (init !== undefined) return init;
+  if (deckhouse?.registry === undefined) return { deckhouse: { imagesRepo: 'registry.deckhouse.io/deckhouse/ce' } };
+  return release.isAtLeast('1.75') ? undefined : { deckhouse: {} };
 }
 
 const TWO_POLICIES = defineFinding('deckhouse', {

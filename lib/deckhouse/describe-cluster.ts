@@ -1,8 +1,11 @@
 import type { IConstruct } from 'constructs';
 
+import { fieldsAt } from '../core/fields-at';
 import type { GuardedField } from '../core/guarded-fields';
-import { guardedPaths } from '../core/guarded-fields';
+import { guardedFields, guardedPaths } from '../core/guarded-fields';
+import { onceFor } from '../core/once-for';
 import { holdsPlaceholder } from '../core/secret-value';
+import type { ObjectShape } from '../core/shape';
 import { isPlain } from '../core/type-guards';
 import type { RecordedField } from '../changes/cluster-record';
 import type { ClusterContext } from '../roles/cluster-context';
@@ -10,8 +13,9 @@ import type { ClusterDescription } from '../roles/cluster-description';
 import { membersOf } from '../topology/cluster-mark';
 import { ARBITER } from './arbiter';
 import { DhctlDocument } from './dhctl-document';
-import { KINDS } from './kinds';
-import type { FieldValues } from './kinds/kind';
+import { ALL_KINDS } from './kinds';
+import { CLUSTER_CONFIGURATION } from './kinds/cluster-configuration';
+import type { FieldValues, KindTable } from './kinds/kind';
 import { rootShape, secretShape } from './kinds/kind';
 import { MODULE_CONFIG } from './kinds/module-config';
 import { machineZones } from './machine-zones';
@@ -65,6 +69,15 @@ export function describeCluster(
     }
   }
   const [cluster, yandex] = [documents.get('ClusterConfiguration'), documents.get('YandexClusterConfiguration')];
+  const manager = fieldsAt(documents.get('ModuleConfig/control-plane-manager'), 'spec', 'settings');
+  // A network keeps its key when it moves to control-plane-manager, so that the move is not a change of the network.
+  for (const { property, value, change } of guardedFields(
+    rootShape(CLUSTER_CONFIGURATION),
+    manager.network,
+    'unknown',
+  )) {
+    fields[`ClusterConfiguration ${property}`] = { value, change };
+  }
   const prefix = valueAt(cluster, 'cloud.prefix');
   if (yandex !== undefined && typeof prefix === 'string') Object.assign(fields, machineZones(prefix, yandex));
   const hold = (runbook: string, key: string, value: unknown): void => {
@@ -87,25 +100,45 @@ export function describeCluster(
     const isMaster = masters.includes(name) || hasLabels(document, labels);
     hold(isMaster ? 'scale-masters' : 'remove-nodes', identity, document);
   }
-  return { version: release.version, fields, held, tracked: trackedFields(), route: { nodeLocal: true } };
+  const chosen = manager.kubernetesVersion ?? valueAt(cluster, 'kubernetesVersion');
+  const isNamed = typeof chosen === 'string' && chosen.startsWith('1.');
+  // The default of a release that the library does not know is not known either.
+  const kubernetes = isNamed
+    ? chosen
+    : release.isNewerThanKnown || cluster === undefined
+      ? undefined
+      : release.defaultKubernetesVersion;
+  return {
+    version: release.version,
+    ...(kubernetes === undefined ? {} : { kubernetes }),
+    fields,
+    held,
+    tracked: trackedFields([...documents.keys()]),
+    route: { nodeLocal: true },
+  };
 }
 
-let tracked: ClusterDescription['tracked'];
+const pathsOfKind = onceFor((table: KindTable) => guardedPaths(rootShape(table), table.change));
+const pathsOfModule = onceFor((shape: ObjectShape) => guardedPaths(shape));
 
-/** The fields whose change the tables name, whether a cluster has them or not. */
-function trackedFields(): NonNullable<ClusterDescription['tracked']> {
-  tracked ??= Object.fromEntries(
+/**
+ * The fields whose change the tables name, whether a cluster has them or not.
+ *
+ * @param kinds The cluster's documents. Of the other clouds, a lock lists only its own.
+ */
+function trackedFields(kinds: readonly string[]): NonNullable<ClusterDescription['tracked']> {
+  const tables = ALL_KINDS.filter(({ kind, isOpen }) => isOpen !== true || kinds.includes(kind));
+  return Object.fromEntries(
     [
-      ...KINDS.map((table) => [table.kind, guardedPaths(rootShape(table), table.change)] as const),
+      ...tables.map((table) => [table.kind, pathsOfKind(table)] as const),
       ...Object.keys(RAW_SETTINGS).map(
-        (name) => [`ModuleConfig/${name}`, guardedPaths(secretShape(MODULE_CONFIG, name))] as const,
+        (name) => [`ModuleConfig/${name}`, pathsOfModule(secretShape(MODULE_CONFIG, name))] as const,
       ),
       ['release', ['*']] as const,
       ['master', ['zone']] as const,
       ['node', ['zone']] as const,
     ].filter(([, paths]) => paths.length > 0),
   );
-  return tracked;
 }
 
 /**

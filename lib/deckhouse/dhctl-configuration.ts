@@ -6,7 +6,7 @@ import { orRollback } from '../core/rollback';
 import { FileContent, OutputFile } from '../core/output-file';
 import { pathOf } from '../core/construct-path';
 import { ANYTHING, givenProps, LIST, OBJECT, TEXT } from '../core/props';
-import { object } from '../core/shape';
+import { atMostOneOf, object } from '../core/shape';
 import { clusterNameOf } from './cluster-scope';
 import type { DhctlDocument, DhctlDocumentProps } from './dhctl-document';
 import { dhctlFile } from './dhctl-file';
@@ -14,6 +14,7 @@ import { modulesForDhctl } from './dhctl-modules';
 import { targetOf } from './release';
 import type { DeckhouseRelease } from './release';
 import type {
+  CloudConfigurationProps,
   ClusterConfigurationProps,
   InitConfigurationProps,
   SSHConfigProps,
@@ -22,6 +23,7 @@ import type {
   YandexClusterConfigurationProps,
 } from './resources/dhctl-documents';
 import {
+  CloudConfiguration,
   ClusterConfiguration,
   InitConfiguration,
   SSHConfig,
@@ -54,6 +56,12 @@ export interface DhctlConfigurationProps {
    */
   readonly yandex?: YandexClusterConfigurationProps;
   /**
+   * Masters and networks in any cloud, in place of `yandex`. For type Cloud with that provider.
+   *
+   * @default - no such document
+   */
+  readonly cloud?: CloudConfigurationProps;
+  /**
    * How dhctl reaches the hosts.
    *
    * @default - no connection file: you pass arguments to dhctl
@@ -80,16 +88,20 @@ export interface DhctlConfigurationProps {
   readonly release?: DeckhouseRelease;
 }
 
-const PROPS = object<Partial<DhctlConfigurationProps>>({
-  cluster: OBJECT,
-  init: OBJECT,
-  static: OBJECT,
-  yandex: OBJECT,
-  sshConfig: OBJECT,
-  sshHosts: LIST,
-  path: TEXT,
-  release: ANYTHING,
-});
+const PROPS = object<Partial<DhctlConfigurationProps>>(
+  {
+    cluster: OBJECT,
+    init: OBJECT,
+    static: OBJECT,
+    yandex: OBJECT,
+    cloud: OBJECT,
+    sshConfig: OBJECT,
+    sshHosts: LIST,
+    path: TEXT,
+    release: ANYTHING,
+  },
+  [atMostOneOf('yandex', 'cloud')],
+);
 
 /**
  * The files with which dhctl creates a cluster.
@@ -110,6 +122,8 @@ export class DhctlConfiguration extends Construct {
   public readonly static: StaticClusterConfiguration | undefined;
   /** Masters and networks in Yandex Cloud. */
   public readonly yandex: YandexClusterConfiguration | undefined;
+  /** Masters and networks in any cloud, if they were given as `cloud`. */
+  public readonly cloud: CloudConfiguration | undefined;
   /** `config.yml`: the configuration for `dhctl bootstrap --config`. */
   public readonly configFile: OutputFile;
   /** `connection.yml`: SSH access for dhctl. */
@@ -136,6 +150,7 @@ export class DhctlConfiguration extends Construct {
     };
     this.cluster = add('ClusterConfiguration', ClusterConfiguration, given.cluster ?? {})!;
     this.yandex = add('YandexClusterConfiguration', YandexClusterConfiguration, given.yandex);
+    this.cloud = add('CloudConfiguration', CloudConfiguration, given.cloud);
     this.static = add('StaticClusterConfiguration', StaticClusterConfiguration, given.static);
     this.init = add('InitConfiguration', InitConfiguration, given.init);
     const ssh = add('SSHConfig', SSHConfig, given.sshConfig);
@@ -143,8 +158,11 @@ export class DhctlConfiguration extends Construct {
     // A program that catches the error must not find half of it.
     orRollback(this, () => errors.throwAll());
     const path = given.path ?? `${clusterNameOf(this)}/dhctl/config.yml`;
-    this.configFile = this.addFile('Config', path, [this.cluster, this.yandex, this.static, this.init], () =>
-      modulesForDhctl(this),
+    this.configFile = this.addFile(
+      'Config',
+      path,
+      [this.cluster, this.yandex, this.cloud, this.static, this.init],
+      () => modulesForDhctl(this),
     );
     if (ssh !== undefined || hosts.length > 0) {
       this.connectionFile = this.addFile('Connection', `${path.slice(0, path.lastIndexOf('/') + 1)}connection.yml`, [

@@ -8,7 +8,7 @@ import type { GuardedField } from '../core/guarded-fields';
 import { guardedFields } from '../core/guarded-fields';
 import { pathOf } from '../core/construct-path';
 import { hasMark } from '../core/mark';
-import { replaceSecrets, secretsOf, wrapSecrets } from '../core/secret-fields';
+import { wrapSecrets } from '../core/secret-fields';
 import type { AnyShape } from '../core/shape';
 import { show } from '../core/format';
 import type { FieldValues, KindTable } from './kinds/kind';
@@ -19,6 +19,7 @@ import { targetOf } from './release';
 import type { DeckhouseRelease } from './release';
 import { watchTree } from './rules/run';
 import type { WrittenDocument } from './written-document';
+import { documentWithSecrets } from './written-document';
 
 /** Props that every dhctl document has in addition to its own fields. */
 export interface DhctlDocumentProps {
@@ -91,13 +92,9 @@ export abstract class DhctlDocument extends Construct {
    * @internal
    */
   public _written(): WrittenDocument {
-    const shape = rootShape(this.table);
-    const fields = tidied(shape, this.#fields);
+    const fields = tidied(rootShape(this.table), this.#fields) as FieldValues;
     const identity = { apiVersion: apiVersionOf(this.table, this.release), kind: this.table.kind };
-    return {
-      secrets: secretsOf(shape, fields),
-      render: (text) => ({ ...identity, ...(replaceSecrets(shape, fields, text) as FieldValues) }),
-    };
+    return documentWithSecrets({ ...identity, ...fields });
   }
 
   /**

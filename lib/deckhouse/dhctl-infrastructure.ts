@@ -1,8 +1,11 @@
+import { KvorumError, raise } from '../core/error';
+import { isPlain } from '../core/type-guards';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { IInfrastructure } from '../roles/roles';
+import { DECKHOUSE } from './codes';
 import type { NodeGroupOptions } from './node-group-options';
 import type { CloudProvider } from './kinds/cluster-configuration';
-import type { YandexClusterConfigurationProps } from './resources/dhctl-documents';
+import type { CloudConfigurationProps, YandexClusterConfigurationProps } from './resources/dhctl-documents';
 
 /** A group of machines, other than the masters, that dhctl creates. */
 export interface DhctlNodeGroup {
@@ -21,9 +24,15 @@ export interface DhctlProviderPlan {
   /**
    * The provider configuration of Yandex Cloud.
    *
-   * @default - none: for another cloud, dhctl reads it from a separate file
+   * @default - none
    */
   readonly yandex?: YandexClusterConfigurationProps;
+  /**
+   * The provider configuration of any cloud, in place of `yandex`.
+   *
+   * @default - none: without either, dhctl reads it from a separate file
+   */
+  readonly cloud?: CloudConfigurationProps;
   /** Groups of machines, other than the masters, that the provider configuration names. */
   readonly nodeGroups: readonly DhctlNodeGroup[];
 }
@@ -37,4 +46,24 @@ export interface IDhctlInfrastructure extends IInfrastructure {
 /** Whether dhctl creates the machines of an infrastructure. */
 export function isDhctlInfrastructure(x: IInfrastructure | undefined): x is IDhctlInfrastructure {
   return x !== undefined && typeof (x as Partial<IDhctlInfrastructure>).bindDhctl === 'function';
+}
+
+/** The NodeGroups for `nodeGroups` of a provider configuration. Invalid entries are left to the check of that document. */
+export function nodeGroupsOfProvider(groups: unknown): readonly DhctlNodeGroup[] {
+  return (Array.isArray(groups) ? (groups as readonly unknown[]) : [])
+    .filter(isPlain)
+    .flatMap(({ name, nodeTemplate }) =>
+      typeof name === 'string' && name !== '' ? [{ name, options: { ...(nodeTemplate as NodeGroupOptions) } }] : [],
+    );
+}
+
+/** Throws KV3007, for an infrastructure whose `bindDhctl` was not called. */
+export function rejectDistribution(context: ClusterContext): never {
+  return raise(
+    new KvorumError(DECKHOUSE.dhctlNeedsDeckhouse, context.chart, {
+      message: 'dhctl would have to create the machines, but the distribution does not use it',
+      property: 'infrastructure',
+      allowed: 'distribution: new Deckhouse(...)',
+    }),
+  );
 }

@@ -2,7 +2,8 @@ import type { SecretValue } from '../core/secret-value';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { HostPlan, MachinePlan } from '../roles/plans';
 import type { YandexZone } from '../yandex/facts/zones';
-import type { DhctlNodeGroup, DhctlProviderPlan, IDhctlInfrastructure } from './dhctl-infrastructure';
+import type { DhctlProviderPlan, IDhctlInfrastructure } from './dhctl-infrastructure';
+import { nodeGroupsOfProvider, rejectDistribution } from './dhctl-infrastructure';
 import { ARBITER, ARBITER_TRAITS } from './arbiter';
 import type { ShapeFault } from '../core/check-shape';
 import { isPlain } from '../core/check-shape';
@@ -183,7 +184,7 @@ export class DhctlYandexCloud implements IDhctlInfrastructure {
     return {
       provider: 'Yandex',
       prefix,
-      nodeGroups: Array.isArray(permanent) ? permanent.filter(isNamed).map(nodeGroupOf) : [],
+      nodeGroups: nodeGroupsOfProvider(permanent),
       yandex: withoutAbsent({
         ...rest,
         provider: { cloudID, folderID, serviceAccountJSON },
@@ -199,14 +200,7 @@ export class DhctlYandexCloud implements IDhctlInfrastructure {
    * @throws KV3007 when the distribution does not use dhctl.
    */
   public bindMachines(context: ClusterContext): MachinePlan {
-    if (this.isTaken) return {};
-    return raise(
-      new KvorumError(DECKHOUSE.dhctlNeedsDeckhouse, context.chart, {
-        message: 'dhctl would have to create the machines, but the distribution does not use it',
-        property: 'infrastructure',
-        allowed: 'distribution: new Deckhouse(...)',
-      }),
-    );
+    return this.isTaken ? {} : rejectDistribution(context);
   }
 }
 
@@ -238,13 +232,4 @@ function checkArbiter(context: ClusterContext, arbiter: YandexArbiter | undefine
 
 function arbiterGroup({ instanceClass, zones }: YandexArbiter): YandexPermanentNodeGroup {
   return withoutAbsent({ name: ARBITER, replicas: 1, zones, instanceClass, nodeTemplate: ARBITER_TRAITS });
-}
-
-function isNamed(group: unknown): group is YandexPermanentNodeGroup {
-  const name: unknown = isPlain(group) ? group.name : undefined;
-  return typeof name === 'string' && name !== '';
-}
-
-function nodeGroupOf({ name, nodeTemplate }: YandexPermanentNodeGroup): DhctlNodeGroup {
-  return { name, options: { ...nodeTemplate } };
 }

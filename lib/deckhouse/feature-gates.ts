@@ -85,3 +85,8 @@ export function knowsFeatureGate(gate: string, version: string | undefined): boo
 export function featureGatesOf(version: string | undefined): readonly string[] {
   return Object.keys(GATES).filter((gate) => knowsFeatureGate(gate, version));
 }
+
+/** Whether a Kubernetes version is newer than the table. */
+export function mayHaveNewGates(version: string | undefined): boolean {
+  return Number(version?.slice(2)) > READ[1];
+}

@@ -9,6 +9,8 @@ export { DeckhouseRelease } from './release';
 export type { TypedModule } from './release';
 export { ExistingObjects } from './existing-objects';
 export type { DhctlNodeGroup, DhctlProviderPlan, IDhctlInfrastructure } from './dhctl-infrastructure';
+export { DhctlCloud } from './dhctl-cloud';
+export type { DhctlCloudProps } from './dhctl-cloud';
 export { DhctlYandexCloud } from './dhctl-yandex-cloud';
 export type { DhctlYandexCloudProps, YandexArbiter, YandexMasters } from './dhctl-yandex-cloud';
 
@@ -89,6 +91,7 @@ export type {
   StaticUsers2FA,
 } from './settings/user-authn-passwords';
 export type {
+  ClusterNetworkSettings,
   ControlPlaneManagerSettings,
   ControlPlaneRequests,
   EncryptionAlgorithm,
@@ -118,7 +121,9 @@ export type {
   GatewayReference,
   GlobalModuleSettings,
   ModulePlacement,
+  ModulesGatewayApi,
   ModulesHttps,
+  ModulesIngress,
   ModulesProxy,
   ModulesResourcesRequests,
   ModulesSettings,
@@ -166,6 +171,7 @@ export type {
   UserProps,
 } from './resources/access-and-traffic';
 export {
+  CloudConfiguration,
   ClusterConfiguration,
   InitConfiguration,
   SSHConfig,
@@ -174,6 +180,8 @@ export {
   YandexClusterConfiguration,
 } from './resources/dhctl-documents';
 export type {
+  CloudConfigurationFields,
+  CloudConfigurationProps,
   ClusterConfigurationProps,
   InitConfigurationProps,
   SSHConfigProps,
@@ -301,4 +309,4 @@ export type { YandexInstanceClassSpec, YandexNetworkType } from './kinds/yandex-
 export type { YandexDisk } from '../yandex/facts/disks';
 export type { YandexCoreFraction } from '../yandex/facts/platforms';
 export type { YandexZone } from '../yandex/facts/zones';
-export type { KubernetesMinor } from './kubernetes-version';
+export type { KubernetesMinor, NewerKubernetesMinor } from './kubernetes-version';

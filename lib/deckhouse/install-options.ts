@@ -1,4 +1,4 @@
-import type { KubernetesMinor } from './kubernetes-version';
+import type { KubernetesMinor, NewerKubernetesMinor } from './kubernetes-version';
 import type { ClusterProxy } from './kinds/cluster-configuration';
 import type { EncryptionAlgorithm } from './settings/control-plane-manager';
 
@@ -30,7 +30,7 @@ export interface InstallOptions {
    *
    * @default 'Automatic': the stable version of the release
    */
-  readonly kubernetesVersion?: KubernetesMinor | 'Automatic';
+  readonly kubernetesVersion?: KubernetesMinor | NewerKubernetesMinor | 'Automatic';
   /**
    * The cluster's own DNS domain.
    *

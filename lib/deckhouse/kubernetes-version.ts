@@ -3,7 +3,11 @@ import { oneOf } from '../core/shape';
 import { DeckhouseRelease } from './release';
 
 /** Kubernetes minor versions of Deckhouse 1.66 to 1.78. Each release supports only some of them. */
-export type KubernetesMinor = '1.27' | '1.28' | '1.29' | '1.30' | '1.31' | '1.32' | '1.33' | '1.34' | '1.35' | '1.36';
+export type KubernetesMinor =
+  '1.27' | '1.28' | '1.29' | '1.30' | '1.31' | '1.32' | '1.33' | '1.34' | '1.35' | '1.36' | '1.37';
+
+/** A Kubernetes minor version that is newer than the library, for a Deckhouse release that is newer too. */
+export type NewerKubernetesMinor = '1.38' | '1.39' | `1.${4 | 5}${number}`;
 
 const MINORS: readonly KubernetesMinor[] = [
   '1.27',
@@ -16,6 +20,7 @@ const MINORS: readonly KubernetesMinor[] = [
   '1.34',
   '1.35',
   '1.36',
+  '1.37',
 ];
 
 /**
@@ -23,11 +28,11 @@ const MINORS: readonly KubernetesMinor[] = [
  *
  * @param word `Automatic` in ClusterConfiguration, `Default` in the settings of control-plane-manager.
  */
-export function kubernetesVersion<W extends string>(word: W): Shape<KubernetesMinor | W> {
+export function kubernetesVersion<W extends string>(word: W): Shape<KubernetesMinor | NewerKubernetesMinor | W> {
   const availability = Object.fromEntries(MINORS.map((minor) => [minor, availabilityOf(minor)]));
-  return oneOf<KubernetesMinor | W>(
+  return oneOf<KubernetesMinor | NewerKubernetesMinor | W>(
     [...MINORS, word],
-    availability as Partial<Record<KubernetesMinor | W, Availability>>,
+    availability as Partial<Record<KubernetesMinor | NewerKubernetesMinor | W, Availability>>,
   );
 }
 

@@ -16,6 +16,7 @@ import { AuditPolicySecret } from './audit-policy-secret';
 import { constructsBeside } from './cluster-scope';
 import { targetOf } from './release';
 import type { DeckhouseRelease, TypedModule } from './release';
+import { CLOUD_KINDS } from './kinds/cloud-configuration';
 import type { ModuleConfigSpec } from './kinds/module-config';
 import { ModuleConfig } from './resources/cluster-objects';
 import { customTaintKeys } from './rules/node-group-tree';
@@ -40,6 +41,12 @@ export interface ModuleSettingsOptions {
    * @default true
    */
   readonly enabled?: boolean;
+  /**
+   * Write version 3 of the settings of `global` and `user-authn` for 1.78. Deckhouse converts version 2, but raises an alert.
+   *
+   * @default - false; in a `MultiMasterCluster`, true if `controlPlaneManager.network` is set
+   */
+  readonly newestVersion?: boolean;
 }
 
 /** Props of `ControlPlaneManager`. */
@@ -80,6 +87,12 @@ export interface GlobalSettingsProps {
    * @default true
    */
   readonly collectTaintKeys?: boolean;
+  /**
+   * Write version 3 of the settings for 1.78. Deckhouse converts version 2, but raises an alert.
+   *
+   * @default - false; in a `MultiMasterCluster`, true if `controlPlaneManager.network` is set
+   */
+  readonly newestVersion?: boolean;
 }
 
 /** Props of `NodeManager`. */
@@ -110,7 +123,7 @@ export abstract class ModuleSettings extends Construct {
   ) {
     const path = pathOf(scope, id);
     const release = targetOf(scope, options.release);
-    const converted = toRelease(module, settings, release);
+    const converted = toRelease(module, settings, release, options.newestVersion);
     if (converted.faults.length > 0) {
       raise(joinErrors(converted.faults.map((f) => new KvorumError(f.type, path, f.details))));
     }
@@ -133,9 +146,14 @@ export abstract class ModuleSettings extends Construct {
 }
 
 /** The props of a module without more than settings. */
-export const MODULE = { settings: OBJECT, enabled: FLAG, release: ANYTHING };
+export const MODULE = { settings: OBJECT, enabled: FLAG, newestVersion: FLAG, release: ANYTHING };
 const CONTROL_PLANE = object<ControlPlaneManagerProps>({ ...MODULE, audit: ANYTHING });
-const GLOBAL = object<GlobalSettingsProps>({ settings: OBJECT, collectTaintKeys: FLAG, release: ANYTHING });
+const GLOBAL = object<GlobalSettingsProps>({
+  settings: OBJECT,
+  collectTaintKeys: FLAG,
+  newestVersion: FLAG,
+  release: ANYTHING,
+});
 
 /** Settings of the control plane: API server, etcd, node timeouts. */
 export class ControlPlaneManager extends ModuleSettings {
@@ -195,7 +213,7 @@ interface Placed {
 }
 
 // Looking at everything else would render it needlessly.
-const HAVE_GROUPS: readonly unknown[] = ['NodeGroup', 'YandexClusterConfiguration'];
+const HAVE_GROUPS: readonly unknown[] = ['NodeGroup', ...CLOUD_KINDS];
 
 function withTaintKeys(settings: Settings, construct: IConstruct, release: DeckhouseRelease): Settings {
   const groups = constructsBeside(construct)

@@ -1,4 +1,5 @@
 import type { ShapeFault } from '../core/check-shape';
+import { isError } from '../core/check-shape';
 import { KvorumError } from '../core/error';
 import { literalSecretFaults } from '../core/secret-fields';
 import type { FieldValues, KindTable } from './kinds/kind';
@@ -36,7 +37,7 @@ export function newObjectErrors({ path, table, release, given, metadataFaults }:
     ...(metadataFaults ?? []),
     ...fieldFaults(table, body, typeof name === 'string' ? name : '', release),
     ...literalSecretFaults(rootShape(table), body, ''),
-  ];
+  ].filter(isError); // The synth reports the warnings.
   if (faults.length > 0) return faults.map((f) => new KvorumError(f.type, path, f.details));
   return refuseAtOnce({ path, kind: table.kind, release, manifest: given });
 }

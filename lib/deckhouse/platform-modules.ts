@@ -19,7 +19,7 @@ export interface DeckhouseSettingsProps extends ModuleSettingsOptions {
   /**
    * The settings, with the fields of the newest release.
    *
-   * @default - none: the platform's defaults
+   * @default - `logLevel: Info`, which is Deckhouse's default
    */
   readonly settings?: DeckhouseModuleSettings;
 }
@@ -32,7 +32,9 @@ export class DeckhouseSettings extends ModuleSettings {
    */
   public constructor(scope: Construct, id: string, props: DeckhouseSettingsProps = {}) {
     const given = givenProps(pathOf(scope, id), props, object<DeckhouseSettingsProps>(MODULE));
-    super(scope, id, 'deckhouse', given.settings ?? {}, given);
+    // An admission policy rejects this ModuleConfig without settings, and dhctl crashes on it.
+    const hasSettings = Object.values(given.settings ?? {}).some((value) => value !== undefined);
+    super(scope, id, 'deckhouse', hasSettings ? given.settings! : { logLevel: 'Info' }, given);
   }
 }
 
@@ -86,7 +88,12 @@ export interface CniModuleProps extends ModuleSettingsOptions {
   readonly cni: Cni;
 }
 
-const CNI_MODULE = object<Partial<CniModuleProps>>({ cni: ANYTHING, enabled: FLAG, release: ANYTHING });
+const CNI_MODULE = object<Partial<CniModuleProps>>({
+  cni: ANYTHING,
+  enabled: FLAG,
+  newestVersion: FLAG,
+  release: ANYTHING,
+});
 
 /** Enables the chosen CNI. A cluster has exactly one. */
 export class CniModule extends ModuleSettings {
@@ -116,15 +123,17 @@ function refuseCni(path: string, given: unknown): never {
  */
 export function addModules(
   chart: Construct,
-  { cni, deckhouse, userAuthn, certManager }: DeckhouseProps,
+  { cni, deckhouse, userAuthn, certManager, controlPlaneManager }: DeckhouseProps,
   attempt: (make: () => ModuleSettings) => ModuleSettings | undefined,
 ): readonly ModuleSettings[] {
+  const newestVersion = controlPlaneManager?.network !== undefined;
   const makers: ((scope: Construct) => ModuleSettings)[] = [];
   if (cni !== undefined) makers.push((scope) => new CniModule(scope, 'cni', { cni }));
   if (deckhouse !== undefined) {
     makers.push((scope) => new DeckhouseSettings(scope, 'deckhouse', { settings: deckhouse }));
   }
-  if (userAuthn !== undefined) makers.push((scope) => new UserAuthn(scope, 'user-authn', { settings: userAuthn }));
+  if (userAuthn !== undefined)
+    makers.push((scope) => new UserAuthn(scope, 'user-authn', { settings: userAuthn, newestVersion }));
   if (certManager !== undefined) {
     makers.push((scope) => new CertManager(scope, 'cert-manager', { settings: certManager }));
   }

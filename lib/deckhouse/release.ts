@@ -29,7 +29,6 @@ const SETTLED = {
   'cni-flannel': 1,
   'cni-simple-bridge': 1,
   deckhouse: 1,
-  'user-authn': 2,
 };
 
 interface ReleaseFacts {
@@ -43,33 +42,40 @@ function facts(
   cpm: number,
   global: number,
   nodeManager: number,
+  userAuthn: number,
   first: number,
   last: number,
   usual: number,
 ): ReleaseFacts {
   return {
-    settings: { ...SETTLED, 'control-plane-manager': cpm, global, 'node-manager': nodeManager },
+    settings: {
+      ...SETTLED,
+      'control-plane-manager': cpm,
+      global,
+      'node-manager': nodeManager,
+      'user-authn': userAuthn,
+    },
     kubernetes: [first, last],
     defaultKubernetes: usual,
   };
 }
 
 // Settings versions and Kubernetes minors by Deckhouse minor. The enums of 1.67 to 1.73 come from the
-// changelogs, the others from the schemas of the release branches.
+// changelogs, as does 1.78, and the others from the schemas of the release branches.
 const RELEASES: Readonly<Record<number, ReleaseFacts>> = {
-  66: facts(1, 1, 1, 27, 31, 29),
-  67: facts(1, 2, 2, 27, 31, 29),
-  68: facts(1, 2, 2, 27, 31, 29),
-  69: facts(2, 2, 2, 28, 32, 30),
-  70: facts(2, 2, 2, 28, 32, 30),
-  71: facts(2, 2, 2, 29, 33, 30),
-  72: facts(2, 2, 2, 29, 33, 30),
-  73: facts(2, 2, 2, 29, 33, 30),
-  74: facts(2, 2, 2, 30, 34, 32),
-  75: facts(2, 2, 2, 31, 35, 33),
-  76: facts(2, 2, 2, 31, 35, 33),
-  77: facts(3, 2, 3, 32, 36, 34),
-  78: facts(3, 2, 3, 32, 36, 34),
+  66: facts(1, 1, 1, 2, 27, 31, 29),
+  67: facts(1, 2, 2, 2, 27, 31, 29),
+  68: facts(1, 2, 2, 2, 27, 31, 29),
+  69: facts(2, 2, 2, 2, 28, 32, 30),
+  70: facts(2, 2, 2, 2, 28, 32, 30),
+  71: facts(2, 2, 2, 2, 29, 33, 30),
+  72: facts(2, 2, 2, 2, 29, 33, 30),
+  73: facts(2, 2, 2, 2, 29, 33, 30),
+  74: facts(2, 2, 2, 2, 30, 34, 32),
+  75: facts(2, 2, 2, 2, 31, 35, 33),
+  76: facts(2, 2, 2, 2, 31, 35, 33),
+  77: facts(3, 2, 3, 2, 32, 36, 34),
+  78: facts(3, 3, 3, 3, 33, 37, 35),
 };
 /** The release that switched from etcd 3.5 to 3.6. */
 const ETCD_3_6 = '1.71';
@@ -109,7 +115,7 @@ export class DeckhouseRelease {
   public static readonly V1_76 = new DeckhouseRelease(76);
   /** 1.77, summer 2026. */
   public static readonly V1_77 = new DeckhouseRelease(77);
-  /** 1.78, based on its state before the release. */
+  /** 1.78. Its tables come from its release notes and single schema files. */
   public static readonly V1_78 = new DeckhouseRelease(78);
 
   /** The release of constructs that set none: the newest one whose schemas were read from its own branch. */
@@ -118,12 +124,14 @@ export class DeckhouseRelease {
   /**
    * Parses a release number. The patch version is ignored, because schemas only change with minor releases.
    *
+   * A release that is newer than the library is checked like the newest known one, but unknown fields and values are warnings.
+   *
    * @param version `1.76`, `v1.76`, or `1.76.3`.
-   * @throws KV3001 for a release that the library does not know.
+   * @throws KV3001 for a release before 1.66, or a string that is not a release number.
    */
   public static of(version: string): DeckhouseRelease {
     const minor = minorOf(version);
-    if (minor === undefined || !MINORS.includes(minor)) raise(unknown(version));
+    if (minor === undefined || minor < OLDEST) raise(unknown(version));
     return new DeckhouseRelease(minor);
   }
 
@@ -169,6 +177,16 @@ export class DeckhouseRelease {
   /** The name of the release, for example `Deckhouse 1.76`. */
   public get name(): string {
     return `Deckhouse ${this.version}`;
+  }
+
+  /** Whether it came out after this version of the library, so that the facts of `knownVersion` apply. */
+  public get isNewerThanKnown(): boolean {
+    return this.minor > NEWEST;
+  }
+
+  /** The number of the release whose facts apply: its own, or the newest that the library knows. */
+  public get knownVersion(): string {
+    return `1.${Math.min(this.minor, NEWEST)}`;
   }
 
   /** Sets the release for everything below a scope. The nearest scope wins. */
@@ -223,7 +241,7 @@ export class DeckhouseRelease {
   }
 
   private factsOf(): ReleaseFacts {
-    return RELEASES[this.minor]!;
+    return RELEASES[Math.min(this.minor, NEWEST)]!;
   }
 }
 
@@ -250,7 +268,7 @@ function unknown(version: unknown): KvorumError {
   return new KvorumError(DECKHOUSE.unknownRelease, undefined, {
     message: 'the library does not know this Deckhouse release',
     given: show(version),
-    allowed: `1.${OLDEST} to 1.${NEWEST}`,
+    allowed: `1.${OLDEST} and later`,
   });
 }
 

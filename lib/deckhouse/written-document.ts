@@ -18,7 +18,11 @@ export interface WrittenDocument {
  */
 export function documentOf(manifest: FieldValues, given: unknown): WrittenDocument {
   if (!holdsPlaceholder(JSON.stringify(manifest))) return { secrets: [], render: () => manifest };
-  const document = withSecrets(manifest, given);
+  return documentWithSecrets(withSecrets(manifest, given));
+}
+
+/** A document that has a SecretValue wherever a secret goes. */
+export function documentWithSecrets(document: unknown): WrittenDocument {
   const secrets: SecretValue[] = [];
   replaceEach(document, (secret) => secrets.push(secret));
   return { secrets, render: (text) => replaceEach(document, text) as FieldValues };

@@ -44,10 +44,19 @@ export const ETCD = {
     level: 'warning',
     title: 'this patch version of etcd has a known bug',
     explanation:
-      'Members of 3.5.0 to 3.5.2 can end up with different data. Up to 3.5.25, an upgrade to 3.6 can bring back ' +
+      'Kubernetes recommends at least 3.4.22. Members of 3.5.0 to 3.5.2 can end up with different data. Up to 3.5.25, an upgrade to 3.6 can bring back ' +
       'removed members, and up to 3.5.19 it can turn members into learners.',
     fix: 'upgrade to the newest patch version, one member after the other',
     source: 'etcd, issues 13766, 19557 and 20793',
+  }),
+  unknownPatch: defineFinding('etcd', {
+    code: 'KV4506',
+    level: 'warning',
+    title: 'the patch version of an external etcd is not known',
+    explanation:
+      'Early patch versions of 3.4 and 3.5 can corrupt data, and distributions still ship some. The library can only warn of those that you name.',
+    fix: "name it, for example EtcdVersion.of('3.5.26')",
+    source: "Kubernetes' documentation on operating etcd",
   }),
   restorePodInKubeSystem: defineFinding('etcd', {
     code: 'KV4511',

@@ -81,7 +81,13 @@ export class ExternalEtcd {
           : ['etcd.service', member.systemdUnit(program)];
       new OutputFile(scope, `etcd-${member.name}`, { path: `${folder}/${member.name}/${file}`, content });
     }
-    warnOfPatch(scope, this.version, image);
+    const { name, patch } = warnOfPatch(scope, this.version, image);
+    if (patch === undefined && !this.version.isAtLeast('3.6')) {
+      Findings.of(scope).report(ETCD.unknownPatch, {
+        message: `the patch version of etcd ${name} is not checked`,
+        property: 'version',
+      });
+    }
     if (this.members.length > 1) return;
     Findings.of(scope).report(ETCD.singleMember, { message: `${this.members[0]?.name} is the only member` });
   }

@@ -37,13 +37,15 @@ export function etcdImageFaults(image: string, property: string, version: EtcdVe
  * Warns of a patch level with known faults.
  *
  * @param image The image that runs, whose tag may name the patch level where the version does not.
+ * @returns The version that runs.
  */
-export function warnOfPatch(scope: Construct, version: EtcdVersion, image = ''): void {
+export function warnOfPatch(scope: Construct, version: EtcdVersion, image = ''): EtcdVersion {
   const tag = tagOf(image);
   const runs = version.patch === undefined && minorOf(tag) !== undefined ? EtcdVersion.of(tag!) : version;
-  if (runs.knownFaults.length === 0) return;
+  if (runs.knownFaults.length === 0) return runs;
   Findings.of(scope).report(ETCD.faultyPatch, {
     message: `in ${runs.name}.${runs.patch} ${runs.knownFaults.join('; ')}`,
     property: 'version',
   });
+  return runs;
 }

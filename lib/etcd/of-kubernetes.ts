@@ -17,6 +17,9 @@ export const ETCD_OF_KUBERNETES: Readonly<Record<number, TagsByPatch>> = {
   37: { 0: '3.7.0-0' },
 };
 
+/** The newest Kubernetes minor version that the library knows. */
+export const NEWEST_KUBERNETES = Math.max(...Object.keys(ETCD_OF_KUBERNETES).map(Number));
+
 /** The tag that a patch has. */
 export function tagOfPatch(tags: TagsByPatch, patch: number): string {
   const since = Object.keys(tags).map(Number);
@@ -24,12 +27,15 @@ export function tagOfPatch(tags: TagsByPatch, patch: number): string {
 }
 
 /**
- * The etcd that an upgrade to a release of Kubernetes brings; undefined where the library does not know the release.
+ * The etcd that an upgrade to a release of Kubernetes brings; undefined before the oldest release that the library knows. A
+ * release after the newest is assumed to keep that one's etcd.
  *
  * @param version `1.36.3`.
  */
 export function etcdOfKubernetes(version: string): EtcdVersion | undefined {
   const [, minor = 0, patch = 0] = version.split('.').map(Number);
-  const tags = ETCD_OF_KUBERNETES[minor];
-  return tags === undefined ? undefined : EtcdVersion.of(tagOfPatch(tags, patch));
+  const tags = ETCD_OF_KUBERNETES[Math.min(minor, NEWEST_KUBERNETES)];
+  return tags === undefined
+    ? undefined
+    : EtcdVersion.of(tagOfPatch(tags, minor > NEWEST_KUBERNETES ? Infinity : patch));
 }

@@ -10,6 +10,10 @@ interface PatchFault {
 // etcd issues 13766, 19557 and 20793; the announcement of 3.5.26.
 const FAULTS: readonly PatchFault[] = [
   {
+    ...{ minor: 4, first: 0, last: 21 },
+    fault: 'known bugs can corrupt the data: Kubernetes recommends 3.4.22 or later',
+  },
+  {
     ...{ minor: 5, first: 0, last: 2 },
     fault: 'a member that is killed under load can lose a change, and hold other data than the others from then on',
   },

@@ -4,7 +4,7 @@ import { fault } from '../core/fault';
 import { fieldAt, itemsAt, scalarText, stringAt } from '../core/fields-at';
 import { literalSecretFaults } from '../core/secret-fields';
 import { holdsPlaceholder } from '../core/secret-value';
-import { KINDS } from '../deckhouse/kinds';
+import { ALL_KINDS } from '../deckhouse/kinds';
 import type { PlatformKind } from '../deckhouse/kinds/kind';
 import { apiVersionOf, fieldFaults, identityFaults, rootShape } from '../deckhouse/kinds/kind';
 import { metadataFaults } from '../deckhouse/object-metadata';
@@ -56,7 +56,7 @@ function kindFaults({ group, kind }: SourceObject): readonly ShapeFault[] {
     group === 'deckhouse.io'
       ? meantKind(
           kind,
-          KINDS.map((table) => table.kind),
+          ALL_KINDS.map((table) => table.kind),
         )
       : undefined;
   return meant === undefined

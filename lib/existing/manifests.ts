@@ -13,6 +13,7 @@ import { ANYTHING, givenProps, TEXT } from '../core/props';
 import { orRollback } from '../core/rollback';
 import { SecretValue } from '../core/secret-value';
 import { list, object, optional, text } from '../core/shape';
+import { CORE } from '../core/codes';
 import { DECKHOUSE } from '../deckhouse/codes';
 import type { DeckhouseRelease } from '../deckhouse/release';
 import { targetOf } from '../deckhouse/release';
@@ -147,7 +148,7 @@ export class Manifests extends Construct {
     const target = isChecked ? targetOf(this, options.release) : undefined;
     // The synth runs the rules again, and reports their advice.
     const faults = (target === undefined ? [] : objectFaults(source, target).faults).filter(
-      ({ type }) => type.rule !== true || !isAcknowledgeable(type),
+      ({ type }) => type !== CORE.mayBeNew && (type.rule !== true || !isAcknowledgeable(type)),
     );
     report(
       this,

@@ -4,7 +4,7 @@ import { fieldAt, fieldsAt, omitting, stringAt } from '../core/fields-at';
 import { propertyPath } from '../core/format';
 import { onceFor } from '../core/once-for';
 import { isPlain } from '../core/type-guards';
-import { KINDS } from '../deckhouse/kinds';
+import { ALL_KINDS } from '../deckhouse/kinds';
 import type { KindTable } from '../deckhouse/kinds/kind';
 import { groupOf } from '../deckhouse/rules/rendered-object';
 import type { Entry, MapNode, SourceNode } from '../yaml/kubernetes/node';
@@ -16,7 +16,7 @@ export interface ObjectFault extends PlacedFault {
   readonly object?: SourceObject;
 }
 
-const TABLES = new Map(KINDS.map((table) => [table.kind, table]));
+const TABLES = new Map(ALL_KINDS.map((table) => [table.kind, table]));
 const OF_SERVER = [
   'uid',
   'resourceVersion',

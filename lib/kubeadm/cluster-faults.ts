@@ -1,4 +1,5 @@
 import type { ShapeFault } from '../core/check-shape';
+import { CORE } from '../core/codes';
 import { fault } from '../core/fault';
 import { Cidr, Ipv4 } from '../core/ip';
 import { LABEL_VALUE_FORM } from '../core/labels';
@@ -28,19 +29,18 @@ export function clusterFaults(plan: ClusterPlan, controlPlane: ControlPlane): re
   return [
     ...subnetFaults(plan),
     ...flagFaults(props.extraArgs ?? {}, controlPlane),
-    ...unknownFlagFaults(props.extraArgs ?? {}, props.kubernetesVersion),
+    ...(isNewerThanKnown(props) ? [] : unknownNames(plan)),
     ...fileFaults(controlPlane),
     ...apiServerFileFaults(props, controlPlane.apiServer),
     ...subnetSizeFaults(props),
     ...nodeMaskFaults(props),
-    ...(input.etcd?.external === undefined ? localEtcdFaults(props) : []),
+    ...(input.etcd?.external === undefined ? etcdFlagFaults(props.extraArgs?.etcd ?? {}, ETCD_FLAGS) : []),
     ...kubeletFaults(plan),
     ...idleOptions(plan),
     ...validateInstalledHosts(plan),
     ...hosts.flatMap(nameFaults),
     ...hosts.flatMap(labelFaults),
     ...hosts.flatMap(zoneFaults),
-    ...gateFaults(props),
     ...etcdFaults(input.etcd?.external?.version),
     ...backupFaults(input, props.toolImage),
     ...(input.etcd?.external !== undefined && props.etcdClient === undefined
@@ -49,9 +49,29 @@ export function clusterFaults(plan: ClusterPlan, controlPlane: ControlPlane): re
   ];
 }
 
-function localEtcdFaults({ extraArgs, kubernetesVersion }: KubeadmProps): readonly ShapeFault[] {
-  const [flags, at] = [extraArgs?.etcd ?? {}, 'distribution.extraArgs.etcd'];
-  return [...unknownEtcdFlags(flags, at, kubernetesVersion), ...etcdFlagFaults(flags, at)];
+const ETCD_FLAGS = 'distribution.extraArgs.etcd';
+
+function isNewerThanKnown({ kubernetesVersion }: KubeadmProps): boolean {
+  return kubernetesVersion.minor > kubernetesVersion.knownMinor;
+}
+
+/** Flags, admission plugins and feature gates that the version does not have. */
+function unknownNames({ props, input }: ClusterPlan): readonly ShapeFault[] {
+  const { extraArgs = {}, kubernetesVersion } = props;
+  return [
+    ...unknownFlagFaults(extraArgs, kubernetesVersion),
+    ...(input.etcd?.external === undefined
+      ? unknownEtcdFlags(extraArgs.etcd ?? {}, ETCD_FLAGS, kubernetesVersion)
+      : []),
+    ...gateFaults(props),
+  ];
+}
+
+/** The same as warnings, for a version that is newer than the library. */
+export function possiblyNewNames(plan: ClusterPlan): readonly ShapeFault[] {
+  if (!isNewerThanKnown(plan.props)) return [];
+  const message = `the name is not checked, because it may be new in Kubernetes 1.${plan.props.kubernetesVersion.minor}`;
+  return unknownNames(plan).map(({ details }) => fault(CORE.mayBeNew, details.property ?? '', message));
 }
 
 function idleOptions({ props, input }: ClusterPlan): readonly ShapeFault[] {

@@ -9,10 +9,11 @@ import { MachineConfig } from '../machine/config/machine-config';
 import { CLUSTER } from './cluster-codes';
 import type { ClusterPlan } from './cluster-plan';
 import { unmountedFiles } from './configuration/api-server-files';
+import { possiblyNewNames } from './cluster-faults';
 import type { ControlPlane } from './configuration/cluster-configuration';
 import { kubeletNeeds } from './hosts/kubelet-parts';
 import { rebootAdvice } from './hosts/master-reboots';
-import { btrfsAdvice, containerdAdvice, imageAdvice } from './host-software';
+import { btrfsAdvice, containerdAdvice, imageAdvice, versionAdvice } from './host-software';
 import { usesInstaller } from './installer/installed-hosts';
 import type { AuditLogRetention } from './kubeadm-props';
 import { podAddressAdvice, podSubnetAdvice } from './subnet-sizes';
@@ -34,6 +35,8 @@ export function reportCluster(chart: Construct, plan: ClusterPlan, { apiServer }
     ...plan.props.runtime._advice(),
     ...imageAdvice(plan),
     ...containerdAdvice(plan.props),
+    ...versionAdvice(plan.props),
+    ...possiblyNewNames(plan),
     ...unmountedFiles(plan.props, apiServer),
   ]) {
     Findings.of(chart).report(type, details);

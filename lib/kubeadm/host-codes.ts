@@ -17,11 +17,19 @@ export const HOST = {
     code: 'KV6511',
     level: 'error',
     title: 'the library does not support kubeadm clusters of this Kubernetes version',
-    explanation:
-      'kubeadm reads the configuration format kubeadm.k8s.io/v1beta4 since 1.31. Images, feature gates and flags ' +
-      'are known up to the newest version in the message.',
+    explanation: 'kubeadm reads the configuration format kubeadm.k8s.io/v1beta4 since 1.31.',
     fix: 'choose a version from the message',
     source: 'kubeadm',
+  }),
+  newerVersion: defineFinding('kubeadm', {
+    code: 'KV6512',
+    level: 'warning',
+    title: 'the Kubernetes version is newer than the library',
+    explanation:
+      'Configurations and runbooks are written as for the newest version that the library knows, with its tags of etcd, CoreDNS ' +
+      'and pause in lists of images. Unknown flags and feature gates are warnings.',
+    fix: "update kvorum; until then, read the release's notes and acknowledge this",
+    source: 'kvorum',
   }),
   unknownContainerd: defineFinding('kubeadm', {
     code: 'KV6521',

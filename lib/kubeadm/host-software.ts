@@ -42,6 +42,12 @@ function isSameVersion(one: string, other: string): boolean {
   return `${one}.`.startsWith(`${other}.`) || `${other}.`.startsWith(`${one}.`);
 }
 
+/** Warns about a Kubernetes version that the library does not know yet. */
+export function versionAdvice({ kubernetesVersion: { minor, knownMinor } }: KubeadmProps): readonly ShapeFault[] {
+  const message = `Kubernetes 1.${minor} is treated like 1.${knownMinor}, the newest version that this version of kvorum knows`;
+  return minor === knownMinor ? [] : [fault(HOST.newerVersion, 'distribution.kubernetesVersion', message)];
+}
+
 /** Warns about a downloaded containerd that upstream does not list for the cluster's Kubernetes version. */
 export function containerdAdvice({ runtime: { _source }, kubernetesVersion }: KubeadmProps): readonly ShapeFault[] {
   const listed = supportedContainerd(kubernetesVersion);

@@ -10,11 +10,13 @@ import { KUBERNETES } from './kubernetes-facts';
 
 const FORM = /^v?1\.(0|[1-9]\d{0,2})\.(0|[1-9]\d{0,2})$/;
 const REGISTRY = 'registry.k8s.io';
+const MINORS = Object.keys(KUBERNETES).map(Number);
+const [OLDEST, NEWEST] = [Math.min(...MINORS), Math.max(...MINORS)];
 const MARK = Symbol.for('kvorum/KubernetesVersion');
 
 /**
  * A Kubernetes release for kubeadm clusters: 1.31 to 1.37. It determines the images of the control plane, and what
- * kubeadm and the kubelet accept.
+ * kubeadm and the kubelet accept. A later release is treated like the newest of these, with a warning.
  */
 export class KubernetesVersion {
   /**
@@ -22,7 +24,7 @@ export class KubernetesVersion {
    * rebuilt later.
    *
    * @param version `1.36.3`, or `v1.36.3`.
-   * @throws KV6510 without a patch level, KV6511 for a minor version that the library does not know.
+   * @throws KV6510 without a patch level, KV6511 for a version before 1.31.
    */
   public static of(version: string): KubernetesVersion {
     const [, minor, patch] = (typeof version === 'string' ? FORM.exec(version) : null) ?? [];
@@ -35,9 +37,7 @@ export class KubernetesVersion {
         }),
       );
     }
-    return Number(minor) in KUBERNETES
-      ? new KubernetesVersion(Number(minor), Number(patch))
-      : raise(unknown(version, Number(minor)));
+    return Number(minor) < OLDEST ? raise(tooOld(version)) : new KubernetesVersion(Number(minor), Number(patch));
   }
 
   /** Whether `x` is a version, also one from another copy of the library. */
@@ -67,6 +67,11 @@ export class KubernetesVersion {
   /** Whether this is the given minor version or a later one: 1.36.3 is at least 36. */
   public isAtLeast(minor: number): boolean {
     return this.minor >= minor;
+  }
+
+  /** The minor version whose facts apply: its own, or the newest that the library knows. */
+  public get knownMinor(): number {
+    return Math.min(this.minor, NEWEST);
   }
 
   /** The etcd version that kubeadm installs on the masters. */
@@ -124,11 +129,12 @@ export class KubernetesVersion {
   }
 
   private get facts(): KubernetesFacts {
-    return KUBERNETES[this.minor]!;
+    return KUBERNETES[this.knownMinor]!;
   }
 
   private tagOf(image: 'coreDns' | 'etcd' | 'pause'): string {
-    return tagOfPatch(image === 'etcd' ? ETCD_OF_KUBERNETES[this.minor]! : this.facts[image], this.patch);
+    const tags = image === 'etcd' ? ETCD_OF_KUBERNETES[this.knownMinor]! : this.facts[image];
+    return tagOfPatch(tags, this.minor > NEWEST ? Infinity : this.patch);
   }
 }
 
@@ -137,15 +143,10 @@ export const KUBERNETES_VERSION: Shape<KubernetesVersion> = instance("Kubernetes
   KubernetesVersion.isKubernetesVersion(value),
 );
 
-function unknown(version: string, minor: number): KvorumError {
-  const known = Object.keys(KUBERNETES).map(Number);
-  const [oldest, newest] = [Math.min(...known), Math.max(...known)];
+function tooOld(version: string): KvorumError {
   return new KvorumError(HOST.unknownVersion, undefined, {
-    message:
-      minor < oldest
-        ? 'its kubeadm does not read kubeadm.k8s.io/v1beta4, in which configurations are written'
-        : 'the version is newer than this release of the library',
+    message: 'its kubeadm does not read kubeadm.k8s.io/v1beta4, in which configurations are written',
     given: show(version),
-    allowed: `1.${oldest} to 1.${newest}`,
+    allowed: `1.${OLDEST} and later`,
   });
 }

@@ -13,6 +13,12 @@ export interface ClusterDescription {
    */
   readonly version?: string;
   /**
+   * The Kubernetes minor version that results from the program, where the platform can choose it: `1.34`.
+   *
+   * @default - it is one of the fields, or unknown
+   */
+  readonly kubernetes?: string;
+  /**
    * Its part of the way of a request, for the picture of the cluster and the table of what survives a loss.
    *
    * @default - none

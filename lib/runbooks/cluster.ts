@@ -1,5 +1,7 @@
 import type { EtcdVersion } from '../etcd/version';
 import type { RunbookHost } from './host';
+import type { RunbookText } from './text';
+import { text } from './text';
 
 /** The places of etcd on a host. */
 export interface EtcdPlaces {
@@ -55,8 +57,23 @@ export interface ScriptParts {
    * does.
    */
   readonly itself: { readonly name: string; readonly address: string } | undefined;
+  /** A sentence at the top of each runbook; undefined for none. */
+  readonly notice?: RunbookText | undefined;
   /** The parts of `status.sh`. */
   readonly status: StatusParts;
+}
+
+/**
+ * The notice for a cluster whose release is newer than the runbooks know; undefined for any other.
+ *
+ * @param newest The newest minor version of the product that they know.
+ */
+export function newerReleaseNotice(product: string, version: string, newest: number): RunbookText | undefined {
+  if (Number(version.split('.')[1]) <= newest) return undefined;
+  return text(
+    'Written for {product} {known}, the newest release that this version of kvorum knows. Read the release notes of {version} first.',
+    { product, known: `1.${newest}`, version },
+  );
 }
 
 /** Everything that runbooks know of a cluster. */

@@ -117,6 +117,7 @@ export class Plan {
         cluster: this.cluster,
         operation: name,
         purpose: purpose.en,
+        notice: this.procedure.notice,
         options,
         opening,
         variables,

@@ -12,6 +12,12 @@ export interface Procedure {
   readonly name: string;
   /** Its purpose, one sentence. */
   readonly purpose: RunbookText;
+  /**
+   * A sentence at its top.
+   *
+   * @default - that of the cluster
+   */
+  readonly notice?: RunbookText | undefined;
   /** When it is the wrong one, and which is right. */
   readonly notFor: RunbookText;
   /** The things that the operator needs. */

@@ -71,7 +71,9 @@ describe('kvorum plan', () => {
       'Carry out out/prod/runbooks/scale-masters.md, then record it: `npx kvorum accept prod`.',
     );
     const both = { install: { kubernetesVersion: '1.33' } } as const;
-    edit(lock, (text) => text.replace('"value":"Automatic"', '"value":"1.32"'));
+    edit(lock, (text) =>
+      text.replace('"value":"Automatic"', '"value":"1.32"').replace(/("kubernetes": ?)"1\.33"/, '$1"1.32"'),
+    );
     expect(next(onHosts({ masters: 1, deckhouse: both }))).toContain('make these changes one after the other');
   });
 

@@ -153,7 +153,7 @@ describe('a change that waits for its runbook', () => {
   it.each([
     ['the number of masters', 3, { masters: 1 }, 'carry out kvorum.out/prod/runbooks/scale-masters.md'],
     ['their image', 3, { cloud: { masters: newImage } }, 'carry out kvorum.out/prod/runbooks/rebuild-masters.md'],
-    ['the image of a single one', 1, { cloud: { masters: newImage } }, 'carry it out by hand'],
+    ['the image of a single one', 1, { cloud: { masters: newImage } }, 'dhctl would delete the only master'],
   ])('in a cloud has a runbook for %s, where dhctl does it', (_, masters, change, fix) => {
     const { app } = changed(inCloud({ masters, ...change }), adopted(inCloud({ masters }), folder()));
     expect(printed()).toContain(fix);

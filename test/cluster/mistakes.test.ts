@@ -50,7 +50,7 @@ const HOST_TWICE = [...MASTERS.slice(0, 2), { name: 'master-2', address: '10.0.0
 /** What was done, and what every error of the run must say: its code, its place, and the change. */
 const MISTAKES: readonly (readonly [string, () => unknown, readonly (readonly [string, ...string[]])[]])[] = [
   ['1: replica', () => cluster({ cluster: { replica: 3 } }), [['KV1201', '[prod replica]', 'did you mean replicas?']]],
-  ['2: an unknown release', () => DeckhouseRelease.of('1.80'), [['KV3001', '"1.80"', '1.66 to 1.78']]],
+  ['2: an unknown release', () => DeckhouseRelease.of('1.60'), [['KV3001', '"1.60"', '1.66 and later']]],
   [
     '3: four replicas',
     () => cluster({ cluster: { replicas: 4 } }),

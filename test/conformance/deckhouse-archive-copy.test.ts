@@ -74,10 +74,14 @@ describeConformance("the copy of Deckhouse's archive", { judges }, () => {
     const pod = new PodRun(
       { ...spec, initContainers: spec.initContainers?.map(on), containers: spec.containers.map(on) },
       {
-        program: (image, name) => (image === TOOLS ? join(path, 'sh') : judge(name as 'rclone')),
+        program: (image, name) =>
+          image === TOOLS ? join(path, name === 'tar' ? name : 'sh') : judge(name as 'rclone'),
         volumes: { archive, ...volumes },
         fields: { 'metadata.name': 'archive-29377860-abcde' },
-        replace: [[/(?<=\s|^)\/archive(?=\s|$)/g, join(folder, 'only')]],
+        replace: [
+          [/(?<=\s|^)\/archive(?=\s|$)/g, join(folder, 'only')],
+          [/^\/host$/g, join(folder, 'host')],
+        ],
       },
     );
     // The folder of the mounted file: it holds nothing else.
@@ -109,6 +113,28 @@ describeConformance("the copy of Deckhouse's archive", { judges }, () => {
       join(latest, 'etcd-backup.tar.gz.age'),
     ]);
     expect(readFileSync(plain).equals(readFileSync(archive))).toBe(true);
+  });
+
+  it('copies the keys encrypted, and fails without the key of the CA', async () => {
+    const key = join(folder, 'identity');
+    const [, recipient = ''] =
+      /Public key: (age1\w+)/.exec((await run(judge('age-keygen'), ['--output', key])).stderr) ?? [];
+    const encryption = new AgeEncryption({ image: 'registry.example.com/age:1.2.1', recipients: [recipient] });
+    const keys = join(folder, 'host/etc/kubernetes');
+    mkdirSync(join(keys, 'pki'), { recursive: true });
+    expect(await runJob(manifestOf({ encryption, withKeys: true }), { keys })).toMatchObject({
+      container: 'pack-keys',
+    });
+
+    removeFolder(join(folder, 'only'));
+    writeFileSync(join(keys, 'pki/ca.key'), 'the key');
+    expect(await runJob(manifestOf({ encryption, withKeys: true }), { keys })).toBeUndefined();
+    const latest = join(folder, 'site/etcd/archive/latest');
+    expect(readdirSync(latest)).toEqual(['etcd-backup.tar.gz.age', 'kubernetes.tar.age']);
+    expect(await must(judge('age'), ['--decrypt', '--identity', key, join(latest, 'kubernetes.tar.age')])).toContain(
+      'the key',
+    );
+    expect(() => manifestOf({ withKeys: true })).toThrow('the keys would be copied unencrypted');
   });
 
   it.each([

@@ -13,6 +13,7 @@ import { program as yandexProgram } from '../../examples/deckhouse-yandex/main';
 import { program as formerYandexProgram } from '../released/5fb34d4/programs/examples/deckhouse-yandex/main';
 import { PlatformRepo } from '../package/platform-repo';
 import { ApiServer } from '../judges/apiserver';
+import { loadPolicies } from '../judges/deckhouse-admission';
 import { crdsOf, JUDGED_RELEASES, judgeDhctl, judgeSettings } from './settings';
 import { describeConformance } from '../judges/shared';
 import { newFolder, removeFolder } from '../support/folders';
@@ -22,6 +23,11 @@ const EXAMPLES: readonly (readonly [string, (app: ClusterApp, release: Deckhouse
   [
     'quick-start',
     (app, release) => new MultiMasterCluster(app, 'prod', { replicas: 3, distribution: new Deckhouse({ release }) }),
+  ],
+  [
+    'default settings',
+    (app, release) =>
+      new MultiMasterCluster(app, 'prod', { replicas: 3, distribution: new Deckhouse({ release, deckhouse: {} }) }),
   ],
   ['audit-policy', auditProgram],
   ['deckhouse-static', staticProgram],
@@ -75,6 +81,7 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
       });
       cpSync(crdsOf(schemas), crds, { recursive: true });
       server = await ApiServer.start({ crds });
+      if (schemas !== 'v1.66') await loadPolicies(server, schemas);
     });
     afterAll(() => server.stop());
     silentStderr();

@@ -60,7 +60,9 @@ function fittingObject(shape: ObjectShape, generation: Generation, depth: number
   const model = Object.fromEntries(
     fields.map(([key, field]) => [key, fitting(field.shape, generation, key, depth + 1)]),
   );
-  const requiredKeys = fields.filter(([, field]) => field.required).map(([key]) => key);
+  const requiredKeys = fields
+    .filter(([, field]) => field.required || field.optionalSince !== undefined)
+    .map(([key]) => key);
   const record = fc.record(model, { requiredKeys: requiredKeys as never[], noNullPrototype: true });
   if (requiredKeys.length === fields.length) return record;
   const optionalKeys = fields.map(([key]) => key).filter((key) => !requiredKeys.includes(key));

@@ -4,9 +4,8 @@ import { EtcdVersion } from 'kvorum/etcd';
 import { ClusterShape, Operation, runbooksOf } from 'kvorum/operations';
 
 import type { Program } from '../cluster/changed-programs';
-import { apiServerJudges } from '../judges/apiserver';
+import { platformNeeds } from '../judges/deckhouse-release';
 import { bringRelease, installRelease } from '../judges/deckhouse-releases';
-import { etcdJudges } from '../judges/etcd';
 import { HOSTS } from '../judges/etcd-hosts';
 import type { Outcome } from '../judges/run';
 import { describeConformance } from '../judges/shared';
@@ -20,7 +19,6 @@ import {
   expectStop as expectStopOf,
 } from './runbooks-on-platform';
 import { expectWhole, scriptOf } from './runbooks-on-etcd';
-import { crdsOf } from './settings';
 
 const NAMES = HOSTS.slice(0, 3).map(({ name }) => name);
 
@@ -37,14 +35,12 @@ function program(masters: 1 | 3): Program {
     });
 }
 
-const needs = { judges: [...apiServerJudges, ...etcdJudges], shared: ['upstream/deckhouse/v1.76'] };
-
-describeConformance('the masters of Deckhouse on static hosts', needs, () => {
+describeConformance('the masters of Deckhouse on static hosts', platformNeeds, () => {
   const folder = freshFolder();
   silentStderr();
   let platform: StaticPlatform;
   beforeAll(async () => {
-    platform = await StaticPlatform.start(crdsOf('v1.76'));
+    platform = await StaticPlatform.start('1.76');
     for (const name of ['etcd-2', 'etcd-3']) await platform.newMachine(name);
   });
   afterAll(() => platform.stop());
@@ -80,6 +76,27 @@ describeConformance('the masters of Deckhouse on static hosts', needs, () => {
     await bringRelease(platform, 'v1.77.2');
     await expectStop(hosts.operate(path, [], 'no'), 'It was not confirmed.');
     await Promise.all([expectDone(path, 'v1.77'), installRelease(platform, 'v1.77.2')]);
+  });
+
+  test('from 1.77 on, a master works only while its static Pods are ready and no operation is pending', async () => {
+    const { hosts } = platform;
+    const shape = ClusterShape.deckhouse({ release: '1.77', etcd: EtcdVersion.V3_6, masters: HOSTS.slice(0, 3) });
+    const path = hosts.write('renew-certificates', scriptOf(Operation.renewCertificates(), shape));
+    const operation = (name: string, nodeName: string, step: string) => ({
+      ...{ apiVersion: 'control-plane.deckhouse.io/v1alpha1', kind: 'ControlPlaneOperation' },
+      metadata: { name, namespace: 'kube-system' },
+      spec: { nodeName, component: 'Etcd', approved: true, steps: [step] },
+    });
+    const items = [operation('observe', 'etcd-1', 'CertObserve'), operation('sync', 'etcd-3', 'SyncManifests')];
+    await platform.kubectl(['create', '--filename=-'], { apiVersion: 'v1', kind: 'List', items });
+    await platform.setPodReady('kube-scheduler-etcd-2', false);
+    const { stdout } = await hosts.operate(path, ['--check']);
+    await platform.setPodReady('kube-scheduler-etcd-2', true);
+    expect(stdout.match(/^.* works-.*/gm)).toEqual([
+      expect.stringMatching(/^ok +works-etcd-1/),
+      expect.stringMatching(/^todo +works-etcd-2.*the Pod kube-scheduler-etcd-2 is not ready/),
+      expect.stringMatching(/^todo +works-etcd-3.*the ControlPlaneOperation sync has not ended/),
+    ]);
   });
 
   test('status.sh finds nothing but what the hosts of the test lack, also where the API has to tell the addresses', async () => {

@@ -23,7 +23,7 @@ export async function changeMasters(
 ): Promise<string> {
   // A lock that is there already would stay as it is.
   const { app } = changed(after, adopted(before, mkdtempSync(join(folder, 'lock-'))));
-  await platform.kubectl(['apply', '--filename', app.outdir]);
+  await platform.applyAsAdmin(app.outdir);
   const operator = join(platform.hosts.folder, 'operator');
   rmSync(join(operator, 'scale-masters'), { recursive: true, force: true });
   cpSync(join(app.kvorumOutdir, 'prod/runbooks'), operator, { recursive: true });

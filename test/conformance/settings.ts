@@ -98,6 +98,15 @@ export function judgeDhctl(release: SchemaRelease, kind: DhctlKind, document: un
       );
 }
 
+/** What dhctl 1.76 finds wrong with the configuration of a cloud, such as `aws`. */
+export function judgeCloud(cloud: string, document: unknown): string[] {
+  const path = shared('upstream', 'deckhouse', 'providers', 'clouds', `${cloud}_cluster_configuration.yaml`);
+  const read = () =>
+    (merged(load(readFileSync(path, 'utf8'))) as { apiVersions: { openAPISpec: Schema }[] }).apiVersions[0]!
+      .openAPISpec;
+  return errorsOf(once(cloud, read), document);
+}
+
 /** The names of all feature gates that a release lists, for any Kubernetes version; 1.66 has no such list. */
 export function featureGates(release: SchemaRelease): string[] {
   const path = join(shared('upstream', 'deckhouse', release), 'openapi', 'feature_gates_map.yaml');

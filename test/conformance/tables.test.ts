@@ -28,7 +28,7 @@ const NEWER = ['ru-central1-f'];
 const RELEASES: Readonly<Record<SchemaRelease, string>> = {
   'v1.66': '1.66',
   'v1.76': '1.76',
-  'main-2026-08-06': '1.78',
+  'main-2026-08-06': '1.77',
 };
 
 /** Where the tables differ from the schemas on purpose, and why. */
@@ -37,8 +37,8 @@ const ON_PURPOSE: readonly RegExp[] = [
   /^NodeGroup spec\.cri\.(docker|type=)/,
   // The table asks for names of this list in a check of its own, because 1.66 takes any.
   /^NodeGroupConfiguration spec\.bundles\[\]=/,
-  // A setting that the newest schemas do not have yet.
-  /^control-plane-manager kubernetesVersion/,
+  // The main branch had this setting of 1.78 already.
+  /^global prefix$/,
   // The table takes true and false; a check of its own refuses false.
   /^ClusterAuthorizationRule spec\.namespaceSelector\.matchAny=/,
   // What the platform writes there.

@@ -12,7 +12,6 @@ const STATIC = { nodeType: 'Static' } as const;
 
 const VERSIONS = DeckhouseRelease.all().map(({ version }) => version);
 /** The minor number after the newest release. */
-const NEXT = 66 + VERSIONS.length;
 
 describe('of', () => {
   it.each([
@@ -26,8 +25,6 @@ describe('of', () => {
 
   it.each([
     '1.65',
-    `1.${NEXT}`,
-    '1.100',
     '1.7',
     '2.70',
     '1.',
@@ -88,7 +85,8 @@ describe('what a release reads', () => {
     ['1.74', 2, 2, 2, '1.30', '1.34', '1.32'],
     ['1.76', 2, 2, 2, '1.31', '1.35', '1.33'],
     ['1.77', 3, 2, 3, '1.32', '1.36', '1.34'],
-    ['1.78', 3, 2, 3, '1.32', '1.36', '1.34'],
+    ['1.78', 3, 3, 3, '1.33', '1.37', '1.35'],
+    ['1.79', 3, 3, 3, '1.33', '1.37', '1.35'],
   ])('%s', (version, cpm, global, nodeManager, first, last, usual) => {
     const release = DeckhouseRelease.of(version);
     const settings = (['control-plane-manager', 'global', 'node-manager'] as const).map((m) =>

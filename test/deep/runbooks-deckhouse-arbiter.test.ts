@@ -10,8 +10,7 @@ import { ClusterShape, Operation, runbooksOf } from 'kvorum/operations';
 import type { Program } from '../cluster/changed-programs';
 import { changeMasters, expectNothingLeft, expectStop, hasty } from '../conformance/runbooks-on-platform';
 import { expectWhole, scriptOf, snapshotOf } from '../conformance/runbooks-on-etcd';
-import { crdsOf } from '../conformance/settings';
-import { apiServerJudges } from '../judges/apiserver';
+import { DECKHOUSE, platformNeeds } from '../judges/deckhouse-release';
 import { ArbiterPlatform } from '../judges/arbiter-platform';
 import { etcdJudges, etcdProgram } from '../judges/etcd';
 import { HOSTS } from '../judges/etcd-hosts';
@@ -36,7 +35,7 @@ function program(replicas: Form): Program {
   return (app) =>
     void new MultiMasterCluster(app, 'prod', {
       replicas,
-      distribution: new Deckhouse({ release: DeckhouseRelease.V1_76 }),
+      distribution: new Deckhouse({ release: DeckhouseRelease.of(DECKHOUSE) }),
       infrastructure: new ExistingHosts({
         masters: MASTERS[replicas].map((host) => ({ ...host, ...(host === FIRST ? { bootstrapped: true } : {}) })),
         ...(replicas === '2+arbiter' ? { arbiter: ARBITER } : {}),
@@ -46,24 +45,22 @@ function program(replicas: Form): Program {
 }
 
 const shape = ClusterShape.deckhouse({
-  ...{ name: 'judged', release: '1.76', etcd: EtcdVersion.V3_6 },
+  ...{ name: 'judged', release: DECKHOUSE, etcd: EtcdVersion.V3_6 },
   ...{ masters: MASTERS['2+arbiter'], arbiter: ARBITER },
 });
-const needs = { judges: [...apiServerJudges, ...etcdJudges], shared: ['upstream/deckhouse/v1.76'] };
-
-describeConformance('two masters of Deckhouse and an etcd arbiter', needs, () => {
+describeConformance('two masters of Deckhouse and an etcd arbiter', platformNeeds, () => {
   const folder = freshFolder();
   silentStderr();
   let platform: ArbiterPlatform;
   beforeAll(async () => {
-    platform = await ArbiterPlatform.start(crdsOf('v1.76'));
+    platform = await ArbiterPlatform.start();
     const { hosts } = platform;
     for (const { name } of [SECOND, THIRD]) await platform.newMachine(name);
     await platform.newArbiter(ARBITER.name);
     giveKubelet(hosts, ['etcd-1', 'etcd-2', 'etcd-4']);
     await hosts.shell('etcd-1', 'systemctl start etcd.service');
     await hosts.etcdctl('etcd-1', 'put', 'kept', 'there');
-  }, 200_000);
+  });
   afterAll(() => platform.stop());
 
   const change = (from: Form, to: Form): Promise<string> =>
@@ -112,7 +109,7 @@ describeConformance('two masters of Deckhouse and an etcd arbiter', needs, () =>
     // The arbiter is a node before there is a second member.
     expect(platform.deeds).toEqual(['node etcd-3', 'join etcd-2', 'arbiter etcd-3']);
     await expectWhole(hosts, TWO_AND_ARBITER);
-  }, 400_000);
+  });
 
   test('status.sh, back-up.sh and free-space.sh ask the masters for what the arbiter does not know', async () => {
     const { hosts } = platform;
@@ -136,7 +133,7 @@ describeConformance('two masters of Deckhouse and an etcd arbiter', needs, () =>
     await expectStop(platform, platform.hosts.operate(hasty(await change('2+arbiter', 1))), 'does not answer');
     await expectDone(write(Operation.replaceArbiter()), [], 'etcd-3', 'begins join-etcd-3');
     await expectWhole(platform.hosts, TWO_AND_ARBITER);
-  }, 200_000);
+  });
 
   test('a lost master is replaced, while the other one and the arbiter are the majority', async () => {
     const path = write(Operation.replaceMaster());
@@ -144,7 +141,7 @@ describeConformance('two masters of Deckhouse and an etcd arbiter', needs, () =>
     await exchange(SECOND);
     await expectDone(path, ['--dead', 'etcd-2'], 'etcd-2', 'begins join');
     await expectWhole(platform.hosts, TWO_AND_ARBITER);
-  }, 200_000);
+  });
 
   test('a lost majority comes back on a master, and never on the arbiter', async () => {
     const { hosts } = platform;
@@ -165,7 +162,7 @@ describeConformance('two masters of Deckhouse and an etcd arbiter', needs, () =>
     });
     expect(await hosts.operate(write(Operation.replaceArbiter()), [], 'etcd-3')).toMatchObject({ code: 0 });
     await expectWhole(hosts, TWO_AND_ARBITER);
-  }, 300_000);
+  });
 
   test('a third master takes the place of the arbiter, and gives it back', async () => {
     const { hosts } = platform;
@@ -178,7 +175,7 @@ describeConformance('two masters of Deckhouse and an etcd arbiter', needs, () =>
       ...['node etcd-3', 'arbiter etcd-3', 'dismiss etcd-4', 'clean etcd-4'],
     ]);
     await expectWhole(hosts, TWO_AND_ARBITER);
-  }, 400_000);
+  });
 
   test('two and an arbiter become one master again', async () => {
     const begin = platform.deeds.length;
@@ -191,7 +188,7 @@ describeConformance('two masters of Deckhouse and an etcd arbiter', needs, () =>
     const group = ['get', 'nodegroup', 'arbiter', '--ignore-not-found', '-o', 'name'];
     await until('the group of the arbiter is gone', async () => (await platform.kubectl(group)) === '');
     await expectWhole(platform.hosts, ['etcd-1']);
-  }, 400_000);
+  });
 
   test('the snapshot of the arbiter is as good as any other', async () => {
     const { hosts } = platform;
@@ -201,5 +198,5 @@ describeConformance('two masters of Deckhouse and an etcd arbiter', needs, () =>
     await expectDone(write(Operation.restoreCluster()), ['--snapshot', snapshot], 'judged', 'begins swap');
     await expectWhole(hosts, ['etcd-1']);
     expect(await hosts.etcdctl('etcd-1', 'get', 'later')).toBe('');
-  }, 200_000);
+  });
 });

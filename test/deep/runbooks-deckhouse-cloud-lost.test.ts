@@ -4,9 +4,8 @@ import { join } from 'node:path';
 import { EtcdVersion } from 'kvorum/etcd';
 import { ClusterShape, Operation, runbooksOf } from 'kvorum/operations';
 
-import { apiServerJudges } from '../judges/apiserver';
+import { DECKHOUSE, platformNeeds } from '../judges/deckhouse-release';
 import { Dhctl } from '../judges/dhctl';
-import { etcdJudges } from '../judges/etcd';
 import { HOSTS, moveHost } from '../judges/etcd-hosts';
 import { until } from '../judges/run';
 import { describeConformance } from '../judges/shared';
@@ -14,21 +13,18 @@ import { giveKubelet } from '../judges/static-pods';
 import { StaticPlatform } from '../judges/static-platform';
 import { expectWhole, scriptOf, snapshotOf } from '../conformance/runbooks-on-etcd';
 import { expectDone as expectDoneOf, untilNamed } from '../conformance/runbooks-on-platform';
-import { crdsOf } from '../conformance/settings';
 
 const NAMES = HOSTS.slice(0, 3).map(({ name }) => name);
 const SHAPE = ClusterShape.deckhouse({
-  ...{ name: 'judged', release: '1.76', etcd: EtcdVersion.V3_6, machines: 'cloud' },
+  ...{ name: 'judged', release: DECKHOUSE, etcd: EtcdVersion.V3_6, machines: 'cloud' },
   masters: NAMES.map((name) => ({ name, address: name })),
 });
-const needs = { judges: [...apiServerJudges, ...etcdJudges], shared: ['upstream/deckhouse/v1.76'] };
-
-describeConformance('masters of Deckhouse in a cloud are lost', needs, () => {
+describeConformance('masters of Deckhouse in a cloud are lost', platformNeeds, () => {
   let platform: StaticPlatform;
   let dhctl: Dhctl;
   let kept: string;
   beforeAll(async () => {
-    platform = await StaticPlatform.start(crdsOf('v1.76'));
+    platform = await StaticPlatform.start();
     const { hosts } = platform;
     giveKubelet(hosts, ['etcd-1']);
     await hosts.shell('etcd-1', 'systemctl start etcd.service');
@@ -41,7 +37,7 @@ describeConformance('masters of Deckhouse in a cloud are lost', needs, () => {
     kept = join(hosts.folder, 'operator/.kvorum/addresses/judged');
     await hosts.etcdctl('etcd-1', 'put', 'kept', 'there');
     expect(await hosts.operate(write(Operation.backUp()))).toMatchObject({ code: 0 });
-  }, 200_000);
+  });
   afterAll(() => platform.stop());
 
   /** Writes a runbook, which may have no patience with one of its steps. */
@@ -93,7 +89,7 @@ describeConformance('masters of Deckhouse in a cloud are lost', needs, () => {
     expect(deeds.slice(before)).toEqual(['make etcd-1']);
     await expectNothingToReplace('etcd-1');
     await expectWhole(hosts, NAMES);
-  }, 400_000);
+  });
 
   test('the majority, and the API with it: masters are found where they were', async () => {
     const { hosts } = platform;
@@ -128,7 +124,7 @@ describeConformance('masters of Deckhouse in a cloud are lost', needs, () => {
     await hosts.operateWithKills(path, args, 'judged', undefined, 'begins start-api');
     await expectWhole(hosts, ['etcd-2']);
     expect(await nodes()).toBe('etcd-2');
-  }, 400_000);
+  });
 
   test('the others come back by one converge', async () => {
     const { hosts, deeds } = platform;
@@ -139,7 +135,7 @@ describeConformance('masters of Deckhouse in a cloud are lost', needs, () => {
     await expectNothingToReplace('etcd-1');
     expect(deeds.slice(before)).toEqual(['make etcd-3', 'make etcd-1']);
     await expectWhole(hosts, NAMES);
-  }, 400_000);
+  });
 
   test('the cluster goes back to a snapshot, and dhctl does not', async () => {
     const { hosts, deeds } = platform;
@@ -163,5 +159,5 @@ describeConformance('masters of Deckhouse in a cloud are lost', needs, () => {
     expect(deeds.slice(before)).toEqual(['make etcd-3', 'make etcd-1']);
     await hosts.healthy(NAMES);
     await expectWhole(hosts, NAMES);
-  }, 400_000);
+  });
 });

@@ -3,35 +3,31 @@ import { readFileSync } from 'node:fs';
 import { EtcdVersion } from 'kvorum/etcd';
 import { ClusterShape, Operation } from 'kvorum/operations';
 
-import { apiServerJudges } from '../judges/apiserver';
+import { DECKHOUSE, platformNeeds } from '../judges/deckhouse-release';
 import { Dhctl } from '../judges/dhctl';
-import { etcdJudges } from '../judges/etcd';
 import { HOSTS } from '../judges/etcd-hosts';
 import { until } from '../judges/run';
 import { describeConformance } from '../judges/shared';
 import { StaticPlatform } from '../judges/static-platform';
 import { expectWhole, scriptOf } from '../conformance/runbooks-on-etcd';
 import { expectStop as expectStopOf, untilNamed } from '../conformance/runbooks-on-platform';
-import { crdsOf } from '../conformance/settings';
 
 const NAMES = HOSTS.slice(0, 3).map(({ name }) => name);
-const needs = { judges: [...apiServerJudges, ...etcdJudges], shared: ['upstream/deckhouse/v1.76'] };
-
-describeConformance('the masters of Deckhouse in a cloud', needs, () => {
+describeConformance('the masters of Deckhouse in a cloud', platformNeeds, () => {
   let platform: StaticPlatform;
   let dhctl: Dhctl;
   beforeAll(async () => {
-    platform = await StaticPlatform.start(crdsOf('v1.76'));
+    platform = await StaticPlatform.start();
     dhctl = new Dhctl(platform);
     await dhctl.edit(1);
     await platform.hosts.etcdctl('etcd-1', 'put', 'kept', 'there');
-  }, 200_000);
+  });
   afterAll(() => platform.stop());
 
   /** Writes a runbook for a cluster of some masters. One for people without patience waits three seconds at most. */
   const write = (operation: Operation, masters: number, isHasty = false): string => {
     const shape = ClusterShape.deckhouse({
-      ...{ name: 'judged', release: '1.76', etcd: EtcdVersion.V3_6, machines: 'cloud' },
+      ...{ name: 'judged', release: DECKHOUSE, etcd: EtcdVersion.V3_6, machines: 'cloud' },
       // Their addresses are asked of the API.
       masters: HOSTS.slice(0, masters).map(({ name }) => ({ name, address: name })),
     });
@@ -70,7 +66,7 @@ describeConformance('the masters of Deckhouse in a cloud', needs, () => {
     await Promise.all([expectDone(write(grow, 1)), operator]);
     expect(platform.deeds).toEqual(['make etcd-2', 'make etcd-3']);
     await expectWhole(platform.hosts, NAMES);
-  }, 300_000);
+  });
 
   test('masters get new machines, the last one first', async () => {
     const since = `${Math.floor(Date.now() / 1000)}`;
@@ -88,7 +84,7 @@ describeConformance('the masters of Deckhouse in a cloud', needs, () => {
     ]);
     expect(platform.deeds.slice(before)).toEqual(['dismiss etcd-3', 'destroy etcd-3', 'make etcd-3']);
     await expectWhole(platform.hosts, NAMES);
-  }, 300_000);
+  });
 
   test('three become one, after each of the others was asked, also when the script is killed', async () => {
     const { hosts } = platform;
@@ -115,5 +111,5 @@ describeConformance('the masters of Deckhouse in a cloud', needs, () => {
     const value = 'jsonpath={.spec.settings.highAvailability}';
     expect(await platform.kubectl(['get', 'moduleconfig', 'global', '-o', value])).toBe('false');
     await expectWhole(hosts, ['etcd-1']);
-  }, 300_000);
+  });
 });

@@ -3,8 +3,7 @@ import { Deckhouse, DeckhouseRelease } from 'kvorum/deckhouse';
 import { EtcdVersion } from 'kvorum/etcd';
 import { ClusterShape, Operation } from 'kvorum/operations';
 
-import { apiServerJudges } from '../judges/apiserver';
-import { etcdJudges } from '../judges/etcd';
+import { DECKHOUSE, platformNeeds } from '../judges/deckhouse-release';
 import { HOSTS } from '../judges/etcd-hosts';
 import { until } from '../judges/run';
 import { describeConformance } from '../judges/shared';
@@ -13,7 +12,6 @@ import { StaticPlatform } from '../judges/static-platform';
 import { silentStderr } from '../support/stderr';
 import { expectWhole, scriptOf, snapshotOf } from '../conformance/runbooks-on-etcd';
 import { expectNothingLeft } from '../conformance/runbooks-on-platform';
-import { crdsOf } from '../conformance/settings';
 
 const MASTERS = HOSTS.slice(0, 3);
 const NAMES = MASTERS.map(({ name }) => name);
@@ -24,7 +22,7 @@ function manifests(): string {
   const app = ClusterApp.forTesting();
   new MultiMasterCluster(app, 'judged', {
     replicas: 3,
-    distribution: new Deckhouse({ release: DeckhouseRelease.V1_76 }),
+    distribution: new Deckhouse({ release: DeckhouseRelease.of(DECKHOUSE) }),
     infrastructure: new ExistingHosts({
       masters: MASTERS.map((host, i) => ({ ...host, ...(i === 0 ? { bootstrapped: true } : {}) })),
       ssh: { user: 'ubuntu', privateKey: SecretValue.fromFile('~/.ssh/id_ed25519') },
@@ -34,28 +32,26 @@ function manifests(): string {
   return app.outdir;
 }
 
-const needs = { judges: [...apiServerJudges, ...etcdJudges], shared: ['upstream/deckhouse/v1.76'] };
-
-describeConformance('masters of Deckhouse on static hosts are lost', needs, () => {
+describeConformance('masters of Deckhouse on static hosts are lost', platformNeeds, () => {
   silentStderr();
   let platform: StaticPlatform;
   beforeAll(async () => {
-    platform = await StaticPlatform.start(crdsOf('v1.76'));
+    platform = await StaticPlatform.start();
     const { hosts } = platform;
     for (const name of NAMES.slice(1)) await platform.newMachine(name);
     giveKubelet(hosts, NAMES);
     await hosts.shell('etcd-1', 'systemctl start etcd.service');
-    await platform.kubectl(['apply', '--filename', manifests()]);
-    await until('there are three masters', async () => (await nodes()) === NAMES.join(' '), 100_000);
+    await platform.applyAsAdmin(manifests());
+    await until('there are three masters', async () => (await nodes()) === NAMES.join(' '));
     await hosts.etcdctl('etcd-1', 'put', 'kept', 'there');
-  }, 200_000);
+  });
   afterAll(() => platform.stop());
 
   const nodes = (): Promise<string> => platform.valueOf(['nodes'], '.items[*].metadata.name');
   const labels = async (): Promise<string> =>
     (await platform.kubectl(['get', 'staticinstances', '-o', `jsonpath=${LABELS}`])).trim();
   const write = (operation: Operation, masters = 3): string => {
-    const shape = { name: 'judged', release: '1.76', etcd: EtcdVersion.V3_6, masters: HOSTS.slice(0, masters) };
+    const shape = { name: 'judged', release: DECKHOUSE, etcd: EtcdVersion.V3_6, masters: HOSTS.slice(0, masters) };
     return platform.hosts.write(operation.name, scriptOf(operation, ClusterShape.deckhouse(shape)));
   };
   /** It ends before it has changed anything, and says why. */
@@ -83,7 +79,7 @@ describeConformance('masters of Deckhouse on static hosts are lost', needs, () =
     await expectNothingLeft(platform, path, args);
     await expectWhole(hosts, NAMES);
     expect([await nodes(), await labels()]).toEqual([NAMES.join(' '), 'etcd-2= etcd-3=']);
-  }, 200_000);
+  });
 
   test('the majority: one goes on, and Deckhouse lets go of the others', async () => {
     const { hosts } = platform;
@@ -96,7 +92,7 @@ describeConformance('masters of Deckhouse on static hosts are lost', needs, () =
     await expectWhole(hosts, ['etcd-1']);
     expect([await nodes(), await labels()]).toEqual(['etcd-1', 'etcd-2=false etcd-3=false']);
     await until('etcd-3 is empty', () => platform.deeds.includes('clean etcd-3'));
-  }, 200_000);
+  });
 
   test('one of them comes back as a new one', async () => {
     const { hosts } = platform;
@@ -105,7 +101,7 @@ describeConformance('masters of Deckhouse on static hosts are lost', needs, () =
     const outcome = await hosts.operate(write(Operation.replaceMaster()), ['--dead', 'etcd-2'], 'etcd-2');
     expect(outcome).toMatchObject({ code: 0 });
     await expectWhole(hosts, ['etcd-1', 'etcd-2']);
-  }, 200_000);
+  });
 
   test('the cluster goes back to a snapshot, on one master', async () => {
     const { hosts } = platform;
@@ -118,7 +114,7 @@ describeConformance('masters of Deckhouse on static hosts are lost', needs, () =
     await expectWhole(hosts, ['etcd-1']);
     expect([await nodes(), await labels()]).toEqual(['etcd-1', 'etcd-2=false etcd-3=false']);
     expect(await hosts.etcdctl('etcd-1', 'get', 'later')).toBe('');
-  }, 200_000);
+  });
 
   test('so does a cluster with one master', async () => {
     const { hosts } = platform;
@@ -127,5 +123,5 @@ describeConformance('masters of Deckhouse on static hosts are lost', needs, () =
     expect(await hosts.operate(write(Operation.restoreCluster(), 1), args)).toMatchObject({ code: 0 });
     await expectWhole(hosts, ['etcd-1']);
     expect(await hosts.etcdctl('etcd-1', 'get', 'later')).toBe('');
-  }, 200_000);
+  });
 });

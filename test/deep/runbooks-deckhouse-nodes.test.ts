@@ -8,8 +8,7 @@ import { ClusterShape, Operation } from 'kvorum/operations';
 
 import type { Program } from '../cluster/changed-programs';
 import { adopted, changed } from '../cluster/changed-programs';
-import { apiServerJudges } from '../judges/apiserver';
-import { etcdJudges } from '../judges/etcd';
+import { DECKHOUSE, platformNeeds } from '../judges/deckhouse-release';
 import { HOSTS, hostNamed } from '../judges/etcd-hosts';
 import { until } from '../judges/run';
 import { describeConformance } from '../judges/shared';
@@ -23,7 +22,6 @@ import {
   expectStop as expectStopOf,
   hasty,
 } from '../conformance/runbooks-on-platform';
-import { crdsOf } from '../conformance/settings';
 
 const [MASTERS, WORKERS] = [HOSTS.slice(0, 3), HOSTS.slice(3, 6)];
 
@@ -33,7 +31,7 @@ const program =
   (app) =>
     void new MultiMasterCluster(app, 'judged', {
       replicas: 1,
-      distribution: new Deckhouse({ release: DeckhouseRelease.V1_76 }),
+      distribution: new Deckhouse({ release: DeckhouseRelease.of(DECKHOUSE) }),
       infrastructure: new ExistingHosts({
         masters: [{ ...HOSTS[0]!, bootstrapped: true }],
         workers: WORKERS.slice(0, workers),
@@ -43,25 +41,23 @@ const program =
 
 const GROUP_OF_TWO = ['nodegroup', 'worker', '--type=merge', '--patch={"spec":{"staticInstances":{"count":2}}}'];
 
-const needs = { judges: [...apiServerJudges, ...etcdJudges], shared: ['upstream/deckhouse/v1.76'] };
-
-describeConformance('static nodes of Deckhouse', needs, () => {
+describeConformance('static nodes of Deckhouse', platformNeeds, () => {
   const folder = freshFolder();
   silentStderr();
   let platform: StaticGroups;
   beforeAll(async () => {
-    platform = (await StaticGroups.start(crdsOf('v1.76'))) as StaticGroups;
+    platform = (await StaticGroups.start()) as StaticGroups;
     await platform.register('etcd-1');
     for (const { name } of [...WORKERS, HOSTS[6]!]) await platform.newMachine(name);
     await platform.hosts.etcdctl('etcd-1', 'put', 'kept', 'there');
     const { app } = changed(program(2), adopted(program(2), platform.hosts.folder));
-    await platform.kubectl(['apply', '--filename', app.outdir]);
-    await until('there are two workers', async () => (await nodes()) === 'etcd-1 etcd-4 etcd-5', 100_000);
+    await platform.applyAsAdmin(app.outdir);
+    await until('there are two workers', async () => (await nodes()) === 'etcd-1 etcd-4 etcd-5');
     // A machine in reserve, and one that a person has made a node of.
     await instance('etcd-7');
     await platform.addWorker('etcd-6');
     platform.deeds.length = 0;
-  }, 200_000);
+  });
   afterAll(() => platform.stop());
 
   const valueOf = (object: readonly string[], path: string): Promise<string> => platform.valueOf(object, path);
@@ -80,7 +76,7 @@ describeConformance('static nodes of Deckhouse', needs, () => {
     });
   const write = (operation: Operation, masters = 1): string => {
     const shape = ClusterShape.deckhouse({
-      ...{ name: 'judged', release: '1.76', etcd: EtcdVersion.V3_6 },
+      ...{ name: 'judged', release: DECKHOUSE, etcd: EtcdVersion.V3_6 },
       ...{ masters: MASTERS.slice(0, masters), workers: WORKERS },
       bootstrapped: MASTERS.slice(0, masters).map(({ name }) => name),
     });
@@ -126,11 +122,11 @@ describeConformance('static nodes of Deckhouse', needs, () => {
     await platform.kubectl(['delete', 'pod', 'stays', '--force', '--grace-period=0']);
     await stops('etcd-6', 'It was not confirmed.')();
     await platform.kubectl(['uncordon', 'etcd-6']);
-  }, 200_000);
+  });
 
   test('a worker leaves, and Deckhouse empties this machine and takes in no other one', async () => {
     const { app } = changed(program(1), adopted(program(2), folder()));
-    await platform.kubectl(['apply', '--filename', app.outdir]);
+    await platform.applyAsAdmin(app.outdir);
     cpSync(join(app.kvorumOutdir, 'judged/runbooks'), join(platform.hosts.folder, 'operator'), { recursive: true });
     const path = join(platform.hosts.folder, 'operator/remove-nodes.sh');
     await platform.hosts.operateWithKills(path, [], 'etcd-5');
@@ -139,7 +135,7 @@ describeConformance('static nodes of Deckhouse', needs, () => {
     expect([await nodes(), await instances(), await count()]).toEqual(['etcd-1 etcd-4 etcd-6', 'etcd-4 etcd-7', '1']);
     expect(isEmpty('etcd-5')).toBe(true);
     expect(await valueOf(['staticinstance', 'etcd-7'], '.metadata.labels')).toBe('{"node-group":"worker"}');
-  }, 400_000);
+  });
 
   test('so does one that a person has set up', async () => {
     const path = write(Operation.removeNodes());
@@ -147,7 +143,7 @@ describeConformance('static nodes of Deckhouse', needs, () => {
     await expectNothingLeft(path, ['--node', 'etcd-6']);
     expect(platform.deeds).toEqual([]);
     expect([await nodes(), await count(), isEmpty('etcd-6')]).toEqual(['etcd-1 etcd-4', '1', true]);
-  }, 400_000);
+  });
 
   test('and one whose machine is lost', async () => {
     const { hosts } = platform;
@@ -155,7 +151,7 @@ describeConformance('static nodes of Deckhouse', needs, () => {
     await instance('etcd-5');
     await platform.kubectl(['patch', ...GROUP_OF_TWO]);
     const phase = (): Promise<string> => valueOf(['staticinstance', 'etcd-5'], '.status.currentStatus.phase');
-    await until('etcd-5 is back', async () => (await phase()) === 'Running', 100_000);
+    await until('etcd-5 is back', async () => (await phase()) === 'Running');
     await hosts.powerOff('etcd-5');
     await platform.kubectl(['delete', 'node', 'etcd-5']);
     platform.deeds.length = 0;
@@ -163,7 +159,7 @@ describeConformance('static nodes of Deckhouse', needs, () => {
     expect(await hosts.operate(path, ['--node', 'etcd-5'], 'etcd-5')).toMatchObject({ code: 0 });
     expect([platform.deeds, await instances(), await count()]).toEqual([[], 'etcd-4 etcd-7', '1']);
     await platform.kubectl(['label', 'staticinstance', 'etcd-7', 'node.deckhouse.io/allow-bootstrap-']);
-  }, 200_000);
+  });
 
   test('a node is adopted only by credentials, and while its group waits for no other machine', async () => {
     await platform.addWorker('etcd-6');
@@ -196,7 +192,7 @@ describeConformance('static nodes of Deckhouse', needs, () => {
         await during(patch(now + 1), patch(now), stops('waits for another machine'));
       },
     );
-  }, 200_000);
+  });
 
   test.each([
     ['etcd-6', 'worker', undefined],
@@ -261,5 +257,5 @@ describeConformance('static nodes of Deckhouse', needs, () => {
     expect(left.filter((file) => existsSync(join(hosts.folder, 'etcd-2', file)))).toEqual([]);
     expect(await valueOf(['moduleconfig', 'global'], '.spec.settings.highAvailability')).toBe('false');
     await expectWhole(hosts, ['etcd-1']);
-  }, 400_000);
+  });
 });

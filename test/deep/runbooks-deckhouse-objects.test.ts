@@ -1,30 +1,26 @@
 import { EtcdVersion } from 'kvorum/etcd';
 import { ClusterShape, Operation } from 'kvorum/operations';
 
-import { apiServerJudges } from '../judges/apiserver';
-import { etcdJudges } from '../judges/etcd';
+import { DECKHOUSE, platformNeeds } from '../judges/deckhouse-release';
 import { PlatformApi } from '../judges/platform-api';
 import { until } from '../judges/run';
 import { describeConformance } from '../judges/shared';
 import { StaticPlatform } from '../judges/static-platform';
 import { scriptOf, snapshotOf } from '../conformance/runbooks-on-etcd';
-import { crdsOf } from '../conformance/settings';
 
 const SHAPE = ClusterShape.deckhouse({
-  ...{ name: 'judged', release: '1.76', etcd: EtcdVersion.V3_6, machines: 'cloud' },
+  ...{ name: 'judged', release: DECKHOUSE, etcd: EtcdVersion.V3_6, machines: 'cloud' },
   masters: [{ name: 'etcd-1', address: 'etcd-1' }],
 });
-const needs = { judges: [...apiServerJudges, ...etcdJudges], shared: ['upstream/deckhouse/v1.76'] };
-
-describeConformance('objects of a Deckhouse in a cloud', needs, () => {
+describeConformance('objects of a Deckhouse in a cloud', platformNeeds, () => {
   let platform: StaticPlatform;
   beforeAll(async () => {
-    platform = await StaticPlatform.start(crdsOf('v1.76'));
+    platform = await StaticPlatform.start();
     const api = await PlatformApi.start(platform, 'etcd-1');
     await api.kubectl('create configmap precious --from-literal=key=value');
     const { hosts } = platform;
     expect(await hosts.operate(hosts.write('back-up', scriptOf(Operation.backUp(), SHAPE)))).toMatchObject({ code: 0 });
-  }, 200_000);
+  });
   afterAll(() => platform.stop());
 
   test('are shown to nobody who has no rights in the cluster', async () => {
@@ -37,14 +33,14 @@ describeConformance('objects of a Deckhouse in a cloud', needs, () => {
     expect(stdout).toContain('"nobody\\" cannot list resource \\"secrets\\"');
     // The token itself is known.
     expect(stdout).not.toContain('Unauthorized');
-  }, 200_000);
+  });
 
   test('are served again when the API server of the snapshot has died', async () => {
     const { hosts } = platform;
     expect(await hosts.shell('etcd-1', 'pkill -9 -x apiserver')).toMatchObject({ code: 0 });
     const ask = "curl -fsk -H 'Authorization: Bearer nobody' https://127.0.0.1:16443/readyz";
-    await until('it is ready again', async () => (await hosts.shell('etcd-1', ask)).stdout === 'ok', 150_000);
-  }, 200_000);
+    await until('it is ready again', async () => (await hosts.shell('etcd-1', ask)).stdout === 'ok');
+  });
 
   test('come back from a snapshot, also when the script is killed', async () => {
     const { hosts } = platform;
@@ -59,5 +55,5 @@ describeConformance('objects of a Deckhouse in a cloud', needs, () => {
     expect(await platform.kubectl(value)).toBe('value');
     const left = await hosts.shell('etcd-1', "ls /var/lib/kvorum/objects; pgrep -f '[1]6443'");
     expect(left.stdout).toBe('');
-  }, 400_000);
+  });
 });

@@ -31,8 +31,8 @@ describe('EtcdVersion', () => {
 
   it('knows the faults of patch levels, where one was given', () => {
     const count = (version: string) => EtcdVersion.of(version).knownFaults.length;
-    const versions = ['3.5', '3.5.0', '3.5.2', '3.5.3', '3.5.20', '3.5.25', '3.5.26', '3.4.2', '3.6.0'];
-    expect(versions.map(count)).toEqual([0, 2, 3, 2, 1, 1, 0, 0, 0]);
+    const versions = ['3.5', '3.5.0', '3.5.2', '3.5.3', '3.5.20', '3.5.25', '3.5.26', '3.4.21', '3.4.22', '3.6.0'];
+    expect(versions.map(count)).toEqual([0, 2, 3, 2, 1, 1, 0, 1, 0, 0]);
   });
 
   it('compares by number', () => {

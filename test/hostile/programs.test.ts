@@ -27,7 +27,7 @@ it.each(PROGRAMS.map((program) => [program.name, program] as const))(
 const ELSEWHERE = [
   ...['ClusterApp', 'NodeGroupBase', 'PlatformObject', 'ModuleSettings', 'DhctlDocument', 'ClusterConfiguration'],
   ...['InitConfiguration', 'StaticClusterConfiguration', 'YandexClusterConfiguration', 'SSHConfig', 'SSHHost'],
-  ...['YandexResource', 'YandexDataSource', 'CheckedResource', 'CheckedDataSource'],
+  ...['CloudConfiguration', 'YandexResource', 'YandexDataSource', 'CheckedResource', 'CheckedDataSource'],
   // Settings of modules, as those of ControlPlaneManager.
   ...['GlobalSettings', 'NodeManager', 'DeckhouseSettings', 'UserAuthn', 'CertManager', 'CniModule'],
   // Takes what EtcdBackup takes.

@@ -1,11 +1,12 @@
 import { ExistingHosts, MultiMasterCluster, OutputFile, SecretValue } from 'kvorum';
 import * as b from 'kvorum/balancer';
-import { Deckhouse } from 'kvorum/deckhouse';
+import { Deckhouse, DhctlCloud } from 'kvorum/deckhouse';
 import * as e from 'kvorum/etcd';
 import { KubeSchedulerConfiguration } from 'kvorum/kubeadm';
 import { MachineOs } from 'kvorum/machine';
 
 import { CERTIFICATE } from '../deckhouse/certificate';
+import { CLOUDS } from '../deckhouse/clouds';
 import { PEM } from '../deckhouse/keys';
 import { ToyKubeadm } from '../cluster/lab';
 import { DECKHOUSE_PROGRAMS } from './deckhouse-programs';
@@ -51,6 +52,16 @@ const clusters: readonly Program[] = [
         replicas: 3,
         distribution: new Deckhouse(props),
         infrastructure: new ExistingHosts({ masters: masters(), ssh: ssh() } as never),
+      }),
+  ),
+  inApp(
+    'DhctlCloud',
+    () => ({ configuration: structuredClone(CLOUDS.gcp) }),
+    (app, props) =>
+      new MultiMasterCluster(app, 'prod', {
+        replicas: 3,
+        distribution: new Deckhouse({ release: RELEASE }),
+        infrastructure: new DhctlCloud(props),
       }),
   ),
   inApp(

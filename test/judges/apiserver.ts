@@ -37,6 +37,12 @@ interface Resource {
 /** Milliseconds that a server may take until it is ready; 3 seconds are usual. */
 const startLimit = 170_000;
 
+/** Users in addition to the administrator, with their groups. */
+const USERS = {
+  'kubernetes-admin': 'kubeadm:cluster-admins',
+  'system:serviceaccount:d8-system:deckhouse': 'system:masters',
+} as const;
+
 export class ApiServer {
   /**
    * Starts etcd and kube-apiserver and waits until the server is ready. Takes about 3 seconds.
@@ -87,16 +93,39 @@ export class ApiServer {
    * Loads the CRDs of all YAML files of a folder, and waits until the server serves them. A server takes one
    * set: removing CRDs takes longer than starting another server.
    *
+   * @param user who creates them. Default: the administrator of the server.
    * @throws when the server refuses one.
    */
-  public async loadCrds(folder: string): Promise<void> {
+  public async loadCrds(folder: string, user?: keyof typeof USERS): Promise<void> {
+    const kubeconfig = user === undefined ? this.kubeconfig : this.kubeconfigOf(user);
     // The files hold keys that only the platform's documentation reads; unvalidated, the server drops them.
-    const { accepted, stderr } = await this.kubectl(['create', '--validate=false', '-f', folder]);
+    const { accepted, stderr } = await kubectl(kubeconfig, ['create', '--validate=false', '-f', folder]);
     if (!accepted) throw new Error(`cannot load the CRDs of ${folder}: ${stderr}`);
     // `kubectl wait` fails at once on a CRD that has no conditions yet.
     const wait = ['wait', '--for=condition=Established', '--timeout=30s', 'crd', '--all'];
     await until(`the CRDs of ${folder} are served`, async () => (await this.kubectl(wait)).accepted);
     this.resources.clear();
+  }
+
+  /** The bearer token of another user. */
+  public tokenOf(user: keyof typeof USERS): string {
+    return `${this.token}${Object.keys(USERS).indexOf(user)}`;
+  }
+
+  /** The path of a kubeconfig of another user. */
+  public kubeconfigOf(user: keyof typeof USERS): string {
+    const path = `${this.kubeconfig}-${Object.keys(USERS).indexOf(user)}`;
+    if (!existsSync(path))
+      writeFileSync(path, readFileSync(this.kubeconfig, 'utf8').replace(this.token, this.tokenOf(user)));
+    return path;
+  }
+
+  /** The bytes that the server's own etcd has under a key. */
+  public async stored(key: string): Promise<Buffer> {
+    const body = JSON.stringify({ key: Buffer.from(key).toString('base64') });
+    const response = await fetch(`http://127.0.0.1:${this.ports[0]}/v3/kv/range`, { method: 'POST', body });
+    const { kvs } = (await response.json()) as { kvs: { value: string }[] };
+    return Buffer.from(kvs[0]!.value, 'base64');
   }
 
   /** Makes a namespace, for real: the server refuses objects in one that does not exist. */
@@ -198,7 +227,8 @@ export class ApiServer {
     mkdirSync(join(this.folder, 'tls'));
     writeFileSync(files.key, pair.privateKey.export({ type: 'sec1', format: 'pem' }), { mode: 0o600 });
     writeFileSync(files.publicKey, pair.publicKey.export({ type: 'spki', format: 'pem' }));
-    writeFileSync(files.tokens, `${this.token},admin,1,system:masters\n`, { mode: 0o600 });
+    const others = Object.entries(USERS).map(([user, group], i) => `${this.token}${i},${user},${user},${group}\n`);
+    writeFileSync(files.tokens, `${this.token},admin,1,system:masters\n${others.join('')}`, { mode: 0o600 });
     const kubeconfig = {
       apiVersion: 'v1',
       kind: 'Config',

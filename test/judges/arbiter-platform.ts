@@ -10,8 +10,8 @@ import { StaticPlatform } from './static-platform';
 const LABEL = 'node.deckhouse.io/etcd-arbiter';
 
 export class ArbiterPlatform extends StaticPlatform {
-  public static override async start(crds: string): Promise<ArbiterPlatform> {
-    return (await super.start(crds)) as ArbiterPlatform;
+  public static override async start(): Promise<ArbiterPlatform> {
+    return (await super.start()) as ArbiterPlatform;
   }
 
   /** Installs a machine that nobody has used yet, and that runs nothing but etcd. kubectl does not work there. */

@@ -42,6 +42,7 @@ export async function bringRelease(platform: StaticPlatform, version: string): P
 export async function installRelease(platform: StaticPlatform, version: string): Promise<void> {
   const approved = ['get', 'deckhouserelease', version, '-o', 'jsonpath={.approved}'];
   await until(`${version} is approved`, async () => (await platform.kubectl(approved)) === 'true');
+  await platform.useControlPlaneNodes();
   await setPhase(platform, version, 'Deployed', '');
 }
 

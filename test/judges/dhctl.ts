@@ -132,7 +132,7 @@ export class Dhctl {
     stringData: Readonly<Record<string, string>>,
     labels = {},
   ): Promise<void> {
-    const metadata = { name, namespace, labels };
+    const metadata = { name, namespace, labels: { heritage: 'deckhouse', ...labels } };
     await this.platform.kubectl(['apply', '--filename=-'], { apiVersion: 'v1', kind: 'Secret', metadata, stringData });
   }
 }

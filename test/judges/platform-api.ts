@@ -31,7 +31,7 @@ export class PlatformApi {
     const pair = generateKeyPairSync('ec', { namedCurve: 'P-256' });
     writeFileSync(join(kubernetes, 'sa.key'), pair.privateKey.export({ type: 'sec1', format: 'pem' }));
     writeFileSync(join(kubernetes, 'sa.pub'), pair.publicKey.export({ type: 'spki', format: 'pem' }));
-    const [, token = ''] = /"token":"(\w+)"/.exec(readFileSync(join(kubernetes, 'admin.conf'), 'utf8'))!;
+    const [, token = ''] = /token: '?(\w+)/.exec(readFileSync(join(kubernetes, 'admin.conf'), 'utf8'))!;
     writeFileSync(join(kubernetes, 'tokens.csv'), `${token},admin,1,system:masters\nnobody,nobody,2\n`);
     const made = new PlatformApi((command) => hosts.shell(name, command).then(({ stdout }) => stdout));
     // By its default route an API server on loopback finds the address that it tells others.

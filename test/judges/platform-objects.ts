@@ -1,5 +1,6 @@
 /** The objects of a Deckhouse that tests play, on a real API server. */
 import type { ApiServer } from './apiserver';
+import { upstream } from './deckhouse-release';
 import { hostNamed } from './etcd-hosts';
 import { kubectl } from './kubectl';
 
@@ -9,14 +10,44 @@ export const WAITS = 'node.deckhouse.io/allow-bootstrap';
 export const GROUP = 'node.deckhouse.io/group';
 /** The label of a node that is a master. */
 export const MASTER = 'node-role.kubernetes.io/control-plane';
+const ACCOUNT = 'system:serviceaccount:d8-system:deckhouse';
 const MANAGER = 'd8-control-plane-manager';
 
 export class PlatformObjects {
-  protected constructor(protected readonly api: ApiServer) {}
+  /** Whether masters have a ControlPlaneNode, as they do from 1.77 on. */
+  private hasControlPlaneNodes = false;
 
-  /** Runs kubectl. The text on its standard output. */
+  protected constructor(public readonly api: ApiServer) {}
+
+  /** Applies a file or a folder with the rights of `admin.conf`. */
+  public async applyAsAdmin(path: string): Promise<void> {
+    const { accepted, stderr } = await kubectl(this.api.kubeconfigOf('kubernetes-admin'), [
+      'apply',
+      '--filename',
+      path,
+    ]);
+    if (!accepted) throw new Error(stderr);
+  }
+
+  /** From now on control-plane-manager works as in 1.77. */
+  public async useControlPlaneNodes(): Promise<void> {
+    await this.api.loadCrds(upstream('control-plane-crds'), ACCOUNT);
+    this.hasControlPlaneNodes = true;
+    const masters = await this.valueOf(['nodes', '-l', MASTER], '.items[*].metadata.name');
+    for (const name of masters.split(' ').filter(Boolean)) await this.addControlPlane(name);
+  }
+
+  /** Sets whether a static Pod is ready. */
+  public async setPodReady(pod: string, isReady: boolean): Promise<void> {
+    await this.setStatus(['pod', pod, '-n', 'kube-system'], {
+      conditions: [{ type: 'Ready', status: isReady ? 'True' : 'False' }],
+    });
+  }
+
+  /** Runs kubectl as Deckhouse's service account. The text on its standard output. */
   public async kubectl(args: readonly string[], input?: object): Promise<string> {
-    const { accepted, stdout, stderr } = await kubectl(this.api.kubeconfig, args, input && JSON.stringify(input));
+    const kubeconfig = this.api.kubeconfigOf(ACCOUNT);
+    const { accepted, stdout, stderr } = await kubectl(kubeconfig, args, input && JSON.stringify(input));
     if (!accepted) throw new Error(`kubectl ${args.join(' ')}: ${stderr}`);
     return stdout;
   }
@@ -72,5 +103,31 @@ export class PlatformObjects {
     });
     const conditions = [{ type: 'ContainersReady', status: 'True' }];
     await this.setStatus(['pod', pod, '-n', 'kube-system'], { conditions });
+    if (this.hasControlPlaneNodes) await this.addControlPlane(name);
+  }
+
+  /** Makes the mirror Pods of a master, and its ControlPlaneNode. */
+  private async addControlPlane(name: string): Promise<void> {
+    const uid = await this.valueOf(['node', name], '.metadata.uid');
+    const pods = ['etcd', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler'].map((pod) => `${pod}-${name}`);
+    const mirror = {
+      namespace: 'kube-system',
+      annotations: { 'kubernetes.io/config.mirror': 'hash' },
+      ownerReferences: [{ apiVersion: 'v1', kind: 'Node', name, uid, controller: true }],
+    };
+    const spec = { nodeName: name, containers: [{ name: 'main', image: 'none' }] };
+    const metadata = { name, namespace: 'kube-system', labels: { heritage: 'deckhouse' } };
+    const items = [
+      ...pods.map((pod) => ({ apiVersion: 'v1', kind: 'Pod', metadata: { name: pod, ...mirror }, spec })),
+      { apiVersion: 'control-plane.deckhouse.io/v1alpha1', kind: 'ControlPlaneNode', metadata, spec: {} },
+    ];
+    await this.apply({ apiVersion: 'v1', kind: 'List', items });
+    for (const pod of pods) await this.setPodReady(pod, true);
+    const common = { status: 'True', reason: 'Ready', message: '', lastTransitionTime: '2026-01-01T00:00:00Z' };
+    const conditions = ['Etcd', 'APIServer', 'ControllerManager', 'Scheduler'].map((part) => ({
+      type: `${part}Ready`,
+      ...common,
+    }));
+    await this.setStatus(['controlplanenode', name, '-n', 'kube-system'], { conditions });
   }
 }

@@ -1,13 +1,26 @@
 /**
- * As much of Deckhouse as a runbook meets on static hosts: its kinds on a real API server, and what it does with masters, done to a real
+ * As much of Deckhouse as a runbook meets on static hosts: its kinds and admission policies on a real API server, and what it does with masters, done to a real
  * etcd. It does what its documentation says, at once.
  */
-import { cpSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
+import {
+  cpSync,
+  existsSync,
+  lstatSync,
+  mkdirSync,
+  readFileSync,
+  renameSync,
+  symlinkSync,
+  writeFileSync,
+} from 'node:fs';
 import type { Server } from 'node:net';
 import { connect, createServer } from 'node:net';
-import { join } from 'node:path';
+import { dirname, join, relative } from 'node:path';
+
+import { dump } from 'js-yaml';
 
 import { ApiServer } from './apiserver';
+import { DEAD_WEBHOOKS, loadPolicies } from './deckhouse-admission';
+import { DECKHOUSE, UPSTREAM, upstream } from './deckhouse-release';
 import { EtcdHosts, hostNamed } from './etcd-hosts';
 import { MASTER, PlatformObjects, WAITS } from './platform-objects';
 import { until } from './run';
@@ -25,10 +38,11 @@ export interface ApiObject {
 
 /** Static hosts, the first of which is a cluster of Deckhouse with one master. */
 export class StaticPlatform extends PlatformObjects {
-  /** @param crds The folder with the kinds of Deckhouse. */
-  public static async start(crds: string): Promise<StaticPlatform> {
-    const [api, hosts] = [await ApiServer.start({ crds }), await EtcdHosts.start('3.6', 1)];
-    const made = new this(api, hosts);
+  public static async start(release = DECKHOUSE): Promise<StaticPlatform> {
+    const api = await ApiServer.start({ crds: upstream(UPSTREAM[release], 'crds') });
+    const made = new this(api, await EtcdHosts.start('3.6', 1));
+    if (release !== '1.76') await made.useControlPlaneNodes();
+    await loadPolicies(api, UPSTREAM[release]);
     await made.prepare();
     return made;
   }
@@ -39,6 +53,8 @@ export class StaticPlatform extends PlatformObjects {
   public readonly deeds: string[] = [];
   private readonly relay: Server;
   private isStopped = false;
+  private masters: readonly string[] = [];
+  private areWebhooksDown = false;
   private work = Promise.resolve();
 
   protected constructor(
@@ -113,7 +129,7 @@ export class StaticPlatform extends PlatformObjects {
       mode: 0o755,
     });
     mkdirSync(join(hosts.folder, 'operator/.kube'), { recursive: true });
-    writeFileSync(join(hosts.folder, 'operator/.kube/config'), this.kubeconfig());
+    writeFileSync(join(hosts.folder, 'operator/.kube/config'), this.kubeconfig('10.77.0.1:6443'));
     this.setQueue('empty');
     this.equip('etcd-1');
     await this.addManagers();
@@ -130,33 +146,70 @@ export class StaticPlatform extends PlatformObjects {
   /** The files that a master of Deckhouse has. */
   private equip(name: string): void {
     const disk = join(this.hosts.folder, name);
+    // In a cloud both are on a second disk. Scripts that work with these links work without them, too.
+    for (const path of ['etc/kubernetes', 'var/lib/etcd']) {
+      const [link, target] = [join(disk, path), join(disk, 'var/lib/kubernetes-data', path.replaceAll('/', '-'))];
+      if (lstatSync(link).isSymbolicLink()) continue;
+      mkdirSync(dirname(target), { recursive: true });
+      renameSync(link, target);
+      symlinkSync(relative(dirname(link), target), link);
+    }
+    const ca = join(this.hosts.folder, 'ca/ca');
+    for (const file of ['ca', 'front-proxy-ca', 'etcd/ca', 'sa']) {
+      cpSync(`${ca}.key`, join(disk, `etc/kubernetes/pki/${file}.key`));
+      cpSync(`${ca}.crt`, join(disk, `etc/kubernetes/pki/${file}.${file === 'sa' ? 'pub' : 'crt'}`));
+    }
     for (const suffix of ['crt', 'key']) {
       cpSync(join(disk, PKI, `peer.${suffix}`), join(disk, PKI, `healthcheck-client.${suffix}`));
     }
-    writeFileSync(join(disk, 'etc/kubernetes/admin.conf'), this.kubeconfig());
-    cpSync(join(this.hosts.folder, 'kubectl'), join(disk, 'opt/bin/kubectl'));
+    writeFileSync(join(disk, 'etc/kubernetes/admin.conf'), this.kubeconfig('127.0.0.1:6445'));
+    // Only nodes have the proxy on that port.
+    const kubectl = readFileSync(join(this.hosts.folder, 'kubectl'), 'utf8');
+    writeFileSync(join(disk, 'opt/bin/kubectl'), kubectl.replace('args=()', 'args=(--server=https://10.77.0.1:6443)'), {
+      mode: 0o755,
+    });
   }
 
   private server(): string {
     return /https:\/\/127[^"]+/.exec(readFileSync(this.api.kubeconfig, 'utf8'))![0];
   }
 
-  private kubeconfig(): string {
-    const config = JSON.parse(readFileSync(this.api.kubeconfig, 'utf8')) as { clusters: object[] };
-    const cluster = { server: 'https://10.77.0.1:6443', 'insecure-skip-tls-verify': true };
-    return JSON.stringify({ ...config, clusters: [{ name: 'judge', cluster }] });
+  private kubeconfig(server: string): string {
+    return dump({
+      ...{ apiVersion: 'v1', kind: 'Config', 'current-context': 'admin' },
+      clusters: [{ name: 'judge', cluster: { server: `https://${server}`, 'insecure-skip-tls-verify': true } }],
+      users: [{ name: 'admin', user: { token: this.api.tokenOf('kubernetes-admin') } }],
+      contexts: [{ name: 'admin', context: { cluster: 'judge', user: 'admin' } }],
+    });
   }
 
   private async watch(): Promise<void> {
     while (!this.isStopped) {
       await new Promise((resolve) => setTimeout(resolve, 200));
+      await this.updateWebhooks();
       // Without etcd it has no API, and does nothing.
       const hasEtcd = await this.hosts.etcdctl(this.voice, 'get', 'x').catch(() => undefined);
       if (hasEtcd === undefined) continue;
       const list = await this.kubectl(['get', 'nodes,staticinstances', '-o', 'json']);
       const { items } = JSON.parse(list) as { items: readonly ApiObject[] };
+      this.masters = items
+        .filter(({ metadata }) => MASTER in (metadata.labels ?? {}))
+        .map(({ metadata }) => metadata.name);
       for (const object of items) await this.serve(object);
     }
+  }
+
+  /** The two Pods of the webhooks are on the last two masters, and move only when their nodes are deleted. */
+  private async updateWebhooks(): Promise<void> {
+    const has = (path: string): boolean => existsSync(join(this.hosts.folder, path));
+    const isLost = (name: string): boolean => {
+      const { address } = hostNamed(name);
+      return !has(`at-${address}`) || has(`cut-${address}`) || has(`${name}/var/lib/no-api`);
+    };
+    const areDown = this.masters.length > 0 && this.masters.slice(-2).every(isLost);
+    if (areDown === this.areWebhooksDown) return;
+    this.areWebhooksDown = areDown;
+    await this.kubectl([areDown ? 'create' : 'delete', '--filename=-'], DEAD_WEBHOOKS);
   }
 
   protected async serve({ kind, metadata, status }: ApiObject): Promise<void> {

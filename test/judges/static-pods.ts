@@ -7,7 +7,7 @@ import type { EtcdHosts } from './etcd-hosts';
 /** One container stands for all of them. */
 const CRICTL = `#!/bin/sh
 case $1 in
-  ps) if pgrep -x 'etcd|kube-apiserver' > /dev/null; then echo all; fi ;;
+  ps) if [ "$3" != --name ] && pgrep -x 'etcd|kube-apiserver' > /dev/null; then echo all; fi ;;
   stop) touch /var/lib/no-api && pkill -x kube-apiserver; /opt/bin/systemctl-of-etcd stop etcd.service ;;
   *) echo "crictl $*" | tee -a "$UNKNOWN_COMMANDS" >&2; exit 127 ;;
 esac

@@ -209,3 +209,21 @@ it('BOOT.md lists what the image must contain, and nothing that is downloaded', 
     /Flatcar:\n\n- containerd 2\.1, with `containerd\.service`\n- bash[^]*kvorum-download/,
   );
 });
+
+describe('a Kubernetes version that is newer than the library', () => {
+  const codesOf = (version: string, props: Partial<KubeadmProps> = {}) =>
+    findingsOf(clusterOf({ ...DEBIAN, kubernetesVersion: KubernetesVersion.of(version), ...props }).node.root)
+      .map(({ code }) => code)
+      .filter((code) => ['KV6512', 'KV1214'].includes(code))
+      .sort();
+  const extraArgs = { apiServer: { 'flag-of-tomorrow': 'true' } };
+
+  it('gets one warning, and a known one gets none', () => {
+    expect([codesOf('1.99.0'), codesOf('1.37.0')]).toEqual([['KV6512'], []]);
+  });
+
+  it('may have flags that the library does not know', () => {
+    expect(codesOf('1.99.0', { extraArgs })).toEqual(['KV1214', 'KV6512']);
+    expect(refusals(() => codesOf('1.37.0', { extraArgs }))).toHaveLength(1);
+  });
+});

@@ -23,12 +23,18 @@ it.each(['', '1.36', 'v1.36', '1.36.x', '1.36.3-rc.0', '1.36.03', '1.36.3\n', '2
   },
 );
 
-it.each([
-  ['1.30.14', 'its kubeadm does not read kubeadm.k8s.io/v1beta4, in which configurations are written'],
-  [`1.${NEWEST + 1}.0`, 'the version is newer than this release of the library'],
-])('refuses %s with the reason', (text, reason) => {
-  const error = errorOf(() => of(text));
-  expect([error.code, sentence(error), error.allowed]).toEqual(['KV6511', reason, `1.31 to 1.${NEWEST}`]);
+it('refuses a version that is too old, with the reason', () => {
+  const error = errorOf(() => of('1.30.14'));
+  const reason = 'its kubeadm does not read kubeadm.k8s.io/v1beta4, in which configurations are written';
+  expect([error.code, sentence(error), error.allowed]).toEqual(['KV6511', reason, '1.31 and later']);
+});
+
+it('treats a later version like the newest that it knows', () => {
+  expect([NEWEST - 1, NEWEST, NEWEST + 1].map((minor) => of(`1.${minor}.0`).knownMinor)).toEqual([
+    NEWEST - 1,
+    NEWEST,
+    NEWEST,
+  ]);
 });
 
 it('knows the etcd of each version', () => {

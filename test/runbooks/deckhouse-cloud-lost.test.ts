@@ -25,17 +25,24 @@ test('nothing is taken away from a master whose kubelet reports', () => {
 
 test.each([3, 5, 7])('%i masters: after a lost majority one goes on, and the nodes of the others are gone', (count) => {
   const plan = planOf(Operation.recoverQuorum(), count);
-  expect(idsOf(plan).slice(-7)).toEqual(['kubectl', 'ha-on', 'nodes', 'queue', 'works', 'converger-off', 'end']);
+  expect(idsOf(plan).slice(-7)).toEqual(['kubectl', 'nodes', 'queue', 'works', 'converger-off', 'fencing', 'end']);
   expect(plan.markdown()).toMatch(/delete the machines of the others[^]*One dhctl converge makes all of them again/);
 });
 
 test.each([1, 3, 5, 7])('%i masters go back to a snapshot, and dhctl does not', (count) => {
   const ids = idsOf(planOf(Operation.restoreCluster(), count));
   const silent = count === 1 ? [] : ['silent'];
-  expect(ids.slice(0, ids.indexOf('stop-api') + 1)).toEqual(['tools', 'prepare', ...silent, 'state', 'stop-api']);
+  expect(ids.slice(0, ids.indexOf('stop-api') + 1)).toEqual([
+    'tools',
+    'prepare',
+    'keys',
+    ...silent,
+    'state',
+    'stop-api',
+  ]);
   const after = ids.slice(ids.indexOf('kubectl'));
-  const others = count === 1 ? [] : ['ha-on', 'nodes'];
-  expect(after).toEqual(['kubectl', 'converger-off', 'state-back', ...others, 'queue', 'works', 'end']);
+  const others = count === 1 ? [] : ['nodes'];
+  expect(after).toEqual(['kubectl', ...others, 'converger-off', 'state-back', 'queue', 'works', 'fencing', 'end']);
 });
 
 test('no script has an address in it, and each takes some from the operator', () => {

@@ -7,7 +7,7 @@ import { deckhouseShape } from './shapes';
 const planOf = (operation: Operation, masters: number): Plan => planOfShape(operation, deckhouseShape(masters));
 
 /** Deckhouse forgets the others once the data are safe on one master, and not before. */
-const LET_GO = ['kubectl', 'ha-on', 'release', 'nodes', 'queue', 'works', 'end'];
+const LET_GO = ['kubectl', 'nodes', 'release', 'queue', 'works', 'fencing', 'end'];
 
 test.each([3, 5])('%i masters: after a lost majority Deckhouse lets go of all but one', (count) => {
   expect(idsOf(planOf(Operation.recoverQuorum(), count))).toEqual([
@@ -30,7 +30,8 @@ test.each([3, 5])('%i masters: after a lost majority Deckhouse lets go of all bu
 
 test.each([3, 5])('%i masters go back to a snapshot on one, which is proven before anything stops', (count) => {
   expect(idsOf(planOf(Operation.restoreCluster(), count))).toEqual([
-    ...['tools', 'prepare', 'silent', 'stop-api', 'fence', 'stop-etcd', 'swap', 'start-etcd', 'start-api', 'members'],
+    ...['tools', 'prepare', 'keys', 'silent', 'stop-api', 'fence', 'stop-etcd', 'swap', 'keys-back'],
+    ...['start-etcd', 'start-api', 'members', 'kubeconfig'],
     ...LET_GO,
   ]);
 });

@@ -26,9 +26,9 @@ describe('a plan is refused', () => {
     [
       'when two steps of one kind do different things: the script has one function for both',
       { id: 'more', question: 'echo yes' },
-      'back-up: more and backup are of the kind back_up, and do different things',
+      'back-up: more and keys are of the kind backup_has_keys, and do different things',
     ],
-    ['when two steps have one id', { kind: 'other' }, 'back-up: two steps have the id backup'],
+    ['when two steps have one id', { kind: 'other' }, 'back-up: two steps have the id keys'],
     [
       'when --until cannot name a step',
       { id: 'end-$master', kind: 'other' },
@@ -57,5 +57,5 @@ test.each(Object.entries(SHAPES))('%s: each script names its steps to --until', 
 });
 
 test('a script names its steps when --until names another one', () => {
-  expect(planOf(Operation.backUp(), shape).script()).toContain("ids='tools backup'");
+  expect(planOf(Operation.backUp(), shape).script()).toContain("ids='tools backup keys'");
 });

@@ -49,11 +49,11 @@ describe('the etcd that a new Kubernetes brings', () => {
     expect([minor, ids.includes('ready')]).toEqual([minor, before!.version !== after!.version]);
   });
 
-  test('is unknown of a Kubernetes that is newer than the library', () => {
+  test('is assumed to stay with a Kubernetes that is newer than the library, and the runbook says so', () => {
     const newest = Math.max(...minors);
     const to = `1.${newest + 1}.0`;
-    const refused = Operation.upgradeKubernetes({ to }).plan(kubeadmShape(3, { kubernetes: `1.${newest}` }));
-    expect(refused).toMatchObject({ code: 'KV8110', instead: expect.stringContaining(`up to 1.${newest}`) });
+    const plan = Operation.upgradeKubernetes({ to }).plan(kubeadmShape(3, { kubernetes: `1.${newest}` })) as Plan;
+    expect(plan.markdown()).toContain(`Written for Kubernetes 1.${newest}`);
     // An etcd elsewhere stays what it is.
     const alone = Operation.upgradeKubernetes({ to }).plan(mastersAlone(3, { kubernetes: `1.${newest}` }));
     expect(Plan.isRefusal(alone)).toBe(false);

@@ -1,11 +1,13 @@
 import { checkShape } from '../../core/check-shape';
 import type { Fields } from '../../core/fields-at';
 import { fieldAt, fieldsAt, itemsAt } from '../../core/fields-at';
+import { CLOUD_KINDS } from '../../deckhouse/kinds/cloud-configuration';
 import type { DeckhouseRelease, TypedModule } from '../../deckhouse/release';
 import { MODULES } from '../../deckhouse/settings/modules';
+import { toRelease } from '../../deckhouse/settings/to-release';
 import type { SourceObject } from '../../existing/source-object';
 import { takePolicy } from './audit-policy';
-import { beyond, staticMachines, traitsOf, yandexMachines } from './deckhouse-hosts';
+import { beyond, cloudMachines, staticMachines, traitsOf } from './deckhouse-hosts';
 import type { Draft } from './draft';
 import { NoWholeCluster, unlessEmpty } from './draft';
 import { newOf, staticCall } from './expression';
@@ -13,12 +15,7 @@ import { MASTER_LABELS } from './hosts';
 
 // The cluster writes them in any case, so layer 1 cannot.
 const OF_EVERY_CLUSTER = ['ModuleConfig/global', 'ModuleConfig/control-plane-manager', 'NodeGroup/master'];
-const OF_DHCTL = [
-  'ClusterConfiguration',
-  'InitConfiguration',
-  'StaticClusterConfiguration',
-  'YandexClusterConfiguration',
-];
+const OF_DHCTL = ['ClusterConfiguration', 'InitConfiguration', 'StaticClusterConfiguration', ...CLOUD_KINDS];
 
 const PROP_OF_MODULE = {
   deckhouse: 'deckhouse',
@@ -50,12 +47,14 @@ export function deckhouseCluster(draft: Draft, release: DeckhouseRelease): Field
     throw new NoWholeCluster(`${unfit.identity} does not fit ${release.name}: see \`kvorum check\``);
 
   const { clusterType, cloud, ...install } = take('ClusterConfiguration') ?? {};
-  const yandex = find('YandexClusterConfiguration');
+  const [provider] = CLOUD_KINDS.flatMap((kind) => find(kind) ?? []);
   const masterType = fieldAt(find('NodeGroup/master')?.value, 'spec', 'nodeType') ?? 'Static';
-  if (yandex === undefined && (clusterType === 'Cloud' || masterType !== 'Static'))
-    throw new NoWholeCluster('the masters are in a cloud, and there is no YandexClusterConfiguration');
+  if (provider === undefined && (clusterType === 'Cloud' || masterType !== 'Static'))
+    throw new NoWholeCluster(
+      'the masters are in a cloud, and there is no configuration of the provider, such as YandexClusterConfiguration',
+    );
   const { replicas, infrastructure, existingCredentials } =
-    yandex === undefined ? staticMachines(draft) : yandexMachines(draft, yandex, fieldAt(cloud, 'prefix'));
+    provider === undefined ? staticMachines(draft) : cloudMachines(draft, provider, fieldAt(cloud, 'prefix'));
   if (draft.input.verdict.deckhouse?.isGuess === true)
     draft.notes.push(
       `The release ${release.version} is assumed. Correct it in the program, or import again with --deckhouse.`,
@@ -76,9 +75,8 @@ export function deckhouseCluster(draft: Draft, release: DeckhouseRelease): Field
   const isTyped = (module: TypedModule): boolean => {
     const object = find(`ModuleConfig/${module}`);
     const { enabled, version = release.settingsVersion(module) } = fieldsAt(object?.value, 'spec');
-    return (
-      object !== undefined && draft.fitsClass(object) && enabled === true && version === release.settingsVersion(module)
-    );
+    const current = [release.settingsVersion(module), toRelease(module, {}, release).version];
+    return object !== undefined && draft.fitsClass(object) && enabled === true && current.includes(version as number);
   };
   const cni = (Object.keys(CNI_OF_MODULE) as (keyof typeof CNI_OF_MODULE)[]).find(isTyped);
   const modules = (Object.keys(PROP_OF_MODULE) as (keyof typeof PROP_OF_MODULE)[]).filter(isTyped);

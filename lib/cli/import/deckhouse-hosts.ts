@@ -90,12 +90,17 @@ export function staticMachines(draft: Draft): Machines {
   return { replicas: arbiter === undefined ? masters.length : '2+arbiter', infrastructure, existingCredentials };
 }
 
-/** The machines that dhctl has created in Yandex Cloud. */
-export function yandexMachines(draft: Draft, document: SourceObject, prefix: unknown): Machines {
-  const { provider, masterNodeGroup, ...rest } = draft.take(document);
+/** The machines that dhctl has created in a cloud. */
+export function cloudMachines(draft: Draft, document: SourceObject, prefix: unknown): Machines {
+  const fields = draft.take(document);
+  const { provider, masterNodeGroup, ...rest } = fields;
   const { replicas, ...masters } = fieldsAt(masterNodeGroup);
   const permanent = itemsAt(rest, 'nodeGroups').map((group) => `NodeGroup/${stringAt(group, 'name')}`);
   for (const object of draft.open) if (permanent.includes(object.identity)) draft.take(object);
+  if (document.table?.isOpen === true) {
+    const configuration = { kind: document.kind, ...fields, masterNodeGroup: masters };
+    return { replicas, infrastructure: newOf('DhctlCloud', { prefix, configuration }) };
+  }
   return { replicas, infrastructure: newOf('DhctlYandexCloud', { ...fieldsAt(provider), prefix, ...rest, masters }) };
 }
 

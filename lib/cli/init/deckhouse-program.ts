@@ -4,6 +4,8 @@ import type { Choices } from './choices';
 import type { Part } from './program-part';
 import { numbers, quoted, sshPublicKey } from './program-part';
 
+const NETWORKS = "{ podSubnetCIDR: '10.111.0.0/16', serviceSubnetCIDR: '10.222.0.0/16' }";
+
 /** The parts of a Deckhouse program. */
 export function deckhouseParts(choices: Choices): readonly Part[] {
   const machines =
@@ -21,7 +23,7 @@ function distribution({ release, infrastructure: machines }: Choices): Part {
     imports: { 'kvorum/deckhouse': [...(isStatic ? ['Cni'] : []), 'Deckhouse', 'DeckhouseRelease'] },
     code: `distribution: new Deckhouse({
   release: DeckhouseRelease.of('${release}'),
-  install: { podSubnetCIDR: '10.111.0.0/16', serviceSubnetCIDR: '10.222.0.0/16' },
+  ${DeckhouseRelease.of(release).isAtLeast('1.78') ? `controlPlaneManager: { network: ${NETWORKS} }` : `install: ${NETWORKS}`},
 ${network}}),
 `,
   };

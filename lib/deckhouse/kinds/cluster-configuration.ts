@@ -6,9 +6,10 @@ import type { SecretValue } from '../../core/secret-value';
 import { ANY_LABEL_PATTERN, KUBERNETES_SUBDOMAIN_PATTERN } from '../../core/patterns';
 import type { FieldsOf } from '../../core/shape';
 import { list, object, oneOf, optional, required, secret, text } from '../../core/shape';
-import type { KubernetesMinor } from '../kubernetes-version';
+import type { KubernetesMinor, NewerKubernetesMinor } from '../kubernetes-version';
 import { kubernetesVersion } from '../kubernetes-version';
 import type { EncryptionAlgorithm } from '../settings/control-plane-manager';
+import { NODE_PREFIX } from '../settings/control-plane-manager';
 import type { FieldValues, KindTable } from './kind';
 
 /** A cloud in which Deckhouse can create machines. */
@@ -63,18 +64,30 @@ export interface ClusterConfigurationFields {
    * @default - none
    */
   readonly cloud?: ClusterCloud;
-  /** Network of the Pods, an IPv4 network. It cannot be changed later. */
-  readonly podSubnetCIDR: string;
-  /** Network of the Services, an IPv4 network. It cannot be changed later. */
-  readonly serviceSubnetCIDR: string;
+  /**
+   * Network of the Pods, an IPv4 network. It cannot be changed later.
+   *
+   * @default - required before 1.78; then `network` of control-plane-manager
+   */
+  readonly podSubnetCIDR?: string;
+  /**
+   * Network of the Services, an IPv4 network. It cannot be changed later.
+   *
+   * @default - required before 1.78; then `network` of control-plane-manager
+   */
+  readonly serviceSubnetCIDR?: string;
   /**
    * Length of the prefix of each node's Pod network, as text. It cannot be changed later.
    *
    * @default '24'
    */
   readonly podSubnetNodeCIDRPrefix?: string;
-  /** The version of Kubernetes. A quoted string. `Automatic`: the stable version of the release. */
-  readonly kubernetesVersion: KubernetesMinor | 'Automatic';
+  /**
+   * The version of Kubernetes. A quoted string. `Automatic`: the stable version of the release.
+   *
+   * @default - required before 1.78; then `kubernetesVersion` of control-plane-manager
+   */
+  readonly kubernetesVersion?: KubernetesMinor | NewerKubernetesMinor | 'Automatic';
   /**
    * The cluster's own DNS domain.
    *
@@ -130,16 +143,10 @@ export const CLUSTER_CONFIGURATION_FIELDS: FieldsOf<ClusterConfigurationFields> 
     }),
     { change: 'refused' },
   ),
-  podSubnetCIDR: required(text(NETWORK_FORM), { change: 'refused' }),
-  serviceSubnetCIDR: required(text(NETWORK_FORM), { change: 'refused' }),
-  podSubnetNodeCIDRPrefix: optional(
-    text({ pattern: /^(3[0-2]|[12]?\d)$/, form: "a number from 0 to 32 as a string, for example '24'" }),
-    {
-      platformDefault: '24',
-      change: 'refused',
-    },
-  ),
-  kubernetesVersion: required(kubernetesVersion('Automatic'), { change: 'upgrades Kubernetes' }),
+  podSubnetCIDR: optional(text(NETWORK_FORM), { optionalSince: '1.78', change: 'refused' }),
+  serviceSubnetCIDR: optional(text(NETWORK_FORM), { optionalSince: '1.78', change: 'refused' }),
+  podSubnetNodeCIDRPrefix: optional(NODE_PREFIX, { platformDefault: '24', change: 'refused' }),
+  kubernetesVersion: optional(kubernetesVersion('Automatic'), { optionalSince: '1.78', change: 'upgrades Kubernetes' }),
   clusterDomain: optional(
     text({
       ...KUBERNETES_SUBDOMAIN_PATTERN,

@@ -1,3 +1,4 @@
+import { OPEN_CLOUD_TABLES } from './cloud-configuration';
 import { CLUSTER_AUTHORIZATION_RULE } from './cluster-authorization-rule';
 import { CLUSTER_CONFIGURATION } from './cluster-configuration';
 import { GROUP } from './group';
@@ -18,7 +19,7 @@ import { USER } from './user';
 import { YANDEX_CLUSTER_CONFIGURATION } from './yandex-cluster-configuration';
 import { YANDEX_INSTANCE_CLASS } from './yandex-instance-class';
 
-/** Every kind that the library has a table for, of the cluster's objects and of dhctl's documents. */
+/** Every kind whose fields the library knows, of the cluster's objects and of dhctl's documents. */
 export const KINDS: readonly KindTable[] = [
   CLUSTER_AUTHORIZATION_RULE,
   CLUSTER_CONFIGURATION,
@@ -41,7 +42,10 @@ export const KINDS: readonly KindTable[] = [
   YANDEX_INSTANCE_CLASS,
 ];
 
-const NAMES: ReadonlySet<string> = new Set(KINDS.map(({ kind }) => kind));
+/** These, and the kinds of which it knows only some fields. */
+export const ALL_KINDS: readonly KindTable[] = [...KINDS, ...OPEN_CLOUD_TABLES];
+
+const NAMES: ReadonlySet<string> = new Set(ALL_KINDS.map(({ kind }) => kind));
 
 /**
  * Whether a kind has the name of one of Deckhouse's kinds. Other systems have kinds of the same name in their own API

@@ -262,6 +262,7 @@ export const INGRESS_NGINX_CONTROLLER_SPEC = object<IngressNginxControllerSpec>(
       'HostPortWithSSLPassthrough',
       'HostWithFailover',
     ]),
+    { change: 'refused' },
   ),
   ingressClass: optional(INGRESS_CLASS, { platformDefault: 'nginx' }),
   controllerVersion: optional(

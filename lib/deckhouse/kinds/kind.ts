@@ -1,5 +1,5 @@
 import type { ShapeFault } from '../../core/check-shape';
-import { checkShape } from '../../core/check-shape';
+import { checkShape, isError } from '../../core/check-shape';
 import { show } from '../../core/format';
 import { onceFor } from '../../core/once-for';
 import { KUBERNETES_SUBDOMAIN_PATTERN } from '../../core/patterns';
@@ -18,6 +18,12 @@ export interface KindTable {
   readonly apiVersions: readonly { readonly since: string; readonly apiVersion: string }[];
   /** The fields other than apiVersion, kind and metadata. */
   readonly fields: Readonly<Record<string, AnyField>>;
+  /**
+   * Whether the kind has more fields, which are not checked.
+   *
+   * @default false
+   */
+  readonly isOpen?: boolean;
   /**
    * The effect of a change of a field that does not name one itself, for documents of dhctl: nobody but dhctl looks at them.
    *
@@ -59,7 +65,11 @@ export function apiVersionOf(table: KindTable, release: DeckhouseRelease): strin
 }
 
 /** The table of the fields other than apiVersion, kind and metadata. */
-export const rootShape = onceFor((table: KindTable): ObjectShape => ({ type: 'object', fields: table.fields }));
+export const rootShape = onceFor(({ fields, isOpen = false }: KindTable): ObjectShape => ({
+  type: 'object',
+  fields,
+  isOpen,
+}));
 
 /** The table by which the secrets of an object are found. */
 export function secretShape(table: KindTable, name: string): ObjectShape {
@@ -87,5 +97,5 @@ export function fieldFaults(
   release: DeckhouseRelease,
 ): readonly ShapeFault[] {
   const faults = checkShape(rootShape(table), body, '', release);
-  return faults.length > 0 ? faults : (table.validate?.(body, name, release) ?? []);
+  return faults.some(isError) ? faults : [...faults, ...(table.validate?.(body, name, release) ?? [])];
 }

@@ -112,10 +112,13 @@ export interface FencingWatchdog {
 
 /** Fencing of a node that has lost contact with the cluster. */
 export interface NodeGroupFencing {
-  /** The watchdog makes the kernel of the node panic, and the node stays down until it is restarted by hand. */
-  readonly mode: 'Watchdog';
   /**
-   * Options of the watchdog.
+   * How soon the node stops. It stays down until it is restarted by hand. `Watchdog` is the only mode before 1.78, and then means
+   * `Slow`. A node survives a pause of the API of 7 s with `Critical`, 21 s with `Normal`, and 45 s with `Slow`.
+   */
+  readonly mode: 'Watchdog' | 'Disabled' | 'Critical' | 'Normal' | 'Slow';
+  /**
+   * Options of the watchdog. They are ignored from 1.78 on.
    *
    * Since 1.76.
    *
@@ -173,7 +176,7 @@ export interface CommonNodeGroupSpec {
    */
   readonly fencing?: NodeGroupFencing;
   /**
-   * Time limit for draining a node, in seconds. Since 1.69.
+   * Time limit for draining a node, in seconds: 30 to 7200 from 1.78 on. Since 1.69.
    *
    * @default - the platform's: eviction is attempted for 5 minutes, then Pods are deleted
    */
@@ -200,13 +203,26 @@ export interface NodeGroupSpec extends CommonNodeGroupSpec {
   /** Where the machines come from. It cannot be changed later. */
   readonly nodeType: NodeType;
   /**
+   * `Immutable` nodes have neither SSH nor a shell, so runbooks cannot log in to them. It cannot be changed later. Since 1.78.
+   *
+   * @default 'Mutable'
+   */
+  readonly systemType?: 'Mutable' | 'Immutable';
+  /**
+   * The cluster's provider, such as `yandex`, or `None` for static nodes. Since 1.78.
+   *
+   * @default - none
+   */
+  readonly providerType?: string;
+  /**
    * Machines that the cluster sets up over SSH. For Static and CloudStatic.
    *
    * @default - nodes are added by a script that an operator runs on them
    */
   readonly staticInstances?: NodeGroupStaticInstances;
   /**
-   * Machines that the cluster creates in the cloud. Required for CloudEphemeral, refused for others.
+   * Machines that the cluster creates in the cloud. Required for CloudEphemeral. From 1.78, a CloudPermanent group of a migrated
+   * provider has it too, and `minPerZone` is its total size.
    *
    * @default - none
    */
@@ -225,6 +241,7 @@ export interface NodeGroupSpec extends CommonNodeGroupSpec {
   readonly operatingSystem?: NodeGroupOperatingSystem;
 }
 
+const SINCE_1_78 = { since: '1.78' };
 const TIME = { pattern: /^(?:\d|[01]\d|2[0-3]):[0-5]\d$/, form: 'HH:MM from 0:00 to 23:59, UTC' };
 
 /** The table of daily spans of time. */
@@ -276,7 +293,14 @@ export const COMMON_FIELDS: FieldsOf<CommonNodeGroupSpec> = {
   ),
   fencing: optional(
     object<NodeGroupFencing>({
-      mode: required(oneOf(['Watchdog'])),
+      mode: required(
+        oneOf(['Watchdog', 'Disabled', 'Critical', 'Normal', 'Slow'], {
+          Disabled: SINCE_1_78,
+          Critical: SINCE_1_78,
+          Normal: SINCE_1_78,
+          Slow: SINCE_1_78,
+        }),
+      ),
       watchdog: optional(
         object<FencingWatchdog>({
           timeout: optional(text({ pattern: /^\d+[smh]$/, form: 'one number and one of s, m, h' }), {
@@ -296,6 +320,12 @@ export const NODE_GROUP_SPEC = object<NodeGroupSpec>({
   nodeType: required(oneOf<NodeType>(['CloudEphemeral', 'CloudPermanent', 'CloudStatic', 'Static']), {
     change: 'refused',
   }),
+  systemType: optional(oneOf(['Mutable', 'Immutable']), {
+    ...SINCE_1_78,
+    platformDefault: 'Mutable',
+    change: 'refused',
+  }),
+  providerType: optional(text(), SINCE_1_78),
   staticInstances: optional(STATIC_INSTANCES),
   cloudInstances: optional(CLOUD_INSTANCES),
   nodeTemplate: optional(NODE_TEMPLATE),

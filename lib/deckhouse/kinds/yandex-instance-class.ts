@@ -61,6 +61,12 @@ export interface YandexInstanceClassSpec {
    */
   readonly diskSizeGB?: number;
   /**
+   * Size of the etcd disk, in GB. Since 1.78. The class of the masters requires it, and other classes must not have it.
+   *
+   * @default - none
+   */
+  readonly etcdDiskSizeGB?: number;
+  /**
    * Give each machine a public address.
    *
    * @default false
@@ -103,6 +109,7 @@ export const YANDEX_INSTANCE_CLASS_SPEC = object<YandexInstanceClassSpec>({
   preemptible: optional(flag(), { platformDefault: 'false' }),
   diskType: optional(oneOf<YandexDisk>(YANDEX_DISKS), { platformDefault: 'network-hdd' }),
   diskSizeGB: optional(integer({ min: 1, unit: 'GB' }), { platformDefault: '50' }),
+  etcdDiskSizeGB: optional(integer({ min: 1, unit: 'GB' }), { since: '1.78', change: 'unknown' }),
   assignPublicIPAddress: optional(flag(), { platformDefault: 'false' }),
   mainSubnet: optional(text({ minLength: 1 })),
   additionalSubnets: optional(list(text({ minLength: 1 }))),

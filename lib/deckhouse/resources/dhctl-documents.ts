@@ -1,7 +1,13 @@
 import type { Construct } from 'constructs';
 
+import { ANY_TARGET, checkShape } from '../../core/check-shape';
+import { pathOf } from '../../core/construct-path';
+import { refuse } from '../../core/fault';
+import { givenProps } from '../../core/props';
+import { oneOf } from '../../core/shape';
 import type { DhctlDocumentProps } from '../dhctl-document';
 import { DhctlDocument } from '../dhctl-document';
+import { CLOUD_KINDS, OPEN_CLOUD_TABLES } from '../kinds/cloud-configuration';
 import type { ClusterConfigurationFields } from '../kinds/cluster-configuration';
 import { CLUSTER_CONFIGURATION } from '../kinds/cluster-configuration';
 import type { InitConfigurationFields } from '../kinds/init-configuration';
@@ -72,6 +78,33 @@ export class YandexClusterConfiguration extends DhctlDocument {
    */
   public constructor(scope: Construct, id: string, props: YandexClusterConfigurationProps) {
     super(scope, id, YANDEX_CLUSTER_CONFIGURATION, props);
+  }
+}
+
+/** The configuration of any cloud provider, with the fields of its own documentation. */
+export interface CloudConfigurationFields {
+  /** Its kind, for example `OpenStackClusterConfiguration`. */
+  readonly kind: string;
+  /** The provider's fields. Each string can be a `SecretValue`. */
+  readonly [field: string]: unknown;
+}
+
+/** Props of `CloudConfiguration`. */
+export interface CloudConfigurationProps extends CloudConfigurationFields, DhctlDocumentProps {}
+
+/**
+ * The machines that dhctl creates in any of its clouds (`deckhouse.io/v1`). The number of masters, the zones, the node network
+ * and the node groups are checked, and credentials are treated as secrets. All other fields are written as they are.
+ */
+export class CloudConfiguration extends DhctlDocument {
+  /**
+   * @throws KV1204 for a kind that is not the configuration of a cloud, KV12xx for invalid values of the checked fields.
+   */
+  public constructor(scope: Construct, id: string, props: CloudConfigurationProps) {
+    const path = pathOf(scope, id);
+    const { kind } = givenProps(path, props);
+    refuse(path, checkShape(oneOf(CLOUD_KINDS), kind, 'kind', ANY_TARGET));
+    super(scope, id, OPEN_CLOUD_TABLES.find((table) => table.kind === kind) ?? YANDEX_CLUSTER_CONFIGURATION, props);
   }
 }
 

@@ -1,6 +1,16 @@
+import { fieldsAt } from '../../core/fields-at';
 import { Cidr } from '../../core/ip';
+import { CLOUD_KINDS, cloudOfKind } from '../kinds/cloud-configuration';
 import type { ClusterConfigurationFields } from '../kinds/cluster-configuration';
-import { clusterConfiguration, yandexConfiguration } from './cluster-documents';
+import type { ClusterNetworkSettings } from '../settings/control-plane-manager';
+import {
+  cloudConfiguration,
+  clusterConfiguration,
+  networkSettings,
+  nodePrefixOf,
+  USUAL_NODE_PREFIX,
+} from './cluster-documents';
+import type { ObjectView } from './object-view';
 import { INTERNAL, networksOf, NODES } from './networks';
 import { mastersOf, sizeOf } from './quorum';
 import type { ReportAt } from './rule';
@@ -9,21 +19,28 @@ import type { RenderedTree } from './rendered-tree';
 
 const CLUSTER = ['ClusterConfiguration'];
 
+/** Whether a cluster has the configuration of some cloud, or the ModuleConfig that replaces it from 1.78 on. */
+function isConfigured(tree: RenderedTree, provider: string): boolean {
+  const module = tree.moduleConfig(`cloud-provider-${provider.toLowerCase()}`);
+  const isMigrated =
+    module !== undefined && tree.releaseOf(module).isAtLeast('1.78') && (module.fields.spec?.version ?? 1) > 1;
+  const isFaulty = CLOUD_KINDS.some((kind) => tree.exists(kind) || tree.exists(`${kind}/`));
+  return isMigrated || isFaulty || cloudConfiguration(tree) !== undefined;
+}
+
 export const PROVIDER_IS_CONFIGURED = treeRule(
   {
     code: 'KV3701',
     level: 'error',
     title: 'the cloud of a cluster has no configuration',
-    explanation:
-      'A cluster of type Cloud needs the configuration of its provider in the same file. The library can write the ' +
-      'one for Yandex Cloud.',
+    explanation: 'A cluster of type Cloud needs the configuration of its provider in the same file.',
     fix: 'add the configuration of the provider, or make the cluster Static',
     source: 'dhctl',
   },
   (tree, report) => {
     const cluster = clusterConfiguration(tree);
     const provider = cluster?.fields.clusterType === 'Cloud' ? cluster.fields.cloud?.provider : undefined;
-    if (cluster === undefined || provider !== 'Yandex' || yandexConfiguration(tree) !== undefined) return;
+    if (cluster === undefined || provider !== 'Yandex' || isConfigured(tree, provider)) return;
     report(cluster.scope, 'cloud.provider', {
       message: 'there is no YandexClusterConfiguration',
       fix: 'add it: `yandex` of DhctlConfiguration',
@@ -37,22 +54,18 @@ export const PROVIDER_IS_IN_THE_FILE = treeRule(
     level: 'error',
     advice: true,
     title: 'the configuration of the cloud is not part of the program',
-    explanation:
-      'dhctl refuses the file of a cluster of type Cloud without the configuration of its provider. The library ' +
-      'can only write the one for Yandex Cloud. For another cloud, give dhctl a second file, and acknowledge this.',
-    fix: 'give dhctl a second file with the configuration of the provider, and acknowledge this',
+    explanation: 'dhctl refuses the file of a cluster of type Cloud without the configuration of its provider.',
+    fix: 'add it with DhctlCloud, or give dhctl a second file with it and acknowledge this',
     source: 'dhctl; the library cannot see whether it is in another file',
   },
   (tree, report) => {
     const cluster = clusterConfiguration(tree);
     const provider = cluster?.fields.clusterType === 'Cloud' ? cluster.fields.cloud?.provider : undefined;
     if (cluster === undefined || provider === undefined || provider === 'Yandex') return;
-    // A configuration of another cloud is reported by another rule.
-    if (yandexConfiguration(tree) !== undefined) return;
+    if (isConfigured(tree, provider)) return;
     report(cluster.scope, 'cloud.provider', {
       message: `there is no configuration of ${provider}`,
       given: provider,
-      fix: 'pass dhctl a second file that holds it, and acknowledge this with the name of the file',
     });
   },
 );
@@ -70,13 +83,14 @@ export const PROVIDER_FITS_THE_CLUSTER = treeRule(
   },
   (tree, report) => {
     const cluster = clusterConfiguration(tree);
-    const yandex = yandexConfiguration(tree);
-    if (cluster === undefined || yandex === undefined) return;
+    const document = cloudConfiguration(tree);
+    if (cluster === undefined || document === undefined) return;
+    const { provider } = cloudOfKind(document.kind)!;
     const { clusterType, cloud } = cluster.fields;
-    if (clusterType === 'Cloud' && cloud?.provider === 'Yandex') return;
+    if (clusterType === 'Cloud' && cloud?.provider === provider) return;
     const given = clusterType === 'Cloud' ? `provider ${cloud?.provider}` : 'type Static';
-    report(yandex.scope, '', {
-      message: 'the cluster is not one of Yandex Cloud',
+    report(document.scope, '', {
+      message: `the cluster is not one of ${provider === 'Yandex' ? 'Yandex Cloud' : provider}`,
       given,
       fix: 'remove it, or change the ClusterConfiguration',
     });
@@ -149,14 +163,24 @@ function reportOverlaps(tree: RenderedTree, isMeant: (names: readonly string[]) 
   });
 }
 
-const USUAL_NODE_PREFIX = '24';
 const LONGEST_NODE_PREFIX = 28;
 
-function nodePrefix({ podSubnetNodeCIDRPrefix }: ClusterConfigurationFields): number {
-  return Number(podSubnetNodeCIDRPrefix ?? USUAL_NODE_PREFIX);
+const WITH_NETWORK = [...CLUSTER, 'ModuleConfig'];
+
+/** The Pod network that one object sets, and the place of its prefix length. */
+function podNetworkOf({ kind, name, fields }: ObjectView<unknown>): {
+  readonly pods: Cidr | undefined;
+  readonly prefix: number;
+  readonly property: string;
+} {
+  const isModule = kind === 'ModuleConfig';
+  const settings = name === 'control-plane-manager' ? fieldsAt(fields, 'spec', 'settings', 'network') : {};
+  const { podSubnetCIDR, podSubnetNodeCIDRPrefix } = (isModule ? settings : fields) as ClusterNetworkSettings;
+  const property = `${isModule ? 'spec.settings.network.' : ''}podSubnetNodeCIDRPrefix`;
+  return { pods: Cidr.lenient(podSubnetCIDR), prefix: Number(podSubnetNodeCIDRPrefix ?? USUAL_NODE_PREFIX), property };
 }
 
-export const NODES_FIT_INTO_POD_NETWORK = objectRule<ClusterConfigurationFields>(
+export const NODES_FIT_INTO_POD_NETWORK = objectRule(
   {
     code: 'KV3705',
     level: 'error',
@@ -165,19 +189,19 @@ export const NODES_FIT_INTO_POD_NETWORK = objectRule<ClusterConfigurationFields>
     fix: 'choose a podSubnetNodeCIDRPrefix longer than the prefix of podSubnetCIDR',
     source: 'kube-controller-manager, which does not start',
   },
-  CLUSTER,
-  ({ fields }, report) => {
-    const pods = Cidr.lenient(fields.podSubnetCIDR);
-    if (pods === undefined || nodePrefix(fields) > pods.prefix) return;
-    report('podSubnetNodeCIDRPrefix', {
+  WITH_NETWORK,
+  (view, report) => {
+    const { pods, prefix, property } = podNetworkOf(view);
+    if (pods === undefined || prefix > pods.prefix) return;
+    report(property, {
       message: 'the network of the Pods is too small for a single node',
-      given: `/${nodePrefix(fields)} in ${pods.toString()}`,
+      given: `/${prefix} in ${pods.toString()}`,
       allowed: `longer than ${pods.prefix}`,
     });
   },
 );
 
-export const NODES_HAVE_ROOM_FOR_PODS = objectRule<ClusterConfigurationFields>(
+export const NODES_HAVE_ROOM_FOR_PODS = objectRule(
   {
     code: 'KV3706',
     level: 'error',
@@ -187,12 +211,13 @@ export const NODES_HAVE_ROOM_FOR_PODS = objectRule<ClusterConfigurationFields>(
     fix: 'choose a shorter podSubnetNodeCIDRPrefix, for example 24',
     source: 'our own',
   },
-  CLUSTER,
-  ({ fields }, report) => {
-    if (nodePrefix(fields) <= LONGEST_NODE_PREFIX) return;
-    report('podSubnetNodeCIDRPrefix', {
+  WITH_NETWORK,
+  (view, report) => {
+    const { prefix, property } = podNetworkOf(view);
+    if (prefix <= LONGEST_NODE_PREFIX) return;
+    report(property, {
       message: 'a node has too few addresses',
-      given: `/${nodePrefix(fields)}`,
+      given: `/${prefix}`,
       allowed: `at most ${LONGEST_NODE_PREFIX}`,
     });
   },
@@ -211,13 +236,13 @@ export const POD_NETWORK_HAS_ROOM_FOR_NODES = treeRule(
     source: 'kube-controller-manager',
   },
   (tree, report) => {
-    const cluster = clusterConfiguration(tree);
-    const pods = Cidr.lenient(cluster?.fields.podSubnetCIDR);
-    if (cluster === undefined || pods === undefined) return;
-    const room = 2 ** (nodePrefix(cluster.fields) - pods.prefix);
+    const [setting] = networkSettings(tree, 'podSubnetCIDR');
+    const pods = Cidr.lenient(setting?.value);
+    if (setting === undefined || pods === undefined) return;
+    const room = 2 ** (nodePrefixOf(tree) - pods.prefix);
     const planned = plannedNodes(tree);
     if (room < 1 || planned <= room) return;
-    report(cluster.scope, 'podSubnetNodeCIDRPrefix', {
+    report(setting.from.scope, setting.property.replace('podSubnetCIDR', 'podSubnetNodeCIDRPrefix'), {
       message: `${planned} nodes are planned`,
       given: `room for ${room} nodes`,
     });

@@ -1,9 +1,15 @@
+import { fieldsAt, stringAt } from '../../core/fields-at';
 import { Cidr } from '../../core/ip';
 import type { InitConfigurationFields } from '../kinds/init-configuration';
+import type { DeckhouseRelease } from '../release';
+import type { DeckhouseRegistry, DeckhouseRegistryProxy } from '../settings/deckhouse-registry';
+import { secondsOf } from '../settings/patterns';
 import { clusterConfiguration } from './cluster-documents';
 import { hostAddresses } from './host-addresses';
 import { listed } from './listed';
 import { networksOf } from './networks';
+import type { RenderedObject } from './rendered-object';
+import type { ModuleConfigFields, RenderedTree } from './rendered-tree';
 import { objectRule, treeRule } from './rule';
 
 // Registry and proxy.
@@ -29,22 +35,149 @@ export const HTTP_HAS_NO_CA = objectRule<InitConfigurationFields>(
   },
 );
 
+/** The InitConfiguration, if both it and the ModuleConfig deckhouse name a registry. */
+function secondRegistry(tree: RenderedTree): RenderedObject<InitConfigurationFields> | undefined {
+  const [init] = tree.own<InitConfigurationFields>('InitConfiguration');
+  const { imagesRepo, registryDockerCfg, registryCA, registryScheme } = init?.fields.deckhouse ?? {};
+  const isNamed = [imagesRepo, registryDockerCfg, registryCA, registryScheme].some((value) => value !== undefined);
+  return isNamed && tree.settings('deckhouse').registry !== undefined ? init : undefined;
+}
+
+const rejectsTwoRegistries = (release: DeckhouseRelease): boolean =>
+  release.isAtLeast('1.75') && !release.isAtLeast('1.77');
+const SET_TWICE = { message: 'the ModuleConfig deckhouse also sets the registry' };
+
 export const ONE_PLACE_FOR_THE_REGISTRY = treeRule(
   {
     code: 'KV3709',
     level: 'warning',
     title: 'the registry is set in two places',
     explanation:
-      'ModuleConfig deckhouse (settings.registry) and InitConfiguration both set where images come from. Newer ' +
-      'releases prefer the first: leave the other one out.',
+      'ModuleConfig deckhouse (settings.registry) and InitConfiguration both set where images come from. From 1.77 on ' +
+      'dhctl prefers the first: leave the other one out.',
     fix: 'leave one of the two out',
     source: 'dhctl',
   },
   (tree, report) => {
-    const module = tree.moduleConfig('deckhouse');
-    const [init] = tree.own<InitConfigurationFields>('InitConfiguration');
-    if (init === undefined || module === undefined || tree.settings('deckhouse').registry === undefined) return;
-    report(init.scope, 'deckhouse', { message: `${module.scope.node.path} also sets the registry` });
+    const init = secondRegistry(tree);
+    if (init !== undefined && !rejectsTwoRegistries(init.release)) report(init.scope, 'deckhouse', SET_TWICE);
+  },
+);
+
+export const DHCTL_TAKES_ONE_REGISTRY = treeRule(
+  {
+    code: 'KV3716',
+    level: 'error',
+    advice: true,
+    title: 'dhctl 1.75 and 1.76 reject a registry that is set in two places',
+    explanation:
+      'They install nothing if both InitConfiguration and the ModuleConfig deckhouse name a registry. A running cluster does not read the former.',
+    fix: 'remove the registry from InitConfiguration: `init: { deckhouse: {} }` of Deckhouse',
+    source: 'the config parser of dhctl 1.76',
+  },
+  (tree, report) => {
+    const init = secondRegistry(tree);
+    if (init !== undefined && rejectsTwoRegistries(init.release)) report(init.scope, 'deckhouse', SET_TWICE);
+  },
+);
+
+const REGISTRY = 'spec.settings.registry';
+const SECTIONS = { direct: 'Direct', unmanaged: 'Unmanaged', proxy: 'Proxy' } as const;
+const SHORTEST_TTL_SECONDS = 300;
+
+export const REGISTRY_SETTINGS_AGREE = objectRule<ModuleConfigFields>(
+  {
+    code: 'KV3717',
+    level: 'error',
+    advice: true,
+    title: 'the registry settings contradict each other',
+    explanation:
+      'dhctl rejects a user without a password and the reverse, a CA with HTTP, the section of another mode, and a ttl ' +
+      'below five minutes.',
+    fix: 'correct the registry settings of the module deckhouse',
+    source: 'the config parser of dhctl 1.76',
+  },
+  ['ModuleConfig'],
+  ({ name, fields }, report) => {
+    const registry: DeckhouseRegistry = name === 'deckhouse' ? fieldsAt(fields, 'spec', 'settings', 'registry') : {};
+    const { mode = 'Unmanaged' } = registry;
+    for (const section of Object.keys(SECTIONS) as (keyof typeof SECTIONS)[]) {
+      const source: DeckhouseRegistryProxy | undefined = registry[section];
+      if (source === undefined) continue;
+      const at = `${REGISTRY}.${section}`;
+      if (SECTIONS[section] !== mode) {
+        report(at, {
+          message: `the section is for the mode ${SECTIONS[section]}`,
+          given: `mode ${mode}`,
+          fix: `set mode: '${SECTIONS[section]}'`,
+        });
+      }
+      if ((source.username === undefined) !== (source.password === undefined)) {
+        const missing = source.username === undefined ? 'username' : 'password';
+        report(`${at}.${missing}`, {
+          message: `${missing} is missing`,
+          fix: 'set both username and password, or neither',
+        });
+      }
+      if (source.scheme === 'HTTP' && source.ca !== undefined && source.ca !== '') {
+        report(`${at}.ca`, { message: 'the scheme is HTTP', fix: 'remove ca, or set scheme to HTTPS' });
+      }
+      if (source.ttl !== undefined && secondsOf(source.ttl) < SHORTEST_TTL_SECONDS) {
+        report(`${at}.ttl`, {
+          message: 'the time is too short',
+          given: source.ttl,
+          allowed: 'at least 5m',
+          fix: 'set 5m or more',
+        });
+      }
+    }
+  },
+);
+
+export const REGISTRY_FITS_THE_CLUSTER = treeRule(
+  {
+    code: 'KV3718',
+    level: 'error',
+    advice: true,
+    title: 'dhctl cannot install this cluster with these registry settings',
+    explanation:
+      'dhctl does not install in the mode Local, nor in the mode Proxy in a cloud, nor with any registry settings if the ' +
+      'container runtime is NotManaged. A running static cluster can switch to Local: acknowledge this then.',
+    fix: 'choose the mode Direct or Unmanaged; with the runtime NotManaged, set the registry in InitConfiguration instead',
+    source: 'the config parser of dhctl 1.76',
+  },
+  (tree, report) => {
+    const [cluster, module] = [clusterConfiguration(tree), tree.moduleConfig('deckhouse')];
+    const { registry } = tree.settings('deckhouse');
+    if (cluster === undefined || module === undefined || registry === undefined || !cluster.release.isAtLeast('1.75'))
+      return;
+    const mode = stringAt(registry, 'mode');
+    const { clusterType, defaultCRI } = cluster.fields;
+    if (mode === 'Local')
+      report(module.scope, `${REGISTRY}.mode`, { message: 'dhctl does not install in this mode', given: mode });
+    if (mode === 'Proxy' && clusterType === 'Cloud')
+      report(module.scope, `${REGISTRY}.mode`, { message: 'only static clusters have this mode', given: mode });
+    if (defaultCRI === 'NotManaged')
+      report(cluster.scope, 'defaultCRI', {
+        message: 'the registry settings need a runtime that Deckhouse manages',
+        given: defaultCRI,
+      });
+  },
+);
+
+export const DECKHOUSE_HAS_SETTINGS = objectRule<ModuleConfigFields>(
+  {
+    code: 'KV3719',
+    level: 'warning',
+    title: 'the ModuleConfig deckhouse has no settings',
+    explanation: 'An admission policy rejects every write of such an object, and dhctl can crash on it.',
+    fix: 'add version: 1 and a setting, such as logLevel: Info',
+    source: "Deckhouse's policy mc-update-windows; the config parser of dhctl 1.76",
+  },
+  ['ModuleConfig'],
+  ({ name, fields, release }, report) => {
+    if (name === 'deckhouse' && fields.spec?.settings === undefined && release.isAtLeast('1.76'))
+      report('spec', { message: 'settings is missing' });
   },
 );
 

@@ -1,3 +1,4 @@
+import * as access from './access';
 import * as audit from './audit';
 import * as clusterFiles from './cluster-files';
 import * as clusterRegistry from './cluster-registry';
@@ -14,6 +15,7 @@ import * as nodeGroupTree from './node-group-tree';
 import * as nodeRoles from './node-roles';
 import * as ownership from './ownership';
 import * as quorum from './quorum';
+import * as releases from './releases';
 import type { ObjectRule, TreeRule } from './rule';
 import { isRule } from './rule';
 import * as scheduler from './scheduler';
@@ -21,9 +23,11 @@ import * as scheduling from './scheduling';
 import * as staticInstances from './static-instances';
 import * as yandex from './yandex';
 import * as yandexMachines from './yandex-machines';
+import * as yandexOffers from './yandex-offers';
 
 // Each exported rule of these files is included: a new rule needs no change here, a new file one line.
 const FILES = [
+  access,
   audit,
   clusterFiles,
   clusterRegistry,
@@ -40,11 +44,13 @@ const FILES = [
   nodeRoles,
   ownership,
   quorum,
+  releases,
   scheduler,
   scheduling,
   staticInstances,
   yandex,
   yandexMachines,
+  yandexOffers,
 ];
 const RULES: readonly (ObjectRule | TreeRule)[] = FILES.flatMap((file) => Object.values<unknown>(file)).filter(isRule);
 

@@ -1,10 +1,10 @@
 import { isPlain } from '../../core/check-shape';
 import { closest } from '../../core/format';
-import { featureGatesOf, knowsFeatureGate } from '../feature-gates';
+import { featureGatesOf, knowsFeatureGate, mayHaveNewGates } from '../feature-gates';
 import type { ControlPlaneManagerSettings } from '../settings/control-plane-manager';
 import type { GlobalModuleSettings } from '../settings/global';
 import { CronSchedule } from '../../core/cron';
-import { clusterConfiguration, yandexConfiguration } from './cluster-documents';
+import { clusterConfiguration, networkSettings, yandexConfiguration } from './cluster-documents';
 import { mastersOf } from './quorum';
 import { treeRule } from './rule';
 import type { RenderedObject } from './rendered-object';
@@ -69,6 +69,7 @@ export const FEATURE_GATES_ARE_KNOWN = treeRule(
     (module?.settings.enabledFeatureGates ?? []).forEach((gate, i) => {
       if (module === undefined || knowsFeatureGate(gate, version)) return;
       const guess = closest(gate, featureGatesOf(version));
+      if (guess === undefined && mayHaveNewGates(version)) return;
       report(module.object.scope, `spec.settings.enabledFeatureGates[${i}]`, {
         message:
           version === undefined
@@ -87,7 +88,7 @@ export function kubernetesVersion(tree: RenderedTree): string | undefined {
   const own = controlPlane(tree)?.settings.kubernetesVersion;
   if (own !== undefined) return own === 'Default' ? controlPlane(tree)?.object.release.defaultKubernetesVersion : own;
   const version = cluster?.fields.kubernetesVersion;
-  return version === 'Automatic' ? cluster?.release.defaultKubernetesVersion : version;
+  return version === 'Automatic' || version === undefined ? cluster?.release.defaultKubernetesVersion : version;
 }
 
 const USUAL_DOMAIN = 'cluster.local';
@@ -105,10 +106,11 @@ export const PUBLIC_DOMAIN_IS_NOT_THE_CLUSTERS = treeRule(
   },
   (tree, report) => {
     const object = tree.moduleConfig('global');
+    const [setting] = networkSettings(tree, 'clusterDomain');
     const cluster = clusterConfiguration(tree);
     const { modules } = tree.settings('global');
     const template = isPlain(modules) ? modules.publicDomainTemplate : undefined;
-    const domain = cluster?.fields.clusterDomain ?? USUAL_DOMAIN;
+    const domain = setting?.value ?? USUAL_DOMAIN;
     if (object === undefined || typeof template !== 'string' || !template.includes(domain)) return;
     const details = {
       message: `publicDomainTemplate is inside ${domain}, the domain of the cluster`,
@@ -148,9 +150,8 @@ export const ONE_PLACE_FOR_THE_VERSION = treeRule(
     level: 'warning',
     title: 'the Kubernetes version is set in two places',
     explanation:
-      'From 1.78 on the settings of control-plane-manager decide, and ClusterConfiguration, which must ' +
-      'name a version, is only used when they do not. Keep the two equal, or write Automatic there.',
-    fix: 'keep the two equal, or write Automatic in ClusterConfiguration',
+      'From 1.78 on the settings of control-plane-manager decide, and ClusterConfiguration is only used when they name no version.',
+    fix: 'remove kubernetesVersion from ClusterConfiguration',
     source: 'Deckhouse 1.78',
   },
   (tree, report) => {

@@ -30,6 +30,9 @@ function controlPlaneRule(
   });
 }
 
+const MIGRATE =
+  'write version 3: set `controlPlaneManager.network` of Deckhouse, or `newestVersion` of a single construct';
+
 export const SETTINGS_ARE_OF_THE_NEWEST_VERSION = objectRule<OwnModuleConfig>(
   {
     code: 'KV3401',
@@ -37,7 +40,8 @@ export const SETTINGS_ARE_OF_THE_NEWEST_VERSION = objectRule<OwnModuleConfig>(
     title: 'settings have an older version than the newest of the release',
     explanation:
       'The platform converts them, and raises an alert. `ControlPlaneManager`, `GlobalSettings` and `NodeManager` ' +
-      'write the newest version of the release.',
+      'write the newest version of the release. For 1.78, `global` and `user-authn` need `newestVersion`, which a cluster sets if ' +
+      'it has `controlPlaneManager.network`.',
     fix: 'use `ControlPlaneManager`, `GlobalSettings` or `NodeManager`, or write the newest version of the release',
     source: "Deckhouse's ModuleConfig webhook",
   },
@@ -52,6 +56,7 @@ export const SETTINGS_ARE_OF_THE_NEWEST_VERSION = objectRule<OwnModuleConfig>(
       message: `${release.name} reads version ${newest}`,
       given: String(spec.version),
       allowed: String(newest),
+      ...(release.version === '1.78' && ['global', 'user-authn'].includes(name) ? { fix: MIGRATE } : {}),
     });
   },
 );

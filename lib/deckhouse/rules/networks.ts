@@ -1,6 +1,8 @@
+import { stringAt } from '../../core/fields-at';
 import { Cidr } from '../../core/ip';
+import { cloudOfKind } from '../kinds/cloud-configuration';
 import type { StaticClusterConfigurationFields } from '../kinds/static-cluster-configuration';
-import { clusterConfiguration, yandexConfiguration } from './cluster-documents';
+import { cloudConfiguration, networkSettings } from './cluster-documents';
 import type { RenderedObject } from './rendered-object';
 import type { RenderedTree } from './rendered-tree';
 
@@ -19,29 +21,28 @@ export interface Network {
 
 /** All networks of a cluster that can be read. */
 export function networksOf(tree: RenderedTree): readonly Network[] {
-  const cluster = clusterConfiguration(tree);
-  const yandex = yandexConfiguration(tree);
+  const cloud = cloudConfiguration(tree);
+  // The first one that is set is the narrowest.
+  const [ofNodes] = (cloudOfKind(cloud?.kind)?.networks ?? []).flatMap((property) => {
+    const value = stringAt(cloud?.fields, ...property.split('.'));
+    return value === undefined ? [] : [{ value, from: cloud, property }];
+  });
   const statics = tree.own<StaticClusterConfigurationFields>('StaticClusterConfiguration');
   const found = [
-    { name: 'network of the Pods', from: cluster, property: 'podSubnetCIDR', text: cluster?.fields.podSubnetCIDR },
-    {
-      name: 'network of the Services',
-      from: cluster,
-      property: 'serviceSubnetCIDR',
-      text: cluster?.fields.serviceSubnetCIDR,
-    },
-    { name: NODES, from: yandex, property: 'nodeNetworkCIDR', text: yandex?.fields.nodeNetworkCIDR },
+    { name: 'network of the Pods', ...networkSettings(tree, 'podSubnetCIDR')[0] },
+    { name: 'network of the Services', ...networkSettings(tree, 'serviceSubnetCIDR')[0] },
+    { name: NODES, ...ofNodes },
     ...statics.flatMap((from) =>
-      (from.fields.internalNetworkCIDRs ?? []).map((text, i) => ({
+      (from.fields.internalNetworkCIDRs ?? []).map((value, i) => ({
         name: INTERNAL,
         from,
         property: `internalNetworkCIDRs[${i}]`,
-        text,
+        value,
       })),
     ),
   ];
-  return found.flatMap(({ name, from, property, text }) => {
-    const cidr = Cidr.lenient(text);
+  return found.flatMap(({ name, from, property = '', value }) => {
+    const cidr = Cidr.lenient(value);
     return from === undefined || cidr === undefined ? [] : [{ name, from, property, cidr }];
   });
 }

@@ -1,5 +1,9 @@
-import { show } from '../../core/format';
+import type { IConstruct } from 'constructs';
+
+import { fieldAt, itemsAt } from '../../core/fields-at';
+import { propertyPath, show } from '../../core/format';
 import type { NodeGroupConfigurationSpec } from '../kinds/node-group-configuration';
+import { findUnclosedBlock } from './bash-blocks';
 import { listed } from './listed';
 import { objectRule, treeRule } from './rule';
 
@@ -33,6 +37,59 @@ export const GROUPS_OF_CONFIGURATION_EXIST = treeRule(
         });
       });
     }
+  },
+);
+
+const GROUP_LABEL = 'node.deckhouse.io/group';
+
+export const SELECTED_GROUPS_EXIST = treeRule(
+  {
+    code: 'KV3827',
+    level: 'warning',
+    title: 'an object selects a node group that does not exist',
+    explanation:
+      'An ingress controller without a node never becomes ready, and an installation waits for it. A LocalPathProvisioner or ' +
+      'a NodeUser has no effect. This is checked only if the program has node groups.',
+    fix: 'create the group, or declare one that is created elsewhere: ExistingObjects.of(scope).addNodeGroup(name)',
+    source: 'our own; the platform accepts it',
+  },
+  (tree, report) => {
+    if (tree.nodeGroups.length === 0) return;
+    const known = new Set(['master', ...tree.nodeGroups.map((group) => group.name)]);
+    const check = (scope: IConstruct, property: string, name: unknown): void => {
+      if (typeof name !== 'string' || name === ALL || known.has(name) || tree.exists(`NodeGroup/${name}`)) return;
+      report(scope, property, { message: 'the group does not exist', given: name, allowed: listed(known) });
+    };
+    for (const { scope, fields } of tree.own('IngressNginxController')) {
+      check(
+        scope,
+        propertyPath('spec.nodeSelector', GROUP_LABEL),
+        fieldAt(fields, 'spec', 'nodeSelector', GROUP_LABEL),
+      );
+    }
+    for (const { scope, fields } of [...tree.own('LocalPathProvisioner'), ...tree.own('NodeUser')]) {
+      itemsAt(fields, 'spec', 'nodeGroups').forEach((name, i) => check(scope, `spec.nodeGroups[${i}]`, name));
+    }
+  },
+);
+
+export const BLOCKS_ARE_CLOSED = objectRule<ConfigurationBody>(
+  {
+    code: 'KV3828',
+    level: 'warning',
+    title: 'bash cannot parse a node configuration',
+    explanation:
+      'Nodes repeat a step that fails, and take no other update meanwhile. Scripts with template blocks are not checked.',
+    fix: 'close each `if` with `fi`, each `do` with `done`, and each `case` with `esac`; `bash -n` finds the line',
+    source: 'bash',
+  },
+  KIND,
+  ({ fields: { spec } }, report) => {
+    // The branches of a template need not be whole by themselves.
+    if (languageOf(spec.content) !== undefined || actionsOf(spec.content).actions.some((action) => OPENS.test(action)))
+      return;
+    const message = findUnclosedBlock(spec.content);
+    if (message !== undefined) report('spec.content', { message });
   },
 );
 

@@ -1,5 +1,5 @@
 import type { DeckhouseRelease } from '../release';
-import { clusterConfiguration, yandexConfiguration } from './cluster-documents';
+import { clusterConfiguration, nodePrefixOf, yandexConfiguration } from './cluster-documents';
 import { listed } from './listed';
 import type { Place } from './rule';
 import { treeRule } from './rule';
@@ -231,8 +231,6 @@ function untolerated(tree: RenderedTree): readonly Untolerated[] {
   );
 }
 
-const USUAL_NODE_PREFIX = 24;
-
 export const PODS_FIT_NODE_PREFIX = treeRule(
   {
     code: 'KV3336',
@@ -246,7 +244,7 @@ export const PODS_FIT_NODE_PREFIX = treeRule(
     source: `${WEBHOOK}: denied in 1.74, a warning since`,
   },
   (tree, report) => {
-    const prefix = Number(clusterConfiguration(tree)?.fields.podSubnetNodeCIDRPrefix ?? USUAL_NODE_PREFIX);
+    const prefix = nodePrefixOf(tree);
     if (!Number.isInteger(prefix)) return;
     const addresses = 2 ** (32 - prefix) - 3;
     for (const { scope, fields } of tree.nodeGroups) {

@@ -46,13 +46,14 @@ export const PERMANENT_MACHINES_ARE_DHCTLS = objectRule<NodeGroupFields>(
     level: 'error',
     advice: true,
     title: 'a CloudPermanent group has cloudInstances',
-    explanation: 'dhctl creates the machines of such a group: cloudInstances is accepted, but has no effect.',
+    explanation:
+      'dhctl creates the machines of such a group: before 1.78, cloudInstances is accepted, but has no effect.',
     fix: 'remove cloudInstances',
     source: 'our own; the CRD accepts it',
   },
   KINDS,
-  ({ fields: { spec } }, report) => {
-    if (spec.nodeType !== 'CloudPermanent' || spec.cloudInstances === undefined) return;
+  ({ fields: { spec }, release }, report) => {
+    if (spec.nodeType !== 'CloudPermanent' || spec.cloudInstances === undefined || release.isAtLeast('1.78')) return;
     report('spec.cloudInstances', {
       message: 'a group of type CloudPermanent has cloudInstances',
       fix: NO_CLOUD_INSTANCES,
@@ -282,5 +283,43 @@ export const RESERVED_KEYS = objectRule<NodeGroupFields>(
         fix: 'use your own domain',
       });
     }
+  },
+);
+
+export const DRAIN_TIMEOUT_IS_IN_RANGE = objectRule<NodeGroupFields>(
+  {
+    code: 'KV3318',
+    level: 'error',
+    title: 'the drain timeout is outside the range of 1.78',
+    explanation: 'From 1.78 on, nodeDrainTimeoutSecond must be 30 to 7200.',
+    fix: 'set 30 to 7200 seconds',
+    source: `${CRD} of 1.78`,
+  },
+  KINDS,
+  ({ fields: { spec }, release }, report) => {
+    const seconds = spec.nodeDrainTimeoutSecond;
+    if (seconds === undefined || !release.isAtLeast('1.78') || (seconds >= 30 && seconds <= 7200)) return;
+    report('spec.nodeDrainTimeoutSecond', {
+      message: 'the timeout is outside its range',
+      given: `${seconds} s`,
+      allowed: '30 to 7200 s',
+    });
+  },
+);
+
+export const MASTERS_HAVE_A_SHELL = objectRule<NodeGroupFields>(
+  {
+    code: 'KV3319',
+    level: 'warning',
+    title: 'the masters are immutable, so runbooks cannot log in to them',
+    explanation:
+      'Immutable nodes have neither SSH nor a shell. Backups, status.sh and all repairs need both on the masters.',
+    fix: 'leave out systemType for the masters, or acknowledge this',
+    source: "Deckhouse's release notes of 1.78",
+  },
+  KINDS,
+  ({ name, fields: { spec } }, report) => {
+    if (name === 'master' && spec.systemType === 'Immutable')
+      report('spec.systemType', { message: 'the masters have no SSH', given: 'Immutable' });
   },
 );

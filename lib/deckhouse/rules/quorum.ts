@@ -1,6 +1,7 @@
+import { fieldsAt } from '../../core/fields-at';
 import { isQuorate } from '../../topology/quorum';
 import { matches } from './label-selector';
-import { yandexConfiguration } from './cluster-documents';
+import { cloudConfiguration, yandexConfiguration } from './cluster-documents';
 import type { Place } from './rule';
 import { treeRule } from './rule';
 import { handWrittenFirst, SKIP_BOOTSTRAP, staticInstances } from './static-instances';
@@ -21,14 +22,17 @@ export interface Masters {
 }
 
 export function mastersOf(tree: RenderedTree): Masters | undefined {
-  const yandex = yandexConfiguration(tree);
-  if (yandex !== undefined) {
-    const { replicas } = yandex.fields.masterNodeGroup;
-    return { count: replicas, from: yandex, property: 'masterNodeGroup.replicas', how: `${replicas} masters` };
+  const cloud = cloudConfiguration(tree);
+  if (cloud !== undefined) {
+    const { replicas } = cloud.fields.masterNodeGroup;
+    return { count: replicas, from: cloud, property: 'masterNodeGroup.replicas', how: `${replicas} masters` };
   }
   const group = tree.nodeGroups.find((g) => g.name === 'master');
   if (group === undefined) return undefined;
   const { cloudInstances, staticInstances: statics } = group.fields.spec;
+  const total = migratedSize(tree, group);
+  if (total !== undefined)
+    return { count: total, from: group, property: 'spec.cloudInstances.minPerZone', how: `${total} masters` };
   if (cloudInstances?.zones !== undefined) {
     const { zones, maxPerZone } = cloudInstances;
     const how = `${maxPerZone} in each of ${zones.length} zones`;
@@ -42,6 +46,14 @@ export function mastersOf(tree: RenderedTree): Masters | undefined {
   const outside = bootstrappedOutside(tree, group);
   const how = `count ${count}${outside === 0 ? '' : ` and ${outside} bootstrapped outside of it`}`;
   return { count: count + outside, from: group, property: 'spec.staticInstances.count', how };
+}
+
+/** The size of a group of a provider that has moved to a ModuleConfig. Despite its name, `minPerZone` is the total there. */
+function migratedSize(tree: RenderedTree, group: RenderedObject<NodeGroupFields>): number | undefined {
+  const { nodeType, cloudInstances } = group.fields.spec;
+  return nodeType === 'CloudPermanent' && tree.releaseOf(group).isAtLeast('1.78')
+    ? cloudInstances?.minPerZone
+    : undefined;
 }
 
 /** @internal Set on the master group when the program says which masters exist. */
@@ -80,7 +92,7 @@ function atMasters(tree: RenderedTree): Place | undefined {
 }
 
 /** The zones of the cloud, in the order in which dhctl fills them; undefined in another cloud and without a cloud. */
-function cloudZones(tree: RenderedTree): readonly string[] | undefined {
+export function cloudZones(tree: RenderedTree): readonly string[] | undefined {
   const yandex = yandexConfiguration(tree);
   if (yandex === undefined) return undefined;
   const { zones } = yandex.fields;
@@ -90,8 +102,9 @@ function cloudZones(tree: RenderedTree): readonly string[] | undefined {
 /** The maximum number of nodes of a group, where the program sets it. */
 export function sizeOf(tree: RenderedTree, group: RenderedObject<NodeGroupFields>): number | undefined {
   const { staticInstances: statics, cloudInstances } = group.fields.spec;
-  const permanent = yandexConfiguration(tree)?.fields.nodeGroups?.find((g) => g.name === group.name);
-  if (permanent !== undefined) return permanent.replicas;
+  const permanent = cloudConfiguration(tree)?.fields.nodeGroups?.find((g) => g.name === group.name);
+  const total = permanent?.replicas ?? migratedSize(tree, group);
+  if (total !== undefined) return total;
   if (cloudInstances !== undefined) {
     const zones = cloudInstances.zones ?? cloudZones(tree);
     return cloudInstances.maxPerZone * (zones?.length ?? 1);
@@ -246,6 +259,38 @@ export const HIGH_AVAILABILITY_IS_ON = treeRule(
     report(global.scope, 'spec.settings.highAvailability', details, {
       scope: masters.from.scope,
       property: masters.property,
+    });
+  },
+);
+
+export const MASTERS_SURVIVE_A_ZONE = treeRule(
+  {
+    code: 'KV3107',
+    level: 'warning',
+    title: 'most masters are in one zone of the cloud',
+    explanation:
+      'dhctl distributes the masters over the zones. With fewer than three zones, the loss of one takes the quorum.',
+    fix: 'name three zones; if the cloud has fewer, acknowledge this',
+    source: 'our own',
+  },
+  (tree, report) => {
+    const cloud = cloudConfiguration(tree);
+    // KV3623 covers Yandex Cloud, whose zones the library knows.
+    if (cloud === undefined || cloud === yandexConfiguration(tree)) return;
+    const { masterNodeGroup, zones } = cloud.fields;
+    const ofVolumes = Object.keys(fieldsAt(masterNodeGroup.volumeTypeMap));
+    const places = [
+      ['masterNodeGroup.zones', masterNodeGroup.zones ?? []],
+      ['masterNodeGroup.volumeTypeMap', ofVolumes],
+      ['zones', zones ?? []],
+    ] as const;
+    const [property, used] = places.find(([, list]) => list.length > 0) ?? [];
+    if (property === undefined || masterNodeGroup.replicas < 3 || used.length >= 3) return;
+    const most = Math.ceil(masterNodeGroup.replicas / used.length);
+    report(cloud.scope, property, {
+      message: `${most} of ${masterNodeGroup.replicas} masters are in one zone`,
+      given: used.join(', '),
+      allowed: 'at least 3 zones',
     });
   },
 );

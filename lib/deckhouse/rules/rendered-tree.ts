@@ -4,6 +4,7 @@ import { checkShape } from '../../core/check-shape';
 import type { ObjectShape } from '../../core/shape';
 import { isPlain } from '../../core/type-guards';
 import type { ExistingFacts, KnownHost } from '../existing-objects';
+import { CLOUD_KINDS } from '../kinds/cloud-configuration';
 import type { FieldValues } from '../kinds/kind';
 import type { NodeTemplate } from '../kinds/node-group-instances';
 import type { NodeGroupSpec, NodeType } from '../kinds/node-group-spec';
@@ -40,7 +41,7 @@ export class RenderedTree {
     }
     const written = this.of('NodeGroup').flatMap((o) => nodeGroupOf(o) ?? []);
     const names = new Set(written.map((group) => group.name));
-    const made = this.own<FieldValues>('YandexClusterConfiguration').flatMap(groupsOfDhctl);
+    const made = this.of(...CLOUD_KINDS).flatMap(nodeGroupsOf);
     this.groups = [...written, ...made.filter((group) => !names.has(group.name))];
   }
 
@@ -161,5 +162,5 @@ function groupsOfDhctl(document: RenderedObject<FieldValues>): readonly Rendered
 /** The node groups that an object is, or that dhctl creates from it. */
 export function nodeGroupsOf(object: RenderedObject<FieldValues>): readonly RenderedObject<NodeGroupFields>[] {
   if (object.kind === 'NodeGroup') return [nodeGroupOf(object) ?? []].flat();
-  return object.own && object.kind === 'YandexClusterConfiguration' ? groupsOfDhctl(object) : [];
+  return object.own && CLOUD_KINDS.includes(object.kind) ? groupsOfDhctl(object) : [];
 }

@@ -1,7 +1,7 @@
 import type { IConstruct } from 'constructs';
 
 import type { ShapeFault } from '../../core/check-shape';
-import { isUnresolved } from '../../core/check-shape';
+import { isError, isUnresolved } from '../../core/check-shape';
 import { KvorumError } from '../../core/error';
 import type { Finding } from '../../core/finding';
 import { Findings } from '../../core/findings';
@@ -73,8 +73,8 @@ function judgeTree(root: IConstruct): readonly Finding[] {
     if (object === undefined) continue;
     const faults = object.own ? (scope as unknown as Checked)._check(object.manifest) : [];
     for (const { type, details } of faults) findings.push({ type, scope, details });
-    byCluster.get(clusters.of(scope))?.[faults.length > 0 ? 'faulty' : 'sound'].push(object);
-    if (faults.length > 0 || !object.own) continue;
+    byCluster.get(clusters.of(scope))?.[faults.some(isError) ? 'faulty' : 'sound'].push(object);
+    if (faults.some(isError) || !object.own) continue;
     for (const [type, details] of judge(object)) findings.push({ type, scope, details });
   }
   const factsOf = existingFacts(clusters, constructs);

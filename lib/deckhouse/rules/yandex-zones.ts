@@ -16,3 +16,14 @@ export function openZones(release: DeckhouseRelease): readonly string[] {
 export function newZones(release: DeckhouseRelease): readonly string[] {
   return NEW_ZONES.filter((zone) => allZones(release).includes(zone));
 }
+
+/** The zones of a group's machines, as dhctl derives them from both lists. */
+export function usedZones(
+  own: readonly string[] | undefined,
+  cluster: readonly string[] | undefined,
+  release: DeckhouseRelease,
+): readonly string[] {
+  const all = cluster === undefined || cluster.length === 0 ? allZones(release) : cluster;
+  const common = (own ?? all).filter((zone) => all.includes(zone));
+  return common.length === 0 ? all : common;
+}

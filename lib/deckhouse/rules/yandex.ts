@@ -1,26 +1,14 @@
 import { Cidr } from '../../core/ip';
 import { SecretValue } from '../../core/secret-value';
 import { FULL_ZONE, zonesFix } from '../../yandex/facts/zones';
-import type { DeckhouseRelease } from '../release';
 import { isPublicKey } from '../public-key';
 import type { ClusterConfigurationFields } from '../kinds/cluster-configuration';
 import type { YandexClusterConfigurationFields } from '../kinds/yandex-cluster-configuration';
 import { objectRule } from './rule';
 import { yandexGroups } from './yandex-machines';
-import { allZones, newZones, openZones } from './yandex-zones';
+import { allZones, newZones, openZones, usedZones } from './yandex-zones';
 
 const DOCUMENT = ['YandexClusterConfiguration'];
-
-/** The zones of a group's machines, as dhctl derives them from both lists. */
-function usedZones(
-  own: readonly string[] | undefined,
-  cluster: readonly string[] | undefined,
-  release: DeckhouseRelease,
-): readonly string[] {
-  const all = cluster === undefined || cluster.length === 0 ? allZones(release) : cluster;
-  const common = (own ?? all).filter((zone) => all.includes(zone));
-  return common.length === 0 ? all : common;
-}
 
 export const SUBNET_FOR_EVERY_ZONE = objectRule<YandexClusterConfigurationFields>(
   {
@@ -79,7 +67,7 @@ export const MASTERS_IN_DIFFERENT_ZONES = objectRule<YandexClusterConfigurationF
   {
     code: 'KV3623',
     level: 'warning',
-    title: 'several masters share a zone although there are more zones',
+    title: 'several masters share a zone',
     explanation:
       'The loss of a zone takes down all masters in it. With three masters in fewer than three zones it ' +
       'can take the quorum.',
@@ -91,7 +79,14 @@ export const MASTERS_IN_DIFFERENT_ZONES = objectRule<YandexClusterConfigurationF
     const { replicas, zones } = fields.masterNodeGroup;
     const used = usedZones(zones, fields.zones, release);
     const possible = [...new Set([...used, ...openZones(release)])].toSorted();
-    if (replicas < 3 || used.length >= Math.min(replicas, possible.length)) return;
+    if (replicas < 3 || used.length >= Math.min(replicas, Math.max(3, possible.length))) return;
+    if (possible.length < 3) {
+      return report('masterNodeGroup.zones', {
+        message: `${Math.ceil(replicas / used.length)} of ${replicas} masters are in one zone, and ${release.name} has no third zone that takes machines`,
+        given: used.join(', '),
+        fix: 'use Deckhouse 1.77 or later, which has ru-central1-e',
+      });
+    }
     report('masterNodeGroup.zones', {
       message: `${replicas} masters go to ${used.length} of ${possible.length} zones`,
       given: used.join(', '),

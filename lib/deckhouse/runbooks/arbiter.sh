@@ -71,7 +71,9 @@ do_dismiss_arbiter() {
   on "$1" << 'HOST'
 # @hand_over@
 HOST
-  kube label node "$1" node.deckhouse.io/etcd-arbiter- node.deckhouse.io/group-
+  # An admission policy lets only Deckhouse change this label.
+  kube label node "$1" node.deckhouse.io/etcd-arbiter- node.deckhouse.io/group- \
+    --as=system:serviceaccount:d8-system:deckhouse --as-group=system:masters
 }
 
 # Nothing is to take its place

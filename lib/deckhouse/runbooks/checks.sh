@@ -13,11 +13,33 @@ said=$(kubectl --server="https://$address:6443" --request-timeout=5s get --raw /
 if [ "$said" != ok ]; then echo "no: its API server is not ready" && return; fi
 ready=$(kubectl get node "$host" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
 if [ "$ready" != True ]; then echo "no: the node is not Ready" && return; fi
-manager=$(kubectl -n kube-system get pods -l app=d8-control-plane-manager --field-selector="spec.nodeName=$host" \
-  -o 'jsonpath={.items[*].status.conditions[?(@.type=="ContainersReady")].status}')
-if [ "$manager" != True ]; then echo "no: its control-plane-manager is not ready" && return; fi
+# @manager_is_done@
 in_order ${coming-}
 HOST
+}
+
+# Up to 1.76, the Pod of control-plane-manager becomes ready when it has set up its master.
+manager_is_ready() {
+  manager=$(kubectl -n kube-system get pods -l app=d8-control-plane-manager --field-selector="spec.nodeName=$host" \
+    -o 'jsonpath={.items[*].status.conditions[?(@.type=="ContainersReady")].status}')
+  if [ "$manager" != True ]; then echo "no: its control-plane-manager is not ready" && return; fi
+}
+
+# From 1.77 on that Pod is ready at once. The conditions of a ControlPlaneNode do not look at the Pods before 1.78.
+control_plane_is_done() {
+  for pod in etcd kube-apiserver kube-controller-manager kube-scheduler; do
+    ready=$(kubectl -n kube-system get pod "$pod-$host" --ignore-not-found -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
+    if [ "$ready" != True ]; then echo "no: the Pod $pod-$host is not ready" && return; fi
+  done
+  conditions=$(kubectl -n kube-system get controlplanenode "$host" --ignore-not-found \
+    -o 'jsonpath={range .status.conditions[*]} {.type}={.status}{end}')
+  for condition in EtcdReady APIServerReady ControllerManagerReady SchedulerReady; do
+    if [[ "$conditions " != *" $condition=True "* ]]; then echo "no: its ControlPlaneNode does not have $condition" && return; fi
+  done
+  operations=$(kubectl -n kube-system get controlplaneoperations \
+    -o 'jsonpath={range .items[*]}{.spec.nodeName}|{.metadata.name}|{.spec.steps[*]}|{.status.conditions[?(@.type=="Completed")].reason}{"\n"}{end}')
+  pending=$(awk -F '|' -v host="$host" '$1 == host && $3 != "CertObserve" && $4 !~ /^Operation(Completed|Abandoned)$/ { print $2; exit }' <<< "$operations")
+  if [ -n "$pending" ]; then echo "no: the ControlPlaneOperation $pending has not ended" && return; fi
 }
 
 # The arbiter works: etcd, node
@@ -49,9 +71,7 @@ said=$(kubectl --server="https://$address:6443" --request-timeout=5s get --raw /
 if [ "$said" != ok ]; then echo "no: its API server is not ready" && return; fi
 ready=$(kubectl get node "$host" -o 'jsonpath={.status.conditions[?(@.type=="Ready")].status}')
 if [ "$ready" != True ]; then echo "no: the node is not Ready" && return; fi
-manager=$(kubectl -n kube-system get pods -l app=d8-control-plane-manager --field-selector="spec.nodeName=$host" \
-  -o 'jsonpath={.items[*].status.conditions[?(@.type=="ContainersReady")].status}')
-if [ "$manager" != True ]; then echo "no: its control-plane-manager is not ready" && return; fi
+# @manager_is_done@
 in_order ${coming-}
 HOST
 }

@@ -1,3 +1,4 @@
+import type { BashValues } from '../../runbooks/bash-file';
 import { BashFile } from '../../runbooks/bash-file';
 import type { RunbookHost } from '../../runbooks/host';
 import type { Machine, Step } from '../../runbooks/step';
@@ -6,6 +7,7 @@ import { masterWorks } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import source from './checks.sh';
 import type { DeckhouseRunbookCluster } from './cluster';
+import { isAtLeast } from './cluster';
 
 const BASH = new BashFile(source);
 const NOTHING_DONE = text('nothing was changed by this step');
@@ -30,11 +32,17 @@ export function queueEmpty(id = 'queue'): Step {
 /**
  * A host is a master that works, or the arbiter: the gate before anything happens to the next one. It is asked in the way in which
  * Deckhouse answers: its API server knows nobody without a name.
+ *
+ * @param release The release that the cluster runs by then.
  */
-export function hostWorks(cluster: DeckhouseRunbookCluster, machine: Machine): Step {
+export function hostWorks(cluster: DeckhouseRunbookCluster, machine: Machine, release = cluster.release): Step {
   return cluster.arbiter === machine.name
     ? arbiterWorks(cluster, machine)
-    : { ...masterWorks(cluster, machine), ...BASH.step('deckhouse_master_works') };
+    : { ...masterWorks(cluster, machine), ...BASH.step('deckhouse_master_works', managerCheck(release)) };
+}
+
+function managerCheck(release: string): BashValues {
+  return { manager_is_done: BASH.lines(isAtLeast(release, 77) ? 'control_plane_is_done' : 'manager_is_ready') };
 }
 
 /** The arbiter works. It has no API server, so a master is asked for its node. */
@@ -63,10 +71,14 @@ export function arbiterStays(cluster: DeckhouseRunbookCluster, arbiter: Machine,
  * The other masters work, each asked by itself. Without this, healthy masters have been removed beside a broken one, and the cluster was
  * lost.
  */
-export function remainingWork(remaining: readonly RunbookHost[], leaving: RunbookHost): Step {
+export function remainingWork(
+  { release }: Pick<DeckhouseRunbookCluster, 'release'>,
+  remaining: readonly RunbookHost[],
+  leaving: RunbookHost,
+): Step {
   const hosts = remaining.map(({ name }) => name);
   return {
-    ...BASH.step('remaining_work'),
+    ...BASH.step('remaining_work', managerCheck(release)),
     id: `remaining-${leaving.name}`,
     title: text('The other masters work, each asked by itself'),
     hosts,

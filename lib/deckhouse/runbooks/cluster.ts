@@ -7,11 +7,12 @@ import type { EtcdVersion } from '../../etcd/version';
 import { VERSION } from '../../etcd/version';
 import { BashFile } from '../../runbooks/bash-file';
 import type { ScriptParts } from '../../runbooks/cluster';
-import { RunbookCluster, STATIC_POD } from '../../runbooks/cluster';
+import { newerReleaseNotice, RunbookCluster, STATIC_POD } from '../../runbooks/cluster';
 import { OPERATIONS } from '../../runbooks/codes';
 import type { RunbookHost } from '../../runbooks/host';
 import { countFaults, HOST, hostFaults, HOSTS, NAME } from '../../runbooks/host';
 import { NODES } from '../../runbooks/script/status-nodes';
+import type { RunbookText } from '../../runbooks/text';
 import source from './status.sh';
 
 /** Props of `StaticDeckhouseRunbooks` and `CloudDeckhouseRunbooks`. */
@@ -58,9 +59,19 @@ const PROPS = object<DeckhouseRunbooksProps>({
   bootstrapped: optional(list(text(SUBDOMAIN_PATTERN))),
 });
 
+/** The notice for a release that is newer than the one that the runbooks were written for. */
+export function noticeFor(release: string): RunbookText | undefined {
+  return newerReleaseNotice('Deckhouse', release, 78);
+}
+
+/** Whether a release such as `1.77` has at least a minor version. */
+export function isAtLeast(release: string, minor: number): boolean {
+  return Number(release.split('.')[1]) >= minor;
+}
+
 /** Whether a release of Deckhouse supports an etcd arbiter. */
 export function knowsArbiter(release: string): boolean {
-  return Number(release.split('.')[1]) >= 75;
+  return isAtLeast(release, 75);
 }
 
 /** A cluster of Deckhouse. Each master has a member of etcd, as a static Pod, and so has the arbiter. */
@@ -88,7 +99,7 @@ export class DeckhouseRunbookCluster extends RunbookCluster {
     ]);
     const { name = 'cluster', release, etcd, arbiter, workers = [] } = given;
     const masters = membersOf(given);
-    const parts = partsOf(machines, arbiter?.name, workers);
+    const parts = partsOf(machines, release, arbiter?.name, workers);
     super({ name, etcd, masters, workers, places: STATIC_POD, arbiter: arbiter?.name, parts });
     this.release = release;
     this.bootstrapped = given.bootstrapped ?? given.masters.slice(0, 1).map((host) => host.name);
@@ -120,12 +131,14 @@ const BASH = new BashFile(source);
 
 function partsOf(
   machines: 'static' | 'cloud',
+  release: string,
   arbiter: string | undefined,
   workers: readonly RunbookHost[],
 ): ScriptParts {
   const isStatic = machines === 'static';
   const ask_for_nodes = NODES.lines('ask_for_nodes');
   return {
+    notice: noticeFor(release),
     programs: '/opt/deckhouse/bin:/proc/$(pgrep -o -x etcd)/root/usr/bin',
     itself: isStatic
       ? undefined
@@ -147,7 +160,9 @@ function partsOf(
         NODES.lines('judge_nodes', { workers: workers.map(({ name }) => name).join(' '), of_each: '' }),
         ...(isStatic ? [BASH.lines('judge_reserve')] : []),
       ].join('\n'),
-      renewal: BASH.lines('renewal'),
+      renewal: BASH.lines('renewal', {
+        restore_manifest: BASH.lines(isAtLeast(release, 77) ? 'copy_manifest_back' : 'write_manifest_again'),
+      }),
     },
   };
 }

@@ -4,8 +4,42 @@ configured() {
     base64 -d | @kubectl@ patch --local --filename=- --type=merge --patch={} -o 'jsonpath={@path@}'
 }
 
+# From 1.78 on: sets class to the masters' instance class, if the provider has moved to a ModuleConfig. The old Secret may remain.
+find_class() {
+  class=$(kube get nodegroup master -o 'jsonpath={.spec.cloudInstances.classReference.kind}/{.spec.cloudInstances.classReference.name}')
+}
+
+# Despite its name, minPerZone is the total. dhctl prefers the number in the old Secret, so both have to agree.
+migrated_replicas() {
+  # @find_class@
+  if [ "$class" != / ]; then
+    replicas=$(kube get nodegroup master -o 'jsonpath={.spec.cloudInstances.minPerZone} {.spec.cloudInstances.maxPerZone}')
+    if [ "$replicas" != '@count@ @count@' ]; then echo "no: minPerZone and maxPerZone of the NodeGroup master are $replicas" && return; fi
+    old=$(kube -n kube-system get secret d8-provider-cluster-configuration --ignore-not-found -o name)
+    if [ -z "$old" ]; then echo yes && return; fi
+  fi
+}
+
+migrated_image() {
+  # @find_class@
+  if [ "$class" != / ]; then
+    spec=$(kube get "$class" -o 'jsonpath={.spec}')
+    case $spec in *'"@image@"'*) echo yes ;; *) echo "no: $class names another one" ;; esac
+    return
+  fi
+}
+
+migrated_zones() {
+  # @find_class@
+  if [ "$class" != / ]; then
+    zones=$(kube get nodegroup master -o 'jsonpath={.spec.cloudInstances.zones}')
+    if [ -z "$zones" ]; then zones=$(kube get moduleconfig cloud-provider-yandex -o 'jsonpath={.spec.settings.nodes.parameters.zones}'); fi
+  fi
+}
+
 # The number of masters is set to {count}
 is_set_replicas() {
+  # @migrated@
   replicas=$(@configured@)
   if [ -z "$replicas" ]; then return 1; fi
   if [ "$replicas" = @count@ ]; then echo yes; else echo "no: it says $replicas"; fi
@@ -13,6 +47,7 @@ is_set_replicas() {
 
 # The new image is set
 is_set_image() {
+  # @migrated@
   class=$(@configured@)
   if [ -z "$class" ]; then return 1; fi
   case $class in *'"@image@"'*) echo yes ;; *) echo "no: it names another one" ;; esac

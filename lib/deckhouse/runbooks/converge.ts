@@ -1,3 +1,4 @@
+import type { BashValues } from '../../runbooks/bash-file';
 import { BashFile } from '../../runbooks/bash-file';
 import type { RunbookHost } from '../../runbooks/host';
 import type { Machine, Step } from '../../runbooks/step';
@@ -8,6 +9,7 @@ import { UNLESS_OLD, whileOld } from '../../runbooks/steps/rebuild';
 import type { RunbookText } from '../../runbooks/text';
 import { listed, text } from '../../runbooks/text';
 import type { DeckhouseRunbookCluster } from './cluster';
+import { isAtLeast } from './cluster';
 import source from './converge.sh';
 
 const BASH = new BashFile(source);
@@ -17,17 +19,45 @@ export function configured(path: string, kubectl: 'kubectl' | 'kube' = 'kubectl'
   return BASH.lines('configured', { kubectl, path });
 }
 
+/** Lines that answer for a provider that has moved to a ModuleConfig; none before 1.78. */
+export function ifMigrated({ release }: DeckhouseRunbookCluster, name: string, values: BashValues = {}): string {
+  return isAtLeast(release, 78) ? BASH.lines(name, { ...values, find_class: BASH.lines('find_class') }) : '';
+}
+
+/** A task for the old form of the provider's configuration, and from 1.78 on also for the new one. */
+export function inBothForms(
+  { release }: DeckhouseRunbookCluster,
+  old: RunbookText,
+  migrated: RunbookText,
+): RunbookText {
+  if (!isAtLeast(release, 78)) return old;
+  return text('{old} If the NodeGroup `master` has `cloudInstances`, the provider has been migrated. Then {migrated}', {
+    old,
+    migrated,
+  });
+}
+
 /** A person tells dhctl how many masters there are to be. Nobody leaves for it: only a converge with a yes takes machines away. */
-export function setReplicas(count: number): Step {
+export function setReplicas(cluster: DeckhouseRunbookCluster, count: number): Step {
   const path = '.masterNodeGroup.replicas';
   return {
-    ...BASH.step('set_replicas', { configured: BASH.lines('configured', { kubectl: 'kube', path }), count }),
+    ...BASH.step('set_replicas', {
+      configured: BASH.lines('configured', { kubectl: 'kube', path }),
+      count,
+      migrated: ifMigrated(cluster, 'migrated_replicas', { count }),
+    }),
     id: 'replicas',
     title: text('The number of masters is set to {count}', { count }),
     hosts: ['workstation'],
-    expect: text(
-      'In the installer: `dhctl terraform check` finds no changes. Then `dhctl config edit provider-cluster-configuration`: set `masterNodeGroup.replicas` to {count}. Where there are `externalIPAddresses`, they are as many.',
-      { count },
+    expect: inBothForms(
+      cluster,
+      text(
+        'In the installer: `dhctl terraform check` finds no changes. Then `dhctl config edit provider-cluster-configuration`: set `masterNodeGroup.replicas` to {count}. Where there are `externalIPAddresses`, they are as many.',
+        { count },
+      ),
+      text('set its `minPerZone` and `maxPerZone` to {count}, and edit the old configuration too if it still exists.', {
+        count,
+      }),
     ),
     isByHand: true,
     look: configured(path),
@@ -38,16 +68,24 @@ export function setReplicas(count: number): Step {
 }
 
 /** A person tells dhctl which image the masters are to have. */
-export function setImage(image: string): Step {
+export function setImage(cluster: DeckhouseRunbookCluster, image: string): Step {
   const path = '.masterNodeGroup.instanceClass';
   return {
-    ...setReplicas(0),
-    ...BASH.step('set_image', { configured: BASH.lines('configured', { kubectl: 'kube', path }), image }),
+    ...setReplicas(cluster, 0),
+    ...BASH.step('set_image', {
+      configured: BASH.lines('configured', { kubectl: 'kube', path }),
+      image,
+      migrated: ifMigrated(cluster, 'migrated_image', { image }),
+    }),
     id: 'image',
     title: text('The new image is set'),
-    expect: text(
-      'In the installer: `dhctl terraform check` finds no changes. Then `dhctl config edit provider-cluster-configuration`: set the image in `masterNodeGroup.instanceClass` to {image}.',
-      { image },
+    expect: inBothForms(
+      cluster,
+      text(
+        'In the installer: `dhctl terraform check` finds no changes. Then `dhctl config edit provider-cluster-configuration`: set the image in `masterNodeGroup.instanceClass` to {image}.',
+        { image },
+      ),
+      text('set the image in the instance class that it names instead.'),
     ),
     look: configured(path),
     back: text('set the old image again'),

@@ -19,7 +19,8 @@ export function pauseConverger(): Step {
     hosts: ['workstation'],
     expect: text('`false`. A GitOps controller that applies the ModuleConfig `terraform-manager` is paused.'),
     look: LOOK,
-    seconds: 60,
+    // After a recovery, the Pods of the webhooks for ModuleConfigs have to start first.
+    seconds: 900,
     back: text('set `autoConvergerEnabled` as it was'),
     effects: [],
   };

@@ -15,6 +15,7 @@ import { hostWorks } from './checks';
 import type { DeckhouseRunbookCluster } from './cluster';
 import { pauseConverger } from './converger';
 import { letGoOfOthers } from './lost-machines';
+import { resumeFencing, withFencingPaused } from './node-fencing';
 import { fenceMasters, notArbiter, oneMasterNow, startApi } from './recovery';
 import { renewCertificates } from './renew-certificates';
 import { repairApiServer } from './repair-api-server';
@@ -31,6 +32,12 @@ export interface UpgradeDeckhouseProps {
    */
   readonly oldestKubernetes?: string;
   /**
+   * The Kubernetes version to which the new release upgrades the nodes, for example `1.34`. The runbook waits for it.
+   *
+   * @default - the version stays
+   */
+  readonly kubernetes?: string;
+  /**
    * `LTS` for a cluster on this release channel, which goes up to ten minor releases up at once.
    *
    * @default - another one: one minor release at a time
@@ -44,6 +51,7 @@ const MINOR = { pattern: /^1\.\d{2,3}$/, form: 'a minor version, for example 1.7
 export const UPGRADE_DECKHOUSE = object<UpgradeDeckhouseProps>({
   to: required(textField(MINOR)),
   oldestKubernetes: optional(textField(MINOR)),
+  kubernetes: optional(textField(MINOR)),
   channel: optional(oneOf(['LTS'])),
 });
 
@@ -59,14 +67,18 @@ export abstract class DeckhouseRunbooks extends Runbooks {
 
   /** Takes the cluster to the next release of Deckhouse. */
   public upgradeDeckhouse(props: UpgradeDeckhouseProps): Plan | Refusal {
-    const { to, oldestKubernetes, channel } = checkedProps('', UPGRADE_DECKHOUSE, props);
-    return this._plan(upgradeDeckhouse(this._cluster, to, oldestKubernetes, channel));
+    const { to, oldestKubernetes, channel, kubernetes } = checkedProps('', UPGRADE_DECKHOUSE, props);
+    return this._plan(upgradeDeckhouse(this._cluster, to, oldestKubernetes, channel, kubernetes));
   }
 
   /** Boots the masters again, one by one. */
   public restartMasters(): Plan | Refusal {
     const notFor = text('While a master is lost: bring it back first.');
-    return this._plan(restartMasters(this._cluster, (host) => hostWorks(this._cluster, host), notFor));
+    const procedure = restartMasters(this._cluster, (host) => hostWorks(this._cluster, host), notFor);
+    const [only, another] = this._cluster.mastersWithApi;
+    if (another !== undefined) return this._plan(procedure);
+    const steps = procedure.steps.map((step) => (step.kind === 'reboot' ? withFencingPaused(step) : step));
+    return this._plan({ ...procedure, steps: [...steps, resumeFencing(only!)] });
   }
 
   /** Renews certificates that have ended, which Deckhouse cannot do any more. */
@@ -99,7 +111,7 @@ export abstract class DeckhouseRunbooks extends Runbooks {
     const notWithIt = notArbiter(this._cluster);
     return this._plan(
       recoverQuorum(this._cluster, {
-        renewal: 'Run \\`kubeadm certs renew all\\` on each master, and start its static Pods again',
+        renewal: 'Run renew-certificates.sh',
         opening: OTHERS_ARE_GONE,
         ...(notWithIt === undefined ? {} : { notWithIt }),
         fence: fenceMasters(this._cluster),
@@ -108,6 +120,7 @@ export abstract class DeckhouseRunbooks extends Runbooks {
           ...letGoOfOthers(this._cluster, { name: '$survivor', address: '' }),
           // In a cloud it would make the others again, before anybody has looked.
           ...(this._cluster.parts.itself === undefined ? [] : [pauseConverger()]),
+          resumeFencing('$survivor'),
         ],
         afterwards: oneMasterNow(this._cluster),
       }),

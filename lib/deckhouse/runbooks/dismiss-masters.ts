@@ -56,7 +56,7 @@ export function dismissMasters(
       highAvailabilityOn(BASH.lines('none_leaves')),
       ...leaving.flatMap((host, i) => [
         queueEmpty(`queue-${host.name}`),
-        remainingWork([...to, ...leaving.slice(i + 1)], host),
+        remainingWork(cluster, [...to, ...leaving.slice(i + 1)], host),
         dismissMaster(cluster, host),
         endControlPlane(host),
         stripControlPlane(host),

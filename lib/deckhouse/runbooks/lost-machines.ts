@@ -3,7 +3,7 @@ import type { Machine, Step } from '../../runbooks/step';
 import { stepId } from '../../runbooks/step';
 import { rightKubectl } from '../../runbooks/steps/nodes';
 import { text } from '../../runbooks/text';
-import { highAvailabilityOn, hostWorks, queueEmpty } from './checks';
+import { hostWorks, queueEmpty } from './checks';
 import type { DeckhouseRunbookCluster } from './cluster';
 import source from './lost-machines.sh';
 import { takeInInstance } from './static-instances';
@@ -25,7 +25,8 @@ function releaseOthers(hosts: readonly string[]): Step {
       'The label is there. Deckhouse empties the machine as soon as it answers. One without a StaticInstance is left alone.',
     ),
     look: ALLOW,
-    seconds: 60,
+    // The Pods of its webhooks may have to start first.
+    seconds: 900,
     back: text('remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master'),
     effects: [],
   };
@@ -49,7 +50,7 @@ function forgetOtherNodes(hosts: readonly string[]): Step {
 /**
  * After one master has got its data back: Deckhouse no longer waits for the others, and knows what to do when they answer.
  *
- * @param first Steps that come as soon as the API answers.
+ * @param first Steps that come as soon as the API takes writes of Deckhouse's objects.
  */
 export function letGoOfOthers(
   cluster: DeckhouseRunbookCluster,
@@ -65,11 +66,11 @@ export function letGoOfOthers(
         'The same text on your machine and on the master. If kubectl does not work there, take the addresses of the lost masters out of the files in /etc/kubernetes/kubernetes-api-proxy.',
       ),
     },
+    // Webhooks reject writes of Deckhouse's objects while their Pods are on lost masters, and those Pods move only once the nodes are gone.
+    forgetOtherNodes(others),
     ...first,
-    highAvailabilityOn(),
     // Machines of a cloud have no StaticInstance.
     ...(cluster.parts.itself === undefined ? [releaseOthers(others)] : []),
-    forgetOtherNodes(others),
     queueEmpty(),
     hostWorks(cluster, survivor),
   ];

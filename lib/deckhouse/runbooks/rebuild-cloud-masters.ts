@@ -71,11 +71,12 @@ export function rebuildCloudMasters(
       findTools(['serving']),
       backUp(cluster),
       ...withoutConverger([
-        ...(image === undefined ? [] : [installer.edits(setImage(image))]),
-        ...(moving.length === 0 ? [] : [installer.edits(setZones([...new Set(Object.values(zones))].sort()))]),
+        ...(image === undefined ? [] : [installer.edits(setImage(cluster, image))]),
+        ...(moving.length === 0 ? [] : [installer.edits(setZones(cluster, [...new Set(Object.values(zones))].sort()))]),
         ...inTurn.flatMap((host, i) => [
           queueEmpty(`queue-${host.name}`),
           remainingWork(
+            cluster,
             masters.filter((other) => other !== host),
             host,
           ),

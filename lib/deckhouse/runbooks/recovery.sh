@@ -8,6 +8,7 @@ is_fence_static_masters() {
 if runs_etcd || systemctl --quiet is-active kubelet; then echo no && return; fi
 # Deckhouse may have emptied it since.
 if [ ! -e /var/lib/bashible ]; then echo yes && return; fi
+if [ ! -e /etc/systemd/system/kubelet.service.d/99-kvorum-fence.conf ]; then echo no && return; fi
 left=$(crictl ps --quiet)
 answer test -z "$left"
 HOST
@@ -15,7 +16,10 @@ HOST
 do_fence_static_masters() {
   on "$1" << 'HOST'
 systemctl disable --now bashible.timer bashible.service kubelet
-mkdir -p /etc/kubernetes/stopped
+# Other units start a disabled kubelet at the next boot. Unlike a mask, this condition ends when the host is cleaned or put back.
+mkdir -p /etc/kubernetes/stopped /etc/systemd/system/kubelet.service.d
+printf '[Unit]\nConditionPathExists=!/etc/kubernetes/stopped/etcd.yaml\n' > /etc/systemd/system/kubelet.service.d/99-kvorum-fence.conf
+systemctl daemon-reload
 for pod in etcd kube-apiserver kube-controller-manager kube-scheduler; do
   if [ -e "/etc/kubernetes/manifests/$pod.yaml" ]; then mv "/etc/kubernetes/manifests/$pod.yaml" /etc/kubernetes/stopped/; fi
 done

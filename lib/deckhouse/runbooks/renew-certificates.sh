@@ -28,7 +28,7 @@ do_sign_ended() {
 # Only where one has ended.
 umask 077
 mkdir -p /var/lib/kvorum
-tar -cf "/var/lib/kvorum/kubernetes-$(date +%s).tar" -C / etc/kubernetes
+# @archive@
 # @find_ended@
 # @sign_again@
 for file in $ended; do sign_again "$file"; done
@@ -39,11 +39,16 @@ systemctl restart kubelet
 HOST
 }
 
-# Sets ended to the files whose certificates have ended. A kubeconfig has its certificate inside.
-find_ended() {
+# A kubeconfig has its certificate inside.
+certificate_in() {
   certificate_in() {
     case $1 in *.conf) sed -n 's/.*client-certificate-data: //p' "$1" | base64 -d ;; *) cat "$1" ;; esac
   }
+}
+
+# Sets ended to the files whose certificates have ended.
+find_ended() {
+  # @certificate_in@
   ended=''
   for file in /etc/kubernetes/pki/*.crt /etc/kubernetes/pki/etcd/*.crt /etc/kubernetes/*.conf; do
     case $file in */ca.crt | */front-proxy-ca.crt) continue ;; esac

@@ -4,6 +4,7 @@ import { ONLY_ACCESS } from '../../runbooks/procedure';
 import { endedCases, LOST_MASTER } from '../../runbooks/procedures/ended-certificates';
 import { renewKubelet, renewKubelets as renewBy, renewOwnKubelets } from '../../runbooks/procedures/renew-kubelets';
 import type { Step } from '../../runbooks/step';
+import { archiveTo } from '../../runbooks/steps/backup';
 import { ownKubeconfig } from '../../runbooks/steps/kubeconfig';
 import { membersAnswer } from '../../runbooks/steps/members';
 import { text } from '../../runbooks/text';
@@ -13,6 +14,11 @@ import source from './renew-certificates.sh';
 
 const BASH = new BashFile(source);
 const SIGN_KUBELET = BASH.lines('sign_kubelet');
+
+/** Lines for a master that define `sign_again FILE`. They need `certificate_in FILE`. */
+export const SIGN_AGAIN = BASH.lines('sign_again');
+/** Lines that define it. */
+export const CERTIFICATE_IN = BASH.lines('certificate_in');
 
 /**
  * Renews certificates that have ended. Deckhouse renews all others, in a Pod that needs a kubelet and an API server: after months
@@ -49,9 +55,13 @@ export function renewKubelets(cluster: DeckhouseRunbookCluster): Procedure {
 
 /** No certificate has ended. Members of etcd do not hear each other with one that has: so all masters get new ones at once. */
 function signEnded({ masterNames }: DeckhouseRunbookCluster): Step {
-  const find_ended = BASH.lines('find_ended');
+  const find_ended = BASH.lines('find_ended', { certificate_in: CERTIFICATE_IN });
   return {
-    ...BASH.step('sign_ended', { find_ended, sign_again: BASH.lines('sign_again') }),
+    ...BASH.step('sign_ended', {
+      archive: archiveTo('"/var/lib/kvorum/kubernetes-$(date +%s).tar"'),
+      find_ended,
+      sign_again: SIGN_AGAIN,
+    }),
     id: 'ended',
     title: text('No certificate has ended'),
     hosts: masterNames,

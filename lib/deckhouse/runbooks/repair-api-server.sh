@@ -33,7 +33,7 @@ do_take_out_flag() {
 for one in $addresses; do
   said=$(kubectl --server="https://$one:6443" --request-timeout=5s get --raw /readyz 2>&1 || true)
   if [ "$said" = ok ]; then
-    echo "another API server answers, so correct the reason with kubectl: the Secret kube-system/audit-policy, or the ModuleConfig control-plane-manager. Was the manifest changed by hand? Delete the Pod of control-plane-manager on $host: it writes the manifest anew" >&2
+    echo "another API server answers, so correct the reason with kubectl: the Secret kube-system/audit-policy, or the ModuleConfig control-plane-manager. Was the manifest changed by hand? @restore_manifest@" >&2
     exit 1
   fi
 done

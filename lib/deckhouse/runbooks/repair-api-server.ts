@@ -3,6 +3,7 @@ import type { Procedure } from '../../runbooks/procedure';
 import type { Step } from '../../runbooks/step';
 import { text } from '../../runbooks/text';
 import type { DeckhouseRunbookCluster } from './cluster';
+import { isAtLeast } from './cluster';
 import source from './repair-api-server.sh';
 
 const BASH = new BashFile(source);
@@ -13,14 +14,14 @@ const MASTER = ['$master'];
  * Starts an API server that refuses its audit policy or another flag. Deckhouse writes them from objects of the cluster: where another API
  * server answers, these are corrected, and nothing is done to the host.
  */
-export function repairApiServer({ mastersWithApi }: DeckhouseRunbookCluster): Procedure {
+export function repairApiServer({ mastersWithApi, release }: DeckhouseRunbookCluster): Procedure {
   return {
     name: 'repair-api-server',
     purpose: text('Starts an API server that refuses its audit policy or another flag.'),
     notFor: text('When etcd does not answer: an API server cannot start without it.'),
     needs: text('Access to the master.'),
     options: [{ name: 'master', type: 'master', help: text('the master whose API server does not start') }],
-    steps: [flagRefused(), takeOutFlag()],
+    steps: [flagRefused(), takeOutFlag(release)],
     afterwards: text(
       'Correct the Secret `audit-policy` in `kube-system` now, or the ModuleConfig `control-plane-manager`. Otherwise Deckhouse writes the same flag again.',
     ),
@@ -44,9 +45,12 @@ function flagRefused(): Step {
 }
 
 /** The API server runs without the flag. Somebody corrects the objects afterwards, with kubectl. */
-function takeOutFlag(): Step {
+function takeOutFlag(release: string): Step {
+  const restoreManifest = isAtLeast(release, 77)
+    ? 'Put back the newest copy from /etc/kubernetes/deckhouse/backup on $host'
+    : 'Move it out of /etc/kubernetes/manifests, then delete the Pod of control-plane-manager on $host, which writes a missing manifest again';
   return {
-    ...BASH.step('take_out_flag', { refused }),
+    ...BASH.step('take_out_flag', { refused, restore_manifest: restoreManifest }),
     id: 'flag',
     title: text('The API server of the master answers'),
     hosts: MASTER,

@@ -21,7 +21,7 @@ HOST
 }
 do_keep_dhctl_state() {
   {
-    kube -n kube-system get secret d8-provider-cluster-configuration -o yaml
+    kube -n kube-system get secret d8-provider-cluster-configuration --ignore-not-found -o yaml
     echo ---
     kube -n d8-system get secret d8-cluster-terraform-state -o yaml
     echo ---

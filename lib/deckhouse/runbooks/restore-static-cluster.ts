@@ -20,7 +20,10 @@ import {
 import { text } from '../../runbooks/text';
 import { hostWorks, queueEmpty } from './checks';
 import type { DeckhouseRunbookCluster } from './cluster';
+import { isAtLeast } from './cluster';
 import { letGoOfOthers } from './lost-machines';
+import { resumeFencing, SET_MAINTENANCE, withFencingPaused } from './node-fencing';
+import { FIND_ARCHIVE, findOldKeys, putOldKeys, takeOldCa } from './old-keys';
 import { fenceMasters, oneMasterNow, startApi } from './recovery';
 import source from './restore-static-cluster.sh';
 
@@ -44,6 +47,7 @@ export function restoreStaticCluster(cluster: DeckhouseRunbookCluster, dhctl?: S
   const isSingle = names.length === 1;
   const survivor = ['$survivor'];
   const machine = { name: '$survivor', address: '' };
+  const stopApi = stopControlPlane(isSingle ? survivor : ['$survivor', '$others']);
   const whenApiAnswers = dhctl?.putBack ?? [];
   return {
     name: 'restore-cluster',
@@ -69,26 +73,35 @@ export function restoreStaticCluster(cluster: DeckhouseRunbookCluster, dhctl?: S
     ],
     opening: [
       IDENTITY,
+      FIND_ARCHIVE,
       restoredFolder(cluster),
       survivorAlone(cluster),
       ...(isSingle ? [] : [BASH.lines('find_others'), OTHERS_ARE_GONE]),
     ].join('\n'),
+    runsEtcd: true,
     variables: RESTORE_VARIABLES,
     steps: [
       findTools(survivor),
       prepareRestore(cluster, survivor),
+      findOldKeys(cluster),
       ...(isSingle ? [] : [stillSilent(cluster)]),
       ...(dhctl === undefined ? [] : [dhctl.keep]),
-      { ...stopControlPlane(isSingle ? survivor : ['$survivor', '$others']), confirm: '$cluster' },
+      {
+        ...withFencingPaused(stopApi, ...(isAtLeast(cluster.release, 77) ? [SET_MAINTENANCE] : [])),
+        confirm: '$cluster',
+      },
       ...(isSingle ? [] : [fenceMasters(cluster)]),
       stopEtcd(cluster, survivor),
       swapData(cluster, survivor),
+      putOldKeys(),
       startEtcd(cluster, survivor),
       startApi(survivor),
       survivorAnswers(cluster),
+      takeOldCa(),
       ...(isSingle
         ? [...whenApiAnswers, queueEmpty(), hostWorks(cluster, machine)]
         : letGoOfOthers(cluster, machine, whenApiAnswers)),
+      resumeFencing('$survivor'),
       endRestore(),
     ],
     ...(isSingle ? {} : { afterwards: oneMasterNow(cluster) }),

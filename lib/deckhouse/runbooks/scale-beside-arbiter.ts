@@ -94,7 +94,9 @@ export function scaleBesideArbiter(
       ...arrivals(cluster, members, coming, newArbiter),
       ...(oldArbiter === undefined
         ? leaving.flatMap((host, i) =>
-            departure(members, [...to, ...leaving.slice(i + 1)], host, [arbiterStays(cluster, arbiter!, host)]),
+            departure({ ...members, release: cluster.release }, [...to, ...leaving.slice(i + 1)], host, [
+              arbiterStays(cluster, arbiter!, host),
+            ]),
           )
         : arbiterDeparture(cluster, to, leaving[0], oldArbiter)),
       ...(to.length === 1 ? [highAvailabilityOff()] : []),
@@ -155,13 +157,13 @@ function arbiterDeparture(
   return [
     ...(second === undefined ? [] : [drain(second)]),
     queueEmpty(`queue-${arbiter.name}`),
-    remainingWork([...to, ...listOf(second)], arbiter),
+    remainingWork(cluster, [...to, ...listOf(second)], arbiter),
     dismissArbiter(cluster, arbiter),
     ...(second === undefined
       ? []
       : [
           queueEmpty(`queue-${second.name}`),
-          remainingWork(to, second),
+          remainingWork(cluster, to, second),
           dismissMaster(cluster, second),
           giveBackInstance(second),
           forgetInstance(second),

@@ -50,11 +50,11 @@ export function scaleCloudMasters(cluster: DeckhouseRunbookCluster, to: readonly
       queueEmpty(),
       ...withoutConverger([
         highAvailabilityOn(),
-        installer.edits(setReplicas(to.length)),
+        installer.edits(setReplicas(cluster, to.length)),
         ...coming.flatMap((host) => [installer.converges(comeByConverge(host, coming)), hostWorks(cluster, host)]),
         ...leaving.flatMap((host, i) => [
           queueEmpty(`queue-${host.name}`),
-          remainingWork([...to, ...leaving.slice(i + 1)], host),
+          remainingWork(cluster, [...to, ...leaving.slice(i + 1)], host),
           whileMember(anotherLeads(cluster, host)),
           installer.converges(leaveByConverge(host, leaving.slice(i + 1))),
           membersAnswer(cluster, { id: `members-after-${host.name}`, seconds: 60 }),

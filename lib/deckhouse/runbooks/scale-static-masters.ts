@@ -88,14 +88,14 @@ function arrivals(cluster: DeckhouseRunbookCluster, coming: readonly RunbookHost
  * @param more More questions before it leaves.
  */
 export function departure(
-  cluster: Pick<DeckhouseRunbookCluster, 'arbiter' | 'hasEtcd'>,
+  cluster: Pick<DeckhouseRunbookCluster, 'arbiter' | 'hasEtcd' | 'release'>,
   remaining: readonly RunbookHost[],
   host: RunbookHost,
   more: readonly Step[] = [],
 ): readonly Step[] {
   return [
     queueEmpty(`queue-${host.name}`),
-    remainingWork(remaining, host),
+    remainingWork(cluster, remaining, host),
     ...more,
     dismissMaster(cluster, host),
     drain(host),

@@ -1,26 +1,32 @@
 import { BashFile } from '../../runbooks/bash-file';
 import type { Step } from '../../runbooks/step';
 import { listed, text } from '../../runbooks/text';
-import { configured, setReplicas } from './converge';
+import type { DeckhouseRunbookCluster } from './cluster';
+import { configured, ifMigrated, inBothForms, setReplicas } from './converge';
 import source from './set-zones.sh';
 
 const BASH = new BashFile(source);
 
 /** A person tells dhctl the zones to which masters move. */
-export function setZones(zones: readonly string[]): Step {
+export function setZones(cluster: DeckhouseRunbookCluster, zones: readonly string[]): Step {
   const [ofMasters, ofCluster] = ['.masterNodeGroup.zones', '.zones'];
   return {
-    ...setReplicas(0),
+    ...setReplicas(cluster, 0),
     ...BASH.step('set_zones', {
       of_masters: configured(ofMasters, 'kube'),
       of_cluster: configured(ofCluster, 'kube'),
       zones: zones.join(' '),
+      migrated: ifMigrated(cluster, 'migrated_zones'),
     }),
     id: 'zones',
     title: text('The new zones are set'),
-    expect: text(
-      'In the installer: `dhctl terraform check` finds no changes. Then `dhctl config edit provider-cluster-configuration`: set `zones` as the program has them, {zones} among them.',
-      { zones: listed(zones) },
+    expect: inBothForms(
+      cluster,
+      text(
+        'In the installer: `dhctl terraform check` finds no changes. Then `dhctl config edit provider-cluster-configuration`: set `zones` as the program has them, {zones} among them.',
+        { zones: listed(zones) },
+      ),
+      text('set its `cloudInstances.zones` instead.'),
     ),
     look: configured(ofCluster),
     back: text('set the old zones again'),

@@ -23,17 +23,26 @@ renewal() {
       tell 'Deckhouse should have renewed it. See why it has not: %s' 'kubectl -n kube-system logs -l app=d8-control-plane-manager --tail=20'
     fi
   }
-  # control-plane-manager writes the manifests when it starts. It needs an API server.
   put_back() {
-    local one
     if [ "$1" = kube-apiserver ] && [[ ${said[$host words-$1]-} = *flag* ]]; then runbook repair-api-server "--master $host" "$(by_hand)" && return; fi
+    # @restore_manifest@
+  }
+}
+
+# Up to 1.76, control-plane-manager writes a missing manifest when it starts, but keeps an edited one. It needs an API server.
+write_manifest_again() {
+    local one
     for one in $masters; do
       if [ "${said[$one api]-}" = ready ]; then
-        echo "kubectl -n kube-system delete pod -l app=d8-control-plane-manager --field-selector=spec.nodeName=$host" && return
+        echo "$(at "$host" "find /etc/kubernetes/manifests/ -name $1.yaml -exec mv {} /etc/kubernetes/$1.old \;") && kubectl -n kube-system delete pod -l app=d8-control-plane-manager --field-selector=spec.nodeName=$host" && return
       fi
     done
     at "$host" "cat /etc/kubernetes/manifests/$1.yaml"
-  }
+}
+
+# From 1.77 on it compares checksums and not files, so a new Pod writes nothing. It keeps a copy before each change.
+copy_manifest_back() {
+    tell 'Copy the newest of these to /etc/kubernetes/manifests: %s' "$(at "$host" "find /etc/kubernetes/deckhouse/backup/ -name $1.yaml -ls")"
 }
 
 # On static hosts it waits until Deckhouse has given up cleaning the machine. In a cloud Deckhouse or dhctl makes a new one.

@@ -10,6 +10,7 @@ import { versionRefusal } from '../../runbooks/steps/upgrade';
 import { text } from '../../runbooks/text';
 import { hostWorks, queueEmpty } from './checks';
 import type { DeckhouseRunbookCluster } from './cluster';
+import { noticeFor } from './cluster';
 import source from './upgrade-deckhouse.sh';
 
 const BASH = new BashFile(source);
@@ -23,18 +24,21 @@ const MOST_ON_LTS = 10;
  * @param to The release: `1.77`.
  * @param oldestKubernetes The oldest Kubernetes that it runs. Undefined: only Deckhouse itself looks at the versions of the nodes.
  * @param channel The release channel. On LTS, Deckhouse skips releases.
+ * @param kubernetes The Kubernetes version that the new release brings. Undefined: it stays.
  */
 export function upgradeDeckhouse(
   cluster: DeckhouseRunbookCluster,
   to: string,
   oldestKubernetes?: string,
   channel?: 'LTS',
+  kubernetes?: string,
 ): Procedure | Refusal {
   const { release: from } = cluster;
   const refused = versionRefusal('Deckhouse', from, to, channel === 'LTS' ? MOST_ON_LTS : 1);
   if (refused !== undefined) return refused;
   return {
     name: 'upgrade-deckhouse',
+    notice: noticeFor(to),
     purpose: text('Takes Deckhouse from {from} to {to}.', { from, to }),
     notFor: text('While a master is lost, or a node does not get its changes: mend that first.'),
     needs: whileCalm(
@@ -52,9 +56,10 @@ export function upgradeDeckhouse(
       ...(oldestKubernetes === undefined ? [] : [knownKubernetes(to, oldestKubernetes)]),
       approveRelease(to),
       { ...queueEmpty('queue-after'), seconds: 3600 },
+      ...(kubernetes === undefined ? [] : [upgradedKubernetes(kubernetes)]),
       // Masters get new manifests of their control plane one after the other.
       membersAnswer(cluster, { id: 'members-after', seconds: 600 }),
-      ...cluster.masters.map((host) => hostWorks(cluster, host)),
+      ...cluster.masters.map((host) => hostWorks(cluster, host, to)),
     ],
     afterwards: text('Say `kvorum accept`, and apply the manifests of the next synth.'),
   };
@@ -74,6 +79,20 @@ function knownKubernetes(release: string, oldest: string): Step {
     seconds: 10,
     back: text('nothing was changed yet'),
     effects: [],
+  };
+}
+
+/** Deckhouse has upgraded every node to the default version of the new release. */
+function upgradedKubernetes(version: string): Step {
+  return {
+    ...knownKubernetes('', version),
+    kind: 'upgraded_kubernetes',
+    id: 'kubernetes-after',
+    expect: text(
+      'No older one. Deckhouse upgrades the control plane first, then the nodes. A group with `approvalMode: Manual` may wait for your approval.',
+    ),
+    seconds: 14_400,
+    back: text('there is none: Deckhouse does not go back to an older minor version'),
   };
 }
 

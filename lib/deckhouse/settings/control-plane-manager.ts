@@ -1,5 +1,6 @@
-import type { KubernetesMinor } from '../kubernetes-version';
+import type { KubernetesMinor, NewerKubernetesMinor } from '../kubernetes-version';
 import { kubernetesVersion } from '../kubernetes-version';
+import { NETWORK_FORM } from '../../core/ip';
 import { flag, integer, list, object, oneOf, optional, text } from '../../core/shape';
 import type { ApiserverSettings } from './control-plane-manager-apiserver';
 import { APISERVER } from './control-plane-manager-apiserver';
@@ -86,6 +87,40 @@ export interface ControlPlaneRequests {
   readonly memory?: string;
 }
 
+/** The networks of a cluster. Each field takes precedence over the one of the same name in ClusterConfiguration. */
+export interface ClusterNetworkSettings {
+  /**
+   * The Pod network, in IPv4. It cannot be changed later.
+   *
+   * @default - as in ClusterConfiguration; `MultiMasterCluster` sets 10.111.0.0/16
+   */
+  readonly podSubnetCIDR?: string;
+  /**
+   * The Service network, in IPv4. It cannot be changed later.
+   *
+   * @default - as in ClusterConfiguration; `MultiMasterCluster` sets 10.222.0.0/16
+   */
+  readonly serviceSubnetCIDR?: string;
+  /**
+   * The prefix length of each node's Pod network, as a string. It cannot be changed later.
+   *
+   * @default - as in ClusterConfiguration, otherwise 24
+   */
+  readonly podSubnetNodeCIDRPrefix?: string;
+  /**
+   * The cluster's DNS domain.
+   *
+   * @default - as in ClusterConfiguration, otherwise cluster.local
+   */
+  readonly clusterDomain?: string;
+}
+
+/** The format of `podSubnetNodeCIDRPrefix`. */
+export const NODE_PREFIX = text({
+  pattern: /^(3[0-2]|[12]?\d)$/,
+  form: "a number from 0 to 32 as a string, for example '24'",
+});
+
 /** Key algorithm of new certificates. The CA is not reissued. */
 export type EncryptionAlgorithm = 'RSA-2048' | 'RSA-3072' | 'RSA-4096' | 'ECDSA-P256';
 
@@ -155,7 +190,13 @@ export interface ControlPlaneManagerSettings {
    *
    * @default - as in ClusterConfiguration
    */
-  readonly kubernetesVersion?: KubernetesMinor | 'Default';
+  readonly kubernetesVersion?: KubernetesMinor | NewerKubernetesMinor | 'Default';
+  /**
+   * The cluster's networks and DNS domain. Since 1.78. Before, they are in ClusterConfiguration.
+   *
+   * @default - as in ClusterConfiguration
+   */
+  readonly network?: ClusterNetworkSettings;
 }
 
 const PART = '(\\*(\\/\\d+)?|\\d+(-\\d+)?(\\/\\d+)?(,\\d+(-\\d+)?(\\/\\d+)?)*)';
@@ -170,7 +211,12 @@ export const CONTROL_PLANE_MANAGER = object<ControlPlaneManagerSettings>({
       }),
       externalMembersNames: optional(
         list(text({ pattern: /^[0-9a-zA-Z.:/-]+$/, form: 'letters, digits and . : / -' })),
-        { until: '1.69', settings: [1, 1], instead: 'remove it: members that Deckhouse did not create are left alone' },
+        {
+          until: '1.69',
+          settings: [1, 1],
+          instead:
+            'remove it, and move such members out of the cluster first: Deckhouse removes every etcd member that is not a master or the arbiter',
+        },
       ),
       backup: optional(
         object<EtcdBackupSettings>({
@@ -206,7 +252,7 @@ export const CONTROL_PLANE_MANAGER = object<ControlPlaneManagerSettings>({
     change: 'restarts the control plane, for new Pods',
   }),
   enabledFeatureGates: optional(
-    list(text({ pattern: /^[a-zA-Z]+$/, form: 'the name of a feature gate, letters only' })),
+    list(text({ pattern: /^[a-zA-Z][a-zA-Z0-9]*$/, form: 'the name of a feature gate: letters and digits' })),
     {
       since: '1.74',
       change: 'restarts the control plane and kubelet',
@@ -233,4 +279,14 @@ export const CONTROL_PLANE_MANAGER = object<ControlPlaneManagerSettings>({
     since: '1.78',
     instead: 'before 1.78 use kubernetesVersion of ClusterConfiguration',
   }),
+  // The lock records these as fields of ClusterConfiguration, so that moving a value here is not a change of it.
+  network: optional(
+    object<ClusterNetworkSettings>({
+      podSubnetCIDR: optional(text(NETWORK_FORM)),
+      serviceSubnetCIDR: optional(text(NETWORK_FORM)),
+      podSubnetNodeCIDRPrefix: optional(NODE_PREFIX),
+      clusterDomain: optional(text({ pattern: /^[\w.-]+$/, form: 'letters, digits and . _ -' })),
+    }),
+    { since: '1.78', instead: 'before 1.78 use the fields of ClusterConfiguration: `install` of Deckhouse' },
+  ),
 });

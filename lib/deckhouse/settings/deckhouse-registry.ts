@@ -65,7 +65,7 @@ export interface DeckhouseRegistryProxy extends DeckhouseRegistrySource {
 export interface DeckhouseRegistry {
   /**
    * `Unmanaged`: nodes use the registry directly. `Direct`: nodes use an address in the cluster that forwards to it.
-   * `Proxy` and `Local`, since 1.75: the masters store images; only in static clusters.
+   * `Proxy` and `Local`, new in 1.75 and removed in 1.78: the masters store images; only in static clusters.
    *
    * @default 'Unmanaged'
    */
@@ -108,15 +108,19 @@ const SOURCE = {
   ca: optional(text()),
   checkMode: optional(oneOf(['Default', 'Relax']), { since: '1.73', platformDefault: 'Default' }),
 };
+const ON_MASTERS = {
+  since: '1.75',
+  until: '1.78',
+  instead: 'Proxy and Local exist from 1.75 to 1.77: move to the module registry before you update to 1.78',
+};
 const ONE_LOGIN = [atMostOneOf('license', 'username'), atMostOneOf('license', 'password')];
 
 /** The table of the registry. */
 export const DECKHOUSE_REGISTRY = object<DeckhouseRegistry>(
   {
-    mode: optional(
-      oneOf(['Unmanaged', 'Direct', 'Proxy', 'Local'], { Proxy: { since: '1.75' }, Local: { since: '1.75' } }),
-      { platformDefault: 'Unmanaged' },
-    ),
+    mode: optional(oneOf(['Unmanaged', 'Direct', 'Proxy', 'Local'], { Proxy: ON_MASTERS, Local: ON_MASTERS }), {
+      platformDefault: 'Unmanaged',
+    }),
     direct: optional(object<DeckhouseRegistrySource>(SOURCE, ONE_LOGIN)),
     unmanaged: optional(object<DeckhouseRegistrySource>(SOURCE, ONE_LOGIN), { since: '1.73' }),
     proxy: optional(

@@ -1,5 +1,17 @@
 import type { SecretValue } from '../../core/secret-value';
-import { exactlyOneOf, flag, integer, list, object, oneOf, optional, required, secret, text } from '../../core/shape';
+import {
+  exactlyOneOf,
+  flag,
+  integer,
+  jsonObject,
+  list,
+  object,
+  oneOf,
+  optional,
+  required,
+  secret,
+  text,
+} from '../../core/shape';
 import type { DisruptionWindow } from '../kinds/node-group-spec';
 import { WINDOWS } from '../kinds/node-group-spec';
 import type { DeckhouseRegistry } from './deckhouse-registry';
@@ -183,6 +195,18 @@ export interface DeckhouseModuleSettings {
    */
   readonly allowedExperimentalModules?: readonly string[];
   /**
+   * Enables the experimental module runtime. Since 1.78.
+   *
+   * @default - the platform's
+   */
+  readonly enableModuleV2?: boolean;
+  /**
+   * Host names that only Deckhouse may publish. Since 1.78. Its fields are not checked.
+   *
+   * @default - the platform's
+   */
+  readonly reservedPublicHosts?: Readonly<Record<string, unknown>>;
+  /**
    * The edition that the cluster is licensed for.
    *
    * Since 1.72.
@@ -266,6 +290,8 @@ export const DECKHOUSE_MODULE = object<DeckhouseModuleSettings>({
   ),
   registry: optional(DECKHOUSE_REGISTRY, { since: '1.72', instead: 'use InitConfiguration: `init` of Deckhouse' }),
   allowExperimentalModules: optional(flag(), { since: '1.72', platformDefault: 'false' }),
+  enableModuleV2: optional(flag(), { since: '1.78' }),
+  reservedPublicHosts: optional(jsonObject(), { since: '1.78' }),
   allowedExperimentalModules: optional(list(text({ minLength: 1 })), { since: '1.77' }),
   license: optional(object<DeckhouseLicense>({ edition: optional(text(), { platformDefault: 'CE' }) }), {
     since: '1.72',

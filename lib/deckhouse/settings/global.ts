@@ -1,5 +1,5 @@
 import { ANY_LABEL, ANY_LABEL_PATTERN } from '../../core/patterns';
-import { flag, list, object, oneOf, optional, required, text } from '../../core/shape';
+import { flag, jsonObject, list, object, oneOf, optional, required, text } from '../../core/shape';
 import type { ControlPlaneRequests } from './control-plane-manager';
 import { CPU_REQUEST, INGRESS_CLASS, MEMORY_REQUEST } from './patterns';
 
@@ -126,8 +126,52 @@ export interface ModulesProxy {
   readonly noProxy?: readonly string[];
 }
 
+/** Ingresses of web interfaces. */
+export interface ModulesIngress {
+  /**
+   * Whether modules create Ingresses.
+   *
+   * @default true
+   */
+  readonly enabled?: boolean;
+  /**
+   * Their class. It takes precedence over `modules.ingressClass`.
+   *
+   * @default 'nginx'
+   */
+  readonly ingressClass?: string;
+}
+
+/** Gateway API routes of web interfaces. */
+export interface ModulesGatewayApi {
+  /**
+   * Whether modules create routes.
+   *
+   * @default - the platform's
+   */
+  readonly enabled?: boolean;
+  /**
+   * Their gateway. It takes precedence over `modules.gatewayAPIGateway`.
+   *
+   * @default - none
+   */
+  readonly gateway?: GatewayReference;
+}
+
 /** Settings that all modules share. */
 export interface ModulesSettings {
+  /**
+   * Ingresses of web interfaces. Since 1.78.
+   *
+   * @default - enabled
+   */
+  readonly ingress?: ModulesIngress;
+  /**
+   * Gateway API routes of web interfaces. Since 1.78.
+   *
+   * @default - the platform's
+   */
+  readonly gatewayAPI?: ModulesGatewayApi;
   /**
    * Ingress class of web interfaces.
    *
@@ -202,6 +246,12 @@ export interface ApplicationsSettings {
    * @default - by cert-manager
    */
   readonly https?: ModulesHttps;
+  /**
+   * How applications are updated. Since 1.78. Its fields are not checked.
+   *
+   * @default - the platform's
+   */
+  readonly update?: Readonly<Record<string, unknown>>;
 }
 
 /**
@@ -257,6 +307,7 @@ export const HTTPS = object<ModulesHttps>({
   ),
 });
 
+const GATEWAY = object<GatewayReference>({ name: required(text()), namespace: required(text()) });
 const PROXY_URL = text({
   pattern: /^https?:\/\/[0-9a-zA-Z.:-]+$/,
   form: 'http:// or https://, a host and a port; no credentials',
@@ -285,6 +336,17 @@ export const GLOBAL = object<GlobalModuleSettings>({
   ),
   modules: optional(
     object<ModulesSettings>({
+      ingress: optional(
+        object<ModulesIngress>({
+          enabled: optional(flag(), { platformDefault: 'true' }),
+          ingressClass: optional(INGRESS_CLASS, { platformDefault: 'nginx' }),
+        }),
+        { since: '1.78', instead: 'before 1.78 use modules.ingressClass' },
+      ),
+      gatewayAPI: optional(object<ModulesGatewayApi>({ enabled: optional(flag()), gateway: optional(GATEWAY) }), {
+        since: '1.78',
+        instead: 'before 1.78 use modules.gatewayAPIGateway',
+      }),
       ingressClass: optional(INGRESS_CLASS, { platformDefault: 'nginx' }),
       publicDomainTemplate: optional(ONE_HOLE),
       placement: optional(
@@ -312,9 +374,7 @@ export const GLOBAL = object<GlobalModuleSettings>({
         }),
       ),
       storageClass: optional(text()),
-      gatewayAPIGateway: optional(object<GatewayReference>({ name: required(text()), namespace: required(text()) }), {
-        since: '1.76',
-      }),
+      gatewayAPIGateway: optional(GATEWAY, { since: '1.76' }),
       proxy: optional(
         object<ModulesProxy>({
           httpProxy: optional(PROXY_URL),
@@ -330,6 +390,7 @@ export const GLOBAL = object<GlobalModuleSettings>({
       ingressClass: optional(INGRESS_CLASS, { platformDefault: 'nginx' }),
       publicDomainTemplate: optional(TWO_HOLES),
       https: optional(HTTPS),
+      update: optional(jsonObject(), { since: '1.78' }),
     }),
     { since: '1.77' },
   ),

@@ -1,4 +1,4 @@
-import { flag, list, object, oneOf, optional, text } from '../../core/shape';
+import { flag, jsonObject, list, object, oneOf, optional, text } from '../../core/shape';
 
 /**
  * Settings of the module node-manager, with the fields of the newest release. Settings that the target release does not
@@ -13,6 +13,12 @@ export interface NodeManagerSettings {
    * @default - the cluster's prefix
    */
   readonly instancePrefix?: string;
+  /**
+   * Options of fencing, such as `systemNetworkFallback.systemNetworkName`. Since 1.78. Its fields are not checked.
+   *
+   * @default - none
+   */
+  readonly fencing?: Readonly<Record<string, unknown>>;
   /**
    * In an emergency: stop all changes that machine-controller-manager makes to machines.
    *
@@ -54,6 +60,7 @@ export type NodeBundle = 'ubuntu-lts' | 'centos' | 'debian' | 'opensuse' | 'redo
 /** The table of the module's settings, in the shape of the newest release. */
 export const NODE_MANAGER = object<NodeManagerSettings>({
   instancePrefix: optional(text(), { change: 'replaces nodes' }),
+  fencing: optional(jsonObject(), { since: '1.78' }),
   mcmEmergencyBrake: optional(flag(), { platformDefault: 'false' }),
   capiEmergencyBrake: optional(flag(), { since: '1.71', platformDefault: 'false' }),
   earlyOomEnabled: optional(flag(), { until: '1.77', settings: [1, 2], platformDefault: 'true', instead: 'remove it' }),

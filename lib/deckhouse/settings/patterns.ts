@@ -41,3 +41,9 @@ export const REQUESTED_RESOURCES = object<RequestedResources>({
   cpu: optional(CPU_REQUEST),
   memory: optional(MEMORY_REQUEST),
 });
+
+/** The seconds of a duration in hours, minutes and seconds, such as `1h30m`. */
+export function secondsOf(duration: string): number {
+  const count = (unit: string): number => Number(new RegExp(`(\\d{1,9})${unit}`).exec(duration)?.[1] ?? 0);
+  return count('h') * 3600 + count('m') * 60 + count('s');
+}

@@ -1,8 +1,8 @@
-import type { ShapeFault } from '../../core/check-shape';
+import type { ShapeFault, Target } from '../../core/check-shape';
 import { checkShape } from '../../core/check-shape';
 import { CORE } from '../../core/codes';
 import type { AnyField, AnyShape, ObjectShape } from '../../core/shape';
-import { map, optional, text } from '../../core/shape';
+import { flag, map, optional, text } from '../../core/shape';
 import { show } from '../../core/format';
 import type { DeckhouseRelease, TypedModule } from '../release';
 import { BARE_LOAD_BALANCER } from './control-plane-manager-publish';
@@ -34,11 +34,15 @@ export const RAW_SETTINGS: Readonly<Record<TypedModule, ObjectShape>> = {
   global: change(byVersion(MODULES.global), {
     storageClass: optional(text()),
     'modules.storageClass': { settings: [2], instead: 'in settings version 1 it is storageClass at the root' },
+    'modules.ingress': { settings: [3], instead: 'before settings version 3 it is modules.ingressClass' },
+    'modules.gatewayAPI': { settings: [3], instead: 'before settings version 3 it is modules.gatewayAPIGateway' },
     // The only object of these settings in which the platform accepts unknown keys.
     'modules.gatewayAPIGateway': { shape: { type: 'map', value: { type: 'json' } } },
   }),
   'node-manager': byVersion(MODULES['node-manager']),
-  'user-authn': byVersion(MODULES['user-authn']),
+  'user-authn': change(byVersion(MODULES['user-authn']), {
+    'publishAPI.enable': optional(flag(), { settings: [1, 1], instead: 'from settings version 2 on it is enabled' }),
+  }),
 };
 
 /** The module, if the library has its settings. */
@@ -61,6 +65,10 @@ export function rawSettingsFaults(
   release: DeckhouseRelease,
 ): readonly ShapeFault[] {
   const newest = release.settingsVersion(module);
+  if (version > newest && release.isNewerThanKnown) {
+    const message = `version ${version} of the settings is not checked, because it may be new in ${release.name}`;
+    return [{ type: CORE.mayBeNew, details: { message, property: 'spec.version' } }];
+  }
   if (!Number.isInteger(version) || version < 1 || version > newest) {
     const details = {
       message: `${release.name} does not support version ${version} of the settings of ${module}`,
@@ -70,13 +78,14 @@ export function rawSettingsFaults(
     };
     return [{ type: version > newest ? CORE.notYetKnown : CORE.notInSet, details }];
   }
-  const target = { name: release.name, settings: version, isAtLeast: (r: string) => release.isAtLeast(r) };
+  const { name, isNewerThanKnown } = release;
+  const target = { name, isNewerThanKnown, settings: version, isAtLeast: (r: string) => release.isAtLeast(r) };
   const faults = checkShape(RAW_SETTINGS[module], settings, 'spec.settings', target);
   return [...faults, ...gatewayFaults(module, settings, target)];
 }
 
 /** The gateway needs both names, whatever else is given. */
-function gatewayFaults(module: TypedModule, settings: unknown, target: DeckhouseTarget): readonly ShapeFault[] {
+function gatewayFaults(module: TypedModule, settings: unknown, target: Target): readonly ShapeFault[] {
   const gateway = (settings as { modules?: { gatewayAPIGateway?: unknown } } | undefined)?.modules?.gatewayAPIGateway;
   if (module !== 'global' || gateway === undefined || gateway === null) return [];
   const at = 'spec.settings.modules.gatewayAPIGateway';
@@ -90,11 +99,6 @@ function gatewayFaults(module: TypedModule, settings: unknown, target: Deckhouse
       },
     ];
   });
-}
-
-interface DeckhouseTarget {
-  readonly name: string;
-  isAtLeast(release: string): boolean;
 }
 
 /**

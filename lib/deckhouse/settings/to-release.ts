@@ -1,5 +1,6 @@
 import type { ShapeFault } from '../../core/check-shape';
-import { checkShape, isPlain } from '../../core/check-shape';
+import { checkShape, isError, isPlain } from '../../core/check-shape';
+import { fieldAt } from '../../core/fields-at';
 import { wrapSecrets } from '../../core/secret-fields';
 import type { DeckhouseRelease, TypedModule } from '../release';
 import { MODULES } from './modules';
@@ -24,15 +25,30 @@ type Settings = Readonly<Record<string, unknown>>;
  * @param module The module.
  * @param settings The settings in the shape of the newest release.
  * @param release The release.
+ * @param isNewest Whether to write the newest version also where an older one is the default.
  */
-export function toRelease(module: TypedModule, settings: unknown, release: DeckhouseRelease): VersionedSettings {
-  const version = release.settingsVersion(module);
-  const faults = checkShape(MODULES[module], settings, 'settings', release);
+export function toRelease(
+  module: TypedModule,
+  settings: unknown,
+  release: DeckhouseRelease,
+  isNewest = false,
+): VersionedSettings {
+  const most = isNewest || release.isAtLeast('1.79') ? Infinity : neededVersion(module, settings);
+  const version = Math.min(release.settingsVersion(module), most);
+  // The ModuleConfig reports the warnings.
+  const faults = checkShape(MODULES[module], settings, 'settings', release).filter(isError);
   if (faults.length > 0 || !isPlain(settings)) return { version, settings: {}, faults };
   if (module === 'control-plane-manager' && version < 3)
     return { version, settings: withBareLoadBalancer(settings), faults };
   if (module === 'global' && version < 2) return { version, settings: withRootStorageClass(settings), faults };
   return { version, settings: wrapSecrets(MODULES[module], settings) as Settings, faults };
+}
+
+/** 1.78 converts version 2 of these modules, so programs that were written for it keep their output. */
+function neededVersion(module: TypedModule, settings: unknown): number {
+  if (module === 'user-authn') return 2;
+  if (module !== 'global') return Infinity;
+  return ['ingress', 'gatewayAPI'].some((key) => fieldAt(settings, 'modules', key) !== undefined) ? 3 : 2;
 }
 
 /** Before settings version 3 the load balancer has a separate block, whose presence switches it on. */

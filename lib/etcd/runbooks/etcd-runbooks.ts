@@ -22,7 +22,7 @@ import type { EtcdRunbooksProps } from './cluster';
 import { EtcdRunbookCluster } from './cluster';
 import { rebuildMasters } from './rebuild-masters';
 import { replaceMaster } from './replace-master';
-import { scaleMasters } from './scale-masters';
+import { apiServersStopped, scaleMasters } from './scale-masters';
 import { upgradeEtcd } from './upgrade-etcd';
 
 /** Props of `EtcdRunbooks.scaleMasters`. */
@@ -114,7 +114,11 @@ export class EtcdRunbooks extends Runbooks {
 
   /** Takes the whole etcd back to a snapshot. */
   public restoreCluster(): Plan | Refusal {
-    return this._plan(restoreCluster(this._cluster, (host) => memberWorks(this._cluster, host)));
+    const cluster = this._cluster;
+    const beforeStop = cluster.etcd.bumpsRevision ? [] : [apiServersStopped(cluster)];
+    const procedure = restoreCluster(cluster, (host) => memberWorks(cluster, host), beforeStop);
+    const afterwards = text('Start the API servers again. {more}', { more: procedure.afterwards! });
+    return this._plan(beforeStop.length === 0 ? procedure : { ...procedure, afterwards });
   }
 
   /** Brings etcd back after the majority of its members was lost. */

@@ -64,7 +64,7 @@ export function scaleMasters(cluster: EtcdRunbookCluster, to: readonly RunbookHo
 /** No API server uses a member that leaves. An API server is connected to each member that it knows. */
 function clientsGone({ places }: EtcdRunbookCluster, machine: Machine): Step {
   return whileMember({
-    ...BASH.step('clients_gone', { port: places.clientPort }),
+    ...BASH.step('clients_gone', { port: places.clientPort, unless_done: '' }),
     id: stepId('clients', machine),
     title: text('No client uses the member that leaves'),
     hosts: [machine.name],
@@ -77,4 +77,20 @@ function clientsGone({ places }: EtcdRunbookCluster, machine: Machine): Step {
     back: text('keep the member: it still works'),
     effects: [{ type: 'unused', host: machine.name }],
   });
+}
+
+/** No API server runs during a restore that cannot raise the revision: it would keep serving its cache. */
+export function apiServersStopped({ places, masterNames }: EtcdRunbookCluster): Step {
+  return {
+    ...BASH.step('clients_gone', { port: places.clientPort, unless_done: BASH.lines('unless_restored') }),
+    id: 'clients',
+    title: text('No API server uses this etcd'),
+    hosts: masterNames,
+    expect: text('Stop every API server that uses this etcd. This runbook continues when no client is connected.'),
+    isByHand: true,
+    look: `ss -Htn state established '( sport = :${places.clientPort} )'`,
+    seconds: 7200,
+    back: text('start the API servers again'),
+    effects: [],
+  };
 }

@@ -112,6 +112,10 @@ export function checkFiles(inventory: Inventory, options: CheckOptions = {}): Fi
       ),
     ),
     ...named(
+      'fields other than the masters, zones, node network and secrets',
+      objects.filter(({ table }) => table?.isOpen === true).map(({ kind }) => kind),
+    ),
+    ...named(
       'settings of the modules',
       objects.filter(hasUnknownSettings).map(({ name }) => name),
     ),

@@ -4,6 +4,7 @@ import type { IConstruct } from 'constructs';
 import { RootConstruct } from 'constructs';
 
 import type { ShapeFault } from '../../core/check-shape';
+import { isError } from '../../core/check-shape';
 import type { Fields } from '../../core/fields-at';
 import { onceFor } from '../../core/once-for';
 import type { DeckhouseRelease } from '../../deckhouse/release';
@@ -25,11 +26,12 @@ export function objectFaults(
   let verdict = known.get(release.version);
   if (verdict !== undefined) return verdict;
   const faults = tableFaults(object, release);
-  if (faults.some(({ type }) => type.level === 'error')) verdict = { faults };
+  if (faults.some(isError)) verdict = { faults };
   else {
     const own = describingRelease(object, release);
     const view = objectView(object.value, own ?? release);
-    verdict = { view, faults: own === undefined ? faults : judge(view).map(([type, details]) => ({ type, details })) };
+    const ofRules = own === undefined ? [] : judge(view).map(([type, details]) => ({ type, details }));
+    verdict = { view, faults: [...faults, ...ofRules] };
   }
   known.set(release.version, verdict);
   return verdict;

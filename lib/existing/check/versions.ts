@@ -23,9 +23,10 @@ export function deckhouseOf({ objects }: Inventory, given: string | undefined): 
   if (given !== undefined) return { version: DeckhouseRelease.of(given).version, origin: GIVEN };
   const all = DeckhouseRelease.all();
   for (const object of objects) {
-    const minor = Number(/^v?1\.(\d+)/.exec(namedRelease(object) ?? '')?.[1]);
+    const minor = Number(/^v?1\.([1-9]\d{0,2})\b/.exec(namedRelease(object) ?? '')?.[1]);
     if (Number.isNaN(minor)) continue;
-    const { version } = all.find((release) => Number(release.version.slice(2)) >= minor) ?? all.at(-1)!;
+    const oldest = all[0]!;
+    const version = oldest.isAtLeast(`1.${minor}`) ? oldest.version : `1.${minor}`;
     return {
       version,
       origin: `${version === `1.${minor}` ? 'from' : `the nearest known one to 1.${minor} of`} ${object.identity}`,
@@ -81,6 +82,10 @@ export function kubernetesOf(
 }
 
 const KUBERNETES_IN: Readonly<Record<string, (value: Fields) => string | undefined>> = {
+  ModuleConfig: (value) =>
+    stringAt(value, 'metadata', 'name') === 'control-plane-manager'
+      ? stringAt(value, 'spec', 'settings', 'kubernetesVersion')
+      : undefined,
   ClusterConfiguration: (value) => stringAt(value, 'kubernetesVersion'),
   Pod: (value) => stringAt(itemsAt(value, 'spec', 'containers')[0], 'image')?.split('/kube-apiserver:')[1],
   Node: (value) => stringAt(value, 'status', 'nodeInfo', 'kubeletVersion'),

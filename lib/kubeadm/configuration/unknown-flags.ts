@@ -18,7 +18,7 @@ const PLUGINS = ['admission-control', 'disable-admission-plugins', 'enable-admis
 /** The flags and admission plugins that a component does not have in the version of the cluster: it would end at once. */
 export function unknownFlagFaults(
   extraArgs: KubeadmExtraArgs,
-  { minor }: KubernetesVersion,
+  { knownMinor: minor }: KubernetesVersion,
   placeOf = (component: string): string => `distribution.extraArgs.${component}`,
 ): readonly ShapeFault[] {
   return (Object.keys(PROGRAMS) as (keyof KubeadmExtraArgs)[]).flatMap((component) =>

@@ -1,11 +1,12 @@
 import { checkedProps } from '../../core/props';
 import { flag, integer, list, object, oneOf, optional, required, text } from '../../core/shape';
 import { IPV4_FORM } from '../../core/ip';
+import { NEWEST_KUBERNETES } from '../../etcd/of-kubernetes';
 import type { EtcdVersion } from '../../etcd/version';
 import { VERSION } from '../../etcd/version';
 import { BashFile } from '../../runbooks/bash-file';
 import type { ScriptParts } from '../../runbooks/cluster';
-import { RunbookCluster, STATIC_POD } from '../../runbooks/cluster';
+import { newerReleaseNotice, RunbookCluster, STATIC_POD } from '../../runbooks/cluster';
 import type { RunbookHost } from '../../runbooks/host';
 import { countFaults, hostFaults, HOSTS, NAME } from '../../runbooks/host';
 import { NODES } from '../../runbooks/script/status-nodes';
@@ -157,6 +158,7 @@ function partsOf(props: KubeadmRunbooksProps): ScriptParts {
   const address = virtualIp ?? '';
   const programs = ['kubelet', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler', ...balancers];
   return {
+    notice: newerReleaseNotice('Kubernetes', props.kubernetes, NEWEST_KUBERNETES),
     programs: undefined,
     itself: undefined,
     status: {

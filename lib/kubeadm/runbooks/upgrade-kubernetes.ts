@@ -1,11 +1,10 @@
-import { ETCD_OF_KUBERNETES, etcdOfKubernetes } from '../../etcd/of-kubernetes';
+import { etcdOfKubernetes, NEWEST_KUBERNETES } from '../../etcd/of-kubernetes';
 import { BashFile } from '../../runbooks/bash-file';
-import { OPERATIONS } from '../../runbooks/codes';
+import { newerReleaseNotice } from '../../runbooks/cluster';
 import type { RunbookHost } from '../../runbooks/host';
 import type { Procedure } from '../../runbooks/procedure';
 import { whileCalm } from '../../runbooks/procedure';
 import type { Refusal } from '../../runbooks/refusal';
-import { refusal } from '../../runbooks/refusal';
 import type { Step } from '../../runbooks/step';
 import { handOverTo } from '../../runbooks/steps/leader';
 import { drainForRestart, rightKubectl, uncordon } from '../../runbooks/steps/nodes';
@@ -42,14 +41,10 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
   const refused = versionRefusal('Kubernetes', from, version);
   if (refused !== undefined) return refused;
   const brought = etcdOfKubernetes(version);
-  const newest = Math.max(...Object.keys(ETCD_OF_KUBERNETES).map(Number));
-  if (hasEtcd && brought === undefined && Number(version.split('.')[1]) > newest) {
-    const reason = `nobody knows here which etcd Kubernetes ${version} brings`;
-    return refusal(OPERATIONS.notServed, reason, `a newer kvorum: this one knows Kubernetes up to 1.${newest}`);
-  }
   const newEtcd = hasEtcd && brought !== undefined && etcd.compare(brought) < 0 ? brought : undefined;
   return {
     name: 'upgrade-kubernetes',
+    notice: newerReleaseNotice('Kubernetes', version, NEWEST_KUBERNETES),
     purpose: text('Takes the cluster from Kubernetes {from} to {version}: master by master, then node by node.', {
       ...{ from, version },
     }),

@@ -10,7 +10,7 @@ import { VARIABLES } from './variables';
 
 /** The document of a procedure: the steps of the script, in words and with the commands to type. */
 export function markdownOf(cluster: RunbookCluster, procedure: Procedure, language: RunbookLanguage): string {
-  const { name, purpose, notFor, needs, steps, afterwards } = procedure;
+  const { name, purpose, notFor, needs, steps, afterwards, notice = cluster.parts.notice } = procedure;
   const scriptDoesIt = text(
     '`{script}` does all of it, asks the cluster before each step, and can be ended and started again at any moment. `--check` says which steps are done, and changes nothing.',
     { script: `${name}.sh` },
@@ -22,6 +22,7 @@ export function markdownOf(cluster: RunbookCluster, procedure: Procedure, langua
   return `${[
     `# ${purpose[language].replace(/\.$/, '')}`,
     `${text('Cluster')[language]}: **${cluster.name}**. ${scriptDoesIt[language]} ${access[language]}`,
+    ...(notice === undefined ? [] : [`**${notice[language]}**`]),
     `- **${text('When not to use it')[language]}:** ${notFor[language]}`,
     `- **${text('You need')[language]}:** ${needs[language]}`,
     `## ${text('If you do it by hand')[language]}`,

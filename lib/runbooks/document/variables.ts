@@ -18,6 +18,7 @@ export const VARIABLES: Readonly<Record<string, RunbookText>> = {
   policy: text('the new audit policy: it stands in the script'),
   key: text('the new key, as its file has it'),
   node_group: text('the node group of the host'),
+  old_archive: text('`kubernetes.tar` next to the snapshot, or `/dev/null` if there is none with the keys'),
   dhctl_state: text('a file for the state of dhctl'),
   planned: text('the folder `hosts/$node` beside the one with this document'),
   apply: text('the path of `libvirt/apply.sh` in the folder of the cluster'),

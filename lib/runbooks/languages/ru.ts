@@ -838,8 +838,6 @@ export const RU: Readonly<Record<string, string>> = {
     'Если рабочие узлы остались NotReady, они тоже были выключены месяцами: сертификаты их kubelet обновит `renew-kubelets`.',
   'No line says `<invalid>`.': 'Нигде нет `<invalid>`.',
   'You have a valid kubeconfig': 'У вас есть действующий kubeconfig',
-  'The nodes. The new kubeconfig is /etc/kubernetes/admin.conf of any master: it may do everything.':
-    'Список узлов. Новый kubeconfig — это /etc/kubernetes/admin.conf с любого мастера; у него полные права.',
   'The kubelet has a certificate that is valid': 'У kubelet действующий сертификат',
   'the old certificate lies beside it in /var/lib/kubelet/pki': 'старый сертификат лежит рядом, в /var/lib/kubelet/pki',
   'Gives kubelets a new certificate after theirs has ended: on hosts that were off for months.':
@@ -1123,4 +1121,48 @@ export const RU: Readonly<Record<string, string>> = {
     '{needs} Сначала посмотрите на алерты: если какой-то горит, подождите.',
   '{needs} The quotas of your cloud have room for one master more.':
     '{needs} В квотах облака должно быть место ещё для одного мастера.',
+  'The backup has the keys of the cluster': 'В резервной копии есть ключи кластера',
+  'The certificates and keys of the three CAs, `sa.key`, and the encryption config if the API server uses one.':
+    'Сертификаты и ключи трёх CA, `sa.key` и конфигурация шифрования, если API-сервер её использует.',
+  'copy the missing files to the master from another one, and make the backup again':
+    'скопируйте недостающие файлы на этот мастер с другого и сделайте резервную копию заново',
+  'the last backup on this machine lacks keys: %s. Make a new one: %s':
+    'в последней резервной копии на этой машине не хватает ключей: %s. Сделайте новую: %s',
+  'Written for {product} {known}, the newest release that this version of kvorum knows. Read the release notes of {version} first.':
+    'Написано для {product} {known} — новейшего релиза, известного этой версии kvorum. Сначала прочитайте примечания к релизу {version}.',
+  'Copy the newest of these to /etc/kubernetes/manifests: %s':
+    'Скопируйте самый новый из этих файлов в /etc/kubernetes/manifests: %s',
+  '{back}. Remove the annotation node-manager.deckhouse.io/fencing-disable from the nodes that have kvorum.io/fencing':
+    '{back}. Снимите аннотацию node-manager.deckhouse.io/fencing-disable с узлов, у которых есть kvorum.io/fencing',
+  'Node fencing is active again': 'Fencing узлов снова работает',
+  'All nodes are Ready. A node with fencing stops while it has no API, and you have to restart it.':
+    'Все узлы в состоянии Ready. Узел с fencing останавливается, пока нет API, и его нужно перезапустить вручную.',
+  'No older one. Deckhouse upgrades the control plane first, then the nodes. A group with `approvalMode: Manual` may wait for your approval.':
+    'Более старых нет. Deckhouse сначала обновляет control plane, затем узлы. Группа с `approvalMode: Manual` может ждать вашего подтверждения.',
+  'The master has the CA of the snapshot, or its keys are at hand':
+    'У мастера тот же CA, что в снимке, или прежние ключи найдены',
+  'The folder has the file `same`, or the old keys. They come from `kubernetes.tar` next to the snapshot, or else from its Secret `d8-pki`.':
+    'В каталоге есть файл `same` или прежние ключи. Они берутся из `kubernetes.tar` рядом со снимком, иначе из Secret `d8-pki` в нём.',
+  'remove /var/lib/kvorum/keys-* on the master': 'удалите /var/lib/kvorum/keys-* на мастере',
+  'The master has the keys of the snapshot': 'На мастере ключи кластера из снимка',
+  '`OK`. If the keys were replaced, the former files are in `kubernetes.tar` next to the old etcd data.':
+    '`OK`. Если ключи заменены, прежние файлы лежат в `kubernetes.tar` рядом со старыми данными etcd.',
+  'unpack kubernetes.tar from the folder of the old etcd data, and put those data back':
+    'распакуйте kubernetes.tar из каталога старых данных etcd и верните эти данные',
+  '`kubernetes.tar` next to the snapshot, or `/dev/null` if there is none with the keys':
+    '`kubernetes.tar` рядом со снимком или `/dev/null`, если архива с ключами нет',
+  '{old} If the NodeGroup `master` has `cloudInstances`, the provider has been migrated. Then {migrated}':
+    '{old} Если у NodeGroup `master` есть `cloudInstances`, провайдер уже мигрировал. Тогда {migrated}',
+  'set its `minPerZone` and `maxPerZone` to {count}, and edit the old configuration too if it still exists.':
+    'задайте в ней `minPerZone` и `maxPerZone` равными {count} и измените прежнюю конфигурацию тоже, если она ещё существует.',
+  'set the image in the instance class that it names instead.':
+    'вместо этого задайте образ в инстанс-классе, на который она ссылается.',
+  'set its `cloudInstances.zones` instead.': 'вместо этого задайте в ней `cloudInstances.zones`.',
+  'No API server uses this etcd': 'Ни один API-сервер не использует этот etcd',
+  'Stop every API server that uses this etcd. This runbook continues when no client is connected.':
+    'Остановите все API-серверы, использующие этот etcd. Ранбук продолжит работу, когда не останется подключённых клиентов.',
+  'start the API servers again': 'снова запустите API-серверы',
+  'Start the API servers again. {more}': 'Снова запустите API-серверы. {more}',
+  'The nodes. The new kubeconfig is /etc/kubernetes/admin.conf of any master, with a server that your machine reaches. It may do everything.':
+    'Список узлов. Новый kubeconfig — это /etc/kubernetes/admin.conf любого мастера с адресом сервера, доступным с вашей машины. Он даёт все права.',
 };

@@ -1,6 +1,6 @@
 import type { RunbookCluster } from '../cluster';
 import type { Procedure } from '../procedure';
-import { backUp, findTools } from '../steps/backup';
+import { backUp, backupHasKeys, findTools } from '../steps/backup';
 import { text } from '../text';
 
 /** Makes a snapshot now. */
@@ -11,7 +11,7 @@ export function backUpNow(cluster: RunbookCluster): Procedure {
     notFor: text('For a backup each night: `EtcdBackup`.'),
     needs: text('A place for it that nobody else reads: it holds every Secret.'),
     opening: 'touch "$work/begun"',
-    steps: [findTools(['serving']), backUp(cluster, 0)],
+    steps: [findTools(['serving']), backUp(cluster, 0), ...(cluster.hasKubernetes ? [backupHasKeys()] : [])],
     isForAnyLoss: true,
   };
 }

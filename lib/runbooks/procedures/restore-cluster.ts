@@ -30,8 +30,13 @@ function clientsOf({ etcd }: RunbookCluster): RunbookText {
  * Takes the whole cluster back to a snapshot: all masters at once, or the only one.
  *
  * @param works The step that proves that a host works, on this platform.
+ * @param beforeStop What must hold before anything is stopped.
  */
-export function restoreCluster(cluster: RunbookCluster, works: (host: RunbookHost) => Step): Procedure {
+export function restoreCluster(
+  cluster: RunbookCluster,
+  works: (host: RunbookHost) => Step,
+  beforeStop: readonly Step[] = [],
+): Procedure {
   const { masterNames: names, hasKubernetes } = cluster;
   const members = cluster.masters.map(({ name, address }) => `${name}=${cluster.peerUrl(address)}`).join(',');
   return {
@@ -52,6 +57,7 @@ export function restoreCluster(cluster: RunbookCluster, works: (host: RunbookHos
     steps: [
       findTools(names),
       prepareRestore(cluster, names),
+      ...beforeStop,
       ...(hasKubernetes ? [{ ...stopControlPlane(names), confirm: '$cluster' }] : []),
       { ...stopEtcd(cluster, names), ...(hasKubernetes ? {} : { confirm: '$cluster' }) },
       swapData(cluster, names),

@@ -26,6 +26,8 @@ export interface ScriptInput {
   readonly operation: string;
   /** One line about it. */
   readonly purpose: string;
+  /** A sentence after it. @default - that of the cluster */
+  readonly notice?: RunbookText | undefined;
   readonly options: readonly ScriptOption[];
   /** Lines that set more variables before the first step. */
   readonly opening: string;
@@ -80,7 +82,7 @@ export function scriptOf(input: ScriptInput): string {
   return `${sections.join('\n\n')}\n`;
 }
 
-function header({ cluster, operation, purpose, options }: ScriptInput): string {
+function header({ cluster, operation, purpose, options, notice = cluster.parts.notice }: ScriptInput): string {
   const usage = options.map(({ name, type, otherwise }) => {
     const word = `--${name} ${type.toUpperCase()}`;
     return otherwise === undefined ? word : `[${word}]`;
@@ -93,6 +95,7 @@ function header({ cluster, operation, purpose, options }: ScriptInput): string {
   ];
   const lines = [
     `${purpose} Cluster: ${cluster.name}.`,
+    ...(notice === undefined ? [] : [notice.en]),
     '',
     `  ${operation}.sh ${usage.join(' ')}`.trimEnd(),
     '',

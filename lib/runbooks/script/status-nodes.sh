@@ -81,6 +81,6 @@ judge_kubeconfig() {
   "${in_time[@]}" "${kubectl[@]}" config view --raw --flatten --minify > "$work/own.conf" 2> /dev/null || true
   if [ -n "$answers" ] && [ -z "${said[$answers ended]-}" ] && has_ended "$work/own.conf" 2> /dev/null; then
     found 88 0 '' 'the certificate in your own kubeconfig has ended. Take that of a master, which may do everything: %s' \
-      "(umask 077 && mkdir -p ~/.kvorum && $(at "$answers" 'cat /etc/kubernetes/admin.conf') > ~/.kvorum/@cluster@.conf) && export KUBECONFIG=~/.kvorum/@cluster@.conf"
+      "(umask 077 && mkdir -p ~/.kvorum && $(at "$answers" 'cat /etc/kubernetes/admin.conf') | sed 's#server: .*#server: https://$(address_of "$answers"):6443#' > ~/.kvorum/@cluster@.conf) && export KUBECONFIG=~/.kvorum/@cluster@.conf"
   fi
 }

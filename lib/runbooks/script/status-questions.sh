@@ -177,9 +177,9 @@ copies() {
   echo "copies$(for file in ${copies[@]+"${copies[@]}"}; do printf ' %s' "$(word "$file")"; done)"
 }
 
-# The newest backup on the host: of EtcdBackup, of a runbook, or of Deckhouse.
+# The newest backup on the host: of EtcdBackup, of a runbook, or of Deckhouse. In a cloud, /var/lib/etcd is a symbolic link.
 backups() {
-  timeout 5 find /var/lib/ /var/backups /srv -maxdepth 4 \( -path /var/lib/containerd -o -path /var/lib/kubelet \) -prune -o \
+  timeout 5 find /var/lib/ /var/lib/etcd/ /var/backups /srv -maxdepth 4 \( -path /var/lib/containerd -o -path /var/lib/kubelet \) -prune -o \
     \( -path '*/etcd-[0-9]*Z/manifest.json' -o -name etcd-backup.tar.gz \) -printf 'backup %Ts %p\n' | sort -n -k 2,2 | tail -n 1
 }
 

@@ -423,6 +423,12 @@ judge_backup() {
     fi
   fi
   if [ -z "$serving" ] || [ ! -e "$folder/back-up.sh" ]; then return; fi
+  # @missing_keys@
+  file=$(last_backup)
+  if [ -e "${file%/*}/kubernetes.tar" ] && [ -n "$(missing_keys "${file%/*}")" ]; then
+    found 90 0 '' 'the last backup on this machine lacks keys: %s. Make a new one: %s' "$(missing_keys "${file%/*}")" ./back-up.sh
+    return
+  fi
   if [ -z "$made" ]; then
     found 90 0 '' 'there is no backup, neither on this machine nor on a master. Make one: %s' ./back-up.sh
   elif [ "$age" -ge 168 ]; then
@@ -436,7 +442,7 @@ judge_runs() {
   for journal in "$folder"/*.journal; do
     if [ ! -e "$journal" ]; then continue; fi
     name=$(basename "$journal" .journal)
-    if awk '/^END / { open = 0 } $2 == "begins" && $3 !~ /^(tools|backup|prepare)$/ { open = 1 } END { exit !open }' "$journal"; then
+    if awk '/^END / { open = 0 } $2 == "begins" && $3 !~ /^(tools|backup|prepare|keys)$/ { open = 1 } END { exit !open }' "$journal"; then
       # Journals of earlier releases do not have the options.
       given=$(awk -v name="$name" '$2 == name { $1 = $2 = $3 = ""; given = $0 } END { sub(/^ +/, "", given); print given }' "$journal")
       found 5 0 '' '%s was begun and has not ended. Does it run in another terminal? Let it. If not, go on with the same command as before: %s' "$name" "./$name.sh${given:+ $given}"

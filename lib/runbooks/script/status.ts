@@ -1,5 +1,6 @@
 import { BashFile } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
+import { MISSING_KEYS } from '../steps/backup';
 import { HAS_ENDED } from '../steps/kubeconfig';
 import { mayLoseMore } from '../steps/members';
 import { COPIES } from '../steps/processes';
@@ -63,6 +64,7 @@ export function statusScript(cluster: RunbookCluster): string {
   const { name, hasEtcd, hasKubernetes, parts, arbiter = '' } = cluster;
   const header = [
     `Looks at the masters of ${name}, and changes nothing.`,
+    ...(parts.notice === undefined ? [] : [parts.notice.en]),
     '',
     'A line that begins with ! is something that is not as it is planned, and ends with what to do about it.',
     'Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.',
@@ -74,6 +76,7 @@ export function statusScript(cluster: RunbookCluster): string {
   const judgement = [
     part(verdicts, {
       ...{ arbiter, verdict, renewal, pki: pkiOf(cluster), data_dir: cluster.places.dataDir },
+      missing_keys: MISSING_KEYS,
       may_lose_more: mayLoseMore(cluster) ? 'yes' : '',
     }),
     part(status, {

@@ -28,10 +28,18 @@ for tool in $tools; do
     if fits "/var/lib/kvorum/bin/$tool"; then continue; fi
     rm "/var/lib/kvorum/bin/$tool"
   fi
-  program=$(command -v "$tool" || true)
-  # While etcd is stopped its container is gone, and its image is still there.
+  program=''
+  # Another version may come first on the PATH.
+  for one in $(type -aP "$tool" || true); do
+    if fits "$one"; then program=$one && break; fi
+  done
+  # While etcd is stopped its container is gone, and its image is still there. containerd 2.2 unpacks images only for containers,
+  # and Deckhouse keeps one running.
   if [ -z "$program" ]; then
     find /var/lib/containerd /var/lib/containers -type f -path "*/bin/$tool" > /var/lib/kvorum/found 2> /dev/null || true
+    for id in $(crictl ps --quiet --name image-holder-etcd 2> /dev/null || true); do
+      echo "/proc/$(crictl inspect --output go-template --template '{{.info.pid}}' "$id")/root/usr/bin/$tool" >> /var/lib/kvorum/found
+    done
     while IFS= read -r one; do
       if fits "$one"; then program=$one; fi
     done < /var/lib/kvorum/found
@@ -44,9 +52,41 @@ for tool in $tools; do
     continue
   fi
   if [ -z "$program" ]; then echo "$tool is not there. Put that of etcd $etcd into /opt/bin of $(uname -n)" >&2 && exit 1; fi
-  case $program in /proc/* | /var/lib/container*) cp "$program" "/var/lib/kvorum/bin/$tool" ;; esac
+  case $program in
+    /proc/* | /var/lib/container*) cp "$program" "/var/lib/kvorum/bin/$tool" ;;
+    "$(command -v "$tool")") ;;
+    *) ln -sf "$program" "/var/lib/kvorum/bin/$tool" ;;
+  esac
 done
 HOST
+}
+
+# Lines for a master that save the files of the control plane. In a cloud, their folder is a symbolic link.
+archive() {
+  tar -cf @file@ -C /etc/kubernetes/ --transform='s,^\.,etc/kubernetes,S' .
+}
+
+missing_keys() {
+  # missing_keys FOLDER: the keys that the cluster uses, but that the backup in the folder lacks.
+  missing_keys() {
+    local archive=$1/kubernetes.tar files file missing=() needed=(pki/{ca.crt,sa.key,sa.pub,front-proxy-ca.crt})
+    files=$(tar -tvf "$archive" 2> /dev/null | awk '/^[-h]/ { sub(/ link to .*/, ""); print $NF }' || true)
+    flag() { tar -xOf "$archive" "etc/kubernetes/manifests/$1.yaml" 2> /dev/null | sed -n "s/^ *- --$2=/=/p" || true; }
+    # With an external CA, the controller manager has no key to sign with, and the masters have none.
+    if [ "$(flag kube-controller-manager cluster-signing-key-file)" != = ]; then needed+=(pki/{ca,front-proxy-ca,etcd/ca}.key); fi
+    file=$(flag kube-apiserver encryption-provider-config)
+    if [ -n "$file" ]; then needed+=("${file#=*/kubernetes/}"); fi
+    for file in pki/etcd/ca.crt "${needed[@]}"; do grep -qxF "etc/kubernetes/$file" <<< "$files" || missing+=("${file#=}"); done
+    echo "${missing[*]}"
+  }
+}
+
+# The backup has the keys of the cluster
+is_backup_has_keys() {
+  recent=$(find "$backups" -path '*Z/etcd.db' | sort | tail -n 1)
+  if [ -z "$recent" ]; then echo no && return; fi
+  # @find_missing@
+  if [ -z "$missing" ]; then echo yes; else echo "no: ${recent%/*} has a snapshot, but lacks $missing"; fi
 }
 
 # A snapshot is proven by a restore, and on your machine
@@ -54,7 +94,12 @@ is_back_up() {
   recent=$(find "$backups" -path '*Z/etcd.db' @age@ -exec grep -alF @own@ {} + | sort | tail -n 1 || true)
   if [ -z "$recent" ]; then echo no && return; fi
   made=$(basename "$(dirname "$recent")")
-  echo "yes: made at ${made:9:2}:${made:11:2} UTC, ${made:0:4}-${made:4:2}-${made:6:2}"
+  # @find_missing@
+  echo "yes: made at ${made:9:2}:${made:11:2} UTC, ${made:0:4}-${made:4:2}-${made:6:2}${missing:+. Warning: this backup lacks $missing}"
+}
+find_missing() {
+  # @missing_keys@
+  missing=$(missing_keys "${recent%/*}")
 }
 do_back_up() {
   on serving << 'HOST'
@@ -66,7 +111,7 @@ etcdctl snapshot save etcd.db
 # Only a restore proves that a snapshot is whole.
 @tool@ snapshot restore etcd.db --data-dir=proof
 rm -rf proof
-tar -cf kubernetes.tar -C / etc/kubernetes
+# @archive@
 HOST
   mkdir -p "$backups/new"
   fetch serving /var/lib/kvorum/backup/etcd.db "$backups/new/etcd.db"

@@ -7,6 +7,15 @@ import source from './backup.sh';
 
 const BASH = new BashFile(source);
 
+/** Lines that define `missing_keys FOLDER`. */
+export const MISSING_KEYS = BASH.lines('missing_keys');
+const FIND_MISSING = BASH.lines('find_missing', { missing_keys: MISSING_KEYS });
+
+/** Lines for a master that save /etc/kubernetes in a tar file. */
+export function archiveTo(file: string): string {
+  return BASH.lines('archive', { file });
+}
+
 /** The programs that read snapshots, where the host has them only inside of the container of etcd. */
 export function findTools(hosts: readonly string[]): Step {
   return {
@@ -41,7 +50,13 @@ export function backUp(cluster: RunbookCluster, hours = 1): Step {
   const age = hours === 0 ? '-newer "$work/begun"' : `-mmin -${hours * 60}`;
   const tool = etcd.snapshotTool;
   return {
-    ...BASH.step('back_up', { age, own, tool }),
+    ...BASH.step('back_up', {
+      age,
+      own,
+      tool,
+      archive: archiveTo('kubernetes.tar'),
+      find_missing: hasKubernetes ? FIND_MISSING : "missing=''",
+    }),
     ...(hasKubernetes ? {} : { commands: BASH.commandsOf('do_back_up_etcd', { tool }) }),
     id: 'backup',
     title: text('A snapshot is proven by a restore, and on your machine'),
@@ -54,6 +69,23 @@ export function backUp(cluster: RunbookCluster, hours = 1): Step {
     effects: [{ type: 'save' }],
     isHarmless: true,
     isOfEtcd: true,
+  };
+}
+
+/** The newest backup has the keys that a restore on new masters needs. In other runbooks, missing keys are only a warning. */
+export function backupHasKeys(): Step {
+  return {
+    ...BASH.step('backup_has_keys', { find_missing: FIND_MISSING }),
+    id: 'keys',
+    title: text('The backup has the keys of the cluster'),
+    hosts: ['workstation'],
+    expect: text(
+      'The certificates and keys of the three CAs, `sa.key`, and the encryption config if the API server uses one.',
+    ),
+    look: 'for file in "$backups"/*Z/kubernetes.tar; do :; done; tar -tf "$file" | grep -E "ca\\.|sa\\.|encryption"',
+    seconds: 0,
+    back: text('copy the missing files to the master from another one, and make the backup again'),
+    effects: [],
   };
 }
 

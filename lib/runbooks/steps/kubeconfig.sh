@@ -14,7 +14,9 @@ is_own_kubeconfig() {
   "${kubectl[@]}" config view --raw --flatten --minify > "$work/own.conf" || true
   if ! has_ended "$work/own.conf"; then echo yes && return; fi
   if [ -s "$new" ] && ! has_ended "$new"; then
-    echo "yes: yours has ended with the others. Type: export KUBECONFIG=$new"
+    reached=yes
+    "${kubectl[@]}" "--kubeconfig=$new" --request-timeout=5s get namespace kube-system > /dev/null || reached=''
+    echo "yes: yours has ended with the others. Type: export KUBECONFIG=$new$([ -n "$reached" ] || echo '. Warning: this machine does not reach the server in it')"
     echo "Your own kubeconfig has ended with the others. Until you have replaced it, type in each shell: export KUBECONFIG=$new" > "$work/at-the-end"
   else
     echo 'no: its certificate has ended'
@@ -22,5 +24,15 @@ is_own_kubeconfig() {
 }
 do_own_kubeconfig() {
   mkdir -p "$HOME/.kvorum"
-  fetch serving /etc/kubernetes/admin.conf "$HOME/.kvorum/$cluster.conf"
+  fetch serving /etc/kubernetes/admin.conf "$work/admin.conf"
+  master_address=$(on serving << 'HOST'
+echo "$address"
+HOST
+  )
+  # The server in admin.conf may exist only on nodes. That of your old kubeconfig may be an ingress, which takes no certificates.
+  old_server=$("${kubectl[@]}" config view --minify | sed -n 's/^ *server: //p' || true)
+  for server in $old_server "https://$master_address:6443"; do
+    sed "s#server: .*#server: $server#" "$work/admin.conf" > "$HOME/.kvorum/$cluster.conf"
+    if "${kubectl[@]}" "--kubeconfig=$HOME/.kvorum/$cluster.conf" --request-timeout=5s get namespace kube-system; then break; fi
+  done
 }

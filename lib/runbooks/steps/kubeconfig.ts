@@ -8,14 +8,16 @@ const BASH = new BashFile(source);
 /** Lines that define `has_ended KUBECONFIG`. */
 export const HAS_ENDED = BASH.lines('has_ended');
 
-/** The operator can go on with kubectl. His own certificate is mostly as old as those of the cluster. */
+/** The operator can go on with kubectl. Their certificate is usually as old as those of the cluster. */
 export function ownKubeconfig(): Step {
   return {
     ...BASH.step('own_kubeconfig', { has_ended: HAS_ENDED }),
     id: 'kubeconfig',
     title: text('You have a valid kubeconfig'),
     hosts: ['workstation'],
-    expect: text('The nodes. The new kubeconfig is /etc/kubernetes/admin.conf of any master: it may do everything.'),
+    expect: text(
+      'The nodes. The new kubeconfig is /etc/kubernetes/admin.conf of any master, with a server that your machine reaches. It may do everything.',
+    ),
     look: 'kubectl get nodes',
     seconds: 120,
     takes: '1 s',

@@ -5,7 +5,7 @@ import { PLATFORM_LIMITS } from '../../machine/config/platform';
 import { RESOURCE } from '../codes';
 import { DISK_SIZES, DISK_STEP, hasSteps } from '../facts/disks';
 import type { YandexPlatform } from '../facts/platforms';
-import { sizeFault } from '../facts/platforms';
+import { hasPlatform, sizeFault } from '../facts/platforms';
 import type { Judged } from '../../terraform/check-config';
 
 const MOST_BYTES_OF_A_VALUE = PLATFORM_LIMITS.yandex.bytes;
@@ -25,7 +25,7 @@ export function instanceFaults(config: Judged): readonly ShapeFault[] {
 
 /** The fault of a platform that a zone does not have. */
 export function platformFaults(platform: unknown, zone: unknown, property: string): readonly ShapeFault[] {
-  if (platform !== 'standard-v1' || zone !== 'ru-central1-d') return [];
+  if (hasPlatform(zone, platform)) return [];
   const more = {
     given: `${platform} in ${zone}`,
     allowed: 'standard-v2 and later',

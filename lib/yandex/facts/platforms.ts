@@ -72,6 +72,11 @@ const SIZES: Readonly<Record<YandexPlatform, readonly Size[]>> = {
 /** All platforms. */
 export const YANDEX_PLATFORMS = Object.keys(SIZES) as readonly YandexPlatform[];
 
+/** Whether a zone has machines of a platform. */
+export function hasPlatform(zone: unknown, platform: unknown): boolean {
+  return platform !== 'standard-v1' || zone !== 'ru-central1-d';
+}
+
 /** The reason why a machine is not sold, in words of its properties. */
 export interface SizeFault {
   readonly property: 'coreFraction' | 'cores' | 'memory';

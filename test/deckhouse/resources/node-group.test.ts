@@ -93,7 +93,10 @@ describe('the object', () => {
     const rollingUpdate = { windows: [{ from: '01:00', to: '2:30' }] };
     const gpu = { sharing: 'TimeSlicing', timeSlicing: { partitionCount: 4 } } as const;
     group(chart, 'b', { ...FULL, disruptions: { approvalMode: 'RollingUpdate', rollingUpdate }, gpu });
-    expect(found(app)).toEqual(['KV3331 c/b spec.cloudInstances.classReference']);
+    expect(found(app)).toEqual([
+      'KV3331 c/b spec.cloudInstances.classReference',
+      'KV3633 c/b spec.cloudInstances.zones',
+    ]);
   });
 
   it('says its own API version and kind, and no others', () => {
@@ -144,7 +147,7 @@ describe('releases', () => {
   });
   it.each([
     ['1.67', 'cloudInstances.classReference.kind', cloud('HuaweiCloudInstanceClass')],
-    ['1.69', 'nodeDrainTimeoutSecond', { ...STATIC, nodeDrainTimeoutSecond: 10 }],
+    ['1.69', 'nodeDrainTimeoutSecond', { ...STATIC, nodeDrainTimeoutSecond: 60 }],
     ['1.70', 'cloudInstances.classReference.kind', cloud('DVPInstanceClass')],
     ['1.71', 'cri.type', { ...STATIC, cri: { type: 'ContainerdV2' } }],
     ['1.71', 'cri.containerdV2', { ...STATIC, cri: { containerdV2: {}, type: 'ContainerdV2' } }],

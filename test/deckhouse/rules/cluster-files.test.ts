@@ -141,7 +141,6 @@ describe('rules of the cluster files', () => {
       init({ registryScheme: 'HTTP', registryCA: '-----BEGIN CERTIFICATE-----' }),
       'KV3708 deckhouse.registryCA: the scheme is HTTP',
     ],
-    ['KV3709', all(init(), registryModule), 'KV3709 deckhouse: c/mc also sets the registry'],
     [
       'KV3710',
       all(cluster({ proxy: { httpProxy: 'http://proxy' } }), init()),

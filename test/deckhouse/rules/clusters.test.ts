@@ -118,7 +118,7 @@ it('an object with a fault of its own is there all the same', () => {
 });
 
 describe("dhctl's own groups", () => {
-  const cloud = (nodeGroups: readonly object[], replicas = 3) => {
+  const cloud = (nodeGroups: readonly object[], replicas = 1) => {
     const { app, chart } = program('1.76');
     clusterDocument(chart);
     const groups = nodeGroups.map((g) => ({ replicas: 1, instanceClass: MACHINE, ...g }));

@@ -154,7 +154,7 @@ describe('rules of module settings', () => {
     ],
     [
       'KV3424',
-      all(cluster({ clusterType: 'Cloud', cloud: { provider: 'AWS', prefix: 'a' } }), global({ prefix: 'b' })),
+      all(cluster({ clusterType: 'Cloud', cloud: { provider: 'AWS', prefix: 'a' } }), global({ prefix: 'b' }, 3)),
       `KV3424 ${AT}.prefix: ClusterConfiguration has a different prefix (b)`,
       '1.78',
     ],
@@ -215,10 +215,10 @@ describe('rules of module settings', () => {
     ['public names elsewhere', all(cluster(), global({ modules: { publicDomainTemplate: '%s.example.com' } }))],
     [
       'the same prefix',
-      all(cluster({ clusterType: 'Cloud', cloud: { provider: 'AWS', prefix: 'a' } }), global({ prefix: 'a' })),
+      all(cluster({ clusterType: 'Cloud', cloud: { provider: 'AWS', prefix: 'a' } }), global({ prefix: 'a' }, 3)),
       '1.78',
     ],
-    ['a prefix without a ClusterConfiguration', global({ prefix: 'a' }), '1.78'],
+    ['a prefix without a ClusterConfiguration', global({ prefix: 'a' }, 3), '1.78'],
     ['Automatic beside a version of the module', all(cluster(), cpm({ kubernetesVersion: '1.34' }, 3)), '1.78'],
   ])('%s passes', (_what, program, release = '1.76') => {
     expect(outcome('KV34', program, release)).toEqual([]);

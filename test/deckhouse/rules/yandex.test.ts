@@ -95,7 +95,7 @@ describe('rules of Yandex Cloud', () => {
       'KV3605 spec.diskSizeGB: the size of a disk of this type is a multiple of 93 GB (50 GB, the default)',
     ],
     ['KV3606 for cores', yandex({}, { cores: 2 }), `KV3606 ${AT}.cores: the master is too small (2 cores)`],
-    ['KV3606 for memory', yandex({}, { memory: 7168 }), `KV3606 ${AT}.memory: the master is too small (7168 MB)`],
+    ['KV3606 for memory', yandex({}, { memory: 4096 }), `KV3606 ${AT}.memory: the master is too small (4096 MB)`],
     ['KV3606 for the disk', yandex({}, { diskSizeGB: 40 }), `KV3606 ${AT}.diskSizeGB: the master is too small (40 GB)`],
     [
       'KV3606 for Minimal before 1.77',
@@ -265,7 +265,9 @@ describe('ru-central1-b, which takes no machines', () => {
   });
 
   it('is no zone that masters are advised to go to', () => {
-    expect(outcome('KV3623', yandex({ zones: [a, d] }))).toEqual([]);
+    expect(outcome('KV3623', yandex({ zones: [a, d] }))).toEqual([
+      'KV3623 masterNodeGroup.zones: 2 of 3 masters are in one zone, and Deckhouse 1.76 has no third zone that takes machines (ru-central1-a, ru-central1-d)',
+    ]);
     expect(outcome('KV3623', yandex({ zones: [a, d] }), '1.77')).toEqual([
       'KV3623 masterNodeGroup.zones: 3 masters go to 2 of 3 zones (ru-central1-a, ru-central1-d)',
     ]);

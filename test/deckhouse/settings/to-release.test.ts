@@ -108,7 +108,7 @@ describe('settings in the shape of the newest release', () => {
       '1.69',
       CPM,
       { etcd: { externalMembersNames: [] } },
-      'KV1208 settings.etcd.externalMembersNames: remove it: members that Deckhouse did not create are left alone',
+      'KV1208 settings.etcd.externalMembersNames: remove it, and move such members out of the cluster first: Deckhouse removes every etcd member that is not a master or the arbiter',
     ],
     ['1.73', CPM, { enabledFeatureGates: [] }, 'KV1207 settings.enabledFeatureGates: 1.74 and later'],
     ['1.75', CPM, { rootKubeconfigSymlink: true }, 'KV1207 settings.rootKubeconfigSymlink: 1.76 and later'],

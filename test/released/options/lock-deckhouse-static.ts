@@ -1,6 +1,6 @@
 // Deckhouse on existing hosts: the tracked options of the installation, the modules and the node groups.
 import { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue } from 'kvorum';
-import { Cni, Deckhouse, DeckhouseRelease, NodeGroup } from 'kvorum/deckhouse';
+import { Cni, Deckhouse, DeckhouseRelease, IngressNginxController, NodeGroup } from 'kvorum/deckhouse';
 
 const ca = `-----BEGIN CERTIFICATE-----
 MIIBgDCCASegAwIBAgIUBJwXHm/gMUi3AZ3qEg2jHwnjgBIwCgYIKoZIzj0EAwIw
@@ -72,6 +72,7 @@ const cluster = new MultiMasterCluster(app, 'prod', {
 });
 const groups = {
   tuned: {
+    systemType: 'Mutable',
     cri: { type: 'Containerd', containerd: { maxConcurrentDownloads: 5 } },
     nodeTemplate: { taints: [{ key: 'dedicated', value: 'tuned', effect: 'NoExecute' }] },
     kubelet: {
@@ -97,4 +98,8 @@ const groups = {
 for (const [name, spec] of Object.entries(groups)) {
   new NodeGroup(cluster, name, { metadata: { name }, spec: { nodeType: 'Static', ...spec } });
 }
+new IngressNginxController(cluster, 'ingress', {
+  metadata: { name: 'nginx' },
+  spec: { inlet: 'HostPort', hostPort: { httpPort: 80, httpsPort: 443 } },
+});
 app.synth();

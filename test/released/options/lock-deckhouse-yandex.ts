@@ -24,7 +24,7 @@ const tuned = {
 const app = new ClusterApp();
 const cluster = new MultiMasterCluster(app, 'prod', {
   replicas: 1,
-  distribution: new Deckhouse({ release: DeckhouseRelease.of('1.76') }),
+  distribution: new Deckhouse({ release: DeckhouseRelease.of('1.78') }),
   infrastructure: new DhctlYandexCloud({
     ...account,
     layout: 'WithNATInstance',
@@ -65,6 +65,7 @@ new YandexInstanceClass(cluster, 'spot-class', {
     preemptible: true,
     diskType: 'network-ssd',
     diskSizeGB: 60,
+    etcdDiskSizeGB: 10,
     assignPublicIPAddress: true,
     mainSubnet: 'e9b0example0subnet03',
     additionalSubnets: ['e9b0example0subnet04'],

@@ -287,7 +287,7 @@ describe('of certificates it says', () => {
       [
         [
           'the certificate in your own kubeconfig has ended',
-          "ssh 10.0.0.3 'cat /etc/kubernetes/admin.conf' > ~/.kvorum/prod.conf) && export KUBECONFIG=~/.kvorum/prod.conf",
+          "ssh 10.0.0.3 'cat /etc/kubernetes/admin.conf' | sed 's#server: .*#server: https://10.0.0.3:6443#' > ~/.kvorum/prod.conf) && export KUBECONFIG=~/.kvorum/prod.conf",
         ],
       ],
     ],

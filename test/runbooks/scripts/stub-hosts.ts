@@ -13,8 +13,10 @@ import { assertNoUnknownCommands, stubShellEnv } from '../stub-shell';
 
 const STUBS = join(__dirname, 'stubs');
 
+const KEYS = [...['ca', 'front-proxy-ca', 'etcd/ca'].flatMap((ca) => [`${ca}.crt`, `${ca}.key`]), 'sa.key', 'sa.pub'];
+
 // Less than the limit of a test, which says nothing of what the script was doing.
-const LONGEST_RUN = 150_000;
+const LONGEST_RUN = 540_000;
 
 /** A line that a person types as soon as the script has said something. */
 export interface Typed {
@@ -39,6 +41,7 @@ export class StubHosts {
       this.write(address, 'etcd');
       this.write(address, 'etc/kubernetes/admin.conf', 'current-context: prod\n');
       this.write(address, 'run/.keep');
+      for (const key of KEYS) this.write(address, `etc/kubernetes/pki/${key}`);
       this.power(address, true);
     }
     this.knowMembers(members);

@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=recover-quorum
-plan=127c63f051a27bfa
+plan=502148105ecf6611
 etcd=3.6 tools='etcdctl etcdutl etcd'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -330,18 +330,17 @@ in_russian() {
     'It is the only member of etcd, and answers') printf '%s\n' 'Он единственный участник etcd и отвечает' ;;
     'kubectl talks to this cluster') printf '%s\n' 'kubectl обращается к этому кластеру' ;;
     'choose the right context of kubectl, and start again') printf '%s\n' 'выберите нужный контекст kubectl и начните снова' ;;
-    'High availability is on') printf '%s\n' 'Режим высокой доступности включён' ;;
-    'turn it off again') printf '%s\n' 'выключите его снова' ;;
-    'Deckhouse lets go of the other machines') printf '%s\n' 'Deckhouse отпускает остальные машины' ;;
-    'remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master') printf '%s\n' 'снимите метку node.deckhouse.io/allow-bootstrap: машина присоединится как новый мастер' ;;
     'The API has no nodes of the other machines') printf '%s\n' 'В API нет узлов остальных машин' ;;
     'a node comes back when its machine joins') printf '%s\n' 'узел появится снова, когда его машина присоединится' ;;
+    'Deckhouse lets go of the other machines') printf '%s\n' 'Deckhouse отпускает остальные машины' ;;
+    'remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master') printf '%s\n' 'снимите метку node.deckhouse.io/allow-bootstrap: машина присоединится как новый мастер' ;;
     'The queue of Deckhouse is empty') printf '%s\n' 'Очередь Deckhouse пуста' ;;
     'nothing was changed by this step') printf '%s\n' 'этот шаг ничего не изменил' ;;
     'The master works: etcd, API server, controllers, node') printf '%s\n' 'Мастер работает: etcd, API-сервер, контроллеры, узел' ;;
     'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим мастером, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
-    'The recovery is over') printf '%s\n' 'Восстановление закончено' ;;
+    'Node fencing is active again') printf '%s\n' 'Fencing узлов снова работает' ;;
     'nothing to take back') printf '%s\n' 'возвращать нечего' ;;
+    'The recovery is over') printf '%s\n' 'Восстановление закончено' ;;
     'The cluster has one master now. Bring the others back one by one, each with replace-master. Never give two of them power while they have their old disks: they would be the old cluster.') printf '%s\n' 'Теперь в кластере один мастер. Верните остальные по одному, каждый через replace-master. Не включайте два из них со старыми дисками: вместе они снова станут старым кластером.' ;;
     *) printf '%s\n' "$1" ;;
   esac
@@ -590,10 +589,18 @@ for tool in $tools; do
     if fits "/var/lib/kvorum/bin/$tool"; then continue; fi
     rm "/var/lib/kvorum/bin/$tool"
   fi
-  program=$(command -v "$tool" || true)
-  # While etcd is stopped its container is gone, and its image is still there.
+  program=''
+  # Another version may come first on the PATH.
+  for one in $(type -aP "$tool" || true); do
+    if fits "$one"; then program=$one && break; fi
+  done
+  # While etcd is stopped its container is gone, and its image is still there. containerd 2.2 unpacks images only for containers,
+  # and Deckhouse keeps one running.
   if [ -z "$program" ]; then
     find /var/lib/containerd /var/lib/containers -type f -path "*/bin/$tool" > /var/lib/kvorum/found 2> /dev/null || true
+    for id in $(crictl ps --quiet --name image-holder-etcd 2> /dev/null || true); do
+      echo "/proc/$(crictl inspect --output go-template --template '{{.info.pid}}' "$id")/root/usr/bin/$tool" >> /var/lib/kvorum/found
+    done
     while IFS= read -r one; do
       if fits "$one"; then program=$one; fi
     done < /var/lib/kvorum/found
@@ -606,7 +613,11 @@ for tool in $tools; do
     continue
   fi
   if [ -z "$program" ]; then echo "$tool is not there. Put that of etcd $etcd into /opt/bin of $(uname -n)" >&2 && exit 1; fi
-  case $program in /proc/* | /var/lib/container*) cp "$program" "/var/lib/kvorum/bin/$tool" ;; esac
+  case $program in
+    /proc/* | /var/lib/container*) cp "$program" "/var/lib/kvorum/bin/$tool" ;;
+    "$(command -v "$tool")") ;;
+    *) ln -sf "$program" "/var/lib/kvorum/bin/$tool" ;;
+  esac
 done
 HOST
 }
@@ -628,6 +639,7 @@ on "$1" << 'HOST'
 if runs_etcd || systemctl --quiet is-active kubelet; then echo no && return; fi
 # Deckhouse may have emptied it since.
 if [ ! -e /var/lib/bashible ]; then echo yes && return; fi
+if [ ! -e /etc/systemd/system/kubelet.service.d/99-kvorum-fence.conf ]; then echo no && return; fi
 left=$(crictl ps --quiet)
 answer test -z "$left"
 HOST
@@ -636,7 +648,10 @@ do_fence_static_masters() {
 about "$1"
 on "$1" << 'HOST'
 systemctl disable --now bashible.timer bashible.service kubelet
-mkdir -p /etc/kubernetes/stopped
+# Other units start a disabled kubelet at the next boot. Unlike a mask, this condition ends when the host is cleaned or put back.
+mkdir -p /etc/kubernetes/stopped /etc/systemd/system/kubelet.service.d
+printf '[Unit]\nConditionPathExists=!/etc/kubernetes/stopped/etcd.yaml\n' > /etc/systemd/system/kubelet.service.d/99-kvorum-fence.conf
+systemctl daemon-reload
 for pod in etcd kube-apiserver kube-controller-manager kube-scheduler; do
   if [ -e "/etc/kubernetes/manifests/$pod.yaml" ]; then mv "/etc/kubernetes/manifests/$pod.yaml" /etc/kubernetes/stopped/; fi
 done
@@ -854,18 +869,15 @@ if [ -z "$here" ] || [ -z "$there" ]; then return 1; fi
 if [ "$here" = "$there" ]; then echo yes; else echo "no: it talks to another cluster"; fi
 }
 
-# High availability is on
-is_turn_ha_on() {
+# The API has no nodes of the other machines
+is_forget_lost_nodes() {
 about "$1"
-# Once those that leave are gone, it may be off again.
-nodes=$(kube get nodes "${leaving[@]}" --ignore-not-found -o name)
-if [ -z "$nodes" ]; then echo yes && return; fi
-value=$(kube get moduleconfig global -o 'jsonpath={.spec.settings.highAvailability}')
-answer test "$value" = true
+node=$(kube get node "$1" --ignore-not-found -o name)
+answer test -z "$node"
 }
-do_turn_ha_on() {
+do_forget_lost_nodes() {
 about "$1"
-kube patch moduleconfig global --type=merge --patch='{"spec":{"settings":{"highAvailability":true}}}'
+kube delete node "$1" --ignore-not-found --wait=false
 }
 
 # Deckhouse lets go of the other machines
@@ -879,17 +891,6 @@ answer test "$mark" = false
 do_release_instance() {
 about "$1"
 kube label staticinstance "$1" node.deckhouse.io/allow-bootstrap=false --overwrite
-}
-
-# The API has no nodes of the other machines
-is_forget_lost_nodes() {
-about "$1"
-node=$(kube get node "$1" --ignore-not-found -o name)
-answer test -z "$node"
-}
-do_forget_lost_nodes() {
-about "$1"
-kube delete node "$1" --ignore-not-found --wait=false
 }
 
 # The queue of Deckhouse is empty
@@ -913,6 +914,33 @@ manager=$(kubectl -n kube-system get pods -l app=d8-control-plane-manager --fiel
   -o 'jsonpath={.items[*].status.conditions[?(@.type=="ContainersReady")].status}')
 if [ "$manager" != True ]; then echo "no: its control-plane-manager is not ready" && return; fi
 in_order ${coming-}
+HOST
+}
+
+# Node fencing is active again
+is_resume_fencing() {
+about "$1"
+on "$1" << 'HOST'
+nodes=$(kubectl get nodes -o 'jsonpath={range .items[*]}{.metadata.name}|{.metadata.annotations.kvorum\.io/fencing}|{.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}')
+if grep -q '|paused|' <<< "$nodes"; then echo no && return; fi
+fenced='' stopped=''
+groups=$(kubectl --request-timeout=5s get nodegroups -o 'jsonpath={range .items[*]}{.metadata.name} {.spec.fencing.mode}{"\n"}{end}') &&
+  groups=$(awk '$2 != "" && $2 != "Disabled" { printf "%s%s", comma, $1; comma = "," }' <<< "$groups") &&
+  if [ -n "$groups" ]; then
+    fenced=$(kubectl --request-timeout=5s get nodes -l "node.deckhouse.io/group in ($groups)" -o 'jsonpath={.items[*].metadata.name}')
+  fi
+for node in $fenced; do
+  if ! grep -qxF "$node||True" <<< "$nodes"; then stopped="$stopped $node"; fi
+done
+echo "yes${stopped:+: fencing may have stopped these nodes, which do not restart automatically:$stopped}"
+HOST
+}
+do_resume_fencing() {
+about "$1"
+on "$1" << 'HOST'
+for node in $(kubectl get nodes -o 'jsonpath={.items[?(@.metadata.annotations.kvorum\.io/fencing=="paused")].metadata.name}'); do
+  kubectl annotate node "$node" node-manager.deckhouse.io/fencing-disable- kvorum.io/fencing-
+done
 HOST
 }
 
@@ -965,7 +993,7 @@ keep_cluster
 if [ -z "$survivor" ]; then survivor=''; fi
 case " $masters  " in *" $survivor "*) ;; *) refuse "--survivor: $survivor is not one of $masters" ;; esac
 journal=${0%.sh}.journal log=${0%.sh}.log
-ids='tools lost fence stop-api stop-etcd salvage prepare swap start-etcd start-api members kubectl ha-on release nodes queue works end'
+ids='tools lost fence stop-api stop-etcd salvage prepare swap start-etcd start-api members kubectl nodes release queue works fencing end'
 if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. There are: $ids"; fi
 trap 'give_up 30 "It was ended."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
@@ -1002,7 +1030,7 @@ for host in $masters; do
     '') silent="$silent $host" ;;
     serves) refuse "etcd has its majority: $host takes writes. Nothing has to be recovered" ;;
     recovering*) found=$host newest=999999999999999999 identity=${progress#recovering } ;;
-    ended*) refuse "a certificate of $host has ended, so that nobody hears its etcd: ${progress#ended }. Run \`kubeadm certs renew all\` on each master, and start its static Pods again" ;;
+    ended*) refuse "a certificate of $host has ended, so that nobody hears its etcd: ${progress#ended }. Run renew-certificates.sh" ;;
     unknown) stopped=$host ;;
     *) if [ "$progress" -gt "$newest" ]; then newest=$progress found=$host; fi ;;
   esac
@@ -1054,11 +1082,11 @@ step start-etcd start_etcd 120 "$survivor" 'etcd runs, and takes writes' 'the ol
 step start-api start_static_api 300 "$survivor" 'The API servers run' 'look why it does not start: crictl logs'
 step members survivor_answers 60 "$survivor" 'It is the only member of etcd, and answers' 'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*'
 step kubectl right_kubectl 300 workstation 'kubectl talks to this cluster' 'choose the right context of kubectl, and start again'
-step ha-on turn_ha_on 60 workstation 'High availability is on' 'turn it off again'
-step release release_instance 60 "$gone" 'Deckhouse lets go of the other machines' 'remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master'
 step nodes forget_lost_nodes 300 "$gone" 'The API has no nodes of the other machines' 'a node comes back when its machine joins'
+step release release_instance 900 "$gone" 'Deckhouse lets go of the other machines' 'remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master'
 step queue queue_empty 900 workstation 'The queue of Deckhouse is empty' 'nothing was changed by this step'
 step works deckhouse_master_works 300 "$survivor" 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
+step fencing resume_fencing 120 "$survivor" 'Node fencing is active again' 'nothing to take back'
 step end end_recovery 30 "$survivor" 'The recovery is over' 'nothing to take back'
 }
 again=yes

@@ -45,7 +45,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=renew-certificates
-plan=4ec1b39c0f8f2a57
+plan=00e0fa0c5a82d7de
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -65,7 +65,7 @@ address_of() {
   esac
 }
 # Hosts get these variables.
-shared='cluster etcd tools addresses its_name its_address KVORUM_NAMES'
+shared='cluster etcd tools addresses its_name its_address KVORUM_NAMES master_address'
 IFS= read -r -d '' host_functions << 'FUNCTIONS' || true
 set -euo pipefail
 shopt -s inherit_errexit
@@ -595,7 +595,7 @@ on "$1" << 'HOST'
 # Only where one has ended.
 umask 077
 mkdir -p /var/lib/kvorum
-tar -cf "/var/lib/kvorum/kubernetes-$(date +%s).tar" -C / etc/kubernetes
+tar -cf "/var/lib/kvorum/kubernetes-$(date +%s).tar" -C /etc/kubernetes/ --transform='s,^\.,etc/kubernetes,S' .
 certificate_in() {
   case $1 in *.conf) sed -n 's/.*client-certificate-data: //p' "$1" | base64 -d ;; *) cat "$1" ;; esac
 }
@@ -656,7 +656,9 @@ new=$HOME/.kvorum/$cluster.conf
 "${kubectl[@]}" config view --raw --flatten --minify > "$work/own.conf" || true
 if ! has_ended "$work/own.conf"; then echo yes && return; fi
 if [ -s "$new" ] && ! has_ended "$new"; then
-  echo "yes: yours has ended with the others. Type: export KUBECONFIG=$new"
+  reached=yes
+  "${kubectl[@]}" "--kubeconfig=$new" --request-timeout=5s get namespace kube-system > /dev/null || reached=''
+  echo "yes: yours has ended with the others. Type: export KUBECONFIG=$new$([ -n "$reached" ] || echo '. Warning: this machine does not reach the server in it')"
   echo "Your own kubeconfig has ended with the others. Until you have replaced it, type in each shell: export KUBECONFIG=$new" > "$work/at-the-end"
 else
   echo 'no: its certificate has ended'
@@ -665,7 +667,17 @@ fi
 do_own_kubeconfig() {
 about "$1"
 mkdir -p "$HOME/.kvorum"
-fetch serving /etc/kubernetes/admin.conf "$HOME/.kvorum/$cluster.conf"
+fetch serving /etc/kubernetes/admin.conf "$work/admin.conf"
+master_address=$(on serving << 'HOST'
+echo "$address"
+HOST
+)
+# The server in admin.conf may exist only on nodes. That of your old kubeconfig may be an ingress, which takes no certificates.
+old_server=$("${kubectl[@]}" config view --minify | sed -n 's/^ *server: //p' || true)
+for server in $old_server "https://$master_address:6443"; do
+  sed "s#server: .*#server: $server#" "$work/admin.conf" > "$HOME/.kvorum/$cluster.conf"
+  if "${kubectl[@]}" "--kubeconfig=$HOME/.kvorum/$cluster.conf" --request-timeout=5s get namespace kube-system; then break; fi
+done
 }
 
 # Every member of etcd is known and answers

@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=repair-api-server
-plan=8ed1ae6d5532da50
+plan=b160735ee0f06dfa
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -560,7 +560,7 @@ on "$1" << 'HOST'
 for one in $addresses; do
   said=$(kubectl --server="https://$one:6443" --request-timeout=5s get --raw /readyz 2>&1 || true)
   if [ "$said" = ok ]; then
-    echo "another API server answers, so correct the reason with kubectl: the Secret kube-system/audit-policy, or the ModuleConfig control-plane-manager. Was the manifest changed by hand? Delete the Pod of control-plane-manager on $host: it writes the manifest anew" >&2
+    echo "another API server answers, so correct the reason with kubectl: the Secret kube-system/audit-policy, or the ModuleConfig control-plane-manager. Was the manifest changed by hand? Move it out of /etc/kubernetes/manifests, then delete the Pod of control-plane-manager on $host, which writes a missing manifest again" >&2
     exit 1
   fi
 done

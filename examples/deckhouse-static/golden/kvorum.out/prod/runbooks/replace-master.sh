@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=replace-master
-plan=8cad16bbceeba3c0
+plan=ef3bf5145e72e58f
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -597,10 +597,18 @@ for tool in $tools; do
     if fits "/var/lib/kvorum/bin/$tool"; then continue; fi
     rm "/var/lib/kvorum/bin/$tool"
   fi
-  program=$(command -v "$tool" || true)
-  # While etcd is stopped its container is gone, and its image is still there.
+  program=''
+  # Another version may come first on the PATH.
+  for one in $(type -aP "$tool" || true); do
+    if fits "$one"; then program=$one && break; fi
+  done
+  # While etcd is stopped its container is gone, and its image is still there. containerd 2.2 unpacks images only for containers,
+  # and Deckhouse keeps one running.
   if [ -z "$program" ]; then
     find /var/lib/containerd /var/lib/containers -type f -path "*/bin/$tool" > /var/lib/kvorum/found 2> /dev/null || true
+    for id in $(crictl ps --quiet --name image-holder-etcd 2> /dev/null || true); do
+      echo "/proc/$(crictl inspect --output go-template --template '{{.info.pid}}' "$id")/root/usr/bin/$tool" >> /var/lib/kvorum/found
+    done
     while IFS= read -r one; do
       if fits "$one"; then program=$one; fi
     done < /var/lib/kvorum/found
@@ -613,7 +621,11 @@ for tool in $tools; do
     continue
   fi
   if [ -z "$program" ]; then echo "$tool is not there. Put that of etcd $etcd into /opt/bin of $(uname -n)" >&2 && exit 1; fi
-  case $program in /proc/* | /var/lib/container*) cp "$program" "/var/lib/kvorum/bin/$tool" ;; esac
+  case $program in
+    /proc/* | /var/lib/container*) cp "$program" "/var/lib/kvorum/bin/$tool" ;;
+    "$(command -v "$tool")") ;;
+    *) ln -sf "$program" "/var/lib/kvorum/bin/$tool" ;;
+  esac
 done
 HOST
 }
@@ -624,7 +636,20 @@ about "$1"
 recent=$(find "$backups" -path '*Z/etcd.db' -mmin -60 -exec grep -alF -e https://10.0.0.10:2380 -e https://10.0.0.11:2380 -e https://10.0.0.12:2380 {} + | sort | tail -n 1 || true)
 if [ -z "$recent" ]; then echo no && return; fi
 made=$(basename "$(dirname "$recent")")
-echo "yes: made at ${made:9:2}:${made:11:2} UTC, ${made:0:4}-${made:4:2}-${made:6:2}"
+# missing_keys FOLDER: the keys that the cluster uses, but that the backup in the folder lacks.
+missing_keys() {
+  local archive=$1/kubernetes.tar files file missing=() needed=(pki/{ca.crt,sa.key,sa.pub,front-proxy-ca.crt})
+  files=$(tar -tvf "$archive" 2> /dev/null | awk '/^[-h]/ { sub(/ link to .*/, ""); print $NF }' || true)
+  flag() { tar -xOf "$archive" "etc/kubernetes/manifests/$1.yaml" 2> /dev/null | sed -n "s/^ *- --$2=/=/p" || true; }
+  # With an external CA, the controller manager has no key to sign with, and the masters have none.
+  if [ "$(flag kube-controller-manager cluster-signing-key-file)" != = ]; then needed+=(pki/{ca,front-proxy-ca,etcd/ca}.key); fi
+  file=$(flag kube-apiserver encryption-provider-config)
+  if [ -n "$file" ]; then needed+=("${file#=*/kubernetes/}"); fi
+  for file in pki/etcd/ca.crt "${needed[@]}"; do grep -qxF "etc/kubernetes/$file" <<< "$files" || missing+=("${file#=}"); done
+  echo "${missing[*]}"
+}
+missing=$(missing_keys "${recent%/*}")
+echo "yes: made at ${made:9:2}:${made:11:2} UTC, ${made:0:4}-${made:4:2}-${made:6:2}${missing:+. Warning: this backup lacks $missing}"
 }
 do_back_up() {
 about "$1"
@@ -637,7 +662,7 @@ etcdctl snapshot save etcd.db
 # Only a restore proves that a snapshot is whole.
 etcdutl snapshot restore etcd.db --data-dir=proof
 rm -rf proof
-tar -cf kubernetes.tar -C / etc/kubernetes
+tar -cf kubernetes.tar -C /etc/kubernetes/ --transform='s,^\.,etc/kubernetes,S' .
 HOST
 mkdir -p "$backups/new"
 fetch serving /var/lib/kvorum/backup/etcd.db "$backups/new/etcd.db"
@@ -980,7 +1005,7 @@ step backup back_up 600 workstation 'A snapshot is proven by a restore, and on y
 step kubectl right_kubectl 120 workstation 'kubectl talks to this cluster' 'choose the right context of kubectl, and start again'
 step silence wait_for_silence 180 "$others" 'The others have heard nothing from the lost member for 15 s' 'nothing was changed yet'
 step remove remove_lost_member 120 serving 'The lost member is removed from etcd' 'none is needed: the others go on without it, and a new machine takes its place' "$dead"
-step release release_lost_instance 60 "$dead" 'Deckhouse lets go of the lost machine' 'remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master'
+step release release_lost_instance 900 "$dead" 'Deckhouse lets go of the lost machine' 'remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master'
 step node forget_lost_node 300 "$dead" 'The API has no node of the lost machine' 'a node comes back when its machine joins'
 step queue queue_empty 900 workstation 'The queue of Deckhouse is empty' 'nothing was changed by this step'
 step machine provide_static_host 7200 "$dead" 'The host has a machine that answers' 'the cluster works without it, with fewer spare members' '' 'Install a machine with an operating system that Deckhouse supports, and with the user and the key of its SSHCredentials.'

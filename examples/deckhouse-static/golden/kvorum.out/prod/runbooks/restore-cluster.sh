@@ -49,8 +49,8 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=restore-cluster
-plan=d5d34c1b096f0fc0
-etcd=3.6 tools='etcdctl etcdutl'
+plan=759aa1e640ef4da8
+etcd=3.6 tools='etcdctl etcdutl etcd'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
 backups=$HOME/.kvorum/backups/prod
@@ -69,7 +69,7 @@ address_of() {
   esac
 }
 # Hosts get these variables.
-shared='cluster etcd tools addresses its_name its_address KVORUM_NAMES snapshot survivor round foreign identity restored members_after'
+shared='cluster etcd tools addresses its_name its_address KVORUM_NAMES snapshot survivor round foreign identity restored members_after master_address'
 IFS= read -r -d '' host_functions << 'FUNCTIONS' || true
 set -euo pipefail
 shopt -s inherit_errexit
@@ -314,35 +314,40 @@ in_russian() {
     'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'The snapshot is restored beside the data of etcd') printf '%s\n' 'Снимок восстановлен рядом с данными etcd' ;;
     'remove /var/lib/etcd/restored-* on each host') printf '%s\n' 'удалите /var/lib/etcd/restored-* на каждом хосте' ;;
+    'The master has the CA of the snapshot, or its keys are at hand') printf '%s\n' 'У мастера тот же CA, что в снимке, или прежние ключи найдены' ;;
+    'remove /var/lib/kvorum/keys-* on the master') printf '%s\n' 'удалите /var/lib/kvorum/keys-* на мастере' ;;
     'The masters that did not answer still do not') printf '%s\n' 'Молчавшие мастера по-прежнему молчат' ;;
     'nothing was stopped yet') printf '%s\n' 'ещё ничего не остановлено' ;;
     'Their API servers are stopped') printf '%s\n' 'API-серверы этих мастеров остановлены' ;;
-    'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests') printf '%s\n' 'верните файлы из /etc/kubernetes/stopped в /etc/kubernetes/manifests' ;;
+    'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests. Remove the annotation node-manager.deckhouse.io/fencing-disable from the nodes that have kvorum.io/fencing') printf '%s\n' 'верните файлы из /etc/kubernetes/stopped в /etc/kubernetes/manifests. Снимите аннотацию node-manager.deckhouse.io/fencing-disable с узлов, у которых есть kvorum.io/fencing' ;;
     'The other masters that answer are out of the way') printf '%s\n' 'Остальные работающие мастера остановлены' ;;
     'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests, and systemctl enable --now kubelet bashible.timer') printf '%s\n' 'верните файлы из /etc/kubernetes/stopped в /etc/kubernetes/manifests и выполните systemctl enable --now kubelet bashible.timer' ;;
     'etcd is stopped') printf '%s\n' 'etcd остановлен' ;;
     'move /etc/kubernetes/stopped/etcd.yaml back to /etc/kubernetes/manifests') printf '%s\n' 'верните /etc/kubernetes/stopped/etcd.yaml в /etc/kubernetes/manifests' ;;
     'The restored data are in place') printf '%s\n' 'Восстановленные данные на своём месте' ;;
     'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*') printf '%s\n' 'на каждом хосте: остановите etcd и верните member из /var/lib/etcd/replaced-*' ;;
+    'The master has the keys of the snapshot') printf '%s\n' 'На мастере ключи кластера из снимка' ;;
+    'unpack kubernetes.tar from the folder of the old etcd data, and put those data back') printf '%s\n' 'распакуйте kubernetes.tar из каталога старых данных etcd и верните эти данные' ;;
     'etcd runs, and takes writes') printf '%s\n' 'etcd работает и принимает записи' ;;
     'the old data are beside the new ones') printf '%s\n' 'старые данные лежат рядом с новыми' ;;
     'The API servers run') printf '%s\n' 'API-серверы работают' ;;
     'look why it does not start: crictl logs') printf '%s\n' 'выясните, почему он не запускается: crictl logs' ;;
     'It is the only member of etcd, and answers') printf '%s\n' 'Он единственный участник etcd и отвечает' ;;
+    'You have a valid kubeconfig') printf '%s\n' 'У вас есть действующий kubeconfig' ;;
+    'remove the file') printf '%s\n' 'удалите файл' ;;
     'kubectl talks to this cluster') printf '%s\n' 'kubectl обращается к этому кластеру' ;;
     'choose the right context of kubectl, and start again') printf '%s\n' 'выберите нужный контекст kubectl и начните снова' ;;
-    'High availability is on') printf '%s\n' 'Режим высокой доступности включён' ;;
-    'turn it off again') printf '%s\n' 'выключите его снова' ;;
-    'Deckhouse lets go of the other machines') printf '%s\n' 'Deckhouse отпускает остальные машины' ;;
-    'remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master') printf '%s\n' 'снимите метку node.deckhouse.io/allow-bootstrap: машина присоединится как новый мастер' ;;
     'The API has no nodes of the other machines') printf '%s\n' 'В API нет узлов остальных машин' ;;
     'a node comes back when its machine joins') printf '%s\n' 'узел появится снова, когда его машина присоединится' ;;
+    'Deckhouse lets go of the other machines') printf '%s\n' 'Deckhouse отпускает остальные машины' ;;
+    'remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master') printf '%s\n' 'снимите метку node.deckhouse.io/allow-bootstrap: машина присоединится как новый мастер' ;;
     'The queue of Deckhouse is empty') printf '%s\n' 'Очередь Deckhouse пуста' ;;
     'nothing was changed by this step') printf '%s\n' 'этот шаг ничего не изменил' ;;
     'The master works: etcd, API server, controllers, node') printf '%s\n' 'Мастер работает: etcd, API-сервер, контроллеры, узел' ;;
     'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим мастером, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
-    'The restore is over') printf '%s\n' 'Восстановление закончено' ;;
+    'Node fencing is active again') printf '%s\n' 'Fencing узлов снова работает' ;;
     'nothing to take back') printf '%s\n' 'возвращать нечего' ;;
+    'The restore is over') printf '%s\n' 'Восстановление закончено' ;;
     'The cluster has one master now. Bring the others back one by one, each with replace-master. Never give two of them power while they have their old disks: they would be the old cluster.') printf '%s\n' 'Теперь в кластере один мастер. Верните остальные по одному, каждый через replace-master. Не включайте два из них со старыми дисками: вместе они снова станут старым кластером.' ;;
     *) printf '%s\n' "$1" ;;
   esac
@@ -591,10 +596,18 @@ for tool in $tools; do
     if fits "/var/lib/kvorum/bin/$tool"; then continue; fi
     rm "/var/lib/kvorum/bin/$tool"
   fi
-  program=$(command -v "$tool" || true)
-  # While etcd is stopped its container is gone, and its image is still there.
+  program=''
+  # Another version may come first on the PATH.
+  for one in $(type -aP "$tool" || true); do
+    if fits "$one"; then program=$one && break; fi
+  done
+  # While etcd is stopped its container is gone, and its image is still there. containerd 2.2 unpacks images only for containers,
+  # and Deckhouse keeps one running.
   if [ -z "$program" ]; then
     find /var/lib/containerd /var/lib/containers -type f -path "*/bin/$tool" > /var/lib/kvorum/found 2> /dev/null || true
+    for id in $(crictl ps --quiet --name image-holder-etcd 2> /dev/null || true); do
+      echo "/proc/$(crictl inspect --output go-template --template '{{.info.pid}}' "$id")/root/usr/bin/$tool" >> /var/lib/kvorum/found
+    done
     while IFS= read -r one; do
       if fits "$one"; then program=$one; fi
     done < /var/lib/kvorum/found
@@ -607,7 +620,11 @@ for tool in $tools; do
     continue
   fi
   if [ -z "$program" ]; then echo "$tool is not there. Put that of etcd $etcd into /opt/bin of $(uname -n)" >&2 && exit 1; fi
-  case $program in /proc/* | /var/lib/container*) cp "$program" "/var/lib/kvorum/bin/$tool" ;; esac
+  case $program in
+    /proc/* | /var/lib/container*) cp "$program" "/var/lib/kvorum/bin/$tool" ;;
+    "$(command -v "$tool")") ;;
+    *) ln -sf "$program" "/var/lib/kvorum/bin/$tool" ;;
+  esac
 done
 HOST
 }
@@ -659,6 +676,71 @@ mv /var/lib/etcd/part-$identity /var/lib/etcd/restored-$identity
 HOST
 }
 
+# The master has the CA of the snapshot, or its keys are at hand
+is_find_old_keys() {
+about "$1"
+on "$1" << 'HOST'
+keys=/var/lib/kvorum/keys-$identity
+if [ -e "$restored" ] || [ -e "$keys/same" ]; then echo yes && return; fi
+if [ -e "$keys/pki" ]; then echo 'yes: this master has another CA than the backup, and gets the old keys'; else echo no; fi
+HOST
+}
+do_find_old_keys() {
+about "$1"
+send "$old_archive" "$1" /var/lib/kvorum/old.tar
+on "$1" << 'HOST'
+umask 077
+keys=/var/lib/kvorum/keys-$identity snapshot=/var/lib/kvorum/snapshot.db
+rm -rf "$keys" "$keys.part"
+mkdir -p "$keys.part"
+cd "$keys.part"
+is_same=''
+if [ -s /var/lib/kvorum/old.tar ]; then
+  tar -xf /var/lib/kvorum/old.tar --strip-components=2
+  if cmp -s pki/ca.crt /etc/kubernetes/pki/ca.crt && cmp -s pki/sa.key /etc/kubernetes/pki/sa.key; then is_same=yes; fi
+# Every namespace has the CA in a ConfigMap. The last full line of a certificate is part of its signature.
+elif ! grep -aqF /kube-root-ca.crt "$snapshot" || grep -aqF "$(grep -E '^.{64}$' /etc/kubernetes/pki/ca.crt | tail -n 1)" "$snapshot"; then
+  is_same=yes
+else
+  etcdutl snapshot restore "$snapshot" --data-dir=copy > /dev/null
+  # It listens on loopback, and only to those with a certificate.
+  etcd --data-dir=copy --listen-peer-urls=http://127.0.0.1:23791 --listen-client-urls=https://127.0.0.1:23790 \
+    --advertise-client-urls=https://127.0.0.1:23790 --client-cert-auth --trusted-ca-file="$ETCDCTL_CACERT" \
+    --cert-file=/etc/kubernetes/pki/etcd/server.crt --key-file=/etc/kubernetes/pki/etcd/server.key > log 2>&1 &
+  pid=$!
+  trap 'kill "$pid" 2> /dev/null || true' EXIT
+  until ETCDCTL_ENDPOINTS=https://127.0.0.1:23790 etcdctl get /registry/secrets/kube-system/d8-pki --print-value-only > secret; do kill -0 "$pid"; done
+  kill "$pid"
+  wait "$pid" || true
+  mkdir -p pki/etcd
+  for name in {ca,front-proxy-ca,etcd-ca}.{crt,key} sa.{key,pub}; do
+    # In protobuf, each value follows its name, with unprintable bytes around both.
+    tr -c ' -~' '\n' < secret | awk -v name="$name" '$0 == name { on = 1; next } on && NF { print } on && /^-----END/ { on = 0; exit }' > "pki/${name/etcd-/etcd/}"
+    if ! grep -q '^-----END' "pki/${name/etcd-/etcd/}"; then
+      cd / && rm -rf "$keys.part"
+      echo "this master has another CA than the snapshot, and the old $name is neither in a kubernetes.tar next to the snapshot nor readable in its Secret d8-pki. Use a backup with the keys" && exit 1
+    fi
+  done
+  rm -rf copy log secret
+fi
+rm /var/lib/kvorum/old.tar
+encryption() { sed -n 's/^ *- --encryption-provider-config=//p' "$1/manifests/kube-apiserver.yaml" 2> /dev/null || true; }
+if [ -n "$is_same" ]; then
+  find . -mindepth 1 -delete
+  touch same
+elif [ -n "$(encryption .)" ]; then
+  if [ -z "$(encryption /etc/kubernetes)" ]; then
+    cd / && rm -rf "$keys.part"
+    echo 'the Secrets in the snapshot are encrypted, but this API server does not encrypt. Set apiserver.encryptionEnabled in control-plane-manager first' && exit 1
+  fi
+  old=$(encryption .)
+  cp "${old#*/kubernetes/}" encryption.yaml
+  encryption /etc/kubernetes > encryption.path
+fi
+mv "$keys.part" "$keys"
+HOST
+}
+
 # The masters that did not answer still do not
 is_still_silent() {
 about "$1"
@@ -679,6 +761,27 @@ HOST
 }
 do_stop_api() {
 about "$1"
+on "$1" << 'HOST'
+pause_fencing() {
+  local groups fenced='' node paused=''
+groups=$(kubectl --request-timeout=5s get nodegroups -o 'jsonpath={range .items[*]}{.metadata.name} {.spec.fencing.mode}{"\n"}{end}') &&
+  groups=$(awk '$2 != "" && $2 != "Disabled" { printf "%s%s", comma, $1; comma = "," }' <<< "$groups") &&
+  if [ -n "$groups" ]; then
+    fenced=$(kubectl --request-timeout=5s get nodes -l "node.deckhouse.io/group in ($groups)" -o 'jsonpath={.items[*].metadata.name}')
+  fi
+  for node in $fenced; do
+    # A node that somebody else has paused stays theirs.
+    case $(kubectl --request-timeout=5s get node "$node" -o 'jsonpath={.metadata.annotations}') in
+      *node-manager.deckhouse.io/fencing-disable*) ;;
+      *) kubectl --request-timeout=5s annotate --overwrite node "$node" node-manager.deckhouse.io/fencing-disable= kvorum.io/fencing=paused || continue ;;
+    esac
+    paused=yes
+  done
+  # The agents on the nodes have to see it.
+  if [ -n "$paused" ]; then sleep 10; fi
+}
+pause_fencing || echo 'fencing could not be paused'
+HOST
 on "$1" << 'HOST'
 mkdir -p /etc/kubernetes/stopped
 mkdir -p /var/lib/kvorum/before-repair
@@ -704,6 +807,7 @@ on "$1" << 'HOST'
 if runs_etcd || systemctl --quiet is-active kubelet; then echo no && return; fi
 # Deckhouse may have emptied it since.
 if [ ! -e /var/lib/bashible ]; then echo yes && return; fi
+if [ ! -e /etc/systemd/system/kubelet.service.d/99-kvorum-fence.conf ]; then echo no && return; fi
 left=$(crictl ps --quiet)
 answer test -z "$left"
 HOST
@@ -712,7 +816,10 @@ do_fence_static_masters() {
 about "$1"
 on "$1" << 'HOST'
 systemctl disable --now bashible.timer bashible.service kubelet
-mkdir -p /etc/kubernetes/stopped
+# Other units start a disabled kubelet at the next boot. Unlike a mask, this condition ends when the host is cleaned or put back.
+mkdir -p /etc/kubernetes/stopped /etc/systemd/system/kubelet.service.d
+printf '[Unit]\nConditionPathExists=!/etc/kubernetes/stopped/etcd.yaml\n' > /etc/systemd/system/kubelet.service.d/99-kvorum-fence.conf
+systemctl daemon-reload
 for pod in etcd kube-apiserver kube-controller-manager kube-scheduler; do
   if [ -e "/etc/kubernetes/manifests/$pod.yaml" ]; then mv "/etc/kubernetes/manifests/$pod.yaml" /etc/kubernetes/stopped/; fi
 done
@@ -770,6 +877,80 @@ rm -rf "restored-$identity" /var/lib/kvorum/snapshot.db
 HOST
 }
 
+# The master has the keys of the snapshot
+is_put_old_keys() {
+about "$1"
+on "$1" << 'HOST'
+answer test ! -e "/var/lib/kvorum/keys-$identity"
+HOST
+}
+do_put_old_keys() {
+about "$1"
+on "$1" << 'HOST'
+umask 077
+keys=/var/lib/kvorum/keys-$identity
+if [ -e "$keys/same" ]; then rm -r "$keys" && exit; fi
+if [ ! -e "$restored/kubernetes.tar" ]; then
+tar -cf "$restored/kubernetes.part" -C /etc/kubernetes/ --transform='s,^\.,etc/kubernetes,S' .
+  mv "$restored/kubernetes.part" "$restored/kubernetes.tar"
+fi
+for name in {ca,front-proxy-ca,etcd/ca}.{crt,key} sa.{key,pub}; do cat "$keys/pki/$name" > "/etc/kubernetes/pki/$name"; done
+if [ -e "$keys/encryption.yaml" ]; then cat "$keys/encryption.yaml" > "$(cat "$keys/encryption.path")"; fi
+certificate_in() {
+  case $1 in *.conf) sed -n 's/.*client-certificate-data: //p' "$1" | base64 -d ;; *) cat "$1" ;; esac
+}
+# sign_again FILE: its certificate for another year, with the same key, the same names and the same uses.
+sign_again() {
+  local file=$1 ca=/etc/kubernetes/pki/ca new=/run/kvorum-certificate text names uses
+  case $file in
+    */front-proxy-client.crt) ca=/etc/kubernetes/pki/front-proxy-ca ;;
+    */etcd/* | */apiserver-etcd-client.crt) ca=/etc/kubernetes/pki/etcd/ca ;;
+  esac
+  if [ ! -e "$ca.key" ]; then echo "$ca.key is not on this host: copy it from another master" >&2 && exit 1; fi
+  mkdir -p "$new"
+  certificate_in "$file" > "$new/old"
+  case $file in *.conf) sed -n 's/.*client-key-data: //p' "$file" | base64 -d > "$new/key" ;; *) cat "${file%.crt}.key" > "$new/key" ;; esac
+  text=$(openssl x509 -noout -text -in "$new/old")
+  names=$(sed -n '/Subject Alternative Name/{n;s/IP Address:/IP:/g;s/ //g;p;}' <<< "$text")
+  uses=$(sed -n '/Extended Key Usage/{n;s/TLS Web Server Authentication/serverAuth/;s/TLS Web Client Authentication/clientAuth/;s/ //g;p;}' <<< "$text")
+  {
+    printf 'keyUsage = critical, digitalSignature, keyEncipherment\nbasicConstraints = critical, CA:FALSE\nauthorityKeyIdentifier = keyid\n'
+    if [ -n "$uses" ]; then echo "extendedKeyUsage = $uses"; fi
+    if [ -n "$names" ]; then echo "subjectAltName = $names"; fi
+  } > "$new/uses"
+  openssl x509 -x509toreq -in "$new/old" -signkey "$new/key" -out "$new/request" 2> /dev/null
+  openssl x509 -req -days 365 -in "$new/request" -extfile "$new/uses" -set_serial "0x$(openssl rand -hex 8)" \
+    -CA "$ca.crt" -CAkey "$ca.key" -out "$new/certificate" 2> /dev/null
+  # Below a CA that has ended, too, nobody would take it.
+  openssl verify -CAfile "$ca.crt" "$new/certificate"
+  # The file keeps its owner and its rights.
+  case $file in
+    *.conf) sed -i "s#client-certificate-data: .*#client-certificate-data: $(base64 -w 0 "$new/certificate")#" "$file" ;;
+    *) cat "$new/certificate" > "$file" ;;
+  esac
+  rm -r "$new"
+}
+for file in /etc/kubernetes/pki/*.crt /etc/kubernetes/pki/etcd/*.crt /etc/kubernetes/*.conf; do
+  case $file in
+    */ca.crt | */front-proxy-ca.crt) continue ;;
+    *.conf) sed -i "s#certificate-authority-data: .*#certificate-authority-data: $(base64 -w 0 /etc/kubernetes/pki/ca.crt)#" "$file" ;;
+  esac
+  if [ -n "$(certificate_in "$file")" ]; then sign_again "$file"; fi
+done
+# The kubelet has its certificate and its key in one file. It requests a new serving certificate by itself.
+current=/var/lib/kubelet/pki/kubelet-client-current.pem
+if [ -e "$current" ]; then
+  openssl x509 -in "$current" > "$keys/kubelet.crt"
+  openssl pkey -in "$current" > "$keys/kubelet.key"
+  sign_again "$keys/kubelet.crt"
+  cat "$keys/kubelet.crt" "$keys/kubelet.key" > "$current.new"
+  mv "$current.new" "$current"
+fi
+rm -f /var/lib/kubelet/pki/kubelet-server-current.pem
+rm -r "$keys"
+HOST
+}
+
 # etcd runs, and takes writes
 is_start_etcd() {
 about "$1"
@@ -816,6 +997,37 @@ in_order
 HOST
 }
 
+# You have a valid kubeconfig
+is_take_old_ca() {
+about "$1"
+replaced=$(on "$survivor" << 'HOST'
+answer test -e "$restored/kubernetes.tar"
+HOST
+)
+if [ "$replaced" = no ] || kube get namespace kube-system > /dev/null 2>&1; then
+  if [ -e "$work/admin.conf" ]; then echo "yes: type in each shell: export KUBECONFIG=$HOME/.kvorum/$cluster.conf"; else echo yes; fi
+else
+  echo "no: yours is for the CA that was replaced. Type: export KUBECONFIG=$HOME/.kvorum/$cluster.conf"
+fi
+}
+do_take_old_ca() {
+about "$1"
+mkdir -p "$HOME/.kvorum"
+fetch serving /etc/kubernetes/admin.conf "$work/admin.conf"
+master_address=$(on serving << 'HOST'
+echo "$address"
+HOST
+)
+# The server in admin.conf may exist only on nodes. That of your old kubeconfig may be an ingress, which takes no certificates.
+old_server=$("${kubectl[@]}" config view --minify | sed -n 's/^ *server: //p' || true)
+for server in $old_server "https://$master_address:6443"; do
+  sed "s#server: .*#server: $server#" "$work/admin.conf" > "$HOME/.kvorum/$cluster.conf"
+  if "${kubectl[@]}" "--kubeconfig=$HOME/.kvorum/$cluster.conf" --request-timeout=5s get namespace kube-system; then break; fi
+done
+# The script goes on with it.
+if [ -e "$work/kubeconfig" ]; then cp "$HOME/.kvorum/$cluster.conf" "$work/kubeconfig"; fi
+}
+
 # kubectl talks to this cluster
 is_right_kubectl() {
 about "$1"
@@ -832,18 +1044,15 @@ if [ -z "$here" ] || [ -z "$there" ]; then return 1; fi
 if [ "$here" = "$there" ]; then echo yes; else echo "no: it talks to another cluster"; fi
 }
 
-# High availability is on
-is_turn_ha_on() {
+# The API has no nodes of the other machines
+is_forget_lost_nodes() {
 about "$1"
-# Once those that leave are gone, it may be off again.
-nodes=$(kube get nodes "${leaving[@]}" --ignore-not-found -o name)
-if [ -z "$nodes" ]; then echo yes && return; fi
-value=$(kube get moduleconfig global -o 'jsonpath={.spec.settings.highAvailability}')
-answer test "$value" = true
+node=$(kube get node "$1" --ignore-not-found -o name)
+answer test -z "$node"
 }
-do_turn_ha_on() {
+do_forget_lost_nodes() {
 about "$1"
-kube patch moduleconfig global --type=merge --patch='{"spec":{"settings":{"highAvailability":true}}}'
+kube delete node "$1" --ignore-not-found --wait=false
 }
 
 # Deckhouse lets go of the other machines
@@ -857,17 +1066,6 @@ answer test "$mark" = false
 do_release_instance() {
 about "$1"
 kube label staticinstance "$1" node.deckhouse.io/allow-bootstrap=false --overwrite
-}
-
-# The API has no nodes of the other machines
-is_forget_lost_nodes() {
-about "$1"
-node=$(kube get node "$1" --ignore-not-found -o name)
-answer test -z "$node"
-}
-do_forget_lost_nodes() {
-about "$1"
-kube delete node "$1" --ignore-not-found --wait=false
 }
 
 # The queue of Deckhouse is empty
@@ -894,6 +1092,33 @@ in_order ${coming-}
 HOST
 }
 
+# Node fencing is active again
+is_resume_fencing() {
+about "$1"
+on "$1" << 'HOST'
+nodes=$(kubectl get nodes -o 'jsonpath={range .items[*]}{.metadata.name}|{.metadata.annotations.kvorum\.io/fencing}|{.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}')
+if grep -q '|paused|' <<< "$nodes"; then echo no && return; fi
+fenced='' stopped=''
+groups=$(kubectl --request-timeout=5s get nodegroups -o 'jsonpath={range .items[*]}{.metadata.name} {.spec.fencing.mode}{"\n"}{end}') &&
+  groups=$(awk '$2 != "" && $2 != "Disabled" { printf "%s%s", comma, $1; comma = "," }' <<< "$groups") &&
+  if [ -n "$groups" ]; then
+    fenced=$(kubectl --request-timeout=5s get nodes -l "node.deckhouse.io/group in ($groups)" -o 'jsonpath={.items[*].metadata.name}')
+  fi
+for node in $fenced; do
+  if ! grep -qxF "$node||True" <<< "$nodes"; then stopped="$stopped $node"; fi
+done
+echo "yes${stopped:+: fencing may have stopped these nodes, which do not restart automatically:$stopped}"
+HOST
+}
+do_resume_fencing() {
+about "$1"
+on "$1" << 'HOST'
+for node in $(kubectl get nodes -o 'jsonpath={.items[?(@.metadata.annotations.kvorum\.io/fencing=="paused")].metadata.name}'); do
+  kubectl annotate node "$node" node-manager.deckhouse.io/fencing-disable- kvorum.io/fencing-
+done
+HOST
+}
+
 # The restore is over
 is_end_restore() {
 about "$1"
@@ -913,7 +1138,7 @@ HOST
 
 mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to take back'
 again='' announced='' passed=''
-harmless='find_tools back_up prepare_restore' in_turn='stop_etcd start_etcd'
+harmless='find_tools back_up prepare_restore find_old_keys' in_turn='stop_etcd start_etcd'
 snapshot=''
 survivor=''
 round=''
@@ -956,7 +1181,7 @@ if [[ ! $round =~ ^[A-Za-z0-9._-]+$ ]]; then refuse "--round: only letters, digi
 if [ -z "$foreign" ]; then foreign=no; fi
 if [[ ! $foreign =~ ^[A-Za-z0-9._-]+$ ]]; then refuse "--foreign: only letters, digits and . _ -"; fi
 journal=${0%.sh}.journal log=${0%.sh}.log
-ids='tools prepare silent stop-api fence stop-etcd swap start-etcd start-api members kubectl ha-on release nodes queue works end'
+ids='tools prepare keys silent stop-api fence stop-etcd swap keys-back start-etcd start-api members kubeconfig kubectl nodes release queue works fencing end'
 if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. There are: $ids"; fi
 trap 'give_up 30 "It was ended."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
@@ -966,6 +1191,20 @@ command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} is not there"
 read -ra hosts <<< "$masters"
 meet "${hosts[@]}"
 identity=restore-$(cksum < "$snapshot" | tr ' ' -)-$round
+# missing_keys FOLDER: the keys that the cluster uses, but that the backup in the folder lacks.
+missing_keys() {
+  local archive=$1/kubernetes.tar files file missing=() needed=(pki/{ca.crt,sa.key,sa.pub,front-proxy-ca.crt})
+  files=$(tar -tvf "$archive" 2> /dev/null | awk '/^[-h]/ { sub(/ link to .*/, ""); print $NF }' || true)
+  flag() { tar -xOf "$archive" "etc/kubernetes/manifests/$1.yaml" 2> /dev/null | sed -n "s/^ *- --$2=/=/p" || true; }
+  # With an external CA, the controller manager has no key to sign with, and the masters have none.
+  if [ "$(flag kube-controller-manager cluster-signing-key-file)" != = ]; then needed+=(pki/{ca,front-proxy-ca,etcd/ca}.key); fi
+  file=$(flag kube-apiserver encryption-provider-config)
+  if [ -n "$file" ]; then needed+=("${file#=*/kubernetes/}"); fi
+  for file in pki/etcd/ca.crt "${needed[@]}"; do grep -qxF "etc/kubernetes/$file" <<< "$files" || missing+=("${file#=}"); done
+  echo "${missing[*]}"
+}
+old_archive=$(dirname "$snapshot")/kubernetes.tar
+if [ -n "$(missing_keys "$(dirname "$snapshot")")" ]; then old_archive=/dev/null; fi
 restored=/var/lib/etcd/replaced-$identity
 members_after=$survivor=https://$(address_of "$survivor"):2380
 others='' silent=''
@@ -1007,20 +1246,23 @@ fi
 all_steps() {
 step tools find_tools 20 "$survivor" 'The programs of etcd are on the hosts' 'nothing was done yet'
 step prepare prepare_restore 600 "$survivor" 'The snapshot is restored beside the data of etcd' 'remove /var/lib/etcd/restored-* on each host'
+step keys find_old_keys 600 "$survivor" 'The master has the CA of the snapshot, or its keys are at hand' 'remove /var/lib/kvorum/keys-* on the master'
 step silent still_silent 5 'master-0 master-1 master-2' 'The masters that did not answer still do not' 'nothing was stopped yet'
-step stop-api stop_api 120 "$survivor $others" 'Their API servers are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests' "$cluster"
+step stop-api stop_api 120 "$survivor $others" 'Their API servers are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests. Remove the annotation node-manager.deckhouse.io/fencing-disable from the nodes that have kvorum.io/fencing' "$cluster"
 step fence fence_static_masters 120 "$others" 'The other masters that answer are out of the way' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests, and systemctl enable --now kubelet bashible.timer'
 step stop-etcd stop_etcd 60 "$survivor" 'etcd is stopped' 'move /etc/kubernetes/stopped/etcd.yaml back to /etc/kubernetes/manifests'
 step swap swap_data 60 "$survivor" 'The restored data are in place' 'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*'
+step keys-back put_old_keys 120 "$survivor" 'The master has the keys of the snapshot' 'unpack kubernetes.tar from the folder of the old etcd data, and put those data back'
 step start-etcd start_etcd 120 "$survivor" 'etcd runs, and takes writes' 'the old data are beside the new ones'
 step start-api start_static_api 300 "$survivor" 'The API servers run' 'look why it does not start: crictl logs'
 step members survivor_answers 60 "$survivor" 'It is the only member of etcd, and answers' 'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*'
+step kubeconfig take_old_ca 120 workstation 'You have a valid kubeconfig' 'remove the file'
 step kubectl right_kubectl 300 workstation 'kubectl talks to this cluster' 'choose the right context of kubectl, and start again'
-step ha-on turn_ha_on 60 workstation 'High availability is on' 'turn it off again'
-step release release_instance 60 "$gone" 'Deckhouse lets go of the other machines' 'remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master'
 step nodes forget_lost_nodes 300 "$gone" 'The API has no nodes of the other machines' 'a node comes back when its machine joins'
+step release release_instance 900 "$gone" 'Deckhouse lets go of the other machines' 'remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master'
 step queue queue_empty 900 workstation 'The queue of Deckhouse is empty' 'nothing was changed by this step'
 step works deckhouse_master_works 300 "$survivor" 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
+step fencing resume_fencing 120 "$survivor" 'Node fencing is active again' 'nothing to take back'
 step end end_restore 30 "$survivor" 'The restore is over' 'nothing to take back'
 }
 again=yes

@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=renew-certificates
-plan=34e354a406e26bad
+plan=1d542955547e7167
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -65,7 +65,7 @@ address_of() {
   esac
 }
 # Hosts get these variables.
-shared='cluster etcd tools addresses its_name its_address KVORUM_NAMES since sums'
+shared='cluster etcd tools addresses its_name its_address KVORUM_NAMES since master_address sums'
 IFS= read -r -d '' host_functions << 'FUNCTIONS' || true
 set -euo pipefail
 shopt -s inherit_errexit
@@ -615,7 +615,9 @@ new=$HOME/.kvorum/$cluster.conf
 "${kubectl[@]}" config view --raw --flatten --minify > "$work/own.conf" || true
 if ! has_ended "$work/own.conf"; then echo yes && return; fi
 if [ -s "$new" ] && ! has_ended "$new"; then
-  echo "yes: yours has ended with the others. Type: export KUBECONFIG=$new"
+  reached=yes
+  "${kubectl[@]}" "--kubeconfig=$new" --request-timeout=5s get namespace kube-system > /dev/null || reached=''
+  echo "yes: yours has ended with the others. Type: export KUBECONFIG=$new$([ -n "$reached" ] || echo '. Warning: this machine does not reach the server in it')"
   echo "Your own kubeconfig has ended with the others. Until you have replaced it, type in each shell: export KUBECONFIG=$new" > "$work/at-the-end"
 else
   echo 'no: its certificate has ended'
@@ -624,7 +626,17 @@ fi
 do_own_kubeconfig() {
 about "$1"
 mkdir -p "$HOME/.kvorum"
-fetch serving /etc/kubernetes/admin.conf "$HOME/.kvorum/$cluster.conf"
+fetch serving /etc/kubernetes/admin.conf "$work/admin.conf"
+master_address=$(on serving << 'HOST'
+echo "$address"
+HOST
+)
+# The server in admin.conf may exist only on nodes. That of your old kubeconfig may be an ingress, which takes no certificates.
+old_server=$("${kubectl[@]}" config view --minify | sed -n 's/^ *server: //p' || true)
+for server in $old_server "https://$master_address:6443"; do
+  sed "s#server: .*#server: $server#" "$work/admin.conf" > "$HOME/.kvorum/$cluster.conf"
+  if "${kubectl[@]}" "--kubeconfig=$HOME/.kvorum/$cluster.conf" --request-timeout=5s get namespace kube-system; then break; fi
+done
 }
 
 # Every member of etcd is known and answers
@@ -667,10 +679,18 @@ for tool in $tools; do
     if fits "/var/lib/kvorum/bin/$tool"; then continue; fi
     rm "/var/lib/kvorum/bin/$tool"
   fi
-  program=$(command -v "$tool" || true)
-  # While etcd is stopped its container is gone, and its image is still there.
+  program=''
+  # Another version may come first on the PATH.
+  for one in $(type -aP "$tool" || true); do
+    if fits "$one"; then program=$one && break; fi
+  done
+  # While etcd is stopped its container is gone, and its image is still there. containerd 2.2 unpacks images only for containers,
+  # and Deckhouse keeps one running.
   if [ -z "$program" ]; then
     find /var/lib/containerd /var/lib/containers -type f -path "*/bin/$tool" > /var/lib/kvorum/found 2> /dev/null || true
+    for id in $(crictl ps --quiet --name image-holder-etcd 2> /dev/null || true); do
+      echo "/proc/$(crictl inspect --output go-template --template '{{.info.pid}}' "$id")/root/usr/bin/$tool" >> /var/lib/kvorum/found
+    done
     while IFS= read -r one; do
       if fits "$one"; then program=$one; fi
     done < /var/lib/kvorum/found
@@ -683,7 +703,11 @@ for tool in $tools; do
     continue
   fi
   if [ -z "$program" ]; then echo "$tool is not there. Put that of etcd $etcd into /opt/bin of $(uname -n)" >&2 && exit 1; fi
-  case $program in /proc/* | /var/lib/container*) cp "$program" "/var/lib/kvorum/bin/$tool" ;; esac
+  case $program in
+    /proc/* | /var/lib/container*) cp "$program" "/var/lib/kvorum/bin/$tool" ;;
+    "$(command -v "$tool")") ;;
+    *) ln -sf "$program" "/var/lib/kvorum/bin/$tool" ;;
+  esac
 done
 HOST
 }
@@ -694,7 +718,20 @@ about "$1"
 recent=$(find "$backups" -path '*Z/etcd.db' -mmin -1440 -exec grep -alF -e https://10.150.0.161:2380 -e https://10.150.0.162:2380 -e https://10.150.0.163:2380 {} + | sort | tail -n 1 || true)
 if [ -z "$recent" ]; then echo no && return; fi
 made=$(basename "$(dirname "$recent")")
-echo "yes: made at ${made:9:2}:${made:11:2} UTC, ${made:0:4}-${made:4:2}-${made:6:2}"
+# missing_keys FOLDER: the keys that the cluster uses, but that the backup in the folder lacks.
+missing_keys() {
+  local archive=$1/kubernetes.tar files file missing=() needed=(pki/{ca.crt,sa.key,sa.pub,front-proxy-ca.crt})
+  files=$(tar -tvf "$archive" 2> /dev/null | awk '/^[-h]/ { sub(/ link to .*/, ""); print $NF }' || true)
+  flag() { tar -xOf "$archive" "etc/kubernetes/manifests/$1.yaml" 2> /dev/null | sed -n "s/^ *- --$2=/=/p" || true; }
+  # With an external CA, the controller manager has no key to sign with, and the masters have none.
+  if [ "$(flag kube-controller-manager cluster-signing-key-file)" != = ]; then needed+=(pki/{ca,front-proxy-ca,etcd/ca}.key); fi
+  file=$(flag kube-apiserver encryption-provider-config)
+  if [ -n "$file" ]; then needed+=("${file#=*/kubernetes/}"); fi
+  for file in pki/etcd/ca.crt "${needed[@]}"; do grep -qxF "etc/kubernetes/$file" <<< "$files" || missing+=("${file#=}"); done
+  echo "${missing[*]}"
+}
+missing=$(missing_keys "${recent%/*}")
+echo "yes: made at ${made:9:2}:${made:11:2} UTC, ${made:0:4}-${made:4:2}-${made:6:2}${missing:+. Warning: this backup lacks $missing}"
 }
 do_back_up() {
 about "$1"
@@ -707,7 +744,7 @@ etcdctl snapshot save etcd.db
 # Only a restore proves that a snapshot is whole.
 etcdutl snapshot restore etcd.db --data-dir=proof
 rm -rf proof
-tar -cf kubernetes.tar -C / etc/kubernetes
+tar -cf kubernetes.tar -C /etc/kubernetes/ --transform='s,^\.,etc/kubernetes,S' .
 HOST
 mkdir -p "$backups/new"
 fetch serving /var/lib/kvorum/backup/etcd.db "$backups/new/etcd.db"

@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=restart-masters
-plan=5b5f685f51b6d959
+plan=392c126ad520d232
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -570,10 +570,18 @@ for tool in $tools; do
     if fits "/var/lib/kvorum/bin/$tool"; then continue; fi
     rm "/var/lib/kvorum/bin/$tool"
   fi
-  program=$(command -v "$tool" || true)
-  # While etcd is stopped its container is gone, and its image is still there.
+  program=''
+  # Another version may come first on the PATH.
+  for one in $(type -aP "$tool" || true); do
+    if fits "$one"; then program=$one && break; fi
+  done
+  # While etcd is stopped its container is gone, and its image is still there. containerd 2.2 unpacks images only for containers,
+  # and Deckhouse keeps one running.
   if [ -z "$program" ]; then
     find /var/lib/containerd /var/lib/containers -type f -path "*/bin/$tool" > /var/lib/kvorum/found 2> /dev/null || true
+    for id in $(crictl ps --quiet --name image-holder-etcd 2> /dev/null || true); do
+      echo "/proc/$(crictl inspect --output go-template --template '{{.info.pid}}' "$id")/root/usr/bin/$tool" >> /var/lib/kvorum/found
+    done
     while IFS= read -r one; do
       if fits "$one"; then program=$one; fi
     done < /var/lib/kvorum/found
@@ -586,7 +594,11 @@ for tool in $tools; do
     continue
   fi
   if [ -z "$program" ]; then echo "$tool is not there. Put that of etcd $etcd into /opt/bin of $(uname -n)" >&2 && exit 1; fi
-  case $program in /proc/* | /var/lib/container*) cp "$program" "/var/lib/kvorum/bin/$tool" ;; esac
+  case $program in
+    /proc/* | /var/lib/container*) cp "$program" "/var/lib/kvorum/bin/$tool" ;;
+    "$(command -v "$tool")") ;;
+    *) ln -sf "$program" "/var/lib/kvorum/bin/$tool" ;;
+  esac
 done
 HOST
 }
@@ -597,7 +609,20 @@ about "$1"
 recent=$(find "$backups" -path '*Z/etcd.db' -mmin -1440 -exec grep -alF -e https://10.150.0.161:2380 -e https://10.150.0.162:2380 -e https://10.150.0.163:2380 {} + | sort | tail -n 1 || true)
 if [ -z "$recent" ]; then echo no && return; fi
 made=$(basename "$(dirname "$recent")")
-echo "yes: made at ${made:9:2}:${made:11:2} UTC, ${made:0:4}-${made:4:2}-${made:6:2}"
+# missing_keys FOLDER: the keys that the cluster uses, but that the backup in the folder lacks.
+missing_keys() {
+  local archive=$1/kubernetes.tar files file missing=() needed=(pki/{ca.crt,sa.key,sa.pub,front-proxy-ca.crt})
+  files=$(tar -tvf "$archive" 2> /dev/null | awk '/^[-h]/ { sub(/ link to .*/, ""); print $NF }' || true)
+  flag() { tar -xOf "$archive" "etc/kubernetes/manifests/$1.yaml" 2> /dev/null | sed -n "s/^ *- --$2=/=/p" || true; }
+  # With an external CA, the controller manager has no key to sign with, and the masters have none.
+  if [ "$(flag kube-controller-manager cluster-signing-key-file)" != = ]; then needed+=(pki/{ca,front-proxy-ca,etcd/ca}.key); fi
+  file=$(flag kube-apiserver encryption-provider-config)
+  if [ -n "$file" ]; then needed+=("${file#=*/kubernetes/}"); fi
+  for file in pki/etcd/ca.crt "${needed[@]}"; do grep -qxF "etc/kubernetes/$file" <<< "$files" || missing+=("${file#=}"); done
+  echo "${missing[*]}"
+}
+missing=$(missing_keys "${recent%/*}")
+echo "yes: made at ${made:9:2}:${made:11:2} UTC, ${made:0:4}-${made:4:2}-${made:6:2}${missing:+. Warning: this backup lacks $missing}"
 }
 do_back_up() {
 about "$1"
@@ -610,7 +635,7 @@ etcdctl snapshot save etcd.db
 # Only a restore proves that a snapshot is whole.
 etcdutl snapshot restore etcd.db --data-dir=proof
 rm -rf proof
-tar -cf kubernetes.tar -C / etc/kubernetes
+tar -cf kubernetes.tar -C /etc/kubernetes/ --transform='s,^\.,etc/kubernetes,S' .
 HOST
 mkdir -p "$backups/new"
 fetch serving /var/lib/kvorum/backup/etcd.db "$backups/new/etcd.db"

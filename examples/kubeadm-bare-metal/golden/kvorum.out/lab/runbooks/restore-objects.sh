@@ -49,7 +49,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=restore-objects
-plan=14862860994d9696
+plan=3d8c97f8f489d044
 etcd=3.6 tools='etcdctl etcdutl etcd'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -567,10 +567,18 @@ for tool in $tools; do
     if fits "/var/lib/kvorum/bin/$tool"; then continue; fi
     rm "/var/lib/kvorum/bin/$tool"
   fi
-  program=$(command -v "$tool" || true)
-  # While etcd is stopped its container is gone, and its image is still there.
+  program=''
+  # Another version may come first on the PATH.
+  for one in $(type -aP "$tool" || true); do
+    if fits "$one"; then program=$one && break; fi
+  done
+  # While etcd is stopped its container is gone, and its image is still there. containerd 2.2 unpacks images only for containers,
+  # and Deckhouse keeps one running.
   if [ -z "$program" ]; then
     find /var/lib/containerd /var/lib/containers -type f -path "*/bin/$tool" > /var/lib/kvorum/found 2> /dev/null || true
+    for id in $(crictl ps --quiet --name image-holder-etcd 2> /dev/null || true); do
+      echo "/proc/$(crictl inspect --output go-template --template '{{.info.pid}}' "$id")/root/usr/bin/$tool" >> /var/lib/kvorum/found
+    done
     while IFS= read -r one; do
       if fits "$one"; then program=$one; fi
     done < /var/lib/kvorum/found
@@ -583,7 +591,11 @@ for tool in $tools; do
     continue
   fi
   if [ -z "$program" ]; then echo "$tool is not there. Put that of etcd $etcd into /opt/bin of $(uname -n)" >&2 && exit 1; fi
-  case $program in /proc/* | /var/lib/container*) cp "$program" "/var/lib/kvorum/bin/$tool" ;; esac
+  case $program in
+    /proc/* | /var/lib/container*) cp "$program" "/var/lib/kvorum/bin/$tool" ;;
+    "$(command -v "$tool")") ;;
+    *) ln -sf "$program" "/var/lib/kvorum/bin/$tool" ;;
+  esac
 done
 HOST
 }

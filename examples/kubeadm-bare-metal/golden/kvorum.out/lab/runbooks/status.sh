@@ -272,6 +272,7 @@ in_russian() {
     '%s does not reach the %s of %s, which works. Is the network between them cut? Try %s') printf '%s\n' '%s не видит %s на %s, хотя там всё работает. Между ними нет связи? Проверьте: %s' ;;
     'last backup: %s hours ago, %s on %s') printf '%s\n' 'последняя резервная копия: %s ч назад, %s на %s' ;;
     'last backup: %s days ago, %s on %s') printf '%s\n' 'последняя резервная копия: %s дн. назад, %s на %s' ;;
+    'the last backup on this machine lacks keys: %s. Make a new one: %s') printf '%s\n' 'в последней резервной копии на этой машине не хватает ключей: %s. Сделайте новую: %s' ;;
     'there is no backup, neither on this machine nor on a master. Make one: %s') printf '%s\n' 'резервных копий нет ни на этом компьютере, ни на мастерах. Сделайте копию: %s' ;;
     'the last backup is %s days old. Make one: %s') printf '%s\n' 'последней резервной копии уже %s дн. Сделайте новую: %s' ;;
     '%s was begun and has not ended. Does it run in another terminal? Let it. If not, go on with the same command as before: %s') printf '%s\n' '%s запустили, но он не закончил. Он работает в другом терминале? Не мешайте ему. Если нет, продолжите той же командой: %s' ;;
@@ -728,6 +729,23 @@ judge_backup() {
     fi
   fi
   if [ -z "$serving" ] || [ ! -e "$folder/back-up.sh" ]; then return; fi
+# missing_keys FOLDER: the keys that the cluster uses, but that the backup in the folder lacks.
+missing_keys() {
+  local archive=$1/kubernetes.tar files file missing=() needed=(pki/{ca.crt,sa.key,sa.pub,front-proxy-ca.crt})
+  files=$(tar -tvf "$archive" 2> /dev/null | awk '/^[-h]/ { sub(/ link to .*/, ""); print $NF }' || true)
+  flag() { tar -xOf "$archive" "etc/kubernetes/manifests/$1.yaml" 2> /dev/null | sed -n "s/^ *- --$2=/=/p" || true; }
+  # With an external CA, the controller manager has no key to sign with, and the masters have none.
+  if [ "$(flag kube-controller-manager cluster-signing-key-file)" != = ]; then needed+=(pki/{ca,front-proxy-ca,etcd/ca}.key); fi
+  file=$(flag kube-apiserver encryption-provider-config)
+  if [ -n "$file" ]; then needed+=("${file#=*/kubernetes/}"); fi
+  for file in pki/etcd/ca.crt "${needed[@]}"; do grep -qxF "etc/kubernetes/$file" <<< "$files" || missing+=("${file#=}"); done
+  echo "${missing[*]}"
+}
+  file=$(last_backup)
+  if [ -e "${file%/*}/kubernetes.tar" ] && [ -n "$(missing_keys "${file%/*}")" ]; then
+    found 90 0 '' 'the last backup on this machine lacks keys: %s. Make a new one: %s' "$(missing_keys "${file%/*}")" ./back-up.sh
+    return
+  fi
   if [ -z "$made" ]; then
     found 90 0 '' 'there is no backup, neither on this machine nor on a master. Make one: %s' ./back-up.sh
   elif [ "$age" -ge 168 ]; then
@@ -741,7 +759,7 @@ judge_runs() {
   for journal in "$folder"/*.journal; do
     if [ ! -e "$journal" ]; then continue; fi
     name=$(basename "$journal" .journal)
-    if awk '/^END / { open = 0 } $2 == "begins" && $3 !~ /^(tools|backup|prepare)$/ { open = 1 } END { exit !open }' "$journal"; then
+    if awk '/^END / { open = 0 } $2 == "begins" && $3 !~ /^(tools|backup|prepare|keys)$/ { open = 1 } END { exit !open }' "$journal"; then
       # Journals of earlier releases do not have the options.
       given=$(awk -v name="$name" '$2 == name { $1 = $2 = $3 = ""; given = $0 } END { sub(/^ +/, "", given); print given }' "$journal")
       found 5 0 '' '%s was begun and has not ended. Does it run in another terminal? Let it. If not, go on with the same command as before: %s' "$name" "./$name.sh${given:+ $given}"
@@ -987,7 +1005,7 @@ if [ -n "$before" ]; then
     if [ "$(per_write "$after" "$(writes)")" -ge 300 ]; then echo "slow $wrote"; fi
   fi
 fi
-timeout 5 find /var/lib/ /var/backups /srv -maxdepth 4 \( -path /var/lib/containerd -o -path /var/lib/kubelet \) -prune -o \
+timeout 5 find /var/lib/ /var/lib/etcd/ /var/backups /srv -maxdepth 4 \( -path /var/lib/containerd -o -path /var/lib/kubelet \) -prune -o \
   \( -path '*/etcd-[0-9]*Z/manifest.json' -o -name etcd-backup.tar.gz \) -printf 'backup %Ts %p\n' | sort -n -k 2,2 | tail -n 1
 if [ -n "$(ip -o address show to 10.150.0.160)" ]; then echo 'holds yes'; fi
 if curl --silent --fail --insecure --max-time 5 --output /dev/null "https://$address:6443/readyz"; then
@@ -1271,7 +1289,7 @@ read -ra kubectl <<< "${KVORUM_KUBECTL:-kubectl}"
 "${in_time[@]}" "${kubectl[@]}" config view --raw --flatten --minify > "$work/own.conf" 2> /dev/null || true
 if [ -n "$answers" ] && [ -z "${said[$answers ended]-}" ] && has_ended "$work/own.conf" 2> /dev/null; then
   found 88 0 '' 'the certificate in your own kubeconfig has ended. Take that of a master, which may do everything: %s' \
-    "(umask 077 && mkdir -p ~/.kvorum && $(at "$answers" 'cat /etc/kubernetes/admin.conf') > ~/.kvorum/lab.conf) && export KUBECONFIG=~/.kvorum/lab.conf"
+    "(umask 077 && mkdir -p ~/.kvorum && $(at "$answers" 'cat /etc/kubernetes/admin.conf') | sed 's#server: .*#server: https://$(address_of "$answers"):6443#' > ~/.kvorum/lab.conf) && export KUBECONFIG=~/.kvorum/lab.conf"
 fi
 judge_backup
 if [ "$code" = 0 ] && [ -s "$work/findings" ]; then tell 'No fault was found. Still to do:'

@@ -35,6 +35,7 @@ has_coredns=true
 binary_directory=/usr/local/bin
 encryption_file=/etc/kubernetes/encryption/config.yaml
 control_plane_files=(/etc/kubernetes/encryption/config.yaml /etc/kubernetes/authentication/config.yaml)
+later_files=(/etc/kubernetes/authentication/config.yaml)
 join_units=(kvorum-init.service kvorum-join.service kvorum-network.service)
 join_items=(/etc/kvorum/kubeadm.yaml /etc/kvorum/join.yaml /etc/kvorum/discovery.conf /etc/kvorum/network.yaml /etc/kvorum/init.sh /etc/kvorum/join.sh /etc/systemd/system/kvorum-init.service 'unit kvorum-init.service' /etc/systemd/system/kvorum-join.service 'unit kvorum-join.service' /etc/systemd/system/kvorum-network.service 'unit kvorum-network.service')
 
@@ -439,11 +440,18 @@ compare_hosts() {
   done
 }
 
+is_absent() { [ ! -e "$1" ]; }
+
+# can_add HOST ITEM: an upgraded master lacks the files that came with the new version. No running component reads them.
+can_add() { contains "$2" "${later_files[@]}" && call "$1" is_absent "$2"; }
+
 # check_protected HOST: reports each difference that needs a runbook.
 check_protected() {
   local host=$1 item name
   while read -r item; do
-    if [ "$item" = "$encryption_file" ]; then
+    if can_add "$host" "$item"; then
+      continue
+    elif [ "$item" = "$encryption_file" ]; then
       problems+=("$host: $item differs. Use the runbook rotate-encryption-key, or restore the cluster's key in the program")
     elif contains "$item" "${control_plane_files[@]}"; then
       problems+=("$host: $item differs. Use the runbook reconfigure-control-plane")
@@ -561,7 +569,7 @@ finish_update() {
 }
 
 update() {
-  local host others=() items
+  local host others=() items item
   if is_master "$1"; then
     for host in "${masters[@]}"; do others+=("${address[$host]}"); done
     call "$1" check_other_masters "${address[$1]}" "${others[@]}" ||
@@ -570,6 +578,9 @@ update() {
   mapfile -t items < "$work/$1.items"
   call "$1" begin_update "${items[@]}"
   run_installer "$1" install "${selection[@]}" "${protected[@]/#/--skip=}"
+  for item in "${items[@]}"; do
+    if can_add "$1" "$item"; then run_installer "$1" install "--only=$item"; fi
+  done
   call "$1" finish_update "$HEALTHY_SECONDS" "$1" "${address[$1]}"
 }
 

@@ -1,0 +1,147 @@
+import { stringAt } from '../../core/fields-at';
+import type { ClusterConfigurationFields } from '../kinds/cluster-configuration';
+import { secondsOf } from '../settings/patterns';
+import { clusterConfiguration, networkSettings } from './cluster-documents';
+import { objectRule, treeRule } from './rule';
+
+// What changes with 1.78, and releases that are newer than the library.
+
+const NETWORK_FIELDS = ['podSubnetCIDR', 'serviceSubnetCIDR', 'podSubnetNodeCIDRPrefix', 'clusterDomain'] as const;
+const SOURCE = "Deckhouse's release notes of 1.78";
+
+export const RELEASE_IS_KNOWN = treeRule(
+  {
+    code: 'KV3731',
+    level: 'warning',
+    title: 'the Deckhouse release is newer than the library',
+    explanation:
+      'Objects are checked, and runbooks are written, as for the newest release that the library knows. Unknown fields and ' +
+      'values are warnings, and are written as they are.',
+    fix: "update kvorum; until then, read the release's notes and acknowledge this",
+    source: 'kvorum',
+  },
+  (tree, report) => {
+    const object = tree.all.find(({ own, release }) => own && release.isNewerThanKnown);
+    if (object === undefined) return;
+    const { name, knownVersion } = object.release;
+    report(tree.root, '', {
+      message: `${name} is treated like ${knownVersion}, the newest release that this version of kvorum knows`,
+    });
+  },
+);
+
+export const NETWORKS_HAVE_MOVED = objectRule<ClusterConfigurationFields>(
+  {
+    code: 'KV3732',
+    level: 'warning',
+    title: 'ClusterConfiguration has fields that 1.78 has moved to control-plane-manager',
+    explanation:
+      'The networks, the domain and the Kubernetes version still work there, but Deckhouse raises alerts. In a running cluster, ' +
+      'apply the same values in the ModuleConfig first, then remove the old fields with `dhctl config edit cluster-configuration`.',
+    fix: 'set the same values in `network` and `kubernetesVersion` of `controlPlaneManager`, and remove them from `install`',
+    source: SOURCE,
+  },
+  ['ClusterConfiguration'],
+  ({ fields, release }, report) => {
+    const old = [...NETWORK_FIELDS, 'kubernetesVersion' as const].filter((key) => fields[key] !== undefined);
+    if (release.isAtLeast('1.78') && old.length > 0)
+      report(old[0]!, { message: 'these fields are deprecated', given: old.join(', ') });
+  },
+);
+
+export const NETWORKS_AGREE = treeRule(
+  {
+    code: 'KV3733',
+    level: 'error',
+    title: 'ClusterConfiguration and control-plane-manager have different networks',
+    explanation:
+      'A running cluster accepts only the same value in both places, and dhctl installs none that has a field in both.',
+    fix: 'set the value that the cluster was created with, in control-plane-manager only',
+    source: "Deckhouse's ModuleConfig webhook, dhctl",
+  },
+  (tree, report) => {
+    for (const key of NETWORK_FIELDS) {
+      const [current, old] = networkSettings(tree, key);
+      if (current === undefined || old === undefined || current.value === old.value) continue;
+      const details = {
+        message: `${key} is set twice, with different values`,
+        given: `${current.value} and ${old.value}`,
+      };
+      report(current.from.scope, current.property, details, { scope: old.from.scope, property: old.property });
+    }
+  },
+);
+
+export const NETWORKS_ARE_SET_ONCE = treeRule(
+  {
+    code: 'KV3734',
+    level: 'warning',
+    title: 'a network is set in both ClusterConfiguration and control-plane-manager',
+    explanation:
+      'That is a step of the migration of a running cluster, but dhctl does not install a new one from such a file.',
+    fix: 'remove the field from ClusterConfiguration: `install` of Deckhouse',
+    source: 'dhctl 1.78',
+  },
+  (tree, report) => {
+    for (const key of NETWORK_FIELDS) {
+      const [current, old] = networkSettings(tree, key);
+      if (old !== undefined && current?.value === old.value)
+        report(old.from.scope, key, { message: 'control-plane-manager sets it too', given: old.value });
+    }
+  },
+);
+
+export const NETWORKS_ARE_SET = treeRule(
+  {
+    code: 'KV3735',
+    level: 'error',
+    title: 'the Pod or Service network is set nowhere',
+    explanation:
+      'From 1.78 on ClusterConfiguration does not require them, but dhctl needs each in one of the two places.',
+    fix: 'set podSubnetCIDR and serviceSubnetCIDR in `network` of control-plane-manager',
+    source: 'dhctl 1.78',
+  },
+  (tree, report) => {
+    const cluster = clusterConfiguration(tree);
+    if (cluster === undefined || tree.exists('ModuleConfig/control-plane-manager')) return;
+    for (const key of ['podSubnetCIDR', 'serviceSubnetCIDR'] as const) {
+      if (networkSettings(tree, key).length === 0) report(cluster.scope, key, { message: `${key} is missing` });
+    }
+  },
+);
+
+export const YANDEX_HAS_MOVED = objectRule(
+  {
+    code: 'KV3736',
+    level: 'warning',
+    title: '1.78 replaces YandexClusterConfiguration by a ModuleConfig',
+    explanation:
+      'After the update to 1.78, Deckhouse prepares the new objects in the Secret d8-migration-resources of the namespace ' +
+      'd8-cloud-provider-yandex, and raises an alert until you apply them. No machine is recreated. The runbooks work before ' +
+      'and after that. It is not known whether dhctl 1.78 still installs from the old document.',
+    fix: 'install 1.77 and update; in a cluster on 1.78, apply the prepared objects and acknowledge this',
+    source: SOURCE,
+  },
+  ['YandexClusterConfiguration'],
+  ({ release }, report) => {
+    if (release.isAtLeast('1.78')) report('', { message: `${release.name} asks for a migration of this document` });
+  },
+);
+
+export const TOKENS_ARE_SHORT_LIVED = objectRule(
+  {
+    code: 'KV3737',
+    level: 'warning',
+    title: '1.78 limits idTokenTTL to less than 6 hours',
+    explanation: 'Deckhouse converts a longer time in the settings of user-authn to 5h59m.',
+    fix: 'set idTokenTTL to less than 6 hours',
+    source: "Deckhouse's conversion of the settings of user-authn",
+  },
+  ['ModuleConfig'],
+  ({ name, fields, release }, report) => {
+    const given = stringAt(fields, 'spec', 'settings', 'idTokenTTL');
+    if (name !== 'user-authn' || given === undefined || !release.isAtLeast('1.78')) return;
+    if (secondsOf(given) < 6 * 3600) return;
+    report('spec.settings.idTokenTTL', { message: 'tokens will expire after 5h59m', given, allowed: 'less than 6h' });
+  },
+);

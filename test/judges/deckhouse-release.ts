@@ -1,0 +1,17 @@
+/** The Deckhouse release that the runbook suites play. The deep tier sets KVORUM_DECKHOUSE to run them for each. */
+import { apiServerJudges } from './apiserver';
+import { etcdJudges } from './etcd';
+import { shared } from './shared';
+
+/** The folders with the CRDs and policies of each release. */
+export const UPSTREAM = { '1.76': 'v1.76', '1.77': 'main-2026-08-06' } as const;
+
+export const DECKHOUSE = (process.env.KVORUM_DECKHOUSE ?? '1.76') as keyof typeof UPSTREAM;
+
+/** What such a suite needs. */
+export const platformNeeds = {
+  judges: [...apiServerJudges, ...etcdJudges],
+  shared: [UPSTREAM[DECKHOUSE], 'policies', 'control-plane-crds'].map((folder) => `upstream/deckhouse/${folder}`),
+};
+
+export const upstream = (...path: string[]): string => shared('upstream', 'deckhouse', ...path);
