@@ -1,7 +1,11 @@
+import { writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
 import { loadAll } from 'js-yaml';
 import { ClusterApp, SecretValue } from 'kvorum';
 import { DhctlCloud } from 'kvorum/deckhouse';
 
+import { kvorum } from '../cli/kvorum';
 import { adopted, changed, outputOf } from '../cluster/changed-programs';
 import { codesOf, refusals } from '../support/errors';
 import { findingsOf } from '../support/findings';
@@ -11,6 +15,8 @@ import { CLOUDS, inCloud } from './clouds';
 
 const { aws } = CLOUDS;
 const withMasters = (more: object) => ({ ...aws, masterNodeGroup: { ...aws.masterNodeGroup, ...more } });
+
+const folder = freshFolder();
 
 silentStderr();
 
@@ -74,8 +80,19 @@ it.each<[string, object, string[]]>([
   expect(findingsOf(appOf({ ...aws, ...more })).map(({ code }) => code)).toEqual(codes);
 });
 
+it.each([
+  [1, []],
+  [2, ['KV3101', 'KV3107']],
+])('kvorum check of a file with %d masters in one zone finds %j', (replicas, codes) => {
+  const file = join(folder(), 'config.yml');
+  const [cluster, cloud] = documentsOf(appOf({ ...aws, zones: ['a'] }, 1));
+  const documents = [cluster, { ...cloud, masterNodeGroup: { ...cloud.masterNodeGroup, replicas } }];
+  writeFileSync(file, documents.map((document) => JSON.stringify(document)).join('\n---\n'));
+  const { out, err } = kvorum('check', '--deckhouse', '1.76', file);
+  expect(`${out}${err}`.match(/KV31\d\d/g)?.sort() ?? []).toEqual(codes);
+});
+
 describe('the plan', () => {
-  const folder = freshFolder();
   const planOf = (...args: Parameters<typeof inCloud>) => changed(inCloud(...args), adopted(inCloud(aws), folder()));
 
   it('has a runbook for more masters', () => {

@@ -285,7 +285,7 @@ export const MASTERS_SURVIVE_A_ZONE = treeRule(
       ['zones', zones ?? []],
     ] as const;
     const [property, used] = places.find(([, list]) => list.length > 0) ?? [];
-    if (property === undefined || masterNodeGroup.replicas < 3 || used.length >= 3) return;
+    if (property === undefined || masterNodeGroup.replicas < 2 || used.length >= 3) return;
     const most = Math.ceil(masterNodeGroup.replicas / used.length);
     report(cloud.scope, property, {
       message: `${most} of ${masterNodeGroup.replicas} masters are in one zone`,
