@@ -7,14 +7,10 @@ import { init } from '../../lib/cli/init';
 import { terraformPackages } from '../../lib/cli/init/project-files';
 import { packageVersion } from '../../lib/cli/package-manifest';
 import type { Ask } from '../../lib/cli/question';
-import { DeckhouseRelease } from '../../lib/deckhouse/release';
 import { freshFolder, textsBelow } from '../support/folders';
 import { kvorum } from './kvorum';
 
 // What the programs do is in test/package/init-command.test.ts.
-
-const VERSIONS = DeckhouseRelease.all().map(({ version }) => version);
-const RELEASES = `${VERSIONS[0]} to ${VERSIONS.at(-1)}`;
 
 const ARCHIVE = `vendor/kvorum-${packageVersion()}.tgz`;
 
@@ -58,8 +54,8 @@ it('takes a folder in which git has just been started, and none that holds anyth
 });
 
 it.each([
-  [['--release', '1.5'], `use ${RELEASES}`],
-  [['--release', "1.76'); evil('"], `use ${RELEASES}`],
+  [['--release', '1.5'], 'use 1.66 and later'],
+  [['--release', "1.76'); evil('"], 'use 1.66 and later'],
   [['--distribution', 'kubeadm', '--release', '1.36'], 'for example 1.36.3'],
   [['--distribution', 'k3s'], '--distribution is one of deckhouse, kubeadm, not "k3s"'],
   [['--distribution', 'deckhouse', '--infrastructure', 'libvirt'], 'use --distribution kubeadm'],

@@ -1,6 +1,6 @@
 /** The smallest configurations of the clouds whose schemas are public. */
-import { ClusterApp, MultiMasterCluster, SecretValue } from 'kvorum';
-import type { MultiMasterClusterProps } from 'kvorum';
+import { MultiMasterCluster, SecretValue } from 'kvorum';
+import type { ClusterApp, MultiMasterClusterProps } from 'kvorum';
 import { Deckhouse, DeckhouseRelease, DhctlCloud } from 'kvorum/deckhouse';
 import type { CloudConfigurationFields } from 'kvorum/deckhouse';
 

@@ -12,7 +12,7 @@ import { changeMasters, expectNothingLeft, expectStop, hasty } from '../conforma
 import { expectWhole, scriptOf, snapshotOf } from '../conformance/runbooks-on-etcd';
 import { DECKHOUSE, platformNeeds } from '../judges/deckhouse-release';
 import { ArbiterPlatform } from '../judges/arbiter-platform';
-import { etcdJudges, etcdProgram } from '../judges/etcd';
+import { etcdProgram } from '../judges/etcd';
 import { HOSTS } from '../judges/etcd-hosts';
 import { run, until } from '../judges/run';
 import { describeConformance } from '../judges/shared';

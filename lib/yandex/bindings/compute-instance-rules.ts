@@ -27,7 +27,7 @@ export function instanceFaults(config: Judged): readonly ShapeFault[] {
 export function platformFaults(platform: unknown, zone: unknown, property: string): readonly ShapeFault[] {
   if (hasPlatform(zone, platform)) return [];
   const more = {
-    given: `${platform} in ${zone}`,
+    given: `${String(platform)} in ${String(zone)}`,
     allowed: 'standard-v2 and later',
     fix: `set ${property}: 'standard-v3'`,
   };

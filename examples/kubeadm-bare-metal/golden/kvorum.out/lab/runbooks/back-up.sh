@@ -45,7 +45,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=back-up
-plan=9d176f1dd0e77289
+plan=639a7d20e420a0ca
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -599,15 +599,15 @@ if [ -z "$recent" ]; then echo no && return; fi
 made=$(basename "$(dirname "$recent")")
 # missing_keys FOLDER: the keys that the cluster uses, but that the backup in the folder lacks.
 missing_keys() {
-  local archive=$1/kubernetes.tar files file missing=() needed=(pki/{ca.crt,sa.key,sa.pub,front-proxy-ca.crt})
+  local archive=$1/kubernetes.tar files file absent=() needed=(pki/{ca.crt,sa.key,sa.pub,front-proxy-ca.crt})
   files=$(tar -tvf "$archive" 2> /dev/null | awk '/^[-h]/ { sub(/ link to .*/, ""); print $NF }' || true)
   flag() { tar -xOf "$archive" "etc/kubernetes/manifests/$1.yaml" 2> /dev/null | sed -n "s/^ *- --$2=/=/p" || true; }
   # With an external CA, the controller manager has no key to sign with, and the masters have none.
   if [ "$(flag kube-controller-manager cluster-signing-key-file)" != = ]; then needed+=(pki/{ca,front-proxy-ca,etcd/ca}.key); fi
   file=$(flag kube-apiserver encryption-provider-config)
   if [ -n "$file" ]; then needed+=("${file#=*/kubernetes/}"); fi
-  for file in pki/etcd/ca.crt "${needed[@]}"; do grep -qxF "etc/kubernetes/$file" <<< "$files" || missing+=("${file#=}"); done
-  echo "${missing[*]}"
+  for file in pki/etcd/ca.crt "${needed[@]}"; do grep -qxF "etc/kubernetes/$file" <<< "$files" || absent+=("${file#=}"); done
+  echo "${absent[*]}"
 }
 missing=$(missing_keys "${recent%/*}")
 echo "yes: made at ${made:9:2}:${made:11:2} UTC, ${made:0:4}-${made:4:2}-${made:6:2}${missing:+. Warning: this backup lacks $missing}"
@@ -650,15 +650,15 @@ recent=$(find "$backups" -path '*Z/etcd.db' | sort | tail -n 1)
 if [ -z "$recent" ]; then echo no && return; fi
 # missing_keys FOLDER: the keys that the cluster uses, but that the backup in the folder lacks.
 missing_keys() {
-  local archive=$1/kubernetes.tar files file missing=() needed=(pki/{ca.crt,sa.key,sa.pub,front-proxy-ca.crt})
+  local archive=$1/kubernetes.tar files file absent=() needed=(pki/{ca.crt,sa.key,sa.pub,front-proxy-ca.crt})
   files=$(tar -tvf "$archive" 2> /dev/null | awk '/^[-h]/ { sub(/ link to .*/, ""); print $NF }' || true)
   flag() { tar -xOf "$archive" "etc/kubernetes/manifests/$1.yaml" 2> /dev/null | sed -n "s/^ *- --$2=/=/p" || true; }
   # With an external CA, the controller manager has no key to sign with, and the masters have none.
   if [ "$(flag kube-controller-manager cluster-signing-key-file)" != = ]; then needed+=(pki/{ca,front-proxy-ca,etcd/ca}.key); fi
   file=$(flag kube-apiserver encryption-provider-config)
   if [ -n "$file" ]; then needed+=("${file#=*/kubernetes/}"); fi
-  for file in pki/etcd/ca.crt "${needed[@]}"; do grep -qxF "etc/kubernetes/$file" <<< "$files" || missing+=("${file#=}"); done
-  echo "${missing[*]}"
+  for file in pki/etcd/ca.crt "${needed[@]}"; do grep -qxF "etc/kubernetes/$file" <<< "$files" || absent+=("${file#=}"); done
+  echo "${absent[*]}"
 }
 missing=$(missing_keys "${recent%/*}")
 if [ -z "$missing" ]; then echo yes; else echo "no: ${recent%/*} has a snapshot, but lacks $missing"; fi
