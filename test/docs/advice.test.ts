@@ -5,6 +5,7 @@ import { join } from 'node:path';
 import * as root from 'kvorum';
 import * as balancer from 'kvorum/balancer';
 import * as deckhouse from 'kvorum/deckhouse';
+import * as etcd from 'kvorum/etcd';
 import * as kubeadm from 'kvorum/kubeadm';
 import * as machine from 'kvorum/machine';
 import * as libvirt from 'kvorum/libvirt';
@@ -17,6 +18,7 @@ const MODULES: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
   kvorum: root,
   'kvorum/balancer': balancer,
   'kvorum/deckhouse': deckhouse,
+  'kvorum/etcd': etcd,
   'kvorum/kubeadm': kubeadm,
   'kvorum/machine': machine,
   'kvorum/libvirt': libvirt,

@@ -72,7 +72,6 @@ const cluster = new MultiMasterCluster(app, 'prod', {
 });
 const groups = {
   tuned: {
-    systemType: 'Mutable',
     cri: { type: 'Containerd', containerd: { maxConcurrentDownloads: 5 } },
     nodeTemplate: { taints: [{ key: 'dedicated', value: 'tuned', effect: 'NoExecute' }] },
     kubelet: {
@@ -93,6 +92,7 @@ const groups = {
   sliced: {
     gpu: { sharing: 'MIG', mig: { partedConfig: 'custom', customConfigs: [{ index: 0, slices: [{ profile: '1g.5gb', count: 2 }] }] } },
   },
+  immutable: { systemType: 'Immutable' },
   unmanaged: { cri: { type: 'NotManaged', notManaged: { criSocketPath: '/run/crio/crio.sock' } } },
 } as const;
 for (const [name, spec] of Object.entries(groups)) {
