@@ -125,7 +125,8 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
       }
     });
 
-    it.each(EXAMPLES.slice(1))("%s: dhctl's documents fit their schemas", (_example, program) => {
+    // The first two have no infrastructure, so there is nothing to install.
+    it.each(EXAMPLES.slice(2))("%s: dhctl's documents fit their schemas", (_example, program) => {
       const app = synth(program);
       const text = readFileSync(join(app.kvorumOutdir, 'prod/dhctl/config.yml'), 'utf8');
       const documents = text.split(/^---$/m).map((d) => load(d) as Manifest);
