@@ -6,6 +6,7 @@ import { ClusterApp } from 'kvorum';
 
 import { outputOf } from '../cluster/changed-programs';
 import { CLOUDS, inCloud, SECRET } from '../deckhouse/clouds';
+import { base64 } from '../deckhouse/keys';
 import { describeConformance } from '../judges/shared';
 import { freshFolder } from '../support/folders';
 import { silentStderr } from '../support/stderr';
@@ -24,7 +25,7 @@ describeConformance(
       app.synth();
       const [cluster, cloud] = loadAll(outputOf(app, 'prod/dhctl/config.yml')) as [object, { provider: object }];
       expect([judgeDhctl('v1.76', 'ClusterConfiguration', cluster), judgeCloud(name, cloud)]).toEqual([[], []]);
-      expect(Object.values(cloud.provider)).toContain(SECRET);
+      expect(Object.values(cloud.provider)).toContain(name === 'dvp' ? base64(SECRET) : SECRET);
       expect(judgeCloud(name, { ...cloud, masterNodeGroup: {} })).not.toEqual([]);
     });
   },

@@ -4,7 +4,7 @@ import type { ClusterApp, MultiMasterClusterProps } from 'kvorum';
 import { Deckhouse, DeckhouseRelease, DhctlCloud } from 'kvorum/deckhouse';
 import type { CloudConfigurationFields } from 'kvorum/deckhouse';
 
-import { PUBLIC_KEY } from './keys';
+import { base64, PUBLIC_KEY } from './keys';
 
 export const SECRET = '{"id":"top-secret"}';
 
@@ -29,7 +29,7 @@ export const CLOUDS = {
   dvp: {
     kind: 'DVPClusterConfiguration',
     layout: 'Standard',
-    provider: { kubeconfigDataBase64: SECRET, namespace: 'prod' },
+    provider: { kubeconfigDataBase64: base64(SECRET), namespace: 'prod' },
     masterNodeGroup: {
       instanceClass: {
         virtualMachine: { cpu: { cores: 4 }, memory: { size: '8Gi' }, virtualMachineClassName: 'generic' },
