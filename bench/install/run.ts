@@ -1,5 +1,5 @@
 // Compares apply.sh with a plain shell script, on new Debian hosts of the lab: npm run bench:install [ROUNDS]
-// It needs root, python3, and the plain script in the folder of KVORUM_SHARED. A round takes about eight minutes.
+// It needs root, python3, and the plain script in the folder of KVORUM_SHARED. A round takes up to 15 minutes.
 import { readFileSync } from 'node:fs';
 import { loadavg } from 'node:os';
 import { join } from 'node:path';
