@@ -46,8 +46,8 @@ Deckhouse itself does not run in the tests.
 | | |
 |---|---|
 | real | etcd, kube-apiserver, kubectl and openssl; the CRDs and admission policies of 1.76, and of the main branch shortly after 1.77 |
-| simulated | control-plane-manager, the controller of static hosts, dhctl, the kubelet, the queue, and webhooks that fail while their masters are lost. Hosts have Deckhouse's links and \`admin.conf\` |
-| only read | node fencing; a kubelet that other units start; \`image-holder-etcd\`; what Deckhouse does after a restore with the old keys; all of 1.78; the six clouds of the paid editions |
+| simulated | control-plane-manager, the controller of static hosts, dhctl, the kubelet, the queue, webhooks that fail while their masters are lost, and the unit that starts a disabled kubelet at boot. Hosts have Deckhouse's links and \`admin.conf\` |
+| only read | what node fencing does to a node; \`image-holder-etcd\`; what Deckhouse does after a restore with the old keys; all of 1.78; the six clouds of the paid editions |
 
 | release | Kubernetes | default | etcd |
 |---|---|---|---|

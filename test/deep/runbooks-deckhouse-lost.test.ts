@@ -65,6 +65,13 @@ describeConformance('masters of Deckhouse on static hosts are lost', platformNee
     await platform.newMachine(name);
     giveKubelet(platform.hosts, [name]);
   };
+  const runsKubeletAfterReboot = async (name: string): Promise<boolean> => {
+    const { hosts } = platform;
+    await hosts.powerOff(name);
+    await hosts.boot(name);
+    await until(`${name} has booted`, async () => (await hosts.shell(name, 'test -e /run/booted')).code === 0);
+    return (await hosts.shell(name, 'systemctl --quiet is-active kubelet')).code === 0;
+  };
 
   test('one: it is taken out, and its new machine in', async () => {
     const { hosts } = platform;
@@ -88,7 +95,11 @@ describeConformance('masters of Deckhouse on static hosts are lost', platformNee
     await hosts.powerOff('etcd-2', true);
     await hosts.shell('etcd-3', 'rm /etc/kubernetes/manifests/etcd.yaml');
     await until('etcd-3 has stopped', async () => (await hosts.shell('etcd-3', 'pgrep -x etcd')).code === 1);
-    await hosts.operateWithKills(path, ['--survivor', 'etcd-1'], 'judged', undefined, 'begins start-api');
+    const args = ['--survivor', 'etcd-1'];
+    expect(await runsKubeletAfterReboot('etcd-3')).toBe(true);
+    expect(await hosts.operate(path, [...args, '--until', 'fence'], 'judged\n')).toMatchObject({ code: 0 });
+    expect(await runsKubeletAfterReboot('etcd-3')).toBe(false);
+    await hosts.operateWithKills(path, args, 'judged', undefined, 'begins start-api');
     await expectWhole(hosts, ['etcd-1']);
     expect([await nodes(), await labels()]).toEqual(['etcd-1', 'etcd-2=false etcd-3=false']);
     await until('etcd-3 is empty', () => platform.deeds.includes('clean etcd-3'));

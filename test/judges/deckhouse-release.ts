@@ -10,7 +10,7 @@ export const DECKHOUSE = (process.env.KVORUM_DECKHOUSE ?? '1.76') as keyof typeo
 
 /** What such a suite needs. */
 export const platformNeeds = {
-  judges: [...apiServerJudges, ...etcdJudges],
+  judges: [...apiServerJudges, ...etcdJudges, 'systemd-analyze'],
   shared: [UPSTREAM[DECKHOUSE], 'policies', 'control-plane-crds'].map((folder) => `upstream/deckhouse/${folder}`),
 };
 

@@ -13,7 +13,7 @@ case $1 in
 esac
 `;
 
-/** Gives hosts a kubelet, and as much of containerd as runbooks ask for. */
+/** Gives hosts a kubelet, the unit of Deckhouse's paid editions that starts it at boot, and as much of containerd as runbooks use. */
 export function giveKubelet(hosts: EtcdHosts, names: readonly string[]): void {
   for (const name of names) {
     const programs = join(hosts.folder, name, 'opt/bin');
@@ -23,6 +23,8 @@ export function giveKubelet(hosts: EtcdHosts, names: readonly string[]): void {
     // Nobody asks it anything: it is a process with this name.
     copyFileSync('/usr/bin/sleep', join(programs, 'kube-apiserver'));
     writeFileSync(join(programs, 'crictl'), CRICTL);
+    const inhibitor = join(hosts.folder, name, 'etc/systemd/system/d8-shutdown-inhibitor.service');
+    writeFileSync(inhibitor, '[Unit]\nWants=kubelet.service\n');
     for (const program of ['systemctl', 'kube-apiserver', 'crictl']) chmodSync(join(programs, program), 0o755);
   }
 }

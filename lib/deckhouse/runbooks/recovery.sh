@@ -16,9 +16,10 @@ HOST
 do_fence_static_masters() {
   on "$1" << 'HOST'
 systemctl disable --now bashible.timer bashible.service kubelet
-# Other units start a disabled kubelet at the next boot. Unlike a mask, this condition ends when the host is cleaned or put back.
+# Other units start a disabled kubelet at the next boot. Unlike a mask, these conditions end when the host is cleaned or etcd is put back.
 mkdir -p /etc/kubernetes/stopped /etc/systemd/system/kubelet.service.d
-printf '[Unit]\nConditionPathExists=!/etc/kubernetes/stopped/etcd.yaml\n' > /etc/systemd/system/kubelet.service.d/99-kvorum-fence.conf
+printf '%s\n' '[Unit]' 'ConditionPathExists=|!/etc/kubernetes/stopped' 'ConditionPathExists=|/etc/kubernetes/manifests/etcd.yaml' \
+  > /etc/systemd/system/kubelet.service.d/99-kvorum-fence.conf
 systemctl daemon-reload
 for pod in etcd kube-apiserver kube-controller-manager kube-scheduler; do
   if [ -e "/etc/kubernetes/manifests/$pod.yaml" ]; then mv "/etc/kubernetes/manifests/$pod.yaml" /etc/kubernetes/stopped/; fi

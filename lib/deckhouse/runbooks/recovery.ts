@@ -39,7 +39,7 @@ export function fenceMasters(cluster: DeckhouseRunbookCluster): Step {
     expect: text('No process of etcd, no kubelet, and no container. Those that do not answer must have no power.'),
     look: 'pgrep -af etcd; systemctl is-active kubelet; crictl ps',
     back: text(
-      'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests, and `systemctl enable --now kubelet bashible.timer`',
+      'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests, remove the empty folder, and run `systemctl enable --now kubelet bashible.timer`',
     ),
   };
 }

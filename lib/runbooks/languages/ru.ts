@@ -684,8 +684,8 @@ export const RU: Readonly<Record<string, string>> = {
     'Список тревог пуст, и запись проходит. API-сервер считает себя здоровым и без места.',
   'No process of etcd, no kubelet, and no container. Those that do not answer must have no power.':
     'Ни процессов etcd, ни kubelet, ни контейнеров. Те, что не отвечают, должны быть обесточены.',
-  'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests, and `systemctl enable --now kubelet bashible.timer`':
-    'верните файлы из /etc/kubernetes/stopped в /etc/kubernetes/manifests и выполните `systemctl enable --now kubelet bashible.timer`',
+  'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests, remove the empty folder, and run `systemctl enable --now kubelet bashible.timer`':
+    'верните файлы из /etc/kubernetes/stopped в /etc/kubernetes/manifests, удалите пустой каталог и выполните `systemctl enable --now kubelet bashible.timer`',
   'Install a machine with an operating system that Deckhouse supports, and with the user and the key of its SSHCredentials.':
     'Установите машину с ОС, которую поддерживает Deckhouse, с пользователем и ключом из её SSHCredentials.',
   'there is none: what was on the host is gone': 'его нет: прежнее содержимое хоста удалено',

@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=recover-quorum
-plan=502148105ecf6611
+plan=6f5d2d2ed25668cf
 etcd=3.6 tools='etcdctl etcdutl etcd'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -312,7 +312,7 @@ in_russian() {
     'The majority is still lost') printf '%s\n' 'Большинства по-прежнему нет' ;;
     'nothing was stopped yet') printf '%s\n' 'ещё ничего не остановлено' ;;
     'The other masters that answer are out of the way') printf '%s\n' 'Остальные работающие мастера остановлены' ;;
-    'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests, and systemctl enable --now kubelet bashible.timer') printf '%s\n' 'верните файлы из /etc/kubernetes/stopped в /etc/kubernetes/manifests и выполните systemctl enable --now kubelet bashible.timer' ;;
+    'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests, remove the empty folder, and run systemctl enable --now kubelet bashible.timer') printf '%s\n' 'верните файлы из /etc/kubernetes/stopped в /etc/kubernetes/manifests, удалите пустой каталог и выполните systemctl enable --now kubelet bashible.timer' ;;
     'Their API servers are stopped') printf '%s\n' 'API-серверы этих мастеров остановлены' ;;
     'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests') printf '%s\n' 'верните файлы из /etc/kubernetes/stopped в /etc/kubernetes/manifests' ;;
     'etcd is stopped') printf '%s\n' 'etcd остановлен' ;;
@@ -648,9 +648,10 @@ do_fence_static_masters() {
 about "$1"
 on "$1" << 'HOST'
 systemctl disable --now bashible.timer bashible.service kubelet
-# Other units start a disabled kubelet at the next boot. Unlike a mask, this condition ends when the host is cleaned or put back.
+# Other units start a disabled kubelet at the next boot. Unlike a mask, these conditions end when the host is cleaned or etcd is put back.
 mkdir -p /etc/kubernetes/stopped /etc/systemd/system/kubelet.service.d
-printf '[Unit]\nConditionPathExists=!/etc/kubernetes/stopped/etcd.yaml\n' > /etc/systemd/system/kubelet.service.d/99-kvorum-fence.conf
+printf '%s\n' '[Unit]' 'ConditionPathExists=|!/etc/kubernetes/stopped' 'ConditionPathExists=|/etc/kubernetes/manifests/etcd.yaml' \
+  > /etc/systemd/system/kubelet.service.d/99-kvorum-fence.conf
 systemctl daemon-reload
 for pod in etcd kube-apiserver kube-controller-manager kube-scheduler; do
   if [ -e "/etc/kubernetes/manifests/$pod.yaml" ]; then mv "/etc/kubernetes/manifests/$pod.yaml" /etc/kubernetes/stopped/; fi
@@ -1072,7 +1073,7 @@ fi
 all_steps() {
 step tools find_tools 20 "$survivor" 'The programs of etcd are on the hosts' 'nothing was done yet'
 step lost still_lost 5 'master-0 master-1 master-2' 'The majority is still lost' 'nothing was stopped yet'
-step fence fence_static_masters 120 "$others" 'The other masters that answer are out of the way' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests, and systemctl enable --now kubelet bashible.timer'
+step fence fence_static_masters 120 "$others" 'The other masters that answer are out of the way' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests, remove the empty folder, and run systemctl enable --now kubelet bashible.timer'
 step stop-api stop_api_to_recover 120 "$survivor" 'Their API servers are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests' "$cluster"
 step stop-etcd stop_etcd 60 "$survivor" 'etcd is stopped' 'move /etc/kubernetes/stopped/etcd.yaml back to /etc/kubernetes/manifests'
 step salvage salvage 300 "$survivor" 'The data of the survivor are in a snapshot' 'start its etcd again'

@@ -49,7 +49,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=restore-cluster
-plan=2fd29a37b9a78570
+plan=08281a2d77185174
 etcd=3.6 tools='etcdctl etcdutl etcd'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -321,7 +321,7 @@ in_russian() {
     'Their API servers are stopped') printf '%s\n' 'API-серверы этих мастеров остановлены' ;;
     'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests. Remove the annotation node-manager.deckhouse.io/fencing-disable from the nodes that have kvorum.io/fencing') printf '%s\n' 'верните файлы из /etc/kubernetes/stopped в /etc/kubernetes/manifests. Снимите аннотацию node-manager.deckhouse.io/fencing-disable с узлов, у которых есть kvorum.io/fencing' ;;
     'The other masters that answer are out of the way') printf '%s\n' 'Остальные работающие мастера остановлены' ;;
-    'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests, and systemctl enable --now kubelet bashible.timer') printf '%s\n' 'верните файлы из /etc/kubernetes/stopped в /etc/kubernetes/manifests и выполните systemctl enable --now kubelet bashible.timer' ;;
+    'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests, remove the empty folder, and run systemctl enable --now kubelet bashible.timer') printf '%s\n' 'верните файлы из /etc/kubernetes/stopped в /etc/kubernetes/manifests, удалите пустой каталог и выполните systemctl enable --now kubelet bashible.timer' ;;
     'etcd is stopped') printf '%s\n' 'etcd остановлен' ;;
     'move /etc/kubernetes/stopped/etcd.yaml back to /etc/kubernetes/manifests') printf '%s\n' 'верните /etc/kubernetes/stopped/etcd.yaml в /etc/kubernetes/manifests' ;;
     'The restored data are in place') printf '%s\n' 'Восстановленные данные на своём месте' ;;
@@ -816,9 +816,10 @@ do_fence_static_masters() {
 about "$1"
 on "$1" << 'HOST'
 systemctl disable --now bashible.timer bashible.service kubelet
-# Other units start a disabled kubelet at the next boot. Unlike a mask, this condition ends when the host is cleaned or put back.
+# Other units start a disabled kubelet at the next boot. Unlike a mask, these conditions end when the host is cleaned or etcd is put back.
 mkdir -p /etc/kubernetes/stopped /etc/systemd/system/kubelet.service.d
-printf '[Unit]\nConditionPathExists=!/etc/kubernetes/stopped/etcd.yaml\n' > /etc/systemd/system/kubelet.service.d/99-kvorum-fence.conf
+printf '%s\n' '[Unit]' 'ConditionPathExists=|!/etc/kubernetes/stopped' 'ConditionPathExists=|/etc/kubernetes/manifests/etcd.yaml' \
+  > /etc/systemd/system/kubelet.service.d/99-kvorum-fence.conf
 systemctl daemon-reload
 for pod in etcd kube-apiserver kube-controller-manager kube-scheduler; do
   if [ -e "/etc/kubernetes/manifests/$pod.yaml" ]; then mv "/etc/kubernetes/manifests/$pod.yaml" /etc/kubernetes/stopped/; fi
@@ -1249,7 +1250,7 @@ step prepare prepare_restore 600 "$survivor" 'The snapshot is restored beside th
 step keys find_old_keys 600 "$survivor" 'The master has the CA of the snapshot, or its keys are at hand' 'remove /var/lib/kvorum/keys-* on the master'
 step silent still_silent 5 'master-0 master-1 master-2' 'The masters that did not answer still do not' 'nothing was stopped yet'
 step stop-api stop_api 120 "$survivor $others" 'Their API servers are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests. Remove the annotation node-manager.deckhouse.io/fencing-disable from the nodes that have kvorum.io/fencing' "$cluster"
-step fence fence_static_masters 120 "$others" 'The other masters that answer are out of the way' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests, and systemctl enable --now kubelet bashible.timer'
+step fence fence_static_masters 120 "$others" 'The other masters that answer are out of the way' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests, remove the empty folder, and run systemctl enable --now kubelet bashible.timer'
 step stop-etcd stop_etcd 60 "$survivor" 'etcd is stopped' 'move /etc/kubernetes/stopped/etcd.yaml back to /etc/kubernetes/manifests'
 step swap swap_data 60 "$survivor" 'The restored data are in place' 'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*'
 step keys-back put_old_keys 120 "$survivor" 'The master has the keys of the snapshot' 'unpack kubernetes.tar from the folder of the old etcd data, and put those data back'
