@@ -152,7 +152,7 @@ const check = await build({
 
 const pathFrom = (file, to) => `./${relative(dirname(file), to)}`.replace('./../', '../');
 
-// esbuild leaves comments out, and one of them is a switch of the runtime: see raise() in lib/core/error.ts.
+// esbuild leaves comments out, and one of them is a switch of the runtime: see raise() in lib/core/errors/error.ts.
 function withSwitch(code) {
   return code.replace(/(function raise\(error\) {\n\s+throw error;)/, '$1 // node-do-not-add-exception-line');
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 
 import * as ts from 'typescript';
 
-import type { AnyField, AnyShape } from '../lib/core/shape';
+import type { AnyField, AnyShape } from '../lib/core/schema/shape';
 import type { ResourceTable } from '../lib/terraform/check-config';
 
 const ROOT = join(__dirname, '..');

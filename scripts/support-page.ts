@@ -1,6 +1,6 @@
 import { DeckhouseRelease } from '../lib/deckhouse/release';
-import { KUBERNETES } from '../lib/kubeadm/kubernetes-facts';
-import { KubernetesVersion } from '../lib/kubeadm/kubernetes-version';
+import { KUBERNETES } from '../lib/kubeadm/kubernetes/kubernetes-facts';
+import { KubernetesVersion } from '../lib/kubeadm/kubernetes/kubernetes-version';
 
 /** docs/support.md, from the tables of versions. */
 export function supportPage(): Readonly<Record<string, string>> {

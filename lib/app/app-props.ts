@@ -2,12 +2,12 @@ import type { AppProps } from 'cdk8s';
 import { YamlOutputType } from 'cdk8s';
 
 import { joinErrors, KvorumError, raise } from '../core';
-import { ANY_TARGET, checkShape } from '../core/check-shape';
-import { CORE } from '../core/codes';
-import { givenProps } from '../core/props';
-import type { AnyField, StringShape } from '../core/shape';
-import { either, flag, instance, oneOf, optional, text } from '../core/shape';
-import { typeName } from '../core/format';
+import { CORE } from '../core/errors/codes';
+import { typeName } from '../core/errors/format';
+import { ANY_TARGET, checkShape } from '../core/schema/check-shape';
+import { givenProps } from '../core/schema/props';
+import type { AnyField, StringShape } from '../core/schema/shape';
+import { either, flag, instance, oneOf, optional, text } from '../core/schema/shape';
 import { SopsEncryption } from './sops-encryption';
 
 /** Props of `ClusterApp`: the props of cdk8s.App, and the folders of the other output. */

@@ -1,4 +1,4 @@
-import { defineFinding } from '../core/finding-type';
+import { defineFinding } from '../core/errors/finding-type';
 
 /** Codes of the app: what can be wrong with a program as a whole, and with the folders that it writes to. */
 export const APP = {

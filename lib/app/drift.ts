@@ -1,8 +1,8 @@
 import type { IConstruct } from 'constructs';
 
 import { requireConstruct } from '../core/construct-path';
-import { checkedProps } from '../core/props';
-import { object, optional, required, text } from '../core/shape';
+import { checkedProps } from '../core/schema/props';
+import { object, optional, required, text } from '../core/schema/shape';
 
 /** A difference between the program and the running cluster that is there on purpose. */
 export interface WantedDrift {

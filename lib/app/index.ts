@@ -1,7 +1,7 @@
 export { ClusterApp } from './cluster-app';
 export type { ClusterAppProps } from './app-props';
-export { OutputFiles } from './output-files';
-export type { OutputFolder, OutputKind, RenderedFile } from './rendered-file';
+export { OutputFiles } from './synth/output-files';
+export type { OutputFolder, OutputKind, RenderedFile } from './synth/rendered-file';
 export { Drift } from './drift';
 export type { WantedDrift } from './drift';
 export { SopsEncryption } from './sops-encryption';

@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, readdirSync, readFileSync, renameSync, statSync,
 import { dirname, join, resolve } from 'node:path';
 
 import { digestOf } from '../core/digest';
-import { LIST_NAME } from './written-list';
+import { LIST_NAME } from './writer/written-list';
 
 /**
  * Remembers the sources of a synth that has succeeded, so that `kvorum plan` can tell whether its output is still that of

@@ -4,14 +4,14 @@ import { dirname, join, resolve } from 'node:path';
 import type { IConstruct } from 'constructs';
 
 import type { KvorumError } from '../core';
-import { isPlain } from '../core/type-guards';
+import { isPlain } from '../core/schema/type-guards';
 import { markedClusterOf } from '../topology/cluster-mark';
 import { wantedDriftAt } from './drift';
-import type { RenderedChart } from './manifests';
-import type { PendingFile } from './pending-file';
 import type { PlannedApp, PlannedObjects } from './planned-app';
 import { PLANNED_APP, PLANNED_OBJECTS } from './planned-app';
-import { writeError } from './writer';
+import type { RenderedChart } from './synth/manifests';
+import type { PendingFile } from './synth/pending-file';
+import { writeError } from './writer/writer';
 
 // A synth that is called again replaces the plan of the first one.
 const places = new WeakMap<object, string>();

@@ -1,8 +1,8 @@
 import type { AcknowledgedFinding, Finding, FindingSet } from '../core';
-import { printable } from '../core/printable';
-import { PendingFile } from './pending-file';
-import type { Phase } from './phases';
-import type { StepPhase } from './step-phases';
+import { printable } from '../core/errors/printable';
+import { PendingFile } from './synth/pending-file';
+import type { Phase } from './synth/phases';
+import type { StepPhase } from './synth/step-phases';
 
 /** Name of the report in the folder of the files. */
 export const REPORT_NAME = 'report.json';

@@ -3,15 +3,15 @@ import { readFileSync } from 'node:fs';
 import { devNull } from 'node:os';
 import { join } from 'node:path';
 
-import { KvorumError, raise } from '../core/error';
+import { KvorumError, raise } from '../core/errors/error';
 import { hasMark } from '../core/mark';
-import { runNamedCommand } from '../core/named-command';
-import { checkedProps } from '../core/props';
-import { SecretValue } from '../core/secret-value';
-import { instance, list, object, optional, required, text } from '../core/shape';
+import { checkedProps } from '../core/schema/props';
+import { instance, list, object, optional, required, text } from '../core/schema/shape';
+import { runNamedCommand } from '../core/secrets/named-command';
+import { SecretValue } from '../core/secrets/secret-value';
 import { APP } from './codes';
-import type { Reveal } from './pending-file';
-import { PendingFile } from './pending-file';
+import type { Reveal } from './synth/pending-file';
+import { PendingFile } from './synth/pending-file';
 
 /** Props of `SopsEncryption`. */
 export interface SopsEncryptionProps {

@@ -1,10 +1,10 @@
 import type { IConstruct } from 'constructs';
 
 import { isCi } from '../core/ci';
-import { printable } from '../core/printable';
-import { printWarning } from '../core/warn';
+import { printable } from '../core/errors/printable';
+import { printWarning } from '../core/errors/warn';
 import { markedClusters } from '../topology/cluster-mark';
-import type { OutputFolder } from './output-folder';
+import type { OutputFolder } from './writer/output-folder';
 
 const MOST_NAMES = 5;
 

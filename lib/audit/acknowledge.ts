@@ -1,10 +1,10 @@
-import { isPlain } from '../core/check-shape';
-import { CORE } from '../core/codes';
-import type { FindingDetails } from '../core/error';
-import { KvorumError, raise } from '../core/error';
-import type { FindingType } from '../core/finding-type';
-import { findingType, isAcknowledgeable } from '../core/finding-type';
-import { show } from '../core/format';
+import { CORE } from '../core/errors/codes';
+import type { FindingDetails } from '../core/errors/error';
+import { KvorumError, raise } from '../core/errors/error';
+import type { FindingType } from '../core/errors/finding-type';
+import { findingType, isAcknowledgeable } from '../core/errors/finding-type';
+import { show } from '../core/errors/format';
+import { isPlain } from '../core/schema/check-shape';
 import type { AuditFault } from './fault';
 
 /**

@@ -1,5 +1,5 @@
-import { KvorumError, raise } from '../core/error';
-import { show } from '../core/format';
+import { KvorumError, raise } from '../core/errors/error';
+import { show } from '../core/errors/format';
 import { AUDIT } from './codes';
 
 /** Paths of the audit policy and the log, for an API server that is not managed by a platform. */

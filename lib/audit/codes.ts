@@ -1,5 +1,5 @@
-import { defineFinding } from '../core/finding-type';
-import type { FindingType } from '../core/finding-type';
+import type { FindingType } from '../core/errors/finding-type';
+import { defineFinding } from '../core/errors/finding-type';
 
 const SERVER = "kube-apiserver's loader of audit policies";
 

@@ -1,4 +1,4 @@
-import { closest, show } from '../core/format';
+import { closest, show } from '../core/errors/format';
 import type { Entry, MapNode, SourceNode } from '../yaml/kubernetes/node';
 import type { Span } from '../yaml/node';
 import { AUDIT } from './codes';

@@ -1,6 +1,6 @@
-import type { FindingDetails } from '../core/error';
-import type { FindingType } from '../core/finding-type';
-import { propertyPath } from '../core/format';
+import type { FindingDetails } from '../core/errors/error';
+import type { FindingType } from '../core/errors/finding-type';
+import { propertyPath } from '../core/errors/format';
 import type { Span } from '../yaml/node';
 
 /** A key, or the number of an item. */

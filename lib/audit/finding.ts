@@ -1,7 +1,7 @@
-import type { FindingDetails } from '../core/error';
-import { KvorumError } from '../core/error';
-import type { FindingLevel, FindingType } from '../core/finding-type';
-import { isAcknowledgeable } from '../core/finding-type';
+import type { FindingDetails } from '../core/errors/error';
+import { KvorumError } from '../core/errors/error';
+import type { FindingLevel, FindingType } from '../core/errors/finding-type';
+import { isAcknowledgeable } from '../core/errors/finding-type';
 import type { MapNode, SourceNode } from '../yaml/kubernetes/node';
 import type { Span } from '../yaml/node';
 import type { AuditFault, PathStep } from './fault';

@@ -1,6 +1,6 @@
-import { CORE } from '../core/codes';
-import { KvorumError } from '../core/error';
-import { show } from '../core/format';
+import { CORE } from '../core/errors/codes';
+import { KvorumError } from '../core/errors/error';
+import { show } from '../core/errors/format';
 import { AuditPolicy } from './policy';
 
 /**

@@ -1,10 +1,11 @@
 import { readFileSync } from 'node:fs';
 
-import { checkShape } from '../core/check-shape';
-import { joinErrors, KvorumError, raise } from '../core/error';
+import { joinErrors, KvorumError, raise } from '../core/errors/error';
+import { show } from '../core/errors/format';
 import { hasMark } from '../core/mark';
-import { flag, list, object, oneOf, optional } from '../core/shape';
-import { show } from '../core/format';
+import { toYaml } from '../core/output/yaml';
+import { checkShape } from '../core/schema/check-shape';
+import { flag, list, object, oneOf, optional } from '../core/schema/shape';
 import { acknowledgements, openFaults } from './acknowledge';
 import type { ApiServerAudit, ApiServerAuditOptions } from './api-server';
 import { apiServerAudit } from './api-server';
@@ -24,7 +25,6 @@ import type { AuditRequest } from './request';
 import { plainRequest } from './request';
 import { AuditRule } from './rule';
 import { serverFaults } from './server-faults';
-import { policyYaml } from './yaml';
 
 const POLICY = Symbol.for('kvorum/AuditPolicy');
 const OPTIONS = object<AuditPolicyOptions>({
@@ -318,4 +318,15 @@ export class AuditPolicyBuilder {
 
 function minorOf({ kubernetes = USUAL_KUBERNETES }: AuditReadOptions): number {
   return kubernetesMinor(kubernetes);
+}
+
+/** A policy as a file. Texts that YAML 1.1 would read as something else are quoted. */
+export function policyYaml({ rules, omitStages, omitManagedFields }: AuditPolicySpec): string {
+  return toYaml({
+    apiVersion: 'audit.k8s.io/v1',
+    kind: 'Policy',
+    ...(omitStages !== undefined && omitStages.length > 0 && { omitStages }),
+    ...(omitManagedFields !== undefined && { omitManagedFields }),
+    rules,
+  });
 }

@@ -1,15 +1,15 @@
-import { checkShape } from '../core/check-shape';
-import type { Target } from '../core/check-shape';
-import { joinErrors, KvorumError, raise } from '../core/error';
+import { joinErrors, KvorumError, raise } from '../core/errors/error';
 import { hasMark } from '../core/mark';
-import { flag, list, object, oneOf, optional, text } from '../core/shape';
-import { snapshot } from '../core/snapshot';
+import type { Target } from '../core/schema/check-shape';
+import { checkShape } from '../core/schema/check-shape';
+import { flag, list, object, oneOf, optional, text } from '../core/schema/shape';
+import { snapshot } from '../core/schema/snapshot';
 import { pathText } from './fault';
-import { plainRequest } from './request';
-import type { AuditRequest } from './request';
 import { ruleMatches } from './match';
-import { AUDIT_STAGES } from './model';
 import type { AuditLevel, AuditResources, AuditRuleProps, AuditRuleSpec } from './model';
+import { AUDIT_STAGES } from './model';
+import type { AuditRequest } from './request';
+import { plainRequest } from './request';
 import { ruleFaults } from './server-faults';
 
 const RULE = Symbol.for('kvorum/AuditRule');

@@ -1,9 +1,9 @@
-import { closest, show } from '../core/format';
-import { KUBERNETES_SUBDOMAIN_PATTERN } from '../core/patterns';
+import { closest, show } from '../core/errors/format';
+import { KUBERNETES_SUBDOMAIN_PATTERN } from '../core/schema/patterns';
 import { AUDIT } from './codes';
 import type { AuditFault, PathStep } from './fault';
-import { AUDIT_LEVELS, AUDIT_STAGES } from './model';
 import type { AuditPolicySpec, AuditResources, AuditRuleSpec } from './model';
+import { AUDIT_LEVELS, AUDIT_STAGES } from './model';
 import { asResources, resourcePath } from './resource-path';
 
 type Path = readonly PathStep[];

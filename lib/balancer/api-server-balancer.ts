@@ -1,9 +1,9 @@
-import type { ShapeFault } from '../core/check-shape';
-import { fault } from '../core/fault';
-import { PLAIN_PATH_PATTERN } from '../core/patterns';
-import { checkedProps } from '../core/props';
-import { integer, list, object, oneOf, optional, required, text } from '../core/shape';
-import { IPV4_FORM } from '../core/ip';
+import { fault } from '../core/errors/fault';
+import type { ShapeFault } from '../core/schema/check-shape';
+import { PLAIN_PATH_PATTERN } from '../core/schema/patterns';
+import { checkedProps } from '../core/schema/props';
+import { integer, list, object, oneOf, optional, required, text } from '../core/schema/shape';
+import { IPV4_FORM } from '../core/values/ip';
 import { BALANCER } from './codes';
 import { Haproxy } from './haproxy/haproxy';
 import type { HaproxyProps, HaproxyStats } from './haproxy/sections';

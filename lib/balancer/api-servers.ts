@@ -1,5 +1,5 @@
-import { KvorumError, raise } from '../core/error';
-import { Findings } from '../core/findings';
+import { KvorumError, raise } from '../core/errors/error';
+import { Findings } from '../core/errors/findings';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { HostPlan, PlannedHost } from '../roles/plans';
 import type { ApiServer } from './api-server-balancer';

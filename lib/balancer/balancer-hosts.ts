@@ -1,10 +1,10 @@
-import type { ShapeFault } from '../core/check-shape';
-import { fault } from '../core/fault';
-import { Cidr, Ipv4 } from '../core/ip';
+import { fault } from '../core/errors/fault';
 import { hasMark } from '../core/mark';
-import { HOST_NAME_PATTERN } from '../core/patterns';
-import { checkedProps } from '../core/props';
-import { integer, list, object, optional, required, text } from '../core/shape';
+import type { ShapeFault } from '../core/schema/check-shape';
+import { HOST_NAME_PATTERN } from '../core/schema/patterns';
+import { checkedProps } from '../core/schema/props';
+import { integer, list, object, optional, required, text } from '../core/schema/shape';
+import { Cidr, Ipv4 } from '../core/values/ip';
 import { INTERFACE_ADDRESS_PATTERN, INTERFACE_PATTERN } from '../machine/entries/patterns';
 import { BALANCER, KEEPALIVED } from './codes';
 

@@ -1,6 +1,6 @@
 import { dirname } from 'node:path/posix';
 
-import { fullImageName } from '../core/image-name';
+import { fullImageName } from '../core/values/image-name';
 import type { IMachine } from '../machine/config/machine';
 import type { ImageStore } from '../machine/config/machine-os';
 import { FileText } from '../machine/entries/file-text';

@@ -1,8 +1,8 @@
-import type { ShapeFault } from '../core/check-shape';
-import { fault } from '../core/fault';
-import { HOST_NAME_PATTERN, PLAIN_PATH_PATTERN } from '../core/patterns';
-import { OBJECT } from '../core/props';
-import { integer, optional, required, text } from '../core/shape';
+import { fault } from '../core/errors/fault';
+import type { ShapeFault } from '../core/schema/check-shape';
+import { HOST_NAME_PATTERN, PLAIN_PATH_PATTERN } from '../core/schema/patterns';
+import { OBJECT } from '../core/schema/props';
+import { integer, optional, required, text } from '../core/schema/shape';
 import { BALANCER } from './codes';
 import type { HaproxyStats } from './haproxy/sections';
 import { PORT_RANGE } from './patterns';

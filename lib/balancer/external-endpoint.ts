@@ -1,7 +1,7 @@
-import { STORED } from '../changes/stored-values';
-import { IPV4_FORM } from '../core/ip';
-import { checkedProps } from '../core/props';
-import { object, optional, text } from '../core/shape';
+import { STORED } from '../changes/lock/stored-values';
+import { checkedProps } from '../core/schema/props';
+import { object, optional, text } from '../core/schema/shape';
+import { IPV4_FORM } from '../core/values/ip';
 import type { ClusterDescription } from '../roles/cluster-description';
 import type { EndpointPlan } from '../roles/plans';
 import type { IApiEndpoint } from '../roles/roles';

@@ -1,6 +1,6 @@
-import type { ShapeFault } from '../core/check-shape';
-import { fault } from '../core/fault';
-import { show } from '../core/format';
+import { fault } from '../core/errors/fault';
+import { show } from '../core/errors/format';
+import type { ShapeFault } from '../core/schema/check-shape';
 import { HAPROXY } from './codes';
 
 /** Words at the beginning of a line that begin another section of haproxy. */

@@ -1,6 +1,6 @@
-import { checkedProps } from '../core/props';
-import { instance, list, object, optional, required, text } from '../core/shape';
-import { LABEL_PATTERN, UNIT_NAME_PATTERN } from '../core/patterns';
+import { LABEL_PATTERN, UNIT_NAME_PATTERN } from '../core/schema/patterns';
+import { checkedProps } from '../core/schema/props';
+import { instance, list, object, optional, required, text } from '../core/schema/shape';
 import type { IMachine, IMachinePart } from '../machine/config/machine';
 import { claimListener } from '../machine/config/virtual-addresses';
 import { Haproxy } from './haproxy/haproxy';

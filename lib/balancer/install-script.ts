@@ -1,4 +1,4 @@
-import { printable } from '../core/printable';
+import { printable } from '../core/errors/printable';
 import { SystemdDropIn } from '../systemd/unit';
 import type { BalancerHost } from './balancer-hosts';
 import { bareAddress } from './balancer-hosts';

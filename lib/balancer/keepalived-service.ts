@@ -1,6 +1,6 @@
-import { checkedProps } from '../core/props';
-import { instance, object, optional, required, text } from '../core/shape';
-import { LABEL_PATTERN } from '../core/patterns';
+import { LABEL_PATTERN } from '../core/schema/patterns';
+import { checkedProps } from '../core/schema/props';
+import { instance, object, optional, required, text } from '../core/schema/shape';
 import type { IMachine, IMachinePart } from '../machine/config/machine';
 import { claimVirtualAddress } from '../machine/config/virtual-addresses';
 import { SystemdDropIn } from '../systemd/unit';

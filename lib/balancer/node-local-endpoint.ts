@@ -1,7 +1,7 @@
-import type { ShapeFault } from '../core/check-shape';
-import { fault } from '../core/fault';
-import { checkedProps } from '../core/props';
-import { instance, object, optional, required } from '../core/shape';
+import { fault } from '../core/errors/fault';
+import type { ShapeFault } from '../core/schema/check-shape';
+import { checkedProps } from '../core/schema/props';
+import { instance, object, optional, required } from '../core/schema/shape';
 import { sameOnAllHosts } from '../machine/config/shared-parts';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterDescription } from '../roles/cluster-description';

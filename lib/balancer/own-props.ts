@@ -1,7 +1,7 @@
-import type { ShapeFault } from '../core/check-shape';
-import { refuse } from '../core/fault';
-import { checkedProps } from '../core/props';
-import type { Shape } from '../core/shape';
+import { refuse } from '../core/errors/fault';
+import type { ShapeFault } from '../core/schema/check-shape';
+import { checkedProps } from '../core/schema/props';
+import type { Shape } from '../core/schema/shape';
 
 const own = new WeakSet();
 

@@ -1,4 +1,4 @@
-import type { TextPattern } from '../core/patterns';
+import type { TextPattern } from '../core/schema/patterns';
 
 /**
  * A word of a configuration of haproxy or keepalived that both read as it is: no space, quote, comment, variable or brace.

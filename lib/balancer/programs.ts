@@ -1,10 +1,10 @@
-import type { ShapeFault } from '../core/check-shape';
-import { fault } from '../core/fault';
-import { IMAGE_PATTERN, whyFloating } from '../core/image-name';
+import { fault } from '../core/errors/fault';
 import { hasMark } from '../core/mark';
-import { checkedProps } from '../core/props';
-import type { Shape } from '../core/shape';
-import { instance, object, optional, text } from '../core/shape';
+import type { ShapeFault } from '../core/schema/check-shape';
+import { checkedProps } from '../core/schema/props';
+import type { Shape } from '../core/schema/shape';
+import { instance, object, optional, text } from '../core/schema/shape';
+import { IMAGE_PATTERN, whyFloating } from '../core/values/image-name';
 import type { ReleaseDownload } from '../machine/downloads/release';
 import { RELEASE_DOWNLOAD } from '../machine/downloads/release';
 import { BALANCER } from './codes';

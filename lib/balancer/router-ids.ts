@@ -1,11 +1,11 @@
 import type { Construct, IConstruct } from 'constructs';
 
-import type { Finding } from '../core/finding';
-import { Findings } from '../core/findings';
-import { Cidr } from '../core/ip';
-import { KEEPALIVED } from './codes';
-import { isAttached } from '../core/attached';
+import { isAttached } from '../core/construct-path';
+import type { Finding } from '../core/errors/finding';
+import { Findings } from '../core/errors/findings';
 import { onceFor } from '../core/once-for';
+import { Cidr } from '../core/values/ip';
+import { KEEPALIVED } from './codes';
 
 /** The id of a virtual router, and where its announcements are heard. */
 interface Claim {

@@ -1,10 +1,10 @@
-import { isPlain } from '../core/type-guards';
+import { isPlain } from '../core/schema/type-guards';
 import type { Change, ChangeEffect } from './change';
-import type { ClusterRecord } from './cluster-record';
-import { contentsOf } from './contents';
-import { isSame } from './judge-field';
-import { keysOf } from './object-keys';
-import { valueLabel } from './stored-values';
+import { isSame } from './compare/field-effects';
+import type { ClusterRecord } from './lock/cluster-record';
+import { contentsOf } from './lock/contents';
+import { keysOf } from './lock/object-keys';
+import { valueLabel } from './lock/stored-values';
 
 /** A cluster with the changes that the program makes to it. */
 export interface ChangedCluster {

@@ -1,6 +1,6 @@
-import type { FindingDetails } from '../core/error';
-import type { FindingType } from '../core/finding-type';
-import type { FieldChange } from '../core/shape';
+import type { FindingDetails } from '../core/errors/error';
+import type { FindingType } from '../core/errors/finding-type';
+import type { FieldChange } from '../core/schema/shape';
 
 /**
  * The effect of a change on a cluster that runs.

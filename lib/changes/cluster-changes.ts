@@ -1,19 +1,19 @@
-import { bashWord } from '../core/bash-word';
 import { digestOf } from '../core/digest';
-import type { ManifestRevision } from '../core/written-manifests';
+import { bashWord } from '../core/output/bash-word';
+import type { ManifestRevision } from '../core/output/written-manifests';
 import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
 import { isRefusal } from '../runbooks/refusal';
 import type { Change, ChangeFinding } from './change';
 import { runbooksIn, sentenceOf } from './change-report';
-import type { ClusterRecord } from './cluster-record';
 import { CHANGES } from './codes';
-import { compareClusters, ONLY_MASTER } from './compare';
-import { holdBack } from './hold-back';
-import { isSame } from './judge-field';
-import { sorted } from './lock-text';
-import { PLAN_VERSION } from './written-plan';
+import { compareClusters, ONLY_MASTER } from './compare/compare';
+import { isSame } from './compare/field-effects';
+import { holdBack } from './hold-back/hold-back';
+import type { ClusterRecord } from './lock/cluster-record';
+import { sorted } from './lock/lock-text';
 import type { WrittenPlan } from './written-plan';
+import { PLAN_VERSION } from './written-plan';
 
 /** The difference between a cluster as it is deployed and as the program has it. */
 export class ClusterChanges {

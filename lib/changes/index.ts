@@ -1,3 +1,3 @@
 export { ClusterChanges } from './cluster-changes';
 export { CHANGES } from './codes';
-export { Lock } from './lock';
+export { Lock } from './lock/lock';

@@ -1,4 +1,4 @@
-import { isPlain } from '../core/type-guards';
+import { isPlain } from '../core/schema/type-guards';
 import type { Change } from './change';
 
 /** The version of the form of `plan.json`. */

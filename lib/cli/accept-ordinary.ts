@@ -1,7 +1,7 @@
 import { relative } from 'node:path';
 
 import { sentenceOf } from '../changes/change-report';
-import type { Lock } from '../changes/lock';
+import type { Lock } from '../changes/lock/lock';
 import { CommandFault } from './command-faults';
 import type { SynthesizedCluster } from './deployed-clusters';
 import { changedCluster, clustersNamed, lockPath, outputPath, synthesizedClusters } from './deployed-clusters';

@@ -2,10 +2,10 @@ import { existsSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { isOutdated } from '../app/last-synth';
-import type { Acceptance } from '../changes/cluster-record';
 import type { ChangedCluster } from '../changes/change-report';
 import { runbooksIn, sentenceOf } from '../changes/change-report';
-import { Lock } from '../changes/lock';
+import type { Acceptance } from '../changes/lock/cluster-record';
+import { Lock } from '../changes/lock/lock';
 import { acceptOrdinary } from './accept-ordinary';
 import { adoptedRecord, reportAssumed, withUnread } from './adopted-record';
 import { keysIn } from './cluster-keys';

@@ -1,4 +1,4 @@
-import type { ClusterRecord } from '../changes/cluster-record';
+import type { ClusterRecord } from '../changes/lock/cluster-record';
 import type { ClusterFact } from './cluster-facts';
 import { assumedFacts, readFacts } from './cluster-facts';
 import { withFacts } from './corrections';

@@ -15,8 +15,8 @@ import '../topology';
 // The folders themselves load cdktf.
 import '../terraform/codes';
 import '../yandex/codes';
-import type { FindingType } from '../core/finding-type';
-import { findingTypes } from '../core/finding-type';
+import type { FindingType } from '../core/errors/finding-type';
+import { findingTypes } from '../core/errors/finding-type';
 
 /**
  * Every code, in order. The modules define them while they load.

@@ -1,13 +1,13 @@
 import type { AuditFinding, AuditRequest } from '../audit';
 import { AuditPolicy } from '../audit/policy';
-import { KvorumError } from '../core/error';
+import { KvorumError } from '../core/errors/error';
 import { readBytes } from '../core/read-bytes';
+import type * as AuditCheck from '../deckhouse/audit/audit-check';
 import { CommandFault, onlyWord, UsageError } from './command-faults';
 import { EXIT } from './exit-codes';
 import { checkedOptions, counted, findingJson, reasonsOf } from './file-findings';
 import type { Given } from './parse';
 import type { TextSink } from './text-sink';
-import type * as AuditCheck from '../deckhouse/audit-check';
 
 // This file loads nothing but the modules of audit policies: no cdk8s, no YAML writer.
 
@@ -29,7 +29,7 @@ function findingsOf({ file, content }: PolicyFile, values: Given<'audit check'>[
     return asServer ? AuditPolicy.serverVerdict(content, options) : AuditPolicy.check(content, options);
   // Rarely needed, and it loads the table of releases.
   // eslint-disable-next-line @typescript-eslint/no-require-imports
-  const { checkForDeckhouse } = require('../deckhouse/audit-check') as typeof AuditCheck;
+  const { checkForDeckhouse } = require('../deckhouse/audit/audit-check') as typeof AuditCheck;
   const builtInRules = values['no-built-in-rules'] !== true;
   return checkForDeckhouse(content, { ...options, release: deckhouse, builtInRules, asServer });
 }

@@ -1,4 +1,4 @@
-import type { ClusterRecord } from '../changes/cluster-record';
+import type { ClusterRecord } from '../changes/lock/cluster-record';
 import { YamlFault } from '../yaml/fault';
 import { CommandFault } from './command-faults';
 import { Kubectl } from './kubectl';

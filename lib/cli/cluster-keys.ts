@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import type { ClusterRecord } from '../changes/cluster-record';
-import { isPlain } from '../core/type-guards';
+import type { ClusterRecord } from '../changes/lock/cluster-record';
+import { isPlain } from '../core/schema/type-guards';
 
 /**
  * The digests of a cluster's keys, which a synth writes beside its other files.

@@ -1,4 +1,4 @@
-import { closest } from '../core/format';
+import { closest } from '../core/errors/format';
 import { hasMark } from '../core/mark';
 
 // Commands that have a file of their own in the package have their own copies of these classes.

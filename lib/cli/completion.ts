@@ -1,10 +1,10 @@
+import { singleQuoted } from '../core/output/bash-word';
 import type { Command } from './command';
 import { onlyWord, UsageError } from './command-faults';
 import { ALL, COMMANDS, GLOBAL_OPTIONS } from './command-table';
 import { EXIT } from './exit-codes';
 import type { Given } from './parse';
 import type { TextSink } from './text-sink';
-import { singleQuoted } from '../core/bash-word';
 
 /** Prints the script by which a shell completes the words of the command. */
 export function completion({ words }: Given<'completion'>, out: TextSink): number {

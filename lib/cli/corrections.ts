@@ -1,9 +1,9 @@
-import type { ClusterRecord, RecordedField } from '../changes/cluster-record';
-import type { Lock } from '../changes/lock';
-import { split } from '../changes/object-keys';
-import { closest } from '../core/format';
-import { CommandFault, UsageError } from './command-faults';
+import type { ClusterRecord, RecordedField } from '../changes/lock/cluster-record';
+import type { Lock } from '../changes/lock/lock';
+import { split } from '../changes/lock/object-keys';
+import { closest } from '../core/errors/format';
 import type { ClusterFact } from './cluster-facts';
+import { CommandFault, UsageError } from './command-faults';
 
 /**
  * A lock in which the description of a cluster is corrected. The cluster itself has always had the values.

@@ -1,16 +1,16 @@
 import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { digestOfCluster } from '../changes/cluster-changes';
-import type { ClusterRecord } from '../changes/cluster-record';
-import { CHANGES } from '../changes/codes';
 import type { ChangedCluster } from '../changes/change-report';
-import { compareClusters } from '../changes/compare';
-import { Lock } from '../changes/lock';
+import { digestOfCluster } from '../changes/cluster-changes';
+import { CHANGES } from '../changes/codes';
+import { compareClusters } from '../changes/compare/compare';
+import type { ClusterRecord } from '../changes/lock/cluster-record';
+import { Lock } from '../changes/lock/lock';
 import type { WrittenPlan } from '../changes/written-plan';
 import { PLAN_VERSION, planOf } from '../changes/written-plan';
-import { KvorumError } from '../core/error';
-import { closest } from '../core/format';
+import { KvorumError } from '../core/errors/error';
+import { closest } from '../core/errors/format';
 import { CommandFault } from './command-faults';
 
 /** Where the commands find the clusters, as their options say it. */

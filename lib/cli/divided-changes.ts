@@ -1,6 +1,6 @@
 import type { Change } from '../changes/change';
-import type { ClusterRecord } from '../changes/cluster-record';
-import { compareClusters } from '../changes/compare';
+import { compareClusters } from '../changes/compare/compare';
+import type { ClusterRecord } from '../changes/lock/cluster-record';
 
 /** The changes of a cluster, by when the program got them. */
 export interface DividedChanges {

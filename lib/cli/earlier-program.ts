@@ -3,7 +3,7 @@ import { existsSync, mkdirSync, mkdtempSync, rmSync, statSync, symlinkSync } fro
 import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 
-import type { ClusterRecord } from '../changes/cluster-record';
+import type { ClusterRecord } from '../changes/lock/cluster-record';
 import { CommandFault } from './command-faults';
 import type { SynthesizedCluster } from './deployed-clusters';
 import { clustersBelow } from './deployed-clusters';

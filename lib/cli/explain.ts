@@ -1,8 +1,8 @@
-import type { FindingType } from '../core/finding-type';
-import { isAcknowledgeable } from '../core/finding-type';
-import { inRussian, wantsRussian } from '../core/language';
-import type { RetiredCode } from '../core/retired-codes';
-import { retiredCode } from '../core/retired-codes';
+import type { FindingType } from '../core/errors/finding-type';
+import { isAcknowledgeable } from '../core/errors/finding-type';
+import { inRussian, wantsRussian } from '../core/errors/language';
+import type { RetiredCode } from '../core/errors/retired-codes';
+import { retiredCode } from '../core/errors/retired-codes';
 import { allCodes } from './all-codes';
 import { meant } from './command-faults';
 import { EXIT } from './exit-codes';

@@ -1,5 +1,5 @@
 import type { AuditFinding } from '../audit/finding';
-import { KvorumError } from '../core/error';
+import { KvorumError } from '../core/errors/error';
 import { UsageError } from './command-faults';
 
 /** The reasons that `--acknowledge` gives, by code. */

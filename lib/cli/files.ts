@@ -12,10 +12,10 @@ import {
   writeFileSync,
 } from 'node:fs';
 
-import { KvorumError } from '../core/error';
+import { KvorumError } from '../core/errors/error';
+import { readBytes } from '../core/read-bytes';
 import { systemFault } from '../machine/butane/local-files';
 import { CommandFault } from './command-faults';
-import { readBytes } from '../core/read-bytes';
 
 /** A file that cannot be read or written, in the words of programs in Go. */
 export class FileFault extends CommandFault {}

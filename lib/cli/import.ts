@@ -1,8 +1,8 @@
 import { join, resolve } from 'node:path';
 
-import { bashWord } from '../core/bash-word';
-import { DnsName } from '../core/dns-name';
-import { Ipv4 } from '../core/ip';
+import { bashWord } from '../core/output/bash-word';
+import { DnsName } from '../core/values/dns-name';
+import { Ipv4 } from '../core/values/ip';
 import { checkFiles } from '../existing/check/check-files';
 import { missingObjects } from '../existing/deckhouse-object';
 import { Inventory } from '../existing/inventory';

@@ -1,21 +1,21 @@
 import { mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 
-import { bashWord } from '../core/bash-word';
-import { KvorumError } from '../core/error';
-import { printable } from '../core/printable';
+import { KvorumError } from '../core/errors/error';
+import { printable } from '../core/errors/printable';
+import { bashWord } from '../core/output/bash-word';
 import { DeckhouseRelease } from '../deckhouse/release';
-import { KubernetesVersion } from '../kubeadm/kubernetes-version';
+import { KubernetesVersion } from '../kubeadm/kubernetes/kubernetes-version';
 import { CommandFault, UsageError } from './command-faults';
 import { COMMANDS, NEW_PROGRAM } from './command-table';
 import { EXIT } from './exit-codes';
 import type { Choices } from './init/choices';
 import { needsSshKey } from './init/choices';
+import { findOrigin } from './init/origin';
+import { packSelf } from './init/package-archive';
 import type { Versions } from './init/project-files';
 import { projectFiles } from './init/project-files';
 import { askForSshKey, readSshKey } from './init/ssh-key';
-import { findOrigin } from './init/origin';
-import { packSelf } from './init/package-archive';
 import { packageFolder, packageManifest } from './package-manifest';
 import type { Given } from './parse';
 import type { Ask } from './question';

@@ -4,22 +4,22 @@ import { existsSync, mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, s
 import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 
-import { bashWord } from '../core/bash-word';
-import { printable } from '../core/printable';
-import { toYaml } from '../core/yaml';
+import { printable } from '../core/errors/printable';
+import { bashWord } from '../core/output/bash-word';
+import { toYaml } from '../core/output/yaml';
 import { runbookName } from '../roles/runbook-hosts';
 import { CommandFault, UsageError } from './command-faults';
 import type { SynthesizedCluster } from './deployed-clusters';
 import { synthesizedClusters } from './deployed-clusters';
 import { EXIT } from './exit-codes';
-import type { Given } from './parse';
-import type { Ask } from './question';
-import { terminalQuestion } from './question';
-import type { TextSink } from './text-sink';
 import type { AdminCredentials } from './kubeconfig/admin-credentials';
 import { fetchAdminCredentials } from './kubeconfig/admin-credentials';
 import type { ApiAddress } from './kubeconfig/api-addresses';
 import { apiAddresses, masterAddresses } from './kubeconfig/api-addresses';
+import type { Given } from './parse';
+import type { Ask } from './question';
+import { terminalQuestion } from './question';
+import type { TextSink } from './text-sink';
 
 const SERVER = /^https:\/\/[A-Za-z0-9.:[\]-]+\/?$/;
 const SSH_DESTINATION = /^(?:\w[\w.-]*@)?[A-Za-z0-9][A-Za-z0-9.-]*$/;

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 
-import { isPlain } from '../core/type-guards';
+import { isPlain } from '../core/schema/type-guards';
 import { CommandFault } from './command-faults';
 
 /** An object as the API server returns it. */

@@ -1,7 +1,7 @@
 import { readFileSync, rmSync } from 'node:fs';
 
-import { isRunning } from '../app/is-running';
-import { Lock } from '../changes/lock';
+import { isRunning } from '../app/writer/is-running';
+import { Lock } from '../changes/lock/lock';
 import { CommandFault } from './command-faults';
 import { createFile, writeOutput } from './files';
 

@@ -1,9 +1,9 @@
 import type { Change, ChangeEffect } from '../changes/change';
-import type { ClusterRecord } from '../changes/cluster-record';
-import { compareClusters } from '../changes/compare';
-import { sorted } from '../changes/lock-text';
-import { split, subjectOf } from '../changes/object-keys';
-import { withZones } from '../changes/zone-changes';
+import { compareClusters } from '../changes/compare/compare';
+import { withZones } from '../changes/compare/zone-changes';
+import type { ClusterRecord } from '../changes/lock/cluster-record';
+import { sorted } from '../changes/lock/lock-text';
+import { split, subjectOf } from '../changes/lock/object-keys';
 
 /** A cluster of which the lock takes the ordinary changes. */
 export interface OrdinaryPart {

@@ -1,6 +1,6 @@
 import { relative } from 'node:path';
 
-import { Lock } from '../changes/lock';
+import { Lock } from '../changes/lock/lock';
 import { CommandFault, UsageError } from './command-faults';
 import type { SynthesizedCluster } from './deployed-clusters';
 import { clustersBelow } from './deployed-clusters';

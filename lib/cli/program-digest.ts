@@ -4,8 +4,8 @@ import { readFileSync, statSync } from 'node:fs';
 import { basename, dirname, join, resolve } from 'node:path';
 
 import { timeOfSynth } from '../app/last-synth';
-import { LIST_NAME } from '../app/written-list';
-import { isPlain } from '../core/type-guards';
+import { LIST_NAME } from '../app/writer/written-list';
+import { isPlain } from '../core/schema/type-guards';
 
 /** The files of a repository at some time. */
 export interface ProgramFiles {

@@ -1,4 +1,4 @@
-import { KvorumError } from '../core/error';
+import { KvorumError } from '../core/errors/error';
 import type * as Accept from './accept';
 import type * as Audit from './audit';
 import type * as Butane from './butane';

@@ -2,7 +2,7 @@ import { isAbsolute, sep } from 'node:path';
 import { pathToFileURL } from 'node:url';
 
 import type { AuditFinding } from '../audit/finding';
-import { describe } from '../core/error';
+import { describe } from '../core/errors/error';
 import { packageVersion } from './package-manifest';
 
 /** Findings as a log of SARIF 2.1.0. */

@@ -1,7 +1,7 @@
 import { readdirSync, readFileSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { tidyPem } from '../core/saved-text';
+import { tidyPem } from '../core/values/saved-text';
 import { AUTHORITIES, BOOTSTRAP_TOKEN, ENCRYPTION_KEY, SERVICE_ACCOUNT } from '../kubeadm/secrets/files';
 import {
   authorityForm,

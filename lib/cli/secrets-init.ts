@@ -4,8 +4,9 @@ import { chmodSync, closeSync, existsSync, fsyncSync, linkSync, mkdirSync, openS
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
-import { OutputLock } from '../app/output-lock';
-import { RUN_PREFIX } from '../app/run-name';
+import { OutputLock } from '../app/writer/output-lock';
+import { RUN_PREFIX } from '../app/writer/run-name';
+import { singleQuoted } from '../core/output/bash-word';
 import {
   AUTHORITIES,
   BOOTSTRAP_TOKEN,
@@ -16,7 +17,6 @@ import {
 import { CommandFault } from './command-faults';
 import type { KEY_ALGORITHMS } from './command-table';
 import { selfSignedAuthority } from './self-signed';
-import { singleQuoted } from '../core/bash-word';
 
 /** One of `KEY_ALGORITHMS`. */
 export type KeyAlgorithm = (typeof KEY_ALGORITHMS)[number];

@@ -1,7 +1,7 @@
 import { realpathSync } from 'node:fs';
 import { join, relative, sep } from 'node:path';
 
-import { GitWorktree } from '../app/git-worktree';
+import { GitWorktree } from '../app/writer/git-worktree';
 import { BOOTSTRAP_TOKEN, newerFormat } from '../kubeadm/secrets/files';
 import { CommandFault, onlyWord, UsageError } from './command-faults';
 import { KEY_ALGORITHMS } from './command-table';

@@ -1,4 +1,4 @@
-import { reasonOf } from '../core/format';
+import { reasonOf } from '../core/errors/format';
 import { run } from './run';
 
 const FAILURE = 1;

@@ -1,4 +1,4 @@
-import { printable } from '../core/printable';
+import { printable } from '../core/errors/printable';
 
 /** The output of the command: a stream, or a list in a test. */
 export interface TextSink {

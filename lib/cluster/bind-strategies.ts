@@ -1,19 +1,19 @@
-import { KvorumError, raise } from '../core/error';
-import type { ErrorCollector } from '../core/error-collector';
+import { KvorumError, raise } from '../core/errors/error';
+import type { ErrorCollector } from '../core/errors/error-collector';
 import {
   checkedDistributionPlan,
   checkedEndpointPlan,
   checkedHostPlan,
   checkedMachinePlan,
 } from '../roles/check-plans';
-import type { Plan } from '../runbooks/plan';
-import type { Refusal } from '../runbooks/refusal';
-import type { RunbookFile } from '../runbooks/file';
 import type { ClusterDescription } from '../roles/cluster-description';
 import { ROLES } from '../roles/codes';
 import { inputOf, machineInputOf, withHostAddresses, withTexts } from '../roles/former-strategies';
 import type { ConfiguredHost, DistributionPlan, EndpointPlan, HostPlan } from '../roles/plans';
 import type { ClusterChoice } from '../roles/roles';
+import type { RunbookFile } from '../runbooks/file';
+import type { Plan } from '../runbooks/plan';
+import type { Refusal } from '../runbooks/refusal';
 import type { ClusterStep } from '../topology/cluster-step';
 import type { Host } from '../topology/host';
 import { checkChoice } from './choice-checks';

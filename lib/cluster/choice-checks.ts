@@ -1,7 +1,7 @@
 import type { IConstruct } from 'constructs';
 
-import type { FindingDetails } from '../core/error';
-import { joinErrors, KvorumError, raise } from '../core/error';
+import type { FindingDetails } from '../core/errors/error';
+import { joinErrors, KvorumError, raise } from '../core/errors/error';
 import type { ClusterOption } from '../roles/cluster-options';
 import { OPTION_SERVED_BY } from '../roles/cluster-options';
 import { ROLES } from '../roles/codes';

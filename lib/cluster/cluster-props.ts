@@ -2,16 +2,16 @@ import type { ChartProps } from 'cdk8s';
 
 import type { AuditPolicy } from '../audit/policy';
 import { auditPolicyFault } from '../audit/policy-fault';
-import type { ShapeFault } from '../core/check-shape';
-import { ANY_TARGET, checkShape } from '../core/check-shape';
-import { CORE } from '../core/codes';
-import { KvorumError } from '../core/error';
-import { ErrorCollector } from '../core/error-collector';
-import { show } from '../core/format';
-import { refuse } from '../core/fault';
-import { ANYTHING, FLAG, givenProps, LIST, OBJECT, TEXT } from '../core/props';
-import { instance, map, object, optional, text } from '../core/shape';
-import { isPlain, passes } from '../core/type-guards';
+import { CORE } from '../core/errors/codes';
+import { KvorumError } from '../core/errors/error';
+import { ErrorCollector } from '../core/errors/error-collector';
+import { refuse } from '../core/errors/fault';
+import { show } from '../core/errors/format';
+import type { ShapeFault } from '../core/schema/check-shape';
+import { ANY_TARGET, checkShape } from '../core/schema/check-shape';
+import { ANYTHING, FLAG, givenProps, LIST, OBJECT, TEXT } from '../core/schema/props';
+import { instance, map, object, optional, text } from '../core/schema/shape';
+import { isPlain, passes } from '../core/schema/type-guards';
 import { EtcdConnection } from '../etcd/connection';
 import type { EtcdBackupOptions, EtcdOptions } from '../roles/cluster-options';
 import type {

@@ -4,21 +4,21 @@ import { join } from 'node:path';
 import { Construct } from 'constructs';
 import type { IConstruct } from 'constructs';
 
-import type { Finding } from '../core/finding';
-import { Findings } from '../core/findings';
-import { FileContent, OutputFile } from '../core/output-file';
-import { reviseManifests } from '../core/written-manifests';
+import type { ClusterRecord } from '../changes/lock/cluster-record';
+import type { Lock } from '../changes/lock/lock';
+import { lockText } from '../changes/lock/lock-text';
+import type { Finding } from '../core/errors/finding';
+import { Findings } from '../core/errors/findings';
+import { FileContent, OutputFile } from '../core/output/output-file';
+import { reviseManifests } from '../core/output/written-manifests';
 import { mapOf } from '../picture/cluster-map';
 import { topologySvg } from '../picture/topology-svg';
 import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
 import { changesModule } from './changes-module';
-import type { ClusterRecord } from '../changes/cluster-record';
-import type { Lock } from '../changes/lock';
-import { lockText } from '../changes/lock-text';
+import type { EarlierRuns } from './earlier-runs';
 import type { RecordedCluster } from './record';
 import { recordOf } from './record';
-import type { EarlierRuns } from './earlier-runs';
 
 /**
  * Writes what the lock takes of a cluster, and compares it with the lock, where there is one: what the cluster would refuse is an

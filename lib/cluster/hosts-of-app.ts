@@ -1,11 +1,11 @@
 import type { IConstruct } from 'constructs';
 
-import type { FindingType } from '../core/finding-type';
-import type { Finding } from '../core/finding';
-import { Findings } from '../core/findings';
+import type { Finding } from '../core/errors/finding';
+import type { FindingType } from '../core/errors/finding-type';
+import { Findings } from '../core/errors/findings';
+import { onceFor } from '../core/once-for';
 import type { Host } from '../topology/host';
 import { CLUSTER } from './codes';
-import { onceFor } from '../core/once-for';
 
 /** A cluster and its hosts. */
 interface KnownCluster {

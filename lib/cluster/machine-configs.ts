@@ -1,9 +1,9 @@
 import { Construct } from 'constructs';
 
-import type { FindingDetails } from '../core/error';
-import { KvorumError } from '../core/error';
-import { ErrorCollector } from '../core/error-collector';
-import type { FindingType } from '../core/finding-type';
+import type { FindingDetails } from '../core/errors/error';
+import { KvorumError } from '../core/errors/error';
+import { ErrorCollector } from '../core/errors/error-collector';
+import type { FindingType } from '../core/errors/finding-type';
 import type { IMachinePart } from '../machine/config/machine';
 import type { MachineConfig, MachineConfigProps } from '../machine/config/machine-config';
 import type { HostsEntries } from '../machine/parts/hosts-entries';

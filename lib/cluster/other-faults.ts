@@ -1,15 +1,15 @@
 import type { IConstruct } from 'constructs';
 
 import { ClusterApp } from '../app/cluster-app';
-import { CORE } from '../core/codes';
-import { KvorumError } from '../core/error';
-import type { ErrorCollector } from '../core/error-collector';
-import { findingType, isAcknowledgeable } from '../core/finding-type';
-import { collectFindings } from '../core/findings';
-import type { SecretValue } from '../core/secret-value';
-import { HostAddress } from '../topology/host-address';
+import { CORE } from '../core/errors/codes';
+import { KvorumError } from '../core/errors/error';
+import type { ErrorCollector } from '../core/errors/error-collector';
+import { findingType, isAcknowledgeable } from '../core/errors/finding-type';
+import { collectFindings } from '../core/errors/findings';
+import type { SecretValue } from '../core/secrets/secret-value';
 import { inputOf } from '../roles/former-strategies';
 import type { ClusterChoice } from '../roles/roles';
+import { HostAddress } from '../topology/host-address';
 import type { OwnedContext } from './owned-context';
 
 // A refused cluster reports all of its errors in one run, including those that would only appear later.

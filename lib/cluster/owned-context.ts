@@ -1,9 +1,9 @@
 import { Chart } from 'cdk8s';
 import type { Construct, IConstruct } from 'constructs';
 
-import { KvorumError, raise } from '../core/error';
+import type { ClusterRecord } from '../changes/lock/cluster-record';
 import { pathOf } from '../core/construct-path';
-import type { ClusterRecord } from '../changes/cluster-record';
+import { KvorumError, raise } from '../core/errors/error';
 import type { ClusterContext } from '../roles/cluster-context';
 import { ROLES } from '../roles/codes';
 import { markCluster, markMember, unmarkCluster } from '../topology/cluster-mark';

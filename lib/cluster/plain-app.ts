@@ -1,8 +1,8 @@
 import type { IConstruct } from 'constructs';
 
-import { hasWrittenFiles } from '../app/output-files';
-import { Findings, formatWarning } from '../core/findings';
-import { printWarning } from '../core/warn';
+import { hasWrittenFiles } from '../app/synth/output-files';
+import { Findings, formatWarning } from '../core/errors/findings';
+import { printWarning } from '../core/errors/warn';
 import { CLUSTER } from './codes';
 
 // Clusters whose manifests were rendered by an app that writes nothing else.

@@ -1,6 +1,6 @@
+import type { ClusterRecord, RecordedHost } from '../changes/lock/cluster-record';
+import type { Contents } from '../changes/lock/contents';
 import { LIBRARY_VERSION } from '../core/version';
-import type { ClusterRecord, RecordedHost } from '../changes/cluster-record';
-import type { Contents } from '../changes/contents';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterDescription } from '../roles/cluster-description';
 import type { ConfiguredHost, HostPlan } from '../roles/plans';

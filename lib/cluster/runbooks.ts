@@ -1,7 +1,7 @@
 import { Construct } from 'constructs';
 
-import { Findings } from '../core/findings';
-import { FileContent, OutputFile } from '../core/output-file';
+import { Findings } from '../core/errors/findings';
+import { FileContent, OutputFile } from '../core/output/output-file';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { RunbookFile } from '../runbooks/file';
 import type { Plan } from '../runbooks/plan';

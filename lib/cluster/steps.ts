@@ -1,8 +1,8 @@
-import { DnsName } from '../core/dns-name';
-import type { FindingDetails } from '../core/error';
-import { joinErrors, KvorumError, raise } from '../core/error';
-import { show, typeName } from '../core/format';
-import { isPlain } from '../core/type-guards';
+import type { FindingDetails } from '../core/errors/error';
+import { joinErrors, KvorumError, raise } from '../core/errors/error';
+import { show, typeName } from '../core/errors/format';
+import { isPlain } from '../core/schema/type-guards';
+import { DnsName } from '../core/values/dns-name';
 import type { ClusterContext } from '../roles/cluster-context';
 import { ROLES } from '../roles/codes';
 import type { HostPlan } from '../roles/plans';

@@ -1,8 +1,8 @@
 import type { IConstruct } from 'constructs';
 
-import { CORE } from './codes';
-import { KvorumError, raise } from './error';
-import { show } from './format';
+import { CORE } from './errors/codes';
+import { KvorumError, raise } from './errors/error';
+import { show } from './errors/format';
 
 /**
  * Refuses anything but a construct.
@@ -56,4 +56,10 @@ export function pathOf(scope: IConstruct, id: string): string {
   const full = path === '' ? id : `${path}/${id}`;
   if (node.tryFindChild(id) !== undefined) refuseId('the scope already has a construct with this id', full);
   return full;
+}
+
+/** Whether a construct is still in its tree: one that was refused is not. */
+export function isAttached(construct: IConstruct): boolean {
+  const { scope, id } = construct.node;
+  return scope === undefined || (scope.node.tryFindChild(id) === construct && isAttached(scope));
 }

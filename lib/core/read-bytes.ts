@@ -1,7 +1,7 @@
 import { closeSync, openSync, readSync } from 'node:fs';
 
-import { CORE } from './codes';
-import { KvorumError, raise } from './error';
+import { CORE } from './errors/codes';
+import { KvorumError, raise } from './errors/error';
 
 const MIB = 1024 * 1024;
 /** The longest input of the commands. Reading takes up to ten times its memory. */

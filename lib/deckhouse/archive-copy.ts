@@ -1,29 +1,29 @@
 import type { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 
-import type { ShapeFault } from '../core/check-shape';
-import { CORE } from '../core/codes';
-import { Duration } from '../core/duration';
 import { pathOf } from '../core/construct-path';
-import { fault } from '../core/fault';
-import { Findings } from '../core/findings';
-import { checkedProps, readProps } from '../core/props';
-import { flag, object, optional, required, text } from '../core/shape';
-import { LABEL_PATTERN, PLAIN_PATH_PATTERN } from '../core/patterns';
-import type { AgeEncryption } from '../etcd/age-encryption';
-import { AGE_ENCRYPTION } from '../etcd/age-encryption';
-import { backupScript } from '../etcd/backup-script';
-import { warnOfCopy } from '../etcd/copy-rules';
-import { controlPlaneNode, cronJob, scheduleFaults, TIME_ZONE_PATTERN, timeZoneFaults } from '../etcd/cron-job';
-import { IMAGE_PATTERN } from '../core/image-name';
+import { CORE } from '../core/errors/codes';
+import { fault } from '../core/errors/fault';
+import { Findings } from '../core/errors/findings';
+import type { ShapeFault } from '../core/schema/check-shape';
+import { LABEL_PATTERN, PLAIN_PATH_PATTERN } from '../core/schema/patterns';
+import { checkedProps, readProps } from '../core/schema/props';
+import { flag, object, optional, required, text } from '../core/schema/shape';
+import { Duration } from '../core/values/duration';
+import { IMAGE_PATTERN } from '../core/values/image-name';
+import type { AgeEncryption } from '../etcd/backup/age-encryption';
+import { AGE_ENCRYPTION } from '../etcd/backup/age-encryption';
+import { backupScript } from '../etcd/backup/backup-script';
+import { warnOfCopy } from '../etcd/backup/copy-rules';
+import type { IOffClusterCopy, Transport } from '../etcd/backup/off-cluster';
+import { OFF_CLUSTER_COPY } from '../etcd/backup/off-cluster';
+import { RcloneRemote } from '../etcd/backup/rclone-remote';
 import { ETCD } from '../etcd/codes';
 import { imageFaults } from '../etcd/image';
-import type { IOffClusterCopy, Transport } from '../etcd/off-cluster';
-import { OFF_CLUSTER_COPY } from '../etcd/off-cluster';
+import { controlPlaneNode, cronJob, scheduleFaults, TIME_ZONE_PATTERN, timeZoneFaults } from '../etcd/jobs/cron-job';
+import type { ContainerSpec, VolumeMount } from '../etcd/jobs/pod';
+import { container, WORK } from '../etcd/jobs/pod';
 import { CRON_JOB_NAME_PATTERN, SIZE_PATTERN, SPAN_PATTERN } from '../etcd/patterns';
-import type { ContainerSpec, VolumeMount } from '../etcd/pod';
-import { container, WORK } from '../etcd/pod';
-import { RcloneRemote } from '../etcd/rclone-remote';
 
 /** Props of `DeckhouseArchiveCopy`. */
 export interface DeckhouseArchiveCopyProps {

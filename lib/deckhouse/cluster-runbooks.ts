@@ -1,7 +1,7 @@
-import { hasOtherMasters, movedMasters } from '../changes/changed-masters';
-import type { MastersOfCluster } from '../changes/changed-masters';
-import type { ClusterRecord } from '../changes/cluster-record';
-import { stringAt } from '../core/fields-at';
+import type { MastersOfCluster } from '../changes/compare/changed-masters';
+import { hasOtherMasters, movedMasters } from '../changes/compare/changed-masters';
+import type { ClusterRecord } from '../changes/lock/cluster-record';
+import { stringAt } from '../core/schema/fields-at';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { DistributionInput } from '../roles/roles';
 import { plannedHosts, recordedHosts, runbookName } from '../roles/runbook-hosts';
@@ -13,19 +13,19 @@ import type { Refusal } from '../runbooks/refusal';
 import { isRefusal } from '../runbooks/refusal';
 import type { Host } from '../topology/host';
 import { groupOf } from '../topology/host';
-import { ARBITER } from './arbiter';
 import type { DeckhouseCluster } from './deckhouse-cluster';
-import type { ModuleSettings } from './module-settings';
+import { machineZones } from './dhctl/machine-zones';
+import type { ModuleSettings } from './modules/module-settings';
+import { ARBITER } from './nodes/arbiter';
+import { joinsByScript } from './nodes/managed-hosts';
+import type { StaticNode } from './nodes/static-node';
 import { DeckhouseRelease } from './release';
 import type { YandexClusterConfigurationProps } from './resources/dhctl-documents';
-import type { StaticNode } from './static-node';
-import { machineZones } from './machine-zones';
-import { joinsByScript } from './managed-hosts';
-import type { RebuildMastersProps } from './runbooks/cloud-deckhouse-runbooks';
-import { CloudDeckhouseRunbooks } from './runbooks/cloud-deckhouse-runbooks';
+import type { RebuildMastersProps } from './runbooks/cloud/cloud-deckhouse-runbooks';
+import { CloudDeckhouseRunbooks } from './runbooks/cloud/cloud-deckhouse-runbooks';
 import type { DeckhouseRunbooksProps } from './runbooks/cluster';
 import type { DeckhouseRunbooks } from './runbooks/deckhouse-runbooks';
-import { StaticDeckhouseRunbooks } from './runbooks/static-deckhouse-runbooks';
+import { StaticDeckhouseRunbooks } from './runbooks/static/static-deckhouse-runbooks';
 
 /**
  * The runbooks of a cluster. Until a change is accepted, they are about the cluster as the lock has it. There are none where the program

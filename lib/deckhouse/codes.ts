@@ -1,4 +1,4 @@
-import { defineFinding } from '../core/finding-type';
+import { defineFinding } from '../core/errors/finding-type';
 
 /**
  * Codes of this module that do not belong to a rule over platform objects. The codes of rules are defined next to their

@@ -1,8 +1,8 @@
 import type { AuditPolicy } from '../audit/policy';
-import type { AuditLogOptions } from './audit-options';
-import type { Cni } from './cni';
-import type { InstallOptions } from './install-options';
-import type { MasterOptions } from './master-node-group';
+import type { AuditLogOptions } from './audit/audit-options';
+import type { InstallOptions } from './dhctl/install-options';
+import type { Cni } from './modules/cni';
+import type { MasterOptions } from './nodes/master-node-group';
 import type { DeckhouseRelease } from './release';
 import type { InitConfigurationProps } from './resources/dhctl-documents';
 import type { CertManagerSettings } from './settings/cert-manager';

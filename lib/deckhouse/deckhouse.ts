@@ -1,30 +1,30 @@
-import { ANY_TARGET, checkShape } from '../core/check-shape';
-import { KvorumError, raise } from '../core/error';
-import { refuse } from '../core/fault';
-import { LABEL_KEY_FORM } from '../core/labels';
+import { KvorumError, raise } from '../core/errors/error';
+import { refuse } from '../core/errors/fault';
+import { show } from '../core/errors/format';
+import { rememberProps } from '../core/errors/given-props';
 import { hasMark } from '../core/mark';
-import { ANYTHING, givenProps, LIST, OBJECT, TEXT } from '../core/props';
-import { object, optional, text } from '../core/shape';
-import { show } from '../core/format';
-import { rememberProps } from '../core/given-props';
-import { placeSecrets } from '../core/snapshot';
-import type { RunbookFile } from '../runbooks/file';
-import type { Plan } from '../runbooks/plan';
-import type { Refusal } from '../runbooks/refusal';
+import { ANY_TARGET, checkShape } from '../core/schema/check-shape';
+import { ANYTHING, givenProps, LIST, OBJECT, TEXT } from '../core/schema/props';
+import { object, optional, text } from '../core/schema/shape';
+import { placeSecrets } from '../core/schema/snapshot';
+import { LABEL_KEY_FORM } from '../core/values/labels';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterDescription } from '../roles/cluster-description';
 import type { ClusterOption } from '../roles/cluster-options';
 import type { DistributionPlan } from '../roles/plans';
 import type { DistributionInput, IDistribution } from '../roles/roles';
-import { GIVEN_PROPS } from './given-props';
+import type { RunbookFile } from '../runbooks/file';
+import type { Plan } from '../runbooks/plan';
+import type { Refusal } from '../runbooks/refusal';
+import { describeCluster } from './changes/describe-cluster';
+import type * as Runbooks from './cluster-runbooks';
 import { DECKHOUSE } from './codes';
 import { DeckhouseCluster } from './deckhouse-cluster';
 import type { DeckhouseProps } from './deckhouse-props';
-import { describeCluster } from './describe-cluster';
-import { installSteps } from './install-steps';
+import { installSteps } from './dhctl/install-steps';
+import { GIVEN_PROPS } from './given-props';
 import { OBJECT_NAME } from './kinds/kind';
 import { DeckhouseRelease } from './release';
-import type * as Runbooks from './cluster-runbooks';
 
 const PROPS = object<DeckhouseProps>({
   release: ANYTHING,

@@ -1,4 +1,4 @@
-import type { GivenProp } from '../core/given-props';
+import type { GivenProp } from '../core/errors/given-props';
 
 const settings = (construct: string, prop: string): readonly GivenProp[] => [
   { construct, property: 'settings', prop },

@@ -1,52 +1,52 @@
 // The distribution.
-export { Cni } from './cni';
+export { Cni } from './modules/cni';
 export { Deckhouse } from './deckhouse';
 export type { DeckhouseProps } from './deckhouse-props';
 export { DeckhouseCluster } from './deckhouse-cluster';
-export type { AddNodeGroupOptions } from './add-node-group';
-export type { InstallOptions } from './install-options';
+export type { AddNodeGroupOptions } from './nodes/add-node-group';
+export type { InstallOptions } from './dhctl/install-options';
 export { DeckhouseRelease } from './release';
 export type { TypedModule } from './release';
 export { ExistingObjects } from './existing-objects';
-export type { DhctlNodeGroup, DhctlProviderPlan, IDhctlInfrastructure } from './dhctl-infrastructure';
-export { DhctlCloud } from './dhctl-cloud';
-export type { DhctlCloudProps } from './dhctl-cloud';
-export { DhctlYandexCloud } from './dhctl-yandex-cloud';
-export type { DhctlYandexCloudProps, YandexArbiter, YandexMasters } from './dhctl-yandex-cloud';
+export type { DhctlNodeGroup, DhctlProviderPlan, IDhctlInfrastructure } from './dhctl/dhctl-infrastructure';
+export { DhctlCloud } from './dhctl/dhctl-cloud';
+export type { DhctlCloudProps } from './dhctl/dhctl-cloud';
+export { DhctlYandexCloud } from './dhctl/dhctl-yandex-cloud';
+export type { DhctlYandexCloudProps, YandexArbiter, YandexMasters } from './dhctl/dhctl-yandex-cloud';
 
 // Layer 2: intent with defaults.
 export { DeckhouseArchiveCopy } from './archive-copy';
 export type { DeckhouseArchiveCopyProps } from './archive-copy';
-export type { AuditLogReader } from './audit-log-reader';
-export type { AuditLogOptions } from './audit-options';
-export { AuditPolicySecret } from './audit-policy-secret';
-export type { AuditPolicySecretProps } from './audit-policy-secret';
-export { CloudEphemeralNodeGroup, CloudPermanentNodeGroup } from './cloud-node-group';
-export type { CloudEphemeralNodeGroupProps, IInstanceClass } from './cloud-node-group';
-export { DhctlConfiguration } from './dhctl-configuration';
-export type { DhctlConfigurationProps } from './dhctl-configuration';
-export { MasterNodeGroup } from './master-node-group';
-export type { MasterNodeGroupProps, MasterOptions } from './master-node-group';
-export { ControlPlaneManager, GlobalSettings, ModuleSettings, NodeManager } from './module-settings';
+export type { AuditLogReader } from './audit/audit-log-reader';
+export type { AuditLogOptions } from './audit/audit-options';
+export { AuditPolicySecret } from './audit/audit-policy-secret';
+export type { AuditPolicySecretProps } from './audit/audit-policy-secret';
+export { CloudEphemeralNodeGroup, CloudPermanentNodeGroup } from './nodes/cloud-node-group';
+export type { CloudEphemeralNodeGroupProps, IInstanceClass } from './nodes/cloud-node-group';
+export { DhctlConfiguration } from './dhctl/dhctl-configuration';
+export type { DhctlConfigurationProps } from './dhctl/dhctl-configuration';
+export { MasterNodeGroup } from './nodes/master-node-group';
+export type { MasterNodeGroupProps, MasterOptions } from './nodes/master-node-group';
+export { ControlPlaneManager, GlobalSettings, ModuleSettings, NodeManager } from './modules/module-settings';
 export type {
   ControlPlaneManagerProps,
   GlobalSettingsProps,
   ModuleSettingsOptions,
   NodeManagerProps,
-} from './module-settings';
-export { CertManager, CniModule, DeckhouseSettings, UserAuthn } from './platform-modules';
-export type { CertManagerProps, CniModuleProps, DeckhouseSettingsProps, UserAuthnProps } from './platform-modules';
-export { NodeGroupBase } from './node-group-options';
-export type { NodeGroupOptions } from './node-group-options';
-export { NodeSshAccess } from './node-ssh-access';
-export type { ISshAccess, NodeSshAccessProps } from './node-ssh-access';
-export { SchedulerExtenders } from './scheduler-extenders';
-export type { SchedulerExtendersProps } from './scheduler-extenders';
-export { SchedulerProfile } from './scheduler-profile';
-export { StaticNode } from './static-node';
-export type { StaticNodeProps } from './static-node';
-export { CloudStaticNodeGroup, StaticNodeGroup } from './static-node-group';
-export type { StaticNodeGroupProps } from './static-node-group';
+} from './modules/module-settings';
+export { CertManager, CniModule, DeckhouseSettings, UserAuthn } from './modules/platform-modules';
+export type { CertManagerProps, CniModuleProps, DeckhouseSettingsProps, UserAuthnProps } from './modules/platform-modules';
+export { NodeGroupBase } from './nodes/node-group-options';
+export type { NodeGroupOptions } from './nodes/node-group-options';
+export { NodeSshAccess } from './nodes/node-ssh-access';
+export type { ISshAccess, NodeSshAccessProps } from './nodes/node-ssh-access';
+export { SchedulerExtenders } from './modules/scheduler-extenders';
+export type { SchedulerExtendersProps } from './modules/scheduler-extenders';
+export { SchedulerProfile } from './modules/scheduler-profile';
+export { StaticNode } from './nodes/static-node';
+export type { StaticNodeProps } from './nodes/static-node';
+export { CloudStaticNodeGroup, StaticNodeGroup } from './nodes/static-node-group';
+export type { StaticNodeGroupProps } from './nodes/static-node-group';
 
 // Module settings.
 export type {
@@ -132,10 +132,10 @@ export type {
 export type { NodeBundle, NodeManagerSettings } from './settings/node-manager';
 
 // Layer 1: objects of the cluster, and documents of dhctl, one to one.
-export { DhctlDocument } from './dhctl-document';
-export type { DhctlDocumentProps } from './dhctl-document';
-export { PlatformObject } from './platform-object';
-export type { PlatformObjectProps } from './platform-object';
+export { DhctlDocument } from './dhctl/dhctl-document';
+export type { DhctlDocumentProps } from './dhctl/dhctl-document';
+export { PlatformObject } from './resources/platform-object';
+export type { PlatformObjectProps } from './resources/platform-object';
 export {
   KubeSchedulerWebhookConfiguration,
   ModuleConfig,
@@ -203,7 +203,7 @@ export type {
   ClusterCloud,
   ClusterConfigurationFields,
   ClusterProxy,
-} from './kinds/cluster-configuration';
+} from './kinds/dhctl/cluster-configuration';
 export type { GroupMember, GroupSpec } from './kinds/group';
 export type { IngressNginxControllerSpec } from './kinds/ingress-nginx-controller';
 export type {
@@ -227,7 +227,7 @@ export type {
   IngressVpa,
   MaxmindMirror,
 } from './kinds/ingress-nginx-options';
-export type { InitConfigurationFields, InitDeckhouse } from './kinds/init-configuration';
+export type { InitConfigurationFields, InitDeckhouse } from './kinds/dhctl/init-configuration';
 export type {
   SchedulerWebhook,
   SchedulerWebhookClientConfig,
@@ -285,9 +285,9 @@ export type {
   WeekDay,
 } from './kinds/node-group-spec';
 export type { NodeUserSpec } from './kinds/node-user';
-export type { SSHAgentPrivateKey, SSHConfigFields, SSHHostFields } from './kinds/ssh-config';
+export type { SSHAgentPrivateKey, SSHConfigFields, SSHHostFields } from './kinds/dhctl/ssh-config';
 export type { SSHCredentialsSpec } from './kinds/ssh-credentials';
-export type { StaticClusterConfigurationFields } from './kinds/static-cluster-configuration';
+export type { StaticClusterConfigurationFields } from './kinds/dhctl/static-cluster-configuration';
 export type { CredentialsReference, StaticInstanceSpec } from './kinds/static-instance';
 export type { UserSpec } from './kinds/user';
 export type {
@@ -298,13 +298,13 @@ export type {
   YandexNatInstanceResources,
   YandexPermanentNodeGroup,
   YandexProvider,
-} from './kinds/yandex-cluster-configuration';
+} from './kinds/dhctl/yandex-cluster-configuration';
 export type {
   YandexDiskType,
   YandexMachineClass,
   YandexMasterInstanceClass,
   YandexPermanentInstanceClass,
-} from './kinds/yandex-cluster-instance-class';
+} from './kinds/dhctl/yandex-cluster-instance-class';
 export type { YandexInstanceClassSpec, YandexNetworkType } from './kinds/yandex-instance-class';
 export type { YandexDisk } from '../yandex/facts/disks';
 export type { YandexCoreFraction } from '../yandex/facts/platforms';

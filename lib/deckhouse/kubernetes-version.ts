@@ -1,5 +1,5 @@
-import type { Availability, Shape } from '../core/shape';
-import { oneOf } from '../core/shape';
+import type { Availability, Shape } from '../core/schema/shape';
+import { oneOf } from '../core/schema/shape';
 import { DeckhouseRelease } from './release';
 
 /** Kubernetes minor versions of Deckhouse 1.66 to 1.78. Each release supports only some of them. */

@@ -1,13 +1,13 @@
 import type { IConstruct } from 'constructs';
 
-import { CORE } from '../core/codes';
-import { KvorumError, raise } from '../core/error';
-import { Findings } from '../core/findings';
-import { hasMark } from '../core/mark';
-import { clusterOfMember } from '../topology/cluster-mark';
 import { requireConstruct } from '../core/construct-path';
-import { show } from '../core/format';
+import { CORE } from '../core/errors/codes';
+import { KvorumError, raise } from '../core/errors/error';
+import { Findings } from '../core/errors/findings';
+import { show } from '../core/errors/format';
+import { hasMark } from '../core/mark';
 import { EtcdVersion } from '../etcd/version';
+import { clusterOfMember } from '../topology/cluster-mark';
 import { DECKHOUSE } from './codes';
 
 /** Modules whose settings the library types. */

@@ -2,10 +2,10 @@ import type { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 
 import { pathOf } from '../core/construct-path';
-import { LABEL_KEY_FORM, LABEL_VALUE_FORM } from '../core/labels';
-import { LABEL_PATTERN, SUBDOMAIN_PATTERN } from '../core/patterns';
-import { checkedProps, readProps } from '../core/props';
-import { map, object, oneOf, optional, required, text } from '../core/shape';
+import { LABEL_PATTERN, SUBDOMAIN_PATTERN } from '../core/schema/patterns';
+import { checkedProps, readProps } from '../core/schema/props';
+import { map, object, oneOf, optional, required, text } from '../core/schema/shape';
+import { LABEL_KEY_FORM, LABEL_VALUE_FORM } from '../core/values/labels';
 import { quorumOf, tolerated } from '../topology/quorum';
 import type { Alert } from './prometheus-rule';
 import { prometheusRule } from './prometheus-rule';

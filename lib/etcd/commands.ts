@@ -1,4 +1,4 @@
-import { KvorumError, raise } from '../core/error';
+import { KvorumError, raise } from '../core/errors/error';
 import { ETCD } from './codes';
 import type { EtcdVersion } from './version';
 

@@ -1,12 +1,12 @@
-import type { ShapeFault } from '../core/check-shape';
-import { checkedProps } from '../core/props';
-import { list, object, optional, required, text } from '../core/shape';
-import { show } from '../core/format';
+import { show } from '../core/errors/format';
+import type { ShapeFault } from '../core/schema/check-shape';
+import { PLAIN_PATH_PATTERN } from '../core/schema/patterns';
+import { checkedProps } from '../core/schema/props';
+import { list, object, optional, required, text } from '../core/schema/shape';
 import type { EtcdMemberPlace } from '../topology/api-route';
 import { ETCD_MEMBER_PLACE } from '../topology/api-route';
 import { ETCD } from './codes';
 import type { ClientFiles } from './commands';
-import { PLAIN_PATH_PATTERN } from '../core/patterns';
 import type { EtcdVersion } from './version';
 import { VERSION } from './version';
 

@@ -1,9 +1,9 @@
 import type { Construct } from 'constructs';
 
-import type { ShapeFault } from '../core/check-shape';
-import { Findings } from '../core/findings';
-import { tagOf, whyFloating } from '../core/image-name';
-import { show } from '../core/format';
+import { Findings } from '../core/errors/findings';
+import { show } from '../core/errors/format';
+import type { ShapeFault } from '../core/schema/check-shape';
+import { tagOf, whyFloating } from '../core/values/image-name';
 import { ETCD } from './codes';
 import { EtcdVersion, minorOf } from './version';
 

@@ -1,5 +1,5 @@
-import type { TextPattern } from '../core/patterns';
-import { LABEL_PATTERN } from '../core/patterns';
+import type { TextPattern } from '../core/schema/patterns';
+import { LABEL_PATTERN } from '../core/schema/patterns';
 
 /** The name of a CronJob: the names of its Jobs are 11 characters longer, and must fit into labels. */
 export const CRON_JOB_NAME_PATTERN: TextPattern = {

@@ -1,8 +1,8 @@
-import { KvorumError, raise } from '../core/error';
-import { show } from '../core/format';
+import { KvorumError, raise } from '../core/errors/error';
+import { show } from '../core/errors/format';
 import { hasMark } from '../core/mark';
-import type { Shape } from '../core/shape';
-import { instance } from '../core/shape';
+import type { Shape } from '../core/schema/shape';
+import { instance } from '../core/schema/shape';
 import { ETCD } from './codes';
 import { patchFaults } from './patch-levels';
 

@@ -1,8 +1,8 @@
-import { ANY_TARGET, checkShape } from '../core/check-shape';
-import { KvorumError, raise } from '../core/error';
-import { refuse } from '../core/fault';
-import { TEXT } from '../core/props';
-import type { SecretValue } from '../core/secret-value';
+import { KvorumError, raise } from '../core/errors/error';
+import { refuse } from '../core/errors/fault';
+import { ANY_TARGET, checkShape } from '../core/schema/check-shape';
+import { TEXT } from '../core/schema/props';
+import type { SecretValue } from '../core/secrets/secret-value';
 import { EXISTING } from './codes';
 import { readFiles } from './input-files';
 import { withReferences } from './secret-text';

@@ -2,9 +2,9 @@ import { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 
 import { requireConstruct } from '../core/construct-path';
-import { KvorumError, raise } from '../core/error';
-import { show } from '../core/format';
-import { listed } from '../deckhouse/rules/listed';
+import { KvorumError, raise } from '../core/errors/error';
+import { show } from '../core/errors/format';
+import { listed } from '../deckhouse/rules/engine/listed';
 import { EXISTING } from './codes';
 
 /**

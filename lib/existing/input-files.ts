@@ -1,7 +1,7 @@
 import { readdirSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { joinErrors, KvorumError, raise } from '../core/error';
+import { joinErrors, KvorumError, raise } from '../core/errors/error';
 import { readBytes } from '../core/read-bytes';
 import { EXISTING } from './codes';
 

@@ -1,9 +1,9 @@
-import type { FindingDetails } from '../core/error';
-import { fieldAt, fieldsAt, itemsAt, stringAt } from '../core/fields-at';
-import type { FindingType } from '../core/finding-type';
-import { propertyPath, show } from '../core/format';
-import { isPlain } from '../core/type-guards';
-import { decodeBase64 } from '../deckhouse/private-key';
+import type { FindingDetails } from '../core/errors/error';
+import type { FindingType } from '../core/errors/finding-type';
+import { propertyPath, show } from '../core/errors/format';
+import { fieldAt, fieldsAt, itemsAt, stringAt } from '../core/schema/fields-at';
+import { isPlain } from '../core/schema/type-guards';
+import { decodeBase64 } from '../deckhouse/nodes/private-key';
 import { decodeText } from '../yaml/bytes';
 import { refuse, YamlFault } from '../yaml/fault';
 import type { StreamDocument } from '../yaml/kubernetes/documents';

@@ -1,22 +1,24 @@
 import { ApiObject, Chart, Lazy } from 'cdk8s';
 import { Construct } from 'constructs';
 
-import type { ShapeFault } from '../core/check-shape';
-import { ANY_TARGET, checkShape } from '../core/check-shape';
 import { pathOf } from '../core/construct-path';
-import { KvorumError, raise } from '../core/error';
-import { ErrorCollector } from '../core/error-collector';
-import { fault, refuse } from '../core/fault';
-import { isAcknowledgeable } from '../core/finding-type';
-import { Findings } from '../core/findings';
-import { ANYTHING, givenProps, TEXT } from '../core/props';
-import { orRollback } from '../core/rollback';
-import { SecretValue } from '../core/secret-value';
-import { list, object, optional, text } from '../core/shape';
-import { CORE } from '../core/codes';
+import { CORE } from '../core/errors/codes';
+import { KvorumError, raise } from '../core/errors/error';
+import { ErrorCollector } from '../core/errors/error-collector';
+import { fault, refuse } from '../core/errors/fault';
+import { isAcknowledgeable } from '../core/errors/finding-type';
+import { Findings } from '../core/errors/findings';
+import { orRollback } from '../core/errors/rollback';
+import type { ShapeFault } from '../core/schema/check-shape';
+import { ANY_TARGET, checkShape } from '../core/schema/check-shape';
+import { ANYTHING, givenProps, TEXT } from '../core/schema/props';
+import { list, object, optional, text } from '../core/schema/shape';
+import { SecretValue } from '../core/secrets/secret-value';
 import { DECKHOUSE } from '../deckhouse/codes';
 import type { DeckhouseRelease } from '../deckhouse/release';
 import { targetOf } from '../deckhouse/release';
+import * as accessAndTraffic from '../deckhouse/resources/access-and-traffic';
+import * as clusterObjects from '../deckhouse/resources/cluster-objects';
 import { objectFaults } from './check/deckhouse';
 import { EXISTING } from './codes';
 import { describingRelease } from './deckhouse-object';
@@ -30,8 +32,6 @@ import { withoutRepeats } from './repeated-objects';
 import { withReferences } from './secret-text';
 import type { SourceObject } from './source-object';
 import type { PlacedFault } from './source-text';
-import * as accessAndTraffic from '../deckhouse/resources/access-and-traffic';
-import * as clusterObjects from '../deckhouse/resources/cluster-objects';
 
 /** Options of `Manifests`. */
 export interface ManifestsOptions {

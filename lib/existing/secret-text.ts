@@ -1,4 +1,4 @@
-import { SecretValue } from '../core/secret-value';
+import { SecretValue } from '../core/secrets/secret-value';
 import type { Span } from '../yaml/node';
 
 const REFERENCE = /<secret:env:([A-Za-z_]\w{0,200})>/;

@@ -1,12 +1,12 @@
-import type { ShapeFault } from '../core/check-shape';
-import type { Fields } from '../core/fields-at';
-import { fieldAt, fieldsAt, omitting, stringAt } from '../core/fields-at';
-import { propertyPath } from '../core/format';
+import { propertyPath } from '../core/errors/format';
 import { onceFor } from '../core/once-for';
-import { isPlain } from '../core/type-guards';
+import type { ShapeFault } from '../core/schema/check-shape';
+import type { Fields } from '../core/schema/fields-at';
+import { fieldAt, fieldsAt, omitting, stringAt } from '../core/schema/fields-at';
+import { isPlain } from '../core/schema/type-guards';
 import { ALL_KINDS } from '../deckhouse/kinds';
 import type { KindTable } from '../deckhouse/kinds/kind';
-import { groupOf } from '../deckhouse/rules/rendered-object';
+import { groupOf } from '../deckhouse/rules/engine/rendered-object';
 import type { Entry, MapNode, SourceNode } from '../yaml/kubernetes/node';
 import type { Span } from '../yaml/node';
 import type { PlacedFault, SourceText } from './source-text';

@@ -1,5 +1,5 @@
 import { AuditFinding, SourceFile } from '../audit/finding';
-import type { ShapeFault } from '../core/check-shape';
+import type { ShapeFault } from '../core/schema/check-shape';
 import { decodeLoosely, decodeText } from '../yaml/bytes';
 import { LineMap } from '../yaml/line-map';
 import type { Span } from '../yaml/node';

@@ -1,11 +1,11 @@
-import { printable } from '../core/printable';
+import { printable } from '../core/errors/printable';
 import type { MachineOs } from '../machine/config/machine-os';
 import { balancerServices } from './balancers';
 import type { ClusterPlan } from './cluster-plan';
 import { API_SERVER_PORT, apiUrl } from './cluster-plan';
+import type { ImageNeed } from './hosts/image-needs';
+import { imageNeeds } from './hosts/image-needs';
 import { ADMIN_CONFIG, MEMBER_MARK, NETWORK_MARK, STATE } from './hosts/paths';
-import { imageNeeds } from './image-needs';
-import type { ImageNeed } from './image-needs';
 
 /**
  * `BOOT.md`: what happens when the hosts are booted, and where to look when it does not.

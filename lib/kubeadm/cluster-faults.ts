@@ -1,8 +1,8 @@
-import type { ShapeFault } from '../core/check-shape';
-import { CORE } from '../core/codes';
-import { fault } from '../core/fault';
-import { Cidr, Ipv4 } from '../core/ip';
-import { LABEL_VALUE_FORM } from '../core/labels';
+import { CORE } from '../core/errors/codes';
+import { fault } from '../core/errors/fault';
+import type { ShapeFault } from '../core/schema/check-shape';
+import { Cidr, Ipv4 } from '../core/values/ip';
+import { LABEL_VALUE_FORM } from '../core/values/labels';
 import type { EtcdVersion } from '../etcd/version';
 import { isLabelValue } from '../roles/check-hosts';
 import type { ClusterOptions } from '../roles/cluster-options';
@@ -20,8 +20,8 @@ import { flagFaults } from './configuration/owned-flags';
 import { unknownFlagFaults } from './configuration/unknown-flags';
 import { validateInstalledHosts } from './installer/installed-hosts';
 import type { KubeadmProps } from './kubeadm-props';
-import { OLDEST_EXTERNAL_ETCD } from './kubernetes-facts';
-import { nodeMaskFaults, subnetSizeFaults } from './subnet-sizes';
+import { OLDEST_EXTERNAL_ETCD } from './kubernetes/kubernetes-facts';
+import { nodeMaskFaults, subnetSizeFaults } from './network/subnet-sizes';
 
 /** Everything about a cluster that kubeadm would refuse too late, or accept and not survive. */
 export function clusterFaults(plan: ClusterPlan, controlPlane: ControlPlane): readonly ShapeFault[] {

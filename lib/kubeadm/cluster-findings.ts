@@ -1,22 +1,22 @@
 import type { Construct, IConstruct } from 'constructs';
 
-import type { ShapeFault } from '../core/check-shape';
-import { fault } from '../core/fault';
-import type { Finding } from '../core/finding';
-import { Findings } from '../core/findings';
+import { fault } from '../core/errors/fault';
+import type { Finding } from '../core/errors/finding';
+import { Findings } from '../core/errors/findings';
 import { onceFor } from '../core/once-for';
+import type { ShapeFault } from '../core/schema/check-shape';
 import { MachineConfig } from '../machine/config/machine-config';
 import { CLUSTER } from './cluster-codes';
+import { possiblyNewNames } from './cluster-faults';
 import type { ClusterPlan } from './cluster-plan';
 import { unmountedFiles } from './configuration/api-server-files';
-import { possiblyNewNames } from './cluster-faults';
 import type { ControlPlane } from './configuration/cluster-configuration';
+import { btrfsAdvice, containerdAdvice, imageAdvice, versionAdvice } from './hosts/host-software';
 import { kubeletNeeds } from './hosts/kubelet-parts';
 import { rebootAdvice } from './hosts/master-reboots';
-import { btrfsAdvice, containerdAdvice, imageAdvice, versionAdvice } from './host-software';
 import { usesInstaller } from './installer/installed-hosts';
 import type { AuditLogRetention } from './kubeadm-props';
-import { podAddressAdvice, podSubnetAdvice } from './subnet-sizes';
+import { podAddressAdvice, podSubnetAdvice } from './network/subnet-sizes';
 
 const CLOCKS = ['systemd-timesyncd.service', 'chronyd.service', 'ntpd.service'];
 

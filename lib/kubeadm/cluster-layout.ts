@@ -1,6 +1,6 @@
-import type { FindingDetails } from '../core/error';
-import { KvorumError, raise } from '../core/error';
-import type { FindingType } from '../core/finding-type';
+import type { FindingDetails } from '../core/errors/error';
+import { KvorumError, raise } from '../core/errors/error';
+import type { FindingType } from '../core/errors/finding-type';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { DistributionInput } from '../roles/roles';
 import { CLUSTER } from './cluster-codes';

@@ -1,4 +1,4 @@
-import type { SecretValue } from '../core/secret-value';
+import type { SecretValue } from '../core/secrets/secret-value';
 import type { HostPlan, PlannedHost } from '../roles/plans';
 import type { DistributionInput } from '../roles/roles';
 import type { KubeadmProps } from './kubeadm-props';

@@ -1,6 +1,6 @@
 import type { Construct } from 'constructs';
 
-import { EtcdBackup } from '../etcd/backup';
+import { EtcdBackup } from '../etcd/backup/backup';
 import type { ClusterOptions } from '../roles/cluster-options';
 import type { KubeadmProps } from './kubeadm-props';
 

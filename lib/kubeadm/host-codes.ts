@@ -1,4 +1,4 @@
-import { defineFinding } from '../core/finding-type';
+import { defineFinding } from '../core/errors/finding-type';
 
 /** Codes of what runs on the hosts of a kubeadm cluster: Kubernetes itself, its programs, the container runtime. */
 export const HOST = {

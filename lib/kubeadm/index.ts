@@ -20,22 +20,22 @@ export type {
   KubeadmProxy,
   KubeadmVolume,
 } from './existing/props';
-export { ClusterNetwork } from './cluster-network';
-export type { ClusterNetworkOptions, NoClusterNetworkOptions } from './cluster-network';
-export type { FlannelOptions } from './flannel';
-export { KubeSchedulerConfiguration } from './kube-scheduler-configuration';
+export { ClusterNetwork } from './network/cluster-network';
+export type { ClusterNetworkOptions, NoClusterNetworkOptions } from './network/cluster-network';
+export type { FlannelOptions } from './network/flannel';
+export { KubeSchedulerConfiguration } from './configuration/kube-scheduler-configuration';
 export type {
   ComponentArgument,
   ComponentVolume,
   KubeadmSchedulerExtender,
   KubeSchedulerConfigurationProps,
   ManagedResource,
-} from './kube-scheduler-configuration';
-export type { KubeadmFeatureGate } from './kubernetes-facts';
-export { KubernetesVersion } from './kubernetes-version';
+} from './configuration/kube-scheduler-configuration';
+export type { KubeadmFeatureGate } from './kubernetes/kubernetes-facts';
+export { KubernetesVersion } from './kubernetes/kubernetes-version';
 export { ClusterSecrets } from './secrets/cluster-secrets';
 export type { CertificateAuthority, ServiceAccountKeys } from './secrets/cluster-secrets';
-export { ContainerRuntime } from './container-runtime';
+export { ContainerRuntime } from './runtime/container-runtime';
 export type {
   ContainerdOptions,
   ContainerdReleaseOptions,
@@ -45,11 +45,11 @@ export type {
   RegistryMirror,
   RuntimeProxy,
   RuntimeTools,
-} from './runtime-options';
-export { KubernetesPrograms } from './kubernetes-programs';
+} from './runtime/runtime-options';
+export { KubernetesPrograms } from './kubernetes/kubernetes-programs';
 export type {
   KubernetesDownloadProps,
   KubernetesProgramHashes,
   KubernetesReleaseOptions,
   KubernetesSysextProps,
-} from './kubernetes-programs';
+} from './kubernetes/kubernetes-programs';

@@ -1,6 +1,4 @@
-import { NETWORK_FORM } from '../core/ip';
-import { ANY_LABEL, PLAIN_PATH_PATTERN, SUBDOMAIN_PATTERN } from '../core/patterns';
-import type { SecretValue } from '../core/secret-value';
+import { ANY_LABEL, PLAIN_PATH_PATTERN, SUBDOMAIN_PATTERN } from '../core/schema/patterns';
 import {
   either,
   flag,
@@ -15,19 +13,21 @@ import {
   required,
   secret,
   text,
-} from '../core/shape';
-import { SecretValue as Secret } from '../core/secret-value';
-import { IMAGE_PATTERN } from '../core/image-name';
+} from '../core/schema/shape';
+import type { SecretValue } from '../core/secrets/secret-value';
+import { SecretValue as Secret } from '../core/secrets/secret-value';
+import { IMAGE_PATTERN } from '../core/values/image-name';
+import { NETWORK_FORM } from '../core/values/ip';
 import type { RebootWindow } from '../machine/parts/update-reboots';
 import { REBOOT_WINDOW } from '../machine/parts/update-reboots';
-import type { ClusterNetwork } from './cluster-network';
-import { CLUSTER_NETWORK } from './cluster-network';
-import type { ContainerRuntime } from './container-runtime';
-import { CONTAINER_RUNTIME } from './container-runtime';
-import type { KubernetesPrograms } from './kubernetes-programs';
-import { KUBERNETES_PROGRAMS } from './kubernetes-programs';
-import type { KubernetesVersion } from './kubernetes-version';
-import { KUBERNETES_VERSION } from './kubernetes-version';
+import type { KubernetesPrograms } from './kubernetes/kubernetes-programs';
+import { KUBERNETES_PROGRAMS } from './kubernetes/kubernetes-programs';
+import type { KubernetesVersion } from './kubernetes/kubernetes-version';
+import { KUBERNETES_VERSION } from './kubernetes/kubernetes-version';
+import type { ClusterNetwork } from './network/cluster-network';
+import { CLUSTER_NETWORK } from './network/cluster-network';
+import type { ContainerRuntime } from './runtime/container-runtime';
+import { CONTAINER_RUNTIME } from './runtime/container-runtime';
 import type { ClusterSecrets } from './secrets/cluster-secrets';
 import { CLUSTER_SECRETS } from './secrets/cluster-secrets';
 

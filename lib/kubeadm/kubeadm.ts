@@ -1,20 +1,21 @@
 import { Construct } from 'constructs';
 
-import { refuse } from '../core/fault';
-import { OutputFile } from '../core/output-file';
-import { checkedProps } from '../core/props';
-import type { SecretValue } from '../core/secret-value';
-import { placeSecrets } from '../core/snapshot';
-import type { RunbookFile } from '../runbooks/file';
-import type { Plan } from '../runbooks/plan';
-import type { Refusal } from '../runbooks/refusal';
+import { refuse } from '../core/errors/fault';
+import { OutputFile } from '../core/output/output-file';
+import { checkedProps } from '../core/schema/props';
+import { placeSecrets } from '../core/schema/snapshot';
+import type { SecretValue } from '../core/secrets/secret-value';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterDescription } from '../roles/cluster-description';
 import type { ClusterOption } from '../roles/cluster-options';
 import type { DistributionPlan, HostParts } from '../roles/plans';
 import type { DistributionInput, IDistribution } from '../roles/roles';
+import type { RunbookFile } from '../runbooks/file';
+import type { Plan } from '../runbooks/plan';
+import type { Refusal } from '../runbooks/refusal';
 import { balancerFiles, withVerifiableCa } from './balancers';
 import { bootGuide } from './boot-guide';
+import { describeCluster, recordedKeyNumber } from './changes/describe-cluster';
 import { clusterFaults } from './cluster-faults';
 import { reportCluster } from './cluster-findings';
 import { layoutOf } from './cluster-layout';
@@ -22,20 +23,19 @@ import type { ClusterPlan } from './cluster-plan';
 import type { ControlPlane } from './configuration/cluster-configuration';
 import { controlPlaneOf } from './configuration/cluster-configuration';
 import { etcdQuota } from './configuration/etcd-flags';
-import { describeCluster, recordedKeyNumber } from './describe-cluster';
 import { addEtcdBackup } from './etcd-backup';
 import { hostParts, sharedHostParts } from './hosts/host-parts';
 import { Membership } from './hosts/membership';
 import { CA_FILE } from './hosts/paths';
-import { clusterImages } from './images';
 import { applyScriptPath, renderApplyScript } from './installer/apply-script';
 import { renderInstallGuide } from './installer/install-guide';
 import { usesInstaller } from './installer/installed-hosts';
+import { joinSteps } from './join-steps';
 import type { KubeadmProps } from './kubeadm-props';
 import { KUBEADM_PROPS } from './kubeadm-props';
-import { joinSteps } from './join-steps';
-import { heldAgainst, keyDigests } from './secrets/known-keys';
+import { clusterImages } from './kubernetes/images';
 import { runbooksModule } from './runbooks-module';
+import { heldAgainst, keyDigests } from './secrets/known-keys';
 
 /**
  * Kubernetes with kubeadm, on hosts that boot from Ignition, or on running Debian and Ubuntu hosts, which `apply.sh` sets up.

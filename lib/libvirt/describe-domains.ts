@@ -1,8 +1,8 @@
-import type { ClusterRecord, RecordedField } from '../changes/cluster-record';
-import { isSame, judgeField } from '../changes/judge-field';
-import { STORED, storedPool } from '../changes/stored-values';
+import { isSame, judgeField } from '../changes/compare/field-effects';
+import type { ClusterRecord, RecordedField } from '../changes/lock/cluster-record';
+import { STORED, storedPool } from '../changes/lock/stored-values';
 import { digestOf } from '../core/digest';
-import type { FieldChange } from '../core/shape';
+import type { FieldChange } from '../core/schema/shape';
 import type { MachineConfig } from '../machine/config/machine-config';
 import type { ClusterDescription } from '../roles/cluster-description';
 import type { Domain } from './domain';

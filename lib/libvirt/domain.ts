@@ -1,4 +1,4 @@
-import type { ClusterRecord } from '../changes/cluster-record';
+import type { ClusterRecord } from '../changes/lock/cluster-record';
 import { digestOf } from '../core/digest';
 import type { IMachinePart } from '../machine/config/machine';
 import { recordedHosts } from '../roles/runbook-hosts';

@@ -1,9 +1,9 @@
 import { KeepalivedService } from '../balancer/keepalived-service';
-import type { ClusterRecord } from '../changes/cluster-record';
-import type { ShapeFault } from '../core/check-shape';
-import { CORE } from '../core/codes';
-import { fault } from '../core/fault';
-import { Cidr, Ipv4 } from '../core/ip';
+import type { ClusterRecord } from '../changes/lock/cluster-record';
+import { CORE } from '../core/errors/codes';
+import { fault } from '../core/errors/fault';
+import type { ShapeFault } from '../core/schema/check-shape';
+import { Cidr, Ipv4 } from '../core/values/ip';
 import { INSTALLER } from '../machine/codes/installer';
 import type { MachineConfig } from '../machine/config/machine-config';
 import type { EndpointPlan } from '../roles/plans';

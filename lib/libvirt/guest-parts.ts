@@ -1,11 +1,11 @@
-import { Cidr } from '../core/ip';
+import { Cidr } from '../core/values/ip';
 import { seedNetwork } from '../machine/cloud-init/netplan';
 import type { IMachine, IMachinePart } from '../machine/config/machine';
 import type { MachineConfig } from '../machine/config/machine-config';
 import { BlockDevice } from '../machine/entries/block-device';
 import { CONTAINER_FILESYSTEM_SETTING, DataDisk } from '../machine/parts/data-disk';
-import { HostNetwork } from '../machine/parts/host-network';
 import { Hostname } from '../machine/parts/hostname';
+import { HostNetwork } from '../machine/parts/network/host-network';
 import { SystemdCommand } from '../systemd/command';
 import { SystemdUnit } from '../systemd/unit';
 import type { Domain } from './domain';

@@ -1,4 +1,4 @@
-import { Cidr, Ipv4 } from '../core/ip';
+import { Cidr, Ipv4 } from '../core/values/ip';
 import type { Hypervisor, LibvirtHostsProps } from './libvirt-hosts-props';
 
 /** The names of the hypervisors that can take hosts. */

@@ -1,6 +1,4 @@
-import { IP_FORM } from '../core/host';
-import { IPV4_FORM, NETWORK_FORM } from '../core/ip';
-import { LABEL_PATTERN, PLAIN_PATH_PATTERN } from '../core/patterns';
+import { LABEL_PATTERN, PLAIN_PATH_PATTERN } from '../core/schema/patterns';
 import {
   exactlyOneOf,
   flag,
@@ -13,7 +11,9 @@ import {
   optional,
   required,
   text,
-} from '../core/shape';
+} from '../core/schema/shape';
+import { IP_FORM } from '../core/values/host';
+import { IPV4_FORM, NETWORK_FORM } from '../core/values/ip';
 import type { IMachinePart } from '../machine/config/machine';
 import type { MachineOs } from '../machine/config/machine-os';
 import { MACHINE_OS, PART } from '../machine/config/prop-shapes';

@@ -1,11 +1,11 @@
 import { Construct } from 'constructs';
 
-import type { FindingDetails } from '../core/error';
-import { Findings } from '../core/findings';
-import type { FileContent } from '../core/output-file';
-import { OutputFile } from '../core/output-file';
-import { checkedProps } from '../core/props';
-import type { SecretValue } from '../core/secret-value';
+import type { FindingDetails } from '../core/errors/error';
+import { Findings } from '../core/errors/findings';
+import type { FileContent } from '../core/output/output-file';
+import { OutputFile } from '../core/output/output-file';
+import { checkedProps } from '../core/schema/props';
+import type { SecretValue } from '../core/secrets/secret-value';
 import { validateLogins } from '../machine/cloud-init/user-data';
 import type { MachineConfig } from '../machine/config/machine-config';
 import { checkMasterCount, HostFaults } from '../roles/check-hosts';

@@ -1,5 +1,5 @@
-import { FileContent } from '../core/output-file';
-import { toYaml } from '../core/yaml';
+import { FileContent } from '../core/output/output-file';
+import { toYaml } from '../core/output/yaml';
 import { renderUserData } from '../machine/cloud-init/user-data';
 import type { MachineConfig } from '../machine/config/machine-config';
 import type { Domain } from './domain';

@@ -1,8 +1,8 @@
-import { oneOf, optional, object } from '../core/shape';
-import { checkedProps, readProps } from '../core/props';
+import { checkedProps, readProps } from '../core/schema/props';
+import { oneOf, optional, object } from '../core/schema/shape';
+import { CloudDeckhouseRunbooks } from '../deckhouse/runbooks/cloud/cloud-deckhouse-runbooks';
 import type { DeckhouseRunbooksProps } from '../deckhouse/runbooks/cluster';
-import { CloudDeckhouseRunbooks } from '../deckhouse/runbooks/cloud-deckhouse-runbooks';
-import { StaticDeckhouseRunbooks } from '../deckhouse/runbooks/static-deckhouse-runbooks';
+import { StaticDeckhouseRunbooks } from '../deckhouse/runbooks/static/static-deckhouse-runbooks';
 import type { EtcdRunbooksProps } from '../etcd/runbooks/cluster';
 import { EtcdRunbooks } from '../etcd/runbooks/etcd-runbooks';
 import type { EtcdVersion } from '../etcd/version';

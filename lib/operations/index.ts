@@ -18,16 +18,16 @@ export type { RotateEncryptionKeyProps } from '../kubeadm/runbooks/rotate-encryp
 export { EtcdRunbooks } from '../etcd/runbooks/etcd-runbooks';
 export type { EtcdScaleMastersProps, UpgradeEtcdProps } from '../etcd/runbooks/etcd-runbooks';
 export type { EtcdRunbooksProps, EtcdRunbooksProps as ExternalEtcdShapeProps } from '../etcd/runbooks/cluster';
-export { StaticDeckhouseRunbooks } from '../deckhouse/runbooks/static-deckhouse-runbooks';
+export { StaticDeckhouseRunbooks } from '../deckhouse/runbooks/static/static-deckhouse-runbooks';
 export type {
   AdoptNodesProps,
   RemoveNodesProps,
   StaticScaleMastersProps,
-} from '../deckhouse/runbooks/static-deckhouse-runbooks';
-export { CloudDeckhouseRunbooks } from '../deckhouse/runbooks/cloud-deckhouse-runbooks';
-export type { CloudScaleMastersProps, RebuildMastersProps } from '../deckhouse/runbooks/cloud-deckhouse-runbooks';
+} from '../deckhouse/runbooks/static/static-deckhouse-runbooks';
+export { CloudDeckhouseRunbooks } from '../deckhouse/runbooks/cloud/cloud-deckhouse-runbooks';
+export type { CloudScaleMastersProps, RebuildMastersProps } from '../deckhouse/runbooks/cloud/cloud-deckhouse-runbooks';
 export { DeckhouseRunbooks } from '../deckhouse/runbooks/deckhouse-runbooks';
-export type { AddNodesProps } from '../deckhouse/runbooks/add-nodes';
+export type { AddNodesProps } from '../deckhouse/runbooks/static/add-nodes';
 export type { UpgradeDeckhouseProps } from '../deckhouse/runbooks/deckhouse-runbooks';
 export type { DeckhouseRunbooksProps } from '../deckhouse/runbooks/cluster';
 
@@ -46,5 +46,5 @@ export type { UpgradedPart } from '../runbooks/model/situation';
 
 export { CHANGES, ClusterChanges, Lock } from '../changes';
 export type { Change, ChangeEffect, ChangeFinding } from '../changes/change';
-export type { Acceptance, ClusterRecord, RecordedField, RecordedHost } from '../changes/cluster-record';
+export type { Acceptance, ClusterRecord, RecordedField, RecordedHost } from '../changes/lock/cluster-record';
 export type { WrittenPlan } from '../changes/written-plan';

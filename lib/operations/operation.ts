@@ -1,20 +1,20 @@
-import { SUBDOMAIN_PATTERN } from '../core/patterns';
-import { checkedProps } from '../core/props';
-import { object, optional, text } from '../core/shape';
-import type { AddNodesProps } from '../deckhouse/runbooks/add-nodes';
-import { ADD_NODES } from '../deckhouse/runbooks/add-nodes';
-import type { RebuildMastersProps } from '../deckhouse/runbooks/cloud-deckhouse-runbooks';
-import { REBUILD } from '../deckhouse/runbooks/cloud-deckhouse-runbooks';
+import { SUBDOMAIN_PATTERN } from '../core/schema/patterns';
+import { checkedProps } from '../core/schema/props';
+import { object, optional, text } from '../core/schema/shape';
+import type { RebuildMastersProps } from '../deckhouse/runbooks/cloud/cloud-deckhouse-runbooks';
+import { REBUILD } from '../deckhouse/runbooks/cloud/cloud-deckhouse-runbooks';
 import type { UpgradeDeckhouseProps } from '../deckhouse/runbooks/deckhouse-runbooks';
 import { UPGRADE_DECKHOUSE } from '../deckhouse/runbooks/deckhouse-runbooks';
 import { notServedByDeckhouse } from '../deckhouse/runbooks/refusals';
-import { noArbiterHere } from '../deckhouse/runbooks/scale-beside-arbiter';
+import type { AddNodesProps } from '../deckhouse/runbooks/static/add-nodes';
+import { ADD_NODES } from '../deckhouse/runbooks/static/add-nodes';
+import { noArbiterHere } from '../deckhouse/runbooks/static/scale-with-arbiter';
 import type {
   AdoptNodesProps,
   RemoveNodesProps,
   StaticScaleMastersProps,
-} from '../deckhouse/runbooks/static-deckhouse-runbooks';
-import { ADOPT_NODES, REMOVE_NODES, SCALE_STATIC } from '../deckhouse/runbooks/static-deckhouse-runbooks';
+} from '../deckhouse/runbooks/static/static-deckhouse-runbooks';
+import { ADOPT_NODES, REMOVE_NODES, SCALE_STATIC } from '../deckhouse/runbooks/static/static-deckhouse-runbooks';
 import type { UpgradeEtcdProps } from '../etcd/runbooks/etcd-runbooks';
 import { UPGRADE_ETCD } from '../etcd/runbooks/etcd-runbooks';
 import type {
@@ -30,11 +30,11 @@ import { ROTATE } from '../kubeadm/runbooks/rotate-encryption-key';
 import { OPERATIONS } from '../runbooks/codes';
 import { without } from '../runbooks/host';
 import { hostsOf } from '../runbooks/masters-to';
-import { refusalOfMasters } from '../runbooks/steps/masters';
 import type { Observed } from '../runbooks/observed';
 import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
 import { isRefusal, refusal } from '../runbooks/refusal';
+import { refusalOfMasters } from '../runbooks/steps/masters';
 import type { ClusterShape, RunbooksOfShape } from './cluster-shape';
 
 /** Props of `Operation.scaleMasters`. Each platform serves some of them. */

@@ -1,5 +1,5 @@
-import type { ClusterRecord } from '../changes/cluster-record';
-import { balancerLabel, STORED } from '../changes/stored-values';
+import type { ClusterRecord } from '../changes/lock/cluster-record';
+import { balancerLabel, STORED } from '../changes/lock/stored-values';
 import type { ApiRoute, EtcdMemberPlace } from '../topology/api-route';
 import type { HostRole } from '../topology/host';
 

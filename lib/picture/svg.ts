@@ -1,4 +1,4 @@
-import { printable } from '../core/printable';
+import { printable } from '../core/errors/printable';
 
 /** A rectangle, in pixels. */
 export interface Box {

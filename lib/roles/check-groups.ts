@@ -1,5 +1,5 @@
-import { closest, propertyPath, typeName } from '../core/format';
-import { isPlain } from '../core/type-guards';
+import { closest, propertyPath, typeName } from '../core/errors/format';
+import { isPlain } from '../core/schema/type-guards';
 import { TOPOLOGY } from '../topology/codes';
 import type { Host, SshAccess } from '../topology/host';
 import { groupOf } from '../topology/host';

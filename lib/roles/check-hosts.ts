@@ -1,14 +1,14 @@
 import type { IConstruct } from 'constructs';
 
-import { ANY_TARGET, checkShape } from '../core/check-shape';
-import type { FindingDetails } from '../core/error';
-import { joinErrors, KvorumError, raise } from '../core/error';
-import type { FindingType } from '../core/finding-type';
-import { show } from '../core/format';
-import { notOfHosts } from '../core/host-address-range';
-import { LABEL_KEY_FORM, LABEL_VALUE_FORM } from '../core/labels';
-import { DnsName } from '../core/dns-name';
-import { isPlain } from '../core/type-guards';
+import type { FindingDetails } from '../core/errors/error';
+import { joinErrors, KvorumError, raise } from '../core/errors/error';
+import type { FindingType } from '../core/errors/finding-type';
+import { show } from '../core/errors/format';
+import { ANY_TARGET, checkShape } from '../core/schema/check-shape';
+import { isPlain } from '../core/schema/type-guards';
+import { DnsName } from '../core/values/dns-name';
+import { notOfHosts } from '../core/values/ip';
+import { LABEL_KEY_FORM, LABEL_VALUE_FORM } from '../core/values/labels';
 import { TOPOLOGY } from '../topology/codes';
 import type { Host } from '../topology/host';
 import type { HostTaint } from '../topology/taints';

@@ -1,11 +1,11 @@
 import { Construct } from 'constructs';
 
-import { DnsName } from '../core/dns-name';
-import { KvorumError, raise } from '../core/error';
-import { propertyPath, show, typeName } from '../core/format';
-import { Ipv4 } from '../core/ip';
-import { SecretValue } from '../core/secret-value';
-import { isPlain } from '../core/type-guards';
+import { KvorumError, raise } from '../core/errors/error';
+import { propertyPath, show, typeName } from '../core/errors/format';
+import { isPlain } from '../core/schema/type-guards';
+import { SecretValue } from '../core/secrets/secret-value';
+import { DnsName } from '../core/values/dns-name';
+import { Ipv4 } from '../core/values/ip';
 import { TOPOLOGY } from '../topology/codes';
 import type { Host, HostRole } from '../topology/host';
 import { HostAddress } from '../topology/host-address';

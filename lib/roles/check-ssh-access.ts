@@ -1,7 +1,7 @@
-import { typeName } from '../core/format';
-import { USER_NAME_PATTERN } from '../core/patterns';
-import { SecretValue } from '../core/secret-value';
-import { isPlain } from '../core/type-guards';
+import { typeName } from '../core/errors/format';
+import { USER_NAME_PATTERN } from '../core/schema/patterns';
+import { isPlain } from '../core/schema/type-guards';
+import { SecretValue } from '../core/secrets/secret-value';
 import { TOPOLOGY } from '../topology/codes';
 import type { SshAccess } from '../topology/host';
 import type { HostFaults } from './check-hosts';

@@ -1,7 +1,7 @@
 import type { Chart } from 'cdk8s';
 import type { Construct } from 'constructs';
 
-import type { ClusterRecord } from '../changes/cluster-record';
+import type { ClusterRecord } from '../changes/lock/cluster-record';
 import type { Host } from '../topology/host';
 import type { Replicas } from '../topology/quorum';
 

@@ -1,4 +1,4 @@
-import type { RecordedField } from '../changes/cluster-record';
+import type { RecordedField } from '../changes/lock/cluster-record';
 import type { ApiRoute } from '../topology/api-route';
 
 /**

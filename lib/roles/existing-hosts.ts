@@ -1,10 +1,10 @@
-import { KvorumError, raise } from '../core/error';
-import { Findings } from '../core/findings';
-import { show, typeName } from '../core/format';
-import { Ipv4 } from '../core/ip';
+import { KvorumError, raise } from '../core/errors/error';
+import { Findings } from '../core/errors/findings';
+import { show, typeName } from '../core/errors/format';
 import { hasMark } from '../core/mark';
-import { snapshot } from '../core/snapshot';
-import { isPlain } from '../core/type-guards';
+import { snapshot } from '../core/schema/snapshot';
+import { isPlain } from '../core/schema/type-guards';
+import { Ipv4 } from '../core/values/ip';
 import type { IMachinePart } from '../machine/config/machine';
 import type { MachineOs } from '../machine/config/machine-os';
 import type { MachinePlatform } from '../machine/config/platform';

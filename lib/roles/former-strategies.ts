@@ -1,5 +1,5 @@
-import { Ipv4 } from '../core/ip';
-import { isPlain } from '../core/type-guards';
+import { isPlain } from '../core/schema/type-guards';
+import { Ipv4 } from '../core/values/ip';
 import { HostAddress } from '../topology/host-address';
 import type { ClusterOption } from './cluster-options';
 import type { HostOfText } from './former-roles';

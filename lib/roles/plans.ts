@@ -1,6 +1,6 @@
 import type { IConstruct } from 'constructs';
 
-import type { SecretValue } from '../core/secret-value';
+import type { SecretValue } from '../core/secrets/secret-value';
 import type { IMachinePart } from '../machine/config/machine';
 import type { MachineConfig } from '../machine/config/machine-config';
 import type { MachineOs } from '../machine/config/machine-os';

@@ -1,7 +1,7 @@
-import type { FindingDetails } from '../core/error';
+import type { FindingDetails } from '../core/errors/error';
+import type { RunbookFile } from '../runbooks/file';
 import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
-import type { RunbookFile } from '../runbooks/file';
 import type { ClusterContext } from './cluster-context';
 import type { ClusterDescription } from './cluster-description';
 import type { ClusterOption, ClusterOptions } from './cluster-options';

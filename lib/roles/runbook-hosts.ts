@@ -1,4 +1,4 @@
-import type { ClusterRecord, RecordedHost } from '../changes/cluster-record';
+import type { ClusterRecord, RecordedHost } from '../changes/lock/cluster-record';
 import type { RunbookHost } from '../runbooks/host';
 import type { Host } from '../topology/host';
 

@@ -1,9 +1,9 @@
-import { certificateFault } from '../core/certificate';
-import type { ShapeFault } from '../core/check-shape';
-import { ANY_TARGET, checkShape } from '../core/check-shape';
-import { CORE } from '../core/codes';
-import { LABEL_PATTERN } from '../core/patterns';
-import { integer, object, oneOf, optional, required, text } from '../core/shape';
+import { CORE } from '../core/errors/codes';
+import type { ShapeFault } from '../core/schema/check-shape';
+import { ANY_TARGET, checkShape } from '../core/schema/check-shape';
+import { LABEL_PATTERN } from '../core/schema/patterns';
+import { integer, object, oneOf, optional, required, text } from '../core/schema/shape';
+import { certificateFault } from '../core/values/certificate';
 
 /** The Service in front of an extender. */
 export interface ExtenderService {

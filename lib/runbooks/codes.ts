@@ -1,4 +1,4 @@
-import { defineFinding } from '../core/finding-type';
+import { defineFinding } from '../core/errors/finding-type';
 
 /** Codes of runbooks: clusters that they cannot describe, and procedures that would cost the data or the quorum. */
 export const OPERATIONS = {

@@ -1,8 +1,8 @@
-import type { ShapeFault } from '../core/check-shape';
-import { fault } from '../core/fault';
-import { HOST_FORM } from '../core/host';
-import { SUBDOMAIN_PATTERN } from '../core/patterns';
-import { list, object, required, text } from '../core/shape';
+import { fault } from '../core/errors/fault';
+import type { ShapeFault } from '../core/schema/check-shape';
+import { SUBDOMAIN_PATTERN } from '../core/schema/patterns';
+import { list, object, required, text } from '../core/schema/shape';
+import { HOST_FORM } from '../core/values/host';
 import { OPERATIONS } from './codes';
 
 /** A host of a cluster, as runbooks know it. */

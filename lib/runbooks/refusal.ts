@@ -1,4 +1,4 @@
-import type { FindingType } from '../core/finding-type';
+import type { FindingType } from '../core/errors/finding-type';
 
 /** Why there is no plan, and what to do instead. */
 export interface Refusal {

@@ -1,9 +1,9 @@
-import type { ShapeFault } from '../core/check-shape';
+import { fault } from '../core/errors/fault';
+import { show } from '../core/errors/format';
 import { hasMark } from '../core/mark';
-import { flag, list, object, optional, required, text } from '../core/shape';
-import { show } from '../core/format';
-import { fault } from '../core/fault';
-import { checkedProps } from '../core/props';
+import type { ShapeFault } from '../core/schema/check-shape';
+import { checkedProps } from '../core/schema/props';
+import { flag, list, object, optional, required, text } from '../core/schema/shape';
 import { UNITS } from './codes';
 import { quoted } from './quote';
 

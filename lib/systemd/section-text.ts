@@ -1,9 +1,9 @@
-import type { ShapeFault } from '../core/check-shape';
-import { isPlain } from '../core/check-shape';
-import { CORE } from '../core/codes';
-import { closest, show, typeName } from '../core/format';
-import type { TextPattern } from '../core/patterns';
-import { fault } from '../core/fault';
+import { CORE } from '../core/errors/codes';
+import { fault } from '../core/errors/fault';
+import { closest, show, typeName } from '../core/errors/format';
+import type { ShapeFault } from '../core/schema/check-shape';
+import { isPlain } from '../core/schema/check-shape';
+import type { TextPattern } from '../core/schema/patterns';
 import { isCalendar } from './calendar';
 import { UNITS } from './codes';
 import { SystemdCommand } from './command';

@@ -1,7 +1,7 @@
-import type { ShapeFault } from '../core/check-shape';
-import { escapePath } from './escape';
-import { fault } from '../core/fault';
+import { fault } from '../core/errors/fault';
+import type { ShapeFault } from '../core/schema/check-shape';
 import { UNITS } from './codes';
+import { escapePath } from './escape';
 import type { SystemdServiceSection } from './service-section';
 import type { SystemdUnitProps } from './unit-props';
 

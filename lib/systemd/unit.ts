@@ -1,11 +1,11 @@
-import type { ShapeFault } from '../core/check-shape';
-import { isPlain } from '../core/check-shape';
-import { CORE } from '../core/codes';
+import { CORE } from '../core/errors/codes';
+import { fault, refuse } from '../core/errors/fault';
 import { hasMark } from '../core/mark';
-import { flag, object, optional, required, text } from '../core/shape';
-import { LABEL_PATTERN, UNIT_NAME_PATTERN } from '../core/patterns';
-import { fault, refuse } from '../core/fault';
-import { checkedProps, OBJECT } from '../core/props';
+import type { ShapeFault } from '../core/schema/check-shape';
+import { isPlain } from '../core/schema/check-shape';
+import { LABEL_PATTERN, UNIT_NAME_PATTERN } from '../core/schema/patterns';
+import { checkedProps, OBJECT } from '../core/schema/props';
+import { flag, object, optional, required, text } from '../core/schema/shape';
 import { UNITS } from './codes';
 import type { DirectiveOrder } from './section-text';
 import { sectionText } from './section-text';

@@ -1,6 +1,6 @@
-import type { ClusterStack } from './cluster-stacks';
-import { singleQuoted } from '../core/bash-word';
+import { singleQuoted } from '../core/output/bash-word';
 import type { MachineSetup } from '../machine/config/machine-os';
+import type { ClusterStack } from './cluster-stacks';
 import eraseConfigs from './erase-configs.sh';
 
 /** The resources that are machines, in the words of a provider. */

@@ -1,5 +1,5 @@
-import { OutputFile } from '../core/output-file';
-import type { SecretValue } from '../core/secret-value';
+import { OutputFile } from '../core/output/output-file';
+import type { SecretValue } from '../core/secrets/secret-value';
 import type { ClusterContext } from '../roles/cluster-context';
 import { recordedHosts } from '../roles/runbook-hosts';
 import type { ClusterStep } from '../topology/cluster-step';

@@ -2,13 +2,13 @@ import { Token } from 'cdktf';
 import type { TerraformMetaArguments } from 'cdktf';
 import type { IConstruct } from 'constructs';
 
-import type { ShapeFault } from '../core/check-shape';
-import { ANY_TARGET, checkShape } from '../core/check-shape';
 import { pathOf } from '../core/construct-path';
-import { fault, refuse } from '../core/fault';
-import { ANYTHING, readProps } from '../core/props';
-import type { AnyField, ObjectShape, Shape } from '../core/shape';
-import { isPlain, isUnresolved, passes } from '../core/type-guards';
+import { fault, refuse } from '../core/errors/fault';
+import type { ShapeFault } from '../core/schema/check-shape';
+import { ANY_TARGET, checkShape } from '../core/schema/check-shape';
+import { ANYTHING, readProps } from '../core/schema/props';
+import type { AnyField, ObjectShape, Shape } from '../core/schema/shape';
+import { isPlain, isUnresolved, passes } from '../core/schema/type-guards';
 import { TERRAFORM } from './codes';
 
 /** A config in which late values are unknown: rules look at the type of a value before they judge it. */

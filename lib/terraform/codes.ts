@@ -1,4 +1,4 @@
-import { defineFinding } from '../core/finding-type';
+import { defineFinding } from '../core/errors/finding-type';
 
 /** Codes of resources, expressions and stacks. Their numbers lie in the range of `yandex`, which was the first to have them. */
 export const TERRAFORM = {

@@ -1,8 +1,8 @@
 // What tables of resources have in common, whichever provider they are for.
 import type { IResolvable } from 'cdktf';
 
-import type { AnyShape, FieldsOf, ListShape, Shape } from '../core/shape';
-import { list, object, optional, text } from '../core/shape';
+import type { AnyShape, FieldsOf, ListShape, Shape } from '../core/schema/shape';
+import { list, object, optional, text } from '../core/schema/shape';
 
 /** Time limits of Terraform for operations in the cloud: a number with a unit, for example `10m`. */
 export interface Timeouts {

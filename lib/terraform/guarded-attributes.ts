@@ -1,9 +1,9 @@
 import type { TerraformResourceLifecycle } from 'cdktf';
 
-import type { GuardedField } from '../core/guarded-fields';
-import { guardedFields } from '../core/guarded-fields';
 import { onceFor } from '../core/once-for';
-import type { AnyField, AnyShape, FieldChange, ObjectShape } from '../core/shape';
+import type { GuardedField } from '../core/schema/guarded-fields';
+import { guardedFields } from '../core/schema/guarded-fields';
+import type { AnyField, AnyShape, FieldChange, ObjectShape } from '../core/schema/shape';
 import { snakeCase } from './render';
 
 /** A guarded resource is not destroyed: the plan of Terraform fails instead. */

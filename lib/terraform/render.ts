@@ -1,7 +1,7 @@
 import { Token } from 'cdktf';
 
-import { isPlain } from '../core/type-guards';
-import type { AnyShape } from '../core/shape';
+import type { AnyShape } from '../core/schema/shape';
+import { isPlain } from '../core/schema/type-guards';
 
 /**
  * A checked value in the form of Terraform's JSON: names in snake case, texts as texts.

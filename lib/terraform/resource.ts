@@ -2,12 +2,12 @@ import { TerraformDataSource, TerraformResource } from 'cdktf';
 import type { TerraformMetaArguments, TerraformProviderGeneratorMetadata, TerraformResourceConfig } from 'cdktf';
 import type { Construct } from 'constructs';
 
-import { KvorumError, raise } from '../core/error';
-import type { GuardedField } from '../core/guarded-fields';
-import type { ObjectShape } from '../core/shape';
-import { TERRAFORM } from './codes';
+import { KvorumError, raise } from '../core/errors/error';
+import type { GuardedField } from '../core/schema/guarded-fields';
+import type { ObjectShape } from '../core/schema/shape';
 import type { ResourceTable } from './check-config';
 import { checkedConfig } from './check-config';
+import { TERRAFORM } from './codes';
 import { guardedAttributes } from './guarded-attributes';
 import { render } from './render';
 

@@ -1,10 +1,10 @@
 import type { TerraformElement } from 'cdktf';
 import type { IConstruct } from 'constructs';
 
-import { KvorumError, raise } from '../core/error';
-import { TERRAFORM } from './codes';
-import { isAttached } from '../core/attached';
+import { isAttached } from '../core/construct-path';
+import { KvorumError, raise } from '../core/errors/error';
 import { onceFor } from '../core/once-for';
+import { TERRAFORM } from './codes';
 
 /** The resources of a stack, by their addresses. */
 const taken = onceFor<IConstruct, Map<string, IConstruct>>(() => new Map());

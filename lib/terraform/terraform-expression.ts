@@ -1,8 +1,8 @@
 import { Token } from 'cdktf';
 import type { IResolvable, IResolveContext } from 'cdktf';
 
-import { KvorumError, raise } from '../core/error';
-import { show } from '../core/format';
+import { KvorumError, raise } from '../core/errors/error';
+import { show } from '../core/errors/format';
 import { TERRAFORM } from './codes';
 
 /**

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { TerraformStack } from 'cdktf';
 import { Construct } from 'constructs';
 
-import { OWNER_ONLY } from '../core/owner-only';
-import { FileContent, OutputFile } from '../core/output-file';
+import { FileContent, OutputFile } from '../core/output/output-file';
+import { OWNER_ONLY } from '../core/output/owner-only';
 import { renderUserData } from '../machine/cloud-init/user-data';
 import type { MachineSetup } from '../machine/config/machine-os';
 import type { ConfiguredHost } from '../roles/plans';

@@ -1,8 +1,8 @@
-import { CORE } from '../core/codes';
-import { KvorumError, raise } from '../core/error';
-import { show } from '../core/format';
-import { Ipv4 } from '../core/ip';
+import { CORE } from '../core/errors/codes';
+import { KvorumError, raise } from '../core/errors/error';
+import { show } from '../core/errors/format';
 import { hasMark } from '../core/mark';
+import { Ipv4 } from '../core/values/ip';
 
 /**
  * When the address of a host is known.

@@ -1,4 +1,4 @@
-import type { SecretValue } from '../core/secret-value';
+import type { SecretValue } from '../core/secrets/secret-value';
 import type { HostAddress } from './host-address';
 import type { HostTaint } from './taints';
 

@@ -1,5 +1,5 @@
-import { LABEL_KEY_FORM, LABEL_VALUE_FORM } from '../core/labels';
-import { list, object, oneOf, optional, required, text } from '../core/shape';
+import { list, object, oneOf, optional, required, text } from '../core/schema/shape';
+import { LABEL_KEY_FORM, LABEL_VALUE_FORM } from '../core/values/labels';
 
 /** A taint of a node, which keeps Pods away unless they tolerate it. */
 export interface HostTaint {

@@ -1,4 +1,4 @@
-import { defineFinding } from '../core/finding-type';
+import { defineFinding } from '../core/errors/finding-type';
 
 /** Codes of single resources of Yandex Cloud. */
 export const RESOURCE = {

@@ -1,12 +1,12 @@
 import type { Construct, IConstruct } from 'constructs';
 
-import type { FindingDetails } from '../core/error';
-import { Findings } from '../core/findings';
+import { isAttached } from '../core/construct-path';
+import type { FindingDetails } from '../core/errors/error';
+import { Findings } from '../core/errors/findings';
+import { onceFor } from '../core/once-for';
 import { CLOUD } from './codes';
 import type { YandexZone } from './facts/zones';
 import { FULL_ZONE, NEW_ZONES, zonesFix } from './facts/zones';
-import { isAttached } from '../core/attached';
-import { onceFor } from '../core/once-for';
 
 // The constructs of each program in a closed zone.
 const residents = onceFor<IConstruct, Construct[]>(() => []);

@@ -1,16 +1,16 @@
-import type { ShapeFault } from '../core/check-shape';
-import { fault } from '../core/fault';
-import type { FieldsOf, Shape } from '../core/shape';
-import { flag, instance, integer, list, map, oneOf, optional, required, text } from '../core/shape';
-import { LABEL_PATTERN } from '../core/patterns';
-import { platformFaults } from './bindings/compute-instance-rules';
+import { fault } from '../core/errors/fault';
+import type { ShapeFault } from '../core/schema/check-shape';
+import { LABEL_PATTERN } from '../core/schema/patterns';
+import type { FieldsOf, Shape } from '../core/schema/shape';
+import { flag, instance, integer, list, map, oneOf, optional, required, text } from '../core/schema/shape';
+import { PLATFORM_LIMITS } from '../machine/config/platform';
+import { platformFaults } from './bindings/compute/compute-instance-rules';
 import { CLOUD, RESOURCE } from './codes';
 import { DISK_SIZES, DISK_STEP, hasSteps } from './facts/disks';
 import type { YandexCoreFraction, YandexPlatform } from './facts/platforms';
 import { sizeFault, YANDEX_PLATFORMS } from './facts/platforms';
-import { userDataFaults } from './user-data';
-import type { YandexSubnet } from './yandex-subnet';
-import { SUBNET } from './yandex-subnet';
+import type { YandexSubnet } from './network/yandex-subnet';
+import { SUBNET } from './network/yandex-subnet';
 
 /** A disk type that is fast enough for machines of a cluster. */
 export type MachineDisk = 'network-ssd' | 'network-ssd-nonreplicated' | 'network-ssd-io-m3';
@@ -222,4 +222,13 @@ export function stepFaults(type: MachineDisk | undefined, size: number, property
 
 function rangeOf({ cidr }: YandexSubnet): string {
   return `an address of ${cidr.toString()}, but not its first two and its last`;
+}
+
+/** The fault of a text that the cloud does not take as the user data of a machine. */
+export function userDataFaults(text: string | undefined): readonly ShapeFault[] {
+  const { bytes: most } = PLATFORM_LIMITS.yandex;
+  const bytes = Buffer.byteLength(text ?? '');
+  if (bytes <= most) return [];
+  const details = { given: `${bytes} bytes`, allowed: `at most ${most}` };
+  return [fault(CLOUD.userData, 'userData', 'it is too large', details)];
 }

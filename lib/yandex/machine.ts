@@ -1,13 +1,13 @@
 import type { TerraformResourceLifecycle } from 'cdktf';
 import type { Construct } from 'constructs';
 
-import type { ComputeInstanceSecondaryDisk } from './bindings/compute-instance-disks';
-import { ComputeInstance } from './bindings/compute-instance';
-import { checkZone } from './full-zone';
-import { ANY_ADDRESS, BOOT_DISK_SIZE } from './machine-props';
-import type { YandexMachineProps, YandexSavings } from './machine-props';
 import { setStateAddress } from '../terraform/state-address';
 import { readFromFile, UserDataFile } from '../terraform/user-data';
+import { ComputeInstance } from './bindings/compute/compute-instance';
+import type { ComputeInstanceSecondaryDisk } from './bindings/compute/compute-instance-disks';
+import { checkZone } from './full-zone';
+import type { YandexMachineProps, YandexSavings } from './machine-props';
+import { ANY_ADDRESS, BOOT_DISK_SIZE } from './machine-props';
 
 /** The service of the cloud's metadata gives out no token. */
 const CLOSED = 2;

@@ -1,14 +1,15 @@
 import type { TerraformResourceLifecycle } from 'cdktf';
 import { Construct } from 'constructs';
 
-import type { ShapeFault } from '../core/check-shape';
 import { pathOf } from '../core/construct-path';
-import { Findings } from '../core/findings';
-import { checkedProps } from '../core/props';
-import { orRollback } from '../core/rollback';
-import { atMostOneOf, flag, integer, object, optional } from '../core/shape';
-import { ComputeDisk } from './bindings/compute-disk';
-import type { ComputeInstance } from './bindings/compute-instance';
+import { Findings } from '../core/errors/findings';
+import { orRollback } from '../core/errors/rollback';
+import type { ShapeFault } from '../core/schema/check-shape';
+import { checkedProps } from '../core/schema/props';
+import { atMostOneOf, flag, integer, object, optional } from '../core/schema/shape';
+import { setStateAddress } from '../terraform/state-address';
+import { ComputeDisk } from './bindings/compute/compute-disk';
+import type { ComputeInstance } from './bindings/compute/compute-instance';
 import { CLOUD } from './codes';
 import { DISK_STEP } from './facts/disks';
 import type { YandexZone } from './facts/zones';
@@ -16,7 +17,6 @@ import { makeMachine } from './machine';
 import { ETCD, MACHINE_FIELDS, machineFaults, stepFaults } from './machine-props';
 import type { MasterInstanceProps } from './master-instance-props';
 import { checkMasters } from './masters-together';
-import { setStateAddress } from '../terraform/state-address';
 
 const PROPS = object<MasterInstanceProps>(
   {

@@ -1,12 +1,12 @@
 import type { Construct, IConstruct } from 'constructs';
 
-import type { Finding } from '../core/finding';
-import { Findings } from '../core/findings';
+import { isAttached } from '../core/construct-path';
+import type { Finding } from '../core/errors/finding';
+import { Findings } from '../core/errors/findings';
+import { onceFor } from '../core/once-for';
 import { quorumOf } from '../topology/quorum';
 import { CLOUD } from './codes';
 import type { MasterInstanceProps } from './master-instance-props';
-import { isAttached } from '../core/attached';
-import { onceFor } from '../core/once-for';
 
 /** A master and its props. */
 interface Master {

@@ -1,5 +1,5 @@
-import type { FindingDetails } from '../core/error';
-import { Findings } from '../core/findings';
+import type { FindingDetails } from '../core/errors/error';
+import { Findings } from '../core/errors/findings';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { DistributionPlan } from '../roles/plans';
 import { CLOUD } from './codes';

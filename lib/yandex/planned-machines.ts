@@ -1,16 +1,16 @@
-import type { FindingDetails } from '../core/error';
+import type { FindingDetails } from '../core/errors/error';
+import { BlockDevice } from '../machine/entries/block-device';
+import { DataDisk } from '../machine/parts/data-disk';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { PlannedHost } from '../roles/plans';
 import { leavingHosts } from '../terraform/apply-steps';
 import { HostAddress } from '../topology/host-address';
-import { MasterInstance } from './master-instance';
-import type { YandexCloudProps, YandexMachines } from './yandex-cloud-props';
-import type { IYandexNetwork } from './yandex-network';
-import type { YandexSubnet } from './yandex-subnet';
 import { YANDEX_ZONES } from './facts/zones';
+import { MasterInstance } from './master-instance';
+import type { IYandexNetwork } from './network/yandex-network';
+import type { YandexSubnet } from './network/yandex-subnet';
+import type { YandexCloudProps, YandexMachines } from './yandex-cloud-props';
 import { dealtZones, zonesOfHosts, zonesOfNetwork } from './zones-of-hosts';
-import { BlockDevice } from '../machine/entries/block-device';
-import { DataDisk } from '../machine/parts/data-disk';
 
 /** A place in the network. */
 export interface MachinePlace {

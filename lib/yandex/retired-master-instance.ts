@@ -2,10 +2,10 @@ import { TerraformElement } from 'cdktf';
 import { Construct } from 'constructs';
 
 import { pathOf } from '../core/construct-path';
-import { checkedProps } from '../core/props';
-import { object, required } from '../core/shape';
-import { ETCD, MACHINE_FIELDS } from './machine-props';
+import { checkedProps } from '../core/schema/props';
+import { object, required } from '../core/schema/shape';
 import { stateId } from '../terraform/state-address';
+import { ETCD, MACHINE_FIELDS } from './machine-props';
 
 /** Props of `RetiredMasterInstance`. */
 export interface RetiredMasterInstanceProps {

@@ -1,10 +1,10 @@
 import { Construct } from 'constructs';
 
 import { pathOf } from '../core/construct-path';
-import { checkedProps } from '../core/props';
-import { orRollback } from '../core/rollback';
-import { atMostOneOf, object } from '../core/shape';
-import type { ComputeInstance } from './bindings/compute-instance';
+import { orRollback } from '../core/errors/rollback';
+import { checkedProps } from '../core/schema/props';
+import { atMostOneOf, object } from '../core/schema/shape';
+import type { ComputeInstance } from './bindings/compute/compute-instance';
 import type { YandexZone } from './facts/zones';
 import { makeMachine } from './machine';
 import type { YandexMachineProps, YandexSavings } from './machine-props';

@@ -1,6 +1,7 @@
 import type { Construct } from 'constructs';
 
-import type { FieldsOf } from '../core/shape';
+import { LABEL_PATTERN } from '../core/schema/patterns';
+import type { FieldsOf } from '../core/schema/shape';
 import {
   either,
   exactlyOneOf,
@@ -15,15 +16,13 @@ import {
   optional,
   required,
   text,
-} from '../core/shape';
-import { LABEL_PATTERN } from '../core/patterns';
-import { IPV4_FORM, NETWORK_FORM } from '../core/ip';
+} from '../core/schema/shape';
+import { IPV4_FORM, NETWORK_FORM } from '../core/values/ip';
 import type { IMachinePart } from '../machine/config/machine';
 import type { MachineOs } from '../machine/config/machine-os';
 import { MACHINE_OS, PART } from '../machine/config/prop-shapes';
 import type { NodeOptions } from '../topology/host';
 import { TAINTS } from '../topology/taints';
-import { RULE } from './cluster-security-group';
 import type { YandexPlatform } from './facts/platforms';
 import { YANDEX_PLATFORMS } from './facts/platforms';
 import type { YandexQuotas } from './facts/quotas';
@@ -31,10 +30,11 @@ import type { YandexZone } from './facts/zones';
 import { YANDEX_ZONES } from './facts/zones';
 import type { MachineDisk, YandexSavings } from './machine-props';
 import { CLOUD_ID, MACHINE_FIELDS, SAVINGS_FIELDS } from './machine-props';
-import type { SecurityRule } from './security-rule';
-import type { YandexWorkersBalancer } from './workers-balancer';
-import { WORKERS_BALANCER } from './workers-balancer';
-import type { IYandexNetwork } from './yandex-network';
+import { RULE } from './network/cluster-security-group';
+import type { SecurityRule } from './network/security-rule';
+import type { YandexWorkersBalancer } from './network/workers-balancer';
+import { WORKERS_BALANCER } from './network/workers-balancer';
+import type { IYandexNetwork } from './network/yandex-network';
 
 /** Machines with the same role. */
 export interface YandexMachines extends NodeOptions {

@@ -4,11 +4,11 @@ import { ApiObject, App, Chart } from 'cdk8s';
 import { Construct } from 'constructs';
 
 import { ClusterApp } from '../../lib/app';
-import { PostOrderWalk } from '../../lib/app/post-order';
-import { configMap } from './objects';
-import { runFolder } from './run-folder';
+import { PostOrderWalk } from '../../lib/app/synth/post-order';
 import { codesOf, errorOf } from '../support/errors';
 import { entriesOf } from '../support/folders';
+import { configMap } from './objects';
+import { runFolder } from './run-folder';
 
 const folder = runFolder();
 

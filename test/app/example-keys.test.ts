@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import { ClusterApp, OutputFile, SSH_KEY_PLACEHOLDER } from 'kvorum';
 import { LoginUser } from 'kvorum/machine';
 
-import { EXAMPLE_SSH_KEYS } from '../../lib/core/example-ssh-keys';
+import { EXAMPLE_SSH_KEYS } from '../../lib/core/secrets/example-ssh-keys';
 import { freshFolder } from '../support/folders';
 import { stderrOf } from '../support/stderr';
 

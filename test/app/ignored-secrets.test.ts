@@ -5,11 +5,11 @@ import { dirname, join } from 'node:path';
 import { ApiObject, Chart } from 'cdk8s';
 
 import { ClusterApp } from '../../lib/app';
-import { GitWorktree } from '../../lib/app/git-worktree';
+import { GitWorktree } from '../../lib/app/writer/git-worktree';
 import { OutputFile, SecretValue } from '../../lib/core';
-import { runFolder } from './run-folder';
 import { entriesOf } from '../support/folders';
 import { stderrOf } from '../support/stderr';
+import { runFolder } from './run-folder';
 
 const folder = runFolder();
 const at = (...path: string[]): string => join(folder(), ...path);

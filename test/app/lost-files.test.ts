@@ -8,13 +8,13 @@ import { Construct } from 'constructs';
 
 import type { ClusterAppProps } from '../../lib/app';
 import { ClusterApp, OutputFiles } from '../../lib/app';
-import { ProcessWrites } from '../../lib/app/process-writes';
+import { ProcessWrites } from '../../lib/app/writer/process-writes';
 import { OutputFile, SecretValue } from '../../lib/core';
-import { configMap } from './objects';
-import { runFolder } from './run-folder';
 import { codesOf, errorOf } from '../support/errors';
 import { entriesOf, pathsBelow, textsBelow } from '../support/folders';
 import { stderrOf } from '../support/stderr';
+import { configMap } from './objects';
+import { runFolder } from './run-folder';
 
 const folder = runFolder();
 const at = (...path: string[]): string => join(folder(), ...path);

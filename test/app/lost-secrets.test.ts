@@ -8,12 +8,12 @@ import type { Construct } from 'constructs';
 
 import { ClusterApp } from '../../lib/app';
 import { FileContent, Findings, OutputFile, SecretValue } from '../../lib/core';
-import { CORE } from '../../lib/core/codes';
-import { KvorumError } from '../../lib/core/error';
-import { configMap } from './objects';
-import { runFolder } from './run-folder';
+import { CORE } from '../../lib/core/errors/codes';
+import { KvorumError } from '../../lib/core/errors/error';
 import { codesOf, errorOf } from '../support/errors';
 import { entriesOf } from '../support/folders';
+import { configMap } from './objects';
+import { runFolder } from './run-folder';
 
 const folder = runFolder();
 const secret = SecretValue.unsafePlainText('hunter2');

@@ -5,13 +5,13 @@ import { App as CdktfApp } from 'cdktf';
 import { Construct } from 'constructs';
 
 import { ClusterApp, OutputFiles } from '../../lib/app';
-import { CORE } from '../../lib/core/codes';
 import { FileContent, KvorumError, OutputFile, SecretValue } from '../../lib/core';
-import { configMap } from './objects';
-import { runFolder } from './run-folder';
+import { CORE } from '../../lib/core/errors/codes';
 import { codesOf, errorOf } from '../support/errors';
 import { entriesOf, modesBelow, textsBelow } from '../support/folders';
 import { stderrOf } from '../support/stderr';
+import { configMap } from './objects';
+import { runFolder } from './run-folder';
 
 const folder = runFolder();
 const at = (...path: string[]): string => join(folder(), ...path);

@@ -1,8 +1,8 @@
 import { mkdirSync } from 'node:fs';
 import { join } from 'node:path';
 
-import type { FileToWrite } from '../../lib/app/output-folder';
-import { OutputFolder } from '../../lib/app/output-folder';
+import type { FileToWrite } from '../../lib/app/writer/output-folder';
+import { OutputFolder } from '../../lib/app/writer/output-folder';
 import { runFolder } from './run-folder';
 
 const folder = runFolder();

@@ -8,14 +8,14 @@ import { join } from 'node:path';
 import { Chart } from 'cdk8s';
 
 import { ClusterApp } from '../../lib/app';
-import { OutputLock } from '../../lib/app/output-lock';
-import { RunName } from '../../lib/app/run-name';
+import { OutputLock } from '../../lib/app/writer/output-lock';
+import { RunName } from '../../lib/app/writer/run-name';
 import { OutputFile } from '../../lib/core';
-import { configMap } from './objects';
-import { runFolder } from './run-folder';
 import { codesOf, errorOf } from '../support/errors';
 import { entriesOf, foldersBelow } from '../support/folders';
 import { stderrOf } from '../support/stderr';
+import { configMap } from './objects';
+import { runFolder } from './run-folder';
 
 const folder = runFolder();
 const at = (...path: string[]): string => join(folder(), ...path);

@@ -1,4 +1,4 @@
-import { ProcessWrites } from '../../lib/app/process-writes';
+import { ProcessWrites } from '../../lib/app/writer/process-writes';
 import { freshFolder } from '../support/folders';
 
 /** A new folder for each test of a file. Each synth of these tests counts as a run of its own. */

@@ -5,11 +5,11 @@ import { AuditPolicy } from 'kvorum/audit';
 import type { NodeGroupConfigurationSpec } from 'kvorum/deckhouse';
 import { NodeGroupConfiguration } from 'kvorum/deckhouse';
 
-import type { ClusterRecord } from '../../lib/changes/cluster-record';
-import { compareClusters } from '../../lib/changes/compare';
-import { judgeField } from '../../lib/changes/judge-field';
+import { compareClusters } from '../../lib/changes/compare/compare';
+import { judgeField } from '../../lib/changes/compare/field-effects';
+import type { ClusterRecord } from '../../lib/changes/lock/cluster-record';
 import { fieldChanges } from '../../lib/cli/diff/field-changes';
-import { guardedFields } from '../../lib/core/guarded-fields';
+import { guardedFields } from '../../lib/core/schema/guarded-fields';
 import { KINDS } from '../../lib/deckhouse/kinds';
 import { secretShape } from '../../lib/deckhouse/kinds/kind';
 import { kvorum } from '../cli/kvorum';

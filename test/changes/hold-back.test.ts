@@ -1,5 +1,5 @@
-import { holdBack } from '../../lib/changes/hold-back';
 import type { Change } from '../../lib/changes/change';
+import { holdBack } from '../../lib/changes/hold-back/hold-back';
 import { onHosts } from '../cluster/deployed-programs';
 import { recordOf } from './records';
 

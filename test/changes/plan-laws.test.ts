@@ -17,9 +17,9 @@ import { MachineOs, TimeSync } from 'kvorum/machine';
 import { Lock } from 'kvorum/operations';
 import type { YandexCloudProps } from 'kvorum/yandex';
 
-import { compareClusters } from '../../lib/changes/compare';
 import type { Change } from '../../lib/changes/change';
-import type { ClusterRecord } from '../../lib/changes/cluster-record';
+import { compareClusters } from '../../lib/changes/compare/compare';
+import type { ClusterRecord } from '../../lib/changes/lock/cluster-record';
 import type { Program } from '../cluster/changed-programs';
 import { inCloud, ofKubeadm, onHosts } from '../cluster/deployed-programs';
 import { classOf, OBJECT_KINDS } from '../conformance/object-kinds';

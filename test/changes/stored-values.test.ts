@@ -1,7 +1,7 @@
 import type { ClusterRecord } from 'kvorum/operations';
 import { ClusterChanges, Lock } from 'kvorum/operations';
 
-import { STORED, storedPool, storedRuntimeObstacle } from '../../lib/changes/stored-values';
+import { STORED, storedPool, storedRuntimeObstacle } from '../../lib/changes/lock/stored-values';
 import { rowsBetween } from './records';
 
 const cluster = (fields: ClusterRecord['fields']): ClusterRecord => ({

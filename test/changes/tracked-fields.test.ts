@@ -1,7 +1,7 @@
 import type { Change, ClusterRecord } from 'kvorum/operations';
 import { ClusterChanges } from 'kvorum/operations';
 
-import { isTracked } from '../../lib/changes/tracked-fields';
+import { isTracked } from '../../lib/changes/lock/tracked-fields';
 
 const RUNNING: ClusterRecord = {
   platform: 'Deckhouse',

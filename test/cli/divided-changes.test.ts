@@ -3,9 +3,9 @@ import { join } from 'node:path';
 
 import { ClusterApp } from 'kvorum';
 
-import { compareClusters } from '../../lib/changes/compare';
-import type { ClusterRecord } from '../../lib/changes/cluster-record';
-import { Lock } from '../../lib/changes/lock';
+import { compareClusters } from '../../lib/changes/compare/compare';
+import type { ClusterRecord } from '../../lib/changes/lock/cluster-record';
+import { Lock } from '../../lib/changes/lock/lock';
 import { divideChanges } from '../../lib/cli/divided-changes';
 import type { Program } from '../cluster/changed-programs';
 import { onHosts } from '../cluster/deployed-programs';

@@ -5,9 +5,9 @@ import { ClusterApp } from 'kvorum';
 import { DeckhouseRelease } from 'kvorum/deckhouse';
 
 import { sentenceOf } from '../../lib/changes/change-report';
-import type { ClusterRecord } from '../../lib/changes/cluster-record';
-import { compareClusters } from '../../lib/changes/compare';
-import { Lock } from '../../lib/changes/lock';
+import { compareClusters } from '../../lib/changes/compare/compare';
+import type { ClusterRecord } from '../../lib/changes/lock/cluster-record';
+import { Lock } from '../../lib/changes/lock/lock';
 import type { OrdinaryPart } from '../../lib/cli/ordinary-changes';
 import { ordinaryPart } from '../../lib/cli/ordinary-changes';
 import type { Program } from '../cluster/changed-programs';

@@ -3,7 +3,7 @@ import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
-import { isRunning } from '../../lib/app/is-running';
+import { isRunning } from '../../lib/app/writer/is-running';
 import type { Ended } from '../../lib/cli/shell';
 import { runShell } from '../../lib/cli/shell';
 import { freshFolder } from '../support/folders';

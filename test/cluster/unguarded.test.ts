@@ -3,7 +3,7 @@ import { join } from 'node:path';
 
 import { ClusterApp } from 'kvorum';
 
-import { ProcessWrites } from '../../lib/app/process-writes';
+import { ProcessWrites } from '../../lib/app/writer/process-writes';
 import { found } from '../support/findings';
 import { freshFolder } from '../support/folders';
 import { silentStderr } from '../support/stderr';

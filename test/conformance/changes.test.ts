@@ -4,11 +4,11 @@ import { join } from 'node:path';
 
 import { loadAll } from 'js-yaml';
 
-import { guardedFields } from '../../lib/core/guarded-fields';
-import type { AnyShape } from '../../lib/core/shape';
-import { CLUSTER_CONFIGURATION } from '../../lib/deckhouse/kinds/cluster-configuration';
+import { guardedFields } from '../../lib/core/schema/guarded-fields';
+import type { AnyShape } from '../../lib/core/schema/shape';
+import { CLUSTER_CONFIGURATION } from '../../lib/deckhouse/kinds/dhctl/cluster-configuration';
+import { YANDEX_CLUSTER_CONFIGURATION } from '../../lib/deckhouse/kinds/dhctl/yandex-cluster-configuration';
 import { rootShape } from '../../lib/deckhouse/kinds/kind';
-import { YANDEX_CLUSTER_CONFIGURATION } from '../../lib/deckhouse/kinds/yandex-cluster-configuration';
 import { kvorum } from '../cli/kvorum';
 import { adopted, changed } from '../cluster/changed-programs';
 import { onHosts } from '../cluster/deployed-programs';

@@ -6,8 +6,8 @@ import { ExistingKeepalived } from '../../lib/balancer/existing/existing-keepali
 import { readHaproxy } from '../../lib/balancer/existing/read-haproxy';
 import { readKeepalived } from '../../lib/balancer/existing/read-keepalived';
 import { configurationText } from '../../lib/balancer/haproxy/lines';
-import { collectFindings } from '../../lib/core/findings';
-import type { SecretValue } from '../../lib/core/secret-value';
+import { collectFindings } from '../../lib/core/errors/findings';
+import type { SecretValue } from '../../lib/core/secrets/secret-value';
 import { kvorum } from '../cli/kvorum';
 import {
   FORMS,

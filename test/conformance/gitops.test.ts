@@ -7,7 +7,7 @@ import { loadAll } from 'js-yaml';
 import type { SopsEncryptionProps } from 'kvorum';
 import { ClusterApp, SecretValue, SopsEncryption } from 'kvorum';
 
-import { ProcessWrites } from '../../lib/app/process-writes';
+import { ProcessWrites } from '../../lib/app/writer/process-writes';
 import { edit } from '../cluster/changed-programs';
 import { onHosts } from '../cluster/deployed-programs';
 import { blocksOf } from '../docs/page';

@@ -11,8 +11,8 @@ import { LoginUser, SudoRules, TimeSync } from 'kvorum/machine';
 
 import { program } from '../../examples/kubeadm-bare-metal/main';
 import { initSecrets } from '../../lib/cli/secrets-init';
-import { toYaml } from '../../lib/core/yaml';
-import { KUBERNETES } from '../../lib/kubeadm/kubernetes-facts';
+import { toYaml } from '../../lib/core/output/yaml';
+import { KUBERNETES } from '../../lib/kubeadm/kubernetes/kubernetes-facts';
 import { copyWithLoader } from '../judges/dynamic-loader';
 import { IgnitionHost } from '../judges/ignition-host';
 import { CI_RELEASE, RELEASES } from '../judges/kubernetes-releases';

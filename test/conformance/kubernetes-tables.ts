@@ -4,15 +4,15 @@ import { join } from 'node:path';
 
 import { KubernetesVersion } from 'kvorum/kubeadm';
 
-import { COMPONENT_FLAGS } from '../../lib/kubeadm/component-flags';
-import { KUBERNETES, OLDEST_EXTERNAL_ETCD } from '../../lib/kubeadm/kubernetes-facts';
+import { COMPONENT_FLAGS } from '../../lib/kubeadm/kubernetes/component-flags';
+import { KUBERNETES, OLDEST_EXTERNAL_ETCD } from '../../lib/kubeadm/kubernetes/kubernetes-facts';
 import { inNamespaces } from '../judges/balancer';
-import { acceptedNames, helpByFlag, listedNames } from '../judges/component-flags';
 import type { Section } from '../judges/component-flags';
-import { binaryName, COMPONENTS, RELEASES } from '../judges/kubernetes-releases';
+import { acceptedNames, helpByFlag, listedNames } from '../judges/component-flags';
 import type { Minor } from '../judges/kubernetes-releases';
-import { must } from '../judges/run';
+import { binaryName, COMPONENTS, RELEASES } from '../judges/kubernetes-releases';
 import type { Outcome } from '../judges/run';
+import { must } from '../judges/run';
 import { describeConformance, judge } from '../judges/shared';
 import { freshFolder, pathsBelow } from '../support/folders';
 

@@ -22,9 +22,10 @@ import {
   YandexClusterConfiguration,
 } from 'kvorum/deckhouse';
 
-import { CLUSTER_CONFIGURATION_FIELDS } from '../../lib/deckhouse/kinds/cluster-configuration';
-import { STATIC_CLUSTER_CONFIGURATION_FIELDS } from '../../lib/deckhouse/kinds/static-cluster-configuration';
-import { YANDEX_CLUSTER_CONFIGURATION_FIELDS } from '../../lib/deckhouse/kinds/yandex-cluster-configuration';
+import type { AnyShape } from '../../lib/core/schema/shape';
+import { CLUSTER_CONFIGURATION_FIELDS } from '../../lib/deckhouse/kinds/dhctl/cluster-configuration';
+import { STATIC_CLUSTER_CONFIGURATION_FIELDS } from '../../lib/deckhouse/kinds/dhctl/static-cluster-configuration';
+import { YANDEX_CLUSTER_CONFIGURATION_FIELDS } from '../../lib/deckhouse/kinds/dhctl/yandex-cluster-configuration';
 import { CERT_MANAGER } from '../../lib/deckhouse/settings/cert-manager';
 import type { CniCiliumSettings } from '../../lib/deckhouse/settings/cni-cilium';
 import { CNI_CILIUM } from '../../lib/deckhouse/settings/cni-cilium';
@@ -33,12 +34,11 @@ import { DECKHOUSE_MODULE } from '../../lib/deckhouse/settings/deckhouse';
 import { GLOBAL } from '../../lib/deckhouse/settings/global';
 import { NODE_MANAGER } from '../../lib/deckhouse/settings/node-manager';
 import { USER_AUTHN } from '../../lib/deckhouse/settings/user-authn';
-import type { AnyShape } from '../../lib/core/shape';
+import { describeConformance } from '../judges/shared';
+import { codesOf } from '../support/errors';
+import { cases, runs } from '../support/seed';
 import { fitting } from './random-values';
 import { JUDGED_RELEASES, judgeDhctl, judgeSettings, schemaNeeds } from './settings';
-import { describeConformance } from '../judges/shared';
-import { cases, runs } from '../support/seed';
-import { codesOf } from '../support/errors';
 
 // What the library accepts, the platform's own schemas accept: module settings and the documents of dhctl.
 

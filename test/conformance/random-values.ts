@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 
-import type { AnyField, AnyShape, ObjectShape, StringShape } from '../../lib/core/shape';
+import type { AnyField, AnyShape, ObjectShape, StringShape } from '../../lib/core/schema/shape';
 import type { DeckhouseRelease } from '../../lib/deckhouse/release';
 
 /** What a generator needs to know beside the table: for whom it generates, and how texts that a table cannot say are made. */

@@ -3,7 +3,7 @@ import { generateKeyPairSync } from 'node:crypto';
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { toYaml } from '../../lib/core/yaml';
+import { toYaml } from '../../lib/core/output/yaml';
 import { ETCD_FLAG_NAMES } from '../../lib/kubeadm/configuration/etcd-flag-names';
 import { CI_RELEASE, RELEASES } from '../judges/kubernetes-releases';
 import { LineJudge } from '../judges/line-judge';

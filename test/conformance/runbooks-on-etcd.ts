@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { Operation, Plan } from 'kvorum/operations';
 import type { ClusterShape } from 'kvorum/operations';
 
-import { singleQuoted } from '../../lib/core/bash-word';
+import { singleQuoted } from '../../lib/core/output/bash-word';
 import type { EtcdMinor } from '../judges/etcd';
 import { EtcdHosts, HOSTS } from '../judges/etcd-hosts';
 import { until } from '../judges/run';

@@ -4,16 +4,16 @@ import { join } from 'node:path';
 
 import { loadAll } from 'js-yaml';
 
-import type { AnyField, AnyShape, Availability } from '../../lib/core/shape';
-import { featureGatesOf } from '../../lib/deckhouse/feature-gates';
+import type { AnyField, AnyShape, Availability } from '../../lib/core/schema/shape';
 import { KINDS } from '../../lib/deckhouse/kinds';
 import type { KindTable } from '../../lib/deckhouse/kinds/kind';
+import { featureGatesOf } from '../../lib/deckhouse/modules/feature-gates';
 import { DeckhouseRelease } from '../../lib/deckhouse/release';
 import { RAW_SETTINGS } from '../../lib/deckhouse/settings/raw';
-import { isInRelease, isPlatformKind } from './object-kinds';
-import { merged, schemaNeeds, schemaReleases } from './settings';
-import type { SchemaRelease } from './settings';
 import { describeConformance, shared } from '../judges/shared';
+import { isInRelease, isPlatformKind } from './object-kinds';
+import type { SchemaRelease } from './settings';
+import { merged, schemaNeeds, schemaReleases } from './settings';
 
 interface Schema {
   readonly properties?: Readonly<Record<string, Schema>>;

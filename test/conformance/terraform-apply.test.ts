@@ -3,7 +3,7 @@ import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 import { readFileSync, statSync, writeFileSync } from 'node:fs';
 
-import { ProcessWrites } from '../../lib/app/process-writes';
+import { ProcessWrites } from '../../lib/app/writer/process-writes';
 import { kvorum } from '../cli/kvorum';
 import { run, until } from '../judges/run';
 import { describeConformance, judge } from '../judges/shared';

@@ -1,7 +1,7 @@
 /** What `apply.sh` leaves in the metadata of machines, with Terraform and the provider of the tests. Nothing contacts a cloud. */
 import { readFileSync, writeFileSync } from 'node:fs';
 
-import { ProcessWrites } from '../../lib/app/process-writes';
+import { ProcessWrites } from '../../lib/app/writer/process-writes';
 import { must } from '../judges/run';
 import { describeConformance, judge } from '../judges/shared';
 import { terraformJudges, terraformNeeds } from '../judges/terraform';

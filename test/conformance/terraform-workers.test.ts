@@ -1,7 +1,7 @@
 /** Workers in Yandex Cloud, as `apply.sh` changes and destroys them. */
 import { writeFileSync } from 'node:fs';
 
-import { ProcessWrites } from '../../lib/app/process-writes';
+import { ProcessWrites } from '../../lib/app/writer/process-writes';
 import { describeConformance } from '../judges/shared';
 import { terraformNeeds } from '../judges/terraform';
 import { silentStderr } from '../support/stderr';

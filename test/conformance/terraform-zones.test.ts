@@ -1,5 +1,5 @@
 /** Hosts leave a zone: `apply.sh` at each moment of it, with Terraform. */
-import { ProcessWrites } from '../../lib/app/process-writes';
+import { ProcessWrites } from '../../lib/app/writer/process-writes';
 import { kvorum } from '../cli/kvorum';
 import { describeConformance } from '../judges/shared';
 import { terraformNeeds } from '../judges/terraform';

@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 
-import { streamText } from '../../lib/core/yaml';
+import { streamText } from '../../lib/core/output/yaml';
 import { readManifests } from '../judges/manifest-reader';
 import { must } from '../judges/run';
 import { describeConformance, judge } from '../judges/shared';

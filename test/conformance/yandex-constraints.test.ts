@@ -4,7 +4,7 @@ import { readFileSync } from 'node:fs';
 import { TerraformStack } from 'cdktf';
 
 import { ClusterApp } from '../../lib/app';
-import type { ObjectShape } from '../../lib/core/shape';
+import type { ObjectShape } from '../../lib/core/schema/shape';
 import { snakeCase } from '../../lib/terraform/render';
 import { describeConformance, shared } from '../judges/shared';
 import { yandexRules } from '../judges/terraform-rules';

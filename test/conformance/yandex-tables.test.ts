@@ -1,7 +1,7 @@
 /** The tables of the bindings against the schema that the provider reports of itself, property by property. */
 import { readFileSync } from 'node:fs';
 
-import type { AnyShape, ObjectShape } from '../../lib/core/shape';
+import type { AnyShape, ObjectShape } from '../../lib/core/schema/shape';
 import { snakeCase } from '../../lib/terraform/render';
 import { describeConformance, shared } from '../judges/shared';
 import type { Binding } from '../yandex/bindings';

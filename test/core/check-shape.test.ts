@@ -1,9 +1,9 @@
 import { Lazy } from 'cdk8s';
 
 import { SecretValue } from '../../lib/core';
-import type { Target } from '../../lib/core/check-shape';
-import { checkShape } from '../../lib/core/check-shape';
-import type { AnyShape } from '../../lib/core/shape';
+import type { Target } from '../../lib/core/schema/check-shape';
+import { checkShape } from '../../lib/core/schema/check-shape';
+import type { AnyShape } from '../../lib/core/schema/shape';
 import {
   atMostOneOf,
   decimal,
@@ -21,7 +21,7 @@ import {
   required,
   secret,
   text,
-} from '../../lib/core/shape';
+} from '../../lib/core/schema/shape';
 
 const target = (release: number, settings?: number): Target => ({
   name: `Platform 1.${release}`,

@@ -1,8 +1,8 @@
 import fc from 'fast-check';
 
 import { SecretValue } from '../../lib/core';
-import { closest, propertyPath, show, typeName } from '../../lib/core/format';
-import { isPlain, isUnresolved } from '../../lib/core/type-guards';
+import { closest, propertyPath, show, typeName } from '../../lib/core/errors/format';
+import { isPlain, isUnresolved } from '../../lib/core/schema/type-guards';
 import { runs } from '../support/seed';
 
 class Wheel {}

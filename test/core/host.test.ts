@@ -1,6 +1,6 @@
 import { isIP, isIPv6 } from 'node:net';
 
-import { HOST_FORM, inUrl, IPV6_FORM, isIpAddress, isSameHost } from '../../lib/core/host';
+import { HOST_FORM, inUrl, IPV6_FORM, isIpAddress, isSameHost } from '../../lib/core/values/host';
 
 const GROUPS = ['0', '1', 'fd00', 'ABCD', '12345', 'g', ''];
 

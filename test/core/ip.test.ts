@@ -1,5 +1,5 @@
 import { Cidr, Ipv4 } from '../../lib/core';
-import { ADDRESS_OR_NETWORK_FORM, IPV4_FORM, NETWORK_FORM } from '../../lib/core/ip';
+import { ADDRESS_OR_NETWORK_FORM, IPV4_FORM, NETWORK_FORM } from '../../lib/core/values/ip';
 import { codesOf, errorsOf } from '../support/errors';
 
 describe('Ipv4', () => {

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 
 import { Yaml } from 'cdk8s';
 
-import { plainYaml } from '../../lib/core/plain-yaml';
-import { documentText } from '../../lib/core/yaml';
+import { plainYaml } from '../../lib/core/output/plain-yaml';
+import { documentText } from '../../lib/core/output/yaml';
 import { Mulberry } from '../conformance/mulberry';
 import { SEED } from '../support/seed';
 

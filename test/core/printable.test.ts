@@ -1,10 +1,10 @@
 import { load } from 'js-yaml';
 
 import { KvorumError } from '../../lib/core';
-import { CORE } from '../../lib/core/codes';
-import { show } from '../../lib/core/format';
-import { printable } from '../../lib/core/printable';
-import { documentText } from '../../lib/core/yaml';
+import { CORE } from '../../lib/core/errors/codes';
+import { show } from '../../lib/core/errors/format';
+import { printable } from '../../lib/core/errors/printable';
+import { documentText } from '../../lib/core/output/yaml';
 
 const HOSTILE = [
   '\u001b[31m',

@@ -1,6 +1,6 @@
 import { SecretValue } from '../../lib/core';
-import { literalSecretFaults, replaceSecrets, secretsOf, wrapSecrets } from '../../lib/core/secret-fields';
-import { list, object, optional, secret, text } from '../../lib/core/shape';
+import { list, object, optional, secret, text } from '../../lib/core/schema/shape';
+import { literalSecretFaults, replaceSecrets, secretsOf, wrapSecrets } from '../../lib/core/secrets/secret-fields';
 import { errorsOf } from '../support/errors';
 
 interface Inner {

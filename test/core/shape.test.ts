@@ -1,5 +1,5 @@
-import type { AnyField, FieldsOf } from '../../lib/core/shape';
-import { decimal, flag, integer, json, list, map, object, oneOf, optional, required, text } from '../../lib/core/shape';
+import type { AnyField, FieldsOf } from '../../lib/core/schema/shape';
+import { decimal, flag, integer, json, list, map, object, oneOf, optional, required, text } from '../../lib/core/schema/shape';
 
 // Schemas that must not compile are in test/package/types/field-schemas.ts.
 interface Disk {

@@ -2,9 +2,9 @@ import fc from 'fast-check';
 import { Lazy } from 'cdk8s';
 
 import { SecretValue } from '../../lib/core';
-import { snapshot } from '../../lib/core/snapshot';
-import { runs } from '../support/seed';
+import { snapshot } from '../../lib/core/schema/snapshot';
 import { refusalsWithPath } from '../support/errors';
+import { runs } from '../support/seed';
 
 const fault = (value: unknown): string => refusalsWithPath(() => snapshot(value, 'c/x')).join();
 

@@ -1,4 +1,4 @@
-import { printWarning } from '../../lib/core/warn';
+import { printWarning } from '../../lib/core/errors/warn';
 
 test('many copies of the library in one process guard the stream once', () => {
   const write = jest.spyOn(process.stderr, 'write').mockReturnValue(true);
@@ -7,7 +7,7 @@ test('many copies of the library in one process guard the stream once', () => {
   for (let i = 0; i < 20; i++) {
     jest.isolateModules(() => {
       // eslint-disable-next-line @typescript-eslint/no-require-imports
-      (require('../../lib/core/warn') as { printWarning(text: string): void }).printWarning('again');
+      (require('../../lib/core/errors/warn') as { printWarning(text: string): void }).printWarning('again');
     });
   }
   expect(write).toHaveBeenCalledTimes(21);

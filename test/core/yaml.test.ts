@@ -1,10 +1,10 @@
 import { ApiObject, Chart, Yaml } from 'cdk8s';
 
 import { ClusterApp } from '../../lib/app';
-import type { SourceNode } from '../../lib/yaml/kubernetes/node';
 import { readSource } from '../../lib/audit/reader/source';
+import { documentText, streamText, toYaml } from '../../lib/core/output/yaml';
 import { readDocuments } from '../../lib/yaml/kubernetes/documents';
-import { documentText, streamText, toYaml } from '../../lib/core/yaml';
+import type { SourceNode } from '../../lib/yaml/kubernetes/node';
 import { SEED } from '../support/seed';
 import { arbitraryDocuments } from '../yaml/arbitrary-documents';
 

@@ -1,12 +1,12 @@
 import { ApiObject } from 'cdk8s';
 
-import { CloudEphemeralNodeGroup, CloudPermanentNodeGroup } from '../../lib/deckhouse/cloud-node-group';
-import type { CloudEphemeralNodeGroupProps } from '../../lib/deckhouse/cloud-node-group';
 import type { NodeGroupSpec } from '../../lib/deckhouse/kinds/node-group-spec';
+import type { CloudEphemeralNodeGroupProps } from '../../lib/deckhouse/nodes/cloud-node-group';
+import { CloudEphemeralNodeGroup, CloudPermanentNodeGroup } from '../../lib/deckhouse/nodes/cloud-node-group';
 import { YandexInstanceClass } from '../../lib/deckhouse/resources/cluster-objects';
-import { program } from './objects';
 import { refusals } from '../support/errors';
 import { found } from '../support/findings';
+import { program } from './objects';
 
 const MINIMUM: CloudEphemeralNodeGroupProps = {
   instanceClass: { kind: 'YandexInstanceClass', name: 'w' },

@@ -4,7 +4,7 @@ import type { ExistingHostsProps, HostGroup } from 'kvorum';
 import type { AddNodeGroupOptions, DeckhouseProps } from 'kvorum/deckhouse';
 import { Cni, Deckhouse, DeckhouseRelease, StaticNodeGroup } from 'kvorum/deckhouse';
 
-import type { ObjectShape } from '../../lib/core/shape';
+import type { ObjectShape } from '../../lib/core/schema/shape';
 import { NODE_GROUP_SPEC } from '../../lib/deckhouse/kinds/node-group-spec';
 import { fitting } from '../conformance/random-values';
 import { refusals, refusalsWithPath, errorsOf } from '../support/errors';

@@ -1,12 +1,12 @@
 import { Testing } from 'cdk8s';
 
 import { MultiMasterCluster } from '../../lib/cluster';
+import { givenProps } from '../../lib/core/schema/props';
 import { Deckhouse } from '../../lib/deckhouse/deckhouse';
-import { givenProps } from '../../lib/core/props';
 import { DeckhouseRelease } from '../../lib/deckhouse/release';
 import { StaticClusterConfiguration } from '../../lib/deckhouse/resources/dhctl-documents';
-import { program } from './objects';
 import { errorsOf, refusals } from '../support/errors';
+import { program } from './objects';
 
 describe('props', () => {
   it.each([undefined, null, {}])('%p are no props, and no fault', (props) => {

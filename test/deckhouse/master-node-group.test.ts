@@ -1,13 +1,13 @@
 import { ApiObject } from 'cdk8s';
 
-import { DeckhouseRelease } from '../../lib/deckhouse/release';
-import { MasterNodeGroup } from '../../lib/deckhouse/master-node-group';
-import type { MasterNodeGroupProps } from '../../lib/deckhouse/master-node-group';
-import { NodeGroup } from '../../lib/deckhouse/resources/cluster-objects';
 import type { NodeGroupSpec } from '../../lib/deckhouse/kinds/node-group-spec';
-import { program } from './objects';
+import type { MasterNodeGroupProps } from '../../lib/deckhouse/nodes/master-node-group';
+import { MasterNodeGroup } from '../../lib/deckhouse/nodes/master-node-group';
+import { DeckhouseRelease } from '../../lib/deckhouse/release';
+import { NodeGroup } from '../../lib/deckhouse/resources/cluster-objects';
 import { refusals } from '../support/errors';
 import { found } from '../support/findings';
+import { program } from './objects';
 
 const LABELS = { 'node-role.kubernetes.io/control-plane': '', 'node-role.kubernetes.io/master': '' };
 const TAINT = { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' };

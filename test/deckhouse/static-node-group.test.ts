@@ -1,11 +1,11 @@
 import { ApiObject } from 'cdk8s';
 
 import type { NodeGroupSpec } from '../../lib/deckhouse/kinds/node-group-spec';
-import { CloudStaticNodeGroup, StaticNodeGroup } from '../../lib/deckhouse/static-node-group';
-import type { StaticNodeGroupProps } from '../../lib/deckhouse/static-node-group';
-import { program } from './objects';
+import type { StaticNodeGroupProps } from '../../lib/deckhouse/nodes/static-node-group';
+import { CloudStaticNodeGroup, StaticNodeGroup } from '../../lib/deckhouse/nodes/static-node-group';
 import { refusals } from '../support/errors';
 import { found } from '../support/findings';
+import { program } from './objects';
 
 describe.each([
   ['Static', StaticNodeGroup],

@@ -15,7 +15,7 @@ import {
 import type { KubeadmProps } from 'kvorum/kubeadm';
 import { MachineOs } from 'kvorum/machine';
 
-import { ProcessWrites } from '../../lib/app/process-writes';
+import { ProcessWrites } from '../../lib/app/writer/process-writes';
 import { initSecrets } from '../../lib/cli/secrets-init';
 import { CI_RELEASE } from '../judges/kubernetes-releases';
 import type { Outcome } from '../judges/run';

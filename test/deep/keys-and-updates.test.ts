@@ -7,7 +7,7 @@ import { EtcdVersion } from 'kvorum/etcd';
 import type { KubeadmProps } from 'kvorum/kubeadm';
 import { KubeadmRunbooks } from 'kvorum/operations';
 
-import { ProcessWrites } from '../../lib/app/process-writes';
+import { ProcessWrites } from '../../lib/app/writer/process-writes';
 import type { WrittenPlan } from '../../lib/changes/written-plan';
 import { kvorum } from '../cli/kvorum';
 import { KubeadmCluster } from '../clusters/kubeadm-cluster';

@@ -2,8 +2,8 @@
 import { existsSync, mkdirSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
-import type { BackupStep } from '../../lib/etcd/backup-script';
-import { backupScript } from '../../lib/etcd/backup-script';
+import type { BackupStep } from '../../lib/etcd/backup/backup-script';
+import { backupScript } from '../../lib/etcd/backup/backup-script';
 import { must, run } from '../judges/run';
 import { assertNoUnknownCommands, stubShellEnv } from '../runbooks/stub-shell';
 import { entriesOf, freshFolder } from '../support/folders';

@@ -1,6 +1,6 @@
 import { basename, join } from 'node:path';
 
-import { ARBITER, ARBITER_TRAITS } from '../../lib/deckhouse/arbiter';
+import { ARBITER, ARBITER_TRAITS } from '../../lib/deckhouse/nodes/arbiter';
 import { kvorum } from '../cli/kvorum';
 import { entriesOf, freshFolder, textsBelow } from '../support/folders';
 import type { Files } from './samples';

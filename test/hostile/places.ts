@@ -1,4 +1,4 @@
-import { isPlain } from '../../lib/core/type-guards';
+import { isPlain } from '../../lib/core/schema/type-guards';
 
 /** The keys and indexes that lead to a value. */
 export type Place = readonly (string | number)[];

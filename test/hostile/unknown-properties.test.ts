@@ -1,6 +1,6 @@
 import { ClusterApp, KvorumError } from 'kvorum';
 
-import { isPlain } from '../../lib/core/type-guards';
+import { isPlain } from '../../lib/core/schema/type-guards';
 import { silentStderr } from '../support/stderr';
 import type { Place } from './places';
 import { placesOf, replacedAt, valueAt } from './places';

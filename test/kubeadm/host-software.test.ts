@@ -6,7 +6,7 @@ import type { KubeadmProps } from 'kvorum/kubeadm';
 import { BlockDevice, DataDisk, MachineOs } from 'kvorum/machine';
 import type { IMachinePart } from 'kvorum/machine';
 
-import { fullImageName } from '../../lib/core/image-name';
+import { fullImageName } from '../../lib/core/values/image-name';
 import { textOf, unitOf } from '../machine/machines';
 import { refusals } from '../support/errors';
 import { findingsOf } from '../support/findings';

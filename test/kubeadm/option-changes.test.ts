@@ -9,7 +9,7 @@ import { ClusterSecrets } from 'kvorum/kubeadm';
 import type { KubeadmProps } from 'kvorum/kubeadm';
 import { MachineOs } from 'kvorum/machine';
 
-import { ProcessWrites } from '../../lib/app/process-writes';
+import { ProcessWrites } from '../../lib/app/writer/process-writes';
 import { kvorum } from '../cli/kvorum';
 import type { Program } from '../cluster/changed-programs';
 import { adopted, changed, edit, outputOf } from '../cluster/changed-programs';

@@ -1,7 +1,7 @@
 import type { ClusterRecord } from 'kvorum/operations';
 
-import { isTracked, OF_VERSION_1 } from '../../lib/changes/tracked-fields';
-import type { AnyShape } from '../../lib/core/shape';
+import { isTracked, OF_VERSION_1 } from '../../lib/changes/lock/tracked-fields';
+import type { AnyShape } from '../../lib/core/schema/shape';
 import { KINDS } from '../../lib/deckhouse/kinds';
 import { rootShape, secretShape } from '../../lib/deckhouse/kinds/kind';
 import { MODULE_CONFIG } from '../../lib/deckhouse/kinds/module-config';

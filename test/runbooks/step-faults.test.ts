@@ -1,8 +1,8 @@
 import type { ClusterShape } from 'kvorum/operations';
 import { Operation } from 'kvorum/operations';
 
+import { withdraw } from '../../lib/kubeadm/runbooks/masters/scale-masters';
 import { Plan } from '../../lib/runbooks/plan';
-import { withdraw } from '../../lib/kubeadm/runbooks/scale-masters';
 import { backUpNow } from '../../lib/runbooks/procedures/back-up';
 import type { Step } from '../../lib/runbooks/step';
 import { scriptsOf, SHAPES } from './every-plan';

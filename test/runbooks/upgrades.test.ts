@@ -2,7 +2,7 @@ import { EtcdVersion } from 'kvorum/etcd';
 import { KubernetesVersion } from 'kvorum/kubeadm';
 import { Operation, Plan } from 'kvorum/operations';
 
-import { KUBERNETES } from '../../lib/kubeadm/kubernetes-facts';
+import { KUBERNETES } from '../../lib/kubeadm/kubernetes/kubernetes-facts';
 import { refusals } from '../support/errors';
 import { idsOf, planOf } from './plan-of';
 import { etcdShape, hosts, kubeadmShape, mastersAlone } from './shapes';

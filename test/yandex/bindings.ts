@@ -4,9 +4,9 @@ import { join } from 'node:path';
 
 import type { Construct } from 'constructs';
 
-import type { AnyShape, StringShape } from '../../lib/core/shape';
-import { TerraformExpression } from '../../lib/yandex';
+import type { AnyShape, StringShape } from '../../lib/core/schema/shape';
 import type { ResourceTable } from '../../lib/terraform/check-config';
+import { TerraformExpression } from '../../lib/yandex';
 
 /** A class of the bindings. */
 export interface Binding {

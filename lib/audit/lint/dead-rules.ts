@@ -1,4 +1,4 @@
-import { defineFinding } from '../../core/finding-type';
+import { defineFinding } from '../../core/errors/finding-type';
 import type { AuditFault } from '../fault';
 import type { AuditPolicySpec, AuditRuleSpec } from '../model';
 

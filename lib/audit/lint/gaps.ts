@@ -1,6 +1,6 @@
-import { show } from '../../core/format';
-import type { AuditRuleSpec } from '../model';
+import { show } from '../../core/errors/format';
 import { resourceMatches } from '../match';
+import type { AuditRuleSpec } from '../model';
 import type { Lint } from './lint';
 import { policyLint } from './lint';
 

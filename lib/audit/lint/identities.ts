@@ -1,4 +1,4 @@
-import { show } from '../../core/format';
+import { show } from '../../core/errors/format';
 import type { Lint } from './lint';
 import { ruleLint } from './lint';
 

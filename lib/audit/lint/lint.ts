@@ -1,6 +1,6 @@
-import type { FindingDetails } from '../../core/error';
-import { defineFinding } from '../../core/finding-type';
-import type { FindingType } from '../../core/finding-type';
+import type { FindingDetails } from '../../core/errors/error';
+import type { FindingType } from '../../core/errors/finding-type';
+import { defineFinding } from '../../core/errors/finding-type';
 import type { AuditFault, PathStep } from '../fault';
 import type { AuditPolicySpec, AuditRuleSpec } from '../model';
 

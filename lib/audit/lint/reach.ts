@@ -1,6 +1,6 @@
-import { show } from '../../core/format';
-import { AUDIT_STAGES } from '../model';
+import { show } from '../../core/errors/format';
 import type { AuditPolicySpec, AuditRuleSpec } from '../model';
+import { AUDIT_STAGES } from '../model';
 import { firstCovering } from './earlier-rules';
 import type { Lint } from './lint';
 import { policyLint, ruleLint } from './lint';

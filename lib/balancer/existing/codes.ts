@@ -1,4 +1,4 @@
-import { defineFinding } from '../../core/finding-type';
+import { defineFinding } from '../../core/errors/finding-type';
 
 /** The codes of configurations that people have written. */
 export const BALANCER_FILE = {

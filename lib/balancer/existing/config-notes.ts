@@ -1,5 +1,5 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { closest, show } from '../../core/format';
+import { closest, show } from '../../core/errors/format';
+import type { ShapeFault } from '../../core/schema/check-shape';
 import { BALANCER_FILE } from './codes';
 
 /** A line of a configuration without its comment. `start` and `end` are offsets in the file. */

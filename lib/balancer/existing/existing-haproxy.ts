@@ -1,7 +1,7 @@
 import type { Construct } from 'constructs';
 
-import { OutputFile } from '../../core/output-file';
-import { checkedProps } from '../../core/props';
+import { OutputFile } from '../../core/output/output-file';
+import { checkedProps } from '../../core/schema/props';
 import { configurationAdvice } from '../haproxy/advice';
 import { configurationFaults } from '../haproxy/faults';
 import { configurationText } from '../haproxy/lines';

@@ -1,11 +1,11 @@
 import type { Construct } from 'constructs';
 
-import type { Fields } from '../../core/fields-at';
-import { OutputFile } from '../../core/output-file';
-import { checkedProps } from '../../core/props';
-import { SecretValue } from '../../core/secret-value';
-import type { ObjectShape } from '../../core/shape';
-import { object } from '../../core/shape';
+import { OutputFile } from '../../core/output/output-file';
+import type { Fields } from '../../core/schema/fields-at';
+import { checkedProps } from '../../core/schema/props';
+import type { ObjectShape } from '../../core/schema/shape';
+import { object } from '../../core/schema/shape';
+import { SecretValue } from '../../core/secrets/secret-value';
 import { block } from '../keepalived/vrrp-instance';
 import { hostFaults } from './keepalived-faults';
 import type { ExistingKeepalivedProps } from './keepalived-props';

@@ -1,6 +1,6 @@
-import { ANY_TARGET, checkShape } from '../../core/check-shape';
-import { fieldsAt, itemsAt } from '../../core/fields-at';
-import type { AnyShape } from '../../core/shape';
+import { ANY_TARGET, checkShape } from '../../core/schema/check-shape';
+import { fieldsAt, itemsAt } from '../../core/schema/fields-at';
+import type { AnyShape } from '../../core/schema/shape';
 import { PROPS } from '../haproxy/tables';
 import { PORT_RANGE, TIME_PATTERN } from '../patterns';
 import { BALANCER_FILE } from './codes';

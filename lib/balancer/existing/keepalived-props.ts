@@ -1,6 +1,6 @@
-import type { SecretValue } from '../../core/secret-value';
-import type { FieldsOf } from '../../core/shape';
-import { decimal, flag, integer, list, object, oneOf, optional, required, secret, text } from '../../core/shape';
+import type { FieldsOf } from '../../core/schema/shape';
+import { decimal, flag, integer, list, object, oneOf, optional, required, secret, text } from '../../core/schema/shape';
+import type { SecretValue } from '../../core/secrets/secret-value';
 import { LINE_PATTERN } from '../../systemd/directives';
 import { WORD_PATTERN } from '../patterns';
 

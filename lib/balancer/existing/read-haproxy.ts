@@ -1,7 +1,7 @@
-import { CORE } from '../../core/codes';
-import type { Fields } from '../../core/fields-at';
-import { fieldAt, itemsAt } from '../../core/fields-at';
-import type { FindingType } from '../../core/finding-type';
+import { CORE } from '../../core/errors/codes';
+import type { FindingType } from '../../core/errors/finding-type';
+import type { Fields } from '../../core/schema/fields-at';
+import { fieldAt, itemsAt } from '../../core/schema/fields-at';
 import { BALANCER, HAPROXY } from '../codes';
 import { keywordOf, SECTIONS } from '../extra-lines';
 import { configurationAdvice } from '../haproxy/advice';

@@ -1,9 +1,9 @@
-import { ANY_TARGET, checkShape } from '../../core/check-shape';
-import type { Fields } from '../../core/fields-at';
-import { itemsAt } from '../../core/fields-at';
-import { propertyPath } from '../../core/format';
-import type { AnyShape, ObjectShape } from '../../core/shape';
-import { object } from '../../core/shape';
+import { propertyPath } from '../../core/errors/format';
+import { ANY_TARGET, checkShape } from '../../core/schema/check-shape';
+import type { Fields } from '../../core/schema/fields-at';
+import { itemsAt } from '../../core/schema/fields-at';
+import type { AnyShape, ObjectShape } from '../../core/schema/shape';
+import { object } from '../../core/schema/shape';
 import { BALANCER_FILE } from './codes';
 import type { ConfigLine } from './config-notes';
 import { configLines, ConfigNotes } from './config-notes';

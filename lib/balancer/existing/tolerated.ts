@@ -1,8 +1,8 @@
 import type { IConstruct } from 'constructs';
 
-import type { ShapeFault } from '../../core/check-shape';
-import type { FindingType } from '../../core/finding-type';
-import { Findings } from '../../core/findings';
+import type { FindingType } from '../../core/errors/finding-type';
+import { Findings } from '../../core/errors/findings';
+import type { ShapeFault } from '../../core/schema/check-shape';
 import { BALANCER, HAPROXY, KEEPALIVED } from '../codes';
 import { BALANCER_FILE } from './codes';
 

@@ -1,5 +1,5 @@
-import type { FindingDetails } from '../../core/error';
-import type { FindingType } from '../../core/finding-type';
+import type { FindingDetails } from '../../core/errors/error';
+import type { FindingType } from '../../core/errors/finding-type';
 import { HAPROXY } from '../codes';
 import { keywordOf } from '../extra-lines';
 import { STATS_BIND, STATS_NAME } from './lines';

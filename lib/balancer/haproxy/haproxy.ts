@@ -1,12 +1,12 @@
 import type { Construct } from 'constructs';
 
-import { Findings } from '../../core/findings';
+import { Findings } from '../../core/errors/findings';
 import { hasMark } from '../../core/mark';
-import { OutputFile } from '../../core/output-file';
+import { OutputFile } from '../../core/output/output-file';
+import { checkedOnce } from '../own-props';
 import type { BalancerAdvice } from './advice';
 import { configurationAdvice } from './advice';
 import { configurationFaults } from './faults';
-import { checkedOnce } from '../own-props';
 import { configurationText, STATS_BIND } from './lines';
 import type { HaproxyProps } from './sections';
 import { effective } from './server-faults';

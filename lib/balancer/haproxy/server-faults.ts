@@ -1,11 +1,11 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { CORE } from '../../core/codes';
-import { DnsName } from '../../core/dns-name';
-import { fault, patternFault } from '../../core/fault';
-import { Ipv4 } from '../../core/ip';
+import { CORE } from '../../core/errors/codes';
+import { fault, patternFault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { DnsName } from '../../core/values/dns-name';
+import { Ipv4 } from '../../core/values/ip';
 import { HAPROXY } from '../codes';
-import type { HaproxyCheckRequest, HaproxyServerOptions } from './server';
 import type { HaproxyBackend, HaproxyDefaults } from './sections';
+import type { HaproxyCheckRequest, HaproxyServerOptions } from './server';
 
 /** The faults of the servers of a backend and of what they are checked by. */
 export function serverFaults(backend: HaproxyBackend, at: string, defaults: HaproxyDefaults): readonly ShapeFault[] {

@@ -1,6 +1,6 @@
-import { NETWORK_FORM } from '../../core/ip';
-import { PLAIN_PATH_PATTERN, USER_NAME_PATTERN } from '../../core/patterns';
-import { either, flag, integer, list, map, object, oneOf, optional, required, text } from '../../core/shape';
+import { PLAIN_PATH_PATTERN, USER_NAME_PATTERN } from '../../core/schema/patterns';
+import { either, flag, integer, list, map, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { NETWORK_FORM } from '../../core/values/ip';
 import { LINE_PATTERN } from '../../systemd/directives';
 import { NAME_PATTERN, PORT_RANGE, TIME_PATTERN, WORD_PATTERN } from '../patterns';
 import type { HaproxyGlobal, HaproxyLog } from './global';
@@ -13,7 +13,6 @@ import type {
   HaproxyServerTimeouts,
   HaproxyTimeouts,
 } from './options';
-import type { HaproxyCheckRequest, HaproxyServer, HaproxyServerOptions } from './server';
 import type {
   HaproxyBackend,
   HaproxyDefaults,
@@ -22,6 +21,7 @@ import type {
   HaproxyProps,
   HaproxyStats,
 } from './sections';
+import type { HaproxyCheckRequest, HaproxyServer, HaproxyServerOptions } from './server';
 
 const TIME = text(TIME_PATTERN);
 const NAME = required(text(NAME_PATTERN));

@@ -1,11 +1,11 @@
 import type { Construct } from 'constructs';
 
-import type { ShapeFault } from '../../core/check-shape';
-import { fault } from '../../core/fault';
+import { fault } from '../../core/errors/fault';
 import { hasMark } from '../../core/mark';
-import { OutputFile } from '../../core/output-file';
-import { PLAIN_PATH_PATTERN, USER_NAME_PATTERN } from '../../core/patterns';
-import { instance, integer, list, object, oneOf, optional, required, text } from '../../core/shape';
+import { OutputFile } from '../../core/output/output-file';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { PLAIN_PATH_PATTERN, USER_NAME_PATTERN } from '../../core/schema/patterns';
+import { instance, integer, list, object, oneOf, optional, required, text } from '../../core/schema/shape';
 import { LINE_PATTERN } from '../../systemd/directives';
 import { KEEPALIVED } from '../codes';
 import { checkedOnce } from '../own-props';

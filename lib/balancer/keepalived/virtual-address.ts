@@ -1,22 +1,22 @@
 import { createHash } from 'node:crypto';
 
-import type { ShapeFault } from '../../core/check-shape';
-import { CORE } from '../../core/codes';
-import { KvorumError, raise } from '../../core/error';
-import { fault } from '../../core/fault';
-import { show } from '../../core/format';
-import { Cidr, Ipv4, IPV4_FORM, NETWORK_FORM } from '../../core/ip';
-import { checkedProps } from '../../core/props';
-import { decimal, integer, list, object, optional, required, text } from '../../core/shape';
+import { CORE } from '../../core/errors/codes';
+import { KvorumError, raise } from '../../core/errors/error';
+import { fault } from '../../core/errors/fault';
+import { show } from '../../core/errors/format';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { checkedProps } from '../../core/schema/props';
+import { decimal, integer, list, object, optional, required, text } from '../../core/schema/shape';
+import { Cidr, Ipv4, IPV4_FORM, NETWORK_FORM } from '../../core/values/ip';
 import { INTERFACE_PATTERN } from '../../machine/entries/patterns';
 import { HEALTH_PORT } from '../api-server-balancer';
 import { KEEPALIVED } from '../codes';
-import { NAME_PATTERN, PORT_RANGE } from '../patterns';
 import { ownProps } from '../own-props';
-import { Keepalived } from './keepalived';
+import { NAME_PATTERN, PORT_RANGE } from '../patterns';
 import type { KeepalivedProps } from './keepalived';
-import { EVERYBODYS_ID, VrrpInstance } from './vrrp-instance';
+import { Keepalived } from './keepalived';
 import type { StayingInstanceProps } from './vrrp-instance';
+import { EVERYBODYS_ID, VrrpInstance } from './vrrp-instance';
 
 /** A host that can hold the virtual address. */
 export interface VirtualAddressHost {

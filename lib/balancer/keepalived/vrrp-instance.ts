@@ -1,11 +1,11 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { fault } from '../../core/fault';
-import { IPV4_FORM } from '../../core/ip';
+import { fault } from '../../core/errors/fault';
 import { hasMark } from '../../core/mark';
-import type { FieldsOf } from '../../core/shape';
-import { decimal, integer, list, object, optional, required, text } from '../../core/shape';
-import { LINE_PATTERN } from '../../systemd/directives';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import type { FieldsOf } from '../../core/schema/shape';
+import { decimal, integer, list, object, optional, required, text } from '../../core/schema/shape';
+import { IPV4_FORM } from '../../core/values/ip';
 import { INTERFACE_PATTERN } from '../../machine/entries/patterns';
+import { LINE_PATTERN } from '../../systemd/directives';
 import { KEEPALIVED } from '../codes';
 import { checkedOnce } from '../own-props';
 import { NAME_PATTERN } from '../patterns';

@@ -1,6 +1,6 @@
-import { Quantity } from '../../core/quantity';
-import { holdsPlaceholder } from '../../core/secret-value';
-import { isPlain } from '../../core/type-guards';
+import { isPlain } from '../../core/schema/type-guards';
+import { holdsPlaceholder } from '../../core/secrets/secret-value';
+import { Quantity } from '../../core/values/quantity';
 import type { ClusterObject } from '../kubectl';
 
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';

@@ -1,7 +1,7 @@
 import type { Change } from '../../changes/change';
 import { inOrder } from '../../changes/change';
-import { subjectOf } from '../../changes/object-keys';
-import { holdsPlaceholder } from '../../core/secret-value';
+import { subjectOf } from '../../changes/lock/object-keys';
+import { holdsPlaceholder } from '../../core/secrets/secret-value';
 import type { ClusterObject, Kubectl } from '../kubectl';
 import { appliedObject, fieldOf } from './applied-object';
 import { fieldChanges } from './field-changes';

@@ -2,7 +2,7 @@ import { basename, dirname } from 'node:path';
 
 import { readHaproxy } from '../../balancer/existing/read-haproxy';
 import { readKeepalived } from '../../balancer/existing/read-keepalived';
-import { KvorumError } from '../../core/error';
+import { KvorumError } from '../../core/errors/error';
 import { variablesIn } from '../../existing/secret-text';
 import type { Draft } from './draft';
 import { SCOPE } from './draft';

@@ -1,7 +1,7 @@
-import { checkShape } from '../../core/check-shape';
-import type { Fields } from '../../core/fields-at';
-import { fieldAt, fieldsAt, itemsAt } from '../../core/fields-at';
-import { CLOUD_KINDS } from '../../deckhouse/kinds/cloud-configuration';
+import { checkShape } from '../../core/schema/check-shape';
+import type { Fields } from '../../core/schema/fields-at';
+import { fieldAt, fieldsAt, itemsAt } from '../../core/schema/fields-at';
+import { CLOUD_KINDS } from '../../deckhouse/kinds/dhctl/cloud-configuration';
 import type { DeckhouseRelease, TypedModule } from '../../deckhouse/release';
 import { MODULES } from '../../deckhouse/settings/modules';
 import { toRelease } from '../../deckhouse/settings/to-release';

@@ -1,8 +1,8 @@
-import type { Fields } from '../../core/fields-at';
-import { fieldAt, fieldsAt, itemsAt, omitting, stringAt } from '../../core/fields-at';
-import { ARBITER, ARBITER_TRAITS } from '../../deckhouse/arbiter';
+import type { Fields } from '../../core/schema/fields-at';
+import { fieldAt, fieldsAt, itemsAt, omitting, stringAt } from '../../core/schema/fields-at';
 import type { NodeTemplate } from '../../deckhouse/kinds/node-group-instances';
-import { TRAITS } from '../../deckhouse/node-group-options';
+import { ARBITER, ARBITER_TRAITS } from '../../deckhouse/nodes/arbiter';
+import { TRAITS } from '../../deckhouse/nodes/node-group-options';
 import type { SourceObject } from '../../existing/source-object';
 import type { ExistingHost, ExistingWorker } from '../../roles/existing-hosts-props';
 import type { Draft } from './draft';

@@ -1,6 +1,6 @@
 import { basename, dirname, resolve } from 'node:path';
 
-import { bashWord } from '../../core/bash-word';
+import { bashWord } from '../../core/output/bash-word';
 import type { InputFile } from '../../existing/input-files';
 import type { Inventory } from '../../existing/inventory';
 import { withoutRepeats } from '../../existing/repeated-objects';

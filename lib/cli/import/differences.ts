@@ -1,10 +1,10 @@
 import { isDeepStrictEqual } from 'node:util';
 
 import { configLines } from '../../balancer/existing/config-notes';
-import type { Fields } from '../../core/fields-at';
-import { fieldAt, fieldsAt, omitting } from '../../core/fields-at';
-import { propertyPath, show } from '../../core/format';
-import { isPlain } from '../../core/type-guards';
+import { propertyPath, show } from '../../core/errors/format';
+import type { Fields } from '../../core/schema/fields-at';
+import { fieldAt, fieldsAt, omitting } from '../../core/schema/fields-at';
+import { isPlain } from '../../core/schema/type-guards';
 import { AUDIT_SECRET } from '../../deckhouse/rules/audit';
 import { policyFileOf } from '../../existing/check/audit';
 import type { SourceObject } from '../../existing/source-object';

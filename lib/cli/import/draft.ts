@@ -1,8 +1,8 @@
 import { basename } from 'node:path';
 
-import type { Fields } from '../../core/fields-at';
-import { omitting } from '../../core/fields-at';
-import { isAcknowledgeable } from '../../core/finding-type';
+import { isAcknowledgeable } from '../../core/errors/finding-type';
+import type { Fields } from '../../core/schema/fields-at';
+import { omitting } from '../../core/schema/fields-at';
 import { apiVersionOf } from '../../deckhouse/kinds/kind';
 import { DeckhouseRelease } from '../../deckhouse/release';
 import type { FilesVerdict } from '../../existing/check/check-files';

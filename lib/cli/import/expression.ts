@@ -2,18 +2,18 @@ import { join } from 'node:path';
 
 import { Chart, JsonPatch } from 'cdk8s';
 
-import type { Fields } from '../../core/fields-at';
-import { printable } from '../../core/printable';
-import { isPlain } from '../../core/type-guards';
-import { referenceTo, variablesIn } from '../../existing/secret-text';
-import { importLine } from '../init/cluster-programs';
 import * as root from '../..';
 import * as audit from '../../audit';
 import * as balancer from '../../balancer';
+import { printable } from '../../core/errors/printable';
+import type { Fields } from '../../core/schema/fields-at';
+import { isPlain } from '../../core/schema/type-guards';
 import * as deckhouse from '../../deckhouse';
 import * as etcd from '../../etcd';
 import * as existing from '../../existing';
+import { referenceTo, variablesIn } from '../../existing/secret-text';
 import * as kubeadm from '../../kubeadm';
+import { importLine } from '../init/cluster-programs';
 
 const MODULES: Readonly<Record<string, Fields>> = {
   cdk8s: { Chart, JsonPatch },

@@ -1,7 +1,7 @@
 import { API_SERVER_PORT } from '../../balancer/api-server-balancer';
 import { readHaproxy } from '../../balancer/existing/read-haproxy';
-import { fieldsAt, itemsAt, stringAt } from '../../core/fields-at';
-import { Ipv4 } from '../../core/ip';
+import { fieldsAt, itemsAt, stringAt } from '../../core/schema/fields-at';
+import { Ipv4 } from '../../core/values/ip';
 import type { ExistingHost } from '../../roles/existing-hosts-props';
 import type { Draft } from './draft';
 import { NoWholeCluster } from './draft';

@@ -1,5 +1,5 @@
-import { KvorumError } from '../../core/error';
-import { findingType, isAcknowledgeable } from '../../core/finding-type';
+import { KvorumError } from '../../core/errors/error';
+import { findingType, isAcknowledgeable } from '../../core/errors/finding-type';
 import { DeckhouseRelease } from '../../deckhouse/release';
 import { UNREAD_FORMATS } from '../../existing/check/check-files';
 import type { SourceObject } from '../../existing/source-object';

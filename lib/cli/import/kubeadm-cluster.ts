@@ -1,8 +1,8 @@
 import { isDeepStrictEqual } from 'node:util';
 
-import type { Fields } from '../../core/fields-at';
-import { fieldAt, fieldsAt, itemsAt, omitting, stringAt } from '../../core/fields-at';
-import { isPlain } from '../../core/type-guards';
+import type { Fields } from '../../core/schema/fields-at';
+import { fieldAt, fieldsAt, itemsAt, omitting, stringAt } from '../../core/schema/fields-at';
+import { isPlain } from '../../core/schema/type-guards';
 import { isControlPlanePod } from '../../existing/repeated-objects';
 import type { SourceObject } from '../../existing/source-object';
 import { knownVersion } from '../../kubeadm/existing/document-faults';

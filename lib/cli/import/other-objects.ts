@@ -1,5 +1,5 @@
-import { fieldAt, omitting } from '../../core/fields-at';
-import { toYaml } from '../../core/yaml';
+import { toYaml } from '../../core/output/yaml';
+import { fieldAt, omitting } from '../../core/schema/fields-at';
 import { missingObjects } from '../../existing/deckhouse-object';
 import { EMBEDDED } from '../../existing/inventory';
 import type { SourceObject } from '../../existing/source-object';

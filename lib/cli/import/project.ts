@@ -1,4 +1,4 @@
-import { Lock } from '../../changes/lock';
+import { Lock } from '../../changes/lock/lock';
 import { KINDS } from '../../deckhouse/kinds';
 import { NEW_PROGRAM } from '../command-table';
 import type { Choices } from '../init/choices';

@@ -1,4 +1,4 @@
-import { fieldAt, fieldsAt, stringAt } from '../../core/fields-at';
+import { fieldAt, fieldsAt, stringAt } from '../../core/schema/fields-at';
 import { KINDS } from '../../deckhouse/kinds';
 import { AUDIT_IDENTITY } from '../../existing/deckhouse-object';
 import type { InputFile } from '../../existing/input-files';

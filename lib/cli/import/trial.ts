@@ -3,7 +3,7 @@ import { tmpdir } from 'node:os';
 import { join } from 'node:path';
 
 import { ClusterApp } from '../../app/cluster-app';
-import type { RenderedFile } from '../../app/rendered-file';
+import type { RenderedFile } from '../../app/synth/rendered-file';
 import { policyFileOf } from '../../existing/check/audit';
 import { Inventory } from '../../existing/inventory';
 import type { SourceObject } from '../../existing/source-object';

@@ -1,5 +1,5 @@
 import { DeckhouseRelease } from '../../deckhouse/release';
-import { newZones } from '../../deckhouse/rules/yandex-zones';
+import { newZones } from '../../deckhouse/rules/yandex/zones';
 import type { Choices } from './choices';
 import type { Part } from './program-part';
 import { numbers, quoted, sshPublicKey } from './program-part';

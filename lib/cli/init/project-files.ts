@@ -1,4 +1,4 @@
-import { sorted } from '../../changes/lock-text';
+import { sorted } from '../../changes/lock/lock-text';
 import type { Choices } from './choices';
 import { clusterProgram, importLine } from './cluster-programs';
 import { pipeline } from './pipelines';

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 
-import { printable } from '../../core/printable';
+import { printable } from '../../core/errors/printable';
 import { CommandFault } from '../command-faults';
 
 /** The CA of a cluster and an administrator's certificate and key, each as base64 of PEM. */

@@ -1,4 +1,4 @@
-import type { ClusterRecord } from '../../changes/cluster-record';
+import type { ClusterRecord } from '../../changes/lock/cluster-record';
 
 /** A URL at which clients may reach the API. */
 export interface ApiAddress {

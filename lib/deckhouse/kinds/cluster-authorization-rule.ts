@@ -1,9 +1,9 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { isUnresolved } from '../../core/check-shape';
-import { CORE } from '../../core/codes';
-import { LABEL_KEY_FORM } from '../../core/labels';
-import { LABEL_PATTERN } from '../../core/patterns';
-import { exactlyOneOf, flag, list, map, object, oneOf, optional, required, text } from '../../core/shape';
+import { CORE } from '../../core/errors/codes';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { isUnresolved } from '../../core/schema/check-shape';
+import { LABEL_PATTERN } from '../../core/schema/patterns';
+import { exactlyOneOf, flag, list, map, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { LABEL_KEY_FORM } from '../../core/values/labels';
 import type { FieldValues, PlatformKind } from './kind';
 import { OBJECT_NAME } from './kind';
 import type { LabelSelector } from './node-group-instances';

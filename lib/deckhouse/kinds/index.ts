@@ -1,9 +1,12 @@
-import { OPEN_CLOUD_TABLES } from './cloud-configuration';
 import { CLUSTER_AUTHORIZATION_RULE } from './cluster-authorization-rule';
-import { CLUSTER_CONFIGURATION } from './cluster-configuration';
+import { OPEN_CLOUD_TABLES } from './dhctl/cloud-configuration';
+import { CLUSTER_CONFIGURATION } from './dhctl/cluster-configuration';
+import { INIT_CONFIGURATION } from './dhctl/init-configuration';
+import { SSH_CONFIG, SSH_HOST } from './dhctl/ssh-config';
+import { STATIC_CLUSTER_CONFIGURATION } from './dhctl/static-cluster-configuration';
+import { YANDEX_CLUSTER_CONFIGURATION } from './dhctl/yandex-cluster-configuration';
 import { GROUP } from './group';
 import { INGRESS_NGINX_CONTROLLER } from './ingress-nginx-controller';
-import { INIT_CONFIGURATION } from './init-configuration';
 import type { KindTable } from './kind';
 import { KUBE_SCHEDULER_WEBHOOK_CONFIGURATION } from './kube-scheduler-webhook-configuration';
 import { LOCAL_PATH_PROVISIONER } from './local-path-provisioner';
@@ -11,12 +14,9 @@ import { MODULE_CONFIG } from './module-config';
 import { NODE_GROUP } from './node-group';
 import { NODE_GROUP_CONFIGURATION } from './node-group-configuration';
 import { NODE_USER } from './node-user';
-import { SSH_CONFIG, SSH_HOST } from './ssh-config';
 import { SSH_CREDENTIALS } from './ssh-credentials';
-import { STATIC_CLUSTER_CONFIGURATION } from './static-cluster-configuration';
 import { STATIC_INSTANCE } from './static-instance';
 import { USER } from './user';
-import { YANDEX_CLUSTER_CONFIGURATION } from './yandex-cluster-configuration';
 import { YANDEX_INSTANCE_CLASS } from './yandex-instance-class';
 
 /** Every kind whose fields the library knows, of the cluster's objects and of dhctl's documents. */

@@ -1,7 +1,7 @@
-import { isUnresolved } from '../../core/check-shape';
-import { NETWORK_FORM } from '../../core/ip';
-import { LABEL_KEY_FORM } from '../../core/labels';
-import { flag, integer, list, map, object, oneOf, optional, required, text } from '../../core/shape';
+import { isUnresolved } from '../../core/schema/check-shape';
+import { flag, integer, list, map, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { NETWORK_FORM } from '../../core/values/ip';
+import { LABEL_KEY_FORM } from '../../core/values/labels';
 import { INGRESS_CLASS } from '../settings/patterns';
 import type { ModuleToleration } from '../settings/placement';
 import { NODE_SELECTOR, TOLERATIONS } from '../settings/placement';

@@ -1,9 +1,9 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { isUnresolved } from '../../core/check-shape';
-import { CORE } from '../../core/codes';
-import { NETWORK_FORM } from '../../core/ip';
-import { LABEL_KEY_FORM } from '../../core/labels';
-import { flag, integer, list, map, object, optional, text } from '../../core/shape';
+import { CORE } from '../../core/errors/codes';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { isUnresolved } from '../../core/schema/check-shape';
+import { flag, integer, list, map, object, optional, text } from '../../core/schema/shape';
+import { NETWORK_FORM } from '../../core/values/ip';
+import { LABEL_KEY_FORM } from '../../core/values/labels';
 import type { DeckhouseRelease } from '../release';
 
 /** How external traffic reaches the controller. */

@@ -1,7 +1,7 @@
-import { KUBERNETES_SUBDOMAIN_PATTERN, LABEL_PATTERN } from '../../core/patterns';
-import type { SecretValue } from '../../core/secret-value';
-import type { Shape } from '../../core/shape';
-import { flag, integer, list, object, oneOf, optional, required, secret, text } from '../../core/shape';
+import { KUBERNETES_SUBDOMAIN_PATTERN, LABEL_PATTERN } from '../../core/schema/patterns';
+import type { Shape } from '../../core/schema/shape';
+import { flag, integer, list, object, oneOf, optional, required, secret, text } from '../../core/schema/shape';
+import type { SecretValue } from '../../core/secrets/secret-value';
 
 /** Options of HSTS: browsers remember to reach a site only through https. */
 export interface IngressHsts {

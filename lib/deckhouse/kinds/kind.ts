@@ -1,9 +1,9 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { checkShape, isError } from '../../core/check-shape';
-import { show } from '../../core/format';
+import { show } from '../../core/errors/format';
 import { onceFor } from '../../core/once-for';
-import { KUBERNETES_SUBDOMAIN_PATTERN } from '../../core/patterns';
-import type { AnyField, FieldChange, ObjectShape, StringShape } from '../../core/shape';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { checkShape, isError } from '../../core/schema/check-shape';
+import { KUBERNETES_SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
+import type { AnyField, FieldChange, ObjectShape, StringShape } from '../../core/schema/shape';
 import { DECKHOUSE } from '../codes';
 import type { DeckhouseRelease } from '../release';
 

@@ -1,8 +1,8 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { isUnresolved } from '../../core/check-shape';
-import { CORE } from '../../core/codes';
-import type { ObjectShape } from '../../core/shape';
-import { flag, integer, jsonObject, object, oneOf, optional, required, text } from '../../core/shape';
+import { CORE } from '../../core/errors/codes';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { isUnresolved } from '../../core/schema/check-shape';
+import type { ObjectShape } from '../../core/schema/shape';
+import { flag, integer, jsonObject, object, oneOf, optional, required, text } from '../../core/schema/shape';
 import type { DeckhouseRelease } from '../release';
 import { RAW_SETTINGS, rawSettingsFaults, typedModule } from '../settings/raw';
 import type { FieldValues, PlatformKind } from './kind';

@@ -1,6 +1,6 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { checkShape, isUnresolved } from '../../core/check-shape';
-import { integer, list, object, oneOf, optional, required, text } from '../../core/shape';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { checkShape, isUnresolved } from '../../core/schema/check-shape';
+import { integer, list, object, oneOf, optional, required, text } from '../../core/schema/shape';
 import type { DeckhouseRelease } from '../release';
 import type { FieldValues, PlatformKind } from './kind';
 import { OBJECT_NAME } from './kind';

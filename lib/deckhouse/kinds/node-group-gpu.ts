@@ -1,4 +1,4 @@
-import { integer, list, object, oneOf, optional, required, text } from '../../core/shape';
+import { integer, list, object, oneOf, optional, required, text } from '../../core/schema/shape';
 
 /** Time slicing of a GPU. */
 export interface GpuTimeSlicing {

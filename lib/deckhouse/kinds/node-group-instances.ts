@@ -1,6 +1,6 @@
-import { LABEL_KEY_FORM, LABEL_VALUE_FORM } from '../../core/labels';
-import type { FieldsOf } from '../../core/shape';
-import { either, flag, integer, list, map, object, oneOf, optional, required, text } from '../../core/shape';
+import type { FieldsOf } from '../../core/schema/shape';
+import { either, flag, integer, list, map, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { LABEL_KEY_FORM, LABEL_VALUE_FORM } from '../../core/values/labels';
 
 /** One condition on labels. */
 export interface LabelSelectorRequirement {

@@ -1,9 +1,9 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { isUnresolved } from '../../core/check-shape';
-import { CORE } from '../../core/codes';
-import type { SecretValue } from '../../core/secret-value';
-import { exactlyOneOf, flag, integer, list, object, optional, required, secret, text } from '../../core/shape';
-import { isAuthorizedKey } from '../public-key';
+import { CORE } from '../../core/errors/codes';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { isUnresolved } from '../../core/schema/check-shape';
+import { exactlyOneOf, flag, integer, list, object, optional, required, secret, text } from '../../core/schema/shape';
+import type { SecretValue } from '../../core/secrets/secret-value';
+import { isAuthorizedKey } from '../nodes/public-key';
 import type { DeckhouseRelease } from '../release';
 import type { FieldValues, PlatformKind } from './kind';
 import { OBJECT_NAME } from './kind';

@@ -1,10 +1,10 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { isUnresolved } from '../../core/check-shape';
-import { CORE } from '../../core/codes';
-import { USER_NAME_PATTERN } from '../../core/patterns';
-import type { SecretValue } from '../../core/secret-value';
-import { integer, object, optional, required, secret, text } from '../../core/shape';
-import { decodeBase64, encodedPrivateKeyFault, tidyEncodedPrivateKey } from '../private-key';
+import { CORE } from '../../core/errors/codes';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { isUnresolved } from '../../core/schema/check-shape';
+import { USER_NAME_PATTERN } from '../../core/schema/patterns';
+import { integer, object, optional, required, secret, text } from '../../core/schema/shape';
+import type { SecretValue } from '../../core/secrets/secret-value';
+import { decodeBase64, encodedPrivateKeyFault, tidyEncodedPrivateKey } from '../nodes/private-key';
 import type { DeckhouseRelease } from '../release';
 import type { FieldValues, PlatformKind } from './kind';
 import { OBJECT_NAME } from './kind';

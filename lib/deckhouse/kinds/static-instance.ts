@@ -1,5 +1,5 @@
-import { IPV4_FORM } from '../../core/ip';
-import { object, oneOf, optional, required, text } from '../../core/shape';
+import { object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { IPV4_FORM } from '../../core/values/ip';
 import type { PlatformKind } from './kind';
 import { OBJECT_NAME } from './kind';
 

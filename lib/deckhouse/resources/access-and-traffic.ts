@@ -12,8 +12,8 @@ import type { NodeUserSpec } from '../kinds/node-user';
 import { NODE_USER } from '../kinds/node-user';
 import type { UserSpec } from '../kinds/user';
 import { USER } from '../kinds/user';
-import type { PlatformObjectProps } from '../platform-object';
-import { PlatformObject } from '../platform-object';
+import type { PlatformObjectProps } from './platform-object';
+import { PlatformObject } from './platform-object';
 
 /** Props of `User`. */
 export interface UserProps extends PlatformObjectProps {

@@ -14,8 +14,8 @@ import type { StaticInstanceSpec } from '../kinds/static-instance';
 import { STATIC_INSTANCE } from '../kinds/static-instance';
 import type { YandexInstanceClassSpec } from '../kinds/yandex-instance-class';
 import { YANDEX_INSTANCE_CLASS } from '../kinds/yandex-instance-class';
-import type { PlatformObjectProps } from '../platform-object';
-import { PlatformObject } from '../platform-object';
+import type { PlatformObjectProps } from './platform-object';
+import { PlatformObject } from './platform-object';
 
 /** Props of `ModuleConfig`. */
 export interface ModuleConfigProps extends PlatformObjectProps {

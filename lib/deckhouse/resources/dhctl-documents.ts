@@ -1,23 +1,23 @@
 import type { Construct } from 'constructs';
 
-import { ANY_TARGET, checkShape } from '../../core/check-shape';
 import { pathOf } from '../../core/construct-path';
-import { refuse } from '../../core/fault';
-import { givenProps } from '../../core/props';
-import { oneOf } from '../../core/shape';
-import type { DhctlDocumentProps } from '../dhctl-document';
-import { DhctlDocument } from '../dhctl-document';
-import { CLOUD_KINDS, OPEN_CLOUD_TABLES } from '../kinds/cloud-configuration';
-import type { ClusterConfigurationFields } from '../kinds/cluster-configuration';
-import { CLUSTER_CONFIGURATION } from '../kinds/cluster-configuration';
-import type { InitConfigurationFields } from '../kinds/init-configuration';
-import { INIT_CONFIGURATION } from '../kinds/init-configuration';
-import type { SSHConfigFields, SSHHostFields } from '../kinds/ssh-config';
-import { SSH_CONFIG, SSH_HOST } from '../kinds/ssh-config';
-import type { StaticClusterConfigurationFields } from '../kinds/static-cluster-configuration';
-import { STATIC_CLUSTER_CONFIGURATION } from '../kinds/static-cluster-configuration';
-import type { YandexClusterConfigurationFields } from '../kinds/yandex-cluster-configuration';
-import { YANDEX_CLUSTER_CONFIGURATION } from '../kinds/yandex-cluster-configuration';
+import { refuse } from '../../core/errors/fault';
+import { ANY_TARGET, checkShape } from '../../core/schema/check-shape';
+import { givenProps } from '../../core/schema/props';
+import { oneOf } from '../../core/schema/shape';
+import type { DhctlDocumentProps } from '../dhctl/dhctl-document';
+import { DhctlDocument } from '../dhctl/dhctl-document';
+import { CLOUD_KINDS, OPEN_CLOUD_TABLES } from '../kinds/dhctl/cloud-configuration';
+import type { ClusterConfigurationFields } from '../kinds/dhctl/cluster-configuration';
+import { CLUSTER_CONFIGURATION } from '../kinds/dhctl/cluster-configuration';
+import type { InitConfigurationFields } from '../kinds/dhctl/init-configuration';
+import { INIT_CONFIGURATION } from '../kinds/dhctl/init-configuration';
+import type { SSHConfigFields, SSHHostFields } from '../kinds/dhctl/ssh-config';
+import { SSH_CONFIG, SSH_HOST } from '../kinds/dhctl/ssh-config';
+import type { StaticClusterConfigurationFields } from '../kinds/dhctl/static-cluster-configuration';
+import { STATIC_CLUSTER_CONFIGURATION } from '../kinds/dhctl/static-cluster-configuration';
+import type { YandexClusterConfigurationFields } from '../kinds/dhctl/yandex-cluster-configuration';
+import { YANDEX_CLUSTER_CONFIGURATION } from '../kinds/dhctl/yandex-cluster-configuration';
 
 /** Props of `ClusterConfiguration`. */
 export interface ClusterConfigurationProps extends ClusterConfigurationFields, DhctlDocumentProps {}

@@ -2,8 +2,8 @@ import type { ClusterAuthorizationRuleSpec } from '../kinds/cluster-authorizatio
 import type { GroupSpec } from '../kinds/group';
 import type { NodeUserSpec } from '../kinds/node-user';
 import type { UserSpec } from '../kinds/user';
-import type { RenderedObject } from './rendered-object';
-import { objectRule, treeRule } from './rule';
+import type { RenderedObject } from './engine/rendered-object';
+import { objectRule, treeRule } from './engine/rule';
 
 // What the webhooks of user-authn, user-authz, node-manager and ingress-nginx reject.
 

@@ -1,19 +1,19 @@
 import { checkSource } from '../../audit/check';
 import { pathText } from '../../audit/fault';
 import { sourceFile } from '../../audit/finding';
+import { kubernetesMinor } from '../../audit/kubernetes-version';
 import type { AuditPolicySpec } from '../../audit/model';
 import { serverFaults } from '../../audit/server-faults';
-import { kubernetesMinor } from '../../audit/kubernetes-version';
-import { isPlain } from '../../core/check-shape';
-import { deckhouseFileFaults } from '../audit-faults';
-import { decodeBase64 } from '../private-key';
-import { writtenPolicy } from '../written-policy';
-import type { ControlPlaneManagerSettings } from '../settings/control-plane-manager';
-import { kubernetesVersion } from './modules-tree';
-import { treeRule } from './rule';
-import type { RenderedObject } from './rendered-object';
-import type { RenderedTree, ModuleConfigFields } from './rendered-tree';
 import { onceFor } from '../../core/once-for';
+import { isPlain } from '../../core/schema/check-shape';
+import { deckhouseFileFaults } from '../audit/audit-faults';
+import { writtenPolicy } from '../audit/written-policy';
+import { decodeBase64 } from '../nodes/private-key';
+import type { ControlPlaneManagerSettings } from '../settings/control-plane-manager';
+import type { RenderedObject } from './engine/rendered-object';
+import type { RenderedTree, ModuleConfigFields } from './engine/rendered-tree';
+import { treeRule } from './engine/rule';
+import { kubernetesVersion } from './modules-tree';
 
 /** The Secret in which Deckhouse looks for the audit policy. */
 export const AUDIT_SECRET = { namespace: 'kube-system', name: 'audit-policy', key: 'audit-policy.yaml' } as const;

@@ -1,11 +1,11 @@
-import { stringAt } from '../../core/fields-at';
-import type { CommonCloudFields } from '../kinds/cloud-configuration';
-import { CLOUD_KINDS } from '../kinds/cloud-configuration';
-import type { ClusterConfigurationFields } from '../kinds/cluster-configuration';
-import type { YandexClusterConfigurationFields } from '../kinds/yandex-cluster-configuration';
+import { stringAt } from '../../core/schema/fields-at';
+import type { CommonCloudFields } from '../kinds/dhctl/cloud-configuration';
+import { CLOUD_KINDS } from '../kinds/dhctl/cloud-configuration';
+import type { ClusterConfigurationFields } from '../kinds/dhctl/cluster-configuration';
+import type { YandexClusterConfigurationFields } from '../kinds/dhctl/yandex-cluster-configuration';
 import type { ClusterNetworkSettings } from '../settings/control-plane-manager';
-import type { RenderedObject } from './rendered-object';
-import type { RenderedTree } from './rendered-tree';
+import type { RenderedObject } from './engine/rendered-object';
+import type { RenderedTree } from './engine/rendered-tree';
 
 // Documents of dhctl are not objects of a cluster: hand-written ones do not count.
 

@@ -1,7 +1,7 @@
-import { fieldsAt } from '../../core/fields-at';
-import { Cidr } from '../../core/ip';
-import { CLOUD_KINDS, cloudOfKind } from '../kinds/cloud-configuration';
-import type { ClusterConfigurationFields } from '../kinds/cluster-configuration';
+import { fieldsAt } from '../../core/schema/fields-at';
+import { Cidr } from '../../core/values/ip';
+import { CLOUD_KINDS, cloudOfKind } from '../kinds/dhctl/cloud-configuration';
+import type { ClusterConfigurationFields } from '../kinds/dhctl/cluster-configuration';
 import type { ClusterNetworkSettings } from '../settings/control-plane-manager';
 import {
   cloudConfiguration,
@@ -10,12 +10,12 @@ import {
   nodePrefixOf,
   USUAL_NODE_PREFIX,
 } from './cluster-documents';
-import type { ObjectView } from './object-view';
+import type { ObjectView } from './engine/object-view';
+import type { RenderedTree } from './engine/rendered-tree';
+import type { ReportAt } from './engine/rule';
+import { objectRule, treeRule } from './engine/rule';
 import { INTERNAL, networksOf, NODES } from './networks';
-import { mastersOf, sizeOf } from './quorum';
-import type { ReportAt } from './rule';
-import { objectRule, treeRule } from './rule';
-import type { RenderedTree } from './rendered-tree';
+import { mastersOf, sizeOf } from './nodes/quorum';
 
 const CLUSTER = ['ClusterConfiguration'];
 

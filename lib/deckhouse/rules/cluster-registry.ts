@@ -1,16 +1,16 @@
-import { fieldsAt, stringAt } from '../../core/fields-at';
-import { Cidr } from '../../core/ip';
-import type { InitConfigurationFields } from '../kinds/init-configuration';
+import { fieldsAt, stringAt } from '../../core/schema/fields-at';
+import { Cidr } from '../../core/values/ip';
+import type { InitConfigurationFields } from '../kinds/dhctl/init-configuration';
 import type { DeckhouseRelease } from '../release';
 import type { DeckhouseRegistry, DeckhouseRegistryProxy } from '../settings/deckhouse-registry';
 import { secondsOf } from '../settings/patterns';
 import { clusterConfiguration } from './cluster-documents';
+import { listed } from './engine/listed';
+import type { RenderedObject } from './engine/rendered-object';
+import type { ModuleConfigFields, RenderedTree } from './engine/rendered-tree';
+import { objectRule, treeRule } from './engine/rule';
 import { hostAddresses } from './host-addresses';
-import { listed } from './listed';
 import { networksOf } from './networks';
-import type { RenderedObject } from './rendered-object';
-import type { ModuleConfigFields, RenderedTree } from './rendered-tree';
-import { objectRule, treeRule } from './rule';
 
 // Registry and proxy.
 

@@ -1,9 +1,9 @@
-import type { ClusterConfigurationFields } from '../kinds/cluster-configuration';
+import type { ClusterConfigurationFields } from '../kinds/dhctl/cluster-configuration';
 import { clusterConfiguration } from './cluster-documents';
-import type { RenderedObject } from './rendered-object';
-import type { RenderedTree } from './rendered-tree';
-import type { ReportAt } from './rule';
-import { treeRule } from './rule';
+import type { RenderedObject } from './engine/rendered-object';
+import type { RenderedTree } from './engine/rendered-tree';
+import type { ReportAt } from './engine/rule';
+import { treeRule } from './engine/rule';
 
 const MODULES = ['cni-cilium', 'cni-flannel', 'cni-simple-bridge'];
 

@@ -1,14 +1,13 @@
-import { notOfHosts } from '../../core/host-address-range';
-import type { Cidr } from '../../core/ip';
-import { Ipv4 } from '../../core/ip';
-import { listed } from './listed';
+import type { Cidr } from '../../core/values/ip';
+import { Ipv4, notOfHosts } from '../../core/values/ip';
+import { listed } from './engine/listed';
+import type { RenderedTree } from './engine/rendered-tree';
+import type { Place, ReportAt } from './engine/rule';
+import { objectRule, treeRule } from './engine/rule';
 import type { Network } from './networks';
 import { INTERNAL, networksOf, NODES } from './networks';
-import type { Place, ReportAt } from './rule';
-import { objectRule, treeRule } from './rule';
-import type { RenderedTree } from './rendered-tree';
-import type { StaticInstanceBody } from './static-instances';
-import { staticInstances } from './static-instances';
+import type { StaticInstanceBody } from './nodes/static-instances';
+import { staticInstances } from './nodes/static-instances';
 
 interface AddressedHost {
   readonly name: string;

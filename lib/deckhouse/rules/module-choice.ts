@@ -1,8 +1,8 @@
-import { closest } from '../../core/format';
+import { closest } from '../../core/errors/format';
 import type { ModuleConfigSpec } from '../kinds/module-config';
-import { MODULE_NAMES } from '../module-names';
-import type { ObjectView } from './object-view';
-import { objectRule, treeRule } from './rule';
+import { MODULE_NAMES } from '../modules/module-names';
+import type { ObjectView } from './engine/object-view';
+import { objectRule, treeRule } from './engine/rule';
 
 interface OwnModuleConfig {
   readonly spec: ModuleConfigSpec;

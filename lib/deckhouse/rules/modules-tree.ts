@@ -1,14 +1,14 @@
-import { isPlain } from '../../core/check-shape';
-import { closest } from '../../core/format';
-import { featureGatesOf, knowsFeatureGate, mayHaveNewGates } from '../feature-gates';
+import { closest } from '../../core/errors/format';
+import { isPlain } from '../../core/schema/check-shape';
+import { CronSchedule } from '../../core/values/cron';
+import { featureGatesOf, knowsFeatureGate, mayHaveNewGates } from '../modules/feature-gates';
 import type { ControlPlaneManagerSettings } from '../settings/control-plane-manager';
 import type { GlobalModuleSettings } from '../settings/global';
-import { CronSchedule } from '../../core/cron';
 import { clusterConfiguration, networkSettings, yandexConfiguration } from './cluster-documents';
-import { mastersOf } from './quorum';
-import { treeRule } from './rule';
-import type { RenderedObject } from './rendered-object';
-import type { RenderedTree, ModuleConfigFields } from './rendered-tree';
+import type { RenderedObject } from './engine/rendered-object';
+import type { RenderedTree, ModuleConfigFields } from './engine/rendered-tree';
+import { treeRule } from './engine/rule';
+import { mastersOf } from './nodes/quorum';
 
 interface Module<T> {
   readonly object: RenderedObject<ModuleConfigFields>;

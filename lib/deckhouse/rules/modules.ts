@@ -1,12 +1,12 @@
-import { CronSchedule } from '../../core/cron';
-import { DnsName } from '../../core/dns-name';
-import { Ipv4 } from '../../core/ip';
+import { CronSchedule } from '../../core/values/cron';
+import { DnsName } from '../../core/values/dns-name';
+import { Ipv4 } from '../../core/values/ip';
 import type { ModuleConfigSpec } from '../kinds/module-config';
 import type { ControlPlaneManagerSettings } from '../settings/control-plane-manager';
 import { typedModule } from '../settings/raw';
-import type { ObjectView } from './object-view';
-import type { ObjectRule, RuleText, Report } from './rule';
-import { objectRule } from './rule';
+import type { ObjectView } from './engine/object-view';
+import type { ObjectRule, RuleText, Report } from './engine/rule';
+import { objectRule } from './engine/rule';
 
 interface OwnModuleConfig {
   readonly spec: ModuleConfigSpec;

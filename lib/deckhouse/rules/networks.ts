@@ -1,10 +1,10 @@
-import { stringAt } from '../../core/fields-at';
-import { Cidr } from '../../core/ip';
-import { cloudOfKind } from '../kinds/cloud-configuration';
-import type { StaticClusterConfigurationFields } from '../kinds/static-cluster-configuration';
+import { stringAt } from '../../core/schema/fields-at';
+import { Cidr } from '../../core/values/ip';
+import { cloudOfKind } from '../kinds/dhctl/cloud-configuration';
+import type { StaticClusterConfigurationFields } from '../kinds/dhctl/static-cluster-configuration';
 import { cloudConfiguration, networkSettings } from './cluster-documents';
-import type { RenderedObject } from './rendered-object';
-import type { RenderedTree } from './rendered-tree';
+import type { RenderedObject } from './engine/rendered-object';
+import type { RenderedTree } from './engine/rendered-tree';
 
 /** The network of the machines that dhctl creates. */
 export const NODES = 'network of the nodes';

@@ -1,6 +1,6 @@
-import { isPlain } from '../../core/check-shape';
-import { treeRule } from './rule';
-import { groupOf } from './rendered-object';
+import { isPlain } from '../../core/schema/check-shape';
+import { groupOf } from './engine/rendered-object';
+import { treeRule } from './engine/rule';
 
 // Controllers of the platform write these; a second writer would break them.
 const CONTROLLER_OWNED: readonly string[] = ['Instance', 'ControlPlaneNode', 'ControlPlaneOperation'];

@@ -1,8 +1,8 @@
-import { stringAt } from '../../core/fields-at';
-import type { ClusterConfigurationFields } from '../kinds/cluster-configuration';
+import { stringAt } from '../../core/schema/fields-at';
+import type { ClusterConfigurationFields } from '../kinds/dhctl/cluster-configuration';
 import { secondsOf } from '../settings/patterns';
 import { clusterConfiguration, networkSettings } from './cluster-documents';
-import { objectRule, treeRule } from './rule';
+import { objectRule, treeRule } from './engine/rule';
 
 // What changes with 1.78, and releases that are newer than the library.
 

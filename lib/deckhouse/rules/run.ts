@@ -1,22 +1,22 @@
 import type { IConstruct } from 'constructs';
 
-import type { ShapeFault } from '../../core/check-shape';
-import { isError, isUnresolved } from '../../core/check-shape';
-import { KvorumError } from '../../core/error';
-import type { Finding } from '../../core/finding';
-import { Findings } from '../../core/findings';
+import { KvorumError } from '../../core/errors/error';
+import type { Finding } from '../../core/errors/finding';
+import { Findings } from '../../core/errors/findings';
 import { onceFor } from '../../core/once-for';
-import { SecretValue } from '../../core/secret-value';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { isError, isUnresolved } from '../../core/schema/check-shape';
+import { SecretValue } from '../../core/secrets/secret-value';
 import { isMarked } from '../../topology/cluster-mark';
 import { clustersOf } from '../cluster-scope';
 import { existingFacts } from '../existing-objects';
 import type { FieldValues } from '../kinds/kind';
 import type { DeckhouseRelease } from '../release';
-import { judge, judgeCluster } from './judge';
-import { renderedObjectOf } from './object-of-construct';
-import { objectView } from './object-view';
-import type { RenderedObject } from './rendered-object';
-import { RenderedTree } from './rendered-tree';
+import { judge, judgeCluster } from './apply-rules';
+import { renderedObjectOf } from './engine/object-of-construct';
+import { objectView } from './engine/object-view';
+import type { RenderedObject } from './engine/rendered-object';
+import { RenderedTree } from './engine/rendered-tree';
 
 /** An object whose fields have a table of their own. */
 interface Checked {

@@ -1,7 +1,7 @@
-import { certificateFault } from '../../core/certificate';
-import { decodeBase64 } from '../private-key';
+import { certificateFault } from '../../core/values/certificate';
 import type { SchedulerWebhook } from '../kinds/kube-scheduler-webhook-configuration';
-import { objectRule } from './rule';
+import { decodeBase64 } from '../nodes/private-key';
+import { objectRule } from './engine/rule';
 
 interface SchedulerBody {
   readonly webhooks: readonly SchedulerWebhook[];

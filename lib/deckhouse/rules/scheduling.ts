@@ -1,8 +1,8 @@
-import { isPlain } from '../../core/check-shape';
-import { SchedulerProfile } from '../scheduler-profile';
-import { treeRule } from './rule';
-import type { RenderedObject } from './rendered-object';
-import type { RenderedTree } from './rendered-tree';
+import { isPlain } from '../../core/schema/check-shape';
+import { SchedulerProfile } from '../modules/scheduler-profile';
+import type { RenderedObject } from './engine/rendered-object';
+import type { RenderedTree } from './engine/rendered-tree';
+import { treeRule } from './engine/rule';
 
 const PROFILE = SchedulerProfile.HIGH_NODE_UTILIZATION;
 

@@ -1,8 +1,8 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { fault } from '../../core/fault';
-import { SUBDOMAIN_PATTERN } from '../../core/patterns';
-import { checkedProps } from '../../core/props';
-import { list, object, optional, required, text } from '../../core/shape';
+import { fault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
+import { checkedProps } from '../../core/schema/props';
+import { list, object, optional, required, text } from '../../core/schema/shape';
 import type { EtcdVersion } from '../../etcd/version';
 import { VERSION } from '../../etcd/version';
 import { BashFile } from '../../runbooks/bash-file';

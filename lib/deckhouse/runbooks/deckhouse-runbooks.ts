@@ -1,5 +1,5 @@
-import { checkedProps } from '../../core/props';
-import { object, oneOf, optional, required, text as textField } from '../../core/shape';
+import { checkedProps } from '../../core/schema/props';
+import { object, oneOf, optional, required, text as textField } from '../../core/schema/shape';
 import type { Observed } from '../../runbooks/observed';
 import type { Plan } from '../../runbooks/plan';
 import { backUpNow } from '../../runbooks/procedures/back-up';
@@ -11,14 +11,14 @@ import type { Refusal } from '../../runbooks/refusal';
 import { Runbooks } from '../../runbooks/runbooks';
 import { OTHERS_ARE_GONE } from '../../runbooks/steps/recovery';
 import { text } from '../../runbooks/text';
-import { hostWorks } from './checks';
+import { pauseConverger } from './cloud/converger';
 import type { DeckhouseRunbookCluster } from './cluster';
-import { pauseConverger } from './converger';
-import { letGoOfOthers } from './lost-machines';
-import { resumeFencing, withFencingPaused } from './node-fencing';
-import { fenceMasters, notArbiter, oneMasterNow, startApi } from './recovery';
 import { renewCertificates } from './renew-certificates';
 import { repairApiServer } from './repair-api-server';
+import { hostWorks } from './steps/checks';
+import { letGoOfOthers } from './steps/lost-machines';
+import { resumeFencing, withFencingPaused } from './steps/node-fencing';
+import { fenceMasters, notArbiter, oneMasterNow, startApi } from './steps/recovery';
 import { upgradeDeckhouse } from './upgrade-deckhouse';
 
 /** Props of `upgradeDeckhouse`. */

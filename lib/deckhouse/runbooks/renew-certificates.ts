@@ -8,9 +8,9 @@ import { archiveTo } from '../../runbooks/steps/backup';
 import { ownKubeconfig } from '../../runbooks/steps/kubeconfig';
 import { membersAnswer } from '../../runbooks/steps/members';
 import { text } from '../../runbooks/text';
-import { hostWorks } from './checks';
 import type { DeckhouseRunbookCluster } from './cluster';
 import source from './renew-certificates.sh';
+import { hostWorks } from './steps/checks';
 
 const BASH = new BashFile(source);
 const SIGN_KUBELET = BASH.lines('sign_kubelet');

@@ -8,9 +8,9 @@ import { membersAnswer } from '../../runbooks/steps/members';
 import { rightKubectl } from '../../runbooks/steps/nodes';
 import { versionRefusal } from '../../runbooks/steps/upgrade';
 import { text } from '../../runbooks/text';
-import { hostWorks, queueEmpty } from './checks';
 import type { DeckhouseRunbookCluster } from './cluster';
 import { noticeFor } from './cluster';
+import { hostWorks, queueEmpty } from './steps/checks';
 import source from './upgrade-deckhouse.sh';
 
 const BASH = new BashFile(source);

@@ -1,5 +1,5 @@
-import type { SecretValue } from '../../core/secret-value';
-import { flag, integer, list, object, optional, secret, text } from '../../core/shape';
+import { flag, integer, list, object, optional, secret, text } from '../../core/schema/shape';
+import type { SecretValue } from '../../core/secrets/secret-value';
 import type { RequestedResources } from './patterns';
 import { REQUESTED_RESOURCES } from './patterns';
 import type { ModuleToleration } from './placement';

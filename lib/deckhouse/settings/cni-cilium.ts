@@ -1,5 +1,5 @@
-import { decimal, either, flag, list, object, oneOf, optional, text } from '../../core/shape';
-import { NETWORK_FORM } from '../../core/ip';
+import { decimal, either, flag, list, object, oneOf, optional, text } from '../../core/schema/shape';
+import { NETWORK_FORM } from '../../core/values/ip';
 import type { RequestedResources } from './patterns';
 import { CPU_REQUEST, MEMORY_REQUEST, REQUESTED_RESOURCES } from './patterns';
 

@@ -1,4 +1,4 @@
-import { object, oneOf, optional } from '../../core/shape';
+import { object, oneOf, optional } from '../../core/schema/shape';
 
 /**
  * Settings of the module cni-flannel.

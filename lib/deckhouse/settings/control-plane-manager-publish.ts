@@ -1,6 +1,6 @@
-import { ADDRESS_OR_NETWORK_FORM, NETWORK_FORM } from '../../core/ip';
-import { LABEL_KEY_FORM } from '../../core/labels';
-import { flag, integer, list, map, object, oneOf, optional, text } from '../../core/shape';
+import { flag, integer, list, map, object, oneOf, optional, text } from '../../core/schema/shape';
+import { ADDRESS_OR_NETWORK_FORM, NETWORK_FORM } from '../../core/values/ip';
+import { LABEL_KEY_FORM } from '../../core/values/labels';
 import { INGRESS_CLASS } from './patterns';
 
 /** The API through a Service of type LoadBalancer. */

@@ -1,7 +1,7 @@
+import { flag, integer, list, object, oneOf, optional, text } from '../../core/schema/shape';
+import { NETWORK_FORM } from '../../core/values/ip';
 import type { KubernetesMinor, NewerKubernetesMinor } from '../kubernetes-version';
 import { kubernetesVersion } from '../kubernetes-version';
-import { NETWORK_FORM } from '../../core/ip';
-import { flag, integer, list, object, oneOf, optional, text } from '../../core/shape';
 import type { ApiserverSettings } from './control-plane-manager-apiserver';
 import { APISERVER } from './control-plane-manager-apiserver';
 import { CPU_REQUEST, MEMORY_REQUEST } from './patterns';

@@ -1,5 +1,5 @@
-import type { SecretValue } from '../../core/secret-value';
-import { atMostOneOf, object, oneOf, optional, secret, text } from '../../core/shape';
+import { atMostOneOf, object, oneOf, optional, secret, text } from '../../core/schema/shape';
+import type { SecretValue } from '../../core/secrets/secret-value';
 
 /** A registry with the platform's images. */
 export interface DeckhouseRegistrySource {

@@ -1,4 +1,3 @@
-import type { SecretValue } from '../../core/secret-value';
 import {
   exactlyOneOf,
   flag,
@@ -11,7 +10,8 @@ import {
   required,
   secret,
   text,
-} from '../../core/shape';
+} from '../../core/schema/shape';
+import type { SecretValue } from '../../core/secrets/secret-value';
 import type { DisruptionWindow } from '../kinds/node-group-spec';
 import { WINDOWS } from '../kinds/node-group-spec';
 import type { DeckhouseRegistry } from './deckhouse-registry';

@@ -1,5 +1,5 @@
-import type { AnyShape } from '../../core/shape';
-import { object } from '../../core/shape';
+import type { AnyShape } from '../../core/schema/shape';
+import { object } from '../../core/schema/shape';
 import type { TypedModule } from '../release';
 import { CERT_MANAGER } from './cert-manager';
 import { CNI_CILIUM } from './cni-cilium';

@@ -1,5 +1,5 @@
-import { LABEL_KEY_FORM } from '../../core/labels';
-import { integer, list, map, object, oneOf, optional, text } from '../../core/shape';
+import { integer, list, map, object, oneOf, optional, text } from '../../core/schema/shape';
+import { LABEL_KEY_FORM } from '../../core/values/labels';
 
 /** A taint that Pods of a module tolerate. */
 export interface ModuleToleration {

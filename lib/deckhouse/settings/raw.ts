@@ -1,9 +1,9 @@
-import type { ShapeFault, Target } from '../../core/check-shape';
-import { checkShape } from '../../core/check-shape';
-import { CORE } from '../../core/codes';
-import type { AnyField, AnyShape, ObjectShape } from '../../core/shape';
-import { flag, map, optional, text } from '../../core/shape';
-import { show } from '../../core/format';
+import { CORE } from '../../core/errors/codes';
+import { show } from '../../core/errors/format';
+import type { ShapeFault, Target } from '../../core/schema/check-shape';
+import { checkShape } from '../../core/schema/check-shape';
+import type { AnyField, AnyShape, ObjectShape } from '../../core/schema/shape';
+import { flag, map, optional, text } from '../../core/schema/shape';
 import type { DeckhouseRelease, TypedModule } from '../release';
 import { BARE_LOAD_BALANCER } from './control-plane-manager-publish';
 import { MODULES } from './modules';

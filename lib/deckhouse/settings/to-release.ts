@@ -1,7 +1,7 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { checkShape, isError, isPlain } from '../../core/check-shape';
-import { fieldAt } from '../../core/fields-at';
-import { wrapSecrets } from '../../core/secret-fields';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { checkShape, isError, isPlain } from '../../core/schema/check-shape';
+import { fieldAt } from '../../core/schema/fields-at';
+import { wrapSecrets } from '../../core/secrets/secret-fields';
 import type { DeckhouseRelease, TypedModule } from '../release';
 import { MODULES } from './modules';
 

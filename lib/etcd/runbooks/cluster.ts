@@ -1,6 +1,6 @@
-import { PLAIN_PATH_PATTERN, UNIT_NAME_PATTERN } from '../../core/patterns';
-import { checkedProps } from '../../core/props';
-import { integer, object, optional, required, text } from '../../core/shape';
+import { PLAIN_PATH_PATTERN, UNIT_NAME_PATTERN } from '../../core/schema/patterns';
+import { checkedProps } from '../../core/schema/props';
+import { integer, object, optional, required, text } from '../../core/schema/shape';
 import { RunbookCluster } from '../../runbooks/cluster';
 import type { RunbookHost } from '../../runbooks/host';
 import { countFaults, hostFaults, HOSTS, NAME } from '../../runbooks/host';

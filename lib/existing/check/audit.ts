@@ -1,6 +1,6 @@
 import { AuditPolicy } from '../../audit/policy';
-import { fieldAt } from '../../core/fields-at';
-import { checkForDeckhouse } from '../../deckhouse/audit-check';
+import { fieldAt } from '../../core/schema/fields-at';
+import { checkForDeckhouse } from '../../deckhouse/audit/audit-check';
 import { AUDIT_SECRET } from '../../deckhouse/rules/audit';
 import { AUDIT_IDENTITY } from '../deckhouse-object';
 import type { Inventory } from '../inventory';

@@ -1,6 +1,7 @@
-import { fieldAt } from '../../core/fields-at';
+import { fieldAt } from '../../core/schema/fields-at';
 import { DeckhouseRelease } from '../../deckhouse/release';
 import { typedModule } from '../../deckhouse/settings/raw';
+import type * as Kubeadm from '../../kubeadm/existing/document-faults';
 import { describingRelease } from '../deckhouse-object';
 import type { Inventory } from '../inventory';
 import { EMBEDDED } from '../inventory';
@@ -9,12 +10,11 @@ import { plainSecretFaults } from '../object-secrets';
 import { withoutRepeats } from '../repeated-objects';
 import type { ObjectFault, SourceObject } from '../source-object';
 import { policyFaults, policyFileOf } from './audit';
+import type * as Balancers from './balancers';
 import { assumedObjects, objectFaults, treeFaults } from './deckhouse';
+import type * as MachineConfigs from './machine-configs';
 import type { KnownVersion } from './versions';
 import { deckhouseOf, kubernetesOf } from './versions';
-import type * as Kubeadm from '../../kubeadm/existing/document-faults';
-import type * as Balancers from './balancers';
-import type * as MachineConfigs from './machine-configs';
 
 /** What the files cannot tell. */
 export interface CheckOptions {

@@ -3,17 +3,17 @@ import { basename } from 'node:path';
 import type { IConstruct } from 'constructs';
 import { RootConstruct } from 'constructs';
 
-import type { ShapeFault } from '../../core/check-shape';
-import { isError } from '../../core/check-shape';
-import type { Fields } from '../../core/fields-at';
 import { onceFor } from '../../core/once-for';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { isError } from '../../core/schema/check-shape';
+import type { Fields } from '../../core/schema/fields-at';
 import type { DeckhouseRelease } from '../../deckhouse/release';
+import { judge, judgeCluster } from '../../deckhouse/rules/apply-rules';
 import { POLICY_IS_READ_STRICTLY, POLICY_STARTS_THE_SERVER } from '../../deckhouse/rules/audit';
-import { judge, judgeCluster } from '../../deckhouse/rules/judge';
-import type { ObjectView } from '../../deckhouse/rules/object-view';
-import { objectView } from '../../deckhouse/rules/object-view';
-import type { RenderedObject } from '../../deckhouse/rules/rendered-object';
-import { RenderedTree } from '../../deckhouse/rules/rendered-tree';
+import type { ObjectView } from '../../deckhouse/rules/engine/object-view';
+import { objectView } from '../../deckhouse/rules/engine/object-view';
+import type { RenderedObject } from '../../deckhouse/rules/engine/rendered-object';
+import { RenderedTree } from '../../deckhouse/rules/engine/rendered-tree';
 import { AUDIT_IDENTITY, describingRelease, missingObjects, tableFaults } from '../deckhouse-object';
 import type { ObjectFault, SourceObject } from '../source-object';
 

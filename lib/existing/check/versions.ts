@@ -1,6 +1,6 @@
 import { USUAL_KUBERNETES } from '../../audit/kubernetes-version';
-import type { Fields } from '../../core/fields-at';
-import { itemsAt, stringAt } from '../../core/fields-at';
+import type { Fields } from '../../core/schema/fields-at';
+import { itemsAt, stringAt } from '../../core/schema/fields-at';
 import { DeckhouseRelease } from '../../deckhouse/release';
 import { AUDIT_IDENTITY } from '../deckhouse-object';
 import type { Inventory } from '../inventory';

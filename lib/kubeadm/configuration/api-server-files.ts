@@ -1,9 +1,9 @@
 import { posix } from 'node:path';
 
 import { readSource } from '../../audit/reader/source';
-import type { ShapeFault } from '../../core/check-shape';
-import { fault } from '../../core/fault';
-import type { SecretValue } from '../../core/secret-value';
+import { fault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import type { SecretValue } from '../../core/secrets/secret-value';
 import type { SourceNode } from '../../yaml/kubernetes/node';
 import { CLUSTER } from '../cluster-codes';
 import type { ApiServerFile, KubeadmProps } from '../kubeadm-props';

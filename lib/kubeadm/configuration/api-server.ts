@@ -1,5 +1,5 @@
 import { digestOf } from '../../core/digest';
-import { toYaml } from '../../core/yaml';
+import { toYaml } from '../../core/output/yaml';
 import type { ClusterPlan } from '../cluster-plan';
 import type { KubeadmProps } from '../kubeadm-props';
 import { checkedContent } from './api-server-files';

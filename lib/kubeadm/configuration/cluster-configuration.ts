@@ -1,8 +1,8 @@
 import type { ClusterPlan } from '../cluster-plan';
-import { KubeSchedulerConfiguration } from '../kube-scheduler-configuration';
 import { apiServerSettings } from './api-server';
 import type { ComponentFile, ComponentSettings, Flag } from './component';
 import { joined, plainFlags } from './component';
+import { KubeSchedulerConfiguration } from './kube-scheduler-configuration';
 
 /** A document of kubeadm's configuration. */
 export type Document = Readonly<Record<string, unknown>>;

@@ -1,4 +1,4 @@
-import type { SecretValue } from '../../core/secret-value';
+import type { SecretValue } from '../../core/secrets/secret-value';
 
 /** A flag of a component, without its hyphens, in the form of kubeadm's v1beta4. */
 export interface Flag {

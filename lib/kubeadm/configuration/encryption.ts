@@ -1,5 +1,5 @@
-import { holdsPlaceholder, SecretValue } from '../../core/secret-value';
-import { toYaml } from '../../core/yaml';
+import { toYaml } from '../../core/output/yaml';
+import { holdsPlaceholder, SecretValue } from '../../core/secrets/secret-value';
 import type { ClusterPlan } from '../cluster-plan';
 
 /** The path of the encryption config on the masters. */

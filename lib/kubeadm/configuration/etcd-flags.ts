@@ -1,11 +1,11 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { GO_DURATION_FORM } from '../../core/duration';
-import { fault } from '../../core/fault';
-import { closest } from '../../core/format';
-import type { TextPattern } from '../../core/patterns';
+import { fault } from '../../core/errors/fault';
+import { closest } from '../../core/errors/format';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import type { TextPattern } from '../../core/schema/patterns';
+import { GO_DURATION_FORM } from '../../core/values/duration';
 import { etcdOfKubernetes } from '../../etcd/of-kubernetes';
 import { CLUSTER } from '../cluster-codes';
-import type { KubernetesVersion } from '../kubernetes-version';
+import type { KubernetesVersion } from '../kubernetes/kubernetes-version';
 import { ETCD_FLAG_NAMES } from './etcd-flag-names';
 
 type Flags = Readonly<Record<string, string>>;

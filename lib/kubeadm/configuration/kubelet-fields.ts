@@ -1,6 +1,6 @@
-import { GO_DURATION_FORM } from '../../core/duration';
-import type { AnyShape, ObjectShape } from '../../core/shape';
-import { decimal, flag, integer, jsonObject, list, map, oneOf, text } from '../../core/shape';
+import type { AnyShape, ObjectShape } from '../../core/schema/shape';
+import { decimal, flag, integer, jsonObject, list, map, oneOf, text } from '../../core/schema/shape';
+import { GO_DURATION_FORM } from '../../core/values/duration';
 
 const QUANTITY = text({
   pattern: /^\d+(?:\.\d+)?(?:[mkMGTPE]|[KMGTPE]i|e\d+)?$/,

@@ -1,7 +1,7 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { ANY_TARGET, checkShape } from '../../core/check-shape';
-import { Duration } from '../../core/duration';
-import { fault } from '../../core/fault';
+import { fault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { ANY_TARGET, checkShape } from '../../core/schema/check-shape';
+import { Duration } from '../../core/values/duration';
 import type { NodeOptions } from '../../topology/host';
 import { CLUSTER } from '../cluster-codes';
 import type { ClusterPlan } from '../cluster-plan';

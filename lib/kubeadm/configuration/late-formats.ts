@@ -1,5 +1,5 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { fault } from '../../core/fault';
+import { fault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/schema/check-shape';
 import { CLUSTER } from '../cluster-codes';
 
 const STABLE = 'apiserver.config.k8s.io/v1';

@@ -1,8 +1,9 @@
-import { SecretValue } from '../../core/secret-value';
-import { toYaml } from '../../core/yaml';
+import { toYaml } from '../../core/output/yaml';
+import { SecretValue } from '../../core/secrets/secret-value';
 import type { PlannedHost } from '../../roles/plans';
 import type { ClusterPlan } from '../cluster-plan';
 import { API_SERVER_PORT, apiUrl } from '../cluster-plan';
+import { DISCOVERY_FILE, PATCHES } from '../hosts/paths';
 import type { ControlPlane, Document } from './cluster-configuration';
 import {
   clusterConfiguration,
@@ -11,7 +12,6 @@ import {
   KUBELET_CONFIGURATION,
   kubeProxyConfiguration,
 } from './cluster-configuration';
-import { DISCOVERY_FILE, PATCHES } from '../hosts/paths';
 
 /** The time for which a bootstrap token is valid. */
 const TOKEN_TTL = '24h0m0s';

@@ -1,10 +1,10 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { fault } from '../../core/fault';
-import { closest } from '../../core/format';
+import { fault } from '../../core/errors/fault';
+import { closest } from '../../core/errors/format';
+import type { ShapeFault } from '../../core/schema/check-shape';
 import { CLUSTER } from '../cluster-codes';
-import { COMPONENT_FLAGS } from '../component-flags';
 import type { KubeadmExtraArgs } from '../kubeadm-props';
-import type { KubernetesVersion } from '../kubernetes-version';
+import { COMPONENT_FLAGS } from '../kubernetes/component-flags';
+import type { KubernetesVersion } from '../kubernetes/kubernetes-version';
 
 const PROGRAMS: Readonly<Partial<Record<keyof KubeadmExtraArgs, string>>> = {
   apiServer: 'kube-apiserver',

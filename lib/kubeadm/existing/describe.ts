@@ -1,8 +1,8 @@
-import type { ObjectShape } from '../../core/shape';
-import { optional, text } from '../../core/shape';
+import type { ObjectShape } from '../../core/schema/shape';
+import { optional, text } from '../../core/schema/shape';
 import type { ClusterDescription } from '../../roles/cluster-description';
+import { describeByTable } from '../changes/describe-cluster';
 import { DNS_DOMAIN, SERVICE_SUBNET } from '../configuration/cluster-configuration';
-import { describeByTable } from '../describe-cluster';
 import type { ExistingPlan } from './configuration';
 import { EXISTING_FIELDS } from './props';
 

@@ -1,9 +1,9 @@
-import type { Fields } from '../../core/fields-at';
-import { fieldAt, fieldsAt, itemsAt, omitting, scalarText, stringAt } from '../../core/fields-at';
-import { propertyPath } from '../../core/format';
-import { ANYTHING } from '../../core/props';
-import type { AnyField, AnyShape, ObjectShape } from '../../core/shape';
-import { list, map, object, optional, required, text } from '../../core/shape';
+import { propertyPath } from '../../core/errors/format';
+import type { Fields } from '../../core/schema/fields-at';
+import { fieldAt, fieldsAt, itemsAt, omitting, scalarText, stringAt } from '../../core/schema/fields-at';
+import { ANYTHING } from '../../core/schema/props';
+import type { AnyField, AnyShape, ObjectShape } from '../../core/schema/shape';
+import { list, map, object, optional, required, text } from '../../core/schema/shape';
 import { KUBEADM_API } from '../configuration/cluster-configuration';
 import type { Flag } from '../configuration/component';
 import { KUBELET_FIELDS } from '../configuration/kubelet-fields';

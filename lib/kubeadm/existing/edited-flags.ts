@@ -1,5 +1,5 @@
-import type { Fields } from '../../core/fields-at';
-import { fieldAt, fieldsAt, itemsAt, scalarText, stringAt } from '../../core/fields-at';
+import type { Fields } from '../../core/schema/fields-at';
+import { fieldAt, fieldsAt, itemsAt, scalarText, stringAt } from '../../core/schema/fields-at';
 import { DNS_DOMAIN } from '../configuration/cluster-configuration';
 import type { Flag } from '../configuration/component';
 import type { COMPONENT_OF } from './documents';

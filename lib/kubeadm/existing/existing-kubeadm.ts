@@ -1,13 +1,13 @@
 import { posix } from 'node:path';
 
-import type { ShapeFault } from '../../core/check-shape';
-import type { FindingDetails } from '../../core/error';
-import { fault, refuse } from '../../core/fault';
-import { Findings } from '../../core/findings';
-import { OutputFile } from '../../core/output-file';
-import { checkedProps } from '../../core/props';
-import { object } from '../../core/shape';
-import { toYaml } from '../../core/yaml';
+import type { FindingDetails } from '../../core/errors/error';
+import { fault, refuse } from '../../core/errors/fault';
+import { Findings } from '../../core/errors/findings';
+import { OutputFile } from '../../core/output/output-file';
+import { toYaml } from '../../core/output/yaml';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { checkedProps } from '../../core/schema/props';
+import { object } from '../../core/schema/shape';
 import type { ClusterContext } from '../../roles/cluster-context';
 import type { ClusterDescription } from '../../roles/cluster-description';
 import type { ClusterOption } from '../../roles/cluster-options';

@@ -1,10 +1,10 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { fault } from '../../core/fault';
-import type { Fields } from '../../core/fields-at';
-import { stringAt } from '../../core/fields-at';
-import { Cidr } from '../../core/ip';
+import { fault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import type { Fields } from '../../core/schema/fields-at';
+import { stringAt } from '../../core/schema/fields-at';
+import { Cidr } from '../../core/values/ip';
 import { CLUSTER } from '../cluster-codes';
-import { nodeMask, podRoom, USUAL_PODS } from '../subnet-sizes';
+import { nodeMask, podRoom, USUAL_PODS } from '../network/subnet-sizes';
 import type { WrittenFlag } from './documents';
 import { componentOfPod, flagsAt, lastValues } from './documents';
 

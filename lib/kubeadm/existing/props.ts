@@ -1,10 +1,10 @@
-import { IMAGE_PATTERN } from '../../core/image-name';
-import { PLAIN_PATH_PATTERN, SUBDOMAIN_PATTERN } from '../../core/patterns';
-import type { FieldsOf } from '../../core/shape';
-import { either, flag, jsonObject, list, map, object, oneOf, optional, required, text } from '../../core/shape';
+import { PLAIN_PATH_PATTERN, SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
+import type { FieldsOf } from '../../core/schema/shape';
+import { either, flag, jsonObject, list, map, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { IMAGE_PATTERN } from '../../core/values/image-name';
 import { FLAG_NAME } from '../kubeadm-props';
-import type { KubernetesVersion } from '../kubernetes-version';
-import { KUBERNETES_VERSION } from '../kubernetes-version';
+import type { KubernetesVersion } from '../kubernetes/kubernetes-version';
+import { KUBERNETES_VERSION } from '../kubernetes/kubernetes-version';
 
 /** A path of the masters that is mounted into the Pod of a component. */
 export interface KubeadmVolume {

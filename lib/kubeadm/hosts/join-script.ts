@@ -1,6 +1,6 @@
-import { printable } from '../../core/printable';
-import { API_SERVER_PORT, apiUrl } from '../cluster-plan';
+import { printable } from '../../core/errors/printable';
 import type { ClusterPlan } from '../cluster-plan';
+import { API_SERVER_PORT, apiUrl } from '../cluster-plan';
 import { CA_FILE, DISCOVERY_FILE, FOLDER, JOIN_FILE, KUBEADM_FILE, MEMBER_MARK, PATCHES, SEEDS, STATE } from './paths';
 
 /** Input of the scripts. Every text but the name of the cluster is a name, an address or a path of plain characters. */

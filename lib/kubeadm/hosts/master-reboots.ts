@@ -1,5 +1,5 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { fault } from '../../core/fault';
+import { fault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/schema/check-shape';
 import type { IMachinePart } from '../../machine/config/machine';
 import type { MachineConfig } from '../../machine/config/machine-config';
 import type { RebootDay } from '../../machine/parts/update-reboots';

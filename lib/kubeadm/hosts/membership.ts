@@ -1,9 +1,9 @@
-import type { SecretValue } from '../../core/secret-value';
+import type { SecretValue } from '../../core/secrets/secret-value';
 import type { IMachine, IMachinePart } from '../../machine/config/machine';
 import type { PlannedHost } from '../../roles/plans';
-import type { SystemdSections } from '../../systemd/unit-props';
 import { SystemdCommand } from '../../systemd/command';
 import { SystemdUnit } from '../../systemd/unit';
+import type { SystemdSections } from '../../systemd/unit-props';
 import type { ClusterPlan } from '../cluster-plan';
 import { apiUrl } from '../cluster-plan';
 import type { ControlPlane } from '../configuration/cluster-configuration';

@@ -1,5 +1,5 @@
-import { tidyPem } from '../../core/saved-text';
-import type { SecretValue } from '../../core/secret-value';
+import type { SecretValue } from '../../core/secrets/secret-value';
+import { tidyPem } from '../../core/values/saved-text';
 import type { IMachine, IMachinePart } from '../../machine/config/machine';
 import type { ClusterPlan } from '../cluster-plan';
 import type { ComponentFile } from '../configuration/component';

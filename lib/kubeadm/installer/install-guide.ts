@@ -1,4 +1,4 @@
-import { printable } from '../../core/printable';
+import { printable } from '../../core/errors/printable';
 import type { ClusterPlan } from '../cluster-plan';
 import { applyScriptPath } from './apply-script';
 

@@ -1,6 +1,6 @@
-import { checkedProps } from '../../core/props';
-import { flag, integer, list, object, oneOf, optional, required, text } from '../../core/shape';
-import { IPV4_FORM } from '../../core/ip';
+import { checkedProps } from '../../core/schema/props';
+import { flag, integer, list, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { IPV4_FORM } from '../../core/values/ip';
 import { NEWEST_KUBERNETES } from '../../etcd/of-kubernetes';
 import type { EtcdVersion } from '../../etcd/version';
 import { VERSION } from '../../etcd/version';

@@ -1,3 +1,4 @@
+import { bashWord } from '../../core/output/bash-word';
 import { BashFile } from '../../runbooks/bash-file';
 import { OPERATIONS } from '../../runbooks/codes';
 import type { RunbookHost } from '../../runbooks/host';
@@ -15,13 +16,12 @@ import { forgetNode, rightKubectl } from '../../runbooks/steps/nodes';
 import { refusalOfOnlyMaster } from '../../runbooks/steps/rebuild';
 import { masterWorks } from '../../runbooks/steps/works';
 import { listed, text } from '../../runbooks/text';
-import { bashWord } from '../../core/bash-word';
 import type { KubeadmRunbookCluster } from './cluster';
-import { updateBalancers } from './installer-steps';
+import { withdraw } from './masters/scale-masters';
 import source from './move-hosts.sh';
-import { newMaster, startWorker } from './new-master';
 import { takeOutNode } from './remove-nodes';
-import { withdraw } from './scale-masters';
+import { updateBalancers } from './steps/installer-steps';
+import { newMaster, startWorker } from './steps/new-master';
 
 const BASH = new BashFile(source);
 

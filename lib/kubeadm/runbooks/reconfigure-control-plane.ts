@@ -1,5 +1,6 @@
-import { PLAIN_PATH_PATTERN } from '../../core/patterns';
-import { flag, object, optional, required, text as textField } from '../../core/shape';
+import { bashWord } from '../../core/output/bash-word';
+import { PLAIN_PATH_PATTERN } from '../../core/schema/patterns';
+import { flag, object, optional, required, text as textField } from '../../core/schema/shape';
 import { BashFile } from '../../runbooks/bash-file';
 import type { RunbookHost } from '../../runbooks/host';
 import type { Procedure } from '../../runbooks/procedure';
@@ -13,7 +14,6 @@ import { masterWorks } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
 import source from './reconfigure-control-plane.sh';
-import { bashWord } from '../../core/bash-word';
 
 const BASH = new BashFile(source);
 

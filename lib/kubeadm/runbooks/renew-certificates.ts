@@ -15,7 +15,7 @@ import { masterWorks } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
 import source from './renew-certificates.sh';
-import { signKubelet } from './renew-kubelets';
+import { signKubelet } from './steps/renew-kubelets';
 
 const BASH = new BashFile(source);
 const UNPACK = text('unpack the archive in /var/lib/kvorum');

@@ -4,9 +4,9 @@ import type { Step } from '../../runbooks/step';
 import { COPIES, MOVE_COPIES } from '../../runbooks/steps/processes';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
-import { reinstall } from './installer-steps';
-import { kubeadmApi } from './new-master';
 import source from './repair-host.sh';
+import { reinstall } from './steps/installer-steps';
+import { kubeadmApi } from './steps/new-master';
 
 const BASH = new BashFile(source);
 const KEPT = text('the old files are in /var/lib/kvorum/before-repair');

@@ -19,7 +19,7 @@ import {
 import { masterWorks } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
-import { downloadCommands } from './installer-steps';
+import { downloadCommands } from './steps/installer-steps';
 import source from './upgrade-kubernetes.sh';
 
 const BASH = new BashFile(source);

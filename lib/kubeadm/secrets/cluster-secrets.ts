@@ -1,12 +1,12 @@
 import { normalize } from 'node:path/posix';
 
-import { CORE } from '../../core/codes';
-import { fault, refuse } from '../../core/fault';
-import { show, typeName } from '../../core/format';
-import { tidyPem } from '../../core/saved-text';
-import { SecretValue } from '../../core/secret-value';
-import type { Shape } from '../../core/shape';
-import { instance } from '../../core/shape';
+import { CORE } from '../../core/errors/codes';
+import { fault, refuse } from '../../core/errors/fault';
+import { show, typeName } from '../../core/errors/format';
+import type { Shape } from '../../core/schema/shape';
+import { instance } from '../../core/schema/shape';
+import { SecretValue } from '../../core/secrets/secret-value';
+import { tidyPem } from '../../core/values/saved-text';
 import type { AuthorityFiles } from './files';
 import { AUTHORITIES, BOOTSTRAP_TOKEN, encryptionKeyFile, newerFormat, SERVICE_ACCOUNT, variableOf } from './files';
 import {

@@ -1,7 +1,7 @@
 import type { KeyObject } from 'node:crypto';
 import { createPrivateKey, createPublicKey, X509Certificate } from 'node:crypto';
 
-import { certificateFault, reachesRoot } from '../../core/certificate';
+import { certificateFault, reachesRoot } from '../../core/values/certificate';
 
 // Each function returns the required format if a value does not have it, but never the value itself.
 

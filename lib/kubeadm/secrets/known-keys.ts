@@ -2,8 +2,8 @@ import { createHmac, X509Certificate } from 'node:crypto';
 
 import { CHANGES } from '../../changes/codes';
 import { digestOf } from '../../core/digest';
-import { KvorumError, raise } from '../../core/error';
-import { SecretValue } from '../../core/secret-value';
+import { KvorumError, raise } from '../../core/errors/error';
+import { SecretValue } from '../../core/secrets/secret-value';
 import type { ClusterSecrets } from './cluster-secrets';
 import { AUTHORITIES, encryptionKeyFile, SERVICE_ACCOUNT } from './files';
 

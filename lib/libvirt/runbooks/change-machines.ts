@@ -1,4 +1,4 @@
-import { bashWord } from '../../core/bash-word';
+import { bashWord } from '../../core/output/bash-word';
 import { BashFile } from '../../runbooks/bash-file';
 import type { RunbookCluster } from '../../runbooks/cluster';
 import type { RunbookHost } from '../../runbooks/host';

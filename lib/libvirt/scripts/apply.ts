@@ -1,4 +1,4 @@
-import { bashWord } from '../../core/bash-word';
+import { bashWord } from '../../core/output/bash-word';
 import { withValues } from '../../runbooks/bash-file';
 import { HELP, requirements } from '../../runbooks/script/beginning';
 import { DOMAIN_SETTINGS } from '../describe-domains';

@@ -1,9 +1,9 @@
-import { bashWord } from '../../core/bash-word';
-import { Cidr } from '../../core/ip';
-import type { InterfaceNetwork } from '../../machine/parts/interface-network';
-import { NetworkDevice } from '../../machine/parts/network-device';
-import { keyfiles } from '../../machine/parts/network-manager';
-import { networkdFiles } from '../../machine/parts/networkd';
+import { bashWord } from '../../core/output/bash-word';
+import { Cidr } from '../../core/values/ip';
+import type { InterfaceNetwork } from '../../machine/parts/network/interface-network';
+import { NetworkDevice } from '../../machine/parts/network/network-device';
+import { keyfiles } from '../../machine/parts/network/network-manager';
+import { networkdFiles } from '../../machine/parts/network/networkd';
 import { withValues } from '../../runbooks/bash-file';
 import { requirements } from '../../runbooks/script/beginning';
 import { bridgeAddress, reachableHypervisors } from '../hypervisors';

@@ -1,19 +1,19 @@
-import { CORE } from '../../core/codes';
-import { fault, refuse } from '../../core/fault';
-import { show } from '../../core/format';
+import { CORE } from '../../core/errors/codes';
+import { fault, refuse } from '../../core/errors/fault';
+import { show } from '../../core/errors/format';
 import { decodeAsItIs } from '../../yaml/bytes';
-import { CheckContext } from '../ignition/check-context';
 import { check } from '../ignition/check';
+import { CheckContext } from '../ignition/check-context';
 import { checkUnusedKeys } from '../ignition/unused-keys';
 import { writeConfig } from '../ignition/write';
 import { Report } from '../report/report';
 import type { FoundInText } from '../report/report-of';
 import { reportOf } from '../report/report-of';
+import type { DialectStruct } from '../schema/dialect-struct';
+import { rootStruct } from '../schema/dialect-struct';
 import { ImageIgnition } from '../schema/ignition-release';
 import type { Dialect } from '../schema/versions';
 import { specText } from '../schema/versions';
-import { rootStruct } from '../schema/dialect-struct';
-import type { DialectStruct } from '../schema/dialect-struct';
 import type { ConfigObject } from '../value';
 import { checkPartitions, checkSource, checkVariant } from './check';
 import { childLook } from './child-configs';
@@ -23,17 +23,17 @@ import { addGrub } from './desugar/grub';
 import { addMountUnits } from './desugar/mount-units';
 import { addQuadlets } from './desugar/quadlets';
 import { addTrees } from './desugar/trees';
-import { LocalChildren } from './local-children';
-import { LocalFiles } from './local-files';
-import { Origins } from './origins';
 import { notesOnHost } from './host-notes';
 import { dialectFault } from './image-rules';
+import { LocalChildren } from './local-children';
+import { LocalFiles } from './local-files';
 import { notesOn } from './notes';
+import { Origins } from './origins';
 import type { ButaneSource } from './source';
 import { readSource, Unread } from './source';
+import type { Translation } from './translation';
 import { Transpiled } from './transpiled';
 import { refuseUnknownFields } from './typed-fields';
-import type { Translation } from './translation';
 
 /** Options of `Butane.transpile`. */
 export interface TranspileOptions {

@@ -1,9 +1,9 @@
-import { toYaml } from '../../core/yaml';
+import { toYaml } from '../../core/output/yaml';
 import type { IMachine, IMachinePart } from '../config/machine';
 import type { MachineEntries } from '../entries/entries';
-import type { InterfaceMatch } from '../parts/interface-match';
-import type { InterfaceNetwork } from '../parts/interface-network';
-import { matchOf, NetworkDevice } from '../parts/network-device';
+import type { InterfaceMatch } from '../parts/network/interface-match';
+import type { InterfaceNetwork } from '../parts/network/interface-network';
+import { matchOf, NetworkDevice } from '../parts/network/network-device';
 
 // The installer never changes the network, so these are claims and not files of the machine config.
 const DEFINITIONS = 'the netplan definitions of ';

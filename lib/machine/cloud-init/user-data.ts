@@ -1,7 +1,7 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { fault } from '../../core/fault';
-import { holdsPlaceholder } from '../../core/secret-value';
-import { toYaml } from '../../core/yaml';
+import { fault } from '../../core/errors/fault';
+import { toYaml } from '../../core/output/yaml';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { holdsPlaceholder } from '../../core/secrets/secret-value';
 import type { ButaneConfig, ButaneUser } from '../butane/config';
 import { INSTALLER } from '../codes/installer';
 import type { MachineConfig } from '../config/machine-config';

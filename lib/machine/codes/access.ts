@@ -1,4 +1,4 @@
-import { defineFinding } from '../../core/finding-type';
+import { defineFinding } from '../../core/errors/finding-type';
 
 /** Codes of users, keys and sudo. */
 export const ACCESS = {

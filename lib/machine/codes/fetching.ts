@@ -1,4 +1,4 @@
-import { defineFinding } from '../../core/finding-type';
+import { defineFinding } from '../../core/errors/finding-type';
 
 /** Codes of contents that a machine fetches on its first boot. */
 export const FETCHING = {

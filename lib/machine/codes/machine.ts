@@ -1,4 +1,4 @@
-import { defineFinding } from '../../core/finding-type';
+import { defineFinding } from '../../core/errors/finding-type';
 
 /** Codes of the operating system of a machine, and of the parts of its config. */
 export const MACHINE = {

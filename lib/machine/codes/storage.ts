@@ -1,4 +1,4 @@
-import { defineFinding } from '../../core/finding-type';
+import { defineFinding } from '../../core/errors/finding-type';
 
 /** Codes of disks, filesystems and mounts. */
 export const STORAGE = {

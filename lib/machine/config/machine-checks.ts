@@ -1,14 +1,14 @@
 import type { IConstruct } from 'constructs';
 
-import type { Finding } from '../../core/finding';
+import type { Finding } from '../../core/errors/finding';
+import type { Transpiled } from '../butane/transpiled';
 import { ACCESS } from '../codes/access';
+import { MACHINE } from '../codes/machine';
 import type { MachineEntries } from '../entries/entries';
+import { ownersOf } from '../entries/entries-config';
 import type { EntryKind } from '../entries/entry';
 import { partsOf } from '../entries/path-space';
-import { ownersOf } from '../entries/entries-config';
-import { MACHINE } from '../codes/machine';
 import type { MachineOutput, Shown } from './machine-output';
-import type { Transpiled } from '../butane/transpiled';
 import type { Found } from './place-checks';
 import { placeFindings } from './place-checks';
 import type { MachinePlatform } from './platform';

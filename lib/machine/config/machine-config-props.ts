@@ -1,6 +1,6 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { fault } from '../../core/fault';
-import { instance, object, oneOf, optional, required, text } from '../../core/shape';
+import { fault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { instance, object, oneOf, optional, required, text } from '../../core/schema/shape';
 import { INSTALLER } from '../codes/installer';
 import { NODE_NAME_PATTERN } from '../entries/patterns';
 import type { IMachinePart } from './machine';

@@ -1,14 +1,14 @@
 import { createHash } from 'node:crypto';
 
-import { holdsPlaceholder, SecretValue } from '../../core/secret-value';
+import { holdsPlaceholder, SecretValue } from '../../core/secrets/secret-value';
 import type { ButaneConfig } from '../butane/config';
 import type { Transpiled } from '../butane/transpiled';
-import { butaneText } from './butane-text';
 import type { Reveal } from '../entries/content';
 import type { MachineEntries } from '../entries/entries';
 import { configOf } from '../entries/entries-config';
 import { withoutMountPoints } from '../installer/disks';
 import { renderInstaller } from '../installer/installer-script';
+import { butaneText } from './butane-text';
 import type { LastTranspiled } from './last-transpiled';
 import type { MachineOs } from './machine-os';
 import type { PlatformLimit } from './platform';

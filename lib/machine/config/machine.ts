@@ -1,13 +1,13 @@
-import type { FindingDetails } from '../../core/error';
-import type { FindingType } from '../../core/finding-type';
-import type { SecretValue } from '../../core/secret-value';
+import type { FindingDetails } from '../../core/errors/error';
+import type { FindingType } from '../../core/errors/finding-type';
+import type { SecretValue } from '../../core/secrets/secret-value';
+import type { SystemdDropIn, SystemdUnit } from '../../systemd/unit';
 import type { ButaneBaseConfig, ButaneBootDevice } from '../butane/config';
 import type { MachineDisk, MachineFilesystem } from '../entries/disks';
 import type { MachineDirectory, MachineFile, MachineLink } from '../entries/files';
-import type { MachineOs } from './machine-os';
-import type { SystemdDropIn, SystemdUnit } from '../../systemd/unit';
 import type { MachineGroup, MachineUser } from '../entries/users';
 import type { MachineLuks, MachineRaid } from '../entries/volumes';
+import type { MachineOs } from './machine-os';
 
 /** Kernel arguments of a machine. Since fcos 1.4.0 and flatcar 1.0.0. */
 export interface MachineKernelArguments {

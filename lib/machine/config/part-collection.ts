@@ -1,14 +1,14 @@
-import type { FindingDetails } from '../../core/error';
-import { joinErrors, KvorumError, raise } from '../../core/error';
-import type { FindingType } from '../../core/finding-type';
-import { typeName } from '../../core/format';
-import { MachineEntries } from '../entries/entries';
-import { LABEL_PATTERN } from '../../core/patterns';
-import { fault, refuse } from '../../core/fault';
-import type { IMachinePart } from './machine';
+import type { FindingDetails } from '../../core/errors/error';
+import { joinErrors, KvorumError, raise } from '../../core/errors/error';
+import { fault, refuse } from '../../core/errors/fault';
+import type { FindingType } from '../../core/errors/finding-type';
+import { typeName } from '../../core/errors/format';
+import { LABEL_PATTERN } from '../../core/schema/patterns';
 import { MACHINE } from '../codes/machine';
-import type { MachineOs } from './machine-os';
+import { MachineEntries } from '../entries/entries';
 import { PartRecorder } from '../entries/recorder';
+import type { IMachinePart } from './machine';
+import type { MachineOs } from './machine-os';
 import { recordedPart } from './shared-parts';
 
 /** A finding that a part has reported. */

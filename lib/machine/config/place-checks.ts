@@ -1,12 +1,12 @@
-import { isPlain } from '../../core/check-shape';
-import type { FindingDetails } from '../../core/error';
-import type { FindingType } from '../../core/finding-type';
+import type { FindingDetails } from '../../core/errors/error';
+import type { FindingType } from '../../core/errors/finding-type';
+import { isPlain } from '../../core/schema/check-shape';
+import { unescapePath } from '../../systemd/escape';
 import { ACCESS } from '../codes/access';
 import { STORAGE } from '../codes/storage';
 import type { MachineEntries } from '../entries/entries';
 import type { MergedEntry } from '../entries/entry';
 import { foldersOf, partsOf } from '../entries/path-space';
-import { unescapePath } from '../../systemd/escape';
 
 /** A finding without its place in the tree. */
 export type Found = readonly [type: FindingType, details: FindingDetails];

@@ -1,4 +1,4 @@
-import { instance } from '../../core/shape';
+import { instance } from '../../core/schema/shape';
 import type { IMachinePart } from './machine';
 import { MachineOs } from './machine-os';
 

@@ -1,8 +1,8 @@
+import type { PartRecorder } from '../entries/recorder';
 import { BootDisk } from '../parts/boot-disk';
 import { DataDisk } from '../parts/data-disk';
 import { FileTree } from '../parts/file-tree';
 import { GrubUsers } from '../parts/grub-users';
-import { HostNetwork } from '../parts/host-network';
 import { HostsEntries } from '../parts/hosts-entries';
 import { ImageArchives } from '../parts/image-archives';
 import { KernelModules } from '../parts/kernel-modules';
@@ -10,6 +10,7 @@ import { KernelParameters } from '../parts/kernel-parameters';
 import { LoginEnvironment } from '../parts/login-environment';
 import { LoginUser } from '../parts/login-user';
 import { LuksVolume } from '../parts/luks-volume';
+import { HostNetwork } from '../parts/network/host-network';
 import { Quadlet } from '../parts/quadlet';
 import { RaidArray } from '../parts/raid-array';
 import { SudoRules } from '../parts/sudo-rules';
@@ -17,7 +18,6 @@ import { SwapSpace } from '../parts/swap-space';
 import { TimeSync } from '../parts/time-sync';
 import { TrustedCa } from '../parts/trusted-ca';
 import { UpdateReboots } from '../parts/update-reboots';
-import type { PartRecorder } from '../entries/recorder';
 import type { IMachinePart } from './machine';
 import type { MachineOs } from './machine-os';
 

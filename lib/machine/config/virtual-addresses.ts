@@ -1,6 +1,6 @@
 import type { IConstruct } from 'constructs';
 
-import type { Finding } from '../../core/finding';
+import type { Finding } from '../../core/errors/finding';
 import { PARTS } from '../codes/parts';
 import type { MachineEntries } from '../entries/entries';
 import type { IMachine } from './machine';

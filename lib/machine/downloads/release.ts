@@ -1,5 +1,5 @@
-import type { TextPattern } from '../../core/patterns';
-import { object, optional, required, text } from '../../core/shape';
+import type { TextPattern } from '../../core/schema/patterns';
+import { object, optional, required, text } from '../../core/schema/shape';
 import type { Architecture } from '../installer/requests';
 import type { HostDownload } from './downloads';
 

@@ -1,9 +1,9 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { CORE } from '../../core/codes';
-import { show } from '../../core/format';
+import { CORE } from '../../core/errors/codes';
+import { fault, refuse } from '../../core/errors/fault';
+import { show } from '../../core/errors/format';
 import { hasMark } from '../../core/mark';
+import type { ShapeFault } from '../../core/schema/check-shape';
 import { PATH_PATTERN } from './patterns';
-import { fault, refuse } from '../../core/fault';
 
 const BLOCK_DEVICE = Symbol.for('kvorum/BlockDevice');
 

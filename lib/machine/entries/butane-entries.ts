@@ -1,10 +1,10 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { isPlain } from '../../core/check-shape';
-import { CORE } from '../../core/codes';
-import { typeName } from '../../core/format';
-import type { Entry, EntryKind } from './entry';
-import { fault } from '../../core/fault';
+import { CORE } from '../../core/errors/codes';
+import { fault } from '../../core/errors/fault';
+import { typeName } from '../../core/errors/format';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { isPlain } from '../../core/schema/check-shape';
 import type { MachineButane } from '../config/machine';
+import type { Entry, EntryKind } from './entry';
 
 /** The lists of a Butane config, by section, and the key of their items. */
 const LISTS: Readonly<Record<string, Readonly<Partial<Record<EntryKind, string>>>>> = {

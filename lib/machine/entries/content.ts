@@ -1,7 +1,7 @@
-import { FileContent } from '../../core/output-file';
-import { SecretValue } from '../../core/secret-value';
-import type { Shape } from '../../core/shape';
-import { instance } from '../../core/shape';
+import { FileContent } from '../../core/output/output-file';
+import type { Shape } from '../../core/schema/shape';
+import { instance } from '../../core/schema/shape';
+import { SecretValue } from '../../core/secrets/secret-value';
 import type { ButaneResource } from '../butane/config';
 import { RemoteContent } from './remote-content';
 

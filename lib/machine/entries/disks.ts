@@ -1,15 +1,15 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { CORE } from '../../core/codes';
-import type { Shape } from '../../core/shape';
-import { flag, instance, integer, list, object, oneOf, optional, required, text } from '../../core/shape';
-import { show } from '../../core/format';
-import { BlockDevice } from './block-device';
+import { CORE } from '../../core/errors/codes';
+import { fault } from '../../core/errors/fault';
+import { show } from '../../core/errors/format';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { checkedProps } from '../../core/schema/props';
+import type { Shape } from '../../core/schema/shape';
+import { flag, instance, integer, list, object, oneOf, optional, required, text } from '../../core/schema/shape';
 import { STORAGE } from '../codes/storage';
+import { filesystemLabelFault, partitionLabelFault } from '../syntax/labels';
+import { BlockDevice } from './block-device';
 import type { Entry } from './entry';
 import { PATH_PATTERN } from './patterns';
-import { fault } from '../../core/fault';
-import { checkedProps } from '../../core/props';
-import { filesystemLabelFault, partitionLabelFault } from '../syntax/labels';
 
 /** A partition of a machine's disk. */
 export interface MachinePartition {

@@ -1,13 +1,13 @@
-import { isPlain } from '../../core/check-shape';
-import { SecretValue } from '../../core/secret-value';
+import { isPlain } from '../../core/schema/check-shape';
+import { SecretValue } from '../../core/secrets/secret-value';
 import type { ButaneConfig, ButaneIgnition, ButaneResource } from '../butane/config';
+import type { MachineOs } from '../config/machine-os';
 import { withIgnitionSettings } from '../downloads/ignition-settings';
+import type { Path } from '../report/path';
 import type { Reveal } from './content';
 import { resourceOf } from './content';
 import type { MachineEntries } from './entries';
 import type { EntryKind, MergedEntry } from './entry';
-import type { MachineOs } from '../config/machine-os';
-import type { Path } from '../report/path';
 
 /** The sections of a config and their lists, in the order of Butane's documentation. */
 const SECTIONS: Readonly<Record<string, readonly EntryKind[]>> = {

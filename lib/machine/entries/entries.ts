@@ -1,11 +1,10 @@
-import { isPlain } from '../../core/check-shape';
-import type { ShapeFault } from '../../core/check-shape';
-import type { FindingType } from '../../core/finding-type';
+import { fault } from '../../core/errors/fault';
+import type { FindingType } from '../../core/errors/finding-type';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { isPlain } from '../../core/schema/check-shape';
+import { MACHINE } from '../codes/machine';
 import { isSameContent } from './content';
 import type { Entry, EntryKind, MergedEntry } from './entry';
-import { fault } from '../../core/fault';
-import { hostsText } from './hosts-text';
-import { MACHINE } from '../codes/machine';
 import { PathSpace } from './path-space';
 
 /**
@@ -204,4 +203,22 @@ function conflict({ kind, key, part }: Entry, differing: readonly Difference[]):
     : `differently by the parts ${others.join(' and ')} and ${part}`;
   const message = `${subject} is described ${by}`;
   return fault(code, noun === '' ? key : `${noun} ${key}`, message, { given: `they differ in ${fields}` });
+}
+
+// The entries of every image.
+const LOOPBACK = ['127.0.0.1 localhost localhost.localdomain', '::1 localhost localhost.localdomain'];
+
+/**
+ * The hosts file of all parts.
+ *
+ * @param settings The settings of the machine, among which are its host names.
+ */
+export function hostsText(settings: readonly MergedEntry[]): string {
+  const byAddress = new Map<unknown, string>();
+  for (const { address, hostName } of settings.map(({ value }) => value)) {
+    if (typeof hostName === 'string')
+      byAddress.set(address, `${byAddress.get(address) ?? String(address)} ${hostName}`);
+  }
+  const lines = [...byAddress.values()];
+  return `${[...LOOPBACK, ...lines].join('\n')}\n`;
 }

@@ -1,9 +1,9 @@
-import { CORE } from '../../core/codes';
-import { isPlain } from '../../core/check-shape';
-import { documentText } from '../../core/yaml';
-import { snapshot } from '../../core/snapshot';
-import { typeName } from '../../core/format';
-import { fault, refuse } from '../../core/fault';
+import { CORE } from '../../core/errors/codes';
+import { fault, refuse } from '../../core/errors/fault';
+import { typeName } from '../../core/errors/format';
+import { documentText } from '../../core/output/yaml';
+import { isPlain } from '../../core/schema/check-shape';
+import { snapshot } from '../../core/schema/snapshot';
 import { tomlText } from './toml-text';
 
 /** Creates the text of configuration files from data, with the quoting that each format needs. */

@@ -1,16 +1,16 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { CORE } from '../../core/codes';
-import { either, flag, integer, list, object, optional, required, text } from '../../core/shape';
-import { typeName } from '../../core/format';
+import { CORE } from '../../core/errors/codes';
+import { fault } from '../../core/errors/fault';
+import { typeName } from '../../core/errors/format';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import type { TextPattern } from '../../core/schema/patterns';
+import { USER_NAME_PATTERN } from '../../core/schema/patterns';
+import { checkedProps } from '../../core/schema/props';
+import { either, flag, integer, list, object, optional, required, text } from '../../core/schema/shape';
 import type { ButaneDirectory, ButaneLink, ButaneOwner } from '../butane/config';
 import type { MachineFileContent } from './content';
 import { CONTENT } from './content';
 import type { Entry } from './entry';
-import type { TextPattern } from '../../core/patterns';
-import { USER_NAME_PATTERN } from '../../core/patterns';
 import { ID_RANGE, MODE_RANGE, PATH_PATTERN } from './patterns';
-import { fault } from '../../core/fault';
-import { checkedProps } from '../../core/props';
 
 /** Fields that files, directories and links of a machine share. */
 export interface MachineNode {

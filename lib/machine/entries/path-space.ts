@@ -1,8 +1,8 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { isPlain } from '../../core/check-shape';
+import { fault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { isPlain } from '../../core/schema/check-shape';
 import { MACHINE } from '../codes/machine';
 import type { EntryKind, MergedEntry } from './entry';
-import { fault } from '../../core/fault';
 import { PATH_PATTERN } from './patterns';
 
 /** A path of a machine and its type. */

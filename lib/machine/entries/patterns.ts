@@ -1,7 +1,7 @@
-import { IPV6_FORM } from '../../core/host';
-import { NETWORK_FORM } from '../../core/ip';
-import type { TextPattern } from '../../core/patterns';
-import { HOST_NAME_PATTERN } from '../../core/patterns';
+import type { TextPattern } from '../../core/schema/patterns';
+import { HOST_NAME_PATTERN } from '../../core/schema/patterns';
+import { IPV6_FORM } from '../../core/values/host';
+import { NETWORK_FORM } from '../../core/values/ip';
 
 /** An absolute path as Ignition accepts it: no empty, `.` or `..` part, no slash at the end. */
 export const PATH_PATTERN: TextPattern = {

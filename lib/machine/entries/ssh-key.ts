@@ -1,5 +1,5 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { fault } from '../../core/fault';
+import { fault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/schema/check-shape';
 import { ACCESS } from '../codes/access';
 
 // The types that OpenSSH accepts; ssh-dss was removed in 2015.

@@ -1,8 +1,8 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { isPlain } from '../../core/check-shape';
-import { CORE } from '../../core/codes';
-import { propertyPath, typeName } from '../../core/format';
-import { fault } from '../../core/fault';
+import { CORE } from '../../core/errors/codes';
+import { fault } from '../../core/errors/fault';
+import { propertyPath, typeName } from '../../core/errors/format';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { isPlain } from '../../core/schema/check-shape';
 
 type Table = Readonly<Record<string, unknown>>;
 

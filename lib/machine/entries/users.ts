@@ -1,13 +1,13 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { CORE } from '../../core/codes';
-import { SecretValue } from '../../core/secret-value';
-import { flag, instance, integer, list, object, optional, required, text } from '../../core/shape';
+import { CORE } from '../../core/errors/codes';
+import { fault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import type { TextPattern } from '../../core/schema/patterns';
+import { PLAIN_PATH_PATTERN, USER_NAME_PATTERN } from '../../core/schema/patterns';
+import { checkedProps } from '../../core/schema/props';
+import { flag, instance, integer, list, object, optional, required, text } from '../../core/schema/shape';
+import { SecretValue } from '../../core/secrets/secret-value';
 import type { Entry } from './entry';
-import type { TextPattern } from '../../core/patterns';
-import { PLAIN_PATH_PATTERN, USER_NAME_PATTERN } from '../../core/patterns';
 import { ID_RANGE } from './patterns';
-import { fault } from '../../core/fault';
-import { checkedProps } from '../../core/props';
 import { sshKeyFaults } from './ssh-key';
 
 /** A user of a machine. Existing users of the image are changed. */

@@ -1,9 +1,9 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { fault } from '../../core/fault';
-import { show } from '../../core/format';
-import { checkedProps } from '../../core/props';
-import type { FieldsOf } from '../../core/shape';
-import { flag, integer, list, object, oneOf, optional, required, text } from '../../core/shape';
+import { fault } from '../../core/errors/fault';
+import { show } from '../../core/errors/format';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { checkedProps } from '../../core/schema/props';
+import type { FieldsOf } from '../../core/schema/shape';
+import { flag, integer, list, object, oneOf, optional, required, text } from '../../core/schema/shape';
 import type { ButaneTang } from '../butane/config';
 import { STORAGE } from '../codes/storage';
 import type { BlockDevice } from './block-device';

@@ -1,7 +1,7 @@
+import type { Report } from '../report/report';
 import type { CheckedInput } from './checked-input';
 import { checkInput, mergeInputs, verdictOn } from './checked-input';
 import type { IgnitionConfig } from './ignition-config';
-import { MergedConfig } from './merged-config';
 import type { ValidatedConfig } from './validated-config';
 
 /** Options of `Ignition.merge`. */
@@ -45,5 +45,23 @@ export class Ignition {
     const merged = mergeInputs(first, second, options.pretty === true);
     const { failure, report } = verdictOn(merged);
     return new MergedConfig(failure, failure === undefined ? merged.document.text : undefined, report);
+  }
+}
+
+/** The result of merging two configs. */
+export class MergedConfig {
+  /** @internal */
+  public constructor(
+    /** Why there is no merged config; undefined when there is one. */
+    public readonly failure: string | undefined,
+    /** The JSON of the merged config, with a line break at its end; undefined when there is none. */
+    public readonly json: string | undefined,
+    /** The findings of the refused config, or else of the merged one. */
+    public readonly report: Report,
+  ) {}
+
+  /** The merged config as an object; undefined if there is none. */
+  public get config(): IgnitionConfig | undefined {
+    return this.json === undefined ? undefined : (JSON.parse(this.json) as IgnitionConfig);
   }
 }

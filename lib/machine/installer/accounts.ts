@@ -1,4 +1,4 @@
-import { bashWord, singleQuoted } from '../../core/bash-word';
+import { bashWord, singleQuoted } from '../../core/output/bash-word';
 import type { ButaneConfig, ButaneGroup, ButaneUser } from '../butane/config';
 
 /** The calls of accounts.sh that set up the users and groups of a config. */

@@ -1,4 +1,4 @@
-import { bashWord } from '../../core/bash-word';
+import { bashWord } from '../../core/output/bash-word';
 import type { ButaneConfig, ButaneDisk, ButaneFilesystem } from '../butane/config';
 
 /** The packages that have `mkfs`, by format. */

@@ -1,7 +1,10 @@
-import { bashWord, singleQuoted } from '../../core/bash-word';
+import { bashWord, singleQuoted } from '../../core/output/bash-word';
 import type { ButaneConfig, ButaneDirectory, ButaneFile, ButaneOwner, ButaneUnit } from '../butane/config';
 import { DOWNLOAD_SCRIPT } from '../downloads/downloads';
-import { renderHostSetup } from './host-setup';
+import { renderAccountCommands } from './accounts';
+import accountFunctions from './accounts.sh';
+import { renderDiskCommands } from './disks';
+import diskFunctions from './disks.sh';
 import source from './install.sh';
 import type { Download, InstallerProxy } from './requests';
 import { readRequests } from './requests';
@@ -100,4 +103,22 @@ function renderUnit({ name, contents, mask, dropins = [] }: ButaneUnit): readonl
 function attributes({ path, mode, user, group }: ButaneDirectory, defaultMode: number): string {
   const owner = (given: ButaneOwner | undefined): string => given?.name ?? String(given?.id ?? 'root');
   return [path, (mode ?? defaultMode).toString(8), owner(user), owner(group)].map(bashWord).join(' ');
+}
+
+/**
+ * Renders the function `set_up_host` of an installer: disks, then users. It runs before packages and files, because apt starts
+ * services that write to the disks, and files may belong to the users.
+ */
+export function renderHostSetup(config: ButaneConfig): string {
+  const [disks, accounts] = [renderDiskCommands(config), renderAccountCommands(config)];
+  const commands = [...disks, ...accounts];
+  return [
+    '',
+    ...(disks.length === 0 ? [] : [diskFunctions]),
+    ...(accounts.length === 0 ? [] : [accountFunctions]),
+    '# shellcheck disable=SC2016 # password hashes are quoted text',
+    'set_up_host() {',
+    ...(commands.length === 0 ? [':'] : commands).map((command) => `  ${command}`),
+    '}',
+  ].join('\n');
 }

@@ -1,5 +1,5 @@
-import { checkedProps } from '../../core/props';
-import { list, object, oneOf, optional } from '../../core/shape';
+import { checkedProps } from '../../core/schema/props';
+import { list, object, oneOf, optional } from '../../core/schema/shape';
 import type { ButaneLayout } from '../butane/config';
 import type { IMachine, IMachinePart } from '../config/machine';
 import type { BlockDevice } from '../entries/block-device';

@@ -1,15 +1,15 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { CORE } from '../../core/codes';
-import { flag, list, object, oneOf, optional, required, text } from '../../core/shape';
-import { show } from '../../core/format';
-import { BlockDevice } from '../entries/block-device';
-import { STORAGE } from '../codes/storage';
-import { DEVICE } from '../entries/disks';
-import { LABEL_PATTERN, PLAIN_PATH_PATTERN, UNIT_NAME_PATTERN } from '../../core/patterns';
-import { fault } from '../../core/fault';
-import { checkedProps } from '../../core/props';
-import type { IMachine, IMachinePart } from '../config/machine';
+import { CORE } from '../../core/errors/codes';
+import { fault } from '../../core/errors/fault';
+import { show } from '../../core/errors/format';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { LABEL_PATTERN, PLAIN_PATH_PATTERN, UNIT_NAME_PATTERN } from '../../core/schema/patterns';
+import { checkedProps } from '../../core/schema/props';
+import { flag, list, object, oneOf, optional, required, text } from '../../core/schema/shape';
 import { SystemdDropIn } from '../../systemd/unit';
+import { STORAGE } from '../codes/storage';
+import type { IMachine, IMachinePart } from '../config/machine';
+import { BlockDevice } from '../entries/block-device';
+import { DEVICE } from '../entries/disks';
 import { mountUnit } from './mount';
 
 /** A directory of a data disk that is bind-mounted at another path. */

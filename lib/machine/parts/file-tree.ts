@@ -2,12 +2,12 @@ import type { Stats } from 'node:fs';
 import { lstatSync, readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { FileContent } from '../../core/output-file';
-import { fault, refuse } from '../../core/fault';
-import { show } from '../../core/format';
-import { LABEL_PATTERN } from '../../core/patterns';
-import { checkedProps } from '../../core/props';
-import { object, optional, required, text } from '../../core/shape';
+import { fault, refuse } from '../../core/errors/fault';
+import { show } from '../../core/errors/format';
+import { FileContent } from '../../core/output/output-file';
+import { LABEL_PATTERN } from '../../core/schema/patterns';
+import { checkedProps } from '../../core/schema/props';
+import { object, optional, required, text } from '../../core/schema/shape';
 import { PARTS } from '../codes/parts';
 import type { IMachine, IMachinePart } from '../config/machine';
 import type { MachineFile, MachineLink } from '../entries/files';

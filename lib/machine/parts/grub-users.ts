@@ -1,7 +1,7 @@
-import { checkedProps } from '../../core/props';
-import { USER_NAME_PATTERN } from '../../core/patterns';
-import { SecretValue } from '../../core/secret-value';
-import { instance, list, object, required, text } from '../../core/shape';
+import { USER_NAME_PATTERN } from '../../core/schema/patterns';
+import { checkedProps } from '../../core/schema/props';
+import { instance, list, object, required, text } from '../../core/schema/shape';
+import { SecretValue } from '../../core/secrets/secret-value';
 import type { IMachine, IMachinePart } from '../config/machine';
 
 /** A user of the boot loader. */

@@ -1,7 +1,7 @@
-import { object, required, text } from '../../core/shape';
-import { NODE_NAME_PATTERN } from '../entries/patterns';
-import { checkedProps } from '../../core/props';
+import { checkedProps } from '../../core/schema/props';
+import { object, required, text } from '../../core/schema/shape';
 import type { IMachine, IMachinePart } from '../config/machine';
+import { NODE_NAME_PATTERN } from '../entries/patterns';
 
 const PROPS = object<{ readonly hostname: string }>({ hostname: required(text(NODE_NAME_PATTERN)) });
 

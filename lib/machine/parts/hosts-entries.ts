@@ -1,7 +1,7 @@
-import { IPV4_FORM } from '../../core/ip';
-import { list, object, optional, required, text } from '../../core/shape';
-import { HOST_NAME_PATTERN, LABEL_PATTERN } from '../../core/patterns';
-import { checkedProps } from '../../core/props';
+import { HOST_NAME_PATTERN, LABEL_PATTERN } from '../../core/schema/patterns';
+import { checkedProps } from '../../core/schema/props';
+import { list, object, optional, required, text } from '../../core/schema/shape';
+import { IPV4_FORM } from '../../core/values/ip';
 import type { IMachine, IMachinePart, MachineHostsEntry } from '../config/machine';
 
 /** Props of `HostsEntries`. */

@@ -1,13 +1,13 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { list, object, oneOf, optional, required, text } from '../../core/shape';
-import { PARTS } from '../codes/parts';
-import { LABEL_PATTERN, PLAIN_PATH_PATTERN, UNIT_NAME_PATTERN } from '../../core/patterns';
-import { fault } from '../../core/fault';
-import { checkedProps } from '../../core/props';
-import type { IMachine, IMachinePart } from '../config/machine';
-import type { ImageStore } from '../config/machine-os';
+import { fault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { LABEL_PATTERN, PLAIN_PATH_PATTERN, UNIT_NAME_PATTERN } from '../../core/schema/patterns';
+import { checkedProps } from '../../core/schema/props';
+import { list, object, oneOf, optional, required, text } from '../../core/schema/shape';
 import { SystemdCommand } from '../../systemd/command';
 import { SystemdUnit } from '../../systemd/unit';
+import { PARTS } from '../codes/parts';
+import type { IMachine, IMachinePart } from '../config/machine';
+import type { ImageStore } from '../config/machine-os';
 
 /** Props of `ImageArchives`. */
 export interface ImageArchivesProps {

@@ -1,6 +1,6 @@
-import { list, object, optional, required, text } from '../../core/shape';
-import { LABEL_PATTERN } from '../../core/patterns';
-import { checkedProps } from '../../core/props';
+import { LABEL_PATTERN } from '../../core/schema/patterns';
+import { checkedProps } from '../../core/schema/props';
+import { list, object, optional, required, text } from '../../core/schema/shape';
 import type { IMachine, IMachinePart } from '../config/machine';
 
 /** Props of `KernelModules`. */

@@ -1,10 +1,10 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { either, integer, map, object, optional, required, text } from '../../core/shape';
-import { show } from '../../core/format';
+import { fault } from '../../core/errors/fault';
+import { show } from '../../core/errors/format';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { LABEL_PATTERN } from '../../core/schema/patterns';
+import { checkedProps } from '../../core/schema/props';
+import { either, integer, map, object, optional, required, text } from '../../core/schema/shape';
 import { PARTS } from '../codes/parts';
-import { LABEL_PATTERN } from '../../core/patterns';
-import { fault } from '../../core/fault';
-import { checkedProps } from '../../core/props';
 import type { IMachine, IMachinePart } from '../config/machine';
 
 /** Props of `KernelParameters`. */

@@ -1,8 +1,8 @@
-import { flag, map, object, optional, required, text } from '../../core/shape';
-import { LABEL_PATTERN } from '../../core/patterns';
-import { checkedProps } from '../../core/props';
+import { singleQuoted } from '../../core/output/bash-word';
+import { LABEL_PATTERN } from '../../core/schema/patterns';
+import { checkedProps } from '../../core/schema/props';
+import { flag, map, object, optional, required, text } from '../../core/schema/shape';
 import type { IMachine, IMachinePart } from '../config/machine';
-import { singleQuoted } from '../../core/bash-word';
 
 /** Props of `LoginEnvironment`. */
 export interface LoginEnvironmentProps {

@@ -1,8 +1,8 @@
-import { checkedProps, FLAG, givenProps, TEXT } from '../../core/props';
-import { object } from '../../core/shape';
+import { patternFault, refuse } from '../../core/errors/fault';
+import { LABEL_PATTERN } from '../../core/schema/patterns';
+import { checkedProps, FLAG, givenProps, TEXT } from '../../core/schema/props';
+import { object } from '../../core/schema/shape';
 import type { IMachine, IMachinePart } from '../config/machine';
-import { LABEL_PATTERN } from '../../core/patterns';
-import { patternFault, refuse } from '../../core/fault';
 import type { MachineUser } from '../entries/users';
 import { userEntries } from '../entries/users';
 

@@ -1,9 +1,9 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { CORE } from '../../core/codes';
-import { fault, refuse } from '../../core/fault';
-import { closest, show } from '../../core/format';
-import { checkedProps, OBJECT } from '../../core/props';
-import { either, flag, integer, list, map, object, optional, required, text } from '../../core/shape';
+import { CORE } from '../../core/errors/codes';
+import { fault, refuse } from '../../core/errors/fault';
+import { closest, show } from '../../core/errors/format';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { checkedProps, OBJECT } from '../../core/schema/props';
+import { either, flag, integer, list, map, object, optional, required, text } from '../../core/schema/shape';
 import { LINE_PATTERN } from '../../systemd/directives';
 import { sectionText } from '../../systemd/section-text';
 import type { SystemdInstallSection, SystemdUnitSection } from '../../systemd/sections';

@@ -1,5 +1,5 @@
-import { LABEL_PATTERN } from '../../core/patterns';
-import { patternFault, refuse } from '../../core/fault';
+import { patternFault, refuse } from '../../core/errors/fault';
+import { LABEL_PATTERN } from '../../core/schema/patterns';
 import type { IMachine, IMachinePart } from '../config/machine';
 import { BlockDevice } from '../entries/block-device';
 import type { MachineRaid } from '../entries/volumes';

@@ -1,10 +1,10 @@
-import type { ShapeFault } from '../../core/check-shape';
-import { either, flag, list, object, oneOf, optional, required, text } from '../../core/shape';
-import { show } from '../../core/format';
+import { fault } from '../../core/errors/fault';
+import { show } from '../../core/errors/format';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { LABEL_PATTERN, USER_NAME_PATTERN } from '../../core/schema/patterns';
+import { checkedProps } from '../../core/schema/props';
+import { either, flag, list, object, oneOf, optional, required, text } from '../../core/schema/shape';
 import { ACCESS } from '../codes/access';
-import { LABEL_PATTERN, USER_NAME_PATTERN } from '../../core/patterns';
-import { fault } from '../../core/fault';
-import { checkedProps } from '../../core/props';
 import type { IMachine, IMachinePart } from '../config/machine';
 
 /** A command that a user can run with sudo. */

@@ -1,11 +1,11 @@
-import { integer, object, optional, required, text } from '../../core/shape';
+import { LABEL_PATTERN } from '../../core/schema/patterns';
+import { checkedProps } from '../../core/schema/props';
+import { integer, object, optional, required, text } from '../../core/schema/shape';
+import { escapePath } from '../../systemd/escape';
+import { SystemdUnit } from '../../systemd/unit';
+import type { IMachine, IMachinePart } from '../config/machine';
 import type { BlockDevice } from '../entries/block-device';
 import { DEVICE } from '../entries/disks';
-import { LABEL_PATTERN } from '../../core/patterns';
-import { checkedProps } from '../../core/props';
-import type { IMachine, IMachinePart } from '../config/machine';
-import { SystemdUnit } from '../../systemd/unit';
-import { escapePath } from '../../systemd/escape';
 
 /** Props of `SwapSpace`. */
 export interface SwapSpaceProps {

@@ -1,9 +1,9 @@
-import { IPV4_FORM } from '../../core/ip';
-import { either, list, object, optional, required, text } from '../../core/shape';
-import { HOST_NAME_PATTERN, LABEL_PATTERN } from '../../core/patterns';
-import { checkedProps } from '../../core/props';
-import type { IMachine, IMachinePart } from '../config/machine';
+import { HOST_NAME_PATTERN, LABEL_PATTERN } from '../../core/schema/patterns';
+import { checkedProps } from '../../core/schema/props';
+import { either, list, object, optional, required, text } from '../../core/schema/shape';
+import { IPV4_FORM } from '../../core/values/ip';
 import { SystemdUnit } from '../../systemd/unit';
+import type { IMachine, IMachinePart } from '../config/machine';
 import { requestPackages } from '../installer/requests';
 import { iniText } from './ini';
 

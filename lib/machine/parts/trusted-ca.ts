@@ -1,7 +1,7 @@
-import { certificatesIn, isCertificates } from '../../core/certificate';
-import { LABEL_PATTERN } from '../../core/patterns';
-import { checkedProps } from '../../core/props';
-import { instance, object, optional, required, text } from '../../core/shape';
+import { LABEL_PATTERN } from '../../core/schema/patterns';
+import { checkedProps } from '../../core/schema/props';
+import { instance, object, optional, required, text } from '../../core/schema/shape';
+import { certificatesIn, isCertificates } from '../../core/values/certificate';
 import { SystemdCommand } from '../../systemd/command';
 import { SystemdUnit } from '../../systemd/unit';
 import type { IMachine, IMachinePart } from '../config/machine';

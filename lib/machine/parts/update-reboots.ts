@@ -1,6 +1,6 @@
-import { LABEL_PATTERN } from '../../core/patterns';
-import { checkedProps } from '../../core/props';
-import { either, integer, object, oneOf, optional, required, text } from '../../core/shape';
+import { LABEL_PATTERN } from '../../core/schema/patterns';
+import { checkedProps } from '../../core/schema/props';
+import { either, integer, object, oneOf, optional, required, text } from '../../core/schema/shape';
 import { SystemdDropIn, SystemdUnit } from '../../systemd/unit';
 import type { IMachine, IMachinePart } from '../config/machine';
 import type { MachineOs } from '../config/machine-os';

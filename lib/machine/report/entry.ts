@@ -1,4 +1,4 @@
-import type { FindingType } from '../../core/finding-type';
+import type { FindingType } from '../../core/errors/finding-type';
 
 /**
  * The severity of an entry in a report.

@@ -1,5 +1,5 @@
-import type { FindingType, FindingLevel } from '../../core/finding-type';
-import { defineFinding } from '../../core/finding-type';
+import type { FindingType, FindingLevel } from '../../core/errors/finding-type';
+import { defineFinding } from '../../core/errors/finding-type';
 
 /** One rule for configs: its code and the message of the real program. */
 export interface ReportRule {

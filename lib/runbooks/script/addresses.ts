@@ -1,8 +1,8 @@
+import { bashWord } from '../../core/output/bash-word';
 import { BashFile } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
 import type { RunbookHost } from '../host';
 import source from './addresses.sh';
-import { bashWord } from '../../core/bash-word';
 
 const BASH = new BashFile(source);
 

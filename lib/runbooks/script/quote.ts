@@ -1,4 +1,4 @@
-import { bashWord } from '../../core/bash-word';
+import { bashWord } from '../../core/output/bash-word';
 
 /** A text in which variables of the shell are replaced by their values, as one word. */
 export function expanded(text: string): string {

@@ -1,3 +1,4 @@
+import { bashWord } from '../../core/output/bash-word';
 import { withValues } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
 import type { RunbookHost } from '../host';
@@ -7,9 +8,9 @@ import { text } from '../text';
 import { addresses, askedOnly, remote } from './addresses';
 import { HELP, IS_KNOWN, requirements } from './beginning';
 import { hostFunctions } from './host-functions';
-import { languageOf, spoken } from './language';
 import hosts from './hosts.sh';
 import kubectl from './kubectl.sh';
+import { languageOf, spoken } from './language';
 import type { ScriptOption } from './option';
 import { checkOf, variableOf } from './option';
 import optionsPart from './options.sh';
@@ -17,7 +18,6 @@ import planPart from './plan.sh';
 import { commented, expanded } from './quote';
 import run from './run.sh';
 import transport from './transport.sh';
-import { bashWord } from '../../core/bash-word';
 
 /** Everything that a script is made of. */
 export interface ScriptInput {

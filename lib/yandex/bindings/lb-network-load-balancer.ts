@@ -1,8 +1,8 @@
 import type { IResolvable } from 'cdktf';
 import type { Construct } from 'constructs';
 
-import { IPV4_FORM } from '../../core/ip';
-import { exactlyOneOf, integer, object, oneOf, optional, required, text } from '../../core/shape';
+import { exactlyOneOf, integer, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { IPV4_FORM } from '../../core/values/ip';
 import type { OwnProperties } from '../../terraform/check-config';
 import { resourceTable } from '../../terraform/check-config';
 import { blocks, FLAG } from '../../terraform/fields';

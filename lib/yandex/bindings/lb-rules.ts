@@ -1,11 +1,11 @@
 import type { Construct, IConstruct } from 'constructs';
 
-import { isAttached } from '../../core/attached';
-import type { ShapeFault } from '../../core/check-shape';
-import { fault } from '../../core/fault';
-import { Findings } from '../../core/findings';
+import { isAttached } from '../../core/construct-path';
+import { fault } from '../../core/errors/fault';
+import { Findings } from '../../core/errors/findings';
 import { onceFor } from '../../core/once-for';
-import { isPlain } from '../../core/type-guards';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { isPlain } from '../../core/schema/type-guards';
 import { RESOURCE } from '../codes';
 
 type Block = Readonly<Record<string, unknown>>;

@@ -1,8 +1,8 @@
 import type { IResolvable } from 'cdktf';
 import type { Construct } from 'constructs';
 
-import { IPV4_FORM } from '../../core/ip';
-import { object, optional, required, text } from '../../core/shape';
+import { object, optional, required, text } from '../../core/schema/shape';
+import { IPV4_FORM } from '../../core/values/ip';
 import type { OwnProperties } from '../../terraform/check-config';
 import { resourceTable } from '../../terraform/check-config';
 import { blocks } from '../../terraform/fields';

@@ -1,12 +1,12 @@
 // What all resources of Yandex Cloud have in common: names, labels, descriptions, ids.
 import type { TerraformMetaArguments } from 'cdktf';
 
-import type { FieldsOf, Shape } from '../../core/shape';
-import { map, oneOf, optional, text } from '../../core/shape';
-import { YANDEX_ZONES } from '../facts/zones';
-import type { YandexZone } from '../facts/zones';
+import type { FieldsOf, Shape } from '../../core/schema/shape';
+import { map, oneOf, optional, text } from '../../core/schema/shape';
 import type { Timeouts } from '../../terraform/fields';
 import { TIMEOUTS_FIELD } from '../../terraform/fields';
+import type { YandexZone } from '../facts/zones';
+import { YANDEX_ZONES } from '../facts/zones';
 
 /** Properties that nearly all resources share. */
 export interface CommonConfig extends TerraformMetaArguments {

@@ -2,16 +2,16 @@ import { TerraformProvider } from 'cdktf';
 import type { IResolvable } from 'cdktf';
 import type { Construct } from 'constructs';
 
-import { KvorumError, raise } from '../../core/error';
-import type { Shape } from '../../core/shape';
-import { atMostOneOf, integer, object, optional, text } from '../../core/shape';
-import { isUnresolved } from '../../core/type-guards';
-import { TERRAFORM } from '../../terraform/codes';
-import type { YandexZone } from '../facts/zones';
+import { KvorumError, raise } from '../../core/errors/error';
+import type { Shape } from '../../core/schema/shape';
+import { atMostOneOf, integer, object, optional, text } from '../../core/schema/shape';
+import { isUnresolved } from '../../core/schema/type-guards';
 import { checkedConfig, resourceTable } from '../../terraform/check-config';
-import { PROVIDER, PROVIDER_SOURCE } from './provider-version';
-import { render } from '../../terraform/render';
+import { TERRAFORM } from '../../terraform/codes';
 import { FLAG } from '../../terraform/fields';
+import { render } from '../../terraform/render';
+import type { YandexZone } from '../facts/zones';
+import { PROVIDER, PROVIDER_SOURCE } from './provider-version';
 import { ID, ZONE } from './terms';
 
 /** The config of the provider. Secrets come from the environment (`YC_TOKEN`) or from Terraform expressions. */

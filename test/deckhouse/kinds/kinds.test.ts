@@ -6,8 +6,8 @@ import { ApiObject } from 'cdk8s';
 import * as deckhouse from '../../../lib/deckhouse';
 import { KINDS } from '../../../lib/deckhouse/kinds';
 import type { KindTable } from '../../../lib/deckhouse/kinds/kind';
-import { renderedObjectOf } from '../../../lib/deckhouse/rules/object-of-construct';
-import { isNamesake, isReadOnly } from '../../../lib/deckhouse/rules/rendered-object';
+import { renderedObjectOf } from '../../../lib/deckhouse/rules/engine/object-of-construct';
+import { isNamesake, isReadOnly } from '../../../lib/deckhouse/rules/engine/rendered-object';
 import { program } from '../objects';
 
 const FOLDER = join(__dirname, '../../../lib/deckhouse/kinds');

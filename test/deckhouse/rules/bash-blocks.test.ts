@@ -3,7 +3,7 @@ import { readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 import { NodeGroupConfiguration } from '../../../lib/deckhouse';
-import { findUnclosedBlock } from '../../../lib/deckhouse/rules/bash-blocks';
+import { findUnclosedBlock } from '../../../lib/deckhouse/rules/nodes/bash-blocks';
 import { outcome } from './outcome';
 
 const parses = (script: string): boolean => spawnSync('bash', ['-n'], { input: script }).status === 0;

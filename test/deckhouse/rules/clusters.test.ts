@@ -1,13 +1,13 @@
 import { Chart } from 'cdk8s';
 import { Construct } from 'constructs';
 
-import { markCluster } from '../../../lib/topology/cluster-mark';
 import { ExistingObjects } from '../../../lib/deckhouse/existing-objects';
-import { GlobalSettings } from '../../../lib/deckhouse/module-settings';
+import { GlobalSettings } from '../../../lib/deckhouse/modules/module-settings';
 import { NodeGroupConfiguration, StaticInstance } from '../../../lib/deckhouse/resources/cluster-objects';
+import { markCluster } from '../../../lib/topology/cluster-mark';
+import { found, foundOf, line } from '../../support/findings';
 import { MACHINE, clusterDocument, yandexDocument } from '../documents';
 import { group, handWritten, program } from '../objects';
-import { found, foundOf, line } from '../../support/findings';
 
 const ARBITER = 'node.deckhouse.io/etcd-arbiter';
 const STATIC = { nodeType: 'Static' } as const;

@@ -3,15 +3,15 @@ import fc from 'fast-check';
 import { ExistingObjects } from '../../../lib/deckhouse/existing-objects';
 import type { LabelSelector } from '../../../lib/deckhouse/kinds/node-group-instances';
 import { StaticInstance } from '../../../lib/deckhouse/resources/cluster-objects';
-import { LabelIndex } from '../../../lib/deckhouse/rules/label-index';
-import * as selector from '../../../lib/deckhouse/rules/label-selector';
+import { LabelIndex } from '../../../lib/deckhouse/rules/engine/label-index';
+import * as selector from '../../../lib/deckhouse/rules/engine/label-selector';
 import { found } from '../../support/findings';
 import { runs } from '../../support/seed';
 import { group, program } from '../objects';
 
 // Each time that a selector is held against labels is counted.
-jest.mock('../../../lib/deckhouse/rules/label-selector', () => {
-  const actual = jest.requireActual<typeof selector>('../../../lib/deckhouse/rules/label-selector');
+jest.mock('../../../lib/deckhouse/rules/engine/label-selector', () => {
+  const actual = jest.requireActual<typeof selector>('../../../lib/deckhouse/rules/engine/label-selector');
   return { ...actual, matches: jest.fn(actual.matches) };
 });
 const counted = selector.matches as jest.Mock;

@@ -1,7 +1,7 @@
-import { ModuleConfig } from '../../../lib/deckhouse';
-import type { ModuleConfigSpec } from '../../../lib/deckhouse';
-import { MODULE_NAMES } from '../../../lib/deckhouse/module-names';
 import { Findings } from '../../../lib/core';
+import type { ModuleConfigSpec } from '../../../lib/deckhouse';
+import { ModuleConfig } from '../../../lib/deckhouse';
+import { MODULE_NAMES } from '../../../lib/deckhouse/modules/module-names';
 import { findingsOf } from '../../support/findings';
 import { chartFor } from '../objects';
 import type { Program } from './outcome';

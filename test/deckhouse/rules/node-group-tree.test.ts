@@ -2,17 +2,17 @@ import { Chart, JsonPatch } from 'cdk8s';
 import type { App } from 'cdk8s';
 import { ClusterApp } from 'kvorum';
 
-import { DeckhouseRelease } from '../../../lib/deckhouse/release';
-import { markCluster, markMember } from '../../../lib/topology/cluster-mark';
 import { ExistingObjects } from '../../../lib/deckhouse/existing-objects';
-import { GlobalSettings } from '../../../lib/deckhouse/module-settings';
 import type { NodeGroupSpec } from '../../../lib/deckhouse/kinds/node-group-spec';
-import { ClusterConfiguration } from '../../../lib/deckhouse/resources/dhctl-documents';
+import { GlobalSettings } from '../../../lib/deckhouse/modules/module-settings';
+import { DeckhouseRelease } from '../../../lib/deckhouse/release';
 import { ModuleConfig, YandexInstanceClass } from '../../../lib/deckhouse/resources/cluster-objects';
-import { yandexDocument } from '../documents';
-import { group, handWritten, program } from '../objects';
-import type { HandWritten } from '../objects';
+import { ClusterConfiguration } from '../../../lib/deckhouse/resources/dhctl-documents';
+import { markCluster, markMember } from '../../../lib/topology/cluster-mark';
 import { acknowledged, found, foundOf, line } from '../../support/findings';
+import { yandexDocument } from '../documents';
+import type { HandWritten } from '../objects';
+import { group, handWritten, program } from '../objects';
 
 const STATIC = { nodeType: 'Static' } as const;
 const cloud = (fields: object = {}, name = 'w'): NodeGroupSpec => ({

@@ -1,15 +1,15 @@
 import { Chart } from 'cdk8s';
 
-import { markCluster } from '../../../lib/topology/cluster-mark';
-import { MasterNodeGroup } from '../../../lib/deckhouse/master-node-group';
-import type { MasterNodeGroupProps } from '../../../lib/deckhouse/master-node-group';
+import type { MasterNodeGroupProps } from '../../../lib/deckhouse/nodes/master-node-group';
+import { MasterNodeGroup } from '../../../lib/deckhouse/nodes/master-node-group';
+import type { StaticNodeGroupProps } from '../../../lib/deckhouse/nodes/static-node-group';
+import { StaticNodeGroup } from '../../../lib/deckhouse/nodes/static-node-group';
 import { ModuleConfig, StaticInstance } from '../../../lib/deckhouse/resources/cluster-objects';
-import { SKIP_BOOTSTRAP } from '../../../lib/deckhouse/rules/static-instances';
-import { StaticNodeGroup } from '../../../lib/deckhouse/static-node-group';
-import type { StaticNodeGroupProps } from '../../../lib/deckhouse/static-node-group';
+import { SKIP_BOOTSTRAP } from '../../../lib/deckhouse/rules/nodes/static-instances';
+import { markCluster } from '../../../lib/topology/cluster-mark';
+import { acknowledged, foundOf, line } from '../../support/findings';
 import { MACHINE, yandexDocument } from '../documents';
 import { handWritten, program } from '../objects';
-import { acknowledged, foundOf, line } from '../../support/findings';
 
 const KEY = 'node.deckhouse.io/etcd-arbiter';
 const TRAITS: StaticNodeGroupProps = { labels: { [KEY]: '' }, taints: [{ key: KEY, effect: 'NoSchedule' }] };

@@ -1,9 +1,9 @@
-import { CORE } from '../../../lib/core/codes';
+import { CORE } from '../../../lib/core/errors/codes';
 import { OBJECT_RULES, TREE_RULES } from '../../../lib/deckhouse/rules';
-import type { ObjectRule, TreeRule } from '../../../lib/deckhouse/rules/rule';
-import { group, program } from '../objects';
+import type { ObjectRule, TreeRule } from '../../../lib/deckhouse/rules/engine/rule';
 import { refusals } from '../../support/errors';
 import { found, foundOf } from '../../support/findings';
+import { group, program } from '../objects';
 
 const STATIC = { nodeType: 'Static' } as const;
 

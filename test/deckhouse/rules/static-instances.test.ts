@@ -1,15 +1,15 @@
 import { Chart } from 'cdk8s';
 import type { App } from 'cdk8s';
 
-import { markCluster } from '../../../lib/topology/cluster-mark';
 import { ExistingObjects } from '../../../lib/deckhouse/existing-objects';
 import type { LabelSelector } from '../../../lib/deckhouse/kinds/node-group-instances';
 import { StaticInstance } from '../../../lib/deckhouse/resources/cluster-objects';
-import { matches } from '../../../lib/deckhouse/rules/label-selector';
-import { SKIP_BOOTSTRAP } from '../../../lib/deckhouse/rules/static-instances';
-import { group, handWritten, judged, program } from '../objects';
-import type { HandWritten } from '../objects';
+import { matches } from '../../../lib/deckhouse/rules/engine/label-selector';
+import { SKIP_BOOTSTRAP } from '../../../lib/deckhouse/rules/nodes/static-instances';
+import { markCluster } from '../../../lib/topology/cluster-mark';
 import { acknowledged, found, foundOf, line } from '../../support/findings';
+import type { HandWritten } from '../objects';
+import { group, handWritten, judged, program } from '../objects';
 
 type Labels = Readonly<Record<string, string>>;
 

@@ -1,7 +1,7 @@
 /** The rules of Butane and Ignition: what makes each of them speak, where, in which versions, and what does not. */
-import { findingType, findingTypes } from '../../../lib/core/finding-type';
-import { Butane, Ignition } from '../../../lib/machine';
+import { findingType, findingTypes } from '../../../lib/core/errors/finding-type';
 import type { ButaneConfig, Report } from '../../../lib/machine';
+import { Butane, Ignition } from '../../../lib/machine';
 import { TABLES } from './all-rules';
 import { FilesDir } from './files-dir';
 import type { NearMiss, RuleCase } from './rule-case';

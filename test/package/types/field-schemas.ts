@@ -1,6 +1,6 @@
 // The schema of an object's fields must match its interface.
-import type { Shape } from '../../../lib/core/shape';
-import { either, integer, list, map, object, oneOf, optional, required, secret, text } from '../../../lib/core/shape';
+import type { Shape } from '../../../lib/core/schema/shape';
+import { either, integer, list, map, object, oneOf, optional, required, secret, text } from '../../../lib/core/schema/shape';
 
 interface Disk {
   readonly name: string;

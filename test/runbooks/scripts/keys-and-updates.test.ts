@@ -2,7 +2,7 @@
 import { Operation } from 'kvorum/operations';
 import type { Plan } from 'kvorum/operations';
 
-import { toYaml } from '../../../lib/core/yaml';
+import { toYaml } from '../../../lib/core/output/yaml';
 import { planOf } from '../plan-of';
 import { hosts, kubeadmShape, mastersAlone } from '../shapes';
 import { StubHosts } from './stub-hosts';

@@ -1,6 +1,6 @@
 import { TerraformStack } from 'cdktf';
 
-import type { AnyShape, ObjectShape } from '../../../lib/core/shape';
+import type { AnyShape, ObjectShape } from '../../../lib/core/schema/shape';
 import { snakeCase } from '../../../lib/terraform/render';
 import { codesOf, refusals } from '../../support/errors';
 import type { Binding } from '../bindings';

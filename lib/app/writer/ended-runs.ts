@@ -1,0 +1,190 @@
+import { existsSync, lstatSync, readdirSync, readFileSync, rmdirSync, rmSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+
+import { KvorumError, raise } from '../../core';
+import { APP } from '../codes';
+import { hashOf } from '../hash';
+import { Commit } from './commit';
+import { attempt, NeededFolders } from './folders';
+import type { Journal, JournalFile, JournalFolder } from './journal';
+import { readJournal } from './journal';
+import { OutputFolder } from './output-folder';
+import type { EndedRun } from './output-lock';
+import { OutputLock } from './output-lock';
+import type { Move } from './staged-files';
+import { folderKey } from './writer';
+import { LIST_NAME, SECRET_LIST_NAME } from './written-list';
+
+/** Output folders with a common list of what was written. */
+export interface Output {
+  /** The folder that keeps the list, as it is shown. */
+  readonly home: string;
+  /** All of them, as they are shown. */
+  readonly folders: readonly string[];
+}
+
+/**
+ * Finishes what earlier runs were killed at, or removes it where no file had got its name yet. A run that still goes on,
+ * or may, is left alone: the one that writes meets it again.
+ *
+ * @returns What was done, a sentence for each run.
+ */
+export function settleEndedRuns(outputs: readonly Output[]): string[] {
+  const roots = outputs.flatMap(({ folders }) => folders).filter((root) => OutputLock.hasRuns(root));
+  if (roots.length === 0) return [];
+  let lock: OutputLock;
+  try {
+    lock = OutputLock.take(rootsOf(outputs), 0);
+  } catch {
+    return [];
+  }
+  try {
+    return settle(outputs, lock);
+  } finally {
+    lock.release();
+  }
+}
+
+/**
+ * Does the same for the runs that a lock has found.
+ *
+ * @throws KV1556 when a later version of the library was killed: only that knows how to finish it.
+ */
+export function settle(outputs: readonly Output[], lock: OutputLock): string[] {
+  const notes: string[] = [];
+  for (const name of new Set(lock.ended.map(({ folder }) => basename(folder)))) {
+    const run = lock.ended.filter(({ folder }) => basename(folder) === name);
+    const parts = outputs.flatMap(({ home, folders }) => {
+      const main = run.find(({ root }) => root === resolve(home));
+      const journal = main === undefined || !isFolder(main.folder) ? undefined : journalOf(main);
+      return main === undefined || journal === undefined ? [] : [finish(main, folders, journal)];
+    });
+    if (parts.length > 0) notes.push(`${CUT} while its files got their names: ${parts.join('; ')}`);
+    else if (run.some(holdsFiles))
+      notes.push(`${CUT} before its first file got its name: what it had written so far is removed`);
+    for (const { folder } of run) {
+      attempt(() => rmSync(folder, { recursive: true, force: true }));
+      // It may be of another user.
+      if (existsSync(folder)) notes.push(`${CUT}, and its folder ${folder} cannot be removed: do it by hand`);
+    }
+  }
+  return notes;
+}
+
+function journalOf({ root, folder }: EndedRun): Journal | undefined {
+  try {
+    return readJournal(folder);
+  } catch {
+    const message = `a synth of a newer version of the library was killed while it wrote to ${root}`;
+    const fix = `run the program with that version once, or remove ${folder}`;
+    return raise(new KvorumError(APP.newerOutput, undefined, { message, fix }));
+  }
+}
+
+/** All folders of outputs. */
+export function rootsOf(outputs: readonly Output[]): string[] {
+  return outputs.flatMap(({ folders }) => folders);
+}
+
+const CUT = 'an earlier synth was killed';
+
+/** Does what the journal of a run says and is not done yet. */
+function finish(run: EndedRun, names: readonly string[], journal: Journal): string {
+  const missing: string[] = [];
+  const faults: string[] = [];
+  const needed = new NeededFolders();
+  // A journal may have been edited: nothing is done outside of the folders that this program writes to.
+  const known = new Map(names.map((name) => [folderKey(run.root, name), name]));
+  for (const key of journal.folders.keys()) if (!known.has(key)) faults.push(`this program does not write to ${key}`);
+  const parts = [...known].flatMap(([key, name]) => {
+    const plan = journal.folders.get(key);
+    return plan === undefined ? [] : [planOf(run, key, name, plan, missing)];
+  });
+  for (const { folder } of parts) faults.push(...folder.faults().map((fault) => sentenceOf(fault)));
+  if (faults.length > 0) return `it is not finished: ${faults.join(', ')}`;
+
+  const lists = [LIST_NAME, SECRET_LIST_NAME].flatMap((name) => {
+    const file = journal.lists.get(name);
+    return file === undefined
+      ? []
+      : moveOf(join(run.folder, file.temporary), join(run.root, name), name, file, missing);
+  });
+  const dropped = journal.lists.has(SECRET_LIST_NAME) ? undefined : join(run.root, SECRET_LIST_NAME);
+  const commit = new Commit({ folders: parts, lists, dropped, needed });
+  try {
+    for (const { moves } of parts) for (const { target } of moves) needed.add(dirname(target));
+    commit.makeFolders();
+    commit.clear();
+    commit.moveFiles();
+    commit.removeStale();
+    for (const { folder } of parts) removeEmptied(folder);
+    commit.moveLists();
+  } catch (e) {
+    const { code = 'unknown error', path, dest = path } = e as NodeJS.ErrnoException & { readonly dest?: string };
+    const where = dest === undefined ? '' : ` at ${dest}`;
+    const message = `an earlier synth was killed, and finishing it failed with ${code}${where}`;
+    raise(new KvorumError(APP.writeFailed, undefined, { message }));
+  }
+  const done = `it is finished now (${commit.written.length} files put in place, ${commit.removed.length} removed)`;
+  return missing.length === 0 ? done : `${done}, except for ${missing.join(', ')}, which hold something else by now`;
+}
+
+function planOf(
+  run: EndedRun,
+  key: string,
+  name: string,
+  plan: JournalFolder,
+  missing: string[],
+): { readonly folder: OutputFolder; readonly moves: Move[] } {
+  const files = [...plan.files].map(([path, { hash }]) => {
+    return { path, mode: 0, secret: false, content: () => NOTHING, hash: () => hash };
+  });
+  const folder = new OutputFolder(name, files, { files: plan.old, made: plan.made });
+  const from = plan.apart ? join(folder.root, basename(run.folder)) : run.folder;
+  const moves = [...plan.files].flatMap(([path, file]) =>
+    moveOf(join(from, file.temporary), join(folder.root, path), join(key, path), file, missing),
+  );
+  return { folder, moves };
+}
+
+const NOTHING = new Uint8Array();
+
+/** The move of a file that has not got its name yet. One that has neither the name nor its content is lost. */
+function moveOf(temporary: string, target: string, shown: string, file: JournalFile, missing: string[]): Move[] {
+  if (isFolder(dirname(temporary)) && hashAt(temporary) === file.hash) return [{ temporary, target, shown }];
+  if (hashAt(target) !== file.hash) missing.push(shown);
+  return [];
+}
+
+function hashAt(path: string): string | undefined {
+  try {
+    return lstatSync(path).isFile() ? hashOf(readFileSync(path)) : undefined;
+  } catch {
+    return undefined;
+  }
+}
+
+/** Folders of earlier runs, innermost first, whose last file the killed run has removed. */
+function removeEmptied(folder: OutputFolder): void {
+  for (const path of [...folder.madeBefore].sort((a, b) => b.length - a.length)) {
+    attempt(() => rmdirSync(join(folder.root, path)));
+  }
+}
+
+/** The message without its code and what follows. */
+function sentenceOf({ message }: KvorumError): string {
+  return message.replace(/^KV\d+: |\n.*/gs, '');
+}
+
+/** Whether it is a folder itself, and no link to one. */
+function isFolder(path: string): boolean {
+  return lstatSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
+}
+
+function holdsFiles({ folder }: EndedRun): boolean {
+  try {
+    return isFolder(folder) && readdirSync(folder).length > 0;
+  } catch {
+    return false;
+  }
+}

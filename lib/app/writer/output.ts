@@ -1,0 +1,88 @@
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { KvorumError } from '../../core';
+import { APP } from '../codes';
+import type { PendingFile, Reveal } from '../synth/pending-file';
+import type { OutputFolder } from '../synth/rendered-file';
+import type { Output } from './ended-runs';
+import { isWithin, realPath } from './real-path';
+import type { FolderContent } from './writer';
+import { Writer } from './writer';
+import { LIST_NAME } from './written-list';
+
+/** The folders of the three kinds of output. */
+export type OutputPlaces = Readonly<Record<OutputFolder, string>>;
+
+/**
+ * The command that runs the program. Each of the two shows in the environment, and reads its own folder afterwards.
+ *
+ * - `cdk8s`: all but the stacks is written.
+ * - `cdktf`: only the stacks are.
+ * - `nobody`: the program runs by itself, and everything is.
+ */
+export type Caller = 'cdk8s' | 'cdktf' | 'nobody';
+
+/**
+ * The folders that a run may write to, by the list of written files: a run by cdktf must not touch the other folders.
+ *
+ * @param hasStacks Whether there are files for the folder of the stacks. Without any, now or earlier, it is not ours.
+ */
+export function outputsOf(places: OutputPlaces, caller: Caller, hasStacks: boolean): Output[] {
+  const outputs: Output[] = [];
+  if (caller !== 'cdktf') outputs.push({ home: places.files, folders: [places.manifests, places.files] });
+  if (caller !== 'cdk8s' && (hasStacks || existsSync(join(places.terraform, LIST_NAME)))) {
+    outputs.push({ home: places.terraform, folders: [places.terraform] });
+  }
+  return outputs;
+}
+
+/** The files to be written: a writer for each list of written files. */
+export function writersOf(
+  app: object,
+  places: OutputPlaces,
+  outputs: readonly Output[],
+  pending: readonly PendingFile[],
+  reveal: Reveal,
+): Writer[] {
+  const content = (folder: OutputFolder): FolderContent => ({
+    name: places[folder],
+    files: pending
+      .filter((d) => d.folder === folder)
+      .map((d) => ({
+        path: d.path,
+        mode: d.mode,
+        secret: d.isSecret,
+        content: () => d.content(reveal),
+        hash: () => d.hash(reveal),
+      })),
+  });
+  return outputs.map(({ home }) =>
+    home === places.files
+      ? new Writer(home, [content('manifests'), content('files')], app)
+      : new Writer(home, [content('terraform')], app),
+  );
+}
+
+/** Faults of where the folders are. */
+export function placeFaults(places: OutputPlaces): KvorumError[] {
+  const real: OutputPlaces = {
+    manifests: realPath(places.manifests),
+    files: realPath(places.files),
+    terraform: realPath(places.terraform),
+  };
+  const fault = (message: string): KvorumError => new KvorumError(APP.outdirsOverlap, undefined, { message });
+  const faults = (['files', 'terraform'] as const)
+    .filter((folder) => isWithin(real.manifests, real[folder]))
+    .map((folder) => fault(`${places[folder]} is inside ${places.manifests}, which is for manifests only`));
+  if (real.files === real.terraform) {
+    faults.push(fault(`${places.files} is used for both the Terraform stacks and all other files`));
+  }
+  const working = realPath('.');
+  for (const folder of ['manifests', 'files', 'terraform'] as const) {
+    if (!isWithin(real[folder], working)) continue;
+    const message = `${places[folder]} ${real[folder] === working ? 'is' : 'holds'} the working folder`;
+    faults.push(new KvorumError(APP.workingFolder, undefined, { message }));
+  }
+  return faults;
+}

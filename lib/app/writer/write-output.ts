@@ -1,0 +1,75 @@
+import type { KvorumError } from '../../core';
+import { joinErrors, raise } from '../../core';
+import { printWarning } from '../../core/errors/warn';
+import { APP } from '../codes';
+import { inOrder } from '../error-order';
+import type { Output } from './ended-runs';
+import { rootsOf, settle } from './ended-runs';
+import { IgnoredSecrets } from './ignored-secrets';
+import type { OutputFolder } from './output-folder';
+import { OutputLock } from './output-lock';
+import { Writer, writeError } from './writer';
+
+/** Input of `writeOutput`. */
+export interface OutputRequest {
+  readonly outputs: readonly Output[];
+  /** The errors that are known already. */
+  readonly errors: readonly KvorumError[];
+  /** Whether secrets are written, and not their placeholders. */
+  readonly holdsSecrets: boolean;
+  /** Makes the writers. It reads the folders. */
+  readonly plan: () => readonly Writer[];
+  /** Prints the warnings of the program. Called when there is no error. */
+  readonly warn: () => void;
+}
+
+/**
+ * Checks and writes all files of a run, under the lock of its folders.
+ *
+ * @returns The folders, with what has changed in them.
+ * @throws KvorumError with all errors. Nothing is written then.
+ */
+export function writeOutput(request: OutputRequest): readonly OutputFolder[] {
+  if (request.errors.length > 0) refuse([...request.errors, ...faultsOf(request.plan())]);
+  let lock: OutputLock;
+  try {
+    lock = OutputLock.take(rootsOf(request.outputs));
+  } catch (e) {
+    // The faults of a folder explain the problem better than the error of the lock.
+    refuse(faultsOf(request.plan()));
+    throw writeError(e);
+  }
+  try {
+    for (const note of settle(request.outputs, lock)) printWarning(`warning ${APP.cutOff.code}: ${note}`);
+    return write(request, lock);
+  } finally {
+    lock.release();
+  }
+}
+
+function write({ plan, warn, holdsSecrets }: OutputRequest, lock: OutputLock): readonly OutputFolder[] {
+  const writers = plan();
+  refuse(faultsOf(writers));
+  refuse(writers.flatMap((writer) => writer.losses()));
+  warn();
+  const ignored = new IgnoredSecrets(holdsSecrets ? writers : []);
+  for (const { type, message } of [...writers.flatMap((writer) => writer.warnings), ...ignored.warnings]) {
+    printWarning(`warning ${type.code}: ${message}`);
+  }
+  // No file with a secret lies there before.
+  try {
+    ignored.write(lock);
+  } catch (e) {
+    throw writeError(e);
+  }
+  Writer.writeAll(writers, lock);
+  return writers.flatMap(({ folders }) => folders);
+}
+
+function faultsOf(writers: readonly Writer[]): KvorumError[] {
+  return writers.flatMap((writer) => writer.faults());
+}
+
+function refuse(errors: readonly KvorumError[]): void {
+  if (errors.length > 0) raise(joinErrors(inOrder(errors)));
+}

@@ -1,0 +1,33 @@
+import type { ClusterRecord } from '../lock/cluster-record';
+import { keysOf, split } from '../lock/object-keys';
+import { resolveAlias } from '../lock/stored-values';
+import { isTracked } from '../lock/tracked-fields';
+import { isSame } from './field-effects';
+
+/** The part of a record that says which fields it has, and which ones its writer tracked. */
+export type RecordedFields = Pick<ClusterRecord, 'fields' | 'tracked'>;
+
+/** The keys of the fields whose values differ, in alphabetical order. */
+export function changedFields(before: RecordedFields, after: RecordedFields): readonly string[] {
+  return keysOf(before.fields, after.fields).filter(
+    (key) => !isSame(fieldValue(before, key), fieldValue(after, key)) && isCompared(before, after, key),
+  );
+}
+
+/** The value of a field, with the identifiers of this release. Undefined if the record does not have the field. */
+export function fieldValue({ fields }: RecordedFields, key: string): unknown {
+  return resolveAlias(key, fields[key]?.value);
+}
+
+/** Whether both writers tracked a field. If only one of them did, a difference comes from the library, not from the program. */
+export function isCompared(before: RecordedFields, after: RecordedFields, key: string): boolean {
+  const [object = '', property] = split(key);
+  const wasTracked = isTracked(before, object, property);
+  const isStillTracked = isTracked(after, object, property);
+  // Strategies from other packages need not list the fields that they track.
+  if (wasTracked === undefined && isStillTracked === undefined) return true;
+  return (
+    (Object.hasOwn(before.fields, key) || wasTracked === true) &&
+    (Object.hasOwn(after.fields, key) || isStillTracked === true)
+  );
+}

@@ -1,0 +1,32 @@
+import type { ClusterRecord } from '../lock/cluster-record';
+import type { Verdict } from './field-effects';
+
+/** The field that is in the record of a cluster if `apply.sh` sets up its hosts. It is stored in locks. */
+export const INSTALLER_FIELD = 'kubeadm installer';
+
+/** The files of a machine config that a host reads only while it joins. */
+export const JOIN_FILES: readonly string[] = [
+  'kubeadm.yaml',
+  'join.yaml',
+  'discovery.conf',
+  'network.yaml',
+  'init.sh',
+  'join.sh',
+].map((name) => `/etc/kvorum/${name}`);
+
+/** The units of a machine config that run only while a host joins. */
+export const JOIN_UNITS: readonly string[] = ['kvorum-init.service', 'kvorum-join.service', 'kvorum-network.service'];
+
+/**
+ * The effect of a changed machine config on a host that has an installer. Undefined if the cluster has none.
+ *
+ * @param entries The paths and unit names that differ.
+ */
+export function judgeInstalledMachine({ fields }: ClusterRecord, entries: readonly string[]): Verdict | undefined {
+  if (!Object.hasOwn(fields, INSTALLER_FIELD)) return undefined;
+  const isForJoin = (entry: string): boolean => JOIN_FILES.includes(entry) || JOIN_UNITS.includes(entry);
+  const [delivered, kept] = [entries.filter((entry) => !isForJoin(entry)), entries.filter(isForJoin)];
+  if (delivered.length === 0 && kept.length > 0) return { effect: 'new machines only', note: kept.join(', ') };
+  const note = [delivered.join(', '), ...(kept.length === 0 ? [] : [`not ${kept.join(', ')}`])].join('; ');
+  return { effect: 'needs apply.sh', ...(note === '' ? {} : { note }) };
+}

@@ -1,0 +1,26 @@
+import type { ClusterRecord } from '../lock/cluster-record';
+import { isDigest, recordedContents } from '../lock/contents';
+
+/** Security groups and their rules hold no secrets, and who may reach a cluster is what a reviewer has to see. */
+export const SECURITY_RULES = /^resource\/yandex_vpc_security_group(?:_rule)?\./;
+
+const TARGETS = ['v4_cidr_blocks', 'v6_cidr_blocks', 'security_group_id', 'predefined_target'];
+
+/** What a rule of a security group allows: `TCP 22 from 10.0.0.0/8`. Undefined for other objects, and where a record has only digests. */
+export function allowedBy(record: ClusterRecord, object: string): string | undefined {
+  if (!SECURITY_RULES.test(object)) return undefined;
+  const rule = recordedContents(record, object) ?? {};
+  const { protocol = 'ANY', port, from_port: first, to_port: last } = rule;
+  const direction = record.fields[`${object} direction`]?.value ?? rule.direction;
+  const targets = TARGETS.flatMap((name) => [rule[name]].flat())
+    .filter((target) => typeof target === 'string')
+    .map(withoutReference);
+  if (targets.length === 0 || [protocol, port, first, ...targets].some(isDigest)) return undefined;
+  const ports = first === undefined ? [port ?? []].flat() : [[first, last].join('-')];
+  return [protocol, ...ports, direction === 'egress' ? 'to' : 'from', targets.join(', ')].join(' ');
+}
+
+/** `prod_workers` of `${yandex_vpc_security_group.prod_workers.id}`. */
+function withoutReference(target: string): string {
+  return /^\$\{yandex_vpc_security_group\.([^.]+)\.id\}$/.exec(target)?.[1] ?? target;
+}

@@ -1,0 +1,48 @@
+import { isSame } from '../compare/field-effects';
+import type { ClusterRecord } from '../lock/cluster-record';
+
+/** A value or an object that waits for a runbook. */
+export interface HeldValue {
+  /** The runbook. */
+  readonly runbook: string;
+  /** Its key: `NodeGroup/master spec.staticInstances`, or `StaticInstance/master-1` for an object. */
+  readonly key: string;
+  /** As the lock has it. */
+  readonly deployed: unknown;
+  /** As the program has it. */
+  readonly wanted: unknown;
+}
+
+/** Runbooks that change values of other runbooks: an adopted node may be a master or a worker. */
+const SHARED: Readonly<Record<string, readonly string[]>> = { 'adopt-nodes': ['scale-masters', 'remove-nodes'] };
+
+/**
+ * The values that a program changes, and that only runbooks may change in a cluster that runs. A value that more than one of them holds back
+ * belongs to the first, which applies its new form.
+ */
+export function valuesHeldBy(
+  runbooks: ReadonlySet<string>,
+  deployed: ClusterRecord,
+  wanted: ClusterRecord,
+): readonly HeldValue[] {
+  const [from, to] = [valuesOf(deployed), valuesOf(wanted)];
+  // An object whose content the lock does not have, such as one with secrets, cannot be written in its old form.
+  const isKnown = ({ objects }: ClusterRecord, values: object, key: string): boolean =>
+    Object.hasOwn(values, key) || !Object.hasOwn(objects, key);
+  const held = new Map<string, HeldValue>();
+  for (const runbook of runbooks) {
+    const names = SHARED[runbook] ?? [runbook];
+    const keys = [deployed, wanted].flatMap((record) => names.flatMap((name) => Object.keys(record.held[name] ?? {})));
+    for (const key of keys.sort()) {
+      if (held.has(key) || isSame(from[key], to[key])) continue;
+      if (!isKnown(deployed, from, key) || !isKnown(wanted, to, key)) continue;
+      held.set(key, { runbook, key, deployed: from[key], wanted: to[key] });
+    }
+  }
+  return [...held.values()];
+}
+
+/** A host that changes its role is known by two runbooks, before and after. */
+function valuesOf({ held }: ClusterRecord): Readonly<Record<string, unknown>> {
+  return Object.assign({}, ...Object.values(held)) as Record<string, unknown>;
+}

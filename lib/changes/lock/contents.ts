@@ -1,0 +1,103 @@
+import { digestOf } from '../../core/digest';
+import { propertyPath } from '../../core/errors/format';
+import { isPlain } from '../../core/schema/type-guards';
+import { holdsPlaceholder } from '../../core/secrets/secret-value';
+import { isSame } from '../compare/field-effects';
+import type { ClusterRecord } from './cluster-record';
+
+/** The values of an object, by their places: `spec.kubelet.maxPods`. */
+export type Contents = Readonly<Record<string, unknown>>;
+
+/** Fields that name an object, and therefore never differ. */
+const IDENTITY = ['apiVersion', 'kind', 'metadata.name', 'metadata.namespace'];
+
+const DIGITS = 8;
+const LONGEST = 100;
+/** A hundred networks or so. Beyond that a line of the lock cannot be reviewed. */
+const LONGEST_LIST = 2000;
+/** A deeper place says less about an object that the library does not know, and the lock would grow with it. */
+const DEEPEST = 3;
+
+/** The contents of an object that the library has made: with its values, for a plan that shows them. */
+export function contentsOf(document: unknown): Contents {
+  return leavesOf(document, Infinity, recorded);
+}
+
+/** The contents of an object that the program has made itself, as digests: nobody knows what is secret in it. */
+export function digestsIn(document: unknown): Contents {
+  return leavesOf(document, DEEPEST, mark);
+}
+
+/** All values of an object in full, secrets included. */
+export function valuesIn(document: unknown): Contents {
+  return leavesOf(document, Infinity, (value) => value);
+}
+
+/** Whether a place is another one, or lies below it. */
+export function isWithin(inner: string, outer: string): boolean {
+  return inner.startsWith(outer) && /^(?:$|[.[])/.test(inner.slice(outer.length));
+}
+
+/** Whether a value stands for a longer one, and says nothing to people. */
+export function isDigest(value: unknown): boolean {
+  return typeof value === 'string' && /^#[0-9a-f]{8}$/.test(value);
+}
+
+/** Whether two recorded values are the same. One library may have kept only the digest of what another one writes out. */
+export function isSameContent(a: unknown, b: unknown): boolean {
+  return isSame(a, b) || (a !== undefined && b !== undefined && (a === mark(b) || b === mark(a)));
+}
+
+/** What is in an object of a record; undefined where nobody recorded it. */
+export function recordedContents({ contents = {}, held }: ClusterRecord, object: string): Contents | undefined {
+  if (Object.hasOwn(contents, object)) return contents[object];
+  const holder = Object.values(held).find((values) => Object.hasOwn(values, object));
+  return holder === undefined ? undefined : contentsOf(holder[object]);
+}
+
+function leavesOf(document: unknown, deepest: number, leaf: (value: unknown) => unknown): Contents {
+  const found: Record<string, unknown> = {};
+  const visit = (value: unknown, at: string, depth: number): void => {
+    const entries = depth < deepest ? entriesOf(value) : undefined;
+    if (entries === undefined) {
+      if (!IDENTITY.includes(at)) found[at] = leaf(value);
+      return;
+    }
+    for (const [key, inner] of entries) visit(inner, at === '' ? key : propertyPath(at, key), depth + 1);
+  };
+  visit(document, '', 0);
+  return found;
+}
+
+/** The fields of an object, and the entries of a list by their names: their places change with those before them. */
+function entriesOf(value: unknown): readonly (readonly [string, unknown])[] | undefined {
+  if (isPlain(value)) return Object.keys(value).length === 0 ? undefined : Object.entries(value);
+  if (!Array.isArray(value) || value.length === 0) return undefined;
+  const names = value.map((entry: unknown) => (isPlain(entry) ? entry.name : undefined));
+  if (!names.every((name) => typeof name === 'string') || new Set(names).size < names.length) return undefined;
+  return value.map((entry: unknown, i) => [names[i]!, entry] as const);
+}
+
+/** A value as the lock has it. A list keeps its entries, so that a plan can say which ones come and go. */
+function recorded(value: unknown): unknown {
+  if (isShort(value)) return value;
+  const entries = Array.isArray(value) ? withDigests(value) : undefined;
+  return entries !== undefined && JSON.stringify(entries).length <= LONGEST_LIST ? entries : mark(value);
+}
+
+/** A value with digests in place of its secrets and its long texts. */
+function withDigests(value: unknown): unknown {
+  if (isShort(value)) return value;
+  if (Array.isArray(value)) return value.map(withDigests);
+  if (!isPlain(value) || Object.keys(value).some(holdsPlaceholder)) return mark(value);
+  return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, withDigests(inner)]));
+}
+
+function isShort(value: unknown): boolean {
+  const text = JSON.stringify(value) ?? '';
+  return text.length <= LONGEST && !text.includes('\\n') && !holdsPlaceholder(text);
+}
+
+function mark(value: unknown): string {
+  return `#${digestOf(JSON.stringify(value) ?? '', DIGITS)}`;
+}

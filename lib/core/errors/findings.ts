@@ -1,0 +1,292 @@
+import type { IConstruct } from 'constructs';
+
+import { requireConstruct } from '../construct-path';
+import { holdsPlaceholder } from '../secrets/secret-value';
+import { CORE } from './codes';
+import type { FindingDetails } from './error';
+import { describe, KvorumError, raise } from './error';
+import type { AcknowledgedFinding, Finding, FindingOfKind, FindingSet } from './finding';
+import { faultOf, withKind, withType } from './finding';
+import type { FindingType } from './finding-type';
+import { findingType, isAcknowledgeable, isForgedType } from './finding-type';
+import { reasonOf, show, typeName } from './format';
+import { retiredCode } from './retired-codes';
+import { printWarning } from './warn';
+
+interface Acknowledgement {
+  readonly code: string;
+  readonly reason: string;
+}
+
+interface Collected {
+  readonly findings: readonly Finding[];
+  readonly errors: readonly KvorumError[];
+}
+
+const FINDINGS = Symbol.for('kvorum/Findings');
+
+/**
+ * The warnings and deferred errors of a construct, and the acknowledgements that accept them.
+ *
+ * A constructor throws errors that it can detect. Problems that only show at the end, and our own advice, are collected
+ * here: the app prints and reports them, and you can acknowledge them with a reason.
+ */
+export class Findings {
+  /** The findings of a construct. An acknowledgement also applies to everything below the construct. */
+  public static of(scope: IConstruct): Findings {
+    requireConstruct(scope);
+    const known = (scope as { [FINDINGS]?: Findings })[FINDINGS];
+    if (known !== undefined) return known;
+    const made = new Findings(scope);
+    Object.defineProperty(scope, FINDINGS, { value: made });
+    return made;
+  }
+
+  private readonly reported: Finding[] = [];
+  private readonly checks: AnyCheck[] = [];
+  private readonly acknowledgements: Acknowledgement[] = [];
+
+  private constructor(private readonly scope: IConstruct) {
+    // A plain cdk8s.App knows nothing of findings; it does ask every construct to validate itself.
+    scope.node.addValidation({ validate: () => validateAlone(this, scope) });
+  }
+
+  /**
+   * Accepts every finding with this code at this construct and below it.
+   *
+   * @param code A code of a warning, or of an error that is our own advice. Codes from outside the library do not start
+   * with KV.
+   * @param reason Why it is accepted. The report shows it.
+   * @throws KV1001 for an unknown code, KV1002 for a fault that the platform itself refuses, KV1003 without a reason.
+   */
+  public acknowledge(code: string, reason: string): void {
+    const type = findingType(code);
+    // Codes of other libraries become known when they are reported. If one never is, a warning says so.
+    const isKnown = type !== undefined || retiredCode(code) !== undefined;
+    if (!isKnown && (typeof code !== 'string' || code === '' || /^kv/i.test(code))) {
+      raise(new KvorumError(CORE.unknownCode, this.scope, { message: 'the code does not exist', given: show(code) }));
+    }
+    if (type !== undefined && !isAcknowledgeable(type)) {
+      raise(
+        new KvorumError(CORE.notAcknowledgeable, this.scope, {
+          message: `${code} cannot be acknowledged: ${type.title}`,
+          given: code,
+          ...(type.fix === undefined ? {} : { fix: type.fix }),
+        }),
+      );
+    }
+    if (typeof reason !== 'string' || reason.trim() === '') {
+      raise(new KvorumError(CORE.emptyReason, this.scope, { message: `the acknowledgement of ${code} has no reason` }));
+    }
+    if (holdsPlaceholder(reason)) {
+      const message = `the reason of the acknowledgement of ${code} holds a secret, and the report would show it`;
+      raise(new KvorumError(CORE.secretPlace, this.scope, { message }));
+    }
+    // The last reason counts: if a code had two, one of them would match no finding.
+    const earlier = this.acknowledgements.findIndex((a) => a.code === code);
+    if (earlier >= 0) this.acknowledgements.splice(earlier, 1);
+    this.acknowledgements.push({ code, reason: reason.trim() });
+  }
+
+  /**
+   * Reports a finding about this construct.
+   *
+   * @param type The definition of its code. Your own codes must not start with KV.
+   * @param details The fault.
+   * @throws KV1010 when the type is not defined by this library but has one of its codes.
+   */
+  public report(type: FindingType, details: FindingDetails): void {
+    const finding = { type, scope: this.scope, details };
+    const fault = faultOf(finding);
+    if (fault !== undefined) raise(new KvorumError(CORE.wrongType, this.scope, { message: fault }));
+    if (isForgedType(type)) raise(forged(finding));
+    this.reported.push(finding);
+  }
+
+  /**
+   * Adds a check that runs at synth.
+   *
+   * @param check A `FindingCheck`, called once a synth. Its findings may be about any construct.
+   */
+  public addCheck(check: () => readonly (Finding | FindingOfKind)[]): void {
+    if (typeof check !== 'function') {
+      const details = { message: `the check is ${typeName(check)}`, allowed: 'a function' };
+      raise(new KvorumError(CORE.wrongType, this.scope, details));
+    }
+    if (checksRunning) raise(new KvorumError(CORE.lateCheck, this.scope, { message: 'it is too late for a check' }));
+    this.checks.push(check);
+  }
+
+  /** @internal */
+  public _collect(): Collected {
+    const findings = [...this.reported];
+    const errors: KvorumError[] = [];
+    const giveUp = (why: string): void => {
+      const details = { message: `a check failed: ${why}` };
+      findings.push({ type: CORE.checkFailed, scope: this.scope, details });
+    };
+    for (const check of this.checks) {
+      try {
+        for (const returned of whileChecking(check)) {
+          const finding = withType(returned);
+          const fault = faultOf(finding);
+          if (fault !== undefined) giveUp(fault);
+          else if (isForgedType(finding.type)) errors.push(forged(finding));
+          else findings.push(finding);
+        }
+      } catch (e) {
+        // One failing check must not hide the findings of the others.
+        if (!KvorumError.isKvorumError(e)) giveUp(reasonOf(e));
+        else for (const single of e.all) errors.push(single.locatedAt(this.scope));
+      }
+    }
+    return { findings, errors };
+  }
+
+  /** @internal */
+  public _acknowledgements(): readonly Acknowledgement[] {
+    return this.acknowledgements;
+  }
+}
+
+type AnyCheck = Parameters<Findings['addCheck']>[0];
+
+// `addCheck` is public, and a check may call it for any construct: no argument tells it that checks run.
+let checksRunning = false;
+
+function whileChecking(check: AnyCheck): ReturnType<AnyCheck> {
+  checksRunning = true;
+  try {
+    const found: unknown = check();
+    if (Array.isArray(found)) return found as ReturnType<AnyCheck>;
+    throw new TypeError(`it returned ${typeName(found)} where a list of findings is expected`);
+  } finally {
+    checksRunning = false;
+  }
+}
+
+function forged({ type, scope }: Finding): KvorumError {
+  const message = `a finding type defined outside this library has the code ${type.code}`;
+  return new KvorumError(CORE.forgedKind, scope, { message, given: show(type.code) });
+}
+
+// A plain cdk8s.App calls validations without arguments. They find out by the root of their tree who collects findings, and what
+// was printed.
+const collecting = new WeakSet<IConstruct>();
+const printed = new WeakMap<IConstruct, Set<string>>();
+
+/**
+ * Runs all checks of a tree and all validations of its constructs, and groups the findings.
+ *
+ * @param root The root of the tree.
+ * @param extra Findings of the caller; they can be acknowledged like all others.
+ * @param constructs All constructs of the tree, parents first.
+ */
+export function collectFindings(
+  root: IConstruct,
+  extra: readonly Finding[] = [],
+  constructs: readonly IConstruct[] = root.node.findAll(),
+): FindingSet {
+  return whileCollecting(root, () => {
+    const found: Finding[] = [];
+    const thrown: KvorumError[] = [];
+    for (const scope of constructs) {
+      const own = (scope as { [FINDINGS]?: Findings })[FINDINGS]?._collect();
+      if (own !== undefined) {
+        for (const finding of own.findings) found.push(finding);
+        for (const error of own.errors) thrown.push(error);
+      }
+      for (const message of foreignFaults(scope)) {
+        found.push({ type: CORE.foreignValidation, scope, details: { message } });
+      }
+    }
+    const set = sortFindings(constructs, [...found, ...extra]);
+    return { ...set, errors: [...thrown, ...set.errors] };
+  });
+}
+
+/**
+ * Runs an action while the constructs' own validations stay silent about findings, because the caller collects them.
+ *
+ * @internal
+ */
+export function whileCollecting<T>(root: IConstruct, action: () => T): T {
+  if (collecting.has(root)) return action();
+  collecting.add(root);
+  try {
+    return action();
+  } finally {
+    collecting.delete(root);
+  }
+}
+
+/** The messages of the validations that were added to a construct by `node.addValidation`. */
+function foreignFaults(scope: IConstruct): readonly string[] {
+  try {
+    return scope.node.validate().map(String);
+  } catch (e) {
+    return [reasonOf(e)];
+  }
+}
+
+/** A warning as it is printed. */
+export function formatWarning(finding: Finding): string {
+  const { type, scope, details } = finding;
+  return describe(type, scope.node.path, details).replace(type.code, `warning ${type.code}`);
+}
+
+function sortFindings(constructs: readonly IConstruct[], found: readonly Finding[]): FindingSet {
+  const errors: KvorumError[] = [];
+  const warnings: Finding[] = [];
+  const acknowledged: AcknowledgedFinding[] = [];
+  const used = new Set<Acknowledgement>();
+  for (const finding of found) {
+    const match = isAcknowledgeable(findingType(finding.type.code) ?? finding.type)
+      ? findAcknowledgement(finding)
+      : undefined;
+    if (match !== undefined) {
+      used.add(match.acknowledgement);
+      const { reason } = match.acknowledgement;
+      acknowledged.push(withKind({ ...finding, reason, acknowledgedAt: match.at.node.path }));
+    } else if (finding.type.level === 'error') {
+      errors.push(new KvorumError(finding.type, finding.scope, finding.details));
+    } else {
+      warnings.push(withKind(finding));
+    }
+  }
+  for (const scope of constructs) {
+    for (const a of (scope as { [FINDINGS]?: Findings })[FINDINGS]?._acknowledgements() ?? []) {
+      if (used.has(a)) continue;
+      const isRetired = retiredCode(a.code) !== undefined;
+      const message = isRetired ? `the code ${a.code} is retired` : `no finding here has the code ${a.code}`;
+      const details = { message, given: a.code, ...(isRetired && { fix: 'remove the acknowledgement' }) };
+      warnings.push(withKind({ type: CORE.unusedAcknowledgement, scope, details }));
+    }
+  }
+  return { errors, warnings, acknowledged };
+}
+
+function findAcknowledgement(finding: Finding): { acknowledgement: Acknowledgement; at: IConstruct } | undefined {
+  for (let at: IConstruct | undefined = finding.scope; at !== undefined; at = at.node.scope) {
+    const list = (at as { [FINDINGS]?: Findings })[FINDINGS]?._acknowledgements() ?? [];
+    const acknowledgement = list.find((a) => a.code === finding.type.code);
+    if (acknowledgement !== undefined) return { acknowledgement, at };
+  }
+  return undefined;
+}
+
+/** Under a plain cdk8s.App: errors go back as its validation texts, warnings are printed once. */
+function validateAlone(findings: Findings, scope: IConstruct): string[] {
+  const root = scope.node.root;
+  if (collecting.has(root)) return [];
+  const { findings: found, errors } = findings._collect();
+  const set = sortFindings([], found);
+  const seen = printed.get(root) ?? new Set<string>();
+  printed.set(root, seen);
+  for (const text of set.warnings.map(formatWarning)) {
+    if (seen.has(text)) continue;
+    seen.add(text);
+    printWarning(text);
+  }
+  return [...errors, ...set.errors].map((e) => e.message);
+}

@@ -1,0 +1,77 @@
+import type * as Cdk8s from 'cdk8s';
+
+import { escaped, INVISIBLE } from '../errors/printable';
+import { isPlain } from '../schema/type-guards';
+import { isNumberOnlyInGo, plainYaml } from './plain-yaml';
+
+// Characters that YAML must escape, those that YAML 1.1 reads as the end of a line, and invisible ones.
+const UNPRINTABLE = new RegExp(`[\\u007f-\\u009f\\u2028\\u2029\\ufeff\\ufffe\\uffff${INVISIBLE}]`);
+// A number to Go's readers, but a string to the library that writes it.
+const OCTAL = /(?:^|[ ])[-+]?0o[0-7_]+(?::[ ]|:?$)/m;
+
+/**
+ * A document as YAML, its keys in their own order, in the style of cdk8s.
+ *
+ * Texts that a reader of YAML 1.1 would read as a number or a boolean ('24', '1.30', 'yes') are quoted, and lines are
+ * never folded. A document with invisible characters, or with those that YAML cannot hold, is written as JSON, which
+ * escapes them and is YAML too. An object that occurs twice is written twice: not every reader supports references.
+ *
+ * @param document Plain data.
+ */
+export function documentText(document: unknown): string {
+  const text = plainYaml(document) ?? libraryText(document);
+  return text === undefined || (text.includes('0o') && OCTAL.test(text)) ? escapedJson(document) : text;
+}
+
+/** Documents as the text of one file. kubectl 1.32 reads a file that begins with `{` as JSON, and fails at the separator. */
+export function streamText(documents: readonly unknown[]): string {
+  const text = documents.map(documentText).join('---\n');
+  return documents.length > 1 && text.startsWith('{\n') ? `---\n${text}` : text;
+}
+
+/**
+ * Like `documentText`, for a value as `JSON.stringify` sees it: without undefined values, and with dates as strings.
+ *
+ * @param document Plain data.
+ */
+export function toYaml(document: Readonly<Record<string, unknown>>): string {
+  return documentText(JSON.parse(JSON.stringify(document)));
+}
+
+/**
+ * The text that the library of cdk8s writes.
+ *
+ * @returns Undefined if it would write something that YAML cannot hold, or that Kubernetes would misread, such as the key `<<`.
+ */
+function libraryText(document: unknown): string | undefined {
+  let isMisread = false;
+  const unshared = (value: unknown, above: readonly unknown[]): unknown => {
+    // A value that contains itself is left to the library, which supports references.
+    if (above.includes(value)) return value;
+    if (Array.isArray(value)) return Array.from(value, (item) => unshared(item, [...above, value]));
+    if (typeof value === 'string') isMisread ||= isNumberOnlyInGo(value) || isMisreadBlock(value);
+    if (!isPlain(value)) return value;
+    isMisread ||= Object.keys(value).some((key) => key === '<<' || isNumberOnlyInGo(key));
+    return Object.fromEntries(Object.entries(value).map(([key, item]) => [key, unshared(item, [...above, value])]));
+  };
+  const copy = unshared(document, []);
+  if (isMisread) return undefined;
+  // Most documents do without it: `kvorum audit` starts in 140 ms instead of 230.
+  // eslint-disable-next-line @typescript-eslint/no-require-imports
+  const { Yaml } = require('cdk8s') as typeof Cdk8s;
+  const text = Yaml.stringify(copy);
+  return UNPRINTABLE.test(text) ? undefined : text;
+}
+
+/**
+ * Whether the library spoils a string of several lines. It does not state the indentation of a block that begins with a tab or has
+ * only white space, and in quotes it escapes a line of one space twice.
+ */
+function isMisreadBlock(value: string): boolean {
+  if (!value.includes('\n')) return false;
+  return /^\n*\t/.test(value) || (!/[^ \t\n]/.test(value) && value.includes(' ')) || value.includes('\n \n');
+}
+
+function escapedJson(document: unknown): string {
+  return `${JSON.stringify(document, undefined, 2).replace(new RegExp(UNPRINTABLE, 'g'), escaped)}\n`;
+}

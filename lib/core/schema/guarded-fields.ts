@@ -1,0 +1,133 @@
+import { propertyPath } from '../errors/format';
+import { onceFor } from '../once-for';
+import { holdsPlaceholder } from '../secrets/secret-value';
+import type { AnyField, AnyShape, FieldChange, ObjectShape, Shape } from './shape';
+import { json, openObject, optional } from './shape';
+import { isPlain } from './type-guards';
+
+/** A field of an object whose change does more than change the object. */
+export interface GuardedField {
+  /** Its place in the object, for example `spec.kubelet.maxPods`. */
+  readonly property: string;
+  /** Its value, without secrets. */
+  readonly value: unknown;
+  /** The effect of a change to this value. */
+  readonly change: FieldChange;
+}
+
+/**
+ * The fields of an object whose change does more than change the object, by the table of the object.
+ *
+ * A field that has the platform's default is left out, as one that is not there. One that can be set once is there with `null`
+ * until it is. Secrets are never there.
+ *
+ * @param otherwise The effect of a change of fields for which the table names none. Without it, they and those that change in place are left
+ * out.
+ */
+export function guardedFields(shape: ObjectShape, values: unknown, otherwise?: FieldChange): readonly GuardedField[] {
+  return fieldsOf(shape, values, '', otherwise, otherwise !== undefined);
+}
+
+/**
+ * Which fields `guardedFields` looks at, whether an object has them or not: `spec.kubelet` for all that is in it, `!spec.kubelet.x` for
+ * what is left out of it again, `nodeGroups.*.replicas` for all entries of a list. Secrets are never tracked.
+ *
+ * @param otherwise As for `guardedFields`.
+ */
+export function guardedPaths(shape: ObjectShape, otherwise?: FieldChange): readonly string[] {
+  return [
+    ...(otherwise === undefined ? [] : ['*']),
+    ...pathsOf(shape, '', otherwise !== undefined, otherwise !== undefined),
+  ];
+}
+
+function pathsOf({ fields }: ObjectShape, at: string, isAround: boolean, all: boolean): readonly string[] {
+  return Object.entries(fields).flatMap(([key, { change, shape }]) => {
+    const path = propertyPath(at, key);
+    const hasEffect = change === undefined ? isAround : all || change !== 'in place';
+    const isLookedAt = hasEffect && shape.type !== 'secret';
+    const own = isLookedAt === isAround ? [] : [isLookedAt ? path : `!${path}`];
+    const [inner, below] = shape.type === 'list' ? [shape.item, `${path}.*`] : [shape, path];
+    return inner.type === 'object' ? [...own, ...pathsOf(inner, below, isLookedAt, all)] : own;
+  });
+}
+
+function fieldsOf(
+  shape: ObjectShape,
+  values: unknown,
+  at: string,
+  around: FieldChange | undefined,
+  all: boolean,
+): readonly GuardedField[] {
+  if (!isPlain(values)) return [];
+  // Most tables have few guarded fields, and a fleet has many objects.
+  const fields = around === undefined ? guardedEntries(shape.fields) : Object.entries(shape.fields);
+  const others =
+    shape.isOpen === true ? Object.entries(values).filter(([key]) => !Object.hasOwn(shape.fields, key)) : [];
+  return [...fields, ...others.map(([key, value]) => [key, optional(shapeOfJson(value))] as const)].flatMap(
+    ([key, field]) => {
+      const value = Object.hasOwn(values, key) ? values[key] : undefined;
+      const { change, platformDefault, shape: inner } = field;
+      if (change === 'refused once set') return [{ property: propertyPath(at, key), value: value ?? null, change }];
+      if (value === undefined || value === null || isDefault(value, platformDefault)) return [];
+      return valueOf(inner, value, propertyPath(at, key), changeOf(field, value, around, all), all);
+    },
+  );
+}
+
+/** Objects are compared field by field, and everything else as a whole. */
+function shapeOfJson(value: unknown): Shape<never> {
+  return (isPlain(value) ? openObject({}) : json()) as Shape<never>;
+}
+
+/** The fields of a table that are guarded, or have guarded ones inside. */
+const guardedEntries = onceFor((fields: ObjectShape['fields']): readonly (readonly [string, AnyField])[] =>
+  Object.entries(fields).filter(([, { change, shape }]) => change !== undefined || isGuarded(shape)),
+);
+
+function isGuarded(shape: AnyShape): boolean {
+  if (shape.type === 'list') return isGuarded(shape.item);
+  return shape.type === 'object' && guardedEntries(shape.fields).length > 0;
+}
+
+/** Tables have defaults as the platform's documentation writes them. */
+function isDefault(value: NonNullable<unknown>, platformDefault: string | undefined): boolean {
+  return typeof value !== 'object' && `${value as string | number | boolean}` === platformDefault;
+}
+
+/** The effect of a change to a value; undefined when the field is left out. */
+function changeOf(
+  { change, changeTo = {} }: AnyField,
+  value: unknown,
+  around: FieldChange | undefined,
+  all: boolean,
+): FieldChange | undefined {
+  if (typeof value === 'string' && Object.hasOwn(changeTo, value)) return changeTo[value];
+  return change === 'in place' && !all ? undefined : (change ?? around);
+}
+
+function valueOf(
+  shape: AnyShape,
+  value: unknown,
+  property: string,
+  change: FieldChange | undefined,
+  all: boolean,
+): readonly GuardedField[] {
+  if (shape.type === 'object') return fieldsOf(shape, value, property, change, all);
+  if (shape.type === 'secret') return [];
+  if (shape.type === 'list' && shape.item.type === 'object' && Array.isArray(value)) {
+    const { item } = shape;
+    // Entries are known by their names: their places change with those before them.
+    return value.flatMap((entry: unknown, i) => {
+      const name = isPlain(entry) && typeof entry.name === 'string' ? entry.name : undefined;
+      return fieldsOf(
+        item,
+        entry,
+        name === undefined ? `${property}[${i}]` : propertyPath(property, name),
+        change,
+        all,
+      );
+    });
+  }
+  return change === undefined || holdsPlaceholder(JSON.stringify(value)) ? [] : [{ property, value, change }];
+}

@@ -1,0 +1,73 @@
+import { CORE } from '../errors/codes';
+import { KvorumError, raise } from '../errors/error';
+import { refuse } from '../errors/fault';
+import { typeName } from '../errors/format';
+import type { ShapeFault } from './check-shape';
+import { ANY_TARGET, checkShape } from './check-shape';
+import type { AnyField, Field, Shape } from './shape';
+import { instance } from './shape';
+import { snapshot } from './snapshot';
+import { isPlain } from './type-guards';
+
+/**
+ * A copy of the props of a construct, read once.
+ *
+ * @param table Their names and types. It requires none: what is missing is reported where it is used.
+ * @throws KV1203 when they are not an object, or cannot be read. The value is not shown: it may be a secret in the
+ * wrong place. KV12xx for what the table refuses.
+ */
+export function givenProps<T extends object>(path: string, props: T | undefined, table?: Shape<Partial<T>>): T {
+  const given = readProps(path, props ?? ({} as T));
+  if (table !== undefined) refuse(path, checkShape(table, given, '', ANY_TARGET));
+  return given;
+}
+
+/**
+ * Like `givenProps`, for props that are required.
+ *
+ * @throws KV1203 when they are not an object, or cannot be read.
+ */
+export function readProps<T extends object>(path: string, props: T): T {
+  const given = snapshot(props, path);
+  if (isPlain(given)) return given as T;
+  const details = { message: `the props are ${typeName(given)}`, given: typeName(given), allowed: 'an object' };
+  return raise(new KvorumError(CORE.wrongType, path, details));
+}
+
+/**
+ * The props of a call, read once and checked against their table.
+ *
+ * @param path The construct, or an empty string for values without one.
+ * @param table Their table.
+ * @param props What was given.
+ * @param validate Returns faults that no table can express. Only called when the table finds none.
+ * @throws KV12xx with all faults in one error.
+ */
+export function checkedProps<T extends object>(
+  path: string,
+  table: Shape<T>,
+  props: T,
+  validate: (props: T) => readonly ShapeFault[] = () => [],
+): T {
+  const given = readProps(path, props);
+  const faults = checkShape(table, given, '', ANY_TARGET);
+  refuse(path, faults.length > 0 ? faults : validate(given));
+  return given;
+}
+
+// Fields of props that are checked where they are used. Unlike `text()` and `flag()` they refuse late values, because a
+// construct reads its props at once, and never show a value, which may be a secret in the wrong place.
+function opaque(allowed: string, fits: (value: unknown) => boolean): AnyField & { readonly required: false } {
+  return { required: false, shape: instance(allowed, fits) };
+}
+
+/** Any value. */
+export const ANYTHING = opaque('anything', () => true);
+/** An object with any fields. */
+export const OBJECT = opaque('an object', isPlain);
+/** A list of anything. */
+export const LIST = opaque('a list', Array.isArray);
+/** A text of any form. */
+export const TEXT: Field<string, false> = opaque('a string', (value) => typeof value === 'string');
+/** True or false. */
+export const FLAG: Field<boolean, false> = opaque('true or false', (value) => typeof value === 'boolean');

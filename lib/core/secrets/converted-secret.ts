@@ -1,0 +1,49 @@
+import { CORE } from '../errors/codes';
+import type { FindingDetails } from '../errors/error';
+import { KvorumError, raise } from '../errors/error';
+import { typeName } from '../errors/type-name';
+
+/** Runs a function of the user. Its error is not passed on, because it may quote the value. */
+function attempt(source: string, action: () => unknown): unknown {
+  try {
+    return action();
+  } catch {
+    return raise(invalid({ message: `the secret ${source} cannot be converted to the required format` }));
+  }
+}
+
+/**
+ * The result of a function of the user that converts a secret.
+ *
+ * @param source Where the secret comes from.
+ * @param values The values that the function gets: no error quotes them.
+ * @throws KV1103 when the function refuses them, or makes nothing that can be written.
+ */
+export function converted(source: string, values: readonly string[], convert: () => unknown): string {
+  const made = attempt(source, convert);
+  if (typeof made === 'string' && made !== '') return made;
+  if (made === '')
+    return raise(invalid({ message: `the secret ${source} is empty after conversion to the required format` }));
+  const expected: unknown = typeof made === 'object' && made !== null ? (made as { expected?: unknown }).expected : '';
+  if (typeof expected !== 'string' || expected === '') {
+    return raise(invalid({ message: `the secret ${source} was converted to ${typeName(made)}`, allowed: 'a string' }));
+  }
+  const message = `the secret ${source} does not have the required format`;
+  const isShown = !values.some((value) => quotes(expected, value));
+  return raise(invalid({ message, ...(isShown && { allowed: expected }) }));
+}
+
+// A description of a format is one sentence.
+const LONGEST_FORM = 500;
+
+/** Whether a text holds a part of a secret: four characters in a row; of a long one, where chance makes four, eight. */
+function quotes(text: string, value: string): boolean {
+  const run = Math.min(value.length, value.length < 64 ? 4 : 8);
+  if (text.length > LONGEST_FORM) return true;
+  for (let i = 0; i + run <= text.length; i++) if (value.includes(text.slice(i, i + run))) return true;
+  return false;
+}
+
+function invalid(details: FindingDetails): KvorumError {
+  return new KvorumError(CORE.secretInvalid, undefined, details);
+}

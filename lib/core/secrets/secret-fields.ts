@@ -1,0 +1,110 @@
+import { CORE } from '../errors/codes';
+import { onceFor } from '../once-for';
+import type { ShapeFault } from '../schema/check-shape';
+import { isPlain } from '../schema/check-shape';
+import type { AnyShape, ObjectShape, SecretShape } from '../schema/shape';
+import { withoutByteOrderMark } from '../values/saved-text';
+import { SecretValue } from './secret-value';
+
+/**
+ * A value in which every secret field holds a SecretValue: texts become secrets, and those with a required form are
+ * checked when they are resolved. Objects with secrets are copied, others are the given ones.
+ *
+ * @param shape The table of the value.
+ * @param value A value that fits the table.
+ */
+export function wrapSecrets(shape: AnyShape, value: unknown): unknown {
+  return walk(shape, value, '', wrapped);
+}
+
+/**
+ * The faults of secrets that are written in the program as texts. Other secrets are only known when they are resolved.
+ *
+ * @param shape The table of the value.
+ * @param value A value that fits the table.
+ * @param at The path of the value.
+ */
+export function literalSecretFaults(shape: AnyShape, value: unknown, at: string): readonly ShapeFault[] {
+  const faults: ShapeFault[] = [];
+  walk(shape, value, at, ({ check, tidy = withoutByteOrderMark }, given, siblings, property) => {
+    const expected = typeof given === 'string' ? check?.(tidy(given), siblings) : undefined;
+    if (expected !== undefined) {
+      const details = { message: 'the secret does not have the required format', property, allowed: expected };
+      faults.push({ type: CORE.secretInvalid, details });
+    }
+    return given;
+  });
+  return faults;
+}
+
+/**
+ * The secrets of a value that fits a table.
+ *
+ * @param shape The table of the value.
+ * @param value The value, its secrets wrapped.
+ */
+export function secretsOf(shape: AnyShape, value: unknown): readonly SecretValue[] {
+  const found: SecretValue[] = [];
+  walk(shape, value, '', (_secret, given) => {
+    if (SecretValue.isSecretValue(given)) found.push(given);
+    return given;
+  });
+  return found;
+}
+
+/** The strings in the secret fields of a value. */
+export function literalSecrets(shape: AnyShape, value: unknown): readonly string[] {
+  const found: string[] = [];
+  walk(shape, value, '', (_secret, given) => {
+    if (typeof given === 'string') found.push(given);
+    return given;
+  });
+  return found;
+}
+
+/**
+ * A value with every secret replaced. Objects with secrets are copied, others are the given ones.
+ *
+ * @param shape The table of the value.
+ * @param value The value, its secrets wrapped.
+ * @param text Returns the replacement of a secret.
+ */
+export function replaceSecrets(shape: AnyShape, value: unknown, text: (secret: SecretValue) => string): unknown {
+  return walk(shape, value, '', (_secret, given) => (SecretValue.isSecretValue(given) ? text(given) : given));
+}
+
+function wrapped({ check, tidy = withoutByteOrderMark }: SecretShape, given: unknown, siblings: Siblings): unknown {
+  const secret = typeof given === 'string' ? SecretValue.unsafePlainText(given) : given;
+  if (!SecretValue.isSecretValue(secret)) return secret;
+  return secret._tidied(tidy).checked((value) => check?.(value, siblings));
+}
+
+type Siblings = Readonly<Record<string, unknown>>;
+type Visit = (secret: SecretShape, given: unknown, siblings: Siblings, at: string) => unknown;
+
+function walk(shape: AnyShape, value: unknown, at: string, visit: Visit, siblings: Siblings = {}): unknown {
+  if (shape.type === 'secret') return visit(shape, value, siblings, at);
+  if (shape.type === 'list' && Array.isArray(value)) {
+    return value.map((item: unknown, i) => walk(shape.item, item, `${at}[${i}]`, visit, siblings));
+  }
+  if (shape.type !== 'object' || !isPlain(value)) return value;
+  const fields = secretFields(shape.fields);
+  if (fields.length === 0) return value;
+  const copy: Record<string, unknown> = { ...value };
+  for (const [key, inner] of fields) {
+    const given = copy[key];
+    if (given === undefined || given === null) continue;
+    copy[key] = walk(inner, given, at === '' ? key : `${at}.${key}`, visit, value);
+  }
+  return copy;
+}
+
+/** The fields of a table that are secrets, or have some in their own tables. Most have none. */
+const secretFields = onceFor((fields: ObjectShape['fields']): readonly (readonly [string, AnyShape])[] =>
+  Object.entries(fields).flatMap(([key, { shape }]) => (leadsToSecret(shape) ? [[key, shape] as const] : [])),
+);
+
+function leadsToSecret(shape: AnyShape): boolean {
+  if (shape.type === 'list') return leadsToSecret(shape.item);
+  return shape.type === 'secret' || (shape.type === 'object' && secretFields(shape.fields).length > 0);
+}

@@ -1,0 +1,350 @@
+import { digestOf } from '../digest';
+import { CORE } from '../errors/codes';
+import { KvorumError, raise } from '../errors/error';
+import { typeName } from '../errors/type-name';
+import { hasMark } from '../mark';
+import { converted } from './converted-secret';
+import { fromCommand, fromEnvironment, fromFile } from './secret-sources';
+
+/**
+ * Transforms the value of a secret before it is written.
+ *
+ * @param value The value.
+ * @returns The new value, or the required form as `{ expected }`. Never put the value into `expected`: a text that
+ * holds a part of it is not printed.
+ */
+export type SecretStep = (value: string) => string | { readonly expected: string };
+
+/**
+ * The values that a synth has read so far. Each secret is read and converted once: thousands of hosts may have the same CA.
+ *
+ * @internal
+ */
+export type ReadSecrets = Map<SecretValue, string>;
+
+const SECRET_VALUE = Symbol.for('kvorum/SecretValue');
+
+/**
+ * A value that must never be printed. A `SecretValue` only knows where the value comes from. ClusterApp resolves all
+ * secrets of a program before it writes the first file, so that a missing one is an error like any other. When it is
+ * printed, a placeholder appears in its place.
+ */
+export class SecretValue {
+  /** The value of an environment variable at synth time. An empty variable counts as missing. */
+  public static fromEnv(name: string): SecretValue {
+    if (typeof name !== 'string' || !/^[A-Za-z_][A-Za-z0-9_]*$/.test(name)) {
+      raise(
+        new KvorumError(CORE.secretName, undefined, {
+          message: 'the name of the environment variable is not usable',
+          allowed: 'letters, digits and underscore, not starting with a digit',
+        }),
+      );
+    }
+    return new SecretValue(`env:${name}`, () => fromEnvironment(name));
+  }
+
+  /**
+   * The content of a file at synth time, unchanged. `~/` means the home folder; a relative path starts at the working
+   * folder of the synth.
+   */
+  public static fromFile(path: string): SecretValue {
+    if (typeof path !== 'string' || path === '' || path.includes('\0')) {
+      raise(new KvorumError(CORE.secretName, undefined, { message: 'the path of the secret file is not usable' }));
+    }
+    return new SecretValue(`file:${path}`, () => fromFile(path));
+  }
+
+  /**
+   * The output of a command at synth time, unchanged: `['vault', 'kv', 'get', '-field=key', 'secret/ssh']`. It runs without
+   * a shell, once per synth, for at most 120 seconds. Previews and plans do not run it.
+   *
+   * @throws KV1203 for anything but a list of strings. At synth: KV1101 if the command fails or prints nothing.
+   */
+  public static fromCommand(command: readonly string[]): SecretValue {
+    const words: readonly unknown[] = Array.isArray(command) ? [...(command as readonly unknown[])] : [];
+    if (!words[0] || !words.every((word): word is string => typeof word === 'string' && !word.includes('\0'))) {
+      return raise(misused('the command is not a list of strings', 'command', 'the program and its arguments'));
+    }
+    // Arguments may hold a token, and the source is printed.
+    const name = words[0]
+      .split('/')
+      .at(-1)!
+      .replace(/[^\w.-]/g, '');
+    return new SecretValue(`command:${name}-${digestOf(JSON.stringify(words), 8)}`, () => fromCommand(words));
+  }
+
+  /**
+   * Like `fromFile`, for a file that a command makes.
+   *
+   * @param fix The command, as the change to make where there is no such file.
+   * @internal
+   */
+  public static _fromMadeFile(path: string, fix: string): SecretValue {
+    return new SecretValue(`file:${path}`, () => fromFile(path, fix));
+  }
+
+  /**
+   * A value in the program itself, which anybody with access to the repository can read. For tests, and for values from
+   * the client of a secret store.
+   */
+  public static unsafePlainText(value: string): SecretValue {
+    if (typeof value !== 'string' || value === '') {
+      raise(new KvorumError(CORE.secretMissing, undefined, { message: 'the value of a secret is empty' }));
+    }
+    return new SecretValue('plain-text', () => value);
+  }
+
+  /**
+   * A string made of several secrets. The whole result is a secret.
+   *
+   * @param parts The secrets.
+   * @param render Builds the text from their values, in the same order. It may refuse them, as a `SecretStep` does.
+   */
+  public static combine(
+    parts: readonly SecretValue[],
+    render: (values: readonly string[]) => string | { readonly expected: string },
+  ): SecretValue {
+    if (!Array.isArray(parts) || parts.length === 0 || !parts.every((part) => SecretValue.isSecretValue(part))) {
+      raise(misused('the parts are not a list of secrets', 'parts', 'at least one SecretValue'));
+    }
+    requireFunction(render, 'render');
+    const given = [...parts];
+    const source = given.map((p) => p.source).join('+');
+    return new SecretValue(
+      source,
+      (known) => {
+        const values = given.map((p) => p._resolve(known));
+        return converted(source, values, () => render(values));
+      },
+      undefined,
+      () => render(given.map((p) => p.placeholder)),
+    );
+  }
+
+  /** Whether `x` is a secret, also one from another copy of the library. */
+  public static isSecretValue(x: unknown): x is SecretValue {
+    return hasMark(x, SECRET_VALUE);
+  }
+
+  // The value must not be reachable by walking over the properties of the object.
+  readonly #read: (known?: ReadSecrets) => string;
+  readonly #renderPlaceholder: (() => unknown) | undefined;
+  #placeholder: string | undefined;
+  /** The secret that this one was made of. */
+  readonly #origin: SecretValue | undefined;
+  #place: { readonly path: string; readonly property: string } | undefined;
+
+  private constructor(
+    /** The source of the value, for example `env:SSH_PASSWORD`. Never the value itself. */
+    public readonly source: string,
+    read: (known?: ReadSecrets) => string,
+    private readonly steps: readonly string[] = [],
+    renderPlaceholder?: () => unknown,
+    origin?: SecretValue,
+  ) {
+    this.#origin = origin;
+    this.#read = read;
+    this.#renderPlaceholder = renderPlaceholder;
+    Object.defineProperty(this, SECRET_VALUE, { value: true });
+  }
+
+  /** The string that is shown in place of the value. */
+  public get placeholder(): string {
+    return (this.#placeholder ??= this.makePlaceholder());
+  }
+
+  private makePlaceholder(): string {
+    try {
+      const rendered = this.#renderPlaceholder?.();
+      // An altered placeholder would not be recognised and could be written in place of the value.
+      if (typeof rendered === 'string' && holdsPlaceholder(rendered)) return rendered;
+    } catch {
+      // The function expects a value, and a placeholder may not have its format.
+    }
+    return `<secret:${[this.source, ...this.steps].join('|')}>`;
+  }
+
+  /**
+   * The secret after a transformation, for example to base64.
+   *
+   * @param name The name of the step in the placeholder.
+   * @param step The transformation. It may refuse the value.
+   */
+  public transformed(name: string, step: SecretStep): SecretValue {
+    requireFunction(step, 'step');
+    return new SecretValue(this.source, (known) => this.#after(step, known), [...this.steps, name], undefined, this);
+  }
+
+  /**
+   * The same secret with a check of its format, which runs when it is resolved.
+   *
+   * @param check Returns the required form; nothing when the value has it.
+   */
+  public checked(check: (value: string) => string | undefined): SecretValue {
+    requireFunction(check, 'check');
+    const step: SecretStep = (value) => {
+      const expected = check(value);
+      return expected === undefined ? value : { expected };
+    };
+    return this._tidied(step);
+  }
+
+  /**
+   * The same secret without what an editor has left in it. The placeholder stays, so that no plan shows a change.
+   *
+   * @internal
+   */
+  public _tidied(tidy: SecretStep): SecretValue {
+    return new SecretValue(this.source, (known) => this.#after(tidy, known), this.steps, this.#renderPlaceholder, this);
+  }
+
+  /**
+   * The same secret with a check by the library itself, whose errors have codes of their own and never quote the value.
+   *
+   * @internal
+   */
+  public _guarded(guard: (value: string) => void): SecretValue {
+    const read = (known?: ReadSecrets): string => {
+      const value = this._resolve(known);
+      guard(value);
+      return value;
+    };
+    return new SecretValue(this.source, read, this.steps, this.#renderPlaceholder, this);
+  }
+
+  /** The secret, encoded in base64 once. */
+  public base64(): SecretValue {
+    return this.transformed('base64', (value) => Buffer.from(value, 'utf8').toString('base64'));
+  }
+
+  /** The placeholder, so that a secret is never printed by accident. */
+  public toString(): string {
+    return this.placeholder;
+  }
+
+  /** The placeholder. */
+  public toJSON(): string {
+    return this.placeholder;
+  }
+
+  /**
+   * A plain cdk8s.App calls this for every value that has it, and would write the result. It throws KV1104: only
+   * ClusterApp writes secrets.
+   *
+   * @internal
+   */
+  public resolve(): string {
+    // Rules also look at objects of a plain app; what they see is never written.
+    if (readersOnly) return this.placeholder;
+    const { path, property = '' } = this.#given ?? {};
+    return raise(
+      new KvorumError(CORE.secretNeedsClusterApp, path, {
+        message: `the secret ${this.source} is in an app that cannot write secrets`,
+        property,
+      }),
+    );
+  }
+
+  /**
+   * Remembers the prop by which the program gave it, so that its errors name that one. The first place counts: constructs
+   * of the library pass secrets on to others.
+   *
+   * @internal
+   */
+  public _givenAt(path: string, property: string): void {
+    this.#place ??= { path, property };
+    noted?.add(this);
+  }
+
+  #after(step: SecretStep, known: ReadSecrets | undefined): string {
+    const value = this._resolve(known);
+    const convert = (): string => converted(this.source, [value], () => step(value));
+    return known === undefined ? convert() : this.#placed(convert);
+  }
+
+  /** The place of the secret that the program gave. */
+  get #given(): { readonly path: string; readonly property: string } | undefined {
+    const origin = this.#origin;
+    return (origin === undefined ? undefined : origin.#given) ?? this.#place;
+  }
+
+  #placed(read: () => string): string {
+    try {
+      return read();
+    } catch (e) {
+      const place = this.#given;
+      if (place === undefined || !KvorumError.isKvorumError(e)) throw e;
+      return raise(e.locatedAt(place.path, place.property));
+    }
+  }
+
+  /**
+   * The value. Only the app calls this, and only for output of mode 0600.
+   *
+   * @param known The values of its synth, whose errors name the prop by which the program gave the secret. Without them
+   * one secret is read, and whoever asks for it knows its place.
+   * @internal
+   */
+  public _resolve(known?: ReadSecrets): string {
+    if (known === undefined) return this.#read();
+    const earlier = known.get(this);
+    if (earlier !== undefined) return earlier;
+    const value = this.#placed(() => this.#read(known));
+    known.set(this, value);
+    return value;
+  }
+}
+
+Object.defineProperty(SecretValue.prototype, Symbol.for('nodejs.util.inspect.custom'), {
+  value(this: SecretValue) {
+    return this.placeholder;
+  },
+});
+
+/** Whether a text holds the placeholder of a secret. */
+export function holdsPlaceholder(text: string): boolean {
+  return text.includes('<secret:') && /<secret:(env:|file:|command:|plain-text)/.test(text);
+}
+
+function requireFunction(given: unknown, property: string): void {
+  if (typeof given !== 'function') raise(misused(`${property} is ${typeName(given)}`, property, 'a function'));
+}
+
+function misused(message: string, property: string, allowed: string): KvorumError {
+  return new KvorumError(CORE.wrongType, undefined, { message, property, allowed });
+}
+
+// Props are given to constructs, also those of other libraries, whose signature has no room for whoever wants to know.
+let noted: Set<SecretValue> | undefined;
+
+/**
+ * Runs an action, and notes the secrets that are given to constructs meanwhile.
+ *
+ * @param secrets Takes them.
+ * @internal
+ */
+export function whileNoting<T>(secrets: Set<SecretValue>, action: () => T): T {
+  const outer = noted;
+  noted = secrets;
+  try {
+    return action();
+  } finally {
+    noted = outer;
+  }
+}
+
+// cdk8s calls `resolve()` without arguments, so that it cannot be told for whom it renders.
+let readersOnly = false;
+
+/**
+ * Runs an action that renders objects for inspection only: they hold placeholders in place of secrets.
+ */
+export function withPlaceholders<T>(render: () => T): T {
+  const before = readersOnly;
+  readersOnly = true;
+  try {
+    return render();
+  } finally {
+    readersOnly = before;
+  }
+}

@@ -1,0 +1,183 @@
+import type { IConstruct } from 'constructs';
+
+import type { RecordedField } from '../../changes/lock/cluster-record';
+import { onceFor } from '../../core/once-for';
+import { fieldsAt } from '../../core/schema/fields-at';
+import type { GuardedField } from '../../core/schema/guarded-fields';
+import { guardedFields, guardedPaths } from '../../core/schema/guarded-fields';
+import type { ObjectShape } from '../../core/schema/shape';
+import { isPlain } from '../../core/schema/type-guards';
+import { holdsPlaceholder } from '../../core/secrets/secret-value';
+import type { ClusterContext } from '../../roles/cluster-context';
+import type { ClusterDescription } from '../../roles/cluster-description';
+import { membersOf } from '../../topology/cluster-mark';
+import { DhctlDocument } from '../dhctl/dhctl-document';
+import { machineZones } from '../dhctl/machine-zones';
+import { ALL_KINDS } from '../kinds';
+import { CLUSTER_CONFIGURATION } from '../kinds/dhctl/cluster-configuration';
+import type { FieldValues, KindTable } from '../kinds/kind';
+import { rootShape, secretShape } from '../kinds/kind';
+import { MODULE_CONFIG } from '../kinds/module-config';
+import { ARBITER } from '../nodes/arbiter';
+import type { DeckhouseRelease } from '../release';
+import { PlatformObject } from '../resources/platform-object';
+import { RAW_SETTINGS } from '../settings/raw';
+import { runtimeObstacle } from './runtime-obstacle';
+
+/** A field that the platform acts upon at once, and that only a runbook may therefore change. */
+interface HeldField {
+  readonly runbook: string;
+  readonly object: string;
+  readonly property: string;
+}
+
+const HELD: readonly HeldField[] = [
+  // The platform cleans up nodes above the count by itself, without checking that the others are healthy.
+  { runbook: 'scale-masters', object: 'NodeGroup/master', property: 'spec.staticInstances' },
+  { runbook: 'scale-masters', object: 'NodeGroup/master', property: 'spec.nodeTemplate.labels' },
+  // It must stay on while masters are removed.
+  { runbook: 'scale-masters', object: 'ModuleConfig/global', property: 'spec.settings.highAvailability' },
+  {
+    runbook: 'upgrade-kubernetes',
+    object: 'ModuleConfig/control-plane-manager',
+    property: 'spec.settings.kubernetesVersion',
+  },
+];
+
+/**
+ * The release of a Deckhouse cluster, the values that cannot simply change once it runs, and those that only runbooks may change.
+ *
+ * @param masters The names of the masters and of the arbiter. A StaticInstance belongs to them by its name, or by the labels of the group.
+ */
+export function describeCluster(
+  { chart }: ClusterContext,
+  release: DeckhouseRelease,
+  masters: readonly string[],
+): ClusterDescription {
+  const held: Record<string, Record<string, unknown>> = {};
+  const objects = [chart, ...membersOf(chart)].flatMap((scope) => scope.node.findAll()).filter(isOwn);
+  const documents = new Map(objects.map((object) => [identityOf(object), object._document()]));
+  const isOnLts = valueAt(documents.get('ModuleConfig/deckhouse'), 'spec.settings.releaseChannel') === 'LTS';
+  const fields: Record<string, RecordedField> = {
+    release: { value: release.version, change: isOnLts ? 'upgrades Deckhouse on LTS' : 'upgrades Deckhouse' },
+  };
+  for (const object of objects) {
+    const identity = identityOf(object);
+    for (const { property, value, change } of object._guardedFields()) {
+      const obstacle = property === 'spec.cri.type' ? runtimeObstacle(identity, documents) : undefined;
+      fields[`${identity} ${property}`] = { value, change, ...(obstacle === undefined ? {} : { obstacle }) };
+    }
+  }
+  const [cluster, yandex] = [documents.get('ClusterConfiguration'), documents.get('YandexClusterConfiguration')];
+  const manager = fieldsAt(documents.get('ModuleConfig/control-plane-manager'), 'spec', 'settings');
+  // A network keeps its key when it moves to control-plane-manager, so that the move is not a change of the network.
+  for (const { property, value, change } of guardedFields(
+    rootShape(CLUSTER_CONFIGURATION),
+    manager.network,
+    'unknown',
+  )) {
+    fields[`ClusterConfiguration ${property}`] = { value, change };
+  }
+  const prefix = valueAt(cluster, 'cloud.prefix');
+  if (yandex !== undefined && typeof prefix === 'string') Object.assign(fields, machineZones(prefix, yandex));
+  const hold = (runbook: string, key: string, value: unknown): void => {
+    if (value !== undefined) (held[runbook] ??= {})[key] = value;
+  };
+  for (const { runbook, object, property } of HELD) {
+    hold(runbook, `${object} ${property}`, valueAt(documents.get(object), property));
+  }
+  // Its label gives a node a member of etcd, and a node stays a member when the group is deleted.
+  hold('scale-masters', `NodeGroup/${ARBITER}`, documents.get(`NodeGroup/${ARBITER}`));
+  const labels = masterLabels(documents.get('NodeGroup/master'));
+  for (const [identity, document] of documents) {
+    const [kind, name = ''] = identity.split('/');
+    if (isModuleSettings(identity, document)) hold('upgrade-deckhouse', identity, document);
+    // Deckhouse empties machines above the count of their group.
+    const type = valueAt(document, 'spec.nodeType');
+    const isStatic = type === 'Static' || type === 'CloudStatic';
+    if (isStatic && name !== 'master' && name !== ARBITER) hold('remove-nodes', identity, document);
+    if (kind !== 'StaticInstance') continue;
+    const isMaster = masters.includes(name) || hasLabels(document, labels);
+    hold(isMaster ? 'scale-masters' : 'remove-nodes', identity, document);
+  }
+  const chosen = manager.kubernetesVersion ?? valueAt(cluster, 'kubernetesVersion');
+  const isNamed = typeof chosen === 'string' && chosen.startsWith('1.');
+  // The default of a release that the library does not know is not known either.
+  const kubernetes = isNamed
+    ? chosen
+    : release.isNewerThanKnown || cluster === undefined
+      ? undefined
+      : release.defaultKubernetesVersion;
+  return {
+    version: release.version,
+    ...(kubernetes === undefined ? {} : { kubernetes }),
+    fields,
+    held,
+    tracked: trackedFields([...documents.keys()]),
+    route: { nodeLocal: true },
+  };
+}
+
+const pathsOfKind = onceFor((table: KindTable) => guardedPaths(rootShape(table), table.change));
+const pathsOfModule = onceFor((shape: ObjectShape) => guardedPaths(shape));
+
+/**
+ * The fields whose change the tables name, whether a cluster has them or not.
+ *
+ * @param kinds The cluster's documents. Of the other clouds, a lock lists only its own.
+ */
+function trackedFields(kinds: readonly string[]): NonNullable<ClusterDescription['tracked']> {
+  const tables = ALL_KINDS.filter(({ kind, isOpen }) => isOpen !== true || kinds.includes(kind));
+  return Object.fromEntries(
+    [
+      ...tables.map((table) => [table.kind, pathsOfKind(table)] as const),
+      ...Object.keys(RAW_SETTINGS).map(
+        (name) => [`ModuleConfig/${name}`, pathsOfModule(secretShape(MODULE_CONFIG, name))] as const,
+      ),
+      ['release', ['*']] as const,
+      ['master', ['zone']] as const,
+      ['node', ['zone']] as const,
+    ].filter(([, paths]) => paths.length > 0),
+  );
+}
+
+/**
+ * Whether an object holds the settings of a module. Their form depends on the release, and an older one cannot read it. The module
+ * `deckhouse` chooses the channel that brings the new release, so its settings cannot wait for it.
+ */
+function isModuleSettings(identity: string, document: unknown): boolean {
+  const isMeant = identity.startsWith('ModuleConfig/') && identity !== 'ModuleConfig/deckhouse';
+  return isMeant && !holdsPlaceholder(JSON.stringify(document));
+}
+
+interface Described {
+  /** @internal */
+  readonly _document: () => FieldValues;
+  /** @internal */
+  readonly _guardedFields: () => readonly GuardedField[];
+}
+
+function isOwn(construct: IConstruct): construct is IConstruct & Described {
+  return PlatformObject.isPlatformObject(construct) || DhctlDocument.isDhctlDocument(construct);
+}
+
+function identityOf(object: IConstruct): string {
+  const { kind, name } = object as unknown as { readonly kind: string; readonly name?: string };
+  return name === undefined ? kind : `${kind}/${name}`;
+}
+
+function valueAt(document: unknown, property: string): unknown {
+  return property.split('.').reduce<unknown>((at, key) => (isPlain(at) ? at[key] : undefined), document);
+}
+
+/** The labels by which the group of masters finds its machines. */
+function masterLabels(group: unknown): Readonly<Record<string, unknown>> {
+  const labels = valueAt(group, 'spec.staticInstances.labelSelector.matchLabels');
+  return isPlain(labels) ? labels : {};
+}
+
+function hasLabels(document: unknown, labels: Readonly<Record<string, unknown>>): boolean {
+  const own = valueAt(document, 'metadata.labels');
+  const wanted = Object.entries(labels);
+  return wanted.length > 0 && isPlain(own) && wanted.every(([key, value]) => own[key] === value);
+}

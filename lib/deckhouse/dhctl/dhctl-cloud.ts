@@ -1,0 +1,135 @@
+import { CORE } from '../../core/errors/codes';
+import { fault, refuse } from '../../core/errors/fault';
+import { show } from '../../core/errors/format';
+import { ANY_TARGET, checkShape } from '../../core/schema/check-shape';
+import { fieldsAt, itemsAt } from '../../core/schema/fields-at';
+import { givenProps, OBJECT, TEXT } from '../../core/schema/props';
+import { object, oneOf } from '../../core/schema/shape';
+import { placeSecrets } from '../../core/schema/snapshot';
+import { isPlain } from '../../core/schema/type-guards';
+import type { ClusterContext } from '../../roles/cluster-context';
+import type { HostPlan, MachinePlan } from '../../roles/plans';
+import { DECKHOUSE } from '../codes';
+import { CLOUD_KINDS, cloudOfKind } from '../kinds/dhctl/cloud-configuration';
+import { ARBITER, ARBITER_TRAITS } from '../nodes/arbiter';
+import { templateWith } from '../nodes/node-group-options';
+import type { CloudConfigurationFields } from '../resources/dhctl-documents';
+import type { DhctlProviderPlan, IDhctlInfrastructure } from './dhctl-infrastructure';
+import { nodeGroupsOfProvider, rejectDistribution } from './dhctl-infrastructure';
+
+/** Props of `DhctlCloud`. */
+export interface DhctlCloudProps {
+  /**
+   * The provider's `*ClusterConfiguration`, as Deckhouse documents it. You can leave out `masterNodeGroup.replicas`, which is
+   * the cluster's number of masters. With `replicas: '2+arbiter'`, `nodeGroups` needs a group named `arbiter`.
+   */
+  readonly configuration: CloudConfigurationFields;
+  /**
+   * Prefix of the names of machines and disks. It cannot be changed later.
+   *
+   * @default - the cluster's name
+   */
+  readonly prefix?: string;
+}
+
+const PROPS = object<Partial<DhctlCloudProps>>({ configuration: OBJECT, prefix: TEXT });
+
+/**
+ * Machines that dhctl creates in any of its clouds. For Deckhouse only. The library manages what all clouds have in common: the
+ * number of masters, their zones, the node network and the credentials. It passes the other fields on unchecked, and the plan
+ * shows a change of one with an unknown effect.
+ */
+export class DhctlCloud implements IDhctlInfrastructure {
+  /** `a cloud by dhctl`. */
+  public readonly name = 'a cloud by dhctl';
+  private readonly props: DhctlCloudProps;
+  private isTaken = false;
+
+  /**
+   * @throws KV1201 and KV1203 for props that are unknown or of another type, KV1204 for a kind that is not the configuration of a cloud.
+   */
+  public constructor(props: DhctlCloudProps) {
+    this.props = givenProps('', props, PROPS);
+    const { kind } = fieldsAt(this.props.configuration);
+    refuse('', checkShape(oneOf(CLOUD_KINDS), kind, 'configuration.kind', ANY_TARGET));
+  }
+
+  /** No hosts: dhctl names the machines, and their addresses are only known afterwards. */
+  public bindHosts(): HostPlan {
+    return { hosts: [] };
+  }
+
+  /**
+   * The configuration of the machines for dhctl.
+   *
+   * @throws KV1204 if the configuration has another number of masters than the cluster, KV3008 if only one of them has an arbiter.
+   */
+  public bindDhctl(context: ClusterContext): DhctlProviderPlan {
+    this.isTaken = true;
+    placeSecrets(this.props, context.chart.node.path, 'infrastructure');
+    const { configuration, prefix = context.name } = this.props;
+    checkMembers(context, configuration);
+    const { masterNodeGroup, nodeGroups } = configuration;
+    const groups = Array.isArray(nodeGroups) ? nodeGroups.map(withArbiterTraits) : nodeGroups;
+    return {
+      provider: cloudOfKind(configuration.kind)!.provider,
+      prefix,
+      nodeGroups: nodeGroupsOfProvider(groups),
+      cloud: {
+        ...configuration,
+        masterNodeGroup: isPlain(masterNodeGroup) ? { ...masterNodeGroup, replicas: context.masters } : masterNodeGroup,
+        nodeGroups: groups,
+      },
+    };
+  }
+
+  /**
+   * Does nothing: dhctl creates the machines.
+   *
+   * @throws KV3007 when the distribution does not use dhctl.
+   */
+  public bindMachines(context: ClusterContext): MachinePlan {
+    return this.isTaken ? {} : rejectDistribution(context);
+  }
+}
+
+function isArbiter(group: unknown): group is Readonly<Record<string, unknown>> {
+  return isPlain(group) && group.name === ARBITER;
+}
+
+function checkMembers(context: ClusterContext, configuration: CloudConfigurationFields): void {
+  const at = 'infrastructure.configuration';
+  const { replicas = context.masters } = fieldsAt(configuration, 'masterNodeGroup');
+  const hasArbiter = itemsAt(configuration, 'nodeGroups').some(isArbiter);
+  const otherCount = fault(
+    CORE.notInSet,
+    `${at}.masterNodeGroup.replicas`,
+    'the cluster has another number of masters',
+    {
+      given: show(replicas),
+      allowed: String(context.masters),
+      fix: 'remove it, and set only `replicas` of the cluster',
+    },
+  );
+  const otherArbiter = fault(
+    DECKHOUSE.arbiterMachine,
+    `${at}.nodeGroups`,
+    hasArbiter ? 'there is a group named arbiter, but the cluster has no arbiter' : 'the arbiter has no machine',
+    {
+      given: `replicas ${context.replicas}`,
+      fix: hasArbiter ? "remove the group, or set replicas: '2+arbiter'" : 'add a group named arbiter with one replica',
+    },
+  );
+  refuse(context.chart, [
+    ...(replicas === context.masters ? [] : [otherCount]),
+    ...(hasArbiter === context.arbiter ? [] : [otherArbiter]),
+  ]);
+}
+
+/** Gives the arbiter's group its label and taint, unless it has them. */
+function withArbiterTraits(group: unknown): unknown {
+  if (!isArbiter(group)) return group;
+  const template = fieldsAt(group, 'nodeTemplate');
+  const isMarked = Object.keys(ARBITER_TRAITS.labels ?? {}).every((label) => label in fieldsAt(template, 'labels'));
+  return isMarked ? group : { ...group, nodeTemplate: { ...template, ...templateWith(ARBITER_TRAITS, template) } };
+}

@@ -1,0 +1,139 @@
+import { Construct } from 'constructs';
+
+import { pathOf } from '../../core/construct-path';
+import { CORE } from '../../core/errors/codes';
+import { joinErrors, KvorumError, raise } from '../../core/errors/error';
+import { show } from '../../core/errors/format';
+import { hasMark } from '../../core/mark';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { isPlain, isUnresolved } from '../../core/schema/check-shape';
+import type { GuardedField } from '../../core/schema/guarded-fields';
+import { guardedFields } from '../../core/schema/guarded-fields';
+import { givenProps } from '../../core/schema/props';
+import type { AnyShape } from '../../core/schema/shape';
+import { wrapSecrets } from '../../core/secrets/secret-fields';
+import type { FieldValues, KindTable } from '../kinds/kind';
+import { apiVersionOf, fieldFaults, rootShape } from '../kinds/kind';
+import type { DeckhouseRelease } from '../release';
+import { targetOf } from '../release';
+import { newObjectErrors } from '../resources/new-object';
+import { watchTree } from '../rules/run';
+import type { WrittenDocument } from './written-document';
+import { documentWithSecrets } from './written-document';
+
+/** Props that every dhctl document has in addition to its own fields. */
+export interface DhctlDocumentProps {
+  /**
+   * The release for which the document is written.
+   *
+   * @default - the release of the nearest scope that has one, otherwise `DeckhouseRelease.DEFAULT` with a warning
+   */
+  readonly release?: DeckhouseRelease;
+}
+
+const DHCTL_DOCUMENT = Symbol.for('kvorum/DhctlDocument');
+
+/**
+ * A document of a file that dhctl reads. It is not an object of the cluster, so it is in no manifest:
+ * `DhctlConfiguration` writes several of them to one file. Fields that the target release does not know are refused.
+ */
+export abstract class DhctlDocument extends Construct {
+  /** Whether `x` is a document of dhctl, also when it comes from another copy of the library. */
+  public static isDhctlDocument(x: unknown): x is DhctlDocument {
+    return hasMark(x, DHCTL_DOCUMENT);
+  }
+
+  /** The release for which the document is written. */
+  public readonly release: DeckhouseRelease;
+  /** Kind of the document, for example `ClusterConfiguration`. */
+  public readonly kind: string;
+  private readonly table: KindTable;
+  // The fields, every secret wrapped. Not reachable by walking over the properties: it may hold late values.
+  readonly #fields: FieldValues;
+
+  /** @internal */
+  protected constructor(scope: Construct, id: string, table: KindTable, props: DhctlDocumentProps) {
+    const path = pathOf(scope, id);
+    const { release, ...given } = givenProps(path, props as DhctlDocumentProps & FieldValues);
+    const target = targetOf(scope, release);
+    const errors = newObjectErrors({ path, table, release: target, given });
+    if (errors.length > 0) raise(joinErrors(errors));
+    super(scope, id);
+    this.release = target;
+    this.kind = table.kind;
+    this.table = table;
+    const { apiVersion: _apiVersion, kind: _kind, ...fields } = given;
+    this.#fields = wrapSecrets(rootShape(table), fields) as FieldValues;
+    Object.defineProperty(this, DHCTL_DOCUMENT, { value: true });
+    watchTree(this);
+  }
+
+  /**
+   * The document for the rules, with placeholders for secrets.
+   *
+   * @internal
+   */
+  public _document(): FieldValues {
+    return this._written().render((secret) => secret.placeholder);
+  }
+
+  /**
+   * The fields whose change does more than change the document.
+   *
+   * @internal
+   */
+  public _guardedFields(): readonly GuardedField[] {
+    return guardedFields(rootShape(this.table), this._document(), this.table.change);
+  }
+
+  /**
+   * The document as it is now, late values in place.
+   *
+   * @internal
+   */
+  public _written(): WrittenDocument {
+    const fields = tidied(rootShape(this.table), this.#fields) as FieldValues;
+    const identity = { apiVersion: apiVersionOf(this.table, this.release), kind: this.table.kind };
+    return documentWithSecrets({ ...identity, ...fields });
+  }
+
+  /**
+   * Holds the document against the table again: late values have changed it.
+   *
+   * @internal
+   */
+  public _check(document: FieldValues): readonly ShapeFault[] {
+    const { apiVersion: _apiVersion, kind: _kind, ...body } = document;
+    return fieldFaults(this.table, body, '', this.release);
+  }
+}
+
+/** A copy in the order of the table, with late values in place and without what counts as absent. */
+function tidied(shape: AnyShape, value: unknown): unknown {
+  if (isUnresolved(value)) return tidied(shape, lateValue(value));
+  if (Array.isArray(value)) {
+    return value.map((item: unknown) => tidied(shape.type === 'list' ? shape.item : { type: 'json' }, item));
+  }
+  if (!isPlain(value)) return value;
+  const fields = shape.type === 'object' ? shape.fields : {};
+  const inner: AnyShape = shape.type === 'map' ? shape.value : { type: 'json' };
+  const keys = shape.type === 'object' ? Object.keys(fields) : Object.keys(value).sort();
+  const known = [...keys, ...Object.keys(value).filter((key) => !keys.includes(key))];
+  return Object.fromEntries(
+    known
+      .filter((key) => value[key] !== undefined && value[key] !== null)
+      .map((key) => [key, tidied(fields[key]?.shape ?? inner, value[key])]),
+  );
+}
+
+function lateValue(token: unknown): unknown {
+  const { produce } = token as { produce?: () => unknown };
+  if (typeof produce === 'function') return produce.call(token);
+  return raise(
+    new KvorumError(CORE.wrongType, undefined, {
+      message: 'a document of dhctl holds a value that only Terraform knows',
+      given: show(token),
+      allowed: 'a value that is known at synth',
+    }),
+  );
+}

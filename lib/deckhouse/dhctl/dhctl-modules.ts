@@ -1,0 +1,46 @@
+import { ApiObject } from 'cdk8s';
+import type { IConstruct } from 'constructs';
+
+import { renderedManifest } from '../../core/output/rendered';
+import { isPlain } from '../../core/schema/type-guards';
+import { holdsPlaceholder, withPlaceholders } from '../../core/secrets/secret-value';
+import { constructsBeside } from '../cluster-scope';
+import type { FieldValues } from '../kinds/kind';
+import { PlatformObject } from '../resources/platform-object';
+import type { WrittenDocument } from './written-document';
+
+interface Module {
+  readonly name: string;
+  readonly document: WrittenDocument;
+}
+
+/**
+ * The ModuleConfigs of a cluster that dhctl creates before the platform starts, by name.
+ *
+ * dhctl refuses those that do not say whether the module is on, `global` excepted: they wait for kubectl.
+ *
+ * @param scope A construct of the cluster.
+ */
+export function modulesForDhctl(scope: IConstruct): readonly WrittenDocument[] {
+  return constructsBeside(scope)
+    .filter((c) => ApiObject.isApiObject(c))
+    .filter(({ kind, apiGroup }) => kind === 'ModuleConfig' && apiGroup === 'deckhouse.io')
+    .flatMap((object) => moduleOf(object) ?? [])
+    .sort((a, b) => (a.name < b.name ? -1 : 1))
+    .map(({ document }) => document);
+}
+
+function moduleOf(object: ApiObject): Module | undefined {
+  const manifest = withPlaceholders(() => renderedManifest(object));
+  // An object that cannot be rendered is an error of its own.
+  if (!isPlain(manifest) || !isPlain(manifest.spec)) return undefined;
+  const { name } = object;
+  if (typeof manifest.spec.enabled !== 'boolean' && name !== 'global') return undefined;
+  if (PlatformObject.isPlatformObject(object)) return { name, document: object._written(manifest) };
+  // Of an object of another library it is not known where its secrets come from.
+  return holdsPlaceholder(JSON.stringify(manifest)) ? undefined : { name, document: plain(manifest) };
+}
+
+function plain(manifest: FieldValues): WrittenDocument {
+  return { secrets: [], render: () => manifest };
+}

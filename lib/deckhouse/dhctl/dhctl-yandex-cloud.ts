@@ -1,0 +1,235 @@
+import { CORE } from '../../core/errors/codes';
+import { KvorumError, raise } from '../../core/errors/error';
+import { fault, refuse } from '../../core/errors/fault';
+import { propertyPath, show } from '../../core/errors/format';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { isPlain } from '../../core/schema/check-shape';
+import { givenProps } from '../../core/schema/props';
+import type { ObjectShape } from '../../core/schema/shape';
+import { placeSecrets } from '../../core/schema/snapshot';
+import type { SecretValue } from '../../core/secrets/secret-value';
+import type { ClusterContext } from '../../roles/cluster-context';
+import type { HostPlan, MachinePlan } from '../../roles/plans';
+import type { YandexZone } from '../../yandex/facts/zones';
+import { DECKHOUSE } from '../codes';
+import type {
+  YandexDhcpOptions,
+  YandexNatInstance,
+  YandexPermanentNodeGroup,
+} from '../kinds/dhctl/yandex-cluster-configuration';
+import type { YandexMasterInstanceClass, YandexPermanentInstanceClass } from '../kinds/dhctl/yandex-cluster-instance-class';
+import { YANDEX_MASTER_INSTANCE_CLASS } from '../kinds/dhctl/yandex-cluster-instance-class';
+import { ARBITER, ARBITER_TRAITS } from '../nodes/arbiter';
+import { withoutAbsent } from '../nodes/node-group-options';
+import type { DhctlProviderPlan, IDhctlInfrastructure } from './dhctl-infrastructure';
+import { nodeGroupsOfProvider, rejectDistribution } from './dhctl-infrastructure';
+
+/** The masters of a cluster in Yandex Cloud. */
+export interface YandexMasters {
+  /**
+   * The machines of the masters. `diskType`, `diskSizeGB` and `etcdDiskSizeGb` are always written, because the
+   * platform's documentation and its schemas disagree about the defaults.
+   */
+  readonly instanceClass: YandexMasterInstanceClass;
+  /**
+   * Zones of the masters. Machines are distributed over them in alphabetical order.
+   *
+   * @default - the cluster's zones
+   */
+  readonly zones?: readonly YandexZone[];
+}
+
+/** The machine of the etcd arbiter. */
+export interface YandexArbiter {
+  /** The machine: at least 2 cores and 4096 MB. */
+  readonly instanceClass: YandexPermanentInstanceClass;
+  /**
+   * Zone of the machine: one without a master.
+   *
+   * @default - the first of the cluster's zones
+   */
+  readonly zones?: readonly YandexZone[];
+}
+
+/** Props of `DhctlYandexCloud`. */
+export interface DhctlYandexCloudProps {
+  /** The ID of the cloud. It cannot be changed later. */
+  readonly cloudID: string;
+  /** The ID of the folder. It cannot be changed later. */
+  readonly folderID: string;
+  /** The key of the service account, as JSON text. */
+  readonly serviceAccountJSON: SecretValue;
+  /** Public SSH key for the machines, as a line of an authorized_keys file. */
+  readonly sshPublicKey: string;
+  /**
+   * How machines reach the Internet. `Standard`: the cloud's NAT. `WithNATInstance`: a separate NAT machine.
+   * `WithoutNAT`: a public address for each machine.
+   */
+  readonly layout: 'Standard' | 'WithoutNAT' | 'WithNATInstance';
+  /** The network of the machines. It is split into four equal parts, one per zone. It cannot be changed later. */
+  readonly nodeNetworkCIDR: string;
+  /** The masters. */
+  readonly masters: YandexMasters;
+  /**
+   * The etcd arbiter, with `replicas: '2+arbiter'`.
+   *
+   * @default - none
+   */
+  readonly arbiter?: YandexArbiter;
+  /**
+   * Prefix of the names of machines and disks. It cannot be changed later.
+   *
+   * @default - the cluster's name
+   */
+  readonly prefix?: string;
+  /**
+   * The zones of the cluster.
+   *
+   * @default - all zones of the region that the release knows
+   */
+  readonly zones?: readonly YandexZone[];
+  /**
+   * Groups of machines, other than the masters, that dhctl creates and maintains. Their NodeGroups are written as well.
+   *
+   * @default - none
+   */
+  readonly nodeGroups?: readonly YandexPermanentNodeGroup[];
+  /**
+   * The NAT machine, with layout WithNATInstance.
+   *
+   * @default - none
+   */
+  readonly withNATInstance?: YandexNatInstance;
+  /**
+   * The ID of an existing network.
+   *
+   * @default - a new one
+   */
+  readonly existingNetworkID?: string;
+  /**
+   * The IDs of existing subnets, by zone.
+   *
+   * @default - new ones
+   */
+  readonly existingZoneToSubnetIDMap?: Readonly<Record<string, string>>;
+  /**
+   * Labels of every resource in the cloud.
+   *
+   * @default - none
+   */
+  readonly labels?: Readonly<Record<string, string>>;
+  /**
+   * Domain name and DNS servers that machines get through DHCP.
+   *
+   * @default - the cloud's
+   */
+  readonly dhcpOptions?: YandexDhcpOptions;
+}
+
+/**
+ * Machines in Yandex Cloud that dhctl creates with its own Terraform. For Deckhouse only. It writes a
+ * YandexClusterConfiguration to `kvorum.out/<cluster>/dhctl/config.yml`, and the NodeGroups of these machines.
+ */
+export class DhctlYandexCloud implements IDhctlInfrastructure {
+  /** `Yandex Cloud by dhctl`. */
+  public readonly name = 'Yandex Cloud by dhctl';
+  private isTaken = false;
+
+  private readonly props: DhctlYandexCloudProps;
+
+  /**
+   * @throws KV1203 when the props are not an object.
+   */
+  public constructor(props: DhctlYandexCloudProps) {
+    this.props = givenProps('', props);
+  }
+
+  /** No hosts: dhctl names the machines, and their addresses are only known afterwards. */
+  public bindHosts(): HostPlan {
+    return { hosts: [] };
+  }
+
+  /**
+   * The configuration of the machines for dhctl.
+   *
+   * @throws KV1201 for properties that masters or the arbiter do not have, KV3008 when the arbiter has no machine, or the cluster has no arbiter.
+   */
+  public bindDhctl(context: ClusterContext): DhctlProviderPlan {
+    this.isTaken = true;
+    placeSecrets(this.props, context.chart.node.path, 'infrastructure');
+    const {
+      cloudID,
+      folderID,
+      serviceAccountJSON,
+      masters,
+      arbiter,
+      nodeGroups = [],
+      prefix = context.name,
+      ...rest
+    } = this.props;
+    const { path } = context.chart.node;
+    refuse(path, [...unknownFields(masters, 'masters'), ...unknownFields(arbiter, 'arbiter')]);
+    checkArbiter(context, arbiter);
+    const ownGroups = arbiter === undefined ? [] : [arbiterGroup(arbiter)];
+    // From plain JavaScript the groups may be anything. The table of YandexClusterConfiguration refuses them.
+    const permanent = Array.isArray(nodeGroups)
+      ? [...ownGroups, ...(nodeGroups as readonly YandexPermanentNodeGroup[])]
+      : nodeGroups;
+    const instanceClass = {
+      diskType: 'network-ssd' as const,
+      diskSizeGB: 50,
+      etcdDiskSizeGb: 10,
+      ...(masters as YandexMasters | undefined)?.instanceClass,
+    } as YandexMasterInstanceClass;
+    return {
+      provider: 'Yandex',
+      prefix,
+      nodeGroups: nodeGroupsOfProvider(permanent),
+      yandex: withoutAbsent({
+        ...rest,
+        provider: { cloudID, folderID, serviceAccountJSON },
+        masterNodeGroup: withoutAbsent({ replicas: context.masters, zones: masters?.zones, instanceClass }),
+        nodeGroups: permanent.length === 0 ? undefined : permanent,
+      }),
+    };
+  }
+
+  /**
+   * Does nothing: dhctl creates the machines.
+   *
+   * @throws KV3007 when the distribution does not use dhctl.
+   */
+  public bindMachines(context: ClusterContext): MachinePlan {
+    return this.isTaken ? {} : rejectDistribution(context);
+  }
+}
+
+const MACHINE = (YANDEX_MASTER_INSTANCE_CLASS as ObjectShape).fields;
+
+/** In plain JavaScript masters and arbiter may have properties that are those of their machines. */
+function unknownFields(given: unknown, name: string): readonly ShapeFault[] {
+  if (!isPlain(given)) return [];
+  const { instanceClass: _instanceClass, zones: _zones, ...unknown } = given;
+  return Object.keys(unknown).map((key) =>
+    fault(CORE.unknownField, propertyPath(`infrastructure.${name}`, key), `the field ${show(key)} is unknown`, {
+      allowed: 'instanceClass, zones',
+      ...(Object.hasOwn(MACHINE, key) ? { fix: 'move it into instanceClass' } : {}),
+    }),
+  );
+}
+
+function checkArbiter(context: ClusterContext, arbiter: YandexArbiter | undefined): void {
+  if (context.arbiter === (arbiter !== undefined)) return;
+  raise(
+    new KvorumError(DECKHOUSE.arbiterMachine, context.chart, {
+      message: context.arbiter ? 'the arbiter has no machine' : 'an arbiter is described, and the cluster has none',
+      property: 'infrastructure.arbiter',
+      given: `replicas ${context.replicas}`,
+      fix: context.arbiter ? 'add infrastructure.arbiter' : "remove it, or set replicas: '2+arbiter'",
+    }),
+  );
+}
+
+function arbiterGroup({ instanceClass, zones }: YandexArbiter): YandexPermanentNodeGroup {
+  return withoutAbsent({ name: ARBITER, replicas: 1, zones, instanceClass, nodeTemplate: ARBITER_TRAITS });
+}

@@ -1,0 +1,44 @@
+import type { DeckhouseRelease } from '../release';
+
+/**
+ * A scheduler profile of Deckhouse. A Pod selects it with `schedulerName`.
+ *
+ * @example
+ * spec: { schedulerName: SchedulerProfile.HIGH_NODE_UTILIZATION.schedulerName, ... }
+ */
+export class SchedulerProfile {
+  /** Spreads Pods over the nodes. */
+  public static readonly DEFAULT = new SchedulerProfile('default-scheduler', undefined);
+  /**
+   * Packs Pods onto few nodes, so that other nodes can be removed. It uses resource requests: a Pod without requests
+   * counts as zero. Since 1.67.
+   */
+  public static readonly HIGH_NODE_UTILIZATION = new SchedulerProfile('high-node-utilization', '1.67');
+
+  /** All profiles. */
+  public static all(): readonly SchedulerProfile[] {
+    return [SchedulerProfile.DEFAULT, SchedulerProfile.HIGH_NODE_UTILIZATION];
+  }
+
+  private constructor(
+    /** The value for `spec.schedulerName` of a Pod. */
+    public readonly schedulerName: string,
+    /** The first release that has it; undefined when all have it. */
+    public readonly since: string | undefined,
+  ) {}
+
+  /**
+   * cdk8s calls it when the profile itself stands in a manifest.
+   *
+   * @internal
+   */
+  public resolve(): never {
+    // cdk8s puts the text into an error that names the object.
+    throw new Error('this is a SchedulerProfile, not its name: append `.schedulerName`');
+  }
+
+  /** Whether a release has the profile. */
+  public isKnownIn(release: DeckhouseRelease): boolean {
+    return this.since === undefined || release.isAtLeast(this.since);
+  }
+}

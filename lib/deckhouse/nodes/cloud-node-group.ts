@@ -1,0 +1,73 @@
+import type { Construct } from 'constructs';
+
+import { pathOf } from '../../core/construct-path';
+import { ANYTHING, givenProps } from '../../core/schema/props';
+import type { FieldsOf } from '../../core/schema/shape';
+import { object } from '../../core/schema/shape';
+import type { CloudInstancesOptions, InstanceClassKind } from '../kinds/node-group-instances';
+import { CLOUD_OPTIONS } from '../kinds/node-group-instances';
+import type { NodeGroupOptions } from './node-group-options';
+import { commonSpec, optionsIn, NodeGroupBase, OPTIONS, propsOf, withoutAbsent } from './node-group-options';
+
+/** An instance class: a construct such as YandexInstanceClass, or the kind and name of an existing one. */
+export interface IInstanceClass {
+  /** The kind, for example `YandexInstanceClass`. */
+  readonly kind: string;
+  /** Name of the object. */
+  readonly name: string;
+}
+
+/** Props of `CloudEphemeralNodeGroup`. */
+export interface CloudEphemeralNodeGroupProps extends NodeGroupOptions, CloudInstancesOptions {
+  /**
+   * The instance class of the machines. If the program does not create it, declare it with
+   * `ExistingObjects.of(scope).addInstanceClass(kind, name)`.
+   */
+  readonly instanceClass: IInstanceClass;
+  /** Minimum number of machines per zone. */
+  readonly minPerZone: number;
+  /** Maximum number of machines per zone. */
+  readonly maxPerZone: number;
+}
+
+/** The props of a group of machines that the cluster orders. @internal */
+export const EPHEMERAL = {
+  ...OPTIONS,
+  instanceClass: ANYTHING,
+  minPerZone: ANYTHING,
+  maxPerZone: ANYTHING,
+  ...propsOf(CLOUD_OPTIONS),
+} satisfies FieldsOf<Partial<CloudEphemeralNodeGroupProps>>;
+
+/** A group of machines that the cluster creates in its cloud, and deletes again. */
+export class CloudEphemeralNodeGroup extends NodeGroupBase {
+  public constructor(scope: Construct, id: string, props: CloudEphemeralNodeGroupProps) {
+    const given = givenProps(pathOf(scope, id), props, object<Partial<CloudEphemeralNodeGroupProps>>(EPHEMERAL));
+    // In plain JavaScript it may be missing: then the table of the kind reports it.
+    const instanceClass = (given.instanceClass as IInstanceClass | undefined) ?? ({} as IInstanceClass);
+    const { minPerZone, maxPerZone } = given;
+    super(scope, id, given, {
+      nodeType: 'CloudEphemeral',
+      ...commonSpec(given),
+      cloudInstances: withoutAbsent({
+        classReference: { kind: instanceClass.kind as InstanceClassKind, name: instanceClass.name },
+        minPerZone,
+        maxPerZone,
+        ...optionsIn<CloudInstancesOptions>(CLOUD_OPTIONS, given),
+      }),
+    });
+  }
+}
+
+/**
+ * A group of machines that dhctl creates in the cloud and keeps. `nodeGroups[]` of the provider configuration
+ * determines their number and size, this object the properties of the nodes.
+ */
+export class CloudPermanentNodeGroup extends NodeGroupBase {
+  public constructor(scope: Construct, id: string, props: NodeGroupOptions = {}) {
+    // As dhctl writes it when it creates the group.
+    const given = givenProps(pathOf(scope, id), props, object<NodeGroupOptions>(OPTIONS));
+    const disruptions = given.disruptions ?? { approvalMode: 'Manual' };
+    super(scope, id, given, { nodeType: 'CloudPermanent', ...commonSpec({ ...given, disruptions }) });
+  }
+}

@@ -1,0 +1,43 @@
+import { KvorumError } from '../../core/errors/error';
+import type { ErrorCollector } from '../../core/errors/error-collector';
+import type { ClusterContext } from '../../roles/cluster-context';
+import { TOPOLOGY } from '../../topology/codes';
+import type { Host } from '../../topology/host';
+import { groupOf } from '../../topology/host';
+
+/**
+ * The hosts of a cluster as Deckhouse sees them: dhctl sets up the first master, so that it is a node before all others.
+ * A program that says of any master whether it is a node is believed.
+ */
+export function hostsAfterDhctl(hosts: readonly Host[], firstMaster: Host | undefined): readonly Host[] {
+  const masters = hosts.filter(({ role }) => role === 'master');
+  if (masters.some(({ bootstrapped }) => bootstrapped !== undefined)) return hosts;
+  return hosts.map((host) => (host.name === firstMaster?.name ? { ...host, bootstrapped: true } : host));
+}
+
+/** The master that dhctl connects to: a node whose address is known. */
+export function dhctlHost(hosts: readonly Host[], firstMaster: Host | undefined): Host | undefined {
+  const masters = hosts.filter(
+    ({ role, bootstrapped, address }) => role === 'master' && bootstrapped === true && address.ifFixed !== undefined,
+  );
+  return masters.find(({ name }) => name === firstMaster?.name) ?? masters[0];
+}
+
+/** Refuses labels, taints and kubelet settings of single hosts: Deckhouse has them for groups of nodes, and they would be lost. */
+export function refuseLabels({ chart }: ClusterContext, hosts: readonly Host[], errors: ErrorCollector): void {
+  for (const host of hosts) {
+    const { name, labels = {} } = host;
+    for (const option of (['taints', 'kubelet'] as const).filter((key) => host[key] !== undefined)) {
+      const message = `the host ${name} has \`${option}\`, which Deckhouse sets for groups of nodes`;
+      const fix = `set it for its group: groups: { ${groupOf(host)}: { ${option}: ... } } next to the hosts`;
+      errors.add(new KvorumError(TOPOLOGY.badHost, chart, { message, property: 'infrastructure', fix }));
+    }
+    const keys = Object.keys(labels);
+    if (keys.length === 0) continue;
+    const message = `the host ${name} has labels, but Deckhouse labels groups of nodes`;
+    const fix = `set them for its group: groups: { ${groupOf(host)}: { labels: { ... } } } next to the hosts`;
+    errors.add(
+      new KvorumError(TOPOLOGY.badHost, chart, { message, property: 'infrastructure', given: keys.join(', '), fix }),
+    );
+  }
+}

@@ -1,0 +1,208 @@
+import type { ErrorCollector } from '../../core/errors/error-collector';
+import { fault, refuse } from '../../core/errors/fault';
+import { Findings } from '../../core/errors/findings';
+import { propertyPath } from '../../core/errors/format';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { ANY_TARGET, checkShape } from '../../core/schema/check-shape';
+import { ANYTHING, OBJECT } from '../../core/schema/props';
+import { object, oneOf, optional } from '../../core/schema/shape';
+import type { ClusterContext } from '../../roles/cluster-context';
+import type { HostGroup } from '../../roles/host-group';
+import type { HostPlan } from '../../roles/plans';
+import { TOPOLOGY } from '../../topology/codes';
+import type { Host, SshAccess } from '../../topology/host';
+import { groupOf } from '../../topology/host';
+import { HostAddress } from '../../topology/host-address';
+import { DECKHOUSE } from '../codes';
+import type { LabelSelector } from '../kinds/node-group-instances';
+import type { NodeGroupTraits } from '../kinds/node-group-spec';
+import { TRAITS, withoutAbsent } from './node-group-options';
+import type { ISshAccess } from './node-ssh-access';
+import { NodeSshAccess } from './node-ssh-access';
+import { GROUP_LABEL } from './static-node-group';
+
+/** How the objects of a cluster's hosts are named and found. */
+export interface HostNaming {
+  readonly selectorLabel?: string;
+  readonly credentialsName?: string;
+  readonly existingCredentials?: string;
+  readonly masters?: { readonly labelSelector?: LabelSelector };
+}
+
+const GROUP = object<HostGroup>({
+  ...TRAITS,
+  ssh: ANYTHING,
+  joinBy: optional(oneOf(['ssh', 'script'])),
+  labelSelector: OBJECT,
+});
+
+const CREDENTIALS = 'static-nodes';
+
+/** Whether a host becomes a node by the bootstrap script of its group. */
+export function joinsByScript({ groups }: HostPlan, host: Host): boolean {
+  return groups?.[groupOf(host)]?.joinBy === 'script';
+}
+
+/** An access to hosts. The id tells it from the others of the cluster. */
+interface Access {
+  readonly id: string;
+  readonly name: string;
+  readonly ssh: SshAccess;
+}
+
+/** The hosts of a cluster as their groups see them: what they have in common, and how the cluster reaches them. */
+export class ManagedHosts {
+  private readonly credentials = new Map<string, NodeSshAccess>();
+
+  public constructor(
+    private readonly context: ClusterContext,
+    private readonly plan: HostPlan,
+    private readonly naming: HostNaming,
+  ) {}
+
+  /** The workers by the names of their groups, in the order of the program. */
+  public get workers(): ReadonlyMap<string, readonly Host[]> {
+    const groups = new Map<string, Host[]>();
+    for (const host of this.plan.hosts.filter(({ role }) => role === 'worker')) {
+      const members = groups.get(groupOf(host));
+      if (members === undefined) groups.set(groupOf(host), [host]);
+      else members.push(host);
+    }
+    return groups;
+  }
+
+  /** The hosts of the etcd arbiter: one, or none. */
+  public get arbiters(): readonly Host[] {
+    return this.plan.hosts.filter(({ role }) => role === 'arbiter');
+  }
+
+  /** Refuses options that a group of hosts does not have, by the names that the program used. */
+  public checkGroups(errors: ErrorCollector): void {
+    for (const name of Object.keys(this.plan.groups ?? {})) {
+      const at = propertyPath('infrastructure.groups', name);
+      errors.attempt(() => refuse(this.context.chart, checkShape(GROUP, this.groupNamed(name), at, ANY_TARGET)));
+    }
+    errors.attempt(() => refuse(this.context.chart, this.scriptFaults()));
+  }
+
+  /** Hosts that must not join by script. */
+  private scriptFaults(): readonly ShapeFault[] {
+    const { objects = {} } = this.context.deployed ?? {};
+    return this.plan.hosts
+      .filter((host) => joinsByScript(this.plan, host))
+      .flatMap((host) => {
+        const at = `${propertyPath('infrastructure.groups', groupOf(host))}.joinBy`;
+        if (host.role !== 'worker')
+          return [fault(TOPOLOGY.badHost, at, `${host.name} is not a worker`, { fix: 'leave it out' })];
+        if (!(`StaticInstance/${host.name}` in objects)) return [];
+        const message = `${host.name} would lose its StaticInstance, and Deckhouse would wipe it`;
+        return [fault(TOPOLOGY.badHost, at, message, { fix: 'put hosts that join by script into a new group' })];
+      });
+  }
+
+  /** The options of a group's nodes. */
+  public traitsOf(group: string): NodeGroupTraits {
+    const { ssh: _ssh, joinBy: _joinBy, labelSelector: _labelSelector, ...traits } = this.groupNamed(group);
+    return traits;
+  }
+
+  /** The selector of a group. */
+  public selectorOf(group: string): LabelSelector {
+    const { selectorLabel = GROUP_LABEL } = this.naming;
+    return this.givenSelectorOf(group) ?? { matchLabels: { [selectorLabel]: group } };
+  }
+
+  /** How many of some hosts the cluster sets up itself, as options of their group. */
+  public countOf(
+    group: string,
+    hosts: readonly Host[],
+  ): { readonly count?: number; readonly labelSelector?: LabelSelector } {
+    const count = hosts.filter((host) => this.isManaged(host)).length;
+    // A selector that the program gives is that of a cluster that exists, where it cannot be taken away.
+    return count === 0 && this.givenSelectorOf(group) === undefined
+      ? {}
+      : { count, labelSelector: this.selectorOf(group) };
+  }
+
+  /** Whether the cluster sets up a host: it is not a node yet, and the program says how to reach it. */
+  public isManaged(host: Host): boolean {
+    if (joinsByScript(this.plan, host)) return false;
+    return host.bootstrapped !== true && (this.accessTo(host) ?? this.naming.existingCredentials) !== undefined;
+  }
+
+  /** Makes the credentials for all hosts that the cluster sets up, and for those that are yet to be cleaned. */
+  public makeCredentials(errors: ErrorCollector): void {
+    const managed = this.plan.hosts.filter((host) => this.isManaged(host));
+    const needed = [...managed, ...this.formerHosts()].flatMap((host) => this.accessTo(host) ?? []);
+    for (const { id, name, ssh } of new Map(needed.map((access) => [access.id, access])).values()) {
+      const { user, privateKey, sudoPassword, port, extraArgs } = ssh;
+      const options = withoutAbsent({ user, privateKey, sudoPassword, port, extraArgs, name });
+      const made = errors.attempt(() => new NodeSshAccess(this.context.secretsChart(), id, options));
+      if (made !== undefined) this.credentials.set(id, made);
+    }
+  }
+
+  /** The credentials for hosts without an access of their own. */
+  public get sharedCredentials(): NodeSshAccess | undefined {
+    return this.credentials.get(CREDENTIALS);
+  }
+
+  /** The credentials for a host; undefined when they were refused. */
+  public credentialsFor(host: Host): ISshAccess | undefined {
+    if (joinsByScript(this.plan, host)) return undefined;
+    const access = this.accessTo(host);
+    if (access !== undefined) return this.credentials.get(access.id);
+    const { existingCredentials: name } = this.naming;
+    return name === undefined ? undefined : NodeSshAccess.fromName(this.context.chart, name);
+  }
+
+  /** Warns of workers for which nothing is written. Masters are listed in any case, and often joined by hand. */
+  public reportUnreached(): void {
+    const hosts = this.plan.hosts.filter(
+      (host) =>
+        host.role === 'worker' &&
+        host.bootstrapped !== true &&
+        !this.isManaged(host) &&
+        !joinsByScript(this.plan, host),
+    );
+    if (hosts.length === 0) return;
+    const more = hosts.length === 1 ? '' : ` and ${hosts.length - 1} more`;
+    const message = `no StaticInstance is written for ${hosts[0]!.name}${more}`;
+    Findings.of(this.context.chart).report(DECKHOUSE.unreachedHosts, { message, property: 'infrastructure.ssh' });
+  }
+
+  /** How the installer reaches a host. */
+  public installerAccessTo(host: Host | undefined): SshAccess | undefined {
+    return this.plan.installerSsh ?? (host && this.accessTo(host)?.ssh) ?? this.plan.ssh;
+  }
+
+  /** Hosts that the program no longer has, and that are there until a runbook has taken them away. */
+  private formerHosts(): readonly Host[] {
+    const { hosts = {}, objects = {} } = this.context.deployed ?? {};
+    const known = new Set(this.plan.hosts.map(({ name }) => name));
+    return Object.entries(hosts)
+      .filter(([name]) => !known.has(name) && `StaticInstance/${name}` in objects)
+      .map(([name, { role }]): Host => ({ name, role, address: HostAddress.NONE }));
+  }
+
+  private accessTo(host: Host): Access | undefined {
+    const { credentialsName: name = CREDENTIALS } = this.naming;
+    const group = groupOf(host);
+    const { ssh } = this.groupNamed(group);
+    if (host.ssh !== undefined)
+      return { id: `${host.name}.${CREDENTIALS}`, name: `${host.name}.${name}`, ssh: host.ssh };
+    if (ssh !== undefined) return { id: `${CREDENTIALS}-${group}`, name: `${name}-${group}`, ssh };
+    if (this.naming.existingCredentials !== undefined) return undefined;
+    return this.plan.ssh === undefined ? undefined : { id: CREDENTIALS, name, ssh: this.plan.ssh };
+  }
+
+  private givenSelectorOf(group: string): LabelSelector | undefined {
+    const ofMasters = group === 'master' ? this.naming.masters?.labelSelector : undefined;
+    return ofMasters ?? this.groupNamed(group).labelSelector;
+  }
+
+  private groupNamed(name: string): HostGroup {
+    const { groups = {} } = this.plan;
+    return Object.hasOwn(groups, name) ? groups[name]! : {};
+  }
+}

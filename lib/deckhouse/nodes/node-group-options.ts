@@ -1,0 +1,86 @@
+import { Construct } from 'constructs';
+
+import { orRollback } from '../../core/errors/rollback';
+import { ANYTHING } from '../../core/schema/props';
+import type { FieldsOf } from '../../core/schema/shape';
+import { isPlain } from '../../core/schema/type-guards';
+import type { NodeTaint, NodeTemplate } from '../kinds/node-group-instances';
+import { TEMPLATE_FIELDS } from '../kinds/node-group-instances';
+import type { CommonNodeGroupSpec, NodeGroupSpec, NodeGroupTraits } from '../kinds/node-group-spec';
+import { COMMON_FIELDS } from '../kinds/node-group-spec';
+import type { DeckhouseRelease } from '../release';
+import { NodeGroup } from '../resources/cluster-objects';
+
+/** Options of all types of node groups. */
+export interface NodeGroupOptions extends NodeGroupTraits {
+  /**
+   * Name of the NodeGroup: at most 42 lower-case letters, digits and hyphens.
+   *
+   * @default - the construct's id
+   */
+  readonly name?: string;
+  /**
+   * The release for which the group is written.
+   *
+   * @default - the release of the nearest scope that has one
+   */
+  readonly release?: DeckhouseRelease;
+}
+
+/** The fields of a table as props of a group: the NodeGroup checks their values. */
+export function propsOf<T>(table: FieldsOf<T>): Readonly<Record<keyof T, typeof ANYTHING>> {
+  return Object.fromEntries(Object.keys(table).map((name) => [name, ANYTHING])) as Record<keyof T, typeof ANYTHING>;
+}
+
+/** The traits among the props of a group. */
+export const TRAITS = propsOf<NodeGroupTraits>({ ...TEMPLATE_FIELDS, ...COMMON_FIELDS });
+
+/** The options among the props of a group. */
+export const OPTIONS = { ...TRAITS, name: ANYTHING, release: ANYTHING } satisfies FieldsOf<NodeGroupOptions>;
+
+/** Base class of the node groups: a NodeGroup as the child `Resource`, and its name. */
+export abstract class NodeGroupBase extends Construct {
+  /** Name of the NodeGroup. */
+  public readonly groupName: string;
+  /** The NodeGroup, for patches. */
+  public readonly resource: NodeGroup;
+
+  /** @internal */
+  protected constructor(scope: Construct, id: string, options: NodeGroupOptions, spec: NodeGroupSpec) {
+    super(scope, id);
+    this.groupName = options.name ?? id;
+    const { release } = options;
+    this.resource = orRollback(
+      this,
+      () => new NodeGroup(this, 'Resource', withoutAbsent({ metadata: { name: this.groupName }, spec, release })),
+    );
+  }
+}
+
+/**
+ * The labels and taints that a group always has, with those of the program. Values other than objects and lists are left to the
+ * table of the kind.
+ */
+export function templateWith(own: NodeTemplate, { labels = {}, taints = [] }: NodeGroupTraits): NodeTemplate {
+  return {
+    labels: isPlain(labels) ? { ...labels, ...own.labels } : labels,
+    taints: Array.isArray(taints) ? [...(own.taints ?? []), ...(taints as readonly NodeTaint[])] : taints,
+  };
+}
+
+/** The fields of a NodeGroup that all types share. */
+export function commonSpec(options: NodeGroupTraits): Omit<NodeGroupSpec, 'nodeType'> {
+  const nodeTemplate = optionsIn<NodeTemplate>(TEMPLATE_FIELDS, options);
+  const isEmpty = Object.keys(nodeTemplate).length === 0;
+  return { ...(isEmpty ? {} : { nodeTemplate }), ...optionsIn<CommonNodeGroupSpec>(COMMON_FIELDS, options) };
+}
+
+/** The options that are fields of a table. */
+export function optionsIn<T extends object>(table: FieldsOf<T>, options: T): T {
+  return withoutAbsent(Object.fromEntries(Object.keys(table).map((name) => [name, options[name as keyof T]])) as T);
+}
+
+/** A copy of an object without the keys whose value is undefined. */
+export function withoutAbsent<T extends object>(value: T): T {
+  return Object.fromEntries(Object.entries(value).filter(([, v]) => v !== undefined)) as T;
+}

@@ -1,0 +1,166 @@
+import type { ApiObjectMetadata } from 'cdk8s';
+import { ApiObject, Chart, JsonPatch } from 'cdk8s';
+import type { Construct, IConstruct } from 'constructs';
+
+import { pathOf } from '../../core/construct-path';
+import { CORE } from '../../core/errors/codes';
+import { joinErrors, KvorumError, raise } from '../../core/errors/error';
+import { hasMark } from '../../core/mark';
+import { renderedManifest } from '../../core/output/rendered';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import type { GuardedField } from '../../core/schema/guarded-fields';
+import { guardedFields } from '../../core/schema/guarded-fields';
+import { givenProps } from '../../core/schema/props';
+import { replaceSecrets, secretsOf, wrapSecrets } from '../../core/secrets/secret-fields';
+import { DECKHOUSE } from '../codes';
+import type { WrittenDocument } from '../dhctl/written-document';
+import { documentOf } from '../dhctl/written-document';
+import type { FieldValues, PlatformKind } from '../kinds/kind';
+import { apiVersionOf, fieldFaults, identityFaults, secretShape } from '../kinds/kind';
+import type { DeckhouseRelease } from '../release';
+import { targetOf } from '../release';
+import { watchTree } from '../rules/run';
+import { newObjectErrors } from './new-object';
+import { metadataFaults } from './object-metadata';
+
+/** Props that every object of layer 1 has in addition to its own fields. */
+export interface PlatformObjectProps {
+  /** Name, labels and annotations. There is no namespace, because all kinds of Deckhouse are cluster-scoped. */
+  readonly metadata: ApiObjectMetadata;
+  /**
+   * The release for which the object is written.
+   *
+   * @default - the release of the nearest scope that has one, otherwise `DeckhouseRelease.DEFAULT` with a warning
+   */
+  readonly release?: DeckhouseRelease;
+}
+
+const PLATFORM_OBJECT = Symbol.for('kvorum/PlatformObject');
+
+/**
+ * A Deckhouse object, one to one: it has the fields of the kind, writes the API version of the target release, and
+ * refuses fields and values that this release does not have.
+ */
+export abstract class PlatformObject extends ApiObject {
+  /** Whether `x` is an object of layer 1, also one from another copy of the library. */
+  public static isPlatformObject(x: unknown): x is PlatformObject {
+    return hasMark(x, PLATFORM_OBJECT);
+  }
+
+  /** The release for which the object is written. */
+  public readonly release: DeckhouseRelease;
+  private readonly table: PlatformKind;
+  readonly #given: FieldValues;
+
+  /** @internal */
+  protected constructor(scope: Construct, id: string, table: PlatformKind, props: PlatformObjectProps) {
+    const path = pathOf(scope, id);
+    const { release, ...given } = givenProps(path, props);
+    const target = targetOf(scope, release);
+    const faults = metadataFaults(table, given.metadata, target);
+    const errors = newObjectErrors({ path, table, release: target, given: { ...given }, metadataFaults: faults });
+    if (errors.length > 0) raise(joinErrors(errors));
+    const chart = chartOf(scope, path);
+    const own = { apiVersion: apiVersionOf(table, target), kind: table.kind };
+    const body = { ...(wrapSecrets(secretShape(table, given.metadata.name ?? ''), given) as FieldValues), ...own };
+    super(scope, id, body);
+    this.#given = body;
+    this.release = target;
+    this.table = table;
+    Object.defineProperty(this, PLATFORM_OBJECT, { value: true });
+    // A chart's namespace is set on every object, and the API server refuses it on cluster-scoped kinds.
+    if (chart.namespace !== undefined) this.addJsonPatch(JsonPatch.remove('/metadata/namespace'));
+    watchTree(this);
+  }
+
+  /**
+   * Adds fields to the spec of an object that was made without them.
+   *
+   * @throws the errors that the constructor would have thrown for the whole object.
+   * @internal
+   */
+  public _addToSpec(fields: FieldValues): void {
+    const whole = { ...this.#given, spec: { ...(this.#given.spec as FieldValues), ...fields } };
+    const { release, table } = this;
+    const errors = newObjectErrors({ path: this.node.path, table, release, given: whole, metadataFaults: [] });
+    if (errors.length > 0) raise(joinErrors(errors));
+    // cdk8s renders the object that it was given.
+    Object.assign(this.#given.spec as object, fields);
+  }
+
+  /**
+   * Under a plain cdk8s.App a secret is refused by the library's own error: cdk8s would put another one around it.
+   *
+   * @internal
+   */
+  public override toJson(): ReturnType<ApiObject['toJson']> {
+    try {
+      return super.toJson();
+    } catch (e) {
+      const [secret] = secretsOf(secretShape(this.table, this.name), this.#given);
+      if (secret !== undefined && String(e).includes(CORE.secretNeedsClusterApp.code)) secret.resolve();
+      throw e;
+    }
+  }
+
+  /**
+   * The object for the rules. An app that cannot write secrets cannot render an object with secrets: then it is the
+   * given object, with placeholders for the secrets.
+   *
+   * @internal
+   */
+  public _document(): FieldValues {
+    const shape = secretShape(this.table, this.name);
+    try {
+      return renderedManifest(this) as FieldValues;
+    } catch (e) {
+      if (secretsOf(shape, this.#given).length === 0) throw e;
+      return replaceSecrets(shape, this.#given, (secret) => secret.placeholder) as FieldValues;
+    }
+  }
+
+  /**
+   * The fields whose change does more than change the object.
+   *
+   * @internal
+   */
+  public _guardedFields(): readonly GuardedField[] {
+    return guardedFields(secretShape(this.table, this.name), this._document());
+  }
+
+  /**
+   * The object as a document of a file that is not a manifest.
+   *
+   * @param manifest The rendered object.
+   * @internal
+   */
+  public _written(manifest: FieldValues): WrittenDocument {
+    return documentOf(manifest, this.#given);
+  }
+
+  /**
+   * Checks the rendered object against the table again, because patches and late values may have changed it.
+   *
+   * @internal
+   */
+  public _check(manifest: Readonly<Record<string, unknown>>): readonly ShapeFault[] {
+    const { apiVersion: _apiVersion, kind: _kind, metadata, ...body } = manifest;
+    return [
+      ...identityFaults(this.table, manifest, this.release),
+      ...metadataFaults(this.table, metadata, this.release),
+      ...fieldFaults(this.table, body, this.name, this.release),
+    ];
+  }
+}
+
+function chartOf(scope: IConstruct, path: string): Chart {
+  for (let at: IConstruct | undefined = scope; at !== undefined; at = at.node.scope) {
+    if (Chart.isChart(at)) return at;
+  }
+  return raise(
+    new KvorumError(DECKHOUSE.noChart, path, {
+      message: 'the object is not in a chart',
+      fix: 'create it below a cdk8s.Chart, for example the MultiMasterCluster',
+    }),
+  );
+}

@@ -1,0 +1,113 @@
+import { SUBDOMAIN_PATTERN } from '../../../core/schema/patterns';
+import { checkedProps } from '../../../core/schema/props';
+import { list, map, object, optional, required, text as textField } from '../../../core/schema/shape';
+import type { RunbookHost } from '../../../runbooks/host';
+import { HOST_OR_NAME, hostsOf } from '../../../runbooks/masters-to';
+import type { Observed } from '../../../runbooks/observed';
+import type { Plan } from '../../../runbooks/plan';
+import type { Procedure } from '../../../runbooks/procedure';
+import type { Refusal } from '../../../runbooks/refusal';
+import { isRefusal } from '../../../runbooks/refusal';
+import type { DeckhouseRunbooksProps } from '../cluster';
+import { DeckhouseRunbookCluster } from '../cluster';
+import { DeckhouseRunbooks } from '../deckhouse-runbooks';
+import { notServedByDeckhouse } from '../refusals';
+import type { RebuildMastersProps } from './rebuild-cloud-masters';
+import { rebuildCloudMasters } from './rebuild-cloud-masters';
+import { replaceCloudMaster } from './replace-cloud-master';
+import { restoreCloudCluster } from './restore-cloud-cluster';
+import { scaleCloudMasters } from './scale-cloud-masters';
+
+/** Props of `CloudDeckhouseRunbooks.scaleMasters`. */
+export interface CloudScaleMastersProps {
+  /** The masters at the end: names of hosts that the cluster has, and names with addresses of new ones. */
+  readonly to: readonly (string | RunbookHost)[];
+}
+
+export type { RebuildMastersProps };
+
+const SCALE = object<CloudScaleMastersProps>({ to: required(list(HOST_OR_NAME)) });
+const LOST = object<{ readonly dead?: string }>({ dead: optional(textField(SUBDOMAIN_PATTERN)) });
+
+/** The table of `RebuildMastersProps`. */
+export const REBUILD = object<RebuildMastersProps>({
+  image: optional(
+    textField({ pattern: /^[\w./:@ -]+$/, form: 'the name of an image, for example fd80example0image000' }),
+  ),
+  zones: optional(map(textField(SUBDOMAIN_PATTERN))),
+});
+
+/**
+ * The runbooks of a cluster of Deckhouse in a cloud, where dhctl makes the machines. Each method gives a plan, or the reason why there is
+ * none.
+ */
+export class CloudDeckhouseRunbooks extends DeckhouseRunbooks {
+  /**
+   * @param props The cluster.
+   * @param observed What is known of its state. Default: nothing, and the scripts find out.
+   * @throws KV12xx for invalid props, KV8001 for hosts that occur twice, KV8002 for a number of masters that etcd cannot have,
+   * KV8004 for an arbiter that the release does not know, KV8101 for a `bootstrapped` that is not a master.
+   */
+  public constructor(props: DeckhouseRunbooksProps, observed: Observed = {}) {
+    super(new DeckhouseRunbookCluster(props, 'cloud'), observed);
+  }
+
+  /** Changes the number of masters: dhctl does it, and the runbook says when it may. */
+  public scaleMasters(props: CloudScaleMastersProps): Plan | Refusal {
+    const { to } = checkedProps('', SCALE, props);
+    return this.byDhctl('scale-masters', () => {
+      const masters = hostsOf(this._cluster, to);
+      return isRefusal(masters) ? masters : scaleCloudMasters(this._cluster, masters);
+    });
+  }
+
+  /**
+   * Replaces a master that is lost for good by a new machine, which dhctl makes.
+   *
+   * @param dead Its name. Default: it is named when the script is run, `--dead prod-master-1`.
+   */
+  public replaceMaster(dead?: string): Plan | Refusal {
+    const { dead: lost } = checkedProps('', LOST, { dead });
+    return this.byDhctl('replace-master', () => replaceCloudMaster(this._cluster, lost));
+  }
+
+  /** Gives all masters new machines from a new image, one by one. */
+  public rebuildMasters(props: RebuildMastersProps = {}): Plan | Refusal {
+    const given = checkedProps('', REBUILD, props);
+    return this.byDhctl('rebuild-masters', () => rebuildCloudMasters(this._cluster, given));
+  }
+
+  /** Takes the whole cluster back to a snapshot. */
+  public restoreCluster(): Plan | Refusal {
+    return this.byDhctl('restore-cluster', () => restoreCloudCluster(this._cluster));
+  }
+
+  /** Brings single objects back from a snapshot, while the cluster runs. */
+  public override restoreObjects(): Plan | Refusal {
+    return this.refusalBesideArbiter('restore-objects') ?? super.restoreObjects();
+  }
+
+  /** Brings the cluster back after the majority of its masters was lost. */
+  public override recoverQuorum(): Plan | Refusal {
+    return this.refusalBesideArbiter('recover-quorum') ?? super.recoverQuorum();
+  }
+
+  /** @internal */
+  protected override _common(): readonly (Plan | Refusal)[] {
+    return [
+      ...[this.replaceMaster(), this.recoverQuorum(), this.restoreCluster(), this.restoreObjects(), this.backUp()],
+      ...[this.restartMasters(), this.rebuildMasters(), this.freeSpace()],
+      ...[this.renewCertificates(), this.repairApiServer()],
+    ];
+  }
+
+  /** In which order dhctl would make or remove an arbiter was never measured. */
+  private refusalBesideArbiter(name: string): Refusal | undefined {
+    const { arbiter } = this._cluster;
+    return arbiter === undefined ? undefined : notServedByDeckhouse(name, 'cloud', arbiter);
+  }
+
+  private byDhctl(name: string, procedure: () => Procedure | Refusal): Plan | Refusal {
+    return this.refusalBesideArbiter(name) ?? this._plan(procedure());
+  }
+}

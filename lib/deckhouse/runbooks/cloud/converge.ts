@@ -1,0 +1,213 @@
+import type { BashValues } from '../../../runbooks/bash-file';
+import { BashFile } from '../../../runbooks/bash-file';
+import type { RunbookHost } from '../../../runbooks/host';
+import type { Machine, Step } from '../../../runbooks/step';
+import { stepId } from '../../../runbooks/step';
+import { handOver } from '../../../runbooks/steps/leader';
+import { IS_MASTER } from '../../../runbooks/steps/members';
+import { UNLESS_OLD, whileOld } from '../../../runbooks/steps/rebuild';
+import type { RunbookText } from '../../../runbooks/text';
+import { listed, text } from '../../../runbooks/text';
+import type { DeckhouseRunbookCluster } from '../cluster';
+import { isAtLeast } from '../cluster';
+import source from './converge.sh';
+
+const BASH = new BashFile(source);
+
+/** A command that shows how dhctl is told of the masters. Only this value: the cloud's keys are beside it. */
+export function configured(path: string, kubectl: 'kubectl' | 'kube' = 'kubectl'): string {
+  return BASH.lines('configured', { kubectl, path });
+}
+
+/** Lines that answer for a provider that has moved to a ModuleConfig; none before 1.78. */
+export function ifMigrated({ release }: DeckhouseRunbookCluster, name: string, values: BashValues = {}): string {
+  return isAtLeast(release, 78) ? BASH.lines(name, { ...values, find_class: BASH.lines('find_class') }) : '';
+}
+
+/** A task for the old form of the provider's configuration, and from 1.78 on also for the new one. */
+export function inBothForms(
+  { release }: DeckhouseRunbookCluster,
+  old: RunbookText,
+  migrated: RunbookText,
+): RunbookText {
+  if (!isAtLeast(release, 78)) return old;
+  return text('{old} If the NodeGroup `master` has `cloudInstances`, the provider has been migrated. Then {migrated}', {
+    old,
+    migrated,
+  });
+}
+
+/** A person tells dhctl how many masters there are to be. Nobody leaves for it: only a converge with a yes takes machines away. */
+export function setReplicas(cluster: DeckhouseRunbookCluster, count: number): Step {
+  const path = '.masterNodeGroup.replicas';
+  return {
+    ...BASH.step('set_replicas', {
+      configured: BASH.lines('configured', { kubectl: 'kube', path }),
+      count,
+      migrated: ifMigrated(cluster, 'migrated_replicas', { count }),
+    }),
+    id: 'replicas',
+    title: text('The number of masters is set to {count}', { count }),
+    hosts: ['workstation'],
+    expect: inBothForms(
+      cluster,
+      text(
+        'In the installer: `dhctl terraform check` finds no changes. Then `dhctl config edit provider-cluster-configuration`: set `masterNodeGroup.replicas` to {count}. Where there are `externalIPAddresses`, they are as many.',
+        { count },
+      ),
+      text('set its `minPerZone` and `maxPerZone` to {count}, and edit the old configuration too if it still exists.', {
+        count,
+      }),
+    ),
+    isByHand: true,
+    look: configured(path),
+    seconds: 7200,
+    back: text('set the old number again'),
+    effects: [],
+  };
+}
+
+/** A person tells dhctl which image the masters are to have. */
+export function setImage(cluster: DeckhouseRunbookCluster, image: string): Step {
+  const path = '.masterNodeGroup.instanceClass';
+  return {
+    ...setReplicas(cluster, 0),
+    ...BASH.step('set_image', {
+      configured: BASH.lines('configured', { kubectl: 'kube', path }),
+      image,
+      migrated: ifMigrated(cluster, 'migrated_image', { image }),
+    }),
+    id: 'image',
+    title: text('The new image is set'),
+    expect: inBothForms(
+      cluster,
+      text(
+        'In the installer: `dhctl terraform check` finds no changes. Then `dhctl config edit provider-cluster-configuration`: set the image in `masterNodeGroup.instanceClass` to {image}.',
+        { image },
+      ),
+      text('set the image in the instance class that it names instead.'),
+    ),
+    look: configured(path),
+    back: text('set the old image again'),
+  };
+}
+
+/** New masters of a converge. Deckhouse lets each of them copy the data before it votes. */
+export function comeByConverge(machine: Machine, all: readonly RunbookHost[]): Step {
+  return {
+    ...{ kind: 'come_by_converge', question: IS_MASTER, commands: [] },
+    id: stepId('join', machine),
+    title: text('The host is a master'),
+    hosts: [machine.name],
+    expect: text('In the installer: `dhctl converge`. {names} come. Answer no to a question about any other machine.', {
+      names: listed(all.map(({ name }) => name)),
+    }),
+    isByHand: true,
+    look: 'etcdctl member list',
+    seconds: 7200,
+    back: text('set the old number of replicas, and start the runbook for it'),
+    effects: [
+      { type: 'provide', host: machine.name },
+      { type: 'clear', host: machine.name },
+      { type: 'join', host: machine.name },
+    ],
+  };
+}
+
+/** Another member leads etcd before a master goes. */
+export function anotherLeads(cluster: DeckhouseRunbookCluster, machine: Machine): Step {
+  return {
+    ...BASH.step('hand_over', { hand_over: handOver(cluster) }),
+    id: stepId('hand-over', machine),
+    title: text('Another member leads etcd'),
+    hosts: [machine.name],
+    expect: text('`IS LEADER` is false on this host.'),
+    look: 'etcdctl endpoint status -w table',
+    seconds: 60,
+    back: text('nothing has happened to a master yet'),
+    effects: [{ type: 'hand over', host: machine.name }],
+  };
+}
+
+/** The answers of the operator to the converge. It asks before each master, and not whether the others are well. */
+function answersAbout(name: string, then: readonly RunbookHost[]): RunbookText {
+  const answers = text(
+    'In the installer: `dhctl converge`, unless it is at work. Say yes to its questions about {name} and the number of masters, and no to those about other machines.',
+    { name },
+  );
+  if (then.length === 0) return answers;
+  return text('{answers} Next: {next}, each once this script names it. Leave its question open until then.', {
+    answers,
+    next: listed(then.map((host) => host.name)),
+  });
+}
+
+/** A converge takes a master away: its role, its member, its Pods, its node, its machine. */
+export function leaveByConverge(machine: Machine, then: readonly RunbookHost[]): Step {
+  const { name } = machine;
+  return {
+    ...BASH.step('leave_by_converge'),
+    id: stepId('leave', machine),
+    title: text('The master has left etcd, and its node is gone'),
+    hosts: [name],
+    expect: answersAbout(name, then),
+    isByHand: true,
+    look: 'etcdctl member list && kubectl get nodes',
+    seconds: 7200,
+    back: text('set the old number of replicas, and start the runbook for it: the master comes back as a new one'),
+    effects: [
+      { type: 'dismiss', host: name },
+      { type: 'forget node', host: name },
+      { type: 'give up machine', host: name },
+    ],
+  };
+}
+
+/** A converge takes the old machine of a master away, to make a new one of the same name. */
+export function giveUpByConverge(machine: Machine, then: readonly RunbookHost[]): Step {
+  return whileOld({
+    ...leaveByConverge(machine, then),
+    ...BASH.step('give_up_by_converge'),
+    title: text('The old machine has left etcd'),
+    look: 'etcdctl member list',
+    back: text('let the converge go on: it makes the new machine'),
+  });
+}
+
+/** The new machine of a master is a master, too. */
+export function comeBackByConverge(machine: Machine): Step {
+  return {
+    ...comeByConverge(machine, []),
+    kind: 'come_back_by_converge',
+    title: text('The new machine is a master'),
+    question: `${UNLESS_OLD}\n${IS_MASTER}`,
+    expect: text('The converge goes on by itself. If ssh refuses the new host key: `ssh-keygen -R` with the address.'),
+    back: text('start the converge again: it goes on where it was'),
+  };
+}
+
+/** dhctl finds no machine for a master that it knows, and makes it again. */
+export function askForNewMachine(machine: Machine): Step {
+  const { name } = machine;
+  return {
+    ...comeByConverge(machine, []),
+    expect: text(
+      'In the cloud, delete the machine of {name} and its disk `kubernetes-data-N`: N is the number at the end of its name. Then, in the installer: `dhctl converge`. Say yes to its questions about hosts and about machines that are gone, and no to changes of those that work.',
+      { name },
+    ),
+    back: text('the cluster works without it, with fewer spare members'),
+  };
+}
+
+/**
+ * Does a step only while the kubelet of the lost master is silent. One that reports belongs to a machine that is not lost, or to the new one
+ * that is about to join: a run that goes on waits until it has.
+ */
+export function refuseWhileKubeletReports(step: Step): Step {
+  return {
+    ...step,
+    kind: `${step.kind}_unless_kubelet_reports`,
+    question: BASH.lines('unless_kubelet_reports', { question: step.question }),
+    seconds: 2400,
+  };
+}

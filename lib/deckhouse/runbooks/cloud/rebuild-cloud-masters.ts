@@ -1,0 +1,92 @@
+import type { Procedure } from '../../../runbooks/procedure';
+import { withQuota } from '../../../runbooks/procedure';
+import type { Refusal } from '../../../runbooks/refusal';
+import { backUp, findTools } from '../../../runbooks/steps/backup';
+import { membersButOneAnswer, membersAnswerBeforeJoin } from '../../../runbooks/steps/members';
+import { refusalOfOnlyMaster, SINCE_IS_PAST, SINCE_NEW_IMAGE, whileOld } from '../../../runbooks/steps/rebuild';
+import { listed, text } from '../../../runbooks/text';
+import type { DeckhouseRunbookCluster } from '../cluster';
+import { hostWorks, queueEmpty, remainingWork } from '../steps/checks';
+import { INSTALLER, Installer } from '../steps/installer';
+import { anotherLeads, comeBackByConverge, giveUpByConverge, setImage } from './converge';
+import { withoutConverger } from './converger';
+import { setZones } from './set-zones';
+
+/** Props of `CloudDeckhouseRunbooks.rebuildMasters`. */
+export interface RebuildMastersProps {
+  /**
+   * The new image, as dhctl's `masterNodeGroup.instanceClass` names it: the runbook waits until it is there.
+   *
+   * @default - the operator sees to it
+   */
+  readonly image?: string;
+  /**
+   * The masters that move, each with its new zone. Without an `image`, only these get new machines.
+   *
+   * @default - none moves
+   */
+  readonly zones?: Readonly<Record<string, string>>;
+}
+
+/**
+ * Gives the masters of a cluster of Deckhouse in a cloud new machines, by one converge. The last one goes first.
+ *
+ * @param change The new image, as dhctl is told of it, and the masters that move to another zone. Without either, the operator sees to it.
+ */
+export function rebuildCloudMasters(
+  cluster: DeckhouseRunbookCluster,
+  { image, zones = {} }: RebuildMastersProps,
+): Procedure | Refusal {
+  const { masters } = cluster;
+  if (masters.length === 1) return refusalOfOnlyMaster(cluster);
+  const moving = masters.filter(({ name }) => Object.hasOwn(zones, name));
+  const isMove = image === undefined && moving.length > 0;
+  const inTurn = [...(isMove ? moving : masters)].reverse();
+  const installer = new Installer(masters);
+  return {
+    name: 'rebuild-masters',
+    purpose: isMove
+      ? text('Moves masters to other zones: {names}. Each gets a new machine and a new disk, one by one.', {
+          names: listed(moving.map(({ name }) => name)),
+        })
+      : text('Gives all masters new machines from a new image, one by one.'),
+    notFor: text(
+      'While a master is lost or broken: mend it first. For a new kernel of the same system: `restart-masters`.',
+    ),
+    needs: withQuota(
+      isMove
+        ? text(
+            '{installer} There, set the new `zones` with `dhctl config edit provider-cluster-configuration`. Workers of the zones that you leave move with their own groups.',
+            { installer: INSTALLER },
+          )
+        : text(
+            '{installer} There, set the new image in `masterNodeGroup.instanceClass` with `dhctl config edit provider-cluster-configuration`.',
+            { installer: INSTALLER },
+          ),
+    ),
+    options: [SINCE_NEW_IMAGE],
+    opening: `avoid=''\n${SINCE_IS_PAST}`,
+    steps: [
+      membersButOneAnswer(cluster),
+      findTools(['serving']),
+      backUp(cluster),
+      ...withoutConverger([
+        ...(image === undefined ? [] : [installer.edits(setImage(cluster, image))]),
+        ...(moving.length === 0 ? [] : [installer.edits(setZones(cluster, [...new Set(Object.values(zones))].sort()))]),
+        ...inTurn.flatMap((host, i) => [
+          queueEmpty(`queue-${host.name}`),
+          remainingWork(
+            cluster,
+            masters.filter((other) => other !== host),
+            host,
+          ),
+          whileOld(anotherLeads(cluster, host)),
+          installer.converges(giveUpByConverge(host, inTurn.slice(i + 1))),
+          membersAnswerBeforeJoin(cluster, host),
+          comeBackByConverge(host),
+          hostWorks(cluster, host),
+        ]),
+      ]),
+    ],
+  };
+}

@@ -1,0 +1,65 @@
+import { BashFile } from '../../../runbooks/bash-file';
+import type { Procedure } from '../../../runbooks/procedure';
+import type { Refusal } from '../../../runbooks/refusal';
+import type { Machine } from '../../../runbooks/step';
+import { backUp, findTools } from '../../../runbooks/steps/backup';
+import { deadMaster, lostCases, otherLostMasters, refusalOfLostMaster } from '../../../runbooks/steps/lost';
+import {
+  END_IF_IT_WORKS,
+  findOthers,
+  othersAnswer,
+  membersAnswerBeforeJoin,
+  removeLostMember,
+  removeOthersLost,
+  waitForSilence,
+} from '../../../runbooks/steps/members';
+import { forgetNode, rightKubectl } from '../../../runbooks/steps/nodes';
+import { text } from '../../../runbooks/text';
+import type { DeckhouseRunbookCluster } from '../cluster';
+import { hostWorks, queueEmpty } from '../steps/checks';
+import { INSTALLER, Installer } from '../steps/installer';
+import { askForNewMachine, refuseWhileKubeletReports } from './converge';
+import { pauseConverger, resumeConverger } from './converger';
+import source from './replace-cloud-master.sh';
+
+const BASH = new BashFile(source);
+
+/**
+ * Replaces a lost master of Deckhouse in a cloud by a new machine, which dhctl makes. Its address may be another one.
+ *
+ * @param dead Its name. Undefined: it is named when the script is run.
+ */
+export function replaceCloudMaster(cluster: DeckhouseRunbookCluster, dead?: string): Procedure | Refusal {
+  const refused = refusalOfLostMaster(cluster, dead);
+  if (refused !== undefined) return refused;
+  const machine: Machine = { name: '$dead', address: '$dead_address' };
+  return {
+    name: 'replace-master',
+    purpose: text('Replaces a master that is lost for good.'),
+    notFor: text(
+      'For a master that works: `restart-masters` restarts it, `rebuild-masters` makes it anew. When the majority is lost: `recover-quorum`.',
+    ),
+    needs: text('The lost machine has no power, or is deleted. {installer}', { installer: INSTALLER }),
+    options: [deadMaster(dead), ...otherLostMasters(cluster)],
+    opening: [findOthers(cluster), END_IF_IT_WORKS, BASH.lines('find_lost')].join('\n'),
+    variables: ['dead_address', 'new_address', 'lost_addresses'],
+    steps: [
+      othersAnswer(cluster, machine),
+      findTools(['serving']),
+      backUp(cluster),
+      rightKubectl(),
+      pauseConverger(),
+      waitForSilence(cluster, machine),
+      ...removeOthersLost(cluster),
+      refuseWhileKubeletReports(removeLostMember(cluster, machine)),
+      refuseWhileKubeletReports(forgetNode(machine)),
+      queueEmpty(),
+      membersAnswerBeforeJoin(cluster, machine),
+      new Installer(cluster.masters).converges(askForNewMachine(machine)),
+      hostWorks(cluster, machine),
+      resumeConverger(),
+      queueEmpty('queue-after'),
+    ],
+    cases: lostCases(cluster, dead),
+  };
+}

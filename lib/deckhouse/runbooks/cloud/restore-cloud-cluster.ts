@@ -1,0 +1,73 @@
+import { BashFile } from '../../../runbooks/bash-file';
+import type { Procedure } from '../../../runbooks/procedure';
+import type { ScriptOption } from '../../../runbooks/script/option';
+import type { Step } from '../../../runbooks/step';
+import { rightKubectl } from '../../../runbooks/steps/nodes';
+import { text } from '../../../runbooks/text';
+import type { DeckhouseRunbookCluster } from '../cluster';
+import { restoreStaticCluster } from '../static/restore-static-cluster';
+import { pauseConverger } from './converger';
+import source from './restore-cloud-cluster.sh';
+
+const BASH = new BashFile(source);
+
+/** Lets a restore begin while the API does not answer, so that nobody can read the state of dhctl. */
+const WHICH_STATE: ScriptOption = {
+  name: 'state',
+  variable: 'which_state',
+  type: 'word',
+  help: text('old: dhctl goes on with the machines of the snapshot, where kubectl does not answer (new)'),
+  otherwise: 'new',
+};
+
+/**
+ * Takes a cluster of Deckhouse in a cloud back to a snapshot, on one master. The machines do not go back with it, so dhctl keeps the state
+ * that it has.
+ */
+export function restoreCloudCluster(cluster: DeckhouseRunbookCluster): Procedure {
+  const isSingle = cluster.masters.length === 1;
+  const putBack = [...(isSingle ? [rightKubectl()] : []), pauseConverger(), putDhctlStateBack()];
+  const { options = [], opening, ...general } = restoreStaticCluster(cluster, { keep: keepDhctlState(), putBack });
+  return {
+    ...general,
+    needs: isSingle
+      ? text('The snapshot. Everything that was written after it is lost.')
+      : text(
+          'The snapshot. Everything that was written after it is lost. One master stays, and dhctl makes the others again.',
+        ),
+    options: [...options, WHICH_STATE],
+    opening: `${opening}\n${BASH.lines('find_state')}`,
+  };
+}
+
+/**
+ * dhctl keeps a list of its machines in Secrets. That of a snapshot is old, and with it dhctl would replace the master that works.
+ */
+function keepDhctlState(): Step {
+  return {
+    ...BASH.step('keep_dhctl_state'),
+    id: 'state',
+    title: text('The state of dhctl is in a file on your machine'),
+    hosts: ['workstation'],
+    expect: text('The file is there. It holds the keys of the cloud.'),
+    look: 'ls -l "$dhctl_state"',
+    seconds: 60,
+    back: text('remove the file'),
+    effects: [],
+  };
+}
+
+/** dhctl knows the machines of today again. */
+function putDhctlStateBack(): Step {
+  return {
+    ...BASH.step('put_dhctl_state_back'),
+    id: 'state-back',
+    title: text('dhctl knows the machines of today'),
+    hosts: ['workstation'],
+    expect: text('The file has another name: it ends with `.done`.'),
+    look: 'ls -l "$dhctl_state"*',
+    seconds: 300,
+    back: text('apply the file again, before the next `dhctl converge`'),
+    effects: [],
+  };
+}

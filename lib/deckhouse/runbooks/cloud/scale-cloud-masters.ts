@@ -1,0 +1,85 @@
+import { OPERATIONS } from '../../../runbooks/codes';
+import type { RunbookHost } from '../../../runbooks/host';
+import { without } from '../../../runbooks/host';
+import type { Procedure } from '../../../runbooks/procedure';
+import { withQuota } from '../../../runbooks/procedure';
+import type { Refusal } from '../../../runbooks/refusal';
+import { refusal } from '../../../runbooks/refusal';
+import { backUp, findTools } from '../../../runbooks/steps/backup';
+import { changeOfMasters, refusalOfMasters } from '../../../runbooks/steps/masters';
+import { membersAnswer, presentMembersAnswer, whileMember } from '../../../runbooks/steps/members';
+import { text } from '../../../runbooks/text';
+import type { DeckhouseRunbookCluster } from '../cluster';
+import { highAvailabilityOff, highAvailabilityOn, hostWorks, queueEmpty, remainingWork } from '../steps/checks';
+import { INSTALLER, Installer } from '../steps/installer';
+import { ACCEPT } from '../steps/static-instances';
+import { anotherLeads, comeByConverge, leaveByConverge, setReplicas } from './converge';
+import { withoutConverger } from './converger';
+
+/**
+ * Adds masters to a cluster of Deckhouse in a cloud, or takes some away. dhctl does it, and the runbook says when it may: Deckhouse rests, each
+ * of the others works by itself, and one of them leads. A converge asks for none of this.
+ *
+ * @param to The masters at the end.
+ */
+export function scaleCloudMasters(cluster: DeckhouseRunbookCluster, to: readonly RunbookHost[]): Procedure | Refusal {
+  const { masters } = cluster;
+  const coming = without(to, masters);
+  const leaving = without(masters, to).reverse();
+  const refused = refusalOfMasters(cluster, to, coming, leaving) ?? refusalOfDhctl(masters, coming, leaving);
+  if (refused !== undefined) return refused;
+  const names = leaving.map(({ name }) => name).join(' ');
+  const installer = new Installer(without(masters, leaving));
+  return {
+    name: 'scale-masters',
+    purpose: changeOfMasters(masters.length, to.length),
+    notFor: text('While a master is lost or broken: mend it first. A converge would take those away that work.'),
+    needs: withQuota(
+      text(
+        '{installer} The other manifests of the change are applied, and a GitOps controller that applies them is paused.',
+        { installer: INSTALLER },
+      ),
+    ),
+    newHosts: coming,
+    opening: `avoid='${names}' leaving=(${names})`,
+    variables: ['coming'],
+    steps: [
+      presentMembersAnswer(cluster),
+      findTools(['serving']),
+      backUp(cluster),
+      queueEmpty(),
+      ...withoutConverger([
+        highAvailabilityOn(),
+        installer.edits(setReplicas(cluster, to.length)),
+        ...coming.flatMap((host) => [installer.converges(comeByConverge(host, coming)), hostWorks(cluster, host)]),
+        ...leaving.flatMap((host, i) => [
+          queueEmpty(`queue-${host.name}`),
+          remainingWork(cluster, [...to, ...leaving.slice(i + 1)], host),
+          whileMember(anotherLeads(cluster, host)),
+          installer.converges(leaveByConverge(host, leaving.slice(i + 1))),
+          membersAnswer(cluster, { id: `members-after-${host.name}`, seconds: 60 }),
+        ]),
+        ...(to.length === 1 ? [highAvailabilityOff()] : []),
+      ]),
+      queueEmpty('queue-after'),
+    ],
+    result: to.map(({ name }) => name),
+    afterwards: ACCEPT,
+  };
+}
+
+/** dhctl numbers its masters. It adds the next ones, and takes away the last ones. */
+function refusalOfDhctl(
+  masters: readonly RunbookHost[],
+  coming: readonly RunbookHost[],
+  leaving: readonly RunbookHost[],
+): Refusal | undefined {
+  const numberOf = ({ name }: RunbookHost): number => Number(/-(\d+)$/.exec(name)?.[1]);
+  const staying = masters.filter((host) => !leaving.includes(host));
+  const last = Math.max(...staying.map(numberOf));
+  const wrong = [...coming, ...leaving].find((host) => !(numberOf(host) > last));
+  if (wrong === undefined && (coming.length === 0 || leaving.length === 0)) return undefined;
+  const instead = 'keep the masters with the lowest numbers, and add or remove those after them';
+  const { name } = wrong ?? coming[0]!;
+  return refusal(OPERATIONS.notServed, `dhctl does not choose its masters, and ${name} is not the next one`, instead);
+}

@@ -1,0 +1,34 @@
+import { BashFile } from '../../../runbooks/bash-file';
+import type { Step } from '../../../runbooks/step';
+import { listed, text } from '../../../runbooks/text';
+import type { DeckhouseRunbookCluster } from '../cluster';
+import { configured, ifMigrated, inBothForms, setReplicas } from './converge';
+import source from './set-zones.sh';
+
+const BASH = new BashFile(source);
+
+/** A person tells dhctl the zones to which masters move. */
+export function setZones(cluster: DeckhouseRunbookCluster, zones: readonly string[]): Step {
+  const [ofMasters, ofCluster] = ['.masterNodeGroup.zones', '.zones'];
+  return {
+    ...setReplicas(cluster, 0),
+    ...BASH.step('set_zones', {
+      of_masters: configured(ofMasters, 'kube'),
+      of_cluster: configured(ofCluster, 'kube'),
+      zones: zones.join(' '),
+      migrated: ifMigrated(cluster, 'migrated_zones'),
+    }),
+    id: 'zones',
+    title: text('The new zones are set'),
+    expect: inBothForms(
+      cluster,
+      text(
+        'In the installer: `dhctl terraform check` finds no changes. Then `dhctl config edit provider-cluster-configuration`: set `zones` as the program has them, {zones} among them.',
+        { zones: listed(zones) },
+      ),
+      text('set its `cloudInstances.zones` instead.'),
+    ),
+    look: configured(ofCluster),
+    back: text('set the old zones again'),
+  };
+}

@@ -1,0 +1,108 @@
+import { SUBDOMAIN_PATTERN } from '../../../core/schema/patterns';
+import { list, map, object, required } from '../../../core/schema/shape';
+import { BashFile } from '../../../runbooks/bash-file';
+import { OPERATIONS } from '../../../runbooks/codes';
+import type { RunbookHost } from '../../../runbooks/host';
+import { HOST } from '../../../runbooks/host';
+import type { Procedure } from '../../../runbooks/procedure';
+import type { Refusal } from '../../../runbooks/refusal';
+import { refusal } from '../../../runbooks/refusal';
+import type { Step } from '../../../runbooks/step';
+import { rightKubectl } from '../../../runbooks/steps/nodes';
+import { text } from '../../../runbooks/text';
+import type { DeckhouseRunbookCluster } from '../cluster';
+import source from './add-nodes.sh';
+
+const BASH = new BashFile(source);
+
+/** Props of `StaticDeckhouseRunbooks.addNodes`. */
+export interface AddNodesProps {
+  /** The workers that the script can add, by the names of their node groups. */
+  readonly groups: Readonly<Record<string, readonly RunbookHost[]>>;
+}
+
+/** The table of `AddNodesProps`. */
+export const ADD_NODES = object<AddNodesProps>({
+  groups: required(map(list(HOST, { minItems: 1 }), SUBDOMAIN_PATTERN)),
+});
+
+/** Carries the bootstrap script of a group from the cluster to a host, through the machine of the operator. */
+export function addNodes({ workers }: DeckhouseRunbookCluster, { groups }: AddNodesProps): Procedure | Refusal {
+  const hosts = Object.values(groups).flat();
+  if (hosts.length === 0) return refusal(OPERATIONS.nothingToDo, 'no hosts are named', 'name a group with hosts');
+  if (Object.hasOwn(groups, 'master'))
+    return refusal(OPERATIONS.notServed, 'a new master changes etcd', 'scale-masters');
+  const known = new Set(workers.map(({ name }) => name));
+  const choices = Object.entries(groups).map(
+    ([group, members]) => `  ${members.map(({ name }) => `'${name}'`).join(' | ')}) node_group='${group}' ;;`,
+  );
+  return {
+    name: 'add-nodes',
+    purpose: text('Makes a node of a host that the cluster cannot reach by SSH.'),
+    notFor: text('For a host with a StaticInstance: Deckhouse sets it up.'),
+    needs: text(
+      'The host reaches the masters, and your machine reaches the host. If nobody can log in to it by SSH, take the script there in another way, and run it as root.',
+    ),
+    options: [
+      { name: 'node', type: 'host', hosts: hosts.map(({ name }) => name), help: text('the host that becomes a node') },
+    ],
+    opening: ['case $node in', ...choices, 'esac'].join('\n'),
+    variables: ['ready'],
+    newHosts: hosts.filter(({ name }) => !known.has(name)),
+    steps: [rightKubectl(), ...checks(), ...bootstrap()],
+    cases: [{ binding: { $node: [hosts[0]!.name] }, lost: [] }],
+  };
+}
+
+function checks(): readonly Step[] {
+  const common = { back: text('nothing was changed yet'), effects: [] };
+  return [
+    {
+      ...BASH.step('has_script'),
+      ...common,
+      id: 'script',
+      title: text('The cluster has the bootstrap script of the group'),
+      hosts: ['workstation'],
+      expect: text('A Secret. Deckhouse creates it soon after the NodeGroup.'),
+      look: 'kubectl -n d8-cloud-instance-manager get secret "manual-bootstrap-for-$node_group"',
+      seconds: 120,
+    },
+    {
+      ...BASH.step('free_host'),
+      ...common,
+      id: 'host',
+      title: text('The host is free, or on its way into this cluster'),
+      hosts: ['$node'],
+      expect: text('The name that the program has for it, and no kubelet.conf.'),
+      look: 'uname -n; ls /etc/kubernetes',
+      seconds: 5,
+    },
+  ];
+}
+
+function bootstrap(): readonly Step[] {
+  const common = {
+    hosts: ['$node'],
+    seconds: 1800,
+    back: text(
+      'look at `journalctl -u kvorum-bootstrap -u bashible` on the host; `remove-nodes` takes a node out again',
+    ),
+    effects: [],
+  };
+  return [
+    {
+      ...BASH.step('bootstrap_node'),
+      ...common,
+      id: 'bootstrap',
+      title: text('The host has run the script, and is a node'),
+      expect: text('`kubectl get nodes` on your machine lists it.'),
+    },
+    {
+      ...BASH.step('node_added'),
+      ...common,
+      id: 'ready',
+      title: text('The node is Ready, and the script with its token is gone'),
+      expect: text('`kubectl get nodes` on your machine shows it as Ready.'),
+    },
+  ];
+}

@@ -1,0 +1,174 @@
+import { BashFile } from '../../../runbooks/bash-file';
+import { OPERATIONS } from '../../../runbooks/codes';
+import type { Procedure } from '../../../runbooks/procedure';
+import type { Refusal } from '../../../runbooks/refusal';
+import { refusal } from '../../../runbooks/refusal';
+import type { Machine, Step } from '../../../runbooks/step';
+import { stepId } from '../../../runbooks/step';
+import { membersAnswer } from '../../../runbooks/steps/members';
+import { rightKubectl } from '../../../runbooks/steps/nodes';
+import { text } from '../../../runbooks/text';
+import type { DeckhouseRunbookCluster } from '../cluster';
+import { queueEmpty } from '../steps/checks';
+import { freeReserve, keepReserve } from '../steps/reserve';
+import source from './adopt-nodes.sh';
+
+const BASH = new BashFile(source);
+
+/** Releases before this minor one lose track of the node of an adopted machine, and empty it after a while. */
+const FIRST_SAFE = 70;
+
+/**
+ * Hands static nodes over to Deckhouse as they are, one after the other.
+ *
+ * @param nodes Their names. Undefined: one is named when the script is run.
+ * @param credentials The name of the SSHCredentials with which Deckhouse reaches them.
+ */
+export function adoptNodes(
+  cluster: DeckhouseRunbookCluster,
+  nodes: readonly string[] | undefined,
+  credentials: string,
+): Procedure | Refusal {
+  const { masterNames, workers, bootstrapped } = cluster;
+  const managed = masterNames.filter((name) => !bootstrapped.includes(name));
+  const known = [...masterNames, ...workers.map(({ name }) => name)].filter((name) => !managed.includes(name));
+  const refused = refusalOf(cluster, nodes, known);
+  if (refused !== undefined) return refused;
+  const machines = (nodes ?? ['$node']).map((name) => ({ name, address: '' }));
+  return {
+    name: 'adopt-nodes',
+    purpose: text('Hands static nodes that a person or dhctl has set up over to Deckhouse.'),
+    notFor: text('For a machine that is not a node yet: a StaticInstance is enough, and Deckhouse sets it up.'),
+    needs: text(
+      'In the cluster, the SSHCredentials with which Deckhouse reaches the host. A GitOps controller that applies the manifests is paused: it would lower the count of the group again, and Deckhouse would empty a machine.',
+    ),
+    options: [
+      ...(nodes === undefined
+        ? [{ name: 'node', type: 'host' as const, hosts: known, help: text('the node to adopt') }]
+        : []),
+      {
+        ...{ name: 'credentials', type: 'word' as const, otherwise: credentials },
+        help: text('the name of its SSHCredentials ({credentials})', { credentials }),
+      },
+    ],
+    steps: [
+      membersAnswer(cluster),
+      rightKubectl(),
+      queueEmpty(),
+      ...machines.flatMap((machine) => [
+        canBeAdopted(machine),
+        keepReserve(machine, BASH.lines('unless_adopted')),
+        groupHasSelector(machine),
+        announceNode(machine),
+        makeRoom(machine),
+        isAdopted(machine),
+      ]),
+      queueEmpty('queue-after'),
+      freeReserve(),
+      membersAnswer(cluster, { id: 'members-after', seconds: 60 }),
+    ],
+    ...(nodes === undefined ? { cases: known.map((name) => ({ binding: { $node: [name] }, lost: [] })) } : {}),
+    afterwards: text(
+      'Set `bootstrapped: false` for the host in the program, and say `kvorum accept`, before you apply its manifests again. Then the GitOps controller may go on.',
+    ),
+  };
+}
+
+function refusalOf(
+  { masters, workers, release }: DeckhouseRunbookCluster,
+  nodes: readonly string[] | undefined,
+  known: readonly string[],
+): Refusal | undefined {
+  if (Number(release.split('.')[1]) < FIRST_SAFE) {
+    const reason = `Deckhouse ${release} empties a machine some time after it was adopted`;
+    return refusal(OPERATIONS.notServed, reason, `upgrade to 1.${FIRST_SAFE} or later first`);
+  }
+  const other = nodes?.find((name) => !known.includes(name));
+  if (known.length > 0 && other === undefined) return undefined;
+  if (other !== undefined && ![...masters, ...workers].some(({ name }) => name === other)) {
+    return refusal(OPERATIONS.unknownHost, `the cluster has no host ${other}`, `name one of ${known.join(', ')}`);
+  }
+  const reason = `${other ?? 'each master'} has a StaticInstance`;
+  return refusal(OPERATIONS.nothingToDo, reason, 'Deckhouse manages it already');
+}
+
+/** The node is one that Deckhouse can take as it is, and its group lacks no other machine. */
+function canBeAdopted(machine: Machine): Step {
+  return {
+    ...BASH.step('can_be_adopted'),
+    id: stepId('node', machine),
+    title: text('The node can be adopted'),
+    hosts: [machine.name],
+    expect: text(
+      'The node is Ready, with a group. The SSHCredentials are there, and the count of the group is not above the number of its StaticInstances that run.',
+    ),
+    look: 'kubectl get nodes -L node.deckhouse.io/group && kubectl get nodegroups,staticinstances,sshcredentials',
+    seconds: 30,
+    back: text('nothing was changed by this step'),
+    effects: [],
+  };
+}
+
+/** The group selects its machines by a label. A selector can be set only once, and never on a group that has machines without one. */
+function groupHasSelector(machine: Machine): Step {
+  return {
+    ...BASH.step('group_has_selector'),
+    id: stepId('selector', machine),
+    title: text('The group selects its machines by a label'),
+    hosts: [machine.name],
+    expect: text('There is a selector. A group that has machines already keeps what it has.'),
+    look: "kubectl get nodegroups -o 'custom-columns=NAME:.metadata.name,SELECTOR:.spec.staticInstances.labelSelector'",
+    seconds: 60,
+    back: text('none is needed: it selects nothing yet'),
+    effects: [],
+  };
+}
+
+/**
+ * Deckhouse knows the machine, and that it is a node. An annotation keeps the UID that the node has: one that was set up again has another.
+ */
+function announceNode(machine: Machine): Step {
+  return {
+    ...BASH.step('announce_node'),
+    id: stepId('instance', machine),
+    title: text('The node has a StaticInstance'),
+    hosts: [machine.name],
+    expect: text('It is listed.'),
+    look: 'kubectl get staticinstances',
+    seconds: 60,
+    back: text('delete the StaticInstance while its phase is `Pending`'),
+    effects: [],
+  };
+}
+
+/** The count of the group is one above the machines that it has. */
+function makeRoom(machine: Machine): Step {
+  return {
+    ...BASH.step('make_room'),
+    id: stepId('count', machine),
+    title: text('The group has room for it'),
+    hosts: [machine.name],
+    expect: text('The count is one above the number of its StaticInstances that run.'),
+    look: "kubectl get nodegroups -o 'custom-columns=NAME:.metadata.name,COUNT:.spec.staticInstances.count'",
+    seconds: 60,
+    back: text(
+      'label the StaticInstance with node.deckhouse.io/allow-bootstrap=false, delete it while it is `Pending`, and lower the count',
+    ),
+    effects: [],
+  };
+}
+
+/** Deckhouse manages the machine, and has not set it up again. */
+function isAdopted(machine: Machine): Step {
+  return {
+    ...BASH.step('is_adopted'),
+    id: stepId('adopted', machine),
+    title: text('Deckhouse manages the machine, and the node is the same'),
+    hosts: [machine.name],
+    expect: text('The phase is `Running`, and the age of the node is what it was.'),
+    look: 'kubectl get staticinstances && kubectl get nodes',
+    seconds: 600,
+    back: text('none is needed. To take it out of the cluster: `remove-nodes`'),
+    effects: [],
+  };
+}

@@ -1,0 +1,99 @@
+import { BashFile } from '../../../runbooks/bash-file';
+import type { RunbookHost } from '../../../runbooks/host';
+import type { Procedure } from '../../../runbooks/procedure';
+import type { Refusal } from '../../../runbooks/refusal';
+import type { Step } from '../../../runbooks/step';
+import { findTools } from '../../../runbooks/steps/backup';
+import { startEtcd, stopEtcd } from '../../../runbooks/steps/processes';
+import { salvage } from '../../../runbooks/steps/recovery';
+import { text } from '../../../runbooks/text';
+import type { DeckhouseRunbookCluster } from '../cluster';
+import { withoutArbiter } from '../steps/arbiter';
+import source from './back-up-arbiter.sh';
+
+const BASH = new BashFile(source);
+
+/** Saves the data of the etcd arbiter after both masters were lost. It has the only copy, and cannot run a control plane with it. */
+export function backUpArbiter(cluster: DeckhouseRunbookCluster): Procedure | Refusal {
+  const arbiter = cluster.host(cluster.arbiter ?? '');
+  if (arbiter === undefined) return withoutArbiter('back-up saves the data of the masters');
+  return {
+    name: 'back-up-arbiter',
+    purpose: text('Saves the data of the arbiter on your machine, after both masters were lost for good.'),
+    notFor: text(
+      'While a master can be switched on again: then the cluster comes back by itself. While etcd takes writes: `back-up`.',
+    ),
+    needs: text('Room for a snapshot that nobody else can read: it holds every Secret.'),
+    runsEtcd: true,
+    steps: [
+      // Without etcdctl a member seems to have no majority.
+      findTools([arbiter.name]),
+      noMajority(arbiter),
+      stopArbiter(cluster, arbiter),
+      salvageArbiter(cluster, arbiter),
+      keepSnapshot(arbiter),
+      startArbiter(cluster, arbiter),
+    ],
+    cases: [{ binding: {}, lost: cluster.mastersWithApi }],
+    isForLostMajority: true,
+    afterwards: text('Make a new cluster, and restore the snapshot there: `restore-cluster`, with `--foreign yes`.'),
+  };
+}
+
+/** etcd takes no writes. While it does, an ordinary snapshot is the better one. */
+function noMajority({ name }: RunbookHost): Step {
+  return {
+    ...BASH.step('no_majority'),
+    id: 'majority',
+    title: text('etcd has no majority'),
+    hosts: [name],
+    expect: text('An error: etcd finds no leader. Ask the masters, too. If one of them is healthy, use `back-up`.'),
+    look: 'etcdctl endpoint health',
+    seconds: 10,
+    back: text('nothing was done yet'),
+    effects: [],
+  };
+}
+
+function stopArbiter(cluster: DeckhouseRunbookCluster, { name }: RunbookHost): Step {
+  return { ...stopEtcd(cluster, [name]), ...BASH.step('stop_arbiter'), effects: [] };
+}
+
+function salvageArbiter(cluster: DeckhouseRunbookCluster, { name }: RunbookHost): Step {
+  return {
+    ...salvage(cluster),
+    kind: 'salvage_arbiter',
+    question: BASH.lines('is_salvage_arbiter'),
+    title: text('The data of the arbiter are in a snapshot'),
+    hosts: [name],
+    effects: [],
+  };
+}
+
+/** Its folder has another name than those of other snapshots: they may be older than the last writes. */
+function keepSnapshot({ name }: RunbookHost): Step {
+  return {
+    ...BASH.step('keep_snapshot'),
+    id: 'keep',
+    title: text('The snapshot is on your machine'),
+    hosts: [name],
+    expect: text('A folder `arbiter-*` in `~/.kvorum/backups`. It holds every Secret of the cluster.'),
+    look: 'ls -l "$backups"',
+    seconds: 600,
+    back: text('the data on the arbiter are untouched'),
+    effects: [],
+  };
+}
+
+function startArbiter(cluster: DeckhouseRunbookCluster, { name }: RunbookHost): Step {
+  return {
+    ...startEtcd(cluster, [name]),
+    kind: 'start_arbiter',
+    question: BASH.lines('is_start_arbiter'),
+    title: text('Its etcd runs again'),
+    expect: text('A process of etcd. It waits for a master.'),
+    look: 'pgrep -af etcd',
+    back: text('look why it does not start: `crictl logs`'),
+    effects: [],
+  };
+}

@@ -1,0 +1,176 @@
+import { BashFile } from '../../../runbooks/bash-file';
+import { OPERATIONS } from '../../../runbooks/codes';
+import type { Procedure } from '../../../runbooks/procedure';
+import type { Refusal } from '../../../runbooks/refusal';
+import { refusal } from '../../../runbooks/refusal';
+import type { Machine, Step } from '../../../runbooks/step';
+import { stepId } from '../../../runbooks/step';
+import { membersAnswer } from '../../../runbooks/steps/members';
+import { drain, forgetWorker, rightKubectl } from '../../../runbooks/steps/nodes';
+import { listed, text } from '../../../runbooks/text';
+import type { DeckhouseRunbookCluster } from '../cluster';
+import { queueEmpty } from '../steps/checks';
+import { freeReserve, keepReserve } from '../steps/reserve';
+import { ACCEPT, giveBackInstance } from '../steps/static-instances';
+import source from './remove-nodes.sh';
+
+const BASH = new BashFile(source);
+
+/**
+ * Takes workers out of a cluster of Deckhouse on static hosts, one after the other, whether Deckhouse has set them up or a person.
+ *
+ * @param nodes Their names. Undefined: one is named when the script is run.
+ */
+export function removeNodes(
+  cluster: DeckhouseRunbookCluster,
+  nodes: readonly string[] | undefined,
+): Procedure | Refusal {
+  const known = cluster.workers.map(({ name }) => name);
+  const other = nodes?.find((name) => !known.includes(name));
+  if (known.length === 0 || other !== undefined) return unknownWorker(cluster, other);
+  const machines = (nodes ?? ['$node']).map((name) => ({ name, address: '' }));
+  const names = nodes === undefined ? undefined : listed(nodes);
+  return {
+    name: 'remove-nodes',
+    purpose:
+      names === undefined
+        ? text('Takes a worker out of the cluster, and empties its machine.')
+        : machines.length === 1
+          ? text('Takes {names} out of the cluster, and empties the machine.', { names })
+          : text('Takes {names} out of the cluster, and empties the machines.', { names }),
+    notFor: text(
+      'For masters: `scale-masters`. For a machine that never comes back: `kubectl delete node` first, and then this.',
+    ),
+    needs: text(
+      'Room for the Pods on the other workers. What Pods keep on the disks of the host is lost: move replicated volumes first. A GitOps controller that applies the manifests is paused: it would take these steps back.',
+    ),
+    options:
+      nodes === undefined ? [{ name: 'node', type: 'host', hosts: known, help: text('the worker that leaves') }] : [],
+    steps: [
+      membersAnswer(cluster),
+      rightKubectl(),
+      queueEmpty(),
+      ...machines.flatMap((machine) => [
+        isWorker(machine),
+        drain(machine),
+        // Without a StaticInstance nobody looks for another machine.
+        keepReserve(machine, BASH.lines('unless_managed')),
+        noteGroup(machine),
+        giveBackWorker(machine),
+        cleanUpWorker(machine),
+        forgetWorker(machine),
+        lowerCount(machine),
+        queueEmpty(stepId('queue-after', machine)),
+        forgetWorkerInstance(machine),
+      ]),
+      freeReserve(),
+    ],
+    ...(nodes === undefined ? { cases: known.map((name) => ({ binding: { $node: [name] }, lost: [] })) } : {}),
+    afterwards: ACCEPT,
+  };
+}
+
+function unknownWorker({ masterNames, workers }: DeckhouseRunbookCluster, name: string | undefined): Refusal {
+  if (name !== undefined && masterNames.includes(name)) {
+    return refusal(OPERATIONS.unknownHost, `${name} is a master, not a worker`, 'take it away with scale-masters');
+  }
+  const reason = name === undefined ? 'the cluster has no workers with addresses' : `the cluster has no worker ${name}`;
+  const known = workers.map((host) => host.name).join(', ');
+  return refusal(
+    OPERATIONS.unknownHost,
+    reason,
+    known === '' ? 'name them in `workers` of the cluster' : `name one of ${known}`,
+  );
+}
+
+/** The host is a worker. What follows empties it. */
+function isWorker(machine: Machine): Step {
+  return {
+    ...BASH.step('worker'),
+    id: stepId('worker', machine),
+    title: text('The host is a worker'),
+    hosts: [machine.name],
+    expect: text(
+      'Neither the role `control-plane` nor `master`. The last column is the ID in /etc/machine-id of the host.',
+    ),
+    look: 'kubectl get node "$1" -o \'custom-columns=NAME:.metadata.name,LABELS:.metadata.labels,ID:.status.nodeInfo.machineID\'',
+    seconds: 120,
+    back: text('nothing was changed by this step'),
+    effects: [],
+  };
+}
+
+/** Notes the group of the host: its node is gone when the count is lowered. */
+function noteGroup(machine: Machine): Step {
+  return {
+    ...BASH.step('note_group'),
+    id: stepId('group', machine),
+    title: text('The new count of its group is noted'),
+    hosts: [machine.name],
+    expect: text(
+      'The name of the group, and one machine less than it has now. A host without a StaticInstance needs no note.',
+    ),
+    look: 'kubectl get staticinstance "$1" -o \'jsonpath={.metadata.annotations.kvorum/group-after}\'',
+    seconds: 60,
+    back: text('remove the annotation kvorum/group-after'),
+    effects: [],
+  };
+}
+
+/** Deckhouse empties this machine. The count is still the old one, so that it empties no other. */
+function giveBackWorker(machine: Machine): Step {
+  const step = giveBackInstance(machine);
+  return {
+    ...step,
+    ...BASH.step('give_back_worker'),
+    expect: text('{expected} A host without a StaticInstance is emptied by the next step.', { expected: step.expect }),
+    confirm: machine.name,
+    effects: [],
+  };
+}
+
+/** A machine that has no StaticInstance is emptied by the runbook. Once the API has no such node, it may have become something else. */
+function cleanUpWorker(machine: Machine): Step {
+  return {
+    ...BASH.step('clean_up_worker'),
+    id: stepId('clear', machine),
+    title: text('Nothing of the cluster is on the host'),
+    hosts: [machine.name],
+    expect: text('No /var/lib/bashible. The host boots once more.'),
+    look: 'ls /var/lib/bashible',
+    seconds: 900,
+    back: text('the host is empty; it can be added again as a new one'),
+    confirm: machine.name,
+    effects: [],
+  };
+}
+
+/** The count of the group no longer includes the machine, so Deckhouse does not look for another one. */
+function lowerCount(machine: Machine): Step {
+  return {
+    ...BASH.step('lower_count'),
+    id: stepId('count', machine),
+    title: text('The group has one machine less'),
+    hosts: [machine.name],
+    expect: text('The count that was noted.'),
+    look: "kubectl get nodegroups -o 'custom-columns=NAME:.metadata.name,COUNT:.spec.staticInstances.count'",
+    seconds: 60,
+    back: text('raise the count again: Deckhouse takes in a machine in reserve'),
+    effects: [],
+  };
+}
+
+/** The StaticInstance is gone. */
+function forgetWorkerInstance(machine: Machine): Step {
+  return {
+    ...BASH.step('forget_worker_instance'),
+    id: stepId('forget', machine),
+    title: text('Deckhouse does not know the machine any more'),
+    hosts: [machine.name],
+    expect: text('Its StaticInstance is not listed.'),
+    look: 'kubectl get staticinstances -L node.deckhouse.io/allow-bootstrap',
+    seconds: 60,
+    back: text('apply the StaticInstance again'),
+    effects: [],
+  };
+}

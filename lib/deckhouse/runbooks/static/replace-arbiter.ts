@@ -1,0 +1,39 @@
+import type { Procedure } from '../../../runbooks/procedure';
+import type { Refusal } from '../../../runbooks/refusal';
+import { END_IF_IT_WORKS, findOthers } from '../../../runbooks/steps/members';
+import { text } from '../../../runbooks/text';
+import type { DeckhouseRunbookCluster } from '../cluster';
+import { arbiterHasRoom, takeInArbiterAgain, withoutArbiter } from '../steps/arbiter';
+import { arbiterWorks, queueEmpty } from '../steps/checks';
+import { removeBootstrapLabel } from '../steps/lost-machines';
+import { giveNewMachine } from './replace-static-master';
+
+/** Replaces a lost etcd arbiter by a machine with the same name and address. */
+export function replaceArbiter(cluster: DeckhouseRunbookCluster): Procedure | Refusal {
+  const arbiter = cluster.host(cluster.arbiter ?? '');
+  if (arbiter === undefined) return withoutArbiter('for a lost master: replace-master');
+  const instance = text(
+    'The phase is `Pending`. An arbiter that was set up by hand has no StaticInstance: apply one of its name, with the label node.deckhouse.io/allow-bootstrap=false.',
+  );
+  return {
+    name: 'replace-arbiter',
+    purpose: text('Replaces an etcd arbiter that is lost for good.'),
+    notFor: text('For a lost master: `replace-master`. When a master is lost, too: `recover-quorum`.'),
+    needs: text(
+      'A machine with the same address. The old one has no power, or comes back without its disk. Until it is replaced, both masters are needed.',
+    ),
+    opening: [`dead=${arbiter.name}`, `new_address=${arbiter.address}`, findOthers(cluster), END_IF_IT_WORKS].join(
+      '\n',
+    ),
+    variables: ['new_address'],
+    steps: [
+      ...giveNewMachine(cluster, arbiter, instance),
+      arbiterHasRoom(),
+      takeInArbiterAgain(arbiter),
+      arbiterWorks(cluster, arbiter),
+      removeBootstrapLabel(arbiter),
+      queueEmpty('queue-after'),
+    ],
+    cases: [{ binding: {}, lost: [arbiter.name] }],
+  };
+}

@@ -1,0 +1,99 @@
+import { OPERATIONS } from '../../../runbooks/codes';
+import type { Procedure } from '../../../runbooks/procedure';
+import type { Refusal } from '../../../runbooks/refusal';
+import { refusal } from '../../../runbooks/refusal';
+import type { Machine, Step } from '../../../runbooks/step';
+import { backUp, findTools } from '../../../runbooks/steps/backup';
+import { deadMaster, lostCases, otherLostMasters, refusalOfLostMaster } from '../../../runbooks/steps/lost';
+import {
+  END_IF_IT_WORKS,
+  findOthers,
+  othersAnswer,
+  membersAnswerBeforeJoin,
+  removeLostMember,
+  removeOthersLost,
+  waitForSilence,
+} from '../../../runbooks/steps/members';
+import { rightKubectl } from '../../../runbooks/steps/nodes';
+import type { RunbookText } from '../../../runbooks/text';
+import { text } from '../../../runbooks/text';
+import type { DeckhouseRunbookCluster } from '../cluster';
+import { hostWorks, queueEmpty } from '../steps/checks';
+import {
+  makeRoomInGroup,
+  askForStaticInstance,
+  releaseAndForget,
+  removeBootstrapLabel,
+  allowBootstrap,
+} from '../steps/lost-machines';
+import { wipeHost, provideStaticHost } from '../steps/static-instances';
+
+/**
+ * Replaces a lost master of Deckhouse by a machine with the same name and address, which a StaticInstance cannot change.
+ *
+ * @param dead Its name. Undefined: it is named when the script is run.
+ */
+export function replaceStaticMaster(cluster: DeckhouseRunbookCluster, dead?: string): Procedure | Refusal {
+  const refused = refusalOfLostMaster(cluster, dead);
+  if (refused !== undefined) return refused;
+  const { mastersWithApi } = cluster;
+  if (dead !== undefined && !mastersWithApi.includes(dead)) {
+    return refusal(OPERATIONS.notServed, `${dead} is the etcd arbiter`, 'replace-arbiter');
+  }
+  const machine: Machine = { name: '$dead', address: '$dead_address' };
+  return {
+    name: 'replace-master',
+    purpose: text('Replaces a master that is lost for good.'),
+    notFor: text(
+      'For a master that works: `restart-masters` restarts it. When the majority is lost: `recover-quorum`.',
+    ),
+    needs: text(
+      'A machine with the same address. The old one has no power, or comes back without its disk. One whose disk has failed needs another disk.',
+    ),
+    options: [deadMaster(dead), ...otherLostMasters(cluster)],
+    opening: [
+      'dead_address=$(address_of "$dead")',
+      'new_address=$dead_address',
+      `managed=(${mastersWithApi.join(' ')})`,
+      findOthers(cluster),
+      END_IF_IT_WORKS,
+    ].join('\n'),
+    variables: ['dead_address', 'new_address', 'lost_addresses'],
+    steps: [
+      ...giveNewMachine(cluster, machine),
+      makeRoomInGroup(),
+      allowBootstrap(machine),
+      hostWorks(cluster, machine),
+      removeBootstrapLabel(machine),
+      queueEmpty('queue-after'),
+    ],
+    cases: lostCases(cluster, dead).filter(({ lost }) => lost.every((name) => mastersWithApi.includes(name))),
+  };
+}
+
+/**
+ * The steps by which a lost host gets a new machine. Nobody has taken it in yet.
+ *
+ * @param instance The sight of its StaticInstance. Default: that of a master.
+ */
+export function giveNewMachine(
+  cluster: DeckhouseRunbookCluster,
+  machine: Machine,
+  instance?: RunbookText,
+): readonly Step[] {
+  return [
+    othersAnswer(cluster, machine),
+    findTools(['serving']),
+    backUp(cluster),
+    rightKubectl(),
+    waitForSilence(cluster, machine),
+    ...removeOthersLost(cluster),
+    removeLostMember(cluster, machine),
+    ...releaseAndForget(machine),
+    queueEmpty(),
+    provideStaticHost(machine),
+    askForStaticInstance(machine, instance),
+    wipeHost(machine),
+    membersAnswerBeforeJoin(cluster, machine),
+  ];
+}

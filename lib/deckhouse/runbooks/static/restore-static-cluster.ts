@@ -1,0 +1,114 @@
+import { BashFile } from '../../../runbooks/bash-file';
+import type { Procedure } from '../../../runbooks/procedure';
+import type { Step } from '../../../runbooks/step';
+import { findTools } from '../../../runbooks/steps/backup';
+import { survivorAnswers } from '../../../runbooks/steps/members';
+import { startEtcd, stopControlPlane, stopEtcd } from '../../../runbooks/steps/processes';
+import { OTHERS_ARE_GONE, stillSilent } from '../../../runbooks/steps/recovery';
+import {
+  endRestore,
+  FOREIGN,
+  IDENTITY,
+  prepareRestore,
+  RESTORE_VARIABLES,
+  restoredFolder,
+  ROUND,
+  SNAPSHOT,
+  survivorAlone,
+  swapData,
+} from '../../../runbooks/steps/restore';
+import { text } from '../../../runbooks/text';
+import type { DeckhouseRunbookCluster } from '../cluster';
+import { isAtLeast } from '../cluster';
+import { hostWorks, queueEmpty } from '../steps/checks';
+import { letGoOfOthers } from '../steps/lost-machines';
+import { resumeFencing, SET_MAINTENANCE, withFencingPaused } from '../steps/node-fencing';
+import { FIND_ARCHIVE, findOldKeys, putOldKeys, takeOldCa } from '../steps/old-keys';
+import { fenceMasters, oneMasterNow, startApi } from '../steps/recovery';
+import source from './restore-static-cluster.sh';
+
+const BASH = new BashFile(source);
+
+/** Steps that a cloud needs besides: dhctl keeps a list of its machines in the cluster. */
+export interface StateOfDhctl {
+  /** The state is kept before anything is stopped. */
+  readonly keep: Step;
+  /** The steps that bring it back once the API answers. */
+  readonly putBack: readonly Step[];
+}
+
+/**
+ * Takes a cluster of Deckhouse back to a snapshot: on one master, as its documentation wants it. The others come back as new ones.
+ *
+ * @param dhctl Undefined where people provide the machines.
+ */
+export function restoreStaticCluster(cluster: DeckhouseRunbookCluster, dhctl?: StateOfDhctl): Procedure {
+  const { masterNames: names, mastersWithApi, bootstrapped } = cluster;
+  const isSingle = names.length === 1;
+  const survivor = ['$survivor'];
+  const machine = { name: '$survivor', address: '' };
+  const stopApi = stopControlPlane(isSingle ? survivor : ['$survivor', '$others']);
+  const whenApiAnswers = dhctl?.putBack ?? [];
+  return {
+    name: 'restore-cluster',
+    purpose: text('Takes the whole cluster back to a snapshot.'),
+    notFor: text(
+      'For single objects: `restore-objects`. When masters are lost: `recover-quorum` keeps what is newer than the snapshot.',
+    ),
+    needs: isSingle
+      ? text('The snapshot. Everything that was written after it is lost.')
+      : text(
+          'The snapshot. Everything that was written after it is lost. One master stays, and Deckhouse empties the others.',
+        ),
+    options: [
+      SNAPSHOT,
+      {
+        name: 'survivor',
+        type: 'master',
+        help: text('the master that stays (the one that dhctl has set up)'),
+        otherwise: bootstrapped[0] ?? names[0]!,
+      },
+      ROUND,
+      FOREIGN,
+    ],
+    opening: [
+      IDENTITY,
+      FIND_ARCHIVE,
+      restoredFolder(cluster),
+      survivorAlone(cluster),
+      ...(isSingle ? [] : [BASH.lines('find_others'), OTHERS_ARE_GONE]),
+    ].join('\n'),
+    runsEtcd: true,
+    variables: RESTORE_VARIABLES,
+    steps: [
+      findTools(survivor),
+      prepareRestore(cluster, survivor),
+      findOldKeys(cluster),
+      ...(isSingle ? [] : [stillSilent(cluster)]),
+      ...(dhctl === undefined ? [] : [dhctl.keep]),
+      {
+        ...withFencingPaused(stopApi, ...(isAtLeast(cluster.release, 77) ? [SET_MAINTENANCE] : [])),
+        confirm: '$cluster',
+      },
+      ...(isSingle ? [] : [fenceMasters(cluster)]),
+      stopEtcd(cluster, survivor),
+      swapData(cluster, survivor),
+      putOldKeys(),
+      startEtcd(cluster, survivor),
+      startApi(survivor),
+      survivorAnswers(cluster),
+      takeOldCa(),
+      ...(isSingle
+        ? [...whenApiAnswers, queueEmpty(), hostWorks(cluster, machine)]
+        : letGoOfOthers(cluster, machine, whenApiAnswers)),
+      resumeFencing('$survivor'),
+      endRestore(),
+    ],
+    ...(isSingle ? {} : { afterwards: oneMasterNow(cluster) }),
+    cases: mastersWithApi.map((name) => {
+      const others = names.filter((other) => other !== name);
+      return { binding: { $survivor: [name], $others: others, $gone: others }, lost: [] };
+    }),
+    result: survivor,
+  };
+}

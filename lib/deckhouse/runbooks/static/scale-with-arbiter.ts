@@ -1,0 +1,230 @@
+import { OPERATIONS } from '../../../runbooks/codes';
+import type { RunbookHost } from '../../../runbooks/host';
+import { without } from '../../../runbooks/host';
+import type { Procedure } from '../../../runbooks/procedure';
+import type { Refusal } from '../../../runbooks/refusal';
+import { refusal } from '../../../runbooks/refusal';
+import type { Step } from '../../../runbooks/step';
+import { backUp, findTools } from '../../../runbooks/steps/backup';
+import { refusalOfMasters } from '../../../runbooks/steps/masters';
+import { membersAnswer, membersAnswerBeforeJoin, presentMembersAnswer } from '../../../runbooks/steps/members';
+import { drain, rightKubectl } from '../../../runbooks/steps/nodes';
+import type { RunbookText } from '../../../runbooks/text';
+import { text } from '../../../runbooks/text';
+import type { DeckhouseRunbookCluster } from '../cluster';
+import { knowsArbiter } from '../cluster';
+import { becomeNode, dismissArbiter, forgetArbiter, nameArbiter } from '../steps/arbiter';
+import {
+  arbiterStays,
+  arbiterWorks,
+  highAvailabilityOff,
+  highAvailabilityOn,
+  hostWorks,
+  queueEmpty,
+  remainingWork,
+} from '../steps/checks';
+import {
+  ACCEPT,
+  announceInstance,
+  dismissMaster,
+  wipeHost,
+  forgetInstance,
+  giveBackInstance,
+  instanceVariables,
+  needsOf,
+  openMasterGroup,
+  provideStaticHost,
+  takeInInstance,
+} from '../steps/static-instances';
+import { departure, refusalOfInstances } from './scale-static-masters';
+
+/** The hosts that come and go. */
+interface Moves {
+  /** New masters. */
+  readonly coming: readonly RunbookHost[];
+  /** Masters that leave, the newest first. */
+  readonly leaving: readonly RunbookHost[];
+  readonly newArbiter: RunbookHost | undefined;
+  readonly oldArbiter: RunbookHost | undefined;
+}
+
+/**
+ * Changes the masters of a cluster of Deckhouse on static hosts that has an etcd arbiter, or gets one. On the way between one member of etcd
+ * and three there are two for a moment, and neither may fail. So everything slow happens before or after it.
+ *
+ * @param to The masters at the end.
+ * @param arbiter The arbiter at the end; undefined for none.
+ */
+export function scaleBesideArbiter(
+  cluster: DeckhouseRunbookCluster,
+  to: readonly RunbookHost[],
+  arbiter: RunbookHost | undefined,
+): Procedure | Refusal {
+  const before = cluster.masters.filter(({ name }) => name !== cluster.arbiter);
+  const known = cluster.host(cluster.arbiter ?? '');
+  const [newArbiter, oldArbiter] = arbiter?.name === known?.name ? [] : [arbiter, known];
+  const [coming, leaving] = [without(to, before), without(before, to).reverse()];
+  const refused = refusalBesideArbiter(cluster, to, arbiter, { coming, leaving, newArbiter, oldArbiter });
+  if (refused !== undefined) return refused;
+  // One that is yet to come is spared, too.
+  const members = { hasEtcd: true, arbiter: cluster.arbiter ?? newArbiter?.name };
+  const arrived = [...coming, ...listOf(newArbiter)];
+  return {
+    name: 'scale-masters',
+    purpose: purposeOf([before.length, known !== undefined], [to.length, arbiter !== undefined]),
+    notFor: text(
+      'While a master or the arbiter is lost: `replace-master`, `replace-arbiter`. None may leave beside one that is silent.',
+    ),
+    needs: needsOf(arrived),
+    newHosts: arrived,
+    opening: instanceVariables({
+      coming: arrived,
+      leaving: [...listOf(oldArbiter), ...leaving],
+      masters: [...before, ...coming],
+      groups: [...(coming.length === 0 ? [] : ['master']), ...(newArbiter === undefined ? [] : ['arbiter'])],
+    }),
+    variables: ['coming'],
+    steps: [
+      presentMembersAnswer(members),
+      findTools(['serving']),
+      backUp(cluster),
+      rightKubectl(),
+      queueEmpty(),
+      highAvailabilityOn(),
+      ...arrivals(cluster, members, coming, newArbiter),
+      ...(oldArbiter === undefined
+        ? leaving.flatMap((host, i) =>
+            departure({ ...members, release: cluster.release }, [...to, ...leaving.slice(i + 1)], host, [
+              arbiterStays(cluster, arbiter!, host),
+            ]),
+          )
+        : arbiterDeparture(cluster, to, leaving[0], oldArbiter)),
+      ...(to.length === 1 ? [highAvailabilityOff()] : []),
+      queueEmpty('queue-after'),
+    ],
+    result: [...to, ...listOf(arbiter)].map(({ name }) => name),
+    afterwards: ACCEPT,
+  };
+}
+
+function listOf(host: RunbookHost | undefined): readonly RunbookHost[] {
+  return host === undefined ? [] : [host];
+}
+
+/** Masters come one by one. The arbiter is a node by then, and joins right after the last of them. */
+function arrivals(
+  cluster: DeckhouseRunbookCluster,
+  members: Pick<DeckhouseRunbookCluster, 'arbiter' | 'hasEtcd'>,
+  coming: readonly RunbookHost[],
+  arbiter: RunbookHost | undefined,
+): readonly Step[] {
+  return [
+    ...[...coming, ...listOf(arbiter)].flatMap((host) => [
+      provideStaticHost(host),
+      wipeHost(host),
+      announceInstance(host),
+    ]),
+    ...(arbiter === undefined ? [] : [becomeNode(arbiter)]),
+    ...(coming.length === 0 ? [] : [openMasterGroup()]),
+    ...coming.flatMap((host) => [
+      queueEmpty(`queue-${host.name}`),
+      membersAnswerBeforeJoin(members, host),
+      takeInInstance(host),
+      ...(arbiter === undefined ? [hostWorks(cluster, host)] : []),
+    ]),
+    ...(arbiter === undefined
+      ? []
+      : [
+          ...(coming.length === 0 ? [queueEmpty(`queue-${arbiter.name}`)] : []),
+          membersAnswerBeforeJoin(members, arbiter),
+          nameArbiter(arbiter),
+          ...coming.map((host) => hostWorks(cluster, host)),
+          arbiterWorks(cluster, arbiter),
+        ]),
+  ];
+}
+
+/**
+ * The arbiter leaves, and the second master too where only one stays. That one goes last: should a machine be lost while there are two
+ * members, the other one has the data and an API server.
+ */
+function arbiterDeparture(
+  cluster: DeckhouseRunbookCluster,
+  to: readonly RunbookHost[],
+  second: RunbookHost | undefined,
+  arbiter: RunbookHost,
+): readonly Step[] {
+  return [
+    ...(second === undefined ? [] : [drain(second)]),
+    queueEmpty(`queue-${arbiter.name}`),
+    remainingWork(cluster, [...to, ...listOf(second)], arbiter),
+    dismissArbiter(cluster, arbiter),
+    ...(second === undefined
+      ? []
+      : [
+          queueEmpty(`queue-${second.name}`),
+          remainingWork(cluster, to, second),
+          dismissMaster(cluster, second),
+          giveBackInstance(second),
+          forgetInstance(second),
+        ]),
+    drain(arbiter),
+    giveBackInstance(arbiter),
+    forgetArbiter(arbiter),
+    membersAnswer(cluster, { id: 'members-after', seconds: 60 }),
+  ];
+}
+
+function refusalBesideArbiter(
+  cluster: DeckhouseRunbookCluster,
+  to: readonly RunbookHost[],
+  arbiter: RunbookHost | undefined,
+  { coming, leaving, newArbiter, oldArbiter }: Moves,
+): Refusal | undefined {
+  const { masters, workers, release, bootstrapped } = cluster;
+  if (!knowsArbiter(release)) return noArbiterHere('this cluster gets no arbiter by a runbook');
+  if (arbiter !== undefined && to.length !== 2) {
+    const instead = 'have two masters with the arbiter, or 1, 3, 5 or 7 without it';
+    return refusal(OPERATIONS.evenResult, `the cluster would have ${to.length} masters and an arbiter`, instead);
+  }
+  const all = [...masters, ...workers];
+  const arrived = [...coming, ...listOf(newArbiter)];
+  const moved = arrived.find(({ name }) => all.some((host) => host.name === name));
+  if (moved !== undefined) {
+    const instead = 'take another machine: Deckhouse cannot move a StaticInstance to another group';
+    return refusal(OPERATIONS.notServed, `${moved.name} has another role in the cluster`, instead);
+  }
+  if (newArbiter !== undefined && oldArbiter !== undefined) {
+    const instead = 'go to three masters first, and to the new arbiter in a second change';
+    return refusal(OPERATIONS.notServed, 'with two arbiters Deckhouse stops', instead);
+  }
+  if (oldArbiter !== undefined && bootstrapped.includes(oldArbiter.name)) {
+    return refusal(
+      OPERATIONS.notServed,
+      `${oldArbiter.name} has no StaticInstance, so that Deckhouse cannot clean it`,
+      'follow the documentation of your release, with status.sh after each step',
+    );
+  }
+  return (
+    refusalOfMasters(cluster, [...to, ...listOf(arbiter)], arrived, [...leaving, ...listOf(oldArbiter)]) ??
+    refusalOfInstances(cluster, coming, leaving)
+  );
+}
+
+/** The refusal of an arbiter that a cluster cannot get. */
+export function noArbiterHere(reason: string): Refusal {
+  const instead = 'have 1, 3, 5 or 7 masters; Deckhouse on static hosts knows an arbiter from 1.75 on';
+  return refusal(OPERATIONS.notServed, reason, instead);
+}
+
+type Form = readonly [masters: number, hasArbiter: boolean];
+
+function purposeOf(from: Form, to: Form): RunbookText {
+  const form = ([count, hasArbiter]: Form): RunbookText => {
+    // Two masters always have one.
+    if (hasArbiter) return text('2 masters and an arbiter');
+    if (count === 1) return text('1 master');
+    return count < 5 ? text('3 masters') : text('{count} masters', { count });
+  };
+  return text('Takes the cluster from {from} to {to}.', { from: form(from), to: form(to) });
+}

@@ -1,0 +1,182 @@
+import { SUBDOMAIN_PATTERN } from '../../../core/schema/patterns';
+import { checkedProps } from '../../../core/schema/props';
+import { list, object, oneOf, optional, required, text as textField } from '../../../core/schema/shape';
+import { OPERATIONS } from '../../../runbooks/codes';
+import type { RunbookHost } from '../../../runbooks/host';
+import { HOST_OR_NAME, hostsOf } from '../../../runbooks/masters-to';
+import type { Observed } from '../../../runbooks/observed';
+import type { Plan } from '../../../runbooks/plan';
+import type { Refusal } from '../../../runbooks/refusal';
+import { isRefusal, refusal } from '../../../runbooks/refusal';
+import type { DeckhouseRunbooksProps } from '../cluster';
+import { DeckhouseRunbookCluster } from '../cluster';
+import { DeckhouseRunbooks } from '../deckhouse-runbooks';
+import { renewKubelets } from '../renew-certificates';
+import { dismissMasters } from '../steps/dismiss-masters';
+import type { AddNodesProps } from './add-nodes';
+import { ADD_NODES, addNodes } from './add-nodes';
+import { adoptNodes } from './adopt-nodes';
+import { backUpArbiter } from './back-up-arbiter';
+import { removeNodes } from './remove-nodes';
+import { replaceArbiter } from './replace-arbiter';
+import { replaceStaticMaster } from './replace-static-master';
+import { restoreStaticCluster } from './restore-static-cluster';
+import { scaleStaticMasters } from './scale-static-masters';
+import { scaleBesideArbiter } from './scale-with-arbiter';
+
+/** Props of `StaticDeckhouseRunbooks.scaleMasters`. */
+export interface StaticScaleMastersProps {
+  /** The masters at the end: names of hosts that the cluster has, and names with addresses of new ones. */
+  readonly to: readonly (string | RunbookHost)[];
+  /**
+   * The etcd arbiter at the end, beside two masters: the name of the one that the cluster has, or a new host.
+   *
+   * @default - there is none
+   */
+  readonly arbiter?: string | RunbookHost;
+  /**
+   * The fate of masters that are no longer needed: `removed` from the cluster, or `workers`.
+   *
+   * @default 'removed'
+   */
+  readonly former?: 'removed' | 'workers';
+  /**
+   * The NodeGroup that former masters join as workers.
+   *
+   * @default 'worker'
+   */
+  readonly group?: string;
+}
+
+/** Props of `StaticDeckhouseRunbooks.removeNodes`. */
+export interface RemoveNodesProps {
+  /**
+   * The names of the workers that leave.
+   *
+   * @default - one is named when the script is run: `--node worker-2`
+   */
+  readonly nodes?: readonly string[];
+}
+
+/** Props of `StaticDeckhouseRunbooks.adoptNodes`. */
+export interface AdoptNodesProps {
+  /**
+   * The names of the nodes that Deckhouse is to manage.
+   *
+   * @default - one is named when the script is run: `--node worker-2`
+   */
+  readonly nodes?: readonly string[];
+  /**
+   * The name of the SSHCredentials with which Deckhouse reaches them. `--credentials` of the script names others.
+   *
+   * @default 'static-nodes'
+   */
+  readonly credentials?: string;
+}
+
+/** The table of `StaticScaleMastersProps`. */
+export const SCALE_STATIC = object<StaticScaleMastersProps>({
+  to: required(list(HOST_OR_NAME)),
+  arbiter: optional(HOST_OR_NAME),
+  former: optional(oneOf(['removed', 'workers'])),
+  group: optional(textField(SUBDOMAIN_PATTERN)),
+});
+
+const NODES = optional(list(textField(SUBDOMAIN_PATTERN), { minItems: 1, unique: true }));
+
+/** The table of `RemoveNodesProps`. */
+export const REMOVE_NODES = object<RemoveNodesProps>({ nodes: NODES });
+
+/** The table of `AdoptNodesProps`. */
+export const ADOPT_NODES = object<AdoptNodesProps>({
+  nodes: NODES,
+  credentials: optional(textField(SUBDOMAIN_PATTERN)),
+});
+
+const LOST = object<{ readonly dead?: string }>({ dead: optional(textField(SUBDOMAIN_PATTERN)) });
+
+/** The runbooks of a cluster of Deckhouse on static hosts. Each method gives a plan, or the reason why there is none. */
+export class StaticDeckhouseRunbooks extends DeckhouseRunbooks {
+  /**
+   * @param props The cluster.
+   * @param observed What is known of its state. Default: nothing, and the scripts find out.
+   * @throws KV12xx for invalid props, KV8001 for hosts that occur twice, KV8002 for a number of masters that etcd cannot have,
+   * KV8004 for an arbiter that the release does not know, KV8101 for a `bootstrapped` that is not a master.
+   */
+  public constructor(props: DeckhouseRunbooksProps, observed: Observed = {}) {
+    super(new DeckhouseRunbookCluster(props, 'static'), observed);
+  }
+
+  /** Changes which hosts are masters, and which is the etcd arbiter: adds new ones first, then takes others away, one at a time. */
+  public scaleMasters(props: StaticScaleMastersProps): Plan | Refusal {
+    const { to, arbiter, former = 'removed', group = 'worker' } = checkedProps('', SCALE_STATIC, props);
+    const hosts = hostsOf(this._cluster, arbiter === undefined ? to : [...to, arbiter]);
+    if (isRefusal(hosts)) return hosts;
+    const masters = hosts.slice(0, to.length);
+    if (arbiter !== undefined || this._cluster.arbiter !== undefined) {
+      return former === 'removed'
+        ? this._plan(scaleBesideArbiter(this._cluster, masters, hosts[to.length]))
+        : refusal(OPERATIONS.notServed, 'beside an arbiter no master becomes a worker', 'let them be removed');
+    }
+    return this._plan(
+      former === 'removed' ? scaleStaticMasters(this._cluster, masters) : dismissMasters(this._cluster, masters, group),
+    );
+  }
+
+  /**
+   * Replaces a master that is lost for good, also the first one, by a machine with the same name and address.
+   *
+   * @param dead Its name. Default: it is named when the script is run, `--dead master-2`.
+   */
+  public replaceMaster(dead?: string): Plan | Refusal {
+    return this._plan(replaceStaticMaster(this._cluster, checkedProps('', LOST, { dead }).dead));
+  }
+
+  /** Replaces a lost etcd arbiter by a machine with the same name and address. */
+  public replaceArbiter(): Plan | Refusal {
+    return this._plan(replaceArbiter(this._cluster));
+  }
+
+  /** Saves the data of the etcd arbiter after both masters were lost for good. */
+  public backUpArbiter(): Plan | Refusal {
+    return this._plan(backUpArbiter(this._cluster));
+  }
+
+  /** Takes the whole cluster back to a snapshot. */
+  public restoreCluster(): Plan | Refusal {
+    return this._plan(restoreStaticCluster(this._cluster));
+  }
+
+  /** Gives kubelets new certificates that were off when they had to renew their own. */
+  public renewKubelets(): Plan | Refusal {
+    return this._plan(renewKubelets(this._cluster));
+  }
+
+  /** Makes nodes of hosts that the cluster cannot reach by SSH, with the bootstrap scripts of their groups. */
+  public addNodes(props: AddNodesProps): Plan | Refusal {
+    return this._plan(addNodes(this._cluster, checkedProps('', ADD_NODES, props)));
+  }
+
+  /** Takes workers out of the cluster, and empties their machines. */
+  public removeNodes(props: RemoveNodesProps = {}): Plan | Refusal {
+    return this._plan(removeNodes(this._cluster, checkedProps('', REMOVE_NODES, props).nodes));
+  }
+
+  /**
+   * Hands static nodes that a person or dhctl has set up over to Deckhouse. Each gets a StaticInstance, and stays the node that it is.
+   */
+  public adoptNodes(props: AdoptNodesProps = {}): Plan | Refusal {
+    const { nodes, credentials = 'static-nodes' } = checkedProps('', ADOPT_NODES, props);
+    return this._plan(adoptNodes(this._cluster, nodes, credentials));
+  }
+
+  /** @internal */
+  protected override _common(): readonly (Plan | Refusal)[] {
+    return [
+      ...[this.replaceMaster(), this.replaceArbiter(), this.recoverQuorum(), this.restoreCluster()],
+      ...[this.restoreObjects(), this.backUp(), this.backUpArbiter(), this.restartMasters(), this.freeSpace()],
+      ...[this.renewCertificates(), this.renewKubelets(), this.repairApiServer()],
+      ...[this.removeNodes(), this.adoptNodes()],
+    ];
+  }
+}

@@ -1,0 +1,95 @@
+import { BashFile } from '../../../runbooks/bash-file';
+import { OPERATIONS } from '../../../runbooks/codes';
+import type { Refusal } from '../../../runbooks/refusal';
+import { refusal } from '../../../runbooks/refusal';
+import type { Machine, Step } from '../../../runbooks/step';
+import { stepId } from '../../../runbooks/step';
+import { handOver } from '../../../runbooks/steps/leader';
+import { text } from '../../../runbooks/text';
+import type { DeckhouseRunbookCluster } from '../cluster';
+import source from './arbiter.sh';
+import { makeRoomInGroup, allowBootstrap } from './lost-machines';
+import { dismissMaster, forgetInstance, takeInInstance } from './static-instances';
+
+const BASH = new BashFile(source);
+const IS_IT = text('The host is the etcd arbiter');
+
+/** Refuses an operation on an arbiter that the cluster does not have. */
+export function withoutArbiter(instead: string): Refusal {
+  return refusal(OPERATIONS.notServed, 'the cluster has no etcd arbiter', instead);
+}
+
+/**
+ * The host is a node, and its group does not have the label of an arbiter yet. Setting up a node takes most of the time, and must not happen
+ * while etcd has only two voters.
+ */
+export function becomeNode(machine: Machine): Step {
+  return {
+    ...BASH.step('become_node'),
+    id: stepId('node', machine),
+    title: text('The host is a node, and not yet the arbiter'),
+    hosts: [machine.name],
+    expect: text('The phase is `Running`, and the node is Ready.'),
+    look: 'kubectl get staticinstances,nodes',
+    seconds: 2400,
+    back: text('label the StaticInstance with node.deckhouse.io/allow-bootstrap=false: Deckhouse cleans the host'),
+    effects: [{ type: 'join as worker', host: machine.name }],
+  };
+}
+
+/** The group of the arbiter gets its label, and the node a member of etcd. */
+export function nameArbiter(machine: Machine): Step {
+  return {
+    ...takeInInstance(machine),
+    ...BASH.step('name_arbiter'),
+    title: IS_IT,
+    expect: text(
+      'Its member is in the list, `started` and `false` at the end. While it only learns, it does not count.',
+    ),
+    look: 'etcdctl member list',
+    seconds: 900,
+    effects: [{ type: 'join as arbiter', host: machine.name }],
+  };
+}
+
+/** The group of the arbiter has room for its new machine. */
+export function arbiterHasRoom(): Step {
+  return {
+    ...makeRoomInGroup(),
+    ...BASH.step('arbiter_has_room'),
+    title: text('The group of the arbiter has room for it'),
+    expect: text('`1`.'),
+    look: "kubectl get nodegroup arbiter -o 'jsonpath={.spec.staticInstances.count}'",
+  };
+}
+
+/** Deckhouse makes the arbiter of a new machine. Its group has the label already. */
+export function takeInArbiterAgain(machine: Machine): Step {
+  return {
+    ...allowBootstrap(machine),
+    ...BASH.step('take_in_arbiter_again'),
+    title: IS_IT,
+    effects: [{ type: 'join as arbiter', host: machine.name }],
+  };
+}
+
+/** The arbiter is a node without a group, and Deckhouse takes its member out of etcd. */
+export function dismissArbiter(cluster: DeckhouseRunbookCluster, machine: Machine): Step {
+  return {
+    ...dismissMaster(cluster, machine),
+    ...BASH.step('dismiss_arbiter', { hand_over: handOver(cluster) }),
+    title: text('The arbiter has left etcd'),
+    back: text('give the node its two labels again: it joins again'),
+  };
+}
+
+/** Deckhouse knows neither the machine of the arbiter any more, nor its group. */
+export function forgetArbiter(machine: Machine): Step {
+  return {
+    ...forgetInstance(machine),
+    ...BASH.step('forget_arbiter'),
+    expect: text('Neither its StaticInstance nor the NodeGroup arbiter is listed.'),
+    look: 'kubectl get staticinstances,nodegroups',
+    back: text('apply both again'),
+  };
+}

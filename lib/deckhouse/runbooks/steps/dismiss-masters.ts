@@ -1,0 +1,154 @@
+import { BashFile } from '../../../runbooks/bash-file';
+import { OPERATIONS } from '../../../runbooks/codes';
+import type { RunbookHost } from '../../../runbooks/host';
+import { without } from '../../../runbooks/host';
+import type { Procedure } from '../../../runbooks/procedure';
+import type { Refusal } from '../../../runbooks/refusal';
+import { refusal } from '../../../runbooks/refusal';
+import type { Machine, Step } from '../../../runbooks/step';
+import { stepId } from '../../../runbooks/step';
+import { backUp, findTools } from '../../../runbooks/steps/backup';
+import { changeOfMasters, refusalOfMasters } from '../../../runbooks/steps/masters';
+import { membersAnswer, presentMembersAnswer } from '../../../runbooks/steps/members';
+import { rightKubectl } from '../../../runbooks/steps/nodes';
+import { text } from '../../../runbooks/text';
+import type { DeckhouseRunbookCluster } from '../cluster';
+import { NOT_WHILE_LOST } from '../static/scale-static-masters';
+import { highAvailabilityOff, highAvailabilityOn, queueEmpty, remainingWork } from './checks';
+import source from './dismiss-masters.sh';
+import { ACCEPT, dismissMaster } from './static-instances';
+
+const BASH = new BashFile(source);
+
+/**
+ * Makes workers of masters, on the same machines and with the same nodes.
+ *
+ * @param group The group of nodes that they join.
+ */
+export function dismissMasters(
+  cluster: DeckhouseRunbookCluster,
+  to: readonly RunbookHost[],
+  group: string,
+): Procedure | Refusal {
+  const { masters } = cluster;
+  const coming = without(to, masters);
+  const leaving = without(masters, to).reverse();
+  const refused = refusalOfMasters(cluster, to, coming, leaving) ?? refusalOfWorkers(cluster, coming, leaving);
+  if (refused !== undefined) return refused;
+  const names = leaving.map(({ name }) => name);
+  return {
+    name: 'scale-masters',
+    purpose: changeOfMasters(masters.length, to.length),
+    notFor: NOT_WHILE_LOST,
+    needs: text(
+      'The group {group}, for static nodes. A GitOps controller that applies the manifests is paused: it would take these steps back.',
+      { group },
+    ),
+    opening: `avoid='${names.join(' ')}' leaving=(${names.join(' ')}) coming=''`,
+    variables: ['coming'],
+    steps: [
+      presentMembersAnswer(cluster),
+      findTools(['serving']),
+      backUp(cluster),
+      rightKubectl(),
+      queueEmpty(),
+      groupTakesHosts(names, group),
+      highAvailabilityOn(BASH.lines('none_leaves')),
+      ...leaving.flatMap((host, i) => [
+        queueEmpty(`queue-${host.name}`),
+        remainingWork(cluster, [...to, ...leaving.slice(i + 1)], host),
+        dismissMaster(cluster, host),
+        endControlPlane(host),
+        stripControlPlane(host),
+        joinGroup(host, group),
+        membersAnswer(cluster, { id: `members-after-${host.name}`, seconds: 60 }),
+      ]),
+      ...(to.length === 1 ? [highAvailabilityOff()] : []),
+      queueEmpty('queue-after'),
+    ],
+    result: to.map(({ name }) => name),
+    afterwards: ACCEPT,
+  };
+}
+
+function refusalOfWorkers(
+  { bootstrapped }: DeckhouseRunbookCluster,
+  coming: readonly RunbookHost[],
+  leaving: readonly RunbookHost[],
+): Refusal | undefined {
+  if (coming.length > 0) {
+    const instead = 'add the new masters first, and make workers of the others in a second change';
+    return refusal(OPERATIONS.notServed, 'Deckhouse exchanges no masters in one go', instead);
+  }
+  const managed = leaving.find(({ name }) => !bootstrapped.includes(name));
+  if (managed === undefined) return undefined;
+  return refusal(
+    OPERATIONS.notServed,
+    `${managed.name} has a StaticInstance, and Deckhouse cannot move it to another group`,
+    "take it away with `former: 'removed'`, and add it to the other group once that is accepted: Deckhouse sets it up as a new node",
+  );
+}
+
+/** There is a group for the hosts, and Deckhouse leaves their machines alone. */
+function groupTakesHosts(hosts: readonly string[], group: string): Step {
+  return {
+    ...BASH.step('group_takes_hosts', { group }),
+    id: 'group',
+    title: text('The new group can take them'),
+    hosts,
+    expect: text('The type of the group is `Static` or `CloudStatic`, and none of the hosts has a StaticInstance.'),
+    look: `kubectl get nodegroup ${group} && kubectl get staticinstances`,
+    seconds: 30,
+    back: text('nothing was changed by this step'),
+    effects: [],
+  };
+}
+
+/** The control plane of the host has ended. A member of etcd that still ran would write its data again. */
+function endControlPlane(machine: Machine): Step {
+  return {
+    ...BASH.step('end_control_plane'),
+    id: stepId('end', machine),
+    title: text('No control plane runs on the host'),
+    hosts: [machine.name],
+    expect: text('No manifest is left, and within a minute no process.'),
+    look: "pgrep -af '^(etcd|kube-apiserver|kube-controller-manager|kube-scheduler) '",
+    seconds: 180,
+    back: text('none: the host can become a master again only as a new one'),
+    confirm: machine.name,
+    effects: [],
+  };
+}
+
+/**
+ * Nothing of a control plane is on the host. Its data are not kept aside: they hold every Secret, and anybody's Pods may run there from now
+ * on. Deckhouse keeps a backup of each night beside the data, and runbooks keep those that they have replaced.
+ */
+function stripControlPlane(machine: Machine): Step {
+  return {
+    ...BASH.step('strip_control_plane'),
+    id: stepId('strip', machine),
+    title: text('The host has no keys and no data of the cluster'),
+    hosts: [machine.name],
+    expect: text('Only the certificate `ca.crt`, and nothing in the folder of etcd.'),
+    look: 'ls /etc/kubernetes/pki /var/lib/etcd',
+    seconds: 60,
+    back: text('none: the host can become a master again only as a new one'),
+    effects: [{ type: 'strip', host: machine.name }],
+  };
+}
+
+/** The node belongs to its new group, which gives it labels, taints and settings. */
+function joinGroup(machine: Machine, group: string): Step {
+  return {
+    ...BASH.step('join_group', { group }),
+    id: stepId('worker', machine),
+    title: text('The host is a worker'),
+    hosts: [machine.name],
+    expect: text('The node is Ready, and its group is {group}. Deckhouse gives it the role after a moment.', { group }),
+    look: 'kubectl get nodes -L node.deckhouse.io/group',
+    seconds: 300,
+    back: text('give the node the label of another group'),
+    effects: [],
+  };
+}

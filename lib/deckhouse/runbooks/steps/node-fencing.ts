@@ -1,0 +1,44 @@
+import { BashFile } from '../../../runbooks/bash-file';
+import type { Step } from '../../../runbooks/step';
+import { text } from '../../../runbooks/text';
+import source from './node-fencing.sh';
+
+const BASH = new BashFile(source);
+const VALUES = { find_fenced: BASH.lines('find_fenced') };
+
+/** Lines for the master that stays in a restore, from 1.77 on. */
+export const SET_MAINTENANCE = BASH.lines('set_maintenance');
+
+/**
+ * A step that stops the last API server, with a pause of node fencing before it. They are one step, so that fencing is not paused
+ * unless the operator has confirmed the stop.
+ *
+ * @param more More lines for the hosts, before the stop.
+ */
+export function withFencingPaused(step: Step, ...more: readonly string[]): Step {
+  return {
+    ...step,
+    commands: [{ on: 'host', run: [BASH.lines('pause', VALUES), ...more].join('\n') }, ...step.commands],
+    back: text(
+      '{back}. Remove the annotation node-manager.deckhouse.io/fencing-disable from the nodes that have kvorum.io/fencing',
+      {
+        back: step.back,
+      },
+    ),
+  };
+}
+
+/** Ends a pause of node fencing that a runbook has begun, and lists the nodes that fencing may have stopped. */
+export function resumeFencing(master: string): Step {
+  return {
+    ...BASH.step('resume_fencing', VALUES),
+    id: 'fencing',
+    title: text('Node fencing is active again'),
+    hosts: [master],
+    expect: text('All nodes are Ready. A node with fencing stops while it has no API, and you have to restart it.'),
+    look: 'kubectl get nodes',
+    seconds: 120,
+    back: text('nothing to take back'),
+    effects: [],
+  };
+}

@@ -1,0 +1,67 @@
+import { BashFile } from '../../../runbooks/bash-file';
+import type { Step } from '../../../runbooks/step';
+import { archiveTo, MISSING_KEYS } from '../../../runbooks/steps/backup';
+import { ownKubeconfig } from '../../../runbooks/steps/kubeconfig';
+import { text } from '../../../runbooks/text';
+import type { DeckhouseRunbookCluster } from '../cluster';
+import { CERTIFICATE_IN, SIGN_AGAIN } from '../renew-certificates';
+import source from './old-keys.sh';
+
+// A restore on new masters. They have a CA of their own, which neither the snapshot nor the old workers know.
+
+const BASH = new BashFile(source);
+const SURVIVOR = ['$survivor'];
+
+/** Lines that set `old_archive`. */
+export const FIND_ARCHIVE = BASH.lines('find_archive', { missing_keys: MISSING_KEYS });
+
+/** Compares the master's CA with the snapshot's, and fetches the old keys if they differ. It fails if they are nowhere. */
+export function findOldKeys({ etcd }: DeckhouseRunbookCluster): Step {
+  return {
+    ...BASH.step('find_old_keys', { tool: etcd.snapshotTool }),
+    id: 'keys',
+    title: text('The master has the CA of the snapshot, or its keys are at hand'),
+    hosts: SURVIVOR,
+    expect: text(
+      'The folder has the file `same`, or the old keys. They come from `kubernetes.tar` next to the snapshot, or else from its Secret `d8-pki`.',
+    ),
+    look: 'ls /var/lib/kvorum/keys-*',
+    seconds: 600,
+    back: text('remove /var/lib/kvorum/keys-* on the master'),
+    effects: [],
+    isHarmless: true,
+  };
+}
+
+/** Installs the old keys while the control plane is stopped, and signs the master's certificates with them. */
+export function putOldKeys(): Step {
+  const values = {
+    archive: archiveTo('"$restored/kubernetes.part"'),
+    certificate_in: CERTIFICATE_IN,
+    sign_again: SIGN_AGAIN,
+  };
+  return {
+    ...BASH.step('put_old_keys', values),
+    id: 'keys-back',
+    title: text('The master has the keys of the snapshot'),
+    hosts: SURVIVOR,
+    expect: text(
+      '`OK`. If the keys were replaced, the former files are in `kubernetes.tar` next to the old etcd data.',
+    ),
+    look: 'openssl verify -CAfile /etc/kubernetes/pki/ca.crt /etc/kubernetes/pki/apiserver.crt',
+    seconds: 120,
+    back: text('unpack kubernetes.tar from the folder of the old etcd data, and put those data back'),
+    effects: [],
+  };
+}
+
+/** The operator gets a kubeconfig for the old CA, if the keys were replaced. */
+export function takeOldCa(): Step {
+  const step = ownKubeconfig();
+  return {
+    ...step,
+    kind: 'take_old_ca',
+    question: BASH.lines('is_take_old_ca'),
+    commands: [...step.commands, ...BASH.commandsOf('use_new_kubeconfig')],
+  };
+}

@@ -1,0 +1,180 @@
+import { BashFile } from '../../../runbooks/bash-file';
+import type { RunbookHost } from '../../../runbooks/host';
+import type { Machine, Step } from '../../../runbooks/step';
+import { stepId } from '../../../runbooks/step';
+import { handOver } from '../../../runbooks/steps/leader';
+import { provideMachine } from '../../../runbooks/steps/machines';
+import { IS_MASTER } from '../../../runbooks/steps/members';
+import type { RunbookText } from '../../../runbooks/text';
+import { text } from '../../../runbooks/text';
+import type { DeckhouseRunbookCluster } from '../cluster';
+import source from './static-instances.sh';
+
+const BASH = new BashFile(source);
+
+/** The other manifests of a change are there, and nobody takes the steps of a runbook back. */
+export const APPLIED_AND_PAUSED: RunbookText = text(
+  'The other manifests of the change are applied. A GitOps controller that applies them is paused: it would take these steps back.',
+);
+
+/** The end of a change for which manifests were held back. */
+export const ACCEPT = text(
+  'Say `kvorum accept`, and apply the manifests of the next synth. Then the GitOps controller may go on.',
+);
+
+/** A person gives the host a machine that Deckhouse can reach. */
+export function provideStaticHost(machine: Machine): Step {
+  const task = text(
+    'Install a machine with an operating system that Deckhouse supports, and with the user and the key of its SSHCredentials.',
+  );
+  return { ...provideMachine(machine, task), kind: 'provide_static_host' };
+}
+
+/**
+ * The host has never been a node. Deckhouse does nothing on one that has, and a new member of etcd does not start beside the data of an
+ * old one.
+ */
+export function wipeHost(machine: Machine): Step {
+  return {
+    ...BASH.step('empty_host'),
+    id: stepId('clear', machine),
+    title: text('Nothing of an earlier life is on the host'),
+    hosts: [machine.name],
+    expect: text('Neither /var/lib/etcd/member nor /var/lib/bashible. Data of etcd are in /var/lib/etcd-old.'),
+    look: 'ls /var/lib/etcd /var/lib/bashible',
+    seconds: 900,
+    back: text('there is none: what was on the host is gone'),
+    confirm: machine.name,
+    effects: [{ type: 'clear', host: machine.name }],
+  };
+}
+
+/** Deckhouse knows the machine, and does not touch it yet. */
+export function announceInstance(machine: Machine): Step {
+  return {
+    ...BASH.step('announce_instance'),
+    id: stepId('instance', machine),
+    title: text('The machine has a StaticInstance that waits'),
+    hosts: [machine.name],
+    expect: text('It is listed, and so are its SSHCredentials.'),
+    look: 'kubectl get staticinstances,sshcredentials',
+    seconds: 120,
+    back: text('delete the StaticInstance'),
+    effects: [],
+  };
+}
+
+/** The group of masters takes in machines. All of them wait, so that nothing happens yet. */
+export function openMasterGroup(): Step {
+  return {
+    ...BASH.step('open_master_group'),
+    id: 'group',
+    title: text('The group of masters has room for all of them'),
+    hosts: ['workstation'],
+    expect: text('The count is that of the StaticInstances of masters.'),
+    look: "kubectl get nodegroup master -o 'jsonpath={.spec.staticInstances}'",
+    seconds: 60,
+    back: text('lower the count again while the machines wait'),
+    effects: [],
+  };
+}
+
+/** Deckhouse makes a master of the machine. */
+export function takeInInstance(machine: Machine): Step {
+  return {
+    ...BASH.step('take_in_instance', { is_master: IS_MASTER }),
+    id: stepId('join', machine),
+    title: text('The host is a master'),
+    hosts: [machine.name],
+    expect: text(
+      'The phase is `Running`, and its member is in the list, `started` and `false` at the end. While it only learns, it does not count.',
+    ),
+    look: 'kubectl get staticinstances && etcdctl member list',
+    seconds: 2400,
+    back: text('label the StaticInstance with node.deckhouse.io/allow-bootstrap=false: Deckhouse cleans the host'),
+    effects: [{ type: 'join', host: machine.name }],
+  };
+}
+
+/**
+ * A master loses its role, and Deckhouse takes its member out of etcd.
+ *
+ * @param cluster The cluster, with the arbiter that it has by then.
+ */
+export function dismissMaster(cluster: Pick<DeckhouseRunbookCluster, 'arbiter' | 'hasEtcd'>, machine: Machine): Step {
+  return {
+    ...BASH.step('dismiss_master', { hand_over: handOver(cluster) }),
+    id: stepId('dismiss', machine),
+    title: text('The host has left etcd'),
+    hosts: [machine.name],
+    expect: text('The list has one line less. An empty list, or an error, is not an answer: ask again.'),
+    look: 'etcdctl member list',
+    seconds: 900,
+    back: text('give the node its three labels again: it joins again'),
+    effects: [
+      { type: 'hand over', host: machine.name },
+      { type: 'dismiss', host: machine.name },
+    ],
+  };
+}
+
+/** Deckhouse empties the machine, and its node is gone. */
+export function giveBackInstance(machine: Machine): Step {
+  return {
+    ...BASH.step('give_back_instance'),
+    id: stepId('clean', machine),
+    title: text('Deckhouse has cleaned the host'),
+    hosts: [machine.name],
+    expect: text('The phase is `Pending`, and the node is not listed.'),
+    look: 'kubectl get staticinstances && kubectl get nodes',
+    seconds: 1500,
+    back: text('the host is empty; it can be added again as a new one'),
+    effects: [
+      { type: 'forget node', host: machine.name },
+      { type: 'clear', host: machine.name },
+    ],
+  };
+}
+
+/** Deckhouse neither knows the machine any more, nor looks for another one in its place. */
+export function forgetInstance(machine: Machine): Step {
+  return {
+    ...BASH.step('forget_instance'),
+    id: stepId('forget', machine),
+    title: text('Nothing is to take its place'),
+    hosts: [machine.name],
+    expect: text('Its StaticInstance is not listed, and the count of the group is one less.'),
+    look: "kubectl get staticinstances && kubectl get nodegroup master -o 'jsonpath={.spec.staticInstances.count}'",
+    seconds: 60,
+    back: text('apply the StaticInstance again'),
+    effects: [],
+  };
+}
+
+/** The StaticInstances that a change is about. */
+interface InstanceChange {
+  readonly coming: readonly RunbookHost[];
+  readonly leaving: readonly RunbookHost[];
+  /** All masters before and after it. */
+  readonly masters: readonly RunbookHost[];
+  /** The groups of nodes that take in those that come. */
+  readonly groups: readonly string[];
+}
+
+/** Lines that name the hosts of a change, and make sure that the manifests of new ones lie beside the script for as long as it waits. */
+export function instanceVariables({ coming, leaving, masters, groups }: InstanceChange): string {
+  const names = (hosts: readonly RunbookHost[]): string => hosts.map(({ name }) => name).join(' ');
+  const files = [...groups.map((group) => `NodeGroup-${group}`), ...coming.map(({ name }) => `StaticInstance-${name}`)];
+  return [
+    `avoid='${names(leaving)}' leaving=(${names(leaving)}) managed=(${names(masters)})`,
+    `coming='${coming.map(({ address }) => address).join(' ')}'`,
+    ...(coming.length === 0 ? [] : [BASH.lines('find_manifests', { files: files.join(' ') })]),
+  ].join('\n');
+}
+
+/** The needs of a change by which StaticInstances come and go. */
+export function needsOf(coming: readonly RunbookHost[]): RunbookText {
+  if (coming.length === 0) return APPLIED_AND_PAUSED;
+  const names = coming.map(({ name }) => name).join(', ');
+  return text('Machines for {names}. {more}', { names, more: APPLIED_AND_PAUSED });
+}

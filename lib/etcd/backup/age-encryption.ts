@@ -1,0 +1,113 @@
+import { CORE } from '../../core/errors/codes';
+import { KvorumError, raise } from '../../core/errors/error';
+import { fault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { LABEL_PATTERN, SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
+import { checkedProps, readProps } from '../../core/schema/props';
+import type { Shape } from '../../core/schema/shape';
+import { instance, list, object, optional, required, text } from '../../core/schema/shape';
+import { IMAGE_PATTERN } from '../../core/values/image-name';
+import { ETCD } from '../codes';
+import { imageFaults } from '../image';
+import type { ContainerSpec, VolumeMount } from '../jobs/pod';
+
+/** Props of `AgeEncryption`. */
+export interface AgeEncryptionProps {
+  /** The image with `age`, with a tag of one version or a digest. */
+  readonly image: string;
+  /**
+   * Public keys, `age1...`. The owners of the private keys can decrypt the backups. Store the private keys outside the
+   * cluster. Post-quantum keys, `age1pq1...`, need age 1.3 in the image, and cannot be mixed with others.
+   */
+  readonly recipients: readonly string[];
+  /**
+   * A Secret with a private key in the namespace of the CronJob, for restore drills. Anybody who can read it can read
+   * all backups. Without it, drills in the cluster are not possible.
+   *
+   * @default - none
+   */
+  readonly identitySecretName?: string;
+  /**
+   * The key in that Secret.
+   *
+   * @default identity
+   */
+  readonly identityKey?: string;
+}
+
+const RECIPIENT = text({
+  pattern: /^age1(?:[02-9ac-hj-np-z]{58}|pq1[02-9ac-hj-np-z]{1952})$/,
+  form: 'a public key of age: age1 and 58 characters, or age1pq1 and 1952',
+});
+
+const AGE = object<AgeEncryptionProps>({
+  image: required(text(IMAGE_PATTERN)),
+  recipients: required(
+    list(RECIPIENT, {
+      minItems: 1,
+      unique: true,
+    }),
+  ),
+  identitySecretName: optional(text(SUBDOMAIN_PATTERN)),
+  identityKey: optional(text(LABEL_PATTERN)),
+});
+
+/** Encrypts snapshots with age, for public keys: the cluster itself cannot read its backups. */
+export class AgeEncryption {
+  /** Secret and key of the private key for drills; undefined if there is none. */
+  public readonly identity: { readonly secretName: string; readonly key: string } | undefined;
+  private readonly props: AgeEncryptionProps;
+
+  /** @throws KV12xx for invalid props, KV4502 for an image without a fixed tag. */
+  public constructor(props: AgeEncryptionProps) {
+    const given = readProps('', props);
+    refusePrivateKeys(given);
+    this.props = checkedProps('', AGE, given, ({ image, recipients }) => [
+      ...imageFaults(image, 'image'),
+      ...mixedKeyFaults(recipients),
+    ]);
+    const { identitySecretName: secretName, identityKey: key = 'identity' } = this.props;
+    this.identity = secretName === undefined ? undefined : { secretName, key };
+  }
+
+  /** The container that encrypts a file. */
+  public encrypt(from: string, to: string, volumeMounts: readonly VolumeMount[]): ContainerSpec {
+    const recipients = this.props.recipients.map((recipient) => `--recipient=${recipient}`);
+    return this.container('encrypt', ['age', '--encrypt', ...recipients, `--output=${to}`, from], volumeMounts);
+  }
+
+  /** The container that decrypts a file with the private key in another file. */
+  public decrypt(from: string, to: string, identity: string, volumeMounts: readonly VolumeMount[]): ContainerSpec {
+    return this.container(
+      'decrypt',
+      ['age', '--decrypt', `--identity=${identity}`, `--output=${to}`, from],
+      volumeMounts,
+    );
+  }
+
+  private container(name: string, command: readonly string[], volumeMounts: readonly VolumeMount[]): ContainerSpec {
+    return { name, image: this.props.image, command, volumeMounts };
+  }
+}
+
+/** age refuses the mix, because the weaker key would open the file. */
+function mixedKeyFaults(recipients: readonly string[]): readonly ShapeFault[] {
+  if (new Set(recipients.map((key) => key.startsWith('age1pq1'))).size === 1) return [];
+  const more = { allowed: 'keys of one kind', fix: 'use only post-quantum keys, or none' };
+  return [fault(CORE.wrongFormat, 'recipients', 'age does not mix post-quantum keys with others', more)];
+}
+
+/** Runs before the table, whose errors show the given value. */
+function refusePrivateKeys({ recipients }: { readonly recipients: unknown }): void {
+  if (!Array.isArray(recipients)) return;
+  recipients.forEach((recipient, i) => {
+    if (typeof recipient !== 'string' || !/secret|private/i.test(recipient)) return;
+    const details = { message: 'the value is a private key', property: `recipients[${i}]` };
+    raise(new KvorumError(ETCD.privateKeyForPublic, undefined, details));
+  });
+}
+
+/** An AgeEncryption among props. */
+export const AGE_ENCRYPTION: Shape<AgeEncryption> = instance('an AgeEncryption', (value) => {
+  return typeof (value as Partial<AgeEncryption>).encrypt === 'function';
+});

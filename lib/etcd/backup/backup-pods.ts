@@ -1,0 +1,161 @@
+import { Duration } from '../../core/values/duration';
+import { saveCommand } from '../commands';
+import { controlPlaneNode } from '../jobs/cron-job';
+import type { ContainerSpec, VolumeMount } from '../jobs/pod';
+import { container, HOST_IP, hostPath, scriptContainer, WORK } from '../jobs/pod';
+import type { RestoredStore } from '../restore/restored-store';
+import { IN_POD, ON_HOST, PKI, restoredStore, SNAPSHOT } from '../restore/restored-store';
+import type { FilledBackupProps } from './backup-props';
+import { DRILL_DEFAULTS } from './backup-props';
+import type { BackupStep } from './backup-script';
+import { backupScript } from './backup-script';
+import type { Transport } from './off-cluster';
+
+const BACKUPS: VolumeMount = { name: 'backups', mountPath: '/backups' };
+const IDENTITY: VolumeMount = { name: 'identity', mountPath: '/identity', readOnly: true };
+const KEYS: VolumeMount = { name: 'control-plane', mountPath: '/control-plane/pki', readOnly: true };
+const ENCRYPTION_CONFIG: VolumeMount = {
+  name: 'encryption-config',
+  mountPath: '/control-plane/encryption-config.yaml',
+  readOnly: true,
+};
+const ENCRYPTED = `${WORK.mountPath}/out/snapshot.db.age`;
+
+type Spec = Readonly<Record<string, unknown>>;
+
+/** The Pod that saves, verifies, stores and prunes. If a container fails, the Pod ends: the later ones do not run. */
+export function backupPod(props: FilledBackupProps): Spec {
+  const { endpoint, encryption, offCluster, image, hostNetwork } = props;
+  const store = hostNetwork ? ON_HOST : IN_POD;
+  const files = {
+    caFile: '/pki/ca.crt',
+    certFile: '/pki/healthcheck-client.crt',
+    keyFile: '/pki/healthcheck-client.key',
+  };
+  const transport: Transport = {
+    container: 'copy-off-cluster',
+    folder: `${WORK.mountPath}/out`,
+    volumeMounts: [WORK],
+    temporary: `${WORK.mountPath}/tmp`,
+    label: props.name,
+  };
+  const pod = podOf(
+    props,
+    [
+      script(props, 'prepare', [WORK, BACKUPS, PKI]),
+      {
+        name: 'save',
+        image,
+        command: saveCommand(endpoint, files, SNAPSHOT),
+        volumeMounts: [WORK, PKI],
+        more: { env: [HOST_IP] },
+      },
+      ...restoredStore(props, store),
+      script(props, 'verify', [WORK, { ...BACKUPS, readOnly: true }, PKI], store),
+      ...(encryption === undefined ? [] : [encryption.encrypt(SNAPSHOT, ENCRYPTED, [WORK]), ...collected(props)]),
+      script(props, 'store', [WORK, BACKUPS]),
+      // After the store step, so that an unreachable remote does not cost the backup; before the prune, so that
+      // nothing is removed then.
+      ...(offCluster?.copyTo(transport) ?? []),
+    ],
+    script(props, 'prune', [WORK, BACKUPS]),
+    [
+      hostPath(BACKUPS, props.hostPath, 'DirectoryOrCreate'),
+      hostPath(PKI, props.pkiPath, 'Directory'),
+      ...controlPlaneVolumes(props),
+    ],
+  );
+  return hostNetwork ? { ...pod, hostNetwork } : pod;
+}
+
+/** Archives the files of the control plane, and encrypts them. */
+function collected(props: FilledBackupProps): readonly ContainerSpec[] {
+  const { encryption, controlPlaneFiles } = props;
+  if (encryption === undefined || controlPlaneFiles === undefined) return [];
+  const mounts = controlPlaneFiles.encryptionConfigPath === undefined ? [KEYS] : [KEYS, ENCRYPTION_CONFIG];
+  const archive = `${WORK.mountPath}/control-plane.tar`;
+  const encrypt = encryption.encrypt(archive, `${WORK.mountPath}/out/control-plane.tar.age`, [WORK]);
+  return [script(props, 'collect', [WORK, ...mounts]), { ...encrypt, name: 'encrypt-control-plane' }];
+}
+
+function controlPlaneVolumes({ controlPlaneFiles }: FilledBackupProps): readonly Spec[] {
+  if (controlPlaneFiles === undefined) return [];
+  const { pkiPath = '/etc/kubernetes/pki', encryptionConfigPath } = controlPlaneFiles;
+  return [
+    hostPath(KEYS, pkiPath, 'Directory'),
+    ...(encryptionConfigPath === undefined ? [] : [hostPath(ENCRYPTION_CONFIG, encryptionConfigPath, 'File')]),
+  ];
+}
+
+/**
+ * The Pod that restores the newest backup and compares it with its manifest. It also runs on a control-plane node,
+ * which knows the unpacked Secrets already.
+ */
+export function drillPod(props: FilledBackupProps): Spec {
+  const { encryption, offCluster } = props;
+  const transport: Transport = {
+    container: 'fetch',
+    folder: `${WORK.mountPath}/in`,
+    volumeMounts: [WORK],
+    temporary: WORK.mountPath,
+    label: props.name,
+  };
+  const local = offCluster === undefined;
+  const identity = encryption?.identity;
+  const decrypt = identity && encryption.decrypt(ENCRYPTED, SNAPSHOT, `/identity/${identity.key}`, [WORK, IDENTITY]);
+  return podOf(
+    props,
+    [
+      ...(local ? [script(props, 'fetch', [WORK, { ...BACKUPS, readOnly: true }])] : offCluster.fetchNewest(transport)),
+      script(props, 'check', [WORK]),
+      ...(decrypt === undefined ? [] : [decrypt]),
+      ...restoredStore(props, IN_POD),
+    ],
+    script(props, 'count', [WORK]),
+    [
+      ...(local ? [hostPath(BACKUPS, props.hostPath, 'Directory')] : []),
+      ...(identity === undefined
+        ? []
+        : [{ name: IDENTITY.name, secret: { secretName: identity.secretName, defaultMode: 0o400 } }]),
+    ],
+  );
+}
+
+function script(
+  props: FilledBackupProps,
+  step: BackupStep,
+  volumeMounts: readonly VolumeMount[],
+  { clientPort, serverFiles }: RestoredStore = IN_POD,
+): ContainerSpec {
+  const { maxAge = DRILL_DEFAULTS.maxAge } = props.drill ?? {};
+  const values: Readonly<Record<string, string | number>> = {
+    WORK: WORK.mountPath,
+    BACKUPS: BACKUPS.mountPath,
+    PKI: PKI.mountPath,
+    ENDPOINT: props.endpoint,
+    RESTORED: `${serverFiles === undefined ? 'http' : 'https'}://127.0.0.1:${clientPort}`,
+    KEEP: props.keep,
+    KEEP_DAYS: props.keepDays,
+    CONTROL_PLANE_KEYS: KEYS.mountPath,
+    ENCRYPTION_CONFIG: props.controlPlaneFiles?.encryptionConfigPath === undefined ? '' : ENCRYPTION_CONFIG.mountPath,
+    MIN_FREE: props.minimumFree,
+    ENCRYPTED: props.encryption === undefined ? 'no' : 'yes',
+    MAX_AGE: Duration.parse(maxAge).seconds,
+  };
+  return scriptContainer({ name: step, image: props.toolImage, volumeMounts }, backupScript(step), values);
+}
+
+function podOf(
+  props: FilledBackupProps,
+  init: readonly ContainerSpec[],
+  main: ContainerSpec,
+  volumes: readonly Spec[],
+): Spec {
+  const resources = { cpu: '100m', memory: '128Mi', memoryLimit: props.memoryLimit };
+  return {
+    ...controlPlaneNode(props.node),
+    initContainers: init.map((spec) => container(spec, resources)),
+    containers: [container(main, resources)],
+    volumes: [{ name: WORK.name, emptyDir: { sizeLimit: props.workSize } }, ...volumes],
+  };
+}

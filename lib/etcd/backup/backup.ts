@@ -1,0 +1,107 @@
+import type { ApiObject } from 'cdk8s';
+import { Construct } from 'constructs';
+
+import { pathOf } from '../../core/construct-path';
+import { Findings } from '../../core/errors/findings';
+import { show } from '../../core/errors/format';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { checkedProps, readProps } from '../../core/schema/props';
+import { ETCD } from '../codes';
+import { etcdImageFaults, warnOfPatch } from '../image';
+import { cronJob, scheduleFaults } from '../jobs/cron-job';
+import { cronJobAlerts } from '../jobs/cron-job-alerts';
+import { cronJobFaults, endpointOfNode } from '../jobs/cron-job-props';
+import { backupPod, drillPod } from './backup-pods';
+import type { EtcdBackupProps, FilledBackupProps } from './backup-props';
+import { BACKUP_DEFAULTS, BACKUP_PROPS, DRILL_DEFAULTS } from './backup-props';
+import { warnOfCopy } from './copy-rules';
+
+/**
+ * Backups of an etcd on control-plane nodes, as kubeadm sets it up. A CronJob saves one snapshot per run, restores it,
+ * compares it with the member that it came from, and only then stores it. Requires Kubernetes 1.29.
+ *
+ * A failed run neither stores an unverified snapshot nor prunes anything. The API server's own files (its keys, and the
+ * key that encrypts Secrets in etcd) are only included if you set `controlPlaneFiles`.
+ */
+export class EtcdBackup extends Construct {
+  /** The CronJob that saves snapshots. */
+  public readonly resource: ApiObject;
+  /** The CronJob of the restore drill, if there is one. */
+  public readonly drill: ApiObject | undefined;
+
+  /**
+   * @throws KV12xx for invalid props, KV1306 for a schedule, KV4529 for a time zone, KV4502 and KV4503 for images,
+   * KV4521 for a folder that belongs to the cluster, KV4527 for an endpoint on loopback, KV4530 for keys that would not be
+   * encrypted, KV4524 and KV4525 for a drill that could not work.
+   */
+  public constructor(scope: Construct, id: string, props: EtcdBackupProps) {
+    const path = pathOf(scope, id);
+    const named = checkedProps(path, BACKUP_PROPS, { name: id, ...readProps(path, props) }, valueFaults);
+    super(scope, id);
+    const endpoint = endpointOfNode(named.ipFamily);
+    const filled: FilledBackupProps = { ...BACKUP_DEFAULTS, name: id, restoreImage: named.image, endpoint, ...named };
+    this.resource = cronJob(this, 'Resource', filled, backupPod(filled));
+    const { schedule = DRILL_DEFAULTS.schedule } = filled.drill ?? {};
+    const drill = { ...filled, name: `${filled.name}-drill`, schedule };
+    this.drill = filled.drill && cronJob(this, 'Drill', drill, drillPod(filled));
+    if (filled.alerts !== undefined) {
+      const cronJobs = [this.resource, ...(this.drill === undefined ? [] : [this.drill])] as const;
+      cronJobAlerts(this, cronJobs, { ...filled, ...filled.alerts, urgent: true });
+    }
+    this.advise(filled);
+  }
+
+  private advise({ version, image, hostPath, offCluster, encryption }: FilledBackupProps): void {
+    warnOfPatch(this, version, image);
+    if (VOLATILE.test(hostPath)) {
+      const details = {
+        message: 'the folder does not survive a reboot',
+        property: 'hostPath',
+        given: show(hostPath),
+      };
+      Findings.of(this).report(ETCD.volatileFolder, details);
+    }
+    if (offCluster !== undefined) return warnOfCopy(this, offCluster, encryption);
+    Findings.of(this).report(ETCD.onlyOnTheNode, {
+      message: 'no off-cluster copy is configured',
+      property: 'offCluster',
+    });
+  }
+}
+
+// Folders of etcd, the kubelet and the control plane.
+const TAKEN = ['/var/lib/etcd', '/etc/kubernetes', '/var/lib/kubelet', '/var/lib/containerd'];
+
+const VOLATILE = /^\/(?:run|tmp|dev|var\/run|var\/tmp)(?:\/|$)/;
+
+function valueFaults(props: EtcdBackupProps): readonly ShapeFault[] {
+  const { version, image, restoreImage, hostPath, encryption, controlPlaneFiles, drill } = props;
+  const plainKeys = { message: 'the files would not be encrypted', property: 'controlPlaneFiles' };
+  return [
+    ...etcdImageFaults(image, 'image', version),
+    ...(restoreImage === undefined ? [] : etcdImageFaults(restoreImage, 'restoreImage', version)),
+    ...cronJobFaults(props),
+    ...scheduleFaults(drill?.schedule, 'drill.schedule'),
+    ...(controlPlaneFiles !== undefined && encryption === undefined
+      ? [{ type: ETCD.plainKeys, details: plainKeys }]
+      : []),
+    ...TAKEN.filter((taken) => `${hostPath}/`.startsWith(`${taken}/`)).map((taken) => ({
+      type: ETCD.backupInTheWay,
+      details: { message: `${taken} cannot hold backups`, property: 'hostPath', given: show(hostPath) },
+    })),
+    ...(drill === undefined ? [] : drillFaults(props)),
+  ];
+}
+
+function drillFaults({ encryption, offCluster, node }: EtcdBackupProps): readonly ShapeFault[] {
+  const faults: ShapeFault[] = [];
+  if (encryption !== undefined && encryption.identity === undefined) {
+    const details = { message: 'the drill does not have a private key', property: 'encryption.identitySecretName' };
+    faults.push({ type: ETCD.drillCannotDecrypt, details });
+  }
+  if (offCluster === undefined && node === undefined) {
+    const details = { message: 'the node with the backup for the drill is unknown', property: 'node' };
+    faults.push({ type: ETCD.drillReadsOneNode, details });
+  }
+  return faults;
+}

@@ -1,0 +1,86 @@
+import type { ShapeFault } from '../../core/schema/check-shape';
+import type { Shape } from '../../core/schema/shape';
+import { instance, integer, object, optional, required } from '../../core/schema/shape';
+import { imageFaults } from '../image';
+import type { ContainerSpec, VolumeMount } from '../jobs/pod';
+
+/** A copy of a folder to or from storage outside the cluster. */
+export interface Transport {
+  /** Name of the container. */
+  readonly container: string;
+  /** The folder to copy, or to fill. */
+  readonly folder: string;
+  /** The mount of the folder. */
+  readonly volumeMounts: readonly VolumeMount[];
+  /** An existing folder for temporary files. */
+  readonly temporary: string;
+  /** The name of this cluster's backups in the storage. */
+  readonly label: string;
+}
+
+/** Storage outside the cluster for backups: `ResticRepository`, `RcloneRemote`. */
+export interface IOffClusterCopy {
+  /** Whether the tool encrypts what it copies. */
+  readonly encrypts: boolean;
+  /** The containers that copy a folder to the storage. */
+  copyTo(transport: Transport): readonly ContainerSpec[];
+  /** The containers that fetch the newest copy. Its contents are then somewhere below the folder. */
+  fetchNewest(transport: Transport): readonly ContainerSpec[];
+}
+
+/** A place off the cluster among props. */
+export const OFF_CLUSTER_COPY: Shape<IOffClusterCopy> = instance('a ResticRepository or an RcloneRemote', (value) => {
+  const { copyTo, fetchNewest } = value as Partial<IOffClusterCopy>;
+  return typeof copyTo === 'function' && typeof fetchNewest === 'function';
+});
+
+/**
+ * Which off-cluster copies to keep: those that match one of the two rules. After a successful run, the others are
+ * removed.
+ */
+export interface CopyRetention {
+  /** The number of the newest copies to keep. */
+  readonly keep: number;
+  /**
+   * Also keep copies that are younger than this number of days.
+   *
+   * @default - only the number counts
+   */
+  readonly keepDays?: number;
+}
+
+/** The table of `CopyRetention`. */
+export const RETENTION = object<CopyRetention>({
+  keep: required(integer({ min: 1, max: 100_000 })),
+  keepDays: optional(integer({ min: 1, max: 36_500, unit: 'days' })),
+});
+
+/** Environment variables of a script. */
+export type Variables = Readonly<Record<string, string>>;
+
+/** The variables by which a script knows what stays. */
+export function retentionVariables({ keep, keepDays = 0 }: CopyRetention): Variables {
+  return { KEEP: String(keep), KEEP_DAYS: String(keepDays) };
+}
+
+/** The fault of the image of a tool. */
+export function toolImageFaults({ image }: { readonly image: string }): readonly ShapeFault[] {
+  return imageFaults(image, 'image');
+}
+
+/** The container of a tool. It gets its settings from a Secret. */
+export function toolContainer(
+  { container: name, volumeMounts, temporary }: Transport,
+  { image, secretName }: { readonly image: string; readonly secretName: string },
+  command: readonly string[],
+  variables: Variables = {},
+): ContainerSpec {
+  const env = [
+    { name: 'POD_NAME', valueFrom: { fieldRef: { fieldPath: 'metadata.name' } } },
+    ...Object.entries({ TMPDIR: temporary, HOME: temporary, ...variables }).map(([key, value]) => ({
+      name: key,
+      value,
+    })),
+  ];
+  return { name, image, command, volumeMounts, more: { env, envFrom: [{ secretRef: { name: secretName } }] } };
+}

@@ -1,0 +1,141 @@
+import { ApiObject } from 'cdk8s';
+import { Construct } from 'constructs';
+
+import { pathOf } from '../../core/construct-path';
+import { Findings } from '../../core/errors/findings';
+import { show } from '../../core/errors/format';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { checkedProps, readProps } from '../../core/schema/props';
+import { Duration } from '../../core/values/duration';
+import { warnOfShell } from '../backup/copy-rules';
+import { ETCD } from '../codes';
+import type { RestoredMember } from '../commands';
+import { restoreCommand, serveCommand } from '../commands';
+import { etcdImageFaults, imageFaults } from '../image';
+import { controlPlaneNode } from '../jobs/cron-job';
+import type { ContainerSpec } from '../jobs/pod';
+import { container, pullSecrets, QUIET_POD } from '../jobs/pod';
+import type { EtcdRestorePodProps } from './restore-props';
+import { RESTORE_PROPS } from './restore-props';
+import { restoreSource, sourceFaults, STORE } from './restore-source';
+import { isDatabaseOfMember } from './snapshot-path';
+
+export type { EtcdRestorePodProps } from './restore-props';
+
+const CLIENT_PORT = 2379;
+// Below the mount point: a volume's own entries, such as lost+found, would be in the way of a restore.
+const DATA_DIR = `${STORE.mountPath}/data`;
+const PEER_URL = 'http://127.0.0.1:2380';
+const MEMBER: RestoredMember = {
+  name: 'restored',
+  peerUrl: PEER_URL,
+  initialCluster: `restored=${PEER_URL}`,
+  token: 'kvorum-restore-pod',
+};
+const STORE_SIZE = { plain: '5Gi', prepared: '10Gi' } as const;
+const MEMORY_LIMIT = '2Gi';
+const LIFETIME = '4h';
+
+/**
+ * A temporary Pod that serves an etcd snapshot for reading single objects, on the loopback interface of the Pod. It
+ * restores into a separate directory and never touches the cluster's etcd: do not use it to restore the cluster. If a
+ * restore fails, or restores nothing, the Pod fails, and there is no store to read.
+ */
+export class EtcdRestorePod extends Construct {
+  /** The Pod, for patches. */
+  public readonly resource: ApiObject;
+
+  /**
+   * @throws KV12xx for invalid props, KV4502 for an image without a fixed tag, KV4503 for one of another version,
+   * KV4512 for a path that no snapshot can come from, KV4513 for a snapshot that cannot be decrypted.
+   */
+  public constructor(scope: Construct, id: string, props: EtcdRestorePodProps) {
+    const path = pathOf(scope, id);
+    const checked = checkedProps(path, RESTORE_PROPS, { name: id, ...readProps(path, props) }, valueFaults);
+    super(scope, id);
+    const { name, namespace } = checked;
+    this.resource = new ApiObject(this, 'Resource', {
+      apiVersion: 'v1',
+      kind: 'Pod',
+      metadata: {
+        name,
+        ...(namespace !== undefined && { namespace }),
+        labels: { 'app.kubernetes.io/name': 'etcd-restore' },
+      },
+      spec: podSpec(checked),
+    });
+    if (checked.offCluster !== undefined) warnOfShell(this, checked.offCluster);
+    if (isDatabaseOfMember(checked)) {
+      Findings.of(this).report(ETCD.copyOfMember, {
+        message: 'the file belongs to the member on the node',
+        property: 'snapshotPath',
+        given: show(checked.snapshotPath),
+      });
+    }
+    if (this.resource.metadata.namespace !== 'kube-system') return;
+    Findings.of(this).report(ETCD.restorePodInKubeSystem, {
+      message: "the Pod is in the namespace of the cluster's etcd",
+      property: 'namespace',
+      given: 'kube-system',
+    });
+  }
+}
+
+function valueFaults(props: EtcdRestorePodProps): readonly ShapeFault[] {
+  const { version, image, restoreImage, toolImage } = props;
+  return [
+    ...sourceFaults(props),
+    ...etcdImageFaults(image, 'image', version),
+    ...(restoreImage === undefined ? [] : etcdImageFaults(restoreImage, 'restoreImage', version)),
+    ...(toolImage === undefined ? [] : imageFaults(toolImage, 'toolImage')),
+  ];
+}
+
+function podSpec(props: EtcdRestorePodProps): Readonly<Record<string, unknown>> {
+  const { version, image, restoreImage = image, copiedDatabase: withoutHash } = props;
+  const { snapshot, steps, volumeMounts, volumes } = restoreSource(props);
+  const { storeSize = STORE_SIZE[steps.length === 0 ? 'plain' : 'prepared'] } = props;
+  const { memoryLimit = MEMORY_LIMIT, lifetime = LIFETIME } = props;
+  const resources = { cpu: '100m', memory: '256Mi', memoryLimit };
+  const etcdctl = ['etcdctl', `--endpoints=http://127.0.0.1:${CLIENT_PORT}`];
+  const restore: ContainerSpec = {
+    name: 'restore',
+    image: restoreImage,
+    command: restoreCommand(version, { snapshot, dataDir: DATA_DIR, member: MEMBER, withoutHash }),
+    volumeMounts: [STORE, ...volumeMounts],
+  };
+  return {
+    ...QUIET_POD,
+    ...pullSecrets(props.imagePullSecrets),
+    ...placement(props.nodeName),
+    activeDeadlineSeconds: Duration.parse(lifetime).seconds,
+    terminationGracePeriodSeconds: 5,
+    initContainers: [...steps, restore].map((step) => container(step, resources)),
+    containers: [
+      container(
+        {
+          name: 'etcd',
+          image,
+          command: serveCommand({ dataDir: DATA_DIR, member: MEMBER, clientPort: CLIENT_PORT }),
+          volumeMounts: [STORE],
+          more: {
+            readinessProbe: {
+              exec: { command: [...etcdctl, 'endpoint', 'health'] },
+              periodSeconds: 5,
+              timeoutSeconds: 6,
+            },
+          },
+        },
+        resources,
+      ),
+    ],
+    volumes: [{ name: STORE.name, emptyDir: { sizeLimit: storeSize } }, ...volumes],
+  };
+}
+
+function placement(nodeName: string | undefined): Readonly<Record<string, unknown>> {
+  // The scheduler keeps away from unhealthy nodes. Masters will do: a cluster may have no others.
+  if (nodeName === undefined) return { tolerations: controlPlaneNode(undefined).tolerations };
+  // The node may be a master, cordoned, or unhealthy.
+  return { nodeName, tolerations: [{ operator: 'Exists' }] };
+}

@@ -1,0 +1,97 @@
+import { CORE } from '../../core/errors/codes';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { ETCD } from '../codes';
+import type { ContainerSpec, VolumeMount } from '../jobs/pod';
+import { hostPath, scriptContainer } from '../jobs/pod';
+import type { EtcdRestorePodProps } from './restore-props';
+import type { RestoreStep } from './restore-script';
+import { restoreScript } from './restore-script';
+import { formOf, snapshotPathFaults } from './snapshot-path';
+
+/** The volume of the restored store. What is fetched, decrypted and unpacked is there, too. */
+export const STORE: VolumeMount = { name: 'store', mountPath: '/restore' };
+
+const SNAPSHOT: VolumeMount = { name: 'snapshot', mountPath: '/snapshot/snapshot.db', readOnly: true };
+const GIVEN: VolumeMount = { name: 'snapshot', mountPath: '/given', readOnly: true };
+const IDENTITY: VolumeMount = { name: 'identity', mountPath: '/identity', readOnly: true };
+
+type Volume = Readonly<Record<string, unknown>>;
+
+/** How a snapshot gets into a restore Pod. */
+export interface RestoreSource {
+  /** The file that is restored. */
+  readonly snapshot: string;
+  /** The containers before the restore. */
+  readonly steps: readonly ContainerSpec[];
+  /** The mounts of the restore, beside that of the store. */
+  readonly volumeMounts: readonly VolumeMount[];
+  /** The volumes of all of them, without the store. */
+  readonly volumes: readonly Volume[];
+}
+
+/** The source of a restore Pod, for props without `sourceFaults`. */
+export function restoreSource(props: EtcdRestorePodProps): RestoreSource {
+  const { snapshotPath, offCluster } = props;
+  if (snapshotPath === undefined) {
+    const fetched = `${STORE.mountPath}/fetched`;
+    const transport = { container: 'fetch', folder: fetched, volumeMounts: [STORE], temporary: STORE.mountPath };
+    const fetch = offCluster?.fetchNewest({ ...transport, label: props.backupName ?? '' }) ?? [];
+    return prepared(props, { snapshot: fetched, steps: fetch, volumeMounts: [], volumes: [] }, true);
+  }
+  const { isFolder, isEncrypted, packing } = formOf(snapshotPath);
+  const isPlain = !isFolder && !isEncrypted && packing === undefined;
+  const mount = isPlain ? SNAPSHOT : GIVEN;
+  const volumes = [hostPath(mount, snapshotPath, isFolder ? 'Directory' : 'File')];
+  const given: RestoreSource = { snapshot: mount.mountPath, steps: [], volumeMounts: [mount], volumes };
+  return isPlain ? given : prepared(props, given, isFolder);
+}
+
+/** A source whose snapshot is checked, decrypted and unpacked. */
+function prepared(props: EtcdRestorePodProps, source: RestoreSource, isFolder: boolean): RestoreSource {
+  const { snapshotPath, backupName, toolImage, encryption, copiedDatabase = false } = props;
+  const steps = [...source.steps];
+  const volumes = [...source.volumes];
+  // Files that need no change are linked: they are still where they were given.
+  const volumeMounts = [STORE, ...source.volumeMounts];
+  let { snapshot } = source;
+
+  const runScript = (name: RestoreStep): void => {
+    if (toolImage === undefined) return;
+    const to = `${STORE.mountPath}/${name}ed`;
+    const values = {
+      ...{ FROM: snapshot, TO: to, GIVEN: snapshotPath ?? `the newest copy of ${backupName}` },
+      ...{ ENCRYPTED: String(encryption !== undefined), COPIED: String(copiedDatabase) },
+    };
+    steps.push(scriptContainer({ name, image: toolImage, volumeMounts }, restoreScript(name), values));
+    snapshot = to;
+  };
+
+  if (isFolder) runScript('check');
+  const identity = encryption?.identity;
+  if (identity !== undefined && (isFolder || formOf(snapshotPath ?? '').isEncrypted)) {
+    const to = `${STORE.mountPath}/decrypted`;
+    const key = `${IDENTITY.mountPath}/${identity.key}`;
+    steps.push(encryption!.decrypt(snapshot, to, key, [...volumeMounts, IDENTITY]));
+    volumes.push({ name: IDENTITY.name, secret: { secretName: identity.secretName, defaultMode: 0o400 } });
+    snapshot = to;
+  }
+  runScript('unpack');
+  return { ...source, snapshot, steps, volumes };
+}
+
+/** The faults of a source: what it needs is missing, or no snapshot can come from its path. */
+export function sourceFaults(props: EtcdRestorePodProps): readonly ShapeFault[] {
+  const { snapshotPath, encryption } = props;
+  const needed = snapshotPath === undefined ? (['backupName', 'toolImage'] as const) : (['nodeName'] as const);
+  const faults: ShapeFault[] = needed
+    .filter((name) => props[name] === undefined)
+    .map((property) => ({
+      type: CORE.requiredField,
+      details: { message: `the field ${property} is missing`, property, fix: `add ${property}` },
+    }));
+  if (encryption !== undefined && encryption.identity === undefined) {
+    const details = { message: 'the Pod does not have a private key', property: 'encryption.identitySecretName' };
+    faults.push({ type: ETCD.restoreCannotDecrypt, details });
+  }
+  return [...faults, ...(snapshotPath === undefined ? [] : snapshotPathFaults(snapshotPath, props))];
+}

@@ -1,0 +1,89 @@
+import { show } from '../../core/errors/format';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { ETCD } from '../codes';
+import type { EtcdRestorePodProps } from './restore-props';
+
+/** A kind of packed file. */
+interface Packing {
+  readonly ending: RegExp;
+  /** The command that unpacks it on the node. */
+  readonly command: (path: string, to: string) => string;
+  /** Whether the Pod can unpack it, too. */
+  readonly isForPod: boolean;
+}
+
+const PACKINGS: readonly Packing[] = [
+  { ending: /\.(?:tar\.gz|tgz)$/, command: (path, to) => `tar -xzOf ${path} > ${to}`, isForPod: true },
+  { ending: /\.tar$/, command: (path, to) => `tar -xOf ${path} > ${to}`, isForPod: false },
+  { ending: /\.gz$/, command: (path, to) => `gzip -dc ${path} > ${to}`, isForPod: true },
+  { ending: /\.bz2$/, command: (path, to) => `bzip2 -dc ${path} > ${to}`, isForPod: false },
+  { ending: /\.xz$/, command: (path, to) => `xz -dc ${path} > ${to}`, isForPod: false },
+  { ending: /\.zst$/, command: (path, to) => `zstd -dc ${path} > ${to}`, isForPod: false },
+  { ending: /\.zip$/, command: (path, to) => `unzip -p ${path} > ${to}`, isForPod: false },
+];
+const ENCRYPTED = /\.age$/;
+const FOLDER = /\/etcd-\d{8}T\d{6}Z$/;
+const LIVE_DATA = /^\/var\/lib\/etcd(?:\/|$)/;
+
+/** The type of file at a path, by its name. */
+export interface SnapshotForm {
+  /** A folder that `EtcdBackup` has written. */
+  readonly isFolder: boolean;
+  /** A file that is encrypted by age. */
+  readonly isEncrypted: boolean;
+  /** How the file is packed, below the encryption. */
+  readonly packing: Packing | undefined;
+}
+
+/** The form of a path. */
+export function formOf(path: string): SnapshotForm {
+  const inner = path.replace(ENCRYPTED, '');
+  const packing = PACKINGS.find(({ ending }) => ending.test(inner));
+  return { isFolder: FOLDER.test(path), isEncrypted: inner !== path, packing };
+}
+
+/** The fault of a path that no snapshot can come from, with the other props. */
+export function snapshotPathFaults(path: string, props: EtcdRestorePodProps): readonly ShapeFault[] {
+  const fault = (message: string, fix: string): readonly ShapeFault[] => [
+    { type: ETCD.notASnapshot, details: { message, property: 'snapshotPath', given: show(path), fix } },
+  ];
+  const { isFolder, isEncrypted, packing } = formOf(path);
+  const missing = [
+    ...(isEncrypted && props.encryption === undefined ? ['`encryption`'] : []),
+    ...(packing?.isForPod === true && props.toolImage === undefined ? ['`toolImage`'] : []),
+  ];
+  if (missing.length > 0 || packing?.isForPod === false) {
+    const or = packing?.isForPod === false ? '' : `; or set ${missing.join(' and ')}`;
+    return fault('the file is packed or encrypted', `${onNode(path)}${or}`);
+  }
+  if (isEncrypted || packing !== undefined) return [];
+  if (LIVE_DATA.test(path) && !isDatabaseOfMember(props))
+    return fault('this belongs to the running etcd', 'save a snapshot with etcdctl, and name it');
+  if (isFolder && props.toolImage === undefined) {
+    return fault('this is the folder of a backup', `name ${path}/snapshot.db, or set \`toolImage\``);
+  }
+  if (path.endsWith('/member/snap/db') && props.copiedDatabase !== true) {
+    return fault('this is a copy of a member, without a hash', 'set `copiedDatabase: true`');
+  }
+  return [];
+}
+
+/** Whether the file is the database of the member on the node, which the program knows to be a copy without a hash. */
+export function isDatabaseOfMember({ snapshotPath, copiedDatabase }: EtcdRestorePodProps): boolean {
+  return copiedDatabase === true && snapshotPath === '/var/lib/etcd/member/snap/db';
+}
+
+/** How the outer layer of a file is taken away on the node. */
+function onNode(path: string): string {
+  const { isEncrypted, packing } = formOf(path);
+  const inner = path.replace(ENCRYPTED, '');
+  const isPackedInside = isEncrypted && packing !== undefined;
+  const result = isPackedInside ? inner : inner.replace(packing?.ending ?? '', '').replace(/(?:\.db)?$/, '.db');
+  // Nothing is unpacked next to the running etcd.
+  const to = result.replace(LIVE_DATA, '/var/tmp/');
+  const command =
+    isEncrypted || packing === undefined
+      ? `age --decrypt --identity KEY --output ${to} ${path}`
+      : packing.command(path, to);
+  return `run on the node \`umask 077; ${command}\`, and name ${to}`;
+}

@@ -1,0 +1,76 @@
+import { INSTALLER_FIELD } from '../../changes/compare/installer-changes';
+import type { ClusterRecord, RecordedField } from '../../changes/lock/cluster-record';
+import { STORED } from '../../changes/lock/stored-values';
+import { digestOf } from '../../core/digest';
+import { guardedFields, guardedPaths } from '../../core/schema/guarded-fields';
+import type { AnyShape, FieldChange } from '../../core/schema/shape';
+import type { ClusterDescription } from '../../roles/cluster-description';
+import type { ClusterLayout, ClusterPlan } from '../cluster-plan';
+import { usesInstaller } from '../installer/installed-hosts';
+import { KUBEADM_PROPS } from '../kubeadm-props';
+
+/** The record has a property for each member of an external etcd, so that a plan names those that change. This is before its URL. */
+const ETCD_MEMBER = 'etcd.external ';
+
+/** The URLs of the external etcd that a deployed cluster uses; none where etcd is on the masters. */
+export function recordedServers({ fields }: ClusterRecord): readonly string[] {
+  const before = `kubeadm ${ETCD_MEMBER}`;
+  return Object.keys(fields).flatMap((key) => (key.startsWith(before) ? [key.slice(before.length)] : []));
+}
+
+/** The number of the key that encrypts the Secrets of a deployed cluster; undefined where none does. */
+export function recordedKeyNumber({ fields }: ClusterRecord): number | undefined {
+  if (fields['kubeadm encryption']?.value === 'none') return undefined;
+  return Number(fields['kubeadm encryptionKeyNumber']?.value ?? 1);
+}
+
+/** The version of a cluster of kubeadm, and the values that cannot simply change once it runs. */
+export function describeCluster(plan: ClusterPlan): ClusterDescription {
+  const { kubernetesVersion, network, certSANs = [] } = plan.props;
+  const given = {
+    ...plan.props,
+    kubernetesVersion: kubernetesVersion.version,
+    network: network.podSubnet,
+    certSANs: certSANs.length === 0 ? undefined : [...certSANs].sort(),
+  };
+  const description = describeByTable(plan, KUBEADM_PROPS, given);
+  if (!usesInstaller(plan)) return description;
+  return {
+    ...description,
+    tracked: { kubeadm: [...(description.tracked?.kubeadm ?? []), 'installer'] },
+    fields: { ...description.fields, [INSTALLER_FIELD]: { value: true, change: 'new machines only' } },
+  };
+}
+
+/** The description of a cluster whose settings have a table. */
+export function describeByTable(
+  { endpoint, input }: ClusterLayout,
+  table: AnyShape,
+  given: { readonly kubernetesVersion: string },
+): ClusterDescription {
+  const [fields, paths] = table.type === 'object' ? [guardedFields(table, given), guardedPaths(table)] : [[], []];
+  const external = input.etcd?.external;
+  const others: readonly (readonly [string, unknown, FieldChange])[] = [
+    ['endpoint', `${endpoint.host}:${endpoint.port}`, 'refused'],
+    [
+      'audit',
+      input.audit === undefined ? STORED.none : digestOf(input.audit.toYaml(), 12),
+      'is set when the cluster is made',
+    ],
+    ['etcd', external === undefined ? STORED.stackedEtcd : STORED.externalEtcd, 'refused'],
+    ...(external?.endpoints ?? []).map(
+      (url) => [`${ETCD_MEMBER}${url}`, STORED.usedEndpoint, 'changes the members of etcd'] as const,
+    ),
+  ];
+  return {
+    version: given.kubernetesVersion,
+    tracked: { kubeadm: [...paths, 'endpoint', 'audit', 'etcd'] },
+    fields: Object.fromEntries([
+      ...fields.map(({ property, value, change }): [string, RecordedField] => [
+        `kubeadm ${property}`,
+        { value, change },
+      ]),
+      ...others.map(([property, value, change]): [string, RecordedField] => [`kubeadm ${property}`, { value, change }]),
+    ]),
+  };
+}

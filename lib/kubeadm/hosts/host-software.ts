@@ -1,0 +1,75 @@
+import { fault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import type { MachineConfig } from '../../machine/config/machine-config';
+import type { MachineOs } from '../../machine/config/machine-os';
+import { isAtLeast } from '../../machine/schema/ignition-release';
+import type { ClusterPlan } from '../cluster-plan';
+import { HOST } from '../host-codes';
+import type { KubeadmProps } from '../kubeadm-props';
+import { supportedContainerd } from '../runtime/containerd-support';
+import type { ImageNeed } from './image-needs';
+import { imageNeeds } from './image-needs';
+
+/** Warnings about software that the program expects in the host images, but that they do not contain. */
+export function imageAdvice(plan: ClusterPlan): readonly ShapeFault[] {
+  const all = [...imageNeeds(plan)].flatMap(([os, needs]) => needs.flatMap((need) => validateNeed(need, os)));
+  // Hosts can have equal MachineOs objects.
+  return [...new Map(all.map((problem) => [problem.details.message, problem])).values()];
+}
+
+function validateNeed(need: ImageNeed, os: MachineOs): readonly ShapeFault[] {
+  const { item, name, property, version, directories, alternative } = need;
+  const found = os.contains[item] ?? false;
+  const image = `the ${os.name} image`;
+  const orDeclare = (value: string): string => `, or declare your own image: contains: { ${item}: ${value} }`;
+  if (directories !== undefined) {
+    if (typeof found === 'string' && directories.includes(found)) return [];
+    const message = `flannel needs ${name}, but ${image} has none in ${directories.join(' or ')}`;
+    return [fault(HOST.noCniPlugins, property, message, { fix: `${alternative}${orDeclare(`'${directories[0]}'`)}` })];
+  }
+  const declaration = orDeclare(version === undefined ? 'true' : `'${version}'`);
+  if (found === false) {
+    return [fault(HOST.notInImage, property, `${image} does not contain ${name}`, { fix: alternative + declaration })];
+  }
+  if (found === true || version === undefined || isSameVersion(found, version)) return [];
+  const fix = (item === 'containerd' ? `set version: '${found}'` : alternative) + declaration;
+  const more = { given: version, allowed: found, fix };
+  return [fault(HOST.otherVersionInImage, property, `${image} contains ${name} ${found}`, more)];
+}
+
+/** Compares only the numbers that both versions have. */
+function isSameVersion(one: string, other: string): boolean {
+  return `${one}.`.startsWith(`${other}.`) || `${other}.`.startsWith(`${one}.`);
+}
+
+/** Warns about a Kubernetes version that the library does not know yet. */
+export function versionAdvice({ kubernetesVersion: { minor, knownMinor } }: KubeadmProps): readonly ShapeFault[] {
+  const message = `Kubernetes 1.${minor} is treated like 1.${knownMinor}, the newest version that this version of kvorum knows`;
+  return minor === knownMinor ? [] : [fault(HOST.newerVersion, 'distribution.kubernetesVersion', message)];
+}
+
+/** Warns about a downloaded containerd that upstream does not list for the cluster's Kubernetes version. */
+export function containerdAdvice({ runtime: { _source }, kubernetesVersion }: KubeadmProps): readonly ShapeFault[] {
+  const listed = supportedContainerd(kubernetesVersion);
+  if (_source.type !== 'release' || listed.length === 0) return [];
+  const { version } = _source.options.containerd;
+  const series = version.slice(0, version.lastIndexOf('.'));
+  if (listed.some((minimum) => isSameVersion(minimum, series) && isAtLeast(version, minimum))) return [];
+  const message = `containerd ${version} is not listed for Kubernetes 1.${kubernetesVersion.minor}`;
+  const more = { given: version, allowed: `${listed.join(', ')}, or a later patch release` };
+  return [fault(HOST.unlistedContainerd, 'distribution.runtime.containerd.version', message, more)];
+}
+
+/** Warns about hosts on which CRI-O would not find the filesystem for its btrfs driver. */
+export function btrfsAdvice(
+  { runtime: { _source } }: KubeadmProps,
+  machines: readonly MachineConfig[],
+): readonly ShapeFault[] {
+  if (_source.type !== 'crio' || _source.options.storageDriver !== 'btrfs') return [];
+  const hosts = machines
+    .filter((machine) => !(machine.toButane().storage?.filesystems ?? []).some(({ format }) => format === 'btrfs'))
+    .map(({ host }) => host);
+  if (hosts.length === 0) return [];
+  const message = 'no part creates a btrfs filesystem';
+  return [fault(HOST.noBtrfs, 'distribution.runtime.storageDriver', message, { given: hosts.join(', ') })];
+}

@@ -1,0 +1,44 @@
+import { YamlFault } from '../../yaml/fault';
+import type { RawNode } from '../../yaml/node';
+import { parseYaml } from '../../yaml/parser';
+
+/**
+ * Why kubectl would not apply a manifest; undefined where it would try. Every document needs a kind, an apiVersion and a
+ * name.
+ */
+export function manifestFault(text: string): string | undefined {
+  // kubectl splits before it reads, at every line that begins with three dashes.
+  const documents = text.split(/^---.*$/m).filter((document) => /^[^#\s]/m.test(document));
+  if (documents.length === 0) return 'it has no object';
+  for (const [i, document] of documents.entries()) {
+    const fault = documentFault(document);
+    if (fault !== undefined) return `${fault}, in document ${i + 1}`;
+  }
+  return undefined;
+}
+
+function documentFault(text: string): string | undefined {
+  let root: RawNode | undefined;
+  try {
+    ({ root } = parseYaml(text, { dialect: 'v2' }));
+  } catch (e) {
+    if (e instanceof YamlFault) return e.message;
+    throw e;
+  }
+  const missing = ['apiVersion', 'kind'].find((key) => textOf(child(root, key)) === undefined);
+  if (missing !== undefined) return `${missing} is missing`;
+  if (textOf(child(root, 'kind'))?.endsWith('List') === true) return undefined;
+  const metadata = child(root, 'metadata');
+  const name = textOf(child(metadata, 'name')) ?? textOf(child(metadata, 'generateName'));
+  return name === undefined ? 'metadata.name is missing' : undefined;
+}
+
+function child(node: RawNode | undefined, key: string): RawNode | undefined {
+  if (node?.type !== 'map') return undefined;
+  const at = node.children.findIndex((one, i) => i % 2 === 0 && one.type === 'scalar' && one.value === key);
+  return at < 0 ? undefined : node.children[at + 1];
+}
+
+function textOf(node: RawNode | undefined): string | undefined {
+  return node?.type === 'scalar' && node.value !== '' ? node.value : undefined;
+}

@@ -1,0 +1,59 @@
+import { Chart } from 'cdk8s';
+
+import { CORE } from '../../core/errors/codes';
+import { fault, refuse } from '../../core/errors/fault';
+import { typeName } from '../../core/errors/type-name';
+import { streamText } from '../../core/output/yaml';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { holdsPlaceholder, withPlaceholders } from '../../core/secrets/secret-value';
+import { CLUSTER } from '../cluster-codes';
+import { HOST } from '../host-codes';
+
+interface ChartObject {
+  readonly kind: string;
+  readonly metadata?: { readonly name?: string };
+  readonly data?: object;
+  readonly stringData?: object;
+}
+
+// Where Pod networks have a subnet of their own, in the JSON of an object.
+const SUBNET_SETTINGS: Readonly<Record<string, RegExp>> = {
+  "flannel's Network": /\\"Network\\"\s*:\s*\\"([\d./]+)/,
+  "Calico's CALICO_IPV4POOL_CIDR": /"name":"CALICO_IPV4POOL_CIDR","value":"([\d./]+)/,
+  "Cilium's cluster-pool-ipv4-cidr": /"cluster-pool-ipv4-cidr":"([\d./]+)/,
+};
+
+/**
+ * Renders the chart of a Pod network as one manifest.
+ *
+ * @throws KV1203 for another value, KV6610 for an empty chart, KV6611 for another subnet, KV6705 for a secret.
+ */
+export function renderNetworkChart(chart: Chart, podSubnet: string): string {
+  if (!Chart.isChart(chart)) {
+    refuse('', [fault(CORE.wrongType, 'chart', `the chart is ${typeName(chart)}`, { allowed: 'a cdk8s Chart' })]);
+  }
+  const objects = withPlaceholders(() => JSON.parse(JSON.stringify(chart.toJson())) as readonly ChartObject[]);
+  if (objects.length === 0) {
+    const more = { given: chart.node.path, fix: 'add its objects before you call ClusterNetwork.chart()' };
+    refuse('', [fault(CLUSTER.badNetwork, 'chart', 'the chart is empty', more)]);
+  }
+  refuse(
+    '',
+    objects.flatMap((object) => validateObject(object, podSubnet)),
+  );
+  return streamText(objects);
+}
+
+function validateObject(object: ChartObject, podSubnet: string): readonly ShapeFault[] {
+  const json = JSON.stringify(object);
+  const name = `${object.kind} ${object.metadata?.name ?? ''}`;
+  const hasData = Object.keys({ ...object.data, ...object.stringData }).length > 0;
+  if ((object.kind === 'Secret' && hasData) || holdsPlaceholder(json)) {
+    return [fault(HOST.secretInNetwork, 'chart', `${name} contains a secret`, { given: name })];
+  }
+  return Object.entries(SUBNET_SETTINGS).flatMap(([setting, pattern]) => {
+    const [, subnet = podSubnet] = pattern.exec(json) ?? [];
+    const more = { given: podSubnet, allowed: `${subnet}, as in ${name}` };
+    return subnet === podSubnet ? [] : [fault(CLUSTER.otherPodSubnet, 'podSubnet', `${setting} is ${subnet}`, more)];
+  });
+}

@@ -1,0 +1,88 @@
+import { fault, patternFault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { Cidr } from '../../core/values/ip';
+import { CLUSTER } from '../cluster-codes';
+import type { ClusterPlan } from '../cluster-plan';
+import { kubeletSettings } from '../configuration/kubelet-settings';
+import type { KubeadmProps } from '../kubeadm-props';
+
+const PODS = 'distribution.network.podSubnet';
+const NARROWEST = 28;
+const MASK = 'node-cidr-mask-size';
+/** About as many Pods of a node use the network of their host: kube-proxy, the Pod network, exporters. */
+const HOST_PODS = 3;
+/** The kubelet's default for maxPods. */
+export const USUAL_PODS = 110;
+
+type Networks = Pick<KubeadmProps, 'serviceSubnet' | 'extraArgs'> & {
+  readonly network: { readonly podSubnet?: string };
+};
+
+/** Networks that kubeadm refuses for their size. */
+export function subnetSizeFaults(props: Networks): readonly ShapeFault[] {
+  const mask = nodeMask(props);
+  const limits = [
+    ['distribution.serviceSubnet', props.serviceSubnet, 12, NARROWEST],
+    [PODS, props.network.podSubnet, mask - 16, Math.min(mask, NARROWEST)],
+  ] as const;
+  return limits.flatMap(([property, given = '', widest, narrowest]) => {
+    const prefix = Cidr.lenient(given)?.prefix;
+    if (prefix === undefined || !(prefix < widest || prefix > narrowest)) return [];
+    const message = `the network is too ${prefix < widest ? 'large' : 'small'}`;
+    return [fault(CLUSTER.subnetSize, property, message, { given, allowed: `/${widest} to /${narrowest}` })];
+  });
+}
+
+/** A network of Pods that is too small for the hosts, or for one more. */
+export function podSubnetAdvice({ props, hosts }: ClusterPlan): readonly ShapeFault[] {
+  const { podSubnet, path = '', text = '' } = props.network;
+  const pods = Cidr.lenient(podSubnet);
+  if (pods === undefined) return [];
+  const mask = nodeMask(props);
+  const room = 2 ** (mask - pods.prefix);
+  if (!(room <= hosts.length)) return [];
+  // Other Pod networks may assign addresses themselves.
+  const isFatal = room < hosts.length && `${path}${text}`.includes('kube-flannel');
+  const message = `each host takes a /${mask}: there is room for ${room}, and the cluster has ${hosts.length}`;
+  const more = { given: pods.toString(), allowed: `a /${mask - Math.ceil(Math.log2(hosts.length + 1))} or larger` };
+  return [fault(isFatal ? CLUSTER.noPodNetwork : CLUSTER.fewPodNetworks, PODS, message, more)];
+}
+
+/** Masks with which the controller manager exits. */
+export function nodeMaskFaults({ extraArgs }: Networks): readonly ShapeFault[] {
+  const flags = extraArgs?.controllerManager ?? {};
+  const masks = Object.entries(flags).filter(([name]) => name.startsWith(MASK));
+  return masks.flatMap(([name, given]) => {
+    const property = `distribution.extraArgs.controllerManager.${name}`;
+    if (!/^\d+$/.test(given)) return [patternFault(property, given, 'the length of a prefix, for example 24')];
+    const isSecond = name !== MASK && flags[MASK] !== undefined && Number(flags[MASK]) !== 0 && Number(given) !== 0;
+    if (!isSecond) return [];
+    const message = `the controller manager does not start with it and ${MASK}`;
+    return [fault(CLUSTER.ownedFlag, property, message, { given, fix: 'leave the flag out' })];
+  });
+}
+
+/** The hosts that accept more Pods than their part of the network holds. */
+export function podAddressAdvice({ props, hosts }: ClusterPlan): readonly ShapeFault[] {
+  if (props.network.podSubnet === undefined) return [];
+  const mask = nodeMask(props);
+  const { message, mostPods } = podRoom(mask);
+  const crowded = hosts.filter((host) => (kubeletSettings(props, host).maxPods ?? USUAL_PODS) > mostPods);
+  if (crowded.length === 0) return [];
+  const given = `maxPods of ${crowded[0]!.name}${crowded.length > 1 ? ` and ${crowded.length - 1} more` : ''}`;
+  return [fault(CLUSTER.fewPodAddresses, 'distribution.kubelet.maxPods', message, { given })];
+}
+
+/** The highest maxPods for a node with a network of this size, and the message for a higher one. */
+export function podRoom(mask: number): { readonly mostPods: number; readonly message: string } {
+  // Without the addresses of the network, its gateway and its broadcast.
+  const room = 2 ** (32 - mask) - 3;
+  // Pods in the network of the host need none.
+  return { mostPods: room + HOST_PODS, message: `a /${mask} has addresses for ${room} Pods` };
+}
+
+/** The length of the prefix of each node's IPv4 network. */
+export function nodeMask({ extraArgs }: Pick<Networks, 'extraArgs'>): number {
+  const flags = extraArgs?.controllerManager ?? {};
+  return Number(flags[`${MASK}-ipv4`] ?? flags[MASK] ?? 24);
+}

@@ -1,0 +1,63 @@
+import type { Procedure } from '../../../runbooks/procedure';
+import type { Refusal } from '../../../runbooks/refusal';
+import type { Machine } from '../../../runbooks/step';
+import { backUp, findTools } from '../../../runbooks/steps/backup';
+import { deadMaster, lostCases, otherLostMasters, NEW_ADDRESS, refusalOfLostMaster } from '../../../runbooks/steps/lost';
+import {
+  END_IF_IT_WORKS,
+  findOthers,
+  othersAnswer,
+  removeLostMember,
+  removeOthersLost,
+  waitForSilence,
+} from '../../../runbooks/steps/members';
+import { forgetNode, rightKubectl } from '../../../runbooks/steps/nodes';
+import { masterWorks } from '../../../runbooks/steps/works';
+import { text } from '../../../runbooks/text';
+import type { KubeadmRunbookCluster } from '../cluster';
+import { CHECK_NEW_ADDRESS, updateBalancers } from '../steps/installer-steps';
+import { newMaster } from '../steps/new-master';
+
+/**
+ * Replaces a master that is lost for good: with the same name, and with the same or a new address.
+ *
+ * @param dead Its name. Undefined: it is named when the script is run.
+ */
+export function replaceMaster(cluster: KubeadmRunbookCluster, dead?: string): Procedure | Refusal {
+  const refused = refusalOfLostMaster(cluster, dead);
+  if (refused !== undefined) return refused;
+  const machine: Machine = { name: '$dead', address: '$dead_address' };
+  return {
+    name: 'replace-master',
+    purpose: text('Replaces a master that is lost for good.'),
+    notFor: text(
+      'For a master that works: `restart-masters` restarts it, `rebuild-masters` makes it anew. When the majority is lost: `recover-quorum`.',
+    ),
+    needs: text(
+      'A machine for it. The old one has no power, or comes back without its disk. One whose disk has failed needs another disk.',
+    ),
+    options: [deadMaster(dead), ...otherLostMasters(cluster), NEW_ADDRESS],
+    // `address_of` gives the new address of the lost master once there is one: here it is the old one that counts.
+    opening: [
+      'dead_address=$(new_address= && address_of "$dead")',
+      ...(cluster.installer === undefined ? [] : [CHECK_NEW_ADDRESS]),
+      findOthers(cluster),
+      END_IF_IT_WORKS,
+    ].join('\n'),
+    variables: ['dead_address', 'lost_addresses'],
+    steps: [
+      othersAnswer(cluster, machine),
+      findTools(['serving']),
+      backUp(cluster),
+      rightKubectl(),
+      waitForSilence(cluster, machine),
+      ...removeOthersLost(cluster),
+      removeLostMember(cluster, machine),
+      forgetNode(machine),
+      ...newMaster(cluster, machine),
+      masterWorks(cluster, machine),
+      ...updateBalancers(cluster),
+    ],
+    cases: lostCases(cluster, dead),
+  };
+}

@@ -1,0 +1,95 @@
+import { BashFile } from '../../../runbooks/bash-file';
+import type { RunbookHost } from '../../../runbooks/host';
+import type { Procedure } from '../../../runbooks/procedure';
+import { ONLY_ACCESS, whileCalm } from '../../../runbooks/procedure';
+import { SINCE } from '../../../runbooks/script/option';
+import type { Step } from '../../../runbooks/step';
+import { backUp, findTools } from '../../../runbooks/steps/backup';
+import { handOver } from '../../../runbooks/steps/leader';
+import { membersAnswer } from '../../../runbooks/steps/members';
+import { reboot } from '../../../runbooks/steps/processes';
+import { masterWorks } from '../../../runbooks/steps/works';
+import { text } from '../../../runbooks/text';
+import type { KubeadmRunbookCluster } from '../cluster';
+import source from './update-masters.sh';
+
+const BASH = new BashFile(source);
+const pending = BASH.lines('pending');
+const STATUS = 'update_engine_client -status || rpm-ostree status';
+
+/** Updates Flatcar or Fedora CoreOS on the masters. A release that does not work stops at the first one. */
+export function updateMasters(cluster: KubeadmRunbookCluster): Procedure {
+  return {
+    name: 'update-masters',
+    purpose: text('Updates the operating system of the masters, one by one.'),
+    notFor: text('While a master is lost: `replace-master`.'),
+    needs: whileCalm(ONLY_ACCESS),
+    options: [SINCE],
+    steps: [
+      // The run before may have been ended while a master boots.
+      membersAnswer(cluster, { seconds: 300 }),
+      noOwnReboots(cluster),
+      findTools(['serving']),
+      backUp(cluster, 24),
+      ...cluster.masters.flatMap((host) => [
+        fetchUpdate(host),
+        // A download takes minutes.
+        membersAnswer(cluster, { id: `members-${host.name}`, seconds: 60 }),
+        bootUpdate(cluster, host),
+        newRelease(host),
+        masterWorks(cluster, host),
+      ]),
+    ],
+  };
+}
+
+/** Machines that are older than `masterReboots` of the program do not have it in their configs. */
+function noOwnReboots({ masterNames }: KubeadmRunbookCluster): Step {
+  return {
+    ...BASH.step('no_own_reboots'),
+    id: 'reboots',
+    title: text('The masters do not reboot by themselves'),
+    hosts: masterNames,
+    expect: text('Flatcar: `masked`. Fedora CoreOS: `enabled = false`.'),
+    look: 'cat /etc/zincati/config.d/90-reboots.toml || systemctl is-enabled locksmithd.service',
+    seconds: 30,
+    back: text('unmask locksmithd.service, or remove /etc/zincati/config.d/90-reboots.toml'),
+    effects: [],
+  };
+}
+
+function fetchUpdate({ name }: RunbookHost): Step {
+  return {
+    ...BASH.step('fetch_update', { pending }),
+    id: `fetch-${name}`,
+    title: text('The host has looked for an update'),
+    hosts: [name],
+    expect: text('A new release waits for the next boot. If there is none, go on with the next master.'),
+    look: STATUS,
+    seconds: 900,
+    back: text('the host runs its old release until it reboots'),
+    effects: [],
+  };
+}
+
+function bootUpdate(cluster: KubeadmRunbookCluster, host: RunbookHost): Step {
+  return {
+    ...reboot(cluster, host),
+    ...BASH.step('boot_update', { pending, hand_over: handOver(cluster) }),
+    title: text('No update waits for a reboot'),
+  };
+}
+
+function newRelease({ name }: RunbookHost): Step {
+  return {
+    ...BASH.step('new_release'),
+    id: `release-${name}`,
+    title: text('The host has not gone back to its old release'),
+    hosts: [name],
+    expect: text('The release that was waiting.'),
+    look: 'grep ^VERSION= /etc/os-release',
+    seconds: 600,
+    back: text('find out why the release does not boot before you update another master: `journalctl -b -1`'),
+    effects: [],
+  };
+}

@@ -1,0 +1,64 @@
+import { BashFile } from '../../../runbooks/bash-file';
+import type { Procedure } from '../../../runbooks/procedure';
+import type { Step } from '../../../runbooks/step';
+import { text } from '../../../runbooks/text';
+import type { KubeadmRunbookCluster } from '../cluster';
+import source from './installer-steps.sh';
+
+const BASH = new BashFile(source);
+
+/** Lines that reject a new address of a lost master which the program does not have. */
+export const CHECK_NEW_ADDRESS = BASH.lines('check_new_address');
+
+/** Sets the variable `installer` in a procedure whose steps call the installer. */
+export function withInstaller({ installer }: KubeadmRunbookCluster, procedure: Procedure): Procedure {
+  const isUsed = procedure.steps.some(({ commands }) =>
+    commands.some((command) => 'run' in command && command.run.includes('"$installer"')),
+  );
+  if (installer === undefined || !isUsed) return procedure;
+  return {
+    ...procedure,
+    opening: `${BASH.lines('opening', { path: installer })}\n${procedure.opening ?? ''}`.trimEnd(),
+  };
+}
+
+/** The commands that check a host, install it and join it. */
+export const INSTALL_AND_JOIN = BASH.commandsOf('do_install_and_join');
+
+/** The commands that download a binary of the program's Kubernetes version to a host. */
+export function downloadCommands(name: 'kubeadm' | 'kubelet'): Step['commands'] {
+  return BASH.commandsOf('do_download', { name });
+}
+
+/** After the masters have changed, haproxy and keepalived get their new configs. There is no step without an installer. */
+export function updateBalancers({ installer }: KubeadmRunbookCluster, id = 'balancers'): readonly Step[] {
+  if (installer === undefined) return [];
+  return [
+    {
+      ...BASH.step('update_balancers'),
+      id,
+      title: text('The balancers of all hosts know the masters'),
+      hosts: ['workstation'],
+      expect: text('No differences are listed.'),
+      look: '"$installer" --check --runbook-step balancers',
+      seconds: 900,
+      back: text('the previous files are in /var/lib/kvorum/replaced'),
+      effects: [],
+    },
+  ];
+}
+
+/** The installer restores what is missing, changed or stopped on the host `$node`. */
+export function reinstall(): Step {
+  return {
+    ...BASH.step('reinstall'),
+    id: 'installed',
+    title: text('The host has its packages, files and services'),
+    hosts: ['$node'],
+    expect: text('No differences are listed.'),
+    look: '"$installer" --check --runbook-step repair "$node"',
+    seconds: 600,
+    back: text('the previous files are in /var/lib/kvorum/replaced'),
+    effects: [],
+  };
+}

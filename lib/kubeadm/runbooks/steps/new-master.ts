@@ -1,0 +1,153 @@
+import { BashFile } from '../../../runbooks/bash-file';
+import type { Machine, Step } from '../../../runbooks/step';
+import { stepId } from '../../../runbooks/step';
+import { installed, provideMachine } from '../../../runbooks/steps/machines';
+import { IS_MASTER, membersAnswerBeforeJoin } from '../../../runbooks/steps/members';
+import { text } from '../../../runbooks/text';
+import type { KubeadmRunbookCluster } from '../cluster';
+import { INSTALL_AND_JOIN } from './installer-steps';
+import source from './new-master.sh';
+
+const BASH = new BashFile(source);
+
+/**
+ * The steps by which a host becomes a master, new or after it has left.
+ *
+ * @param machineStep The step in which a person gives it a machine.
+ */
+export function newMaster(
+  cluster: KubeadmRunbookCluster,
+  machine: Machine,
+  machineStep = newMachine(cluster, machine),
+): readonly Step[] {
+  return [
+    machineStep,
+    clearHost(cluster, machine),
+    membersAnswerBeforeJoin(cluster, machine),
+    joinMaster(cluster, machine),
+  ];
+}
+
+/** A person gives the host a machine. */
+export function newMachine({ joins, installer }: KubeadmRunbookCluster, machine: Machine): Step {
+  if (installer !== undefined) {
+    const task = text('Install the operating system, and log in once with ssh to confirm its host key.');
+    return provideMachine(machine, installed(task));
+  }
+  const task =
+    joins === 'boot'
+      ? text('Boot a machine with the Ignition config of this host. It joins by itself.')
+      : text('Install a machine as you have installed the other masters, up to `kubeadm join`.');
+  return provideMachine(machine, installed(task));
+}
+
+/** The remains of an earlier life of the host are put aside. Data of etcd are moved, never deleted. */
+export function clearHost({ joins, hasEtcd }: KubeadmRunbookCluster, machine: Machine): Step {
+  const isBoot = joins === 'boot';
+  const step: Step = {
+    ...BASH.step('clear_host', {
+      stop_joining: isBoot ? BASH.lines('stop_joining') : '',
+      // A host that joins when it boots has the mark once it is a member. The manifests are there as soon as it tries.
+      marks: isBoot ? '/var/lib/kvorum/member' : '/etc/kubernetes/{manifests,stopped}/kube-apiserver.yaml',
+    }),
+    id: stepId('clear', machine),
+    title: text('Nothing of an earlier life is on the host'),
+    hosts: [machine.name],
+    expect: text('No /var/lib/etcd/member. The old data are in /var/lib/etcd-old, until you remove them.'),
+    look: 'ls /var/lib/etcd /var/lib/etcd-old',
+    seconds: 180,
+    takes: '3 s',
+    back: text('its old data are in /var/lib/etcd-old'),
+    effects: [{ type: 'clear', host: machine.name }],
+  };
+  if (hasEtcd) return step;
+  return {
+    ...step,
+    expect: text('No manifest of the API server is left.'),
+    look: 'ls /etc/kubernetes/manifests',
+    back: text('let it join again'),
+  };
+}
+
+/**
+ * Leftovers that kubeadm would stumble over when a try is repeated: its own files, and components that still run. It uses them again when
+ * it is told to.
+ */
+const LEFTOVERS = [
+  ...['6443', '10257', '10259', '2379', '2380', '10250'].map((port) => `Port-${port}`),
+  ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'].map(
+    (name) => `FileAvailable--etc-kubernetes-manifests-${name}.yaml`,
+  ),
+  ...['pki-ca.crt', 'kubelet.conf', 'bootstrap-kubelet.conf'].map((name) => `FileAvailable--etc-kubernetes-${name}`),
+  'DirAvailable--var-lib-etcd',
+].join(', ');
+
+/** The first minor version of Kubernetes whose kubeadm knows v1beta4. */
+const FIRST_WITH_V1BETA4 = 31;
+
+/** The version in which kubeadm of this cluster reads its configuration. */
+export function kubeadmApi({ kubernetes }: KubeadmRunbookCluster): string {
+  return Number(kubernetes.split('.')[1]) >= FIRST_WITH_V1BETA4 ? 'v1beta4' : 'v1beta3';
+}
+
+function joinValues(cluster: KubeadmRunbookCluster): Readonly<Record<string, string>> {
+  return { api: kubeadmApi(cluster), leftovers: LEFTOVERS, print_discovery: BASH.lines('print_discovery') };
+}
+
+/** The commands that let a host join with its own unit. */
+function startJoin(cluster: KubeadmRunbookCluster): Step['commands'] {
+  if (cluster.installer !== undefined) return INSTALL_AND_JOIN;
+  return BASH.commandsOf('do_start_join', { ...joinValues(cluster), stop_joining: BASH.lines('stop_joining') });
+}
+
+/** A host becomes a master. kubeadm lets its etcd copy the data before it votes, so that the others never wait for it. */
+export function joinMaster(cluster: KubeadmRunbookCluster, machine: Machine): Step {
+  const step: Step = {
+    ...(cluster.joins === 'boot'
+      ? { kind: 'start_join', commands: startJoin(cluster) }
+      : { kind: 'join_master', commands: BASH.commandsOf('do_join_master', joinValues(cluster)) }),
+    question: IS_MASTER,
+    id: stepId('join', machine),
+    title: text('The host is a master'),
+    hosts: [machine.name],
+    expect: text('The host is in the list, `started` and `false` at the end.'),
+    look: 'etcdctl member list',
+    seconds: 900,
+    takes: '25 s',
+    back: text(
+      'what a failed try leaves is used by the next one; to give up, remove its member from etcd and reset the host',
+    ),
+    effects: [{ type: 'join', host: machine.name }],
+  };
+  if (cluster.hasEtcd) return step;
+  return {
+    ...step,
+    question: BASH.lines('is_master_without_member'),
+    expect: text('The node has the role `control-plane`.'),
+    look: 'kubectl get --raw /readyz && kubectl get nodes -l node-role.kubernetes.io/control-plane',
+    back: text('what a failed try leaves is used by the next one; to give up, run `kubeadm reset` on the host'),
+  };
+}
+
+/** A host with a new machine becomes the worker that it was. */
+export function startWorker(cluster: KubeadmRunbookCluster, machine: Machine): Step {
+  const step = joinWorker(cluster, machine);
+  if (cluster.joins === 'kubeadm') return step;
+  return { ...step, kind: 'start_worker', commands: startJoin(cluster) };
+}
+
+/** A host that was a master becomes a worker. */
+export function joinWorker(cluster: KubeadmRunbookCluster, machine: Machine): Step {
+  return {
+    ...BASH.step('join_worker', joinValues(cluster)),
+    id: stepId('worker', machine),
+    title: text('The host is a worker'),
+    hosts: [machine.name],
+    expect: text('The node is Ready, without a role.'),
+    look: 'kubectl get nodes',
+    seconds: 300,
+    takes: '3 s',
+    back: text('drain it, and run `kubeadm reset` on it'),
+    effects: [{ type: 'join as worker', host: machine.name }],
+  };
+}

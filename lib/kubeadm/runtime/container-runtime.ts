@@ -1,0 +1,251 @@
+import { fault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { checkedProps } from '../../core/schema/props';
+import type { Shape } from '../../core/schema/shape';
+import { instance } from '../../core/schema/shape';
+import type { IMachine, IMachinePart } from '../../machine/config/machine';
+import type { MachineOs } from '../../machine/config/machine-os';
+import { addDownloads, DOWNLOAD_UNIT } from '../../machine/downloads/downloads';
+import type { MachineFile, MachineLink } from '../../machine/entries/files';
+import { requestPackages, requestProxy } from '../../machine/installer/requests';
+import { CONTAINER_FILESYSTEM_SETTING } from '../../machine/parts/data-disk';
+import { isAtLeast } from '../../machine/schema/ignition-release';
+import { SystemdCommand } from '../../systemd/command';
+import { SystemdDropIn, SystemdUnit } from '../../systemd/unit';
+import { HOST } from '../host-codes';
+import type { KubernetesVersion } from '../kubernetes/kubernetes-version';
+import { containerdDownloads, containerdUnit, toolDownloads } from './runtime-downloads';
+import { containerdFiles, crioFiles, packagedContainerdFiles, SELECT_CONFIG } from './runtime-files';
+import type {
+  ContainerdOptions,
+  ContainerdReleaseOptions,
+  ContainerRuntimeOptions,
+  CrioOptions,
+  RuntimeSource,
+} from './runtime-options';
+import { CONTAINERD_OPTIONS, CONTAINERD_RELEASE_OPTIONS, CRIO_OPTIONS, RUNTIME_OPTIONS } from './runtime-options';
+
+/** The facts of its cluster that a runtime needs. */
+export interface RuntimeInput {
+  readonly version: KubernetesVersion;
+  /** Hosts and networks that are reached without a proxy. */
+  readonly noProxy: readonly string[];
+  /**
+   * Where the images of the control plane come from.
+   *
+   * @default registry.k8s.io
+   */
+  readonly imageRepository?: string;
+  /**
+   * Other units that pull images or download files, and so need the proxy.
+   *
+   * @default - none
+   */
+  readonly proxyClients?: readonly string[];
+}
+
+// What is sent there does not leave the host.
+const LOOPBACK = /^(?:localhost|127(?:\.\d+){3})(?:[:/]|$)/;
+
+const MARK = Symbol.for('kvorum/ContainerRuntime');
+
+/**
+ * The container runtime of the hosts. It is part of their image, a package or a download; this class configures it for Kubernetes: cgroups
+ * managed by systemd, the pause image of the version, CNI plugins from /opt/cni/bin. Default networks of the image are
+ * removed, because Pods that start before the Pod network is ready would get addresses of a subnet that exists on every
+ * host.
+ */
+export class ContainerRuntime {
+  /** CRI-O. */
+  public static crio(options: CrioOptions = {}): ContainerRuntime {
+    return new ContainerRuntime({ type: 'crio', options: checkedProps('', CRIO_OPTIONS, options) });
+  }
+
+  /**
+   * containerd, 1.6 or later. Use 2.x for new clusters: the kubelet of 1.38 will refuse 1.x.
+   *
+   * @throws KV6521 for an older one.
+   */
+  public static containerd(options: ContainerdOptions): ContainerRuntime {
+    const given = checkedProps('', CONTAINERD_OPTIONS, options, ({ version }) => versionFaults('version', version));
+    return new ContainerRuntime({ type: 'containerd', options: given });
+  }
+
+  /**
+   * The distribution's packages of containerd and the CNI plugins, on Debian and Ubuntu hosts. Each host selects the config format
+   * for its version. On other systems the synth fails with KV5651.
+   *
+   * @param options The proxy also applies to the installer's packages and downloads.
+   * @throws KV12xx for invalid options.
+   */
+  public static containerdPackage(options: ContainerRuntimeOptions = {}): ContainerRuntime {
+    return new ContainerRuntime({ type: 'package', options: checkedProps('', RUNTIME_OPTIONS, options) });
+  }
+
+  /**
+   * The upstream releases of containerd, runc and the CNI plugins, on Debian and Ubuntu hosts. The installer downloads them to
+   * /usr/local/bin and /opt/cni/bin, and verifies their checksums. On other systems the synth fails with KV5651.
+   *
+   * @throws KV12xx for invalid options, KV6521 for a containerd before 1.6.
+   */
+  public static containerdRelease(options: ContainerdReleaseOptions): ContainerRuntime {
+    const given = checkedProps('', CONTAINERD_RELEASE_OPTIONS, options, ({ containerd }) =>
+      versionFaults('containerd.version', containerd.version),
+    );
+    return new ContainerRuntime({ type: 'release', options: given });
+  }
+
+  /** Whether `x` is a runtime, also one from another copy of the library. */
+  public static isContainerRuntime(x: unknown): x is ContainerRuntime {
+    return typeof x === 'object' && x !== null && MARK in x;
+  }
+
+  /** `CRI-O` or `containerd`. */
+  public readonly name: string;
+  /** @internal */
+  public readonly _source: RuntimeSource;
+  private readonly program: string;
+
+  private constructor(source: RuntimeSource) {
+    this._source = source;
+    this.name = source.type === 'crio' ? 'CRI-O' : 'containerd';
+    this.program = source.type === 'crio' ? 'crio' : 'containerd';
+    Object.defineProperty(this, MARK, { value: true });
+  }
+
+  /** The systemd unit, for example `crio.service`. */
+  public get unit(): string {
+    return `${this.program}.service`;
+  }
+
+  /** The socket for the kubelet, for example `unix:///var/run/crio/crio.sock`. */
+  public get socket(): string {
+    return `unix:///var/run/${this.program}/${this.program}.sock`;
+  }
+
+  /**
+   * The parts that it adds to a machine.
+   *
+   * @internal
+   */
+  public _parts(input: RuntimeInput): readonly IMachinePart[] {
+    return [{ name: 'container-runtime', bind: (machine) => this.bind(machine, input) }];
+  }
+
+  /**
+   * Warnings about its options.
+   *
+   * @internal
+   */
+  public _advice(): readonly ShapeFault[] {
+    return (this._source.options.mirrors ?? []).flatMap(({ mirror, plainHttp, login }, i) => {
+      if (login === undefined || plainHttp !== true || LOOPBACK.test(mirror)) return [];
+      const more = { given: `http://${mirror}`, allowed: 'a login over HTTPS' };
+      return [
+        fault(HOST.loginInClear, `distribution.runtime.mirrors[${i}].login`, 'the login is sent over plain HTTP', more),
+      ];
+    });
+  }
+
+  private bind(machine: IMachine, input: RuntimeInput): void {
+    const source = this._source;
+    for (const file of this.files(machine.os, input)) {
+      if ('target' in file) machine.addLink(file);
+      else machine.addFile(file);
+    }
+    if (this.program === 'containerd' && machine.os.variant === 'flatcar') machine.addFile(FLATCAR_CONFIG);
+    if (source.type === 'crio' && source.options.storageDriver === 'btrfs') {
+      machine.claimSetting(CONTAINER_FILESYSTEM_SETTING, 'btrfs');
+    }
+    machine.addUnit(
+      source.type === 'release' ? containerdUnit(source.options) : new SystemdUnit({ name: this.unit, enabled: true }),
+    );
+    if (source.type === 'package') {
+      requestPackages(machine, 'ContainerRuntime.containerdPackage()', ['containerd', 'containernetworking-plugins']);
+    }
+    if (source.type === 'release')
+      requestPackages(machine, 'ContainerRuntime.containerdRelease()', ['curl', 'iptables']);
+    const downloads = [
+      ...(source.type === 'release' ? containerdDownloads(source.options) : []),
+      ...(source.type === 'package' ? [] : toolDownloads(source.options, machine.os)),
+    ];
+    if (downloads.length > 0) addDownloads(machine, 'container-runtime', downloads, [this.unit]);
+    const Environment = this.addProxy(machine, input, downloads.length > 0);
+    const ExecStartPre = [REMOVE_NETWORKS, ...(source.type === 'package' ? [SystemdCommand.of([SELECT_CONFIG])] : [])];
+    machine.addDropIn(
+      new SystemdDropIn({
+        of: this.unit,
+        name: '50-kubernetes',
+        service: { ...(Environment && { Environment }), ExecStartPre },
+      }),
+    );
+  }
+
+  private files(os: MachineOs, { version, imageRepository }: RuntimeInput): readonly (MachineFile | MachineLink)[] {
+    const pause = version.images(imageRepository).find((image) => image.includes('/pause:')) ?? version.pauseImage;
+    const { type, options } = this._source;
+    switch (type) {
+      case 'crio':
+        return crioFiles(options, pause);
+      case 'containerd':
+        return containerdFiles({ ...options, version: oldestVersion(options.version, os) }, pause);
+      case 'package':
+        return packagedContainerdFiles(options, pause);
+      case 'release':
+        return containerdFiles({ ...options, version: options.containerd.version }, pause);
+    }
+  }
+
+  /** Sets the proxy of the installer and of other units, and returns the variables for the runtime's own unit. */
+  private addProxy(
+    machine: IMachine,
+    { noProxy, proxyClients = [] }: RuntimeInput,
+    hasDownloads: boolean,
+  ): Readonly<Record<string, string>> | undefined {
+    const { proxy } = this._source.options;
+    if (proxy === undefined) return undefined;
+    const direct = [...new Set([...noProxy, ...(proxy.noProxy ?? [])])].join(',');
+    const variables = { HTTP_PROXY: proxy.url, HTTPS_PROXY: proxy.url, ...(direct !== '' && { NO_PROXY: direct }) };
+    requestProxy(machine, { url: proxy.url, noProxy: direct });
+    for (const unit of new Set([...proxyClients, ...(hasDownloads ? [DOWNLOAD_UNIT] : [])])) {
+      if (unit === DOWNLOAD_UNIT && machine.os.setup === 'installer') continue;
+      // curl reads this variable only in lower case.
+      const Environment = unit === DOWNLOAD_UNIT ? { ...variables, http_proxy: proxy.url } : variables;
+      machine.addDropIn(new SystemdDropIn({ of: unit, name: '40-proxy', service: { Environment } }));
+    }
+    return variables;
+  }
+}
+
+/** A ContainerRuntime among props. */
+export const CONTAINER_RUNTIME: Shape<ContainerRuntime> = instance(
+  'a ContainerRuntime, for example ContainerRuntime.crio()',
+  (value) => ContainerRuntime.isContainerRuntime(value),
+);
+
+// Of the packages of CRI-O, podman and containerd. Some images have a few of them.
+const IMAGE_NETWORKS = [
+  ...['10-containerd-net.conflist', '10-crio-bridge.conf', '10-crio-bridge.conflist', '11-crio-ipv4-bridge.conflist'],
+  ...['87-podman-bridge.conflist', '100-crio-bridge.conf', '100-crio-bridge.conflist'],
+];
+const REMOVE_NETWORKS = SystemdCommand.of(['rm', '-f', ...IMAGE_NETWORKS.map((name) => `/etc/cni/net.d/${name}`)]);
+
+/** The unit of Flatcar names a file in /usr. Its documentation replaces the command so. */
+const FLATCAR_CONFIG: MachineFile = {
+  path: '/etc/systemd/system/containerd.service.d/10-use-custom-config.conf',
+  overwrite: true,
+  contents: '[Service]\nExecStart=\nExecStart=/usr/bin/containerd\n',
+  mode: 0o644,
+};
+
+/** containerd rejects the config format of a later version, and reads that of an earlier one. */
+function oldestVersion(version: string, { contains: { containerd } }: MachineOs): string {
+  return typeof containerd === 'string' && isAtLeast(version, containerd) ? containerd : version;
+}
+
+function versionFaults(property: string, version: string): readonly ShapeFault[] {
+  const [major = 0, minor = 0] = version.split('.').map(Number);
+  if (major === 2 || (major === 1 && minor >= 6)) return [];
+  const message = 'this version of containerd cannot be set up for Kubernetes';
+  return [fault(HOST.unknownContainerd, property, message, { given: version, allowed: '1.6, 1.7 and 2.x' })];
+}

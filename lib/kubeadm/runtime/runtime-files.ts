@@ -1,0 +1,190 @@
+import { SecretValue } from '../../core/secrets/secret-value';
+import { certificatesIn, isCertificates } from '../../core/values/certificate';
+import { withoutByteOrderMark } from '../../core/values/saved-text';
+import { FileText } from '../../machine/entries/file-text';
+import type { MachineFile, MachineLink } from '../../machine/entries/files';
+import selectConfig from '../installer/select-containerd-config.sh';
+import type {
+  ContainerdOptions,
+  ContainerRuntimeOptions,
+  CrioOptions,
+  RegistryLogin,
+  RegistryMirror,
+} from './runtime-options';
+
+/** Where Pod networks put their plugins. /usr is read-only on the hosts. */
+export const PLUGINS = '/opt/cni/bin';
+/** Where CRI-O also looks for plugins by default. */
+export const CRIO_PLUGINS = '/usr/libexec/cni';
+const NETWORKS = '/etc/cni/net.d';
+const CRIO_LOGINS = '/etc/crio/auth.json';
+const STORAGE_PATHS = { runroot: '/run/containers/storage', graphroot: '/var/lib/containers/storage' };
+
+/** The files of CRI-O. */
+export function crioFiles(options: CrioOptions, pauseImage: string): readonly (MachineFile | MachineLink)[] {
+  const { pluginDirectory = CRIO_PLUGINS, mirrors = [], storageDriver } = options;
+  const accounts = mirrors.filter(({ login }) => login !== undefined);
+  const crio = {
+    // The image's options are for its own driver, and another one rejects them.
+    ...(storageDriver !== undefined && { storage_driver: storageDriver, storage_option: [] }),
+    runtime: { cgroup_manager: 'systemd' },
+    image: {
+      pause_image: pauseImage,
+      ...(accounts.length > 0 && { global_auth_file: CRIO_LOGINS, pause_image_auth_file: CRIO_LOGINS }),
+    },
+    network: { network_dir: NETWORKS, plugin_dirs: [...new Set([PLUGINS, pluginDirectory])] },
+  };
+  const registries = byRegistry(mirrors).map(([location, copies]) => ({
+    location,
+    mirror: copies.map(({ mirror, plainHttp = false }) => ({ location: mirror, insecure: plainHttp })),
+  }));
+  return [
+    file('/etc/crio/crio.conf.d/50-kubernetes.conf', { crio }),
+    // podman loads image archives into the same store.
+    ...(storageDriver === undefined
+      ? []
+      : [file('/etc/containers/storage.conf', { storage: { driver: storageDriver, ...STORAGE_PATHS } })]),
+    ...(registries.length === 0
+      ? []
+      : [file('/etc/containers/registries.conf.d/50-mirrors.conf', { registry: registries })]),
+    ...mirrors.flatMap(({ mirror, ca }): readonly (MachineFile | MachineLink)[] => {
+      if (ca === undefined) return [];
+      const path = `/etc/containers/certs.d/${hostOf(mirror)}/ca.crt`;
+      return [isCertificates(ca) ? caFile(path, ca) : { path, target: ca, overwrite: true }];
+    }),
+    ...(accounts.length === 0
+      ? []
+      : [
+          fileWithLogins(CRIO_LOGINS, accounts, (basic) =>
+            FileText.json({ auths: Object.fromEntries(accounts.map((one) => [one.mirror, { auth: basic(one) }])) }),
+          ),
+        ]),
+  ];
+}
+
+/** The files of containerd. */
+export function containerdFiles({ version, mirrors }: ContainerdOptions, pauseImage: string): readonly MachineFile[] {
+  return [
+    file('/etc/containerd/config.toml', containerdConfig(version, pauseImage)),
+    ...containerdMirrorFiles(mirrors),
+  ];
+}
+
+/** The script that gives a packaged containerd the config for its version. */
+export const SELECT_CONFIG = '/etc/kvorum/containerd/select-config.sh';
+
+/** The files of a containerd whose version is known only on the host: a config in each format, and the script that selects one. */
+export function packagedContainerdFiles(
+  { mirrors }: ContainerRuntimeOptions,
+  pauseImage: string,
+): readonly MachineFile[] {
+  const versions = { '1': '1.7', '2.0': '2.0', '2': '2.1' };
+  return [
+    ...Object.entries(versions).map(([name, version]) =>
+      file(`/etc/kvorum/containerd/config-${name}.toml`, containerdConfig(version, pauseImage)),
+    ),
+    { path: SELECT_CONFIG, overwrite: true, contents: selectConfig, mode: 0o755 },
+    ...containerdMirrorFiles(mirrors),
+  ];
+}
+
+function containerdMirrorFiles(mirrors: readonly RegistryMirror[] = []): readonly MachineFile[] {
+  const hosts = byRegistry(mirrors).map(([registry, copies]) =>
+    fileWithLogins(`${REGISTRIES}/${registry}/hosts.toml`, copies, (basic) =>
+      FileText.toml({ host: Object.fromEntries(copies.map((one) => hostEntry(one, basic(one)))) }),
+    ),
+  );
+  const cas = mirrors.flatMap(({ mirror, ca = '' }) => (isCertificates(ca) ? [caFile(containerdCa(mirror), ca)] : []));
+  return [...hosts, ...cas];
+}
+
+const REGISTRIES = '/etc/containerd/certs.d';
+
+function containerdConfig(version: string, pauseImage: string): Readonly<Record<string, unknown>> {
+  const [major = 0, minor = 0] = version.split('.').map(Number);
+  const containerd = {
+    runtimes: { runc: { runtime_type: 'io.containerd.runc.v2', options: { SystemdCgroup: true } } },
+  };
+  const registry = { config_path: REGISTRIES };
+  if (major === 1) {
+    const cni = { bin_dir: PLUGINS, conf_dir: NETWORKS };
+    return {
+      version: 2,
+      plugins: { 'io.containerd.grpc.v1.cri': { sandbox_image: pauseImage, cni, containerd, registry } },
+    };
+  }
+  // bin_dirs exists since 2.1, and 2.4 no longer reads bin_dir.
+  const cni = { ...(major === 2 && minor === 0 ? { bin_dir: PLUGINS } : { bin_dirs: [PLUGINS] }), conf_dir: NETWORKS };
+  return {
+    version: 3,
+    plugins: {
+      'io.containerd.cri.v1.images': { pinned_images: { sandbox: pauseImage }, registry },
+      'io.containerd.cri.v1.runtime': { cni, containerd },
+    },
+  };
+}
+
+/** containerd asks `/v2/` of a host, unless its URL has a path of its own. */
+function hostEntry(
+  { mirror, plainHttp, ca }: RegistryMirror,
+  basic: string | undefined,
+): [url: string, settings: object] {
+  const scheme = plainHttp === true ? 'http' : 'https';
+  const [host = '', ...path] = mirror.split('/');
+  const settings = {
+    capabilities: ['pull', 'resolve'],
+    ...(ca !== undefined && { ca: isCertificates(ca) ? containerdCa(mirror) : ca }),
+    // Logins in config.toml are deprecated, and hosts.toml has no other word for one.
+    ...(basic !== undefined && { header: { Authorization: `Basic ${basic}` } }),
+  };
+  return path.length === 0
+    ? [`${scheme}://${host}`, settings]
+    : [`${scheme}://${host}/v2/${path.join('/')}`, { ...settings, override_path: true }];
+}
+
+function hostOf(mirror: string): string {
+  return mirror.split('/')[0]!;
+}
+
+/** There it also counts for images that name the mirror itself. */
+function containerdCa(mirror: string): string {
+  return `${REGISTRIES}/${hostOf(mirror)}/ca.crt`;
+}
+
+function caFile(path: string, pem: string): MachineFile {
+  return { path, overwrite: true, contents: certificatesIn(pem).join(''), mode: 0o644 };
+}
+
+/**
+ * A file that is a secret if one of its mirrors has a login.
+ *
+ * @param render Its argument gives the login of a mirror in the form of HTTP's basic authentication.
+ */
+function fileWithLogins(
+  path: string,
+  mirrors: readonly RegistryMirror[],
+  render: (basic: (mirror: RegistryMirror) => string | undefined) => string,
+): MachineFile {
+  const accounts = mirrors.filter(({ login }) => login !== undefined);
+  if (accounts.length === 0) return { path, overwrite: true, contents: render(() => undefined), mode: 0o644 };
+  const logins = accounts.map(({ login }) => basicLogin(login!));
+  const contents = SecretValue.combine(logins, (values) => render((mirror) => values[accounts.indexOf(mirror)]));
+  return { path, overwrite: true, contents, mode: 0o600 };
+}
+
+function basicLogin({ username, password }: RegistryLogin): SecretValue {
+  // The placeholder names the user, so that a plan shows another one.
+  const step = `login:${encodeURIComponent(username)}`;
+  return password
+    .transformed(step, (value) => `${username}:${withoutByteOrderMark(value).replace(/\r?\n$/, '')}`)
+    .base64();
+}
+
+function byRegistry(mirrors: readonly RegistryMirror[]): readonly (readonly [string, readonly RegistryMirror[]])[] {
+  const registries = [...new Set(mirrors.map(({ registry }) => registry))];
+  return registries.map((name) => [name, mirrors.filter(({ registry }) => registry === name)]);
+}
+
+function file(path: string, contents: Readonly<Record<string, unknown>>): MachineFile {
+  return { path, overwrite: true, contents: FileText.toml(contents), mode: 0o644 };
+}

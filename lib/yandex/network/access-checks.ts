@@ -1,0 +1,33 @@
+import { fault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { SecretValue } from '../../core/secrets/secret-value';
+import { validateLogins } from '../../machine/cloud-init/user-data';
+import type { ClusterContext } from '../../roles/cluster-context';
+import type { ConfiguredHost } from '../../roles/plans';
+import { CLOUD } from '../codes';
+import type { YandexCloudProps } from '../yandex-cloud-props';
+import type { SecurityGroups } from './security-groups';
+import { SSH_PORT } from './security-groups';
+
+/** Reports machines that the operator cannot log in to, and keys that others can read. It runs at synth, when all parts are known. */
+export function validateAccess(
+  context: ClusterContext,
+  { os, backend }: YandexCloudProps,
+  machines: readonly ConfiguredHost[],
+  groups: SecurityGroups,
+): readonly ShapeFault[] {
+  const configs = machines.map(({ config }) => config);
+  const problems = [...validateLogins(configs)];
+  // The workers allow all traffic from the masters, so a master can be their jump host.
+  if ((os.setup === 'installer' || context._hasRunbooks === true) && !groups.masters._isOpen(SSH_PORT)) {
+    const blocked = os.setup === 'installer' ? 'hosts/apply.sh cannot install them' : 'no runbook can work';
+    problems.push(fault(CLOUD.noSsh, 'infrastructure.sshClients', `the masters allow no SSH, so ${blocked}`));
+  }
+  if (os.setup === 'ignition' && configs.some((config) => SecretValue.isSecretValue(config.ignition()))) {
+    const message = 'every Pod can read the Ignition config of its host, with keys of the cluster, from the metadata';
+    problems.push(fault(CLOUD.keysInMetadata, 'infrastructure.os', message, { given: os.name }));
+    if (backend === undefined)
+      problems.push(fault(CLOUD.localState, 'infrastructure.backend', 'the stacks have no backend'));
+  }
+  return problems;
+}

@@ -1,0 +1,95 @@
+import { Construct } from 'constructs';
+
+import { checkedProps } from '../../core/schema/props';
+import type { Shape } from '../../core/schema/shape';
+import { instance, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { setStateAddress } from '../../terraform/state-address';
+import { checkRuleCount } from '../bindings/vpc/security-group-limits';
+import { VpcSecurityGroup } from '../bindings/vpc/vpc-security-group';
+import { VpcSecurityGroupRule } from '../bindings/vpc/vpc-security-group-rule';
+import type { VpcSecurityRule } from '../bindings/vpc/vpc-security-rule';
+import type { SecurityRule } from './security-rule';
+import { SecurityRuleTarget, TARGET } from './security-rule';
+
+type Ports = number | readonly [first: number, last: number];
+
+const isPort = (value: unknown): boolean => Number.isInteger(value) && Number(value) > 0 && Number(value) < 65536;
+const PORTS: Shape<Ports> = instance('a port from 1 to 65535, or the first and the last one', (value) =>
+  Array.isArray(value) ? value.length === 2 && value.every(isPort) : isPort(value),
+);
+
+/** The table of a rule. */
+export const RULE = object<SecurityRule>({
+  name: required(text({ pattern: /^[a-z][-a-z0-9]{0,40}$/, form: 'lower-case letters, digits and hyphens' })),
+  from: required(TARGET),
+  protocol: required(oneOf<'ANY' | 'TCP' | 'UDP' | 'ICMP'>(['ANY', 'TCP', 'UDP', 'ICMP'])),
+  ports: optional(PORTS),
+});
+
+/**
+ * A security group for machines of a cluster. It allows all outbound traffic; rules define the inbound traffic.
+ *
+ * It creates a VpcSecurityGroup, and a VpcSecurityGroupRule for each rule, so that a plan shows only the rules that
+ * change.
+ */
+export class ClusterSecurityGroup extends Construct {
+  /** ID of the group in the cloud. */
+  public readonly id: string;
+  private readonly inbound: SecurityRule[] = [];
+
+  /** @internal */
+  public constructor(
+    scope: Construct,
+    id: string,
+    private readonly props: { readonly name: string; readonly networkId: string },
+  ) {
+    super(scope, id);
+    const { name, networkId } = props;
+    const group = new VpcSecurityGroup(this, 'Resource', { name, networkId });
+    setStateAddress(group, name);
+    this.id = group.id;
+    checkRuleCount(this, () => this.node.children.filter((child) => child !== group).length);
+    this.add('egress', { name: 'everybody', from: SecurityRuleTarget.networks('0.0.0.0/0'), protocol: 'ANY' });
+  }
+
+  /**
+   * Adds a rule for inbound traffic.
+   *
+   * @throws KV12xx, KV7007 with all faults in one error, KV7101 when the group has a rule of this name.
+   */
+  public allow(rule: SecurityRule): void {
+    const checked = checkedProps(this.node.path, RULE, rule);
+    this.add('ingress', checked);
+    this.inbound.push(checked);
+  }
+
+  /**
+   * Whether a rule opens a TCP port to something other than the group itself.
+   *
+   * @internal
+   */
+  public _isOpen(port: number): boolean {
+    return this.inbound.some(({ from, protocol, ports = [1, 65535] }) => {
+      const [first, last] = typeof ports === 'number' ? [ports, ports] : ports;
+      const isExternal = from._fields().predefinedTarget === undefined;
+      return isExternal && (protocol === 'TCP' || protocol === 'ANY') && first <= port && port <= last;
+    });
+  }
+
+  private add(direction: 'ingress' | 'egress', { name, from, protocol, ports }: SecurityRule): void {
+    const made = new VpcSecurityGroupRule(this, `${direction}-${name}`, {
+      ...{ securityGroupBinding: this.id, direction, protocol, description: name },
+      ...from._fields(),
+      ...portsOf(ports),
+    });
+    setStateAddress(made, `${this.props.name}-${direction}-${name}`);
+  }
+}
+
+/** A range of one port is written as a port: the provider reads it back as one. */
+function portsOf(ports: Ports | undefined): Partial<VpcSecurityRule> {
+  if (ports === undefined) return {};
+  if (typeof ports === 'number') return { port: ports };
+  const [fromPort, toPort] = ports;
+  return fromPort === toPort ? { port: fromPort } : { fromPort, toPort };
+}

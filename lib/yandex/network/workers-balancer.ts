@@ -1,0 +1,92 @@
+import type { Construct } from 'constructs';
+
+import { CORE } from '../../core/errors/codes';
+import { fault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/schema/check-shape';
+import { integer, list, object, optional, required, text } from '../../core/schema/shape';
+import { IPV4_FORM, NETWORK_FORM } from '../../core/values/ip';
+import { setStateAddress } from '../../terraform/state-address';
+import { LbNetworkLoadBalancer } from '../bindings/lb-network-load-balancer';
+import { LbTargetGroup } from '../bindings/lb-target-group';
+import type { ClusterSecurityGroup } from './cluster-security-group';
+import { SecurityRuleTarget } from './security-rule';
+import type { YandexSubnet } from './yandex-subnet';
+
+/** A TCP port of the load balancer in front of the workers. */
+export interface YandexBalancedPort {
+  /** The port for clients, for example 443. */
+  readonly port: number;
+  /** The port on the workers: a NodePort, or a port of the host. */
+  readonly targetPort: number;
+}
+
+/** A load balancer with a public address in front of the workers, for example for an ingress controller. */
+export interface YandexWorkersBalancer {
+  /** The ports. A worker gets connections as long as it accepts them on the first `targetPort`. */
+  readonly ports: readonly YandexBalancedPort[];
+  /** Networks from which clients come; `0.0.0.0/0` means everybody. The target ports are opened to them. */
+  readonly clients: readonly string[];
+  /**
+   * The public address, a reserved one.
+   *
+   * @default - the cloud chooses one
+   */
+  readonly publicAddress?: string;
+}
+
+const PORT = required(integer({ min: 1, max: 32767 }));
+
+/** The table of `YandexWorkersBalancer`. */
+export const WORKERS_BALANCER = object<YandexWorkersBalancer>({
+  ports: required(list(object<YandexBalancedPort>({ port: PORT, targetPort: PORT }), { minItems: 1, maxItems: 10 })),
+  clients: required(list(text(NETWORK_FORM), { minItems: 1 })),
+  publicAddress: optional(text(IPV4_FORM)),
+});
+
+/** Ports that two listeners have. */
+export function balancerFaults(balancer: YandexWorkersBalancer | undefined): readonly ShapeFault[] {
+  return (balancer?.ports ?? []).flatMap((one, i, all) =>
+    (['port', 'targetPort'] as const)
+      .filter((key) => all.findIndex((other) => other[key] === one[key]) < i)
+      .map((key) =>
+        fault(CORE.wrongFormat, `workers.balancer.ports[${i}].${key}`, 'the port is there twice', {
+          given: `${one[key]}`,
+          fix: 'choose another port',
+        }),
+      ),
+  );
+}
+
+/** Makes the load balancer, and lets its clients and its health checks through the group of the workers. */
+export function balanceWorkers(
+  stack: Construct,
+  cluster: string,
+  { ports, clients, publicAddress }: YandexWorkersBalancer,
+  workers: readonly { readonly subnet: YandexSubnet; readonly address: string }[],
+  group: ClusterSecurityGroup,
+): void {
+  const name = `${cluster}-workers`;
+  const checked = ports[0]!.targetPort;
+  const target = workers.map(({ subnet, address }) => ({ subnetId: subnet.id, address }));
+  const targets = new LbTargetGroup(stack, 'workers-targets', { name, target });
+  setStateAddress(targets, name);
+  const balancer = new LbNetworkLoadBalancer(stack, 'workers-balancer', {
+    name,
+    type: 'external',
+    listener: ports.map((one) => ({
+      name: `port-${one.port}`,
+      ...one,
+      protocol: 'tcp',
+      externalAddressSpec: { address: publicAddress },
+    })),
+    attachedTargetGroup: [
+      { targetGroupId: targets.id, healthcheck: [{ name: 'workers', tcpOptions: { port: checked } }] },
+    ],
+  });
+  setStateAddress(balancer, name);
+  group.allow({ name: 'health-checks', from: SecurityRuleTarget.healthChecks(), protocol: 'TCP', ports: checked });
+  // The load balancer does not change where connections come from.
+  const from = SecurityRuleTarget.networks(...clients);
+  for (const { targetPort } of ports)
+    group.allow({ name: `balanced-${targetPort}`, from, protocol: 'TCP', ports: targetPort });
+}
