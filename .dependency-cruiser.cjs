@@ -1,7 +1,8 @@
 // Which module may import which, types as well. Everything may import core and topology; nothing else is allowed. A folder of a
 // module with a row has that row alone. docs/architecture.md says why.
 const MODULES = {
-  core: [],
+  i18n: [],
+  core: ['i18n'],
   topology: ['core'],
   yaml: [],
   systemd: [],
@@ -9,25 +10,27 @@ const MODULES = {
   audit: ['yaml'],
   etcd: ['systemd'],
   machine: ['systemd', 'yaml'],
-  runbooks: ['etcd/version'],
+  runbooks: ['i18n', 'etcd/version'],
   changes: ['yaml', 'runbooks'],
-  picture: ['changes/cluster-record', 'changes/stored-values'],
+  picture: ['changes/lock'],
   'etcd/runbooks': ['etcd/version', 'runbooks'],
   'kubeadm/runbooks': ['etcd/version', 'etcd/of-kubernetes', 'runbooks'],
   'deckhouse/runbooks': ['etcd/version', 'runbooks'],
   // Hosts are described by groups, whose options are those of the distribution that has groups.
   roles: ['audit', 'etcd', 'machine', 'runbooks', 'changes', 'deckhouse/kinds'],
-  balancer: ['systemd', 'machine', 'changes/stored-values', 'roles'],
+  balancer: ['systemd', 'machine', 'changes/lock', 'roles'],
   deckhouse: ['audit', 'etcd', 'runbooks', 'changes', 'roles', 'yandex/facts'],
   kubeadm: ['yaml', 'audit', 'etcd', 'systemd', 'machine', 'runbooks', 'changes', 'roles', 'balancer'],
   // What every infrastructure has in common that is made by Terraform.
-  terraform: ['machine', 'roles'],
-  yandex: ['machine', 'changes/stored-values', 'roles', 'balancer', 'terraform'],
+  terraform: ['machine', 'changes', 'roles'],
+  yandex: ['machine', 'changes', 'roles', 'balancer', 'terraform'],
   libvirt: ['systemd', 'machine', 'runbooks', 'changes', 'roles', 'balancer'],
   'libvirt/runbooks': ['runbooks'],
-  cluster: ['app', 'audit', 'etcd', 'machine', 'roles', 'runbooks', 'changes', 'picture', 'deckhouse'],
+  // The comparison of `changes` with the rules of all platforms.
+  plan: ['changes', 'runbooks', '(deckhouse|kubeadm|libvirt|terraform|yandex)/changes'],
+  cluster: ['app', 'audit', 'etcd', 'machine', 'roles', 'runbooks', 'changes', 'plan', 'picture', 'deckhouse'],
   // The runbooks of all platforms under the names of one subpath.
-  operations: ['runbooks', 'changes', 'etcd/runbooks', 'etcd/version', 'kubeadm/runbooks', 'deckhouse/runbooks'],
+  operations: ['runbooks', 'changes', 'plan', 'etcd/version', '(etcd|kubeadm|deckhouse)/runbooks'],
   existing: ['yaml', 'audit', 'machine', 'balancer', 'deckhouse', 'kubeadm'],
   // Entries of subpaths whose names went elsewhere. Only the root imports it.
   former: ['etcd', 'roles', 'deckhouse'],
@@ -36,8 +39,8 @@ const MODULES = {
 const layers = Object.entries(MODULES).map(([module, others]) => {
   const allowed = [
     module,
-    ...(module === 'core' ? [] : ['core']),
-    ...(module === 'core' || module === 'topology' ? [] : ['topology']),
+    ...(['i18n', 'core'].includes(module) ? [] : ['core']),
+    ...(['i18n', 'core', 'topology'].includes(module) ? [] : ['topology']),
     ...others,
   ];
   const folders = Object.keys(MODULES).filter((other) => other.startsWith(`${module}/`));
@@ -50,8 +53,8 @@ const layers = Object.entries(MODULES).map(([module, others]) => {
   };
 });
 
-// A folder that nobody has put into the table would have no rule. The command and the root may import everything.
-const known = `^lib/((${Object.keys(MODULES).join('|')}|cli)/|index\\.ts$)`;
+// A folder that nobody has put into the table would have no rule. The command, its tools and the root may import everything.
+const known = `^lib/((${Object.keys(MODULES).join('|')}|tools|cli)/|index\\.ts$)`;
 const unknown = { path: '^lib/', pathNot: known };
 const isNoModule = { comment: 'every folder of lib/ must be in the table of modules', severity: 'error' };
 
@@ -70,7 +73,7 @@ module.exports = {
     {
       name: 'nobody-imports-the-root',
       severity: 'error',
-      from: { pathNot: '^lib/cli/' },
+      from: { pathNot: '^lib/(cli|tools)/' },
       to: { path: '^lib/index\\.ts$' },
     },
     {

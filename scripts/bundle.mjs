@@ -57,7 +57,8 @@ function loadsAtOnce(file, seen = new Set()) {
   return importsOf(file, 'import-statement').some(({ path }) => loadsAtOnce(path, seen));
 }
 const apart = modules.filter((module) => loadsAtOnce(`lib/${module}/index.ts`));
-const outOf = (file) => file.slice('lib/'.length, -'.ts'.length);
+// All files of the command are two levels below the package, where lib/tools/package-manifest.ts expects to be.
+const outOf = (file) => file.slice('lib/'.length, -'.ts'.length).replace('cli/commands/', 'cli/');
 const entries = new Set([...lazy, ...apart.map((module) => `lib/${module}/index.ts`)]);
 
 /** Leaves a file that is required at its first use in the output of its entry. */
@@ -112,8 +113,8 @@ const codesAsData = {
     }),
 };
 // These commands have files of their own: no other one reads the codes, the rules or the constructs.
-const CHECK = 'lib/cli/check.ts';
-const large = ['lib/cli/explain.ts', CHECK, 'lib/cli/import.ts', 'lib/cli/diff.ts'];
+const CHECK = 'lib/cli/commands/check.ts';
+const large = ['lib/cli/commands/explain.ts', CHECK, 'lib/cli/commands/import.ts', 'lib/cli/commands/diff.ts'];
 // What most folders do not have, `check` does not read either.
 large.push(
   'lib/existing/check/balancers.ts',
@@ -134,7 +135,7 @@ const onlyCheck = {
   name: 'only-check',
   setup: ({ onResolve }) =>
     onResolve({ filter: /^\.\// }, ({ kind, path, importer }) =>
-      kind === 'require-call' && importer === join(root, 'lib/cli/run.ts') && path !== './check'
+      kind === 'require-call' && importer === join(root, 'lib/cli/run.ts') && path !== './commands/check'
         ? { path: '#build/cli/commands.js', external: true }
         : undefined,
     ),
@@ -144,7 +145,7 @@ const check = await build({
   outdir: undefined,
   outfile: join(output, 'cli/check.js'),
   stdin: {
-    contents: "export { check } from './check';\nexport { start } from './start';",
+    contents: "export { check } from './commands/check';\nexport { start } from './start';",
     resolveDir: join(root, 'lib/cli'),
   },
   plugins: [onlyCheck, outside(new Set([...large.filter((file) => file !== CHECK), 'lib/core/russian-codes.ts']))],

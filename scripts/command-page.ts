@@ -1,8 +1,8 @@
 /** `docs/commands.md`, made of the table of commands. */
-import { ALL, GLOBAL_OPTIONS } from '../lib/cli/command-table';
-import type { Command } from '../lib/cli/command';
+import type { Command } from '../lib/cli/args/command';
+import { ALL, GLOBAL_OPTIONS } from '../lib/cli/args/command-table';
 import { EXIT, EXIT_CODES } from '../lib/cli/exit-codes';
-import { optionRows, sentences, usage } from '../lib/cli/help';
+import { optionRows, sentences, usage } from '../lib/cli/output/help';
 
 const cell = (text: string): string => text.replaceAll('|', '\\|');
 

@@ -58,7 +58,7 @@ function update(program) {
     const [json, plan, accept] = [['plan', '--json'], ['plan'], ['accept']].map((args) => kvorum(...args, ...options));
     return { lock, json, plan, accept, accepted: readFileSync(lock, 'utf8') };
   });
-  const hasOtherInput = require('../lib/cli/program-digest.ts').digestOfProgram() === undefined;
+  const hasOtherInput = require('../lib/tools/project/program-digest.ts').digestOfProgram() === undefined;
   return { outcome, hasOtherInput, apps: results };
 }
 

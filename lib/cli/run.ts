@@ -1,29 +1,29 @@
 import { KvorumError } from '../core/errors/error';
-import type * as Accept from './accept';
-import type * as Audit from './audit';
-import type * as Butane from './butane';
-import type * as Check from './check';
-import { CommandFault, meant, UsageError } from './command-faults';
-import type { CommandName } from './command-table';
-import { ALL, GLOBAL_OPTIONS } from './command-table';
-import type * as Completion from './completion';
-import type * as Diff from './diff';
+import { packageVersion } from '../tools/package-manifest';
+import { CommandFault, meant, UsageError } from '../tools/system/errors';
+import type { TextSink } from '../tools/system/text-sink';
+import { readable } from '../tools/system/text-sink';
+import type { CommandName } from './args/command-table';
+import { ALL, GLOBAL_OPTIONS } from './args/command-table';
+import type { Given } from './args/parse';
+import { parse } from './args/parse';
+import type * as Accept from './commands/accept';
+import type * as Audit from './commands/audit';
+import type * as Butane from './commands/butane';
+import type * as Check from './commands/check';
+import type * as Completion from './commands/completion';
+import type * as Diff from './commands/diff';
+import type * as Explain from './commands/explain';
+import type * as Graph from './commands/graph';
+import type * as Ignition from './commands/ignition';
+import type * as Import from './commands/import';
+import type * as Init from './commands/init';
+import type * as Kubeconfig from './commands/kubeconfig';
+import type * as Plan from './commands/plan';
+import type * as Secrets from './commands/secrets';
+import type * as Verify from './commands/verify';
 import { EXIT } from './exit-codes';
-import type * as Explain from './explain';
-import type * as Graph from './graph';
-import { helpOf, overview, usage } from './help';
-import type * as Ignition from './ignition';
-import type * as Import from './import';
-import type * as Init from './init';
-import type * as Kubeconfig from './kubeconfig';
-import { packageVersion } from './package-manifest';
-import type { Given } from './parse';
-import { parse } from './parse';
-import type * as Plan from './plan';
-import type * as Secrets from './secrets';
-import type { TextSink } from './text-sink';
-import { readable } from './text-sink';
-import type * as Verify from './verify';
+import { helpOf, overview, usage } from './output/help';
 
 /** An exit code; a promise of it from commands that run other programs. */
 type Code = number | Promise<number>;
@@ -32,23 +32,23 @@ type Handler<N extends CommandName> = (given: Given<N>, out: TextSink, err: Text
 // Each command loads what it needs: a check of a policy in a hook must not wait for the whole library.
 /* eslint-disable @typescript-eslint/no-require-imports */
 const HANDLERS: { readonly [N in Exclude<CommandName, 'butane'>]: () => Handler<N> } = {
-  init: () => (require('./init') as typeof Init).init,
-  check: () => (require('./check') as typeof Check).check,
-  import: () => (require('./import') as typeof Import).importCluster,
-  explain: () => (require('./explain') as typeof Explain).explain,
-  plan: () => (require('./plan') as typeof Plan).plan,
-  diff: () => (require('./diff') as typeof Diff).diff,
-  accept: () => (require('./accept') as typeof Accept).accept,
-  verify: () => (require('./verify') as typeof Verify).verify,
-  kubeconfig: () => (require('./kubeconfig') as typeof Kubeconfig).kubeconfig,
-  graph: () => (require('./graph') as typeof Graph).graph,
-  'audit check': () => (require('./audit') as typeof Audit).checkPolicy,
-  'audit explain': () => (require('./audit') as typeof Audit).explainRequest,
-  'ignition validate': () => (require('./ignition') as typeof Ignition).validate,
-  'ignition merge': () => (require('./ignition') as typeof Ignition).merge,
-  'secrets init': () => (require('./secrets') as typeof Secrets).init,
-  'secrets check': () => (require('./secrets') as typeof Secrets).check,
-  completion: () => (require('./completion') as typeof Completion).completion,
+  init: () => (require('./commands/init') as typeof Init).init,
+  check: () => (require('./commands/check') as typeof Check).check,
+  import: () => (require('./commands/import') as typeof Import).importCluster,
+  explain: () => (require('./commands/explain') as typeof Explain).explain,
+  plan: () => (require('./commands/plan') as typeof Plan).plan,
+  diff: () => (require('./commands/diff') as typeof Diff).diff,
+  accept: () => (require('./commands/accept') as typeof Accept).accept,
+  verify: () => (require('./commands/verify') as typeof Verify).verify,
+  kubeconfig: () => (require('./commands/kubeconfig') as typeof Kubeconfig).kubeconfig,
+  graph: () => (require('./commands/graph') as typeof Graph).graph,
+  'audit check': () => (require('./commands/audit') as typeof Audit).checkPolicy,
+  'audit explain': () => (require('./commands/audit') as typeof Audit).explainRequest,
+  'ignition validate': () => (require('./commands/ignition') as typeof Ignition).validate,
+  'ignition merge': () => (require('./commands/ignition') as typeof Ignition).merge,
+  'secrets init': () => (require('./commands/secrets') as typeof Secrets).init,
+  'secrets check': () => (require('./commands/secrets') as typeof Secrets).check,
+  completion: () => (require('./commands/completion') as typeof Completion).completion,
   help:
     () =>
     ({ words }, out, err) => {
@@ -58,7 +58,7 @@ const HANDLERS: { readonly [N in Exclude<CommandName, 'butane'>]: () => Handler<
       return EXIT.fine;
     },
 };
-const butane = (): typeof Butane.butane => (require('./butane') as typeof Butane).butane;
+const butane = (): typeof Butane.butane => (require('./commands/butane') as typeof Butane).butane;
 /* eslint-enable @typescript-eslint/no-require-imports */
 
 const OPTIONS = Object.keys(GLOBAL_OPTIONS).map((name) => `--${name}`);

@@ -15,8 +15,8 @@ import { mapOf } from '../picture/cluster-map';
 import { topologySvg } from '../picture/topology-svg';
 import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
-import { changesModule } from './changes-module';
 import type { EarlierRuns } from './earlier-runs';
+import { planModule } from './plan-module';
 import type { RecordedCluster } from './record';
 import { recordOf } from './record';
 
@@ -45,7 +45,7 @@ export function watchChanges(cluster: RecordedCluster, plans: readonly (Plan | R
     watchUnguarded(cluster);
     return;
   }
-  const { ClusterChanges } = changesModule();
+  const { ClusterChanges } = planModule();
   let changes = new ClusterChanges(folder, deployed, deployed, plans);
   // It comes before the files and the checks of a synth.
   reviseManifests(chart, () => {
@@ -76,7 +76,7 @@ function watchUnguarded(cluster: RecordedCluster): void {
   const before = mastersAt(join(kvorumOutdir, folder, 'shape.json'), folder);
   if (before <= masters) return;
   const details = { message: `${before} masters at the last synth, ${masters} now`, property: 'replicas' };
-  Findings.of(chart).report(changesModule().CHANGES.fewerMasters, details);
+  Findings.of(chart).report(planModule().CHANGES.fewerMasters, details);
 }
 
 /** The number of masters in the record of an earlier synth; 0 without one. The next synth writes it anew, whatever it is. */
@@ -94,7 +94,7 @@ function mastersAt(path: string, name: string): number {
 
 /** Whether the program wants changes to be written at once: it has acknowledged that they wait. */
 function takesOver(chart: IConstruct): boolean {
-  const { code } = changesModule().CHANGES.pending;
+  const { code } = planModule().CHANGES.pending;
   return chart.node.scopes.some((scope) =>
     Findings.of(scope)
       ._acknowledgements()
@@ -137,7 +137,7 @@ function lockOf({ node: { root } }: IConstruct): KnownLock | undefined {
   const { lockFile } = root as { readonly lockFile?: unknown };
   // Most programs have none, and need not load the module for it.
   if (typeof lockFile !== 'string' || !existsSync(lockFile)) return undefined;
-  const lock = changesModule().Lock.read(lockFile);
+  const lock = planModule().Lock.read(lockFile);
   if (lock === undefined) return undefined;
   const found = { lock, known: new Set<string>(), unknown: new Map<string, ClusterRecord['hosts']>() };
   locks.set(root, found);

@@ -7,8 +7,8 @@ import type { RunbookFile } from '../runbooks/file';
 import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
 import { isRefusal } from '../runbooks/refusal';
-import { changesModule } from './changes-module';
 import type { EarlierRuns } from './earlier-runs';
+import { planModule } from './plan-module';
 
 const EXECUTABLE = 0o755;
 const READABLE = 0o644;
@@ -32,7 +32,7 @@ export function writeRunbooks(
   if (files.length === 0) return;
   for (const name of earlier.open) {
     const [script, journal] = ['sh', 'journal'].map((kind) => `${earlier.shownFolder}/${name}.${kind}`);
-    Findings.of(chart).report(changesModule().CHANGES.openRun, {
+    Findings.of(chart).report(planModule().CHANGES.openRun, {
       message: `${name} has begun and has not ended: its script stays as it was`,
       fix: `run ${script} again, and it goes on. To give the run up, remove ${journal}`,
     });

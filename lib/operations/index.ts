@@ -44,7 +44,7 @@ export type { Ailment } from '../runbooks/model/ailments';
 export type { Effect } from '../runbooks/model/effects';
 export type { UpgradedPart } from '../runbooks/model/situation';
 
-export { CHANGES, ClusterChanges, Lock } from '../changes';
+export { CHANGES, ClusterChanges, Lock } from '../plan';
 export type { Change, ChangeEffect, ChangeFinding } from '../changes/change';
 export type { Acceptance, ClusterRecord, RecordedField, RecordedHost } from '../changes/lock/cluster-record';
 export type { WrittenPlan } from '../changes/written-plan';

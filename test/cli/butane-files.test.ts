@@ -2,7 +2,7 @@
 import { existsSync, readdirSync, readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { butane } from '../../lib/cli/butane';
+import { butane } from '../../lib/cli/commands/butane';
 import { newFolder, removeFolder } from '../support/folders';
 
 const config = (text: string): string =>

@@ -2,7 +2,7 @@
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { butane } from '../../lib/cli/butane';
+import { butane } from '../../lib/cli/commands/butane';
 import { Butane } from '../../lib/machine';
 import { refusals } from '../support/errors';
 import { newFolder, removeFolder } from '../support/folders';

@@ -1,7 +1,7 @@
 /** What only the library sees changes no exit code of butane. */
 import { join } from 'node:path';
 
-import { butane } from '../../lib/cli/butane';
+import { butane } from '../../lib/cli/commands/butane';
 import { FilesDir } from '../machine/rules/files-dir';
 
 let files: FilesDir;

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 
-import { ALL } from '../../lib/cli/command-table';
+import { ALL } from '../../lib/cli/args/command-table';
 import { kvorum } from './kvorum';
 
 // zsh and fish are asked in test/conformance/completion.test.ts.

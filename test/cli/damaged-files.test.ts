@@ -4,8 +4,8 @@ import { join } from 'node:path';
 
 import { Lock } from 'kvorum/operations';
 
-import { writeOutput } from '../../lib/cli/files';
-import { changeLock } from '../../lib/cli/locked-file';
+import { changeLock } from '../../lib/tools/accept/locked-file';
+import { writeOutput } from '../../lib/tools/system/files';
 import { freshFolder, textsBelow } from '../support/folders';
 import { kvorum } from './kvorum';
 

@@ -1,4 +1,4 @@
-import { FlagFault, parseGoFlags } from '../../lib/cli/go-flags';
+import { FlagFault, parseGoFlags } from '../../lib/cli/args/go-flags';
 
 const FLAGS = {
   all: { short: 'a' },

@@ -3,10 +3,10 @@ import { join } from 'node:path';
 
 import { SSH_KEY_PLACEHOLDER } from 'kvorum';
 
-import { init } from '../../lib/cli/init';
-import { terraformPackages } from '../../lib/cli/init/project-files';
-import { packageVersion } from '../../lib/cli/package-manifest';
-import type { Ask } from '../../lib/cli/question';
+import { init } from '../../lib/cli/commands/init';
+import { packageVersion } from '../../lib/tools/package-manifest';
+import { terraformPackages } from '../../lib/tools/scaffold/project-files';
+import type { Ask } from '../../lib/tools/system/question';
 import { freshFolder, textsBelow } from '../support/folders';
 import { kvorum } from './kvorum';
 

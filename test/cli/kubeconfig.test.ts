@@ -6,7 +6,7 @@ import { load } from 'js-yaml';
 import { ClusterApp, MultiMasterCluster } from 'kvorum';
 import { ClusterSecrets } from 'kvorum/kubeadm';
 
-import { initSecrets } from '../../lib/cli/secrets-init';
+import { initSecrets } from '../../lib/tools/keygen/generate-secrets';
 import { debianCluster } from '../kubeadm/debian-cluster';
 import { freshFolder, modeOf, newFolder, removeFolder } from '../support/folders';
 import { stderrOf } from '../support/stderr';

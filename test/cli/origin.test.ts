@@ -2,8 +2,8 @@ import { spawnSync } from 'node:child_process';
 import { mkdirSync, symlinkSync, writeFileSync } from 'node:fs';
 import { dirname, join } from 'node:path';
 
-import { findOrigin } from '../../lib/cli/init/origin';
-import { packFolder } from '../../lib/cli/init/package-archive';
+import { findOrigin } from '../../lib/tools/scaffold/origin';
+import { packFolder } from '../../lib/tools/scaffold/package-archive';
 import { freshFolder, modeOf, textsBelow } from '../support/folders';
 
 const root = freshFolder();

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 
 import { load as parse } from 'js-yaml';
 
-import { pipeline } from '../../lib/cli/init/pipelines';
+import { pipeline } from '../../lib/tools/scaffold/pipelines';
 import { freshFolder } from '../support/folders';
 
 // The shell of the pipelines that `kvorum init` writes. test/package/init-command.test.ts runs them with a program.

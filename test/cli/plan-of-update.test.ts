@@ -3,7 +3,7 @@ import { execFileSync } from 'node:child_process';
 import { appendFileSync, mkdirSync, readFileSync, writeFileSync } from 'node:fs';
 
 import { rememberSynth } from '../../lib/app/last-synth';
-import { digestOfProgram } from '../../lib/cli/program-digest';
+import { digestOfProgram } from '../../lib/tools/project/program-digest';
 import { recordOf } from '../changes/records';
 import type { Program } from '../cluster/changed-programs';
 import { changed, edit } from '../cluster/changed-programs';

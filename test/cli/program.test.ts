@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
-import { programOf } from '../../lib/cli/program';
+import { programOf } from '../../lib/tools/project/program';
 import { freshFolder } from '../support/folders';
 
 const folder = freshFolder();

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 import { setTimeout as pause } from 'node:timers/promises';
 
 import { isRunning } from '../../lib/app/writer/is-running';
-import type { Ended } from '../../lib/cli/shell';
-import { runShell } from '../../lib/cli/shell';
+import type { Ended } from '../../lib/tools/system/shell';
+import { runShell } from '../../lib/tools/system/shell';
 import { freshFolder } from '../support/folders';
 
 const folder = freshFolder();

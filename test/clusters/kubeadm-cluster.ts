@@ -4,11 +4,11 @@ import { join } from 'node:path';
 import { ClusterApp } from 'kvorum';
 import type { MultiMasterCluster } from 'kvorum';
 
-import { initSecrets } from '../../lib/cli/secrets-init';
+import { initSecrets } from '../../lib/tools/keygen/generate-secrets';
 import { newFolder, removeFolder } from '../support/folders';
 import { stderrOf } from '../support/stderr';
-import { ClusterLab, ignitionLab } from './cluster-lab';
 import type { LabHost } from './cluster-lab';
+import { ClusterLab, ignitionLab } from './cluster-lab';
 
 /** The network of the lab gives its hosts these addresses. */
 export const VIRTUAL_IP = '10.150.0.160';

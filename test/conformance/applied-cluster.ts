@@ -10,7 +10,7 @@ import { MachineOs, TimeSync } from 'kvorum/machine';
 import { YandexCloud } from 'kvorum/yandex';
 import type { YandexCloudProps } from 'kvorum/yandex';
 
-import { initSecrets } from '../../lib/cli/secrets-init';
+import { initSecrets } from '../../lib/tools/keygen/generate-secrets';
 import { run } from '../judges/run';
 import { judge } from '../judges/shared';
 import { mostDown, Terraform, terraformJudges } from '../judges/terraform';

@@ -1,5 +1,5 @@
 /** The public corpus of Butane configs: JSON, reports and exit codes are those of the real program. */
-import { butane } from '../../lib/cli/butane';
+import { butane } from '../../lib/cli/commands/butane';
 import { describeConformance } from '../judges/shared';
 import { type Case, CORPUS, CorpusFolder, corpusCases, decoded, FILES, hasGzip, sorted } from './butane-corpus';
 

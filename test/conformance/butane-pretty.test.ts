@@ -2,15 +2,15 @@
 import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 
-import { butane } from '../../lib/cli/butane';
-import { readable } from '../../lib/cli/text-sink';
+import { butane } from '../../lib/cli/commands/butane';
+import { readable } from '../../lib/tools/system/text-sink';
 import { describeConformance, judge } from '../judges/shared';
+import { cases } from '../support/seed';
 import { CORPUS, CorpusFolder, corpusCases, decoded, FILES, hasGzip } from './butane-corpus';
 import { ButaneMutations } from './butane-mutations';
 import { RandomButane } from './butane-random';
-import { Mulberry } from './mulberry';
 import { DROPPED } from './butane-said';
-import { cases } from '../support/seed';
+import { Mulberry } from './mulberry';
 
 const SEED = Number(process.env.KVORUM_SEED ?? 20267);
 const COUNT = cases(500);

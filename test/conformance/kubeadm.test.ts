@@ -10,9 +10,9 @@ import { ClusterSecrets, KubernetesVersion } from 'kvorum/kubeadm';
 import { LoginUser, SudoRules, TimeSync } from 'kvorum/machine';
 
 import { program } from '../../examples/kubeadm-bare-metal/main';
-import { initSecrets } from '../../lib/cli/secrets-init';
 import { toYaml } from '../../lib/core/output/yaml';
 import { KUBERNETES } from '../../lib/kubeadm/kubernetes/kubernetes-facts';
+import { initSecrets } from '../../lib/tools/keygen/generate-secrets';
 import { copyWithLoader } from '../judges/dynamic-loader';
 import { IgnitionHost } from '../judges/ignition-host';
 import { CI_RELEASE, RELEASES } from '../judges/kubernetes-releases';

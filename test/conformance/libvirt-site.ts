@@ -10,9 +10,9 @@ import type { LibvirtHostsProps, LibvirtImage } from 'kvorum/libvirt';
 import { LoginUser } from 'kvorum/machine';
 
 import { machines, program } from '../../examples/kubeadm-libvirt/main';
-import { initSecrets } from '../../lib/cli/secrets-init';
-import { HYPERVISORS, Hypervisors } from '../judges/hypervisors';
+import { initSecrets } from '../../lib/tools/keygen/generate-secrets';
 import type { HypervisorName } from '../judges/hypervisors';
+import { HYPERVISORS, Hypervisors } from '../judges/hypervisors';
 import type { Outcome } from '../judges/run';
 import { cloudCluster, ON_LIBVIRT } from '../machine/cloud-clusters';
 import { OTHER_KEY } from '../machine/machines';

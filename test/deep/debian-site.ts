@@ -16,7 +16,7 @@ import type { KubeadmProps } from 'kvorum/kubeadm';
 import { MachineOs } from 'kvorum/machine';
 
 import { ProcessWrites } from '../../lib/app/writer/process-writes';
-import { initSecrets } from '../../lib/cli/secrets-init';
+import { initSecrets } from '../../lib/tools/keygen/generate-secrets';
 import { CI_RELEASE } from '../judges/kubernetes-releases';
 import type { Outcome } from '../judges/run';
 import { Lab } from '../lab/lab';

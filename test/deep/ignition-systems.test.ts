@@ -18,7 +18,7 @@ import {
 import type { KubeadmProps } from 'kvorum/kubeadm';
 import { MachineOs } from 'kvorum/machine';
 
-import { initSecrets } from '../../lib/cli/secrets-init';
+import { initSecrets } from '../../lib/tools/keygen/generate-secrets';
 import { CI_RELEASE } from '../judges/kubernetes-releases';
 import { must, until } from '../judges/run';
 import { describeConformance } from '../judges/shared';

@@ -8,10 +8,10 @@ import type { LibvirtHostsProps } from 'kvorum/libvirt';
 import { HostNetwork, LoginUser, NetworkDevice } from 'kvorum/machine';
 
 import { laptop, machines, servers } from '../../examples/kubeadm-libvirt/main';
-import { initSecrets } from '../../lib/cli/secrets-init';
+import { initSecrets } from '../../lib/tools/keygen/generate-secrets';
 import { APPLY, imageOf, LibvirtSite, MASTERS, refusal } from '../conformance/libvirt-site';
-import { LIBVIRT_JUDGES } from '../judges/hypervisors';
 import type { HypervisorName } from '../judges/hypervisors';
+import { LIBVIRT_JUDGES } from '../judges/hypervisors';
 import { until } from '../judges/run';
 import { describeConformance, judge } from '../judges/shared';
 import { kubeadm, lab } from '../kubeadm/clusters';

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 
 import { load } from 'js-yaml';
 
-import { pipeline } from '../../lib/cli/init/pipelines';
+import { pipeline } from '../../lib/tools/scaffold/pipelines';
 import { newFolder, removeFolder } from '../support/folders';
 
 /** Scripts, each run by a shell of its own. */

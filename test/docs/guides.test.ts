@@ -1,8 +1,8 @@
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { ALL } from '../../lib/cli/command-table';
-import { parse } from '../../lib/cli/parse';
+import { ALL } from '../../lib/cli/args/command-table';
+import { parse } from '../../lib/cli/args/parse';
 import { scriptsOf, SHAPES } from '../runbooks/every-plan';
 import { kubeadmShape } from '../runbooks/shapes';
 import { GUIDES, textOf } from './guides';

@@ -9,7 +9,7 @@ import { HostNetwork, LoginUser, MachineOs, NetworkDevice, SudoRules } from 'kvo
 import type { IMachinePart } from 'kvorum/machine';
 import { YandexCloud } from 'kvorum/yandex';
 
-import { initSecrets } from '../../lib/cli/secrets-init';
+import { initSecrets } from '../../lib/tools/keygen/generate-secrets';
 import { runFolder } from '../app/run-folder';
 import { textsBelow } from '../support/folders';
 import { silentStderr } from '../support/stderr';

@@ -149,3 +149,10 @@ function hasUnknownSettings({ kind, name, value }: SourceObject): boolean {
 function named(what: string, names: readonly string[]): readonly string[] {
   return names.length === 0 ? [] : [`${what}: ${[...new Set(names)].sort().join(', ')}`];
 }
+
+/** The versions of a check and where they come from, a line each. */
+export function versionLines({ deckhouse, kubernetes }: FilesVerdict): readonly string[] {
+  return Object.entries({ Deckhouse: deckhouse, Kubernetes: kubernetes }).flatMap(([name, known]) =>
+    known === undefined ? [] : [`${name} ${known.version}: ${known.origin}`],
+  );
+}

@@ -7,7 +7,7 @@ import { join } from 'node:path';
 import { ClusterApp } from 'kvorum';
 import { ClusterSecrets } from 'kvorum/kubeadm';
 
-import { initSecrets } from '../../../lib/cli/secrets-init';
+import { initSecrets } from '../../../lib/tools/keygen/generate-secrets';
 import { freshFolder, newFolder, removeFolder } from '../../support/folders';
 import { debianCluster } from '../debian-cluster';
 

@@ -1,3 +1,0 @@
-export { ClusterChanges } from './cluster-changes';
-export { CHANGES } from './codes';
-export { Lock } from './lock/lock';

@@ -1,0 +1,401 @@
+import { KEY_ALGORITHMS } from '../../tools/keygen/key-algorithms';
+import { CHOICES, NEW_PROGRAM } from '../../tools/scaffold/choices';
+import { BUTANE_FLAGS } from './butane-flags';
+import type { Command } from './command';
+
+const json = { type: 'boolean', says: 'print the result as JSON' } as const;
+
+const POLICY = 'FILE is an audit policy in YAML or JSON; - reads standard input.';
+const IGNITION = 'FILE is an Ignition config, spec 3.0.0 to 3.7.0-experimental; - reads standard input.';
+const SECRETS = 'DIR is the folder with the secrets of one kubeadm cluster, for ClusterSecrets.fromDirectory.';
+
+const clusterFiles = {
+  lock: { type: 'string', value: 'FILE', says: 'the lock file (default kvorum.lock.json)' },
+  output: { type: 'string', value: 'DIR', says: 'the output folder of the program (default kvorum.out)' },
+} as const;
+const CLUSTERS =
+  'CLUSTER is the name of a cluster in the program; the default is all. Run the program first: this command only reads its output.';
+
+const kubernetes = {
+  type: 'string',
+  value: 'VERSION',
+  says: 'the version of the API server (default 1.34, or the version in the Deckhouse release)',
+} as const;
+const versions = {
+  deckhouse: { type: 'string', value: 'RELEASE', says: 'the Deckhouse release (default: inferred from the input)' },
+  kubernetes: { type: 'string', value: 'VERSION', says: 'the Kubernetes version (default: inferred from the input)' },
+} as const;
+const rawErrors = {
+  type: 'boolean',
+  says: 'print one line per error or warning, without the surrounding lines',
+} as const;
+
+/**
+ * Every command of `kvorum`, by its name of one or two words. Its parser, help, completion and page are made of this.
+ */
+export const COMMANDS = {
+  init: {
+    words: '[DIR]',
+    completes: 'folders',
+    summary: 'create a program for a new cluster, with a test and a CI pipeline',
+    details:
+      'DIR is created, or must be empty; the default is the working folder. On a terminal, the command asks for missing options. ' +
+      'It installs nothing, but prints the commands for that.',
+    options: {
+      distribution: {
+        type: 'string',
+        value: 'NAME',
+        choices: CHOICES.distribution,
+        says: 'which Kubernetes distribution (default deckhouse)',
+      },
+      release: {
+        type: 'string',
+        value: 'VERSION',
+        says: `which Deckhouse release or Kubernetes version (default ${NEW_PROGRAM.deckhouse}, or ${NEW_PROGRAM.kubeadm})`,
+      },
+      masters: {
+        type: 'string',
+        value: 'COUNT',
+        choices: ['1', '3', '5', '7'],
+        says: 'how many masters (default 3)',
+      },
+      infrastructure: {
+        type: 'string',
+        value: 'NAME',
+        choices: CHOICES.infrastructure,
+        says: 'which machines: existing hosts, or new ones on libvirt or in Yandex Cloud (default hosts)',
+      },
+      os: {
+        type: 'string',
+        value: 'NAME',
+        choices: CHOICES.os,
+        says: 'which operating system (for kubeadm; default debian)',
+      },
+      'ssh-key': {
+        type: 'string',
+        value: 'FILE',
+        says: 'your public SSH key, for machines whose users the program creates (default: a placeholder)',
+      },
+      ci: {
+        type: 'string',
+        value: 'NAME',
+        choices: CHOICES.ci,
+        says: 'which CI system, for a pipeline that shows changes of the manifests (default github)',
+      },
+      esm: { type: 'boolean', says: 'use ES modules instead of CommonJS' },
+      yes: { type: 'boolean', short: 'y', says: 'ask nothing, and use the defaults' },
+    },
+  },
+  check: {
+    words: '[FILE | DIR | -]...',
+    completes: 'files',
+    summary: 'find the faults in the files of an existing cluster, without a program',
+    details:
+      'It reads manifests, files of dhctl, audit policies, configurations of kubeadm, haproxy and keepalived, Butane and Ignition. ' +
+      'All files together are one cluster. The default is the working folder; - reads standard input.',
+    options: {
+      ...versions,
+      exists: {
+        type: 'string',
+        value: 'KIND/NAME',
+        multiple: true,
+        says: 'an object that is in the cluster, but not in the files',
+      },
+      acknowledge: {
+        type: 'string',
+        value: 'CODE=REASON',
+        multiple: true,
+        says: 'accept a warning, or an error that is only advice',
+      },
+      level: {
+        type: 'string',
+        value: 'LEVEL',
+        choices: ['error', 'warning'],
+        says: 'fail on findings of this level or above (default error)',
+      },
+      json,
+      sarif: { type: 'boolean', says: 'print the result as SARIF 2.1.0, for code scanning' },
+    },
+  },
+  import: {
+    words: '[FILE | DIR | -]...',
+    completes: 'files',
+    summary: 'create a program from the files of a running cluster, or from the cluster',
+    details:
+      'It reads what `kvorum check` reads, synthesizes the program, and prints what is equal, what differs, and why. ' +
+      'Secrets become environment variables. The cluster and the files are not changed.',
+    options: {
+      into: {
+        type: 'string',
+        value: 'DIR',
+        says: 'a new or empty folder, whose name the cluster gets (default cluster)',
+      },
+      context: { type: 'string', value: 'NAME', says: 'also read the cluster of this context, with kubectl get' },
+      master: {
+        type: 'string',
+        value: 'NAME=ADDRESS',
+        multiple: true,
+        says: 'a master (default: from the Nodes, or from haproxy.cfg)',
+      },
+      ...versions,
+      ci: {
+        type: 'string',
+        value: 'NAME',
+        choices: CHOICES.ci,
+        says: 'which CI system, for a pipeline that shows the plan (default github)',
+      },
+      json,
+    },
+  },
+  explain: {
+    words: '[CODE...]',
+    summary: 'explain a code such as KV3101, and how to fix it; without a code, list all',
+    details:
+      '2001 is short for KV2001. KVORUM_LANG=ru also adds Russian to the errors of a synth; KVORUM_LANG=auto follows the locale.',
+    options: {
+      lang: {
+        type: 'string',
+        value: 'LANGUAGE',
+        choices: ['en', 'ru'],
+        says: 'the language of titles and fixes (default: KVORUM_LANG, or en)',
+      },
+      json,
+    },
+  },
+  plan: {
+    words: '[CLUSTER...]',
+    summary: 'show what the program would change in the running clusters',
+    details:
+      'CLUSTER is the name of a cluster in the program; the default is all. The command compiles the program and runs it, by ' +
+      'cdk8s.yaml: nothing is written, and no secret is read. Without cdk8s.yaml, or with --output, it reads the last output.',
+    options: {
+      since: {
+        type: 'string',
+        value: 'REF',
+        says: 'show first what has changed since the program left this branch or commit; or since another output folder',
+      },
+      timeout: { type: 'string', value: 'SECONDS', says: 'the time that the program may take (default 600)' },
+      markdown: { type: 'boolean', says: 'print a table, for a merge request' },
+      json,
+      ...clusterFiles,
+    },
+  },
+  diff: {
+    words: '[CLUSTER]',
+    summary: 'show what an apply of the manifests would change, by reading the running cluster',
+    details:
+      'The command runs the program as plan does, and reads its objects with kubectl. It changes nothing, and needs neither a ' +
+      'lock nor secrets. Fields that servers and controllers fill in are left out. CLUSTER is required if the program has several.',
+    options: {
+      context: { type: 'string', value: 'NAME', says: 'the context of kubectl (default: the current one)' },
+      server: { type: 'boolean', says: 'let the API server try the apply as a dry run; requires the right to write' },
+      timeout: { type: 'string', value: 'SECONDS', says: 'the time that the program may take (default 600)' },
+      json,
+    },
+  },
+  accept: {
+    words: '[CLUSTER...]',
+    summary: 'record in the lock that the clusters match the program',
+    details: `${CLUSTERS} A change that needs a runbook also needs the journal of its run.`,
+    options: {
+      ordinary: {
+        type: 'boolean',
+        says: 'after an apply: accept what it did by itself, and leave changes that need a runbook; runs the program, as plan does',
+      },
+      adopt: { type: 'boolean', says: 'add running clusters that are not in the lock yet' },
+      context: {
+        type: 'string',
+        value: 'NAME',
+        says: 'with --adopt: read by kubectl, in this context, what only the cluster knows, such as its networks',
+      },
+      correct: {
+        type: 'string',
+        value: 'FIELD=VALUE',
+        multiple: true,
+        says: 'correct a value that the lock has wrong, and the cluster has always had: podSubnetCIDR=10.244.0.0/16',
+      },
+      journal: { type: 'string', value: 'FILE', says: 'the journal of the runbook (default: next to its script)' },
+      'by-hand': {
+        type: 'string',
+        value: 'REASON',
+        says: 'accept a change that was made without the script; the lock keeps the reason',
+      },
+      forget: { type: 'boolean', says: 'remove clusters that no longer exist from the lock' },
+      ...clusterFiles,
+    },
+  },
+  verify: {
+    words: '[CLUSTER...]',
+    summary: 'check whether the running clusters match the program',
+    details: `${CLUSTERS} It runs their runbooks/status.sh, which contacts the masters but changes nothing.`,
+    options: { output: clusterFiles.output },
+  },
+  kubeconfig: {
+    words: '[CLUSTER]',
+    summary: "write an administrator's kubeconfig that works from this machine",
+    details:
+      'Run the program first. The command reads admin.conf from a master over SSH, with the command in KVORUM_SSH if that is set. ' +
+      'It takes the first address at which kubectl can log in: the virtual IP, the endpoint, or a master. The file has mode 0600.',
+    options: {
+      file: { type: 'string', value: 'FILE', says: 'the file to write (default ~/.kvorum/CLUSTER.conf)' },
+      force: { type: 'boolean', says: 'replace an existing file without asking' },
+      server: { type: 'string', value: 'URL', says: 'the address of the API, such as a public one or an SSH tunnel' },
+      host: {
+        type: 'string',
+        value: 'ADDRESS',
+        says: 'the master to log in to, also as USER@ADDRESS (default: those of the program)',
+      },
+      output: clusterFiles.output,
+    },
+  },
+  graph: {
+    words: '[CLUSTER...]',
+    summary: 'show what a cluster survives: the loss of each host, zone and balancer',
+    details: 'The command runs the program, as plan does. Each synth also writes the picture, as CLUSTER/topology.svg.',
+    options: {
+      svg: { type: 'boolean', says: 'print the picture of one cluster' },
+      json,
+      timeout: { type: 'string', value: 'SECONDS', says: 'the time that the program may take (default 600)' },
+      output: clusterFiles.output,
+    },
+  },
+  'audit check': {
+    words: 'FILE',
+    completes: 'files',
+    summary: 'check an audit policy for Kubernetes or Deckhouse',
+    details: POLICY,
+    options: {
+      kubernetes,
+      deckhouse: { type: 'string', value: 'RELEASE', says: 'check it for this release of Deckhouse' },
+      'as-server': {
+        type: 'boolean',
+        says: 'report only what the API server refuses: 0 if it would start with the policy',
+      },
+      'no-built-in-rules': { type: 'boolean', says: 'without the built-in rules of Deckhouse' },
+      acknowledge: {
+        type: 'string',
+        value: 'CODE=REASON',
+        multiple: true,
+        says: 'accept findings with this code; can be repeated',
+      },
+      level: {
+        type: 'string',
+        value: 'LEVEL',
+        choices: ['error', 'warning'],
+        says: 'the lowest level at which the command fails (default error)',
+      },
+      json,
+    },
+  },
+  'audit explain': {
+    words: 'FILE',
+    completes: 'files',
+    summary: 'show how an audit policy logs a request, and which rule decides',
+    details: `${POLICY} --verb is required, and one of --resource and --url.`,
+    options: {
+      verb: {
+        type: 'string',
+        value: 'VERB',
+        says: 'get, list, watch, create, update, patch, delete, deletecollection; for --url the HTTP method',
+      },
+      resource: { type: 'string', value: 'RESOURCE', says: 'the resource, for example pods or pods/exec' },
+      url: { type: 'string', value: 'PATH', says: 'a path that is not a resource, for example /healthz' },
+      user: { type: 'string', value: 'NAME', says: 'name of the user' },
+      group: {
+        type: 'string',
+        value: 'GROUP',
+        multiple: true,
+        says: 'a group of the user; can be repeated',
+      },
+      subresource: { type: 'string', value: 'NAME', says: 'the subresource, for example exec' },
+      'api-group': {
+        type: 'string',
+        value: 'GROUP',
+        says: 'the API group, for example apps (default: the core group)',
+      },
+      namespace: { type: 'string', value: 'NAME', says: 'namespace of the object' },
+      name: { type: 'string', value: 'NAME', says: 'name of the object' },
+      kubernetes,
+      json,
+    },
+  },
+  butane: {
+    words: '[FILE...]',
+    completes: 'files',
+    summary: 'convert Butane configs to Ignition, with the flags of butane',
+    options: BUTANE_FLAGS,
+  },
+  'ignition validate': {
+    words: 'FILE',
+    completes: 'files',
+    summary: 'check an Ignition config, with the messages of ignition-validate',
+    details: IGNITION,
+    options: { 'raw-errors': rawErrors, json },
+    ignored: { pretty: { type: 'boolean', short: 'p' }, output: { type: 'string', short: 'o' } },
+  },
+  'ignition merge': {
+    words: 'PARENT CHILD...',
+    completes: 'files',
+    summary: 'merge Ignition configs: each one overrides those before it',
+    details: IGNITION,
+    options: {
+      pretty: { type: 'boolean', short: 'p', says: 'indent the JSON' },
+      output: { type: 'string', short: 'o', value: 'FILE', says: 'write to a file instead of standard output' },
+      'raw-errors': rawErrors,
+    },
+  },
+  'secrets init': {
+    words: 'DIR',
+    completes: 'folders',
+    summary: 'create the missing secrets of a kubeadm cluster in a folder',
+    details:
+      `${SECRETS} The secrets are the CAs of Kubernetes, the front proxy and etcd, the keys of service accounts, the ` +
+      'bootstrap token, and the key that encrypts Secrets. Existing files are not changed.',
+    options: {
+      algorithm: {
+        type: 'string',
+        value: 'NAME',
+        choices: KEY_ALGORITHMS,
+        says: `the key algorithm (default ${KEY_ALGORITHMS[0]})`,
+      },
+      'encryption-key': {
+        type: 'string',
+        value: 'NUMBER',
+        says: 'also create this key for Secrets, to rotate to it: 2, then 3',
+      },
+    },
+  },
+  'secrets check': {
+    words: 'DIR',
+    completes: 'folders',
+    summary: 'check that the secrets of a kubeadm cluster are complete and match, and show when they expire',
+    details: `${SECRETS} A CA that expires in less than 90 days is an error.`,
+    options: { json },
+  },
+  completion: {
+    words: 'SHELL',
+    completes: ['bash', 'zsh', 'fish'],
+    summary: 'print the completion script for a shell',
+    details:
+      'bash: `source <(kvorum completion bash)` in ~/.bashrc. zsh: `source <(kvorum completion zsh)` in ~/.zshrc, after ' +
+      'compinit. fish: `kvorum completion fish > ~/.config/fish/completions/kvorum.fish`.',
+    options: {},
+  },
+  help: {
+    words: '[COMMAND]',
+    summary: 'show the help of a command',
+    options: {},
+  },
+} as const satisfies Readonly<Record<string, Command>>;
+
+/** The name of a command. */
+export type CommandName = keyof typeof COMMANDS;
+
+/** Every command, as help and completion read it. */
+export const ALL: readonly (readonly [CommandName, Command])[] = Object.entries(COMMANDS) as never;
+
+/** The options of the command itself. */
+export const GLOBAL_OPTIONS = {
+  help: { type: 'boolean', short: 'h', says: 'show this help, or the help of a command' },
+  version: { type: 'boolean', short: 'V', says: 'show the version' },
+} as const satisfies Command['options'];

@@ -1,0 +1,33 @@
+import type { AuditFinding } from '../../audit/finding';
+import { kubernetesMinor } from '../../audit/kubernetes-version';
+import { readBytes } from '../../core/read-bytes';
+import { DeckhouseRelease } from '../../deckhouse/release';
+import type { CheckOptions } from '../../existing/check/check-files';
+import type { InputFile } from '../../existing/input-files';
+import { readFiles } from '../../existing/input-files';
+import type { PlacedFault } from '../../existing/source-text';
+import { checkedOptions } from '../output/file-findings';
+
+/** The files that the words of a command name; `-` is the standard input. */
+export function inputFiles(words: readonly string[]): readonly InputFile[] {
+  const files = readFiles(words.filter((word) => word !== '-'));
+  if (!words.includes('-')) return files;
+  const piped = { name: '<stdin>', content: readBytes(0, 'the standard input') };
+  // Of two definitions of an object, the first one counts.
+  return words[0] === '-' ? [piped, ...files] : [...files, piped];
+}
+
+/** @throws UsageError for a release or a version that cannot be used. */
+export function checkVersions({ deckhouse, kubernetes }: CheckOptions): void {
+  if (deckhouse !== undefined) checkedOptions(() => DeckhouseRelease.of(deckhouse));
+  if (kubernetes !== undefined) checkedOptions(() => kubernetesMinor(kubernetes));
+}
+
+/** Faults with their lines, by file and position. One that an alias brings again is shown once. */
+export function findingsInOrder(faults: readonly PlacedFault[]): readonly AuditFinding[] {
+  const findings = faults.map((one) => one.file.finding(one, one.span));
+  const once = new Map(findings.map((one) => [JSON.stringify([one.position, one.code, one.details.message]), one]));
+  return [...once.values()].sort(({ position: a }, { position: b }) =>
+    a!.file === b!.file ? a!.line - b!.line || a!.column - b!.column : a!.file < b!.file ? -1 : 1,
+  );
+}

@@ -1,0 +1,54 @@
+import { parseArgs } from 'node:util';
+
+import { meant, UsageError } from '../../tools/system/errors';
+import type { Command } from './command';
+import type { CommandName } from './command-table';
+import { COMMANDS } from './command-table';
+
+/** The values of options, by the table of the command. */
+export type Values<N extends CommandName> = ReturnType<
+  typeof parseArgs<{ args: string[]; allowPositionals: true; options: (typeof COMMANDS)[N]['options'] }>
+>['values'];
+
+/** The words after the name of a command. */
+export interface Given<N extends CommandName> {
+  /** The options. */
+  readonly values: Values<N>;
+  /** The other words. */
+  readonly words: readonly string[];
+}
+
+/**
+ * Reads what follows the name of a command, by its row in the table. Undefined when it asks for help.
+ *
+ * @throws UsageError for options that the command does not have, and for values that they do not take.
+ */
+export function parse<N extends CommandName>(name: N, args: readonly string[]): Given<N> | undefined {
+  const { options, ignored }: Command = COMMANDS[name];
+  let parsed;
+  try {
+    parsed = parseArgs({
+      args: [...args],
+      allowPositionals: true,
+      options: { ...options, ...ignored, help: { type: 'boolean', short: 'h' } },
+    });
+  } catch (e) {
+    throw new UsageError(optionFault(name, e as Error));
+  }
+  const values: Readonly<Record<string, unknown>> = parsed.values;
+  if (values.help === true) return undefined;
+  for (const [option, { choices }] of Object.entries(options)) {
+    const given = values[option];
+    if (given === undefined || choices?.includes(given as string) !== false) continue;
+    throw new UsageError(`--${option} is one of ${choices.join(', ')}, not ${JSON.stringify(given)}`);
+  }
+  return { values: values as Values<N>, words: parsed.positionals };
+}
+
+function optionFault(name: CommandName, error: Error): string {
+  const [, option] = /^Unknown option '(-[^']*)'/.exec(error.message) ?? [];
+  // The other messages say what is missing, and end with advice about words that begin with a dash.
+  if (option === undefined) return error.message.split('\n')[0]!.replace(/\.?$/, '');
+  const known = Object.keys(COMMANDS[name].options).map((its) => `--${its}`);
+  return `${name} has no option ${option}${meant(option, known)}`;
+}

@@ -1,0 +1,103 @@
+import { relative } from 'node:path';
+
+import { sentenceOf } from '../../changes/change-report';
+import type { Lock } from '../../changes/lock/lock';
+import { ordinaryPart } from '../../plan/ordinary-changes';
+import { changeLock } from '../../tools/accept/locked-file';
+import type { SynthesizedCluster } from '../../tools/project/deployed-clusters';
+import { changedCluster, clustersNamed, lockPath, outputPath, synthesizedClusters } from '../../tools/project/deployed-clusters';
+import { appsOf, secondsOf } from '../../tools/project/planned-apps';
+import { programOf } from '../../tools/project/program';
+import { digestOfProgram } from '../../tools/project/program-digest';
+import { planProgram } from '../../tools/project/run-program';
+import { compareWithLastSynth, describeMismatches } from '../../tools/project/synth-mismatch';
+import { CommandFault } from '../../tools/system/errors';
+import type { TextSink } from '../../tools/system/text-sink';
+import type { Given } from '../args/parse';
+import { EXIT } from '../exit-codes';
+
+/** The clusters that a lock has to take changes of. */
+interface LockedClusters {
+  readonly path: string;
+  readonly clusters: readonly SynthesizedCluster[];
+  /** Whether the synth has compared them with this lock. */
+  readonly isOfLock: boolean;
+}
+
+/**
+ * Takes the ordinary changes of a program into its locks, after an apply. Those that need a runbook stay as they are.
+ *
+ * It runs the program as `kvorum plan` does, so that a pipeline needs neither secrets nor the output.
+ */
+export function acceptOrdinary(
+  { words, values }: Given<'accept'>,
+  out: TextSink,
+  err: TextSink,
+): number | Promise<number> {
+  const program = values.output === undefined ? programOf('.') : undefined;
+  if (program === undefined) {
+    const clusters = synthesizedClusters({ output: outputPath(values) }, words);
+    return acceptIn([{ path: lockPath(values), clusters, isOfLock: true }], digestOfProgram(outputPath(values)), out);
+  }
+  const options = { folder: '.', seconds: secondsOf(undefined) };
+  return planProgram(program, options, err, (apps) => {
+    const planned = appsOf(apps, values.lock);
+    // The lock must get what was applied, which is the output of the last synth.
+    const mismatches = compareWithLastSynth(planned, words).filter(({ differences }) => differences !== undefined);
+    if (mismatches.length > 0) throw new CommandFault(`nothing was accepted.\n${describeMismatches(mismatches)}`);
+    const locked = planned.map(({ places, clusters, isOfLock }) => ({
+      path: relative('.', places.lock),
+      clusters,
+      isOfLock,
+    }));
+    clustersNamed(
+      locked.flatMap(({ clusters }) => clusters),
+      words,
+    );
+    const isAsked = ({ name }: SynthesizedCluster): boolean => words.length === 0 || words.includes(name);
+    return acceptIn(
+      locked.map((one) => ({ ...one, clusters: one.clusters.filter(isAsked) })),
+      digestOfProgram(),
+      out,
+    );
+  });
+}
+
+/** @param program The digest of the program that has written the clusters. */
+function acceptIn(locked: readonly LockedClusters[], program: string | undefined, out: TextSink): number {
+  const paths = [...new Set(locked.map(({ path }) => path))];
+  const changed = paths.filter((path) =>
+    changeLock(path, (before) => {
+      if (before === undefined) throw new CommandFault(`there is no ${path}: run \`kvorum accept --adopt\` first`);
+      return locked
+        .filter((one) => one.path === path)
+        .reduce((lock, one) => withOrdinary(lock, before, one, program, out), before);
+    }),
+  );
+  out.write(changed.length === 0 ? 'There is nothing to commit.\n' : `Commit ${changed.join(' and ')}.\n`);
+  return EXIT.fine;
+}
+
+/** @param before The lock with which the synth has compared its clusters. */
+function withOrdinary(
+  lock: Lock,
+  before: Lock,
+  { clusters, isOfLock }: LockedClusters,
+  program: string | undefined,
+  out: TextSink,
+): Lock {
+  return clusters.reduce((next, cluster) => {
+    const { name } = cluster;
+    const compared = changedCluster(before, cluster, isOfLock);
+    if (compared === undefined) {
+      out.write(`${name}: not in the lock yet\n`);
+      return next;
+    }
+    const { record, taken, left } = ordinaryPart(compared.deployed, { ...compared.wanted, program }, compared.changes);
+    if (taken.length > 0) out.write(`${name}: accepted ${taken.map(sentenceOf).join('; ')}\n`);
+    if (left.length > 0) out.write(`${name}: left ${left.map(sentenceOf).join('; ')}\n`);
+    return taken.length === 0
+      ? next
+      : next.without(compared.formerly).with(name, { keys: compared.deployed.keys, ...record });
+  }, lock);
+}

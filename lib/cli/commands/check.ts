@@ -1,0 +1,48 @@
+import { unusedAcknowledgement } from '../../audit/acknowledge';
+import { AuditFinding } from '../../audit/finding';
+import { checkFiles, versionLines } from '../../existing/check/check-files';
+import { Inventory } from '../../existing/inventory';
+import { CommandFault, UsageError } from '../../tools/system/errors';
+import type { TextSink } from '../../tools/system/text-sink';
+import { checkVersions, findingsInOrder, inputFiles } from '../args/existing-input';
+import type { Given } from '../args/parse';
+import { EXIT } from '../exit-codes';
+import { counted, findingJson, reasonsOf } from '../output/file-findings';
+import { sarifOf } from '../output/sarif';
+
+/** Prints the faults of existing files. It fails when one of them is an error, or a warning with `--level warning`. */
+export function check({ words, values }: Given<'check'>, out: TextSink, err: TextSink): number {
+  if (values.json === true && values.sarif === true) throw new UsageError('--json and --sarif exclude each other');
+  const unnamed = values.exists?.find((identity) => !/^\w+\/./.test(identity));
+  if (unnamed !== undefined)
+    throw new UsageError(`--exists requires a kind and a name, such as SSHCredentials/caps: ${unnamed}`);
+  checkVersions(values);
+  const accepted = Object.keys(reasonsOf(values.acknowledge ?? []));
+  const files = inputFiles(words.length === 0 ? ['.'] : words);
+  const inventory = new Inventory(files);
+  const verdict = checkFiles(inventory, values);
+  const all = findingsInOrder(verdict.faults);
+  const refused = all.find((one) => accepted.includes(one.code) && !one.isAcknowledgeable);
+  if (refused !== undefined) throw new UsageError(`${refused.code} cannot be acknowledged: ${refused.type.title}`);
+  const unused = accepted.filter((code) => !all.some((one) => one.code === code));
+  const found = [
+    ...all.filter(({ code }) => !accepted.includes(code)),
+    ...unused.map((code) => new AuditFinding(unusedAcknowledgement(code), undefined)),
+  ];
+  if (values.sarif === true) out.write(`${JSON.stringify(sarifOf(found), undefined, 2)}\n`);
+  else if (values.json === true) out.write(`${JSON.stringify(found.map(findingJson), undefined, 2)}\n`);
+  else err.write(found.map((one) => `${one.toString()}\n\n`).join(''));
+
+  const errors = found.filter(({ level }) => level === 'error').length;
+  const lines = [
+    ...versionLines(verdict),
+    ...(verdict.assumed.length === 0 ? [] : [`Assumed to exist in the cluster: ${verdict.assumed.join(', ')}`]),
+    ...(verdict.leftAlone.length === 0 ? [] : ['Not checked:', ...verdict.leftAlone.map((line) => `  ${line}`)]),
+    `Checked ${counted(verdict.checked, 'document')} in ${counted(files.length, 'file')}: ${counted(errors, 'error')}, ${counted(found.length - errors, 'warning')}`,
+  ];
+  err.write(`${lines.join('\n')}\n`);
+  // A pipeline whose `helm template` has failed must not pass.
+  if (verdict.checked + inventory.objects.length + errors === 0)
+    throw new CommandFault('the input holds nothing to check');
+  return (values.level === 'warning' ? found.length : errors) > 0 ? EXIT.failure : EXIT.fine;
+}

@@ -1,0 +1,118 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import type { WantedDrift } from '../../app/drift';
+import type { PlannedObjects } from '../../app/planned-app';
+import { PLAN_OBJECTS, PLANNED_OBJECTS } from '../../app/planned-app';
+import type { Change } from '../../changes/change';
+import { rowsAsText, sentenceOf } from '../../changes/change-report';
+import { isWithin } from '../../changes/lock/contents';
+import { subjectOf } from '../../changes/lock/object-keys';
+import type { Differences } from '../../tools/drift/cluster-differences';
+import { differences } from '../../tools/drift/cluster-differences';
+import { secondsOf } from '../../tools/project/planned-apps';
+import { programOf } from '../../tools/project/program';
+import type { AppPlan } from '../../tools/project/run-program';
+import { planProgram } from '../../tools/project/run-program';
+import { CommandFault, meant, UsageError } from '../../tools/system/errors';
+import { Kubectl } from '../../tools/system/kubectl';
+import type { TextSink } from '../../tools/system/text-sink';
+import { readable } from '../../tools/system/text-sink';
+import type { Given } from '../args/parse';
+import { EXIT } from '../exit-codes';
+
+interface Report extends Differences {
+  /** The number of objects of the program. */
+  readonly objects: number;
+  readonly acknowledged: readonly (Change & { readonly reason: string })[];
+  /** Acknowledgements that match no difference. */
+  readonly unused: readonly WantedDrift[];
+}
+
+/** Prints what an apply of the program's manifests would change in the running cluster. */
+export function diff({ words, values }: Given<'diff'>, out: TextSink, err: TextSink): Promise<number> {
+  if (words.length > 1) throw new UsageError('only one cluster can be given: a context leads to one');
+  const seconds = secondsOf(values.timeout);
+  const program = programOf('.');
+  if (program === undefined)
+    throw new CommandFault('there is no cdk8s.yaml with an `app`: run the command in the folder of the program');
+  const env = { ...program.env, [PLAN_OBJECTS]: '1' };
+  return planProgram({ ...program, env }, { folder: '.', seconds }, err, (apps) => {
+    const parts = partsOf(apps.map(objectsOf), words[0]);
+    const manifests = parts.flatMap((part) => part.manifests);
+    const found = differences(manifests, new Kubectl(values.context), values.server === true);
+    const report = {
+      objects: manifests.length,
+      ...withoutWanted(
+        found,
+        parts.flatMap((part) => part.drift),
+      ),
+    };
+    readable(out).write(values.json === true ? `${JSON.stringify(report, undefined, 2)}\n` : pageOf(report));
+    if (report.changes.some(({ effect }) => effect === 'refused')) return EXIT.failure;
+    if (report.unseen.length > 0) return EXIT.unknown;
+    return report.changes.length > 0 ? EXIT.differences : EXIT.fine;
+  });
+}
+
+function objectsOf({ folder }: AppPlan): readonly PlannedObjects[] {
+  const path = join(folder, PLANNED_OBJECTS);
+  if (!existsSync(path)) throw new CommandFault('the program uses an older kvorum than this command: update it');
+  return JSON.parse(readFileSync(path, 'utf8')) as readonly PlannedObjects[];
+}
+
+/** The objects of one cluster, with those of its app that belong to no cluster. */
+function partsOf(apps: readonly (readonly PlannedObjects[])[], name: string | undefined): readonly PlannedObjects[] {
+  const names = [...new Set(apps.flat().flatMap(({ cluster }) => cluster ?? []))];
+  if (name === undefined) {
+    if (names.length > 1) throw new UsageError(`name one of the clusters: ${names.join(', ')}`);
+    return apps.flat();
+  }
+  const app = apps.find((parts) => parts.some(({ cluster }) => cluster === name));
+  if (app === undefined) throw new CommandFault(`the program has no cluster ${name}${meant(name, names)}`);
+  return app.filter(({ cluster = name }) => cluster === name);
+}
+
+function withoutWanted(found: Differences, wanted: readonly WantedDrift[]): Omit<Report, 'objects'> {
+  const covers = (
+    { object, field }: WantedDrift,
+    { subject, property = '' }: Pick<Change, 'subject' | 'property'>,
+  ): boolean => subjectOf(object) === subject && (field === undefined || isWithin(property, field));
+  // An apply that would fail is no drift.
+  const reasonOf = (change: Change): string | undefined =>
+    change.effect === 'refused' ? undefined : wanted.find((drift) => covers(drift, change))?.reason;
+  const isSeen = ({ object }: WantedDrift): boolean =>
+    !found.unseen.some(({ subject }) => subject === subjectOf(object));
+  return {
+    ...found,
+    changes: found.changes.filter((change) => reasonOf(change) === undefined),
+    acknowledged: found.changes.flatMap((change) => {
+      const reason = reasonOf(change);
+      return reason === undefined ? [] : [{ ...change, reason }];
+    }),
+    unused: wanted.filter((drift) => isSeen(drift) && !found.changes.some((change) => covers(drift, change))),
+  };
+}
+
+function pageOf({ objects, changes, acknowledged, unused, unseen, withSecrets }: Report): string {
+  const section = (title: string, lines: readonly string[]): readonly string[] =>
+    lines.length === 0 ? [] : [title, ...lines.map((line) => `  ${line}`)];
+  const differing = new Set(changes.map(({ subject }) => subject)).size;
+  return [
+    ...section('An apply would change (cluster -> program):', rowsAsText(changes)),
+    ...section(
+      'Acknowledged; an apply would change these, too:',
+      acknowledged.map((change) => `${sentenceOf(change)}: ${change.reason}`),
+    ),
+    ...section(
+      'Acknowledged, but there is no such difference:',
+      unused.map(({ object, field = '' }) => `${object} ${field}`.trim()),
+    ),
+    ...section(
+      'Not compared:',
+      unseen.map(({ subject, reason }) => `${subject}: ${reason}`),
+    ),
+    ...section('Compared without the values of their secrets:', withSecrets),
+    `Objects: ${objects - unseen.length} of ${objects} compared, ${differing} to change. For hosts and installer files, see \`kvorum plan\` and \`kvorum verify\`.\n`,
+  ].join('\n');
+}

@@ -1,0 +1,57 @@
+import type { FindingType } from '../../core/errors/finding-type';
+import { isAcknowledgeable } from '../../core/errors/finding-type';
+import { inRussian, wantsRussian } from '../../core/errors/language';
+import type { RetiredCode } from '../../core/errors/retired-codes';
+import { retiredCode } from '../../core/errors/retired-codes';
+import { meant } from '../../tools/system/errors';
+import type { TextSink } from '../../tools/system/text-sink';
+import { allCodes } from '../all-codes';
+import type { Given } from '../args/parse';
+import { EXIT } from '../exit-codes';
+
+/** Prints what codes mean; without a code, all of them, a line each. It fails when one of them does not exist. */
+export function explain({ words, values }: Given<'explain'>, out: TextSink, err: TextSink): number {
+  const isRussian = values.lang === undefined ? wantsRussian() : values.lang === 'ru';
+  const known = new Map(allCodes().map((type) => [type.code, isRussian ? { ...type, ...inRussian(type.code) } : type]));
+  const found: (FindingType | RetiredCode)[] = words.length === 0 ? [...known.values()] : [];
+  for (const given of words) {
+    const code = given.toUpperCase().replace(/^(?=\d{4}$)/, 'KV');
+    const type = known.get(code) ?? retiredCode(code);
+    if (type !== undefined) {
+      found.push(type);
+      continue;
+    }
+    err.write(`kvorum: there is no code ${JSON.stringify(given)}${meant(code, [...known.keys()])}\n`);
+  }
+  const isWhole = words.length === 0 || found.length === words.length;
+  if (!isWhole) err.write('`kvorum explain` without a code lists all codes, as docs/errors.md does\n');
+  if (values.json === true) out.write(`${JSON.stringify(found.map(plain), undefined, 2)}\n`);
+  else if (words.length > 0) out.write(found.map(isRussian ? russianExplanationOf : explanationOf).join('\n'));
+  else for (const { code, level, title } of known.values()) out.write(`${code}  ${level.padEnd(7)}  ${title}\n`);
+  return isWhole ? EXIT.fine : EXIT.failure;
+}
+
+function plain(type: FindingType | RetiredCode): object {
+  if (!('level' in type)) return { ...type, retired: true };
+  const { code, level, title, explanation, fix, source } = type;
+  return { code, level, title, explanation, fix, source, acknowledgeable: isAcknowledgeable(type) };
+}
+
+function explanationOf(kind: FindingType | RetiredCode): string {
+  if (!('level' in kind)) return `${kind.code} (retired): ${kind.title}\n\n${kind.explanation}\n`;
+  const acknowledge = isAcknowledgeable(kind)
+    ? `can be acknowledged: Findings.of(scope).acknowledge('${kind.code}', 'reason')`
+    : 'cannot be acknowledged: the program has to change';
+  const fix = kind.fix === undefined ? '' : `\n\nHow to fix it: ${kind.fix}.`;
+  return `${kind.code} (${kind.level}): ${kind.title}\n\n${kind.explanation}${fix}\n\nSource: ${kind.source}\nIt ${acknowledge}.\n`;
+}
+
+function russianExplanationOf(kind: FindingType | RetiredCode): string {
+  if (!('level' in kind)) return explanationOf(kind);
+  const { code, level, title, fix, explanation, source } = kind;
+  const acknowledge = isAcknowledgeable(kind)
+    ? `Замечание можно подтвердить: Findings.of(scope).acknowledge('${code}', 'причина')`
+    : 'Подтвердить нельзя: нужно изменить программу';
+  const head = `${code} (${level === 'error' ? 'ошибка' : 'предупреждение'}): ${title}`;
+  return `${head}\n\nКак исправить: ${fix}.\n\nПодробнее (англ.): ${explanation}\n\nИсточник: ${source}\n${acknowledge}.\n`;
+}

@@ -1,0 +1,107 @@
+import { join, resolve } from 'node:path';
+
+import { bashWord } from '../../core/output/bash-word';
+import { DnsName } from '../../core/values/dns-name';
+import { Ipv4 } from '../../core/values/ip';
+import { checkFiles } from '../../existing/check/check-files';
+import { missingObjects } from '../../existing/deckhouse-object';
+import { Inventory } from '../../existing/inventory';
+import type { ExistingHost } from '../../roles/existing-hosts-props';
+import { inputOf, keepOneDefinition, placeOf } from '../../tools/import/definitions';
+import { importedProgram } from '../../tools/import/imported-program';
+import { importedFiles } from '../../tools/import/project';
+import { outcomesOf, reportText } from '../../tools/import/report';
+import { readCluster } from '../../tools/import/running-cluster';
+import type { Choices } from '../../tools/scaffold/choices';
+import { createProject, packageNameFor, requireEmptyFolder } from '../../tools/scaffold/write-project';
+import { CommandFault, UsageError } from '../../tools/system/errors';
+import type { TextSink } from '../../tools/system/text-sink';
+import { readable } from '../../tools/system/text-sink';
+import { checkVersions, findingsInOrder, inputFiles } from '../args/existing-input';
+import type { Given } from '../args/parse';
+import { EXIT } from '../exit-codes';
+
+const SEVERAL_DEFINITIONS =
+  'The files define some objects in more than one way: see "Left out". If they describe several clusters, the program ' +
+  'mixes their objects: import the files of each cluster separately.';
+
+/** Writes a project whose program gives back what files or a cluster have, and prints how the two compare. */
+export function importCluster({ words, values }: Given<'import'>, out: TextSink, err: TextSink): number {
+  const { context, into = 'cluster' } = values;
+  if (words.length === 0 && context === undefined)
+    throw new UsageError('name files or folders, or a cluster with --context');
+  if (context === '') throw new UsageError('--context requires the name of a context');
+  checkVersions(values);
+  const masters = (values.master ?? []).map(masterOf);
+  const folder = resolve(into);
+  requireEmptyFolder(folder, into, 'kvorum import --into my-cluster');
+
+  const files = inputFiles(words);
+  const cluster = context === undefined ? undefined : readCluster(context);
+  const inventory = new Inventory([...(cluster === undefined ? [] : [cluster.file]), ...files]);
+  const rivals = keepOneDefinition(inventory, files);
+  const { objects } = inventory;
+  const unreadable = inventory.faults.filter(({ type }) => type.level === 'error');
+  for (const finding of findingsInOrder(unreadable)) err.write(`${finding.toString()}\n\n`);
+  if (unreadable.length > 0) throw new CommandFault('nothing was written: a program would lack these objects');
+  const verdict = checkFiles(inventory, { ...values, exists: missingObjects(objects) });
+  const program = importedProgram({ name: packageNameFor(folder), inventory, objects, verdict, masters });
+  const { draft } = program;
+  if (draft.taken.size + draft.expectedFiles.size === 0)
+    throw new CommandFault(
+      [
+        'the input holds nothing to import',
+        ...(cluster?.notes ?? []),
+        ...machineConfigs(inventory),
+        ...verdict.leftAlone,
+      ].join('\n  '),
+    );
+  const ofCluster = rivals.filter(({ taken }) => inputOf(taken) === cluster?.file);
+  const ofFiles = rivals.filter(({ taken }) => inputOf(taken) !== cluster?.file);
+  for (const { object, reason } of ofFiles) draft.leaveOut(object, reason, `${object.identity} at ${placeOf(object)}`);
+  draft.notes.push(
+    ...(ofFiles.length === 0 ? [] : [SEVERAL_DEFINITIONS]),
+    ...(cluster?.notes ?? []),
+    ...ofCluster.map(({ object }) => `${object.identity} is taken from the cluster; ${object.place} differs from it.`),
+    ...inventory.faults.map(
+      ({ file, span, details }) => `${file.name}:${file.lineOf(span.start)}: ${details.message}.`,
+    ),
+  );
+
+  createProject(folder, (versions) => importedFiles(program, (values.ci ?? 'github') as Choices['ci'], versions));
+  if (values.json === true) {
+    const result = {
+      outcomes: outcomesOf(program),
+      obstacle: program.obstacle,
+      notes: draft.notes,
+      variables: Object.fromEntries(draft.variables),
+    };
+    out.write(`${JSON.stringify(result, undefined, 2)}\n`);
+    return EXIT.fine;
+  }
+  const steps = [
+    `cd ${bashWord(into)}`,
+    'npm install',
+    'npm run preview',
+    ...(program.obstacle === undefined ? ['npx kvorum plan'] : []),
+  ];
+  readable(out).write(
+    `${reportText(program)}\nThe program is ${join(into, 'cluster.ts')}. Next:\n${steps.map((step) => `  ${step}\n`).join('')}`,
+  );
+  return EXIT.fine;
+}
+
+function machineConfigs(inventory: Inventory): readonly string[] {
+  const names = [...inventory.filesOf('butane'), ...inventory.filesOf('ignition')].map(({ name }) => name);
+  return names.length === 0
+    ? []
+    : [`machine configs, which \`kvorum butane\` converts where they are: ${names.join(', ')}`];
+}
+
+function masterOf(given: string): ExistingHost {
+  const [name, address, more] = given.split('=');
+  if (DnsName.isSubdomain(name) && Ipv4.isValid(address) && more === undefined) return { name, address };
+  throw new UsageError(
+    `--master requires the name of a Node and its IPv4 address, such as master-0=10.0.0.10: ${given}`,
+  );
+}

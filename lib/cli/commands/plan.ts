@@ -1,0 +1,170 @@
+import { isOutdated } from '../../app/last-synth';
+import type { Change } from '../../changes/change';
+import type { ChangedCluster } from '../../changes/change-report';
+import { runbooksIn } from '../../changes/change-report';
+import { Lock } from '../../changes/lock/lock';
+import type { ComparedCluster } from '../../tools/project/deployed-clusters';
+import { changedCluster, clustersNamed, lockPath, outputPath, synthesizedClusters } from '../../tools/project/deployed-clusters';
+import type { EarlierClusters } from '../../tools/project/earlier-program';
+import { clustersOfOutput, clustersSince } from '../../tools/project/earlier-program';
+import { isProgramOfLock, markAsUpdate, updateOf } from '../../tools/project/library-updates';
+import type { PlannedApp, ProgramPlaces } from '../../tools/project/planned-apps';
+import { appsOf, secondsOf } from '../../tools/project/planned-apps';
+import type { Program } from '../../tools/project/program';
+import { programOf } from '../../tools/project/program';
+import { digestOfProgram } from '../../tools/project/program-digest';
+import { planProgram } from '../../tools/project/run-program';
+import { compareWithLastSynth, describeMismatches } from '../../tools/project/synth-mismatch';
+import { CommandFault } from '../../tools/system/errors';
+import type { TextSink } from '../../tools/system/text-sink';
+import type { Given } from '../args/parse';
+import { EXIT } from '../exit-codes';
+import type { PlacedCluster } from '../output/next-steps';
+import { acceptCommand } from '../output/next-steps';
+import type { DividedCluster } from '../output/plan-page';
+import { dividedClusters, planPage } from '../output/plan-page';
+
+type Values = Given<'plan'>['values'];
+
+/** The clusters of a program: those that a lock knows, and the others. */
+interface Compared {
+  readonly known: readonly PlacedCluster[];
+  readonly unknown: readonly { readonly name: string; readonly places: ProgramPlaces }[];
+  /** Clusters of the locks that no app has. */
+  readonly missing: readonly string[];
+}
+
+/** Prints what the program changes in the clusters that run. */
+export function plan({ words, values }: Given<'plan'>, out: TextSink, err: TextSink): number | Promise<number> {
+  const seconds = secondsOf(values.timeout);
+  const program = values.output === undefined ? programOf('.') : undefined;
+  if (program !== undefined) return planOfProgram(program, seconds, words, values, out, err);
+  const earlier = values.since === undefined ? undefined : clustersOfOutput(values.since);
+  if (values.since !== undefined && earlier === undefined) {
+    throw new CommandFault(
+      '--since requires an output folder where the program is not run: nobody could run the earlier one',
+    );
+  }
+  const places = { lock: lockPath(values), output: outputPath(values) };
+  const lock = Lock.read(places.lock);
+  if (lock === undefined) throw noLock(places);
+  const clusters = synthesizedClusters(values, words);
+  if (isOutdated(places.output)) {
+    err.write(
+      'The program has changed since its last synth that succeeded: run it again. This is the plan of that synth.\n',
+    );
+  }
+  const compared = compare([{ places, lock, clusters, isOfLock: true }], words, places.output);
+  return show({ ...compared, missing: [] }, earlier, { ...values, since: undefined }, out, err);
+}
+
+async function planOfProgram(
+  program: Program,
+  seconds: number,
+  words: readonly string[],
+  values: Values,
+  out: TextSink,
+  err: TextSink,
+): Promise<number> {
+  const { compared, mismatches } = await planProgram(program, { folder: '.', seconds }, err, (planned) => {
+    const apps = appsOf(planned, values.lock);
+    return { compared: compare(apps, words), mismatches: compareWithLastSynth(apps, words) };
+  });
+  const { since, ...others } = values;
+  const output = since === undefined ? undefined : clustersOfOutput(since);
+  const code =
+    since === undefined || output !== undefined
+      ? show(compared, output, others, out, err)
+      : show(compared, await clustersSince(since, program, seconds), values, out, err);
+  if (mismatches.length === 0) return code;
+  err.write(`${describeMismatches(mismatches)}\n`);
+  // A pipeline applies the output of the last synth, so its changes count, too.
+  const codes = [code, exitCode(mismatches.flatMap(({ changes }) => changes))];
+  return [EXIT.failure, EXIT.runbookNeeded].find((grave) => codes.includes(grave)) ?? EXIT.differences;
+}
+
+function noLock(places: ProgramPlaces): CommandFault {
+  const how = acceptCommand(places, '--adopt');
+  return new CommandFault(`there is no ${places.lock} to compare with: run ${how} to create it, once the cluster runs`);
+}
+
+/**
+ * @param output The folder of the last synth, where the program was not run.
+ * @throws CommandFault when there is no lock at all, or no cluster of a name that is asked for.
+ */
+function compare(apps: readonly PlannedApp[], names: readonly string[], output?: string): Compared {
+  const [first] = apps;
+  if (apps.every(({ lock }) => lock === undefined)) throw noLock(first!.places);
+  const all = apps.flatMap(({ clusters, ...app }) => clusters.map((cluster) => ({ name: cluster.name, cluster, app })));
+  const known: PlacedCluster[] = [];
+  const unknown: Compared['unknown'][number][] = [];
+  const claimed = new Set<string>();
+  let digest: { readonly value: string | undefined } | undefined;
+  const program = (): string | undefined => (digest ??= { value: digestOfProgram(output) }).value;
+  for (const { name, cluster, app } of clustersNamed(all, names)) {
+    const changed = changedCluster(app.lock ?? Lock.EMPTY, cluster, app.isOfLock);
+    if (changed === undefined) unknown.push({ name, places: app.places });
+    else {
+      known.push(attributeToUpdate(changed, app.places, program));
+      claimed.add(changed.formerly);
+    }
+  }
+  const missing = apps.flatMap(({ lock }) => lock?.clusters ?? []).filter((name) => !claimed.has(name));
+  return { known, unknown, missing: names.length > 0 ? [] : [...new Set(missing)] };
+}
+
+/**
+ * If only the library has changed since the lock was written, marks the rows as its changes. Fields that the lock lacks then get
+ * no row, because the program cannot have changed them.
+ *
+ * @param program Returns the digest of the program. It reads every file, so it is only called after an update.
+ */
+function attributeToUpdate(
+  cluster: ComparedCluster,
+  places: ProgramPlaces,
+  program: () => string | undefined,
+): PlacedCluster {
+  const update = updateOf(cluster.deployed, cluster.wanted);
+  if (update === undefined || cluster.changes.length === 0 || !isProgramOfLock(cluster, places.lock, program())) {
+    return { ...cluster, places, hasNewFields: false };
+  }
+  const compared = cluster.changes.filter(({ effect }) => effect !== 'not compared');
+  return {
+    ...cluster,
+    places,
+    changes: markAsUpdate(compared, update),
+    hasNewFields: compared.length < cluster.changes.length,
+  };
+}
+
+function show(
+  { known, unknown, missing }: Compared,
+  earlier: EarlierClusters | undefined,
+  values: Values,
+  out: TextSink,
+  err: TextSink,
+): number {
+  const parts = earlier === undefined ? undefined : dividedClusters(known, earlier);
+  const json = known.map((one, i) => asJson(one, parts?.[i]));
+  out.write(values.json === true ? `${JSON.stringify(json, undefined, 2)}\n` : planPage(known, parts, values));
+  for (const { name, places } of unknown) {
+    err.write(`the lock does not know ${name}: once it runs, run ${acceptCommand(places, '--adopt', name)}\n`);
+  }
+  if (missing.length > 0) {
+    err.write(
+      `The lock also has ${missing.join(', ')}: clusters of other programs, or gone (\`kvorum accept --forget\`).\n`,
+    );
+  }
+  return exitCode([...known, ...(parts ?? []).map(({ since }) => since)].flatMap(({ changes }) => changes));
+}
+
+function asJson({ name, changes }: ChangedCluster, parts: DividedCluster | undefined): object {
+  if (parts === undefined) return { cluster: name, changes };
+  return { cluster: name, changes, since: parts.since.changes, before: parts.before.changes };
+}
+
+function exitCode(changes: readonly Change[]): number {
+  if (changes.some(({ effect }) => effect === 'refused')) return EXIT.failure;
+  if (runbooksIn(changes).length > 0) return EXIT.runbookNeeded;
+  return changes.length > 0 ? EXIT.differences : EXIT.fine;
+}

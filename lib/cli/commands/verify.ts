@@ -1,0 +1,30 @@
+import { spawnSync } from 'node:child_process';
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { synthesizedClusters } from '../../tools/project/deployed-clusters';
+import type { TextSink } from '../../tools/system/text-sink';
+import type { Given } from '../args/parse';
+import { EXIT } from '../exit-codes';
+
+/** Asks clusters whether they are as the lock has them. */
+export function verify({ words, values }: Given<'verify'>, out: TextSink, err: TextSink): number {
+  const codes = synthesizedClusters(values, words).map(({ name, folder }) => {
+    const script = join(folder, 'runbooks/status.sh');
+    if (!existsSync(script)) {
+      err.write(`${name} has no ${script}, so it cannot be checked\n`);
+      return EXIT.unknown;
+    }
+    out.write(`${name}\n`);
+    const { status, stdout, stderr, error } = spawnSync('bash', [script], {
+      encoding: 'utf8',
+      env: process.env,
+      stdio: ['ignore', 'pipe', 'pipe'],
+    });
+    out.write(stdout ?? '');
+    err.write(error === undefined ? (stderr ?? '') : `${error.message}\n`);
+    return status === EXIT.fine || status === EXIT.notAsPlanned ? status : EXIT.unknown;
+  });
+  // What could not be asked counts more than what is known to differ.
+  return Math.max(...codes);
+}

@@ -1,0 +1,64 @@
+import type { Command } from '../args/command';
+import { ALL, GLOBAL_OPTIONS } from '../args/command-table';
+import { EXIT, EXIT_CODES } from '../exit-codes';
+
+const WIDTH = 100;
+const HELP = { help: { type: 'boolean', short: 'h', says: 'show this help' } } as const;
+
+/** The text of `kvorum --help`. */
+export function overview(): string {
+  const commands = ALL.map(([name, { words, summary }]) => [`  ${name} ${words}`.trimEnd(), summary] as const);
+  return [
+    'Usage: kvorum COMMAND [options]\n',
+    `Commands:\n${table(commands)}`,
+    `Options:\n${table(optionRows(GLOBAL_OPTIONS))}`,
+    'Run `kvorum help COMMAND` for more about a command.\n',
+  ].join('\n');
+}
+
+/** The text of `kvorum help COMMAND`, for one command or for all of a group such as `audit`. */
+export function helpOf(commands: typeof ALL): string {
+  return commands.map(([name, command]) => helpOfOne(name, command)).join('\n\n');
+}
+
+function helpOfOne(name: string, command: Command): string {
+  const parts = [`Usage: ${usage(name, command.words)}\n`, wrap(sentences(command))];
+  parts.push(`Options:\n${table(optionRows({ ...command.options, ...HELP }))}`);
+  const codes = Object.entries(EXIT_CODES).map(([key, says]) => [`  ${EXIT[key as keyof typeof EXIT]}`, says] as const);
+  parts.push(`Exit codes:\n${table(codes)}`);
+  return parts.join('\n');
+}
+
+/** The description of a command, in whole sentences. */
+export function sentences({ summary, details }: Command): string {
+  return `${summary.slice(0, 1).toUpperCase()}${summary.slice(1)}.${details === undefined ? '' : ` ${details}`}`;
+}
+
+/** How a command is called. */
+export function usage(name: string, words: string): string {
+  return `kvorum ${name} ${words} [options]`.replace('  ', ' ');
+}
+
+/** Each option as it is written, and its meaning. */
+export function optionRows(options: Command['options']): readonly (readonly [string, string])[] {
+  return Object.entries(options).map(([name, { short, value, choices, says }]) => {
+    const letter = short === undefined ? '   ' : `-${short},`;
+    const among = choices === undefined || says.includes(choices.at(-1)!) ? '' : `: ${choices.join(', ')}`;
+    return [`  ${letter} --${name}${value === undefined ? '' : ` ${value}`}`, `${says}${among}`];
+  });
+}
+
+function table(rows: readonly (readonly [string, string])[]): string {
+  const width = Math.max(...rows.map(([first]) => first.length)) + 3;
+  return rows.map(([first, second]) => `${first.padEnd(width)}${second}\n`).join('');
+}
+
+function wrap(text: string): string {
+  const lines = [''];
+  for (const word of text.split(' ')) {
+    const last = lines.at(-1)!;
+    if (last.length + word.length < WIDTH) lines[lines.length - 1] = last === '' ? word : `${last} ${word}`;
+    else lines.push(word);
+  }
+  return `${lines.join('\n')}\n`;
+}

@@ -1,0 +1,122 @@
+import type { ChangedCluster } from '../../changes/change-report';
+import { changesAsMarkdown, changesAsText, summaryOf } from '../../changes/change-report';
+import { mapOf } from '../../picture/cluster-map';
+import { changedOutcomes } from '../../picture/losses';
+import { divideChanges } from '../../plan/changes-since';
+import type { EarlierClusters } from '../../tools/project/earlier-program';
+import { markAsUpdate, markedAs, updateOf } from '../../tools/project/library-updates';
+import type { PlacedCluster } from './next-steps';
+import { acceptCommand, nextSteps } from './next-steps';
+
+/** A cluster with its changes in two parts. */
+export interface DividedCluster {
+  /** Since an earlier state of the program. */
+  readonly since: ChangedCluster;
+  /** Those that it had then, and that nobody has accepted yet. */
+  readonly before: ChangedCluster;
+  /** The update of the library that is among the first part; undefined without one. */
+  readonly updateSince: string | undefined;
+  /** The update of the library that is among the second part; undefined without one. */
+  readonly updateBefore: string | undefined;
+}
+
+/** Divides the changes of clusters. */
+export function dividedClusters(known: readonly PlacedCluster[], earlier: EarlierClusters): readonly DividedCluster[] {
+  return known.map((cluster) => {
+    const { name, deployed, wanted, changes } = cluster;
+    const then = earlier.get(name);
+    const { since, before } = divideChanges(
+      changes.map(({ madeBy: _madeBy, ...change }) => change),
+      deployed,
+      then,
+      wanted,
+    );
+    const updateBefore = updateOf(deployed, then ?? deployed);
+    const wasSameProgram = deployed.program !== undefined && deployed.program === then?.program;
+    const earlierOnes = updateBefore !== undefined && wasSameProgram ? markAsUpdate(before, updateBefore) : before;
+    return {
+      since: { name, deployed, changes: markedAs(since, changes) },
+      before: { name, deployed, changes: earlierOnes },
+      updateSince: updateOf(then ?? deployed, wanted),
+      updateBefore,
+    };
+  });
+}
+
+/** How a plan is printed. */
+export interface PageOptions {
+  /** Whether it is for a merge request, and not for a terminal. */
+  readonly markdown?: boolean | undefined;
+  /** The branch or commit that divides the changes; undefined for an output folder. */
+  readonly since?: string | undefined;
+}
+
+/**
+ * The plan as people read it: the changes of each cluster, and what to do next.
+ *
+ * @param parts The changes in two parts; undefined to keep them together.
+ */
+export function planPage(
+  known: readonly PlacedCluster[],
+  parts: readonly DividedCluster[] | undefined,
+  { markdown, since }: PageOptions,
+): string {
+  const tableOf = (clusters: readonly ChangedCluster[]): string => {
+    if (markdown === true) return `${changesAsMarkdown(clusters)}\n${summaryOf(clusters)}\n`;
+    return `${clusters.length === 0 ? '' : changesAsText(clusters)}${summaryOf(clusters)}\n`;
+  };
+  const titled = (title: string, text: string): string =>
+    `${markdown === true ? `## ${title}` : `${title}:`}\n\n${text}`;
+  const next = [
+    ...newFieldsPart(known),
+    ...survivalPart(known, markdown === true),
+    ...nextPart(nextSteps(known), markdown === true),
+  ];
+  if (parts === undefined) return [tableOf(known) + updateNote(known), ...next].join('\n');
+  const lately = since === undefined ? 'This change' : `Since ${since}`;
+  const updateSince = parts.find((part) => part.updateSince !== undefined)?.updateSince;
+  const updateBefore = parts.find((part) => part.updateBefore !== undefined)?.updateBefore;
+  const title = updateSince === undefined ? lately : `${lately}, with the update ${updateSince}`;
+  const formerly =
+    updateBefore === undefined ? 'Merged before' : `Merged before, or made by the update ${updateBefore}`;
+  const waiting = parts.map(({ before }) => before).filter(({ changes }) => changes.length > 0);
+  return [
+    titled(title, tableOf(parts.map((part) => part.since))),
+    ...(waiting.length === 0 ? [] : [titled(`${formerly}, and still to be accepted`, tableOf(waiting))]),
+    ...next,
+  ].join('\n');
+}
+
+function updateNote(known: readonly PlacedCluster[]): string {
+  const changed = known.filter(({ changes }) => changes.some(({ madeBy }) => madeBy === undefined));
+  const update = changed.map(({ deployed, wanted }) => updateOf(deployed, wanted)).find((one) => one !== undefined);
+  if (update === undefined) return '';
+  return `Some changes may come from the update ${update}. \`--since\` with a branch or commit shows yours apart.\n`;
+}
+
+/** Fields that the update starts to track are no change, but nothing guards them until the lock has them. */
+function newFieldsPart(known: readonly PlacedCluster[]): readonly string[] {
+  return known
+    .filter(({ hasNewFields }) => hasNewFields)
+    .map(
+      ({ name, places }) =>
+        `This version of kvorum tracks more fields of ${name}. To add them to the lock, run the program and ${acceptCommand(places)}.\n`,
+    );
+}
+
+function survivalPart(known: readonly PlacedCluster[], isMarkdown: boolean): readonly string[] {
+  const lines = known
+    .filter(({ changes }) => changes.length > 0)
+    .flatMap(({ name, deployed, wanted }) =>
+      changedOutcomes(mapOf(name, deployed), mapOf(name, wanted)).map((line) => `${name} ${line}`),
+    );
+  return lines.length === 0 ? [] : [lines.map((line) => `${isMarkdown ? '- ' : ''}${line}\n`).join('')];
+}
+
+function nextPart(steps: readonly string[], isMarkdown: boolean): readonly string[] {
+  if (steps.length === 0) return [];
+  if (isMarkdown) return [`## Next\n\n${steps.map((step, i) => `${i + 1}. ${step}\n`).join('')}`];
+  return [
+    steps.length === 1 ? `Next: ${steps[0]}\n` : `Next:\n${steps.map((step, i) => `  ${i + 1}. ${step}\n`).join('')}`,
+  ];
+}

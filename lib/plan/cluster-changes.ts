@@ -1,0 +1,129 @@
+import type { Change, ChangeFinding } from '../changes/change';
+import { runbooksIn, sentenceOf } from '../changes/change-report';
+import { CHANGES } from '../changes/codes';
+import { compareClusters, ONLY_MASTER } from '../changes/compare/compare';
+import { isSame } from '../changes/compare/field-effects';
+import { holdBack } from '../changes/hold-back/hold-back';
+import type { ClusterRecord } from '../changes/lock/cluster-record';
+import { sorted } from '../changes/lock/lock-text';
+import type { WrittenPlan } from '../changes/written-plan';
+import { PLAN_VERSION } from '../changes/written-plan';
+import { digestOf } from '../core/digest';
+import { bashWord } from '../core/output/bash-word';
+import type { ManifestRevision } from '../core/output/written-manifests';
+import type { Plan } from '../runbooks/plan';
+import type { Refusal } from '../runbooks/refusal';
+import { isRefusal } from '../runbooks/refusal';
+
+/** The difference between a cluster as it is deployed and as the program has it. */
+export class ClusterChanges {
+  /** The changes: what stops them comes first. */
+  public readonly changes: readonly Change[];
+
+  /**
+   * @param name The name of the cluster: its path in the app.
+   * @param deployed The cluster in the lock.
+   * @param wanted The cluster as the program has it.
+   * @param plans The runbooks that were made for the change, and the reasons why there is none.
+   */
+  public constructor(
+    private readonly name: string,
+    private readonly deployed: ClusterRecord,
+    /** The cluster as the program has it. */
+    public readonly wanted: ClusterRecord,
+    private readonly plans: readonly (Plan | Refusal)[] = [],
+  ) {
+    this.changes = compareClusters(deployed, wanted);
+  }
+
+  /**
+   * The manifests to write until the runbooks are done.
+   *
+   * @internal
+   */
+  public _revision(): ManifestRevision {
+    return holdBack(this.name, this.deployed, this.wanted, this.changes);
+  }
+
+  /**
+   * An error for each change that the cluster refuses, and a warning for each runbook.
+   *
+   * @param folder The folder of the runbooks, for the warnings.
+   */
+  public findings(folder = `kvorum.out/${this.name}/runbooks`): readonly ChangeFinding[] {
+    const refused = this.changes.filter(({ effect }) => effect === 'refused');
+    return [
+      ...refused.map((change) => {
+        const { subject, property, after, note } = change;
+        const correct = `\`kvorum accept ${this.name} --correct ${bashWord(`${property}=${String(after)}`)}\` when it has always been so`;
+        const fix =
+          note === undefined
+            ? `take the change back, or say \`kvorum accept --forget ${this.name}\` when the cluster was re-created${typeof after === 'string' && property !== undefined ? `, or ${correct}` : ''}`
+            : `take the change back: ${note}`;
+        const details = { message: sentenceOf(change), property: property ?? subject, fix };
+        return { type: CHANGES.refused, details };
+      }),
+      ...this.plans.filter(isRefusal).map(({ reason, instead }) => {
+        return { type: CHANGES.refused, details: { message: reason, fix: instead } };
+      }),
+      ...runbooksIn(this.changes).map((runbook) => {
+        const causes = this.changes.filter(
+          (change) => change.runbook === runbook && change.effect === 'needs a runbook',
+        );
+        const message = `${causes.map(sentenceOf).join('; ')}: it waits for the runbook ${runbook}`;
+        const fix =
+          this.planOf(runbook) === undefined
+            ? (causes.find(({ note }) => note === ONLY_MASTER)?.note ??
+              `carry it out by hand, then say \`kvorum accept ${this.name} --by-hand REASON\``)
+            : `carry out ${folder}/${runbook}.md, then say \`kvorum accept ${this.name}\``;
+        return { type: CHANGES.pending, details: { message, fix } };
+      }),
+    ];
+  }
+
+  /** The digests of the scripts of a runbook that an earlier synth wrote for the very same change. */
+  private earlierPlans(runbook: string, written: WrittenPlan): readonly string[] {
+    const causes = (changes: readonly Change[]): unknown =>
+      changes
+        .filter((change) => change.runbook === runbook && change.effect === 'needs a runbook')
+        .map(({ subject, property, before, after }) => [subject, property, before, after]);
+    if (!isSame(causes(written.changes), causes(this.changes))) return [];
+    const known = [written.runbooks[runbook] ?? [], written.earlier?.[runbook] ?? []].flat();
+    return known.filter((hash) => hash !== this.planOf(runbook)?.hash);
+  }
+
+  private planOf(runbook: string): Plan | undefined {
+    return this.plans.find((plan): plan is Plan => !isRefusal(plan) && plan.operation === runbook);
+  }
+
+  /**
+   * The text of `plan.json`.
+   *
+   * @param written The plan with which a runbook was begun.
+   */
+  public toText(written?: WrittenPlan): string {
+    const runbooks = runbooksIn(this.changes);
+    const earlier =
+      written === undefined ? [] : runbooks.map((name) => [name, this.earlierPlans(name, written)] as const);
+    const counting = earlier.filter(([, plans]) => plans.length > 0);
+    const plan: WrittenPlan = {
+      version: PLAN_VERSION,
+      deployed: digestOfCluster(this.deployed),
+      wanted: digestOfCluster(this.wanted),
+      changes: this.changes,
+      runbooks: Object.fromEntries(runbooks.map((name) => [name, this.planOf(name)?.hash ?? null])),
+      ...(counting.length === 0 ? {} : { earlier: Object.fromEntries(counting) }),
+    };
+    return `${JSON.stringify(plan, undefined, 2)}\n`;
+  }
+}
+
+/** A digest of a cluster, without how and from which files its last change was accepted, and without its keys: not every synth can read them. */
+export function digestOfCluster({
+  accepted: _accepted,
+  keys: _keys,
+  program: _program,
+  ...record
+}: ClusterRecord): string {
+  return digestOf(JSON.stringify(sorted(record)), 16);
+}

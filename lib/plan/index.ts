@@ -1,0 +1,3 @@
+export { ClusterChanges } from './cluster-changes';
+export { CHANGES } from '../changes/codes';
+export { Lock } from '../changes/lock/lock';

@@ -1,0 +1,152 @@
+import { existsSync, readFileSync, renameSync } from 'node:fs';
+import { join } from 'node:path';
+
+import type { ChangedCluster } from '../../changes/change-report';
+import { runbooksIn, sentenceOf } from '../../changes/change-report';
+import type { Acceptance } from '../../changes/lock/cluster-record';
+import { Lock } from '../../changes/lock/lock';
+import type { ClusterFiles } from '../project/deployed-clusters';
+import { changedCluster, lockPath, outputPath, readPlan, synthesizedClusters } from '../project/deployed-clusters';
+import { digestOfProgram } from '../project/program-digest';
+import { CommandFault, UsageError } from '../system/errors';
+import type { TextSink } from '../system/text-sink';
+import { adoptedRecord, reportAssumed, withUnread } from './adopted-record';
+import { keysIn } from './cluster-keys';
+
+/** The options of `kvorum accept` that decide what the lock gets. */
+export interface AcceptOptions extends ClusterFiles {
+  /** Whether to add clusters that the lock does not have. */
+  readonly adopt?: boolean;
+  /** The kubectl context from which an adopted cluster's values are read. */
+  readonly context?: string;
+  /** The journal that proves that the runbook is done. */
+  readonly journal?: string;
+  /** Why there is no journal. */
+  readonly 'by-hand'?: string;
+}
+
+/**
+ * A synth that saw no lock cannot tell that the lock has moved on since, for example by `--ordinary`. If the program has, too, accepting
+ * that output would take the lock back.
+ */
+export function rejectOutdatedSynth(lock: Lock, names: readonly string[], values: AcceptOptions): void {
+  for (const cluster of synthesizedClusters(values, names)) {
+    const compared = changedCluster(lock, cluster);
+    if (compared === undefined || compared.plan !== undefined || compared.changes.length === 0) continue;
+    throw new CommandFault(`the output of ${cluster.name} is older than the lock: run the program again`);
+  }
+}
+
+/** To three masters, back to one and to three again is the same plan twice. A journal counts for one of them only. */
+export function archiveJournal(journal: string): void {
+  renameSync(journal, `${journal}.accepted`);
+}
+
+export function forgetClusters(lock: Lock | undefined, names: readonly string[]): Lock {
+  if (names.length === 0) throw new UsageError('--forget requires names of clusters');
+  const unknown = names.find((name) => lock?.cluster(name) === undefined);
+  if (unknown !== undefined) throw new CommandFault(`the lock has no cluster ${JSON.stringify(unknown)}`);
+  return names.reduce((next, name) => next.without(name), lock!);
+}
+
+/**
+ * @param journals Takes the journals that are used up.
+ * @param out Takes what somebody has to look at.
+ */
+export function acceptChanges(
+  lock: Lock | undefined,
+  names: readonly string[],
+  values: AcceptOptions,
+  journals: string[],
+  out: TextSink,
+): Lock {
+  if (lock === undefined && values.adopt !== true) {
+    throw new CommandFault(
+      `there is no ${lockPath(values)}: run \`kvorum accept --adopt\` to create it from the running clusters`,
+    );
+  }
+  const clusters = synthesizedClusters(values, names);
+  const { context } = values;
+  if (context !== undefined && clusters.length > 1) {
+    throw new UsageError(`--context is that of one cluster: name it, ${clusters.map(({ name }) => name).join(' or ')}`);
+  }
+  const known = clusters.map((cluster) => [cluster, changedCluster(lock ?? Lock.EMPTY, cluster)] as const);
+  const fresh = known.find(([, change]) => change === undefined)?.[0];
+  if (fresh !== undefined && values.adopt !== true) {
+    throw new CommandFault(
+      `the lock does not know ${fresh.name}: once it runs, run \`kvorum accept --adopt ${fresh.name}\``,
+    );
+  }
+  const program = digestOfProgram(outputPath(values));
+  return known.reduce((next, [{ name, folder, wanted }, change]) => {
+    const { moved: _moved, ...record } = wanted;
+    const keys = keysIn(folder) ?? change?.deployed.keys;
+    if (keys !== undefined) Object.assign(record, { keys });
+    // The same program writes other output once what was held back for a runbook is accepted.
+    if (program !== undefined && runbooksIn(change?.changes ?? []).length === 0) Object.assign(record, { program });
+    if (change === undefined) return next.with(name, adoptedRecord(name, record, context, out));
+    // --adopt only adds clusters that are not in the lock yet. Of the others it can read what the lock took on trust.
+    if (values.adopt === true && context === undefined) return next;
+    if (values.adopt === true) {
+      const { formerly } = change;
+      return next.with(formerly, adoptedRecord(formerly, withUnread(next.cluster(formerly)!, record), context, out));
+    }
+    // Accepting nothing must not erase how the last change was made.
+    const last = change.changes.length === 0 ? change.deployed.accepted : undefined;
+    const accepted = acceptanceOf(change, folder, values, journals) ?? last;
+    out.write(`${name}: ${recorded(change)}\n`);
+    if (change.changes.some(({ effect }) => effect === 'not compared')) reportAssumed(name, record, out);
+    return next.without(change.formerly).with(name, { ...record, ...(accepted && { accepted }) });
+  }, lock ?? Lock.EMPTY);
+}
+
+/** What the lock gets, and what somebody has to do for it. */
+function recorded({ changes }: ChangedCluster): string {
+  const sentences = changes.filter(({ effect }) => effect !== 'held back').map(sentenceOf);
+  if (sentences.length === 0) return 'nothing has changed';
+  const isHeld = runbooksIn(changes).length > 0;
+  const next = isHeld ? '\nRun the program again, and apply its output: what was held back is in it.' : '';
+  return `recorded ${sentences.join('; ')}${next}`;
+}
+
+/** Why a change counts as done. */
+function acceptanceOf(
+  { name, changes }: ChangedCluster,
+  folder: string,
+  values: AcceptOptions,
+  journals: string[],
+): Acceptance | undefined {
+  const byHand = values['by-hand'];
+  if (byHand !== undefined) return { byHand };
+  const refused = changes.find(({ effect }) => effect === 'refused');
+  if (refused !== undefined) {
+    throw new CommandFault(`${name} refuses the change: ${sentenceOf(refused)}. Run \`kvorum plan\` for details`);
+  }
+  const [runbook, another] = runbooksIn(changes);
+  if (runbook === undefined) return undefined;
+  if (another !== undefined) {
+    throw new CommandFault(`${name} needs ${runbook} and ${another}: make these changes one after the other`);
+  }
+  const plan = readPlan(folder);
+  const hash = plan?.runbooks[runbook];
+  if (typeof hash !== 'string') {
+    throw new CommandFault(`there is no script for ${runbook}: when the change is done, use --by-hand with a reason`);
+  }
+  const journal = values.journal ?? join(folder, 'runbooks', `${runbook}.journal`);
+  if (!existsSync(journal)) {
+    throw new CommandFault(
+      `${name} needs ${runbook}, and there is no ${journal}: carry it out first, or use --by-hand with a reason if you have typed its steps`,
+    );
+  }
+  const last = readFileSync(journal, 'utf8').trimEnd().split('\n').at(-1) ?? '';
+  const done = [hash, ...(plan?.earlier?.[runbook] ?? [])].find((known) => last === `END ${known}`);
+  if (done !== undefined) {
+    if (values.journal === undefined) journals.push(journal);
+    return { plan: done };
+  }
+  throw new CommandFault(
+    last.startsWith('END ')
+      ? `${journal} belongs to another plan: run ${join(folder, 'runbooks', runbook)}.sh again`
+      : `${journal} is incomplete: run ${join(folder, 'runbooks', runbook)}.sh again to continue`,
+  );
+}

@@ -1,0 +1,49 @@
+import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import type { TextSink } from '../system/text-sink';
+import type { ClusterFact } from './cluster-facts';
+import { assumedFacts, readFacts } from './cluster-facts';
+import { withFacts } from './corrections';
+
+/**
+ * The record of a cluster that the lock takes over, with the values that only the cluster knows.
+ *
+ * @param context The context of kubectl that reads them; undefined to trust the program.
+ * @param out Takes what somebody has to look at.
+ */
+export function adoptedRecord(
+  name: string,
+  record: ClusterRecord,
+  context: string | undefined,
+  out: TextSink,
+): ClusterRecord {
+  if (context === undefined) {
+    reportAssumed(name, record, out);
+    return record;
+  }
+  const read = readFacts(record, context);
+  const wrong = read.filter(({ key, value }) => String(value) !== String(record.fields[key]!.value));
+  if (wrong.length === 0) {
+    out.write(`${name} has what the program says: ${read.map((fact) => fact.name).join(', ')}.\n`);
+    return record;
+  }
+  out.write(`${name} has other values than the program. Correct the program:\n${wrong.map(lineOf).join('')}`);
+  return withFacts(record, wrong);
+}
+
+/** A record of the lock with the values that it lacks, as after an import of files, from the program: the cluster is asked for them. */
+export function withUnread(deployed: ClusterRecord, wanted: ClusterRecord): ClusterRecord {
+  const unread = assumedFacts(wanted).map(({ key }) => [key, wanted.fields[key]!] as const);
+  return { ...deployed, fields: { ...Object.fromEntries(unread), ...deployed.fields } };
+}
+
+/** Lists the values that the lock takes from the program, although only the cluster knows them. */
+export function reportAssumed(name: string, record: ClusterRecord, out: TextSink): void {
+  const assumed = assumedFacts(record);
+  if (assumed.length === 0) return;
+  out.write(`Taken on trust from the program, because only ${name} knows it:\n${assumed.map(lineOf).join('')}`);
+  out.write(`If one is wrong: kvorum accept ${name} --correct FIELD=VALUE\n`);
+}
+
+function lineOf({ name, value }: ClusterFact): string {
+  return `  ${name}: ${typeof value === 'string' ? value : JSON.stringify(value)}\n`;
+}

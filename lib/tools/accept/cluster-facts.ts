@@ -1,0 +1,89 @@
+import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import { YamlFault } from '../../yaml/fault';
+import { CommandFault } from '../system/errors';
+import { Kubectl } from '../system/kubectl';
+import { yamlText } from '../system/yaml-text';
+
+/** A value that only the cluster knows for certain: it was chosen when the cluster was made, and cannot change. */
+export interface ClusterFact {
+  /** Its key among the fields of the record. */
+  readonly key: string;
+  /** Its name, for people. */
+  readonly name: string;
+  /** Its value. */
+  readonly value: unknown;
+}
+
+/** Where a distribution keeps the values with which a cluster was made. */
+interface Source {
+  /** The words of kubectl that name the object. */
+  readonly object: readonly string[];
+  /** The YAML text in it. */
+  readonly text: (data: Readonly<Record<string, string>>) => string | undefined;
+  /** The place of each value in the text, by its key in a record. */
+  readonly places: Readonly<Record<string, readonly string[]>>;
+}
+
+const DECKHOUSE = ['podSubnetCIDR', 'serviceSubnetCIDR', 'podSubnetNodeCIDRPrefix'];
+
+const SOURCES: Readonly<Record<string, Source>> = {
+  Deckhouse: {
+    object: ['secret', 'd8-cluster-configuration'],
+    text: ({ 'cluster-configuration.yaml': text }) => text && Buffer.from(text, 'base64').toString('utf8'),
+    places: Object.fromEntries(DECKHOUSE.map((name) => [`ClusterConfiguration ${name}`, [name]])),
+  },
+  kubeadm: {
+    object: ['configmap', 'kubeadm-config'],
+    text: ({ ClusterConfiguration: text }) => text,
+    places: {
+      'kubeadm network': ['networking', 'podSubnet'],
+      'kubeadm serviceSubnet': ['networking', 'serviceSubnet'],
+      'kubeadm dnsDomain': ['networking', 'dnsDomain'],
+      'kubeadm endpoint': ['controlPlaneEndpoint'],
+    },
+  },
+};
+
+/** The values of a record that were taken from the program, although only the cluster knows them. */
+export function assumedFacts({ platform, fields }: ClusterRecord): readonly ClusterFact[] {
+  const { places = {} } = SOURCES[platform] ?? {};
+  return Object.keys(places).flatMap((key) => {
+    const value = fields[key]?.value;
+    return value === undefined || value === null ? [] : [{ key, name: key.slice(key.indexOf(' ') + 1), value }];
+  });
+}
+
+/**
+ * Reads these values from a cluster that runs.
+ *
+ * @param context The context of kubectl.
+ * @returns Those that the record has, as the cluster has them.
+ * @throws CommandFault when kubectl cannot read them.
+ */
+export function readFacts(record: ClusterRecord, context: string): readonly ClusterFact[] {
+  const source = SOURCES[record.platform];
+  if (source === undefined) throw new CommandFault(`--context does not know where ${record.platform} keeps its values`);
+  const [kind = '', name = ''] = source.object;
+  const text = source.text(dataOf(context, kind, name));
+  if (text === undefined) throw new CommandFault(`the ${kind} ${name} of ${context} has no configuration`);
+  return assumedFacts(record).flatMap((fact) => {
+    const value = valueAt(text, source.places[fact.key]!, `the ${kind} ${name} of ${context}`);
+    return value === undefined ? [] : [{ ...fact, value }];
+  });
+}
+
+function dataOf(context: string, kind: string, name: string): Readonly<Record<string, string>> {
+  const { objects, reason } = new Kubectl(context).get({ resource: kind, names: [name], namespace: 'kube-system' });
+  const [object] = objects;
+  if (object !== undefined) return (object.data ?? {}) as Readonly<Record<string, string>>;
+  throw new CommandFault(`kubectl cannot read the ${kind} ${name} of ${context}: ${reason ?? 'it does not exist'}`);
+}
+
+function valueAt(text: string, place: readonly string[], where: string): string | undefined {
+  try {
+    return yamlText(text, ...place);
+  } catch (e) {
+    if (!(e instanceof YamlFault)) throw e;
+    throw new CommandFault(`${where} cannot be read: ${e.message}`);
+  }
+}

@@ -1,0 +1,67 @@
+import type { ClusterRecord, RecordedField } from '../../changes/lock/cluster-record';
+import type { Lock } from '../../changes/lock/lock';
+import { split } from '../../changes/lock/object-keys';
+import { closest } from '../../core/errors/format';
+import { CommandFault, UsageError } from '../system/errors';
+import type { ClusterFact } from './cluster-facts';
+
+/**
+ * A lock in which the description of a cluster is corrected. The cluster itself has always had the values.
+ *
+ * @param names The cluster; empty where the lock has only one.
+ * @param corrections `FIELD=VALUE` each.
+ * @throws CommandFault for a field that the lock does not have, or that can change.
+ */
+export function corrected(lock: Lock, names: readonly string[], corrections: readonly string[]): Lock {
+  const [name, more] = names.length === 0 ? lock.clusters : names;
+  if (name === undefined || more !== undefined) throw new UsageError('--correct requires the name of one cluster');
+  const record = lock.cluster(name);
+  if (record === undefined) throw new CommandFault(`the lock has no cluster ${JSON.stringify(name)}`);
+  const facts = corrections.map((text): ClusterFact => {
+    const [, field = '', value = ''] = /^([^=]+)=(.+)$/s.exec(text) ?? [];
+    if (field === '') throw new UsageError(`--correct takes FIELD=VALUE, not ${JSON.stringify(text)}`);
+    const key = keyOf(record, name, field);
+    return { key, name: field, value: valueLike(record.fields[key]!.value, value, field) };
+  });
+  return lock.with(name, {
+    ...withFacts(record, facts),
+    accepted: { byHand: `corrected ${facts.map((fact) => fact.name).join(', ')}` },
+  });
+}
+
+/** A record with other values of its fields, which no program has written. */
+export function withFacts(
+  { program: _program, ...record }: ClusterRecord,
+  facts: readonly ClusterFact[],
+): ClusterRecord {
+  const fields = facts.map(({ key, value }) => [key, { ...record.fields[key]!, value }] as const);
+  return { ...record, fields: { ...record.fields, ...Object.fromEntries(fields) } };
+}
+
+/** Everything else changes in the cluster, too, so `kvorum accept` records it. */
+function cannotChange({ change }: RecordedField): boolean {
+  return ['refused', 'refused once set', 'stays on'].includes(change);
+}
+
+function keyOf({ fields }: ClusterRecord, cluster: string, given: string): string {
+  const known = Object.keys(fields).filter((key) => cannotChange(fields[key]!));
+  const found = known.filter((key) => key === given || `.${split(key).at(-1)}`.endsWith(`.${given}`));
+  const [key, another] = found;
+  if (another !== undefined) throw new CommandFault(`${given} is the name of several fields: ${found.join(', ')}`);
+  if (key !== undefined) return key;
+  const names = [...new Set(known.map((one) => split(one).at(-1)!))];
+  const guess = closest(given, names) ?? names.join(', ');
+  throw new CommandFault(`the lock has no field ${given} of ${cluster} that cannot change; it has ${guess}`);
+}
+
+/** A value of the type that the lock has. */
+function valueLike(before: unknown, text: string, field: string): unknown {
+  if (typeof before === 'string') return text;
+  try {
+    const value = JSON.parse(text) as unknown;
+    if (typeof value === typeof before && Array.isArray(value) === Array.isArray(before)) return value;
+  } catch {
+    // The message says what is expected.
+  }
+  throw new CommandFault(`${field} is a value like ${JSON.stringify(before)}, not ${text}`);
+}

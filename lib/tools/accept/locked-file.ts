@@ -1,0 +1,55 @@
+import { readFileSync, rmSync } from 'node:fs';
+
+import { isRunning } from '../../app/writer/is-running';
+import { Lock } from '../../changes/lock/lock';
+import { CommandFault } from '../system/errors';
+import { createFile, writeOutput } from '../system/files';
+
+/**
+ * Changes the file of a lock, while no other `kvorum accept` does.
+ *
+ * @param change Returns the new lock. It gets undefined where there is none.
+ * @returns Whether the file is another one now.
+ * @throws CommandFault when another command is at work, or a newer version of the library has written the lock.
+ */
+export function changeLock(path: string, change: (lock: Lock | undefined) => Lock): boolean {
+  return alone(path, () => {
+    const lock = Lock.read(path);
+    keepLaterFields(lock);
+    const text = change(lock).toString();
+    if (lock !== undefined && readFileSync(path, 'utf8') === text) return false;
+    writeOutput(path, text);
+    return true;
+  });
+}
+
+/** @throws CommandFault when the lock holds fields of a newer library: writing it would lose them. */
+function keepLaterFields(lock: Lock | undefined): void {
+  const [first, ...others] = lock?._later ?? [];
+  if (first === undefined) return;
+  const more = others.length === 0 ? '' : ` and ${others.length} more`;
+  throw new CommandFault(
+    `a newer version of the library has written ${first}${more} into the lock: update the library, then accept`,
+  );
+}
+
+/** Runs an action while no other `kvorum accept` changes the same lock. */
+function alone<T>(lock: string, action: () => T): T {
+  const mark = `${lock}.accepting`;
+  const take = (): void => createFile(mark, `${process.pid}`, 0o644);
+  try {
+    take();
+  } catch (e) {
+    if ((e as NodeJS.ErrnoException).code !== 'EEXIST')
+      throw new CommandFault(`${lock} cannot be changed: ${(e as Error).message}`);
+    const owner = Number(readFileSync(mark, 'utf8'));
+    if (isRunning(owner)) throw new CommandFault(`another \`kvorum accept\` is at work, process ${owner}`);
+    rmSync(mark, { force: true });
+    take();
+  }
+  try {
+    return action();
+  } finally {
+    rmSync(mark, { force: true });
+  }
+}

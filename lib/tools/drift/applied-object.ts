@@ -1,0 +1,145 @@
+import { isPlain } from '../../core/schema/type-guards';
+import { holdsPlaceholder } from '../../core/secrets/secret-value';
+import { Quantity } from '../../core/values/quantity';
+import type { ClusterObject } from '../system/kubectl';
+
+const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
+/** GitOps tools and their kustomizations add these to what they apply, each time. */
+const OF_TOOLS = /^(?:[a-z]+\.toolkit\.fluxcd\.io\/|argocd\.argoproj\.io\/|app\.kubernetes\.io\/instance$)/;
+/** Other managers are controllers, whose fields an apply leaves alone. */
+const APPLIERS = ['kubectl', 'kustomize-controller', 'argocd-controller'];
+/** The keys by which Kubernetes merges the lists of its own kinds. */
+const MERGE_KEYS = ['mountPath', 'containerPort', 'name'];
+const MERGED_LISTS = /^(?:containers|initContainers|env|volumes|volumeMounts|ports|secrets|webhooks)$/;
+const AMOUNTS = ['requests', 'limits', 'hard', 'capacity'];
+const FREE_MAPS = ['labels', 'annotations', 'data', 'matchLabels', 'nodeSelector'];
+
+/** A place of an object in its three versions. */
+interface Place {
+  readonly live: unknown;
+  readonly wanted: unknown;
+  /** The fields that earlier applies have set there. Only those go away when the program drops them. */
+  readonly owned: unknown;
+  readonly path: readonly string[];
+  /** Kinds of Kubernetes itself are stored in a normal form, custom resources as they are given. */
+  readonly isBuiltIn: boolean;
+}
+
+/** The object that an apply would leave, without asking the server. Secrets keep the values that the cluster has. */
+export function appliedObject(live: ClusterObject, manifest: ClusterObject): ClusterObject {
+  const isBuiltIn = /^(?:v1$|[a-z]+\/)|\.k8s\.io\//.test(String(manifest.apiVersion));
+  return merged({ live, wanted: asStored(manifest), owned: ownedIn(live), path: [], isBuiltIn }) as ClusterObject;
+}
+
+/** An object without its status, and without the bookkeeping of servers and tools. */
+export function declaredPart({ status: _, metadata, ...body }: ClusterObject, manifest: ClusterObject): ClusterObject {
+  const own = (map: string): object =>
+    Object.fromEntries(
+      Object.entries(fieldOf(metadata, map) ?? {}).filter(
+        ([key]) =>
+          key !== LAST_APPLIED && (!OF_TOOLS.test(key) || fieldOf(manifest, 'metadata', map, key) !== undefined),
+      ),
+    );
+  return {
+    ...body,
+    metadata: { labels: own('labels'), annotations: own('annotations'), finalizers: fieldOf(metadata, 'finalizers') },
+  };
+}
+
+/** The value at a path of keys; undefined if there is none. */
+export function fieldOf(value: unknown, ...path: readonly string[]): unknown {
+  return path.reduce((at, key) => (isPlain(at) && Object.hasOwn(at, key) ? at[key] : undefined), value);
+}
+
+function merged(place: Place): unknown {
+  const { live, wanted, owned, path, isBuiltIn } = place;
+  if (wanted === null) return undefined;
+  if (isPlain(wanted)) return mergedMap(place, wanted);
+  if (Array.isArray(wanted)) return mergedList(place, wanted);
+  if (typeof wanted === 'string' && holdsPlaceholder(wanted)) return live ?? wanted;
+  if (!isBuiltIn) return wanted;
+  const parent = path.at(-2) ?? '';
+  // The server drops most zero values. Which ones shows in those that were applied before, and are not there.
+  if (live === undefined && !wanted && owned !== undefined && !FREE_MAPS.includes(parent)) return undefined;
+  return AMOUNTS.includes(parent) && isSameAmount(live, wanted) ? live : wanted;
+}
+
+function mergedMap(place: Place, wanted: ClusterObject): unknown {
+  const keys = new Set([...Object.keys(isPlain(place.live) ? place.live : {}), ...Object.keys(wanted)]);
+  const entries = [...keys].flatMap((key) => {
+    const [live, owned] = [fieldOf(place.live, key), fieldOf(place.owned, key)];
+    const inner = { ...place, live, owned, wanted: fieldOf(wanted, key), path: [...place.path, key] };
+    const value = inner.wanted === undefined ? leftOf(inner) : merged(inner);
+    return value === undefined ? [] : [[key, value] as const];
+  });
+  return entries.length === 0 && place.live === undefined && place.isBuiltIn ? undefined : Object.fromEntries(entries);
+}
+
+/** The remains of a field that the program does not have. */
+function leftOf(place: Place): unknown {
+  if (place.owned === undefined) return place.live;
+  // Controllers have entries there, too.
+  return place.path[0] === 'metadata' && isPlain(place.live) ? mergedMap(place, {}) : undefined;
+}
+
+function mergedList(place: Place, wanted: readonly unknown[]): unknown {
+  if (place.live === undefined && wanted.length === 0 && place.isBuiltIn) return undefined;
+  const [live, owned] = [listOf(place.live), listOf(place.owned)];
+  const key = MERGE_KEYS.find(
+    (one) => new Set(wanted.flatMap((entry) => fieldOf(entry, one) ?? [])).size === wanted.length,
+  );
+  const among = (list: readonly unknown[], entry: unknown, i: number): unknown =>
+    key === undefined ? list[i] : list.find((other) => fieldOf(other, key) === fieldOf(entry, key));
+  // Managed fields name a list that is replaced as a whole, and nothing in it. What it has beyond the program may be defaults.
+  const ownedOf = (entry: unknown, i: number): unknown => (isPlain(place.owned) ? entry : among(owned, entry, i));
+  const entries = wanted.map(
+    (entry, i) => merged({ ...place, wanted: entry, live: among(live, entry, i), owned: ownedOf(entry, i) }) ?? entry,
+  );
+  if (key === undefined || !place.isBuiltIn || !MERGED_LISTS.test(place.path.at(-1) ?? '')) return entries;
+  return [...entries, ...live.filter((entry, i) => (among(wanted, entry, i) ?? ownedOf(entry, i)) === undefined)];
+}
+
+function listOf(value: unknown): readonly unknown[] {
+  return Array.isArray(value) ? value : [];
+}
+
+function isSameAmount(a: unknown, b: unknown): boolean {
+  const [one, other] = [String(a), String(b)];
+  return Quantity.isValid(one) && Quantity.isValid(other) && Quantity.parse(one).value === Quantity.parse(other).value;
+}
+
+/** The server moves `stringData` of a Secret into `data`. */
+function asStored(manifest: ClusterObject): ClusterObject {
+  const { stringData, ...others } = manifest;
+  if (manifest.kind !== 'Secret' || !isPlain(stringData)) return manifest;
+  const encoded = (text: string): string => (holdsPlaceholder(text) ? text : Buffer.from(text).toString('base64'));
+  const entries = Object.entries(stringData).map(([key, text]) => [key, encoded(String(text))] as const);
+  return { ...others, data: { ...(others.data as object | undefined), ...Object.fromEntries(entries) } };
+}
+
+function ownedIn(live: ClusterObject): unknown {
+  const applied = listOf(fieldOf(live, 'metadata', 'managedFields')).findLast(
+    (entry) => fieldOf(entry, 'operation') === 'Apply' && APPLIERS.includes(String(fieldOf(entry, 'manager'))),
+  );
+  if (applied !== undefined) return ownedBy(fieldOf(applied, 'fieldsV1') as ClusterObject);
+  try {
+    return JSON.parse(String(fieldOf(live, 'metadata', 'annotations', LAST_APPLIED)));
+  } catch {
+    // Nobody has applied it, so an apply removes nothing.
+    return undefined;
+  }
+}
+
+/** Managed fields in the form of an object: `f:` marks a field, and `k:` an entry of a list. */
+function ownedBy(fields: ClusterObject): object {
+  const marked = (mark: string): readonly (readonly [string, object])[] =>
+    Object.entries(fields).flatMap(([key, inner]) =>
+      key.startsWith(mark) ? [[key.slice(mark.length), ownedBy(inner as ClusterObject)] as const] : [],
+    );
+  // A key also has fields that the server has filled in, such as the protocol of a port.
+  const entries = marked('k:').map(([key, inner]) => ({
+    ...inner,
+    ...Object.fromEntries(Object.entries(JSON.parse(key) as object).filter(([name]) => name in inner)),
+  }));
+  return entries.length > 0 ? entries : Object.fromEntries(marked('f:'));
+}

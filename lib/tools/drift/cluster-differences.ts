@@ -1,0 +1,100 @@
+import type { Change } from '../../changes/change';
+import { inOrder } from '../../changes/change';
+import { subjectOf } from '../../changes/lock/object-keys';
+import { holdsPlaceholder } from '../../core/secrets/secret-value';
+import type { ClusterObject, Kubectl } from '../system/kubectl';
+import { appliedObject, fieldOf } from './applied-object';
+import { fieldChanges } from './field-changes';
+
+/** An object that was not compared, or not in full. */
+export interface Remark {
+  readonly subject: string;
+  readonly reason: string;
+}
+
+/** The result of comparing manifests with a running cluster. */
+export interface Differences {
+  readonly changes: readonly Change[];
+  /** Objects that the user may not read, or may not try. */
+  readonly unseen: readonly Remark[];
+  /** Objects whose secret values were not compared, because the program is run without them. */
+  readonly withSecrets: readonly string[];
+}
+
+/** kubectl takes their names as arguments. */
+const MOST_AT_ONCE = 200;
+
+/**
+ * The changes that an apply of the manifests would make.
+ *
+ * @param asksServer Whether the API server predicts them, by a dry run.
+ * @throws CommandFault when the cluster does not answer.
+ */
+export function differences(manifests: readonly ClusterObject[], kubectl: Kubectl, asksServer: boolean): Differences {
+  const changes: Change[] = [];
+  const unseen: Remark[] = [];
+  const withSecrets: string[] = [];
+  for (const batch of batchesOf(manifests)) {
+    const { objects, refusal, reason = '' } = kubectl.get({ ...placeOf(batch[0]!), names: batch.map(nameOf) });
+    for (const manifest of batch) {
+      const subject = subjectOf(
+        [manifest.kind, placeOf(manifest).namespace, nameOf(manifest)].filter(Boolean).join('/'),
+      );
+      if (refusal === 'unknown kind') {
+        changes.push({
+          subject,
+          after: 'new',
+          effect: 'unknown',
+          note: 'the cluster does not serve this kind or version',
+        });
+        continue;
+      }
+      const live = objects.find((object) => nameOf(object) === nameOf(manifest));
+      const hasSecrets = holdsPlaceholder(JSON.stringify(manifest));
+      // The server would judge a placeholder as if it were the value.
+      const tried = asksServer && !hasSecrets && refusal === undefined ? kubectl.dryRun(manifest) : undefined;
+      if (refusal !== undefined || tried?.refusal === 'forbidden')
+        unseen.push({ subject, reason: withoutName(tried?.reason ?? reason) });
+      else if (tried?.refusal !== undefined) changes.push({ subject, effect: 'refused', note: tried.reason ?? '' });
+      else if (live === undefined) changes.push({ subject, after: 'new', effect: 'in place' });
+      else {
+        changes.push(...fieldChanges(subject, manifest, live, tried?.objects[0] ?? appliedObject(live, manifest)));
+        if (hasSecrets) withSecrets.push(subject);
+      }
+    }
+  }
+  return { changes: inOrder(changes), unseen, withSecrets };
+}
+
+/** The server names one object of a batch, and the reason holds for all. */
+function withoutName(reason: string): string {
+  return reason.split(' is forbidden: ').at(-1)!;
+}
+
+function nameOf(object: ClusterObject): string {
+  return String(fieldOf(object, 'metadata', 'name'));
+}
+
+/** With its version, so that the server converts the object to the form that the program writes. */
+function placeOf(object: ClusterObject): { readonly resource: string; readonly namespace: string | undefined } {
+  const [version, group = ''] = String(object.apiVersion).split('/').reverse();
+  return {
+    resource: `${String(object.kind)}.${version}.${group}`,
+    namespace: fieldOf(object, 'metadata', 'namespace') as string | undefined,
+  };
+}
+
+function batchesOf(manifests: readonly ClusterObject[]): readonly (readonly ClusterObject[])[] {
+  const open = new Map<string, ClusterObject[]>();
+  const batches: ClusterObject[][] = [];
+  for (const manifest of manifests) {
+    const place = JSON.stringify(placeOf(manifest));
+    const batch = open.get(place);
+    if (batch !== undefined && batch.length < MOST_AT_ONCE) batch.push(manifest);
+    else {
+      batches.push([manifest]);
+      open.set(place, batches.at(-1)!);
+    }
+  }
+  return batches;
+}

@@ -1,0 +1,236 @@
+import { join } from 'node:path';
+
+import { Chart, JsonPatch } from 'cdk8s';
+
+import * as root from '../..';
+import * as audit from '../../audit';
+import * as balancer from '../../balancer';
+import { printable } from '../../core/errors/printable';
+import type { Fields } from '../../core/schema/fields-at';
+import { isPlain } from '../../core/schema/type-guards';
+import * as deckhouse from '../../deckhouse';
+import * as etcd from '../../etcd';
+import * as existing from '../../existing';
+import { referenceTo, variablesIn } from '../../existing/secret-text';
+import * as kubeadm from '../../kubeadm';
+import { importLine } from '../scaffold/cluster-programs';
+
+const MODULES: Readonly<Record<string, Fields>> = {
+  cdk8s: { Chart, JsonPatch },
+  kvorum: root,
+  'kvorum/audit': audit,
+  'kvorum/balancer': balancer,
+  'kvorum/deckhouse': deckhouse,
+  'kvorum/etcd': etcd,
+  'kvorum/existing': existing,
+  'kvorum/kubeadm': kubeadm,
+};
+
+/** What the names and paths of a program mean while it is tried. */
+export interface Environment {
+  readonly variables: Map<string, unknown>;
+  /** The folder with the files that the program reads. */
+  readonly folder: string;
+}
+
+/** Where an expression is printed. */
+interface Position {
+  readonly indent: string;
+  /** The columns left on its first line. */
+  readonly room: number;
+  /** Collects the names that have to be imported. */
+  readonly names: Set<string>;
+}
+
+type Callable = (...args: unknown[]) => unknown;
+
+const WIDTH = 118;
+
+/**
+ * A part of a program. It is both printed as TypeScript and evaluated, so that the program can be tried before its
+ * packages are installed, and no text from a user's file is ever run. Arguments are data with expressions in it.
+ */
+export class Expression {
+  /** A variable of the program, or an export of the library. */
+  public static named(name: string): Expression {
+    return new Expression(
+      ({ names }) => (names.add(name), name),
+      ({ variables }) => variables.get(name) ?? MODULES[moduleOf(name)!]![name],
+    );
+  }
+
+  /** The path of a file of the project. */
+  public static path(path: string): Expression {
+    return new Expression(
+      () => quoted(path),
+      ({ folder }) => join(folder, path),
+    );
+  }
+
+  private constructor(
+    public readonly print: (at: Position) => string,
+    public readonly evaluate: (environment: Environment) => unknown,
+  ) {}
+
+  /** `new THIS(...args)`. */
+  public construct(...args: readonly unknown[]): Expression {
+    return new Expression(
+      (at) => withArguments(`new ${this.print(at)}`, args, at),
+      (it) => Reflect.construct(this.evaluate(it) as Callable, valueOf(args, it) as unknown[]) as unknown,
+    );
+  }
+
+  /** `THIS(...args)`. */
+  public invoke(...args: readonly unknown[]): Expression {
+    return new Expression(
+      (at) => withArguments(this.print(at), args, at),
+      (it) => (this.evaluate(it) as Callable)(...(valueOf(args, it) as unknown[])),
+    );
+  }
+
+  /** `THIS.method(...args)`. */
+  public call(method: string, ...args: readonly unknown[]): Expression {
+    return new Expression(
+      (at) => withArguments(`${this.print(at)}.${method}`, args, at),
+      (it) => (this.evaluate(it) as Record<string, Callable>)[method]!(...(valueOf(args, it) as unknown[])),
+    );
+  }
+
+  /** `const name = THIS`. */
+  public declare(name: string): Expression {
+    return new Expression(
+      (at) => `const ${name} = ${this.print({ ...at, room: at.room - name.length - 9 })}`,
+      (it) => it.variables.set(name, this.evaluate(it)),
+    );
+  }
+}
+
+/** `new Class(...args)` of a class of the library. */
+export function newOf(name: string, ...args: readonly unknown[]): Expression {
+  return Expression.named(name).construct(...args);
+}
+
+/** `Class.method(...args)` of a class of the library. */
+export function staticCall(name: string, method: string, ...args: readonly unknown[]): Expression {
+  return Expression.named(name).call(method, ...args);
+}
+
+/** Statements that belong together. */
+export interface Paragraph {
+  /** Never a text of the user's. */
+  readonly comment?: string;
+  readonly statements: readonly Expression[];
+}
+
+/** The text of cluster.ts. */
+export function programText(paragraphs: readonly Paragraph[]): string {
+  const names = new Set<string>();
+  const body = paragraphs
+    .filter(({ statements }) => statements.length > 0)
+    .map(({ comment, statements }) =>
+      [
+        ...(comment === undefined ? [] : [`  // ${comment}\n`]),
+        ...statements.map((one) => `  ${one.print({ indent: '  ', room: WIDTH - 2, names })};\n`),
+      ].join(''),
+    );
+  const imports = Object.keys(MODULES).flatMap((module) => {
+    const own = [...names].filter((name) => moduleOf(name) === module).sort();
+    const line = importLine(own, module);
+    return own.length === 0
+      ? []
+      : line.length <= WIDTH
+        ? line
+        : line.replace(/([{,]) /g, '$1\n  ').replace(' }', ',\n}');
+  });
+  return `${importLine(['App'], 'cdk8s', 'type ')}${imports.join('')}\nexport function cluster(app: App): void {\n${body.join('\n')}}\n`;
+}
+
+function moduleOf(name: string): string | undefined {
+  return Object.keys(MODULES).find((module) => name in MODULES[module]!);
+}
+
+/** A reference to an environment variable as a SecretValue; any other value as it is. */
+function lifted(value: unknown): unknown {
+  const [variable] = typeof value === 'string' ? variablesIn(value) : [];
+  return variable !== undefined && value === referenceTo(variable)
+    ? staticCall('SecretValue', 'fromEnv', variable)
+    : value;
+}
+
+function entriesOf(value: Fields): readonly (readonly [string, unknown])[] {
+  return Object.entries(value).filter(([, item]) => item !== undefined);
+}
+
+function valueOf(given: unknown, environment: Environment): unknown {
+  const value = lifted(given);
+  if (value instanceof Expression) return value.evaluate(environment);
+  if (Array.isArray(value)) return value.map((item) => valueOf(item, environment));
+  return isPlain(value)
+    ? Object.fromEntries(entriesOf(value).map(([key, item]) => [key, valueOf(item, environment)]))
+    : value;
+}
+
+function textOf(given: unknown, at: Position): string {
+  const value = lifted(given);
+  if (value instanceof Expression) return value.print(at);
+  if (typeof value === 'string') {
+    const lines = value.split('\n');
+    return lines.length > 2
+      ? `${textOf(lines, { ...at, room: at.room === Infinity ? Infinity : 0 })}.join('\\n')`
+      : quoted(value);
+  }
+  if (Array.isArray(value))
+    return enclosed(
+      '[',
+      value.map((item) => ['', item]),
+      ']',
+      at,
+    );
+  if (!isPlain(value)) return String(value);
+  return enclosed(
+    '{ ',
+    entriesOf(value).map(([key, item]) => [`${/^[A-Za-z_]\w*$/.test(key) ? key : quoted(key)}: `, item]),
+    ' }',
+    at,
+  );
+}
+
+/** Items on one line if they fit, and otherwise on a line each. */
+function enclosed(open: string, items: readonly (readonly [string, unknown])[], close: string, at: Position): string {
+  if (items.length === 0) return open.trim() + close.trim();
+  const flat = open + items.map(([label, item]) => label + textOf(item, { ...at, room: Infinity })).join(', ') + close;
+  if (flat.length <= at.room) return flat;
+  const indent = `${at.indent}  `;
+  const lines = items.map(
+    ([label, item]) =>
+      `${indent}${label}${textOf(item, { ...at, indent, room: WIDTH - indent.length - label.length })},\n`,
+  );
+  return `${open.trim()}\n${lines.join('')}${at.indent}${close.trim()}`;
+}
+
+function withArguments(callee: string, args: readonly unknown[], at: Position): string {
+  const room = at.room - (callee.length - callee.lastIndexOf('\n'));
+  const last = args.at(-1);
+  if (last instanceof Expression || !isPlain(last))
+    return (
+      callee +
+      enclosed(
+        '(',
+        args.map((arg) => ['', arg]),
+        ')',
+        { ...at, room },
+      )
+    );
+  const leading = args
+    .slice(0, -1)
+    .map((arg) => `${textOf(arg, { ...at, room: Infinity })}, `)
+    .join('');
+  return `${callee}(${leading}${textOf(last, { ...at, room: room - leading.length })})`;
+}
+
+function quoted(text: string): string {
+  const inner = JSON.stringify(text)
+    .slice(1, -1)
+    .replace(/\\.|'/g, (part) => (part === '\\"' ? '"' : part === "'" ? "\\'" : part));
+  return `'${printable(inner)}'`;
+}

@@ -1,0 +1,125 @@
+import { KvorumError } from '../../core/errors/error';
+import { findingType, isAcknowledgeable } from '../../core/errors/finding-type';
+import { DeckhouseRelease } from '../../deckhouse/release';
+import { UNREAD_FORMATS } from '../../existing/check/check-files';
+import type { SourceObject } from '../../existing/source-object';
+import { AS_IMPORTED } from './audit-policy';
+import { addBalancers } from './balancers';
+import type { Difference } from './compare-objects';
+import { deckhouseCluster } from './deckhouse-cluster';
+import type { ImportInput } from './draft';
+import { Draft, NoWholeCluster, SCOPE } from './draft';
+import { Expression, newOf, staticCall } from './expression';
+import { kubeadmCluster } from './kubeadm-cluster';
+import { addOtherObjects } from './other-objects';
+import { Trial } from './trial';
+
+/** A program that has been synthesized. */
+export interface ImportedProgram {
+  readonly draft: Draft;
+  readonly trial: Trial;
+  /** Why it has a plain chart, and no `MultiMasterCluster`. */
+  readonly obstacle?: string;
+}
+
+const APP = Expression.named('app');
+
+/**
+ * The program for what was read: a whole cluster if that gives every object back, and otherwise a chart of objects.
+ *
+ * @throws The errors of the synth, if neither works.
+ */
+export function importedProgram(input: ImportInput): ImportedProgram {
+  try {
+    return wholeCluster(new Draft(input));
+  } catch (e) {
+    if (!(e instanceof NoWholeCluster) && !KvorumError.isKvorumError(e)) throw e;
+    const draft = new Draft(input);
+    const { deckhouse } = input.verdict;
+    const release =
+      deckhouse === undefined ? [] : [staticCall('DeckhouseRelease', 'of', deckhouse.version).call('setFor', SCOPE)];
+    addParts(draft, [newOf('Chart', APP, input.name).declare('scope'), ...release]);
+    return {
+      draft,
+      trial: acknowledgedTrial(draft),
+      obstacle: e instanceof NoWholeCluster ? e.message : e.all.map(({ message }) => message).join('\n'),
+    };
+  }
+}
+
+function wholeCluster(draft: Draft): ImportedProgram {
+  const {
+    name,
+    inventory,
+    verdict: { deckhouse },
+  } = draft.input;
+  const ofKubeadm = inventory.find('kubeadm.k8s.io', 'ClusterConfiguration');
+  const props =
+    deckhouse === undefined
+      ? ofKubeadm && kubeadmCluster(draft, ofKubeadm)
+      : deckhouseCluster(draft, DeckhouseRelease.of(deckhouse.version));
+  if (props === undefined)
+    throw new NoWholeCluster('the input has neither objects of Deckhouse nor a ClusterConfiguration of kubeadm');
+  addParts(draft, [newOf('MultiMasterCluster', APP, name, props).declare('scope')]);
+  let trial = acknowledgedTrial(draft);
+  const patches = unexplained(draft, trial)
+    .filter(([object]) => !object.isConfiguration)
+    .map(([object, differences]) => patchOf(object, differences));
+  if (patches.length > 0) {
+    draft.paragraphs.splice(1, 0, { comment: 'What the objects have beyond the props above.', statements: patches });
+    trial = acknowledgedTrial(draft);
+  }
+  const [[object, [difference] = []] = []] = unexplained(draft, trial);
+  if (object !== undefined)
+    throw new NoWholeCluster(`it would change ${difference?.path.join('.')} of ${object.identity}`);
+  return { draft, trial };
+}
+
+function addParts(draft: Draft, first: readonly Expression[]): void {
+  draft.paragraphs.push({ statements: first });
+  addOtherObjects(draft);
+  addBalancers(draft);
+  const machines = 'machine configs, which may hold secrets in any form; `kvorum butane` converts them where they are';
+  for (const [format, reason] of [...UNREAD_FORMATS, ['butane', machines], ['ignition', machines]] as const) {
+    for (const file of draft.input.inventory.filesOf(format)) draft.leaveOut(file, reason);
+  }
+}
+
+/** The cluster runs against some advice of the library. That must not keep its program from being written. */
+function acknowledgedTrial(draft: Draft): Trial {
+  try {
+    return new Trial(draft);
+  } catch (e) {
+    if (!KvorumError.isKvorumError(e)) throw e;
+    const types = [...new Set(e.all.map(({ code }) => findingType(code)!))];
+    if (!types.every(isAcknowledgeable)) throw e;
+    for (const { code, title } of types) {
+      draft.paragraphs.push({
+        comment: `To do: ${title}.`,
+        statements: [staticCall('Findings', 'of', APP).call('acknowledge', code, AS_IMPORTED)],
+      });
+      draft.notes.push(`The program acknowledges ${code}: ${title}.`);
+    }
+    return new Trial(draft);
+  }
+}
+
+function unexplained(draft: Draft, trial: Trial): readonly (readonly [SourceObject, readonly Difference[]])[] {
+  return [...trial.differences].flatMap(([object, all]) => {
+    if (all === undefined) throw new NoWholeCluster(`it would lose ${object.identity}`);
+    const open = all.filter(({ reason }) => reason === undefined);
+    return open.length > 0 && draft.taken.get(object) === 'cluster' ? [[object, open] as const] : [];
+  });
+}
+
+function patchOf({ kind, name, namespace }: SourceObject, differences: readonly Difference[]): Expression {
+  const patches = differences.map(({ path, read }) => {
+    const pointer = path.map((key) => `/${key.replaceAll('~', '~0').replaceAll('/', '~1')}`).join('');
+    return read === undefined
+      ? staticCall('JsonPatch', 'remove', pointer)
+      : staticCall('JsonPatch', 'add', pointer, read);
+  });
+  return Expression.named('findObject')
+    .invoke(SCOPE, kind, name, ...(namespace === undefined ? [] : [namespace]))
+    .call('addJsonPatch', ...patches);
+}

@@ -1,0 +1,77 @@
+import { Lock } from '../../changes/lock/lock';
+import { KINDS } from '../../deckhouse/kinds';
+import type { Choices } from '../scaffold/choices';
+import { NEW_PROGRAM } from '../scaffold/choices';
+import type { Versions } from '../scaffold/project-files';
+import { projectFiles, synthTest } from '../scaffold/project-files';
+import type { Draft } from './draft';
+import { programText } from './expression';
+import type { ImportedProgram } from './imported-program';
+
+/** The files of the project: those of `kvorum init` around the imported program, its lock, and what it reads. */
+export function importedFiles(
+  program: ImportedProgram,
+  ci: Choices['ci'],
+  versions: Versions,
+): Readonly<Record<string, string>> {
+  const { draft } = program;
+  const lock = lockOf(program);
+  return {
+    // The choices other than the name and the pipeline only shape files that are replaced below.
+    ...projectFiles(
+      {
+        name: draft.input.name,
+        release: NEW_PROGRAM.deckhouse,
+        masters: 3,
+        distribution: 'deckhouse',
+        infrastructure: 'hosts',
+        os: 'debian',
+        ci,
+        esm: false,
+      },
+      versions,
+    ),
+    'cluster.ts': programText(draft.paragraphs),
+    'main.test.ts': synthTest(['cluster']),
+    'README.md': readme(draft),
+    ...Object.fromEntries(draft.files),
+    ...(lock !== undefined && { 'kvorum.lock.json': lock }),
+  };
+}
+
+/** The lock has only what was read: a default in it would make the true value look like a change. */
+function lockOf({ draft, trial }: ImportedProgram): string | undefined {
+  const { name, objects } = draft.input;
+  const shape = trial.text(`${name}/shape.json`);
+  if (shape === undefined) return undefined;
+  const record = Lock.parse(shape).cluster(name)!;
+  const unread = KINDS.filter((table) => !('name' in table) && !objects.some((object) => object.table === table)).map(
+    ({ kind }) => kind,
+  );
+  if (draft.input.verdict.deckhouse?.isGuess === true) unread.push('release');
+  const fields = Object.entries(record.fields).filter(([key]) => !unread.includes(key.split(' ')[0]!));
+  const tracked = Object.entries(record.tracked ?? {}).filter(([kind]) => !unread.includes(kind));
+  return Lock.EMPTY.with(name, {
+    ...record,
+    fields: Object.fromEntries(fields),
+    tracked: Object.fromEntries(tracked),
+  }).toString();
+}
+
+function readme({ input, variables }: Draft): string {
+  const secrets = [...variables.keys()].map((name) => `- \`${name}\`\n`).join('');
+  return `# ${input.name}
+
+\`cluster.ts\` describes a running cluster. \`kvorum import\` wrote its first version.
+
+| command | what it does |
+|---|---|
+| \`npm run preview\` | writes all files to \`preview/\`, with placeholders for secrets |
+| \`npm test\` | runs \`main.test.ts\` |
+| \`npx kvorum plan\` | shows what the program would change in the cluster |
+| \`npm run synth\` | writes manifests to \`dist/\`, and other files and runbooks to \`kvorum.out/\` |
+| \`npx kvorum accept\` | records an applied change in \`kvorum.lock.json\` |
+${secrets === '' ? '' : `\n\`npm run synth\` reads secrets from these environment variables:\n\n${secrets}`}
+The next steps are in \`node_modules/kvorum/docs/existing-clusters.md\`.
+`;
+}

@@ -1,0 +1,93 @@
+import { versionLines } from '../../existing/check/check-files';
+import { AUDIT_IDENTITY } from '../../existing/deckhouse-object';
+import { differenceText, lineDifferences } from './compare-objects';
+import type { Outcome } from './draft';
+import type { ImportedProgram } from './imported-program';
+
+const UNSEEN =
+  'every cluster has it, but the input does not. Applying it may reset what the cluster has there: import again with it, or with --context';
+
+/** What has become of everything that was read. */
+export function outcomesOf({ draft, trial }: ImportedProgram): readonly Outcome[] {
+  const compared = (subject: string, reasons: readonly string[]): Outcome => ({
+    subject,
+    result: reasons.length === 0 ? 'equal' : 'different',
+    reasons,
+  });
+  return [
+    ...[...trial.differences].map(([{ identity }, differences]) =>
+      compared(identity, differences?.map(differenceText) ?? ['the output lacks it']),
+    ),
+    ...[...draft.expectedFiles].map(([path, { subject, text, reasons }]) => {
+      const lines = lineDifferences(text, trial.text(path) ?? '');
+      return compared(
+        subject,
+        lines.length === 0
+          ? []
+          : [...(reasons.length === 0 ? ['the model writes each setting once, where it applies'] : reasons), ...lines],
+      );
+    }),
+    ...trial.added.map(({ identity }): Outcome => ({
+      subject: identity,
+      result: 'added',
+      reasons: [identity === AUDIT_IDENTITY ? 'it holds the policy that was read as a file' : UNSEEN],
+    })),
+    ...draft.settled.values(),
+  ];
+}
+
+const HEADINGS: Readonly<Record<Outcome['result'], string>> = {
+  equal: 'Equal',
+  different: 'Different',
+  added: 'Added',
+  'left out': 'Left out',
+};
+const WIDTH = 116;
+
+/** The report for people. Subjects with the same reasons stand together. */
+export function reportText(program: ImportedProgram): string {
+  const { draft, obstacle } = program;
+  const outcomes = outcomesOf(program);
+  const results = Object.entries(HEADINGS).map(([result, heading]) => {
+    const own = outcomes.filter((one) => one.result === result);
+    const groups = new Map<string, string[]>();
+    for (const { subject, reasons } of own)
+      groups.set(reasons.join('\n'), [...(groups.get(reasons.join('\n')) ?? []), subject]);
+    return section(
+      `${heading} (${own.length})`,
+      [...groups].flatMap(([reasons, subjects]) => [
+        ...wrapped(subjects.sort().join(', ')),
+        ...reasons
+          .split('\n')
+          .flatMap(wrapped)
+          .map((line) => `  ${line}`),
+      ]),
+    );
+  });
+  return [
+    `${versionLines(draft.input.verdict).join('\n')}\n`,
+    ...results,
+    section('The program has no MultiMasterCluster, and so no lock, plan or runbooks', obstacle?.split('\n') ?? []),
+    section(
+      'To look at',
+      draft.notes.flatMap((note) => wrapped(note).map((line, i) => `${i === 0 ? '-' : ' '} ${line}`)),
+    ),
+    section(
+      'Environment variables for `npm run synth`, each with the value exactly as it stands today',
+      [...draft.variables].map(([name, place]) => `${name}: ${place}`),
+    ),
+  ]
+    .filter(Boolean)
+    .join('\n');
+}
+
+function section(heading: string, lines: readonly string[]): string {
+  return lines.length === 0 ? '' : `${heading}:\n${lines.map((line) => `  ${line}\n`).join('')}`;
+}
+
+function wrapped(text: string): readonly string[] {
+  const lines: string[] = [];
+  for (const word of text.split(' ').filter(Boolean))
+    lines.push((lines.at(-1)?.length ?? WIDTH) + word.length < WIDTH ? `${lines.pop()} ${word}` : word);
+  return lines;
+}

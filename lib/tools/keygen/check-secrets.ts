@@ -1,0 +1,123 @@
+import { readdirSync, readFileSync, statSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { tidyPem } from '../../core/values/saved-text';
+import { AUTHORITIES, BOOTSTRAP_TOKEN, ENCRYPTION_KEY, SERVICE_ACCOUNT } from '../../kubeadm/secrets/files';
+import {
+  authorityForm,
+  certificateOf,
+  chainForm,
+  encryptionKeyForm,
+  keyOfCertificateForm,
+  keyOfPublicKeyForm,
+  publicKeyForm,
+  tokenForm,
+} from '../../kubeadm/secrets/forms';
+
+/** Fewer days than these until a CA expires are a fault: to replace one takes preparation. */
+const FEWEST_DAYS = 90;
+const DAY = 86_400_000;
+
+/** The result for a file. */
+export interface SecretFileReport {
+  readonly file: string;
+  /** A description of its content; never a secret. */
+  readonly says: string;
+  /** The fault in it. */
+  readonly faults: readonly string[];
+  /** What only some clusters cannot work with. */
+  readonly warning?: string;
+}
+
+/** Looks at every file of a folder of secrets. */
+export function checkSecrets(folder: string): readonly SecretFileReport[] {
+  const texts = new Map<string, string | undefined>();
+  const read = (file: string): string | undefined => {
+    if (!texts.has(file)) texts.set(file, textOf(join(folder, file)));
+    return texts.get(file);
+  };
+  const report = (file: string, form: (text: string) => string | undefined, says: string): SecretFileReport => {
+    const text = read(file);
+    if (text === undefined) return { file, says: '', faults: ['it is missing, or cannot be read'] };
+    const expected = form(text);
+    const faults = [...(expected === undefined ? [] : [`expected ${expected}`]), ...modeFaults(join(folder, file))];
+    return { file, says, faults };
+  };
+
+  const owners = new Map<string, string>();
+  const authorities = Object.values(AUTHORITIES).flatMap(({ certificate, key }) => {
+    const text = read(certificate) ?? '';
+    const { says, faults } = describe(text);
+    const twin = ownerOf(owners, text, certificate);
+    const shared = twin === undefined ? [] : [`it has the key of ${twin}: who is trusted by one would be by the other`];
+    const first = report(certificate, authorityForm, says);
+    const chain = certificate === AUTHORITIES.kubernetesCa.certificate ? chainForm(text) : undefined;
+    return [
+      {
+        ...first,
+        ...(chain !== undefined && { warning: `expected ${chain}` }),
+        faults: [...first.faults, ...faults, ...shared],
+      },
+      report(key, (value) => keyOfCertificateForm(value, text), `the key of ${certificate}`),
+    ];
+  });
+  const { publicKey, privateKey } = SERVICE_ACCOUNT;
+  return [
+    ...authorities,
+    report(publicKey, publicKeyForm, 'verifies tokens of service accounts'),
+    report(privateKey, (value) => keyOfPublicKeyForm(value, read(publicKey) ?? ''), `the key of ${publicKey}`),
+    report(BOOTSTRAP_TOKEN, (value) => tokenForm(value.trim()), 'lets machines join'),
+    ...[ENCRYPTION_KEY, ...laterKeys(folder)].map((file) =>
+      report(file, (value) => encryptionKeyForm(value.trim()), 'encrypts Secrets in etcd'),
+    ),
+  ];
+}
+
+/** The keys that rotations have added. */
+function laterKeys(folder: string): readonly string[] {
+  try {
+    return readdirSync(folder)
+      .filter((name) => /^encryption-key-\d+$/.test(name))
+      .sort();
+  } catch {
+    // Each file of a folder that cannot be read has its own fault.
+    return [];
+  }
+}
+
+/** The subject and the life of a certificate. */
+function describe(pem: string): Pick<SecretFileReport, 'says' | 'faults'> {
+  const certificate = certificateOf(pem);
+  if (certificate === undefined) return { says: '', faults: [] };
+  const end = new Date(certificate.validTo);
+  const days = Math.floor((end.getTime() - Date.now()) / DAY);
+  const until = `until ${end.toISOString().slice(0, 10)}`;
+  return {
+    says: `${certificate.subject.replace(/\n/g, ', ')}, ${until}`,
+    faults: days >= 0 && days < FEWEST_DAYS ? [`it expires in ${days} days`] : [],
+  };
+}
+
+/** The certificate that has the same key, among those that were asked about. */
+function ownerOf(owners: Map<string, string>, pem: string, file: string): string | undefined {
+  const certificate = certificateOf(pem);
+  if (certificate === undefined) return undefined;
+  const key = certificate.publicKey.export({ type: 'spki', format: 'pem' }) as string;
+  const twin = owners.get(key);
+  owners.set(key, twin ?? file);
+  return twin;
+}
+
+function modeFaults(path: string): readonly string[] {
+  // Windows does not have these modes.
+  if (process.platform === 'win32') return [];
+  return (statSync(path).mode & 0o077) === 0 ? [] : ['others can read it: chmod 600'];
+}
+
+function textOf(path: string): string | undefined {
+  try {
+    return statSync(path).isFile() ? tidyPem(readFileSync(path, 'utf8')) : undefined;
+  } catch {
+    return undefined;
+  }
+}

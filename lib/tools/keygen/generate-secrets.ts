@@ -1,0 +1,173 @@
+import { createPrivateKey, createPublicKey, generateKeyPairSync, randomBytes, randomInt } from 'node:crypto';
+import type { KeyObject } from 'node:crypto';
+import { chmodSync, closeSync, existsSync, fsyncSync, linkSync, mkdirSync, openSync, readdirSync } from 'node:fs';
+import { readFileSync, rmSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+
+import { OutputLock } from '../../app/writer/output-lock';
+import { RUN_PREFIX } from '../../app/writer/run-name';
+import { singleQuoted } from '../../core/output/bash-word';
+import {
+  AUTHORITIES,
+  BOOTSTRAP_TOKEN,
+  ENCRYPTION_KEY,
+  encryptionKeyFile,
+  SERVICE_ACCOUNT,
+} from '../../kubeadm/secrets/files';
+import { CommandFault } from '../system/errors';
+import type { KeyAlgorithm } from './key-algorithms';
+import { selfSignedAuthority } from './self-signed';
+
+const KEY_MAKERS: Readonly<Record<KeyAlgorithm, () => KeyObject>> = {
+  'ECDSA-P256': () => generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey,
+  'ECDSA-P384': () => generateKeyPairSync('ec', { namedCurve: 'P-384' }).privateKey,
+  'RSA-2048': () => generateKeyPairSync('rsa', { modulusLength: 2048 }).privateKey,
+  'RSA-3072': () => generateKeyPairSync('rsa', { modulusLength: 3072 }).privateKey,
+  'RSA-4096': () => generateKeyPairSync('rsa', { modulusLength: 4096 }).privateKey,
+};
+
+/** The reason why secrets cannot be made. */
+export class InitFault extends CommandFault {}
+
+// As long as those that kubeadm makes.
+const DAYS = 3650;
+const TOKEN_LETTERS = 'abcdefghijklmnopqrstuvwxyz0123456789';
+const OWNER_ONLY = 0o700;
+const SECRET_MODE = 0o600;
+
+interface Step {
+  readonly file: string;
+  /** The content; `read` gives that of a file which is there by then. */
+  readonly make: (read: (file: string) => string) => string;
+  /** The file that must not be there without this one. */
+  readonly owner?: string;
+  /** What to say when it is, and this one is not. */
+  readonly lost?: (folder: string) => string;
+}
+
+/**
+ * Makes the secrets that are missing in a folder, and leaves the others alone.
+ *
+ * Each file gets its name once it is complete, and a key before what is made of it. So a run that is cut leaves nothing
+ * that the next one could not go on with.
+ *
+ * @param keyNumber The number of a key for Secrets to make beside the first one.
+ * @returns The files that were made.
+ * @throws InitFault before anything is written. Errors of the file system.
+ */
+export function initSecrets(folder: string, algorithm: KeyAlgorithm, keyNumber = 1): readonly string[] {
+  makeFolder(folder);
+  const steps = [
+    ...stepsFor(KEY_MAKERS[algorithm]),
+    ...(keyNumber === 1 ? [] : [{ file: encryptionKeyFile(keyNumber), make: newEncryptionKey }]),
+  ];
+  refuseForeign(folder, steps);
+  chmodSync(folder, OWNER_ONLY);
+  const lock = OutputLock.take([folder]);
+  try {
+    for (const run of lock.ended) rmSync(run.folder, { recursive: true, force: true });
+    const missing = steps.filter(({ file }) => !existsSync(join(folder, file)));
+    const lost = missing.filter(({ owner }) => owner !== undefined && existsSync(join(folder, owner)));
+    if (lost.length > 0)
+      throw new InitFault(lost.map((step) => step.lost?.(folder) ?? lostKey(folder, step)).join('\n'));
+    for (const { file, make } of missing) {
+      const content = make((name) => readFileSync(join(folder, name), 'utf8'));
+      place(content, join(lock.folderIn(folder), 'new'), join(folder, file));
+    }
+    return missing.map(({ file }) => file);
+  } finally {
+    lock.release();
+  }
+}
+
+/** A recursive mkdir of Node reports a read-only disk as a missing file. */
+function makeFolder(folder: string): void {
+  if (existsSync(folder)) return;
+  makeFolder(dirname(folder));
+  try {
+    mkdirSync(folder, { mode: OWNER_ONLY });
+  } catch (e) {
+    if ((e as NodeJS.ErrnoException).code !== 'EEXIST') throw e;
+  }
+}
+
+function stepsFor(newKey: () => KeyObject): readonly Step[] {
+  const key = (): string => {
+    const made = newKey();
+    return made.export({ type: made.asymmetricKeyType === 'rsa' ? 'pkcs1' : 'sec1', format: 'pem' }) as string;
+  };
+  const { publicKey, privateKey } = SERVICE_ACCOUNT;
+  return [
+    // Before the keys of service accounts: a run that was cut has made it, or none of them.
+    {
+      ...{ file: ENCRYPTION_KEY, make: newEncryptionKey },
+      ...{ owner: publicKey, lost: lostEncryptionKey },
+    },
+    ...Object.values(AUTHORITIES).flatMap(({ commonName, certificate, key: file }): Step[] => [
+      { file, make: key, owner: certificate },
+      { file: certificate, make: (read) => selfSignedAuthority(commonName, createPrivateKey(read(file)), DAYS) },
+    ]),
+    { file: privateKey, make: key, owner: publicKey },
+    {
+      file: publicKey,
+      make: (read) => createPublicKey(read(privateKey)).export({ type: 'spki', format: 'pem' }) as string,
+    },
+    { file: BOOTSTRAP_TOKEN, make: () => `${letters(6)}.${letters(16)}\n` },
+  ];
+}
+
+function newEncryptionKey(): string {
+  return `${randomBytes(32).toString('base64')}\n`;
+}
+
+function letters(count: number): string {
+  return Array.from({ length: count }, () => TOKEN_LETTERS[randomInt(TOKEN_LETTERS.length)]).join('');
+}
+
+/** The folder becomes its owner's alone, so it must not be one that serves something else. */
+function refuseForeign(folder: string, steps: readonly Step[]): void {
+  if (steps.some(({ file }) => existsSync(join(folder, file)))) return;
+  const known = steps.map(({ file }) => file.split('/')[0]);
+  const other = readdirSync(folder).find((name) => !known.includes(name) && !name.startsWith(RUN_PREFIX));
+  if (other !== undefined)
+    throw new InitFault(`${folder} holds other files (${other}): name a folder for the secrets alone`);
+}
+
+function lostKey(folder: string, { file, owner = '' }: Step): string {
+  return (
+    `${join(folder, owner)} is there, and its key ${file} is not: put the key back. ` +
+    `A new one would be of no use to a cluster that exists; for a new cluster, remove ${owner}`
+  );
+}
+
+function lostEncryptionKey(folder: string): string {
+  const file = singleQuoted(join(folder, ENCRYPTION_KEY));
+  return (
+    `the keys of a cluster are in ${folder}, and its ${ENCRYPTION_KEY} is not: put it back. With a new one nobody could read the ` +
+    `Secrets of the cluster. For a new cluster, name another folder; for one that has never encrypted Secrets, make the key ` +
+    `yourself: (umask 077; head -c 32 /dev/urandom | base64 > ${file})`
+  );
+}
+
+/** Writes a file that gets its name once it is complete, and never takes that of another. */
+function place(content: string, temporary: string, target: string): void {
+  const parent = dirname(target);
+  mkdirSync(parent, { recursive: true, mode: OWNER_ONLY });
+  writeFileSync(temporary, content, { flag: 'wx', mode: SECRET_MODE, flush: true });
+  try {
+    linkSync(temporary, target);
+  } finally {
+    rmSync(temporary);
+  }
+  sync(parent);
+}
+
+/** A name is kept through a power cut once its folder is. */
+function sync(folder: string): void {
+  const opened = openSync(folder, 'r');
+  try {
+    fsyncSync(opened);
+  } finally {
+    closeSync(opened);
+  }
+}

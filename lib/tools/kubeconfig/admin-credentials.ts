@@ -1,0 +1,54 @@
+import { spawnSync } from 'node:child_process';
+
+import { printable } from '../../core/errors/printable';
+import { CommandFault } from '../system/errors';
+
+/** The CA of a cluster and an administrator's certificate and key, each as base64 of PEM. */
+export interface AdminCredentials {
+  readonly ca: string;
+  readonly certificate: string;
+  readonly key: string;
+}
+
+const ADMIN_CONFIG = '/etc/kubernetes/admin.conf';
+const READ = `if [ "$(id -u)" = 0 ]; then cat ${ADMIN_CONFIG}; else sudo -n cat ${ADMIN_CONFIG}; fi`;
+// Long enough for a person to confirm a host key, or to type a passphrase.
+const TIMEOUT_MS = 300_000;
+
+/**
+ * Reads the credentials from the first master that answers over SSH. KVORUM_SSH sets the command, as for the runbooks.
+ *
+ * @param hosts Destinations for ssh.
+ * @throws CommandFault with the reason of each host if none has them.
+ */
+export function fetchAdminCredentials(hosts: readonly string[]): AdminCredentials {
+  const reasons: string[] = [];
+  for (const host of hosts) {
+    const result = fetchFrom(host);
+    if (typeof result !== 'string') return result;
+    reasons.push(`  ${host}: ${printable(result)}`);
+  }
+  const fix =
+    "Set another user or a jump host with KVORUM_SSH='ssh -l USER -J JUMP_HOST', or another master with --host.";
+  throw new CommandFault([`cannot read ${ADMIN_CONFIG} from a master`, ...reasons, fix].join('\n'));
+}
+
+/** The credentials, or why there are none. */
+function fetchFrom(host: string): AdminCredentials | string {
+  const setting = process.env.KVORUM_SSH?.trim() ?? '';
+  const [command = '', ...options] = (setting === '' ? 'ssh -o ConnectTimeout=10' : setting).split(/\s+/);
+  const { status, stdout, stderr, error } = spawnSync(command, [...options, host, READ], {
+    encoding: 'utf8',
+    env: process.env,
+    stdio: ['ignore', 'pipe', 'pipe'],
+    timeout: TIMEOUT_MS,
+  });
+  if (error !== undefined) return error.message;
+  if (status !== 0) return stderr.trim().split('\n').at(-1)!.trim() || `${command} exited with ${status}`;
+  // A login may print a banner before the file, so the output is not parsed as YAML.
+  const field = (name: string): string | undefined =>
+    new RegExp(`^[ -]+${name}-data: "?([A-Za-z0-9+/=]+)"?\\s*$`, 'm').exec(stdout)?.[1];
+  const [ca, certificate, key] = ['certificate-authority', 'client-certificate', 'client-key'].map(field);
+  if (ca === undefined || certificate === undefined || key === undefined) return 'the file has no embedded certificate';
+  return { ca, certificate, key };
+}

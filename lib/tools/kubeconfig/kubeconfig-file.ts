@@ -1,0 +1,74 @@
+import { spawnSync } from 'node:child_process';
+import { X509Certificate } from 'node:crypto';
+import { existsSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { printable } from '../../core/errors/printable';
+import { toYaml } from '../../core/output/yaml';
+import type { SynthesizedCluster } from '../project/deployed-clusters';
+import { CommandFault } from '../system/errors';
+import type { TextSink } from '../system/text-sink';
+import type { AdminCredentials } from './admin-credentials';
+import type { ApiAddress } from './api-addresses';
+
+/** Returns the date on which the certificate expires. */
+export function validateCredentials({ name, folder }: SynthesizedCluster, { ca, certificate }: AdminCredentials): string {
+  const withoutSpaces = (pem: Buffer): string => pem.toString().replace(/\s/g, '');
+  const own = join(folder, 'ca.crt');
+  if (existsSync(own) && withoutSpaces(readFileSync(own)) !== withoutSpaces(Buffer.from(ca, 'base64'))) {
+    throw new CommandFault(`the master has another CA than ${own}: check that its address is that of ${name}`);
+  }
+  let expiry: Date;
+  try {
+    expiry = new Date(new X509Certificate(Buffer.from(certificate, 'base64')).validTo);
+  } catch {
+    throw new CommandFault("the certificate in the master's admin.conf is damaged: name another master with --host");
+  }
+  const date = expiry.toISOString().slice(0, 10);
+  if (expiry.getTime() > Date.now()) return date;
+  throw new CommandFault(`the master's admin.conf expired on ${date}: run ${folder}/runbooks/renew-certificates.sh`);
+}
+
+export function renderKubeconfig(name: string, server: string, endpoint: string | undefined, credentials: AdminCredentials): string {
+  // Every API server certificate has the name `kubernetes`, so that tunnels and public addresses work, too.
+  const serverName = server === `https://${endpoint}` ? {} : { 'tls-server-name': 'kubernetes' };
+  const user = `${name}-admin`;
+  return toYaml({
+    apiVersion: 'v1',
+    kind: 'Config',
+    clusters: [{ name, cluster: { server, ...serverName, 'certificate-authority-data': credentials.ca } }],
+    users: [
+      { name: user, user: { 'client-certificate-data': credentials.certificate, 'client-key-data': credentials.key } },
+    ],
+    contexts: [{ name, context: { cluster: name, user } }],
+    'current-context': name,
+  });
+}
+
+/** Writes the draft with each address until kubectl can log in with it. */
+export function chooseAddress(
+  addresses: readonly ApiAddress[],
+  write: (server: string) => void,
+  draft: string,
+  err: TextSink,
+): ApiAddress {
+  const reasons: string[] = [];
+  for (const address of addresses) {
+    write(address.server);
+    const words = [`--kubeconfig=${draft}`, '--request-timeout=5s', 'get', '--raw', '/api'];
+    const { status, stderr, error } = spawnSync('kubectl', words, {
+      encoding: 'utf8',
+      env: process.env,
+      timeout: 60_000,
+    });
+    if (error !== undefined && 'code' in error && error.code === 'ENOENT') {
+      err.write(`warning: kubectl is not installed, so ${address.server} was not checked\n`);
+      return address;
+    }
+    if (status === 0) return address;
+    reasons.push(`  ${address.server}: ${printable(error?.message ?? stderr.trim().split('\n').at(-1)!)}`);
+  }
+  const fix =
+    'Name an address with --server: a public one, or https://127.0.0.1:6443 through `ssh -L 6443:MASTER:6443 HOST`.';
+  throw new CommandFault(['the API does not answer from this machine', ...reasons, fix].join('\n'));
+}

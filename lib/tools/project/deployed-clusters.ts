@@ -1,0 +1,160 @@
+import { existsSync, readdirSync, readFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import type { ChangedCluster } from '../../changes/change-report';
+import { CHANGES } from '../../changes/codes';
+import { compareClusters } from '../../changes/compare/compare';
+import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import { Lock } from '../../changes/lock/lock';
+import type { WrittenPlan } from '../../changes/written-plan';
+import { PLAN_VERSION, planOf } from '../../changes/written-plan';
+import { KvorumError } from '../../core/errors/error';
+import { closest } from '../../core/errors/format';
+import { digestOfCluster } from '../../plan/cluster-changes';
+import { CommandFault } from '../system/errors';
+
+/** Where the commands find the clusters, as their options say it. */
+export interface ClusterFiles {
+  /** The lock. */
+  readonly lock?: string;
+  /** The folder that a synth has written. */
+  readonly output?: string;
+}
+
+/** A cluster that a synth has written. */
+export interface SynthesizedCluster {
+  /** Its name: the path of its construct. */
+  readonly name: string;
+  /** Its folder. */
+  readonly folder: string;
+  /** The cluster as the program has it. */
+  readonly wanted: ClusterRecord;
+}
+
+/** The path of the lock. */
+export function lockPath({ lock = 'kvorum.lock.json' }: ClusterFiles): string {
+  return lock;
+}
+
+/**
+ * The clusters that the last synth has written, by name.
+ *
+ * @param names Those that are asked for; empty for all.
+ * @throws CommandFault when there are none, or not the one that is asked for.
+ */
+export function synthesizedClusters(files: ClusterFiles, names: readonly string[]): readonly SynthesizedCluster[] {
+  const output = outputPath(files);
+  const found = clustersBelow(output);
+  if (found.length === 0) {
+    throw new CommandFault(
+      `${output} holds no clusters: run the program first, or name its output folder with --output`,
+    );
+  }
+  return clustersNamed(found, names);
+}
+
+/** The folder that a synth has written. */
+export function outputPath({ output }: ClusterFiles): string {
+  const { KVORUM_OUTDIR: setting = '' } = process.env;
+  return output ?? (setting === '' ? 'kvorum.out' : setting);
+}
+
+/** The clusters whose records lie in a folder, or below it. */
+export function clustersBelow(output: string): readonly SynthesizedCluster[] {
+  return shapesBelow(output, 0).flatMap((folder): readonly SynthesizedCluster[] => {
+    const path = join(folder, 'shape.json');
+    const lock = shapeAt(path);
+    return lock.clusters.map((name) => ({ name, folder, wanted: lock.cluster(name)! }));
+  });
+}
+
+/**
+ * The clusters that are asked for.
+ *
+ * @param names Their names; empty for all.
+ * @throws CommandFault for a name that none of them has.
+ */
+export function clustersNamed<T extends { readonly name: string }>(
+  found: readonly T[],
+  names: readonly string[],
+): readonly T[] {
+  const known = found.map(({ name }) => name);
+  const unknown = names.find((name) => !known.includes(name));
+  if (unknown !== undefined) {
+    const guess = closest(unknown, known) ?? known.join(', ');
+    throw new CommandFault(`the program has no cluster ${JSON.stringify(unknown)}; it has ${guess}`);
+  }
+  return found.filter(({ name }) => names.length === 0 || names.includes(name));
+}
+
+/** `shape.json` has the form of a lock, but nobody commits it: what is wrong with it is mended by a synth. */
+function shapeAt(path: string): Lock {
+  try {
+    return Lock.parse(readFileSync(path, 'utf8'), path);
+  } catch (e) {
+    if (!KvorumError.isKvorumError(e)) throw e;
+    if (e.code === CHANGES.newerLock.code) throw new CommandFault(`${path} ${BY_NEWER}`);
+    throw new CommandFault(`${path} cannot be read: run the program again\n${e.message}`);
+  }
+}
+
+/** Clusters can be nested in other constructs; their folders are, too. */
+const DEEPEST = 10;
+
+function shapesBelow(folder: string, depth: number): readonly string[] {
+  if (depth > DEEPEST || !existsSync(folder)) return [];
+  const entries = readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1));
+  if (entries.some((entry) => entry.name === 'shape.json' && entry.isFile())) return [folder];
+  return entries
+    .filter((entry) => entry.isDirectory())
+    .flatMap(({ name }) => shapesBelow(join(folder, name), depth + 1));
+}
+
+/** A cluster beside what the lock has of it. */
+export interface ComparedCluster extends ChangedCluster {
+  /** Its name in the lock. */
+  readonly formerly: string;
+  /** The cluster as the program has it. */
+  readonly wanted: ClusterRecord;
+  /** The plan that the synth has written; undefined when it ran without a lock. */
+  readonly plan: WrittenPlan | undefined;
+}
+
+/**
+ * Compares a cluster with the lock.
+ *
+ * @param isOfLock Whether the synth has compared it with this lock, too.
+ * @returns Undefined when the lock does not know it.
+ * @throws CommandFault when the lock has changed since.
+ */
+export function changedCluster(
+  lock: Lock,
+  { name, folder, wanted }: SynthesizedCluster,
+  isOfLock = true,
+): ComparedCluster | undefined {
+  const { name: formerly, record: deployed } = lock._moved(name, wanted.moved ?? {});
+  if (deployed === undefined) return undefined;
+  const plan = isOfLock ? readPlan(folder) : undefined;
+  const isStale =
+    plan !== undefined && (plan.deployed !== digestOfCluster(deployed) || plan.wanted !== digestOfCluster(wanted));
+  // Whoever accepts twice has nothing more to record.
+  if (isStale && digestOfCluster(deployed) === digestOfCluster(wanted)) {
+    return { name, formerly, deployed, wanted, plan: undefined, changes: [] };
+  }
+  if (isStale) {
+    throw new CommandFault(`the lock has changed since ${name} was synthesized: run the program again`);
+  }
+  return { name, formerly, deployed, wanted, plan, changes: plan?.changes ?? compareClusters(deployed, wanted) };
+}
+
+const BY_NEWER = 'was written by a newer version of the library: use its `kvorum`, or run the program again';
+
+/** The plan that the synth has written for a cluster; undefined when it ran without a lock. */
+export function readPlan(folder: string): WrittenPlan | undefined {
+  const path = join(folder, 'plan.json');
+  if (!existsSync(path)) return undefined;
+  const plan = planOf(readFileSync(path, 'utf8'));
+  if (plan === undefined) throw new CommandFault(`${path} cannot be read: run the program again`);
+  if ((plan.version ?? 1) > PLAN_VERSION) throw new CommandFault(`${path} ${BY_NEWER}`);
+  return plan;
+}

@@ -1,0 +1,101 @@
+import { spawnSync } from 'node:child_process';
+import { existsSync, mkdirSync, mkdtempSync, rmSync, statSync, symlinkSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { dirname, join } from 'node:path';
+
+import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import { CommandFault } from '../system/errors';
+import type { SynthesizedCluster } from './deployed-clusters';
+import { clustersBelow } from './deployed-clusters';
+import type { Program } from './program';
+import { programOf } from './program';
+import { digestOfFiles } from './program-digest';
+import { planProgram } from './run-program';
+
+/** The clusters as an earlier state of the program has them, by name, with the digest of that program where it is known. */
+export type EarlierClusters = ReadonlyMap<string, ClusterRecord>;
+
+/** The clusters in the output of an earlier state of the program, which may have none; undefined if it is not a folder. */
+export function clustersOfOutput(folder: string): EarlierClusters | undefined {
+  return statSync(folder, { throwIfNoEntry: false })?.isDirectory() === true
+    ? byName(clustersBelow(folder))
+    : undefined;
+}
+
+/**
+ * The clusters as the program had them where the history parted from a commit. Its files of that time are run in a folder
+ * of their own, with the packages of today.
+ *
+ * @param reference A branch or a commit.
+ * @param program The program of today, for one that had no `cdk8s.yaml` yet.
+ * @param seconds The time that it may take.
+ * @throws CommandFault when git does not know the commit, or the program of that time fails.
+ */
+export async function clustersSince(reference: string, program: Program, seconds: number): Promise<EarlierClusters> {
+  const [top = '', below = ''] = git('rev-parse', '--show-toplevel', '--show-prefix').split('\n');
+  git('rev-parse', '--verify', '--quiet', '--end-of-options', `${reference}^{commit}`);
+  const commit = git('merge-base', reference, 'HEAD');
+  const place = mkdtempSync(join(tmpdir(), 'kvorum-since-'));
+  try {
+    const files = join(place, 'files');
+    mkdirSync(join(files, below), { recursive: true });
+    // The index of the repository stays as it is.
+    const env = { GIT_INDEX_FILE: join(place, 'index') };
+    gitIn(top, env, 'read-tree', commit);
+    gitIn(top, env, 'checkout-index', '--all', '--force', `--prefix=${files}/`);
+    const paths = gitIn(top, env, 'ls-files', '-z').split('\0');
+    const digest = digestOfFiles({ top, root: files, paths });
+    linkPackages(top, files, below);
+    const folder = join(files, below);
+    const said: string[] = [];
+    const before = programOf(folder) ?? program;
+    try {
+      return await planProgram(before, { folder, seconds }, { write: (text) => said.push(text) }, (apps) =>
+        byName(
+          apps.flatMap((app) => clustersBelow(app.folder)),
+          digest,
+        ),
+      );
+    } catch (e) {
+      if (!(e instanceof CommandFault)) throw e;
+      throw new CommandFault(`the program of ${commit.slice(0, 10)} has no plan: ${e.message}\n${said.join('')}`);
+    }
+  } finally {
+    rmSync(place, { recursive: true, force: true });
+  }
+}
+
+function byName(clusters: readonly SynthesizedCluster[], program?: string): EarlierClusters {
+  return new Map(clusters.map(({ name, wanted }) => [name, { ...wanted, program }]));
+}
+
+/** Packages lie beside the program, or above it. */
+function linkPackages(top: string, files: string, below: string): void {
+  for (let at = join(below, '.'); ; at = dirname(at)) {
+    const packages = join(top, at, 'node_modules');
+    const link = join(files, at, 'node_modules');
+    if (existsSync(packages) && !existsSync(link)) symlinkSync(packages, link);
+    if (at === '.') break;
+  }
+  for (let at = dirname(top); at !== dirname(at) && !existsSync(join(files, 'node_modules')); at = dirname(at)) {
+    if (existsSync(join(at, 'node_modules'))) symlinkSync(join(at, 'node_modules'), join(files, 'node_modules'));
+  }
+}
+
+function git(...args: readonly string[]): string {
+  return gitIn('.', {}, ...args);
+}
+
+/** @throws CommandFault with what git says. */
+function gitIn(folder: string, env: NodeJS.ProcessEnv, ...args: readonly string[]): string {
+  const { status, stdout, stderr, error } = spawnSync('git', args, {
+    cwd: folder,
+    env: { ...process.env, ...env },
+    encoding: 'utf8',
+    maxBuffer: 1 << 26,
+  });
+  if (status === 0) return stdout.trimEnd();
+  const reason = error?.message ?? stderr.trim().split('\n')[0] ?? '';
+  const hint = reason === '' ? 'the commit is not in this clone: fetch it first' : reason;
+  throw new CommandFault(`git ${args[0]}: ${hint}`);
+}

@@ -1,0 +1,61 @@
+import { relative } from 'node:path';
+
+import { Lock } from '../../changes/lock/lock';
+import { CommandFault, UsageError } from '../system/errors';
+import type { SynthesizedCluster } from './deployed-clusters';
+import { clustersBelow } from './deployed-clusters';
+import type { AppPlan } from './run-program';
+
+/** The places of a program, as its commands name them. */
+export interface ProgramPlaces {
+  /** The lock. */
+  readonly lock: string;
+  /** The output folder. */
+  readonly output: string;
+}
+
+/** The clusters of an app, beside the lock that knows them. */
+export interface PlannedApp {
+  /** Where the program keeps them. */
+  readonly places: ProgramPlaces;
+  /** The lock; undefined when there is none yet. */
+  readonly lock: Lock | undefined;
+  /** The clusters, as the program has them. */
+  readonly clusters: readonly SynthesizedCluster[];
+  /** Whether the program has compared them with this lock. */
+  readonly isOfLock: boolean;
+}
+
+/**
+ * The apps of a program, each with its own lock.
+ *
+ * @param given Another lock. If it is that of some apps, the others are left out.
+ * @throws CommandFault when no app has a lock.
+ */
+export function appsOf(apps: readonly AppPlan[], given: string | undefined): readonly PlannedApp[] {
+  const compared = apps.flatMap((app): readonly PlannedApp[] => {
+    if (app.lock === null) return [];
+    const own = relative('.', app.lock);
+    const lock = given ?? own;
+    const places = { lock, output: app.output };
+    return [
+      { places, lock: Lock.read(lock), clusters: clustersBelow(app.folder), isOfLock: relative('.', lock) === own },
+    ];
+  });
+  if (compared.length === 0) throw new CommandFault('the program compares nothing: its apps have `lock: false`');
+  const ofLock = compared.filter(({ isOfLock }) => isOfLock);
+  return ofLock.length > 0 ? ofLock : compared;
+}
+
+const LONGEST = 24 * 60 * 60;
+
+/**
+ * The time that the program may take, in seconds.
+ *
+ * @throws UsageError for what is no such time.
+ */
+export function secondsOf(timeout: string | undefined): number {
+  const seconds = Number(timeout ?? 600);
+  if (seconds > 0 && seconds <= LONGEST) return seconds;
+  throw new UsageError(`--timeout is a number of seconds, not ${JSON.stringify(timeout)}`);
+}

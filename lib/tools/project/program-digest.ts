@@ -1,0 +1,134 @@
+import { spawnSync } from 'node:child_process';
+import { createHash } from 'node:crypto';
+import { readFileSync, statSync } from 'node:fs';
+import { basename, dirname, join, resolve } from 'node:path';
+
+import { timeOfSynth } from '../../app/last-synth';
+import { LIST_NAME } from '../../app/writer/written-list';
+import { isPlain } from '../../core/schema/type-guards';
+
+/** The files of a repository at some time. */
+export interface ProgramFiles {
+  /** The root of the repository, which has the packages that the program runs with. */
+  readonly top: string;
+  /** The folder with the files. */
+  readonly root: string;
+  /** Their paths in it. */
+  readonly paths: readonly string[];
+}
+
+/** Locks, prose, and the package of the library itself. */
+const NO_INPUT = /(?:^|\/)(?:[^/]+\.lock\.json|[^/]+\.md|kvorum-[^/]+\.tgz)$/;
+const PACKAGES = /(?:^|\/)(?:package(?:-lock)?\.json|yarn\.lock|pnpm-lock\.yaml)$/;
+const CODE = /\.[cm]?[jt]sx?$/;
+const TEST = /\.(?:test|spec)\.[^.]+$/;
+/** What a program may be made of, outside of hidden folders. Pipelines leave other files in a checkout. */
+const SOURCE = /^(?!\.|.*\/\.).*\.(?:[cm]?[jt]sx?|json|ya?ml)$/;
+/** Programs of `kvorum init` choose their app by it, and the clusters are the same in both. */
+const PREVIEW = "process.argv.includes('--preview')";
+/** Ways in which a program gets values that are in no file of the repository. */
+const OUTSIDE =
+  /\bprocess\b|\bfetch\(|\bDate\b|Math\.random|['"](?:node:)?(?:fs|fs\/promises|child_process|https?|os)['"]/;
+/** A repository with more has other programs, too, and would never be the same twice. */
+const MOST_FILES = 2000;
+
+/**
+ * A digest of all that a program is made of, without the version of the library. While it stays the same, other output is the doing of
+ * the library. Only files that git tracks count: whoever can read the lock can read them, too, so the digest gives no secret away.
+ *
+ * @returns Undefined where the same files need not be the same program.
+ */
+export function digestOfFiles({ top, root, paths }: ProgramFiles): string | undefined {
+  const inputs = inputsAmong(paths);
+  if (inputs.length === 0 || inputs.length > MOST_FILES) return undefined;
+  const hash = createHash('sha256');
+  try {
+    for (const path of inputs) {
+      const content = PACKAGES.test(path)
+        ? otherPackages(path, readFileSync(join(top, path), 'utf8'))
+        : readFileSync(join(root, path), 'latin1');
+      if (CODE.test(path) && !TEST.test(path) && OUTSIDE.test(content.replaceAll(PREVIEW, ''))) return undefined;
+      hash.update(`${path}\0${content}\0`);
+    }
+  } catch {
+    // A file that is gone, a submodule, or a list of packages that is not JSON.
+    return undefined;
+  }
+  return hash.digest('hex').slice(0, 12);
+}
+
+/**
+ * The digest of the program in the working folder.
+ *
+ * @param output The folder of a synth, if it is asked for the program that has written it.
+ * @returns Undefined outside of git, with sources that git does not track yet, and with files that are newer than that synth.
+ */
+export function digestOfProgram(output?: string): string | undefined {
+  const since = output === undefined ? Infinity : timeOfSynth(output);
+  if (since === undefined) return undefined;
+  const top = git('.', 'rev-parse', '--show-toplevel')?.trimEnd();
+  if (top === undefined) return undefined;
+  const [paths, all] = [['--cached'], ['--cached', '--others', '--exclude-standard']].map(
+    (options) => git(top, 'ls-files', '-z', ...options)?.split('\0') ?? [],
+  );
+  const [tracked, present] = [new Set(paths), inputsAmong(all!)];
+  if (present.some((path) => !tracked.has(path) && SOURCE.test(path))) return undefined;
+  const inputs = present.filter((path) => tracked.has(path));
+  // The clock of a file system is coarse, so the same time may be a later one.
+  const isNewer = (path: string): boolean =>
+    (statSync(resolve(top, path), { throwIfNoEntry: false })?.ctimeMs ?? Infinity) >= since;
+  return inputs.some(isNewer) ? undefined : digestOfFiles({ top, root: top, paths: inputs });
+}
+
+/**
+ * Whether the files that make up the digest of the program are the same as in the commit that last changed a lock. False if the
+ * lock has uncommitted changes, and in a shallow clone, where the first commit seems to have added every file.
+ */
+export function isUnchangedSinceCommitOf(lock: string): boolean {
+  const [top = '', isShallow] = git('.', 'rev-parse', '--show-toplevel', '--is-shallow-repository')?.split('\n') ?? [];
+  const commit = git('.', 'log', '-1', '--format=%H', '--', lock)?.trim() ?? '';
+  if (isShallow !== 'false' || commit === '' || git('.', 'diff', '--quiet', commit, '--', lock) === undefined)
+    return false;
+  const changed = git(top, 'diff', '--name-only', '--no-renames', '-z', commit)?.split('\0');
+  if (changed === undefined) return false;
+  const inputs = new Set(inputsAmong([...(git(top, 'ls-files', '-z')?.split('\0') ?? []), ...changed]));
+  const hasSamePackages = (path: string): boolean => {
+    const committed = git(top, 'show', `${commit}:${path}`);
+    try {
+      return (
+        committed !== undefined &&
+        otherPackages(path, committed) === otherPackages(path, readFileSync(join(top, path), 'utf8'))
+      );
+    } catch {
+      // The file is gone, or is not JSON.
+      return false;
+    }
+  };
+  return changed.filter((path) => inputs.has(path)).every((path) => PACKAGES.test(path) && hasSamePackages(path));
+}
+
+/** Without the folders that a synth has written. */
+function inputsAmong(paths: readonly string[]): readonly string[] {
+  const outputs = paths.filter((path) => basename(path) === LIST_NAME).map((path) => `${dirname(path)}/`);
+  return paths
+    .filter((path) => path !== '' && !NO_INPUT.test(path) && !outputs.some((folder) => path.startsWith(folder)))
+    .sort();
+}
+
+/** A list of packages without the library, and without the packages that only others need. */
+function otherPackages(file: string, text: string): string {
+  if (!file.endsWith('.json')) return text;
+  const json = JSON.parse(text, (key, value: unknown) =>
+    key === 'kvorum' && typeof value === 'string' ? undefined : value,
+  ) as unknown;
+  if (!isPlain(json) || !isPlain(json.packages)) return JSON.stringify(json);
+  const { packages } = json;
+  const { dependencies, devDependencies } = isPlain(packages['']) ? packages[''] : {};
+  const names = [dependencies, devDependencies].flatMap((named) => (isPlain(named) ? Object.keys(named) : []));
+  return JSON.stringify(names.map((name) => packages[`node_modules/${name}`]));
+}
+
+function git(folder: string, ...args: readonly string[]): string | undefined {
+  const { status, stdout } = spawnSync('git', args, { cwd: folder, encoding: 'utf8', maxBuffer: 1 << 26 });
+  return status === 0 ? stdout : undefined;
+}

@@ -1,0 +1,64 @@
+import { existsSync, readFileSync } from 'node:fs';
+import { delimiter, dirname, join, resolve } from 'node:path';
+
+import { YamlFault } from '../../yaml/fault';
+import { CommandFault } from '../system/errors';
+import { yamlText } from '../system/yaml-text';
+
+/** How a program is run. */
+export interface Program {
+  /** The command, as `cdk8s.yaml` has it. */
+  readonly command: string;
+  /** The command that compiles it first; undefined where none is needed. */
+  readonly compiler: string | undefined;
+  /** The environment with the commands of its packages. */
+  readonly env: NodeJS.ProcessEnv;
+}
+
+/**
+ * The program of a folder, by its `cdk8s.yaml`. Undefined without one, or where it names no `app`.
+ *
+ * @throws CommandFault when the file cannot be read.
+ */
+export function programOf(folder: string): Program | undefined {
+  const path = join(folder, 'cdk8s.yaml');
+  if (!existsSync(path)) return undefined;
+  const command = appOf(path);
+  if (command === undefined) return undefined;
+  const commands = commandFolders(folder);
+  const hasCompiler = commands.some((at) => existsSync(join(at, 'tsc')));
+  return {
+    command,
+    compiler: hasCompiler && needsCompiler(command, join(folder, 'tsconfig.json')) ? 'tsc' : undefined,
+    env: { ...process.env, PATH: [...commands, process.env.PATH ?? ''].join(delimiter) },
+  };
+}
+
+function appOf(path: string): string | undefined {
+  try {
+    return yamlText(readFileSync(path, 'utf8'), 'app');
+  } catch (e) {
+    const { code } = e as NodeJS.ErrnoException;
+    if (code === undefined && !(e instanceof YamlFault)) throw e;
+    throw new CommandFault(`${path} cannot be read: ${code ?? (e as Error).message}`);
+  }
+}
+
+const TYPESCRIPT = /\.[cm]?tsx?(?:\s|$)/;
+const LOADER = /\b(?:ts-node|tsx|swc|esbuild|jiti)\b/;
+
+/** Node runs what the compiler has written, unless the command names the source, or a loader that compiles it. */
+function needsCompiler(command: string, options: string): boolean {
+  if (!/^(?:\S*\/)?node\s/.test(command) || TYPESCRIPT.test(command) || LOADER.test(command)) return false;
+  return existsSync(options) && !/"noEmit"\s*:\s*true/.test(readFileSync(options, 'utf8'));
+}
+
+/** The folders with the commands of packages, nearest first, as npm has them for scripts. */
+function commandFolders(folder: string): readonly string[] {
+  const found: string[] = [];
+  for (let at = resolve(folder); ; at = dirname(at)) {
+    const commands = join(at, 'node_modules/.bin');
+    if (existsSync(commands)) found.push(commands);
+    if (at === dirname(at)) return found;
+  }
+}

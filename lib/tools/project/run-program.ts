@@ -1,0 +1,90 @@
+import { existsSync, mkdtempSync, readdirSync, readFileSync, rmSync } from 'node:fs';
+import { tmpdir } from 'node:os';
+import { join } from 'node:path';
+
+import type { PlannedApp } from '../../app/planned-app';
+import { PLAN_FOLDER, PLANNED_APP } from '../../app/planned-app';
+import { CHANGES } from '../../changes/codes';
+import { CommandFault } from '../system/errors';
+import { runShell } from '../system/shell';
+import type { TextSink } from '../system/text-sink';
+import type { Program } from './program';
+
+/** An app of a program that was run for its plan. */
+export interface AppPlan extends PlannedApp {
+  /** The folder with the records of its clusters, until the plan has been read. */
+  readonly folder: string;
+}
+
+/** Options of `planProgram`. */
+export interface ProgramOptions {
+  /** The folder in which the program runs. */
+  readonly folder: string;
+  /** The time that it may take, in seconds. */
+  readonly seconds: number;
+}
+
+/**
+ * Runs a program, which writes its plan into a private folder in place of its output.
+ *
+ * @param read Reads the plan. The folder is removed afterwards.
+ * @param err Takes what the program says.
+ * @throws CommandFault when it fails, does not end, or has no app. Changes that a cluster refuses are in its plan.
+ */
+export async function planProgram<T>(
+  program: Program,
+  options: ProgramOptions,
+  err: TextSink,
+  read: (apps: readonly AppPlan[]) => T,
+): Promise<T> {
+  const { command, compiler, env } = program;
+  if (compiler !== undefined) await run(compiler, { ...options, env }, err);
+  const place = mkdtempSync(join(tmpdir(), 'kvorum-plan-'));
+  try {
+    let fault: ProgramFailed | undefined;
+    try {
+      await run(command, { ...options, env: { ...env, [PLAN_FOLDER]: place } }, err);
+    } catch (e) {
+      if (!(e instanceof ProgramFailed)) throw e;
+      fault = e;
+    }
+    const apps = appsIn(place);
+    const codes = [...new Set(apps.flatMap(({ errors }) => errors))];
+    const isRefused = codes.length > 0 && codes.every((code) => code === CHANGES.refused.code);
+    if (isRefused) return read(apps);
+    if (codes.length > 0) throw new CommandFault(`the program has errors, so there is no plan: ${codes.join(', ')}`);
+    if (fault !== undefined) throw fault;
+    if (apps.length === 0) {
+      throw new CommandFault(
+        `\`${command}\` has synthesized no ClusterApp: call app.synth() at its end, or name the output of another program with --output`,
+      );
+    }
+    return read(apps);
+  } finally {
+    rmSync(place, { recursive: true, force: true });
+  }
+}
+
+/** A command of the program has ended with an error. */
+class ProgramFailed extends CommandFault {}
+
+async function run(command: string, options: ProgramOptions & Pick<Program, 'env'>, err: TextSink): Promise<void> {
+  const { status, isLate, printed } = await runShell(command, options, err);
+  if (status === 0) return;
+  // Compilers print errors there, too.
+  if (printed !== '') err.write(printed.endsWith('\n') ? printed : `${printed}\n`);
+  throw new ProgramFailed(
+    isLate
+      ? `\`${command}\` has not ended within ${options.seconds} seconds: say how long it may take with --timeout`
+      : `\`${command}\` failed${status === null ? '' : ` with exit code ${status}`}, so there is no plan`,
+  );
+}
+
+function appsIn(place: string): readonly AppPlan[] {
+  const folders = readdirSync(place).sort();
+  return folders.flatMap((name): readonly AppPlan[] => {
+    const folder = join(place, name);
+    const about = join(folder, PLANNED_APP);
+    return existsSync(about) ? [{ ...(JSON.parse(readFileSync(about, 'utf8')) as PlannedApp), folder }] : [];
+  });
+}

@@ -1,0 +1,92 @@
+import { hasSameSources } from '../../app/last-synth';
+import type { Change } from '../../changes/change';
+import { runbooksIn, sentenceOf } from '../../changes/change-report';
+import { compareClusters } from '../../changes/compare/compare';
+import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import { bashWord } from '../../core/output/bash-word';
+import { digestOfCluster } from '../../plan/cluster-changes';
+import { CommandFault } from '../system/errors';
+import type { SynthesizedCluster } from './deployed-clusters';
+import { clustersBelow, readPlan } from './deployed-clusters';
+import type { PlannedApp } from './planned-apps';
+
+/** A cluster for which the same sources gave another result in the last synth than in the command's own run. */
+export interface SynthMismatch {
+  /** The name of the cluster. */
+  readonly name: string;
+  /** The output folder of the last synth. */
+  readonly output: string;
+  /** From the last synth to this run; undefined if this run does not have the cluster. */
+  readonly differences: readonly Change[] | undefined;
+  /** From the lock to the last synth. */
+  readonly changes: readonly Change[];
+}
+
+/**
+ * Compares the command's own run of a program with its last synth, whose variables and arguments the command cannot know. It
+ * finds nothing if the sources or the library may have changed since.
+ *
+ * @param names The clusters to compare; empty for all.
+ */
+export function compareWithLastSynth(apps: readonly PlannedApp[], names: readonly string[]): readonly SynthMismatch[] {
+  const outputs = new Set(apps.filter(({ isOfLock }) => isOfLock).map(({ places }) => places.output));
+  return [...outputs]
+    .filter((output) => hasSameSources(output) === true)
+    .flatMap((output) => {
+      const writers = apps.filter(({ places }) => places.output === output);
+      try {
+        const clusters = clustersBelow(output).filter(({ name }) => names.length === 0 || names.includes(name));
+        return clusters.flatMap((cluster) => compareCluster(writers, cluster) ?? []);
+      } catch (e) {
+        // The command does not need the old output, so a damaged one must not stop it.
+        if (e instanceof CommandFault) return [];
+        throw e;
+      }
+    });
+}
+
+/** Explains mismatches, and what to do about them. */
+export function describeMismatches(mismatches: readonly SynthMismatch[]): string {
+  const lines = mismatches.map(({ name, differences: [first, ...others] = [] }) => {
+    if (first === undefined) return `  ${name}: only the last synth has this cluster, and changes it`;
+    return `  ${name}: ${sentenceOf(first)}${others.length === 0 ? '' : `, and ${others.length} more`}`;
+  });
+  const options = new Set(mismatches.map(({ output }) => `\`--output ${bashWord(output)}\``));
+  return [
+    'The sources are unchanged, but this run of the program differs from the last synth (last synth -> this run):',
+    ...lines,
+    'The synth probably had other variables, arguments or input files. Run this command with the same ones',
+    `(arguments belong in \`app\` of cdk8s.yaml), or use the output of the synth with ${[...options].join(' and ')}.`,
+  ].join('\n');
+}
+
+/** @param apps The apps of this run that write to the folder of the cluster. */
+function compareCluster(apps: readonly PlannedApp[], last: SynthesizedCluster): SynthMismatch | undefined {
+  const { name, wanted } = last;
+  const app = apps.find(({ clusters }) => clusters.some((cluster) => cluster.name === name)) ?? apps[0];
+  if (app === undefined) return undefined;
+  const deployed = app.lock?._moved(name, wanted.moved ?? {}).record;
+  const mismatch = {
+    name,
+    output: app.places.output,
+    changes: deployed === undefined ? [] : compareClusters(deployed, wanted),
+  };
+  const rerun = app.clusters.find((cluster) => cluster.name === name);
+  // A program may be run once for each cluster. The other clusters matter only if the last synth changes them.
+  if (rerun === undefined) return mismatch.changes.length === 0 ? undefined : { ...mismatch, differences: undefined };
+  if (rerun.wanted.library !== wanted.library || isExplainedByLock(last, rerun, deployed)) return undefined;
+  const differences = compareClusters(wanted, rerun.wanted);
+  return differences.length === 0 ? undefined : { ...mismatch, differences };
+}
+
+/** While a runbook is pending, the output also depends on the lock. So a lock that has changed since can explain a difference. */
+function isExplainedByLock(
+  last: SynthesizedCluster,
+  rerun: SynthesizedCluster,
+  deployed: ClusterRecord | undefined,
+): boolean {
+  const lastPlan = readPlan(last.folder);
+  if (lastPlan?.deployed === (deployed && digestOfCluster(deployed))) return false;
+  const rerunPlan = readPlan(rerun.folder);
+  return runbooksIn([...(lastPlan?.changes ?? []), ...(rerunPlan?.changes ?? [])]).length > 0;
+}

@@ -1,0 +1,37 @@
+/** The values that a user can choose from. */
+export const CHOICES = {
+  distribution: ['deckhouse', 'kubeadm'],
+  infrastructure: ['hosts', 'libvirt', 'yandex'],
+  os: ['debian', 'ubuntu', 'flatcar'],
+  ci: ['github', 'gitlab', 'none'],
+} as const;
+
+/** The releases that a new program names. */
+export const NEW_PROGRAM = { deckhouse: '1.77', kubeadm: '1.36.3' } as const;
+
+/** The choices that make a new program. */
+export interface Choices {
+  /** Name of the package: that of the folder. */
+  readonly name: string;
+  /** Which Kubernetes the cluster runs. */
+  readonly distribution: (typeof CHOICES.distribution)[number];
+  /** Its release: `1.76` of Deckhouse, `1.36.3` of Kubernetes. */
+  readonly release: string;
+  /** How many masters. */
+  readonly masters: number;
+  /** Where the machines come from. */
+  readonly infrastructure: (typeof CHOICES.infrastructure)[number];
+  /** The operating system of kubeadm hosts. */
+  readonly os: (typeof CHOICES.os)[number];
+  /** The user's public SSH key. Undefined for a placeholder. */
+  readonly sshKey?: string | undefined;
+  /** Whose pipeline is written. */
+  readonly ci: (typeof CHOICES.ci)[number];
+  /** Whether the program is an ES module. */
+  readonly esm: boolean;
+}
+
+/** Whether the program creates the users of its machines, and so needs a public SSH key. */
+export function needsSshKey({ infrastructure, os }: Pick<Choices, 'infrastructure' | 'os'>): boolean {
+  return infrastructure !== 'hosts' || os === 'flatcar';
+}

@@ -1,0 +1,19 @@
+import type { RawNode } from '../../yaml/node';
+import { parseYaml } from '../../yaml/parser';
+
+/**
+ * A text of a YAML document.
+ *
+ * @param path The keys on the way to it.
+ * @returns Undefined where there is none.
+ * @throws YamlFault for a text that is not YAML.
+ */
+export function yamlText(text: string, ...path: readonly string[]): string | undefined {
+  let node: RawNode | undefined = parseYaml(text, { dialect: 'v3' }).root;
+  for (const key of path) {
+    const children: readonly RawNode[] = node?.type === 'map' ? node.children : [];
+    const at = children.findIndex((one, i) => i % 2 === 0 && one.type === 'scalar' && one.value === key);
+    node = at < 0 ? undefined : children[at + 1];
+  }
+  return node?.type === 'scalar' && node.value !== '' ? node.value : undefined;
+}
