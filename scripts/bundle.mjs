@@ -127,7 +127,7 @@ const command = await build({
     { in: 'lib/cli/start.ts', out: 'cli/commands' },
     ...large.filter((file) => file !== CHECK).map((file) => ({ in: file, out: outOf(file) })),
   ],
-  plugins: [outside(new Set([...large, 'lib/core/russian-codes.ts'])), codesAsData],
+  plugins: [outside(new Set([...large, 'lib/i18n/ru/codes/index.ts'])), codesAsData],
 });
 
 // `check` also starts by itself: reading the file of the other commands would take a tenth of its time.
@@ -148,7 +148,7 @@ const check = await build({
     contents: "export { check } from './commands/check';\nexport { start } from './start';",
     resolveDir: join(root, 'lib/cli'),
   },
-  plugins: [onlyCheck, outside(new Set([...large.filter((file) => file !== CHECK), 'lib/core/russian-codes.ts']))],
+  plugins: [onlyCheck, outside(new Set([...large.filter((file) => file !== CHECK), 'lib/i18n/ru/codes/index.ts']))],
 });
 
 const pathFrom = (file, to) => `./${relative(dirname(file), to)}`.replace('./../', '../');

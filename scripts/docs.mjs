@@ -10,7 +10,7 @@ require('./run-typescript.cjs');
 const { fieldPages } = require('./field-pages.ts');
 const { commandPage } = require('./command-page.ts');
 const { supportPage } = require('./support-page.ts');
-const { RUSSIAN_CODES } = require('../lib/core/russian-codes.ts');
+const { RUSSIAN_CODES } = require('../lib/i18n/ru/codes/index.ts');
 // Every module defines its codes while it loads. The command loads them when it needs them, so it is of no use here.
 const { exports } = require('../package.json');
 for (const { default: file } of Object.values(exports)) if (file !== undefined) require(`../${file}`);

@@ -1,4 +1,4 @@
-import { RU } from './languages/ru';
+import { RU } from '../i18n/ru/runbooks';
 
 /** The catalogues of the languages beside English. Another language is a file beside `ru.ts`, and a name here. */
 const CATALOGUES = { ru: RU } as const;

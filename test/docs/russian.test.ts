@@ -1,7 +1,7 @@
 import { Ipv4 } from 'kvorum';
 
 import { allCodes } from '../../lib/cli/all-codes';
-import { RUSSIAN_CODES } from '../../lib/core/russian-codes';
+import { RUSSIAN_CODES } from '../../lib/i18n/ru/codes';
 import { kvorum } from '../cli/kvorum';
 import { errorOf } from '../support/errors';
 import { GUIDES, textOf } from './guides';

@@ -1,8 +1,8 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 
+import { RU } from '../../lib/i18n/ru/runbooks';
 import { BashFile, withValues } from '../../lib/runbooks/bash-file';
-import { RU } from '../../lib/runbooks/languages/ru';
 
 const FILE = new BashFile(`# Whether the host has the file
 is_copied() {

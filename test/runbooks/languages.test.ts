@@ -2,7 +2,7 @@ import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 import ts from 'typescript';
 
-import { RU } from '../../lib/runbooks/languages/ru';
+import { RU } from '../../lib/i18n/ru/runbooks';
 import { textsOfBash } from '../../lib/runbooks/text';
 
 const library = resolve(__dirname, '../../lib');

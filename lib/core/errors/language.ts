@@ -1,4 +1,4 @@
-import type * as Codes from '../russian-codes';
+import type * as Codes from '../../i18n/ru/codes';
 
 /** Whether `KVORUM_LANG` asks for Russian. The locale counts only with `auto`: logs must not differ between machines unasked. */
 export function wantsRussian(): boolean {
@@ -10,7 +10,7 @@ export function wantsRussian(): boolean {
 /** The title and the fix of a code in Russian; undefined for the codes of other libraries. */
 export function inRussian(code: string): { readonly title: string; readonly fix: string } | undefined {
   // eslint-disable-next-line @typescript-eslint/no-require-imports -- only those who ask wait for it
-  const { RUSSIAN_CODES } = require('../russian-codes') as typeof Codes;
+  const { RUSSIAN_CODES } = require('../../i18n/ru/codes') as typeof Codes;
   if (!Object.hasOwn(RUSSIAN_CODES, code)) return undefined;
   const [title, fix] = RUSSIAN_CODES[code]!;
   return { title, fix };
