@@ -1,7 +1,6 @@
 // The pages of docs/fields/: every field of a kind or of a module's settings, from the tables that check it and the
 // comments of its interface.
 import { effectOf as wordsOf } from '../lib/changes/change-report';
-import { OBJECT_EFFECTS } from '../lib/changes/compare/object-effects';
 import type {
   AnyField,
   AnyShape,
@@ -12,6 +11,7 @@ import type {
   NumberShape,
   StringShape,
 } from '../lib/core/schema/shape';
+import { OBJECT_EFFECTS } from '../lib/deckhouse/changes/object-effects';
 import type { FieldDoc, ResourceDoc } from './field-docs';
 import { kinds, resources, tables } from './field-docs';
 

@@ -1,9 +1,8 @@
 import { isPlain } from '../core/schema/type-guards';
 import type { Change, ChangeEffect } from './change';
-import { isSame } from './compare/field-effects';
 import type { ClusterRecord } from './lock/cluster-record';
-import { contentsOf } from './lock/contents';
-import { keysOf } from './lock/object-keys';
+import { contentsOf, diffContents } from './lock/contents';
+import { isSame } from './lock/lock-text';
 import { valueLabel } from './lock/stored-values';
 
 /** A cluster with the changes that the program makes to it. */
@@ -144,10 +143,8 @@ function needsEntries(value: unknown): boolean {
 
 /** Of two objects, only what differs: `count 2 -> 4`. */
 function fieldsThatDiffer(before: object, after: object): string {
-  const [from, to] = [contentsOf(before), contentsOf(after)];
-  const changed = keysOf(from, to).filter((place) => !isSame(from[place], to[place]));
-  return changed
-    .map((place) => `${place} ${entriesThatDiffer(from[place], to[place]) ?? fromTo(from[place], to[place])}`)
+  return diffContents(contentsOf(before), contentsOf(after))
+    .map(({ property, before: from, after: to }) => `${property} ${entriesThatDiffer(from, to) ?? fromTo(from, to)}`)
     .join(', ');
 }
 

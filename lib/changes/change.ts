@@ -94,12 +94,21 @@ export interface ChangeFinding {
   readonly details: FindingDetails;
 }
 
-/** Changes in the order in which people should read them: what stops them first. */
-export function inOrder(changes: readonly Change[]): readonly Change[] {
-  const first: readonly ChangeEffect[] = [
-    ...(['refused', 'needs a runbook', 'held back', 'refused by Terraform', 'unknown', 'not compared'] as const),
-    ...(['replaces resources', 'replaces nodes', 'stops machines'] as const),
-  ];
-  const rank = ({ effect }: Change): number => (first.includes(effect) ? first.indexOf(effect) : first.length);
+/** The effects that a plan lists first, in their order. */
+const URGENT: readonly ChangeEffect[] = [
+  'refused',
+  'needs a runbook',
+  'held back',
+  'refused by Terraform',
+  'unknown',
+  'not compared',
+  'replaces resources',
+  'replaces nodes',
+  'stops machines',
+];
+
+/** Sorts changes so that those that block an apply come first. */
+export function sortByUrgency<T extends Change>(changes: readonly T[]): readonly T[] {
+  const rank = ({ effect }: Change): number => (URGENT.includes(effect) ? URGENT.indexOf(effect) : URGENT.length);
   return [...changes].sort((a, b) => rank(a) - rank(b));
 }

@@ -3,11 +3,10 @@ import { join, sep } from 'node:path';
 import { ApiObject } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 
-import { SECURITY_RULES } from '../changes/compare/security-rules';
 import type { ClusterRecord } from '../changes/lock/cluster-record';
 import type { Contents } from '../changes/lock/contents';
 import { contentsOf, digestsIn } from '../changes/lock/contents';
-import { FILE, LIBVIRT_SCRIPT, RESOURCE, SETTINGS, STACK } from '../changes/lock/tracked-fields';
+import { FILE, LIBVIRT_SCRIPT, RESOURCE, SECURITY_RULES, SETTINGS, STACK } from '../changes/lock/tracked-fields';
 import { digestOf } from '../core/digest';
 import { propertyPath } from '../core/errors/format';
 import { OutputFile } from '../core/output/output-file';

@@ -1,6 +1,7 @@
 import { Construct } from 'constructs';
 
 import { ErrorCollector } from '../core/errors/error-collector';
+import { withoutAbsent } from '../core/schema/fields-at';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { DistributionInput } from '../roles/roles';
 import type { Host, SshAccess } from '../topology/host';
@@ -24,7 +25,7 @@ import { dhctlHost, hostsAfterDhctl, refuseLabels } from './nodes/cluster-hosts'
 import { ManagedHosts } from './nodes/managed-hosts';
 import { MasterNodeGroup } from './nodes/master-node-group';
 import type { NodeGroupBase } from './nodes/node-group-options';
-import { templateWith, withoutAbsent } from './nodes/node-group-options';
+import { templateWith } from './nodes/node-group-options';
 import type { NodeSshAccess } from './nodes/node-ssh-access';
 import { StaticNode } from './nodes/static-node';
 import { StaticNodeGroup } from './nodes/static-node-group';

@@ -1,13 +1,13 @@
 import { AuditPolicy } from '../audit/policy';
 import { KvorumError, raise } from '../core/errors/error';
 import { defineFinding } from '../core/errors/finding-type';
+import { withoutAbsent } from '../core/schema/fields-at';
 import { isPlain } from '../core/schema/type-guards';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { DistributionInput } from '../roles/roles';
 import type { AuditLogOptions } from './audit/audit-options';
 import type { DeckhouseProps } from './deckhouse-props';
 import type { InstallOptions } from './dhctl/install-options';
-import { withoutAbsent } from './nodes/node-group-options';
 import type { DeckhouseRelease } from './release';
 import type { InitConfigurationProps } from './resources/dhctl-documents';
 import type { ControlPlaneManagerSettings } from './settings/control-plane-manager';

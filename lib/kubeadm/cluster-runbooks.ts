@@ -1,7 +1,6 @@
 import { changedFields } from '../changes/compare/changed-fields';
 import type { MastersOfCluster } from '../changes/compare/changed-masters';
 import { hasOtherMasters, movedMasters } from '../changes/compare/changed-masters';
-import { hostsInOtherZones } from '../changes/compare/moved-hosts';
 import type { ClusterRecord } from '../changes/lock/cluster-record';
 import { toYaml } from '../core/output/yaml';
 import type { ClusterDescription } from '../roles/cluster-description';
@@ -14,6 +13,7 @@ import type { Refusal } from '../runbooks/refusal';
 import { isRefusal } from '../runbooks/refusal';
 import { balancerFiles } from './balancers';
 import { describeCluster, recordedKeyNumber, recordedServers } from './changes/describe-cluster';
+import { hostsInOtherZones } from './changes/moved-hosts';
 import type { ClusterLayout, ClusterPlan } from './cluster-plan';
 import { workersOf } from './cluster-plan';
 import { clusterConfiguration, controlPlaneOf } from './configuration/cluster-configuration';

@@ -19,7 +19,7 @@ import { runbookName } from '../roles/runbook-hosts';
 import type { ClusterStep } from '../topology/cluster-step';
 import { HostAddress } from '../topology/host-address';
 import { bootNotes } from './boot-notes';
-import { describeDomains, waitingFor } from './describe-domains';
+import { describeDomains, waitingFor } from './changes/describe-domains';
 import type { Domain } from './domain';
 import { ETCD_DISK_SIZE, planDomains } from './domain';
 import { domainXml } from './domain-xml';

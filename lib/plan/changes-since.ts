@@ -1,13 +1,14 @@
-import type { Change } from '../changes/change';
-import { compareClusters } from '../changes/compare/compare';
 import type { ClusterRecord } from '../changes/lock/cluster-record';
+import type { Row } from '../changes/target';
+import { targetId } from '../changes/target';
+import { compareClusters } from './compare-clusters';
 
 /** The changes of a cluster, by when the program got them. */
 export interface DividedChanges {
   /** Those since an earlier state of the program. */
-  readonly since: readonly Change[];
+  readonly since: readonly Row[];
   /** Those that it had then, and that the lock does not have yet. */
-  readonly before: readonly Change[];
+  readonly before: readonly Row[];
 }
 
 /**
@@ -20,14 +21,15 @@ export interface DividedChanges {
  * @param wanted The cluster as the program has it.
  */
 export function divideChanges(
-  changes: readonly Change[],
+  changes: readonly Row[],
   deployed: ClusterRecord,
   earlier: ClusterRecord | undefined,
   wanted: ClusterRecord,
 ): DividedChanges {
   if (earlier === undefined) return { since: changes, before: [] };
   const since = compareClusters(earlier, wanted);
-  const [now, lately] = [keysOf(changes), keysOf(since)];
+  const now = keysOf(changes);
+  const lately = keysOf(since);
   const guarded = changes.filter(isGuarded);
   return {
     since: [...guarded.filter((change) => lately.has(keyOf(change))), ...since.filter((change) => !isGuarded(change))],
@@ -39,14 +41,14 @@ export function divideChanges(
 }
 
 /** What is held back is not in the cluster, so only the lock can tell whether a cluster has to change for it. */
-function isGuarded({ effect }: Change): boolean {
+function isGuarded({ effect }: Row): boolean {
   return ['refused', 'needs a runbook', 'held back', 'not compared'].includes(effect);
 }
 
-function keysOf(changes: readonly Change[]): ReadonlySet<string> {
+function keysOf(changes: readonly Row[]): ReadonlySet<string> {
   return new Set(changes.map(keyOf));
 }
 
-function keyOf({ subject, property }: Change): string {
-  return `${subject} ${property}`;
+function keyOf({ target, property }: Row): string {
+  return `${targetId(target)} ${property}`;
 }

@@ -1,11 +1,11 @@
 import type { Change, ChangeFinding } from '../changes/change';
 import { runbooksIn, sentenceOf } from '../changes/change-report';
 import { CHANGES } from '../changes/codes';
-import { compareClusters, ONLY_MASTER } from '../changes/compare/compare';
-import { isSame } from '../changes/compare/field-effects';
 import { holdBack } from '../changes/hold-back/hold-back';
 import type { ClusterRecord } from '../changes/lock/cluster-record';
-import { sorted } from '../changes/lock/lock-text';
+import { isSame, sorted } from '../changes/lock/lock-text';
+import type { Row } from '../changes/target';
+import { toChange } from '../changes/target';
 import type { WrittenPlan } from '../changes/written-plan';
 import { PLAN_VERSION } from '../changes/written-plan';
 import { digestOf } from '../core/digest';
@@ -14,11 +14,13 @@ import type { ManifestRevision } from '../core/output/written-manifests';
 import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
 import { isRefusal } from '../runbooks/refusal';
+import { compareClusters, PLATFORMS } from './compare-clusters';
 
 /** The difference between a cluster as it is deployed and as the program has it. */
 export class ClusterChanges {
   /** The changes: what stops them comes first. */
   public readonly changes: readonly Change[];
+  private readonly rows: readonly Row[];
 
   /**
    * @param name The name of the cluster: its path in the app.
@@ -33,7 +35,8 @@ export class ClusterChanges {
     public readonly wanted: ClusterRecord,
     private readonly plans: readonly (Plan | Refusal)[] = [],
   ) {
-    this.changes = compareClusters(deployed, wanted);
+    this.rows = compareClusters(deployed, wanted);
+    this.changes = this.rows.map(toChange);
   }
 
   /**
@@ -42,7 +45,7 @@ export class ClusterChanges {
    * @internal
    */
   public _revision(): ManifestRevision {
-    return holdBack(this.name, this.deployed, this.wanted, this.changes);
+    return holdBack(this.name, { before: this.deployed, after: this.wanted, platforms: PLATFORMS }, this.changes);
   }
 
   /**
@@ -67,13 +70,13 @@ export class ClusterChanges {
         return { type: CHANGES.refused, details: { message: reason, fix: instead } };
       }),
       ...runbooksIn(this.changes).map((runbook) => {
-        const causes = this.changes.filter(
+        const causes = this.rows.filter(
           (change) => change.runbook === runbook && change.effect === 'needs a runbook',
         );
         const message = `${causes.map(sentenceOf).join('; ')}: it waits for the runbook ${runbook}`;
         const fix =
           this.planOf(runbook) === undefined
-            ? (causes.find(({ note }) => note === ONLY_MASTER)?.note ??
+            ? (causes.find((row) => row.fix !== undefined)?.fix ??
               `carry it out by hand, then say \`kvorum accept ${this.name} --by-hand REASON\``)
             : `carry out ${folder}/${runbook}.md, then say \`kvorum accept ${this.name}\``;
         return { type: CHANGES.pending, details: { message, fix } };

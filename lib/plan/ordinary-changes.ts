@@ -1,18 +1,22 @@
-import type { Change, ChangeEffect } from '../changes/change';
-import { compareClusters } from '../changes/compare/compare';
+import type { ChangeEffect } from '../changes/change';
+import { hostOf } from '../changes/compare/platform-rules';
 import { withZones } from '../changes/compare/zone-changes';
 import type { ClusterRecord } from '../changes/lock/cluster-record';
 import { sorted } from '../changes/lock/lock-text';
-import { split, subjectOf } from '../changes/lock/object-keys';
+import { split } from '../changes/lock/object-keys';
+import type { Row } from '../changes/target';
+import { reportedProperty } from '../deckhouse/changes/field-rows';
+import { ADOPT_NODES } from '../deckhouse/changes/host-rows';
+import { compareClusters, PLATFORMS } from './compare-clusters';
 
 /** A cluster of which the lock takes the ordinary changes. */
 export interface OrdinaryPart {
   /** The cluster with them. */
   readonly record: ClusterRecord;
   /** The changes that it takes. */
-  readonly taken: readonly Change[];
+  readonly taken: readonly Row[];
   /** The changes that somebody has to accept. */
-  readonly left: readonly Change[];
+  readonly left: readonly Row[];
 }
 
 /** What happens by itself once the output is applied. Of everything else somebody has to say that it is done. */
@@ -29,23 +33,18 @@ const ORDINARY: ReadonlySet<ChangeEffect> = new Set([
   'restarts the control plane',
 ]);
 
-/**
- * A cluster with the ordinary changes of the program, and without those that need a runbook, or a look.
- *
- * @param changes All changes from `deployed` to `wanted`.
- */
-export function ordinaryPart(
-  deployed: ClusterRecord,
-  { moved: _moved, ...wanted }: ClusterRecord,
-  changes: readonly Change[],
-): OrdinaryPart {
-  const guarded = changes.filter(({ runbook }) => runbook !== undefined).map(({ subject }) => hostOf(subject));
-  const known = [deployed.hosts, wanted.hosts];
-  const hosts = new Set(guarded.filter((name) => known.some((all) => Object.hasOwn(all, name))));
-  const isTaken = ({ subject, effect }: Change): boolean =>
-    ORDINARY.has(effect) &&
-    !hosts.has(hostOf(subject)) &&
-    !(guarded.length > 0 && isOtherMaster(hostOf(subject), deployed, wanted));
+/** Applies the ordinary changes of a program to a cluster record, and leaves those that need a runbook or a review. */
+export function ordinaryPart(deployed: ClusterRecord, program: ClusterRecord): OrdinaryPart {
+  const { moved: _moved, ...wanted } = program;
+  const changes = compareClusters(deployed, program);
+  const guarded = changes.filter(({ runbook }) => runbook !== undefined);
+  const guardedHosts = new Set(guarded.map(({ target }) => hostOf(target, PLATFORMS)));
+  const waitsForRunbook = (host: string): boolean =>
+    guardedHosts.has(host) || (guarded.length > 0 && changesMasterRole(host, deployed, wanted));
+  const isTaken = ({ target, effect }: Row): boolean => {
+    const host = hostOf(target, PLATFORMS);
+    return ORDINARY.has(effect) && (host === undefined || !waitsForRunbook(host));
+  };
   const taken = changes.filter(isTaken);
   const left = changes.filter((change) => !isTaken(change));
   if (taken.length === 0) return { record: deployed, taken, left };
@@ -62,18 +61,13 @@ export function ordinaryPart(
   return isWhole && isSafe ? { record, taken, left } : { record: deployed, taken: [], left: changes };
 }
 
-/** `worker-2` of `host worker-2` and `machine worker-2`. */
-function hostOf(subject: string): string {
-  return subject.slice(subject.indexOf(' ') + 1);
+/** Whether a host becomes a master or stops being one. */
+function changesMasterRole(host: string, deployed: ClusterRecord, wanted: ClusterRecord): boolean {
+  const roleIn = ({ hosts }: ClusterRecord): string => (Object.hasOwn(hosts, host) ? hosts[host]!.role : 'worker');
+  return roleIn(deployed) !== roleIn(wanted);
 }
 
-/** Whether a host becomes a master, or is one no longer: its changes go with the runbook of the masters. */
-function isOtherMaster(name: string, { hosts: were }: ClusterRecord, { hosts: are }: ClusterRecord): boolean {
-  const [before, after] = [were, are].map((hosts) => (Object.hasOwn(hosts, name) ? hosts[name]!.role : undefined));
-  return before !== after && [before, after].some((role) => role !== undefined && role !== 'worker');
-}
-
-function textOf(change: Change): string {
+function textOf(change: Row): string {
   return JSON.stringify(sorted(change));
 }
 
@@ -81,21 +75,21 @@ function textOf(change: Change): string {
 function mixed(
   { program: _program, ...deployed }: ClusterRecord,
   wanted: ClusterRecord,
-  taken: readonly Change[],
-  left: readonly Change[],
+  taken: readonly Row[],
+  left: readonly Row[],
 ): ClusterRecord {
-  const staying = new Set(left.map(({ subject }) => subject));
-  const stayingHosts = new Set([...staying].map((subject) => subject.split(' ').at(-1)));
+  const staying = new Set(left.filter(({ target }) => target.type === 'object').map(({ target }) => target.name));
+  const stayingHosts = new Set(left.map(({ target }) => hostOf(target, PLATFORMS)));
   const runbooks = new Set(left.flatMap(({ runbook }) => runbook ?? []));
   const properties = new Map<string, Set<string | undefined>>();
-  for (const { subject, property } of taken) {
-    properties.set(subject, (properties.get(subject) ?? new Set()).add(property));
+  for (const { target, property } of taken) {
+    if (target.type === 'object') properties.set(target.name, (properties.get(target.name) ?? new Set()).add(property));
   }
   const isTaken = (object: string, property: string): boolean => {
-    const known = properties.get(subjectOf(object));
+    const known = properties.get(object);
     return known !== undefined && (known.has(undefined) || known.has(property));
   };
-  const isWhole = (object: string): boolean => !staying.has(subjectOf(object));
+  const isWhole = (object: string): boolean => !staying.has(object);
   const [contents, wantedContents] = [deployed.contents ?? {}, wanted.contents ?? {}];
   return {
     ...deployed,
@@ -103,15 +97,11 @@ function mixed(
       const isWorker = [deployed, wanted].every(({ hosts }) => (hosts[name]?.role ?? 'worker') === 'worker');
       return !stayingHosts.has(name) && (isWorker || runbooks.size === 0);
     }),
-    fields: chosen(deployed.fields, wanted.fields, (key) => {
-      const [object = '', property = ''] = split(key);
-      // A node group of dhctl that comes or goes has one row, that of its replicas.
-      const group = /^nodeGroups\.(?:"[^"]+"|[^.]+)/.exec(property)?.[0];
-      const [was, is] = [deployed, wanted].map(({ fields }) => Object.hasOwn(fields, `${object} ${group}.replicas`));
-      return isTaken(object, was === is ? property : `${group}.replicas`);
-    }),
+    fields: chosen(deployed.fields, wanted.fields, (key) =>
+      isTaken(split(key)[0]!, reportedProperty(key, { before: deployed, after: wanted })),
+    ),
     // An adopted node may be a master or a worker, so its runbook shares what the others hold back.
-    held: chosen(deployed.held, wanted.held, (name) => !runbooks.has(name) && !runbooks.has('adopt-nodes')),
+    held: chosen(deployed.held, wanted.held, (name) => !runbooks.has(name) && !runbooks.has(ADOPT_NODES)),
     objects: chosen(deployed.objects, wanted.objects, isWhole),
     contents: {
       ...chosen(contents, wantedContents, isWhole),

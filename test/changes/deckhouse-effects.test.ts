@@ -5,12 +5,12 @@ import { AuditPolicy } from 'kvorum/audit';
 import type { NodeGroupConfigurationSpec } from 'kvorum/deckhouse';
 import { NodeGroupConfiguration } from 'kvorum/deckhouse';
 
-import { compareClusters } from '../../lib/changes/compare/compare';
-import { judgeField } from '../../lib/changes/compare/field-effects';
+import { fieldEffect } from '../../lib/changes/compare/field-effects';
 import type { ClusterRecord } from '../../lib/changes/lock/cluster-record';
 import { guardedFields } from '../../lib/core/schema/guarded-fields';
 import { KINDS } from '../../lib/deckhouse/kinds';
 import { secretShape } from '../../lib/deckhouse/kinds/kind';
+import { compareClusters, FIELD_EFFECTS } from '../../lib/plan/compare-clusters';
 import { fieldChanges } from '../../lib/tools/drift/field-changes';
 import { kvorum } from '../cli/kvorum';
 import type { Program } from '../cluster/changed-programs';
@@ -34,7 +34,7 @@ function effectOf(object: string, path: string, value: unknown): string {
   const document = place.split('.').reduceRight((inner, key) => ({ [key]: inner }), value);
   const field = guardedFields(secretShape(table, name), document, table.change).find((one) => one.property === place);
   if (field === undefined) return 'in place';
-  const { effect, runbook, note } = judgeField(undefined, field);
+  const { effect, runbook, note } = fieldEffect(FIELD_EFFECTS, undefined, field);
   return [runbook ?? effect, ...(note === undefined ? [] : [note])].join('; ');
 }
 

@@ -7,9 +7,9 @@ import { Lock } from 'kvorum/operations';
 
 import type { Change } from '../../lib/changes/change';
 import { sentenceOf } from '../../lib/changes/change-report';
-import { compareClusters } from '../../lib/changes/compare/compare';
 import type { ClusterRecord } from '../../lib/changes/lock/cluster-record';
 import { recordedContents } from '../../lib/changes/lock/contents';
+import { compareClusters } from '../../lib/plan/compare-clusters';
 import type { Program } from '../cluster/changed-programs';
 import { AT_LENGTH, SEED } from '../support/seed';
 import { silentStderr } from '../support/stderr';

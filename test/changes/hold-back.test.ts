@@ -1,5 +1,6 @@
 import type { Change } from '../../lib/changes/change';
 import { holdBack } from '../../lib/changes/hold-back/hold-back';
+import { PLATFORMS } from '../../lib/plan/compare-clusters';
 import { onHosts } from '../cluster/deployed-programs';
 import { recordOf } from './records';
 
@@ -13,7 +14,8 @@ function heldFiles(mastersBefore: number, mastersAfter: number): readonly string
     return { ...base, masters, held: { 'scale-masters': values } };
   };
   const changes = [{ runbook: 'scale-masters' } as Change];
-  const revision = holdBack('prod', record(mastersBefore, 'old'), record(mastersAfter, 'new'), changes);
+  const comparison = { before: record(mastersBefore, 'old'), after: record(mastersAfter, 'new'), platforms: PLATFORMS };
+  const revision = holdBack('prod', comparison, changes);
   for (const kind of KINDS) revision.written({ kind, metadata: { name: 'one' }, spec: { value: 'new' } });
   return revision.files().map(({ path }) => path.replace('prod/runbooks/scale-masters/', ''));
 }

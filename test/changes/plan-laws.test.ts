@@ -18,8 +18,8 @@ import { Lock } from 'kvorum/operations';
 import type { YandexCloudProps } from 'kvorum/yandex';
 
 import type { Change } from '../../lib/changes/change';
-import { compareClusters } from '../../lib/changes/compare/compare';
 import type { ClusterRecord } from '../../lib/changes/lock/cluster-record';
+import { compareClusters } from '../../lib/plan/compare-clusters';
 import type { Program } from '../cluster/changed-programs';
 import { inCloud, ofKubeadm, onHosts } from '../cluster/deployed-programs';
 import { classOf, OBJECT_KINDS } from '../conformance/object-kinds';

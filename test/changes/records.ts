@@ -3,7 +3,7 @@ import type { ClusterRecord } from 'kvorum/operations';
 import { Lock } from 'kvorum/operations';
 
 import { rowsAsText } from '../../lib/changes/change-report';
-import { compareClusters } from '../../lib/changes/compare/compare';
+import { compareClusters } from '../../lib/plan/compare-clusters';
 import type { Program } from '../cluster/changed-programs';
 
 /** The record of a program's only cluster, as a lock would have it. */

@@ -8,8 +8,8 @@ import type { DeckhouseProps } from 'kvorum/deckhouse';
 import { Cni } from 'kvorum/deckhouse';
 import type { YandexCloudProps } from 'kvorum/yandex';
 
-import { compareClusters } from '../../lib/changes/compare/compare';
 import { contentsOf, digestsIn } from '../../lib/changes/lock/contents';
+import { compareClusters } from '../../lib/plan/compare-clusters';
 import { kvorum } from '../cli/kvorum';
 import type { Program } from '../cluster/changed-programs';
 import { adopted, changed, edit } from '../cluster/changed-programs';

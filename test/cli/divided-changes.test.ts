@@ -3,10 +3,10 @@ import { join } from 'node:path';
 
 import { ClusterApp } from 'kvorum';
 
-import { compareClusters } from '../../lib/changes/compare/compare';
 import type { ClusterRecord } from '../../lib/changes/lock/cluster-record';
 import { Lock } from '../../lib/changes/lock/lock';
 import { divideChanges } from '../../lib/plan/changes-since';
+import { compareClusters } from '../../lib/plan/compare-clusters';
 import type { Program } from '../cluster/changed-programs';
 import { onHosts } from '../cluster/deployed-programs';
 import { silentStderr } from '../support/stderr';

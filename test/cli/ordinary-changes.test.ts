@@ -5,9 +5,9 @@ import { ClusterApp } from 'kvorum';
 import { DeckhouseRelease } from 'kvorum/deckhouse';
 
 import { sentenceOf } from '../../lib/changes/change-report';
-import { compareClusters } from '../../lib/changes/compare/compare';
 import type { ClusterRecord } from '../../lib/changes/lock/cluster-record';
 import { Lock } from '../../lib/changes/lock/lock';
+import { compareClusters } from '../../lib/plan/compare-clusters';
 import type { OrdinaryPart } from '../../lib/plan/ordinary-changes';
 import { ordinaryPart } from '../../lib/plan/ordinary-changes';
 import type { Program } from '../cluster/changed-programs';
@@ -31,7 +31,7 @@ function recordOf(program: Program): ClusterRecord {
 
 function partOf(before: Program, after: Program): OrdinaryPart & { readonly rest: readonly string[] } {
   const [deployed, wanted] = [recordOf(before), recordOf(after)];
-  const part = ordinaryPart(deployed, wanted, compareClusters(deployed, wanted));
+  const part = ordinaryPart(deployed, wanted);
   return { ...part, rest: compareClusters(part.record, wanted).map(sentenceOf) };
 }
 
@@ -94,7 +94,7 @@ it('keeps the digests of keys, which a pipeline does not have', () => {
   const keys = { 'etcd-ca.key': '0123456789ab' };
   for (const after of [onHosts(labels), onHosts({ ...labels, masters: 1 })]) {
     const [deployed, wanted] = [{ ...recordOf(onHosts()), keys }, recordOf(after)];
-    expect(ordinaryPart(deployed, wanted, compareClusters(deployed, wanted)).record.keys).toEqual(keys);
+    expect(ordinaryPart(deployed, wanted).record.keys).toEqual(keys);
   }
 });
 

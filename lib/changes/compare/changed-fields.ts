@@ -1,8 +1,8 @@
 import type { ClusterRecord } from '../lock/cluster-record';
+import { isSame } from '../lock/lock-text';
 import { keysOf, split } from '../lock/object-keys';
 import { resolveAlias } from '../lock/stored-values';
 import { isTracked } from '../lock/tracked-fields';
-import { isSame } from './field-effects';
 
 /** The part of a record that says which fields it has, and which ones its writer tracked. */
 export type RecordedFields = Pick<ClusterRecord, 'fields' | 'tracked'>;

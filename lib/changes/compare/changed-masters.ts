@@ -8,6 +8,9 @@ export interface MastersOfCluster {
   readonly arbiter: readonly [name: string, address: string | undefined] | undefined;
 }
 
+/** The runbook that changes which hosts are masters, on every platform. */
+export const SCALE_MASTERS = 'scale-masters';
+
 /** The runbook that a change of masters needs. */
 export type MasterRunbook = 'scale-masters' | 'replace-master' | 'replace-arbiter';
 

@@ -1,130 +1,123 @@
-import type { Change, ChangeEffect } from '../change';
+import { withoutAbsent } from '../../core/schema/fields-at';
+import type { ChangeEffect } from '../change';
 import type { ClusterRecord } from '../lock/cluster-record';
 import type { Contents } from '../lock/contents';
-import { isDigest, isSameContent, isWithin, recordedContents } from '../lock/contents';
-import { keysOf, presence, subjectOf, withoutAbsent } from '../lock/object-keys';
-import { FILE, isTracked, kindOf, LIBVIRT_SCRIPT, RESOURCE, SETTINGS, STACK } from '../lock/tracked-fields';
+import { diffContents, innermost, isDigest, isSameContent, isWithin, recordedContents } from '../lock/contents';
+import { keysOf, kindOf, nameOf } from '../lock/object-keys';
+import { FILE, isTracked, MACHINE, RESOURCE, SETTINGS, STACK } from '../lock/tracked-fields';
+import type { Row } from '../target';
+import { aboutObject, presence } from '../target';
 import type { Verdict } from './field-effects';
-import { judgeInstalledMachine } from './installer-changes';
-import { objectVerdict } from './object-effects';
-import { presenceVerdicts } from './presence-effects';
-import { allowedBy } from './security-rules';
+import type { Comparison, Records } from './platform-rules';
+import { firstResult } from './platform-rules';
 
-/** Sorts of digests that some writers of locks did not record. */
-const SORTS = [STACK, SETTINGS, RESOURCE, FILE];
+/** Kinds that earlier releases did not record. */
+const LATER_KINDS = [STACK, SETTINGS, RESOURCE, FILE];
 
-/** Nothing checks an imported balancer against its cluster, or installs it. */
+/** Nothing installs an imported balancer configuration, or checks it against its cluster. */
 const IMPORTED_FILE = /^file\/[^/]+\/files\//;
 
-const SORT_EFFECTS: Readonly<Record<string, ChangeEffect>> = {
-  machine: 'new machines only',
+const DEFAULT_EFFECTS: Readonly<Record<string, ChangeEffect>> = {
+  [MACHINE]: 'new machines only',
   [STACK]: 'unknown',
   [SETTINGS]: 'unknown',
 };
 
-const OTHER_STATE = 'if the state moves, run `terraform init -migrate-state` first: without it all is created again';
-
 /**
- * Objects, machines, stacks and files that come, go or differ, with the places that do.
+ * Rows for the objects, machine configs, stacks and files that are added, removed or edited.
  *
- * @param known Changes that say already what happens to a part of an object, or to all of it.
+ * @param reported Earlier rows. What they cover is left out.
  */
-export function objectChanges(
-  before: ClusterRecord,
-  after: ClusterRecord,
-  known: readonly Change[],
-): readonly Change[] {
-  const bySubject = new Map<string, Change[]>();
-  for (const change of known) bySubject.set(change.subject, [...(bySubject.get(change.subject) ?? []), change]);
-  const changed = keysOf(before.objects, after.objects)
-    .filter((key) => before.objects[key] !== after.objects[key])
-    .filter((key) => !SORTS.includes(kindOf(key)) || [before, after].every((record) => isTracked(record, kindOf(key))))
-    .filter((key) => !LIBVIRT_SCRIPT.test(key) || Object.hasOwn(before.objects, key));
-  // The file of dhctl and the scripts of libvirt repeat what other rows say.
-  const isSaid = known.length > 0 || changed.some((key) => kindOf(key) !== FILE);
-  const verdictOf = presenceVerdicts(before, after);
+export function diffObjectContents(comparison: Comparison, reported: readonly Row[]): readonly Row[] {
+  const { before, after, platforms } = comparison;
+  const reportedByKey = new Map<string, Row[]>();
+  for (const row of reported) {
+    const { type, name } = row.target;
+    // The fields of a machine describe its hardware, and its digest describes its config.
+    if (type === 'object' && kindOf(name) !== MACHINE) reportedByKey.set(name, [...(reportedByKey.get(name) ?? []), row]);
+  }
+  const isRecordedInBoth = (kind: string): boolean =>
+    !LATER_KINDS.includes(kind) || (isTracked(before, kind) === true && isTracked(after, kind) === true);
+  const changed = keysOf(before.objects, after.objects).filter(
+    (key) => before.objects[key] !== after.objects[key] && isRecordedInBoth(kindOf(key)),
+  );
+  const hasOtherRows = reported.length > 0 || changed.some((key) => kindOf(key) !== FILE);
   return changed
-    .filter((key) => !isSaid || !(key.endsWith('/dhctl/config.yml') || LIBVIRT_SCRIPT.test(key)))
-    .flatMap((key): readonly Change[] => {
-      const subject = subjectOf(key);
-      // The fields of a machine are about its hardware, and its digest is about its config.
-      const said = kindOf(key) === 'machine' ? [] : (bySubject.get(subject) ?? []);
-      const [was, is] = [before.objects[key], after.objects[key]];
-      const effect = SORT_EFFECTS[kindOf(key)] ?? (IMPORTED_FILE.test(key) ? 'unknown' : 'in place');
-      const parts = was === undefined || is === undefined ? [] : partsThatDiffer(before, after, key, said);
-      const own = after.platform === 'Deckhouse' ? objectVerdict(key, is === undefined) : undefined;
-      const verdictAt = ({ property }: Part): Partial<Verdict> | undefined => {
-        if (kindOf(key) === SETTINGS && property.startsWith('backend.')) return { note: OTHER_STATE };
-        return isWithin(property, 'metadata') ? undefined : own;
-      };
-      if (parts.length > 0) return parts.map((part) => ({ subject, ...part, effect, ...verdictAt(part) }));
-      // A stack differs with its resources, which have rows.
-      const isOfResources =
-        kindOf(key) === STACK && was !== undefined && is !== undefined && isRecorded(before, after, key);
-      if (said.length > 0 || isOfResources) return [];
-      if (was === undefined || is === undefined) {
-        if (kindOf(key) === 'machine' && was === undefined) {
-          return [{ subject, ...presence(was, is), effect, ...(judgeInstalledMachine(after, []) ?? verdictOf(key)) }];
-        }
-        const note = allowedBy(is === undefined ? before : after, key);
-        if (note !== undefined) return [{ subject, ...presence(was, is), effect, note }];
-        // The settings come and go with their stack.
-        return kindOf(key) === SETTINGS ? [] : [{ subject, ...presence(was, is), effect, ...(own ?? verdictOf(key)) }];
-      }
-      return [{ subject, effect, ...own, ...(kindOf(key) === 'machine' && judgeMachine(before, after, key)) }];
+    .filter((key) => !platforms.some((platform) => platform.hidesFile?.(key, hasOtherRows, comparison)))
+    .flatMap((key) => {
+      const rows = reportedByKey.get(key) ?? [];
+      const isEdited = before.objects[key] !== undefined && after.objects[key] !== undefined;
+      if (isEdited) return diffEditedObject(comparison, key, rows);
+      // Terraform settings are added and removed with their stack.
+      return rows.length > 0 || kindOf(key) === SETTINGS ? [] : [addedOrRemovedRow(comparison, key)];
     });
 }
 
-function isRecorded(before: ClusterRecord, after: ClusterRecord, object: string): boolean {
-  return [before, after].every((record) => recordedContents(record, object) !== undefined);
+function defaultEffect(key: string): ChangeEffect {
+  return DEFAULT_EFFECTS[kindOf(key)] ?? (IMPORTED_FILE.test(key) ? 'unknown' : 'in place');
 }
 
-type Part = Required<Pick<Change, 'property'>> & Pick<Change, 'before' | 'after'>;
+function addedOrRemovedRow(comparison: Comparison, key: string): Row {
+  const { before, after, platforms } = comparison;
+  const verdict =
+    firstResult(platforms, (platform) => platform.presenceEffect?.(key, comparison)) ??
+    (kindOf(key) === MACHINE ? machinePresenceEffect(comparison, nameOf(key)) : undefined);
+  const values = presence(before.objects[key], after.objects[key]);
+  return { ...aboutObject(key), ...values, effect: defaultEffect(key), ...verdict };
+}
 
-/** The places of an object that differ, without those of which a change is known. */
-function partsThatDiffer(
-  before: ClusterRecord,
-  after: ClusterRecord,
-  object: string,
-  said: readonly Change[],
-): readonly Part[] {
-  const [from, to] = [before, after].map((record) => recordedContents(record, object));
-  if (from === undefined || to === undefined) return [];
-  // A value stands either among the fields of a record or in its contents, and two libraries need not agree on where.
-  const valueIn = (record: ClusterRecord, contents: Contents, place: string): unknown =>
-    Object.hasOwn(contents, place) ? contents[place] : record.fields[`${object} ${place}`]?.value;
-  const valuesAt = (place: string): Required<Pick<Change, 'before' | 'after'>> => ({
-    before: valueIn(before, from, place),
-    after: valueIn(after, to, place),
+/** A new master, and any host that leaves, also has the row of its runbook. */
+function machinePresenceEffect({ before, after }: Records, host: string): Verdict {
+  const isNewWorker = !Object.hasOwn(before.hosts, host) && after.hosts[host]?.role === 'worker';
+  return isNewWorker ? { effect: 'adds or removes nodes' } : { effect: 'in place', note: 'only its machine config' };
+}
+
+function diffEditedObject(comparison: Comparison, key: string, reported: readonly Row[]): readonly Row[] {
+  const verdictAt = (property?: string): Verdict => ({
+    effect: defaultEffect(key),
+    ...firstResult(comparison.platforms, (platform) => platform.editEffect?.(key, property, comparison)),
   });
-  const changed = keysOf(from, to).filter((place) => {
-    const values = valuesAt(place);
-    return !isSameContent(values.before, values.after);
+  const properties = diffProperties(comparison, key);
+  const rows = (properties ?? [])
+    .filter(({ property }) => !reported.some((row) => covers(row, property)))
+    .map((changed) => ({ ...aboutObject(key), ...changed, ...verdictAt(changed.property) }));
+  // If a stack differs only in its resources, those have rows.
+  if (rows.length > 0 || reported.length > 0 || (kindOf(key) === STACK && properties !== undefined)) return rows;
+  const machineVerdict = kindOf(key) === MACHINE ? machineEditEffect(comparison, nameOf(key)) : undefined;
+  return [{ ...aboutObject(key), ...verdictAt(), ...machineVerdict }];
+}
+
+type ChangedProperty = Required<Pick<Row, 'property'>> & Pick<Row, 'before' | 'after'>;
+
+/** The properties of an object that differ. Undefined if one of the records does not have its contents. */
+function diffProperties({ before, after }: Records, key: string): readonly ChangedProperty[] | undefined {
+  const from = recordedContents(before, key);
+  const to = recordedContents(after, key);
+  if (from === undefined || to === undefined) return undefined;
+  // A value is either among a record's fields or in its contents, and two releases can differ in which.
+  const withFields = ({ fields }: ClusterRecord, contents: Contents): Contents => ({
+    ...Object.fromEntries(keysOf(from, to).map((property) => [property, fields[`${key} ${property}`]?.value])),
+    ...contents,
   });
-  return (
-    changed
-      // Something that was empty, or is, says nothing beside what is in it.
-      .filter((place) => !changed.some((other) => other !== place && isWithin(other, place)))
-      .filter((place) => !said.some(({ property = '' }) => isSaidBy(property, place)))
-      .map((property) => {
-        const values = valuesAt(property);
-        return { property, ...(isDigest(values.before) || isDigest(values.after) ? {} : withoutAbsent(values)) };
-      })
+  return innermost(diffContents(withFields(before, from), withFields(after, to), isSameContent)).map((changed) =>
+    isDigest(changed.before) || isDigest(changed.after) ? { property: changed.property } : withoutAbsent(changed),
   );
 }
 
-/** A row about a field of an entry, such as `taints[0].effect`, does not say what else has changed in the list. */
-function isSaidBy(property: string, place: string): boolean {
-  return property === '' || isWithin(place, property) || property.startsWith(`${place}.`);
+/** A row about a field of a list entry, such as `taints[0].effect`, does not cover the rest of the list. */
+function covers(row: Row, property: string): boolean {
+  const { property: reported = '' } = row;
+  return reported === '' || isWithin(property, reported) || reported.startsWith(`${property}.`);
 }
 
-/** Lists the entries of a machine config that differ, by their paths and names. */
-function judgeMachine({ machines: were }: ClusterRecord, after: ClusterRecord, machine: string): Partial<Verdict> {
-  const are = after.machines;
-  if (were === undefined || are === undefined) return { note: 'the lock is too old to say which files differ' };
-  const host = machine.slice(machine.indexOf('/') + 1);
-  const of = (entry: string | Readonly<Record<string, string>> | undefined): string | undefined =>
+/** The note lists the paths and unit names that differ. */
+function machineEditEffect(comparison: Comparison, host: string): Partial<Verdict> {
+  const from = comparison.before.machines;
+  const to = comparison.after.machines;
+  if (from === undefined || to === undefined) return { note: 'the lock is too old to say which files differ' };
+  const digestOf = (entry: string | Readonly<Record<string, string>> | undefined): string | undefined =>
     typeof entry === 'object' ? entry[host] : entry;
-  const entries = keysOf(were, are).filter((name) => of(were[name]) !== of(are[name]));
-  return judgeInstalledMachine(after, entries) ?? (entries.length === 0 ? {} : { note: entries.join(', ') });
+  const entries = keysOf(from, to).filter((name) => digestOf(from[name]) !== digestOf(to[name]));
+  const verdict = firstResult(comparison.platforms, (platform) => platform.machineEffect?.(entries, comparison));
+  return verdict ?? (entries.length === 0 ? {} : { note: entries.join(', ') });
 }

@@ -1,54 +1,78 @@
-import type { Change } from '../change';
+import { withoutAbsent } from '../../core/schema/fields-at';
 import type { ClusterRecord } from '../lock/cluster-record';
-import { withoutAbsent } from '../lock/object-keys';
+import type { Row, RowStart, Target } from '../target';
+import { aboutHost, targetId } from '../target';
+import type { Comparison } from './platform-rules';
+import { hostOf } from './platform-rules';
 
-interface Place {
+interface Location {
   readonly address?: string;
   readonly zone?: string;
 }
 
+/** The properties whose rows already report that a machine is somewhere else. */
+const LOCATION_PROPERTIES: readonly (string | undefined)[] = ['zone', 'hypervisor'];
+
 /**
- * Machines of the control plane that keep their addresses, and are said to be in another zone. No output has to differ for that, but what
- * the cluster survives does.
+ * Rows for control plane machines that keep their address but get another zone label. The output may stay the same, but the
+ * failures that the cluster survives do not.
+ *
+ * @param reported Earlier rows. A machine that moves has one of those.
  */
-export function zoneChanges(before: ClusterRecord, after: ClusterRecord): readonly Change[] {
-  // Such a lock is older than the zones of these machines.
+export function diffZones({ before, after, platforms }: Comparison, reported: readonly Row[]): readonly Row[] {
+  // A lock without a route has no zones for these machines.
   if (before.route === undefined) return [];
-  const were = placesOf(before);
-  return [...placesOf(after)].flatMap(([subject, { address, zone }]): readonly Change[] => {
-    const was = were.get(subject);
-    if (address === undefined || was?.address !== address || was.zone === zone) return [];
-    const values = withoutAbsent({ before: was.zone, after: zone });
-    return [{ subject, property: 'zone', ...values, effect: 'in place', note: 'no machine moves' }];
+  const moves = reported.filter(({ property }) => LOCATION_PROPERTIES.includes(property));
+  const movedHosts = new Set(moves.map(({ target }) => hostOf(target, platforms)));
+  const oldLocations = new Map(listMachines(before).map(({ start, location }) => [targetId(start.target), location]));
+  return listMachines(after).flatMap(({ start, location: { address, zone } }): readonly Row[] => {
+    const { target } = start;
+    const old = oldLocations.get(targetId(target));
+    if (address === undefined || old?.address !== address || old.zone === zone) return [];
+    if (target.type === 'host') {
+      if (movedHosts.has(target.name) || before.hosts[target.name]?.role !== after.hosts[target.name]?.role) return [];
+    }
+    const values = withoutAbsent({ before: old.zone, after: zone });
+    return [{ ...start, property: 'zone', ...values, effect: 'in place', note: 'no machine moves' }];
   });
 }
 
-/** A record with the zones that some of these changes give to its machines. */
-export function withZones(record: ClusterRecord, changes: readonly Change[]): ClusterRecord {
-  const zones = new Map(changes.filter(({ property }) => property === 'zone').map((one) => [one.subject, one.after]));
+/** Copies the zones of these rows into a record. */
+export function withZones(record: ClusterRecord, rows: readonly Row[]): ClusterRecord {
   if (record.route === undefined) return record;
-  const placed = <T extends Place>(subject: string, place: T): T =>
-    zones.has(subject) ? withoutAbsent({ ...place, zone: zones.get(subject) }) : place;
+  const zones = new Map(rows.filter(({ property }) => property === 'zone').map((row) => [targetId(row.target), row.after]));
+  const relabel = <T extends Location>(type: Target['type'], name: string, location: T): T => {
+    const id = targetId({ type, name });
+    return zones.has(id) ? withoutAbsent({ ...location, zone: zones.get(id) }) : location;
+  };
   const { holders, etcdMembers } = record.route;
   return {
     ...record,
-    hosts: Object.fromEntries(
-      Object.entries(record.hosts).map(([name, host]) => [name, placed(`${host.role} ${name}`, host)]),
-    ),
+    hosts: Object.fromEntries(Object.entries(record.hosts).map(([name, host]) => [name, relabel('host', name, host)])),
     route: withoutAbsent({
       ...record.route,
-      holders: holders?.map((holder) => placed(`balancer ${holder.name}`, holder)),
-      etcdMembers: etcdMembers?.map((member) => placed(`etcd member ${member.address}`, member)),
+      holders: holders?.map((holder) => relabel('balancer', holder.name, holder)),
+      etcdMembers: etcdMembers?.map((member) => relabel('etcd member', String(member.address), member)),
     }),
   };
 }
 
-function placesOf({ hosts, route = {} }: ClusterRecord): ReadonlyMap<string, Place> {
+interface Machine {
+  readonly start: RowStart;
+  readonly location: Location;
+}
+
+/** The masters and the arbiter, and the balancers and etcd members that run on other machines. */
+function listMachines({ hosts, route = {} }: ClusterRecord): readonly Machine[] {
   const nodes = Object.entries(hosts).filter(([, { role }]) => role !== 'worker');
-  const isOutside = ({ address }: Place): boolean => !nodes.some(([, node]) => node.address === address);
-  return new Map<string, Place>([
-    ...nodes.map(([name, host]) => [`${host.role} ${name}`, host] as const),
-    ...(route.holders ?? []).filter(isOutside).map((holder) => [`balancer ${holder.name}`, holder] as const),
-    ...(route.etcdMembers ?? []).filter(isOutside).map((member) => [`etcd member ${member.address}`, member] as const),
-  ]);
+  const isExternal = ({ address }: Location): boolean => !nodes.some(([, node]) => node.address === address);
+  const external = (type: Target['type'], name: string, location: Location): Machine => ({
+    start: { target: { type, name }, subject: `${type} ${name}` },
+    location,
+  });
+  return [
+    ...nodes.map(([name, host]) => ({ start: aboutHost(name, host.role), location: host })),
+    ...(route.holders ?? []).filter(isExternal).map((holder) => external('balancer', holder.name, holder)),
+    ...(route.etcdMembers ?? []).filter(isExternal).map((member) => external('etcd member', String(member.address), member)),
+  ];
 }

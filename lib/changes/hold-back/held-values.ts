@@ -1,5 +1,8 @@
-import { isSame } from '../compare/field-effects';
+import type { Change } from '../change';
+import type { Comparison } from '../compare/platform-rules';
+import { firstResult } from '../compare/platform-rules';
 import type { ClusterRecord } from '../lock/cluster-record';
+import { isSame } from '../lock/lock-text';
 
 /** A value or an object that waits for a runbook. */
 export interface HeldValue {
@@ -13,25 +16,22 @@ export interface HeldValue {
   readonly wanted: unknown;
 }
 
-/** Runbooks that change values of other runbooks: an adopted node may be a master or a worker. */
-const SHARED: Readonly<Record<string, readonly string[]>> = { 'adopt-nodes': ['scale-masters', 'remove-nodes'] };
-
 /**
  * The values that a program changes, and that only runbooks may change in a cluster that runs. A value that more than one of them holds back
  * belongs to the first, which applies its new form.
  */
 export function valuesHeldBy(
-  runbooks: ReadonlySet<string>,
-  deployed: ClusterRecord,
-  wanted: ClusterRecord,
+  changes: readonly Change[],
+  { before: deployed, after: wanted, platforms }: Omit<Comparison, 'fieldEffects'>,
 ): readonly HeldValue[] {
-  const [from, to] = [valuesOf(deployed), valuesOf(wanted)];
+  const from = valuesOf(deployed);
+  const to = valuesOf(wanted);
   // An object whose content the lock does not have, such as one with secrets, cannot be written in its old form.
   const isKnown = ({ objects }: ClusterRecord, values: object, key: string): boolean =>
     Object.hasOwn(values, key) || !Object.hasOwn(objects, key);
   const held = new Map<string, HeldValue>();
-  for (const runbook of runbooks) {
-    const names = SHARED[runbook] ?? [runbook];
+  for (const runbook of new Set(changes.flatMap((change) => change.runbook ?? []))) {
+    const names = firstResult(platforms, ({ sharedHolds }) => sharedHolds?.[runbook]) ?? [runbook];
     const keys = [deployed, wanted].flatMap((record) => names.flatMap((name) => Object.keys(record.held[name] ?? {})));
     for (const key of keys.sort()) {
       if (held.has(key) || isSame(from[key], to[key])) continue;

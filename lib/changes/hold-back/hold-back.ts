@@ -2,7 +2,9 @@ import type { ManifestRevision, RevisionFile } from '../../core/output/written-m
 import { documentText } from '../../core/output/yaml';
 import { isPlain } from '../../core/schema/type-guards';
 import type { Change } from '../change';
-import type { ClusterRecord } from '../lock/cluster-record';
+import type { Comparison } from '../compare/platform-rules';
+import { kindOf } from '../lock/object-keys';
+import type { HeldValue } from './held-values';
 import { valuesHeldBy } from './held-values';
 
 /** An object of which something is written as the cluster has it. */
@@ -20,14 +22,11 @@ interface HeldObject {
  *
  * @param folder The folder of the cluster in the output.
  */
-export function holdBack(
-  folder: string,
-  deployed: ClusterRecord,
-  wanted: ClusterRecord,
-  changes: readonly Change[],
-): ManifestRevision {
-  const held = heldObjects(deployed, wanted, new Set(changes.flatMap((change) => change.runbook ?? [])));
-  const isGrowing = wanted.masters > deployed.masters;
+export function holdBack(folder: string, comparison: Omit<Comparison, 'fieldEffects'>, changes: readonly Change[]): ManifestRevision {
+  const held = heldObjects(valuesHeldBy(changes, comparison));
+  const order = comparison.platforms.flatMap(({ applyOrder = [] }) => applyOrder);
+  const direction = comparison.after.masters > comparison.before.masters ? 1 : -1;
+  const rank = (identity: string): number => order.indexOf(kindOf(identity)) * direction;
   const newForms = new Map<string, unknown>();
   return {
     written: (manifest) => {
@@ -40,17 +39,13 @@ export function holdBack(
     },
     // Both are asked for when all manifests have been seen.
     others: () => [...held].flatMap(([identity, object]) => (newForms.has(identity) ? [] : (object.deployed ?? []))),
-    files: () => filesOf(folder, held, newForms, isGrowing),
+    files: () => filesOf(folder, held, newForms, rank),
   };
 }
 
-function heldObjects(
-  deployed: ClusterRecord,
-  wanted: ClusterRecord,
-  runbooks: ReadonlySet<string>,
-): ReadonlyMap<string, HeldObject> {
+function heldObjects(values: readonly HeldValue[]): ReadonlyMap<string, HeldObject> {
   const held = new Map<string, HeldObject>();
-  for (const { runbook, key, deployed: value } of valuesHeldBy(runbooks, deployed, wanted)) {
+  for (const { runbook, key, deployed: value } of values) {
     const [identity = '', property] = key.split(' ', 2);
     const known = held.get(identity);
     if (property === undefined) held.set(identity, { runbook, fields: undefined, deployed: value });
@@ -61,16 +56,12 @@ function heldObjects(
   return held;
 }
 
-/** The order in which new forms are applied: a control plane grows once there are machines, and gets smaller before they go. */
-const ORDER = ['ModuleConfig', 'StaticInstance', 'NodeGroup'];
-
 function filesOf(
   folder: string,
   held: ReadonlyMap<string, HeldObject>,
   newForms: ReadonlyMap<string, unknown>,
-  isGrowing: boolean,
+  rank: (identity: string) => number,
 ): readonly RevisionFile[] {
-  const rank = (identity: string): number => ORDER.indexOf(identity.split('/')[0]!) * (isGrowing ? 1 : -1);
   const inOrder = [...newForms].sort(([a], [b]) => rank(a) - rank(b));
   return inOrder.map(([identity, manifest], i) => {
     const name = `${String(i + 1).padStart(2, '0')}-${identity.replace('/', '-')}.yaml`;

@@ -1,9 +1,10 @@
 import { digestOf } from '../../core/digest';
 import { propertyPath } from '../../core/errors/format';
+import { diffFields } from '../../core/schema/diff';
 import { isPlain } from '../../core/schema/type-guards';
 import { holdsPlaceholder } from '../../core/secrets/secret-value';
-import { isSame } from '../compare/field-effects';
 import type { ClusterRecord } from './cluster-record';
+import { isSame } from './lock-text';
 
 /** The values of an object, by their places: `spec.kubelet.maxPods`. */
 export type Contents = Readonly<Record<string, unknown>>;
@@ -31,6 +32,25 @@ export function digestsIn(document: unknown): Contents {
 /** All values of an object in full, secrets included. */
 export function valuesIn(document: unknown): Contents {
   return leavesOf(document, Infinity, (value) => value);
+}
+
+/** A path of an object whose recorded value differs. */
+export interface ChangedValue {
+  readonly property: string;
+  readonly before: unknown;
+  readonly after: unknown;
+}
+
+/** Lists the paths at which two contents differ, in alphabetical order. */
+export function diffContents(before: Contents, after: Contents, isEqual = isSame): readonly ChangedValue[] {
+  return diffFields({ path: [], before, after }, { isEqual, shouldSplit: () => false })
+    .map(({ path, ...values }) => ({ property: path.join(), ...values }))
+    .sort((a, b) => (a.property < b.property ? -1 : 1));
+}
+
+/** Drops each path that contains another changed path: that an object was empty, or is empty now, adds nothing. */
+export function innermost(changed: readonly ChangedValue[]): readonly ChangedValue[] {
+  return changed.filter((outer) => !changed.some((other) => other !== outer && isWithin(other.property, outer.property)));
 }
 
 /** Whether a place is another one, or lies below it. */

@@ -1,4 +1,5 @@
 import type { ClusterRecord } from './cluster-record';
+import { kindOf } from './object-keys';
 
 /**
  * The fields that the writer of a record looks at, by kind or object: `spec.kubelet` with all that is in it, `!spec.kubelet.x` for what is
@@ -57,6 +58,10 @@ export const SETTINGS = 'terraform';
 export const RESOURCE = 'resource';
 /** Files that are neither manifests nor part of a machine config. */
 export const FILE = 'file';
+/** The machine config of a host. */
+export const MACHINE = 'machine';
+/** Security groups and their rules are recorded in full: they hold no secrets, and a reviewer has to see who can reach a cluster. */
+export const SECURITY_RULES = /^resource\/yandex_vpc_security_group(?:_rule)?\./;
 /** The scripts that prepare hypervisors and create machines. Not every lock that has files has these. */
 export const LIBVIRT_SCRIPT = /\/libvirt\/[^/]+\.sh$/;
 
@@ -84,11 +89,6 @@ export function isTracked(
     [longest, isIn] = [wanted.length, !isOut];
   }
   return isIn;
-}
-
-/** `NodeGroup` of `NodeGroup/worker`. */
-export function kindOf(object: string): string {
-  return object.split('/', 1)[0]!;
 }
 
 /** The steps of a path; `a["b.c"][0]` has three. */

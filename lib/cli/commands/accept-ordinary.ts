@@ -93,7 +93,7 @@ function withOrdinary(
       out.write(`${name}: not in the lock yet\n`);
       return next;
     }
-    const { record, taken, left } = ordinaryPart(compared.deployed, { ...compared.wanted, program }, compared.changes);
+    const { record, taken, left } = ordinaryPart(compared.deployed, { ...compared.wanted, program });
     if (taken.length > 0) out.write(`${name}: accepted ${taken.map(sentenceOf).join('; ')}\n`);
     if (left.length > 0) out.write(`${name}: left ${left.map(sentenceOf).join('; ')}\n`);
     return taken.length === 0

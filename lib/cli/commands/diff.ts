@@ -4,10 +4,10 @@ import { join } from 'node:path';
 import type { WantedDrift } from '../../app/drift';
 import type { PlannedObjects } from '../../app/planned-app';
 import { PLAN_OBJECTS, PLANNED_OBJECTS } from '../../app/planned-app';
-import type { Change } from '../../changes/change';
 import { rowsAsText, sentenceOf } from '../../changes/change-report';
 import { isWithin } from '../../changes/lock/contents';
-import { subjectOf } from '../../changes/lock/object-keys';
+import type { Row } from '../../changes/target';
+import { toChange } from '../../changes/target';
 import type { Differences } from '../../tools/drift/cluster-differences';
 import { differences } from '../../tools/drift/cluster-differences';
 import { secondsOf } from '../../tools/project/planned-apps';
@@ -24,7 +24,7 @@ import { EXIT } from '../exit-codes';
 interface Report extends Differences {
   /** The number of objects of the program. */
   readonly objects: number;
-  readonly acknowledged: readonly (Change & { readonly reason: string })[];
+  readonly acknowledged: readonly (Row & { readonly reason: string })[];
   /** Acknowledgements that match no difference. */
   readonly unused: readonly WantedDrift[];
 }
@@ -48,7 +48,7 @@ export function diff({ words, values }: Given<'diff'>, out: TextSink, err: TextS
         parts.flatMap((part) => part.drift),
       ),
     };
-    readable(out).write(values.json === true ? `${JSON.stringify(report, undefined, 2)}\n` : pageOf(report));
+    readable(out).write(values.json === true ? `${JSON.stringify(withoutTargets(report), undefined, 2)}\n` : pageOf(report));
     if (report.changes.some(({ effect }) => effect === 'refused')) return EXIT.failure;
     if (report.unseen.length > 0) return EXIT.unknown;
     return report.changes.length > 0 ? EXIT.differences : EXIT.fine;
@@ -74,15 +74,13 @@ function partsOf(apps: readonly (readonly PlannedObjects[])[], name: string | un
 }
 
 function withoutWanted(found: Differences, wanted: readonly WantedDrift[]): Omit<Report, 'objects'> {
-  const covers = (
-    { object, field }: WantedDrift,
-    { subject, property = '' }: Pick<Change, 'subject' | 'property'>,
-  ): boolean => subjectOf(object) === subject && (field === undefined || isWithin(property, field));
+  const covers = ({ object, field }: WantedDrift, { target, property = '' }: Row): boolean =>
+    object === target.name && (field === undefined || isWithin(property, field));
   // An apply that would fail is no drift.
-  const reasonOf = (change: Change): string | undefined =>
+  const reasonOf = (change: Row): string | undefined =>
     change.effect === 'refused' ? undefined : wanted.find((drift) => covers(drift, change))?.reason;
   const isSeen = ({ object }: WantedDrift): boolean =>
-    !found.unseen.some(({ subject }) => subject === subjectOf(object));
+    !found.unseen.some(({ target }) => target.name === object);
   return {
     ...found,
     changes: found.changes.filter((change) => reasonOf(change) === undefined),
@@ -94,10 +92,19 @@ function withoutWanted(found: Differences, wanted: readonly WantedDrift[]): Omit
   };
 }
 
+function withoutTargets(report: Report): object {
+  return {
+    ...report,
+    changes: report.changes.map(toChange),
+    acknowledged: report.acknowledged.map(toChange),
+    unseen: report.unseen.map(({ subject, reason }) => ({ subject, reason })),
+  };
+}
+
 function pageOf({ objects, changes, acknowledged, unused, unseen, withSecrets }: Report): string {
   const section = (title: string, lines: readonly string[]): readonly string[] =>
     lines.length === 0 ? [] : [title, ...lines.map((line) => `  ${line}`)];
-  const differing = new Set(changes.map(({ subject }) => subject)).size;
+  const differing = new Set(changes.map(({ target }) => target.name)).size;
   return [
     ...section('An apply would change (cluster -> program):', rowsAsText(changes)),
     ...section(

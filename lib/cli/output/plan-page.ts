@@ -1,8 +1,10 @@
 import type { ChangedCluster } from '../../changes/change-report';
 import { changesAsMarkdown, changesAsText, summaryOf } from '../../changes/change-report';
+import { toChange } from '../../changes/target';
 import { mapOf } from '../../picture/cluster-map';
 import { changedOutcomes } from '../../picture/losses';
 import { divideChanges } from '../../plan/changes-since';
+import { compareClusters } from '../../plan/compare-clusters';
 import type { EarlierClusters } from '../../tools/project/earlier-program';
 import { markAsUpdate, markedAs, updateOf } from '../../tools/project/library-updates';
 import type { PlacedCluster } from './next-steps';
@@ -23,14 +25,12 @@ export interface DividedCluster {
 /** Divides the changes of clusters. */
 export function dividedClusters(known: readonly PlacedCluster[], earlier: EarlierClusters): readonly DividedCluster[] {
   return known.map((cluster) => {
-    const { name, deployed, wanted, changes } = cluster;
+    const { name, deployed, wanted, changes, hasNewFields } = cluster;
     const then = earlier.get(name);
-    const { since, before } = divideChanges(
-      changes.map(({ madeBy: _madeBy, ...change }) => change),
-      deployed,
-      then,
-      wanted,
-    );
+    const rows = compareClusters(deployed, wanted).filter(({ effect }) => !hasNewFields || effect !== 'not compared');
+    const divided = divideChanges(rows, deployed, then, wanted);
+    const since = divided.since.map(toChange);
+    const before = divided.before.map(toChange);
     const updateBefore = updateOf(deployed, then ?? deployed);
     const wasSameProgram = deployed.program !== undefined && deployed.program === then?.program;
     const earlierOnes = updateBefore !== undefined && wasSameProgram ? markAsUpdate(before, updateBefore) : before;

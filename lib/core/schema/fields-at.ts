@@ -39,3 +39,8 @@ export function omitting(value: Fields, ...keys: readonly string[]): Fields {
 export function scalarText(value: unknown): string {
   return typeof value === 'string' || typeof value === 'number' || typeof value === 'boolean' ? String(value) : '';
 }
+
+/** A copy of an object without its undefined values. */
+export function withoutAbsent<T extends object>(values: T): T {
+  return Object.fromEntries(Object.entries(values).filter(([, value]) => value !== undefined)) as T;
+}

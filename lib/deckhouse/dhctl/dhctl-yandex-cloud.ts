@@ -4,6 +4,7 @@ import { fault, refuse } from '../../core/errors/fault';
 import { propertyPath, show } from '../../core/errors/format';
 import type { ShapeFault } from '../../core/schema/check-shape';
 import { isPlain } from '../../core/schema/check-shape';
+import { withoutAbsent } from '../../core/schema/fields-at';
 import { givenProps } from '../../core/schema/props';
 import type { ObjectShape } from '../../core/schema/shape';
 import { placeSecrets } from '../../core/schema/snapshot';
@@ -20,7 +21,6 @@ import type {
 import type { YandexMasterInstanceClass, YandexPermanentInstanceClass } from '../kinds/dhctl/yandex-cluster-instance-class';
 import { YANDEX_MASTER_INSTANCE_CLASS } from '../kinds/dhctl/yandex-cluster-instance-class';
 import { ARBITER, ARBITER_TRAITS } from '../nodes/arbiter';
-import { withoutAbsent } from '../nodes/node-group-options';
 import type { DhctlProviderPlan, IDhctlInfrastructure } from './dhctl-infrastructure';
 import { nodeGroupsOfProvider, rejectDistribution } from './dhctl-infrastructure';
 

@@ -1,5 +1,5 @@
+import { withoutAbsent } from '../../core/schema/fields-at';
 import type { SshAccess } from '../../topology/host';
-import { withoutAbsent } from '../nodes/node-group-options';
 import { withoutLineBreak } from '../nodes/node-ssh-access';
 import type { DeckhouseRelease } from '../release';
 import type { SSHConfigProps } from '../resources/dhctl-documents';

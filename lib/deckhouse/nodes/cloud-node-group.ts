@@ -1,13 +1,14 @@
 import type { Construct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
+import { withoutAbsent } from '../../core/schema/fields-at';
 import { ANYTHING, givenProps } from '../../core/schema/props';
 import type { FieldsOf } from '../../core/schema/shape';
 import { object } from '../../core/schema/shape';
 import type { CloudInstancesOptions, InstanceClassKind } from '../kinds/node-group-instances';
 import { CLOUD_OPTIONS } from '../kinds/node-group-instances';
 import type { NodeGroupOptions } from './node-group-options';
-import { commonSpec, optionsIn, NodeGroupBase, OPTIONS, propsOf, withoutAbsent } from './node-group-options';
+import { commonSpec, optionsIn, NodeGroupBase, OPTIONS, propsOf } from './node-group-options';
 
 /** An instance class: a construct such as YandexInstanceClass, or the kind and name of an existing one. */
 export interface IInstanceClass {

@@ -4,6 +4,7 @@ import { pathOf } from '../../core/construct-path';
 import { CORE } from '../../core/errors/codes';
 import { KvorumError, raise } from '../../core/errors/error';
 import { show } from '../../core/errors/format';
+import { withoutAbsent } from '../../core/schema/fields-at';
 import { ANYTHING, givenProps } from '../../core/schema/props';
 import { object } from '../../core/schema/shape';
 import type { LabelSelector, NodeTaint } from '../kinds/node-group-instances';
@@ -11,7 +12,7 @@ import type { NodeGroupTraits } from '../kinds/node-group-spec';
 import type { DeckhouseRelease } from '../release';
 import { BOOTSTRAPPED_MASTERS } from '../rules/nodes/quorum';
 import type { NodeGroupOptions } from './node-group-options';
-import { commonSpec, NodeGroupBase, templateWith, TRAITS, withoutAbsent } from './node-group-options';
+import { commonSpec, NodeGroupBase, templateWith, TRAITS } from './node-group-options';
 import { GROUP_LABEL } from './static-node-group';
 
 /** Options of the masters of a cluster. */

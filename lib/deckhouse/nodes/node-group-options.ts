@@ -1,6 +1,7 @@
 import { Construct } from 'constructs';
 
 import { orRollback } from '../../core/errors/rollback';
+import { withoutAbsent } from '../../core/schema/fields-at';
 import { ANYTHING } from '../../core/schema/props';
 import type { FieldsOf } from '../../core/schema/shape';
 import { isPlain } from '../../core/schema/type-guards';
@@ -78,9 +79,4 @@ export function commonSpec(options: NodeGroupTraits): Omit<NodeGroupSpec, 'nodeT
 /** The options that are fields of a table. */
 export function optionsIn<T extends object>(table: FieldsOf<T>, options: T): T {
   return withoutAbsent(Object.fromEntries(Object.keys(table).map((name) => [name, options[name as keyof T]])) as T);
-}
-
-/** A copy of an object without the keys whose value is undefined. */
-export function withoutAbsent<T extends object>(value: T): T {
-  return Object.fromEntries(Object.entries(value).filter(([, v]) => v !== undefined)) as T;
 }

@@ -1,11 +1,12 @@
 import type { Construct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
+import { withoutAbsent } from '../../core/schema/fields-at';
 import { ANYTHING, givenProps } from '../../core/schema/props';
 import { object } from '../../core/schema/shape';
 import type { LabelSelector, NodeGroupStaticInstances } from '../kinds/node-group-instances';
 import type { NodeGroupOptions } from './node-group-options';
-import { commonSpec, NodeGroupBase, OPTIONS, withoutAbsent } from './node-group-options';
+import { commonSpec, NodeGroupBase, OPTIONS } from './node-group-options';
 
 /** The default label that assigns StaticInstances to groups. Its value is the group's name. */
 export const GROUP_LABEL = 'node-group';

@@ -1,4 +1,3 @@
-import { INSTALLER_FIELD } from '../../changes/compare/installer-changes';
 import type { ClusterRecord, RecordedField } from '../../changes/lock/cluster-record';
 import { STORED } from '../../changes/lock/stored-values';
 import { digestOf } from '../../core/digest';
@@ -8,6 +7,7 @@ import type { ClusterDescription } from '../../roles/cluster-description';
 import type { ClusterLayout, ClusterPlan } from '../cluster-plan';
 import { usesInstaller } from '../installer/installed-hosts';
 import { KUBEADM_PROPS } from '../kubeadm-props';
+import { INSTALLER_FIELD } from './installer-effects';
 
 /** The record has a property for each member of an external etcd, so that a plan names those that change. This is before its URL. */
 const ETCD_MEMBER = 'etcd.external ';

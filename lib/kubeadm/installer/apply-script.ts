@@ -1,7 +1,7 @@
-import { JOIN_FILES, JOIN_UNITS } from '../../changes/compare/installer-changes';
 import { printable } from '../../core/errors/printable';
 import { bashWord } from '../../core/output/bash-word';
 import type { PlannedHost } from '../../roles/plans';
+import { JOIN_FILES, JOIN_UNITS } from '../changes/installer-effects';
 import type { ClusterLayout, ClusterPlan } from '../cluster-plan';
 import { API_SERVER_PORT, workersOf } from '../cluster-plan';
 import { filesOfLaterVersions } from '../configuration/api-server';

@@ -1,7 +1,7 @@
 import { bashWord } from '../../core/output/bash-word';
 import { withValues } from '../../runbooks/bash-file';
 import { HELP, requirements } from '../../runbooks/script/beginning';
-import { DOMAIN_SETTINGS } from '../describe-domains';
+import { DOMAIN_SETTINGS } from '../changes/describe-domains';
 import type { Domain } from '../domain';
 import { reachableHypervisors } from '../hypervisors';
 import type { Settings } from '../libvirt-hosts-props';

@@ -1,3 +1,4 @@
+import { fieldAt, itemsAt } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
 import { holdsPlaceholder } from '../../core/secrets/secret-value';
 import { Quantity } from '../../core/values/quantity';
@@ -35,20 +36,15 @@ export function appliedObject(live: ClusterObject, manifest: ClusterObject): Clu
 export function declaredPart({ status: _, metadata, ...body }: ClusterObject, manifest: ClusterObject): ClusterObject {
   const own = (map: string): object =>
     Object.fromEntries(
-      Object.entries(fieldOf(metadata, map) ?? {}).filter(
+      Object.entries(fieldAt(metadata, map) ?? {}).filter(
         ([key]) =>
-          key !== LAST_APPLIED && (!OF_TOOLS.test(key) || fieldOf(manifest, 'metadata', map, key) !== undefined),
+          key !== LAST_APPLIED && (!OF_TOOLS.test(key) || fieldAt(manifest, 'metadata', map, key) !== undefined),
       ),
     );
   return {
     ...body,
-    metadata: { labels: own('labels'), annotations: own('annotations'), finalizers: fieldOf(metadata, 'finalizers') },
+    metadata: { labels: own('labels'), annotations: own('annotations'), finalizers: fieldAt(metadata, 'finalizers') },
   };
-}
-
-/** The value at a path of keys; undefined if there is none. */
-export function fieldOf(value: unknown, ...path: readonly string[]): unknown {
-  return path.reduce((at, key) => (isPlain(at) && Object.hasOwn(at, key) ? at[key] : undefined), value);
 }
 
 function merged(place: Place): unknown {
@@ -67,8 +63,8 @@ function merged(place: Place): unknown {
 function mergedMap(place: Place, wanted: ClusterObject): unknown {
   const keys = new Set([...Object.keys(isPlain(place.live) ? place.live : {}), ...Object.keys(wanted)]);
   const entries = [...keys].flatMap((key) => {
-    const [live, owned] = [fieldOf(place.live, key), fieldOf(place.owned, key)];
-    const inner = { ...place, live, owned, wanted: fieldOf(wanted, key), path: [...place.path, key] };
+    const [live, owned] = [fieldAt(place.live, key), fieldAt(place.owned, key)];
+    const inner = { ...place, live, owned, wanted: fieldAt(wanted, key), path: [...place.path, key] };
     const value = inner.wanted === undefined ? leftOf(inner) : merged(inner);
     return value === undefined ? [] : [[key, value] as const];
   });
@@ -84,12 +80,12 @@ function leftOf(place: Place): unknown {
 
 function mergedList(place: Place, wanted: readonly unknown[]): unknown {
   if (place.live === undefined && wanted.length === 0 && place.isBuiltIn) return undefined;
-  const [live, owned] = [listOf(place.live), listOf(place.owned)];
+  const [live, owned] = [itemsAt(place.live), itemsAt(place.owned)];
   const key = MERGE_KEYS.find(
-    (one) => new Set(wanted.flatMap((entry) => fieldOf(entry, one) ?? [])).size === wanted.length,
+    (one) => new Set(wanted.flatMap((entry) => fieldAt(entry, one) ?? [])).size === wanted.length,
   );
   const among = (list: readonly unknown[], entry: unknown, i: number): unknown =>
-    key === undefined ? list[i] : list.find((other) => fieldOf(other, key) === fieldOf(entry, key));
+    key === undefined ? list[i] : list.find((other) => fieldAt(other, key) === fieldAt(entry, key));
   // Managed fields name a list that is replaced as a whole, and nothing in it. What it has beyond the program may be defaults.
   const ownedOf = (entry: unknown, i: number): unknown => (isPlain(place.owned) ? entry : among(owned, entry, i));
   const entries = wanted.map(
@@ -97,10 +93,6 @@ function mergedList(place: Place, wanted: readonly unknown[]): unknown {
   );
   if (key === undefined || !place.isBuiltIn || !MERGED_LISTS.test(place.path.at(-1) ?? '')) return entries;
   return [...entries, ...live.filter((entry, i) => (among(wanted, entry, i) ?? ownedOf(entry, i)) === undefined)];
-}
-
-function listOf(value: unknown): readonly unknown[] {
-  return Array.isArray(value) ? value : [];
 }
 
 function isSameAmount(a: unknown, b: unknown): boolean {
@@ -118,12 +110,12 @@ function asStored(manifest: ClusterObject): ClusterObject {
 }
 
 function ownedIn(live: ClusterObject): unknown {
-  const applied = listOf(fieldOf(live, 'metadata', 'managedFields')).findLast(
-    (entry) => fieldOf(entry, 'operation') === 'Apply' && APPLIERS.includes(String(fieldOf(entry, 'manager'))),
+  const applied = itemsAt(fieldAt(live, 'metadata', 'managedFields')).findLast(
+    (entry) => fieldAt(entry, 'operation') === 'Apply' && APPLIERS.includes(String(fieldAt(entry, 'manager'))),
   );
-  if (applied !== undefined) return ownedBy(fieldOf(applied, 'fieldsV1') as ClusterObject);
+  if (applied !== undefined) return ownedBy(fieldAt(applied, 'fieldsV1') as ClusterObject);
   try {
-    return JSON.parse(String(fieldOf(live, 'metadata', 'annotations', LAST_APPLIED)));
+    return JSON.parse(String(fieldAt(live, 'metadata', 'annotations', LAST_APPLIED)));
   } catch {
     // Nobody has applied it, so an apply removes nothing.
     return undefined;

@@ -1,20 +1,20 @@
-import type { Change } from '../../changes/change';
-import { inOrder } from '../../changes/change';
-import { subjectOf } from '../../changes/lock/object-keys';
+import { sortByUrgency } from '../../changes/change';
+import type { Row, RowStart } from '../../changes/target';
+import { aboutObject } from '../../changes/target';
+import { fieldAt } from '../../core/schema/fields-at';
 import { holdsPlaceholder } from '../../core/secrets/secret-value';
 import type { ClusterObject, Kubectl } from '../system/kubectl';
-import { appliedObject, fieldOf } from './applied-object';
+import { appliedObject } from './applied-object';
 import { fieldChanges } from './field-changes';
 
 /** An object that was not compared, or not in full. */
-export interface Remark {
-  readonly subject: string;
+export interface Remark extends RowStart {
   readonly reason: string;
 }
 
 /** The result of comparing manifests with a running cluster. */
 export interface Differences {
-  readonly changes: readonly Change[];
+  readonly changes: readonly Row[];
   /** Objects that the user may not read, or may not try. */
   readonly unseen: readonly Remark[];
   /** Objects whose secret values were not compared, because the program is run without them. */
@@ -31,18 +31,17 @@ const MOST_AT_ONCE = 200;
  * @throws CommandFault when the cluster does not answer.
  */
 export function differences(manifests: readonly ClusterObject[], kubectl: Kubectl, asksServer: boolean): Differences {
-  const changes: Change[] = [];
+  const changes: Row[] = [];
   const unseen: Remark[] = [];
   const withSecrets: string[] = [];
   for (const batch of batchesOf(manifests)) {
     const { objects, refusal, reason = '' } = kubectl.get({ ...placeOf(batch[0]!), names: batch.map(nameOf) });
     for (const manifest of batch) {
-      const subject = subjectOf(
-        [manifest.kind, placeOf(manifest).namespace, nameOf(manifest)].filter(Boolean).join('/'),
-      );
+      const key = [manifest.kind, placeOf(manifest).namespace, nameOf(manifest)].filter(Boolean).join('/');
+      const start = aboutObject(key);
       if (refusal === 'unknown kind') {
         changes.push({
-          subject,
+          ...start,
           after: 'new',
           effect: 'unknown',
           note: 'the cluster does not serve this kind or version',
@@ -54,16 +53,16 @@ export function differences(manifests: readonly ClusterObject[], kubectl: Kubect
       // The server would judge a placeholder as if it were the value.
       const tried = asksServer && !hasSecrets && refusal === undefined ? kubectl.dryRun(manifest) : undefined;
       if (refusal !== undefined || tried?.refusal === 'forbidden')
-        unseen.push({ subject, reason: withoutName(tried?.reason ?? reason) });
-      else if (tried?.refusal !== undefined) changes.push({ subject, effect: 'refused', note: tried.reason ?? '' });
-      else if (live === undefined) changes.push({ subject, after: 'new', effect: 'in place' });
+        unseen.push({ ...start, reason: withoutName(tried?.reason ?? reason) });
+      else if (tried?.refusal !== undefined) changes.push({ ...start, effect: 'refused', note: tried.reason ?? '' });
+      else if (live === undefined) changes.push({ ...start, after: 'new', effect: 'in place' });
       else {
-        changes.push(...fieldChanges(subject, manifest, live, tried?.objects[0] ?? appliedObject(live, manifest)));
-        if (hasSecrets) withSecrets.push(subject);
+        changes.push(...fieldChanges(key, manifest, live, tried?.objects[0] ?? appliedObject(live, manifest)));
+        if (hasSecrets) withSecrets.push(start.subject);
       }
     }
   }
-  return { changes: inOrder(changes), unseen, withSecrets };
+  return { changes: sortByUrgency(changes), unseen, withSecrets };
 }
 
 /** The server names one object of a batch, and the reason holds for all. */
@@ -72,7 +71,7 @@ function withoutName(reason: string): string {
 }
 
 function nameOf(object: ClusterObject): string {
-  return String(fieldOf(object, 'metadata', 'name'));
+  return String(fieldAt(object, 'metadata', 'name'));
 }
 
 /** With its version, so that the server converts the object to the form that the program writes. */
@@ -80,7 +79,7 @@ function placeOf(object: ClusterObject): { readonly resource: string; readonly n
   const [version, group = ''] = String(object.apiVersion).split('/').reverse();
   return {
     resource: `${String(object.kind)}.${version}.${group}`,
-    namespace: fieldOf(object, 'metadata', 'namespace') as string | undefined,
+    namespace: fieldAt(object, 'metadata', 'namespace') as string | undefined,
   };
 }
 

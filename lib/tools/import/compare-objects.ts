@@ -2,8 +2,10 @@ import { isDeepStrictEqual } from 'node:util';
 
 import { configLines } from '../../balancer/existing/config-notes';
 import { propertyPath, show } from '../../core/errors/format';
+import type { Difference as ValueDifference, DiffPolicy } from '../../core/schema/diff';
+import { diffFields } from '../../core/schema/diff';
 import type { Fields } from '../../core/schema/fields-at';
-import { fieldAt, fieldsAt, omitting } from '../../core/schema/fields-at';
+import { fieldsAt, omitting } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
 import { AUDIT_SECRET } from '../../deckhouse/rules/audit';
 import { policyFileOf } from '../../existing/check/audit';
@@ -60,21 +62,23 @@ const OF_KUBEADM: readonly (readonly [RegExp, string])[] = [
 
 /** The differences between an object that was read, with its secrets redacted, and the one that the program writes. */
 export function differencesOf(source: SourceObject, redacted: Fields, output: SourceObject): readonly Difference[] {
-  const compare = (path: readonly string[], read: unknown, written: unknown): readonly Difference[] => {
-    if (isDeepStrictEqual(read, written)) return [];
+  const explain = ({ path, before: read, after: written }: ValueDifference): Difference => {
     const reasons = source.group === 'kubeadm.k8s.io' ? OF_KUBEADM : read === undefined ? ADDED : [];
-    const whole = {
-      path,
-      read,
-      written,
-      reason: reasons.find(([pattern]) => pattern.test(`${source.identity} ${path.join('.')}`))?.[1],
-    };
-    if (![read, written].every((value) => value === undefined || isPlain(value))) return [whole];
-    const keys = Object.keys({ ...fieldsAt(read), ...fieldsAt(written) });
-    const inner = keys.flatMap((key) => compare([...path, key], fieldAt(read, key), fieldAt(written, key)));
-    return (isPlain(read) && isPlain(written)) || inner.some(({ reason }) => reason !== undefined) ? inner : [whole];
+    const reason = reasons.find(([pattern]) => pattern.test(`${source.identity} ${path.join('.')}`))?.[1];
+    return { path, read, written, reason };
   };
-  return compare([], meaningOf(source, redacted), meaningOf(output, output.value));
+  const policy: DiffPolicy = {
+    isEqual: isDeepStrictEqual,
+    // An object that only one side has is one difference, unless a field in it has a known reason.
+    shouldSplit: (difference) => {
+      const { before, after } = difference;
+      if (isPlain(before) && isPlain(after)) return true;
+      if (before !== undefined && after !== undefined) return false;
+      return diffFields(difference, policy).some((field) => explain(field).reason !== undefined);
+    },
+  };
+  const root = { path: [], before: meaningOf(source, redacted), after: meaningOf(output, output.value) };
+  return diffFields(root, policy).map(explain);
 }
 
 /** An object without the differences of form that mean nothing to its reader. */

@@ -3,14 +3,15 @@ import { join } from 'node:path';
 
 import type { ChangedCluster } from '../../changes/change-report';
 import { CHANGES } from '../../changes/codes';
-import { compareClusters } from '../../changes/compare/compare';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { Lock } from '../../changes/lock/lock';
+import { toChange } from '../../changes/target';
 import type { WrittenPlan } from '../../changes/written-plan';
 import { PLAN_VERSION, planOf } from '../../changes/written-plan';
 import { KvorumError } from '../../core/errors/error';
 import { closest } from '../../core/errors/format';
 import { digestOfCluster } from '../../plan/cluster-changes';
+import { compareClusters } from '../../plan/compare-clusters';
 import { CommandFault } from '../system/errors';
 
 /** Where the commands find the clusters, as their options say it. */
@@ -144,7 +145,8 @@ export function changedCluster(
   if (isStale) {
     throw new CommandFault(`the lock has changed since ${name} was synthesized: run the program again`);
   }
-  return { name, formerly, deployed, wanted, plan, changes: plan?.changes ?? compareClusters(deployed, wanted) };
+  const changes = plan?.changes ?? compareClusters(deployed, wanted).map(toChange);
+  return { name, formerly, deployed, wanted, plan, changes };
 }
 
 const BY_NEWER = 'was written by a newer version of the library: use its `kvorum`, or run the program again';

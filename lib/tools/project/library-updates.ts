@@ -1,7 +1,7 @@
 import type { Change } from '../../changes/change';
 import type { ChangedCluster } from '../../changes/change-report';
-import { isSame } from '../../changes/compare/field-effects';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import { isSame } from '../../changes/lock/lock-text';
 import { isUnchangedSinceCommitOf } from './program-digest';
 
 /** Locks of format 1 do not name their writer. Only this release wrote them. */

@@ -1,10 +1,10 @@
 import { hasSameSources } from '../../app/last-synth';
 import type { Change } from '../../changes/change';
 import { runbooksIn, sentenceOf } from '../../changes/change-report';
-import { compareClusters } from '../../changes/compare/compare';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { bashWord } from '../../core/output/bash-word';
 import { digestOfCluster } from '../../plan/cluster-changes';
+import { compareClusters } from '../../plan/compare-clusters';
 import { CommandFault } from '../system/errors';
 import type { SynthesizedCluster } from './deployed-clusters';
 import { clustersBelow, readPlan } from './deployed-clusters';

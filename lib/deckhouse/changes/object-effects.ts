@@ -1,5 +1,5 @@
-import { kindOf } from '../lock/tracked-fields';
-import type { Verdict } from './field-effects';
+import type { Verdict } from '../../changes/compare/field-effects';
+import { kindOf } from '../../changes/lock/object-keys';
 
 /** What Deckhouse does when an object comes, goes, or gets other content, whichever field it is. */
 export interface ObjectEffect extends Verdict {

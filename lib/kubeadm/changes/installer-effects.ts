@@ -1,5 +1,5 @@
-import type { ClusterRecord } from '../lock/cluster-record';
-import type { Verdict } from './field-effects';
+import type { Verdict } from '../../changes/compare/field-effects';
+import type { ClusterRecord } from '../../changes/lock/cluster-record';
 
 /** The field that is in the record of a cluster if `apply.sh` sets up its hosts. It is stored in locks. */
 export const INSTALLER_FIELD = 'kubeadm installer';
@@ -22,7 +22,7 @@ export const JOIN_UNITS: readonly string[] = ['kvorum-init.service', 'kvorum-joi
  *
  * @param entries The paths and unit names that differ.
  */
-export function judgeInstalledMachine({ fields }: ClusterRecord, entries: readonly string[]): Verdict | undefined {
+export function installerEffect({ fields }: ClusterRecord, entries: readonly string[]): Verdict | undefined {
   if (!Object.hasOwn(fields, INSTALLER_FIELD)) return undefined;
   const isForJoin = (entry: string): boolean => JOIN_FILES.includes(entry) || JOIN_UNITS.includes(entry);
   const [delivered, kept] = [entries.filter((entry) => !isForJoin(entry)), entries.filter(isForJoin)];

@@ -1,12 +1,14 @@
-import { isSame, judgeField } from '../changes/compare/field-effects';
-import type { ClusterRecord, RecordedField } from '../changes/lock/cluster-record';
-import { STORED, storedPool } from '../changes/lock/stored-values';
-import { digestOf } from '../core/digest';
-import type { FieldChange } from '../core/schema/shape';
-import type { MachineConfig } from '../machine/config/machine-config';
-import type { ClusterDescription } from '../roles/cluster-description';
-import type { Domain } from './domain';
-import type { LibvirtImage, Settings } from './libvirt-hosts-props';
+import { fieldEffect } from '../../changes/compare/field-effects';
+import type { ClusterRecord, RecordedField } from '../../changes/lock/cluster-record';
+import { isSame } from '../../changes/lock/lock-text';
+import { STORED, storedPool } from '../../changes/lock/stored-values';
+import { digestOf } from '../../core/digest';
+import type { FieldChange } from '../../core/schema/shape';
+import type { MachineConfig } from '../../machine/config/machine-config';
+import type { ClusterDescription } from '../../roles/cluster-description';
+import type { Domain } from '../domain';
+import type { LibvirtImage, Settings } from '../libvirt-hosts-props';
+import { LIBVIRT_RULES } from './rules';
 
 type Row = readonly [property: string, value: unknown, change: FieldChange];
 type Fields = Readonly<Record<string, RecordedField>>;
@@ -70,7 +72,7 @@ export function waitingFor(
     .filter((domain) =>
       Object.entries(domainFields(settings, domain, deployed)).some(([key, after]) => {
         const before = deployed.fields[key];
-        return !isSame(before?.value, after.value) && judgeField(before, after).runbook === runbook;
+        return !isSame(before?.value, after.value) && fieldEffect(LIBVIRT_RULES.fieldEffects, before, after).runbook === runbook;
       }),
     );
 }

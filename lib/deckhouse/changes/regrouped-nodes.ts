@@ -1,8 +1,11 @@
+import type { Records } from '../../changes/compare/platform-rules';
+import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import { kindOf, nameOf } from '../../changes/lock/object-keys';
+import type { Row } from '../../changes/target';
+import { aboutObject } from '../../changes/target';
+import { fieldsAt } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
-import type { Change } from '../change';
-import type { ClusterRecord } from '../lock/cluster-record';
-import { subjectOf } from '../lock/object-keys';
-import { kindOf } from '../lock/tracked-fields';
+import { REMOVE_NODES } from './host-rows';
 
 type Labels = Readonly<Record<string, unknown>>;
 
@@ -18,17 +21,19 @@ const WAY =
 const IF_IN_USE = 'Deckhouse cannot move a node to another group: only apply it while the instance is Pending';
 
 /** StaticInstances of workers whose new labels take them from one group to another. */
-export function regroupedNodes(before: ClusterRecord, after: ClusterRecord): readonly Change[] {
+export function listRegroupedNodes({ before, after }: Records): readonly Row[] {
   const relabelled = Object.keys(before.objects).filter(
     (key) => kindOf(key) === 'StaticInstance' && before.objects[key] !== (after.objects[key] ?? before.objects[key]),
   );
   if (relabelled.length === 0) return [];
-  const [were, are] = [groupsOf(before), groupsOf(after)];
-  return relabelled.flatMap((key): readonly Change[] => {
-    const [from = [], to = []] = [were, are].map((groups) => groups.filter(({ instances }) => instances.has(key)));
+  const oldGroups = groupsOf(before);
+  const newGroups = groupsOf(after);
+  return relabelled.flatMap((key): readonly Row[] => {
+    const from = oldGroups.filter(({ instances }) => instances.has(key));
+    const to = newGroups.filter(({ instances }) => instances.has(key));
     if (from.length === 0 || to.length === 0 || from.some(({ name }) => to.some((one) => one.name === name))) return [];
-    const [was, is] = [from, to].map((groups) => groups.map(({ name }) => name).join(', '));
-    const what = { subject: subjectOf(key), property: 'group', before: was, after: is };
+    const names = (groups: readonly Group[]): string => groups.map(({ name }) => name).join(', ');
+    const what = { ...aboutObject(key), property: 'group', before: names(from), after: names(to) };
     // Of a group with spare machines, only the cluster knows which ones are nodes.
     const isNode = from.some(({ count, instances }) => count >= instances.size);
     return [isNode ? { ...what, effect: 'refused', note: WAY } : { ...what, effect: 'unknown', note: IF_IN_USE }];
@@ -37,13 +42,13 @@ export function regroupedNodes(before: ClusterRecord, after: ClusterRecord): rea
 
 /** Static workers and their groups are in a record in full, because they are held back while one of them leaves. */
 function groupsOf({ held }: ClusterRecord): readonly Group[] {
-  const objects = Object.entries(held['remove-nodes'] ?? {});
+  const objects = Object.entries(held[REMOVE_NODES] ?? {});
   const instances = objects.filter(([key]) => kindOf(key) === 'StaticInstance');
   return objects.flatMap(([key, group]): readonly Group[] => {
     const { count = 0, labelSelector } = fieldsAt(group, 'spec', 'staticInstances');
     if (kindOf(key) !== 'NodeGroup' || !isPlain(labelSelector)) return [];
     const selected = instances.filter(([, one]) => selects(labelSelector, fieldsAt(one, 'metadata', 'labels')));
-    const name = key.slice(key.indexOf('/') + 1);
+    const name = nameOf(key);
     return [{ name, count: Number(count), instances: new Set(selected.map(([identity]) => identity)) }];
   });
 }
@@ -60,9 +65,4 @@ function selects(selector: Labels, labels: Labels): boolean {
       return (Array.isArray(values) && values.includes(value)) === (operator === 'In');
     })
   );
-}
-
-function fieldsAt(document: unknown, ...path: readonly string[]): Labels {
-  const found = path.reduce<unknown>((at, key) => (isPlain(at) ? at[key] : undefined), document);
-  return isPlain(found) ? found : {};
 }

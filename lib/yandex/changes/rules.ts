@@ -1,13 +1,20 @@
-import type { ClusterRecord } from '../lock/cluster-record';
-import { isDigest, recordedContents } from '../lock/contents';
-
-/** Security groups and their rules hold no secrets, and who may reach a cluster is what a reviewer has to see. */
-export const SECURITY_RULES = /^resource\/yandex_vpc_security_group(?:_rule)?\./;
+import type { PlatformRules } from '../../changes/compare/platform-rules';
+import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import { isDigest, recordedContents } from '../../changes/lock/contents';
+import { SECURITY_RULES } from '../../changes/lock/tracked-fields';
 
 const TARGETS = ['v4_cidr_blocks', 'v6_cidr_blocks', 'security_group_id', 'predefined_target'];
 
+/** How Yandex Cloud resources appear in a plan. */
+export const YANDEX_RULES = {
+  presenceEffect: (key, { before, after }) => {
+    const note = describeRule(Object.hasOwn(after.objects, key) ? after : before, key);
+    return note === undefined ? undefined : { note };
+  },
+} satisfies PlatformRules;
+
 /** What a rule of a security group allows: `TCP 22 from 10.0.0.0/8`. Undefined for other objects, and where a record has only digests. */
-export function allowedBy(record: ClusterRecord, object: string): string | undefined {
+function describeRule(record: ClusterRecord, object: string): string | undefined {
   if (!SECURITY_RULES.test(object)) return undefined;
   const rule = recordedContents(record, object) ?? {};
   const { protocol = 'ANY', port, from_port: first, to_port: last } = rule;

@@ -1,0 +1,55 @@
+import { withoutAbsent } from '../../core/schema/fields-at';
+import type { ClusterRecord } from '../lock/cluster-record';
+import { isDigest, recordedContents } from '../lock/contents';
+import { kindOf, split } from '../lock/object-keys';
+import { isTracked, STACK } from '../lock/tracked-fields';
+import type { Row } from '../target';
+import { about, aboutObject } from '../target';
+import { changedFields, fieldValue, isCompared } from './changed-fields';
+import { fieldEffect } from './field-effects';
+import type { Comparison, Records } from './platform-rules';
+
+/** One row for each changed field that has an effect of its own, such as a kubelet setting. */
+export function diffTrackedFields(comparison: Comparison): readonly Row[] {
+  const { before, after, platforms, fieldEffects } = comparison;
+  let rows: readonly Row[] = changedFields(before, after).flatMap((key) => {
+    const [object = '', property = ''] = split(key);
+    // An object that is added or removed gets a single row.
+    if (Object.hasOwn(before.objects, object) !== Object.hasOwn(after.objects, object)) return [];
+    const values = withoutAbsent({ before: displayedValue(before, key), after: displayedValue(after, key) });
+    const verdict = fieldEffect(fieldEffects, before.fields[key], after.fields[key]);
+    return [{ ...aboutObject(object), property, ...values, ...verdict }];
+  });
+  for (const { reviseFields } of platforms) rows = reviseFields?.(rows, comparison) ?? rows;
+  return rows;
+}
+
+/** A value that equals the platform's default is not among the record's fields, but the object's contents have it. */
+function displayedValue(record: ClusterRecord, key: string): unknown {
+  if (record.fields[key] !== undefined) return fieldValue(record, key);
+  const [object = '', property = ''] = split(key);
+  const value = recordedContents(record, object)?.[property];
+  return isDigest(value) ? undefined : value;
+}
+
+/** One row for each kind with fields that the library that wrote the lock did not track. */
+export function listUncomparedFields({ before, after }: Records): readonly Row[] {
+  const propertiesByKind = new Map<string, Set<string>>();
+  for (const [key, { change }] of Object.entries(after.fields)) {
+    const [object = '', property = ''] = split(key);
+    if (change === 'new clusters only' || Object.hasOwn(before.fields, key) || isCompared(before, after, key)) continue;
+    // A new object has its own row, and an object with the same digest has the same fields.
+    const oldDigest = before.objects[object];
+    const newDigest = after.objects[object];
+    if (newDigest !== undefined && (oldDigest === undefined || oldDigest === newDigest)) continue;
+    const kind = kindOf(object);
+    propertiesByKind.set(kind, (propertiesByKind.get(kind) ?? new Set()).add(property.replace(/^spec\./, '')));
+  }
+  const rows = [...propertiesByKind].map(([kind, properties]): Row => {
+    return { ...about('kind', kind), property: [...properties].sort().join(', '), effect: 'not compared' };
+  });
+  // Version 1 locks have no stacks. A row for each resource would report changes that nobody made.
+  const hasStacks = Object.keys(after.objects).some((key) => kindOf(key) === STACK);
+  if (!hasStacks || isTracked(before, STACK) === true) return rows;
+  return [...rows, { target: { type: 'kind', name: STACK }, subject: 'stacks of Terraform', effect: 'not compared' }];
+}

@@ -1,0 +1,45 @@
+import { withoutAbsent } from '../../core/schema/fields-at';
+import { sentenceOf } from '../change-report';
+import { valuesHeldBy } from '../hold-back/held-values';
+import { contentsOf, diffContents, isWithin } from '../lock/contents';
+import { split } from '../lock/object-keys';
+import type { Row } from '../target';
+import { aboutObject, presence, targetId } from '../target';
+import type { Comparison } from './platform-rules';
+
+/**
+ * One row for each value that is held back until a runbook is done.
+ *
+ * @param causes The rows that can need a runbook.
+ */
+export function diffHeldValues(comparison: Comparison, causes: readonly Row[]): readonly Row[] {
+  return valuesHeldBy(causes, comparison).map(({ runbook, key, deployed, wanted }): Row => {
+    const [object = '', property] = split(key);
+    const start = aboutObject(object);
+    const verdict = { effect: 'held back', runbook } as const;
+    if (property !== undefined) {
+      return { ...start, property, ...withoutAbsent({ before: deployed, after: wanted }), ...verdict };
+    }
+    if (deployed === undefined || wanted === undefined) return { ...start, ...presence(deployed, wanted), ...verdict };
+    const fields = causes.filter(({ target }) => targetId(target) === targetId(start.target));
+    return { ...start, ...verdict, note: describeHeldEdits(deployed, wanted, fields) };
+  });
+}
+
+/** Whether a held value contains the field of a row. A rejected change keeps its own row. */
+export function isCoveredByHold({ target, property = '', effect }: Row, held: readonly Row[]): boolean {
+  if (effect === 'refused') return false;
+  return held
+    .filter((hold) => targetId(hold.target) === targetId(target))
+    .some((hold) => hold.property === undefined || `${property}.`.startsWith(`${hold.property}.`));
+}
+
+/** A whole object is held back, including edits that are unrelated to the runbook. No later plan would show those. */
+function describeHeldEdits(deployed: unknown, wanted: unknown, fields: readonly Row[]): string {
+  const sentences = diffContents(contentsOf(deployed), contentsOf(wanted)).map((changed) => {
+    const effect = fields.find((field) => isWithin(changed.property, field.property ?? ''))?.effect ?? 'in place';
+    const sentence = sentenceOf({ subject: '', ...changed, effect }).trim();
+    return effect === 'in place' ? sentence : `${sentence} (${effect})`;
+  });
+  return `then ${sentences.join(', ')}`;
+}

@@ -1,0 +1,59 @@
+import type { ClusterRecord } from '../lock/cluster-record';
+import { kindOf, nameOf } from '../lock/object-keys';
+import { MACHINE } from '../lock/tracked-fields';
+import type { Row, Target } from '../target';
+import type { FieldEffects, Verdict } from './field-effects';
+
+/** What a distribution or an infrastructure adds to the comparison of two cluster records. Every rule gets every cluster. */
+export interface PlatformRules {
+  /** The field effects that this platform defines. */
+  readonly fieldEffects?: FieldEffects;
+  /** The kinds of objects that stand for a host, and have its name. */
+  readonly hostKinds?: readonly string[];
+  /** For a runbook that changes values held back by other runbooks: their names. */
+  readonly sharedHolds?: Readonly<Record<string, readonly string[]>>;
+  /** The order in which kinds are applied when masters are added. It is reversed otherwise. */
+  readonly applyOrder?: readonly string[];
+  /** Lists the host changes that need a runbook or a review. */
+  readonly diffHosts?: (records: Records) => readonly Row[];
+  /** Lists the object changes that no single field shows. */
+  readonly diffObjects?: (records: Records) => readonly Row[];
+  /** Drops, annotates or adds rows of changed fields. */
+  readonly reviseFields?: (rows: readonly Row[], records: Records) => readonly Row[];
+  /** Whether a changed file gets no row. `hasOtherRows` is true if anything but files has changed. */
+  readonly hidesFile?: (key: string, hasOtherRows: boolean, records: Records) => boolean;
+  /** The effect of editing an object. `property` is undefined if the lock cannot tell which one differs. */
+  readonly editEffect?: (key: string, property: string | undefined, records: Records) => Partial<Verdict> | undefined;
+  /** The effect of adding or removing an object. */
+  readonly presenceEffect?: (key: string, records: Records) => Partial<Verdict> | undefined;
+  /** The effect of changing a machine config. `entries` are the paths and unit names that differ. */
+  readonly machineEffect?: (entries: readonly string[], records: Records) => Verdict | undefined;
+}
+
+/** A cluster as it is deployed, and as the program describes it. */
+export interface Records {
+  readonly before: ClusterRecord;
+  readonly after: ClusterRecord;
+}
+
+/** Two cluster records, and the rules to compare them with. */
+export interface Comparison extends Records {
+  readonly platforms: readonly PlatformRules[];
+  /** The field effects of all platforms. */
+  readonly fieldEffects: FieldEffects;
+}
+
+/** The first result that one of the platforms returns. */
+export function firstResult<T>(
+  platforms: readonly PlatformRules[],
+  rule: (platform: PlatformRules) => T | undefined,
+): T | undefined {
+  return platforms.map(rule).find((result) => result !== undefined);
+}
+
+/** The name of the host that a target is, or belongs to. Undefined for other targets. */
+export function hostOf({ type, name }: Target, platforms: readonly PlatformRules[]): string | undefined {
+  if (type !== 'object') return type === 'host' ? name : undefined;
+  const kind = kindOf(name);
+  return kind === MACHINE || platforms.some(({ hostKinds }) => hostKinds?.includes(kind)) ? nameOf(name) : undefined;
+}

@@ -1,0 +1,88 @@
+import type { ChangeEffect } from '../../changes/change';
+import { SCALE_MASTERS } from '../../changes/compare/changed-masters';
+import { needsRunbook } from '../../changes/compare/field-effects';
+import type { Records } from '../../changes/compare/platform-rules';
+import { isWithin } from '../../changes/lock/contents';
+import { keysOf, split } from '../../changes/lock/object-keys';
+import { isTracked } from '../../changes/lock/tracked-fields';
+import type { Row } from '../../changes/target';
+import { about } from '../../changes/target';
+import { REBUILD_MASTERS, UPGRADE_DECKHOUSE } from './field-effects';
+
+/** The dhctl documents that define machines. */
+const MACHINE_DOCUMENT = /^\w+ClusterConfiguration$/;
+/** What Deckhouse does to machines without confirmation. */
+const AUTOMATIC_EFFECTS: readonly ChangeEffect[] = ['stops machines', 'adds or removes nodes'];
+
+const CONVERGES = 'Deckhouse does it by itself within an hour, once `dhctl config edit` has told it';
+const PAUSES = 'it pauses the hourly converge of Deckhouse first: do not run `dhctl config edit` before it';
+const ONLY_MASTER =
+  'dhctl would delete the only master. Revert this change, scale to three masters, make the change, and scale back';
+const ANY_MACHINE = 'Deckhouse cleans up machines of its own choice';
+
+/** Adapts the rows of changed fields to how dhctl and Deckhouse manage machines and versions. */
+export function reviseFields(rows: readonly Row[], records: Records): readonly Row[] {
+  const groups = listAddedOrRemovedGroups(records);
+  const revised = rows.flatMap((row) => {
+    const key = `${row.target.name} ${row.property}`;
+    const group = groups.find((one) => isWithin(key, one));
+    return group === undefined || key === `${group}.replicas` ? (reviseRow(row, key, records) ?? []) : [];
+  });
+  return [...revised, ...listImpliedUpgrade(revised, records)];
+}
+
+/** The property whose row reports a changed field. A dhctl node group that is added or removed has one row, for its replicas. */
+export function reportedProperty(key: string, { before, after }: Records): string {
+  const [object = '', property = ''] = split(key);
+  const replicas = `${/^nodeGroups\.(?:"[^"]+"|[^.]+)/.exec(property)?.[0]}.replicas`;
+  const replicasKey = `${object} ${replicas}`;
+  return Object.hasOwn(before.fields, replicasKey) === Object.hasOwn(after.fields, replicasKey) ? property : replicas;
+}
+
+function reviseRow(row: Row, key: string, { before, after }: Records): Row | undefined {
+  const from = before.fields[key];
+  const to = after.fields[key];
+  const { change } = (to ?? from)!;
+  // A machine that is added or removed does not move.
+  if ((change === 'moves masters' || change === 'moves nodes') && (from === undefined || to === undefined)) return undefined;
+  if (change === 'places machines' && isTracked(before, 'master', 'zone') === true) {
+    const note = 'machines that move have a row of their own';
+    return { ...row, before: from?.value, after: to?.value, effect: 'in place', note };
+  }
+  if (change === 'upgrades Kubernetes' && after.kubernetes !== undefined && before.kubernetes === after.kubernetes) {
+    const { runbook: _runbook, ...unchanged } = row;
+    return { ...unchanged, effect: 'in place', note: `Kubernetes stays at ${after.kubernetes}` };
+  }
+  const definesMachines = MACHINE_DOCUMENT.test(row.target.name);
+  if (definesMachines && row.runbook === REBUILD_MASTERS && before.masters === 1) {
+    return { ...row, note: ONLY_MASTER, fix: ONLY_MASTER };
+  }
+  if (row.note !== undefined) return row;
+  if (row.property === 'spec.staticInstances.count' && Number(to?.value ?? 0) < Number(from?.value)) {
+    return { ...row, note: ANY_MACHINE };
+  }
+  if (!definesMachines) return row;
+  if (row.runbook === SCALE_MASTERS || row.runbook === REBUILD_MASTERS) return { ...row, note: PAUSES };
+  return AUTOMATIC_EFFECTS.includes(row.effect) ? { ...row, note: CONVERGES } : row;
+}
+
+/** A release with another default version also upgrades Kubernetes, unless the program sets the version. */
+function listImpliedUpgrade(rows: readonly Row[], { before, after }: Records): readonly Row[] {
+  const isPinned = Object.values(after.fields).some(
+    ({ change, value }) => change === 'upgrades Kubernetes' && value === after.kubernetes,
+  );
+  const isUpgraded = rows.some(({ runbook }) => runbook === UPGRADE_DECKHOUSE);
+  if (!isUpgraded || isPinned || (after.kubernetes !== undefined && before.kubernetes === after.kubernetes)) return [];
+  const isKnown = before.kubernetes !== undefined && after.kubernetes !== undefined;
+  const note = `Deckhouse upgrades every node to the default version of the new release${isKnown ? '' : ', if that is newer'}`;
+  const values = { before: before.kubernetes ?? 'the old default', after: after.kubernetes ?? 'the new default' };
+  return [{ ...about('cluster', 'Kubernetes'), ...values, ...needsRunbook(UPGRADE_DECKHOUSE), note }];
+}
+
+/** The dhctl node groups that only one record has. Their other fields, such as the cores, affect no running machine. */
+function listAddedOrRemovedGroups({ before, after }: Records): readonly string[] {
+  const isInOneRecord = (key: string): boolean => Object.hasOwn(before.fields, key) !== Object.hasOwn(after.fields, key);
+  return keysOf(before.fields, after.fields)
+    .flatMap((key) => /^(\w+ nodeGroups\..+)\.replicas$/.exec(key)?.[1] ?? [])
+    .filter((group) => isInOneRecord(`${group}.name`) && isInOneRecord(`${group}.replicas`));
+}

@@ -1,0 +1,46 @@
+import { SCALE_MASTERS } from '../../changes/compare/changed-masters';
+import { needsRunbook } from '../../changes/compare/field-effects';
+import { listLeavingWorkers } from '../../changes/compare/host-changes';
+import type { Records } from '../../changes/compare/platform-rules';
+import type { ClusterRecord } from '../../changes/lock/cluster-record';
+import type { Row } from '../../changes/target';
+import { aboutHost } from '../../changes/target';
+
+export const REMOVE_NODES = 'remove-nodes';
+export const ADOPT_NODES = 'adopt-nodes';
+
+/** Workers that leave, and nodes that get or lose a StaticInstance. */
+export function diffHosts(records: Records): readonly Row[] {
+  // As soon as the count of a group is lower, Deckhouse would clean up a machine of its own choice.
+  const leaving = records.before.platform === 'Deckhouse' ? listLeavingWorkers(records, REMOVE_NODES) : [];
+  return [...leaving, ...listAdoptedNodes(records), ...listAbandonedNodes(records)];
+}
+
+/** Without the runbook, Deckhouse would bootstrap these hosts again, or reject their StaticInstances. */
+function listAdoptedNodes({ before, after }: Records): readonly Row[] {
+  return hostsThatGainInstance(before, after).map((name) => ({
+    ...aboutHost(name, 'node'),
+    after: 'a StaticInstance',
+    ...needsRunbook(ADOPT_NODES),
+  }));
+}
+
+/**
+ * Nodes that should stay but lose their StaticInstance, through `bootstrapped: true` or without `ssh`. The count of their group
+ * falls. For masters, that can cost the quorum, so the change is held back.
+ */
+function listAbandonedNodes({ before, after }: Records): readonly Row[] {
+  const note = 'the count of its group falls, and Deckhouse cleans up a machine: keep its StaticInstance';
+  return hostsThatGainInstance(after, before).map((name): Row => {
+    const row = { ...aboutHost(name, 'node'), property: 'set up by', before: 'a StaticInstance', note };
+    return after.hosts[name]!.role === 'worker' ? { ...row, effect: 'unknown' } : { ...row, ...needsRunbook(SCALE_MASTERS) };
+  });
+}
+
+/** Hosts that have the same role in both records, and a StaticInstance only in the second. */
+function hostsThatGainInstance(from: ClusterRecord, to: ClusterRecord): readonly string[] {
+  const hasInstance = ({ objects }: ClusterRecord, name: string): boolean => Object.hasOwn(objects, `StaticInstance/${name}`);
+  return Object.keys(from.hosts)
+    .filter((name) => from.hosts[name]!.role === to.hosts[name]?.role)
+    .filter((name) => !hasInstance(from, name) && hasInstance(to, name));
+}

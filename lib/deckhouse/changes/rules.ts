@@ -1,0 +1,28 @@
+import { SCALE_MASTERS } from '../../changes/compare/changed-masters';
+import type { PlatformRules } from '../../changes/compare/platform-rules';
+import { isWithin } from '../../changes/lock/contents';
+import { DECKHOUSE_EFFECTS } from './field-effects';
+import { reviseFields } from './field-rows';
+import { ADOPT_NODES, diffHosts, REMOVE_NODES } from './host-rows';
+import { objectVerdict } from './object-effects';
+import { presenceEffect } from './presence-effects';
+import { listRegroupedNodes } from './regrouped-nodes';
+
+/** How Deckhouse reacts to changes. */
+export const DECKHOUSE_RULES = {
+  fieldEffects: DECKHOUSE_EFFECTS,
+  // `master` and `node` hold the zones of the machines that dhctl creates.
+  hostKinds: ['StaticInstance', 'master', 'node'],
+  // An adopted node can be a master or a worker.
+  sharedHolds: { [ADOPT_NODES]: [SCALE_MASTERS, REMOVE_NODES] },
+  // The control plane grows after its machines exist, and shrinks before they are removed.
+  applyOrder: ['ModuleConfig', 'StaticInstance', 'NodeGroup'],
+  diffHosts,
+  diffObjects: listRegroupedNodes,
+  reviseFields,
+  // dhctl's file repeats the objects that have rows.
+  hidesFile: (key, hasOtherRows) => hasOtherRows && key.endsWith('/dhctl/config.yml'),
+  editEffect: (key, property, { after }) =>
+    after.platform === 'Deckhouse' && !isWithin(property ?? '', 'metadata') ? objectVerdict(key, false) : undefined,
+  presenceEffect,
+} satisfies PlatformRules;

@@ -1,0 +1,37 @@
+import { needsRunbook } from '../../changes/compare/field-effects';
+import { listLeavingWorkers } from '../../changes/compare/host-changes';
+import type { PlatformRules, Records } from '../../changes/compare/platform-rules';
+import { kindOf } from '../../changes/lock/object-keys';
+import { MACHINE } from '../../changes/lock/tracked-fields';
+import type { Row } from '../../changes/target';
+import { aboutHost } from '../../changes/target';
+import { installerEffect } from './installer-effects';
+import { hostsInOtherZones } from './moved-hosts';
+
+/** How a kubeadm cluster reacts to changes. */
+export const KUBEADM_RULES = {
+  fieldEffects: {
+    'changes the members of etcd': needsRunbook('change-etcd-servers'),
+    'rotates the encryption key': needsRunbook('rotate-encryption-key'),
+    'is set when the cluster is made': needsRunbook('reconfigure-control-plane'),
+  },
+  diffHosts,
+  presenceEffect: (key, { after }) =>
+    kindOf(key) === MACHINE && Object.hasOwn(after.objects, key) ? installerEffect(after, []) : undefined,
+  machineEffect: (entries, { after }) => installerEffect(after, entries),
+} satisfies PlatformRules;
+
+/** Hosts that move to another zone, where their disks cannot follow, and workers that leave. */
+function diffHosts(records: Records): readonly Row[] {
+  const { before, after } = records;
+  if (before.platform !== 'kubeadm') return [];
+  const moved = hostsInOtherZones(before.hosts, after.hosts).map(({ name, role, from, to }) => ({
+    ...aboutHost(name, role),
+    property: 'zone',
+    before: from,
+    after: to,
+    ...needsRunbook('move-hosts'),
+  }));
+  const note = 'its machine stays until that is accepted';
+  return [...moved, ...listLeavingWorkers(records, 'remove-nodes').map((row) => ({ ...row, note }))];
+}
