@@ -1,8 +1,7 @@
+import type { BashValues } from '../core/output/bash-source';
+import { BashSource, withValues } from '../core/output/bash-source';
 import { FORMAT } from './script/format';
 import type { RunbookCommand, RunbookCopy, Step } from './step';
-
-/** What stands for `@name@` in a file. */
-export type BashValues = Readonly<Record<string, string | number>>;
 
 /**
  * A file for bash, whose functions are taken into scripts.
@@ -11,12 +10,12 @@ export type BashValues = Readonly<Record<string, string | number>>;
  * between `<< 'HOST'` and `HOST` on a host. `@name@` stands for a value that the program gives, and a comment `# @name@` for lines.
  */
 export class BashFile {
-  private readonly functions: ReadonlyMap<string, string>;
+  private readonly source: BashSource;
   private readonly commands = new Map<string, readonly (RunbookCommand | RunbookCopy)[]>();
 
   /** @param text The text of the file. */
   public constructor(text: string) {
-    this.functions = functionsOf(text);
+    this.source = new BashSource(text);
   }
 
   /** The question and the commands of a kind of step. */
@@ -26,70 +25,20 @@ export class BashFile {
 
   /** The lines of a function. */
   public lines(name: string, values?: BashValues): string {
-    const lines = this.functions.get(name);
-    if (lines === undefined) throw new Error(`there is no function ${name} for bash`);
-    return withValues(lines, values);
+    return this.source.body(name, { format: FORMAT, ...values });
   }
 
   /** The commands of a function, each with the place in which it is typed; none where there is no such function. */
   public commandsOf(name: string, values?: BashValues): readonly (RunbookCommand | RunbookCopy)[] {
-    const known = this.commands.get(name) ?? split(this.functions.get(name) ?? '');
+    const known = this.commands.get(name) ?? split(this.source.has(name) ? this.source.body(name) : '');
     this.commands.set(name, known);
-    return known.map((command) => commandWith(command, values));
+    return known.map((command) => commandWith(command, { format: FORMAT, ...values }));
   }
-}
-
-/** Values that every file may use. */
-const ALWAYS: BashValues = { format: FORMAT };
-
-/** Puts values into lines for bash. Where lines are empty, none is left. */
-export function withValues(lines: string, values: BashValues = {}): string {
-  if (!lines.includes('@') || !/@\w+@/.test(lines)) return lines;
-  const valueOf = (name: string): string => {
-    const value = values[name] ?? ALWAYS[name];
-    if (value === undefined) throw new Error(`there is no value for @${name}@ in: ${lines}`);
-    return `${value}`;
-  };
-  return lines
-    .split('\n')
-    .flatMap((line) => {
-      const whole = /^ *# @(\w+)@$/.exec(line)?.[1];
-      if (whole !== undefined) return valueOf(whole) === '' ? [] : [valueOf(whole)];
-      return [line.replace(/@(\w+)@/g, (_, name: string) => valueOf(name))];
-    })
-    .join('\n');
 }
 
 function commandWith(command: RunbookCommand | RunbookCopy, values?: BashValues): RunbookCommand | RunbookCopy {
   if ('run' in command) return { ...command, run: withValues(command.run, values) };
   return { ...command, path: withValues(command.path, values), local: withValues(command.local, values) };
-}
-
-/** The word that ends a here-document. A here-string has none. */
-const HERE = /(?<!<)<< '?(\w+)'?/;
-
-/** The bodies of functions by their names. Here-documents stand at the margin, the rest two spaces from it. */
-function functionsOf(text: string): ReadonlyMap<string, string> {
-  const functions = new Map<string, string>();
-  let name: string | undefined;
-  let end: string | undefined;
-  let lines: string[] = [];
-  for (const line of text.split('\n')) {
-    if (name === undefined) {
-      name = /^(\w+)\(\) \{$/.exec(line)?.[1];
-    } else if (end !== undefined) {
-      if (line === end) end = undefined;
-      lines.push(line);
-    } else if (line === '}') {
-      functions.set(name, lines.join('\n'));
-      name = undefined;
-      lines = [];
-    } else {
-      end = HERE.exec(line)?.[1];
-      lines.push(line.replace(/^ {2}/, ''));
-    }
-  }
-  return functions;
 }
 
 const ON = /^(?:(\w+)=\$\()?on ("\$1"|serving) << 'HOST'$/;

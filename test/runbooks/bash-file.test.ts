@@ -1,8 +1,9 @@
 import { readdirSync, readFileSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 
+import { withValues } from '../../lib/core/output/bash-source';
 import { RU } from '../../lib/i18n/ru/runbooks';
-import { BashFile, withValues } from '../../lib/runbooks/bash-file';
+import { BashFile } from '../../lib/runbooks/bash-file';
 
 const FILE = new BashFile(`# Whether the host has the file
 is_copied() {

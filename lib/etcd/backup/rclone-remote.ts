@@ -1,3 +1,4 @@
+import { BashSource } from '../../core/output/bash-source';
 import { SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
 import { checkedProps } from '../../core/schema/props';
 import { object, optional, required, text } from '../../core/schema/shape';
@@ -6,6 +7,7 @@ import type { ContainerSpec } from '../jobs/pod';
 import { shellScript } from '../jobs/shell-functions';
 import type { CopyRetention, IOffClusterCopy, Transport } from './off-cluster';
 import { RETENTION, retentionVariables, toolContainer, toolImageFaults } from './off-cluster';
+import source from './rclone.sh';
 
 /** Props of `RcloneRemote`. */
 export interface RcloneRemoteProps {
@@ -43,15 +45,7 @@ const PROPS = object<RcloneRemoteProps>({
   retention: optional(RETENTION),
 });
 
-// Copies are named after Pods. Those of a schedule have its time in their names, as minutes since 1970.
-const REMOVE = `young=$(($(date -u +%s) / 60 - KEEP_DAYS * 1440))
-rclone lsf --dirs-only "$PLACE" > "$TMPDIR/copies"
-sed -n 's/^\\(.*-\\([0-9]\\{8,9\\}\\)-[a-z0-9]\\{5\\}\\)\\/$/\\2 \\1/p' "$TMPDIR/copies" | sort -rn |
-  awk -v keep="$KEEP" -v young="$young" 'NR > keep && $1 < young { print $2 }' |
-  while read -r old; do
-    rclone purge "$PLACE/$old"
-    echo "etcd-backup: removed $old"
-  done`;
+const BASH = new BashSource(source);
 
 /** An rclone remote, such as a bucket or a server. It does not encrypt, unless the remote has the type crypt. */
 export class RcloneRemote implements IOffClusterCopy {
@@ -88,7 +82,7 @@ export class RcloneRemote implements IOffClusterCopy {
     const { retention } = this.props;
     if (retention === undefined) return [];
     const variables = { PLACE: this.placeOf(transport), ...retentionVariables(retention) };
-    const command = ['/bin/sh', '-c', shellScript('etcd-backup', [], REMOVE)];
+    const command = ['/bin/sh', '-c', shellScript('etcd-backup', [], BASH.body('remove_old_copies'))];
     return [toolContainer(transport, this.props, command, variables)];
   }
 

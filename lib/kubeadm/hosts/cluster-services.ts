@@ -1,3 +1,4 @@
+import { withValues } from '../../core/output/bash-source';
 import type { IMachine, IMachinePart } from '../../machine/config/machine';
 import { SystemdCommand } from '../../systemd/command';
 import { SystemdUnit } from '../../systemd/unit';
@@ -6,6 +7,7 @@ import { tokenConfiguration } from '../configuration/node-configuration';
 import { usesInstaller } from '../installer/installed-hosts';
 import awaitJoins from './await-joins.sh';
 import { ADMIN_CONFIG, FOLDER, NETWORK_FILE, NETWORK_MARK, TOKEN_FILE } from './paths';
+import renewToken from './renew-token.sh';
 
 /** The unit that applies the manifest of the Pod network, once, on the master that makes the cluster. */
 export class NetworkManifest implements IMachinePart {
@@ -113,14 +115,5 @@ function tokenTimer(name: string): SystemdUnit {
 }
 
 function tokenScript(programs: string): string {
-  return `${[
-    '#!/bin/sh',
-    '# Makes the bootstrap token of the cluster valid for another day. kubeadm prints the token: it must not reach the journal.',
-    'set -eu',
-    `KUBECONFIG=${ADMIN_CONFIG}`,
-    'export KUBECONFIG',
-    `id=$(sed -n 's/^ *- token: "\\{0,1\\}\\([a-z0-9]\\{6\\}\\)\\..*/\\1/p' ${TOKEN_FILE})`,
-    `${programs}/kubeadm token delete "$id" > /dev/null 2>&1 || true`,
-    `${programs}/kubeadm token create --config=${TOKEN_FILE} > /dev/null`,
-  ].join('\n')}\n`;
+  return withValues(renewToken, { programs, kubeconfig: ADMIN_CONFIG, token_file: TOKEN_FILE });
 }

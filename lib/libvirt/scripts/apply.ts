@@ -1,5 +1,5 @@
+import { withValues } from '../../core/output/bash-source';
 import { bashWord } from '../../core/output/bash-word';
-import { withValues } from '../../runbooks/bash-file';
 import { HELP, requirements } from '../../runbooks/script/beginning';
 import { DOMAIN_SETTINGS } from '../changes/describe-domains';
 import type { Domain } from '../domain';

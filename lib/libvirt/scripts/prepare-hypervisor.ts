@@ -1,10 +1,10 @@
+import { withValues } from '../../core/output/bash-source';
 import { bashWord } from '../../core/output/bash-word';
 import { Cidr } from '../../core/values/ip';
 import type { InterfaceNetwork } from '../../machine/parts/network/interface-network';
 import { NetworkDevice } from '../../machine/parts/network/network-device';
 import { keyfiles } from '../../machine/parts/network/network-manager';
 import { networkdFiles } from '../../machine/parts/network/networkd';
-import { withValues } from '../../runbooks/bash-file';
 import { requirements } from '../../runbooks/script/beginning';
 import { bridgeAddress, reachableHypervisors } from '../hypervisors';
 import type { Hypervisor, Settings } from '../libvirt-hosts-props';

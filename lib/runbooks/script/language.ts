@@ -1,4 +1,4 @@
-import { withValues } from '../bash-file';
+import { withValues } from '../../core/output/bash-source';
 import type { RunbookText } from '../text';
 import { text } from '../text';
 import language from './language.sh';

@@ -1,5 +1,5 @@
+import { withValues } from '../../core/output/bash-source';
 import { bashWord } from '../../core/output/bash-word';
-import { withValues } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
 import type { RunbookHost } from '../host';
 import type { RunbookCommand, RunbookCopy, Step } from '../step';
@@ -7,6 +7,7 @@ import type { RunbookText } from '../text';
 import { text } from '../text';
 import { addresses, askedOnly, remote } from './addresses';
 import { HELP, IS_KNOWN, requirements } from './beginning';
+import { FORMAT } from './format';
 import { hostFunctions } from './host-functions';
 import hosts from './hosts.sh';
 import kubectl from './kubectl.sh';
@@ -50,7 +51,7 @@ export interface ScriptInput {
 
 /** A part of a script, with its values. */
 export function part(text: string, values?: Readonly<Record<string, string>>): string {
-  return withValues(text.trimEnd(), values);
+  return withValues(text.trimEnd(), { format: FORMAT, ...values });
 }
 
 /** A runbook as one file for bash. */

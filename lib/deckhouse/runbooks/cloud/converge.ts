@@ -1,4 +1,4 @@
-import type { BashValues } from '../../../runbooks/bash-file';
+import type { BashValues } from '../../../core/output/bash-source';
 import { BashFile } from '../../../runbooks/bash-file';
 import type { RunbookHost } from '../../../runbooks/host';
 import type { Machine, Step } from '../../../runbooks/step';

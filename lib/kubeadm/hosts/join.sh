@@ -1,0 +1,97 @@
+# shellcheck shell=sh
+# The parts of init.sh and join.sh. Both scripts can be interrupted at any moment, and run again.
+
+header() {
+  # @purpose@
+  #
+  # A unit of systemd runs it until it succeeds, and never again after that. Data of etcd are never removed here: this may be the
+  # last host that has them.
+  set -eu
+  umask 022
+  PATH=@programs@:$PATH
+  export PATH
+
+  # ready URL: whether the API server there is ready, and one of this cluster.
+  ready() {
+    curl --silent --fail --output /dev/null --max-time 5 --cacert @ca_file@ "$1/readyz"
+  }
+
+  # run_kubeadm COMMAND CONFIG [OPTION...]
+  run_kubeadm() {
+    command=$1
+    config=$2
+    shift 2
+    kubeadm "$command" --config="$config" --ignore-preflight-errors="$known" "$@"
+    touch @member_mark@
+    sync
+    # It contains the bootstrap token. A runbook that joins this host again brings a new one.
+    rm -f @discovery_file@
+  }
+
+}
+
+prepare() {
+
+  mkdir -p @state@
+  known=@ignored_checks@
+  if [ -e @state@/begun-@command@ ]; then
+    echo 'an earlier try was not finished: this one goes on with what it left'
+    systemctl stop kubelet.service
+    # A power cut may have left any of them empty. kubeadm makes them anew, from the cluster's CAs.
+    find /etc/kubernetes -maxdepth 1 -name '*.conf' -delete
+    find /etc/kubernetes/pki -type f ! -path @ca_file@ -delete
+    rm -rf /var/lib/kubelet/pki
+    known=$known,@retry_checks@
+    # @old_data_branch@
+  fi
+  cp -R @seeds@/. /etc/kubernetes/pki/
+  # The kubelet refuses to start on a host with swap, unless it is told that it is meant.
+  rm -f @patches@/kubeletconfiguration+merge.yaml
+  for unit in /etc/systemd/system/*.swap; do
+    [ ! -e "$unit" ] || echo 'failSwapOn: false' > @patches@/kubeletconfiguration+merge.yaml
+  done
+  # Swap in zram or from /etc/fstab has no unit there.
+  ! grep -qs '^/' /proc/swaps || echo 'failSwapOn: false' > @patches@/kubeletconfiguration+merge.yaml
+  touch @state@/begun-@command@
+  sync
+
+}
+
+reject_old_data() {
+  echo 'there are data of etcd in /var/lib/etcd, from an earlier life of this host. BOOT.md says what to do with them' >&2
+  exit 1
+}
+
+wait_for_api() {
+  ready @url@ || echo 'waiting for @url@'
+  until ready @url@; do sleep 2; done
+}
+
+# kubeadm would try the etcd member of this master's previous machine for minutes, and then give up.
+wait_for_old_node() {
+
+  # has_earlier_node: whether the cluster still counts an earlier machine of this name among its masters.
+  has_earlier_node() {
+    [ ! -e @state@/begun-join ] || return 1
+    kubectl --kubeconfig=@discovery_file@ --request-timeout=10s get node @host@ --ignore-not-found --output=jsonpath='{.metadata.labels}' | grep -q node-role.kubernetes.io/control-plane
+  }
+
+  ! has_earlier_node || echo 'waiting until the cluster has no node @host@ any more: replace-master removes that of the machine before'
+  while has_earlier_node; do sleep 5; done
+}
+
+join_existing_cluster() {
+  # Where another API server answers, the cluster is there, and this host was rebuilt: it joins.
+  [ ! -e @state@/begun-join ] || exec /bin/sh @folder@/join.sh
+  if [ ! -e @state@/begun-init ]; then
+    for round in 1 2 3; do
+      for server in @servers@; do
+        if ready "$server"; then
+          echo "$server answers: this host joins the cluster"
+          exec /bin/sh @folder@/join.sh
+        fi
+      done
+      [ "$round" = 3 ] || sleep 2
+    done
+  fi
+}

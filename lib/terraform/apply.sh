@@ -1,0 +1,399 @@
+#!/usr/bin/env bash
+# Applies the Terraform stacks of the cluster, one after the other, and one master at a time. It can be stopped, and run again.
+#
+#   apply.sh                  all stacks
+#   apply.sh --plan           only shows what would change
+#   apply.sh --only NAME      one stack, or that of one host
+#   apply.sh --replace NAME   makes the machine of one host anew, when a runbook asks for it; in another zone its disk, too
+#   apply.sh --destroy NAME   lets it destroy this machine without a question, once for each
+#   apply.sh --erase-configs  waits until the hosts have joined, and erases their Ignition configs from the metadata
+#
+#   TF              the program: terraform (default) or tofu
+#   KVORUM_REACH    a command that runs another one where the masters can be reached, for example "ssh bastion"
+#   KVORUM_CA       the certificate of the cluster's CA (default: ca.crt beside this script)
+#   KVORUM_KUBECTL  the command that knows whether workers are Ready (default: kubectl)
+#   KVORUM_LIMIT    how many seconds to wait for an API server or a node (default: 900)
+#   KVORUM_STACKS   the folder of the stacks (default: cdktf.out/stacks of the program)
+#
+# One run at a time works with these stacks. Runs on two computers, or in two checkouts, do not see each other: let one place apply.
+set -euo pipefail
+# Plans and states hold the configs of the machines, with the keys of the cluster.
+umask 077
+
+# A stack a line: its folder, the address of its master, the machine that the program lets go, and its hosts. A master that moves has two addresses.
+stacks=(
+  # @stacks@
+)
+# Masters that are about to leave: the others change only while these are ready, too.
+leaving='@leaving@'
+setup=@setup@
+machine_type=@type@
+without_config=@without_config@
+here=$(cd "$(dirname "$0")" && pwd)
+folder=${KVORUM_STACKS:-$here/@root@cdktf.out/stacks}
+tf=${TF:-terraform}
+ca=${KVORUM_CA:-$here/ca.crt}
+limit=${KVORUM_LIMIT:-900}
+read -ra reach <<< "${KVORUM_REACH:-}"
+read -ra kubectl <<< "${KVORUM_KUBECTL:-kubectl}"
+only=
+replace=
+destroy=
+mode=apply
+erase=
+created=
+words=$*
+plan=kvorum.tfplan
+override=kvorum_override.tf.json
+planned=
+
+fail() {
+  echo "apply.sh: $*" >&2
+  exit 1
+}
+
+while [ $# -gt 0 ]; do
+  case $1 in
+    --plan) mode=plan ;;
+    --erase-configs) erase=yes ;;
+    --only | --replace | --destroy)
+      [ $# -gt 1 ] || fail "$1 needs a name"
+      case $1 in
+        --only) only=$2 ;;
+        --replace) replace=$2 only=$2 ;;
+        --destroy) destroy="$destroy $2" ;;
+      esac
+      shift
+      ;;
+    *) fail "there is no option $1; there are: --plan, --only NAME, --replace NAME, --destroy NAME, --erase-configs" ;;
+  esac
+  shift
+done
+[ -z "$erase" ] || [ -z "$replace$destroy" ] || fail '--erase-configs cannot be combined with --replace or --destroy'
+if [ -n "$erase" ] && [ "$setup" = installer ]; then echo 'The user data has no keys of the cluster: there is nothing to erase.' && exit; fi
+command -v "$tf" > /dev/null || fail "$tf is missing: install it, or name another program in TF"
+[ -d "$folder" ] || fail "there are no stacks in $folder: synthesize the program, or name their folder in KVORUM_STACKS"
+
+# clean_up: a plan holds keys, and an override lets a machine go.
+clean_up() {
+  local row
+  for row in "${stacks[@]}"; do rm -f "$folder/${row%% *}/$plan" "$folder/${row%% *}/$override"; done
+}
+
+# No way out leaves a plan behind. After a signal that is so once Terraform has ended: it is never left alone with a master.
+trap '[ -z "$planned" ] || clean_up' EXIT
+trap 'exit 129' HUP
+trap 'exit 130' INT
+trap 'exit 143' TERM
+
+# lock_open_file: flock, or the same by Perl where the computer has no flock.
+lock_open_file() {
+  if command -v flock > /dev/null; then
+    flock -n 9
+  else
+    perl -e 'use Fcntl ":flock"; open(LOCK, ">>&=", 9) && flock(LOCK, LOCK_EX | LOCK_NB) or exit 1'
+  fi
+}
+
+# one_run: two runs could take two masters down. The lock is that of an open file, and Terraform has it open, too: it ends with the
+# run, however that ends, and not before the last Terraform of a run that was killed.
+one_run() {
+  local lock id pid machine what
+  read -r id _ <<< "${stacks[0]}"
+  lock=$folder/$id/kvorum-apply.lock
+  command -v flock > /dev/null || command -v perl > /dev/null || fail 'flock is missing, which keeps a second run away: install it'
+  exec 9>> "$lock" || fail "$lock cannot be written, which keeps a second run away"
+  if lock_open_file; then
+    echo "$$ $(uname -n) apply.sh $words" > "$lock"
+    # A run that was killed by force has left its files.
+    clean_up
+    return
+  fi
+  # One that has just begun still writes its name.
+  sleep 0.2
+  read -r pid machine what < "$lock" || true
+  if [ "$machine" = "$(uname -n)" ] && ! kill -0 "$pid" 2> /dev/null; then
+    fail "the run $what was killed, and a program that it has started still works. Wait for that one (fuser -v $lock names it)"
+  fi
+  fail "another run is at work: $what, process $pid on $machine. Wait until it has ended"
+}
+
+# in_stack ID ARGUMENT...: runs Terraform in the folder of a stack.
+in_stack() {
+  local id=$1
+  shift
+  "$tf" -chdir="$folder/$id" "$@"
+}
+
+# is_ready ADDRESS: whether the API server of a master is ready, and one of this cluster.
+is_ready() {
+  local one
+  [ -r "$ca" ] || fail "$ca is missing: name the certificate of the cluster's CA in KVORUM_CA"
+  for one in ${1//,/ }; do
+    # The certificate goes to the other side of KVORUM_REACH, too. A connection that ssh keeps for later does not keep the lock.
+    if "${reach[@]}" curl --silent --fail --output /dev/null --max-time 5 --cacert /dev/stdin "https://$one:6443/readyz" < "$ca" 9>&-; then
+      return
+    fi
+  done
+  return 1
+}
+
+# wait_for ADDRESS WHY: sets waited when it was not ready at once.
+wait_for() {
+  local end=$((SECONDS + limit)) url=https://${1//,/ or }:6443/readyz
+  is_ready "$1" && return
+  waited=yes
+  echo "waiting for $url: $2"
+  until is_ready "$1"; do
+    [ "$SECONDS" -lt "$end" ] || fail "$url was not ready for $limit s: $2. Look at the host, and run this again"
+    sleep 2
+  done
+}
+
+# has_machine ID: whether the machine of a stack was made. Where nobody can tell, nothing is changed.
+has_machine() {
+  local state
+  # A computer that has not seen the stack yet gets no answer before it knows the backend.
+  if ! state=$(in_stack "$1" state pull 2> /dev/null); then
+    in_stack "$1" init -input=false -no-color > /dev/null || fail "$1 cannot be prepared, and may have a master"
+    state=$(in_stack "$1" state pull) || fail "the state of $1 cannot be read, and it may have a master"
+  fi
+  grep -q '"@type@"' <<< "$state"
+}
+
+# wait_for_others ID: before a master is changed, all others must be ready. Otherwise etcd could lose its quorum.
+wait_for_others() {
+  local row id address others=() waited=yes
+  for row in "${stacks[@]}"; do
+    read -r id address _ <<< "$row"
+    if [ "$address" != - ] && [ "$id" != "$1" ] && has_machine "$id"; then others+=("$address"); fi
+  done
+  # While one is waited for, another may go: in the end all of them are ready one right after the other.
+  while [ -n "$waited" ]; do
+    waited=
+    for address in $leaving; do
+      wait_for "$address" "$1 changes only while it is ready. If it has left the cluster, say kvorum accept, and synthesize again"
+    done
+    for address in ${others[@]+"${others[@]}"}; do
+      wait_for "$address" "$1 changes only while the other masters are ready"
+    done
+  done
+}
+
+# resource_changes ID: those of the plan of a stack, one a line. What has vanished outside of Terraform stands in the plan, too, above
+# them: that is gone already, and is made again. It fails if the answer is not a JSON object.
+resource_changes() {
+  in_stack "$1" show -json "$plan" | grep '^{.*}$' | sed -n 's/.*"resource_changes":\[//p' | sed 's/{"address":"/\
+/g'
+}
+
+# destroys ID: whether the plan of a stack destroys something.
+destroys() {
+  local changes
+  # A plan that cannot be read may destroy anything.
+  changes=$(resource_changes "$1") || fail "the plan of $1 cannot be read"
+  grep -Eq '"change":\{"actions":\[("delete"|"create","delete")' <<< "$changes"
+}
+
+# creates ID: whether the plan of a stack creates a machine that does not exist.
+creates() {
+  local changes
+  changes=$(resource_changes "$1") || fail "the plan of $1 cannot be read"
+  grep -Eq '^@type@\..*"change":\{"actions":\["create"\]' <<< "$changes"
+}
+
+# machines ID: the machines that the plan of a stack stops or destroys, one a line: stops worker_0.
+machines() {
+  resource_changes "$1" | awk -v type='@type@.' '
+    index($0, type) != 1 { next }
+    {
+      name = substr($0, length(type) + 1)
+      name = substr(name, 1, index(name, "\"") - 1)
+      actions = substr($0, index($0, "\"change\":{\"actions\":[") + 21)
+      actions = substr(actions, 1, index(actions, "]"))
+      if (index(actions, "\"delete\"")) print "destroys " name
+      if (actions != "\"update\"]") next
+      values = @switched@
+      while (match($0, /@stops@/)) {
+        value = NR substr($0, RSTART, RLENGTH)
+        if (!(value in seen)) values++
+        seen[value] = 1
+        $0 = substr($0, RSTART + RLENGTH)
+      }
+      if (values > @stop_count@) print "stops " name
+    }'
+}
+
+# ask_for MACHINE...: nothing brings a machine back. One that somebody has named may go.
+ask_for() {
+  local name typed=
+  for name; do
+    case "${destroy//-/_} " in *" $name "*) ;; *) set -- "$@" "${name//_/-}" ;; esac
+    shift
+  done
+  [ $# -gt 0 ] || return 0
+  [ -t 0 ] || fail "this would destroy the machine of $*. If their nodes have left the cluster, say so:$(printf ' --destroy %s' "$@")"
+  read -r -p "This destroys the machine of $*. Type yes if their nodes have left the cluster: " typed || true
+  [ "$typed" = yes ] || fail 'nothing was destroyed'
+}
+
+# nodes_wait HOST...: the first of them whose node is not Ready. One that has no node yet is none.
+nodes_wait() {
+  local nodes host
+  nodes=$("${kubectl[@]}" --request-timeout=15s get nodes \
+    -o 'jsonpath={range .items[*]}{.metadata.name}={.status.conditions[?(@.type=="Ready")].status} {end}' 9>&-) || return 1
+  for host; do
+    case " $nodes" in
+      *" $host=True "*) ;;
+      *" $host="*) echo "$host" && return ;;
+    esac
+  done
+}
+
+# wait_for_nodes HOST...: until all of them are Ready.
+wait_for_nodes() {
+  local end=$((SECONDS + limit)) host told=
+  while :; do
+    if host=$(nodes_wait "$@"); then [ -n "$host" ] || return 0; else host='kubectl, which does not answer'; fi
+    [ -n "$told" ] || echo "waiting for $host: workers change one after the other, while all others are Ready"
+    told=yes
+    [ "$SECONDS" -lt "$end" ] || fail "$host was waited for in vain for $limit s. Look at it, and run this again"
+    sleep 2
+  done
+}
+
+# same_cluster: whether kubectl talks to this cluster, and not to the one of yesterday.
+same_cluster() {
+  local known
+  known=$("${kubectl[@]}" config view --minify --flatten -o 'jsonpath={.clusters[0].cluster.certificate-authority-data}') || return 1
+  [ "$(tr -d '[:space:]' < "$ca" | cksum)" = "$(base64 -d <<< "$known" | tr -d '[:space:]' | cksum)" ]
+}
+
+# make_plan ID OPTION...: 0 where there is nothing to do, 2 for changes.
+make_plan() {
+  local id=$1
+  shift
+  planned=yes
+  in_stack "$id" plan -input=false -no-color -detailed-exitcode -out="$plan" "$@"
+}
+
+# apply_plan ID [HOW-MANY-AT-ONCE]
+apply_plan() {
+  in_stack "$1" apply -input=false -no-color -parallelism="${2:-10}" "$plan"
+  rm -f "$folder/$1/$plan"
+}
+
+# in_turn ID HOSTS MACHINE...: Terraform would stop these machines of workers at the same time, and with them what runs there.
+in_turn() {
+  local id=$1 hosts name
+  read -ra hosts <<< "$2"
+  shift 2
+  command -v "${kubectl[0]}" > /dev/null || fail "${kubectl[0]} is missing, which knows when a worker is Ready and the next one may stop. Name it in KVORUM_KUBECTL"
+  same_cluster || fail "kubectl does not talk to this cluster, and has to know when a worker is Ready. Choose its context"
+  for name; do
+    wait_for_nodes "${hosts[@]}"
+    make_plan "$id" -target="@type@.$name" > /dev/null || [ $? = 2 ] || fail "the plan of $name failed"
+    echo "${name//_/-} changes"
+    apply_plan "$id" 1
+  done
+  wait_for_nodes "${hosts[@]}"
+}
+
+# let_go ID ADDRESS: lets this run make a machine anew, and its disk where that cannot stay. An empty list would leave the old one in force.
+let_go() {
+  local name=${replace//-/_} free='{"lifecycle": {"prevent_destroy": false, "ignore_changes": ["labels"]}}' disk=
+  [ "$2" = - ] || disk=", \"@disk@\": {\"${name}_etcd\": $free}"
+  planned=yes
+  echo "{\"resource\": {\"@type@\": {\"$name\": $free}$disk}}" > "$folder/$1/$override"
+}
+
+# replace_machine ID ADDRESS
+replace_machine() {
+  local id=$1 address=$2 name=@type@.${replace//-/_} options
+  if [ "$address" != - ] && is_ready "$address"; then
+    fail "$replace still works as a master. The runbook takes it out of the cluster first, and says when to run this"
+  fi
+  options=("-replace=$name")
+  [ "$address" != - ] || options+=("-target=$name")
+  let_go "$id" "$address"
+  make_plan "$id" "${options[@]}" || [ $? = 2 ] || fail "the plan of $id failed"
+  [ "$mode" = apply ] || return 0
+  [ "$address" = - ] || wait_for_others "$id"
+  apply_plan "$id"
+  created=yes
+  echo "$replace has a new machine. The runbook goes on"
+}
+
+# @erase_configs@
+# apply_stack ID ADDRESS LETS-GO HOST...
+apply_stack() {
+  local id=$1 address=$2 lets_go=$3 status=0 found stopping gate=$2 awaited=$2
+  destroy="$destroy $lets_go"
+  shift 3
+  echo "== $id"
+  in_stack "$id" init -input=false -no-color > /dev/null
+  if [ -n "$replace" ]; then
+    replace_machine "$id" "$address"
+    clean_up
+    return
+  fi
+  make_plan "$id" || status=$?
+  # A machine that waits for its installer has no API server, and creating one does not affect etcd.
+  if [ "$status$mode" = 2apply ] && creates "$id"; then
+    created=yes
+    [ "$setup" != installer ] || gate=-
+  fi
+  if [ "$setup" = installer ]; then
+    [ "$status$mode" = 2apply ] && [ "$gate" != - ] && is_ready "$address" || awaited=-
+  fi
+  case $status in
+    0) [ "$awaited" = - ] || [ "$mode" = plan ] || wait_for "$address" "$id has not changed, and is not ready" ;;
+    2)
+      if [ "$address" != - ] && [ "$lets_go" = - ] && destroys "$id"; then
+        fail "the plan of $id destroys something of a master. Name the host in \`replacing\` of the program if that is meant"
+      fi
+      if [ "$mode" = apply ]; then
+        if [ "$address" = - ]; then
+          found=$(machines "$id") || fail "the plan of $id cannot be read"
+          # Names of machines are single words.
+          # shellcheck disable=SC2046
+          ask_for $(sed -n 's/^destroys //p' <<< "$found")
+          read -ra stopping <<< "$(sed -n 's/^stops //p' <<< "$found" | tr '\n' ' ')"
+          if [ "${#stopping[@]}" -gt 1 ]; then
+            in_turn "$id" "$*" "${stopping[@]}"
+            make_plan "$id" > /dev/null || [ $? = 2 ] || fail "the plan of $id failed"
+          fi
+        elif [ "$gate" != - ]; then
+          wait_for_others "$id"
+        fi
+        apply_plan "$id"
+        [ "$awaited" = - ] || wait_for "$address" "$id was applied"
+      fi
+      ;;
+    *) fail "the plan of $id failed" ;;
+  esac
+  clean_up
+  planned=
+}
+
+one_run
+
+found=
+for row in "${stacks[@]}"; do
+  read -r id address lets_go hosts <<< "$row"
+  names="$id $hosts"
+  # Only a host has a machine.
+  [ -z "$replace" ] || names=$hosts
+  case " $names " in
+    *" ${only:-$id} "*) ;;
+    *) continue ;;
+  esac
+  found=yes
+  # shellcheck disable=SC2086
+  if [ -n "$erase" ]; then erase_configs "$id" "$address" $hosts; else apply_stack "$id" "$address" "$lets_go" $hosts; fi
+done
+[ -n "$found" ] || fail "there is no stack and no host $only"
+case $created/$setup in
+  yes/installer) echo "Next, once the machines answer on SSH: $here/hosts/apply.sh" ;;
+  yes/ignition) echo "The metadata of new machines contains keys of the cluster. Next: $0 --erase-configs" ;;
+esac
