@@ -1,6 +1,7 @@
 import type { IConstruct } from 'constructs';
 
 import { isCi } from '../core/ci';
+import { counted } from '../core/errors/format';
 import { printable } from '../core/errors/printable';
 import { printWarning } from '../core/errors/warn';
 import { markedClusters } from '../topology/cluster-mark';
@@ -78,10 +79,6 @@ function named(paths: readonly string[]): string {
 function clustersOf(app: IConstruct): string {
   const names = markedClusters(app).map(({ node }) => node.path);
   return names.length === 0 ? '' : `the cluster${names.length === 1 ? '' : 's'} ${named(names)}`;
-}
-
-function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }
 
 function print(lines: readonly string[]): void {

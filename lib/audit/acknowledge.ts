@@ -1,11 +1,12 @@
 import { CORE } from '../core/errors/codes';
+import type { ShapeFault } from '../core/errors/diagnostic';
 import type { FindingDetails } from '../core/errors/error';
 import { KvorumError, raise } from '../core/errors/error';
 import type { FindingType } from '../core/errors/finding-type';
 import { findingType, isAcknowledgeable } from '../core/errors/finding-type';
 import { show } from '../core/errors/format';
 import { isPlain } from '../core/schema/check-shape';
-import type { AuditFault } from './fault';
+import type { PolicyPlace } from './fault';
 
 /**
  * Faults that are not accepted, and acknowledgements that match none.
@@ -14,10 +15,10 @@ import type { AuditFault } from './fault';
  * @param others Faults that were accepted before.
  */
 export function openFaults(
-  faults: readonly AuditFault[],
+  faults: readonly ShapeFault<PolicyPlace>[],
   accepted: Readonly<Record<string, string>>,
-  others: readonly AuditFault[] = [],
-): readonly AuditFault[] {
+  others: readonly ShapeFault<PolicyPlace>[] = [],
+): readonly ShapeFault<PolicyPlace>[] {
   const codes = new Set([...others, ...faults].map(({ type }) => type.code));
   const unused = Object.keys(accepted).filter((code) => !codes.has(code));
   const open = faults.filter(({ type }) => !Object.hasOwn(accepted, type.code));
@@ -26,7 +27,7 @@ export function openFaults(
 
 /** An acknowledgement that matches no finding. */
 /** The warning about an acknowledgement that matches nothing. */
-export function unusedAcknowledgement(code: string): AuditFault {
+export function unusedAcknowledgement(code: string): ShapeFault<PolicyPlace> {
   const details = { message: `the acknowledgement of ${code} matches no finding`, given: code };
   return { type: CORE.unusedAcknowledgement, path: [], details };
 }

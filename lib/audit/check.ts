@@ -1,8 +1,9 @@
+import type { ShapeFault } from '../core/errors/diagnostic';
 import type { MapNode, SourceNode } from '../yaml/kubernetes/node';
 import { AUDIT } from './codes';
 import type { Decoded } from './decode';
 import { decodePolicy } from './decode';
-import type { AuditFault, PathStep } from './fault';
+import type { PolicyPlace, PathStep } from './fault';
 import type { AuditPolicySpec } from './model';
 import type { Source } from './reader/source';
 import { readSource } from './reader/source';
@@ -14,9 +15,9 @@ export interface CheckedSource {
   /** The policy as far as it could be read. */
   readonly spec: AuditPolicySpec;
   /** The faults that the API server refuses. */
-  readonly refused: readonly AuditFault[];
+  readonly refused: readonly ShapeFault<PolicyPlace>[];
   /** The faults that the API server ignores. */
-  readonly ignored: readonly AuditFault[];
+  readonly ignored: readonly ShapeFault<PolicyPlace>[];
 }
 
 /**
@@ -48,7 +49,7 @@ export function checkSource(content: string | Uint8Array, minor: number): Checke
 }
 
 // A field that was dropped for its type must not also be reported as missing.
-function fieldFaults(value: Decoded['value'], typeFaults: readonly AuditFault[], minor: number): readonly AuditFault[] {
+function fieldFaults(value: Decoded['value'], typeFaults: readonly ShapeFault<PolicyPlace>[], minor: number): readonly ShapeFault<PolicyPlace>[] {
   const lost = new Set(typeFaults.map(({ path }) => path.join('/')));
   if (lost.has('')) return [];
   const around = new Set(typeFaults.flatMap(({ path }) => waysTo(path)));
@@ -66,9 +67,9 @@ const API_VERSION = 'audit.k8s.io/v1';
 const KIND = 'Policy';
 
 // The server finds these two with a case-insensitive reader.
-function kindFaults(root: SourceNode, typeFaults: readonly AuditFault[]): readonly AuditFault[] {
+function kindFaults(root: SourceNode, typeFaults: readonly ShapeFault<PolicyPlace>[]): readonly ShapeFault<PolicyPlace>[] {
   if (root.type !== 'map') return [];
-  const faults: AuditFault[] = [];
+  const faults: ShapeFault<PolicyPlace>[] = [];
   for (const [name, allowed] of [
     ['apiVersion', API_VERSION],
     ['kind', KIND],
@@ -98,7 +99,7 @@ function found(root: MapNode, name: string): { readonly given: string; readonly 
   return result;
 }
 
-function restFaults({ rest, text }: Source): readonly AuditFault[] {
+function restFaults({ rest, text }: Source): readonly ShapeFault<PolicyPlace>[] {
   if (rest === undefined || text.slice(rest.start).split('\n').every(isEmptyLine)) return [];
   const details = { message: 'the API server does not read the file from here on' };
   return [{ type: AUDIT.secondDocument, path: [], span: rest, details }];

@@ -1,15 +1,16 @@
+import type { ShapeFault } from '../core/errors/diagnostic';
 import { closest, show } from '../core/errors/format';
 import type { Entry, MapNode, SourceNode } from '../yaml/kubernetes/node';
 import type { Span } from '../yaml/node';
 import { AUDIT } from './codes';
-import type { AuditFault, PathStep } from './fault';
+import type { PolicyPlace, PathStep } from './fault';
 import type { FieldType } from './fields';
 import { POLICY_FIELDS } from './fields';
 
 /** The content of a file, and the faults of its form. */
 export interface Decoded {
   readonly value: Readonly<Record<string, unknown>>;
-  readonly faults: readonly AuditFault[];
+  readonly faults: readonly ShapeFault<PolicyPlace>[];
 }
 
 /**
@@ -37,7 +38,7 @@ const NAMES: Readonly<Record<string, string>> = {
 const TIME = /^\d{4}-(\d{2})-(\d{2})T(\d{2}):(\d{2}):(\d{2})([.,]\d+)?(Z|[-+]\d{2}:\d{2})$/;
 
 class Decoder {
-  public readonly faults: AuditFault[] = [];
+  public readonly faults: ShapeFault<PolicyPlace>[] = [];
   // The way to where the decoder is: copied for a fault only.
   private readonly path: PathStep[] = [];
   // Longer lists that the same field had before: the server's reader puts new values into the old ones.

@@ -1,10 +1,11 @@
+import type { ShapeFault } from '../core/errors/diagnostic';
 import type { FindingDetails } from '../core/errors/error';
 import { KvorumError } from '../core/errors/error';
 import type { FindingLevel, FindingType } from '../core/errors/finding-type';
 import { isAcknowledgeable } from '../core/errors/finding-type';
 import type { MapNode, SourceNode } from '../yaml/kubernetes/node';
 import type { Span } from '../yaml/node';
-import type { AuditFault, PathStep } from './fault';
+import type { PolicyPlace, PathStep } from './fault';
 import { pathText } from './fault';
 import type { Source } from './reader/source';
 
@@ -34,7 +35,7 @@ export class SourceFile {
   ) {}
 
   /** The place of a fault. */
-  public spanOf(fault: AuditFault): Span {
+  public spanOf(fault: ShapeFault<PolicyPlace>): Span {
     return fault.span ?? this.spanAt(fault.path);
   }
 
@@ -108,7 +109,7 @@ export class AuditFinding {
   readonly #excerpt: string;
 
   /** @internal */
-  public constructor(fault: AuditFault, file: SourceFile | undefined) {
+  public constructor(fault: ShapeFault<PolicyPlace>, file: SourceFile | undefined) {
     this.type = fault.type;
     const property = pathText(fault.path);
     this.details = property === '' ? fault.details : { ...fault.details, property };
@@ -170,7 +171,7 @@ export function sourceFile(name: string, source: Source): SourceFile {
 }
 
 /** Faults as findings, in the order of their places. */
-export function locatedFindings(faults: readonly AuditFault[], file: SourceFile | undefined): readonly AuditFinding[] {
+export function locatedFindings(faults: readonly ShapeFault<PolicyPlace>[], file: SourceFile | undefined): readonly AuditFinding[] {
   return faults
     .map((fault) => ({ fault, at: file?.spanOf(fault).start ?? 0 }))
     .sort((a, b) => a.at - b.at)

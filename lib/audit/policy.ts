@@ -1,5 +1,6 @@
 import { readFileSync } from 'node:fs';
 
+import type { ShapeFault } from '../core/errors/diagnostic';
 import { joinErrors, KvorumError, raise } from '../core/errors/error';
 import { show } from '../core/errors/format';
 import { hasMark } from '../core/mark';
@@ -11,7 +12,7 @@ import type { ApiServerAudit, ApiServerAuditOptions } from './api-server';
 import { apiServerAudit } from './api-server';
 import { checkSource } from './check';
 import { AUDIT } from './codes';
-import type { AuditFault } from './fault';
+import type { PolicyPlace } from './fault';
 import type { AuditFinding, SourcePosition } from './finding';
 import { locatedFindings, SourceFile } from './finding';
 import { kubernetesMinor, USUAL_KUBERNETES } from './kubernetes-version';
@@ -34,7 +35,7 @@ const OPTIONS = object<AuditPolicyOptions>({
 
 interface Origin {
   readonly file: SourceFile;
-  readonly ignored: readonly AuditFault[];
+  readonly ignored: readonly ShapeFault<PolicyPlace>[];
   readonly acknowledged: Readonly<Record<string, string>>;
 }
 
@@ -264,7 +265,7 @@ export class AuditPolicy {
   }
 
   /** @internal */
-  public _findingsOf(faults: readonly AuditFault[]): readonly AuditFinding[] {
+  public _findingsOf(faults: readonly ShapeFault<PolicyPlace>[]): readonly AuditFinding[] {
     const acknowledged = this.#origin?.acknowledged ?? {};
     return locatedFindings(
       faults.filter(({ type }) => !Object.hasOwn(acknowledged, type.code)),

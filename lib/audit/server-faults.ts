@@ -1,7 +1,8 @@
+import type { ShapeFault } from '../core/errors/diagnostic';
 import { closest, show } from '../core/errors/format';
 import { KUBERNETES_SUBDOMAIN_PATTERN } from '../core/schema/patterns';
 import { AUDIT } from './codes';
-import type { AuditFault, PathStep } from './fault';
+import type { PolicyPlace, PathStep } from './fault';
 import type { AuditPolicySpec, AuditResources, AuditRuleSpec } from './model';
 import { AUDIT_LEVELS, AUDIT_STAGES } from './model';
 import { asResources, resourcePath } from './resource-path';
@@ -17,7 +18,7 @@ const { pattern: SUBDOMAIN, maxLength: LONGEST_GROUP } = KUBERNETES_SUBDOMAIN_PA
  * @param policy The policy.
  * @param minor The minor of the server's version.
  */
-export function serverFaults(policy: AuditPolicySpec, minor: number): readonly AuditFault[] {
+export function serverFaults(policy: AuditPolicySpec, minor: number): readonly ShapeFault<PolicyPlace>[] {
   const { rules = [], omitStages } = policy;
   const faults = [
     ...stageFaults(omitStages, ['omitStages']),
@@ -28,7 +29,7 @@ export function serverFaults(policy: AuditPolicySpec, minor: number): readonly A
 }
 
 /** The faults for which the API server refuses a rule. */
-export function ruleFaults(rule: AuditRuleSpec, minor: number, path: Path): readonly AuditFault[] {
+export function ruleFaults(rule: AuditRuleSpec, minor: number, path: Path): readonly ShapeFault<PolicyPlace>[] {
   return [
     ...levelFaults(rule, path),
     ...(rule.nonResourceURLs ?? []).flatMap((url, i) => urlFaults(url, [...path, 'nonResourceURLs', i])),
@@ -38,7 +39,7 @@ export function ruleFaults(rule: AuditRuleSpec, minor: number, path: Path): read
   ];
 }
 
-function levelFaults({ level }: AuditRuleSpec, path: Path): readonly AuditFault[] {
+function levelFaults({ level }: AuditRuleSpec, path: Path): readonly ShapeFault<PolicyPlace>[] {
   if (AUDIT_LEVELS.includes(level)) return [];
   const isMissing = (level ?? '') === ('' as AuditRuleSpec['level']);
   const guess = isMissing ? undefined : closest(level, AUDIT_LEVELS);
@@ -51,7 +52,7 @@ function levelFaults({ level }: AuditRuleSpec, path: Path): readonly AuditFault[
   return [{ type: AUDIT.badLevel, path: [...path, 'level'], details }];
 }
 
-function stageFaults(stages: readonly string[] | undefined, path: Path): readonly AuditFault[] {
+function stageFaults(stages: readonly string[] | undefined, path: Path): readonly ShapeFault<PolicyPlace>[] {
   return (stages ?? []).flatMap((stage, i) => {
     if ((AUDIT_STAGES as readonly string[]).includes(stage)) return [];
     const guess = closest(stage, AUDIT_STAGES);
@@ -65,9 +66,9 @@ function stageFaults(stages: readonly string[] | undefined, path: Path): readonl
   });
 }
 
-function urlFaults(url: string, path: Path): readonly AuditFault[] {
+function urlFaults(url: string, path: Path): readonly ShapeFault<PolicyPlace>[] {
   if (url === '*') return [];
-  const fault = (message: string, fix: string): AuditFault => ({
+  const fault = (message: string, fix: string): ShapeFault<PolicyPlace> => ({
     type: AUDIT.badUrl,
     path,
     details: { message, given: show(url), fix },
@@ -87,7 +88,7 @@ function urlFaults(url: string, path: Path): readonly AuditFault[] {
   ];
 }
 
-function resourceFaults(entry: AuditResources, minor: number, path: Path): readonly AuditFault[] {
+function resourceFaults(entry: AuditResources, minor: number, path: Path): readonly ShapeFault<PolicyPlace>[] {
   const { group = '', resources = [], resourceNames = [] } = entry;
   const faults = groupFaults(group, minor, [...path, 'group']);
   if (resourceNames.length === 0 || resources.length > 0) return faults;
@@ -95,7 +96,7 @@ function resourceFaults(entry: AuditResources, minor: number, path: Path): reado
   return [...faults, { type: AUDIT.namesWithoutResources, path: [...path, 'resourceNames'], details }];
 }
 
-function groupFaults(group: string, minor: number, path: Path): readonly AuditFault[] {
+function groupFaults(group: string, minor: number, path: Path): readonly ShapeFault<PolicyPlace>[] {
   if (group === '' || (SUBDOMAIN.test(group) && group.length <= LONGEST_GROUP)) return [];
   if (group === '*') {
     if (minor >= ANY_GROUP_SINCE) return [];
@@ -111,7 +112,7 @@ function groupFaults(group: string, minor: number, path: Path): readonly AuditFa
   return [{ type: AUDIT.badGroup, path, details }];
 }
 
-function mixFaults(rule: AuditRuleSpec, path: Path): readonly AuditFault[] {
+function mixFaults(rule: AuditRuleSpec, path: Path): readonly ShapeFault<PolicyPlace>[] {
   const others = (['resources', 'namespaces'] as const).filter((name) => (rule[name] ?? []).length > 0);
   if ((rule.nonResourceURLs ?? []).length === 0 || others.length === 0) return [];
   const details = { message: `the rule has nonResourceURLs, and ${others.join(' and ')}` };

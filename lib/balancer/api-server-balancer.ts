@@ -1,5 +1,5 @@
-import { fault } from '../core/errors/fault';
-import type { ShapeFault } from '../core/schema/check-shape';
+import type { ShapeFault } from '../core/errors/diagnostic';
+import { fault } from '../core/errors/diagnostic';
 import { PLAIN_PATH_PATTERN } from '../core/schema/patterns';
 import { checkedProps } from '../core/schema/props';
 import { integer, list, object, oneOf, optional, required, text } from '../core/schema/shape';

@@ -1,6 +1,6 @@
-import { fault } from '../core/errors/fault';
+import type { ShapeFault } from '../core/errors/diagnostic';
+import { fault } from '../core/errors/diagnostic';
 import { hasMark } from '../core/mark';
-import type { ShapeFault } from '../core/schema/check-shape';
 import { HOST_NAME_PATTERN } from '../core/schema/patterns';
 import { checkedProps } from '../core/schema/props';
 import { integer, list, object, optional, required, text } from '../core/schema/shape';

@@ -1,5 +1,5 @@
-import { fault } from '../core/errors/fault';
-import type { ShapeFault } from '../core/schema/check-shape';
+import type { ShapeFault } from '../core/errors/diagnostic';
+import { fault } from '../core/errors/diagnostic';
 import { HOST_NAME_PATTERN, PLAIN_PATH_PATTERN } from '../core/schema/patterns';
 import { OBJECT } from '../core/schema/props';
 import { integer, optional, required, text } from '../core/schema/shape';

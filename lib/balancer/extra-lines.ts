@@ -1,6 +1,6 @@
-import { fault } from '../core/errors/fault';
+import type { ShapeFault } from '../core/errors/diagnostic';
+import { fault } from '../core/errors/diagnostic';
 import { show } from '../core/errors/format';
-import type { ShapeFault } from '../core/schema/check-shape';
 import { HAPROXY } from './codes';
 
 /** Words at the beginning of a line that begin another section of haproxy. */

@@ -1,9 +1,9 @@
+import type { ShapeFault } from '../core/errors/diagnostic';
+import { fault, refuse } from '../core/errors/diagnostic';
 import { KvorumError, raise } from '../core/errors/error';
-import { fault, refuse } from '../core/errors/fault';
 import { Findings } from '../core/errors/findings';
 import { hasMark } from '../core/mark';
 import { OutputFile } from '../core/output/output-file';
-import type { ShapeFault } from '../core/schema/check-shape';
 import { checkedProps } from '../core/schema/props';
 import { decimal, instance, integer, object, optional, required, text } from '../core/schema/shape';
 import { IPV4_FORM, NETWORK_FORM } from '../core/values/ip';

@@ -68,6 +68,11 @@ export class KeepalivedService implements IMachinePart {
     return this.props.programs;
   }
 
+  /** @internal */
+  public get _keepalived(): Keepalived {
+    return this.props.keepalived;
+  }
+
   /** Adds the entries of the part to a machine. */
   public bind(machine: IMachine): void {
     const { keepalived, programs } = this.props;

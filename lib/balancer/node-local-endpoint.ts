@@ -1,5 +1,5 @@
-import { fault } from '../core/errors/fault';
-import type { ShapeFault } from '../core/schema/check-shape';
+import type { ShapeFault } from '../core/errors/diagnostic';
+import { fault } from '../core/errors/diagnostic';
 import { checkedProps } from '../core/schema/props';
 import { instance, object, optional, required } from '../core/schema/shape';
 import { sameOnAllHosts } from '../machine/config/shared-parts';

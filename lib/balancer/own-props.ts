@@ -1,5 +1,5 @@
-import { refuse } from '../core/errors/fault';
-import type { ShapeFault } from '../core/schema/check-shape';
+import type { ShapeFault } from '../core/errors/diagnostic';
+import { refuse } from '../core/errors/diagnostic';
 import { checkedProps } from '../core/schema/props';
 import type { Shape } from '../core/schema/shape';
 

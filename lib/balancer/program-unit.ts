@@ -1,5 +1,5 @@
-import { fault } from '../core/errors/fault';
-import type { ShapeFault } from '../core/schema/check-shape';
+import type { ShapeFault } from '../core/errors/diagnostic';
+import { fault } from '../core/errors/diagnostic';
 import type { IMachine } from '../machine/config/machine';
 import { addBakeryExtension, disableDropIn } from '../machine/downloads/bakery';
 import type { ReleaseDownload } from '../machine/downloads/release';

@@ -1,6 +1,6 @@
-import { fault } from '../core/errors/fault';
+import type { ShapeFault } from '../core/errors/diagnostic';
+import { fault } from '../core/errors/diagnostic';
 import { hasMark } from '../core/mark';
-import type { ShapeFault } from '../core/schema/check-shape';
 import { checkedProps } from '../core/schema/props';
 import type { Shape } from '../core/schema/shape';
 import { instance, object, optional, text } from '../core/schema/shape';

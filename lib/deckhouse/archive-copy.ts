@@ -3,9 +3,9 @@ import { Construct } from 'constructs';
 
 import { pathOf } from '../core/construct-path';
 import { CORE } from '../core/errors/codes';
-import { fault } from '../core/errors/fault';
+import type { ShapeFault } from '../core/errors/diagnostic';
+import { fault } from '../core/errors/diagnostic';
 import { Findings } from '../core/errors/findings';
-import type { ShapeFault } from '../core/schema/check-shape';
 import { LABEL_PATTERN, PLAIN_PATH_PATTERN } from '../core/schema/patterns';
 import { checkedProps, readProps } from '../core/schema/props';
 import { flag, object, optional, required, text } from '../core/schema/shape';

@@ -1,5 +1,5 @@
+import { refuse } from '../core/errors/diagnostic';
 import { KvorumError, raise } from '../core/errors/error';
-import { refuse } from '../core/errors/fault';
 import { show } from '../core/errors/format';
 import { rememberProps } from '../core/errors/given-props';
 import { hasMark } from '../core/mark';

@@ -1,5 +1,5 @@
+import type { ShapeFault } from '../core/errors/diagnostic';
 import { show } from '../core/errors/format';
-import type { ShapeFault } from '../core/schema/check-shape';
 import { PLAIN_PATH_PATTERN } from '../core/schema/patterns';
 import { checkedProps } from '../core/schema/props';
 import { list, object, optional, required, text } from '../core/schema/shape';

@@ -1,8 +1,8 @@
 import type { Construct } from 'constructs';
 
+import type { ShapeFault } from '../core/errors/diagnostic';
 import { Findings } from '../core/errors/findings';
 import { show } from '../core/errors/format';
-import type { ShapeFault } from '../core/schema/check-shape';
 import { tagOf, whyFloating } from '../core/values/image-name';
 import { ETCD } from './codes';
 import { EtcdVersion, minorOf } from './version';

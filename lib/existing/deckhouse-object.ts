@@ -1,6 +1,6 @@
 import { CORE } from '../core/errors/codes';
-import { fault } from '../core/errors/fault';
-import type { ShapeFault } from '../core/schema/check-shape';
+import type { ShapeFault } from '../core/errors/diagnostic';
+import { fault } from '../core/errors/diagnostic';
 import { fieldAt, itemsAt, scalarText, stringAt } from '../core/schema/fields-at';
 import { literalSecretFaults } from '../core/secrets/secret-fields';
 import { holdsPlaceholder } from '../core/secrets/secret-value';

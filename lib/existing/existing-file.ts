@@ -1,5 +1,5 @@
+import { refuse } from '../core/errors/diagnostic';
 import { KvorumError, raise } from '../core/errors/error';
-import { refuse } from '../core/errors/fault';
 import { ANY_TARGET, checkShape } from '../core/schema/check-shape';
 import { TEXT } from '../core/schema/props';
 import type { SecretValue } from '../core/secrets/secret-value';

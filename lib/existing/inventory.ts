@@ -1,8 +1,10 @@
+import type { ShapeFault } from '../core/errors/diagnostic';
 import type { FindingDetails } from '../core/errors/error';
 import type { FindingType } from '../core/errors/finding-type';
 import { propertyPath, show } from '../core/errors/format';
 import { fieldAt, fieldsAt, itemsAt, stringAt } from '../core/schema/fields-at';
 import { isPlain } from '../core/schema/type-guards';
+import { mayHoldSecret } from '../core/secrets/secret-names';
 import { decodeBase64 } from '../deckhouse/nodes/private-key';
 import { decodeText } from '../yaml/bytes';
 import { refuse, YamlFault } from '../yaml/fault';
@@ -13,7 +15,7 @@ import type { Span } from '../yaml/node';
 import { EXISTING } from './codes';
 import type { InputFile } from './input-files';
 import { secretsOfObject } from './object-secrets';
-import type { ObjectFault } from './source-object';
+import type { ObjectPlace } from './source-object';
 import { LAST_APPLIED, SourceObject } from './source-object';
 import { SourceText } from './source-text';
 
@@ -42,7 +44,7 @@ export class Inventory {
   /** The other files. */
   public readonly others = new Map<SourceText, FileFormat>();
   /** The faults that were found while reading. */
-  public readonly faults: ObjectFault[] = [];
+  public readonly faults: ShapeFault<ObjectPlace>[] = [];
 
   public constructor(files: readonly InputFile[]) {
     for (const input of files) this.read(new SourceText(input));
@@ -83,12 +85,7 @@ export class Inventory {
     } catch (e) {
       if (!(e instanceof YamlFault)) throw e;
       // Nobody knows where the secrets of a broken document are.
-      if (
-        /secret|passw|private|dockercfg|license|credentials|accountjson/i.test(
-          file.text.slice(document.start, document.end),
-        )
-      )
-        file.hide(document);
+      if (mayHoldSecret(file.text.slice(document.start, document.end))) file.hide(document);
       this.report(file, document.start, { start: e.offset, end: e.end }, EXISTING.syntax, { message: e.message });
     }
   }

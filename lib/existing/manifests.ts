@@ -3,13 +3,13 @@ import { Construct } from 'constructs';
 
 import { pathOf } from '../core/construct-path';
 import { CORE } from '../core/errors/codes';
+import type { ShapeFault } from '../core/errors/diagnostic';
+import { fault, refuse } from '../core/errors/diagnostic';
 import { KvorumError, raise } from '../core/errors/error';
 import { ErrorCollector } from '../core/errors/error-collector';
-import { fault, refuse } from '../core/errors/fault';
 import { isAcknowledgeable } from '../core/errors/finding-type';
 import { Findings } from '../core/errors/findings';
 import { orRollback } from '../core/errors/rollback';
-import type { ShapeFault } from '../core/schema/check-shape';
 import { ANY_TARGET, checkShape } from '../core/schema/check-shape';
 import { ANYTHING, givenProps, TEXT } from '../core/schema/props';
 import { list, object, optional, text } from '../core/schema/shape';
@@ -31,7 +31,7 @@ import { isFromPreview, mapSecrets, plainSecretFaults, secretsOfObject } from '.
 import { withoutRepeats } from './repeated-objects';
 import { withReferences } from './secret-text';
 import type { SourceObject } from './source-object';
-import type { PlacedFault } from './source-text';
+import type { FilePlace } from './source-text';
 
 /** Options of `Manifests`. */
 export interface ManifestsOptions {
@@ -174,7 +174,7 @@ function secretValueOf({ text: given, isDeclared }: ObjectSecret): unknown {
 }
 
 /** Throws the errors among some faults, and leaves the warnings to the synth. */
-function report(scope: Construct, faults: readonly PlacedFault[]): void {
+function report(scope: Construct, faults: readonly ShapeFault<FilePlace>[]): void {
   const placed = faults.map(withPlace);
   refuse(
     scope,
@@ -183,7 +183,7 @@ function report(scope: Construct, faults: readonly PlacedFault[]): void {
   for (const { type, details } of placed) Findings.of(scope).report(type, details);
 }
 
-function withPlace(found: PlacedFault): ShapeFault {
+function withPlace(found: ShapeFault<FilePlace>): ShapeFault {
   const { type, details, position } = found.file.finding(found, found.span);
   const { file, line, column } = position!;
   return { type, details: { ...details, property: `${file}:${line}:${column} ${details.property ?? ''}`.trimEnd() } };

@@ -1,6 +1,6 @@
 import { CORE } from '../core/errors/codes';
-import { fault } from '../core/errors/fault';
-import type { ShapeFault } from '../core/schema/check-shape';
+import type { ShapeFault } from '../core/errors/diagnostic';
+import { fault } from '../core/errors/diagnostic';
 import type { SourceObject } from './source-object';
 
 /** The kinds outside Deckhouse that are checked, by their groups. Under another spelling they would pass unchecked. */

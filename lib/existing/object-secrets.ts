@@ -1,19 +1,21 @@
 import type { PathStep } from '../audit/fault';
 import { pathText } from '../audit/fault';
-import { fault } from '../core/errors/fault';
+import type { ShapeFault } from '../core/errors/diagnostic';
+import { fault } from '../core/errors/diagnostic';
 import { closest } from '../core/errors/format';
 import { onceFor } from '../core/once-for';
 import type { Fields } from '../core/schema/fields-at';
 import type { AnyShape } from '../core/schema/shape';
 import { canHoldSecret } from '../core/schema/shape';
 import { isPlain } from '../core/schema/type-guards';
+import { SECRET_KEY } from '../core/secrets/secret-names';
 import { holdsPlaceholder } from '../core/secrets/secret-value';
 import { secretShape } from '../deckhouse/kinds/kind';
 import { AUDIT_SECRET } from '../deckhouse/rules/audit';
 import type { Span } from '../yaml/node';
 import { EXISTING } from './codes';
 import { referenceTo, SECRET_HINT, secretsInText, variableName, variablesIn } from './secret-text';
-import type { ObjectFault, SourceObject } from './source-object';
+import type { ObjectPlace, SourceObject } from './source-object';
 
 /** A string of an object that is a secret, or holds some. */
 export interface ObjectSecret {
@@ -27,8 +29,6 @@ export interface ObjectSecret {
   readonly isDeclared: boolean;
 }
 
-const SECRET_KEY =
-  /(?:password|passwd|passphrase|bindpw|(?<!cluster-)token|client_?secret|(?:private|secret|api|license|certificate|secret_?access)_?key|userkey|dockercfg|serviceaccountjson|key-data)$/i;
 // The tables take a secret here because the URL may have a password.
 const PROXIES = ['httpProxy', 'httpsProxy'];
 
@@ -101,7 +101,7 @@ export const secretsOfObject = onceFor((object: SourceObject): readonly ObjectSe
 });
 
 // Whatever `mapSecrets` takes for a secret outside of a table has one of these in its key, its text or its kind.
-const SIGNS = new RegExp(`${SECRET_HINT.source}|${SECRET_KEY.source.slice(0, -'$'.length)}|"annotations"`, 'i');
+const SIGNS = new RegExp(`${SECRET_HINT.source}|"annotations"`, 'i');
 
 /** Most objects have none, which one search tells much faster than a look at each field. */
 function mayHaveSecrets({ table, name, value }: SourceObject): boolean {
@@ -114,7 +114,7 @@ export function isFromPreview({ text }: ObjectSecret): boolean {
 }
 
 /** A warning for each secret that an object has in plain text. */
-export function plainSecretFaults(object: SourceObject): readonly ObjectFault[] {
+export function plainSecretFaults(object: SourceObject): readonly ShapeFault<ObjectPlace>[] {
   return secretsOfObject(object)
     .filter((secret) => secret.plain.length > 0 && !isFromPreview(secret))
     .map(({ property, key }) => {

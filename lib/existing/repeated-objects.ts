@@ -1,10 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
 
+import type { ShapeFault } from '../core/errors/diagnostic';
 import { EXISTING } from './codes';
-import type { ObjectFault, SourceObject } from './source-object';
+import type { ObjectPlace, SourceObject } from './source-object';
 
 /** The fault of an object that differs from the first one of its identity. */
-export interface Repeat extends ObjectFault {
+export interface Repeat extends ShapeFault<ObjectPlace> {
   readonly object: SourceObject;
   readonly first: SourceObject;
 }

@@ -1,18 +1,21 @@
+import { SECRET_NAMES } from '../core/secrets/secret-names';
 import { SecretValue } from '../core/secrets/secret-value';
 import type { Span } from '../yaml/node';
 
 const REFERENCE = /<secret:env:([A-Za-z_]\w{0,200})>/;
 
+const ASSIGNED_VALUE = /["']?[ \t]{0,9}[=:][ \t]{0,9}["']?(?!true|false|__)([^\s"'$<{/|>[][^\s"']{3,16384})/;
+
 // The first group of each is the secret. Values that begin with $, {, < or / are variables, references or paths.
 const IN_TEXT = [
   /(-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----[^]{0,16384}?-----END [A-Z ]{0,20}PRIVATE KEY-----)/dg,
   /:\/\/[^\s/:@]{0,200}:([^\s/@$<{][^\s/@]{0,500})@/dg,
-  /(?:password|passwd|(?<!cluster-)token|secret[_-]?(?:access[_-]?)?key|client[_-]?secret|api[_-]?key|key-data|\bauth)["']?[ \t]{0,9}[=:][ \t]{0,9}["']?(?!true|false|__)([^\s"'$<{/|>[][^\s"']{3,16384})/dgi,
+  new RegExp(`(?:${SECRET_NAMES}|\\bauth)${ASSIGNED_VALUE.source}`, 'dgi'),
   /\b(?:auth_pass|insecure-password|stats[ \t]{1,40}auth|user[ \t]{1,40}\S{1,99}[ \t]{1,40}password)[ \t]{1,40}(?!<secret:)("[^"\n]{1,999}"|\S{1,999})/dg,
   /\bAuthorization\W{1,4}(?:Bearer|Basic)\\? ([\w+/=.-]{8,16384})/dgi,
 ];
 /** Every text with a secret, or a reference to one, matches it. */
-export const SECRET_HINT = /private key|@|pass|token|secret|key|auth/i;
+export const SECRET_HINT = new RegExp(`${SECRET_NAMES}|@|pass|token|secret|key|auth`, 'i');
 
 /** The parts of a script or a configuration that look like secrets, in order and without overlaps. */
 export function secretsInText(text: string): readonly Span[] {

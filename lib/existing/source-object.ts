@@ -1,6 +1,6 @@
+import type { ShapeFault } from '../core/errors/diagnostic';
 import { propertyPath } from '../core/errors/format';
 import { onceFor } from '../core/once-for';
-import type { ShapeFault } from '../core/schema/check-shape';
 import type { Fields } from '../core/schema/fields-at';
 import { fieldAt, fieldsAt, omitting, stringAt } from '../core/schema/fields-at';
 import { isPlain } from '../core/schema/type-guards';
@@ -9,10 +9,10 @@ import type { KindTable } from '../deckhouse/kinds/kind';
 import { groupOf } from '../deckhouse/rules/engine/rendered-object';
 import type { Entry, MapNode, SourceNode } from '../yaml/kubernetes/node';
 import type { Span } from '../yaml/node';
-import type { PlacedFault, SourceText } from './source-text';
+import type { FilePlace, SourceText } from './source-text';
 
-/** A fault of an object in a file. */
-export interface ObjectFault extends PlacedFault {
+/** The place of a diagnostic in a file, and the object there. */
+export interface ObjectPlace extends FilePlace {
   readonly object?: SourceObject;
 }
 
@@ -95,10 +95,10 @@ export class SourceObject {
   }
 
   /** A fault at the place of its property; of a missing one, at the nearest field around it. */
-  public placed({ type, details }: ShapeFault): ObjectFault {
+  public placed({ type, details, isAboutKey = false }: ShapeFault): ShapeFault<ObjectPlace> {
     const { node, key } = this.follow(details.property ?? 'kind');
-    const isAboutKey = node.type !== 'scalar' || details.message.startsWith('the field ');
-    return { type, details, file: this.file, span: this.inFile(isAboutKey ? (key ?? node) : node), object: this };
+    const span = isAboutKey || node.type !== 'scalar' ? (key ?? node) : node;
+    return { type, details, file: this.file, span: this.inFile(span), object: this };
   }
 
   private inFile({ start, end }: Span): Span {

@@ -1,5 +1,5 @@
 import { AuditFinding, SourceFile } from '../audit/finding';
-import type { ShapeFault } from '../core/schema/check-shape';
+import type { ShapeFault } from '../core/errors/diagnostic';
 import { decodeLoosely, decodeText } from '../yaml/bytes';
 import { LineMap } from '../yaml/line-map';
 import type { Span } from '../yaml/node';
@@ -11,9 +11,6 @@ export interface FilePlace {
   readonly file: SourceText;
   readonly span: Span;
 }
-
-/** A fault at a place in a file. */
-export interface PlacedFault extends ShapeFault, FilePlace {}
 
 /** The text of a file. It knows where its secrets are, and shows faults without them. */
 export class SourceText {

@@ -1,6 +1,6 @@
 import { CORE } from '../core/errors/codes';
-import { fault } from '../core/errors/fault';
-import type { ShapeFault } from '../core/schema/check-shape';
+import type { ShapeFault } from '../core/errors/diagnostic';
+import { fault } from '../core/errors/diagnostic';
 import { Cidr, Ipv4 } from '../core/values/ip';
 import { LABEL_VALUE_FORM } from '../core/values/labels';
 import type { EtcdVersion } from '../etcd/version';

@@ -1,10 +1,10 @@
 import type { Construct, IConstruct } from 'constructs';
 
-import { fault } from '../core/errors/fault';
+import type { ShapeFault } from '../core/errors/diagnostic';
+import { fault } from '../core/errors/diagnostic';
 import type { Finding } from '../core/errors/finding';
 import { Findings } from '../core/errors/findings';
 import { onceFor } from '../core/once-for';
-import type { ShapeFault } from '../core/schema/check-shape';
 import { MachineConfig } from '../machine/config/machine-config';
 import { CLUSTER } from './cluster-codes';
 import { possiblyNewNames } from './cluster-faults';

@@ -1,6 +1,6 @@
 import { Construct } from 'constructs';
 
-import { refuse } from '../core/errors/fault';
+import { refuse } from '../core/errors/diagnostic';
 import { OutputFile } from '../core/output/output-file';
 import { checkedProps } from '../core/schema/props';
 import { placeSecrets } from '../core/schema/snapshot';

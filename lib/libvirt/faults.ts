@@ -1,8 +1,8 @@
 import { KeepalivedService } from '../balancer/keepalived-service';
 import type { ClusterRecord } from '../changes/lock/cluster-record';
 import { CORE } from '../core/errors/codes';
-import { fault } from '../core/errors/fault';
-import type { ShapeFault } from '../core/schema/check-shape';
+import type { ShapeFault } from '../core/errors/diagnostic';
+import { fault } from '../core/errors/diagnostic';
 import { Cidr, Ipv4 } from '../core/values/ip';
 import { INSTALLER } from '../machine/codes/installer';
 import type { MachineConfig } from '../machine/config/machine-config';
@@ -160,8 +160,8 @@ function costOfLoss(left: number, spare: number): string {
 export function* endpointFaults(props: LibvirtHostsProps, endpoint: EndpointPlan | undefined): Iterable<ShapeFault> {
   const keepalived = endpoint?.parts?.flatMap(({ parts }) => parts).find((part) => part instanceof KeepalivedService);
   if (keepalived === undefined) return;
-  const given = /^ *interface (\S+)/m.exec(keepalived.configuration)?.[1];
-  const address = /virtual_ipaddress \{\s+([\d.]+)/.exec(keepalived.configuration)?.[1];
+  const [given] = keepalived._keepalived._interfaces;
+  const [address] = keepalived._keepalived._addresses;
   if (given !== undefined && given !== INTERFACE) {
     const more = { given, allowed: INTERFACE };
     yield fault(LIBVIRT.noSuchInterface, 'endpoint.interface', 'the masters have no such interface', more);

@@ -1,3 +1,4 @@
+import { counted } from '../core/errors/format';
 import { quorumOf } from '../topology/quorum';
 import type { ClusterMap, MappedHost } from './cluster-map';
 import { zonesOf } from './cluster-map';
@@ -287,8 +288,4 @@ function slotsOf({ controlPlane }: Column): number {
 
 function middleOf({ x, width }: Box): number {
   return x + Math.round(width / 2);
-}
-
-function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
 }

@@ -1,5 +1,5 @@
-import { fault } from '../core/errors/fault';
-import type { ShapeFault } from '../core/schema/check-shape';
+import type { ShapeFault } from '../core/errors/diagnostic';
+import { fault } from '../core/errors/diagnostic';
 import { SUBDOMAIN_PATTERN } from '../core/schema/patterns';
 import { list, object, required, text } from '../core/schema/shape';
 import { HOST_FORM } from '../core/values/host';

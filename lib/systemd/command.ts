@@ -1,7 +1,7 @@
-import { fault } from '../core/errors/fault';
+import type { ShapeFault } from '../core/errors/diagnostic';
+import { fault } from '../core/errors/diagnostic';
 import { show } from '../core/errors/format';
 import { hasMark } from '../core/mark';
-import type { ShapeFault } from '../core/schema/check-shape';
 import { checkedProps } from '../core/schema/props';
 import { flag, list, object, optional, required, text } from '../core/schema/shape';
 import { UNITS } from './codes';

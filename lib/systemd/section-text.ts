@@ -1,7 +1,7 @@
 import { CORE } from '../core/errors/codes';
-import { fault } from '../core/errors/fault';
+import type { ShapeFault } from '../core/errors/diagnostic';
+import { fault } from '../core/errors/diagnostic';
 import { closest, show, typeName } from '../core/errors/format';
-import type { ShapeFault } from '../core/schema/check-shape';
 import { isPlain } from '../core/schema/check-shape';
 import type { TextPattern } from '../core/schema/patterns';
 import { isCalendar } from './calendar';

@@ -1,5 +1,5 @@
-import { fault } from '../core/errors/fault';
-import type { ShapeFault } from '../core/schema/check-shape';
+import type { ShapeFault } from '../core/errors/diagnostic';
+import { fault } from '../core/errors/diagnostic';
 import { UNITS } from './codes';
 import { escapePath } from './escape';
 import type { SystemdServiceSection } from './service-section';

@@ -1,7 +1,7 @@
 import { CORE } from '../core/errors/codes';
-import { fault, refuse } from '../core/errors/fault';
+import type { ShapeFault } from '../core/errors/diagnostic';
+import { fault, refuse } from '../core/errors/diagnostic';
 import { hasMark } from '../core/mark';
-import type { ShapeFault } from '../core/schema/check-shape';
 import { isPlain } from '../core/schema/check-shape';
 import { LABEL_PATTERN, UNIT_NAME_PATTERN } from '../core/schema/patterns';
 import { checkedProps, OBJECT } from '../core/schema/props';

@@ -3,8 +3,8 @@ import type { TerraformMetaArguments } from 'cdktf';
 import type { IConstruct } from 'constructs';
 
 import { pathOf } from '../core/construct-path';
-import { fault, refuse } from '../core/errors/fault';
-import type { ShapeFault } from '../core/schema/check-shape';
+import type { ShapeFault } from '../core/errors/diagnostic';
+import { fault, refuse } from '../core/errors/diagnostic';
 import { ANY_TARGET, checkShape } from '../core/schema/check-shape';
 import { ANYTHING, readProps } from '../core/schema/props';
 import type { AnyField, ObjectShape, Shape } from '../core/schema/shape';

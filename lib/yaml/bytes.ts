@@ -46,7 +46,7 @@ function firstReplaced(text: string, bytes: Uint8Array, encoding: string): numbe
   return -1;
 }
 
-function startsWithMark(bytes: Uint8Array): boolean {
+export function startsWithMark(bytes: Uint8Array): boolean {
   return bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf;
 }
 

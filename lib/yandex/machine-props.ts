@@ -1,5 +1,5 @@
-import { fault } from '../core/errors/fault';
-import type { ShapeFault } from '../core/schema/check-shape';
+import type { ShapeFault } from '../core/errors/diagnostic';
+import { fault } from '../core/errors/diagnostic';
 import { LABEL_PATTERN } from '../core/schema/patterns';
 import type { FieldsOf, Shape } from '../core/schema/shape';
 import { flag, instance, integer, list, map, oneOf, optional, required, text } from '../core/schema/shape';

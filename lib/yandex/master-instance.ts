@@ -2,9 +2,9 @@ import type { TerraformResourceLifecycle } from 'cdktf';
 import { Construct } from 'constructs';
 
 import { pathOf } from '../core/construct-path';
+import type { ShapeFault } from '../core/errors/diagnostic';
 import { Findings } from '../core/errors/findings';
 import { orRollback } from '../core/errors/rollback';
-import type { ShapeFault } from '../core/schema/check-shape';
 import { checkedProps } from '../core/schema/props';
 import { atMostOneOf, flag, integer, object, optional } from '../core/schema/shape';
 import { setStateAddress } from '../terraform/state-address';

@@ -2,10 +2,10 @@ import type { TerraformStack } from 'cdktf';
 import { TerraformOutput } from 'cdktf';
 
 import { STORED } from '../changes/lock/stored-values';
+import type { ShapeFault } from '../core/errors/diagnostic';
+import { fault, refuse } from '../core/errors/diagnostic';
 import type { FindingDetails } from '../core/errors/error';
-import { fault, refuse } from '../core/errors/fault';
 import { Findings } from '../core/errors/findings';
-import type { ShapeFault } from '../core/schema/check-shape';
 import { checkedProps } from '../core/schema/props';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterDescription } from '../roles/cluster-description';

@@ -1,7 +1,7 @@
 import { Lazy } from 'cdk8s';
 
 import { CORE } from '../../lib/core/errors/codes';
-import { fault } from '../../lib/core/errors/fault';
+import { fault } from '../../lib/core/errors/diagnostic';
 import { ANYTHING, checkedProps, FLAG, givenProps, LIST, OBJECT, TEXT } from '../../lib/core/schema/props';
 import { instance, list, object, optional, required, text } from '../../lib/core/schema/shape';
 import { codesOf, errorsOf, refusals } from '../support/errors';

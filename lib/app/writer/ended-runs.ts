@@ -100,7 +100,7 @@ function finish(run: EndedRun, names: readonly string[], journal: Journal): stri
     const plan = journal.folders.get(key);
     return plan === undefined ? [] : [planOf(run, key, name, plan, missing)];
   });
-  for (const { folder } of parts) faults.push(...folder.faults().map((fault) => sentenceOf(fault)));
+  for (const { folder } of parts) faults.push(...folder.faults().map((fault) => fault._fault));
   if (faults.length > 0) return `it is not finished: ${faults.join(', ')}`;
 
   const lists = [LIST_NAME, SECRET_LIST_NAME].flatMap((name) => {
@@ -169,11 +169,6 @@ function removeEmptied(folder: OutputFolder): void {
   for (const path of [...folder.madeBefore].sort((a, b) => b.length - a.length)) {
     attempt(() => rmdirSync(join(folder.root, path)));
   }
-}
-
-/** The message without its code and what follows. */
-function sentenceOf({ message }: KvorumError): string {
-  return message.replace(/^KV\d+: |\n.*/gs, '');
 }
 
 /** Whether it is a folder itself, and no link to one. */

@@ -1,4 +1,5 @@
-import type { AuditFault } from '../fault';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { PolicyPlace } from '../fault';
 import type { AuditPolicySpec } from '../model';
 import { BODY_LINTS } from './bodies';
 import { deadRules } from './dead-rules';
@@ -14,7 +15,7 @@ const ENTRY_LINTS = [WILDCARD, ...KNOWN_LINTS, ...PATH_LINTS, ...IDENTITY_LINTS]
 const OTHER_LINTS = [...BODY_LINTS, ...GAP_LINTS];
 
 /** The lints: policies that the API server accepts, and that are hardly ever intended. */
-export function lintPolicy(policy: AuditPolicySpec): readonly AuditFault[] {
+export function lintPolicy(policy: AuditPolicySpec): readonly ShapeFault<PolicyPlace>[] {
   const entries = runLints(ENTRY_LINTS, policy);
   return [
     ...runLints(REACH_LINTS, policy),

@@ -1,7 +1,8 @@
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import type { FindingDetails } from '../../core/errors/error';
 import type { FindingType } from '../../core/errors/finding-type';
 import { defineFinding } from '../../core/errors/finding-type';
-import type { AuditFault, PathStep } from '../fault';
+import type { PolicyPlace, PathStep } from '../fault';
 import type { AuditPolicySpec, AuditRuleSpec } from '../model';
 
 /** Reports what a lint found, at a value of the policy. */
@@ -37,9 +38,9 @@ export function ruleLint(
 }
 
 /** The findings of a list of lints in a policy. */
-export function runLints(lints: readonly Lint[], policy: AuditPolicySpec): readonly AuditFault[] {
+export function runLints(lints: readonly Lint[], policy: AuditPolicySpec): readonly ShapeFault<PolicyPlace>[] {
   return lints.flatMap(({ finding: type, check }) => {
-    const faults: AuditFault[] = [];
+    const faults: ShapeFault<PolicyPlace>[] = [];
     check(policy, (path, details) => faults.push({ type, path, details }));
     return faults;
   });

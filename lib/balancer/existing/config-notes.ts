@@ -1,6 +1,11 @@
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { closest, show } from '../../core/errors/format';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { BALANCER_FILE } from './codes';
+
+/** The place of a diagnostic in a configuration file. */
+export interface LinePlace {
+  readonly span: ConfigLine;
+}
 
 /** A line of a configuration without its comment. `start` and `end` are offsets in the file. */
 export interface ConfigLine {
@@ -8,11 +13,6 @@ export interface ConfigLine {
   readonly words: readonly string[];
   readonly start: number;
   readonly end: number;
-}
-
-/** A fault at a line. */
-export interface LineFault extends ShapeFault {
-  readonly span: ConfigLine;
 }
 
 /** The lines of a text that have words. A word that begins with one of `comments` ends its line. */
@@ -36,7 +36,7 @@ export function configLines(text: string, word: RegExp, comments: string): reado
 
 /** What a reader notes beside the model that it builds. */
 export class ConfigNotes {
-  public readonly faults: LineFault[] = [];
+  public readonly faults: ShapeFault<LinePlace>[] = [];
   /** Lines that the model passes on without knowing them. */
   public readonly unknown: ConfigLine[] = [];
   /** Lines that the model cannot express: with any of them, it must not replace the file. */
@@ -45,7 +45,7 @@ export class ConfigNotes {
   public readonly places = new Map<string, ConfigLine>();
 
   /** A fault of the model at the line of its property, or of the nearest one around it. */
-  public placed({ type, details: { property = '', ...details } }: ShapeFault): LineFault {
+  public placed({ type, details: { property = '', ...details } }: ShapeFault): ShapeFault<LinePlace> {
     let at = property;
     while (at !== '' && !this.places.has(at)) at = at.slice(0, Math.max(0, at.lastIndexOf('.'), at.lastIndexOf('[')));
     return { type, details, span: this.places.get(at) ?? { words: [], start: 0, end: 1 } };

@@ -1,6 +1,6 @@
-import { fault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault } from '../../core/errors/diagnostic';
 import type { FindingType } from '../../core/errors/finding-type';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { KEEPALIVED } from '../codes';
 import { EVERYBODYS_ID } from '../keepalived/vrrp-instance';
 import { BALANCER_FILE } from './codes';

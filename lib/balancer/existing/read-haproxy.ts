@@ -157,11 +157,13 @@ function noteFaults(props: HaproxyProps, notes: ConfigNotes, isSimple: boolean):
   const doubtful = [...DEPENDS_ON]
     .filter(([, pattern]) => unread.some((line) => pattern.test(line)))
     .map(([type]) => type);
+  const isHttpBackend = (name: string | undefined): boolean =>
+    (props.backends?.find((backend) => backend.name === name)?.mode ?? props.defaults?.mode) === 'http';
   for (const found of [...configurationFaults(props), ...configurationAdvice(props)]) {
     const fix = FIX_IN_FILE.get(found.type) ?? found.details.fix;
     const placed = notes.placed(asInUse({ ...found, details: { ...found.details, fix } }));
     // haproxy lets a frontend in TCP mode pass connections to a backend in HTTP mode.
-    const isUpgrade = found.type === HAPROXY.otherMode && found.details.message.endsWith('http');
+    const isUpgrade = found.type === HAPROXY.otherMode && isHttpBackend(found.details.given);
     if (isUpgrade || [HAPROXY.badLine, CORE.wrongFormat].includes(found.type)) notes.unfit.push(placed.span);
     else if (isSimple ? !doubtful.includes(found.type) : ALWAYS_SOUND.includes(found.type)) notes.faults.push(placed);
   }

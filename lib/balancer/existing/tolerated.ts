@@ -1,8 +1,8 @@
 import type { IConstruct } from 'constructs';
 
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import type { FindingType } from '../../core/errors/finding-type';
 import { Findings } from '../../core/errors/findings';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { BALANCER, HAPROXY, KEEPALIVED } from '../codes';
 import { BALANCER_FILE } from './codes';
 

@@ -1,6 +1,6 @@
 import { CORE } from '../../core/errors/codes';
-import { fault, patternFault } from '../../core/errors/fault';
-import type { ShapeFault } from '../../core/schema/check-shape';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault, patternFault } from '../../core/errors/diagnostic';
 import { DnsName } from '../../core/values/dns-name';
 import { Ipv4 } from '../../core/values/ip';
 import { HAPROXY } from '../codes';

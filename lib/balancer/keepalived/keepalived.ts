@@ -1,9 +1,9 @@
 import type { Construct } from 'constructs';
 
-import { fault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault } from '../../core/errors/diagnostic';
 import { hasMark } from '../../core/mark';
 import { OutputFile } from '../../core/output/output-file';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { PLAIN_PATH_PATTERN, USER_NAME_PATTERN } from '../../core/schema/patterns';
 import { instance, integer, list, object, oneOf, optional, required, text } from '../../core/schema/shape';
 import { LINE_PATTERN } from '../../systemd/directives';
@@ -142,6 +142,8 @@ export class Keepalived {
   public readonly scriptUser: string;
   /** @internal */
   public readonly _addresses: readonly string[];
+  /** @internal */
+  public readonly _interfaces: readonly string[];
   private readonly text: string;
 
   /**
@@ -152,6 +154,7 @@ export class Keepalived {
     const given = checkedOnce(PROPS, props, keepalivedFaults);
     this.scriptUser = given.global.scriptUser ?? SCRIPT_USER;
     this._addresses = given.instances.flatMap((one) => one.virtualAddresses.map((address) => address.split('/')[0]!));
+    this._interfaces = given.instances.map((instance) => instance.interface);
     this.text = configurationText(given, this.scriptUser);
     Object.defineProperty(this, MARK, { value: true });
   }

@@ -1,10 +1,10 @@
 import { createHash } from 'node:crypto';
 
 import { CORE } from '../../core/errors/codes';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault } from '../../core/errors/diagnostic';
 import { KvorumError, raise } from '../../core/errors/error';
-import { fault } from '../../core/errors/fault';
 import { show } from '../../core/errors/format';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { checkedProps } from '../../core/schema/props';
 import { decimal, integer, list, object, optional, required, text } from '../../core/schema/shape';
 import { Cidr, Ipv4, IPV4_FORM, NETWORK_FORM } from '../../core/values/ip';

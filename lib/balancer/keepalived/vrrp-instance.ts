@@ -1,6 +1,6 @@
-import { fault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault } from '../../core/errors/diagnostic';
 import { hasMark } from '../../core/mark';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import type { FieldsOf } from '../../core/schema/shape';
 import { decimal, integer, list, object, optional, required, text } from '../../core/schema/shape';
 import { IPV4_FORM } from '../../core/values/ip';

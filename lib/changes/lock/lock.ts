@@ -1,11 +1,11 @@
 import { readFileSync } from 'node:fs';
 
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault } from '../../core/errors/diagnostic';
 import type { FindingDetails } from '../../core/errors/error';
 import { joinErrors, KvorumError, raise } from '../../core/errors/error';
-import { fault } from '../../core/errors/fault';
 import type { FindingType } from '../../core/errors/finding-type';
 import { propertyPath } from '../../core/errors/format';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { ANY_TARGET, checkShape } from '../../core/schema/check-shape';
 import { integer, map, object, required } from '../../core/schema/shape';
 import { isPlain } from '../../core/schema/type-guards';

@@ -1,11 +1,12 @@
 import type { AuditFinding } from '../../audit/finding';
 import { kubernetesMinor } from '../../audit/kubernetes-version';
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { readBytes } from '../../core/read-bytes';
 import { DeckhouseRelease } from '../../deckhouse/release';
 import type { CheckOptions } from '../../existing/check/check-files';
 import type { InputFile } from '../../existing/input-files';
 import { readFiles } from '../../existing/input-files';
-import type { PlacedFault } from '../../existing/source-text';
+import type { FilePlace } from '../../existing/source-text';
 import { checkedOptions } from '../output/file-findings';
 
 /** The files that the words of a command name; `-` is the standard input. */
@@ -24,7 +25,7 @@ export function checkVersions({ deckhouse, kubernetes }: CheckOptions): void {
 }
 
 /** Faults with their lines, by file and position. One that an alias brings again is shown once. */
-export function findingsInOrder(faults: readonly PlacedFault[]): readonly AuditFinding[] {
+export function findingsInOrder(faults: readonly ShapeFault<FilePlace>[]): readonly AuditFinding[] {
   const findings = faults.map((one) => one.file.finding(one, one.span));
   const once = new Map(findings.map((one) => [JSON.stringify([one.position, one.code, one.details.message]), one]));
   return [...once.values()].sort(({ position: a }, { position: b }) =>

@@ -1,13 +1,14 @@
 import type { AuditFinding, AuditRequest } from '../../audit';
 import { AuditPolicy } from '../../audit/policy';
 import { KvorumError } from '../../core/errors/error';
+import { counted } from '../../core/errors/format';
 import { readBytes } from '../../core/read-bytes';
 import type * as AuditCheck from '../../deckhouse/audit/audit-check';
 import { CommandFault, onlyWord, UsageError } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
 import type { Given } from '../args/parse';
 import { EXIT } from '../exit-codes';
-import { checkedOptions, counted, findingJson, reasonsOf } from '../output/file-findings';
+import { checkedOptions, findingJson, reasonsOf } from '../output/file-findings';
 
 // This file loads nothing but the modules of audit policies: no cdk8s, no YAML writer.
 

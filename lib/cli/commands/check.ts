@@ -1,5 +1,6 @@
 import { unusedAcknowledgement } from '../../audit/acknowledge';
 import { AuditFinding } from '../../audit/finding';
+import { counted } from '../../core/errors/format';
 import { checkFiles, versionLines } from '../../existing/check/check-files';
 import { Inventory } from '../../existing/inventory';
 import { CommandFault, UsageError } from '../../tools/system/errors';
@@ -7,7 +8,7 @@ import type { TextSink } from '../../tools/system/text-sink';
 import { checkVersions, findingsInOrder, inputFiles } from '../args/existing-input';
 import type { Given } from '../args/parse';
 import { EXIT } from '../exit-codes';
-import { counted, findingJson, reasonsOf } from '../output/file-findings';
+import { findingJson, reasonsOf } from '../output/file-findings';
 import { sarifOf } from '../output/sarif';
 
 /** Prints the faults of existing files. It fails when one of them is an error, or a warning with `--level warning`. */

@@ -27,8 +27,3 @@ export function findingJson({ type, details, position }: AuditFinding): object {
   const { code, level, fix } = type;
   return { code, level, ...(fix !== undefined && { fix }), ...details, ...position };
 }
-
-/** `1 error`, `2 errors`. */
-export function counted(count: number, noun: string): string {
-  return `${count} ${noun}${count === 1 ? '' : 's'}`;
-}

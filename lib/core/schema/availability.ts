@@ -1,6 +1,5 @@
 import { CORE } from '../errors/codes';
-import type { FindingDetails } from '../errors/error';
-import type { FindingType } from '../errors/finding-type';
+import type { ShapeFault } from '../errors/diagnostic';
 import type { AnyField, Availability } from './shape';
 
 /** The release of a platform that an object is checked against. */
@@ -42,7 +41,7 @@ export function unavailable(
   target: Target,
   { since, until, settings, instead }: Availability,
   what: string,
-): { readonly type: FindingType; readonly details: FindingDetails } {
+): ShapeFault {
   const rest = { given: target.name, ...(instead !== undefined && { fix: instead }) };
   if (since !== undefined && !target.isAtLeast(since)) {
     const message = `${what} is available from release ${since}`;

@@ -1,4 +1,5 @@
 import { CORE } from '../errors/codes';
+import type { ShapeFault } from '../errors/diagnostic';
 import type { FindingDetails } from '../errors/error';
 import type { FindingType } from '../errors/finding-type';
 import { closest, propertyPath, show, typeName } from '../errors/format';
@@ -25,12 +26,6 @@ export { isPlain, isUnresolved } from './type-guards';
 
 /** The target of objects that are the same for every release. */
 export const ANY_TARGET: Target = { name: 'any release', isAtLeast: () => true };
-
-/** One fault of an object: the code, the place and the message. */
-export interface ShapeFault {
-  readonly type: FindingType;
-  readonly details: FindingDetails;
-}
 
 /** Whether a fault makes a value unusable. Only a target that is newer than the tables gets others. */
 export function isError({ type }: ShapeFault): boolean {
@@ -219,9 +214,9 @@ class Checker {
       if (value[key] === undefined || value[key] === null) continue;
       const field = Object.prototype.hasOwnProperty.call(shape.fields, key) ? shape.fields[key] : undefined;
       if (field === undefined && shape.isOpen === true) this.checkJson(value[key], propertyPath(at, key), []);
-      else if (field === undefined) this.unknownField(shape, key, at);
+      else if (field === undefined) this.atKey(() => this.unknownField(shape, key, at));
       else if (this.isKnown(field)) this.check(field.shape, value[key], propertyPath(at, key));
-      else this.checkAvailability(field, `the field ${key}`, propertyPath(at, key));
+      else if (!this.isKnown(field)) this.atKey(() => this.checkAvailability(field, `the field ${key}`, propertyPath(at, key)));
     }
     for (const [key, field] of requiredFields(shape.fields)) {
       if ((value[key] !== undefined && value[key] !== null) || !isRequiredBy(this.target, field)) continue;
@@ -309,6 +304,13 @@ class Checker {
   private mayBeNew(what: string, at: string, guess: string | undefined): void {
     const message = `${what} is not checked, because it may be new in ${this.target.name}`;
     this.fault(CORE.mayBeNew, at, { message, ...(guess === undefined ? {} : { fix: `did you mean ${guess}?` }) });
+  }
+
+  /** Marks what a check reports as being about a field's name. */
+  private atKey(check: () => void): void {
+    const first = this.faults.length;
+    check();
+    this.faults.push(...this.faults.splice(first).map((found) => ({ ...found, isAboutKey: true })));
   }
 
   private isKnown(availability: Availability): boolean {

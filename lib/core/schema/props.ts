@@ -1,8 +1,8 @@
 import { CORE } from '../errors/codes';
+import type { ShapeFault } from '../errors/diagnostic';
+import { refuse } from '../errors/diagnostic';
 import { KvorumError, raise } from '../errors/error';
-import { refuse } from '../errors/fault';
 import { typeName } from '../errors/format';
-import type { ShapeFault } from './check-shape';
 import { ANY_TARGET, checkShape } from './check-shape';
 import type { AnyField, Field, Shape } from './shape';
 import { instance } from './shape';

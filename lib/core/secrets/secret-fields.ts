@@ -1,6 +1,6 @@
 import { CORE } from '../errors/codes';
+import type { ShapeFault } from '../errors/diagnostic';
 import { onceFor } from '../once-for';
-import type { ShapeFault } from '../schema/check-shape';
 import { isPlain } from '../schema/check-shape';
 import type { AnyShape, ObjectShape, SecretShape } from '../schema/shape';
 import { withoutByteOrderMark } from '../values/saved-text';

@@ -1,8 +1,9 @@
 import type { CheckedSource } from '../../audit/check';
 import { AUDIT } from '../../audit/codes';
-import type { AuditFault } from '../../audit/fault';
+import type { PolicyPlace } from '../../audit/fault';
 import { WideRule } from '../../audit/lint/covers';
 import type { AuditPolicySpec } from '../../audit/model';
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { defineFinding } from '../../core/errors/finding-type';
 import type { DeckhouseRelease } from '../release';
 import { builtInAuditRules } from './audit-built-in-rules';
@@ -55,8 +56,8 @@ export function deckhouseAuditFaults(
   spec: AuditPolicySpec,
   release: DeckhouseRelease,
   builtInRules: boolean,
-): readonly AuditFault[] {
-  const faults: AuditFault[] = [];
+): readonly ShapeFault<PolicyPlace>[] {
+  const faults: ShapeFault<PolicyPlace>[] = [];
   if (spec.omitManagedFields === true) {
     const details = { message: 'Deckhouse drops omitManagedFields of the policy' };
     faults.push({ type: DROPPED, path: ['omitManagedFields'], details });
@@ -78,7 +79,7 @@ export function deckhouseAuditFaults(
 }
 
 /** The faults that Deckhouse's hook finds in a file. */
-export function deckhouseFileFaults({ source, spec, ignored }: CheckedSource): readonly AuditFault[] {
+export function deckhouseFileFaults({ source, spec, ignored }: CheckedSource): readonly ShapeFault<PolicyPlace>[] {
   const refused = ignored
     .filter(({ type }) => type === AUDIT.unknownField || type === AUDIT.repeatedKey)
     .map((fault) => ({ ...fault, type: NOT_READ }));

@@ -2,7 +2,7 @@ import { ApiObject } from 'cdk8s';
 import type { Construct } from 'constructs';
 
 import { CORE } from '../../core/errors/codes';
-import { fault, refuse } from '../../core/errors/fault';
+import { fault, refuse } from '../../core/errors/diagnostic';
 import { ANY_TARGET, checkShape } from '../../core/schema/check-shape';
 import { SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
 import { list, object, optional, text } from '../../core/schema/shape';

@@ -1,5 +1,5 @@
 import { CORE } from '../../core/errors/codes';
-import { fault, refuse } from '../../core/errors/fault';
+import { fault, refuse } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
 import { ANY_TARGET, checkShape } from '../../core/schema/check-shape';
 import { fieldsAt, itemsAt } from '../../core/schema/fields-at';

@@ -2,10 +2,10 @@ import { Construct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
 import { CORE } from '../../core/errors/codes';
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { joinErrors, KvorumError, raise } from '../../core/errors/error';
 import { show } from '../../core/errors/format';
 import { hasMark } from '../../core/mark';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { isPlain, isUnresolved } from '../../core/schema/check-shape';
 import type { GuardedField } from '../../core/schema/guarded-fields';
 import { guardedFields } from '../../core/schema/guarded-fields';

@@ -1,8 +1,8 @@
 import { CORE } from '../../core/errors/codes';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault, refuse } from '../../core/errors/diagnostic';
 import { KvorumError, raise } from '../../core/errors/error';
-import { fault, refuse } from '../../core/errors/fault';
 import { propertyPath, show } from '../../core/errors/format';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { isPlain } from '../../core/schema/check-shape';
 import { withoutAbsent } from '../../core/schema/fields-at';
 import { givenProps } from '../../core/schema/props';

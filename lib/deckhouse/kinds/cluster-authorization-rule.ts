@@ -1,5 +1,5 @@
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/schema/check-shape';
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { isUnresolved } from '../../core/schema/check-shape';
 import { LABEL_PATTERN } from '../../core/schema/patterns';
 import { exactlyOneOf, flag, list, map, object, oneOf, optional, required, text } from '../../core/schema/shape';

@@ -1,5 +1,5 @@
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/schema/check-shape';
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { isUnresolved } from '../../core/schema/check-shape';
 import { flag, integer, list, map, object, optional, text } from '../../core/schema/shape';
 import { NETWORK_FORM } from '../../core/values/ip';

@@ -1,6 +1,6 @@
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
 import { onceFor } from '../../core/once-for';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { checkShape, isError } from '../../core/schema/check-shape';
 import { KUBERNETES_SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
 import type { AnyField, FieldChange, ObjectShape, StringShape } from '../../core/schema/shape';

@@ -1,5 +1,5 @@
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/schema/check-shape';
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { isUnresolved } from '../../core/schema/check-shape';
 import type { ObjectShape } from '../../core/schema/shape';
 import { flag, integer, jsonObject, object, oneOf, optional, required, text } from '../../core/schema/shape';

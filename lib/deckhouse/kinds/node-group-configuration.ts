@@ -1,4 +1,4 @@
-import type { ShapeFault } from '../../core/schema/check-shape';
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { checkShape, isUnresolved } from '../../core/schema/check-shape';
 import { integer, list, object, oneOf, optional, required, text } from '../../core/schema/shape';
 import type { DeckhouseRelease } from '../release';

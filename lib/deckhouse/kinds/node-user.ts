@@ -1,5 +1,5 @@
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/schema/check-shape';
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { isUnresolved } from '../../core/schema/check-shape';
 import { exactlyOneOf, flag, integer, list, object, optional, required, secret, text } from '../../core/schema/shape';
 import type { SecretValue } from '../../core/secrets/secret-value';

@@ -1,5 +1,5 @@
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/schema/check-shape';
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { isUnresolved } from '../../core/schema/check-shape';
 import { USER_NAME_PATTERN } from '../../core/schema/patterns';
 import { integer, object, optional, required, secret, text } from '../../core/schema/shape';

@@ -1,6 +1,6 @@
 import { CORE } from '../../core/errors/codes';
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { isUnresolved } from '../../core/schema/check-shape';
 import { list, object, optional, required, secret, text } from '../../core/schema/shape';
 import type { SecretValue } from '../../core/secrets/secret-value';

@@ -2,9 +2,9 @@ import { Construct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
 import { CORE } from '../../core/errors/codes';
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { joinErrors, KvorumError, raise } from '../../core/errors/error';
 import { orRollback } from '../../core/errors/rollback';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { ANYTHING, givenProps, LIST, TEXT } from '../../core/schema/props';
 import { object } from '../../core/schema/shape';
 import type { CompleteExtender, SchedulerExtender } from '../../roles/scheduler-extender';

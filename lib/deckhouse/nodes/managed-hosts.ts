@@ -1,8 +1,8 @@
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault, refuse } from '../../core/errors/diagnostic';
 import type { ErrorCollector } from '../../core/errors/error-collector';
-import { fault, refuse } from '../../core/errors/fault';
 import { Findings } from '../../core/errors/findings';
 import { propertyPath } from '../../core/errors/format';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { ANY_TARGET, checkShape } from '../../core/schema/check-shape';
 import { withoutAbsent } from '../../core/schema/fields-at';
 import { ANYTHING, OBJECT } from '../../core/schema/props';

@@ -1,7 +1,7 @@
 import type { Construct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
-import { refuse } from '../../core/errors/fault';
+import { refuse } from '../../core/errors/diagnostic';
 import { ANY_TARGET, checkShape } from '../../core/schema/check-shape';
 import { givenProps } from '../../core/schema/props';
 import { oneOf } from '../../core/schema/shape';

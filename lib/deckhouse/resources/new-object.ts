@@ -1,5 +1,5 @@
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { KvorumError } from '../../core/errors/error';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { isError } from '../../core/schema/check-shape';
 import { literalSecretFaults } from '../../core/secrets/secret-fields';
 import type { FieldValues, KindTable } from '../kinds/kind';

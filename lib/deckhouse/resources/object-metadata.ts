@@ -1,7 +1,7 @@
 import { CORE } from '../../core/errors/codes';
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { typeName } from '../../core/errors/format';
 import { onceFor } from '../../core/once-for';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { checkShape, isPlain } from '../../core/schema/check-shape';
 import type { AnyField, AnyShape } from '../../core/schema/shape';
 import { json, list, map, optional, text } from '../../core/schema/shape';

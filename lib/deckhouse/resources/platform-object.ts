@@ -4,10 +4,10 @@ import type { Construct, IConstruct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
 import { CORE } from '../../core/errors/codes';
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { joinErrors, KvorumError, raise } from '../../core/errors/error';
 import { hasMark } from '../../core/mark';
 import { renderedManifest } from '../../core/output/rendered';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import type { GuardedField } from '../../core/schema/guarded-fields';
 import { guardedFields } from '../../core/schema/guarded-fields';
 import { givenProps } from '../../core/schema/props';

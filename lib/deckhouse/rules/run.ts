@@ -1,10 +1,10 @@
 import type { IConstruct } from 'constructs';
 
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { KvorumError } from '../../core/errors/error';
 import type { Finding } from '../../core/errors/finding';
 import { Findings } from '../../core/errors/findings';
 import { onceFor } from '../../core/once-for';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { isError, isUnresolved } from '../../core/schema/check-shape';
 import { SecretValue } from '../../core/secrets/secret-value';
 import { isMarked } from '../../topology/cluster-mark';

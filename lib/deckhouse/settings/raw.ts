@@ -1,6 +1,7 @@
 import { CORE } from '../../core/errors/codes';
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
-import type { ShapeFault, Target } from '../../core/schema/check-shape';
+import type { Target } from '../../core/schema/check-shape';
 import { checkShape } from '../../core/schema/check-shape';
 import type { AnyField, AnyShape, ObjectShape } from '../../core/schema/shape';
 import { flag, map, optional, text } from '../../core/schema/shape';

@@ -1,4 +1,4 @@
-import type { ShapeFault } from '../../core/schema/check-shape';
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { checkShape, isError, isPlain } from '../../core/schema/check-shape';
 import { fieldAt } from '../../core/schema/fields-at';
 import { wrapSecrets } from '../../core/secrets/secret-fields';

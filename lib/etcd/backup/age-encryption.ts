@@ -1,7 +1,7 @@
 import { CORE } from '../../core/errors/codes';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault } from '../../core/errors/diagnostic';
 import { KvorumError, raise } from '../../core/errors/error';
-import { fault } from '../../core/errors/fault';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { LABEL_PATTERN, SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
 import { checkedProps, readProps } from '../../core/schema/props';
 import type { Shape } from '../../core/schema/shape';

@@ -2,9 +2,9 @@ import type { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { Findings } from '../../core/errors/findings';
 import { show } from '../../core/errors/format';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { checkedProps, readProps } from '../../core/schema/props';
 import { ETCD } from '../codes';
 import { etcdImageFaults, warnOfPatch } from '../image';

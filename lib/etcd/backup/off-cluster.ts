@@ -1,4 +1,4 @@
-import type { ShapeFault } from '../../core/schema/check-shape';
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import type { Shape } from '../../core/schema/shape';
 import { instance, integer, object, optional, required } from '../../core/schema/shape';
 import { imageFaults } from '../image';

@@ -2,10 +2,10 @@ import { toYaml } from '../../core/output/yaml';
 import type { Construct } from 'constructs';
 
 import { CORE } from '../../core/errors/codes';
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { Findings } from '../../core/errors/findings';
 import { show } from '../../core/errors/format';
 import { OutputFile } from '../../core/output/output-file';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { checkedProps } from '../../core/schema/props';
 import { inUrl, isIpAddress, isSameHost } from '../../core/values/host';
 import { REPLICAS } from '../../topology/quorum';

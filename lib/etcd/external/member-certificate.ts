@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 
-import type { ShapeFault } from '../../core/schema/check-shape';
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { isIpAddress, isSameHost } from '../../core/values/host';
 import { ETCD } from '../codes';
 

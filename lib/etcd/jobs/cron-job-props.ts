@@ -1,5 +1,5 @@
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { LABEL_PATTERN, PLAIN_PATH_PATTERN } from '../../core/schema/patterns';
 import type { FieldsOf } from '../../core/schema/shape';
 import { flag, map, object, oneOf, optional, required, text } from '../../core/schema/shape';

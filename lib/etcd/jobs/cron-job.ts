@@ -2,8 +2,8 @@ import { ApiObject } from 'cdk8s';
 import type { Construct } from 'constructs';
 
 import { CORE } from '../../core/errors/codes';
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { closest, show } from '../../core/errors/format';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import type { StringShape } from '../../core/schema/shape';
 import { CronSchedule } from '../../core/values/cron';
 import { Duration } from '../../core/values/duration';

@@ -1,5 +1,5 @@
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/schema/check-shape';
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { ETCD } from '../codes';
 import type { ContainerSpec, VolumeMount } from '../jobs/pod';
 import { hostPath, scriptContainer } from '../jobs/pod';

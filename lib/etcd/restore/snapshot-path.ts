@@ -1,5 +1,5 @@
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { ETCD } from '../codes';
 import type { EtcdRestorePodProps } from './restore-props';
 

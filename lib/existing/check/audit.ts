@@ -1,11 +1,12 @@
 import { AuditPolicy } from '../../audit/policy';
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { fieldAt } from '../../core/schema/fields-at';
 import { checkForDeckhouse } from '../../deckhouse/audit/audit-check';
 import { AUDIT_SECRET } from '../../deckhouse/rules/audit';
 import { AUDIT_IDENTITY } from '../deckhouse-object';
 import type { Inventory } from '../inventory';
 import { embeddedFile } from '../inventory';
-import type { ObjectFault, SourceObject } from '../source-object';
+import type { ObjectPlace, SourceObject } from '../source-object';
 import { SourceText } from '../source-text';
 
 /** The audit policy that an object is, or that it holds as the Secret of Deckhouse. */
@@ -33,7 +34,7 @@ export function policyFaults(
   inventory: Inventory,
   version: string,
   release: string | undefined,
-): readonly ObjectFault[] {
+): readonly ShapeFault<ObjectPlace>[] {
   const kubernetes = `1.${Math.max(OLDEST, Number(version.split('.')[1]))}`;
   const manager = inventory.find('deckhouse.io', 'ModuleConfig/control-plane-manager')?.value;
   const builtInRules = fieldAt(manager, 'spec', 'settings', 'apiserver', 'basicAuditPolicyEnabled') !== false;

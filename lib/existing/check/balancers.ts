@@ -1,14 +1,15 @@
 import { peerFaults } from '../../balancer/existing/keepalived-faults';
 import { readHaproxy } from '../../balancer/existing/read-haproxy';
 import { readKeepalived } from '../../balancer/existing/read-keepalived';
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { EXISTING } from '../codes';
 import type { Inventory } from '../inventory';
 import { secretsInText } from '../secret-text';
-import type { PlacedFault, SourceText } from '../source-text';
+import type { FilePlace, SourceText } from '../source-text';
 
 /** The faults of the configurations of haproxy and keepalived, and the lines that the library cannot judge. */
 export function balancerVerdict(inventory: Inventory): {
-  readonly faults: readonly PlacedFault[];
+  readonly faults: readonly ShapeFault<FilePlace>[];
   readonly leftAlone: readonly string[];
 } {
   const haproxy = inventory.filesOf('haproxy').map((file) => ({ file, read: readHaproxy(file.text) }));
@@ -38,7 +39,7 @@ export function balancerVerdict(inventory: Inventory): {
   };
 }
 
-function passwordFaults(file: SourceText): readonly PlacedFault[] {
+function passwordFaults(file: SourceText): readonly ShapeFault<FilePlace>[] {
   const details = {
     message: 'the file holds a password in plain text',
     fix: 'keep it out of Git: `kvorum import` writes a program that reads it from the environment',

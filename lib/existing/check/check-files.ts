@@ -1,3 +1,4 @@
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { fieldAt } from '../../core/schema/fields-at';
 import { DeckhouseRelease } from '../../deckhouse/release';
 import { typedModule } from '../../deckhouse/settings/raw';
@@ -8,7 +9,7 @@ import { EMBEDDED } from '../inventory';
 import { misspelledKindFaults } from '../misspelled-kinds';
 import { plainSecretFaults } from '../object-secrets';
 import { withoutRepeats } from '../repeated-objects';
-import type { ObjectFault, SourceObject } from '../source-object';
+import type { ObjectPlace, SourceObject } from '../source-object';
 import { policyFaults, policyFileOf } from './audit';
 import type * as Balancers from './balancers';
 import { assumedObjects, objectFaults, treeFaults } from './deckhouse';
@@ -28,7 +29,7 @@ export interface CheckOptions {
 export interface FilesVerdict {
   readonly deckhouse: KnownVersion | undefined;
   readonly kubernetes: KnownVersion;
-  readonly faults: readonly ObjectFault[];
+  readonly faults: readonly ShapeFault<ObjectPlace>[];
   /** The number of objects and configurations that were checked. */
   readonly checked: number;
   /** The objects that the files refer to, and that are taken to exist. */
@@ -134,7 +135,7 @@ export function checkFiles(inventory: Inventory, options: CheckOptions = {}): Fi
   return { deckhouse, kubernetes, faults, checked, assumed, leftAlone };
 }
 
-function podAddressFaults(objects: readonly SourceObject[]): readonly ObjectFault[] {
+function podAddressFaults(objects: readonly SourceObject[]): readonly ShapeFault<ObjectPlace>[] {
   if (objects.length === 0) return [];
   const byValue = new Map(objects.map((object) => [object.value, object]));
   return kubeadm()

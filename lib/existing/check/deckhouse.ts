@@ -3,19 +3,25 @@ import { basename } from 'node:path';
 import type { IConstruct } from 'constructs';
 import { RootConstruct } from 'constructs';
 
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { onceFor } from '../../core/once-for';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { isError } from '../../core/schema/check-shape';
 import type { Fields } from '../../core/schema/fields-at';
 import type { DeckhouseRelease } from '../../deckhouse/release';
 import { judge, judgeCluster } from '../../deckhouse/rules/apply-rules';
-import { POLICY_IS_READ_STRICTLY, POLICY_STARTS_THE_SERVER } from '../../deckhouse/rules/audit';
+import { ENABLED_POLICY_EXISTS, POLICY_IS_ENABLED, POLICY_IS_READ_STRICTLY, POLICY_STARTS_THE_SERVER } from '../../deckhouse/rules/audit';
 import type { ObjectView } from '../../deckhouse/rules/engine/object-view';
 import { objectView } from '../../deckhouse/rules/engine/object-view';
 import type { RenderedObject } from '../../deckhouse/rules/engine/rendered-object';
 import { RenderedTree } from '../../deckhouse/rules/engine/rendered-tree';
+import { GROUPS_OF_CONFIGURATION_EXIST, SELECTED_GROUPS_EXIST } from '../../deckhouse/rules/nodes/node-configuration';
+import { INSTANCE_CLASS_EXISTS } from '../../deckhouse/rules/nodes/node-group-tree';
+import { CREDENTIALS_EXIST } from '../../deckhouse/rules/nodes/static-instances';
 import { AUDIT_IDENTITY, describingRelease, missingObjects, tableFaults } from '../deckhouse-object';
-import type { ObjectFault, SourceObject } from '../source-object';
+import type { ObjectPlace, SourceObject } from '../source-object';
+
+/** The rules that report a missing object. Their usual fix names a construct, which files do not have. */
+const REFERENCE_RULES = [ENABLED_POLICY_EXISTS, POLICY_IS_ENABLED, GROUPS_OF_CONFIGURATION_EXIST, SELECTED_GROUPS_EXIST, INSTANCE_CLASS_EXISTS, CREDENTIALS_EXIST];
 
 /** The faults of one object: by its table, or else by the rules about single objects. */
 export function objectFaults(
@@ -52,7 +58,7 @@ export function treeFaults(
   objects: readonly SourceObject[],
   release: DeckhouseRelease,
   existing: readonly string[],
-): readonly ObjectFault[] {
+): readonly ShapeFault<ObjectPlace>[] {
   const byScope = new Map<IConstruct, SourceObject>();
   const others = new Set(existing);
   const sound = objects.flatMap((object): readonly RenderedObject<Fields>[] => {
@@ -70,13 +76,10 @@ export function treeFaults(
   });
   if (sound.length === 0) return [];
   const tree = new RenderedTree(sound[0]!.scope, sound, { objects: others, nodeAddresses: new Set(), hosts: [] });
-  // A document of dhctl with faults of its own is not missing.
-  const faulty = [...others].filter((identity) => !identity.includes('/'));
   return judgeCluster(tree)
-    .filter(({ details }) => !faulty.some((kind) => details.message.includes(`no ${kind}`)))
     .filter(({ type }) => !OF_POLICY.includes(type))
     .map(({ type, scope, details }) => {
-      const isReference = (details.fix ?? type.fix)?.includes('ExistingObjects') === true;
+      const isReference = REFERENCE_RULES.some(({ finding }) => finding.code === type.code);
       const fix = 'correct or add the object that is missing; if only the cluster has it, pass --exists KIND/NAME';
       return byScope.get(scope)!.placed({ type, details: isReference ? { ...details, fix } : details });
     });

@@ -1,12 +1,13 @@
 import { dirname } from 'node:path';
 
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { transpile } from '../../machine/butane/transpile';
 import { checkInput, verdictOn } from '../../machine/ignition/checked-input';
 import { EXISTING } from '../codes';
-import type { PlacedFault, SourceText } from '../source-text';
+import type { FilePlace, SourceText } from '../source-text';
 
 /** What Butane and Ignition find in a config. Local files of Butane are looked for beside it. */
-export function machineConfigFaults(file: SourceText, format: 'butane' | 'ignition'): readonly PlacedFault[] {
+export function machineConfigFaults(file: SourceText, format: 'butane' | 'ignition'): readonly ShapeFault<FilePlace>[] {
   const content = Buffer.from(file.input.content);
   const { report, failure } =
     format === 'butane'
@@ -16,7 +17,7 @@ export function machineConfigFaults(file: SourceText, format: 'butane' | 'igniti
     const [start, end] = indices![1]!;
     file.hide({ start, end });
   }
-  const faults = report.entries.map(({ type, level, message, path, line = 1, column = 1 }): PlacedFault => ({
+  const faults = report.entries.map(({ type, level, message, path, line = 1, column = 1 }): ShapeFault<FilePlace> => ({
     type: { ...type, level: level === 'error' ? 'error' : 'warning' },
     details: { message, ...(path !== '' && { property: path }) },
     file,

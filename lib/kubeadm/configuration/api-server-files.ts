@@ -1,8 +1,8 @@
 import { posix } from 'node:path';
 
 import { readSource } from '../../audit/reader/source';
-import { fault } from '../../core/errors/fault';
-import type { ShapeFault } from '../../core/schema/check-shape';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault } from '../../core/errors/diagnostic';
 import type { SecretValue } from '../../core/secrets/secret-value';
 import type { SourceNode } from '../../yaml/kubernetes/node';
 import { CLUSTER } from '../cluster-codes';

@@ -1,6 +1,6 @@
-import { fault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault } from '../../core/errors/diagnostic';
 import { closest } from '../../core/errors/format';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import type { TextPattern } from '../../core/schema/patterns';
 import { GO_DURATION_FORM } from '../../core/values/duration';
 import { etcdOfKubernetes } from '../../etcd/of-kubernetes';

@@ -1,10 +1,10 @@
 import type { Construct } from 'constructs';
 
 import { CORE } from '../../core/errors/codes';
-import { refuse } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { refuse } from '../../core/errors/diagnostic';
 import { OutputFile } from '../../core/output/output-file';
 import { toYaml } from '../../core/output/yaml';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { ANY_TARGET, checkShape } from '../../core/schema/check-shape';
 import { ANY_LABEL } from '../../core/schema/patterns';
 import { givenProps, LIST, TEXT } from '../../core/schema/props';

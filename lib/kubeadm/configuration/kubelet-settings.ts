@@ -1,5 +1,5 @@
-import { fault } from '../../core/errors/fault';
-import type { ShapeFault } from '../../core/schema/check-shape';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault } from '../../core/errors/diagnostic';
 import { ANY_TARGET, checkShape } from '../../core/schema/check-shape';
 import { Duration } from '../../core/values/duration';
 import type { NodeOptions } from '../../topology/host';

@@ -1,5 +1,5 @@
-import { fault } from '../../core/errors/fault';
-import type { ShapeFault } from '../../core/schema/check-shape';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault } from '../../core/errors/diagnostic';
 import { CLUSTER } from '../cluster-codes';
 
 const STABLE = 'apiserver.config.k8s.io/v1';

@@ -1,6 +1,6 @@
-import { fault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault } from '../../core/errors/diagnostic';
 import { closest } from '../../core/errors/format';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { CLUSTER } from '../cluster-codes';
 import type { KubeadmExtraArgs } from '../kubeadm-props';
 import { COMPONENT_FLAGS } from '../kubernetes/component-flags';

@@ -1,6 +1,6 @@
 import { CORE } from '../../core/errors/codes';
-import { fault } from '../../core/errors/fault';
-import type { ShapeFault } from '../../core/schema/check-shape';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault } from '../../core/errors/diagnostic';
 import { ANY_TARGET, checkShape } from '../../core/schema/check-shape';
 import type { Fields } from '../../core/schema/fields-at';
 import { fieldsAt, itemsAt, stringAt } from '../../core/schema/fields-at';

@@ -1,11 +1,11 @@
 import { posix } from 'node:path';
 
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault, refuse } from '../../core/errors/diagnostic';
 import type { FindingDetails } from '../../core/errors/error';
-import { fault, refuse } from '../../core/errors/fault';
 import { Findings } from '../../core/errors/findings';
 import { OutputFile } from '../../core/output/output-file';
 import { toYaml } from '../../core/output/yaml';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { checkedProps } from '../../core/schema/props';
 import { object } from '../../core/schema/shape';
 import type { ClusterContext } from '../../roles/cluster-context';

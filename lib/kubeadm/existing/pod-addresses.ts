@@ -1,5 +1,5 @@
-import { fault } from '../../core/errors/fault';
-import type { ShapeFault } from '../../core/schema/check-shape';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault } from '../../core/errors/diagnostic';
 import type { Fields } from '../../core/schema/fields-at';
 import { stringAt } from '../../core/schema/fields-at';
 import { Cidr } from '../../core/values/ip';

@@ -1,5 +1,5 @@
-import { fault } from '../../core/errors/fault';
-import type { ShapeFault } from '../../core/schema/check-shape';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault } from '../../core/errors/diagnostic';
 import type { MachineConfig } from '../../machine/config/machine-config';
 import type { MachineOs } from '../../machine/config/machine-os';
 import { isAtLeast } from '../../machine/schema/ignition-release';

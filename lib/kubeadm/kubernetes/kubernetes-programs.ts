@@ -1,5 +1,5 @@
-import { fault, refuse } from '../../core/errors/fault';
-import type { ShapeFault } from '../../core/schema/check-shape';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault, refuse } from '../../core/errors/diagnostic';
 import { checkedProps } from '../../core/schema/props';
 import type { Shape } from '../../core/schema/shape';
 import { instance, object, optional, required, text } from '../../core/schema/shape';

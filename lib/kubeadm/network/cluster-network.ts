@@ -1,7 +1,7 @@
 import type { Chart } from 'cdk8s';
 
 import { CORE } from '../../core/errors/codes';
-import { fault, refuse } from '../../core/errors/fault';
+import { fault, refuse } from '../../core/errors/diagnostic';
 import { typeName } from '../../core/errors/type-name';
 import { hasMark } from '../../core/mark';
 import { PLAIN_PATH_PATTERN } from '../../core/schema/patterns';

@@ -1,10 +1,10 @@
 import { Chart } from 'cdk8s';
 
 import { CORE } from '../../core/errors/codes';
-import { fault, refuse } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault, refuse } from '../../core/errors/diagnostic';
 import { typeName } from '../../core/errors/type-name';
 import { streamText } from '../../core/output/yaml';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { holdsPlaceholder, withPlaceholders } from '../../core/secrets/secret-value';
 import { CLUSTER } from '../cluster-codes';
 import { HOST } from '../host-codes';

@@ -1,5 +1,5 @@
-import { fault, patternFault } from '../../core/errors/fault';
-import type { ShapeFault } from '../../core/schema/check-shape';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault, patternFault } from '../../core/errors/diagnostic';
 import { Cidr } from '../../core/values/ip';
 import { CLUSTER } from '../cluster-codes';
 import type { ClusterPlan } from '../cluster-plan';

@@ -1,5 +1,5 @@
-import { fault } from '../../core/errors/fault';
-import type { ShapeFault } from '../../core/schema/check-shape';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault } from '../../core/errors/diagnostic';
 import { checkedProps } from '../../core/schema/props';
 import type { Shape } from '../../core/schema/shape';
 import { instance } from '../../core/schema/shape';

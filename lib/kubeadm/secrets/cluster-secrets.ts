@@ -1,7 +1,7 @@
 import { normalize } from 'node:path/posix';
 
 import { CORE } from '../../core/errors/codes';
-import { fault, refuse } from '../../core/errors/fault';
+import { fault, refuse } from '../../core/errors/diagnostic';
 import { show, typeName } from '../../core/errors/format';
 import type { Shape } from '../../core/schema/shape';
 import { instance } from '../../core/schema/shape';

@@ -1,5 +1,5 @@
 import { CORE } from '../../core/errors/codes';
-import { fault, refuse } from '../../core/errors/fault';
+import { fault, refuse } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
 import { decodeAsItIs } from '../../yaml/bytes';
 import { check } from '../ignition/check';

@@ -1,6 +1,6 @@
-import { fault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault } from '../../core/errors/diagnostic';
 import { toYaml } from '../../core/output/yaml';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { holdsPlaceholder } from '../../core/secrets/secret-value';
 import type { ButaneConfig, ButaneUser } from '../butane/config';
 import { INSTALLER } from '../codes/installer';

@@ -1,5 +1,5 @@
-import { fault } from '../../core/errors/fault';
-import type { ShapeFault } from '../../core/schema/check-shape';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault } from '../../core/errors/diagnostic';
 import { instance, object, oneOf, optional, required, text } from '../../core/schema/shape';
 import { INSTALLER } from '../codes/installer';
 import { NODE_NAME_PATTERN } from '../entries/patterns';

@@ -2,9 +2,10 @@ import { Construct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
 import { CORE } from '../../core/errors/codes';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault, refuse } from '../../core/errors/diagnostic';
 import type { FindingDetails } from '../../core/errors/error';
 import { KvorumError, raise } from '../../core/errors/error';
-import { fault, refuse } from '../../core/errors/fault';
 import type { Finding } from '../../core/errors/finding';
 import type { FindingType } from '../../core/errors/finding-type';
 import { Findings } from '../../core/errors/findings';
@@ -30,7 +31,6 @@ import type { MachineConfigProps } from './machine-config-props';
 import { ignitionOnlyFaults, MACHINE_CONFIG_PROPS } from './machine-config-props';
 import type { MachineOs } from './machine-os';
 import { MachineOutput } from './machine-output';
-import type { PartFinding } from './part-collection';
 import { PartCollection } from './part-collection';
 import type { PlatformLimit } from './platform';
 import { PLATFORM_LIMITS } from './platform';
@@ -288,7 +288,7 @@ export class MachineConfig extends Construct implements IMachine {
     this.additions++;
   }
 
-  private report(findings: readonly PartFinding[]): void {
+  private report(findings: readonly ShapeFault[]): void {
     for (const { type, details } of findings) Findings.of(this).report(type, details);
   }
 

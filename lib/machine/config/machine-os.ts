@@ -1,8 +1,8 @@
 import { CORE } from '../../core/errors/codes';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault, refuse } from '../../core/errors/diagnostic';
 import { KvorumError, raise } from '../../core/errors/error';
-import { fault, refuse } from '../../core/errors/fault';
 import { hasMark } from '../../core/mark';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import type { TextPattern } from '../../core/schema/patterns';
 import { USER_NAME_PATTERN } from '../../core/schema/patterns';
 import { checkedProps } from '../../core/schema/props';

@@ -1,7 +1,6 @@
-import type { FindingDetails } from '../../core/errors/error';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault, refuse } from '../../core/errors/diagnostic';
 import { joinErrors, KvorumError, raise } from '../../core/errors/error';
-import { fault, refuse } from '../../core/errors/fault';
-import type { FindingType } from '../../core/errors/finding-type';
 import { typeName } from '../../core/errors/format';
 import { LABEL_PATTERN } from '../../core/schema/patterns';
 import { MACHINE } from '../codes/machine';
@@ -10,12 +9,6 @@ import { PartRecorder } from '../entries/recorder';
 import type { IMachinePart } from './machine';
 import type { MachineOs } from './machine-os';
 import { recordedPart } from './shared-parts';
-
-/** A finding that a part has reported. */
-export interface PartFinding {
-  readonly type: FindingType;
-  readonly details: FindingDetails;
-}
 
 /** The parts of a machine and all that they have added to it. */
 export class PartCollection {
@@ -42,7 +35,7 @@ export class PartCollection {
    *
    * @returns The findings that it reported.
    */
-  public add(part: IMachinePart): readonly PartFinding[] {
+  public add(part: IMachinePart): readonly ShapeFault[] {
     const { name, bind } = (part ?? {}) as Partial<IMachinePart>;
     if (typeof bind !== 'function' || typeof name !== 'string' || !LABEL_PATTERN.pattern.test(name)) {
       const more = { given: typeName(part), allowed: `an object with bind and a name: ${LABEL_PATTERN.form}` };
@@ -61,7 +54,7 @@ export class PartCollection {
   }
 
   /** Like `add`, for entries of the machine itself. */
-  public addOwn(action: (recorder: PartRecorder) => void): readonly PartFinding[] {
+  public addOwn(action: (recorder: PartRecorder) => void): readonly ShapeFault[] {
     return this.take(this.record(this.path, action));
   }
 
@@ -77,7 +70,7 @@ export class PartCollection {
     return recorder;
   }
 
-  private take({ entries, findings }: PartRecorder): readonly PartFinding[] {
+  private take({ entries, findings }: PartRecorder): readonly ShapeFault[] {
     refuse(this.path, this.entries.add(entries));
     return findings;
   }

@@ -1,8 +1,8 @@
 import { CORE } from '../../core/errors/codes';
-import { fault, refuse } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault, refuse } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
 import { hasMark } from '../../core/mark';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { PATH_PATTERN } from './patterns';
 
 const BLOCK_DEVICE = Symbol.for('kvorum/BlockDevice');

@@ -1,5 +1,5 @@
 import { CORE } from '../../core/errors/codes';
-import { fault, refuse } from '../../core/errors/fault';
+import { fault, refuse } from '../../core/errors/diagnostic';
 import { typeName } from '../../core/errors/format';
 import { documentText } from '../../core/output/yaml';
 import { isPlain } from '../../core/schema/check-shape';

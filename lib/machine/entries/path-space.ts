@@ -1,5 +1,5 @@
-import { fault } from '../../core/errors/fault';
-import type { ShapeFault } from '../../core/schema/check-shape';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault } from '../../core/errors/diagnostic';
 import { isPlain } from '../../core/schema/check-shape';
 import { MACHINE } from '../codes/machine';
 import type { EntryKind, MergedEntry } from './entry';

@@ -1,9 +1,9 @@
 import { CORE } from '../../core/errors/codes';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault, refuse } from '../../core/errors/diagnostic';
 import type { FindingDetails } from '../../core/errors/error';
-import { fault, refuse } from '../../core/errors/fault';
 import type { FindingType } from '../../core/errors/finding-type';
 import { typeName } from '../../core/errors/format';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { isPlain } from '../../core/schema/check-shape';
 import { HOST_NAME_PATTERN } from '../../core/schema/patterns';
 import { checkedProps } from '../../core/schema/props';

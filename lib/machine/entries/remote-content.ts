@@ -1,10 +1,10 @@
 import { CORE } from '../../core/errors/codes';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault } from '../../core/errors/diagnostic';
 import type { FindingDetails } from '../../core/errors/error';
-import { fault } from '../../core/errors/fault';
 import type { FindingType } from '../../core/errors/finding-type';
 import { show } from '../../core/errors/format';
 import { hasMark } from '../../core/mark';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { checkedProps } from '../../core/schema/props';
 import type { Shape } from '../../core/schema/shape';
 import { atMostOneOf, either, instance, map, object, oneOf, optional, required, text } from '../../core/schema/shape';

@@ -1,6 +1,6 @@
 import { CORE } from '../../core/errors/codes';
-import { fault } from '../../core/errors/fault';
-import type { ShapeFault } from '../../core/schema/check-shape';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault } from '../../core/errors/diagnostic';
 import type { TextPattern } from '../../core/schema/patterns';
 import { PLAIN_PATH_PATTERN, USER_NAME_PATTERN } from '../../core/schema/patterns';
 import { checkedProps } from '../../core/schema/props';

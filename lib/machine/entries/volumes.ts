@@ -1,6 +1,6 @@
-import { fault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { checkedProps } from '../../core/schema/props';
 import type { FieldsOf } from '../../core/schema/shape';
 import { flag, integer, list, object, oneOf, optional, required, text } from '../../core/schema/shape';

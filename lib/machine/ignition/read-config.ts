@@ -1,4 +1,4 @@
-import { decodeLoosely } from '../../yaml/bytes';
+import { decodeLoosely, startsWithMark } from '../../yaml/bytes';
 import type { JsonToken } from '../../yaml/json-tokens';
 import { JsonTokens, NotJson } from '../../yaml/json-tokens';
 import type { RawNode } from '../../yaml/node';
@@ -23,7 +23,7 @@ export interface JsonDocument {
 export function readDocument(input: string | Uint8Array): JsonDocument {
   const bytes = typeof input === 'string' ? undefined : input;
   // A byte order mark is a fault, and is not skipped.
-  const text = bytes === undefined ? (input as string) : `${hasMark(bytes) ? '\ufeff' : ''}${decodeLoosely8(bytes)}`;
+  const text = bytes === undefined ? (input as string) : `${startsWithMark(bytes) ? '\ufeff' : ''}${decodeLoosely8(bytes)}`;
   const nothing = new RawScalar('null', 'plain', '', 0, 0);
   try {
     return { text, root: readJson(text), fault: undefined, faultAt: 0 };
@@ -34,10 +34,6 @@ export function readDocument(input: string | Uint8Array): JsonDocument {
     const faultAt = Math.max(0, decodeLoosely8(whole.subarray(0, fault.offset)).length - 1);
     return { text, root: nothing, fault: fault.message, faultAt };
   }
-}
-
-function hasMark(bytes: Uint8Array): boolean {
-  return bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf;
 }
 
 // JSON is UTF-8 whatever its first bytes look like.

@@ -1,7 +1,7 @@
 import { CORE } from '../../core/errors/codes';
-import { fault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { LABEL_PATTERN, PLAIN_PATH_PATTERN, UNIT_NAME_PATTERN } from '../../core/schema/patterns';
 import { checkedProps } from '../../core/schema/props';
 import { flag, list, object, oneOf, optional, required, text } from '../../core/schema/shape';

@@ -2,7 +2,7 @@ import type { Stats } from 'node:fs';
 import { lstatSync, readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { fault, refuse } from '../../core/errors/fault';
+import { fault, refuse } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
 import { FileContent } from '../../core/output/output-file';
 import { LABEL_PATTERN } from '../../core/schema/patterns';

@@ -1,4 +1,4 @@
-import { patternFault, refuse } from '../../core/errors/fault';
+import { patternFault, refuse } from '../../core/errors/diagnostic';
 import { LABEL_PATTERN } from '../../core/schema/patterns';
 import { checkedProps, FLAG, givenProps, TEXT } from '../../core/schema/props';
 import { object } from '../../core/schema/shape';

@@ -1,4 +1,4 @@
-import { patternFault, refuse } from '../../core/errors/fault';
+import { patternFault, refuse } from '../../core/errors/diagnostic';
 import { LABEL_PATTERN } from '../../core/schema/patterns';
 import type { IMachine, IMachinePart } from '../config/machine';
 import { BlockDevice } from '../entries/block-device';

@@ -1,7 +1,7 @@
 import { CORE } from '../../core/errors/codes';
-import { fault, refuse } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault, refuse } from '../../core/errors/diagnostic';
 import { closest, show } from '../../core/errors/format';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { checkedProps, OBJECT } from '../../core/schema/props';
 import { either, flag, integer, list, map, object, optional, required, text } from '../../core/schema/shape';
 import { LINE_PATTERN } from '../../systemd/directives';

@@ -9,6 +9,7 @@ import type { GuardedField } from '../../core/schema/guarded-fields';
 import { guardedFields } from '../../core/schema/guarded-fields';
 import type { ObjectShape } from '../../core/schema/shape';
 import { literalSecrets } from '../../core/secrets/secret-fields';
+import { mayHoldSecret } from '../../core/secrets/secret-names';
 import { holdsPlaceholder } from '../../core/secrets/secret-value';
 import { DECKHOUSE_EFFECTS } from '../../deckhouse/changes/field-effects';
 import { objectVerdict } from '../../deckhouse/changes/object-effects';
@@ -16,10 +17,6 @@ import { KINDS } from '../../deckhouse/kinds';
 import { secretShape } from '../../deckhouse/kinds/kind';
 import type { ClusterObject } from '../system/kubectl';
 import { declaredPart } from './applied-object';
-
-/** No table says what is secret in other kinds, and the output ends up in the logs of pipelines. */
-const SOUNDS_SECRET =
-  /passw|secret|token|credential|licen[cs]e|(?:private|access|api)[-_]?key|\benv\b|:\/\/[^/@]{1,200}@/i;
 
 const NO_TABLE: ObjectShape = { type: 'object', fields: {} };
 
@@ -38,7 +35,7 @@ export function fieldChanges(key: string, manifest: ClusterObject, live: Cluster
       const isSecret =
         manifest.kind === 'Secret' ||
         holdsPlaceholder(text) ||
-        SOUNDS_SECRET.test(text) ||
+        mayHoldSecret(text) ||
         secrets.some((secret) => text.includes(secret));
       const verdict = (isWithin(property, 'metadata') ? undefined : whole) ?? effectAt(property, liveFields, appliedFields);
       return { ...aboutObject(key), property, ...(isSecret ? {} : values), ...verdict };

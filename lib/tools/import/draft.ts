@@ -1,5 +1,6 @@
 import { basename } from 'node:path';
 
+import type { ShapeFault } from '../../core/errors/diagnostic';
 import { isAcknowledgeable } from '../../core/errors/finding-type';
 import type { Fields } from '../../core/schema/fields-at';
 import { omitting } from '../../core/schema/fields-at';
@@ -9,7 +10,7 @@ import type { FilesVerdict } from '../../existing/check/check-files';
 import type { Inventory } from '../../existing/inventory';
 import { mapSecrets, secretsOfObject } from '../../existing/object-secrets';
 import { referenceTo, secretsInText, variableName, variablesIn } from '../../existing/secret-text';
-import type { ObjectFault, SourceObject } from '../../existing/source-object';
+import type { ObjectPlace, SourceObject } from '../../existing/source-object';
 import type { SourceText } from '../../existing/source-text';
 import type { ExistingHost } from '../../roles/existing-hosts-props';
 import type { Span } from '../../yaml/node';
@@ -70,7 +71,7 @@ export class Draft {
   }
 
   /** The first error for which a synth would refuse an object. */
-  public refusalOf(object: SourceObject): ObjectFault | undefined {
+  public refusalOf(object: SourceObject): ShapeFault<ObjectPlace> | undefined {
     return this.input.verdict.faults.find((one) => one.object === object && !isAcknowledgeable(one.type));
   }
 

@@ -1,10 +1,10 @@
 import type { Construct, IConstruct } from 'constructs';
 
 import { isAttached } from '../../core/construct-path';
-import { fault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault } from '../../core/errors/diagnostic';
 import { Findings } from '../../core/errors/findings';
 import { onceFor } from '../../core/once-for';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { isPlain } from '../../core/schema/type-guards';
 import { RESOURCE } from '../codes';
 

@@ -1,5 +1,5 @@
-import { fault } from '../../core/errors/fault';
-import type { ShapeFault } from '../../core/schema/check-shape';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault } from '../../core/errors/diagnostic';
 import { SecretValue } from '../../core/secrets/secret-value';
 import { validateLogins } from '../../machine/cloud-init/user-data';
 import type { ClusterContext } from '../../roles/cluster-context';

@@ -1,9 +1,9 @@
 import { Construct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
-import { fault } from '../../core/errors/fault';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault } from '../../core/errors/diagnostic';
 import { orRollback } from '../../core/errors/rollback';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { checkedProps } from '../../core/schema/props';
 import { integer, list, map, object, optional, required, text } from '../../core/schema/shape';
 import { IPV4_FORM } from '../../core/values/ip';

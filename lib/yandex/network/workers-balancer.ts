@@ -1,8 +1,8 @@
 import type { Construct } from 'constructs';
 
 import { CORE } from '../../core/errors/codes';
-import { fault } from '../../core/errors/fault';
-import type { ShapeFault } from '../../core/schema/check-shape';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault } from '../../core/errors/diagnostic';
 import { integer, list, object, optional, required, text } from '../../core/schema/shape';
 import { IPV4_FORM, NETWORK_FORM } from '../../core/values/ip';
 import { setStateAddress } from '../../terraform/state-address';

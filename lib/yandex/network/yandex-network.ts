@@ -1,10 +1,10 @@
 import { Construct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
+import type { ShapeFault } from '../../core/errors/diagnostic';
+import { fault } from '../../core/errors/diagnostic';
 import { KvorumError, raise } from '../../core/errors/error';
-import { fault } from '../../core/errors/fault';
 import { orRollback } from '../../core/errors/rollback';
-import type { ShapeFault } from '../../core/schema/check-shape';
 import { checkedProps } from '../../core/schema/props';
 import { flag, list, map, object, oneOf, optional, required, text } from '../../core/schema/shape';
 import { Cidr } from '../../core/values/ip';

@@ -1,5 +1,5 @@
 import { CORE } from '../../../core/errors/codes';
-import type { ShapeFault } from '../../../core/schema/check-shape';
+import type { ShapeFault } from '../../../core/errors/diagnostic';
 import { isUnresolved } from '../../../core/schema/check-shape';
 import { ANY_LABEL_PATTERN, KUBERNETES_SUBDOMAIN_PATTERN } from '../../../core/schema/patterns';
 import type { FieldsOf } from '../../../core/schema/shape';

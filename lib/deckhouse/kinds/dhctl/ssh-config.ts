@@ -1,5 +1,5 @@
 import { CORE } from '../../../core/errors/codes';
-import type { ShapeFault } from '../../../core/schema/check-shape';
+import type { ShapeFault } from '../../../core/errors/diagnostic';
 import { SSH_HOST_PATTERN, USER_NAME_PATTERN } from '../../../core/schema/patterns';
 import type { FieldsOf } from '../../../core/schema/shape';
 import { flag, integer, list, object, optional, required, secret, text } from '../../../core/schema/shape';

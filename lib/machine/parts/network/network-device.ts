@@ -1,8 +1,8 @@
 import { CORE } from '../../../core/errors/codes';
-import { fault } from '../../../core/errors/fault';
+import type { ShapeFault } from '../../../core/errors/diagnostic';
+import { fault } from '../../../core/errors/diagnostic';
 import { show } from '../../../core/errors/format';
 import { hasMark } from '../../../core/mark';
-import type { ShapeFault } from '../../../core/schema/check-shape';
 import { checkedProps } from '../../../core/schema/props';
 import type { Shape } from '../../../core/schema/shape';
 import { either, flag, instance, integer, list, object, oneOf, optional, required, text } from '../../../core/schema/shape';

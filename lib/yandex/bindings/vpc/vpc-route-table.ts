@@ -1,8 +1,8 @@
 import type { IResolvable } from 'cdktf';
 import type { Construct } from 'constructs';
 
-import { fault } from '../../../core/errors/fault';
-import type { ShapeFault } from '../../../core/schema/check-shape';
+import type { ShapeFault } from '../../../core/errors/diagnostic';
+import { fault } from '../../../core/errors/diagnostic';
 import { exactlyOneOf, object, optional, required, text } from '../../../core/schema/shape';
 import { isPlain } from '../../../core/schema/type-guards';
 import { IPV4_FORM, NETWORK_FORM } from '../../../core/values/ip';

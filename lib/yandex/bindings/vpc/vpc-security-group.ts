@@ -1,7 +1,7 @@
 import type { IResolvable } from 'cdktf';
 import type { Construct } from 'constructs';
 
-import type { ShapeFault } from '../../../core/schema/check-shape';
+import type { ShapeFault } from '../../../core/errors/diagnostic';
 import { object, optional, required } from '../../../core/schema/shape';
 import { isPlain } from '../../../core/schema/type-guards';
 import type { OwnProperties } from '../../../terraform/check-config';

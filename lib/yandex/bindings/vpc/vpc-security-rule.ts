@@ -1,5 +1,5 @@
-import { fault } from '../../../core/errors/fault';
-import type { ShapeFault } from '../../../core/schema/check-shape';
+import type { ShapeFault } from '../../../core/errors/diagnostic';
+import { fault } from '../../../core/errors/diagnostic';
 import type { FieldChoice } from '../../../core/schema/shape';
 import { atMostOneOf, exactlyOneOf, integer, list, oneOf, optional, text } from '../../../core/schema/shape';
 import { NETWORK_FORM } from '../../../core/values/ip';

@@ -1,7 +1,7 @@
 import type { Construct } from 'constructs';
 
-import { fault } from '../../../core/errors/fault';
-import type { ShapeFault } from '../../../core/schema/check-shape';
+import type { ShapeFault } from '../../../core/errors/diagnostic';
+import { fault } from '../../../core/errors/diagnostic';
 import { list, object, optional, required, text } from '../../../core/schema/shape';
 import { Cidr, IPV4_FORM, NETWORK_FORM } from '../../../core/values/ip';
 import type { Judged, OwnProperties } from '../../../terraform/check-config';

@@ -1,13 +1,23 @@
 import type { IConstruct } from 'constructs';
 
-import type { ShapeFault } from '../schema/check-shape';
 import { CORE } from './codes';
 import type { FindingDetails } from './error';
 import { joinErrors, KvorumError, raise } from './error';
 import type { FindingType } from './finding-type';
 import { show } from './format';
 
-/** A fault of a property. */
+/**
+ * A problem in an input: its code and its details. `Place` adds where it is, for inputs that are files. In a program, a diagnostic
+ * becomes a `Finding` or a `KvorumError` once its construct is known.
+ */
+export type ShapeFault<Place = unknown> = Place & {
+  readonly type: FindingType;
+  readonly details: FindingDetails;
+  /** Whether the name of the property is wrong, and not its value. */
+  readonly isAboutKey?: boolean;
+};
+
+/** Creates a diagnostic for a property. */
 export function fault(
   type: FindingType,
   property: string,
