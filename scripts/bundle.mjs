@@ -119,7 +119,7 @@ const large = ['lib/cli/commands/explain.ts', CHECK, 'lib/cli/commands/import.ts
 large.push(
   'lib/existing/check/balancers.ts',
   'lib/existing/check/machine-configs.ts',
-  'lib/kubeadm/existing/document-faults.ts',
+  'lib/kubeadm/existing/validate-document.ts',
 );
 const command = await build({
   ...options,

@@ -18,7 +18,7 @@ export function commandPage(): Readonly<Record<string, string>> {
     '',
     '| code | when |',
     '|---|---|',
-    ...Object.entries(EXIT_CODES).map(([name, says]) => `| ${EXIT[name as keyof typeof EXIT]} | ${says} |`),
+    ...Object.entries(EXIT_CODES).map(([name, description]) => `| ${EXIT[name as keyof typeof EXIT]} | ${description} |`),
     '',
     '`kvorum butane` ends as butane does: 0, 1 for a config that is refused, 2 for wrong usage.',
     '',
@@ -36,6 +36,6 @@ function commandLines(name: string, command: Command): readonly string[] {
 
 function options(all: Command['options']): readonly string[] {
   if (Object.keys(all).length === 0) return [];
-  const rows = optionRows(all).map(([option, says]) => `| \`${option.trim()}\` | ${cell(says)} |`);
+  const rows = optionRows(all).map(([option, description]) => `| \`${option.trim()}\` | ${cell(description)} |`);
   return ['| option | what |', '|---|---|', ...rows, ''];
 }

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 
 import * as ts from 'typescript';
 
-import type { AnyField, AnyShape } from '../lib/core/schema/shape';
+import type { AnyField, AnySchema } from '../lib/core/schema/schema';
 import type { ResourceTable } from '../lib/terraform/check-config';
 
 const ROOT = join(__dirname, '..');
@@ -79,7 +79,7 @@ export function tables(): readonly Table[] {
     // Shapes of texts and numbers are shared parts, and have no fields.
     if (argument === undefined || (argument.aliasSymbol ?? argument.symbol) === undefined) return [];
     const name = nameOf(argument);
-    if (type.aliasSymbol?.name === 'Shape') return [{ name, fields: fieldsOfShape(value as AnyShape, argument, '') }];
+    if (type.aliasSymbol?.name === 'Shape') return [{ name, fields: fieldsOfShape(value as AnySchema, argument, '') }];
     if (type.aliasSymbol?.name !== 'FieldsOf') return [];
     return [{ name, fields: fieldsOf(value as Record<string, AnyField>, argument, '') }];
   });
@@ -151,9 +151,9 @@ function nameOf(type: ts.Type): string {
   return (type.aliasSymbol ?? type.symbol).name;
 }
 
-function fieldsOfShape(shape: AnyShape, type: ts.Type, path: string): readonly FieldDoc[] {
+function fieldsOfShape(shape: AnySchema, type: ts.Type, path: string): readonly FieldDoc[] {
   const own = checker.getNonNullableType(type);
-  const inner = (next: AnyShape, kind: ts.IndexKind, suffix: string): readonly FieldDoc[] => {
+  const inner = (next: AnySchema, kind: ts.IndexKind, suffix: string): readonly FieldDoc[] => {
     // A list may also come from an iterator.
     const types = own.isUnion() ? own.types : [own];
     const found = types.map((each) => checker.getIndexTypeOfType(each, kind)).find((each) => each !== undefined);
@@ -166,7 +166,7 @@ function fieldsOfShape(shape: AnyShape, type: ts.Type, path: string): readonly F
 }
 
 /** Of several types, the one that has the fields of the table. */
-function fieldsOfOption(shape: AnyShape, type: ts.Type, path: string): readonly FieldDoc[] {
+function fieldsOfOption(shape: AnySchema, type: ts.Type, path: string): readonly FieldDoc[] {
   if (shape.type !== 'object') return fieldsOfShape(shape, type, path);
   const types = type.isUnion() ? type.types : [type];
   const fits = types.find((t) => Object.keys(shape.fields).every((key) => t.getProperty(key) !== undefined));

@@ -3,14 +3,14 @@
 import { effectOf as wordsOf } from '../lib/changes/change-report';
 import type {
   AnyField,
-  AnyShape,
+  AnySchema,
   Availability,
   FieldChange,
   FieldChoice,
-  ListShape,
-  NumberShape,
-  StringShape,
-} from '../lib/core/schema/shape';
+  ListSchema,
+  NumberSchema,
+  StringSchema,
+} from '../lib/core/schema/schema';
 import { OBJECT_EFFECTS } from '../lib/deckhouse/changes/object-effects';
 import type { FieldDoc, ResourceDoc } from './field-docs';
 import { kinds, resources, tables } from './field-docs';
@@ -213,7 +213,7 @@ function versions([first, last]: readonly [first: number, last?: number]): strin
   return first === last ? `${first}` : `${first} to ${last}`;
 }
 
-function typeOf(shape: AnyShape): string {
+function typeOf(shape: AnySchema): string {
   switch (shape.type) {
     case 'string':
       return textOf(shape);
@@ -240,16 +240,16 @@ function typeOf(shape: AnyShape): string {
   }
 }
 
-function counts({ minItems, maxItems }: ListShape): string {
+function counts({ minItems, maxItems }: ListSchema): string {
   return `${minItems === undefined ? '' : `, at least ${minItems}`}${maxItems === undefined ? '' : `, at most ${maxItems}`}`;
 }
 
-function textOf({ form, minLength, maxLength }: StringShape): string {
+function textOf({ form, minLength, maxLength }: StringSchema): string {
   const length = maxLength === undefined ? '' : `, at most ${maxLength} characters`;
   return `${form ?? (minLength === undefined ? 'string' : 'non-empty string')}${length}`;
 }
 
-function numberOf({ integer, min, max, multipleOf, unit }: NumberShape): string {
+function numberOf({ integer, min, max, multipleOf, unit }: NumberSchema): string {
   const range =
     min !== undefined && max !== undefined
       ? ` from ${min} to ${max}`

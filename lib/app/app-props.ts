@@ -4,10 +4,10 @@ import { YamlOutputType } from 'cdk8s';
 import { joinErrors, KvorumError, raise } from '../core';
 import { CORE } from '../core/errors/codes';
 import { typeName } from '../core/errors/format';
-import { ANY_TARGET, checkShape } from '../core/schema/check-shape';
+import { ANY_TARGET, checkSchema } from '../core/schema/check-schema';
 import { givenProps } from '../core/schema/props';
-import type { AnyField, StringShape } from '../core/schema/shape';
-import { either, flag, instance, oneOf, optional, text } from '../core/schema/shape';
+import type { AnyField, StringSchema } from '../core/schema/schema';
+import { either, flag, instance, oneOf, optional, text } from '../core/schema/schema';
 import { SopsEncryption } from './sops-encryption';
 
 /** Props of `ClusterApp`: the props of cdk8s.App, and the folders of the other output. */
@@ -47,7 +47,7 @@ export interface ClusterAppProps extends AppProps {
   readonly encryption?: SopsEncryption;
 }
 
-const FOLDER: StringShape = { type: 'string', pattern: /^[^\0]+$/, form: 'the path of a folder' };
+const FOLDER: StringSchema = { type: 'string', pattern: /^[^\0]+$/, form: 'the path of a folder' };
 
 const FIELDS: Readonly<Record<string, AnyField>> = {
   outdir: optional(FOLDER),
@@ -75,21 +75,21 @@ export function appProps(props: ClusterAppProps | undefined): ClusterAppProps {
   const given = givenProps('', props);
   // Resolvers are objects of the user's own classes. They are used as they are, not copied.
   const { resolvers, ...rest } = given;
-  const faults = checkShape({ type: 'object', fields: FIELDS }, rest, '', ANY_TARGET);
-  const errors = [...faults.map((f) => new KvorumError(f.type, undefined, f.details)), ...resolverErrors(resolvers)];
+  const problems = checkSchema({ type: 'object', fields: FIELDS }, rest, '', ANY_TARGET);
+  const errors = [...problems.map((f) => new KvorumError(f.type, undefined, f.details)), ...resolverErrors(resolvers)];
   if (errors.length > 0) raise(joinErrors(errors));
   return resolvers === undefined ? given : { ...rest, resolvers: props?.resolvers };
 }
 
 function resolverErrors(resolvers: unknown): KvorumError[] {
-  const fault = (property: string, given: unknown, allowed: string): KvorumError =>
+  const problem = (property: string, given: unknown, allowed: string): KvorumError =>
     new KvorumError(CORE.wrongType, undefined, { message: `the value is ${typeName(given)}`, property, allowed });
   if (resolvers === undefined) return [];
-  if (!Array.isArray(resolvers)) return [fault('resolvers', resolvers, 'a list of resolvers')];
+  if (!Array.isArray(resolvers)) return [problem('resolvers', resolvers, 'a list of resolvers')];
   return resolvers.flatMap((resolver: unknown, i) => {
     const { resolve } = (resolver ?? {}) as { readonly resolve?: unknown };
     return typeof resolve === 'function'
       ? []
-      : [fault(`resolvers[${i}]`, resolver, 'an object with the function resolve')];
+      : [problem(`resolvers[${i}]`, resolver, 'an object with the function resolve')];
   });
 }

@@ -30,7 +30,7 @@ import { ValueResolver } from './synth/value-resolver';
 import { expectSynth, noteSynth, noteUnguarded, noteUse } from './synth-notes';
 import { settleEndedRuns } from './writer/ended-runs';
 import type { Caller, OutputPlaces } from './writer/output';
-import { outputsOf, placeFaults, writersOf } from './writer/output';
+import { outputsOf, validatePlace, writersOf } from './writer/output';
 import { OutputLock } from './writer/output-lock';
 import { temporaryFolder } from './writer/temporary-folder';
 import { writeOutput } from './writer/write-output';
@@ -102,8 +102,8 @@ export class ClusterApp extends App {
     const tree = new ConstructIndex(this);
     const dependencies = new Dependencies(tree);
     const order = new SynthOrder(tree, dependencies);
-    const faults = [...dependencies.faults, ...order.faults()];
-    if (faults.length > 0) raise(joinErrors(faults));
+    const problems = [...dependencies.problems, ...order.problems()];
+    if (problems.length > 0) raise(joinErrors(problems));
     return order.charts().map((i) => tree.at(i) as Chart);
   }
 
@@ -120,7 +120,7 @@ export class ClusterApp extends App {
     const asked = setting(PLAN_FOLDER);
     if (asked !== undefined) return this.plan(asked);
     const { places, caller } = this;
-    const placeErrors = placeFaults(places);
+    const placeErrors = validatePlace(places);
     // Whatever the program is like now: what an earlier one has left behind may hold secrets.
     const cut =
       placeErrors.length > 0 ? [] : settleEndedRuns(outputsOf(places, caller, OutputLock.hasRuns(places.terraform)));
@@ -159,7 +159,7 @@ export class ClusterApp extends App {
   /** Gives the command its plan, in place of a synth. */
   private plan(folder: string): void {
     const { files, charts, errors, findings } = this.synthesize();
-    const all = [...errors, ...placeFaults(this.places)];
+    const all = [...errors, ...validatePlace(this.places)];
     reportPlan(
       folder,
       this,

@@ -2,7 +2,7 @@ import type { IConstruct } from 'constructs';
 
 import { requireConstruct } from '../core/construct-path';
 import { checkedProps } from '../core/schema/props';
-import { object, optional, required, text } from '../core/schema/shape';
+import { object, optional, required, text } from '../core/schema/schema';
 
 /** A difference between the program and the running cluster that is there on purpose. */
 export interface WantedDrift {

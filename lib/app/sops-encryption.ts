@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { KvorumError, raise } from '../core/errors/error';
 import { hasMark } from '../core/mark';
 import { checkedProps } from '../core/schema/props';
-import { instance, list, object, optional, required, text } from '../core/schema/shape';
+import { instance, list, object, optional, required, text } from '../core/schema/schema';
 import { runNamedCommand } from '../core/secrets/named-command';
 import { SecretValue } from '../core/secrets/secret-value';
 import { APP } from './codes';

@@ -1,12 +1,12 @@
 import { CORE } from '../core/errors/codes';
-import type { ShapeFault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
 import type { FindingDetails } from '../core/errors/error';
 import { KvorumError, raise } from '../core/errors/error';
 import type { FindingType } from '../core/errors/finding-type';
 import { findingType, isAcknowledgeable } from '../core/errors/finding-type';
 import { show } from '../core/errors/format';
-import { isPlain } from '../core/schema/check-shape';
-import type { PolicyPlace } from './fault';
+import { isPlain } from '../core/schema/check-schema';
+import type { PolicyPlace } from './policy-place';
 
 /**
  * Faults that are not accepted, and acknowledgements that match none.
@@ -14,20 +14,20 @@ import type { PolicyPlace } from './fault';
  * @param accepted Codes with the reasons for which they are accepted.
  * @param others Faults that were accepted before.
  */
-export function openFaults(
-  faults: readonly ShapeFault<PolicyPlace>[],
+export function validateOpen(
+  problems: readonly Diagnostic<PolicyPlace>[],
   accepted: Readonly<Record<string, string>>,
-  others: readonly ShapeFault<PolicyPlace>[] = [],
-): readonly ShapeFault<PolicyPlace>[] {
-  const codes = new Set([...others, ...faults].map(({ type }) => type.code));
+  others: readonly Diagnostic<PolicyPlace>[] = [],
+): readonly Diagnostic<PolicyPlace>[] {
+  const codes = new Set([...others, ...problems].map(({ type }) => type.code));
   const unused = Object.keys(accepted).filter((code) => !codes.has(code));
-  const open = faults.filter(({ type }) => !Object.hasOwn(accepted, type.code));
+  const open = problems.filter(({ type }) => !Object.hasOwn(accepted, type.code));
   return [...open, ...unused.map(unusedAcknowledgement)];
 }
 
 /** An acknowledgement that matches no finding. */
 /** The warning about an acknowledgement that matches nothing. */
-export function unusedAcknowledgement(code: string): ShapeFault<PolicyPlace> {
+export function unusedAcknowledgement(code: string): Diagnostic<PolicyPlace> {
   const details = { message: `the acknowledgement of ${code} matches no finding`, given: code };
   return { type: CORE.unusedAcknowledgement, path: [], details };
 }

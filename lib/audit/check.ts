@@ -1,13 +1,13 @@
-import type { ShapeFault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
 import type { MapNode, SourceNode } from '../yaml/kubernetes/node';
 import { AUDIT } from './codes';
 import type { Decoded } from './decode';
 import { decodePolicy } from './decode';
-import type { PolicyPlace, PathStep } from './fault';
 import type { AuditPolicySpec } from './model';
+import type { PolicyPlace, PathStep } from './policy-place';
 import type { Source } from './reader/source';
 import { readSource } from './reader/source';
-import { serverFaults } from './server-faults';
+import { validateServer } from './validate-server';
 
 /** A policy that was read, with all of its faults. */
 export interface CheckedSource {
@@ -15,9 +15,9 @@ export interface CheckedSource {
   /** The policy as far as it could be read. */
   readonly spec: AuditPolicySpec;
   /** The faults that the API server refuses. */
-  readonly refused: readonly ShapeFault<PolicyPlace>[];
+  readonly refused: readonly Diagnostic<PolicyPlace>[];
   /** The faults that the API server ignores. */
-  readonly ignored: readonly ShapeFault<PolicyPlace>[];
+  readonly ignored: readonly Diagnostic<PolicyPlace>[];
 }
 
 /**
@@ -28,11 +28,11 @@ export interface CheckedSource {
  */
 export function checkSource(content: string | Uint8Array, minor: number): CheckedSource {
   const source = readSource(content);
-  const { fault, root } = source;
-  if (fault !== undefined) {
-    const { message } = fault;
+  const { problem, root } = source;
+  if (problem !== undefined) {
+    const { message } = problem;
     const refused = [
-      { type: AUDIT.unreadable, path: [], span: { start: fault.offset, end: fault.end }, details: { message } },
+      { type: AUDIT.unreadable, path: [], span: { start: problem.offset, end: problem.end }, details: { message } },
     ];
     return { source, spec: { rules: [] }, refused, ignored: [] };
   }
@@ -40,20 +40,20 @@ export function checkSource(content: string | Uint8Array, minor: number): Checke
     const details = { message: 'the file is empty', fix: 'write apiVersion: audit.k8s.io/v1 and kind: Policy' };
     return { source, spec: { rules: [] }, refused: [{ type: AUDIT.wrongKind, path: [], details }], ignored: [] };
   }
-  const { value, faults } = decodePolicy(root);
+  const { value, problems } = decodePolicy(root);
   const spec = value as unknown as AuditPolicySpec;
-  const typeFaults = faults.filter((f) => f.type === AUDIT.wrongType);
-  const refused = [...typeFaults, ...kindFaults(root, typeFaults), ...fieldFaults(value, typeFaults, minor)];
-  const ignored = [...faults.filter((f) => f.type !== AUDIT.wrongType), ...restFaults(source)];
+  const validateType = problems.filter((f) => f.type === AUDIT.wrongType);
+  const refused = [...validateType, ...validateKind(root, validateType), ...validateField(value, validateType, minor)];
+  const ignored = [...problems.filter((f) => f.type !== AUDIT.wrongType), ...validateRest(source)];
   return { source, spec, refused, ignored };
 }
 
 // A field that was dropped for its type must not also be reported as missing.
-function fieldFaults(value: Decoded['value'], typeFaults: readonly ShapeFault<PolicyPlace>[], minor: number): readonly ShapeFault<PolicyPlace>[] {
-  const lost = new Set(typeFaults.map(({ path }) => path.join('/')));
+function validateField(value: Decoded['value'], validateType: readonly Diagnostic<PolicyPlace>[], minor: number): readonly Diagnostic<PolicyPlace>[] {
+  const lost = new Set(validateType.map(({ path }) => path.join('/')));
   if (lost.has('')) return [];
-  const around = new Set(typeFaults.flatMap(({ path }) => waysTo(path)));
-  return serverFaults(value as unknown as AuditPolicySpec, minor).filter(
+  const around = new Set(validateType.flatMap(({ path }) => waysTo(path)));
+  return validateServer(value as unknown as AuditPolicySpec, minor).filter(
     ({ path }) => !around.has(path.join('/')) && !waysTo(path).some((at) => lost.has(at)),
   );
 }
@@ -67,22 +67,22 @@ const API_VERSION = 'audit.k8s.io/v1';
 const KIND = 'Policy';
 
 // The server finds these two with a case-insensitive reader.
-function kindFaults(root: SourceNode, typeFaults: readonly ShapeFault<PolicyPlace>[]): readonly ShapeFault<PolicyPlace>[] {
+function validateKind(root: SourceNode, validateType: readonly Diagnostic<PolicyPlace>[]): readonly Diagnostic<PolicyPlace>[] {
   if (root.type !== 'map') return [];
-  const faults: ShapeFault<PolicyPlace>[] = [];
+  const problems: Diagnostic<PolicyPlace>[] = [];
   for (const [name, allowed] of [
     ['apiVersion', API_VERSION],
     ['kind', KIND],
   ] as const) {
-    if (typeFaults.some(({ path }) => path[0] === name)) continue;
+    if (validateType.some(({ path }) => path[0] === name)) continue;
     const { given, entry } = found(root, name);
     // Without a kind the server assumes the expected one.
     if (given === allowed || (name === 'kind' && given === '')) continue;
     const message = given === '' ? `the file has no ${name}` : `the ${name} is not the one of an audit policy`;
     const details = { message, ...(given !== '' && { given: JSON.stringify(given) }), allowed };
-    faults.push({ type: AUDIT.wrongKind, path: [name], details, ...(entry !== undefined && { span: entry.value }) });
+    problems.push({ type: AUDIT.wrongKind, path: [name], details, ...(entry !== undefined && { span: entry.value }) });
   }
-  return faults;
+  return problems;
 }
 
 function found(root: MapNode, name: string): { readonly given: string; readonly entry?: MapNode['entries'][number] } {
@@ -99,7 +99,7 @@ function found(root: MapNode, name: string): { readonly given: string; readonly 
   return result;
 }
 
-function restFaults({ rest, text }: Source): readonly ShapeFault<PolicyPlace>[] {
+function validateRest({ rest, text }: Source): readonly Diagnostic<PolicyPlace>[] {
   if (rest === undefined || text.slice(rest.start).split('\n').every(isEmptyLine)) return [];
   const details = { message: 'the API server does not read the file from here on' };
   return [{ type: AUDIT.secondDocument, path: [], span: rest, details }];

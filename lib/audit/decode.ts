@@ -1,16 +1,16 @@
-import type { ShapeFault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
 import { closest, show } from '../core/errors/format';
 import type { Entry, MapNode, SourceNode } from '../yaml/kubernetes/node';
 import type { Span } from '../yaml/node';
 import { AUDIT } from './codes';
-import type { PolicyPlace, PathStep } from './fault';
 import type { FieldType } from './fields';
 import { POLICY_FIELDS } from './fields';
+import type { PolicyPlace, PathStep } from './policy-place';
 
 /** The content of a file, and the faults of its form. */
 export interface Decoded {
   readonly value: Readonly<Record<string, unknown>>;
-  readonly faults: readonly ShapeFault<PolicyPlace>[];
+  readonly problems: readonly Diagnostic<PolicyPlace>[];
 }
 
 /**
@@ -21,7 +21,7 @@ export interface Decoded {
 export function decodePolicy(root: SourceNode): Decoded {
   const decoder = new Decoder();
   const value = decoder.decode(root, POLICY_FIELDS, undefined);
-  return { value: (value ?? {}) as Decoded['value'], faults: decoder.faults };
+  return { value: (value ?? {}) as Decoded['value'], problems: decoder.problems };
 }
 
 type Values = Record<string, unknown>;
@@ -38,7 +38,7 @@ const NAMES: Readonly<Record<string, string>> = {
 const TIME = /^\d{4}-(\d{2})-(\d{2})T(\d{2}):(\d{2}):(\d{2})([.,]\d+)?(Z|[-+]\d{2}:\d{2})$/;
 
 class Decoder {
-  public readonly faults: ShapeFault<PolicyPlace>[] = [];
+  public readonly problems: Diagnostic<PolicyPlace>[] = [];
   // The way to where the decoder is: copied for a fault only.
   private readonly path: PathStep[] = [];
   // Longer lists that the same field had before: the server's reader puts new values into the old ones.
@@ -108,7 +108,7 @@ class Decoder {
 
   private repeated(entries: readonly Entry[]): void {
     for (const { key, keySpan } of entries) {
-      this.faults.push({
+      this.problems.push({
         type: AUDIT.repeatedKey,
         path: [...this.path, key],
         span: keySpan,
@@ -124,7 +124,7 @@ class Decoder {
       sameWord === undefined
         ? `${show(key)} is not a field of ${where}, and the API server ignores it`
         : `${show(key)} is not ${sameWord}, and the API server ignores it`;
-    this.faults.push({
+    this.problems.push({
       type: sameWord === undefined ? AUDIT.unknownField : AUDIT.wrongCase,
       path: [...this.path, key],
       span,
@@ -137,7 +137,7 @@ class Decoder {
     const isWord = node.type === 'scalar' && field.type === 'text';
     const message =
       this.path.length === 0 ? 'the file does not hold an object' : `the value is not ${NAMES[field.type]}`;
-    this.faults.push({
+    this.problems.push({
       type: AUDIT.wrongType,
       path: [...this.path],
       span: node,

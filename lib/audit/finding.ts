@@ -1,12 +1,12 @@
-import type { ShapeFault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
 import type { FindingDetails } from '../core/errors/error';
 import { KvorumError } from '../core/errors/error';
 import type { FindingLevel, FindingType } from '../core/errors/finding-type';
 import { isAcknowledgeable } from '../core/errors/finding-type';
 import type { MapNode, SourceNode } from '../yaml/kubernetes/node';
 import type { Span } from '../yaml/node';
-import type { PolicyPlace, PathStep } from './fault';
-import { pathText } from './fault';
+import type { PolicyPlace, PathStep } from './policy-place';
+import { pathText } from './policy-place';
 import type { Source } from './reader/source';
 
 /** A position in a file. Lines and columns start at 1; a column counts UTF-16 units. */
@@ -35,8 +35,8 @@ export class SourceFile {
   ) {}
 
   /** The place of a fault. */
-  public spanOf(fault: ShapeFault<PolicyPlace>): Span {
-    return fault.span ?? this.spanAt(fault.path);
+  public spanOf(problem: Diagnostic<PolicyPlace>): Span {
+    return problem.span ?? this.spanAt(problem.path);
   }
 
   /** The place of a value: the value itself, or the nearest value around it that is written in the file. */
@@ -109,11 +109,11 @@ export class AuditFinding {
   readonly #excerpt: string;
 
   /** @internal */
-  public constructor(fault: ShapeFault<PolicyPlace>, file: SourceFile | undefined) {
-    this.type = fault.type;
-    const property = pathText(fault.path);
-    this.details = property === '' ? fault.details : { ...fault.details, property };
-    const span = file?.spanOf(fault);
+  public constructor(problem: Diagnostic<PolicyPlace>, file: SourceFile | undefined) {
+    this.type = problem.type;
+    const property = pathText(problem.path);
+    this.details = property === '' ? problem.details : { ...problem.details, property };
+    const span = file?.spanOf(problem);
     this.position = span === undefined ? undefined : file?.position(span.start);
     this.#excerpt = file === undefined || span === undefined ? '' : excerpt(file, span);
   }
@@ -171,11 +171,11 @@ export function sourceFile(name: string, source: Source): SourceFile {
 }
 
 /** Faults as findings, in the order of their places. */
-export function locatedFindings(faults: readonly ShapeFault<PolicyPlace>[], file: SourceFile | undefined): readonly AuditFinding[] {
-  return faults
-    .map((fault) => ({ fault, at: file?.spanOf(fault).start ?? 0 }))
+export function locatedFindings(problems: readonly Diagnostic<PolicyPlace>[], file: SourceFile | undefined): readonly AuditFinding[] {
+  return problems
+    .map((problem) => ({ problem, at: file?.spanOf(problem).start ?? 0 }))
     .sort((a, b) => a.at - b.at)
-    .map(({ fault }) => new AuditFinding(fault, file));
+    .map(({ problem }) => new AuditFinding(problem, file));
 }
 
 const WIDEST = 160;

@@ -1,18 +1,17 @@
 import { readFileSync } from 'node:fs';
 
-import type { ShapeFault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
 import { joinErrors, KvorumError, raise } from '../core/errors/error';
 import { show } from '../core/errors/format';
 import { hasMark } from '../core/mark';
 import { toYaml } from '../core/output/yaml';
-import { checkShape } from '../core/schema/check-shape';
-import { flag, list, object, oneOf, optional } from '../core/schema/shape';
-import { acknowledgements, openFaults } from './acknowledge';
+import { checkSchema } from '../core/schema/check-schema';
+import { flag, list, object, oneOf, optional } from '../core/schema/schema';
+import { acknowledgements, validateOpen } from './acknowledge';
 import type { ApiServerAudit, ApiServerAuditOptions } from './api-server';
 import { apiServerAudit } from './api-server';
 import { checkSource } from './check';
 import { AUDIT } from './codes';
-import type { PolicyPlace } from './fault';
 import type { AuditFinding, SourcePosition } from './finding';
 import { locatedFindings, SourceFile } from './finding';
 import { kubernetesMinor, USUAL_KUBERNETES } from './kubernetes-version';
@@ -21,11 +20,12 @@ import { ruleMatches } from './match';
 import type { AuditPolicySpec, AuditRuleProps, AuditStage } from './model';
 import { AUDIT_STAGES } from './model';
 import type { AuditDecision, AuditPolicyOptions, AuditReadOptions } from './policy-options';
+import type { PolicyPlace } from './policy-place';
 import { recommendedRules } from './recommended';
 import type { AuditRequest } from './request';
 import { plainRequest } from './request';
 import { AuditRule } from './rule';
-import { serverFaults } from './server-faults';
+import { validateServer } from './validate-server';
 
 const POLICY = Symbol.for('kvorum/AuditPolicy');
 const OPTIONS = object<AuditPolicyOptions>({
@@ -35,7 +35,7 @@ const OPTIONS = object<AuditPolicyOptions>({
 
 interface Origin {
   readonly file: SourceFile;
-  readonly ignored: readonly ShapeFault<PolicyPlace>[];
+  readonly ignored: readonly Diagnostic<PolicyPlace>[];
   readonly acknowledged: Readonly<Record<string, string>>;
 }
 
@@ -52,7 +52,7 @@ export class AuditPolicy {
    * @throws KV4004 without a rule, KV4152 for a value that is not a rule, KV12xx for invalid options.
    */
   public static of(rules: readonly AuditRule[], options: AuditPolicyOptions = {}): AuditPolicy {
-    const errors = checkShape(OPTIONS, options, '', { name: 'Kubernetes', isAtLeast: () => true }).map(
+    const errors = checkSchema(OPTIONS, options, '', { name: 'Kubernetes', isAtLeast: () => true }).map(
       ({ type, details }) => new KvorumError(type, undefined, details),
     );
     const given: unknown = rules;
@@ -132,7 +132,7 @@ export class AuditPolicy {
     const { source, spec, refused, ignored } = checkSource(content, minorOf(options));
     const file = new SourceFile(options.file ?? 'policy.yaml', source);
     const lints = refused.length > 0 ? [] : lintPolicy(spec);
-    return locatedFindings(openFaults([...refused, ...ignored, ...lints], acknowledged), file);
+    return locatedFindings(validateOpen([...refused, ...ignored, ...lints], acknowledged), file);
   }
 
   /**
@@ -245,8 +245,8 @@ export class AuditPolicy {
     const { spec } = this;
     const acknowledged = { ...this.#origin?.acknowledged, ...acknowledgements(options.acknowledge) };
     const ignored = this.#origin?.ignored ?? [];
-    const faults = [...serverFaults(spec, minorOf(options)), ...lintPolicy(spec)];
-    return locatedFindings(openFaults(faults, acknowledged, ignored), this.#origin?.file);
+    const problems = [...validateServer(spec, minorOf(options)), ...lintPolicy(spec)];
+    return locatedFindings(validateOpen(problems, acknowledged, ignored), this.#origin?.file);
   }
 
   /** The policy as YAML, without the comments of the file that it was read from. */
@@ -265,10 +265,10 @@ export class AuditPolicy {
   }
 
   /** @internal */
-  public _findingsOf(faults: readonly ShapeFault<PolicyPlace>[]): readonly AuditFinding[] {
+  public _findingsOf(problems: readonly Diagnostic<PolicyPlace>[]): readonly AuditFinding[] {
     const acknowledged = this.#origin?.acknowledged ?? {};
     return locatedFindings(
-      faults.filter(({ type }) => !Object.hasOwn(acknowledged, type.code)),
+      problems.filter(({ type }) => !Object.hasOwn(acknowledged, type.code)),
       this.#origin?.file,
     );
   }

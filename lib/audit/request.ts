@@ -1,7 +1,7 @@
 import type { FindingDetails } from '../core/errors/error';
 import { joinErrors, KvorumError, raise } from '../core/errors/error';
 import { show } from '../core/errors/format';
-import { isPlain } from '../core/schema/check-shape';
+import { isPlain } from '../core/schema/check-schema';
 import { AUDIT } from './codes';
 import type { PlainRequest } from './match';
 
@@ -71,35 +71,35 @@ const OF_RESOURCES = ['apiGroup', 'subresource', 'namespace', 'name'] as const;
  * @throws KV4151 for an impossible request.
  */
 export function plainRequest(request: AuditRequest): PlainRequest {
-  const faults: FindingDetails[] = [];
+  const problems: FindingDetails[] = [];
   const given: Partial<AuditRequest> = isPlain(request) ? request : {};
   for (const property of TEXTS) {
     const value: unknown = given[property];
     if (value !== undefined && typeof value !== 'string') {
-      faults.push({ message: 'the value is not a string', property, given: show(value) });
+      problems.push({ message: 'the value is not a string', property, given: show(value) });
     }
   }
   const groups: unknown = given.groups ?? [];
   if (!Array.isArray(groups) || groups.some((g) => typeof g !== 'string')) {
-    faults.push({ message: 'the groups are not a list of strings', property: 'groups', given: show(groups) });
+    problems.push({ message: 'the groups are not a list of strings', property: 'groups', given: show(groups) });
   }
-  if ((given.verb ?? '') === '') faults.push({ message: 'the request lacks a verb', property: 'verb' });
+  if ((given.verb ?? '') === '') problems.push({ message: 'the request lacks a verb', property: 'verb' });
   if ((given.resource === undefined) === (given.path === undefined)) {
-    faults.push({ message: 'a request is for a resource or for a path', allowed: 'resource, or path' });
+    problems.push({ message: 'a request is for a resource or for a path', allowed: 'resource, or path' });
   }
   for (const property of OF_RESOURCES) {
     if (given.path === undefined || given[property] === undefined) continue;
-    faults.push({ message: `a request for a path cannot have ${property}`, property, given: show(given[property]) });
+    problems.push({ message: `a request for a path cannot have ${property}`, property, given: show(given[property]) });
   }
   if (given.path?.startsWith('/') === false) {
-    faults.push({ message: 'the path does not begin with a slash', property: 'path', given: show(given.path) });
+    problems.push({ message: 'the path does not begin with a slash', property: 'path', given: show(given.path) });
   }
   const [resource = '', own = ''] = typeof given.resource === 'string' ? given.resource.split(/\/(.*)/s) : [];
   if (own !== '' && given.subresource !== undefined && given.subresource !== own) {
-    faults.push({ message: 'the resource names another subresource', property: 'subresource', given: own });
+    problems.push({ message: 'the resource names another subresource', property: 'subresource', given: own });
   }
-  if (faults.length > 0) {
-    raise(joinErrors(faults.map((details) => new KvorumError(AUDIT.badRequest, undefined, details))));
+  if (problems.length > 0) {
+    raise(joinErrors(problems.map((details) => new KvorumError(AUDIT.badRequest, undefined, details))));
   }
   const { user = '', verb = '', apiGroup = '', subresource = own, namespace = '', name = '', path } = given;
   return { user, groups: groups as string[], verb, apiGroup, resource, subresource, namespace, name, path };

@@ -1,16 +1,16 @@
 import { joinErrors, KvorumError, raise } from '../core/errors/error';
 import { hasMark } from '../core/mark';
-import type { Target } from '../core/schema/check-shape';
-import { checkShape } from '../core/schema/check-shape';
-import { flag, list, object, oneOf, optional, text } from '../core/schema/shape';
+import type { Target } from '../core/schema/check-schema';
+import { checkSchema } from '../core/schema/check-schema';
+import { flag, list, object, oneOf, optional, text } from '../core/schema/schema';
 import { snapshot } from '../core/schema/snapshot';
-import { pathText } from './fault';
 import { ruleMatches } from './match';
 import type { AuditLevel, AuditResources, AuditRuleProps, AuditRuleSpec } from './model';
 import { AUDIT_STAGES } from './model';
+import { pathText } from './policy-place';
 import type { AuditRequest } from './request';
 import { plainRequest } from './request';
-import { ruleFaults } from './server-faults';
+import { validateRule } from './validate-server';
 
 const RULE = Symbol.for('kvorum/AuditRule');
 // Values that only some versions have are checked once the version is known.
@@ -83,13 +83,13 @@ export class AuditRule {
    */
   public static of(level: AuditLevel, props: AuditRuleProps = {}): AuditRule {
     const given = snapshot(props, '');
-    const errors = checkShape(PROPS, given, '', ANY_RELEASE).map((f) => new KvorumError(f.type, undefined, f.details));
+    const errors = checkSchema(PROPS, given, '', ANY_RELEASE).map((f) => new KvorumError(f.type, undefined, f.details));
     if (errors.length > 0) raise(joinErrors(errors));
     const spec = { level, ...(given as AuditRuleProps) };
-    const faults = ruleFaults(spec, NEWEST_MINOR, []);
-    if (faults.length > 0) {
+    const problems = validateRule(spec, NEWEST_MINOR, []);
+    if (problems.length > 0) {
       raise(
-        joinErrors(faults.map((f) => new KvorumError(f.type, undefined, { ...f.details, property: pathText(f.path) }))),
+        joinErrors(problems.map((f) => new KvorumError(f.type, undefined, { ...f.details, property: pathText(f.path) }))),
       );
     }
     return new AuditRule(spec);

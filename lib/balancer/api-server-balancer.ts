@@ -1,8 +1,8 @@
-import type { ShapeFault } from '../core/errors/diagnostic';
-import { fault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
+import { problem } from '../core/errors/diagnostic';
 import { PLAIN_PATH_PATTERN } from '../core/schema/patterns';
 import { checkedProps } from '../core/schema/props';
-import { integer, list, object, oneOf, optional, required, text } from '../core/schema/shape';
+import { integer, list, object, oneOf, optional, required, text } from '../core/schema/schema';
 import { IPV4_FORM } from '../core/values/ip';
 import { BALANCER } from './codes';
 import { Haproxy } from './haproxy/haproxy';
@@ -128,7 +128,7 @@ export class ApiServerBalancer {
    * @throws KV12xx for invalid props, KV6201 for a port that is taken, KV6207 without servers.
    */
   public constructor(props: ApiServerBalancerProps) {
-    const given = checkedProps('', PROPS, props, balancerFaults);
+    const given = checkedProps('', PROPS, props, validateBalancer);
     const { healthPort = HEALTH_PORT } = given;
     this.port = given.port;
     this.healthUrl = `http://127.0.0.1:${healthPort}${HEALTH_PATH}`;
@@ -136,22 +136,22 @@ export class ApiServerBalancer {
   }
 }
 
-function balancerFaults(props: ApiServerBalancerProps): readonly ShapeFault[] {
+function validateBalancer(props: ApiServerBalancerProps): readonly Diagnostic[] {
   const { servers, port, bind = '*', healthPort = HEALTH_PORT } = props;
-  const faults: ShapeFault[] = [];
-  if (servers.length === 0) faults.push(fault(BALANCER.noServers, 'servers', 'the list of servers is empty'));
+  const problems: Diagnostic[] = [];
+  if (servers.length === 0) problems.push(problem(BALANCER.noServers, 'servers', 'the list of servers is empty'));
   if (port === healthPort) {
     const more = { given: String(port), fix: 'give another port, or another healthPort' };
-    faults.push(fault(BALANCER.portTaken, 'port', 'clients and the health page have the same port', more));
+    problems.push(problem(BALANCER.portTaken, 'port', 'clients and the health page have the same port', more));
   }
   // A balancer that lists itself as a server goes round in circles.
   servers.forEach((server, i) => {
     const { address, port: own = API_SERVER_PORT } = server;
     if (own !== port || (address !== bind && !(address.startsWith('127.') && bind === '*'))) return;
     const more = { given: `${address}:${own}` };
-    faults.push(fault(BALANCER.portTaken, `servers[${i}]`, 'the server is the balancer itself', more));
+    problems.push(problem(BALANCER.portTaken, `servers[${i}]`, 'the server is the balancer itself', more));
   });
-  return faults;
+  return problems;
 }
 
 function haproxyOf(props: ApiServerBalancerProps, healthPort: number): Haproxy {

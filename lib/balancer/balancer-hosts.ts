@@ -1,9 +1,9 @@
-import type { ShapeFault } from '../core/errors/diagnostic';
-import { fault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
+import { problem } from '../core/errors/diagnostic';
 import { hasMark } from '../core/mark';
 import { HOST_NAME_PATTERN } from '../core/schema/patterns';
 import { checkedProps } from '../core/schema/props';
-import { integer, list, object, optional, required, text } from '../core/schema/shape';
+import { integer, list, object, optional, required, text } from '../core/schema/schema';
 import { Cidr, Ipv4 } from '../core/values/ip';
 import { INTERFACE_ADDRESS_PATTERN, INTERFACE_PATTERN } from '../machine/entries/patterns';
 import { BALANCER, KEEPALIVED } from './codes';
@@ -57,7 +57,7 @@ export class BalancerHosts {
    * subnet.
    */
   public static of(hosts: readonly BalancerHost[]): BalancerHosts {
-    return new BalancerHosts(checkedProps('', PROPS, { hosts }, hostFaults).hosts);
+    return new BalancerHosts(checkedProps('', PROPS, { hosts }, validateHost).hosts);
   }
 
   /** Whether `x` is one, also when it comes from another copy of the library. */
@@ -82,19 +82,19 @@ export function bareAddress({ address }: BalancerHost): string {
   return address.slice(0, address.indexOf('/'));
 }
 
-function hostFaults({ hosts }: { readonly hosts: readonly BalancerHost[] }): readonly ShapeFault[] {
+function validateHost({ hosts }: { readonly hosts: readonly BalancerHost[] }): readonly Diagnostic[] {
   const subnet = Cidr.lenient(hosts[0]?.address)?.toString();
   return hosts.flatMap((host, i) => {
     const at = `hosts[${i}]`;
     const more = { given: host.address };
     if (!Ipv4.isValid(bareAddress(host))) {
-      return [fault(BALANCER.badHosts, `${at}.address`, 'it is not an IPv4 address', more)];
+      return [problem(BALANCER.badHosts, `${at}.address`, 'it is not an IPv4 address', more)];
     }
     const own = Cidr.lenient(host.address)?.toString();
     if (own === subnet) return [];
     const message = `${host.name} is in ${own}, and ${hosts[0]?.name} in ${subnet}`;
     return [
-      fault(KEEPALIVED.addressOutside, `${at}.address`, message, { ...more, allowed: `an address of ${subnet}` }),
+      problem(KEEPALIVED.addressOutside, `${at}.address`, message, { ...more, allowed: `an address of ${subnet}` }),
     ];
   });
 }

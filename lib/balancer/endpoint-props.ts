@@ -1,8 +1,8 @@
-import type { ShapeFault } from '../core/errors/diagnostic';
-import { fault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
+import { problem } from '../core/errors/diagnostic';
 import { HOST_NAME_PATTERN, PLAIN_PATH_PATTERN } from '../core/schema/patterns';
 import { OBJECT } from '../core/schema/props';
-import { integer, optional, required, text } from '../core/schema/shape';
+import { integer, optional, required, text } from '../core/schema/schema';
 import { BALANCER } from './codes';
 import type { HaproxyStats } from './haproxy/sections';
 import { PORT_RANGE } from './patterns';
@@ -62,7 +62,7 @@ export function givenOptions({ ca, healthPort, stats }: BalancerOptions): Balanc
 }
 
 /** The fault of a name that is an address, or has the form of one. */
-export function nameFaults({ name }: EndpointProps): readonly ShapeFault[] {
+export function validateName({ name }: EndpointProps): readonly Diagnostic[] {
   const isNumber = /^\d+$/.test(name.split('.').at(-1) ?? '');
-  return isNumber ? [fault(BALANCER.notAName, 'name', 'it is not a DNS name', { given: name })] : [];
+  return isNumber ? [problem(BALANCER.notAName, 'name', 'it is not a DNS name', { given: name })] : [];
 }

@@ -1,12 +1,12 @@
 import { STORED } from '../changes/lock/stored-values';
 import { checkedProps } from '../core/schema/props';
-import { object, optional, text } from '../core/schema/shape';
+import { object, optional, text } from '../core/schema/schema';
 import { IPV4_FORM } from '../core/values/ip';
 import type { ClusterDescription } from '../roles/cluster-description';
 import type { EndpointPlan } from '../roles/plans';
 import type { IApiEndpoint } from '../roles/roles';
 import type { EndpointProps } from './endpoint-props';
-import { ENDPOINT, nameFaults } from './endpoint-props';
+import { ENDPOINT, validateName } from './endpoint-props';
 
 /** Props of `ExternalEndpoint`. */
 export interface ExternalEndpointProps extends EndpointProps {
@@ -30,7 +30,7 @@ export class ExternalEndpoint implements IApiEndpoint {
    * @throws KV12xx for invalid props, KV6202 for an address in place of a name.
    */
   public constructor(props: ExternalEndpointProps) {
-    this.props = checkedProps('', PROPS, props, nameFaults);
+    this.props = checkedProps('', PROPS, props, validateName);
   }
 
   /** The name and the port. */

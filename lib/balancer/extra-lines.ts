@@ -1,5 +1,5 @@
-import type { ShapeFault } from '../core/errors/diagnostic';
-import { fault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
+import { problem } from '../core/errors/diagnostic';
 import { show } from '../core/errors/format';
 import { HAPROXY } from './codes';
 
@@ -25,30 +25,30 @@ export function keywordOf(line: string): string {
  * @param fields The keywords that have a field of the model.
  * @param property The place of the lines.
  */
-export function extraLineFaults(
+export function validateExtraLine(
   extra: readonly string[] | undefined,
   fields: readonly string[],
   property: string,
-): readonly ShapeFault[] {
+): readonly Diagnostic[] {
   return (extra ?? []).flatMap((line, i) => {
     const at = `${property}.extra[${i}]`;
     const keyword = keywordOf(line);
     if (SECTIONS.includes(keyword)) {
       const more = { given: show(line), fix: 'define the section with the model' };
-      return [fault(HAPROXY.badLine, at, `the line begins a section ${keyword}`, more)];
+      return [problem(HAPROXY.badLine, at, `the line begins a section ${keyword}`, more)];
     }
     if (keyword.startsWith('.')) {
       const more = { given: show(line), fix: 'remove the condition: use conditions in your program instead' };
-      return [fault(HAPROXY.badLine, at, 'the line is a condition of the whole file', more)];
+      return [problem(HAPROXY.badLine, at, 'the line is a condition of the whole file', more)];
     }
     // A quote that nobody closes takes in the lines that follow.
     if (hasOpenQuote(line)) {
       const more = { given: show(line), fix: 'close the quote' };
-      return [fault(HAPROXY.badLine, at, 'the line has a quote that it does not close', more)];
+      return [problem(HAPROXY.badLine, at, 'the line has a quote that it does not close', more)];
     }
     if (!fields.includes(keyword)) return [];
     const fix = `use the field ${keyword.includes(' ') ? keyword.replace(' ', '.') : keyword}`;
-    return [fault(HAPROXY.badLine, at, `the model writes ${keyword} by itself`, { given: show(line), fix })];
+    return [problem(HAPROXY.badLine, at, `the model writes ${keyword} by itself`, { given: show(line), fix })];
   });
 }
 

@@ -1,10 +1,10 @@
 import { LABEL_PATTERN, UNIT_NAME_PATTERN } from '../core/schema/patterns';
 import { checkedProps } from '../core/schema/props';
-import { instance, list, object, optional, required, text } from '../core/schema/shape';
+import { instance, list, object, optional, required, text } from '../core/schema/schema';
 import type { IMachine, IMachinePart } from '../machine/config/machine';
 import { claimListener } from '../machine/config/virtual-addresses';
 import { Haproxy } from './haproxy/haproxy';
-import { addProgramUnit, imageFaults } from './program-unit';
+import { addProgramUnit, validateImage } from './program-unit';
 import type { BalancerPrograms } from './programs';
 import { PROGRAMS } from './programs';
 import { HAPROXY_FILE, haproxyService } from './service-units';
@@ -50,7 +50,7 @@ export class HaproxyService implements IMachinePart {
    * @throws KV12xx for invalid props, KV6203 when the programs have no image of haproxy.
    */
   public constructor(props: HaproxyServiceProps) {
-    this.props = checkedProps('', PROPS, props, ({ programs }) => imageFaults(programs, 'haproxy'));
+    this.props = checkedProps('', PROPS, props, ({ programs }) => validateImage(programs, 'haproxy'));
     this.name = this.props.name ?? 'haproxy';
   }
 

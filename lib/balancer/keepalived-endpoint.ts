@@ -1,11 +1,11 @@
-import type { ShapeFault } from '../core/errors/diagnostic';
-import { fault, refuse } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
+import { problem, refuse } from '../core/errors/diagnostic';
 import { KvorumError, raise } from '../core/errors/error';
 import { Findings } from '../core/errors/findings';
 import { hasMark } from '../core/mark';
 import { OutputFile } from '../core/output/output-file';
 import { checkedProps } from '../core/schema/props';
-import { decimal, instance, integer, object, optional, required, text } from '../core/schema/shape';
+import { decimal, instance, integer, object, optional, required, text } from '../core/schema/schema';
 import { IPV4_FORM, NETWORK_FORM } from '../core/values/ip';
 import { INTERFACE_PATTERN } from '../machine/entries/patterns';
 import type { ClusterContext } from '../roles/cluster-context';
@@ -20,11 +20,11 @@ import { apiServersOf, located, reportOnce } from './api-servers';
 import { BalancerHosts, bareAddress } from './balancer-hosts';
 import { BALANCER, KEEPALIVED } from './codes';
 import type { BalancerOptions, EndpointProps } from './endpoint-props';
-import { ENDPOINT, givenOptions, nameFaults, OPTIONS } from './endpoint-props';
+import { ENDPOINT, givenOptions, validateName, OPTIONS } from './endpoint-props';
 import { HaproxyService } from './haproxy-service';
 import { installScript } from './install-script';
 import type { VirtualAddressProps } from './keepalived/virtual-address';
-import { addressFaults, VirtualAddress } from './keepalived/virtual-address';
+import { validateAddress, VirtualAddress } from './keepalived/virtual-address';
 import { KeepalivedService } from './keepalived-service';
 import type { BalancerPrograms } from './programs';
 import { PROGRAMS } from './programs';
@@ -110,7 +110,7 @@ export class KeepalivedEndpoint implements IApiEndpoint {
    * address in place of a name.
    */
   public constructor(props: KeepalivedEndpointProps) {
-    this.props = checkedProps('', PROPS, props, endpointFaults);
+    this.props = checkedProps('', PROPS, props, validateEndpoint);
     Object.defineProperty(this, MARK, { value: true });
   }
 
@@ -179,7 +179,7 @@ export class KeepalivedEndpoint implements IApiEndpoint {
       ...(virtualRouterId === undefined ? {} : { virtualRouterId }),
       ...(advertInterval === undefined ? {} : { advertInterval }),
     };
-    refuse(context.chart, addressFaults(props).map(ofEndpoint));
+    refuse(context.chart, validateAddress(props).map(ofEndpoint));
     return new VirtualAddress(props);
   }
 
@@ -269,25 +269,25 @@ export class KeepalivedEndpoint implements IApiEndpoint {
 }
 
 /** The fault of a virtual address as one of the endpoint's props. */
-function ofEndpoint({ type, details }: ShapeFault): ShapeFault {
+function ofEndpoint({ type, details }: Diagnostic): Diagnostic {
   const { property = '' } = details;
   const own = property === 'address' ? 'virtualIp' : property.startsWith('hosts') ? `on.${property}` : property;
   return { type, details: { ...details, property: `endpoint.${own}` } };
 }
 
-function endpointFaults(props: KeepalivedEndpointProps): readonly ShapeFault[] {
+function validateEndpoint(props: KeepalivedEndpointProps): readonly Diagnostic[] {
   const { on, port } = props;
-  const faults = [...nameFaults(props)];
+  const problems = [...validateName(props)];
   if (on === 'masters' && props.interface === undefined) {
-    faults.push(fault(KEEPALIVED.noInterface, 'interface', 'the interface of the masters is missing'));
+    problems.push(problem(KEEPALIVED.noInterface, 'interface', 'the interface of the masters is missing'));
   }
   if (on === 'masters' && port === API_SERVER_PORT) {
     const more = { given: String(port) };
-    faults.push(fault(BALANCER.portTaken, 'port', 'the API server of each master has the port', more));
+    problems.push(problem(BALANCER.portTaken, 'port', 'the API server of each master has the port', more));
   }
   if (on !== 'masters' && props.interface !== undefined) {
     const more = { fix: 'set the interface in each of the BalancerHosts' };
-    faults.push(fault(KEEPALIVED.noInterface, 'interface', 'it is for masters only', more));
+    problems.push(problem(KEEPALIVED.noInterface, 'interface', 'it is for masters only', more));
   }
-  return faults;
+  return problems;
 }

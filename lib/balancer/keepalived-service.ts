@@ -1,11 +1,11 @@
 import { LABEL_PATTERN } from '../core/schema/patterns';
 import { checkedProps } from '../core/schema/props';
-import { instance, object, optional, required, text } from '../core/schema/shape';
+import { instance, object, optional, required, text } from '../core/schema/schema';
 import type { IMachine, IMachinePart } from '../machine/config/machine';
 import { claimVirtualAddress } from '../machine/config/virtual-addresses';
 import { SystemdDropIn } from '../systemd/unit';
 import { Keepalived } from './keepalived/keepalived';
-import { addProgramUnit, imageFaults } from './program-unit';
+import { addProgramUnit, validateImage } from './program-unit';
 import type { BalancerPrograms } from './programs';
 import { PROGRAMS } from './programs';
 import {
@@ -49,7 +49,7 @@ export class KeepalivedService implements IMachinePart {
    * @throws KV12xx for invalid props, KV6203 when the programs have no image of keepalived.
    */
   public constructor(props: KeepalivedServiceProps) {
-    this.props = checkedProps('', PROPS, props, ({ programs }) => imageFaults(programs, 'keepalived'));
+    this.props = checkedProps('', PROPS, props, ({ programs }) => validateImage(programs, 'keepalived'));
     this.name = this.props.name ?? 'keepalived';
   }
 

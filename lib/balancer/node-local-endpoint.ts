@@ -1,7 +1,7 @@
-import type { ShapeFault } from '../core/errors/diagnostic';
-import { fault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
+import { problem } from '../core/errors/diagnostic';
 import { checkedProps } from '../core/schema/props';
-import { instance, object, optional, required } from '../core/schema/shape';
+import { instance, object, optional, required } from '../core/schema/schema';
 import { sameOnAllHosts } from '../machine/config/shared-parts';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterDescription } from '../roles/cluster-description';
@@ -11,7 +11,7 @@ import { API_SERVER_PORT, ApiServerBalancer } from './api-server-balancer';
 import { apiServersOf, located, reportOnce } from './api-servers';
 import { BALANCER } from './codes';
 import type { BalancerOptions, EndpointProps } from './endpoint-props';
-import { ENDPOINT, givenOptions, nameFaults, OPTIONS } from './endpoint-props';
+import { ENDPOINT, givenOptions, validateName, OPTIONS } from './endpoint-props';
 import { HaproxyService } from './haproxy-service';
 import { KeepalivedEndpoint } from './keepalived-endpoint';
 import type { BalancerPrograms } from './programs';
@@ -53,7 +53,7 @@ export class NodeLocalEndpoint implements IApiEndpoint {
    * another name or port of the public endpoint.
    */
   public constructor(props: NodeLocalEndpointProps) {
-    this.props = checkedProps('', PROPS, props, endpointFaults);
+    this.props = checkedProps('', PROPS, props, validateEndpoint);
   }
 
   /**
@@ -88,12 +88,12 @@ export class NodeLocalEndpoint implements IApiEndpoint {
   }
 }
 
-function endpointFaults(props: NodeLocalEndpointProps): readonly ShapeFault[] {
+function validateEndpoint(props: NodeLocalEndpointProps): readonly Diagnostic[] {
   const { name, port, public: open } = props;
-  const faults = [...nameFaults(props)];
+  const problems = [...validateName(props)];
   if (port === API_SERVER_PORT) {
     const more = { given: String(port) };
-    faults.push(fault(BALANCER.portTaken, 'port', 'the API server of each master has the port', more));
+    problems.push(problem(BALANCER.portTaken, 'port', 'the API server of each master has the port', more));
   }
   const people = open?._props();
   for (const [key, own, other] of [
@@ -102,7 +102,7 @@ function endpointFaults(props: NodeLocalEndpointProps): readonly ShapeFault[] {
   ] as const) {
     if (other === undefined || other === own) continue;
     const more = { given: String(other), allowed: String(own) };
-    faults.push(fault(BALANCER.otherEndpoint, `public.${key}`, `the ${key} differs`, more));
+    problems.push(problem(BALANCER.otherEndpoint, `public.${key}`, `the ${key} differs`, more));
   }
-  return faults;
+  return problems;
 }

@@ -1,7 +1,7 @@
-import type { ShapeFault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
 import { refuse } from '../core/errors/diagnostic';
 import { checkedProps } from '../core/schema/props';
-import type { Shape } from '../core/schema/shape';
+import type { Schema } from '../core/schema/schema';
 
 const own = new WeakSet();
 
@@ -20,9 +20,9 @@ export function ownProps<T extends object>(props: T): T {
  * @throws KV12xx, and the faults of `validate`.
  */
 export function checkedOnce<T extends object>(
-  table: Shape<T>,
+  table: Schema<T>,
   props: T,
-  validate: (props: T) => readonly ShapeFault[],
+  validate: (props: T) => readonly Diagnostic[],
 ): T {
   if (!own.has(props)) return checkedProps('', table, props, validate);
   refuse('', validate(props));

@@ -1,5 +1,5 @@
-import type { ShapeFault } from '../core/errors/diagnostic';
-import { fault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
+import { problem } from '../core/errors/diagnostic';
 import type { IMachine } from '../machine/config/machine';
 import { addBakeryExtension, disableDropIn } from '../machine/downloads/bakery';
 import type { ReleaseDownload } from '../machine/downloads/release';
@@ -31,17 +31,17 @@ export interface ProgramUnit {
 }
 
 /** Reports containers or extensions that lack a program. */
-export function imageFaults(
+export function validateImage(
   { images, _extensions }: BalancerPrograms,
   program: BalancerProgram,
-): readonly ShapeFault[] {
+): readonly Diagnostic[] {
   if (_extensions !== undefined && _extensions[program] === undefined) {
     const fix = `set the release: BalancerPrograms.bakery({ ${program}: { version: ... } })`;
-    return [fault(BALANCER.noPrograms, 'programs', `there is no ${program} extension`, { fix })];
+    return [problem(BALANCER.noPrograms, 'programs', `there is no ${program} extension`, { fix })];
   }
   if (images === undefined || images[program] !== undefined) return [];
   const more = { fix: `set the image: BalancerPrograms.container({ ${program}: ... })` };
-  return [fault(BALANCER.noPrograms, 'programs', `there is no image of ${program}`, more)];
+  return [problem(BALANCER.noPrograms, 'programs', `there is no image of ${program}`, more)];
 }
 
 /** Adds the unit: the one of the image or package with a drop-in, or our own for a container or an extension. */

@@ -1,9 +1,9 @@
-import type { ShapeFault } from '../core/errors/diagnostic';
-import { fault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
+import { problem } from '../core/errors/diagnostic';
 import { hasMark } from '../core/mark';
 import { checkedProps } from '../core/schema/props';
-import type { Shape } from '../core/schema/shape';
-import { instance, object, optional, text } from '../core/schema/shape';
+import type { Schema } from '../core/schema/schema';
+import { instance, object, optional, text } from '../core/schema/schema';
 import { IMAGE_PATTERN, whyFloating } from '../core/values/image-name';
 import type { ReleaseDownload } from '../machine/downloads/release';
 import { RELEASE_DOWNLOAD } from '../machine/downloads/release';
@@ -85,7 +85,7 @@ export class BalancerPrograms {
    */
   public static container(image: string | BalancerImages): BalancerPrograms {
     const given = typeof image === 'string' ? { haproxy: image, keepalived: image } : image;
-    return new BalancerPrograms('container', checkedProps('', IMAGES, given, imageFaults));
+    return new BalancerPrograms('container', checkedProps('', IMAGES, given, validateImage));
   }
 
   /** Whether `x` is one, also when it comes from another copy of the library. */
@@ -106,16 +106,16 @@ export class BalancerPrograms {
 }
 
 /** The shape of programs, for tables. */
-export const PROGRAMS: Shape<BalancerPrograms> = instance(
+export const PROGRAMS: Schema<BalancerPrograms> = instance(
   'BalancerPrograms, for example BalancerPrograms.inImage()',
   (value) => BalancerPrograms.isBalancerPrograms(value),
 );
 
-function imageFaults(images: BalancerImages): readonly ShapeFault[] {
+function validateImage(images: BalancerImages): readonly Diagnostic[] {
   const given = Object.entries(images) as readonly (readonly [string, string])[];
-  if (given.length === 0) return [fault(BALANCER.noPrograms, 'image', 'no image is named')];
+  if (given.length === 0) return [problem(BALANCER.noPrograms, 'image', 'no image is named')];
   return given.flatMap(([program, image]) => {
     const why = whyFloating(image);
-    return why === undefined ? [] : [fault(BALANCER.floatingImage, program, why, { given: image })];
+    return why === undefined ? [] : [problem(BALANCER.floatingImage, program, why, { given: image })];
   });
 }

@@ -88,7 +88,7 @@ export function summaryOf(clusters: readonly ChangedCluster[]): string {
 }
 
 /** A change in one line: `masters 3 -> 1`. */
-export function sentenceOf(change: Change): string {
+export function describeChange(change: Change): string {
   return [whatOf(change).replace('  ', ' '), valuesOf(change)].filter((text) => text !== '').join(' ');
 }
 

@@ -1,6 +1,6 @@
 import type { FindingDetails } from '../core/errors/error';
 import type { FindingType } from '../core/errors/finding-type';
-import type { FieldChange } from '../core/schema/shape';
+import type { FieldChange } from '../core/schema/schema';
 
 /**
  * The effect of a change on a cluster that runs.

@@ -1,6 +1,6 @@
 /** How the command ends. `kvorum butane` ends as butane does. */
 export const EXIT = {
-  fine: 0,
+  ok: 0,
   failure: 1,
   differences: 2,
   runbookNeeded: 3,
@@ -11,7 +11,7 @@ export const EXIT = {
 
 /** The meaning of each exit code. */
 export const EXIT_CODES: Readonly<Record<keyof typeof EXIT, string>> = {
-  fine: 'success; warnings may have been printed',
+  ok: 'success; warnings may have been printed',
   failure: 'errors were found, or the command failed',
   differences: '`plan`: there are changes, but none needs a runbook; `diff`: an apply would change objects',
   runbookNeeded: '`plan`: a change needs a runbook',

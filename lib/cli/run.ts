@@ -1,11 +1,11 @@
 import { KvorumError } from '../core/errors/error';
 import { packageVersion } from '../tools/package-manifest';
-import { CommandFault, meant, UsageError } from '../tools/system/errors';
+import { CommandError, meant, UsageError } from '../tools/system/errors';
 import type { TextSink } from '../tools/system/text-sink';
 import { readable } from '../tools/system/text-sink';
 import type { CommandName } from './args/command-table';
 import { ALL, GLOBAL_OPTIONS } from './args/command-table';
-import type { Given } from './args/parse';
+import type { Args } from './args/parse';
 import { parse } from './args/parse';
 import type * as Accept from './commands/accept';
 import type * as Audit from './commands/audit';
@@ -27,7 +27,7 @@ import { helpOf, overview, usage } from './output/help';
 
 /** An exit code; a promise of it from commands that run other programs. */
 type Code = number | Promise<number>;
-type Handler<N extends CommandName> = (given: Given<N>, out: TextSink, err: TextSink) => Code;
+type Handler<N extends CommandName> = (given: Args<N>, out: TextSink, err: TextSink) => Code;
 
 // Each command loads what it needs: a check of a policy in a hook must not wait for the whole library.
 /* eslint-disable @typescript-eslint/no-require-imports */
@@ -55,7 +55,7 @@ const HANDLERS: { readonly [N in Exclude<CommandName, 'butane'>]: () => Handler<
       // It looks like the help of butane.
       if (words[0] === 'butane') return butane()(['--help'], out, err);
       out.write(words.length === 0 ? overview() : helpOf(commandsOf(words)));
-      return EXIT.fine;
+      return EXIT.ok;
     },
 };
 const butane = (): typeof Butane.butane => (require('./commands/butane') as typeof Butane).butane;
@@ -78,7 +78,7 @@ export function run(args: readonly string[], out: TextSink, errors: TextSink): C
       return EXIT.wrongUsage;
     }
     // Errors of the library and of the file system say what is wrong; others are a bug, and keep their stack.
-    const isExpected = CommandFault.isCommandFault(e) || KvorumError.isKvorumError(e);
+    const isExpected = CommandError.isCommandError(e) || KvorumError.isKvorumError(e);
     if (!isExpected && (e as { syscall?: unknown }).syscall === undefined) throw e;
     err.write(`kvorum: ${(e as Error).message}\n`);
     return EXIT.failure;
@@ -100,7 +100,7 @@ function runCommand(args: readonly string[], out: TextSink, err: TextSink): Code
   if (first === '--help' || first === '-h') return runCommand(['help', ...args.slice(1)], out, err);
   if (first === '--version' || first === '-V') {
     out.write(`${packageVersion()}\n`);
-    return EXIT.fine;
+    return EXIT.ok;
   }
   if (first.startsWith('-')) throw new UsageError(`there is no option ${first}${meant(first, OPTIONS)}`);
   const commands = commandsOf(args);
@@ -110,7 +110,7 @@ function runCommand(args: readonly string[], out: TextSink, err: TextSink): Code
   }
   if (args[1] === undefined) throw new UsageError(`${first} is followed by ${secondWords(commands).join(' or ')}`);
   out.write(helpOf(commands));
-  return EXIT.fine;
+  return EXIT.ok;
 }
 
 function runNamed<N extends CommandName>(name: N, args: readonly string[], out: TextSink, err: TextSink): Code {
@@ -120,7 +120,7 @@ function runNamed<N extends CommandName>(name: N, args: readonly string[], out: 
     return handler(given, out, err);
   }
   out.write(helpOf(ALL.filter(([known]) => known === name)));
-  return EXIT.fine;
+  return EXIT.ok;
 }
 
 /**

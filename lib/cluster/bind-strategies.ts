@@ -18,8 +18,8 @@ import type { ClusterStep } from '../topology/cluster-step';
 import type { Host } from '../topology/host';
 import { checkChoice } from './choice-checks';
 import { makeMachineConfigs } from './machine-configs';
-import { findFaultsOfDistribution } from './other-faults';
 import type { OwnedContext } from './owned-context';
+import { validateDistribution } from './remaining-errors';
 import { orderedSteps } from './steps';
 
 /** Everything that the strategies of a cluster have planned and made. */
@@ -61,7 +61,7 @@ export function bindStrategies(
     return { named, hosts, endpoint };
   });
   if (reached === undefined) {
-    findFaultsOfDistribution(context, choice, errors);
+    validateDistribution(context, choice, errors);
     errors.throwAll();
   }
   const { named, hosts, endpoint } = reached!;

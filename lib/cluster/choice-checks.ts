@@ -20,9 +20,9 @@ export function checkChoice(scope: IConstruct, choice: ClusterChoice): void {
   if (errors.length > 0) raise(joinErrors(errors));
 }
 
-type Fault = readonly [(typeof ROLES)[keyof typeof ROLES], FindingDetails];
+type Problem = readonly [(typeof ROLES)[keyof typeof ROLES], FindingDetails];
 
-function notServed({ distribution, endpoint, audit, etcd, scheduler = [] }: ClusterChoice): readonly Fault[] {
+function notServed({ distribution, endpoint, audit, etcd, scheduler = [] }: ClusterChoice): readonly Problem[] {
   const given: Readonly<Record<ClusterOption, boolean>> = {
     audit: audit !== undefined,
     endpoint: endpoint !== undefined,
@@ -33,7 +33,7 @@ function notServed({ distribution, endpoint, audit, etcd, scheduler = [] }: Clus
   const served = servedBy(distribution);
   return (Object.keys(given) as ClusterOption[])
     .filter((option) => given[option] && !served.includes(option))
-    .map((option): Fault => {
+    .map((option): Problem => {
       const message = `${distribution.name} does not support the option ${option}`;
       const allowed = served.length === 0 ? 'no options' : served.join(', ');
       const others = OPTION_SERVED_BY[option];
@@ -42,9 +42,9 @@ function notServed({ distribution, endpoint, audit, etcd, scheduler = [] }: Clus
     });
 }
 
-function conflicts(choice: ClusterChoice): readonly Fault[] {
+function conflicts(choice: ClusterChoice): readonly Problem[] {
   const strategies = [choice.distribution, choice.infrastructure, choice.endpoint];
   return strategies.flatMap((strategy) =>
-    (strategy?.conflicts?.(choice) ?? []).map((details): Fault => [ROLES.conflict, details]),
+    (strategy?.conflicts?.(choice) ?? []).map((details): Problem => [ROLES.conflict, details]),
   );
 }

@@ -1,16 +1,16 @@
 import type { ChartProps } from 'cdk8s';
 
 import type { AuditPolicy } from '../audit/policy';
-import { auditPolicyFault } from '../audit/policy-fault';
+import { auditPolicyProblem } from '../audit/policy-problem';
 import { CORE } from '../core/errors/codes';
-import type { ShapeFault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
 import { refuse } from '../core/errors/diagnostic';
 import { KvorumError } from '../core/errors/error';
 import { ErrorCollector } from '../core/errors/error-collector';
 import { show } from '../core/errors/format';
-import { ANY_TARGET, checkShape } from '../core/schema/check-shape';
+import { ANY_TARGET, checkSchema } from '../core/schema/check-schema';
 import { ANYTHING, FLAG, givenProps, LIST, OBJECT, TEXT } from '../core/schema/props';
-import { instance, map, object, optional, text } from '../core/schema/shape';
+import { instance, map, object, optional, text } from '../core/schema/schema';
 import { isPlain, passes } from '../core/schema/type-guards';
 import { EtcdConnection } from '../etcd/connection';
 import type { EtcdBackupOptions, EtcdOptions } from '../roles/cluster-options';
@@ -135,36 +135,36 @@ export function checkedClusterProps(
   errors: ErrorCollector,
 ): CheckedClusterProps {
   const given = givenProps(path, props) as CheckedClusterProps;
-  const faults = checkShape(PROPS, given, '', ANY_TARGET);
-  const isUnknown = ({ type }: ShapeFault): boolean => type === CORE.unknownField;
-  errors.attempt(() => refuse(path, faults.filter(isUnknown)));
+  const problems = checkSchema(PROPS, given, '', ANY_TARGET);
+  const isUnknown = ({ type }: Diagnostic): boolean => type === CORE.unknownField;
+  errors.attempt(() => refuse(path, problems.filter(isUnknown)));
   checkReplicas(path, given, errors);
   errors.demand(() => {
     const grave = new ErrorCollector();
     grave.attempt(() =>
       refuse(
         path,
-        faults.filter((fault) => !isUnknown(fault)),
+        problems.filter((problem) => !isUnknown(problem)),
       ),
     );
     checkRoles(path, given, grave);
     checkAudit(path, given.audit, grave);
     if (isPlain(given.etcd)) checkEtcd(path, given.etcd, grave);
-    grave.attempt(() => refuse(path, checkShape(MOVED, given.moved ?? {}, 'moved', ANY_TARGET)));
+    grave.attempt(() => refuse(path, checkSchema(MOVED, given.moved ?? {}, 'moved', ANY_TARGET)));
     grave.throwAll();
   });
   return REPLICAS.includes(given.replicas) ? given : { ...given, replicas: 3 };
 }
 
 function checkAudit(path: string, audit: unknown, errors: ErrorCollector): void {
-  const fault = audit === undefined ? undefined : auditPolicyFault(path, 'audit', audit);
-  if (fault !== undefined) errors.add(fault);
+  const problem = audit === undefined ? undefined : auditPolicyProblem(path, 'audit', audit);
+  if (problem !== undefined) errors.add(problem);
 }
 
 function checkEtcd(path: string, etcd: EtcdOptions, errors: ErrorCollector): void {
   const { backup } = etcd;
-  const ofBackup = isPlain(backup) ? checkShape(BACKUP, backup, 'etcd.backup', ANY_TARGET) : [];
-  errors.attempt(() => refuse(path, [...checkShape(ETCD, etcd, 'etcd', ANY_TARGET), ...ofBackup]));
+  const ofBackup = isPlain(backup) ? checkSchema(BACKUP, backup, 'etcd.backup', ANY_TARGET) : [];
+  errors.attempt(() => refuse(path, [...checkSchema(ETCD, etcd, 'etcd', ANY_TARGET), ...ofBackup]));
 }
 
 function checkReplicas(path: string, props: MultiMasterClusterProps, errors: ErrorCollector): void {

@@ -31,9 +31,9 @@ import { CLUSTER } from './codes';
 import { deployedCluster, watchChanges } from './deployment';
 import { EarlierRuns } from './earlier-runs';
 import { compareHosts } from './hosts-of-app';
-import { faultsOfParts, faultsOfSecrets } from './other-faults';
 import { OwnedContext } from './owned-context';
 import { watchPlainApp } from './plain-app';
+import { validateParts, validateSecrets } from './remaining-errors';
 import { writeRunbooks } from './runbooks';
 
 // Strategies are objects of the program, which may give one of them to two clusters.
@@ -122,7 +122,7 @@ export class MultiMasterCluster extends Chart {
       if (infrastructure instanceof ExistingHosts) compareHosts(this, this.hosts.hosts);
     } catch (e) {
       const isOwn = KvorumError.isKvorumError(e);
-      const others = isOwn ? [...faultsOfParts(this), ...faultsOfSecrets(this, secrets)] : [];
+      const others = isOwn ? [...validateParts(this), ...validateSecrets(this, secrets)] : [];
       this.context.rollBack();
       for (const strategy of taken) bound.delete(strategy);
       if (!isOwn) raise(strategyFailed(path, e));

@@ -1,6 +1,6 @@
 export { CODE_RANGES, defineFinding, findingType, findingTypes, isAcknowledgeable } from './errors/finding-type';
 export type { CodeRange, FindingType, FindingLevel } from './errors/finding-type';
-export type { FieldChange } from './schema/shape';
+export type { FieldChange } from './schema/schema';
 export { CronSchedule } from './values/cron';
 export { DnsName } from './values/dns-name';
 export { Duration } from './values/duration';

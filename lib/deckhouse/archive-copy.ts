@@ -3,12 +3,12 @@ import { Construct } from 'constructs';
 
 import { pathOf } from '../core/construct-path';
 import { CORE } from '../core/errors/codes';
-import type { ShapeFault } from '../core/errors/diagnostic';
-import { fault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
+import { problem } from '../core/errors/diagnostic';
 import { Findings } from '../core/errors/findings';
 import { LABEL_PATTERN, PLAIN_PATH_PATTERN } from '../core/schema/patterns';
 import { checkedProps, readProps } from '../core/schema/props';
-import { flag, object, optional, required, text } from '../core/schema/shape';
+import { flag, object, optional, required, text } from '../core/schema/schema';
 import { Duration } from '../core/values/duration';
 import { IMAGE_PATTERN } from '../core/values/image-name';
 import type { AgeEncryption } from '../etcd/backup/age-encryption';
@@ -19,8 +19,8 @@ import type { IOffClusterCopy, Transport } from '../etcd/backup/off-cluster';
 import { OFF_CLUSTER_COPY } from '../etcd/backup/off-cluster';
 import { RcloneRemote } from '../etcd/backup/rclone-remote';
 import { ETCD } from '../etcd/codes';
-import { imageFaults } from '../etcd/image';
-import { controlPlaneNode, cronJob, scheduleFaults, TIME_ZONE_PATTERN, timeZoneFaults } from '../etcd/jobs/cron-job';
+import { validateImage } from '../etcd/image';
+import { controlPlaneNode, cronJob, validateSchedule, TIME_ZONE_PATTERN, validateTimeZone } from '../etcd/jobs/cron-job';
 import type { ContainerSpec, VolumeMount } from '../etcd/jobs/pod';
 import { container, WORK } from '../etcd/jobs/pod';
 import { CRON_JOB_NAME_PATTERN, SIZE_PATTERN, SPAN_PATTERN } from '../etcd/patterns';
@@ -172,7 +172,7 @@ export class DeckhouseArchiveCopy extends Construct {
    */
   public constructor(scope: Construct, id: string, props: DeckhouseArchiveCopyProps) {
     const path = pathOf(scope, id);
-    const named = checkedProps(path, PROPS, { name: id, ...readProps(path, props) }, valueFaults);
+    const named = checkedProps(path, PROPS, { name: id, ...readProps(path, props) }, validateValue);
     super(scope, id);
     const filled: Filled = { ...DEFAULTS, name: id, ...named };
     this.resource = cronJob(this, 'Resource', filled, podSpec(filled));
@@ -184,20 +184,20 @@ export class DeckhouseArchiveCopy extends Construct {
   }
 }
 
-function valueFaults({
+function validateValue({
   toolImage,
   schedule,
   timeZone,
   withKeys,
   encryption,
-}: DeckhouseArchiveCopyProps): readonly ShapeFault[] {
-  const unencrypted = fault(CORE.requiredField, 'encryption', 'the keys would be copied unencrypted', {
+}: DeckhouseArchiveCopyProps): readonly Diagnostic[] {
+  const unencrypted = problem(CORE.requiredField, 'encryption', 'the keys would be copied unencrypted', {
     fix: 'add encryption, or remove withKeys',
   });
   return [
-    ...imageFaults(toolImage, 'toolImage'),
-    ...scheduleFaults(schedule, 'schedule'),
-    ...timeZoneFaults(timeZone),
+    ...validateImage(toolImage, 'toolImage'),
+    ...validateSchedule(schedule, 'schedule'),
+    ...validateTimeZone(timeZone),
     ...(withKeys === true && encryption === undefined ? [unencrypted] : []),
   ];
 }

@@ -3,9 +3,9 @@ import { KvorumError, raise } from '../core/errors/error';
 import { show } from '../core/errors/format';
 import { rememberProps } from '../core/errors/given-props';
 import { hasMark } from '../core/mark';
-import { ANY_TARGET, checkShape } from '../core/schema/check-shape';
+import { ANY_TARGET, checkSchema } from '../core/schema/check-schema';
 import { ANYTHING, givenProps, LIST, OBJECT, TEXT } from '../core/schema/props';
-import { object, optional, text } from '../core/schema/shape';
+import { object, optional, text } from '../core/schema/schema';
 import { placeSecrets } from '../core/schema/snapshot';
 import { LABEL_KEY_FORM } from '../core/values/labels';
 import type { ClusterContext } from '../roles/cluster-context';
@@ -78,7 +78,7 @@ export class Deckhouse implements IDistribution {
   public constructor(props: DeckhouseProps = {}) {
     this.props = givenProps('', props, PROPS);
     const { release, selectorLabel, credentialsName, existingCredentials } = this.props;
-    refuse('', checkShape(NAMES, { selectorLabel, credentialsName, existingCredentials }, '', ANY_TARGET));
+    refuse('', checkSchema(NAMES, { selectorLabel, credentialsName, existingCredentials }, '', ANY_TARGET));
     if (release !== undefined && !DeckhouseRelease.isDeckhouseRelease(release)) {
       raise(
         new KvorumError(DECKHOUSE.unknownRelease, undefined, {

@@ -1,5 +1,5 @@
-import type { Availability, Shape } from '../core/schema/shape';
-import { oneOf } from '../core/schema/shape';
+import type { Availability, Schema } from '../core/schema/schema';
+import { oneOf } from '../core/schema/schema';
 import { DeckhouseRelease } from './release';
 
 /** Kubernetes minor versions of Deckhouse 1.66 to 1.78. Each release supports only some of them. */
@@ -28,7 +28,7 @@ const MINORS: readonly KubernetesMinor[] = [
  *
  * @param word `Automatic` in ClusterConfiguration, `Default` in the settings of control-plane-manager.
  */
-export function kubernetesVersion<W extends string>(word: W): Shape<KubernetesMinor | NewerKubernetesMinor | W> {
+export function kubernetesVersion<W extends string>(word: W): Schema<KubernetesMinor | NewerKubernetesMinor | W> {
   const availability = Object.fromEntries(MINORS.map((minor) => [minor, availabilityOf(minor)]));
   return oneOf<KubernetesMinor | NewerKubernetesMinor | W>(
     [...MINORS, word],

@@ -4,7 +4,7 @@ import { Construct } from 'constructs';
 import { pathOf } from '../core/construct-path';
 import { LABEL_PATTERN, SUBDOMAIN_PATTERN } from '../core/schema/patterns';
 import { checkedProps, readProps } from '../core/schema/props';
-import { map, object, oneOf, optional, required, text } from '../core/schema/shape';
+import { map, object, oneOf, optional, required, text } from '../core/schema/schema';
 import { LABEL_KEY_FORM, LABEL_VALUE_FORM } from '../core/values/labels';
 import { quorumOf, tolerated } from '../topology/quorum';
 import type { Alert } from './prometheus-rule';

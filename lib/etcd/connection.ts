@@ -1,8 +1,8 @@
-import type { ShapeFault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
 import { show } from '../core/errors/format';
 import { PLAIN_PATH_PATTERN } from '../core/schema/patterns';
 import { checkedProps } from '../core/schema/props';
-import { list, object, optional, required, text } from '../core/schema/shape';
+import { list, object, optional, required, text } from '../core/schema/schema';
 import type { EtcdMemberPlace } from '../topology/api-route';
 import { ETCD_MEMBER_PLACE } from '../topology/api-route';
 import { ETCD } from './codes';
@@ -85,7 +85,7 @@ export class EtcdConnection {
       clientFiles = KUBEADM_CLIENT_FILES,
       version,
       members,
-    } = checkedProps('', PROPS, props, endpointFaults);
+    } = checkedProps('', PROPS, props, validateEndpoint);
     this.endpoints = endpoints;
     this.clientFiles = clientFiles;
     this.version = version;
@@ -111,7 +111,7 @@ export class EtcdConnection {
 
 const ENDPOINT = /^https:\/\/([A-Za-z0-9]([A-Za-z0-9.-]*[A-Za-z0-9])?|\[[0-9a-fA-F:]+\]):([1-9]\d{0,4})$/;
 
-function endpointFaults({ endpoints }: EtcdConnectionProps): readonly ShapeFault[] {
+function validateEndpoint({ endpoints }: EtcdConnectionProps): readonly Diagnostic[] {
   return endpoints.flatMap((endpoint, i) => {
     const port = Number(ENDPOINT.exec(endpoint)?.[3]);
     if (port <= 65535) return [];

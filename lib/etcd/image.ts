@@ -1,6 +1,6 @@
 import type { Construct } from 'constructs';
 
-import type { ShapeFault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
 import { Findings } from '../core/errors/findings';
 import { show } from '../core/errors/format';
 import { tagOf, whyFloating } from '../core/values/image-name';
@@ -8,7 +8,7 @@ import { ETCD } from './codes';
 import { EtcdVersion, minorOf } from './version';
 
 /** The fault of an image that was named by the user, apart from its form. */
-export function imageFaults(image: string, property: string): readonly ShapeFault[] {
+export function validateImage(image: string, property: string): readonly Diagnostic[] {
   const message = whyFloating(image);
   if (message === undefined) return [];
   return [
@@ -20,10 +20,10 @@ export function imageFaults(image: string, property: string): readonly ShapeFaul
 }
 
 /** The fault of an image of etcd, apart from its form. Tags that do not name a version of etcd are ignored. */
-export function etcdImageFaults(image: string, property: string, version: EtcdVersion): readonly ShapeFault[] {
+export function validateEtcdImage(image: string, property: string, version: EtcdVersion): readonly Diagnostic[] {
   const tag = tagOf(image);
   const minor = minorOf(tag);
-  if (minor === undefined || `3.${minor}` === version.version) return imageFaults(image, property);
+  if (minor === undefined || `3.${minor}` === version.version) return validateImage(image, property);
   const details = {
     message: `the image contains etcd 3.${minor}, and the version is ${version.version}`,
     property,

@@ -1,36 +1,36 @@
 /** A fault of some patch levels of a minor version. */
-interface PatchFault {
+interface PatchProblem {
   readonly minor: number;
   readonly first: number;
   readonly last: number;
   /** The fault, as a clause. */
-  readonly fault: string;
+  readonly problem: string;
 }
 
 // etcd issues 13766, 19557 and 20793; the announcement of 3.5.26.
-const FAULTS: readonly PatchFault[] = [
+const FAULTS: readonly PatchProblem[] = [
   {
     ...{ minor: 4, first: 0, last: 21 },
-    fault: 'known bugs can corrupt the data: Kubernetes recommends 3.4.22 or later',
+    problem: 'known bugs can corrupt the data: Kubernetes recommends 3.4.22 or later',
   },
   {
     ...{ minor: 5, first: 0, last: 2 },
-    fault: 'a member that is killed under load can lose a change, and hold other data than the others from then on',
+    problem: 'a member that is killed under load can lose a change, and hold other data than the others from then on',
   },
   {
     ...{ minor: 5, first: 1, last: 19 },
-    fault: 'members that joined as learners are learners again after the upgrade to 3.6, which can fail then',
+    problem: 'members that joined as learners are learners again after the upgrade to 3.6, which can fail then',
   },
   {
     ...{ minor: 5, first: 0, last: 25 },
-    fault: 'members that were removed can come back with the upgrade to 3.6',
+    problem: 'members that were removed can come back with the upgrade to 3.6',
   },
 ];
 
 /** The known faults of a patch level. */
-export function patchFaults(minor: number, patch: number | undefined): readonly string[] {
+export function validatePatch(minor: number, patch: number | undefined): readonly string[] {
   if (patch === undefined) return [];
   return FAULTS.filter((row) => row.minor === minor && row.first <= patch && patch <= row.last).map(
-    ({ fault }) => fault,
+    ({ problem }) => problem,
   );
 }

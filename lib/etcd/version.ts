@@ -1,10 +1,10 @@
 import { KvorumError, raise } from '../core/errors/error';
 import { show } from '../core/errors/format';
 import { hasMark } from '../core/mark';
-import type { Shape } from '../core/schema/shape';
-import { instance } from '../core/schema/shape';
+import type { Schema } from '../core/schema/schema';
+import { instance } from '../core/schema/schema';
 import { ETCD } from './codes';
-import { patchFaults } from './patch-levels';
+import { validatePatch } from './patch-levels';
 
 /** The program that handles snapshot files. */
 export type SnapshotTool = 'etcdctl' | 'etcdutl';
@@ -140,7 +140,7 @@ export class EtcdVersion {
 
   /** Known bugs of this patch version that a later one has fixed. Empty if only the minor version is known. */
   public get knownFaults(): readonly string[] {
-    return patchFaults(this.minor, this.patch);
+    return validatePatch(this.minor, this.patch);
   }
 
   /** The version number, for example `3.6`. */
@@ -154,7 +154,7 @@ export class EtcdVersion {
 }
 
 /** An EtcdVersion among props. */
-export const VERSION: Shape<EtcdVersion> = instance("EtcdVersion.V3_6, or EtcdVersion.of('3.6')", (value) =>
+export const VERSION: Schema<EtcdVersion> = instance("EtcdVersion.V3_6, or EtcdVersion.of('3.6')", (value) =>
   EtcdVersion.isEtcdVersion(value),
 );
 

@@ -1,14 +1,14 @@
 import { CORE } from '../core/errors/codes';
-import type { ShapeFault } from '../core/errors/diagnostic';
-import { fault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
+import { problem } from '../core/errors/diagnostic';
 import { fieldAt, itemsAt, scalarText, stringAt } from '../core/schema/fields-at';
-import { literalSecretFaults } from '../core/secrets/secret-fields';
+import { validateLiteralSecret } from '../core/secrets/secret-fields';
 import { holdsPlaceholder } from '../core/secrets/secret-value';
 import { ALL_KINDS } from '../deckhouse/kinds';
 import type { PlatformKind } from '../deckhouse/kinds/kind';
-import { apiVersionOf, fieldFaults, identityFaults, rootShape } from '../deckhouse/kinds/kind';
+import { apiVersionOf, validateField, validateIdentity, rootShape } from '../deckhouse/kinds/kind';
 import { DeckhouseRelease } from '../deckhouse/release';
-import { metadataFaults } from '../deckhouse/resources/object-metadata';
+import { validateMetadata } from '../deckhouse/resources/object-metadata';
 import { AUDIT_SECRET } from '../deckhouse/rules/audit';
 import { EXISTING } from './codes';
 import { meantKind } from './misspelled-kinds';
@@ -30,28 +30,28 @@ export function describingRelease(
 }
 
 /** The faults of an object by the table of its kind. */
-export function tableFaults(object: SourceObject, ofCluster: DeckhouseRelease): readonly ShapeFault[] {
+export function validateTable(object: SourceObject, ofCluster: DeckhouseRelease): readonly Diagnostic[] {
   const { table, name, value } = object;
-  if (table === undefined) return kindFaults(object);
+  if (table === undefined) return validateKind(object);
   const release = describingRelease(object, ofCluster);
   if (release === undefined) {
     const more = { given: object.apiVersion, allowed: apiVersionOf(table, ofCluster) };
-    return [fault(EXISTING.oldApiVersion, 'apiVersion', `${object.identity} is not checked`, more)];
+    return [problem(EXISTING.oldApiVersion, 'apiVersion', `${object.identity} is not checked`, more)];
   }
   const { apiVersion: _apiVersion, kind: _kind, metadata, ...body } = value;
   const references = secretsOfObject(object)
     .filter(({ text }) => holdsPlaceholder(text))
     .map(({ property }) => property);
   return [
-    ...identityFaults(table, value, release),
-    ...('name' in table ? metadataFaults(table as PlatformKind, metadata, release) : []),
-    ...fieldFaults(table, body, name, release),
-    ...literalSecretFaults(rootShape(table), body, ''),
+    ...validateIdentity(table, value, release),
+    ...('name' in table ? validateMetadata(table as PlatformKind, metadata, release) : []),
+    ...validateField(table, body, name, release),
+    ...validateLiteralSecret(rootShape(table), body, ''),
   ].filter(({ details }) => !references.includes(details.property ?? ''));
 }
 
 /** Deckhouse has many more kinds than the library, so only one that is spelled almost as a known one is reported. */
-function kindFaults({ group, kind }: SourceObject): readonly ShapeFault[] {
+function validateKind({ group, kind }: SourceObject): readonly Diagnostic[] {
   const meant =
     group === 'deckhouse.io'
       ? meantKind(
@@ -61,7 +61,7 @@ function kindFaults({ group, kind }: SourceObject): readonly ShapeFault[] {
       : undefined;
   return meant === undefined
     ? []
-    : [fault(CORE.notInSet, 'kind', 'Deckhouse has no such kind', { given: kind, fix: `write ${meant}` })];
+    : [problem(CORE.notInSet, 'kind', 'Deckhouse has no such kind', { given: kind, fix: `write ${meant}` })];
 }
 
 /** The identities of the objects that some objects need, and that are not among them. */

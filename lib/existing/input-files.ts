@@ -44,7 +44,7 @@ export function readFiles(paths: readonly string[]): readonly InputFile[] {
       }
     } catch (e) {
       const { code } = e as NodeJS.ErrnoException;
-      const message = KvorumError.isKvorumError(e) ? e._fault : `${name} cannot be read: ${code}`;
+      const message = KvorumError.isKvorumError(e) ? e._summary : `${name} cannot be read: ${code}`;
       if (!isFound) errors.push(new KvorumError(EXISTING.unreadable, undefined, { message }));
       else if (code !== 'ENOENT' || READ.test(name)) files.push({ name, content: '', failure: message });
     }

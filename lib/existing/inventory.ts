@@ -1,4 +1,4 @@
-import type { ShapeFault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
 import type { FindingDetails } from '../core/errors/error';
 import type { FindingType } from '../core/errors/finding-type';
 import { propertyPath, show } from '../core/errors/format';
@@ -7,7 +7,7 @@ import { isPlain } from '../core/schema/type-guards';
 import { mayHoldSecret } from '../core/secrets/secret-names';
 import { decodeBase64 } from '../deckhouse/nodes/private-key';
 import { decodeText } from '../yaml/bytes';
-import { refuse, YamlFault } from '../yaml/fault';
+import { refuse, YamlError } from '../yaml/error';
 import type { StreamDocument } from '../yaml/kubernetes/documents';
 import { readDocuments } from '../yaml/kubernetes/documents';
 import type { SourceNode } from '../yaml/kubernetes/node';
@@ -44,7 +44,7 @@ export class Inventory {
   /** The other files. */
   public readonly others = new Map<SourceText, FileFormat>();
   /** The faults that were found while reading. */
-  public readonly faults: ShapeFault<ObjectPlace>[] = [];
+  public readonly problems: Diagnostic<ObjectPlace>[] = [];
 
   public constructor(files: readonly InputFile[]) {
     for (const input of files) this.read(new SourceText(input));
@@ -83,15 +83,15 @@ export class Inventory {
     try {
       action();
     } catch (e) {
-      if (!(e instanceof YamlFault)) throw e;
+      if (!(e instanceof YamlError)) throw e;
       // Nobody knows where the secrets of a broken document are.
       if (mayHoldSecret(file.text.slice(document.start, document.end))) file.hide(document);
       this.report(file, document.start, { start: e.offset, end: e.end }, EXISTING.syntax, { message: e.message });
     }
   }
 
-  private readDocument(file: SourceText, { root, fault, start, rest }: StreamDocument): void {
-    if (fault !== undefined) refuse(fault.message, fault.offset, fault.end);
+  private readDocument(file: SourceText, { root, problem, start, rest }: StreamDocument): void {
+    if (problem !== undefined) refuse(problem.message, problem.offset, problem.end);
     if (root === undefined || (root.type === 'scalar' && root.value === null)) return;
     this.add(file, start, root, this.valueOf(file, start, root, 0));
     if (rest === undefined) return;
@@ -139,7 +139,7 @@ export class Inventory {
         message: `the ${object.kind} has no name, or one that is not a string`,
         property: 'metadata.name',
       };
-      return void this.faults.push(object.placed({ type: EXISTING.noIdentity, details }));
+      return void this.problems.push(object.placed({ type: EXISTING.noIdentity, details }));
     }
     // Tools outside Kubernetes may spell their versions in any way.
     if (
@@ -151,7 +151,7 @@ export class Inventory {
         property: 'apiVersion',
         fix: 'write GROUP/VERSION in lower case',
       };
-      return void this.faults.push(object.placed({ type: EXISTING.noIdentity, details }));
+      return void this.problems.push(object.placed({ type: EXISTING.noIdentity, details }));
     }
     this.objects.push(object);
     const inner =
@@ -207,7 +207,7 @@ export class Inventory {
     type: FindingType,
     details: FindingDetails,
   ): void {
-    this.faults.push({ file, type, details, span: { start: start + offset, end: end + offset } });
+    this.problems.push({ file, type, details, span: { start: start + offset, end: end + offset } });
   }
 }
 
@@ -242,10 +242,10 @@ function formatOf({ name, text, input }: SourceText): FileFormat | undefined {
 }
 
 /** Scripts in manifests have braces, too: they count only where they have broken the document. */
-function isTemplate({ name, text }: SourceText, { start, end, fault }: StreamDocument): boolean {
-  if (fault === undefined) return false;
+function isTemplate({ name, text }: SourceText, { start, end, problem }: StreamDocument): boolean {
+  if (problem === undefined) return false;
   const document = text.slice(start, end);
   if (/\btemplates[/\\]/.test(name) && document.includes('{{')) return true;
-  const [line = ''] = document.slice(document.lastIndexOf('\n', fault.offset) + 1).split('\n', 1);
+  const [line = ''] = document.slice(document.lastIndexOf('\n', problem.offset) + 1).split('\n', 1);
   return /\{[{%]/.test(line) || /^ {0,2}\{[{%]|\.Values\b/m.test(document);
 }

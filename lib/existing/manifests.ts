@@ -3,23 +3,23 @@ import { Construct } from 'constructs';
 
 import { pathOf } from '../core/construct-path';
 import { CORE } from '../core/errors/codes';
-import type { ShapeFault } from '../core/errors/diagnostic';
-import { fault, refuse } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
+import { problem, refuse } from '../core/errors/diagnostic';
 import { KvorumError, raise } from '../core/errors/error';
 import { ErrorCollector } from '../core/errors/error-collector';
 import { isAcknowledgeable } from '../core/errors/finding-type';
 import { Findings } from '../core/errors/findings';
 import { orRollback } from '../core/errors/rollback';
-import { ANY_TARGET, checkShape } from '../core/schema/check-shape';
+import { ANY_TARGET, checkSchema } from '../core/schema/check-schema';
 import { ANYTHING, givenProps, TEXT } from '../core/schema/props';
-import { list, object, optional, text } from '../core/schema/shape';
+import { list, object, optional, text } from '../core/schema/schema';
 import { SecretValue } from '../core/secrets/secret-value';
 import { DECKHOUSE } from '../deckhouse/codes';
 import type { DeckhouseRelease } from '../deckhouse/release';
 import { targetOf } from '../deckhouse/release';
 import * as accessAndTraffic from '../deckhouse/resources/access-and-traffic';
 import * as clusterObjects from '../deckhouse/resources/cluster-objects';
-import { objectFaults } from './check/deckhouse';
+import { validateObject } from './check/deckhouse';
 import { EXISTING } from './codes';
 import { describingRelease } from './deckhouse-object';
 import { findObject } from './find-object';
@@ -27,7 +27,7 @@ import type { InputFile } from './input-files';
 import { readFiles } from './input-files';
 import { Inventory } from './inventory';
 import type { ObjectSecret } from './object-secrets';
-import { isFromPreview, mapSecrets, plainSecretFaults, secretsOfObject } from './object-secrets';
+import { isFromPreview, mapSecrets, validatePlainSecret, secretsOfObject } from './object-secrets';
 import { withoutRepeats } from './repeated-objects';
 import { withReferences } from './secret-text';
 import type { SourceObject } from './source-object';
@@ -77,7 +77,7 @@ export class Manifests extends Construct {
     paths: readonly string[],
     options: ManifestsOptions = {},
   ): Manifests {
-    refuse(pathOf(scope, id), checkShape(list(TEXT.shape, { minItems: 1 }), paths, 'paths', ANY_TARGET));
+    refuse(pathOf(scope, id), checkSchema(list(TEXT.shape, { minItems: 1 }), paths, 'paths', ANY_TARGET));
     return new Manifests(scope, id, readFiles(paths), options);
   }
 
@@ -87,7 +87,7 @@ export class Manifests extends Construct {
    * @throws Like `fromFiles`.
    */
   public static fromYaml(scope: Construct, id: string, yaml: string, options: ManifestsOptions = {}): Manifests {
-    refuse(pathOf(scope, id), checkShape(TEXT.shape, yaml, 'yaml', ANY_TARGET));
+    refuse(pathOf(scope, id), checkSchema(TEXT.shape, yaml, 'yaml', ANY_TARGET));
     return new Manifests(scope, id, [{ name: '<text>', content: yaml }], options);
   }
 
@@ -115,11 +115,11 @@ export class Manifests extends Construct {
     }
     const errors = new ErrorCollector();
     const documents = inventory.objects.filter(({ file }) => file.outer === undefined);
-    const { unique, faults: repeated } = withoutRepeats(documents.filter((one) => !one.isConfiguration));
+    const { unique, problems: repeated } = withoutRepeats(documents.filter((one) => !one.isConfiguration));
     const leftOut = documents
       .filter((one) => one.isConfiguration)
-      .map((one) => one.placed(fault(EXISTING.notManifest, 'kind', `the ${one.kind} is left out`)));
-    errors.attempt(() => report(this, [...inventory.faults, ...leftOut]));
+      .map((one) => one.placed(problem(EXISTING.notManifest, 'kind', `the ${one.kind} is left out`)));
+    errors.attempt(() => report(this, [...inventory.problems, ...leftOut]));
     errors.attempt(() => refuse(this, repeated.map(withPlace)));
     for (const { name } of [...inventory.filesOf('template'), ...inventory.filesOf('encrypted')]) {
       errors.add(new KvorumError(EXISTING.notRendered, this, { message: `${name} cannot be applied as it is` }));
@@ -141,18 +141,18 @@ export class Manifests extends Construct {
     report(
       this,
       lost.map(({ property }) =>
-        source.placed(fault(EXISTING.notRendered, property, 'the value is a placeholder of a preview', { fix })),
+        source.placed(problem(EXISTING.notRendered, property, 'the value is a placeholder of a preview', { fix })),
       ),
     );
     const isChecked = source.table !== undefined && options.unchecked?.includes(source.identity) !== true;
     const target = isChecked ? targetOf(this, options.release) : undefined;
     // The synth runs the rules again, and reports their advice.
-    const faults = (target === undefined ? [] : objectFaults(source, target).faults).filter(
+    const problems = (target === undefined ? [] : validateObject(source, target).problems).filter(
       ({ type }) => type !== CORE.mayBeNew && (type.rule !== true || !isAcknowledgeable(type)),
     );
     report(
       this,
-      faults.map((one) => source.placed(one)),
+      problems.map((one) => source.placed(one)),
     );
     const release = target && describingRelease(source, target);
     const id = [source.kind, source.group, source.namespace, source.name].filter(Boolean).join('_');
@@ -161,7 +161,7 @@ export class Manifests extends Construct {
       release === undefined
         ? new ApiObject(this, id, props)
         : new CLASSES[source.kind]!(this, id, { ...props, release } as never);
-    report(made, plainSecretFaults(source));
+    report(made, validatePlainSecret(source));
     return made;
   }
 }
@@ -174,8 +174,8 @@ function secretValueOf({ text: given, isDeclared }: ObjectSecret): unknown {
 }
 
 /** Throws the errors among some faults, and leaves the warnings to the synth. */
-function report(scope: Construct, faults: readonly ShapeFault<FilePlace>[]): void {
-  const placed = faults.map(withPlace);
+function report(scope: Construct, problems: readonly Diagnostic<FilePlace>[]): void {
+  const placed = problems.map(withPlace);
   refuse(
     scope,
     placed.filter(({ type }) => type.level === 'error'),
@@ -183,7 +183,7 @@ function report(scope: Construct, faults: readonly ShapeFault<FilePlace>[]): voi
   for (const { type, details } of placed) Findings.of(scope).report(type, details);
 }
 
-function withPlace(found: ShapeFault<FilePlace>): ShapeFault {
+function withPlace(found: Diagnostic<FilePlace>): Diagnostic {
   const { type, details, position } = found.file.finding(found, found.span);
   const { file, line, column } = position!;
   return { type, details: { ...details, property: `${file}:${line}:${column} ${details.property ?? ''}`.trimEnd() } };

@@ -1,6 +1,6 @@
 import { CORE } from '../core/errors/codes';
-import type { ShapeFault } from '../core/errors/diagnostic';
-import { fault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
+import { problem } from '../core/errors/diagnostic';
 import type { SourceObject } from './source-object';
 
 /** The kinds outside Deckhouse that are checked, by their groups. Under another spelling they would pass unchecked. */
@@ -24,9 +24,9 @@ export function meantKind(kind: string, known: readonly string[]): string | unde
 }
 
 /** A fault for a kind of Kubernetes that is misspelled. */
-export function misspelledKindFaults({ group, kind, apiVersion }: SourceObject): readonly ShapeFault[] {
+export function validateMisspelledKind({ group, kind, apiVersion }: SourceObject): readonly Diagnostic[] {
   // Other tools write versions without a group, too.
   const meant = group === '' && apiVersion !== 'v1' ? undefined : meantKind(kind, CHECKED_KINDS.get(group) ?? []);
   if (meant === undefined) return [];
-  return [fault(CORE.notInSet, 'kind', `${apiVersion} has no such kind`, { given: kind, fix: `write ${meant}` })];
+  return [problem(CORE.notInSet, 'kind', `${apiVersion} has no such kind`, { given: kind, fix: `write ${meant}` })];
 }

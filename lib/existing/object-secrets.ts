@@ -1,16 +1,16 @@
-import type { PathStep } from '../audit/fault';
-import { pathText } from '../audit/fault';
-import type { ShapeFault } from '../core/errors/diagnostic';
-import { fault } from '../core/errors/diagnostic';
+import type { PathStep } from '../audit/policy-place';
+import { pathText } from '../audit/policy-place';
+import type { Diagnostic } from '../core/errors/diagnostic';
+import { problem } from '../core/errors/diagnostic';
 import { closest } from '../core/errors/format';
 import { onceFor } from '../core/once-for';
 import type { Fields } from '../core/schema/fields-at';
-import type { AnyShape } from '../core/schema/shape';
-import { canHoldSecret } from '../core/schema/shape';
+import type { AnySchema } from '../core/schema/schema';
+import { canHoldSecret } from '../core/schema/schema';
 import { isPlain } from '../core/schema/type-guards';
 import { SECRET_KEY } from '../core/secrets/secret-names';
 import { holdsPlaceholder } from '../core/secrets/secret-value';
-import { secretShape } from '../deckhouse/kinds/kind';
+import { secretSchema } from '../deckhouse/kinds/kind';
 import { AUDIT_SECRET } from '../deckhouse/rules/audit';
 import type { Span } from '../yaml/node';
 import { EXISTING } from './codes';
@@ -43,7 +43,7 @@ export function mapSecrets(object: SourceObject, replace: (secret: ObjectSecret)
     (path[0] === 'data' || path[0] === 'stringData') &&
     !(object.name === AUDIT_SECRET.name && key === AUDIT_SECRET.key);
 
-  const ofString = (text: string, key: string, shape: AnyShape | undefined): unknown => {
+  const ofString = (text: string, key: string, shape: AnySchema | undefined): unknown => {
     const isDeclared = shape?.type === 'secret';
     const isByName =
       shape === undefined &&
@@ -56,13 +56,13 @@ export function mapSecrets(object: SourceObject, replace: (secret: ObjectSecret)
     const plain = isWhole && !refers ? [{ start: 0, end: text.length }] : secretsInText(text);
     return refers || plain.length > 0 ? replace({ property: pathText(path), key, text, plain, isDeclared }) : text;
   };
-  const inside = (step: PathStep, value: unknown, key: string, shape: AnyShape | undefined): unknown => {
+  const inside = (step: PathStep, value: unknown, key: string, shape: AnySchema | undefined): unknown => {
     path.push(step);
     const result = visit(value, key, shape);
     path.pop();
     return result;
   };
-  const visit = (value: unknown, key: string, shape: AnyShape | undefined): unknown => {
+  const visit = (value: unknown, key: string, shape: AnySchema | undefined): unknown => {
     if (typeof value === 'string') return ofString(value, key, shape);
     if (typeof value === 'number' && (shape?.type === 'secret' || isSecretData(key)))
       return ofString(String(value), key, shape);
@@ -78,7 +78,7 @@ export function mapSecrets(object: SourceObject, replace: (secret: ObjectSecret)
     return copy;
   };
   if (WITHOUT_SECRETS.includes(object.kind)) return object.value;
-  return visit(object.value, '', object.table && secretShape(object.table, object.name)) as Fields;
+  return visit(object.value, '', object.table && secretSchema(object.table, object.name)) as Fields;
 }
 
 // They describe, name or encrypt secrets.
@@ -87,7 +87,7 @@ const WITHOUT_SECRETS = ['CustomResourceDefinition', 'SealedSecret', 'ExternalSe
 const HAVE_SECRET = ['EncryptionConfiguration', 'OAuth2Client'];
 
 /** The shape of a field, or of the field that a misspelled name means: a secret stays one under a wrong name. */
-function fieldShape(shape: AnyShape | undefined, name: string): AnyShape | undefined {
+function fieldShape(shape: AnySchema | undefined, name: string): AnySchema | undefined {
   if (shape?.type !== 'object' || ['apiVersion', 'kind', 'metadata'].includes(name)) return undefined;
   const meant = Object.hasOwn(shape.fields, name) ? name : closest(name, Object.keys(shape.fields));
   return meant === undefined ? undefined : shape.fields[meant]!.shape;
@@ -105,7 +105,7 @@ const SIGNS = new RegExp(`${SECRET_HINT.source}|"annotations"`, 'i');
 
 /** Most objects have none, which one search tells much faster than a look at each field. */
 function mayHaveSecrets({ table, name, value }: SourceObject): boolean {
-  return (table !== undefined && canHoldSecret(secretShape(table, name))) || SIGNS.test(JSON.stringify(value));
+  return (table !== undefined && canHoldSecret(secretSchema(table, name))) || SIGNS.test(JSON.stringify(value));
 }
 
 /** Whether a secret is a placeholder of a preview, which names no value that could be read. */
@@ -114,14 +114,14 @@ export function isFromPreview({ text }: ObjectSecret): boolean {
 }
 
 /** A warning for each secret that an object has in plain text. */
-export function plainSecretFaults(object: SourceObject): readonly ShapeFault<ObjectPlace>[] {
+export function validatePlainSecret(object: SourceObject): readonly Diagnostic<ObjectPlace>[] {
   return secretsOfObject(object)
     .filter((secret) => secret.plain.length > 0 && !isFromPreview(secret))
     .map(({ property, key }) => {
       const reference = referenceTo(variableName(object.kind, object.name, key));
       const fix = `rotate it, and keep it out of Git: encrypt the file, or write ${reference} and let Manifests fill it in`;
       return object.placed(
-        fault(EXISTING.plainSecret, property, `${object.identity} holds a secret in plain text`, { fix }),
+        problem(EXISTING.plainSecret, property, `${object.identity} holds a secret in plain text`, { fix }),
       );
     });
 }

@@ -1,11 +1,11 @@
 import { isDeepStrictEqual } from 'node:util';
 
-import type { ShapeFault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
 import { EXISTING } from './codes';
 import type { ObjectPlace, SourceObject } from './source-object';
 
 /** The fault of an object that differs from the first one of its identity. */
-export interface Repeat extends ShapeFault<ObjectPlace> {
+export interface Repeat extends Diagnostic<ObjectPlace> {
   readonly object: SourceObject;
   readonly first: SourceObject;
 }
@@ -13,10 +13,10 @@ export interface Repeat extends ShapeFault<ObjectPlace> {
 /** The first object of each identity, and a fault for each later one that differs from it. */
 export function withoutRepeats(objects: readonly SourceObject[]): {
   readonly unique: readonly SourceObject[];
-  readonly faults: readonly Repeat[];
+  readonly problems: readonly Repeat[];
 } {
   const first = new Map<string, SourceObject>();
-  const faults: Repeat[] = [];
+  const problems: Repeat[] = [];
   const unique = objects.filter((object) => {
     // Each host has its own SSHHost, JoinConfiguration and static Pods.
     if (
@@ -30,11 +30,11 @@ export function withoutRepeats(objects: readonly SourceObject[]): {
     if (earlier === undefined) first.set(key, object);
     else if (!isDeepStrictEqual(earlier.value, object.value)) {
       const details = { message: `${object.identity} is also defined at ${earlier.place}` };
-      faults.push({ ...object.placed({ type: EXISTING.twice, details }), object, first: earlier });
+      problems.push({ ...object.placed({ type: EXISTING.twice, details }), object, first: earlier });
     }
     return earlier === undefined;
   });
-  return { unique, faults };
+  return { unique, problems };
 }
 
 /** Whether an object is a static Pod of the control plane, or its mirror in the API. */

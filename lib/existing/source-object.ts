@@ -1,4 +1,4 @@
-import type { ShapeFault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
 import { propertyPath } from '../core/errors/format';
 import { onceFor } from '../core/once-for';
 import type { Fields } from '../core/schema/fields-at';
@@ -95,7 +95,7 @@ export class SourceObject {
   }
 
   /** A fault at the place of its property; of a missing one, at the nearest field around it. */
-  public placed({ type, details, isAboutKey = false }: ShapeFault): ShapeFault<ObjectPlace> {
+  public placed({ type, details, isAboutKey = false }: Diagnostic): Diagnostic<ObjectPlace> {
     const { node, key } = this.follow(details.property ?? 'kind');
     const span = isAboutKey || node.type !== 'scalar' ? (key ?? node) : node;
     return { type, details, file: this.file, span: this.inFile(span), object: this };

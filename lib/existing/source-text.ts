@@ -1,5 +1,5 @@
 import { AuditFinding, SourceFile } from '../audit/finding';
-import type { ShapeFault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
 import { decodeLoosely, decodeText } from '../yaml/bytes';
 import { LineMap } from '../yaml/line-map';
 import type { Span } from '../yaml/node';
@@ -47,7 +47,7 @@ export class SourceText {
   }
 
   /** A fault with its position and its line. One of an embedded file is shown in the file around it. */
-  public finding({ type, details: all }: ShapeFault, span: Span): AuditFinding {
+  public finding({ type, details: all }: Diagnostic, span: Span): AuditFinding {
     const { given, ...others } = all;
     const isSecret =
       given !== undefined && (secretsInText(given).length > 0 || this.hidden.some(({ start }) => start === span.start));
@@ -56,7 +56,7 @@ export class SourceText {
       this.shown ??= new SourceFile(this.name, {
         text: this.masked(),
         root: undefined,
-        fault: undefined,
+        problem: undefined,
         rest: undefined,
       });
       return new AuditFinding({ type, details, span, path: [] }, this.shown);

@@ -1,13 +1,12 @@
 import type { Construct, IConstruct } from 'constructs';
 
-import type { ShapeFault } from '../core/errors/diagnostic';
-import { fault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
+import { problem } from '../core/errors/diagnostic';
 import type { Finding } from '../core/errors/finding';
 import { Findings } from '../core/errors/findings';
 import { onceFor } from '../core/once-for';
 import { MachineConfig } from '../machine/config/machine-config';
 import { CLUSTER } from './cluster-codes';
-import { possiblyNewNames } from './cluster-faults';
 import type { ClusterPlan } from './cluster-plan';
 import { unmountedFiles } from './configuration/api-server-files';
 import type { ControlPlane } from './configuration/cluster-configuration';
@@ -17,6 +16,7 @@ import { rebootAdvice } from './hosts/master-reboots';
 import { usesInstaller } from './installer/installed-hosts';
 import type { AuditLogRetention } from './kubeadm-props';
 import { podAddressAdvice, podSubnetAdvice } from './network/subnet-sizes';
+import { possiblyNewNames } from './validate-cluster';
 
 const CLOCKS = ['systemd-timesyncd.service', 'chronyd.service', 'ntpd.service'];
 
@@ -63,7 +63,7 @@ function machineFindings(chart: Construct, { props, hosts }: ClusterPlan): reado
   ].map((found) => ({ ...found, scope: chart }));
 }
 
-function unsetClocks(machines: readonly MachineConfig[]): readonly ShapeFault[] {
+function unsetClocks(machines: readonly MachineConfig[]): readonly Diagnostic[] {
   // On a host with an installer, apply.sh checks the clock.
   const open = machines.filter(
     (machine) => machine.os.setup !== 'installer' && !CLOCKS.some((unit) => machine._hasUnit(unit)),
@@ -80,7 +80,7 @@ const LOG_FOLDERS = ['/var/log', '/var/log/kubernetes', '/var/log/kubernetes/aud
 function auditDiskAdvice(
   { maxBackups = 10, maxSize = 100 }: AuditLogRetention,
   masters: readonly MachineConfig[],
-): readonly ShapeFault[] {
+): readonly Diagnostic[] {
   const size = Math.ceil(((maxBackups + 1) * maxSize) / 1024);
   const hasDisk = (machine: MachineConfig): boolean =>
     LOG_FOLDERS.some((folder) => machine._hasUnit(`${folder.slice(1).replaceAll('/', '-')}.mount`)) ||
@@ -88,7 +88,7 @@ function auditDiskAdvice(
   if (size <= SMALL_LOG || masters.every(hasDisk)) return [];
   const given = `${maxBackups + 1} files of ${maxSize} MB`;
   return [
-    fault(CLUSTER.auditDisk, 'distribution.auditLog', `the log needs up to ${size} GB on each master`, { given }),
+    problem(CLUSTER.auditDisk, 'distribution.auditLog', `the log needs up to ${size} GB on each master`, { given }),
   ];
 }
 

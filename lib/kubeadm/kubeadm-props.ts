@@ -13,7 +13,7 @@ import {
   required,
   secret,
   text,
-} from '../core/schema/shape';
+} from '../core/schema/schema';
 import type { SecretValue } from '../core/secrets/secret-value';
 import { SecretValue as Secret } from '../core/secrets/secret-value';
 import { IMAGE_PATTERN } from '../core/values/image-name';

@@ -16,7 +16,6 @@ import type { Refusal } from '../runbooks/refusal';
 import { balancerFiles, withVerifiableCa } from './balancers';
 import { bootGuide } from './boot-guide';
 import { describeCluster, recordedKeyNumber } from './changes/describe-cluster';
-import { clusterFaults } from './cluster-faults';
 import { reportCluster } from './cluster-findings';
 import { layoutOf } from './cluster-layout';
 import type { ClusterPlan } from './cluster-plan';
@@ -36,6 +35,7 @@ import { KUBEADM_PROPS } from './kubeadm-props';
 import { clusterImages } from './kubernetes/images';
 import { runbooksModule } from './runbooks-module';
 import { heldAgainst, keyDigests } from './secrets/known-keys';
+import { validateCluster } from './validate-cluster';
 
 /**
  * Kubernetes with kubeadm, on hosts that boot from Ignition, or on running Debian and Ubuntu hosts, which `apply.sh` sets up.
@@ -76,7 +76,7 @@ export class Kubeadm implements IDistribution {
     placeSecrets({ ...this.props, secrets }, context.chart.node.path, 'distribution');
     const plan = this.planOf(context, input);
     const controlPlane = controlPlaneOf(plan);
-    refuse(context.chart, clusterFaults(plan, controlPlane));
+    refuse(context.chart, validateCluster(plan, controlPlane));
     reportCluster(context.chart, plan, controlPlane);
     addEtcdBackup(context.chart, input, this.props);
     const ca = this.props.secrets.kubernetesCa.certificate;

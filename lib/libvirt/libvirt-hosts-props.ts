@@ -11,12 +11,12 @@ import {
   optional,
   required,
   text,
-} from '../core/schema/shape';
+} from '../core/schema/schema';
 import { IP_FORM } from '../core/values/host';
 import { IPV4_FORM, NETWORK_FORM } from '../core/values/ip';
 import type { IMachinePart } from '../machine/config/machine';
 import type { MachineOs } from '../machine/config/machine-os';
-import { MACHINE_OS, PART } from '../machine/config/prop-shapes';
+import { MACHINE_OS, PART } from '../machine/config/prop-schemas';
 import { INTERFACE_PATTERN, MAC_PATTERN } from '../machine/entries/patterns';
 import type { NodeOptions } from '../topology/host';
 import { TAINTS } from '../topology/taints';

@@ -8,7 +8,7 @@ import { checkedProps } from '../core/schema/props';
 import type { SecretValue } from '../core/secrets/secret-value';
 import { validateLogins } from '../machine/cloud-init/user-data';
 import type { MachineConfig } from '../machine/config/machine-config';
-import { checkMasterCount, HostFaults } from '../roles/check-hosts';
+import { checkMasterCount, HostProblems } from '../roles/check-hosts';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterDescription } from '../roles/cluster-description';
 import { etcdDiskAdvice } from '../roles/etcd-disk';
@@ -23,7 +23,6 @@ import { describeDomains, waitingFor } from './changes/describe-domains';
 import type { Domain } from './domain';
 import { ETCD_DISK_SIZE, planDomains } from './domain';
 import { domainXml } from './domain-xml';
-import { diskFaults, domainFaults, endpointFaults, placementFaults, propsFaults } from './faults';
 import { containerDisk, guestParts, INTERFACE } from './guest-parts';
 import type { LibvirtHostsProps, LibvirtNodeOptions, Settings } from './libvirt-hosts-props';
 import { LIBVIRT_HOSTS, withDefaults } from './libvirt-hosts-props';
@@ -31,6 +30,7 @@ import { changeMachines } from './runbooks/change-machines';
 import { applyScript, machineTable } from './scripts/apply';
 import { hypervisorScript } from './scripts/prepare-hypervisor';
 import { seedFiles } from './seed';
+import { validateDisk, validateDomain, validateEndpoint, validatePlacement, validateProps } from './validate';
 
 /**
  * Virtual machines on libvirt hypervisors, for distributions that write machine configs, such as `Kubeadm`.
@@ -51,7 +51,7 @@ export class LibvirtHosts implements IInfrastructure {
 
   /** @throws KV12xx for invalid props, KV7503 to KV7507 for sizes, addresses and hypervisors that cannot work. */
   public constructor(props: LibvirtHostsProps) {
-    this.props = checkedProps('', LIBVIRT_HOSTS, props, (given) => [...propsFaults(given)]);
+    this.props = checkedProps('', LIBVIRT_HOSTS, props, (given) => [...validateProps(given)]);
   }
 
   /** Refuses Deckhouse, which writes no machine configs. */
@@ -70,10 +70,10 @@ export class LibvirtHosts implements IInfrastructure {
    */
   public bindHosts(context: ClusterContext): HostPlan {
     const { settings, domains } = this.planOf(context);
-    const faults = new HostFaults(context.chart);
-    checkMasterCount(context, settings.masters.addresses.length, faults);
-    for (const { type, details } of domainFaults(settings, domains, context.deployed)) faults.add(type, details);
-    faults.throwAll();
+    const problems = new HostProblems(context.chart);
+    checkMasterCount(context, settings.masters.addresses.length, problems);
+    for (const { type, details } of validateDomain(settings, domains, context.deployed)) problems.add(type, details);
+    problems.throwAll();
     const platform = settings.os.setup === 'ignition' ? ({ platform: 'qemu' } as const) : {};
     const hosts = domains.map((domain): PlannedHost => ({
       name: domain.host,
@@ -96,10 +96,10 @@ export class LibvirtHosts implements IInfrastructure {
     Findings.of(chart).addCheck(() =>
       [
         ...validateLogins(this.seeded),
-        ...placementFaults(settings, domains),
-        ...endpointFaults(settings, endpoint),
+        ...validatePlacement(settings, domains),
+        ...validateEndpoint(settings, endpoint),
         ...etcdDiskAdvice(distribution, settings.masters.etcdDiskSize ?? ETCD_DISK_SIZE),
-        ...domains.flatMap((domain) => [...diskFaults(domain, configs.get(domain.host)!)]),
+        ...domains.flatMap((domain) => [...validateDisk(domain, configs.get(domain.host)!)]),
       ].map((found) => ({ ...found, scope: chart })),
     );
 

@@ -1,5 +1,5 @@
 import { checkedProps, readProps } from '../core/schema/props';
-import { oneOf, optional, object } from '../core/schema/shape';
+import { oneOf, optional, object } from '../core/schema/schema';
 import { CloudDeckhouseRunbooks } from '../deckhouse/runbooks/cloud/cloud-deckhouse-runbooks';
 import type { DeckhouseRunbooksProps } from '../deckhouse/runbooks/cluster';
 import { StaticDeckhouseRunbooks } from '../deckhouse/runbooks/static/static-deckhouse-runbooks';

@@ -1,6 +1,6 @@
 import { SUBDOMAIN_PATTERN } from '../core/schema/patterns';
 import { checkedProps } from '../core/schema/props';
-import { object, optional, text } from '../core/schema/shape';
+import { object, optional, text } from '../core/schema/schema';
 import type { RebuildMastersProps } from '../deckhouse/runbooks/cloud/cloud-deckhouse-runbooks';
 import { REBUILD } from '../deckhouse/runbooks/cloud/cloud-deckhouse-runbooks';
 import type { UpgradeDeckhouseProps } from '../deckhouse/runbooks/deckhouse-runbooks';

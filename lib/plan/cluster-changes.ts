@@ -1,5 +1,5 @@
 import type { Change, ChangeFinding } from '../changes/change';
-import { runbooksIn, sentenceOf } from '../changes/change-report';
+import { runbooksIn, describeChange } from '../changes/change-report';
 import { CHANGES } from '../changes/codes';
 import { holdBack } from '../changes/hold-back/hold-back';
 import type { ClusterRecord } from '../changes/lock/cluster-record';
@@ -63,7 +63,7 @@ export class ClusterChanges {
           note === undefined
             ? `take the change back, or say \`kvorum accept --forget ${this.name}\` when the cluster was re-created${typeof after === 'string' && property !== undefined ? `, or ${correct}` : ''}`
             : `take the change back: ${note}`;
-        const details = { message: sentenceOf(change), property: property ?? subject, fix };
+        const details = { message: describeChange(change), property: property ?? subject, fix };
         return { type: CHANGES.refused, details };
       }),
       ...this.plans.filter(isRefusal).map(({ reason, instead }) => {
@@ -73,7 +73,7 @@ export class ClusterChanges {
         const causes = this.rows.filter(
           (change) => change.runbook === runbook && change.effect === 'needs a runbook',
         );
-        const message = `${causes.map(sentenceOf).join('; ')}: it waits for the runbook ${runbook}`;
+        const message = `${causes.map(describeChange).join('; ')}: it waits for the runbook ${runbook}`;
         const fix =
           this.planOf(runbook) === undefined
             ? (causes.find((row) => row.fix !== undefined)?.fix ??

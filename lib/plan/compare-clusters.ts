@@ -4,7 +4,7 @@ import { COMMON_EFFECTS } from '../changes/compare/field-effects';
 import type { PlatformRules } from '../changes/compare/platform-rules';
 import type { ClusterRecord } from '../changes/lock/cluster-record';
 import type { Row } from '../changes/target';
-import type { FieldChange } from '../core/schema/shape';
+import type { FieldChange } from '../core/schema/schema';
 import { DECKHOUSE_RULES } from '../deckhouse/changes/rules';
 import { KUBEADM_RULES } from '../kubeadm/changes/rules';
 import { LIBVIRT_RULES } from '../libvirt/changes/rules';

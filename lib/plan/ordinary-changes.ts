@@ -34,7 +34,7 @@ const ORDINARY: ReadonlySet<ChangeEffect> = new Set([
 ]);
 
 /** Applies the ordinary changes of a program to a cluster record, and leaves those that need a runbook or a review. */
-export function ordinaryPart(deployed: ClusterRecord, program: ClusterRecord): OrdinaryPart {
+export function takeOrdinaryChanges(deployed: ClusterRecord, program: ClusterRecord): OrdinaryPart {
   const { moved: _moved, ...wanted } = program;
   const changes = compareClusters(deployed, program);
   const guarded = changes.filter(({ runbook }) => runbook !== undefined);

@@ -3,19 +3,19 @@ import { isPlain } from '../core/schema/type-guards';
 import { TOPOLOGY } from '../topology/codes';
 import type { Host, SshAccess } from '../topology/host';
 import { groupOf } from '../topology/host';
-import type { HostFaults } from './check-hosts';
+import type { HostProblems } from './check-hosts';
 import { checkAccess } from './check-ssh-access';
 
 /**
  * Checks what the program says of groups of hosts: that each has hosts, and how they are reached. Their other options are
  * those of the distribution, which checks them.
  */
-export function checkGroups(groups: unknown, hosts: readonly Host[], faults: HostFaults): void {
+export function checkGroups(groups: unknown, hosts: readonly Host[], problems: HostProblems): void {
   const property = 'infrastructure.groups';
   if (groups === undefined) return;
   if (!isPlain(groups)) {
     const details = { message: 'the groups are not an object', property, given: typeName(groups) };
-    return faults.add(TOPOLOGY.badHost, { ...details, fix: 'give the options of each group by its name' });
+    return problems.add(TOPOLOGY.badHost, { ...details, fix: 'give the options of each group by its name' });
   }
   const known = [...new Set(hosts.map(groupOf))];
   for (const [name, group] of Object.entries(groups)) {
@@ -23,7 +23,7 @@ export function checkGroups(groups: unknown, hosts: readonly Host[], faults: Hos
     if (!known.includes(name)) {
       const guess = closest(name, known);
       const fix = guess === undefined ? 'name the group at a host, or remove it here' : `did you mean ${guess}?`;
-      faults.add(TOPOLOGY.badHost, {
+      problems.add(TOPOLOGY.badHost, {
         message: 'no host is in the group',
         property: at,
         allowed: known.join(', '),
@@ -32,7 +32,7 @@ export function checkGroups(groups: unknown, hosts: readonly Host[], faults: Hos
     }
     if (!isPlain(group)) {
       const details = { message: 'the options of the group are not an object', property: at, given: typeName(group) };
-      faults.add(TOPOLOGY.badHost, { ...details, fix: 'give its labels, taints and other options as an object' });
-    } else checkAccess(group.ssh as SshAccess | undefined, `${at}.ssh`, faults);
+      problems.add(TOPOLOGY.badHost, { ...details, fix: 'give its labels, taints and other options as an object' });
+    } else checkAccess(group.ssh as SshAccess | undefined, `${at}.ssh`, problems);
   }
 }

@@ -4,7 +4,7 @@ import type { FindingDetails } from '../core/errors/error';
 import { joinErrors, KvorumError, raise } from '../core/errors/error';
 import type { FindingType } from '../core/errors/finding-type';
 import { show } from '../core/errors/format';
-import { ANY_TARGET, checkShape } from '../core/schema/check-shape';
+import { ANY_TARGET, checkSchema } from '../core/schema/check-schema';
 import { isPlain } from '../core/schema/type-guards';
 import { DnsName } from '../core/values/dns-name';
 import { notOfHosts } from '../core/values/ip';
@@ -16,7 +16,7 @@ import { TAINTS } from '../topology/taints';
 import type { ClusterContext } from './cluster-context';
 
 /** Collects the faults of a cluster's hosts and plans, to report them all at once. */
-export class HostFaults {
+export class HostProblems {
   private readonly errors: KvorumError[] = [];
 
   public constructor(private readonly scope: IConstruct) {}
@@ -46,9 +46,9 @@ export interface HostFields {
  *
  * @param at The place of the host in the props or the plan.
  */
-export function checkHostFields(fields: HostFields, at: string, faults: HostFaults): void {
+export function checkHostFields(fields: HostFields, at: string, problems: HostProblems): void {
   const report = (key: string, message: string, value: unknown, allowed: string): void =>
-    faults.add(TOPOLOGY.badHost, { message, property: `${at}.${key}`, given: show(value), allowed });
+    problems.add(TOPOLOGY.badHost, { message, property: `${at}.${key}`, given: show(value), allowed });
   const { name, zone, group, labels, taints, kubelet, bootstrapped } = fields;
   if (!DnsName.isSubdomain(name)) {
     report('name', 'the host has no usable name', name, 'lower-case letters, digits, hyphens and dots (DNS-1123)');
@@ -64,20 +64,20 @@ export function checkHostFields(fields: HostFields, at: string, faults: HostFaul
     report('bootstrapped', 'the value has the wrong type', bootstrapped, 'true or false');
   }
   if (labels !== undefined) checkLabels(labels, report);
-  if (taints !== undefined) checkTaints(taints, `${at}.taints`, faults);
+  if (taints !== undefined) checkTaints(taints, `${at}.taints`, problems);
   if (kubelet !== undefined && !isPlain(kubelet)) {
     report('kubelet', 'the settings are not an object', kubelet, 'fields of a KubeletConfiguration');
   }
 }
 
-function checkTaints(taints: unknown, property: string, faults: HostFaults): void {
-  const wrong = checkShape(TAINTS, taints, property, ANY_TARGET);
-  for (const { type, details } of wrong) faults.add(type, details);
+function checkTaints(taints: unknown, property: string, problems: HostProblems): void {
+  const wrong = checkSchema(TAINTS, taints, property, ANY_TARGET);
+  for (const { type, details } of wrong) problems.add(type, details);
   if (wrong.length > 0 || !Array.isArray(taints)) return;
   const names = (taints as readonly HostTaint[]).map(({ key, effect }) => `${key}:${effect}`);
   const given = names.find((name, i) => names.indexOf(name) < i);
   if (given !== undefined)
-    faults.add(TOPOLOGY.badHost, { message: 'two taints have the same key and effect', property, given });
+    problems.add(TOPOLOGY.badHost, { message: 'two taints have the same key and effect', property, given });
 }
 
 /** Whether a value can be that of a label of a node. */
@@ -102,17 +102,17 @@ function checkLabels(
 }
 
 /** Reports an address that no host can have. */
-export function checkAddress(address: string, property: string, faults: HostFaults): void {
+export function checkAddress(address: string, property: string, problems: HostProblems): void {
   const what = notOfHosts(address);
   if (what === undefined) return;
   const details = { message: `the address is ${what}`, property, given: show(address) };
-  faults.add(TOPOLOGY.badHost, { ...details, allowed: 'the address through which the other hosts reach it' });
+  problems.add(TOPOLOGY.badHost, { ...details, allowed: 'the address through which the other hosts reach it' });
 }
 
 /** Reports names and addresses that two hosts have. */
-export function checkUnique(hosts: readonly Host[], faults: HostFaults): void {
+export function checkUnique(hosts: readonly Host[], problems: HostProblems): void {
   const report = (message: string, given: string): void =>
-    faults.add(TOPOLOGY.duplicateHost, { message, property: 'infrastructure', given });
+    problems.add(TOPOLOGY.duplicateHost, { message, property: 'infrastructure', given });
   const byName = new Map<string, Host>();
   const byAddress = new Map<string, Host>();
   for (const host of hosts) {
@@ -133,9 +133,9 @@ export function checkUnique(hosts: readonly Host[], faults: HostFaults): void {
 }
 
 /** Reports a number of masters that differs from the replicas. */
-export function checkMasterCount(context: ClusterContext, masters: number, faults: HostFaults): void {
+export function checkMasterCount(context: ClusterContext, masters: number, problems: HostProblems): void {
   if (masters === context.masters) return;
-  faults.add(TOPOLOGY.hostCount, {
+  problems.add(TOPOLOGY.hostCount, {
     message: 'the number of master hosts does not match replicas',
     property: 'infrastructure.masters',
     given: `${count(masters)}, replicas ${context.replicas}`,

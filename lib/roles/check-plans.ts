@@ -9,7 +9,7 @@ import { Ipv4 } from '../core/values/ip';
 import { TOPOLOGY } from '../topology/codes';
 import type { Host, HostRole } from '../topology/host';
 import { HostAddress } from '../topology/host-address';
-import { checkAddress, checkHostFields, checkMasterCount, checkUnique, HostFaults } from './check-hosts';
+import { checkAddress, checkHostFields, checkMasterCount, checkUnique, HostProblems } from './check-hosts';
 import type { ClusterContext } from './cluster-context';
 import { ROLES } from './codes';
 import type { DistributionPlan, EndpointPlan, HostPlan, MachinePlan } from './plans';
@@ -30,21 +30,21 @@ export function checkedHostPlan(context: ClusterContext, given: unknown, distrib
   const by = 'infrastructure.bindHosts';
   const plan = objectOf(context, by, given) as Partial<Record<keyof HostPlan, unknown>>;
   const hosts = listOf(context, `${by}.hosts`, plan.hosts);
-  const faults = new HostFaults(context.chart);
-  hosts.forEach((host, i) => checkHost(host, `${by}.hosts[${i}]`, faults));
-  faults.throwAll();
+  const problems = new HostProblems(context.chart);
+  hosts.forEach((host, i) => checkHost(host, `${by}.hosts[${i}]`, problems));
+  problems.throwAll();
   const found = hosts as readonly Host[];
   const masters = found.filter((h) => h.role === 'master').length;
   // A cloud that makes its own machines may name none.
-  if (masters > 0) checkMasterCount(context, masters, faults);
-  checkUnique(found, faults);
-  if (distribution.hostNames !== 'subdomain') checkLabelNames(found, distribution.name, faults);
+  if (masters > 0) checkMasterCount(context, masters, problems);
+  checkUnique(found, problems);
+  if (distribution.hostNames !== 'subdomain') checkLabelNames(found, distribution.name, problems);
   const groups = optionalObject(context, `${by}.groups`, plan.groups);
   if (distribution.hostGroups !== true && Object.keys(groups).length > 0) {
     const message = `${distribution.name} has no node groups`;
-    faults.add(ROLES.noGroups, { message, property: 'infrastructure.groups', given: Object.keys(groups).join(', ') });
+    problems.add(ROLES.noGroups, { message, property: 'infrastructure.groups', given: Object.keys(groups).join(', ') });
   }
-  faults.throwAll();
+  problems.throwAll();
   for (const [name, group] of Object.entries(groups)) objectOf(context, propertyPath(`${by}.groups`, name), group);
   hosts.forEach((host, i) => optionalObject(context, `${by}.hosts[${i}].ssh`, (host as Partial<Host>).ssh));
   optionalObject(context, `${by}.ssh`, plan.ssh);
@@ -53,23 +53,23 @@ export function checkedHostPlan(context: ClusterContext, given: unknown, distrib
   return given as HostPlan;
 }
 
-function checkHost(host: unknown, at: string, faults: HostFaults): void {
+function checkHost(host: unknown, at: string, problems: HostProblems): void {
   const fields = isPlain(host) ? host : {};
   if (!HOST_ROLES.includes(fields.role as HostRole)) {
     const details = { message: 'the host has no role', property: `${at}.role`, given: show(fields.role) };
-    faults.add(TOPOLOGY.badHost, { ...details, allowed: HOST_ROLES.join(', ') });
+    problems.add(TOPOLOGY.badHost, { ...details, allowed: HOST_ROLES.join(', ') });
   }
-  checkHostFields(fields, at, faults);
+  checkHostFields(fields, at, problems);
   if (!HostAddress.isHostAddress(fields.address)) {
     const details = { message: 'the address of the host is not a HostAddress', property: `${at}.address` };
     const allowed = "HostAddress.fixed('10.0.0.10'), HostAddress.afterApply(token), HostAddress.NONE";
-    faults.add(TOPOLOGY.badHost, { ...details, given: show(fields.address), allowed });
-  } else checkAddress(fields.address.ifFixed ?? '', `${at}.address`, faults);
+    problems.add(TOPOLOGY.badHost, { ...details, given: show(fields.address), allowed });
+  } else checkAddress(fields.address.ifFixed ?? '', `${at}.address`, problems);
 }
 
-function checkLabelNames(hosts: readonly Host[], distribution: string, faults: HostFaults): void {
+function checkLabelNames(hosts: readonly Host[], distribution: string, problems: HostProblems): void {
   for (const { name } of hosts.filter((host) => host.name.includes('.') || host.name.length > 63)) {
-    faults.add(ROLES.hostName, {
+    problems.add(ROLES.hostName, {
       message: `${distribution} only accepts host names without dots, of at most 63 characters`,
       property: 'infrastructure',
       given: name,

@@ -4,18 +4,18 @@ import { isPlain } from '../core/schema/type-guards';
 import { SecretValue } from '../core/secrets/secret-value';
 import { TOPOLOGY } from '../topology/codes';
 import type { SshAccess } from '../topology/host';
-import type { HostFaults } from './check-hosts';
+import type { HostProblems } from './check-hosts';
 
 /**
  * Checks how hosts are reached over SSH.
  *
  * @param at The place of the access in the props.
  */
-export function checkAccess(ssh: SshAccess | undefined, at: string, faults: HostFaults): void {
+export function checkAccess(ssh: SshAccess | undefined, at: string, problems: HostProblems): void {
   if (ssh === undefined) return;
   // A value in the wrong place might be a secret: only its type is shown.
   const report = (property: string, message: string, given: unknown): void =>
-    faults.add(TOPOLOGY.badAccess, { message, property: `${at}${property}`, given: typeName(given) });
+    problems.add(TOPOLOGY.badAccess, { message, property: `${at}${property}`, given: typeName(given) });
   if (!isPlain(ssh)) return report('', 'the access is not an object', ssh);
   const { user, privateKey, sudoPassword, port, extraArgs, ...unknown } = ssh as unknown as SshAccess;
   if (typeof user !== 'string' || !USER_NAME_PATTERN.pattern.test(user))

@@ -1,5 +1,5 @@
-import type { ShapeFault } from '../core/errors/diagnostic';
-import { fault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
+import { problem } from '../core/errors/diagnostic';
 import { ROLES } from './codes';
 import type { DistributionPlan } from './plans';
 
@@ -8,12 +8,12 @@ import type { DistributionPlan } from './plans';
  *
  * @param size Of the disk, in GiB.
  */
-export function etcdDiskAdvice({ etcdQuota }: DistributionPlan, size: number): readonly ShapeFault[] {
+export function etcdDiskAdvice({ etcdQuota }: DistributionPlan, size: number): readonly Diagnostic[] {
   if (etcdQuota === undefined) return [];
   const quota = etcdQuota / 2 ** 30;
   const needed = Math.ceil(2 * quota + 1);
   if (needed <= size) return [];
   const message = `the database may reach ${Number(quota.toFixed(1))} GiB, and its copy needs room, too`;
   const more = { given: `${size} GiB`, allowed: `at least ${needed} GiB` };
-  return [fault(ROLES.smallEtcdDisk, 'infrastructure.masters.etcdDiskSize', message, more)];
+  return [problem(ROLES.smallEtcdDisk, 'infrastructure.masters.etcdDiskSize', message, more)];
 }

@@ -13,7 +13,7 @@ import type { Host, HostRole } from '../topology/host';
 import { HostAddress } from '../topology/host-address';
 import { tolerated } from '../topology/quorum';
 import { checkGroups } from './check-groups';
-import { checkAddress, checkHostFields, checkMasterCount, checkUnique, HostFaults } from './check-hosts';
+import { checkAddress, checkHostFields, checkMasterCount, checkUnique, HostProblems } from './check-hosts';
 import { checkAccess } from './check-ssh-access';
 import type { ClusterContext } from './cluster-context';
 import type { ExistingHostsProps, ExistingWorker } from './existing-hosts-props';
@@ -34,29 +34,29 @@ export class ExistingHosts implements IInfrastructure {
    * for a host without a usable name or address, KV2006 for access without credentials.
    */
   public bindHosts(context: ClusterContext): HostPlan {
-    const faults = new HostFaults(context.chart);
+    const problems = new HostProblems(context.chart);
     const { masters, workers = [], arbiter, ssh, installerSsh, groups, ...others } = this.propsFor(context);
     const { os, platform, parts, ...unknown } = others;
     const all: MachineOfAll = { os, platform, parts };
-    checkMachine(all, 'infrastructure', faults);
-    const masterHosts = hostsOf(masters, 'master', 'infrastructure.masters', all, faults);
-    const workerHosts = hostsOf(workers, 'worker', 'infrastructure.workers', all, faults);
-    const arbiters = arbiter === undefined ? [] : [hostOf(arbiter, 'arbiter', 'infrastructure.arbiter', all, faults)];
-    checkCounts(context, masterHosts.length, arbiters.length, faults);
+    checkMachine(all, 'infrastructure', problems);
+    const masterHosts = hostsOf(masters, 'master', 'infrastructure.masters', all, problems);
+    const workerHosts = hostsOf(workers, 'worker', 'infrastructure.workers', all, problems);
+    const arbiters = arbiter === undefined ? [] : [hostOf(arbiter, 'arbiter', 'infrastructure.arbiter', all, problems)];
+    checkCounts(context, masterHosts.length, arbiters.length, problems);
     const hosts = [...masterHosts, ...arbiters, ...workerHosts];
-    checkUnique(hosts, faults);
-    checkAccess(ssh, 'infrastructure.ssh', faults);
-    checkAccess(installerSsh, 'infrastructure.installerSsh', faults);
-    checkGroups(groups, hosts, faults);
+    checkUnique(hosts, problems);
+    checkAccess(ssh, 'infrastructure.ssh', problems);
+    checkAccess(installerSsh, 'infrastructure.installerSsh', problems);
+    checkGroups(groups, hosts, problems);
     for (const key of Object.keys(unknown)) {
       const details = {
         message: 'the description of the hosts has an unknown property',
         property: `infrastructure.${key}`,
         allowed: 'masters, workers, arbiter, ssh, installerSsh, groups, os, platform, parts',
       };
-      faults.add(TOPOLOGY.badHost, details);
+      problems.add(TOPOLOGY.badHost, details);
     }
-    faults.throwAll();
+    problems.throwAll();
     warnOfSharedZones(context, [...masterHosts, ...arbiters]);
     return {
       hosts,
@@ -96,12 +96,12 @@ function hostsOf(
   role: HostRole,
   property: string,
   all: MachineOfAll,
-  faults: HostFaults,
+  problems: HostProblems,
 ): readonly PlannedHost[] {
   if (Array.isArray(given)) {
-    return given.map((host: unknown, i) => hostOf(host, role, `${property}[${i}]`, all, faults));
+    return given.map((host: unknown, i) => hostOf(host, role, `${property}[${i}]`, all, problems));
   }
-  faults.add(TOPOLOGY.badHost, { message: 'the hosts are not a list', property, given: show(given) });
+  problems.add(TOPOLOGY.badHost, { message: 'the hosts are not a list', property, given: show(given) });
   return [];
 }
 
@@ -111,18 +111,18 @@ const WORKER_FIELDS = [...FIELDS, 'group'];
 // The plan of a host has these in another form.
 const OWN_FIELDS = ['address', 'os', 'parts'];
 
-function hostOf(given: unknown, role: HostRole, at: string, all: MachineOfAll, faults: HostFaults): PlannedHost {
+function hostOf(given: unknown, role: HostRole, at: string, all: MachineOfAll, problems: HostProblems): PlannedHost {
   const fields = (isPlain(given) ? given : {}) as Partial<ExistingWorker>;
   const known = role === 'worker' ? WORKER_FIELDS : FIELDS;
-  checkHostFields(fields, at, faults);
+  checkHostFields(fields, at, problems);
   const { address, os = all.os, parts = [] } = fields;
   const isUsable = Ipv4.isValid(address);
   if (!isUsable) {
     const details = { message: 'the host has no usable address', property: `${at}.address`, given: show(address) };
-    faults.add(TOPOLOGY.badHost, { ...details, allowed: 'an IPv4 address such as 10.0.0.10' });
-  } else checkAddress(address, `${at}.address`, faults);
-  checkMachine({ os: fields.os, parts: fields.parts }, at, faults);
-  checkAccess(fields.ssh, `${at}.ssh`, faults);
+    problems.add(TOPOLOGY.badHost, { ...details, allowed: 'an IPv4 address such as 10.0.0.10' });
+  } else checkAddress(address, `${at}.address`, problems);
+  checkMachine({ os: fields.os, parts: fields.parts }, at, problems);
+  checkAccess(fields.ssh, `${at}.ssh`, problems);
   const rest: Record<string, unknown> = {};
   for (const [key, value] of Object.entries(fields)) {
     if (known.includes(key)) {
@@ -130,7 +130,7 @@ function hostOf(given: unknown, role: HostRole, at: string, all: MachineOfAll, f
       continue;
     }
     const details = { message: 'a host has an unknown property', property: `${at}.${key}`, given: show(value) };
-    faults.add(TOPOLOGY.badHost, { ...details, allowed: known.join(', ') });
+    problems.add(TOPOLOGY.badHost, { ...details, allowed: known.join(', ') });
   }
   return {
     ...(rest as unknown as { readonly name: string }),
@@ -153,9 +153,9 @@ function machineOf(
 // The class itself would load the module of machines, which most programs do not need.
 const MACHINE_OS = Symbol.for('kvorum/MachineOs');
 
-function checkMachine({ os, parts, platform }: Partial<MachineOfAll>, at: string, faults: HostFaults): void {
+function checkMachine({ os, parts, platform }: Partial<MachineOfAll>, at: string, problems: HostProblems): void {
   const report = (key: string, given: unknown, allowed: string): void =>
-    faults.add(TOPOLOGY.badHost, {
+    problems.add(TOPOLOGY.badHost, {
       message: `the value is ${typeName(given)}`,
       property: `${at}.${key}`,
       given: show(given),
@@ -168,10 +168,10 @@ function checkMachine({ os, parts, platform }: Partial<MachineOfAll>, at: string
   if (platform !== undefined && typeof platform !== 'string') report('platform', platform, 'the name of a platform');
 }
 
-function checkCounts(context: ClusterContext, masters: number, arbiters: number, faults: HostFaults): void {
-  checkMasterCount(context, masters, faults);
+function checkCounts(context: ClusterContext, masters: number, arbiters: number, problems: HostProblems): void {
+  checkMasterCount(context, masters, problems);
   if (arbiters !== (context.arbiter ? 1 : 0)) {
-    faults.add(TOPOLOGY.hostCount, {
+    problems.add(TOPOLOGY.hostCount, {
       message: context.arbiter ? 'the arbiter has no host' : 'there is an arbiter host, but the cluster has no arbiter',
       property: 'infrastructure.arbiter',
       given: `replicas ${context.replicas}`,

@@ -1,9 +1,9 @@
 import { CORE } from '../core/errors/codes';
-import type { ShapeFault } from '../core/errors/diagnostic';
-import { ANY_TARGET, checkShape } from '../core/schema/check-shape';
+import type { Diagnostic } from '../core/errors/diagnostic';
+import { ANY_TARGET, checkSchema } from '../core/schema/check-schema';
 import { LABEL_PATTERN } from '../core/schema/patterns';
-import { integer, object, oneOf, optional, required, text } from '../core/schema/shape';
-import { certificateFault } from '../core/values/certificate';
+import { integer, object, oneOf, optional, required, text } from '../core/schema/schema';
+import { certificateProblem } from '../core/values/certificate';
 
 /** The Service in front of an extender. */
 export interface ExtenderService {
@@ -118,13 +118,13 @@ export const SCHEDULER_EXTENDER = object<SchedulerExtender>({
  *
  * @param at Its place in the props.
  */
-export function extenderFaults(given: unknown, at: string): readonly ShapeFault[] {
-  const faults = checkShape(SCHEDULER_EXTENDER, given, at, ANY_TARGET);
-  if (faults.length > 0) return faults;
-  const fault = certificateFault((given as SchedulerExtender).ca);
-  if (fault === undefined) return [];
+export function validateExtender(given: unknown, at: string): readonly Diagnostic[] {
+  const problems = checkSchema(SCHEDULER_EXTENDER, given, at, ANY_TARGET);
+  if (problems.length > 0) return problems;
+  const problem = certificateProblem((given as SchedulerExtender).ca);
+  if (problem === undefined) return [];
   const allowed = 'PEM certificates, the complete content of the file';
-  return [{ type: CORE.wrongFormat, details: { message: fault, property: `${at}.ca`, allowed } }];
+  return [{ type: CORE.wrongFormat, details: { message: problem, property: `${at}.ca`, allowed } }];
 }
 
 /** An extender with the defaults of the fields that it leaves out. */

@@ -1,7 +1,7 @@
-import type { ShapeFault } from '../core/errors/diagnostic';
-import { fault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
+import { problem } from '../core/errors/diagnostic';
 import { SUBDOMAIN_PATTERN } from '../core/schema/patterns';
-import { list, object, required, text } from '../core/schema/shape';
+import { list, object, required, text } from '../core/schema/schema';
 import { HOST_FORM } from '../core/values/host';
 import { OPERATIONS } from './codes';
 
@@ -35,23 +35,23 @@ export function without(hosts: readonly RunbookHost[], others: readonly RunbookH
 const COUNTS = [1, 3, 5, 7];
 
 /** The fault of a number of members that etcd cannot have. */
-export function countFaults(hosts: readonly RunbookHost[], property: string): readonly ShapeFault[] {
+export function validateCount(hosts: readonly RunbookHost[], property: string): readonly Diagnostic[] {
   if (COUNTS.includes(hosts.length)) return [];
   const message = hosts.length === 0 ? 'the cluster has no masters' : `${hosts.length} members of etcd`;
-  return [fault(OPERATIONS.count, property, message, { given: `${hosts.length}`, allowed: COUNTS.join(', ') })];
+  return [problem(OPERATIONS.count, property, message, { given: `${hosts.length}`, allowed: COUNTS.join(', ') })];
 }
 
 /** The faults of hosts that occur twice, or that runbooks cannot reach. */
-export function hostFaults(hosts: readonly RunbookHost[]): readonly ShapeFault[] {
+export function validateHost(hosts: readonly RunbookHost[]): readonly Diagnostic[] {
   const twice = (['name', 'address'] as const).flatMap((key) => {
     const values = hosts.map((host) => host[key]);
     const seen = new Set<string>();
     const again = values.filter((value) => seen.has(value) || !seen.add(value));
-    return again.map((given) => fault(OPERATIONS.twice, key, `two hosts have the same ${key}`, { given }));
+    return again.map((given) => problem(OPERATIONS.twice, key, `two hosts have the same ${key}`, { given }));
   });
   const byIpv6 = hosts.filter(({ address }) => address.includes(':'));
   return [
     ...twice,
-    ...byIpv6.map(({ name, address: given }) => fault(OPERATIONS.ipv6, 'address', `the address of ${name}`, { given })),
+    ...byIpv6.map(({ name, address: given }) => problem(OPERATIONS.ipv6, 'address', `the address of ${name}`, { given })),
   ];
 }

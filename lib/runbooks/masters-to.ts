@@ -1,5 +1,5 @@
 import { SUBDOMAIN_PATTERN } from '../core/schema/patterns';
-import { text } from '../core/schema/shape';
+import { text } from '../core/schema/schema';
 import type { RunbookCluster } from './cluster';
 import type { RunbookHost } from './host';
 import { HOST } from './host';

@@ -1,8 +1,8 @@
 import { digestOf } from '../core/digest';
 import type { RunbookCluster } from './cluster';
-import type { RunbookFile } from './file';
 import { OPERATIONS } from './codes';
 import { markdownOf } from './document/markdown';
+import type { RunbookFile } from './file';
 import { prove, spareOf } from './model/proof';
 import { situationOf } from './model/situation';
 import type { Procedure } from './procedure';
@@ -10,7 +10,7 @@ import { ONLY_CASE } from './procedure';
 import type { Refusal } from './refusal';
 import { isRefusal, refusal } from './refusal';
 import { scriptOf } from './script/script';
-import { stepsFault } from './script/step-faults';
+import { stepsProblem } from './script/validate-step';
 import type { QuorumLine, Step } from './step';
 import type { RunbookLanguage, RunbookText } from './text';
 import { LANGUAGES } from './text';
@@ -29,8 +29,8 @@ export class Plan {
    */
   public static _of(cluster: RunbookCluster, procedure: Procedure): Plan | Refusal {
     const { steps, cases = ONLY_CASE, result = cluster.masterNames, name } = procedure;
-    const fault = stepsFault(steps);
-    if (fault !== undefined) return notProven(`${name}: ${fault}`);
+    const problem = stepsProblem(steps);
+    if (problem !== undefined) return notProven(`${name}: ${problem}`);
     if (cases.length === 0) return notProven(`${name}: there is no case in which it could be tried`);
     const worst: QuorumLine[] = [];
     // Of a procedure for any worker there are as many cases as workers.

@@ -1,9 +1,9 @@
-import type { ShapeFault } from '../core/errors/diagnostic';
-import { fault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
+import { problem } from '../core/errors/diagnostic';
 import { show } from '../core/errors/format';
 import { hasMark } from '../core/mark';
 import { checkedProps } from '../core/schema/props';
-import { flag, list, object, optional, required, text } from '../core/schema/shape';
+import { flag, list, object, optional, required, text } from '../core/schema/schema';
 import { UNITS } from './codes';
 import { quoted } from './quote';
 
@@ -47,7 +47,7 @@ export class SystemdCommand {
    * @param options How it is run.
    */
   public static of(args: readonly string[], options: SystemdCommandOptions = {}): SystemdCommand {
-    return new SystemdCommand(checkedProps('', PROPS, { args, ...options }, commandFaults));
+    return new SystemdCommand(checkedProps('', PROPS, { args, ...options }, validateCommand));
   }
 
   /** Whether `x` is a SystemdCommand, also one from another copy of the library. */
@@ -88,22 +88,22 @@ function word(arg: string, expand = false): string {
   return quoted(arg, { specifiers: expand, variables: expand });
 }
 
-function commandFaults({ args }: { readonly args: readonly string[] }): readonly ShapeFault[] {
+function validateCommand({ args }: { readonly args: readonly string[] }): readonly Diagnostic[] {
   const [program = ''] = args;
-  const faults: ShapeFault[] = [];
+  const problems: Diagnostic[] = [];
   if (!/^(?:\/(?!.*\/\.{1,2}(?:\/|$))[A-Za-z0-9_./+@=% -]*|[A-Za-z0-9_][A-Za-z0-9_./+@=-]*)$/.test(program)) {
     const more = { given: show(program), allowed: 'an absolute path, or a name without slashes' };
-    faults.push(fault(UNITS.badCommand, 'args[0]', 'systemd cannot run the program', more));
+    problems.push(problem(UNITS.badCommand, 'args[0]', 'systemd cannot run the program', more));
   } else if (!program.startsWith('/') && program.includes('/')) {
     const more = { given: show(program), allowed: 'an absolute path, or a name without slashes' };
-    faults.push(fault(UNITS.badCommand, 'args[0]', 'the path of the program is relative', more));
+    problems.push(problem(UNITS.badCommand, 'args[0]', 'the path of the program is relative', more));
   }
   args.forEach((arg, i) => {
     if (!UNWRITABLE.test(arg)) return;
     const more = { given: show(arg), allowed: 'no control characters but line ends and tabs' };
-    faults.push(fault(UNITS.badCommand, `args[${i}]`, 'the argument cannot be written into a unit', more));
+    problems.push(problem(UNITS.badCommand, `args[${i}]`, 'the argument cannot be written into a unit', more));
   });
-  return faults;
+  return problems;
 }
 
 // eslint-disable-next-line no-control-regex -- control characters are what is looked for

@@ -1,8 +1,8 @@
 import { CORE } from '../core/errors/codes';
-import type { ShapeFault } from '../core/errors/diagnostic';
-import { fault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
+import { problem } from '../core/errors/diagnostic';
 import { closest, show, typeName } from '../core/errors/format';
-import { isPlain } from '../core/schema/check-shape';
+import { isPlain } from '../core/schema/check-schema';
 import type { TextPattern } from '../core/schema/patterns';
 import { isCalendar } from './calendar';
 import { UNITS } from './codes';
@@ -17,7 +17,7 @@ export interface SectionText {
   /** Its lines, the one with its name first. */
   readonly lines: readonly string[];
   /** Its faults. */
-  readonly faults: readonly ShapeFault[];
+  readonly problems: readonly Diagnostic[];
 }
 
 type Given = Readonly<Record<string, unknown>>;
@@ -32,12 +32,12 @@ export type DirectiveOrder = 'table' | 'given';
 export function sectionText(name: string, given: Given, at: string, order: DirectiveOrder = 'table'): SectionText {
   const writer = new SectionWriter(name, at);
   writer.write(given, order);
-  return { lines: [`[${name}]`, ...writer.lines], faults: writer.faults };
+  return { lines: [`[${name}]`, ...writer.lines], problems: writer.problems };
 }
 
 class SectionWriter {
   public readonly lines: string[] = [];
-  public readonly faults: ShapeFault[] = [];
+  public readonly problems: Diagnostic[] = [];
 
   public constructor(
     private readonly name: string,
@@ -51,7 +51,7 @@ class SectionWriter {
       const guess = closest(key, Object.keys(directives));
       const fix =
         guess === undefined ? { fix: 'pass it in `more`, if systemd supports it' } : { fix: `did you mean ${guess}?` };
-      this.fault(CORE.unknownField, key, `the field ${show(key)} is unknown`, fix);
+      this.problem(CORE.unknownField, key, `the field ${show(key)} is unknown`, fix);
     }
     this.clear(given.clear);
     for (const name of Object.keys(order === 'table' ? directives : given)) {
@@ -67,7 +67,7 @@ class SectionWriter {
     if (typeof type !== 'string') {
       if (type.includes(value as string)) add(value as string);
       else
-        this.fault(CORE.notInSet, name, 'the value is not allowed', {
+        this.problem(CORE.notInSet, name, 'the value is not allowed', {
           given: show(value),
           allowed: type.join(', '),
         });
@@ -135,7 +135,7 @@ class SectionWriter {
     for (const [i, item] of this.items(name, value, LINE_PATTERN).entries()) {
       if (isCalendar(item)) add(item);
       else
-        this.fault(UNITS.badValue, `${name}[${i}]`, 'systemd would not read the value', {
+        this.problem(UNITS.badValue, `${name}[${i}]`, 'systemd would not read the value', {
           given: show(item),
           allowed: CALENDAR,
         });
@@ -155,7 +155,7 @@ class SectionWriter {
     for (const [key, text] of Object.entries(value)) {
       if (!/^[A-Za-z_][A-Za-z0-9_]*$/.test(key)) {
         const allowed = 'letters, digits and underscores';
-        this.fault(UNITS.badValue, name, 'the name of a variable cannot be written', { given: show(key), allowed });
+        this.problem(UNITS.badValue, name, 'the name of a variable cannot be written', { given: show(key), allowed });
       } else if (this.fits(`${name}.${key}`, text, VARIABLE_PATTERN)) {
         add(quoted(`${key}=${text}`, { specifiers: false, variables: true }));
       }
@@ -171,12 +171,12 @@ class SectionWriter {
       this.unknown(at, unknown);
       if (!CONDITIONS.includes(test)) {
         const details = { given: show(test), allowed: CONDITIONS.join(', ') };
-        return this.fault(CORE.notInSet, `${at}.test`, 'the value is not allowed', details);
+        return this.problem(CORE.notInSet, `${at}.test`, 'the value is not allowed', details);
       }
       if (!this.fits(`${at}.value`, operand, OPERAND_PATTERN)) return;
       if (/^(?:Path|Directory|File)/.test(test) && !operand.startsWith('/')) {
         const details = { given: show(operand), allowed: 'an absolute path; `not` negates the condition' };
-        return this.fault(UNITS.badValue, `${at}.value`, 'the path of a condition is relative', details);
+        return this.problem(UNITS.badValue, `${at}.value`, 'the path of a condition is relative', details);
       }
       const text = expand === true ? operand : literal(operand);
       this.lines.push(`${failing === true ? 'Assert' : 'Condition'}${test}=${not === true ? '!' : ''}${text}`);
@@ -204,7 +204,7 @@ class SectionWriter {
 
   private unknown(at: string, fields: object): void {
     for (const key of Object.keys(fields))
-      this.fault(CORE.unknownField, `${at}.${key}`, `the field ${show(key)} is unknown`, {});
+      this.problem(CORE.unknownField, `${at}.${key}`, `the field ${show(key)} is unknown`, {});
   }
 
   private items(name: string, value: unknown, form: TextPattern): readonly string[] {
@@ -220,21 +220,21 @@ class SectionWriter {
   ): value is string {
     if (typeof value !== 'string') this.wrongType(name, value, 'a string');
     else if (value.length <= maxLength && pattern?.test(value) === true) return true;
-    else this.fault(UNITS.badValue, name, 'systemd would not read the value', { given: show(value), allowed: form });
+    else this.problem(UNITS.badValue, name, 'systemd would not read the value', { given: show(value), allowed: form });
     return false;
   }
 
   private wrongType(name: string, value: unknown, allowed: string): void {
-    this.fault(CORE.wrongType, name, `the value is ${typeName(value)}`, { given: show(value), allowed });
+    this.problem(CORE.wrongType, name, `the value is ${typeName(value)}`, { given: show(value), allowed });
   }
 
-  private fault(
-    kind: ShapeFault['type'],
+  private problem(
+    kind: Diagnostic['type'],
     name: string,
     message: string,
     more: { given?: string; allowed?: string; fix?: string },
   ): void {
-    this.faults.push(fault(kind, `${this.at}.${name}`, message, more));
+    this.problems.push(problem(kind, `${this.at}.${name}`, message, more));
   }
 }
 

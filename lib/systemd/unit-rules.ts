@@ -1,5 +1,5 @@
-import type { ShapeFault } from '../core/errors/diagnostic';
-import { fault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
+import { problem } from '../core/errors/diagnostic';
 import { UNITS } from './codes';
 import { escapePath } from './escape';
 import type { SystemdServiceSection } from './service-section';
@@ -11,48 +11,48 @@ const TYPED = ['service', 'mount', 'swap', 'timer', 'path', 'socket'] as const;
 const NEEDED: readonly string[] = ['service', 'mount', 'swap', 'timer', 'path', 'socket'];
 
 /** Faults of a unit as a whole: what systemd or Ignition would refuse, or silently ignore. */
-export function unitFaults(props: SystemdUnitProps, contents: string | undefined): readonly ShapeFault[] {
+export function validateUnit(props: SystemdUnitProps, contents: string | undefined): readonly Diagnostic[] {
   return [
-    ...maskFaults(props, contents),
-    ...(contents === undefined ? [] : [...sectionFaults(props), ...installFaults(props)]),
-    ...(props.service === undefined ? [] : serviceFaults(props.service)),
-    ...nameFaults(props),
-    ...timerFaults(props),
+    ...validateMask(props, contents),
+    ...(contents === undefined ? [] : [...validateSection(props), ...validateInstall(props)]),
+    ...(props.service === undefined ? [] : validateService(props.service)),
+    ...validateName(props),
+    ...validateTimer(props),
   ];
 }
 
-function maskFaults({ name, masked, enabled }: SystemdUnitProps, contents: string | undefined): readonly ShapeFault[] {
+function validateMask({ name, masked, enabled }: SystemdUnitProps, contents: string | undefined): readonly Diagnostic[] {
   if (masked !== true || (contents === undefined && enabled !== true)) return [];
   const given = contents === undefined ? 'masked and enabled' : 'masked, with sections';
-  return [fault(UNITS.maskedUnit, 'masked', `${name} is masked, but other fields are set`, { given })];
+  return [problem(UNITS.maskedUnit, 'masked', `${name} is masked, but other fields are set`, { given })];
 }
 
-function sectionFaults(props: SystemdUnitProps): readonly ShapeFault[] {
+function validateSection(props: SystemdUnitProps): readonly Diagnostic[] {
   const type = props.name.slice(props.name.lastIndexOf('.') + 1);
-  const faults = TYPED.filter((section) => section !== type && props[section] !== undefined).map((section) =>
-    fault(UNITS.wrongSection, section, `a .${type} does not have this section`, {
+  const problems = TYPED.filter((section) => section !== type && props[section] !== undefined).map((section) =>
+    problem(UNITS.wrongSection, section, `a .${type} does not have this section`, {
       allowed: `a unit whose name ends in .${section}`,
     }),
   );
   if (NEEDED.includes(type) && props[type as (typeof TYPED)[number]] === undefined) {
-    faults.push(fault(UNITS.wrongSection, type, `${props.name} lacks the section of its type`));
+    problems.push(problem(UNITS.wrongSection, type, `${props.name} lacks the section of its type`));
   }
-  return faults;
+  return problems;
 }
 
-function installFaults({ name, enabled, install }: SystemdUnitProps): readonly ShapeFault[] {
+function validateInstall({ name, enabled, install }: SystemdUnitProps): readonly Diagnostic[] {
   if (enabled !== true) return [];
   const { WantedBy = [], RequiredBy = [], Also = [], Alias = [], more = [] } = install ?? {};
   if ([...WantedBy, ...RequiredBy, ...Also, ...Alias, ...more].length > 0) return [];
-  return [fault(UNITS.notInstalled, 'install', `nothing would start ${name}`)];
+  return [problem(UNITS.notInstalled, 'install', `nothing would start ${name}`)];
 }
 
-function serviceFaults(service: SystemdServiceSection): readonly ShapeFault[] {
+function validateService(service: SystemdServiceSection): readonly Diagnostic[] {
   const { Type = 'simple', ExecStart = [], ExecStop = [], Restart = 'no', RemainAfterExit, more = [] } = service;
   const isOneshot = Type === 'oneshot';
-  const faults: ShapeFault[] = [];
+  const problems: Diagnostic[] = [];
   const add = (property: string, message: string, fix: string): unknown =>
-    faults.push(fault(UNITS.badService, `service.${property}`, message, { fix }));
+    problems.push(problem(UNITS.badService, `service.${property}`, message, { fix }));
   const startsByMore = more.some(({ name }) => name === 'ExecStart');
   if (ExecStart.length === 0 && !startsByMore && !(ExecStop.length > 0 && RemainAfterExit === true)) {
     add('ExecStart', 'the service has no command to start', 'give ExecStart');
@@ -67,10 +67,10 @@ function serviceFaults(service: SystemdServiceSection): readonly ShapeFault[] {
       'use on-failure',
     );
   }
-  return faults;
+  return problems;
 }
 
-function nameFaults({ name, mount, swap }: SystemdUnitProps): readonly ShapeFault[] {
+function validateName({ name, mount, swap }: SystemdUnitProps): readonly Diagnostic[] {
   const [at, path, type] =
     mount === undefined
       ? (['swap.What', swap?.What, 'swap'] as const)
@@ -78,14 +78,14 @@ function nameFaults({ name, mount, swap }: SystemdUnitProps): readonly ShapeFaul
   if (path === undefined) return [];
   const allowed = `${escapePath(path)}.${type}`;
   if (name === allowed) return [];
-  return [fault(UNITS.mountName, at, `the name of the unit does not match ${path}`, { given: name, allowed })];
+  return [problem(UNITS.mountName, at, `the name of the unit does not match ${path}`, { given: name, allowed })];
 }
 
-function timerFaults({ timer }: SystemdUnitProps): readonly ShapeFault[] {
+function validateTimer({ timer }: SystemdUnitProps): readonly Diagnostic[] {
   if (timer === undefined) return [];
   const { OnCalendar = [], OnBootSec, OnUnitActiveSec, OnUnitInactiveSec, more = [] } = timer;
   const times = [...OnCalendar, OnBootSec, OnUnitActiveSec, OnUnitInactiveSec, ...more];
   return times.some((time) => time !== undefined)
     ? []
-    : [fault(UNITS.emptyTimer, 'timer', 'the timer has no time set')];
+    : [problem(UNITS.emptyTimer, 'timer', 'the timer has no time set')];
 }

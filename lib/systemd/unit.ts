@@ -1,16 +1,16 @@
 import { CORE } from '../core/errors/codes';
-import type { ShapeFault } from '../core/errors/diagnostic';
-import { fault, refuse } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
+import { problem, refuse } from '../core/errors/diagnostic';
 import { hasMark } from '../core/mark';
-import { isPlain } from '../core/schema/check-shape';
+import { isPlain } from '../core/schema/check-schema';
 import { LABEL_PATTERN, UNIT_NAME_PATTERN } from '../core/schema/patterns';
 import { checkedProps, OBJECT } from '../core/schema/props';
-import { flag, object, optional, required, text } from '../core/schema/shape';
+import { flag, object, optional, required, text } from '../core/schema/schema';
 import { UNITS } from './codes';
 import type { DirectiveOrder } from './section-text';
 import { sectionText } from './section-text';
 import type { SystemdSections, SystemdUnitProps } from './unit-props';
-import { unitFaults } from './unit-rules';
+import { validateUnit } from './unit-rules';
 
 /** Props of `SystemdDropIn`. */
 export interface SystemdDropInProps extends SystemdSections {
@@ -103,8 +103,8 @@ function checkedUnit(
   order: DirectiveOrder,
 ): { readonly given: SystemdUnitProps; readonly contents: string | undefined } {
   const given = checkedProps('', UNIT, props);
-  const { contents, faults } = textOf(given, order);
-  refuse('', faults.length > 0 ? faults : unitFaults(given, contents));
+  const { contents, problems } = textOf(given, order);
+  refuse('', problems.length > 0 ? problems : validateUnit(given, contents));
   return { given, contents };
 }
 
@@ -127,9 +127,9 @@ export class SystemdDropIn {
    */
   public constructor(props: SystemdDropInProps) {
     const given = checkedProps('', DROP_IN, props);
-    const { contents, faults } = textOf(given);
-    const empty = fault(CORE.requiredField, 'unit', 'a drop-in without sections has no effect');
-    refuse('', contents === undefined ? [empty] : faults);
+    const { contents, problems } = textOf(given);
+    const empty = problem(CORE.requiredField, 'unit', 'a drop-in without sections has no effect');
+    refuse('', contents === undefined ? [empty] : problems);
     this.of = given.of;
     this.name = `${given.name}.conf`;
     this.contents = contents ?? '';
@@ -140,24 +140,24 @@ export class SystemdDropIn {
 function textOf(
   given: SystemdSections,
   order: DirectiveOrder = 'table',
-): { readonly contents?: string; readonly faults: readonly ShapeFault[] } {
+): { readonly contents?: string; readonly problems: readonly Diagnostic[] } {
   const sections = Object.entries(SECTIONS).flatMap(([key, name]) => {
     const section: unknown = given[key as keyof typeof SECTIONS];
     return isPlain(section) ? [sectionText(name, section, key, order)] : [];
   });
-  if (sections.length === 0) return { faults: [] };
+  if (sections.length === 0) return { problems: [] };
   const contents = sections.map(({ lines }) => `${lines.join('\n')}\n`).join('\n');
-  return { contents, faults: [...sections.flatMap(({ faults }) => faults), ...lineFaults(contents)] };
+  return { contents, problems: [...sections.flatMap(({ problems }) => problems), ...validateLine(contents)] };
 }
 
 const LONGEST_LINE = 2047;
 
-function lineFaults(contents: string): readonly ShapeFault[] {
+function validateLine(contents: string): readonly Diagnostic[] {
   return contents
     .split('\n')
     .filter((line) => Buffer.byteLength(line) > LONGEST_LINE)
     .map((line) => {
       const more = { given: `${Buffer.byteLength(line)} bytes`, allowed: `at most ${LONGEST_LINE}` };
-      return fault(UNITS.tooLong, line.slice(0, line.indexOf('=')), 'the line is too long', more);
+      return problem(UNITS.tooLong, line.slice(0, line.indexOf('=')), 'the line is too long', more);
     });
 }

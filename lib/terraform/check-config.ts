@@ -3,11 +3,11 @@ import type { TerraformMetaArguments } from 'cdktf';
 import type { IConstruct } from 'constructs';
 
 import { pathOf } from '../core/construct-path';
-import type { ShapeFault } from '../core/errors/diagnostic';
-import { fault, refuse } from '../core/errors/diagnostic';
-import { ANY_TARGET, checkShape } from '../core/schema/check-shape';
+import type { Diagnostic } from '../core/errors/diagnostic';
+import { problem, refuse } from '../core/errors/diagnostic';
+import { ANY_TARGET, checkSchema } from '../core/schema/check-schema';
 import { ANYTHING, readProps } from '../core/schema/props';
-import type { AnyField, ObjectShape, Shape } from '../core/schema/shape';
+import type { AnyField, ObjectSchema, Schema } from '../core/schema/schema';
 import { isPlain, isUnresolved, passes } from '../core/schema/type-guards';
 import { TERRAFORM } from './codes';
 
@@ -19,11 +19,11 @@ export interface ResourceTable {
   /** Its type in Terraform, for example `yandex_vpc_network`. */
   readonly type: string;
   /** The properties that can be set. */
-  readonly shape: ObjectShape;
+  readonly shape: ObjectSchema;
   /** Faults that no shape can express. Only called when the shape finds none. */
-  readonly rules: (config: Judged) => readonly ShapeFault[];
+  readonly rules: (config: Judged) => readonly Diagnostic[];
   /** The same with the arguments that Terraform itself takes beside them. */
-  readonly config: ObjectShape;
+  readonly config: ObjectSchema;
 }
 
 /** The properties of a config that are the resource's own, and not arguments of Terraform such as `dependsOn`. */
@@ -49,9 +49,9 @@ const META: Readonly<Record<keyof TerraformMetaArguments, AnyField>> = {
  */
 export function resourceTable<C>(
   type: string,
-  shape: Shape<C>,
+  shape: Schema<C>,
   rules: ResourceTable['rules'] = () => [],
-  meta: ObjectShape['fields'] = META,
+  meta: ObjectSchema['fields'] = META,
 ): ResourceTable {
   if (shape.type !== 'object') throw new Error(`the table of ${type} is not that of an object`);
   return { type, shape, rules, config: { ...shape, fields: { ...shape.fields, ...meta } } };
@@ -79,11 +79,11 @@ export function checkedConfig<C extends object>(
     setByCloud.length === 0
       ? judged
       : Object.fromEntries(Object.entries(judged).filter(([name]) => !setByCloud.includes(name)));
-  const faults = [
-    ...setByCloud.map((name) => fault(TERRAFORM.readOnly, name, `the cloud sets ${name}`)),
-    ...checkShape(table.config, settable, '', ANY_TARGET),
+  const problems = [
+    ...setByCloud.map((name) => problem(TERRAFORM.readOnly, name, `the cloud sets ${name}`)),
+    ...checkSchema(table.config, settable, '', ANY_TARGET),
   ];
-  refuse(path, faults.length > 0 ? faults : table.rules(judged));
+  refuse(path, problems.length > 0 ? problems : table.rules(judged));
   return given;
 }
 

@@ -1,8 +1,8 @@
 // What tables of resources have in common, whichever provider they are for.
 import type { IResolvable } from 'cdktf';
 
-import type { AnyShape, FieldsOf, ListShape, Shape } from '../core/schema/shape';
-import { list, object, optional, text } from '../core/schema/shape';
+import type { AnySchema, FieldsOf, ListSchema, Schema } from '../core/schema/schema';
+import { list, object, optional, text } from '../core/schema/schema';
 
 /** Time limits of Terraform for operations in the cloud: a number with a unit, for example `10m`. */
 export interface Timeouts {
@@ -27,7 +27,7 @@ export interface Timeouts {
 }
 
 /** True or false, also one that only Terraform knows. */
-export const FLAG: Shape<boolean | IResolvable> = { type: 'boolean' };
+export const FLAG: Schema<boolean | IResolvable> = { type: 'boolean' };
 
 /** A length of time. */
 export const DURATION = text({
@@ -47,9 +47,9 @@ export const TIMEOUTS_FIELD = optional(object<Timeouts>(TIMEOUTS));
 
 /** Blocks that may be repeated, or come from an iterator of cdktf. */
 export function blocks<T>(
-  item: Shape<T>,
-  options: Omit<ListShape, 'type' | 'item'> = {},
-): Shape<readonly T[] | IResolvable> {
-  const shape: AnyShape = list(item, options);
+  item: Schema<T>,
+  options: Omit<ListSchema, 'type' | 'item'> = {},
+): Schema<readonly T[] | IResolvable> {
+  const shape: AnySchema = list(item, options);
   return shape;
 }

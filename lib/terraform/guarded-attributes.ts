@@ -3,7 +3,7 @@ import type { TerraformResourceLifecycle } from 'cdktf';
 import { onceFor } from '../core/once-for';
 import type { GuardedField } from '../core/schema/guarded-fields';
 import { guardedFields } from '../core/schema/guarded-fields';
-import type { AnyField, AnyShape, FieldChange, ObjectShape } from '../core/schema/shape';
+import type { AnyField, AnySchema, FieldChange, ObjectSchema } from '../core/schema/schema';
 import { snakeCase } from './render';
 
 /** A guarded resource is not destroyed: the plan of Terraform fails instead. */
@@ -18,7 +18,7 @@ const WHERE_GUARDED: Partial<Readonly<Record<FieldChange, FieldChange>>> = {
  * @param attributes As they are written, with names in snake case.
  */
 export function guardedAttributes(
-  shape: ObjectShape,
+  shape: ObjectSchema,
   attributes: Readonly<Record<string, unknown>>,
   { preventDestroy = false, ignoreChanges = [] }: TerraformResourceLifecycle = {},
 ): readonly GuardedField[] {
@@ -34,7 +34,7 @@ export function guardedAttributes(
 }
 
 /** A table with the names that Terraform has for its fields. */
-const written = onceFor((shape: ObjectShape): ObjectShape => {
+const written = onceFor((shape: ObjectSchema): ObjectSchema => {
   const fields = Object.entries(shape.fields).map(([key, field]): [string, AnyField] => [
     snakeCase(key),
     { ...field, shape: writtenShape(field.shape) },
@@ -42,7 +42,7 @@ const written = onceFor((shape: ObjectShape): ObjectShape => {
   return { type: 'object', fields: Object.fromEntries(fields) };
 });
 
-function writtenShape(shape: AnyShape): AnyShape {
+function writtenShape(shape: AnySchema): AnySchema {
   if (shape.type === 'object') return written(shape);
   return shape.type === 'list' ? { ...shape, item: writtenShape(shape.item) } : shape;
 }

@@ -1,6 +1,6 @@
 import { Token } from 'cdktf';
 
-import type { AnyShape } from '../core/schema/shape';
+import type { AnySchema } from '../core/schema/schema';
 import { isPlain } from '../core/schema/type-guards';
 
 /**
@@ -8,7 +8,7 @@ import { isPlain } from '../core/schema/type-guards';
  *
  * @param shape Its table. Only the names of tables are changed: those of labels and metadata are the user's.
  */
-export function render(shape: AnyShape, value: unknown): unknown {
+export function render(shape: AnySchema, value: unknown): unknown {
   if (typeof value === 'string') return escaped(value);
   if (Token.isUnresolved(value)) return value;
   if (shape.type === 'list' && Array.isArray(value)) return value.map((item) => render(shape.item, item));

@@ -4,7 +4,7 @@ import type { Construct } from 'constructs';
 
 import { KvorumError, raise } from '../core/errors/error';
 import type { GuardedField } from '../core/schema/guarded-fields';
-import type { ObjectShape } from '../core/schema/shape';
+import type { ObjectSchema } from '../core/schema/schema';
 import type { ResourceTable } from './check-config';
 import { checkedConfig } from './check-config';
 import { TERRAFORM } from './codes';
@@ -14,7 +14,7 @@ import { render } from './render';
 /** A resource that is checked when it is created. Its table defines which properties can be set, and how they are written. */
 export abstract class CheckedResource extends TerraformResource {
   private readonly attributes: Record<string, unknown>;
-  private readonly shape: ObjectShape;
+  private readonly shape: ObjectSchema;
 
   /** @internal */
   protected constructor(

@@ -1,4 +1,4 @@
-import { flag, list, object, optional, required, text } from '../core/schema/shape';
+import { flag, list, object, optional, required, text } from '../core/schema/schema';
 
 /** A host that can hold the virtual address of the API. */
 export interface AddressHolder {

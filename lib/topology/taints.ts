@@ -1,4 +1,4 @@
-import { list, object, oneOf, optional, required, text } from '../core/schema/shape';
+import { list, object, oneOf, optional, required, text } from '../core/schema/schema';
 import { LABEL_KEY_FORM, LABEL_VALUE_FORM } from '../core/values/labels';
 
 /** A taint of a node, which keeps Pods away unless they tolerate it. */

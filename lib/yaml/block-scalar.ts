@@ -1,6 +1,6 @@
 import { END, isBlank, isBreak, isDigit } from './characters';
 import type { Cursor } from './cursor';
-import { refuse } from './fault';
+import { refuse } from './error';
 
 /**
  * Reads a block scalar, from its `|` or `>`.

@@ -1,4 +1,4 @@
-import { refuse } from './fault';
+import { refuse } from './error';
 import type { TokenQueue } from './token';
 
 const DEEPEST = 10_000;

@@ -1,4 +1,4 @@
-import { refuse } from './fault';
+import { refuse } from './error';
 
 const MARK = '\ufeff';
 const UTF_8 = new TextDecoder();
@@ -6,7 +6,7 @@ const UTF_8 = new TextDecoder();
 /**
  * The text of a YAML file, without the mark of its byte order: UTF-8, or UTF-16 when the mark says so.
  *
- * @throws a `YamlFault` for bytes that are not text in that encoding.
+ * @throws a `YamlError` for bytes that are not text in that encoding.
  */
 export function decodeText(content: string | Uint8Array): string {
   if (typeof content === 'string') return content.startsWith(MARK) ? content.slice(1) : content;

@@ -11,7 +11,7 @@ export type JsonToken = '{' | '}' | '[' | ']' | 'key' | 'text' | 'number' | 'wor
 export type JsonExpected = 'value' | 'value or ]' | 'key' | 'key or }' | ':' | ', or }' | ', or ]' | 'end';
 
 /** Why a text is not JSON. */
-export interface JsonFault {
+export interface JsonProblem {
   /** A character is wrong, the text ends too early, or it is too deep. */
   readonly problem: 'character' | 'end' | 'depth';
   /** The token that the reader expected. */
@@ -26,7 +26,7 @@ export interface JsonFault {
 
 /** Thrown where a text is not JSON. Not an Error: a stack is useless for a fault in a file. */
 export class NotJson {
-  public constructor(public readonly fault: JsonFault) {}
+  public constructor(public readonly problem: JsonProblem) {}
 }
 
 const SPACE = /[ \t\n\r]*/y;
@@ -196,7 +196,7 @@ export class JsonTokens {
     this.end = pattern.lastIndex;
   }
 
-  private refuse(context: string, at = this.start, problem: JsonFault['problem'] = 'character'): never {
+  private refuse(context: string, at = this.start, problem: JsonProblem['problem'] = 'character'): never {
     const { expected, start, text } = this;
     // eslint-disable-next-line @typescript-eslint/only-throw-error -- see NotJson
     throw new NotJson(

@@ -1,6 +1,6 @@
 import { isUnread } from './bytes';
 import { controlCharacter } from './characters';
-import { refuse } from './fault';
+import { refuse } from './error';
 import type { RawDocument } from './node';
 import { rootOf } from './node';
 import type { YamlDialect } from './scanner';
@@ -25,7 +25,7 @@ const DEEPEST = 500;
  * Aliases are not followed, so that they cost nothing here, and keys may occur in an object twice.
  *
  * @param text The text, without a byte order mark.
- * @throws a `YamlFault` for what these readers refuse.
+ * @throws a `YamlError` for what these readers refuse.
  */
 export function parseYaml(text: string, { dialect }: YamlOptions): RawDocument {
   const control = controlCharacter(text);

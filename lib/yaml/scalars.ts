@@ -1,6 +1,6 @@
 import { CLASS_OF, COLON, END, FLOW_INDICATOR, SEPARATES, isBlank, isBreak, isSeparator } from './characters';
 import type { Cursor } from './cursor';
-import { refuse } from './fault';
+import { refuse } from './error';
 import type { Token } from './token';
 
 const NOT_PLAIN = new Set([...'-?:,[]{}#&*!|>\'"%@`'].map((c) => c.charCodeAt(0)));

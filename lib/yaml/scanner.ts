@@ -3,7 +3,7 @@ import { Blocks } from './blocks';
 import { END, isBreak, isSeparator } from './characters';
 import { passComments, passLineComment } from './comments';
 import { Cursor } from './cursor';
-import { refuse, refuseNoBreakSpace } from './fault';
+import { refuse, refuseNoBreakSpace } from './error';
 import { beginsPlain, plainScalar, quotedScalar } from './scalars';
 import { SimpleKeys } from './simple-keys';
 import { anchorName, readDirective, readTag } from './tags';

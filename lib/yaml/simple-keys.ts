@@ -1,5 +1,5 @@
 import type { Cursor } from './cursor';
-import { refuse, refuseNoBreakSpace } from './fault';
+import { refuse, refuseNoBreakSpace } from './error';
 
 /** A place where a key without `?` may have begun. Its `:` has not come yet. */
 export class SimpleKey {

@@ -1,4 +1,4 @@
-import { refuse } from './fault';
+import { refuse } from './error';
 import type { Scanner } from './scanner';
 import type { Token } from './token';
 

@@ -1,6 +1,6 @@
 import { isBlank, isDigit, isSeparator, isWord } from './characters';
 import type { Cursor } from './cursor';
-import { refuse } from './fault';
+import { refuse } from './error';
 import type { Token } from './token';
 
 const URI = new Set([..."-;/?:@&=+$,.!~*'()[]%"].map((c) => c.charCodeAt(0)));

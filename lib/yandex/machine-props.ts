@@ -1,14 +1,14 @@
-import type { ShapeFault } from '../core/errors/diagnostic';
-import { fault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
+import { problem } from '../core/errors/diagnostic';
 import { LABEL_PATTERN } from '../core/schema/patterns';
-import type { FieldsOf, Shape } from '../core/schema/shape';
-import { flag, instance, integer, list, map, oneOf, optional, required, text } from '../core/schema/shape';
+import type { FieldsOf, Schema } from '../core/schema/schema';
+import { flag, instance, integer, list, map, oneOf, optional, required, text } from '../core/schema/schema';
 import { PLATFORM_LIMITS } from '../machine/config/platform';
-import { platformFaults } from './bindings/compute/compute-instance-rules';
+import { validatePlatform } from './bindings/compute/compute-instance-rules';
 import { CLOUD, RESOURCE } from './codes';
 import { DISK_SIZES, DISK_STEP, hasSteps } from './facts/disks';
 import type { YandexCoreFraction, YandexPlatform } from './facts/platforms';
-import { sizeFault, YANDEX_PLATFORMS } from './facts/platforms';
+import { sizeProblem, YANDEX_PLATFORMS } from './facts/platforms';
 import type { YandexSubnet } from './network/yandex-subnet';
 import { SUBNET } from './network/yandex-subnet';
 
@@ -138,13 +138,13 @@ export const ANY_ADDRESS = 'auto';
 
 const GIVEN = text({ minLength: 1 });
 /** An id of this cloud, or one that only Terraform knows. */
-export const CLOUD_ID: Shape<string> = text({
+export const CLOUD_ID: Schema<string> = text({
   pattern: /^(?:[A-Za-z0-9][-\w]{0,49}|\$\{TfToken\[[^\]]+\]\})$/,
   form: 'an id: up to 50 letters, digits, hyphens and underscores',
 });
 
 // Errors never show it: it may hold secrets.
-const USER_DATA: Shape<string> = instance(
+const USER_DATA: Schema<string> = instance(
   'a string without values that only Terraform knows',
   (value) => typeof value === 'string' && value !== '' && !value.includes('${TfToken['),
 );
@@ -177,18 +177,18 @@ export const MACHINE_FIELDS: FieldsOf<YandexMachineProps> = {
 };
 
 /** Faults of a machine that concern more than one of its props. */
-export function machineFaults(props: YandexMachineProps & YandexSavings): readonly ShapeFault[] {
+export function validateMachine(props: YandexMachineProps & YandexSavings): readonly Diagnostic[] {
   const { cluster, host, subnet, address, platform = 'standard-v3', cores, memory } = props;
   const name = `${cluster}-${host}`;
-  const size = sizeFault(platform, cores, memory, props.coreFraction ?? 100);
+  const size = sizeProblem(platform, cores, memory, props.coreFraction ?? 100);
   return [
     ...(name.length + ETCD.length > 63
-      ? [fault(CLOUD.machineName, 'host', 'the name is too long', { given: name, allowed: 'at most 58 characters' })]
+      ? [problem(CLOUD.machineName, 'host', 'the name is too long', { given: name, allowed: 'at most 58 characters' })]
       : []),
     ...(subnet.hasFree(address)
       ? []
       : [
-          fault(CLOUD.hostAddress, 'address', 'the subnet does not have this address', {
+          problem(CLOUD.hostAddress, 'address', 'the subnet does not have this address', {
             given: address,
             allowed: rangeOf(subnet),
           }),
@@ -196,14 +196,14 @@ export function machineFaults(props: YandexMachineProps & YandexSavings): readon
     ...(size === undefined
       ? []
       : [
-          fault(RESOURCE.size, size.property, 'the cloud does not offer this machine', {
+          problem(RESOURCE.size, size.property, 'the cloud does not offer this machine', {
             given: size.given,
             allowed: size.allowed,
           }),
         ]),
-    ...platformFaults(platform, subnet.zone, 'platform'),
-    ...stepFaults(props.diskType, props.bootDiskSize ?? BOOT_DISK_SIZE, 'bootDiskSize'),
-    ...userDataFaults(props.userData),
+    ...validatePlatform(platform, subnet.zone, 'platform'),
+    ...validateStep(props.diskType, props.bootDiskSize ?? BOOT_DISK_SIZE, 'bootDiskSize'),
+    ...validateUserData(props.userData),
   ];
 }
 
@@ -214,10 +214,10 @@ export const BOOT_DISK_SIZE = 50;
 export const ETCD = '-etcd';
 
 /** The fault of a disk whose size is no multiple of 93 GB, and has to be. */
-export function stepFaults(type: MachineDisk | undefined, size: number, property: string): readonly ShapeFault[] {
+export function validateStep(type: MachineDisk | undefined, size: number, property: string): readonly Diagnostic[] {
   if (!hasSteps(type) || size % DISK_STEP === 0) return [];
   const { message, allowed } = DISK_SIZES;
-  return [fault(RESOURCE.diskStep, property, message, { given: `${size} GB`, allowed })];
+  return [problem(RESOURCE.diskStep, property, message, { given: `${size} GB`, allowed })];
 }
 
 function rangeOf({ cidr }: YandexSubnet): string {
@@ -225,10 +225,10 @@ function rangeOf({ cidr }: YandexSubnet): string {
 }
 
 /** The fault of a text that the cloud does not take as the user data of a machine. */
-export function userDataFaults(text: string | undefined): readonly ShapeFault[] {
+export function validateUserData(text: string | undefined): readonly Diagnostic[] {
   const { bytes: most } = PLATFORM_LIMITS.yandex;
   const bytes = Buffer.byteLength(text ?? '');
   if (bytes <= most) return [];
   const details = { given: `${bytes} bytes`, allowed: `at most ${most}` };
-  return [fault(CLOUD.userData, 'userData', 'it is too large', details)];
+  return [problem(CLOUD.userData, 'userData', 'it is too large', details)];
 }

@@ -2,11 +2,11 @@ import type { TerraformResourceLifecycle } from 'cdktf';
 import { Construct } from 'constructs';
 
 import { pathOf } from '../core/construct-path';
-import type { ShapeFault } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
 import { Findings } from '../core/errors/findings';
 import { orRollback } from '../core/errors/rollback';
 import { checkedProps } from '../core/schema/props';
-import { atMostOneOf, flag, integer, object, optional } from '../core/schema/shape';
+import { atMostOneOf, flag, integer, object, optional } from '../core/schema/schema';
 import { setStateAddress } from '../terraform/state-address';
 import { ComputeDisk } from './bindings/compute/compute-disk';
 import type { ComputeInstance } from './bindings/compute/compute-instance';
@@ -14,7 +14,7 @@ import { CLOUD } from './codes';
 import { DISK_STEP } from './facts/disks';
 import type { YandexZone } from './facts/zones';
 import { makeMachine } from './machine';
-import { ETCD, MACHINE_FIELDS, machineFaults, stepFaults } from './machine-props';
+import { ETCD, MACHINE_FIELDS, validateMachine, validateStep } from './machine-props';
 import type { MasterInstanceProps } from './master-instance-props';
 import { checkMasters } from './masters-together';
 
@@ -50,7 +50,7 @@ export class MasterInstance extends Construct {
 
   /** @throws KV12xx, KV7002, KV7003, KV7102, KV7110, KV7111 with all faults in one error. */
   public constructor(scope: Construct, id: string, props: MasterInstanceProps) {
-    const given = checkedProps(pathOf(scope, id), PROPS, props, masterFaults);
+    const given = checkedProps(pathOf(scope, id), PROPS, props, validateMaster);
     super(scope, id);
     this.host = given.host;
     this.address = given.address;
@@ -105,9 +105,9 @@ export function etcdDiskSizeOf({
   etcdDiskSize,
   diskType,
 }: Pick<MasterInstanceProps, 'etcdDiskSize' | 'diskType'>): number {
-  return etcdDiskSize ?? (stepFaults(diskType, LEAST_ETCD_DISK, '').length > 0 ? DISK_STEP : LEAST_ETCD_DISK);
+  return etcdDiskSize ?? (validateStep(diskType, LEAST_ETCD_DISK, '').length > 0 ? DISK_STEP : LEAST_ETCD_DISK);
 }
 
-function masterFaults(props: MasterInstanceProps): readonly ShapeFault[] {
-  return [...machineFaults(props), ...stepFaults(props.diskType, etcdDiskSizeOf(props), 'etcdDiskSize')];
+function validateMaster(props: MasterInstanceProps): readonly Diagnostic[] {
+  return [...validateMachine(props), ...validateStep(props.diskType, etcdDiskSizeOf(props), 'etcdDiskSize')];
 }

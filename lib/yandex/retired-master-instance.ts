@@ -3,7 +3,7 @@ import { Construct } from 'constructs';
 
 import { pathOf } from '../core/construct-path';
 import { checkedProps } from '../core/schema/props';
-import { object, required } from '../core/schema/shape';
+import { object, required } from '../core/schema/schema';
 import { stateId } from '../terraform/state-address';
 import { ETCD, MACHINE_FIELDS } from './machine-props';
 

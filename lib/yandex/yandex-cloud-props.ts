@@ -1,7 +1,7 @@
 import type { Construct } from 'constructs';
 
 import { LABEL_PATTERN } from '../core/schema/patterns';
-import type { FieldsOf } from '../core/schema/shape';
+import type { FieldsOf } from '../core/schema/schema';
 import {
   either,
   exactlyOneOf,
@@ -16,11 +16,11 @@ import {
   optional,
   required,
   text,
-} from '../core/schema/shape';
+} from '../core/schema/schema';
 import { IPV4_FORM, NETWORK_FORM } from '../core/values/ip';
 import type { IMachinePart } from '../machine/config/machine';
 import type { MachineOs } from '../machine/config/machine-os';
-import { MACHINE_OS, PART } from '../machine/config/prop-shapes';
+import { MACHINE_OS, PART } from '../machine/config/prop-schemas';
 import type { NodeOptions } from '../topology/host';
 import { TAINTS } from '../topology/taints';
 import type { YandexPlatform } from './facts/platforms';

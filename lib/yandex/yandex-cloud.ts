@@ -2,8 +2,8 @@ import type { TerraformStack } from 'cdktf';
 import { TerraformOutput } from 'cdktf';
 
 import { STORED } from '../changes/lock/stored-values';
-import type { ShapeFault } from '../core/errors/diagnostic';
-import { fault, refuse } from '../core/errors/diagnostic';
+import type { Diagnostic } from '../core/errors/diagnostic';
+import { problem, refuse } from '../core/errors/diagnostic';
 import type { FindingDetails } from '../core/errors/error';
 import { Findings } from '../core/errors/findings';
 import { checkedProps } from '../core/schema/props';
@@ -33,7 +33,7 @@ import { reportQuotas } from './needed-quotas';
 import { validateAccess } from './network/access-checks';
 import { ApiLoadBalancer } from './network/api-load-balancer';
 import { SecurityGroups } from './network/security-groups';
-import { balancerFaults, balanceWorkers } from './network/workers-balancer';
+import { validateBalancer, balanceWorkers } from './network/workers-balancer';
 import type { IYandexNetwork } from './network/yandex-network';
 import { YandexNetwork } from './network/yandex-network';
 import type { LeavingMachine, MachinePlace, PlannedMachine } from './planned-machines';
@@ -81,7 +81,7 @@ export class YandexCloud implements IInfrastructure {
 
   /** @throws KV12xx with all faults in one error. */
   public constructor(props: YandexCloudProps) {
-    this.props = checkedProps('', YANDEX_CLOUD, props, ({ workers }) => balancerFaults(workers?.balancer));
+    this.props = checkedProps('', YANDEX_CLOUD, props, ({ workers }) => validateBalancer(workers?.balancer));
   }
 
   /** The security groups, whose IDs rules of other resources can name. Undefined until the cluster is created. */
@@ -118,7 +118,7 @@ export class YandexCloud implements IInfrastructure {
           ...network,
         });
     const all = plannedMachines(this.props, own, context.masters, context.deployed);
-    refuse(context.chart, [...hostFaults(this.props, all), ...addressFaults(this.props, context.masters)]);
+    refuse(context.chart, [...validateHost(this.props, all), ...validateAddress(this.props, context.masters)]);
     const advice = zoneAdvice([...all.map(({ subnet }) => subnet.zone), ...(zones ?? [])], zones);
     if (advice !== undefined) Findings.of(context.chart).report(CLOUD.fullZone, advice);
     const unknown = movedForNoReason(all, context.deployed);
@@ -278,13 +278,13 @@ function publicAddressOf({ publicAddresses = false }: YandexMachines, host: stri
   return publicAddresses[Number(host.split('-').at(-1))];
 }
 
-function addressFaults(props: YandexCloudProps, masters: number): readonly ShapeFault[] {
+function validateAddress(props: YandexCloudProps, masters: number): readonly Diagnostic[] {
   const counts = { masters, workers: props.workers?.count ?? 0 };
   return (['masters', 'workers'] as const).flatMap((role) => {
     const addresses = props[role]?.publicAddresses;
     if (typeof addresses !== 'object' || addresses.length >= counts[role]) return [];
     const property = `infrastructure.${role}.publicAddresses`;
-    return [fault(CLOUD.fewAddresses, property, `there are ${counts[role]} ${role}`, { given: addresses.join(', ') })];
+    return [problem(CLOUD.fewAddresses, property, `there are ${counts[role]} ${role}`, { given: addresses.join(', ') })];
   });
 }
 
@@ -304,22 +304,22 @@ function sizeOf({ cores, memory, platform, bootDiskSize, diskType }: YandexMachi
   return { cores, memory, platform, bootDiskSize, diskType };
 }
 
-function hostFaults(
+function validateHost(
   { replacing, retired = [] }: YandexCloudProps,
   machines: readonly PlannedMachine[],
-): readonly ShapeFault[] {
+): readonly Diagnostic[] {
   const names = machines.map(({ host }) => host.name);
   const left = retired.filter((name) => names.includes(name));
   return [
     ...(replacing === undefined || names.includes(replacing)
       ? []
       : [
-          fault(CLOUD.noSuchHost, 'infrastructure.replacing', 'the cluster does not have this host', {
+          problem(CLOUD.noSuchHost, 'infrastructure.replacing', 'the cluster does not have this host', {
             ...{ given: replacing, allowed: names.join(', ') },
           }),
         ]),
     ...left.map((given) =>
-      fault(CLOUD.noSuchHost, 'infrastructure.retired', 'the host is still in the cluster', { given }),
+      problem(CLOUD.noSuchHost, 'infrastructure.retired', 'the host is still in the cluster', { given }),
     ),
   ];
 }

@@ -17,11 +17,11 @@ import {
   renderedManifest,
   SecretValue,
 } from '../../lib/core';
-import { configMap } from './objects';
-import { runFolder } from './run-folder';
 import { codesOf, errorOf } from '../support/errors';
 import { entriesOf, pathsBelow, textsBelow } from '../support/folders';
 import { stderrOf } from '../support/stderr';
+import { configMap } from './objects';
+import { runFolder } from './writer/run-folder';
 
 const folder = runFolder();
 const environment = { ...process.env };

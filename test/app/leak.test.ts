@@ -10,11 +10,11 @@ import fc from 'fast-check';
 
 import { ClusterApp } from '../../lib/app';
 import { defineFinding, FileContent, Findings, OutputFile, renderedManifest, SecretValue } from '../../lib/core';
-import { configMap } from './objects';
-import { runFolder } from './run-folder';
-import { told } from './told';
 import { modesBelow, textsBelow } from '../support/folders';
 import { cases, runs } from '../support/seed';
+import { configMap } from './objects';
+import { told } from './told';
+import { runFolder } from './writer/run-folder';
 
 const VALUE = 'correct-horse-battery-staple';
 const WINDOW = 8;

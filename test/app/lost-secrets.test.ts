@@ -13,7 +13,7 @@ import { KvorumError } from '../../lib/core/errors/error';
 import { codesOf, errorOf } from '../support/errors';
 import { entriesOf } from '../support/folders';
 import { configMap } from './objects';
-import { runFolder } from './run-folder';
+import { runFolder } from './writer/run-folder';
 
 const folder = runFolder();
 const secret = SecretValue.unsafePlainText('hunter2');

@@ -9,11 +9,11 @@ import { Construct } from 'constructs';
 
 import { ClusterApp, OutputFiles } from '../../lib/app';
 import { FileContent, Findings, OutputFile } from '../../lib/core';
-import { configMap } from './objects';
-import { runFolder } from './run-folder';
 import { codesOf, errorOf } from '../support/errors';
 import { entriesOf } from '../support/folders';
 import { stderrOf } from '../support/stderr';
+import { configMap } from './objects';
+import { runFolder } from './writer/run-folder';
 
 const folder = runFolder();
 const at = (...path: string[]): string => join(folder(), ...path);

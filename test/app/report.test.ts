@@ -7,10 +7,10 @@ import { DataResource, TerraformStack } from 'cdktf';
 
 import { ClusterApp } from '../../lib/app';
 import { defineFinding, Findings, OutputFile, SecretValue } from '../../lib/core';
-import { configMap } from './objects';
-import { runFolder } from './run-folder';
 import { textsBelow } from '../support/folders';
 import { stderrOf } from '../support/stderr';
+import { configMap } from './objects';
+import { runFolder } from './writer/run-folder';
 
 const folder = runFolder();
 const warning = defineFinding('app', {

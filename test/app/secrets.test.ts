@@ -7,10 +7,10 @@ import type { Construct } from 'constructs';
 
 import { ClusterApp } from '../../lib/app';
 import { FileContent, OutputFile, SecretValue } from '../../lib/core';
-import { configMap } from './objects';
-import { runFolder } from './run-folder';
 import { codesOf, errorOf } from '../support/errors';
 import { entriesOf, modesBelow } from '../support/folders';
+import { configMap } from './objects';
+import { runFolder } from './writer/run-folder';
 
 const folder = runFolder();
 const secret = (): SecretValue => SecretValue.fromEnv('KVORUM_TEST_SECRET');

@@ -6,7 +6,7 @@ import { ClusterApp } from 'kvorum';
 import { Lock } from 'kvorum/operations';
 
 import type { Change } from '../../lib/changes/change';
-import { sentenceOf } from '../../lib/changes/change-report';
+import { describeChange } from '../../lib/changes/change-report';
 import type { ClusterRecord } from '../../lib/changes/lock/cluster-record';
 import { recordedContents } from '../../lib/changes/lock/contents';
 import { compareClusters } from '../../lib/plan/compare-clusters';
@@ -56,7 +56,7 @@ function unlessRefused(program: Program): Output | undefined {
 /** What is wrong with a row, by what the two records themselves have. */
 function faultsOf(change: Change, from: ClusterRecord, to: ClusterRecord): readonly string[] {
   const { subject, property, before, after, effect } = change;
-  const sentence = sentenceOf(change);
+  const sentence = describeChange(change);
   const object = subject.replace(' ', '/');
   const [was, is] = [from, to].map((record) => recordedContents(record, object)?.[property ?? '']);
   const isWhole = property === undefined && (before === undefined) !== (after === undefined);

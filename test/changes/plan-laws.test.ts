@@ -22,7 +22,7 @@ import type { ClusterRecord } from '../../lib/changes/lock/cluster-record';
 import { compareClusters } from '../../lib/plan/compare-clusters';
 import type { Program } from '../cluster/changed-programs';
 import { inCloud, ofKubeadm, onHosts } from '../cluster/deployed-programs';
-import { classOf, OBJECT_KINDS } from '../conformance/object-kinds';
+import { classOf, OBJECT_KINDS } from '../conformance/deckhouse/object-kinds';
 import { text, TEXTS } from '../conformance/random-texts';
 import { fitting } from '../conformance/random-values';
 import { cases, runs } from '../support/seed';

@@ -3,10 +3,10 @@ import fc from 'fast-check';
 import type { MultiMasterCluster } from 'kvorum';
 import { NodeGroup } from 'kvorum/deckhouse';
 
-import { sentenceOf } from '../../lib/changes/change-report';
+import { describeChange } from '../../lib/changes/change-report';
 import { targetId } from '../../lib/changes/target';
 import { compareClusters } from '../../lib/plan/compare-clusters';
-import { ordinaryPart } from '../../lib/plan/ordinary-changes';
+import { takeOrdinaryChanges } from '../../lib/plan/ordinary-changes';
 import type { Program } from '../cluster/changed-programs';
 import { onHosts } from '../cluster/deployed-programs';
 import { cases, runs } from '../support/seed';
@@ -36,7 +36,7 @@ const recordsOf = (names: Names) => [recordOf(program(names, false)), recordOf(p
 
 test('a worker keeps its row if a node group with the same name changes too', () => {
   const rows = compareClusters(...recordsOf({ host: 'gpu', group: 'gpu', object: 'other' }));
-  expect(rows.map(sentenceOf)).toEqual(
+  expect(rows.map(describeChange)).toEqual(
     expect.arrayContaining(['host gpu', 'NodeGroup gpu nodeTemplate.labels.tier old -> new']),
   );
 });
@@ -52,7 +52,7 @@ test('hosts, groups and objects get one row each, whatever names they share', ()
         `object:Namespace/${names.object}`,
         `object:NodeGroup/${names.group}`,
       ]);
-      expect(compareClusters(ordinaryPart(before, after).record, after)).toEqual([]);
+      expect(compareClusters(takeOrdinaryChanges(before, after).record, after)).toEqual([]);
     }),
     runs(cases(40)),
   );

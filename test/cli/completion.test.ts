@@ -3,7 +3,7 @@ import { spawnSync } from 'node:child_process';
 import { ALL } from '../../lib/cli/args/command-table';
 import { kvorum } from './kvorum';
 
-// zsh and fish are asked in test/conformance/completion.test.ts.
+// zsh and fish are asked in test/conformance/cli/completion.test.ts.
 
 /** What bash offers at the end of a line. */
 function offered(...line: readonly string[]): readonly string[] {

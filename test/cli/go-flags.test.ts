@@ -1,4 +1,4 @@
-import { FlagFault, parseGoFlags } from '../../lib/cli/args/go-flags';
+import { FlagError, parseGoFlags } from '../../lib/cli/args/go-flags';
 
 const FLAGS = {
   all: { short: 'a' },
@@ -58,7 +58,7 @@ describe('flags in the way of Go', () => {
     ['---a', 'bad flag syntax: ---a'],
     ['-a=x', 'invalid argument "x" for "-a, --all" flag: strconv.ParseBool: parsing "x": invalid syntax'],
   ])('%s is refused', (word, message) => {
-    expect(() => read(word)).toThrow(new FlagFault(message));
+    expect(() => read(word)).toThrow(new FlagError(message));
   });
 
   it('of old names are told', () => {

@@ -5,7 +5,7 @@ import { Chart } from 'cdk8s';
 import { ClusterApp } from 'kvorum';
 
 import { EarlierRuns } from '../../lib/cluster/earlier-runs';
-import { runFolder } from '../app/run-folder';
+import { runFolder } from '../app/writer/run-folder';
 import { kvorum } from '../cli/kvorum';
 import { stderrOf } from '../support/stderr';
 import type { Program } from './changed-programs';

@@ -5,7 +5,7 @@ import * as kvorumExports from 'kvorum';
 import { ClusterApp } from 'kvorum';
 import * as deckhouseExports from 'kvorum/deckhouse';
 
-import { runFolder } from '../app/run-folder';
+import { runFolder } from '../app/writer/run-folder';
 import { kvorum } from '../cli/kvorum';
 import { program } from '../released/stored-program.cjs';
 import { silentStderr } from '../support/stderr';

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { loadAll } from 'js-yaml';
 
 import { guardedFields } from '../../lib/core/schema/guarded-fields';
-import type { AnyShape } from '../../lib/core/schema/shape';
+import type { AnySchema } from '../../lib/core/schema/schema';
 import { CLUSTER_CONFIGURATION } from '../../lib/deckhouse/kinds/dhctl/cluster-configuration';
 import { YANDEX_CLUSTER_CONFIGURATION } from '../../lib/deckhouse/kinds/dhctl/yandex-cluster-configuration';
 import { rootShape } from '../../lib/deckhouse/kinds/kind';
@@ -17,7 +17,7 @@ import { kubectl } from '../judges/kubectl';
 import { describeConformance, shared } from '../judges/shared';
 import { freshFolder } from '../support/folders';
 import { silentStderr } from '../support/stderr';
-import { crdsOf, schemaNeeds, schemaReleases } from './settings';
+import { crdsOf, schemaNeeds, schemaReleases } from './deckhouse/settings';
 
 const folder = freshFolder();
 silentStderr();
@@ -36,7 +36,7 @@ function unsafeFields(schema: Schema, at = ''): readonly string[] {
 }
 
 /** An object with a text in each field of a table. */
-function filled(shape: AnyShape): unknown {
+function filled(shape: AnySchema): unknown {
   if (shape.type !== 'object') return 'text';
   return Object.fromEntries(Object.entries(shape.fields).map(([key, field]) => [key, filled(field.shape)]));
 }

@@ -10,14 +10,14 @@ import { program as auditProgram } from '../../examples/audit-policy/main';
 import { program as staticProgram } from '../../examples/deckhouse-static/main';
 import { program as wholeProgram } from '../../examples/deckhouse-whole-install/main';
 import { program as yandexProgram } from '../../examples/deckhouse-yandex/main';
-import { program as formerYandexProgram } from '../released/5fb34d4/programs/examples/deckhouse-yandex/main';
-import { PlatformRepo } from '../package/platform-repo';
 import { ApiServer } from '../judges/apiserver';
 import { loadPolicies } from '../judges/deckhouse-admission';
-import { crdsOf, JUDGED_RELEASES, judgeDhctl, judgeSettings } from './settings';
 import { describeConformance } from '../judges/shared';
+import { PlatformRepo } from '../package/platform-repo';
+import { program as formerYandexProgram } from '../released/5fb34d4/programs/examples/deckhouse-yandex/main';
 import { newFolder, removeFolder } from '../support/folders';
 import { silentStderr } from '../support/stderr';
+import { crdsOf, JUDGED_RELEASES, judgeDhctl, judgeSettings } from './deckhouse/settings';
 
 const EXAMPLES: readonly (readonly [string, (app: ClusterApp, release: DeckhouseRelease) => unknown])[] = [
   [

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 
-import type { AnyField, AnyShape, ObjectShape, StringShape } from '../../lib/core/schema/shape';
+import type { AnyField, AnySchema, ObjectSchema, StringSchema } from '../../lib/core/schema/schema';
 import type { DeckhouseRelease } from '../../lib/deckhouse/release';
 
 /** What a generator needs to know beside the table: for whom it generates, and how texts that a table cannot say are made. */
@@ -13,7 +13,7 @@ export interface Generation {
 }
 
 /** Random values that fit a table. */
-export function fitting(shape: AnyShape, generation: Generation, name = '', depth = 0): fc.Arbitrary<unknown> {
+export function fitting(shape: AnySchema, generation: Generation, name = '', depth = 0): fc.Arbitrary<unknown> {
   const known = generation.texts[name];
   if (known !== undefined) return known;
   switch (shape.type) {
@@ -54,7 +54,7 @@ export function fitting(shape: AnyShape, generation: Generation, name = '', dept
   }
 }
 
-function fittingObject(shape: ObjectShape, generation: Generation, depth: number): fc.Arbitrary<unknown> {
+function fittingObject(shape: ObjectSchema, generation: Generation, depth: number): fc.Arbitrary<unknown> {
   const fields = Object.entries(shape.fields).filter(([, field]) => isKnown(field, generation));
   // Deep optional objects are rare, so that objects stay small.
   const model = Object.fromEntries(
@@ -73,7 +73,7 @@ function fittingObject(shape: ObjectShape, generation: Generation, depth: number
     );
 }
 
-function fittingText(shape: StringShape): fc.Arbitrary<string> {
+function fittingText(shape: StringSchema): fc.Arbitrary<string> {
   const { pattern, minLength = 0, maxLength = 60 } = shape;
   const any = pattern === undefined ? fc.stringMatching(/^[a-z0-9-]{1,12}$/) : fc.stringMatching(bounded(pattern));
   return any.filter((text) => text.length >= minLength && text.length <= maxLength && (pattern?.test(text) ?? true));

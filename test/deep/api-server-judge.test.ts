@@ -1,10 +1,10 @@
 /** The API server judge, judged by objects whose verdict is known: before it can fail the library it must be right. */
 import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
+import { crdsOf, schemaNeeds, schemaReleases } from '../conformance/deckhouse/settings';
+import { by, everywhere, type Refusals } from '../conformance/deckhouse/verdicts';
 import { ApiServer, apiServerJudges, type KubernetesObject } from '../judges/apiserver';
-import { crdsOf, schemaNeeds, schemaReleases } from '../conformance/settings';
 import { describeConformance } from '../judges/shared';
-import { by, everywhere, type Refusals } from '../conformance/verdicts';
 import { newFolder, removeFolder } from '../support/folders';
 
 interface Case {

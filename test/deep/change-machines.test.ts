@@ -14,7 +14,7 @@ import { ignitionLab } from '../clusters/cluster-lab';
 import { KubeadmCluster } from '../clusters/kubeadm-cluster';
 import { Operator } from '../clusters/operator';
 import { clusterWith, nodeLocal } from '../clusters/programs';
-import { APPLY, LibvirtSite, MASTERS, refusal } from '../conformance/libvirt-site';
+import { APPLY, LibvirtSite, MASTERS, refusal } from '../conformance/libvirt/libvirt-site';
 import { HYPERVISORS } from '../judges/hypervisors';
 import type { Outcome } from '../judges/run';
 import { must, run } from '../judges/run';

@@ -1,3 +1,3 @@
-import { describeExternalEtcd } from '../conformance/external-etcd';
+import { describeExternalEtcd } from '../conformance/etcd/external-etcd';
 
 describeExternalEtcd('3.4');

@@ -7,7 +7,7 @@ import type { LibvirtHostsProps } from 'kvorum/libvirt';
 import { LoginUser } from 'kvorum/machine';
 
 import { machines } from '../../examples/kubeadm-libvirt/main';
-import { imageOf, LibvirtSite, MASTERS } from '../conformance/libvirt-site';
+import { imageOf, LibvirtSite, MASTERS } from '../conformance/libvirt/libvirt-site';
 import { LIBVIRT_JUDGES } from '../judges/hypervisors';
 import { until } from '../judges/run';
 import { describeConformance, judge } from '../judges/shared';

@@ -9,7 +9,7 @@ import { HostNetwork, LoginUser, NetworkDevice } from 'kvorum/machine';
 
 import { laptop, machines, servers } from '../../examples/kubeadm-libvirt/main';
 import { initSecrets } from '../../lib/tools/keygen/generate-secrets';
-import { APPLY, imageOf, LibvirtSite, MASTERS, refusal } from '../conformance/libvirt-site';
+import { APPLY, imageOf, LibvirtSite, MASTERS, refusal } from '../conformance/libvirt/libvirt-site';
 import type { HypervisorName } from '../judges/hypervisors';
 import { LIBVIRT_JUDGES } from '../judges/hypervisors';
 import { until } from '../judges/run';

@@ -95,7 +95,7 @@ describeConformance('npm', { judges: ['node-24'] }, () => {
 
     it('installs this repository, whose build and tests need no install scripts', () => {
       mustRun(`git clone -q ${url} checkout`);
-      mustRun('npm ci && npm run synth && npm run test:one test/core/ip.test.ts', 'checkout');
+      mustRun('npm ci && npm run synth && npm run test:one test/core/values/ip.test.ts', 'checkout');
     });
   });
 });

@@ -2,7 +2,7 @@
 import { Operation } from 'kvorum/operations';
 
 import { Mulberry } from '../conformance/mulberry';
-import { expectWhole, scriptOf } from '../conformance/runbooks-on-etcd';
+import { expectWhole, scriptOf } from '../conformance/runbooks/runbooks-on-etcd';
 import { EtcdHosts, HOSTS } from '../judges/etcd-hosts';
 import { SEED } from '../support/seed';
 

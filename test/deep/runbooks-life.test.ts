@@ -1,5 +1,5 @@
 /** The life of an etcd as the conformance suite has it, with other versions, and with each run killed before and after every step. */
-import { EtcdLife } from '../conformance/runbooks-on-etcd';
+import { EtcdLife } from '../conformance/runbooks/runbooks-on-etcd';
 
 // They wait most of the time.
 test.concurrent.each([

@@ -1,6 +1,6 @@
 import * as ts from 'typescript';
 
-import type { Availability } from '../../lib/core/schema/shape';
+import type { Availability } from '../../lib/core/schema/schema';
 import { declaredProperties, isExported, sources, tables } from '../../scripts/field-docs';
 
 // The tables of the kinds and of the module settings are held against the comments of their interfaces.

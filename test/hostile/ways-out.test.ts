@@ -1,7 +1,7 @@
 import { SecretValue } from 'kvorum';
 
-import { runFolder } from '../app/run-folder';
 import { told } from '../app/told';
+import { runFolder } from '../app/writer/run-folder';
 import { PEM } from '../deckhouse/keys';
 import { removeFolder } from '../support/folders';
 import { shows } from '../support/traces';

@@ -5,7 +5,7 @@ import { AuditPolicy } from 'kvorum/audit';
 import { BalancerPrograms, KeepalivedEndpoint, NodeLocalEndpoint } from 'kvorum/balancer';
 import { ClusterSecrets } from 'kvorum/kubeadm';
 
-import { runFolder } from '../app/run-folder';
+import { runFolder } from '../app/writer/run-folder';
 import { kvorum } from '../cli/kvorum';
 import { modesBelow, textsBelow } from '../support/folders';
 import { silentStderr } from '../support/stderr';

@@ -10,7 +10,7 @@ import type { IMachinePart } from 'kvorum/machine';
 import { YandexCloud } from 'kvorum/yandex';
 
 import { initSecrets } from '../../lib/tools/keygen/generate-secrets';
-import { runFolder } from '../app/run-folder';
+import { runFolder } from '../app/writer/run-folder';
 import { textsBelow } from '../support/folders';
 import { silentStderr } from '../support/stderr';
 import { shows } from '../support/traces';

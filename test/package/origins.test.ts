@@ -1,4 +1,4 @@
-/** Where a new program gets kvorum from. test/cli/origin.test.ts has each form of npm's records. */
+/** Where a new program gets kvorum from. test/tools/origin.test.ts has each form of npm's records. */
 import { execFile } from 'node:child_process';
 import { existsSync, mkdirSync, readFileSync, rmSync, symlinkSync } from 'node:fs';
 import { createServer } from 'node:http';

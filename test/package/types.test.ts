@@ -15,9 +15,9 @@ const pathOf = (name: string) => join(__dirname, 'types', name);
 /** Tests with a `Record` that needs a case for each key of a type, such as each prop of a construct. */
 const WITH_EXHAUSTIVE_RECORDS = [
   'test/changes/plan-laws.test.ts',
-  'test/conformance/dhctl.test.ts',
-  'test/conformance/settings.test.ts',
-  'test/conformance/tables.test.ts',
+  'test/conformance/deckhouse/dhctl.test.ts',
+  'test/conformance/deckhouse/settings.test.ts',
+  'test/conformance/deckhouse/tables.test.ts',
   'test/runbooks/scripts/walk.test.ts',
 ];
 

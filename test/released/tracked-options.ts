@@ -1,9 +1,9 @@
 import type { ClusterRecord } from 'kvorum/operations';
 
 import { isTracked, OF_VERSION_1 } from '../../lib/changes/lock/tracked-fields';
-import type { AnyShape } from '../../lib/core/schema/shape';
+import type { AnySchema } from '../../lib/core/schema/schema';
 import { KINDS } from '../../lib/deckhouse/kinds';
-import { rootShape, secretShape } from '../../lib/deckhouse/kinds/kind';
+import { rootShape, secretSchema } from '../../lib/deckhouse/kinds/kind';
 import { MODULE_CONFIG } from '../../lib/deckhouse/kinds/module-config';
 import { RAW_SETTINGS } from '../../lib/deckhouse/settings/raw';
 import { EXISTING_FIELDS } from '../../lib/kubeadm/existing/props';
@@ -12,14 +12,14 @@ import { KUBEADM_PROPS } from '../../lib/kubeadm/kubeadm-props';
 /** A kind or an object, and a path in it, in which `*` is any entry of a list. */
 export type Option = readonly [object: string, path: string];
 
-const SCHEMAS: readonly (readonly [string, AnyShape])[] = [
+const SCHEMAS: readonly (readonly [string, AnySchema])[] = [
   ...KINDS.map((table) => [table.kind, rootShape(table)] as const),
-  ...Object.keys(RAW_SETTINGS).map((name) => [`ModuleConfig/${name}`, secretShape(MODULE_CONFIG, name)] as const),
+  ...Object.keys(RAW_SETTINGS).map((name) => [`ModuleConfig/${name}`, secretSchema(MODULE_CONFIG, name)] as const),
   ['kubeadm', KUBEADM_PROPS],
   ['kubeadm', { type: 'object', fields: EXISTING_FIELDS }],
 ];
 
-function leavesOf(shape: AnyShape, path: readonly string[] = []): readonly string[] {
+function leavesOf(shape: AnySchema, path: readonly string[] = []): readonly string[] {
   if (shape.type === 'list' && shape.item.type === 'object') return leavesOf(shape.item, [...path, '*']);
   if (shape.type !== 'object') return [path.join('.')];
   return Object.entries(shape.fields).flatMap(([key, field]) =>

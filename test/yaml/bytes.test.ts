@@ -1,5 +1,5 @@
 import { decodeLoosely, decodeText } from '../../lib/yaml/bytes';
-import { faultOf } from './refusal';
+import { problemOf } from './refusal';
 
 const MARK = Buffer.from([0xef, 0xbb, 0xbf]);
 
@@ -19,9 +19,9 @@ describe('the text of a file', () => {
 
   it('is refused where it is none', () => {
     const broken = Buffer.concat([MARK, Buffer.from('я\ufffd: '), Buffer.from([0xff, 0x61])]);
-    expect(faultOf(() => decodeText(broken))).toBe('4: the file is not UTF-8');
+    expect(problemOf(() => decodeText(broken))).toBe('4: the file is not UTF-8');
     expect(decodeLoosely(broken)).toBe('я\ufffd: \ufffda');
-    expect(faultOf(() => decodeText(Buffer.from([0xff, 0xfe, 0x61])))).toBe('0: the file is not UTF-16LE');
-    expect(faultOf(() => decodeText(Buffer.from([0x61, 0xc0, 0x80])))).toBe('1: the file is not UTF-8');
+    expect(problemOf(() => decodeText(Buffer.from([0xff, 0xfe, 0x61])))).toBe('0: the file is not UTF-16LE');
+    expect(problemOf(() => decodeText(Buffer.from([0x61, 0xc0, 0x80])))).toBe('1: the file is not UTF-8');
   });
 });

@@ -1,6 +1,6 @@
 import fc from 'fast-check';
 
-import type { JsonFault } from '../../lib/yaml/json-tokens';
+import type { JsonProblem } from '../../lib/yaml/json-tokens';
 import { DEEPEST_JSON, JsonTokens, NotJson } from '../../lib/yaml/json-tokens';
 import { runs } from '../support/seed';
 
@@ -14,7 +14,7 @@ function tokensOf(text: string): string[] {
   return found;
 }
 
-function faultOf(text: string): JsonFault | undefined {
+function faultOf(text: string): JsonProblem | undefined {
   try {
     tokensOf(text);
     return undefined;

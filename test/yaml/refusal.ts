@@ -1,4 +1,4 @@
-import { YamlFault } from '../../lib/yaml/fault';
+import { YamlError } from '../../lib/yaml/error';
 import { parseYaml } from '../../lib/yaml/parser';
 import type { YamlDialect } from '../../lib/yaml/scanner';
 
@@ -12,7 +12,7 @@ export function faultOf(read: () => unknown): string {
   try {
     read();
   } catch (e) {
-    if (e instanceof YamlFault) return `${e.offset}: ${e.message}`;
+    if (e instanceof YamlError) return `${e.offset}: ${e.message}`;
     throw e;
   }
   return 'read';

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 
 import type { Construct } from 'constructs';
 
-import type { AnyShape, StringShape } from '../../lib/core/schema/shape';
+import type { AnySchema, StringSchema } from '../../lib/core/schema/schema';
 import type { ResourceTable } from '../../lib/terraform/check-config';
 import { TerraformExpression } from '../../lib/yandex';
 
@@ -58,7 +58,7 @@ export function samplesOf(table: ResourceTable): readonly Record<string, unknown
   return [0, 1, 2, 3].map((variant) => sampleOf(table.shape, variant) as Record<string, unknown>);
 }
 
-function sampleOf(shape: AnyShape, variant: number): unknown {
+function sampleOf(shape: AnySchema, variant: number): unknown {
   switch (shape.type) {
     case 'string':
       return textOf(shape);
@@ -92,7 +92,7 @@ function sampleOf(shape: AnyShape, variant: number): unknown {
   }
 }
 
-function textOf({ pattern, minLength = 0 }: StringShape): string {
+function textOf({ pattern, minLength = 0 }: StringSchema): string {
   const found = TEXTS.find((text) => text.length >= minLength && pattern?.test(text) !== false);
   if (found === undefined) throw new Error(`no text fits ${pattern}`);
   return found;

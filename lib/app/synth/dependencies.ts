@@ -29,19 +29,19 @@ export class Dependencies {
   /** For each chart and stack, those that have to be applied before it. */
   public readonly units: ReadonlyMap<number, ReadonlySet<number>>;
   /** Invalid dependencies. */
-  public readonly faults: readonly KvorumError[];
+  public readonly problems: readonly KvorumError[];
 
   private readonly origins = new Map<string, Declared>();
 
   public constructor(tree: ConstructIndex) {
-    const faults: KvorumError[] = [];
+    const problems: KvorumError[] = [];
     const targets: number[][] = [];
     const unitTargets = new Map<number, Set<number>>();
     const outside: Declared[] = [];
 
     for (let source = 0; source < tree.constructs.length; source++) {
       const inChart: number[] = [];
-      for (const target of declaredTargets(tree, source, faults)) {
+      for (const target of declaredTargets(tree, source, problems)) {
         if (chartOf(tree, source) >= 0 && chartOf(tree, target) >= 0) inChart.push(target);
         else outside.push({ source, target });
       }
@@ -83,7 +83,7 @@ export class Dependencies {
     this.isEmpty = targets.every((list) => list.length === 0);
     this.betweenCharts = chartPairs.length > 0;
     this.units = unitTargets;
-    this.faults = faults;
+    this.problems = problems;
   }
 
   /** The declared dependencies behind those of charts and stacks in a circle, as text. */
@@ -124,14 +124,14 @@ function stackDependencies(tree: ConstructIndex, stack: number): number[] {
   return (dependencies ?? []).map((d) => tree.numberOf(d)).filter((n) => n !== undefined);
 }
 
-function declaredTargets(tree: ConstructIndex, source: number, faults: KvorumError[]): number[] {
+function declaredTargets(tree: ConstructIndex, source: number, problems: KvorumError[]): number[] {
   const scope = tree.at(source);
   let declared: readonly IConstruct[];
   try {
     declared = scope.node.dependencies;
   } catch (e) {
     const message = `addDependency was given something that is not a construct: ${reasonOf(e)}`;
-    faults.push(new KvorumError(APP.badDependency, scope, { message }));
+    problems.push(new KvorumError(APP.badDependency, scope, { message }));
     return [];
   }
   const found: number[] = [];
@@ -139,9 +139,9 @@ function declaredTargets(tree: ConstructIndex, source: number, faults: KvorumErr
     const target = tree.numberOf(construct);
     if (target === undefined) {
       const message = `it depends on ${nameOf(construct)}, which belongs to another app`;
-      faults.push(new KvorumError(APP.badDependency, scope, { message }));
+      problems.push(new KvorumError(APP.badDependency, scope, { message }));
     } else if (target === source) {
-      faults.push(new KvorumError(APP.dependencyCycle, scope, { message: 'it depends on itself' }));
+      problems.push(new KvorumError(APP.dependencyCycle, scope, { message: 'it depends on itself' }));
     } else {
       found.push(target);
     }

@@ -57,7 +57,7 @@ function clustersTogether(root: IConstruct, clusters: readonly IConstruct[]): Fi
  *
  * @param places The folders: one may be inside another.
  */
-export function pathFaults(pending: readonly PendingFile[], places: OutputPlaces): KvorumError[] {
+export function validatePath(pending: readonly PendingFile[], places: OutputPlaces): KvorumError[] {
   const roots: OutputPlaces = {
     manifests: realPath(places.manifests),
     files: realPath(places.files),
@@ -69,14 +69,14 @@ export function pathFaults(pending: readonly PendingFile[], places: OutputPlaces
   );
   const files = new Map<string, PendingFile>();
   const folders = new Map<string, PendingFile>();
-  const faults: KvorumError[] = [];
+  const problems: KvorumError[] = [];
   const clash = (file: PendingFile, message: string): void => {
-    faults.push(new KvorumError(APP.duplicatePath, file.sources[0], { message, given: file.path }));
+    problems.push(new KvorumError(APP.duplicatePath, file.sources[0], { message, given: file.path }));
   };
   for (const file of pending) {
     const unusable = unusablePath(file.path, places[file.folder]);
     if (unusable !== undefined) {
-      faults.push(new KvorumError(CORE.filePath, file.sources[0], { message: unusable, given: show(file.path) }));
+      problems.push(new KvorumError(CORE.filePath, file.sources[0], { message: unusable, given: show(file.path) }));
       continue;
     }
     const key = keyOf(file, file.path);
@@ -98,7 +98,7 @@ export function pathFaults(pending: readonly PendingFile[], places: OutputPlaces
     if (below !== undefined)
       clash(file, `${file.path} is a file here and a folder for ${below.path} of ${sourceOf(below)}`);
   }
-  return faults;
+  return problems;
 }
 
 function unusablePath(path: string, root: string): string | undefined {

@@ -49,15 +49,15 @@ export class SynthOrder {
   }
 
   /** Dependency cycles, as errors. While there are any, the other members must not be called. */
-  public faults(): KvorumError[] {
+  public problems(): KvorumError[] {
     if (this.dependencies.isEmpty) return [];
-    const faults: KvorumError[] = [];
+    const problems: KvorumError[] = [];
     this.eachDependency((source, target) => {
       const shared = this.shared(source, target);
-      if (shared.length > 1) faults.push(this.cycleError(shared.slice(0, 2), [source, target]));
+      if (shared.length > 1) problems.push(this.cycleError(shared.slice(0, 2), [source, target]));
       else if (shared[0] !== undefined) this.overlapping.add(shared[0]);
     });
-    if (faults.length > 0) return faults;
+    if (problems.length > 0) return problems;
     this.whole = this.walk(0, () => true);
     const { cycle } = this.whole;
     return cycle.length > 0 ? [this.cycleError(cycle)] : [];

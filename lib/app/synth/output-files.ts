@@ -9,7 +9,7 @@ import { inOrder } from '../error-order';
 import { writeOutput } from '../writer/write-output';
 import { Writer } from '../writer/writer';
 import { isStack } from './construct-index';
-import { pathFaults } from './duplicates';
+import { validatePath } from './duplicates';
 import type { PendingFileProps } from './pending-file';
 import { PendingFile } from './pending-file';
 import { holdsPlaceholder, holdsTerraformText } from './value-resolver';
@@ -44,10 +44,10 @@ export class OutputFiles {
         const message = `the file holds the secret ${secret.source}, which only ClusterApp writes`;
         return new KvorumError(CORE.secretNeedsClusterApp, scope, { message });
       });
-    const faults = [
+    const problems = [
       ...errors,
       ...secrets,
-      ...pathFaults(pending, { manifests: folder, files: folder, terraform: folder }),
+      ...validatePath(pending, { manifests: folder, files: folder, terraform: folder }),
     ];
     const files = pending.map((d) => ({
       path: d.path,
@@ -57,7 +57,7 @@ export class OutputFiles {
       hash: () => d.publicHash(),
     }));
     const outputs = [{ home: folder, folders: [folder] }];
-    if (faults.length > 0) raise(joinErrors(inOrder(faults)));
+    if (problems.length > 0) raise(joinErrors(inOrder(problems)));
     const plan = (): Writer[] => [new Writer(folder, [{ name: folder, files }], root)];
     writeOutput({ outputs, errors: [], holdsSecrets: false, plan, warn: () => undefined });
     written.add(root.node.root);

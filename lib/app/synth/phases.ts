@@ -22,7 +22,7 @@ export interface Phase {
 /** Charts and stacks in an order in which they can be applied. */
 export interface PhasePlan {
   readonly phases: readonly Phase[];
-  readonly faults: readonly KvorumError[];
+  readonly problems: readonly KvorumError[];
 }
 
 /**
@@ -43,7 +43,7 @@ export function planPhases(
   // Machines come before what runs on them, unless the program says otherwise.
   for (const unit of [...stacks, ...charts]) {
     const cycle = walk.visit(unit);
-    if (cycle.length > 0) return { phases: [], faults: [cycleFault(tree, dependencies, cycle)] };
+    if (cycle.length > 0) return { phases: [], problems: [cycleProblem(tree, dependencies, cycle)] };
   }
   const files = new Map<string, string[]>();
   for (const file of pending) {
@@ -63,10 +63,10 @@ export function planPhases(
       files: files.get(path) ?? [],
     };
   });
-  return { phases, faults: [] };
+  return { phases, problems: [] };
 }
 
-function cycleFault(tree: ConstructIndex, dependencies: Dependencies, cycle: readonly number[]): KvorumError {
+function cycleProblem(tree: ConstructIndex, dependencies: Dependencies, cycle: readonly number[]): KvorumError {
   const names = [...cycle, cycle[0]!].map((i) => nameOf(tree.at(i)));
   const message = `dependencies form a cycle: ${names.join(' => ')}`;
   const given = dependencies.explain(tree, cycle);

@@ -3,7 +3,7 @@ import type { ApiObject, Chart } from 'cdk8s';
 import { KvorumError, SecretValue } from '../../core';
 import { CORE } from '../../core/errors/codes';
 import { reasonOf, typeName } from '../../core/errors/format';
-import { isPlain } from '../../core/schema/check-shape';
+import { isPlain } from '../../core/schema/check-schema';
 import { lostPart } from '../../core/schema/lost-text';
 import { APP } from '../codes';
 import type { Markers, ValueResolver } from './value-resolver';

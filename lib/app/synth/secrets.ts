@@ -24,7 +24,7 @@ export function resolveSecrets(pending: readonly PendingFile[]): ResolvedSecrets
       values.set(secret, '');
       const error = (KvorumError.isKvorumError(e) ? e : stepError(secret)).locatedAt(scope);
       // A variable may be used in a hundred places; its absence is one error. A wrong form is an error of each place.
-      const key = error.code === CORE.secretInvalid.code ? error.message : error._fault;
+      const key = error.code === CORE.secretInvalid.code ? error.message : error._summary;
       if (!errors.has(key)) errors.set(key, error);
     }
   }

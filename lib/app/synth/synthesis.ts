@@ -12,7 +12,7 @@ import { reportFile } from '../report';
 import type { OutputPlaces } from '../writer/output';
 import { ConstructIndex } from './construct-index';
 import { Dependencies } from './dependencies';
-import { duplicateObjects, pathFaults } from './duplicates';
+import { duplicateObjects, validatePath } from './duplicates';
 import type { RenderedChart } from './manifests';
 import { layOut } from './manifests';
 import { SynthOrder } from './order';
@@ -68,8 +68,8 @@ function run(app: App, options: SynthesisOptions, earlier: readonly Finding[]): 
   if (tree.stacks().length > 0) tree = new ConstructIndex(app);
   const dependencies = new Dependencies(tree);
   const order = new SynthOrder(tree, dependencies);
-  const orderFaults = [...dependencies.faults, ...order.faults()];
-  const chartNumbers = orderFaults.length > 0 ? [] : order.charts();
+  const orderProblems = [...dependencies.problems, ...order.problems()];
+  const chartNumbers = orderProblems.length > 0 ? [] : order.charts();
 
   const markers = new Markers();
   const renderer = new Renderer(options.resolver, markers);
@@ -94,10 +94,10 @@ function run(app: App, options: SynthesisOptions, earlier: readonly Finding[]): 
     const plan = planPhases(tree, dependencies, chartNumbers, pending);
     pending.push(reportFile({ pending: [...pending], findings, phases: plan.phases, steps: stepPhases(app) }));
 
-    const errors = [...stacks.errors, ...orderFaults, ...renderer.errors, ...findings.errors, ...files.errors];
+    const errors = [...stacks.errors, ...orderProblems, ...renderer.errors, ...findings.errors, ...files.errors];
     // The app's own files come first: a fault concerns the construct that uses one of their paths.
     const ownFirst = [...pending].sort((a, b) => Number(a.sources.length > 0) - Number(b.sources.length > 0));
-    for (const error of [...plan.faults, ...pathFaults(ownFirst, options.places)]) errors.push(error);
+    for (const error of [...plan.problems, ...validatePath(ownFirst, options.places)]) errors.push(error);
     if (errors.length === 0) for (const error of contentErrors(pending)) errors.push(error);
     for (const error of lateConstructs(app, tree)) errors.push(error);
     const named = errors.map((error) => withProp(app, error));

@@ -91,17 +91,17 @@ const CUT = 'an earlier synth was killed';
 /** Does what the journal of a run says and is not done yet. */
 function finish(run: EndedRun, names: readonly string[], journal: Journal): string {
   const missing: string[] = [];
-  const faults: string[] = [];
+  const problems: string[] = [];
   const needed = new NeededFolders();
   // A journal may have been edited: nothing is done outside of the folders that this program writes to.
   const known = new Map(names.map((name) => [folderKey(run.root, name), name]));
-  for (const key of journal.folders.keys()) if (!known.has(key)) faults.push(`this program does not write to ${key}`);
+  for (const key of journal.folders.keys()) if (!known.has(key)) problems.push(`this program does not write to ${key}`);
   const parts = [...known].flatMap(([key, name]) => {
     const plan = journal.folders.get(key);
     return plan === undefined ? [] : [planOf(run, key, name, plan, missing)];
   });
-  for (const { folder } of parts) faults.push(...folder.faults().map((fault) => fault._fault));
-  if (faults.length > 0) return `it is not finished: ${faults.join(', ')}`;
+  for (const { folder } of parts) problems.push(...folder.problems().map((problem) => problem._summary));
+  if (problems.length > 0) return `it is not finished: ${problems.join(', ')}`;
 
   const lists = [LIST_NAME, SECRET_LIST_NAME].flatMap((name) => {
     const file = journal.lists.get(name);

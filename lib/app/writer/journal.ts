@@ -1,7 +1,7 @@
 import { closeSync, fsyncSync, openSync, readFileSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { isInside, isOfVersion, isRecord, isTextList, mapOf, NewerRecord } from './record-form';
+import { isInside, isOfVersion, isRecord, isTextList, mapOf, NewerRecordError } from './record-form';
 
 /** Name of the journal in the folder of its run. */
 export const JOURNAL_NAME = 'journal.json';
@@ -64,7 +64,7 @@ export function writeJournal(runFolder: string, journal: Journal, isSynced: bool
 /**
  * The journal of a run; undefined when there is none, or only a part of it: then no file has got its name yet.
  *
- * @throws NewerRecord for one of a later version of the library.
+ * @throws NewerRecordError for one of a later version of the library.
  */
 export function readJournal(runFolder: string): Journal | undefined {
   try {
@@ -72,7 +72,7 @@ export function readJournal(runFolder: string): Journal | undefined {
     if (!isOfVersion(journal, VERSION)) return undefined;
     return { folders: mapOf(journal.folders, toFolder), lists: mapOf(journal.lists, toFile) };
   } catch (e) {
-    if (e instanceof NewerRecord) throw e;
+    if (e instanceof NewerRecordError) throw e;
     return undefined;
   }
 }

@@ -96,19 +96,19 @@ export class OutputFolder {
   }
 
   /** Everything that would make writing fail, as far as it can be known before. */
-  public faults(): KvorumError[] {
-    const root = this.rootFault();
+  public problems(): KvorumError[] {
+    const root = this.rootProblem();
     if (root !== undefined) return [root];
-    const faults = new Map<string, KvorumError>();
+    const problems = new Map<string, KvorumError>();
     for (const file of this.files) {
-      const fault = this.fileFault(file.path);
-      if (fault !== undefined) faults.set(fault.message, fault);
+      const problem = this.fileProblem(file.path);
+      if (problem !== undefined) problems.set(problem.message, problem);
     }
     for (const path of this.stale) {
-      const fault = this.parentFault(foldersAbove(path).pop() ?? '');
-      if (fault !== undefined) faults.set(fault.message, fault);
+      const problem = this.parentProblem(foldersAbove(path).pop() ?? '');
+      if (problem !== undefined) problems.set(problem.message, problem);
     }
-    return [...faults.values()];
+    return [...problems.values()];
   }
 
   /** Whether the file on disk is missing or has other content. */
@@ -148,62 +148,62 @@ export class OutputFolder {
     return foldersAbove(path).some((above) => this.wanted.has(above));
   }
 
-  private rootFault(): KvorumError | undefined {
+  private rootProblem(): KvorumError | undefined {
     try {
-      return this.rootPlaceFault();
+      return this.rootPlaceProblem();
     } catch (e) {
       const code = (e as NodeJS.ErrnoException).code ?? 'unknown error';
-      return this.fault(APP.notWritable, `${this.name} cannot be written to: ${code}`);
+      return this.problem(APP.notWritable, `${this.name} cannot be written to: ${code}`);
     }
   }
 
-  private rootPlaceFault(): KvorumError | undefined {
+  private rootPlaceProblem(): KvorumError | undefined {
     for (let at = this.root; ; at = dirname(at)) {
       const here = lstatOf(at);
       if (here === undefined && at !== dirname(at)) continue;
       if (!followed(at)?.isDirectory())
-        return this.fault(APP.notAFolder, `${this.name} cannot be a folder: ${at} is not a folder`);
-      return isWritable(at) ? undefined : this.fault(APP.notWritable, `${this.name} cannot be written to`);
+        return this.problem(APP.notAFolder, `${this.name} cannot be a folder: ${at} is not a folder`);
+      return isWritable(at) ? undefined : this.problem(APP.notWritable, `${this.name} cannot be written to`);
     }
   }
 
-  private fileFault(path: string): KvorumError | undefined {
+  private fileProblem(path: string): KvorumError | undefined {
     try {
-      return this.placeFault(path);
+      return this.placeProblem(path);
     } catch (e) {
       const code = (e as NodeJS.ErrnoException).code ?? 'unknown error';
-      return this.fault(APP.notWritable, `${join(this.name, path)} cannot be written: ${code}`);
+      return this.problem(APP.notWritable, `${join(this.name, path)} cannot be written: ${code}`);
     }
   }
 
-  private placeFault(path: string): KvorumError | undefined {
+  private placeProblem(path: string): KvorumError | undefined {
     const parts = path.split('/');
     for (let depth = 1; depth <= parts.length; depth++) {
       const here = parts.slice(0, depth).join('/');
       const stat = this.stat(here);
-      if (stat === undefined) return this.parentFault(parts.slice(0, depth - 1).join('/'));
+      if (stat === undefined) return this.parentProblem(parts.slice(0, depth - 1).join('/'));
       const shown = join(this.name, here);
       if (stat.isSymbolicLink() && !this.staysInside(here)) {
-        return this.fault(APP.leavesFolder, `${shown} is a symbolic link that leads out of ${this.name}`);
+        return this.problem(APP.leavesFolder, `${shown} is a symbolic link that leads out of ${this.name}`);
       }
       if (depth < parts.length) {
         if (followed(this.absolute(here))?.isDirectory() !== true && !this.staleSet.has(here)) {
-          return this.fault(APP.notAFolder, `${shown} is in the way: a folder is needed there`);
+          return this.problem(APP.notAFolder, `${shown} is in the way: a folder is needed there`);
         }
       } else if (stat.isDirectory() ? !this.holdsOnlyStale(here) : !stat.isFile() && !stat.isSymbolicLink()) {
-        return this.fault(APP.notAFile, `${shown} is in the way: a file is needed there`);
+        return this.problem(APP.notAFile, `${shown} is in the way: a file is needed there`);
       }
     }
-    return this.parentFault(parts.slice(0, -1).join('/'));
+    return this.parentProblem(parts.slice(0, -1).join('/'));
   }
 
-  private parentFault(folder: string): KvorumError | undefined {
+  private parentProblem(folder: string): KvorumError | undefined {
     if (this.staleSet.has(folder)) return undefined;
     if (!this.writable.has(folder)) {
       this.writable.set(folder, this.stat(folder) === undefined || isWritable(this.absolute(folder)));
     }
     const message = `${join(this.name, folder)} cannot be written to`;
-    return this.writable.get(folder) === true ? undefined : this.fault(APP.notWritable, message);
+    return this.writable.get(folder) === true ? undefined : this.problem(APP.notWritable, message);
   }
 
   /** Whether everything in a folder is about to be removed anyway. */
@@ -266,7 +266,7 @@ export class OutputFolder {
     return join(this.root, path);
   }
 
-  private fault(type: FindingType, message: string): KvorumError {
+  private problem(type: FindingType, message: string): KvorumError {
     return new KvorumError(type, undefined, { message });
   }
 }

@@ -65,24 +65,24 @@ export function writersOf(
 }
 
 /** Faults of where the folders are. */
-export function placeFaults(places: OutputPlaces): KvorumError[] {
+export function validatePlace(places: OutputPlaces): KvorumError[] {
   const real: OutputPlaces = {
     manifests: realPath(places.manifests),
     files: realPath(places.files),
     terraform: realPath(places.terraform),
   };
-  const fault = (message: string): KvorumError => new KvorumError(APP.outdirsOverlap, undefined, { message });
-  const faults = (['files', 'terraform'] as const)
+  const problem = (message: string): KvorumError => new KvorumError(APP.outdirsOverlap, undefined, { message });
+  const problems = (['files', 'terraform'] as const)
     .filter((folder) => isWithin(real.manifests, real[folder]))
-    .map((folder) => fault(`${places[folder]} is inside ${places.manifests}, which is for manifests only`));
+    .map((folder) => problem(`${places[folder]} is inside ${places.manifests}, which is for manifests only`));
   if (real.files === real.terraform) {
-    faults.push(fault(`${places.files} is used for both the Terraform stacks and all other files`));
+    problems.push(problem(`${places.files} is used for both the Terraform stacks and all other files`));
   }
   const working = realPath('.');
   for (const folder of ['manifests', 'files', 'terraform'] as const) {
     if (!isWithin(real[folder], working)) continue;
     const message = `${places[folder]} ${real[folder] === working ? 'is' : 'holds'} the working folder`;
-    faults.push(new KvorumError(APP.workingFolder, undefined, { message }));
+    problems.push(new KvorumError(APP.workingFolder, undefined, { message }));
   }
-  return faults;
+  return problems;
 }

@@ -4,12 +4,12 @@
 export const UNKNOWN_FORM = 'it does not have the form that a synth writes';
 
 /** A record of a later version of the library. Nobody but that may go on with it. */
-export class NewerRecord extends Error {}
+export class NewerRecordError extends Error {}
 
-/** @throws NewerRecord for the version of a later library. */
+/** @throws NewerRecordError for the version of a later library. */
 export function isOfVersion(record: unknown, known: number): record is Record<string, unknown> {
   if (!isRecord(record)) return false;
-  if (typeof record.version === 'number' && record.version > known) throw new NewerRecord();
+  if (typeof record.version === 'number' && record.version > known) throw new NewerRecordError();
   return record.version === known;
 }
 

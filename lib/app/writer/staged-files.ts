@@ -60,9 +60,9 @@ export function give({ temporary, target }: Move): void {
     try {
       writeNew(copy, readFileSync(temporary), statSync(temporary).mode & 0o7777, 'w');
       renameSync(copy, target);
-    } catch (fault) {
+    } catch (problem) {
       attempt(() => unlinkSync(copy));
-      throw fault;
+      throw problem;
     }
     unlinkSync(temporary);
   }

@@ -30,13 +30,13 @@ export interface OutputRequest {
  * @throws KvorumError with all errors. Nothing is written then.
  */
 export function writeOutput(request: OutputRequest): readonly OutputFolder[] {
-  if (request.errors.length > 0) refuse([...request.errors, ...faultsOf(request.plan())]);
+  if (request.errors.length > 0) refuse([...request.errors, ...problemsOf(request.plan())]);
   let lock: OutputLock;
   try {
     lock = OutputLock.take(rootsOf(request.outputs));
   } catch (e) {
     // The faults of a folder explain the problem better than the error of the lock.
-    refuse(faultsOf(request.plan()));
+    refuse(problemsOf(request.plan()));
     throw writeError(e);
   }
   try {
@@ -49,7 +49,7 @@ export function writeOutput(request: OutputRequest): readonly OutputFolder[] {
 
 function write({ plan, warn, holdsSecrets }: OutputRequest, lock: OutputLock): readonly OutputFolder[] {
   const writers = plan();
-  refuse(faultsOf(writers));
+  refuse(problemsOf(writers));
   refuse(writers.flatMap((writer) => writer.losses()));
   warn();
   const ignored = new IgnoredSecrets(holdsSecrets ? writers : []);
@@ -66,8 +66,8 @@ function write({ plan, warn, holdsSecrets }: OutputRequest, lock: OutputLock): r
   return writers.flatMap(({ folders }) => folders);
 }
 
-function faultsOf(writers: readonly Writer[]): KvorumError[] {
-  return writers.flatMap((writer) => writer.faults());
+function problemsOf(writers: readonly Writer[]): KvorumError[] {
+  return writers.flatMap((writer) => writer.problems());
 }
 
 function refuse(errors: readonly KvorumError[]): void {

@@ -83,10 +83,10 @@ export class Writer {
           'is left alone',
       })),
     );
-    const { fault } = this.list;
+    const { problem } = this.list;
     // Without the list every file would look unknown.
-    if (fault === undefined) return [...changed, ...this.foreignFiles()];
-    const message = `${join(this.shownHome, LIST_NAME)}: ${fault}`;
+    if (problem === undefined) return [...changed, ...this.foreignFiles()];
+    const message = `${join(this.shownHome, LIST_NAME)}: ${problem}`;
     return [{ type: APP.listUnreadable, message }, ...changed];
   }
 
@@ -118,7 +118,7 @@ export class Writer {
   }
 
   /** Faults that would make writing fail, as far as they can be seen beforehand. */
-  public faults(): KvorumError[] {
+  public problems(): KvorumError[] {
     const lists = [LIST_NAME, SECRET_LIST_NAME].map((path) => ({
       path,
       mode: 0o600,
@@ -128,7 +128,7 @@ export class Writer {
     }));
     const home = this.folders.find((folder) => folder.root === this.home);
     const all = [...this.folders, new OutputFolder(home?.name ?? this.home, lists, NOTHING_BEFORE)];
-    return [...(this.list.isNewer ? [newerOutput(this.shownHome)] : []), ...all.flatMap((folder) => folder.faults())];
+    return [...(this.list.isNewer ? [newerOutput(this.shownHome)] : []), ...all.flatMap((folder) => folder.problems())];
   }
 
   /**
@@ -136,10 +136,10 @@ export class Writer {
    * valid.
    */
   public losses(): KvorumError[] {
-    return this.folders.flatMap((folder) => this.lossFaults(folder));
+    return this.folders.flatMap((folder) => this.validateLoss(folder));
   }
 
-  private lossFaults(folder: OutputFolder): KvorumError[] {
+  private validateLoss(folder: OutputFolder): KvorumError[] {
     const others = ProcessWrites.ofOthers(this.ownKeyOf(folder), this.owner);
     if (others.size === 0) return [];
     const lost = [

@@ -2,7 +2,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 
 import { reasonOf } from '../../core/errors/format';
-import { isInside, isOfVersion, isRecord, isTextList, mapOf, NewerRecord, UNKNOWN_FORM } from './record-form';
+import { isInside, isOfVersion, isRecord, isTextList, mapOf, NewerRecordError, UNKNOWN_FORM } from './record-form';
 
 /** Names of the lists, in the folder that keeps them. */
 export const LIST_NAME = '.written.json';
@@ -39,7 +39,7 @@ type Apps = ReadonlyMap<string, Folders>;
  */
 export class WrittenList {
   /** Why the list cannot be used; undefined when it can, or when there is none. */
-  public readonly fault: string | undefined;
+  public readonly problem: string | undefined;
   /** Whether a later version of the library wrote it. */
   public readonly isNewer: boolean;
   private readonly open: Apps;
@@ -53,15 +53,15 @@ export class WrittenList {
     private readonly home: string,
     private readonly app: string,
   ) {
-    let lists: { open: Apps; secret: Apps; fault?: string; isNewer?: boolean };
+    let lists: { open: Apps; secret: Apps; problem?: string; isNewer?: boolean };
     try {
       lists = { open: readList(join(home, LIST_NAME)), secret: readList(join(home, SECRET_LIST_NAME)) };
     } catch (e) {
-      lists = { open: new Map(), secret: new Map(), fault: reasonOf(e), isNewer: e instanceof NewerRecord };
+      lists = { open: new Map(), secret: new Map(), problem: reasonOf(e), isNewer: e instanceof NewerRecordError };
     }
     this.open = lists.open;
     this.secret = lists.secret;
-    this.fault = lists.fault;
+    this.problem = lists.problem;
     this.isNewer = lists.isNewer === true;
   }
 

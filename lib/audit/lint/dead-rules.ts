@@ -1,7 +1,7 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import { defineFinding } from '../../core/errors/finding-type';
-import type { PolicyPlace } from '../fault';
 import type { AuditPolicySpec, AuditRuleSpec } from '../model';
+import type { PolicyPlace } from '../policy-place';
 
 const NO_REQUEST = defineFinding('audit', {
   code: 'KV4212',
@@ -22,7 +22,7 @@ const LISTS = ['users', 'userGroups', 'verbs', 'namespaces', 'nonResourceURLs'] 
  * @param policy The policy.
  * @param entries What the lints of single entries found: an entry among others costs nothing, a whole list of them the rule.
  */
-export function deadRules(policy: AuditPolicySpec, entries: readonly ShapeFault<PolicyPlace>[]): readonly ShapeFault<PolicyPlace>[] {
+export function deadRules(policy: AuditPolicySpec, entries: readonly Diagnostic<PolicyPlace>[]): readonly Diagnostic<PolicyPlace>[] {
   const dead = new Map<number, Set<string>>();
   for (const { path } of entries) {
     const [, rule, ...entry] = path;

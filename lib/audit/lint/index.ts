@@ -1,6 +1,6 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import type { PolicyPlace } from '../fault';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import type { AuditPolicySpec } from '../model';
+import type { PolicyPlace } from '../policy-place';
 import { BODY_LINTS } from './bodies';
 import { deadRules } from './dead-rules';
 import { GAP_LINTS } from './gaps';
@@ -15,7 +15,7 @@ const ENTRY_LINTS = [WILDCARD, ...KNOWN_LINTS, ...PATH_LINTS, ...IDENTITY_LINTS]
 const OTHER_LINTS = [...BODY_LINTS, ...GAP_LINTS];
 
 /** The lints: policies that the API server accepts, and that are hardly ever intended. */
-export function lintPolicy(policy: AuditPolicySpec): readonly ShapeFault<PolicyPlace>[] {
+export function lintPolicy(policy: AuditPolicySpec): readonly Diagnostic<PolicyPlace>[] {
   const entries = runLints(ENTRY_LINTS, policy);
   return [
     ...runLints(REACH_LINTS, policy),

@@ -75,7 +75,7 @@ const RESOURCE = ruleLint(
   },
   (rule, report) => {
     for (const named of namedResources(rule)) {
-      const message = resourceFault(named);
+      const message = resourceProblem(named);
       if (message === undefined) continue;
       const fix = resourceFix(named);
       report(named.path, { message, given: show(named.pattern), ...(fix !== undefined && { fix }) });
@@ -83,7 +83,7 @@ const RESOURCE = ruleLint(
   },
 );
 
-function resourceFault(named: Named): string | undefined {
+function resourceProblem(named: Named): string | undefined {
   const { group, resource, subresource } = named;
   if (resource === '*' && subresource === '*') return 'no request matches this pattern: * alone is everything';
   const inGroup = API_RESOURCES[group];

@@ -1,9 +1,9 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import type { FindingDetails } from '../../core/errors/error';
 import type { FindingType } from '../../core/errors/finding-type';
 import { defineFinding } from '../../core/errors/finding-type';
-import type { PolicyPlace, PathStep } from '../fault';
 import type { AuditPolicySpec, AuditRuleSpec } from '../model';
+import type { PolicyPlace, PathStep } from '../policy-place';
 
 /** Reports what a lint found, at a value of the policy. */
 export type Report = (path: readonly PathStep[], details: Omit<FindingDetails, 'property'>) => void;
@@ -38,10 +38,10 @@ export function ruleLint(
 }
 
 /** The findings of a list of lints in a policy. */
-export function runLints(lints: readonly Lint[], policy: AuditPolicySpec): readonly ShapeFault<PolicyPlace>[] {
+export function runLints(lints: readonly Lint[], policy: AuditPolicySpec): readonly Diagnostic<PolicyPlace>[] {
   return lints.flatMap(({ finding: type, check }) => {
-    const faults: ShapeFault<PolicyPlace>[] = [];
-    check(policy, (path, details) => faults.push({ type, path, details }));
-    return faults;
+    const problems: Diagnostic<PolicyPlace>[] = [];
+    check(policy, (path, details) => problems.push({ type, path, details }));
+    return problems;
   });
 }

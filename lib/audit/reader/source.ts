@@ -1,5 +1,5 @@
 import { decodeLoosely, decodeText } from '../../yaml/bytes';
-import { YamlFault } from '../../yaml/fault';
+import { YamlError } from '../../yaml/error';
 import { compose } from '../../yaml/kubernetes/compose';
 import { parseJson } from '../../yaml/kubernetes/json';
 import type { SourceNode } from '../../yaml/kubernetes/node';
@@ -13,7 +13,7 @@ export interface Source {
   /** Its content; undefined when it is empty, or cannot be read. */
   readonly root: SourceNode | undefined;
   /** Why it cannot be read; undefined when it can. */
-  readonly fault: YamlFault | undefined;
+  readonly problem: YamlError | undefined;
   /** The start of a second document, which the API server does not read; undefined when there is none. */
   readonly rest: Span | undefined;
 }
@@ -25,17 +25,17 @@ export function readSource(content: string | Uint8Array): Source {
     const json = jsonText(content);
     if (json !== undefined) {
       text = json;
-      return { text, root: parseJson(text), fault: undefined, rest: undefined };
+      return { text, root: parseJson(text), problem: undefined, rest: undefined };
     }
     text = decodeText(content);
     const document = parseYaml(text, { dialect: 'v2' });
     const root = document.root === undefined ? undefined : compose(document.root);
     const { rest } = document;
-    return { text, root, fault: undefined, rest: rest === undefined ? undefined : { start: rest, end: rest + 3 } };
+    return { text, root, problem: undefined, rest: rest === undefined ? undefined : { start: rest, end: rest + 3 } };
   } catch (e) {
-    if (!(e instanceof YamlFault)) throw e;
+    if (!(e instanceof YamlError)) throw e;
     if (text === '' && typeof content !== 'string') text = decodeLoosely(content);
-    return { text, root: undefined, fault: e, rest: undefined };
+    return { text, root: undefined, problem: e, rest: undefined };
   }
 }
 

@@ -1,4 +1,4 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import { closest, show } from '../../core/errors/format';
 import { BALANCER_FILE } from './codes';
 
@@ -36,7 +36,7 @@ export function configLines(text: string, word: RegExp, comments: string): reado
 
 /** What a reader notes beside the model that it builds. */
 export class ConfigNotes {
-  public readonly faults: ShapeFault<LinePlace>[] = [];
+  public readonly problems: Diagnostic<LinePlace>[] = [];
   /** Lines that the model passes on without knowing them. */
   public readonly unknown: ConfigLine[] = [];
   /** Lines that the model cannot express: with any of them, it must not replace the file. */
@@ -45,7 +45,7 @@ export class ConfigNotes {
   public readonly places = new Map<string, ConfigLine>();
 
   /** A fault of the model at the line of its property, or of the nearest one around it. */
-  public placed({ type, details: { property = '', ...details } }: ShapeFault): ShapeFault<LinePlace> {
+  public placed({ type, details: { property = '', ...details } }: Diagnostic): Diagnostic<LinePlace> {
     let at = property;
     while (at !== '' && !this.places.has(at)) at = at.slice(0, Math.max(0, at.lastIndexOf('.'), at.lastIndexOf('[')));
     return { type, details, span: this.places.get(at) ?? { words: [], start: 0, end: 1 } };
@@ -57,6 +57,6 @@ export class ConfigNotes {
     const guess = closest(keyword, known);
     if (guess === undefined || guess === keyword) return;
     const details = { message: `the keyword ${show(keyword)} is unknown`, fix: `did you mean ${guess}?` };
-    this.faults.push({ type: BALANCER_FILE.misspelled, details, span: line });
+    this.problems.push({ type: BALANCER_FILE.misspelled, details, span: line });
   }
 }

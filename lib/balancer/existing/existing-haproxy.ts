@@ -3,11 +3,11 @@ import type { Construct } from 'constructs';
 import { OutputFile } from '../../core/output/output-file';
 import { checkedProps } from '../../core/schema/props';
 import { configurationAdvice } from '../haproxy/advice';
-import { configurationFaults } from '../haproxy/faults';
 import { configurationText } from '../haproxy/lines';
 import type { HaproxyProps } from '../haproxy/sections';
 import { PROPS } from '../haproxy/tables';
-import { fatalFaults, reportTolerated } from './tolerated';
+import { validateConfiguration } from '../haproxy/validate';
+import { validateFatal, reportTolerated } from './tolerated';
 
 /**
  * A configuration of haproxy that is in use. It takes the props of `Haproxy`, but faults that haproxy runs with, such as
@@ -18,7 +18,7 @@ export class ExistingHaproxy {
 
   /** @throws KV12xx for invalid props, KV60xx for what haproxy refuses. */
   public constructor(props: HaproxyProps) {
-    this.props = checkedProps('', PROPS, props, (given) => fatalFaults(configurationFaults(given)));
+    this.props = checkedProps('', PROPS, props, (given) => validateFatal(validateConfiguration(given)));
   }
 
   /**
@@ -31,7 +31,7 @@ export class ExistingHaproxy {
    */
   public writeTo(scope: Construct, id: string, path: string): OutputFile {
     const file = new OutputFile(scope, id, { path, content: configurationText(this.props) });
-    reportTolerated(file, [...configurationFaults(this.props), ...configurationAdvice(this.props)]);
+    reportTolerated(file, [...validateConfiguration(this.props), ...configurationAdvice(this.props)]);
     return file;
   }
 }

@@ -3,14 +3,14 @@ import type { Construct } from 'constructs';
 import { OutputFile } from '../../core/output/output-file';
 import type { Fields } from '../../core/schema/fields-at';
 import { checkedProps } from '../../core/schema/props';
-import type { ObjectShape } from '../../core/schema/shape';
-import { object } from '../../core/schema/shape';
+import type { ObjectSchema } from '../../core/schema/schema';
+import { object } from '../../core/schema/schema';
 import { SecretValue } from '../../core/secrets/secret-value';
 import { block } from '../keepalived/vrrp-instance';
-import { hostFaults } from './keepalived-faults';
 import type { ExistingKeepalivedProps } from './keepalived-props';
 import { KEEPALIVED_FILE } from './keepalived-props';
-import { fatalFaults, reportTolerated } from './tolerated';
+import { validateFatal, reportTolerated } from './tolerated';
+import { validateHost } from './validate-keepalived';
 
 /**
  * A configuration of keepalived that is in use on one host, under keepalived's own keywords. Unlike `Keepalived`, it adds
@@ -23,7 +23,7 @@ export class ExistingKeepalived {
   /** @throws KV12xx for invalid props, KV61xx for a configuration that cannot work. */
   public constructor(props: ExistingKeepalivedProps) {
     this.#props = checkedProps('', object<ExistingKeepalivedProps>(KEEPALIVED_FILE), props, (given) =>
-      fatalFaults(hostFaults(given)),
+      validateFatal(validateHost(given)),
     );
   }
 
@@ -39,7 +39,7 @@ export class ExistingKeepalived {
     const props = this.#props;
     const given = props.vrrp_instance.flatMap(({ authentication }) => authentication?.auth_pass ?? []);
     const passwords = given.map((one) =>
-      (typeof one === 'string' ? SecretValue.unsafePlainText(one) : one).checked(passwordFault),
+      (typeof one === 'string' ? SecretValue.unsafePlainText(one) : one).checked(passwordProblem),
     );
     const render = (values: readonly string[]): string =>
       `${linesOf(KEEPALIVED_FILE, { ...props }, [...values]).join('\n')}\n`;
@@ -47,17 +47,17 @@ export class ExistingKeepalived {
       path,
       content: passwords.length === 0 ? render([]) : SecretValue.combine(passwords, render),
     });
-    reportTolerated(file, hostFaults(props));
+    reportTolerated(file, validateHost(props));
     return file;
   }
 }
 
-function passwordFault(value: string): string | undefined {
+function passwordProblem(value: string): string | undefined {
   return /^(?:\S+|"[^"\r\n]+")$/.test(value) ? undefined : 'one word, as it stands after auth_pass';
 }
 
 /** @param passwords Those that are not written yet, in order. */
-function linesOf(table: ObjectShape['fields'], fields: Fields, passwords: string[]): readonly string[] {
+function linesOf(table: ObjectSchema['fields'], fields: Fields, passwords: string[]): readonly string[] {
   return Object.entries(table).flatMap(([keyword, { shape }]): readonly string[] => {
     const value = fields[keyword];
     if (value === undefined || value === false || keyword === 'name') return [];

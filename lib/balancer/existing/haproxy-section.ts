@@ -1,6 +1,6 @@
-import { ANY_TARGET, checkShape } from '../../core/schema/check-shape';
+import { ANY_TARGET, checkSchema } from '../../core/schema/check-schema';
 import { fieldsAt, itemsAt } from '../../core/schema/fields-at';
-import type { AnyShape } from '../../core/schema/shape';
+import type { AnySchema } from '../../core/schema/schema';
 import { PROPS } from '../haproxy/tables';
 import { PORT_RANGE, TIME_PATTERN } from '../patterns';
 import { BALANCER_FILE } from './codes';
@@ -12,8 +12,8 @@ export type SectionType = 'global' | 'defaults' | 'frontends' | 'backends';
 type Draft = Record<string, unknown>;
 
 /** The shape at a path of fields. A list stands for its items. */
-export function shapeAt(...path: readonly string[]): AnyShape | undefined {
-  return path.reduce<AnyShape | undefined>((at, key) => {
+export function shapeAt(...path: readonly string[]): AnySchema | undefined {
+  return path.reduce<AnySchema | undefined>((at, key) => {
     const shape = at?.type === 'object' && Object.hasOwn(at.fields, key) ? at.fields[key]!.shape : undefined;
     return shape?.type === 'list' ? shape.item : shape;
   }, PROPS);
@@ -61,9 +61,9 @@ export class SectionReader {
     if (hasCheck) this.fields.httpchk = requests;
     for (const line of lines) {
       if (hasCheck && isOfCheck(line)) continue;
-      const message = syntaxFault(line.words);
+      const message = syntaxProblem(line.words);
       if (message !== undefined)
-        this.notes.faults.push({ type: BALANCER_FILE.haproxySyntax, details: { message }, span: line });
+        this.notes.problems.push({ type: BALANCER_FILE.haproxySyntax, details: { message }, span: line });
       if (message !== undefined || !this.readLine(line)) this.notes.unfit.push(line);
     }
   }
@@ -162,17 +162,17 @@ export class SectionReader {
   }
 }
 
-function fits(shape: AnyShape | undefined, value: unknown): boolean {
-  return shape !== undefined && checkShape(shape, value, '', ANY_TARGET).length === 0;
+function fits(shape: AnySchema | undefined, value: unknown): boolean {
+  return shape !== undefined && checkSchema(shape, value, '', ANY_TARGET).length === 0;
 }
 
-function valueOf(shape: AnyShape, word: string): string | number {
+function valueOf(shape: AnySchema, word: string): string | number {
   if (!/^\d+$/.test(word)) return word;
   if (shape.type === 'number') return Number(word);
   return shape.type === 'string' && shape.pattern === TIME_PATTERN.pattern ? `${word}ms` : word;
 }
 
-function syntaxFault([keyword, first = '', second = '']: readonly string[]): string | undefined {
+function syntaxProblem([keyword, first = '', second = '']: readonly string[]): string | undefined {
   // Variables and quotes are resolved by haproxy.
   if (/["'$]/.test(first + second)) return undefined;
   if (keyword === 'timeout' && !TIME.test(second)) return 'a timeout is a number with us, ms, s, m, h or d';

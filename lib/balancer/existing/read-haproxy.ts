@@ -5,8 +5,8 @@ import { fieldAt, itemsAt } from '../../core/schema/fields-at';
 import { BALANCER, HAPROXY } from '../codes';
 import { keywordOf, SECTIONS } from '../extra-lines';
 import { configurationAdvice } from '../haproxy/advice';
-import { configurationFaults } from '../haproxy/faults';
 import type { HaproxyProps } from '../haproxy/sections';
+import { validateConfiguration } from '../haproxy/validate';
 import { BALANCER_FILE } from './codes';
 import type { ConfigLine } from './config-notes';
 import { configLines, ConfigNotes } from './config-notes';
@@ -105,7 +105,7 @@ export function readHaproxy(text: string): HaproxyReading {
     frontends: readers.frontends.map(({ fields }) => fields),
     backends: readers.backends.map(({ fields }) => ({ ...fields, server: fields.server ?? [] })),
   } as unknown as HaproxyProps;
-  noteFaults(props, notes, isSimple);
+  validateNote(props, notes, isSimple);
   return { props, notes, rewordings: [...rewordings] };
 }
 
@@ -117,7 +117,7 @@ function sectionsOf(text: string, notes: ConfigNotes): readonly Section[] {
     else if (keyword.startsWith('.')) notes.unfit.push(line);
     else if (sections.length > 0) sections.at(-1)!.lines.push(line);
     else
-      notes.faults.push({
+      notes.problems.push({
         type: BALANCER_FILE.haproxySyntax,
         details: { message: 'the line is in no section' },
         span: line,
@@ -150,7 +150,7 @@ function moveTlsToChecks(
   return true;
 }
 
-function noteFaults(props: HaproxyProps, notes: ConfigNotes, isSimple: boolean): void {
+function validateNote(props: HaproxyProps, notes: ConfigNotes, isSimple: boolean): void {
   const unread = [...notes.unfit, ...notes.unknown].map(({ words }) => words.join(' '));
   // With conditions, nobody knows which lines count.
   if (unread.some((line) => line.startsWith('.'))) return;
@@ -159,12 +159,12 @@ function noteFaults(props: HaproxyProps, notes: ConfigNotes, isSimple: boolean):
     .map(([type]) => type);
   const isHttpBackend = (name: string | undefined): boolean =>
     (props.backends?.find((backend) => backend.name === name)?.mode ?? props.defaults?.mode) === 'http';
-  for (const found of [...configurationFaults(props), ...configurationAdvice(props)]) {
+  for (const found of [...validateConfiguration(props), ...configurationAdvice(props)]) {
     const fix = FIX_IN_FILE.get(found.type) ?? found.details.fix;
     const placed = notes.placed(asInUse({ ...found, details: { ...found.details, fix } }));
     // haproxy lets a frontend in TCP mode pass connections to a backend in HTTP mode.
     const isUpgrade = found.type === HAPROXY.otherMode && isHttpBackend(found.details.given);
     if (isUpgrade || [HAPROXY.badLine, CORE.wrongFormat].includes(found.type)) notes.unfit.push(placed.span);
-    else if (isSimple ? !doubtful.includes(found.type) : ALWAYS_SOUND.includes(found.type)) notes.faults.push(placed);
+    else if (isSimple ? !doubtful.includes(found.type) : ALWAYS_SOUND.includes(found.type)) notes.problems.push(placed);
   }
 }

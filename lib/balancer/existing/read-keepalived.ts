@@ -1,16 +1,16 @@
 import { propertyPath } from '../../core/errors/format';
-import { ANY_TARGET, checkShape } from '../../core/schema/check-shape';
+import { ANY_TARGET, checkSchema } from '../../core/schema/check-schema';
 import type { Fields } from '../../core/schema/fields-at';
 import { itemsAt } from '../../core/schema/fields-at';
-import type { AnyShape, ObjectShape } from '../../core/schema/shape';
-import { object } from '../../core/schema/shape';
+import type { AnySchema, ObjectSchema } from '../../core/schema/schema';
+import { object } from '../../core/schema/schema';
 import { BALANCER_FILE } from './codes';
 import type { ConfigLine } from './config-notes';
 import { configLines, ConfigNotes } from './config-notes';
-import { hostFaults } from './keepalived-faults';
 import type { ExistingKeepalivedProps } from './keepalived-props';
 import { KEEPALIVED_FILE } from './keepalived-props';
 import { asInUse } from './tolerated';
+import { validateHost } from './validate-keepalived';
 
 /** keepalived.conf as a model. */
 export interface KeepalivedReading {
@@ -44,18 +44,18 @@ export function readKeepalived(text: string): KeepalivedReading {
       /^(?:[@~]|include)/.test(words[0]!) || (words[0] !== 'auth_pass' && words.some((word) => word.startsWith('$'))),
   );
   for (const line of directives) notes.unfit.push(line);
-  if (directives.length > 0 || notes.faults.some(({ type }) => type.level === 'error'))
+  if (directives.length > 0 || notes.problems.some(({ type }) => type.level === 'error'))
     return { props, notes, isSound: false };
-  const faults = checkShape(object<ExistingKeepalivedProps>(KEEPALIVED_FILE), props, '', ANY_TARGET);
-  for (const found of faults.length > 0 ? faults : hostFaults(props)) notes.faults.push(notes.placed(asInUse(found)));
-  return { props, notes, isSound: faults.length === 0 };
+  const problems = checkSchema(object<ExistingKeepalivedProps>(KEEPALIVED_FILE), props, '', ANY_TARGET);
+  for (const found of problems.length > 0 ? problems : validateHost(props)) notes.problems.push(notes.placed(asInUse(found)));
+  return { props, notes, isSound: problems.length === 0 };
 }
 
 function statementsOf(lines: readonly ConfigLine[], notes: ConfigNotes): readonly Statement[] {
   const top: Statement[] = [];
   const open: Statement[] = [];
   const broken = (span: ConfigLine, message: string): readonly Statement[] => {
-    notes.faults.push({ type: BALANCER_FILE.keepalivedSyntax, details: { message }, span });
+    notes.problems.push({ type: BALANCER_FILE.keepalivedSyntax, details: { message }, span });
     return [];
   };
   for (const line of lines) {
@@ -79,7 +79,7 @@ function statementsOf(lines: readonly ConfigLine[], notes: ConfigNotes): readonl
 }
 
 function fieldsOf(
-  table: ObjectShape['fields'],
+  table: ObjectSchema['fields'],
   statements: readonly Statement[],
   at: string,
   notes: ConfigNotes,
@@ -115,7 +115,7 @@ function fieldsOf(
   return fields;
 }
 
-function scalarOf({ type }: AnyShape, written: string): unknown {
+function scalarOf({ type }: AnySchema, written: string): unknown {
   if (type === 'boolean') return true;
   return type === 'number' && /^[-+]?[\d.]+$/.test(written) ? Number(written) : written;
 }

@@ -1,6 +1,6 @@
 import type { IConstruct } from 'constructs';
 
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import type { FindingType } from '../../core/errors/finding-type';
 import { Findings } from '../../core/errors/findings';
 import { BALANCER, HAPROXY, KEEPALIVED } from '../codes';
@@ -20,18 +20,18 @@ const TOLERATED: readonly FindingType[] = [
 ];
 
 /** A fault as it counts in a configuration that is in use: a warning, if the program runs with it. */
-export function asInUse(found: ShapeFault): ShapeFault {
+export function asInUse(found: Diagnostic): Diagnostic {
   return TOLERATED.includes(found.type) ? { ...found, type: { ...found.type, level: 'warning' } } : found;
 }
 
 /** The faults with which a configuration does not work. */
-export function fatalFaults(faults: readonly ShapeFault[]): readonly ShapeFault[] {
-  return faults.filter((one) => asInUse(one).type.level === 'error');
+export function validateFatal(problems: readonly Diagnostic[]): readonly Diagnostic[] {
+  return problems.filter((one) => asInUse(one).type.level === 'error');
 }
 
 /** Reports the other faults as warnings of the synth. */
-export function reportTolerated(scope: IConstruct, faults: readonly ShapeFault[]): void {
-  for (const { type, details } of faults) {
+export function reportTolerated(scope: IConstruct, problems: readonly Diagnostic[]): void {
+  for (const { type, details } of problems) {
     if (type.level === 'warning') Findings.of(scope).report(type, details);
     else
       Findings.of(scope).report(BALANCER_FILE.tolerated, { ...details, message: `${details.message} (${type.code})` });

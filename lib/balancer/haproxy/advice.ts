@@ -4,7 +4,7 @@ import { HAPROXY } from '../codes';
 import { keywordOf } from '../extra-lines';
 import { STATS_BIND, STATS_NAME } from './lines';
 import type { HaproxyBackend, HaproxyDefaults, HaproxyProps } from './sections';
-import { effective } from './server-faults';
+import { effective } from './validate-server';
 
 /** Something to be said about a configuration where it is used. */
 export interface BalancerAdvice {

@@ -6,11 +6,11 @@ import { OutputFile } from '../../core/output/output-file';
 import { checkedOnce } from '../own-props';
 import type { BalancerAdvice } from './advice';
 import { configurationAdvice } from './advice';
-import { configurationFaults } from './faults';
 import { configurationText, STATS_BIND } from './lines';
 import type { HaproxyProps } from './sections';
-import { effective } from './server-faults';
 import { PROPS } from './tables';
+import { validateConfiguration } from './validate';
+import { effective } from './validate-server';
 
 const MARK = Symbol.for('kvorum/Haproxy');
 
@@ -32,7 +32,7 @@ export class Haproxy {
    * not fail over.
    */
   public constructor(props: HaproxyProps) {
-    this.props = checkedOnce(PROPS, props, configurationFaults);
+    this.props = checkedOnce(PROPS, props, validateConfiguration);
     this.text = configurationText(this.props);
     Object.defineProperty(this, MARK, { value: true });
   }

@@ -1,5 +1,5 @@
 import { PLAIN_PATH_PATTERN, USER_NAME_PATTERN } from '../../core/schema/patterns';
-import { either, flag, integer, list, map, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { either, flag, integer, list, map, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { NETWORK_FORM } from '../../core/values/ip';
 import { LINE_PATTERN } from '../../systemd/directives';
 import { NAME_PATTERN, PORT_RANGE, TIME_PATTERN, WORD_PATTERN } from '../patterns';

@@ -1,16 +1,16 @@
 import type { Construct } from 'constructs';
 
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import { hasMark } from '../../core/mark';
 import { OutputFile } from '../../core/output/output-file';
 import { PLAIN_PATH_PATTERN, USER_NAME_PATTERN } from '../../core/schema/patterns';
-import { instance, integer, list, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { instance, integer, list, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { LINE_PATTERN } from '../../systemd/directives';
 import { KEEPALIVED } from '../codes';
 import { checkedOnce } from '../own-props';
 import { NAME_PATTERN, WORD_PATTERN } from '../patterns';
-import { block, extraFaults, VrrpInstance } from './vrrp-instance';
+import { block, validateExtra, VrrpInstance } from './vrrp-instance';
 
 /** Settings of the process. */
 export interface KeepalivedGlobal {
@@ -151,7 +151,7 @@ export class Keepalived {
    * address, KV6113 for a script that is slower than its interval.
    */
   public constructor(props: KeepalivedProps) {
-    const given = checkedOnce(PROPS, props, keepalivedFaults);
+    const given = checkedOnce(PROPS, props, validateKeepalived);
     this.scriptUser = given.global.scriptUser ?? SCRIPT_USER;
     this._addresses = given.instances.flatMap((one) => one.virtualAddresses.map((address) => address.split('/')[0]!));
     this._interfaces = given.instances.map((instance) => instance.interface);
@@ -177,14 +177,14 @@ export class Keepalived {
   }
 }
 
-function keepalivedFaults({ global, scripts, instances }: KeepalivedProps): readonly ShapeFault[] {
-  const faults: ShapeFault[] = [];
+function validateKeepalived({ global, scripts, instances }: KeepalivedProps): readonly Diagnostic[] {
+  const problems: Diagnostic[] = [];
   const names = new Set(scripts.map(({ name }) => name));
   const twice = (kind: string, property: string, values: readonly (string | number)[]): void => {
     const repeated = values.filter((value, i) => values.indexOf(value) !== i);
     for (const value of new Set(repeated)) {
       const more = { given: String(value) };
-      faults.push(fault(KEEPALIVED.sharedIdInFile, property, `two of them have the ${kind} ${value}`, more));
+      problems.push(problem(KEEPALIVED.sharedIdInFile, property, `two of them have the ${kind} ${value}`, more));
     }
   };
   twice('name', 'scripts', scripts.map(({ name }) => name)); // prettier-ignore
@@ -194,24 +194,24 @@ function keepalivedFaults({ global, scripts, instances }: KeepalivedProps): read
   instances.forEach((vrrp, i) => {
     for (const script of vrrp._scripts().filter((name) => !names.has(name))) {
       const more = { given: script, allowed: [...names].join(', ') };
-      faults.push(fault(KEEPALIVED.unknownScript, `instances[${i}]`, `there is no script ${script}`, more));
+      problems.push(problem(KEEPALIVED.unknownScript, `instances[${i}]`, `there is no script ${script}`, more));
     }
   });
   scripts.forEach(({ command, interval = 1, timeout = 1 }, i) => {
     const at = `scripts[${i}]`;
     if (timeout > interval) {
       const more = { given: `${timeout} s`, allowed: `at most ${interval} s` };
-      faults.push(fault(KEEPALIVED.slowScript, `${at}.timeout`, 'the timeout is longer than the interval', more));
+      problems.push(problem(KEEPALIVED.slowScript, `${at}.timeout`, 'the timeout is longer than the interval', more));
     }
     if (!PLAIN_PATH_PATTERN.pattern.test(command[0] ?? '')) {
       const more = { given: command[0] ?? '', allowed: 'an absolute path' };
-      faults.push(fault(KEEPALIVED.unknownScript, `${at}.command[0]`, 'the program has no absolute path', more));
+      problems.push(problem(KEEPALIVED.unknownScript, `${at}.command[0]`, 'the program has no absolute path', more));
     }
   });
   for (const [i, line] of (global.extra ?? []).entries()) {
-    faults.push(...extraFaults(line, `global.extra[${i}]`, GLOBAL_KEYWORDS));
+    problems.push(...validateExtra(line, `global.extra[${i}]`, GLOBAL_KEYWORDS));
   }
-  return faults;
+  return problems;
 }
 
 const GLOBAL_KEYWORDS = [

@@ -1,12 +1,12 @@
 import { createHash } from 'node:crypto';
 
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import { KvorumError, raise } from '../../core/errors/error';
 import { show } from '../../core/errors/format';
 import { checkedProps } from '../../core/schema/props';
-import { decimal, integer, list, object, optional, required, text } from '../../core/schema/shape';
+import { decimal, integer, list, object, optional, required, text } from '../../core/schema/schema';
 import { Cidr, Ipv4, IPV4_FORM, NETWORK_FORM } from '../../core/values/ip';
 import { INTERFACE_PATTERN } from '../../machine/entries/patterns';
 import { HEALTH_PORT } from '../api-server-balancer';
@@ -110,7 +110,7 @@ export class VirtualAddress {
    * priorities, KV6105 for the id 51, KV6107 for more than five hosts.
    */
   public constructor(props: VirtualAddressProps) {
-    this.props = checkedProps('', PROPS, props, addressFaults);
+    this.props = checkedProps('', PROPS, props, validateAddress);
     const { cluster, address, virtualRouterId = idOf(cluster, address), hosts } = this.props;
     this.address = address;
     this.virtualRouterId = virtualRouterId;
@@ -162,40 +162,40 @@ function noSuchHost(host: string, hosts: readonly VirtualAddressHost[]): never {
 }
 
 /** The faults of an address and its hosts that no table can express. */
-export function addressFaults({ address, subnet, hosts, virtualRouterId }: VirtualAddressProps): readonly ShapeFault[] {
-  const faults: ShapeFault[] = [];
+export function validateAddress({ address, subnet, hosts, virtualRouterId }: VirtualAddressProps): readonly Diagnostic[] {
+  const problems: Diagnostic[] = [];
   const network = Cidr.lenient(subnet);
   if (network !== undefined && !isUsable(address, network)) {
     const more = { given: address, allowed: `an address of ${network.toString()}` };
-    faults.push(fault(KEEPALIVED.addressOutside, 'address', 'the hosts are in another subnet', more));
+    problems.push(problem(KEEPALIVED.addressOutside, 'address', 'the hosts are in another subnet', more));
   }
   hosts.forEach((host, i) => {
     if (host.address === address) {
-      faults.push(
-        fault(KEEPALIVED.addressTaken, 'address', `the host ${host.name} has the address`, { given: address }),
+      problems.push(
+        problem(KEEPALIVED.addressTaken, 'address', `the host ${host.name} has the address`, { given: address }),
       );
     }
     if (network !== undefined && !isUsable(host.address, network)) {
       const more = { given: host.address, allowed: `an address of ${network.toString()}` };
-      faults.push(fault(KEEPALIVED.addressOutside, `hosts[${i}].address`, `${host.name} is in another subnet`, more));
+      problems.push(problem(KEEPALIVED.addressOutside, `hosts[${i}].address`, `${host.name} is in another subnet`, more));
     }
   });
   for (const key of ['name', 'address'] as const) {
     for (const { first, second } of pairs(hosts, key)) {
       const message = `${hosts[first]?.name} and ${hosts[second]?.name} have the same ${key}`;
-      faults.push(
-        fault(KEEPALIVED.badPeers, `hosts[${second}].${key}`, message, { given: hosts[second]?.[key] ?? '' }),
+      problems.push(
+        problem(KEEPALIVED.badPeers, `hosts[${second}].${key}`, message, { given: hosts[second]?.[key] ?? '' }),
       );
     }
   }
   if (virtualRouterId === EVERYBODYS_ID) {
-    faults.push(fault(KEEPALIVED.everybodysId, 'virtualRouterId', 'the id is 51', { given: '51' }));
+    problems.push(problem(KEEPALIVED.everybodysId, 'virtualRouterId', 'the id is 51', { given: '51' }));
   }
   if (hosts.length > MOST_HOSTS) {
     const more = { given: `${hosts.length} hosts`, allowed: `at most ${MOST_HOSTS}` };
-    faults.push(fault(KEEPALIVED.tooManyHosts, 'hosts', 'there are too many hosts', more));
+    problems.push(problem(KEEPALIVED.tooManyHosts, 'hosts', 'there are too many hosts', more));
   }
-  return [...faults, ...priorityFaults(hosts)];
+  return [...problems, ...validatePriority(hosts)];
 }
 
 /** Neither the address of the network itself nor its broadcast address. */
@@ -206,16 +206,16 @@ function isUsable(address: string, network: Cidr): boolean {
   return network.prefix >= 31 || (offset > 0 && offset < network.size - 1);
 }
 
-function priorityFaults(hosts: readonly VirtualAddressHost[]): readonly ShapeFault[] {
+function validatePriority(hosts: readonly VirtualAddressHost[]): readonly Diagnostic[] {
   const given = hosts.filter(({ priority }) => priority !== undefined);
   if (given.length > 0 && given.length < hosts.length) {
     const more = { given: `${given.length} of ${hosts.length}`, fix: 'set it for all hosts, or for none' };
-    return [fault(KEEPALIVED.equalPriorities, 'hosts', 'some hosts have a priority and some do not', more)];
+    return [problem(KEEPALIVED.equalPriorities, 'hosts', 'some hosts have a priority and some do not', more)];
   }
   return pairs(given, 'priority').map(({ first, second }) => {
     const message = `${given[first]?.name} and ${given[second]?.name} have the same priority`;
     const more = { given: String(given[second]?.priority) };
-    return fault(KEEPALIVED.equalPriorities, `hosts[${second}].priority`, message, more);
+    return problem(KEEPALIVED.equalPriorities, `hosts[${second}].priority`, message, more);
   });
 }
 

@@ -1,8 +1,8 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import { hasMark } from '../../core/mark';
-import type { FieldsOf } from '../../core/schema/shape';
-import { decimal, integer, list, object, optional, required, text } from '../../core/schema/shape';
+import type { FieldsOf } from '../../core/schema/schema';
+import { decimal, integer, list, object, optional, required, text } from '../../core/schema/schema';
 import { IPV4_FORM } from '../../core/values/ip';
 import { INTERFACE_PATTERN } from '../../machine/entries/patterns';
 import { LINE_PATTERN } from '../../systemd/directives';
@@ -134,7 +134,7 @@ export class VrrpInstance {
    * that are not the other hosts.
    */
   public static nopreempt(props: StayingInstanceProps): VrrpInstance {
-    return new VrrpInstance(checkedOnce(STAYING, props, instanceFaults), true);
+    return new VrrpInstance(checkedOnce(STAYING, props, validateInstance), true);
   }
 
   /**
@@ -143,7 +143,7 @@ export class VrrpInstance {
    * @throws Like `nopreempt`, and KV6110 when it tracks no script.
    */
   public static preempt(props: PreemptingInstanceProps): VrrpInstance {
-    return new VrrpInstance(checkedOnce(PREEMPTING, props, instanceFaults), false);
+    return new VrrpInstance(checkedOnce(PREEMPTING, props, validateInstance), false);
   }
 
   /** Whether `x` is one, also when it comes from another copy of the library. */
@@ -207,28 +207,28 @@ export function block(header: string, lines: readonly string[]): readonly string
   return [`${header} {`, ...lines.map((line) => `    ${line}`), '}'];
 }
 
-function instanceFaults(props: PreemptingInstanceProps): readonly ShapeFault[] {
+function validateInstance(props: PreemptingInstanceProps): readonly Diagnostic[] {
   const { virtualRouterId, unicastSource, unicastPeers, virtualAddresses, advertInterval, weights = [] } = props;
-  const faults: ShapeFault[] = [];
+  const problems: Diagnostic[] = [];
   if (virtualRouterId === EVERYBODYS_ID) {
-    faults.push(fault(KEEPALIVED.everybodysId, 'virtualRouterId', 'the id is 51', { given: '51' }));
+    problems.push(problem(KEEPALIVED.everybodysId, 'virtualRouterId', 'the id is 51', { given: '51' }));
   }
   if (unicastPeers.includes(unicastSource)) {
     const more = { given: unicastSource };
-    faults.push(fault(KEEPALIVED.badPeers, 'unicastPeers', 'the host is among its own peers', more));
+    problems.push(problem(KEEPALIVED.badPeers, 'unicastPeers', 'the host is among its own peers', more));
   }
   if (props.track === undefined && weights.length === 0) {
-    faults.push(fault(KEEPALIVED.noTrack, 'track', 'neither track nor weights is given'));
+    problems.push(problem(KEEPALIVED.noTrack, 'track', 'neither track nor weights is given'));
   }
   weights.forEach(({ weight }, i) => {
     if (weight !== 0) return;
     const more = { given: '0', fix: 'add the script to track: then the address moves when it fails' };
-    faults.push(fault(KEEPALIVED.noTrack, `weights[${i}].weight`, 'a weight of 0 changes nothing', more));
+    problems.push(problem(KEEPALIVED.noTrack, `weights[${i}].weight`, 'a weight of 0 changes nothing', more));
   });
   virtualAddresses.forEach((address, i) => {
     if (address !== unicastSource && !unicastPeers.includes(address)) return;
     const more = { given: address };
-    faults.push(fault(KEEPALIVED.addressTaken, `virtualAddresses[${i}]`, 'a host has the address', more));
+    problems.push(problem(KEEPALIVED.addressTaken, `virtualAddresses[${i}]`, 'a host has the address', more));
   });
   const hundredths = (advertInterval ?? ADVERT_INTERVAL) * 100;
   if (Math.abs(hundredths - Math.round(hundredths)) > 1e-6) {
@@ -237,10 +237,10 @@ function instanceFaults(props: PreemptingInstanceProps): readonly ShapeFault[] {
       allowed: 'steps of 0.01 s',
       fix: `write ${Math.round(hundredths) / 100}`,
     };
-    faults.push(fault(KEEPALIVED.badInterval, 'advertInterval', 'VRRP counts hundredths of seconds', more));
+    problems.push(problem(KEEPALIVED.badInterval, 'advertInterval', 'VRRP counts hundredths of seconds', more));
   }
-  for (const [i, line] of (props.extra ?? []).entries()) faults.push(...extraFaults(line, `extra[${i}]`));
-  return faults;
+  for (const [i, line] of (props.extra ?? []).entries()) problems.push(...validateExtra(line, `extra[${i}]`));
+  return problems;
 }
 
 const WRITTEN = [
@@ -249,17 +249,17 @@ const WRITTEN = [
 ];
 
 /** The faults of an extra line of keepalived, in an instance or among the globals. */
-export function extraFaults(
+export function validateExtra(
   line: string,
   property: string,
   written: readonly string[] = WRITTEN,
-): readonly ShapeFault[] {
+): readonly Diagnostic[] {
   const [keyword = ''] = line.trim().split(/\s+/);
   const more = { given: line };
-  if (/[{}]/.test(line)) return [fault(KEEPALIVED.badLine, property, 'the line opens or closes a block', more)];
+  if (/[{}]/.test(line)) return [problem(KEEPALIVED.badLine, property, 'the line opens or closes a block', more)];
   if (/^[@$~]|^include/.test(keyword)) {
-    return [fault(KEEPALIVED.badLine, property, 'the line is a directive of the whole file', more)];
+    return [problem(KEEPALIVED.badLine, property, 'the line is a directive of the whole file', more)];
   }
   if (!written.includes(keyword)) return [];
-  return [fault(KEEPALIVED.badLine, property, `the model writes ${keyword} by itself`, more)];
+  return [problem(KEEPALIVED.badLine, property, `the model writes ${keyword} by itself`, more)];
 }

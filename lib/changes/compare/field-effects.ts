@@ -1,4 +1,4 @@
-import type { FieldChange } from '../../core/schema/shape';
+import type { FieldChange } from '../../core/schema/schema';
 import type { ChangeEffect } from '../change';
 import type { RecordedField } from '../lock/cluster-record';
 import { obstacleLabel } from '../lock/stored-values';

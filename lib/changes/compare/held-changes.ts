@@ -1,6 +1,6 @@
 import { withoutAbsent } from '../../core/schema/fields-at';
-import { sentenceOf } from '../change-report';
-import { valuesHeldBy } from '../hold-back/held-values';
+import { describeChange } from '../change-report';
+import { listHeldValues } from '../hold-back/held-values';
 import { contentsOf, diffContents, isWithin } from '../lock/contents';
 import { split } from '../lock/object-keys';
 import type { Row } from '../target';
@@ -13,7 +13,7 @@ import type { Comparison } from './platform-rules';
  * @param causes The rows that can need a runbook.
  */
 export function diffHeldValues(comparison: Comparison, causes: readonly Row[]): readonly Row[] {
-  return valuesHeldBy(causes, comparison).map(({ runbook, key, deployed, wanted }): Row => {
+  return listHeldValues(causes, comparison).map(({ runbook, key, deployed, wanted }): Row => {
     const [object = '', property] = split(key);
     const start = aboutObject(object);
     const verdict = { effect: 'held back', runbook } as const;
@@ -38,7 +38,7 @@ export function isCoveredByHold({ target, property = '', effect }: Row, held: re
 function describeHeldEdits(deployed: unknown, wanted: unknown, fields: readonly Row[]): string {
   const sentences = diffContents(contentsOf(deployed), contentsOf(wanted)).map((changed) => {
     const effect = fields.find((field) => isWithin(changed.property, field.property ?? ''))?.effect ?? 'in place';
-    const sentence = sentenceOf({ subject: '', ...changed, effect }).trim();
+    const sentence = describeChange({ subject: '', ...changed, effect }).trim();
     return effect === 'in place' ? sentence : `${sentence} (${effect})`;
   });
   return `then ${sentences.join(', ')}`;

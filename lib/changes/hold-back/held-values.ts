@@ -20,7 +20,7 @@ export interface HeldValue {
  * The values that a program changes, and that only runbooks may change in a cluster that runs. A value that more than one of them holds back
  * belongs to the first, which applies its new form.
  */
-export function valuesHeldBy(
+export function listHeldValues(
   changes: readonly Change[],
   { before: deployed, after: wanted, platforms }: Omit<Comparison, 'fieldEffects'>,
 ): readonly HeldValue[] {

@@ -5,7 +5,7 @@ import type { Change } from '../change';
 import type { Comparison } from '../compare/platform-rules';
 import { kindOf } from '../lock/object-keys';
 import type { HeldValue } from './held-values';
-import { valuesHeldBy } from './held-values';
+import { listHeldValues } from './held-values';
 
 /** An object of which something is written as the cluster has it. */
 interface HeldObject {
@@ -23,7 +23,7 @@ interface HeldObject {
  * @param folder The folder of the cluster in the output.
  */
 export function holdBack(folder: string, comparison: Omit<Comparison, 'fieldEffects'>, changes: readonly Change[]): ManifestRevision {
-  const held = heldObjects(valuesHeldBy(changes, comparison));
+  const held = heldObjects(listHeldValues(changes, comparison));
   const order = comparison.platforms.flatMap(({ applyOrder = [] }) => applyOrder);
   const direction = comparison.after.masters > comparison.before.masters ? 1 : -1;
   const rank = (identity: string): number => order.indexOf(kindOf(identity)) * direction;

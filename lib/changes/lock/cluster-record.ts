@@ -1,5 +1,5 @@
-import type { FieldChange, Shape } from '../../core/schema/shape';
-import { integer, json, list, map, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import type { FieldChange, Schema } from '../../core/schema/schema';
+import { integer, json, list, map, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import type { ApiRoute } from '../../topology/api-route';
 import { API_ROUTE } from '../../topology/api-route';
 
@@ -191,7 +191,7 @@ export const CLUSTER_RECORD = object<ClusterRecord>({
   held: required(map(map(json()))),
   objects: required(map(text(DIGEST))),
   contents: optional(map(map(json()))),
-  machines: optional(map(json() as Shape<string | Readonly<Record<string, string>>>)),
+  machines: optional(map(json() as Schema<string | Readonly<Record<string, string>>>)),
   keys: optional(map(text(DIGEST))),
   moved: optional(map(text())),
   accepted: optional(object<Acceptance>({ plan: optional(text()), byHand: optional(text()) })),

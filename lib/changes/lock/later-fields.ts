@@ -1,5 +1,5 @@
 import { propertyPath } from '../../core/errors/format';
-import type { AnyShape } from '../../core/schema/shape';
+import type { AnySchema } from '../../core/schema/schema';
 import { isPlain } from '../../core/schema/type-guards';
 
 /** A value without what a later release has put into it. */
@@ -15,7 +15,7 @@ export interface KnownPart {
  *
  * @param at The place of the value.
  */
-export function knownPart(shape: AnyShape, value: unknown, at = ''): KnownPart {
+export function knownPart(shape: AnySchema, value: unknown, at = ''): KnownPart {
   if (shape.type === 'enum') {
     const isLater = typeof value === 'string' && shape.values.includes('unknown') && !shape.values.includes(value);
     return isLater ? { value: 'unknown', later: [`${at}: ${value}`] } : { value, later: [] };

@@ -1,13 +1,13 @@
 import { readFileSync } from 'node:fs';
 
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import type { FindingDetails } from '../../core/errors/error';
 import { joinErrors, KvorumError, raise } from '../../core/errors/error';
 import type { FindingType } from '../../core/errors/finding-type';
 import { propertyPath } from '../../core/errors/format';
-import { ANY_TARGET, checkShape } from '../../core/schema/check-shape';
-import { integer, map, object, required } from '../../core/schema/shape';
+import { ANY_TARGET, checkSchema } from '../../core/schema/check-schema';
+import { integer, map, object, required } from '../../core/schema/schema';
 import { isPlain } from '../../core/schema/type-guards';
 import { withoutByteOrderMark } from '../../core/values/saved-text';
 import { NotJson } from '../../yaml/json-tokens';
@@ -59,9 +59,9 @@ export class Lock {
     }
     // The first version is as it was, and what is not in its table was written by hand.
     const { value, later } = version === 1 ? { value: json, later: [] } : knownPart(FILE, json);
-    const faults = [...checkShape(FILE, value, '', ANY_TARGET), ...nullFaults(value)];
-    const lines = faults.length > 0 ? linesOfJson(text) : undefined;
-    const errors = faults.map(({ details }) => {
+    const problems = [...checkSchema(FILE, value, '', ANY_TARGET), ...validateNull(value)];
+    const lines = problems.length > 0 ? linesOfJson(text) : undefined;
+    const errors = problems.map(({ details }) => {
       const line = lineAt(lines!, details.property ?? '');
       return new KvorumError(CHANGES.badLock, file, { ...details, message: `line ${line}: ${details.message}` });
     });
@@ -178,12 +178,12 @@ function mastersIn(hosts: ClusterRecord['hosts']): string {
 }
 
 /** Tables take null for a value that is left out, but every name in a lock has a record. */
-function nullFaults(file: unknown): readonly ShapeFault[] {
+function validateNull(file: unknown): readonly Diagnostic[] {
   const entries = (value: unknown): readonly [string, unknown][] => (isPlain(value) ? Object.entries(value) : []);
-  const nullsIn = (value: unknown, at: string): readonly ShapeFault[] =>
+  const nullsIn = (value: unknown, at: string): readonly Diagnostic[] =>
     entries(value)
       .filter(([, record]) => record === null)
-      .map(([name]) => fault(CHANGES.badLock, propertyPath(at, name), 'the value is null', { allowed: 'an object' }));
+      .map(([name]) => problem(CHANGES.badLock, propertyPath(at, name), 'the value is null', { allowed: 'an object' }));
   const clusters = isPlain(file) ? file.clusters : undefined;
   const inner = entries(clusters).flatMap(([name, record]) =>
     entries(record).flatMap(([key, value]) => nullsIn(value, propertyPath(propertyPath('clusters', name), key))),
@@ -199,8 +199,8 @@ function jsonOf(text: string, refuse: (type: FindingType, details: FindingDetail
     return JSON.parse(text) as unknown;
   } catch (e) {
     if (!(e instanceof NotJson)) throw e;
-    const line = new LineMap(text, 'json').lineOf(e.fault.at);
-    return refuse(CHANGES.badLock, { message: `line ${line} is not JSON: a ${e.fault.expected} is expected` });
+    const line = new LineMap(text, 'json').lineOf(e.problem.at);
+    return refuse(CHANGES.badLock, { message: `line ${line} is not JSON: a ${e.problem.expected} is expected` });
   }
 }
 

@@ -12,40 +12,40 @@ export const BUTANE = 'v0.29.0';
 
 /** The flags that help shows. */
 export const BUTANE_FLAGS = {
-  check: { type: 'boolean', short: 'c', says: 'check config without producing output' },
+  check: { type: 'boolean', short: 'c', description: 'check config without producing output' },
   color: {
     type: 'string',
     value: 'string',
     alone: 'always',
     choices: ['auto', 'always', 'never'],
-    says: 'control color output: "auto", "always", or "never" (default "auto")',
+    description: 'control color output: "auto", "always", or "never" (default "auto")',
   },
-  compat: { type: 'boolean', says: `report exactly what butane ${BUTANE} reports` },
+  compat: { type: 'boolean', description: `report exactly what butane ${BUTANE} reports` },
   compress: {
     type: 'string',
     value: 'string',
     choices: ['auto', 'never'],
-    says: 'compress contents if that is shorter: "auto" or "never" (default "auto")',
+    description: 'compress contents if that is shorter: "auto" or "never" (default "auto")',
   },
-  'files-dir': { type: 'string', value: 'string', short: 'd', says: 'allow embedding local files from this directory' },
-  help: { type: 'boolean', short: 'h', says: 'show usage and exit' },
+  'files-dir': { type: 'string', value: 'string', short: 'd', description: 'allow embedding local files from this directory' },
+  help: { type: 'boolean', short: 'h', description: 'show usage and exit' },
   ignition: {
     type: 'string',
     value: 'string',
-    says: 'refuse what the Ignition in the image cannot read: its version, such as 2.14, or its newest spec, such as 3.3.0',
+    description: 'refuse what the Ignition in the image cannot read: its version, such as 2.14, or its newest spec, such as 3.3.0',
   },
   output: {
     type: 'string',
     value: 'string',
     short: 'o',
-    says: 'write to output file instead of stdout; the folder for several input files',
+    description: 'write to output file instead of stdout; the folder for several input files',
   },
-  pedantic: { type: 'boolean', says: 'fail on any warning, and on notes, which butane does not have' },
-  pretty: { type: 'boolean', short: 'p', says: 'output formatted json' },
-  raw: { type: 'boolean', short: 'r', says: 'never wrap in a MachineConfig; force Ignition output' },
-  'raw-errors': { type: 'boolean', says: 'show raw errors, rather than pretty printing them' },
-  strict: { type: 'boolean', short: 's', says: 'fail on any warning' },
-  version: { type: 'boolean', short: 'V', says: 'print the version and exit' },
+  pedantic: { type: 'boolean', description: 'fail on any warning, and on notes, which butane does not have' },
+  pretty: { type: 'boolean', short: 'p', description: 'output formatted json' },
+  raw: { type: 'boolean', short: 'r', description: 'never wrap in a MachineConfig; force Ignition output' },
+  'raw-errors': { type: 'boolean', description: 'show raw errors, rather than pretty printing them' },
+  strict: { type: 'boolean', short: 's', description: 'fail on any warning' },
+  version: { type: 'boolean', short: 'V', description: 'print the version and exit' },
 } as const satisfies Readonly<Record<string, ButaneFlag>>;
 
 const shown = Object.entries<ButaneFlag>(BUTANE_FLAGS).map(([name, flag]) => ({ name, ...flag }));
@@ -69,12 +69,12 @@ export const FLAGS: Readonly<Record<string, Flag>> = {
 
 /** The help, in the form of butane's. */
 export function butaneUsage(): string {
-  const rows = shown.map(({ name, short, value, alone, says }): readonly [string, string] => {
+  const rows = shown.map(({ name, short, value, alone, description }): readonly [string, string] => {
     const letter = short === undefined ? '   ' : `-${short},`;
     const type = value === undefined ? '' : ` ${value}${alone === undefined ? '' : `[="${alone}"]`}`;
-    return [`  ${letter} --${name}${type}`, says];
+    return [`  ${letter} --${name}${type}`, description];
   });
   const width = Math.max(...rows.map(([flag]) => flag.length));
-  const lines = rows.map(([flag, says]) => `${flag.padEnd(width)}   ${says}\n`);
+  const lines = rows.map(([flag, description]) => `${flag.padEnd(width)}   ${description}\n`);
   return `Usage: kvorum butane [options] [input-file...]\nOptions:\n${lines.join('')}`;
 }

@@ -3,15 +3,15 @@ import { CHOICES, NEW_PROGRAM } from '../../tools/scaffold/choices';
 import { BUTANE_FLAGS } from './butane-flags';
 import type { Command } from './command';
 
-const json = { type: 'boolean', says: 'print the result as JSON' } as const;
+const json = { type: 'boolean', description: 'print the result as JSON' } as const;
 
 const POLICY = 'FILE is an audit policy in YAML or JSON; - reads standard input.';
 const IGNITION = 'FILE is an Ignition config, spec 3.0.0 to 3.7.0-experimental; - reads standard input.';
 const SECRETS = 'DIR is the folder with the secrets of one kubeadm cluster, for ClusterSecrets.fromDirectory.';
 
 const clusterFiles = {
-  lock: { type: 'string', value: 'FILE', says: 'the lock file (default kvorum.lock.json)' },
-  output: { type: 'string', value: 'DIR', says: 'the output folder of the program (default kvorum.out)' },
+  lock: { type: 'string', value: 'FILE', description: 'the lock file (default kvorum.lock.json)' },
+  output: { type: 'string', value: 'DIR', description: 'the output folder of the program (default kvorum.out)' },
 } as const;
 const CLUSTERS =
   'CLUSTER is the name of a cluster in the program; the default is all. Run the program first: this command only reads its output.';
@@ -19,15 +19,15 @@ const CLUSTERS =
 const kubernetes = {
   type: 'string',
   value: 'VERSION',
-  says: 'the version of the API server (default 1.34, or the version in the Deckhouse release)',
+  description: 'the version of the API server (default 1.34, or the version in the Deckhouse release)',
 } as const;
 const versions = {
-  deckhouse: { type: 'string', value: 'RELEASE', says: 'the Deckhouse release (default: inferred from the input)' },
-  kubernetes: { type: 'string', value: 'VERSION', says: 'the Kubernetes version (default: inferred from the input)' },
+  deckhouse: { type: 'string', value: 'RELEASE', description: 'the Deckhouse release (default: inferred from the input)' },
+  kubernetes: { type: 'string', value: 'VERSION', description: 'the Kubernetes version (default: inferred from the input)' },
 } as const;
 const rawErrors = {
   type: 'boolean',
-  says: 'print one line per error or warning, without the surrounding lines',
+  description: 'print one line per error or warning, without the surrounding lines',
 } as const;
 
 /**
@@ -46,44 +46,44 @@ export const COMMANDS = {
         type: 'string',
         value: 'NAME',
         choices: CHOICES.distribution,
-        says: 'which Kubernetes distribution (default deckhouse)',
+        description: 'which Kubernetes distribution (default deckhouse)',
       },
       release: {
         type: 'string',
         value: 'VERSION',
-        says: `which Deckhouse release or Kubernetes version (default ${NEW_PROGRAM.deckhouse}, or ${NEW_PROGRAM.kubeadm})`,
+        description: `which Deckhouse release or Kubernetes version (default ${NEW_PROGRAM.deckhouse}, or ${NEW_PROGRAM.kubeadm})`,
       },
       masters: {
         type: 'string',
         value: 'COUNT',
         choices: ['1', '3', '5', '7'],
-        says: 'how many masters (default 3)',
+        description: 'how many masters (default 3)',
       },
       infrastructure: {
         type: 'string',
         value: 'NAME',
         choices: CHOICES.infrastructure,
-        says: 'which machines: existing hosts, or new ones on libvirt or in Yandex Cloud (default hosts)',
+        description: 'which machines: existing hosts, or new ones on libvirt or in Yandex Cloud (default hosts)',
       },
       os: {
         type: 'string',
         value: 'NAME',
         choices: CHOICES.os,
-        says: 'which operating system (for kubeadm; default debian)',
+        description: 'which operating system (for kubeadm; default debian)',
       },
       'ssh-key': {
         type: 'string',
         value: 'FILE',
-        says: 'your public SSH key, for machines whose users the program creates (default: a placeholder)',
+        description: 'your public SSH key, for machines whose users the program creates (default: a placeholder)',
       },
       ci: {
         type: 'string',
         value: 'NAME',
         choices: CHOICES.ci,
-        says: 'which CI system, for a pipeline that shows changes of the manifests (default github)',
+        description: 'which CI system, for a pipeline that shows changes of the manifests (default github)',
       },
-      esm: { type: 'boolean', says: 'use ES modules instead of CommonJS' },
-      yes: { type: 'boolean', short: 'y', says: 'ask nothing, and use the defaults' },
+      esm: { type: 'boolean', description: 'use ES modules instead of CommonJS' },
+      yes: { type: 'boolean', short: 'y', description: 'ask nothing, and use the defaults' },
     },
   },
   check: {
@@ -99,22 +99,22 @@ export const COMMANDS = {
         type: 'string',
         value: 'KIND/NAME',
         multiple: true,
-        says: 'an object that is in the cluster, but not in the files',
+        description: 'an object that is in the cluster, but not in the files',
       },
       acknowledge: {
         type: 'string',
         value: 'CODE=REASON',
         multiple: true,
-        says: 'accept a warning, or an error that is only advice',
+        description: 'accept a warning, or an error that is only advice',
       },
       level: {
         type: 'string',
         value: 'LEVEL',
         choices: ['error', 'warning'],
-        says: 'fail on findings of this level or above (default error)',
+        description: 'fail on findings of this level or above (default error)',
       },
       json,
-      sarif: { type: 'boolean', says: 'print the result as SARIF 2.1.0, for code scanning' },
+      sarif: { type: 'boolean', description: 'print the result as SARIF 2.1.0, for code scanning' },
     },
   },
   import: {
@@ -128,21 +128,21 @@ export const COMMANDS = {
       into: {
         type: 'string',
         value: 'DIR',
-        says: 'a new or empty folder, whose name the cluster gets (default cluster)',
+        description: 'a new or empty folder, whose name the cluster gets (default cluster)',
       },
-      context: { type: 'string', value: 'NAME', says: 'also read the cluster of this context, with kubectl get' },
+      context: { type: 'string', value: 'NAME', description: 'also read the cluster of this context, with kubectl get' },
       master: {
         type: 'string',
         value: 'NAME=ADDRESS',
         multiple: true,
-        says: 'a master (default: from the Nodes, or from haproxy.cfg)',
+        description: 'a master (default: from the Nodes, or from haproxy.cfg)',
       },
       ...versions,
       ci: {
         type: 'string',
         value: 'NAME',
         choices: CHOICES.ci,
-        says: 'which CI system, for a pipeline that shows the plan (default github)',
+        description: 'which CI system, for a pipeline that shows the plan (default github)',
       },
       json,
     },
@@ -157,7 +157,7 @@ export const COMMANDS = {
         type: 'string',
         value: 'LANGUAGE',
         choices: ['en', 'ru'],
-        says: 'the language of titles and fixes (default: KVORUM_LANG, or en)',
+        description: 'the language of titles and fixes (default: KVORUM_LANG, or en)',
       },
       json,
     },
@@ -172,10 +172,10 @@ export const COMMANDS = {
       since: {
         type: 'string',
         value: 'REF',
-        says: 'show first what has changed since the program left this branch or commit; or since another output folder',
+        description: 'show first what has changed since the program left this branch or commit; or since another output folder',
       },
-      timeout: { type: 'string', value: 'SECONDS', says: 'the time that the program may take (default 600)' },
-      markdown: { type: 'boolean', says: 'print a table, for a merge request' },
+      timeout: { type: 'string', value: 'SECONDS', description: 'the time that the program may take (default 600)' },
+      markdown: { type: 'boolean', description: 'print a table, for a merge request' },
       json,
       ...clusterFiles,
     },
@@ -187,9 +187,9 @@ export const COMMANDS = {
       'The command runs the program as plan does, and reads its objects with kubectl. It changes nothing, and needs neither a ' +
       'lock nor secrets. Fields that servers and controllers fill in are left out. CLUSTER is required if the program has several.',
     options: {
-      context: { type: 'string', value: 'NAME', says: 'the context of kubectl (default: the current one)' },
-      server: { type: 'boolean', says: 'let the API server try the apply as a dry run; requires the right to write' },
-      timeout: { type: 'string', value: 'SECONDS', says: 'the time that the program may take (default 600)' },
+      context: { type: 'string', value: 'NAME', description: 'the context of kubectl (default: the current one)' },
+      server: { type: 'boolean', description: 'let the API server try the apply as a dry run; requires the right to write' },
+      timeout: { type: 'string', value: 'SECONDS', description: 'the time that the program may take (default 600)' },
       json,
     },
   },
@@ -200,27 +200,27 @@ export const COMMANDS = {
     options: {
       ordinary: {
         type: 'boolean',
-        says: 'after an apply: accept what it did by itself, and leave changes that need a runbook; runs the program, as plan does',
+        description: 'after an apply: accept what it did by itself, and leave changes that need a runbook; runs the program, as plan does',
       },
-      adopt: { type: 'boolean', says: 'add running clusters that are not in the lock yet' },
+      adopt: { type: 'boolean', description: 'add running clusters that are not in the lock yet' },
       context: {
         type: 'string',
         value: 'NAME',
-        says: 'with --adopt: read by kubectl, in this context, what only the cluster knows, such as its networks',
+        description: 'with --adopt: read by kubectl, in this context, what only the cluster knows, such as its networks',
       },
       correct: {
         type: 'string',
         value: 'FIELD=VALUE',
         multiple: true,
-        says: 'correct a value that the lock has wrong, and the cluster has always had: podSubnetCIDR=10.244.0.0/16',
+        description: 'correct a value that the lock has wrong, and the cluster has always had: podSubnetCIDR=10.244.0.0/16',
       },
-      journal: { type: 'string', value: 'FILE', says: 'the journal of the runbook (default: next to its script)' },
+      journal: { type: 'string', value: 'FILE', description: 'the journal of the runbook (default: next to its script)' },
       'by-hand': {
         type: 'string',
         value: 'REASON',
-        says: 'accept a change that was made without the script; the lock keeps the reason',
+        description: 'accept a change that was made without the script; the lock keeps the reason',
       },
-      forget: { type: 'boolean', says: 'remove clusters that no longer exist from the lock' },
+      forget: { type: 'boolean', description: 'remove clusters that no longer exist from the lock' },
       ...clusterFiles,
     },
   },
@@ -237,13 +237,13 @@ export const COMMANDS = {
       'Run the program first. The command reads admin.conf from a master over SSH, with the command in KVORUM_SSH if that is set. ' +
       'It takes the first address at which kubectl can log in: the virtual IP, the endpoint, or a master. The file has mode 0600.',
     options: {
-      file: { type: 'string', value: 'FILE', says: 'the file to write (default ~/.kvorum/CLUSTER.conf)' },
-      force: { type: 'boolean', says: 'replace an existing file without asking' },
-      server: { type: 'string', value: 'URL', says: 'the address of the API, such as a public one or an SSH tunnel' },
+      file: { type: 'string', value: 'FILE', description: 'the file to write (default ~/.kvorum/CLUSTER.conf)' },
+      force: { type: 'boolean', description: 'replace an existing file without asking' },
+      server: { type: 'string', value: 'URL', description: 'the address of the API, such as a public one or an SSH tunnel' },
       host: {
         type: 'string',
         value: 'ADDRESS',
-        says: 'the master to log in to, also as USER@ADDRESS (default: those of the program)',
+        description: 'the master to log in to, also as USER@ADDRESS (default: those of the program)',
       },
       output: clusterFiles.output,
     },
@@ -253,9 +253,9 @@ export const COMMANDS = {
     summary: 'show what a cluster survives: the loss of each host, zone and balancer',
     details: 'The command runs the program, as plan does. Each synth also writes the picture, as CLUSTER/topology.svg.',
     options: {
-      svg: { type: 'boolean', says: 'print the picture of one cluster' },
+      svg: { type: 'boolean', description: 'print the picture of one cluster' },
       json,
-      timeout: { type: 'string', value: 'SECONDS', says: 'the time that the program may take (default 600)' },
+      timeout: { type: 'string', value: 'SECONDS', description: 'the time that the program may take (default 600)' },
       output: clusterFiles.output,
     },
   },
@@ -266,23 +266,23 @@ export const COMMANDS = {
     details: POLICY,
     options: {
       kubernetes,
-      deckhouse: { type: 'string', value: 'RELEASE', says: 'check it for this release of Deckhouse' },
+      deckhouse: { type: 'string', value: 'RELEASE', description: 'check it for this release of Deckhouse' },
       'as-server': {
         type: 'boolean',
-        says: 'report only what the API server refuses: 0 if it would start with the policy',
+        description: 'report only what the API server refuses: 0 if it would start with the policy',
       },
-      'no-built-in-rules': { type: 'boolean', says: 'without the built-in rules of Deckhouse' },
+      'no-built-in-rules': { type: 'boolean', description: 'without the built-in rules of Deckhouse' },
       acknowledge: {
         type: 'string',
         value: 'CODE=REASON',
         multiple: true,
-        says: 'accept findings with this code; can be repeated',
+        description: 'accept findings with this code; can be repeated',
       },
       level: {
         type: 'string',
         value: 'LEVEL',
         choices: ['error', 'warning'],
-        says: 'the lowest level at which the command fails (default error)',
+        description: 'the lowest level at which the command fails (default error)',
       },
       json,
     },
@@ -296,25 +296,25 @@ export const COMMANDS = {
       verb: {
         type: 'string',
         value: 'VERB',
-        says: 'get, list, watch, create, update, patch, delete, deletecollection; for --url the HTTP method',
+        description: 'get, list, watch, create, update, patch, delete, deletecollection; for --url the HTTP method',
       },
-      resource: { type: 'string', value: 'RESOURCE', says: 'the resource, for example pods or pods/exec' },
-      url: { type: 'string', value: 'PATH', says: 'a path that is not a resource, for example /healthz' },
-      user: { type: 'string', value: 'NAME', says: 'name of the user' },
+      resource: { type: 'string', value: 'RESOURCE', description: 'the resource, for example pods or pods/exec' },
+      url: { type: 'string', value: 'PATH', description: 'a path that is not a resource, for example /healthz' },
+      user: { type: 'string', value: 'NAME', description: 'name of the user' },
       group: {
         type: 'string',
         value: 'GROUP',
         multiple: true,
-        says: 'a group of the user; can be repeated',
+        description: 'a group of the user; can be repeated',
       },
-      subresource: { type: 'string', value: 'NAME', says: 'the subresource, for example exec' },
+      subresource: { type: 'string', value: 'NAME', description: 'the subresource, for example exec' },
       'api-group': {
         type: 'string',
         value: 'GROUP',
-        says: 'the API group, for example apps (default: the core group)',
+        description: 'the API group, for example apps (default: the core group)',
       },
-      namespace: { type: 'string', value: 'NAME', says: 'namespace of the object' },
-      name: { type: 'string', value: 'NAME', says: 'name of the object' },
+      namespace: { type: 'string', value: 'NAME', description: 'namespace of the object' },
+      name: { type: 'string', value: 'NAME', description: 'name of the object' },
       kubernetes,
       json,
     },
@@ -339,8 +339,8 @@ export const COMMANDS = {
     summary: 'merge Ignition configs: each one overrides those before it',
     details: IGNITION,
     options: {
-      pretty: { type: 'boolean', short: 'p', says: 'indent the JSON' },
-      output: { type: 'string', short: 'o', value: 'FILE', says: 'write to a file instead of standard output' },
+      pretty: { type: 'boolean', short: 'p', description: 'indent the JSON' },
+      output: { type: 'string', short: 'o', value: 'FILE', description: 'write to a file instead of standard output' },
       'raw-errors': rawErrors,
     },
   },
@@ -356,12 +356,12 @@ export const COMMANDS = {
         type: 'string',
         value: 'NAME',
         choices: KEY_ALGORITHMS,
-        says: `the key algorithm (default ${KEY_ALGORITHMS[0]})`,
+        description: `the key algorithm (default ${KEY_ALGORITHMS[0]})`,
       },
       'encryption-key': {
         type: 'string',
         value: 'NUMBER',
-        says: 'also create this key for Secrets, to rotate to it: 2, then 3',
+        description: 'also create this key for Secrets, to rotate to it: 2, then 3',
       },
     },
   },
@@ -396,6 +396,6 @@ export const ALL: readonly (readonly [CommandName, Command])[] = Object.entries(
 
 /** The options of the command itself. */
 export const GLOBAL_OPTIONS = {
-  help: { type: 'boolean', short: 'h', says: 'show this help, or the help of a command' },
-  version: { type: 'boolean', short: 'V', says: 'show the version' },
+  help: { type: 'boolean', short: 'h', description: 'show this help, or the help of a command' },
+  version: { type: 'boolean', short: 'V', description: 'show the version' },
 } as const satisfies Command['options'];

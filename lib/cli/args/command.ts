@@ -11,7 +11,7 @@ export interface Option {
   /** The only values that it takes. */
   readonly choices?: readonly string[];
   /** Its meaning, in one line. */
-  readonly says: string;
+  readonly description: string;
 }
 
 /** A command: help, completion, its page and its parser are made of this. */

@@ -1,6 +1,6 @@
 import type { AuditFinding } from '../../audit/finding';
 import { kubernetesMinor } from '../../audit/kubernetes-version';
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import { readBytes } from '../../core/read-bytes';
 import { DeckhouseRelease } from '../../deckhouse/release';
 import type { CheckOptions } from '../../existing/check/check-files';
@@ -25,8 +25,8 @@ export function checkVersions({ deckhouse, kubernetes }: CheckOptions): void {
 }
 
 /** Faults with their lines, by file and position. One that an alias brings again is shown once. */
-export function findingsInOrder(faults: readonly ShapeFault<FilePlace>[]): readonly AuditFinding[] {
-  const findings = faults.map((one) => one.file.finding(one, one.span));
+export function findingsInOrder(problems: readonly Diagnostic<FilePlace>[]): readonly AuditFinding[] {
+  const findings = problems.map((one) => one.file.finding(one, one.span));
   const once = new Map(findings.map((one) => [JSON.stringify([one.position, one.code, one.details.message]), one]));
   return [...once.values()].sort(({ position: a }, { position: b }) =>
     a!.file === b!.file ? a!.line - b!.line || a!.column - b!.column : a!.file < b!.file ? -1 : 1,

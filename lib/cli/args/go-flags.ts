@@ -39,7 +39,7 @@ export class GoFlags {
 }
 
 /** Invalid arguments, with the message of programs in Go. */
-export class FlagFault extends Error {}
+export class FlagError extends Error {}
 
 const TRUE = ['1', 't', 'T', 'true', 'TRUE', 'True'];
 const FALSE = ['0', 'f', 'F', 'false', 'FALSE', 'False'];
@@ -49,7 +49,7 @@ const FALSE = ['0', 'f', 'F', 'false', 'FALSE', 'False'];
  * follow an equals sign.
  *
  * @param notice Is told of flags that are not to be used any more.
- * @throws FlagFault
+ * @throws FlagError
  */
 export function parseGoFlags(
   args: readonly string[],
@@ -83,11 +83,11 @@ class Reader {
 
   private long(word: string): void {
     const [name = '', ...values] = word.slice('--'.length).split('=');
-    if (name === '' || name.startsWith('-')) throw new FlagFault(`bad flag syntax: ${word}`);
+    if (name === '' || name.startsWith('-')) throw new FlagError(`bad flag syntax: ${word}`);
     const flag = Object.hasOwn(this.flags, name) ? this.flags[name] : undefined;
-    if (flag === undefined) throw new FlagFault(`unknown flag: --${name}`);
+    if (flag === undefined) throw new FlagError(`unknown flag: --${name}`);
     const given = values.length > 0 ? values.join('=') : (aloneOf(flag) ?? this.rest.shift());
-    if (given === undefined) throw new FlagFault(`flag needs an argument: --${name}`);
+    if (given === undefined) throw new FlagError(`flag needs an argument: --${name}`);
     this.set(name, flag, given);
   }
 
@@ -97,7 +97,7 @@ class Reader {
       const letter = left[0]!;
       const [name, flag] = Object.entries(this.flags).find(([, { short }]) => short === letter) ?? [];
       if (name === undefined || flag === undefined) {
-        throw new FlagFault(`unknown shorthand flag: ${quotedLetter(left)} in -${left}`);
+        throw new FlagError(`unknown shorthand flag: ${quotedLetter(left)} in -${left}`);
       }
       const behind = left.slice(1);
       const alone = aloneOf(flag);
@@ -111,7 +111,7 @@ class Reader {
         continue;
       }
       const given = behind === '' ? this.rest.shift() : behind;
-      if (given === undefined) throw new FlagFault(`flag needs an argument: ${quotedLetter(left)} in -${left}`);
+      if (given === undefined) throw new FlagError(`flag needs an argument: ${quotedLetter(left)} in -${left}`);
       this.set(name, flag, given);
       return;
     }
@@ -124,7 +124,7 @@ class Reader {
       if (value === undefined) {
         const named = quote(`${flag.short === undefined ? '' : `-${flag.short}, `}--${name}`);
         const reason = `strconv.ParseBool: parsing ${quote(given)}: invalid syntax`;
-        throw new FlagFault(`invalid argument ${quote(given)} for ${named} flag: ${reason}`);
+        throw new FlagError(`invalid argument ${quote(given)} for ${named} flag: ${reason}`);
       }
       this.found.set(name, value);
     }

@@ -11,7 +11,7 @@ export type Values<N extends CommandName> = ReturnType<
 >['values'];
 
 /** The words after the name of a command. */
-export interface Given<N extends CommandName> {
+export interface Args<N extends CommandName> {
   /** The options. */
   readonly values: Values<N>;
   /** The other words. */
@@ -23,7 +23,7 @@ export interface Given<N extends CommandName> {
  *
  * @throws UsageError for options that the command does not have, and for values that they do not take.
  */
-export function parse<N extends CommandName>(name: N, args: readonly string[]): Given<N> | undefined {
+export function parse<N extends CommandName>(name: N, args: readonly string[]): Args<N> | undefined {
   const { options, ignored }: Command = COMMANDS[name];
   let parsed;
   try {
@@ -33,7 +33,7 @@ export function parse<N extends CommandName>(name: N, args: readonly string[]): 
       options: { ...options, ...ignored, help: { type: 'boolean', short: 'h' } },
     });
   } catch (e) {
-    throw new UsageError(optionFault(name, e as Error));
+    throw new UsageError(optionProblem(name, e as Error));
   }
   const values: Readonly<Record<string, unknown>> = parsed.values;
   if (values.help === true) return undefined;
@@ -45,7 +45,7 @@ export function parse<N extends CommandName>(name: N, args: readonly string[]): 
   return { values: values as Values<N>, words: parsed.positionals };
 }
 
-function optionFault(name: CommandName, error: Error): string {
+function optionProblem(name: CommandName, error: Error): string {
   const [, option] = /^Unknown option '(-[^']*)'/.exec(error.message) ?? [];
   // The other messages say what is missing, and end with advice about words that begin with a dash.
   if (option === undefined) return error.message.split('\n')[0]!.replace(/\.?$/, '');

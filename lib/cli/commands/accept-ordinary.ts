@@ -1,8 +1,8 @@
 import { relative } from 'node:path';
 
-import { sentenceOf } from '../../changes/change-report';
+import { describeChange } from '../../changes/change-report';
 import type { Lock } from '../../changes/lock/lock';
-import { ordinaryPart } from '../../plan/ordinary-changes';
+import { takeOrdinaryChanges } from '../../plan/ordinary-changes';
 import { changeLock } from '../../tools/accept/locked-file';
 import type { SynthesizedCluster } from '../../tools/project/deployed-clusters';
 import { changedCluster, clustersNamed, lockPath, outputPath, synthesizedClusters } from '../../tools/project/deployed-clusters';
@@ -11,9 +11,9 @@ import { programOf } from '../../tools/project/program';
 import { digestOfProgram } from '../../tools/project/program-digest';
 import { planProgram } from '../../tools/project/run-program';
 import { compareWithLastSynth, describeMismatches } from '../../tools/project/synth-mismatch';
-import { CommandFault } from '../../tools/system/errors';
+import { CommandError } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
-import type { Given } from '../args/parse';
+import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
 /** The clusters that a lock has to take changes of. */
@@ -30,7 +30,7 @@ interface LockedClusters {
  * It runs the program as `kvorum plan` does, so that a pipeline needs neither secrets nor the output.
  */
 export function acceptOrdinary(
-  { words, values }: Given<'accept'>,
+  { words, values }: Args<'accept'>,
   out: TextSink,
   err: TextSink,
 ): number | Promise<number> {
@@ -44,7 +44,7 @@ export function acceptOrdinary(
     const planned = appsOf(apps, values.lock);
     // The lock must get what was applied, which is the output of the last synth.
     const mismatches = compareWithLastSynth(planned, words).filter(({ differences }) => differences !== undefined);
-    if (mismatches.length > 0) throw new CommandFault(`nothing was accepted.\n${describeMismatches(mismatches)}`);
+    if (mismatches.length > 0) throw new CommandError(`nothing was accepted.\n${describeMismatches(mismatches)}`);
     const locked = planned.map(({ places, clusters, isOfLock }) => ({
       path: relative('.', places.lock),
       clusters,
@@ -68,14 +68,14 @@ function acceptIn(locked: readonly LockedClusters[], program: string | undefined
   const paths = [...new Set(locked.map(({ path }) => path))];
   const changed = paths.filter((path) =>
     changeLock(path, (before) => {
-      if (before === undefined) throw new CommandFault(`there is no ${path}: run \`kvorum accept --adopt\` first`);
+      if (before === undefined) throw new CommandError(`there is no ${path}: run \`kvorum accept --adopt\` first`);
       return locked
         .filter((one) => one.path === path)
         .reduce((lock, one) => withOrdinary(lock, before, one, program, out), before);
     }),
   );
   out.write(changed.length === 0 ? 'There is nothing to commit.\n' : `Commit ${changed.join(' and ')}.\n`);
-  return EXIT.fine;
+  return EXIT.ok;
 }
 
 /** @param before The lock with which the synth has compared its clusters. */
@@ -93,9 +93,9 @@ function withOrdinary(
       out.write(`${name}: not in the lock yet\n`);
       return next;
     }
-    const { record, taken, left } = ordinaryPart(compared.deployed, { ...compared.wanted, program });
-    if (taken.length > 0) out.write(`${name}: accepted ${taken.map(sentenceOf).join('; ')}\n`);
-    if (left.length > 0) out.write(`${name}: left ${left.map(sentenceOf).join('; ')}\n`);
+    const { record, taken, left } = takeOrdinaryChanges(compared.deployed, { ...compared.wanted, program });
+    if (taken.length > 0) out.write(`${name}: accepted ${taken.map(describeChange).join('; ')}\n`);
+    if (left.length > 0) out.write(`${name}: left ${left.map(describeChange).join('; ')}\n`);
     return taken.length === 0
       ? next
       : next.without(compared.formerly).with(name, { keys: compared.deployed.keys, ...record });

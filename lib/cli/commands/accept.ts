@@ -6,12 +6,12 @@ import { changeLock } from '../../tools/accept/locked-file';
 import { lockPath, outputPath } from '../../tools/project/deployed-clusters';
 import { UsageError } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
-import type { Given } from '../args/parse';
+import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 import { acceptOrdinary } from './accept-ordinary';
 
 /** Moves the lock: the clusters are from now on as the program has them. */
-export function accept(given: Given<'accept'>, out: TextSink, err: TextSink): number | Promise<number> {
+export function accept(given: Args<'accept'>, out: TextSink, err: TextSink): number | Promise<number> {
   const { words, values } = given;
   const ways = ['journal', 'by-hand', 'forget', 'adopt', 'ordinary', 'correct'].filter(
     (name) => values[name as keyof typeof values] !== undefined,
@@ -35,5 +35,5 @@ export function accept(given: Given<'accept'>, out: TextSink, err: TextSink): nu
   });
   journals.forEach(archiveJournal);
   out.write(`${lockPath(values)} ${isChanged ? 'is up to date. Commit it.' : 'stays as it is.'}\n`);
-  return EXIT.fine;
+  return EXIT.ok;
 }

@@ -4,24 +4,24 @@ import { KvorumError } from '../../core/errors/error';
 import { counted } from '../../core/errors/format';
 import { readBytes } from '../../core/read-bytes';
 import type * as AuditCheck from '../../deckhouse/audit/audit-check';
-import { CommandFault, onlyWord, UsageError } from '../../tools/system/errors';
+import { CommandError, onlyWord, UsageError } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
-import type { Given } from '../args/parse';
+import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 import { checkedOptions, findingJson, reasonsOf } from '../output/file-findings';
 
 // This file loads nothing but the modules of audit policies: no cdk8s, no YAML writer.
 
 /** Prints all faults of a policy. It fails when one of them is an error, or a warning with `--level warning`. */
-export function checkPolicy({ words, values }: Given<'audit check'>, out: TextSink, err: TextSink): number {
+export function checkPolicy({ words, values }: Args<'audit check'>, out: TextSink, err: TextSink): number {
   const policy = read(words);
   const found = checkedOptions(() => findingsOf(policy, values));
   if (values.json === true) out.write(`${JSON.stringify(found.map(findingJson), undefined, 2)}\n`);
   else report(found, err);
-  return (values.level === 'warning' ? found.length > 0 : hasErrors(found)) ? EXIT.failure : EXIT.fine;
+  return (values.level === 'warning' ? found.length > 0 : hasErrors(found)) ? EXIT.failure : EXIT.ok;
 }
 
-function findingsOf({ file, content }: PolicyFile, values: Given<'audit check'>['values']): readonly AuditFinding[] {
+function findingsOf({ file, content }: PolicyFile, values: Args<'audit check'>['values']): readonly AuditFinding[] {
   const { kubernetes, deckhouse } = values;
   const asServer = values['as-server'] === true;
   const acknowledge = reasonsOf(values.acknowledge ?? []);
@@ -43,11 +43,11 @@ function report(found: readonly AuditFinding[], err: TextSink): number {
   for (const finding of found) err.write(`${finding.toString()}\n\n`);
   const errors = found.filter(({ level }) => level === 'error').length;
   if (found.length > 0) err.write(`${counted(errors, 'error')}, ${counted(found.length - errors, 'warning')}\n`);
-  return hasErrors(found) ? EXIT.failure : EXIT.fine;
+  return hasErrors(found) ? EXIT.failure : EXIT.ok;
 }
 
 /** Prints how a request is logged. It fails for a policy that the server refuses. */
-export function explainRequest({ words, values }: Given<'audit explain'>, out: TextSink, err: TextSink): number {
+export function explainRequest({ words, values }: Args<'audit explain'>, out: TextSink, err: TextSink): number {
   const { group: groups, 'api-group': apiGroup, url: path, kubernetes, json, verb = '', ...rest } = values;
   if (verb === '') throw new UsageError('--verb is missing');
   if ((rest.resource === undefined) === (path === undefined)) throw new UsageError('give --resource or --url');
@@ -67,13 +67,13 @@ export function explainRequest({ words, values }: Given<'audit explain'>, out: T
   const place = places[index];
   if (json === true) {
     out.write(`${JSON.stringify({ level, omitStages, rule: index < 0 ? null : index, ...place }, undefined, 2)}\n`);
-    return EXIT.fine;
+    return EXIT.ok;
   }
   out.write(`level:      ${level}\n`);
   if (omitStages.length > 0) out.write(`omitStages: ${omitStages.join(', ')}\n`);
   const where = place === undefined ? '' : `, ${place.file}:${place.line}:${place.column}`;
   out.write(index < 0 ? 'rule:       no rule matches this request\n' : `rule:       rules[${index}]${where}\n`);
-  return EXIT.fine;
+  return EXIT.ok;
 }
 
 interface PolicyFile {
@@ -89,6 +89,6 @@ function read(words: readonly string[]): PolicyFile {
       : { file, content: readBytes(file, file) };
   } catch (e) {
     if (KvorumError.isKvorumError(e)) throw e;
-    throw new CommandFault(`${file} cannot be read: ${(e as { readonly code?: string }).code ?? 'unknown error'}`);
+    throw new CommandError(`${file} cannot be read: ${(e as { readonly code?: string }).code ?? 'unknown error'}`);
   }
 }

@@ -2,14 +2,14 @@ import { transpile } from '../../machine/butane/transpile';
 import type { Transpiled } from '../../machine/butane/transpiled';
 import { ImageIgnition } from '../../machine/schema/ignition-release';
 import { packageVersion } from '../../tools/package-manifest';
-import { ButaneFolder, SameName } from '../../tools/system/butane-folder';
+import { ButaneFolder, NameClashError } from '../../tools/system/butane-folder';
 import { UsageError } from '../../tools/system/errors';
-import { FileFault, readInput, writeOutput } from '../../tools/system/files';
+import { FileError, readInput, writeOutput } from '../../tools/system/files';
 import type { TextSink } from '../../tools/system/text-sink';
 import { readable } from '../../tools/system/text-sink';
 import { BUTANE, butaneUsage, FLAGS } from '../args/butane-flags';
 import type { GoFlags } from '../args/go-flags';
-import { FlagFault, parseGoFlags } from '../args/go-flags';
+import { FlagError, parseGoFlags } from '../args/go-flags';
 
 const SUCCESS = 0;
 const FAILURE = 1;
@@ -28,7 +28,7 @@ export function butane(args: readonly string[], out: TextSink, err: TextSink): n
     const words = parse(args, plain);
     return run(words, out, readable(err, isColored(words.flags.text('color') ?? 'auto')));
   } catch (e) {
-    if (e instanceof FileFault) {
+    if (e instanceof FileError) {
       plain.write(`${e.message}\n`);
       return FAILURE;
     }
@@ -49,7 +49,7 @@ function parse(args: readonly string[], err: TextSink): Words {
   try {
     flags = parseGoFlags(args, FLAGS, (text) => err.write(text));
   } catch (e) {
-    throw e instanceof FlagFault ? new UsageError(e.message) : e;
+    throw e instanceof FlagError ? new UsageError(e.message) : e;
   }
   const compress = flags.text('compress') ?? 'auto';
   if (compress !== 'auto' && compress !== 'never') {
@@ -104,7 +104,7 @@ function runAll(files: readonly string[], flags: GoFlags, err: TextSink): number
       if (json === undefined) code = FAILURE;
       else if (folder !== undefined) writeOutput(folder.pathOf(file), json);
     } catch (e) {
-      if (!(e instanceof FileFault)) throw e;
+      if (!(e instanceof FileError)) throw e;
       err.write(`${e.message}\n`);
       code = FAILURE;
     }
@@ -116,7 +116,7 @@ function folderFor(files: readonly string[], flags: GoFlags): ButaneFolder {
   try {
     return new ButaneFolder(flags.text('output') ?? '', files);
   } catch (e) {
-    throw e instanceof SameName ? new UsageError(e.message) : e;
+    throw e instanceof NameClashError ? new UsageError(e.message) : e;
   }
 }
 

@@ -3,16 +3,16 @@ import { AuditFinding } from '../../audit/finding';
 import { counted } from '../../core/errors/format';
 import { checkFiles, versionLines } from '../../existing/check/check-files';
 import { Inventory } from '../../existing/inventory';
-import { CommandFault, UsageError } from '../../tools/system/errors';
+import { CommandError, UsageError } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
 import { checkVersions, findingsInOrder, inputFiles } from '../args/existing-input';
-import type { Given } from '../args/parse';
+import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 import { findingJson, reasonsOf } from '../output/file-findings';
 import { sarifOf } from '../output/sarif';
 
 /** Prints the faults of existing files. It fails when one of them is an error, or a warning with `--level warning`. */
-export function check({ words, values }: Given<'check'>, out: TextSink, err: TextSink): number {
+export function check({ words, values }: Args<'check'>, out: TextSink, err: TextSink): number {
   if (values.json === true && values.sarif === true) throw new UsageError('--json and --sarif exclude each other');
   const unnamed = values.exists?.find((identity) => !/^\w+\/./.test(identity));
   if (unnamed !== undefined)
@@ -22,7 +22,7 @@ export function check({ words, values }: Given<'check'>, out: TextSink, err: Tex
   const files = inputFiles(words.length === 0 ? ['.'] : words);
   const inventory = new Inventory(files);
   const verdict = checkFiles(inventory, values);
-  const all = findingsInOrder(verdict.faults);
+  const all = findingsInOrder(verdict.problems);
   const refused = all.find((one) => accepted.includes(one.code) && !one.isAcknowledgeable);
   if (refused !== undefined) throw new UsageError(`${refused.code} cannot be acknowledged: ${refused.type.title}`);
   const unused = accepted.filter((code) => !all.some((one) => one.code === code));
@@ -44,6 +44,6 @@ export function check({ words, values }: Given<'check'>, out: TextSink, err: Tex
   err.write(`${lines.join('\n')}\n`);
   // A pipeline whose `helm template` has failed must not pass.
   if (verdict.checked + inventory.objects.length + errors === 0)
-    throw new CommandFault('the input holds nothing to check');
-  return (values.level === 'warning' ? found.length : errors) > 0 ? EXIT.failure : EXIT.fine;
+    throw new CommandError('the input holds nothing to check');
+  return (values.level === 'warning' ? found.length : errors) > 0 ? EXIT.failure : EXIT.ok;
 }

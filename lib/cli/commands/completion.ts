@@ -3,18 +3,18 @@ import { onlyWord, UsageError } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
 import type { Command } from '../args/command';
 import { ALL, COMMANDS, GLOBAL_OPTIONS } from '../args/command-table';
-import type { Given } from '../args/parse';
+import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
 /** Prints the script by which a shell completes the words of the command. */
-export function completion({ words }: Given<'completion'>, out: TextSink): number {
+export function completion({ words }: Args<'completion'>, out: TextSink): number {
   const shell = onlyWord(words, 'name', 'shell');
   if (!Object.hasOwn(SCRIPTS, shell)) {
     const known = COMMANDS.completion.completes.join(', ');
     throw new UsageError(`there are scripts for ${known}, not for ${JSON.stringify(shell)}`);
   }
   out.write(SCRIPTS[shell as keyof typeof SCRIPTS]());
-  return EXIT.fine;
+  return EXIT.ok;
 }
 
 const SCRIPTS = { bash, zsh, fish } as const satisfies Record<
@@ -94,9 +94,9 @@ complete -o default -F _kvorum kvorum
 function zsh(): string {
   const bracketed = (text: string): string => text.replace(/[[\]:\\]/g, (sign) => `\\${sign}`);
   const cases = places().map(({ name, command }) => {
-    const flags = Object.entries(command.options).flatMap(([option, { short, value, choices, multiple, says }]) => {
+    const flags = Object.entries(command.options).flatMap(([option, { short, value, choices, multiple, description }]) => {
       const offered = choices === undefined ? '_files' : `(${choices.join(' ')})`;
-      const end = `[${bracketed(says)}]${value === undefined ? '' : `:${value}:${offered}`}`;
+      const end = `[${bracketed(description)}]${value === undefined ? '' : `:${value}:${offered}`}`;
       const many = multiple === true ? '*' : '';
       return [`--${option}`, ...(short ? [`-${short}`] : [])].map((flag) => singleQuoted(`${many}${flag}${end}`));
     });
@@ -121,10 +121,10 @@ function fish(): string {
   const lines = places().flatMap(({ name, command }) => {
     const words = wordsOf(command);
     const start = `complete -c kvorum -n ${singleQuoted(`__kvorum_at ${name}`.trim())}`;
-    const flags = Object.entries(command.options).map(([option, { short, value, choices, says }]) => {
+    const flags = Object.entries(command.options).map(([option, { short, value, choices, description }]) => {
       const offered = choices === undefined ? ' -r -F' : ` -x -a ${singleQuoted(choices.join(' '))}`;
       const letter = short === undefined ? '' : ` -s ${short}`;
-      return `${start} -l ${option}${letter}${value === undefined ? '' : offered} -d ${singleQuoted(says)}`;
+      return `${start} -l ${option}${letter}${value === undefined ? '' : offered} -d ${singleQuoted(description)}`;
     });
     const follows =
       command.completes === undefined

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 import type { WantedDrift } from '../../app/drift';
 import type { PlannedObjects } from '../../app/planned-app';
 import { PLAN_OBJECTS, PLANNED_OBJECTS } from '../../app/planned-app';
-import { rowsAsText, sentenceOf } from '../../changes/change-report';
+import { rowsAsText, describeChange } from '../../changes/change-report';
 import { isWithin } from '../../changes/lock/contents';
 import type { Row } from '../../changes/target';
 import { toChange } from '../../changes/target';
@@ -14,11 +14,11 @@ import { secondsOf } from '../../tools/project/planned-apps';
 import { programOf } from '../../tools/project/program';
 import type { AppPlan } from '../../tools/project/run-program';
 import { planProgram } from '../../tools/project/run-program';
-import { CommandFault, meant, UsageError } from '../../tools/system/errors';
+import { CommandError, meant, UsageError } from '../../tools/system/errors';
 import { Kubectl } from '../../tools/system/kubectl';
 import type { TextSink } from '../../tools/system/text-sink';
 import { readable } from '../../tools/system/text-sink';
-import type { Given } from '../args/parse';
+import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
 interface Report extends Differences {
@@ -30,12 +30,12 @@ interface Report extends Differences {
 }
 
 /** Prints what an apply of the program's manifests would change in the running cluster. */
-export function diff({ words, values }: Given<'diff'>, out: TextSink, err: TextSink): Promise<number> {
+export function diff({ words, values }: Args<'diff'>, out: TextSink, err: TextSink): Promise<number> {
   if (words.length > 1) throw new UsageError('only one cluster can be given: a context leads to one');
   const seconds = secondsOf(values.timeout);
   const program = programOf('.');
   if (program === undefined)
-    throw new CommandFault('there is no cdk8s.yaml with an `app`: run the command in the folder of the program');
+    throw new CommandError('there is no cdk8s.yaml with an `app`: run the command in the folder of the program');
   const env = { ...program.env, [PLAN_OBJECTS]: '1' };
   return planProgram({ ...program, env }, { folder: '.', seconds }, err, (apps) => {
     const parts = partsOf(apps.map(objectsOf), words[0]);
@@ -51,13 +51,13 @@ export function diff({ words, values }: Given<'diff'>, out: TextSink, err: TextS
     readable(out).write(values.json === true ? `${JSON.stringify(withoutTargets(report), undefined, 2)}\n` : pageOf(report));
     if (report.changes.some(({ effect }) => effect === 'refused')) return EXIT.failure;
     if (report.unseen.length > 0) return EXIT.unknown;
-    return report.changes.length > 0 ? EXIT.differences : EXIT.fine;
+    return report.changes.length > 0 ? EXIT.differences : EXIT.ok;
   });
 }
 
 function objectsOf({ folder }: AppPlan): readonly PlannedObjects[] {
   const path = join(folder, PLANNED_OBJECTS);
-  if (!existsSync(path)) throw new CommandFault('the program uses an older kvorum than this command: update it');
+  if (!existsSync(path)) throw new CommandError('the program uses an older kvorum than this command: update it');
   return JSON.parse(readFileSync(path, 'utf8')) as readonly PlannedObjects[];
 }
 
@@ -69,7 +69,7 @@ function partsOf(apps: readonly (readonly PlannedObjects[])[], name: string | un
     return apps.flat();
   }
   const app = apps.find((parts) => parts.some(({ cluster }) => cluster === name));
-  if (app === undefined) throw new CommandFault(`the program has no cluster ${name}${meant(name, names)}`);
+  if (app === undefined) throw new CommandError(`the program has no cluster ${name}${meant(name, names)}`);
   return app.filter(({ cluster = name }) => cluster === name);
 }
 
@@ -109,7 +109,7 @@ function pageOf({ objects, changes, acknowledged, unused, unseen, withSecrets }:
     ...section('An apply would change (cluster -> program):', rowsAsText(changes)),
     ...section(
       'Acknowledged; an apply would change these, too:',
-      acknowledged.map((change) => `${sentenceOf(change)}: ${change.reason}`),
+      acknowledged.map((change) => `${describeChange(change)}: ${change.reason}`),
     ),
     ...section(
       'Acknowledged, but there is no such difference:',

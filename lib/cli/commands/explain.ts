@@ -6,11 +6,11 @@ import { retiredCode } from '../../core/errors/retired-codes';
 import { meant } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
 import { allCodes } from '../all-codes';
-import type { Given } from '../args/parse';
+import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
 /** Prints what codes mean; without a code, all of them, a line each. It fails when one of them does not exist. */
-export function explain({ words, values }: Given<'explain'>, out: TextSink, err: TextSink): number {
+export function explain({ words, values }: Args<'explain'>, out: TextSink, err: TextSink): number {
   const isRussian = values.lang === undefined ? wantsRussian() : values.lang === 'ru';
   const known = new Map(allCodes().map((type) => [type.code, isRussian ? { ...type, ...inRussian(type.code) } : type]));
   const found: (FindingType | RetiredCode)[] = words.length === 0 ? [...known.values()] : [];
@@ -28,7 +28,7 @@ export function explain({ words, values }: Given<'explain'>, out: TextSink, err:
   if (values.json === true) out.write(`${JSON.stringify(found.map(plain), undefined, 2)}\n`);
   else if (words.length > 0) out.write(found.map(isRussian ? russianExplanationOf : explanationOf).join('\n'));
   else for (const { code, level, title } of known.values()) out.write(`${code}  ${level.padEnd(7)}  ${title}\n`);
-  return isWhole ? EXIT.fine : EXIT.failure;
+  return isWhole ? EXIT.ok : EXIT.failure;
 }
 
 function plain(type: FindingType | RetiredCode): object {

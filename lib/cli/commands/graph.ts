@@ -8,14 +8,14 @@ import { clustersBelow, clustersNamed, synthesizedClusters } from '../../tools/p
 import { secondsOf } from '../../tools/project/planned-apps';
 import { programOf } from '../../tools/project/program';
 import { planProgram } from '../../tools/project/run-program';
-import { CommandFault, UsageError } from '../../tools/system/errors';
+import { CommandError, UsageError } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
 import { readable } from '../../tools/system/text-sink';
-import type { Given } from '../args/parse';
+import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
 /** Prints what the clusters of a program survive, or the picture of one. */
-export function graph({ words, values }: Given<'graph'>, out: TextSink, err: TextSink): number | Promise<number> {
+export function graph({ words, values }: Args<'graph'>, out: TextSink, err: TextSink): number | Promise<number> {
   if (values.svg === true && values.json === true) throw new UsageError('--svg and --json exclude each other');
   const show = (clusters: readonly SynthesizedCluster[]): number => {
     readable(out).write(
@@ -24,7 +24,7 @@ export function graph({ words, values }: Given<'graph'>, out: TextSink, err: Tex
         values,
       ),
     );
-    return EXIT.fine;
+    return EXIT.ok;
   };
   const seconds = secondsOf(values.timeout);
   const program = values.output === undefined ? programOf('.') : undefined;
@@ -39,9 +39,9 @@ export function graph({ words, values }: Given<'graph'>, out: TextSink, err: Tex
   );
 }
 
-function pageOf(maps: readonly ClusterMap[], { svg, json }: Given<'graph'>['values']): string {
+function pageOf(maps: readonly ClusterMap[], { svg, json }: Args<'graph'>['values']): string {
   const [first, ...others] = maps;
-  if (first === undefined) throw new CommandFault('the program has no MultiMasterCluster');
+  if (first === undefined) throw new CommandError('the program has no MultiMasterCluster');
   if (json === true)
     return `${JSON.stringify(
       maps.map((map) => ({ cluster: map.name, losses: lossesOf(map) })),

@@ -5,7 +5,7 @@ import { checkInput, mergeInputs, verdictOn } from '../../machine/ignition/check
 import { onlyWord, UsageError } from '../../tools/system/errors';
 import { readInput, writeOutput } from '../../tools/system/files';
 import type { TextSink } from '../../tools/system/text-sink';
-import type { Given } from '../args/parse';
+import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
 function read(file: string): Buffer {
@@ -17,16 +17,16 @@ function nameOf(file: string): string {
 }
 
 /** Prints the faults of a config. It fails for one that Ignition refuses. */
-export function validate({ words, values }: Given<'ignition validate'>, out: TextSink, err: TextSink): number {
+export function validate({ words, values }: Args<'ignition validate'>, out: TextSink, err: TextSink): number {
   const file = onlyWord(words, 'file', 'config');
   const input = checkInput(read(file));
-  if (values.json !== true) return isValid(input, file, values['raw-errors'] === true, err) ? EXIT.fine : EXIT.failure;
+  if (values.json !== true) return isValid(input, file, values['raw-errors'] === true, err) ? EXIT.ok : EXIT.failure;
   const { report, failure } = verdictOn(input);
   const entries = report.entries.map(({ code, level, message, path, line, column }) => {
     return { code, level, message, path, file: nameOf(file), line, column };
   });
   out.write(`${JSON.stringify(entries, undefined, 2)}\n`);
-  return failure === undefined ? EXIT.fine : EXIT.failure;
+  return failure === undefined ? EXIT.ok : EXIT.failure;
 }
 
 /** Prints the faults of a file. */
@@ -39,7 +39,7 @@ function isValid(input: CheckedInput, file: string, isRaw: boolean, err: TextSin
 }
 
 /** Writes one config made of several. It fails when one of them, or the result, is refused. */
-export function merge({ words: files, values }: Given<'ignition merge'>, out: TextSink, err: TextSink): number {
+export function merge({ words: files, values }: Args<'ignition merge'>, out: TextSink, err: TextSink): number {
   if (files.length < 2) throw new UsageError('a parent and a child are needed');
   if (files.filter((file) => file === '-').length > 1) throw new UsageError('the standard input can be read only once');
   const { output, pretty = false, 'raw-errors': isRaw = false } = values;
@@ -62,5 +62,5 @@ export function merge({ words: files, values }: Given<'ignition merge'>, out: Te
   const { text } = merged.document;
   if (output === undefined) out.write(text);
   else writeOutput(output, text);
-  return EXIT.fine;
+  return EXIT.ok;
 }

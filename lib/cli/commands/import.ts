@@ -14,11 +14,11 @@ import { outcomesOf, reportText } from '../../tools/import/report';
 import { readCluster } from '../../tools/import/running-cluster';
 import type { Choices } from '../../tools/scaffold/choices';
 import { createProject, packageNameFor, requireEmptyFolder } from '../../tools/scaffold/write-project';
-import { CommandFault, UsageError } from '../../tools/system/errors';
+import { CommandError, UsageError } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
 import { readable } from '../../tools/system/text-sink';
 import { checkVersions, findingsInOrder, inputFiles } from '../args/existing-input';
-import type { Given } from '../args/parse';
+import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
 const SEVERAL_DEFINITIONS =
@@ -26,7 +26,7 @@ const SEVERAL_DEFINITIONS =
   'mixes their objects: import the files of each cluster separately.';
 
 /** Writes a project whose program gives back what files or a cluster have, and prints how the two compare. */
-export function importCluster({ words, values }: Given<'import'>, out: TextSink, err: TextSink): number {
+export function importCluster({ words, values }: Args<'import'>, out: TextSink, err: TextSink): number {
   const { context, into = 'cluster' } = values;
   if (words.length === 0 && context === undefined)
     throw new UsageError('name files or folders, or a cluster with --context');
@@ -41,14 +41,14 @@ export function importCluster({ words, values }: Given<'import'>, out: TextSink,
   const inventory = new Inventory([...(cluster === undefined ? [] : [cluster.file]), ...files]);
   const rivals = keepOneDefinition(inventory, files);
   const { objects } = inventory;
-  const unreadable = inventory.faults.filter(({ type }) => type.level === 'error');
+  const unreadable = inventory.problems.filter(({ type }) => type.level === 'error');
   for (const finding of findingsInOrder(unreadable)) err.write(`${finding.toString()}\n\n`);
-  if (unreadable.length > 0) throw new CommandFault('nothing was written: a program would lack these objects');
+  if (unreadable.length > 0) throw new CommandError('nothing was written: a program would lack these objects');
   const verdict = checkFiles(inventory, { ...values, exists: missingObjects(objects) });
   const program = importedProgram({ name: packageNameFor(folder), inventory, objects, verdict, masters });
   const { draft } = program;
   if (draft.taken.size + draft.expectedFiles.size === 0)
-    throw new CommandFault(
+    throw new CommandError(
       [
         'the input holds nothing to import',
         ...(cluster?.notes ?? []),
@@ -63,7 +63,7 @@ export function importCluster({ words, values }: Given<'import'>, out: TextSink,
     ...(ofFiles.length === 0 ? [] : [SEVERAL_DEFINITIONS]),
     ...(cluster?.notes ?? []),
     ...ofCluster.map(({ object }) => `${object.identity} is taken from the cluster; ${object.place} differs from it.`),
-    ...inventory.faults.map(
+    ...inventory.problems.map(
       ({ file, span, details }) => `${file.name}:${file.lineOf(span.start)}: ${details.message}.`,
     ),
   );
@@ -77,7 +77,7 @@ export function importCluster({ words, values }: Given<'import'>, out: TextSink,
       variables: Object.fromEntries(draft.variables),
     };
     out.write(`${JSON.stringify(result, undefined, 2)}\n`);
-    return EXIT.fine;
+    return EXIT.ok;
   }
   const steps = [
     `cd ${bashWord(into)}`,
@@ -88,7 +88,7 @@ export function importCluster({ words, values }: Given<'import'>, out: TextSink,
   readable(out).write(
     `${reportText(program)}\nThe program is ${join(into, 'cluster.ts')}. Next:\n${steps.map((step) => `  ${step}\n`).join('')}`,
   );
-  return EXIT.fine;
+  return EXIT.ok;
 }
 
 function machineConfigs(inventory: Inventory): readonly string[] {

@@ -15,7 +15,7 @@ import type { Ask } from '../../tools/system/question';
 import { terminalQuestion } from '../../tools/system/question';
 import type { TextSink } from '../../tools/system/text-sink';
 import { COMMANDS } from '../args/command-table';
-import type { Given } from '../args/parse';
+import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
 const { options: OPTIONS } = COMMANDS.init;
@@ -33,7 +33,7 @@ const DEFAULTS = {
  * @param ask Asks for what no option says; undefined where nobody can answer.
  */
 export function init(
-  { words, values }: Given<'init'>,
+  { words, values }: Args<'init'>,
   out: TextSink,
   _err: TextSink,
   ask: Ask | undefined = terminalQuestion(),
@@ -45,17 +45,17 @@ export function init(
   const choices = choicesOf(values, packageNameFor(folder), values.yes === true ? undefined : ask);
   const files = createProject(folder, (packages) => projectFiles(choices, packages));
   out.write(nextSteps(given, files));
-  return EXIT.fine;
+  return EXIT.ok;
 }
 
-function choicesOf(values: Given<'init'>['values'], name: string, ask: Ask | undefined): Choices {
+function choicesOf(values: Args<'init'>['values'], name: string, ask: Ask | undefined): Choices {
   const choose = <K extends keyof typeof DEFAULTS>(
     option: K,
     except?: string,
   ): (typeof OPTIONS)[K]['choices'][number] => {
-    const { says } = OPTIONS[option];
+    const { description } = OPTIONS[option];
     const choices = OPTIONS[option].choices.filter((choice) => choice !== except);
-    const answer = values[option] ?? ask?.(`${says.replace(/ \(.*/, '')}?`, DEFAULTS[option], choices);
+    const answer = values[option] ?? ask?.(`${description.replace(/ \(.*/, '')}?`, DEFAULTS[option], choices);
     return (answer ?? DEFAULTS[option]) as (typeof OPTIONS)[K]['choices'][number];
   };
   const isLibvirt = values.infrastructure === 'libvirt';
@@ -107,6 +107,6 @@ function nextSteps(given: string, files: readonly string[]): string {
     ['npm install', ''],
     ['npm run preview', 'writes all files to preview/, with placeholders for secrets'],
     ['npm test', ''],
-  ].map(([command = '', says = '']) => `  ${says === '' ? command : `${command}   # ${says}`}\n`);
+  ].map(([command = '', description = '']) => `  ${description === '' ? command : `${command}   # ${description}`}\n`);
   return `Created ${files.join(', ')} in ${printable(given)}.\n\nNext:\n${steps.join('')}\nREADME.md has the commands that create the cluster.\n`;
 }

@@ -10,11 +10,11 @@ import { apiAddresses, masterAddresses } from '../../tools/kubeconfig/api-addres
 import { chooseAddress, renderKubeconfig, validateCredentials } from '../../tools/kubeconfig/kubeconfig-file';
 import type { SynthesizedCluster } from '../../tools/project/deployed-clusters';
 import { synthesizedClusters } from '../../tools/project/deployed-clusters';
-import { CommandFault, UsageError } from '../../tools/system/errors';
+import { CommandError, UsageError } from '../../tools/system/errors';
 import type { Ask } from '../../tools/system/question';
 import { terminalQuestion } from '../../tools/system/question';
 import type { TextSink } from '../../tools/system/text-sink';
-import type { Given } from '../args/parse';
+import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
 const SERVER = /^https:\/\/[A-Za-z0-9.:[\]-]+\/?$/;
@@ -26,7 +26,7 @@ const SSH_DESTINATION = /^(?:\w[\w.-]*@)?[A-Za-z0-9][A-Za-z0-9.-]*$/;
  * @param ask Asks whether to replace a file. Undefined if nobody can answer.
  */
 export function kubeconfig(
-  { words, values }: Given<'kubeconfig'>,
+  { words, values }: Args<'kubeconfig'>,
   out: TextSink,
   err: TextSink,
   ask: Ask | undefined = terminalQuestion(),
@@ -43,7 +43,7 @@ export function kubeconfig(
   const file = resolve(values.file ?? join(homedir(), '.kvorum', `${name}.conf`));
   const masters = masterAddresses(cluster.wanted);
   if (host === undefined && masters.length === 0) {
-    throw new CommandFault(
+    throw new CommandError(
       `the program does not know the addresses of ${cluster.name}'s masters: name one with --host USER@ADDRESS`,
     );
   }
@@ -66,7 +66,7 @@ export function kubeconfig(
     }
     out.write(`# ${printable(cluster.name)} at ${address.server}, with all rights until ${expiry}\n`);
     out.write(`export KUBECONFIG=${printable(bashWord(file))}\n`);
-    return EXIT.fine;
+    return EXIT.ok;
   } finally {
     rmSync(drafts, { recursive: true, force: true });
   }
@@ -81,7 +81,7 @@ function confirmReplacement(file: string, content: Buffer, ask: Ask | undefined)
   const known = statSync(file, { throwIfNoEntry: false });
   if (known === undefined || (known.isFile() && readFileSync(file).equals(content))) return;
   if (ask?.(`${printable(file)} exists. Replace it?`, 'no', ['yes', 'no']) === 'yes') return;
-  throw new CommandFault(
+  throw new CommandError(
     `${file} exists, and was left as it is: replace it with --force, or choose another with --file`,
   );
 }

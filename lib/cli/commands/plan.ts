@@ -15,16 +15,16 @@ import { programOf } from '../../tools/project/program';
 import { digestOfProgram } from '../../tools/project/program-digest';
 import { planProgram } from '../../tools/project/run-program';
 import { compareWithLastSynth, describeMismatches } from '../../tools/project/synth-mismatch';
-import { CommandFault } from '../../tools/system/errors';
+import { CommandError } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
-import type { Given } from '../args/parse';
+import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 import type { PlacedCluster } from '../output/next-steps';
 import { acceptCommand } from '../output/next-steps';
 import type { DividedCluster } from '../output/plan-page';
 import { dividedClusters, planPage } from '../output/plan-page';
 
-type Values = Given<'plan'>['values'];
+type Values = Args<'plan'>['values'];
 
 /** The clusters of a program: those that a lock knows, and the others. */
 interface Compared {
@@ -35,13 +35,13 @@ interface Compared {
 }
 
 /** Prints what the program changes in the clusters that run. */
-export function plan({ words, values }: Given<'plan'>, out: TextSink, err: TextSink): number | Promise<number> {
+export function plan({ words, values }: Args<'plan'>, out: TextSink, err: TextSink): number | Promise<number> {
   const seconds = secondsOf(values.timeout);
   const program = values.output === undefined ? programOf('.') : undefined;
   if (program !== undefined) return planOfProgram(program, seconds, words, values, out, err);
   const earlier = values.since === undefined ? undefined : clustersOfOutput(values.since);
   if (values.since !== undefined && earlier === undefined) {
-    throw new CommandFault(
+    throw new CommandError(
       '--since requires an output folder where the program is not run: nobody could run the earlier one',
     );
   }
@@ -83,14 +83,14 @@ async function planOfProgram(
   return [EXIT.failure, EXIT.runbookNeeded].find((grave) => codes.includes(grave)) ?? EXIT.differences;
 }
 
-function noLock(places: ProgramPlaces): CommandFault {
+function noLock(places: ProgramPlaces): CommandError {
   const how = acceptCommand(places, '--adopt');
-  return new CommandFault(`there is no ${places.lock} to compare with: run ${how} to create it, once the cluster runs`);
+  return new CommandError(`there is no ${places.lock} to compare with: run ${how} to create it, once the cluster runs`);
 }
 
 /**
  * @param output The folder of the last synth, where the program was not run.
- * @throws CommandFault when there is no lock at all, or no cluster of a name that is asked for.
+ * @throws CommandError when there is no lock at all, or no cluster of a name that is asked for.
  */
 function compare(apps: readonly PlannedApp[], names: readonly string[], output?: string): Compared {
   const [first] = apps;
@@ -166,5 +166,5 @@ function asJson({ name, changes }: ChangedCluster, parts: DividedCluster | undef
 function exitCode(changes: readonly Change[]): number {
   if (changes.some(({ effect }) => effect === 'refused')) return EXIT.failure;
   if (runbooksIn(changes).length > 0) return EXIT.runbookNeeded;
-  return changes.length > 0 ? EXIT.differences : EXIT.fine;
+  return changes.length > 0 ? EXIT.differences : EXIT.ok;
 }

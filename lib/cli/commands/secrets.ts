@@ -7,13 +7,13 @@ import { checkSecrets } from '../../tools/keygen/check-secrets';
 import { initSecrets } from '../../tools/keygen/generate-secrets';
 import type { KeyAlgorithm } from '../../tools/keygen/key-algorithms';
 import { KEY_ALGORITHMS } from '../../tools/keygen/key-algorithms';
-import { CommandFault, onlyWord, UsageError } from '../../tools/system/errors';
+import { CommandError, onlyWord, UsageError } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
-import type { Given } from '../args/parse';
+import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
 /** Makes the secrets that are missing. It never prints one. */
-export function init({ words, values }: Given<'secrets init'>, out: TextSink, err: TextSink): number {
+export function init({ words, values }: Args<'secrets init'>, out: TextSink, err: TextSink): number {
   const folder = knownFolder(words);
   const number = values['encryption-key'] ?? '1';
   if (!/^[1-9]\d{0,3}$/.test(number)) throw new UsageError('--encryption-key takes a number from 1 to 9999');
@@ -21,20 +21,20 @@ export function init({ words, values }: Given<'secrets init'>, out: TextSink, er
   for (const file of made) out.write(`made ${join(folder, file)}\n`);
   if (made.length === 0) {
     out.write(`${folder} has all secrets already: nothing was changed\n`);
-    return EXIT.fine;
+    return EXIT.ok;
   }
   out.write(
     'Whoever has them is an administrator of the cluster. Keep a copy: a machine that is rebuilt needs them.\n',
   );
   if (isOpenToGit(folder)) err.write(`kvorum: git does not ignore ${folder}: add it to .gitignore\n`);
-  return EXIT.fine;
+  return EXIT.ok;
 }
 
-/** @throws CommandFault for a folder of a later release. */
+/** @throws CommandError for a folder of a later release. */
 function knownFolder(words: readonly string[]): string {
   const folder = onlyWord(words, 'folder', 'secrets');
   const newer = newerFormat(folder);
-  if (newer !== undefined) throw new CommandFault(`${newer}: update the library`);
+  if (newer !== undefined) throw new CommandError(`${newer}: update the library`);
   return folder;
 }
 
@@ -46,9 +46,9 @@ function isOpenToGit(folder: string): boolean {
 }
 
 /** Prints what is there, and until when. It fails when something is missing or wrong. */
-export function check({ words, values }: Given<'secrets check'>, out: TextSink, err: TextSink): number {
+export function check({ words, values }: Args<'secrets check'>, out: TextSink, err: TextSink): number {
   const reports = checkSecrets(knownFolder(words));
-  const code = reports.every(({ faults }) => faults.length === 0) ? EXIT.fine : EXIT.failure;
+  const code = reports.every(({ faults }) => faults.length === 0) ? EXIT.ok : EXIT.failure;
   if (values.json === true) {
     out.write(`${JSON.stringify(reports, undefined, 2)}\n`);
     return code;

@@ -4,11 +4,11 @@ import { join } from 'node:path';
 
 import { synthesizedClusters } from '../../tools/project/deployed-clusters';
 import type { TextSink } from '../../tools/system/text-sink';
-import type { Given } from '../args/parse';
+import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
 /** Asks clusters whether they are as the lock has them. */
-export function verify({ words, values }: Given<'verify'>, out: TextSink, err: TextSink): number {
+export function verify({ words, values }: Args<'verify'>, out: TextSink, err: TextSink): number {
   const codes = synthesizedClusters(values, words).map(({ name, folder }) => {
     const script = join(folder, 'runbooks/status.sh');
     if (!existsSync(script)) {
@@ -23,7 +23,7 @@ export function verify({ words, values }: Given<'verify'>, out: TextSink, err: T
     });
     out.write(stdout ?? '');
     err.write(error === undefined ? (stderr ?? '') : `${error.message}\n`);
-    return status === EXIT.fine || status === EXIT.notAsPlanned ? status : EXIT.unknown;
+    return status === EXIT.ok || status === EXIT.notAsPlanned ? status : EXIT.unknown;
   });
   // What could not be asked counts more than what is known to differ.
   return Math.max(...codes);

@@ -3,7 +3,7 @@ import { ALL, GLOBAL_OPTIONS } from '../args/command-table';
 import { EXIT, EXIT_CODES } from '../exit-codes';
 
 const WIDTH = 100;
-const HELP = { help: { type: 'boolean', short: 'h', says: 'show this help' } } as const;
+const HELP = { help: { type: 'boolean', short: 'h', description: 'show this help' } } as const;
 
 /** The text of `kvorum --help`. */
 export function overview(): string {
@@ -24,7 +24,7 @@ export function helpOf(commands: typeof ALL): string {
 function helpOfOne(name: string, command: Command): string {
   const parts = [`Usage: ${usage(name, command.words)}\n`, wrap(sentences(command))];
   parts.push(`Options:\n${table(optionRows({ ...command.options, ...HELP }))}`);
-  const codes = Object.entries(EXIT_CODES).map(([key, says]) => [`  ${EXIT[key as keyof typeof EXIT]}`, says] as const);
+  const codes = Object.entries(EXIT_CODES).map(([key, description]) => [`  ${EXIT[key as keyof typeof EXIT]}`, description] as const);
   parts.push(`Exit codes:\n${table(codes)}`);
   return parts.join('\n');
 }
@@ -41,10 +41,10 @@ export function usage(name: string, words: string): string {
 
 /** Each option as it is written, and its meaning. */
 export function optionRows(options: Command['options']): readonly (readonly [string, string])[] {
-  return Object.entries(options).map(([name, { short, value, choices, says }]) => {
+  return Object.entries(options).map(([name, { short, value, choices, description }]) => {
     const letter = short === undefined ? '   ' : `-${short},`;
-    const among = choices === undefined || says.includes(choices.at(-1)!) ? '' : `: ${choices.join(', ')}`;
-    return [`  ${letter} --${name}${value === undefined ? '' : ` ${value}`}`, `${says}${among}`];
+    const among = choices === undefined || description.includes(choices.at(-1)!) ? '' : `: ${choices.join(', ')}`;
+    return [`  ${letter} --${name}${value === undefined ? '' : ` ${value}`}`, `${description}${among}`];
   });
 }
 

@@ -223,7 +223,7 @@ export const CORE = {
     fix: 'remove one of the two',
     source: 'the schema of the kind',
   }),
-  moreFaults: defineFinding('core', {
+  moreProblems: defineFinding('core', {
     code: 'KV1210',
     level: 'error',
     title: 'a value has more errors than are listed',

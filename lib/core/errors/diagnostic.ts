@@ -10,7 +10,7 @@ import { show } from './format';
  * A problem in an input: its code and its details. `Place` adds where it is, for inputs that are files. In a program, a diagnostic
  * becomes a `Finding` or a `KvorumError` once its construct is known.
  */
-export type ShapeFault<Place = unknown> = Place & {
+export type Diagnostic<Place = unknown> = Place & {
   readonly type: FindingType;
   readonly details: FindingDetails;
   /** Whether the name of the property is wrong, and not its value. */
@@ -18,12 +18,12 @@ export type ShapeFault<Place = unknown> = Place & {
 };
 
 /** Creates a diagnostic for a property. */
-export function fault(
+export function problem(
   type: FindingType,
   property: string,
   message: string,
   more: Pick<FindingDetails, 'given' | 'allowed' | 'fix'> = {},
-): ShapeFault {
+): Diagnostic {
   return { type, details: { message, property, ...more } };
 }
 
@@ -32,9 +32,9 @@ export function fault(
  *
  * @param allowed The pattern in words.
  */
-export function patternFault(property: string, given: unknown, allowed: string): ShapeFault {
+export function patternProblem(property: string, given: unknown, allowed: string): Diagnostic {
   const message = 'the value does not have the required format';
-  return fault(CORE.wrongFormat, property, message, { given: show(given), allowed });
+  return problem(CORE.wrongFormat, property, message, { given: show(given), allowed });
 }
 
 /**
@@ -42,6 +42,6 @@ export function patternFault(property: string, given: unknown, allowed: string):
  *
  * @param scope The construct that they are about, or its path; empty for values that have none.
  */
-export function refuse(scope: IConstruct | string, faults: readonly ShapeFault[]): void {
-  if (faults.length > 0) raise(joinErrors(faults.map(({ type, details }) => new KvorumError(type, scope, details))));
+export function refuse(scope: IConstruct | string, problems: readonly Diagnostic[]): void {
+  if (problems.length > 0) raise(joinErrors(problems.map(({ type, details }) => new KvorumError(type, scope, details))));
 }

@@ -165,7 +165,7 @@ export class KvorumError extends Error {
    *
    * @internal
    */
-  public get _fault(): string {
+  public get _summary(): string {
     return this.#details.message;
   }
 

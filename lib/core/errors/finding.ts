@@ -76,7 +76,7 @@ export function withKind<T extends Finding>(finding: T): T {
 }
 
 /** The reason why a value is not a finding; undefined when it is one. */
-export function faultOf(finding: unknown): string | undefined {
+export function problemOf(finding: unknown): string | undefined {
   const { type, scope, details } = (finding ?? {}) as { readonly [K in keyof Finding]?: Partial<Finding[K]> | null };
   if (typeof type?.code !== 'string' || typeof type.explanation !== 'string')
     return 'the type of a finding is not a FindingType';

@@ -6,7 +6,7 @@ import { CORE } from './codes';
 import type { FindingDetails } from './error';
 import { describe, KvorumError, raise } from './error';
 import type { AcknowledgedFinding, Finding, FindingOfKind, FindingSet } from './finding';
-import { faultOf, withKind, withType } from './finding';
+import { problemOf, withKind, withType } from './finding';
 import type { FindingType } from './finding-type';
 import { findingType, isAcknowledgeable, isForgedType } from './finding-type';
 import { reasonOf, show, typeName } from './format';
@@ -97,8 +97,8 @@ export class Findings {
    */
   public report(type: FindingType, details: FindingDetails): void {
     const finding = { type, scope: this.scope, details };
-    const fault = faultOf(finding);
-    if (fault !== undefined) raise(new KvorumError(CORE.wrongType, this.scope, { message: fault }));
+    const problem = problemOf(finding);
+    if (problem !== undefined) raise(new KvorumError(CORE.wrongType, this.scope, { message: problem }));
     if (isForgedType(type)) raise(forged(finding));
     this.reported.push(finding);
   }
@@ -129,8 +129,8 @@ export class Findings {
       try {
         for (const returned of whileChecking(check)) {
           const finding = withType(returned);
-          const fault = faultOf(finding);
-          if (fault !== undefined) giveUp(fault);
+          const problem = problemOf(finding);
+          if (problem !== undefined) giveUp(problem);
           else if (isForgedType(finding.type)) errors.push(forged(finding));
           else findings.push(finding);
         }
@@ -196,7 +196,7 @@ export function collectFindings(
         for (const finding of own.findings) found.push(finding);
         for (const error of own.errors) thrown.push(error);
       }
-      for (const message of foreignFaults(scope)) {
+      for (const message of validateForeign(scope)) {
         found.push({ type: CORE.foreignValidation, scope, details: { message } });
       }
     }
@@ -221,7 +221,7 @@ export function whileCollecting<T>(root: IConstruct, action: () => T): T {
 }
 
 /** The messages of the validations that were added to a construct by `node.addValidation`. */
-function foreignFaults(scope: IConstruct): readonly string[] {
+function validateForeign(scope: IConstruct): readonly string[] {
   try {
     return scope.node.validate().map(String);
   } catch (e) {

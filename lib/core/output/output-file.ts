@@ -8,7 +8,7 @@ import type { FindingType } from '../errors/finding-type';
 import { show, typeName } from '../errors/format';
 import { hasMark } from '../mark';
 import { ANYTHING, givenProps } from '../schema/props';
-import { object } from '../schema/shape';
+import { object } from '../schema/schema';
 import { holdsPlaceholder, SecretValue } from '../secrets/secret-value';
 import { onceInSynth } from './rendered';
 
@@ -99,13 +99,13 @@ export class OutputFile extends Construct {
   public constructor(scope: Construct, id: string, props: OutputFileProps) {
     const place = pathOf(scope, id);
     const { path, mode, content, place: start = 'output' } = givenProps(place, props, PROPS);
-    const faults = [
-      ...pathFaults(place, path),
-      ...placeFaults(place, start),
+    const problems = [
+      ...validatePath(place, path),
+      ...validatePlace(place, start),
       ...modeFaults(place, mode),
-      ...contentFaults(place, content),
+      ...validateContent(place, content),
     ];
-    if (faults.length > 0) raise(joinErrors(faults));
+    if (problems.length > 0) raise(joinErrors(problems));
     super(scope, id);
     this.path = path;
     this.place = start;
@@ -128,28 +128,28 @@ export class OutputFile extends Construct {
 const SHORTEST_MODE = 0o400;
 const LONGEST_MODE = 0o777;
 
-function pathFaults(place: string, path: unknown): KvorumError[] {
-  const fault = (message: string): KvorumError[] => [
+function validatePath(place: string, path: unknown): KvorumError[] {
+  const problem = (message: string): KvorumError[] => [
     fileError(CORE.filePath, place, { message, property: 'path', given: show(path) }),
   ];
-  if (typeof path !== 'string') return fault(`the path is ${typeName(path)}`);
-  if (path === '') return fault('the path is empty');
+  if (typeof path !== 'string') return problem(`the path is ${typeName(path)}`);
+  if (path === '') return problem('the path is empty');
   if (holdsPlaceholder(path)) {
     const message = 'the path holds a secret, and everyone can read paths';
     return [fileError(CORE.secretPlace, place, { message, property: 'path' })];
   }
-  if (!path.isWellFormed()) return fault('the path holds half of a surrogate pair, which no file system can store');
+  if (!path.isWellFormed()) return problem('the path holds half of a surrogate pair, which no file system can store');
   // eslint-disable-next-line no-control-regex -- control characters are searched for here
-  if (/[\u0000-\u001f\u007f\\]/.test(path)) return fault('the path holds a backslash or a control character');
-  if (path.startsWith('/')) return fault('the path is absolute');
-  if (/^[A-Za-z]:/.test(path)) return fault('the path starts with the letter of a drive, as on Windows');
+  if (/[\u0000-\u001f\u007f\\]/.test(path)) return problem('the path holds a backslash or a control character');
+  if (path.startsWith('/')) return problem('the path is absolute');
+  if (/^[A-Za-z]:/.test(path)) return problem('the path starts with the letter of a drive, as on Windows');
   if (path.split('/').some((part) => part === '' || part === '.' || part === '..')) {
-    return fault('the path has an empty, `.` or `..` part');
+    return problem('the path has an empty, `.` or `..` part');
   }
   return [];
 }
 
-function placeFaults(place: string, given: unknown): KvorumError[] {
+function validatePlace(place: string, given: unknown): KvorumError[] {
   if (given === 'output' || given === 'stack') return [];
   const details = {
     message: 'the place does not exist',
@@ -172,15 +172,15 @@ function modeFaults(place: string, mode: unknown): KvorumError[] {
   ];
 }
 
-function contentFaults(place: string, content: unknown): KvorumError[] {
+function validateContent(place: string, content: unknown): KvorumError[] {
   if (content instanceof FileContent || SecretValue.isSecretValue(content)) return [];
-  const fault = (message: string): KvorumError[] => [
+  const problem = (message: string): KvorumError[] => [
     fileError(CORE.fileContent, place, { message, property: 'content', given: typeName(content) }),
   ];
-  if (typeof content !== 'string') return fault('the content is neither a string nor a secret');
+  if (typeof content !== 'string') return problem('the content is neither a string nor a secret');
   return content.isWellFormed()
     ? []
-    : fault('the content contains half of a surrogate pair, which UTF-8 cannot encode');
+    : problem('the content contains half of a surrogate pair, which UTF-8 cannot encode');
 }
 
 function fileError(type: FindingType, place: string, details: FindingDetails): KvorumError {

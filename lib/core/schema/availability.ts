@@ -1,6 +1,6 @@
 import { CORE } from '../errors/codes';
-import type { ShapeFault } from '../errors/diagnostic';
-import type { AnyField, Availability } from './shape';
+import type { Diagnostic } from '../errors/diagnostic';
+import type { AnyField, Availability } from './schema';
 
 /** The release of a platform that an object is checked against. */
 export interface Target {
@@ -41,7 +41,7 @@ export function unavailable(
   target: Target,
   { since, until, settings, instead }: Availability,
   what: string,
-): ShapeFault {
+): Diagnostic {
   const rest = { given: target.name, ...(instead !== undefined && { fix: instead }) };
   if (since !== undefined && !target.isAtLeast(since)) {
     const message = `${what} is available from release ${since}`;

@@ -1,8 +1,8 @@
 import { propertyPath } from '../errors/format';
 import { onceFor } from '../once-for';
 import { holdsPlaceholder } from '../secrets/secret-value';
-import type { AnyField, AnyShape, FieldChange, ObjectShape, Shape } from './shape';
-import { json, openObject, optional } from './shape';
+import type { AnyField, AnySchema, FieldChange, ObjectSchema, Schema } from './schema';
+import { json, openObject, optional } from './schema';
 import { isPlain } from './type-guards';
 
 /** A field of an object whose change does more than change the object. */
@@ -24,7 +24,7 @@ export interface GuardedField {
  * @param otherwise The effect of a change of fields for which the table names none. Without it, they and those that change in place are left
  * out.
  */
-export function guardedFields(shape: ObjectShape, values: unknown, otherwise?: FieldChange): readonly GuardedField[] {
+export function guardedFields(shape: ObjectSchema, values: unknown, otherwise?: FieldChange): readonly GuardedField[] {
   return fieldsOf(shape, values, '', otherwise, otherwise !== undefined);
 }
 
@@ -34,14 +34,14 @@ export function guardedFields(shape: ObjectShape, values: unknown, otherwise?: F
  *
  * @param otherwise As for `guardedFields`.
  */
-export function guardedPaths(shape: ObjectShape, otherwise?: FieldChange): readonly string[] {
+export function guardedPaths(shape: ObjectSchema, otherwise?: FieldChange): readonly string[] {
   return [
     ...(otherwise === undefined ? [] : ['*']),
     ...pathsOf(shape, '', otherwise !== undefined, otherwise !== undefined),
   ];
 }
 
-function pathsOf({ fields }: ObjectShape, at: string, isAround: boolean, all: boolean): readonly string[] {
+function pathsOf({ fields }: ObjectSchema, at: string, isAround: boolean, all: boolean): readonly string[] {
   return Object.entries(fields).flatMap(([key, { change, shape }]) => {
     const path = propertyPath(at, key);
     const hasEffect = change === undefined ? isAround : all || change !== 'in place';
@@ -53,7 +53,7 @@ function pathsOf({ fields }: ObjectShape, at: string, isAround: boolean, all: bo
 }
 
 function fieldsOf(
-  shape: ObjectShape,
+  shape: ObjectSchema,
   values: unknown,
   at: string,
   around: FieldChange | undefined,
@@ -76,16 +76,16 @@ function fieldsOf(
 }
 
 /** Objects are compared field by field, and everything else as a whole. */
-function shapeOfJson(value: unknown): Shape<never> {
-  return (isPlain(value) ? openObject({}) : json()) as Shape<never>;
+function shapeOfJson(value: unknown): Schema<never> {
+  return (isPlain(value) ? openObject({}) : json()) as Schema<never>;
 }
 
 /** The fields of a table that are guarded, or have guarded ones inside. */
-const guardedEntries = onceFor((fields: ObjectShape['fields']): readonly (readonly [string, AnyField])[] =>
+const guardedEntries = onceFor((fields: ObjectSchema['fields']): readonly (readonly [string, AnyField])[] =>
   Object.entries(fields).filter(([, { change, shape }]) => change !== undefined || isGuarded(shape)),
 );
 
-function isGuarded(shape: AnyShape): boolean {
+function isGuarded(shape: AnySchema): boolean {
   if (shape.type === 'list') return isGuarded(shape.item);
   return shape.type === 'object' && guardedEntries(shape.fields).length > 0;
 }
@@ -107,7 +107,7 @@ function changeOf(
 }
 
 function valueOf(
-  shape: AnyShape,
+  shape: AnySchema,
   value: unknown,
   property: string,
   change: FieldChange | undefined,

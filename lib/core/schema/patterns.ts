@@ -1,7 +1,7 @@
-import type { StringShape } from './shape';
+import type { StringSchema } from './schema';
 
 /** A regular expression and its meaning in words, for `text()` in tables. */
-export interface TextPattern extends Omit<StringShape, 'type'> {
+export interface TextPattern extends Omit<StringSchema, 'type'> {
   readonly pattern: RegExp;
   readonly form: string;
 }

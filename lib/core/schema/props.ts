@@ -1,11 +1,11 @@
 import { CORE } from '../errors/codes';
-import type { ShapeFault } from '../errors/diagnostic';
+import type { Diagnostic } from '../errors/diagnostic';
 import { refuse } from '../errors/diagnostic';
 import { KvorumError, raise } from '../errors/error';
 import { typeName } from '../errors/format';
-import { ANY_TARGET, checkShape } from './check-shape';
-import type { AnyField, Field, Shape } from './shape';
-import { instance } from './shape';
+import { ANY_TARGET, checkSchema } from './check-schema';
+import type { AnyField, Field, Schema } from './schema';
+import { instance } from './schema';
 import { snapshot } from './snapshot';
 import { isPlain } from './type-guards';
 
@@ -16,9 +16,9 @@ import { isPlain } from './type-guards';
  * @throws KV1203 when they are not an object, or cannot be read. The value is not shown: it may be a secret in the
  * wrong place. KV12xx for what the table refuses.
  */
-export function givenProps<T extends object>(path: string, props: T | undefined, table?: Shape<Partial<T>>): T {
+export function givenProps<T extends object>(path: string, props: T | undefined, table?: Schema<Partial<T>>): T {
   const given = readProps(path, props ?? ({} as T));
-  if (table !== undefined) refuse(path, checkShape(table, given, '', ANY_TARGET));
+  if (table !== undefined) refuse(path, checkSchema(table, given, '', ANY_TARGET));
   return given;
 }
 
@@ -45,13 +45,13 @@ export function readProps<T extends object>(path: string, props: T): T {
  */
 export function checkedProps<T extends object>(
   path: string,
-  table: Shape<T>,
+  table: Schema<T>,
   props: T,
-  validate: (props: T) => readonly ShapeFault[] = () => [],
+  validate: (props: T) => readonly Diagnostic[] = () => [],
 ): T {
   const given = readProps(path, props);
-  const faults = checkShape(table, given, '', ANY_TARGET);
-  refuse(path, faults.length > 0 ? faults : validate(given));
+  const problems = checkSchema(table, given, '', ANY_TARGET);
+  refuse(path, problems.length > 0 ? problems : validate(given));
   return given;
 }
 

@@ -2,7 +2,7 @@ import { CORE } from '../errors/codes';
 import { KvorumError, raise } from '../errors/error';
 import { propertyPath, typeName } from '../errors/format';
 import { SecretValue } from '../secrets/secret-value';
-import { isPlain } from './check-shape';
+import { isPlain } from './check-schema';
 
 // etcd accepts requests of up to 1.5 MiB, and a field takes at least six bytes.
 const MOST_VALUES = 250_000;

@@ -1,8 +1,8 @@
 import { CORE } from '../errors/codes';
-import type { ShapeFault } from '../errors/diagnostic';
+import type { Diagnostic } from '../errors/diagnostic';
 import { onceFor } from '../once-for';
-import { isPlain } from '../schema/check-shape';
-import type { AnyShape, ObjectShape, SecretShape } from '../schema/shape';
+import { isPlain } from '../schema/check-schema';
+import type { AnySchema, ObjectSchema, SecretSchema } from '../schema/schema';
 import { withoutByteOrderMark } from '../values/saved-text';
 import { SecretValue } from './secret-value';
 
@@ -13,7 +13,7 @@ import { SecretValue } from './secret-value';
  * @param shape The table of the value.
  * @param value A value that fits the table.
  */
-export function wrapSecrets(shape: AnyShape, value: unknown): unknown {
+export function wrapSecrets(shape: AnySchema, value: unknown): unknown {
   return walk(shape, value, '', wrapped);
 }
 
@@ -24,17 +24,17 @@ export function wrapSecrets(shape: AnyShape, value: unknown): unknown {
  * @param value A value that fits the table.
  * @param at The path of the value.
  */
-export function literalSecretFaults(shape: AnyShape, value: unknown, at: string): readonly ShapeFault[] {
-  const faults: ShapeFault[] = [];
+export function validateLiteralSecret(shape: AnySchema, value: unknown, at: string): readonly Diagnostic[] {
+  const problems: Diagnostic[] = [];
   walk(shape, value, at, ({ check, tidy = withoutByteOrderMark }, given, siblings, property) => {
     const expected = typeof given === 'string' ? check?.(tidy(given), siblings) : undefined;
     if (expected !== undefined) {
       const details = { message: 'the secret does not have the required format', property, allowed: expected };
-      faults.push({ type: CORE.secretInvalid, details });
+      problems.push({ type: CORE.secretInvalid, details });
     }
     return given;
   });
-  return faults;
+  return problems;
 }
 
 /**
@@ -43,7 +43,7 @@ export function literalSecretFaults(shape: AnyShape, value: unknown, at: string)
  * @param shape The table of the value.
  * @param value The value, its secrets wrapped.
  */
-export function secretsOf(shape: AnyShape, value: unknown): readonly SecretValue[] {
+export function secretsOf(shape: AnySchema, value: unknown): readonly SecretValue[] {
   const found: SecretValue[] = [];
   walk(shape, value, '', (_secret, given) => {
     if (SecretValue.isSecretValue(given)) found.push(given);
@@ -53,7 +53,7 @@ export function secretsOf(shape: AnyShape, value: unknown): readonly SecretValue
 }
 
 /** The strings in the secret fields of a value. */
-export function literalSecrets(shape: AnyShape, value: unknown): readonly string[] {
+export function literalSecrets(shape: AnySchema, value: unknown): readonly string[] {
   const found: string[] = [];
   walk(shape, value, '', (_secret, given) => {
     if (typeof given === 'string') found.push(given);
@@ -69,20 +69,20 @@ export function literalSecrets(shape: AnyShape, value: unknown): readonly string
  * @param value The value, its secrets wrapped.
  * @param text Returns the replacement of a secret.
  */
-export function replaceSecrets(shape: AnyShape, value: unknown, text: (secret: SecretValue) => string): unknown {
+export function replaceSecrets(shape: AnySchema, value: unknown, text: (secret: SecretValue) => string): unknown {
   return walk(shape, value, '', (_secret, given) => (SecretValue.isSecretValue(given) ? text(given) : given));
 }
 
-function wrapped({ check, tidy = withoutByteOrderMark }: SecretShape, given: unknown, siblings: Siblings): unknown {
+function wrapped({ check, tidy = withoutByteOrderMark }: SecretSchema, given: unknown, siblings: Siblings): unknown {
   const secret = typeof given === 'string' ? SecretValue.unsafePlainText(given) : given;
   if (!SecretValue.isSecretValue(secret)) return secret;
   return secret._tidied(tidy).checked((value) => check?.(value, siblings));
 }
 
 type Siblings = Readonly<Record<string, unknown>>;
-type Visit = (secret: SecretShape, given: unknown, siblings: Siblings, at: string) => unknown;
+type Visit = (secret: SecretSchema, given: unknown, siblings: Siblings, at: string) => unknown;
 
-function walk(shape: AnyShape, value: unknown, at: string, visit: Visit, siblings: Siblings = {}): unknown {
+function walk(shape: AnySchema, value: unknown, at: string, visit: Visit, siblings: Siblings = {}): unknown {
   if (shape.type === 'secret') return visit(shape, value, siblings, at);
   if (shape.type === 'list' && Array.isArray(value)) {
     return value.map((item: unknown, i) => walk(shape.item, item, `${at}[${i}]`, visit, siblings));
@@ -100,11 +100,11 @@ function walk(shape: AnyShape, value: unknown, at: string, visit: Visit, sibling
 }
 
 /** The fields of a table that are secrets, or have some in their own tables. Most have none. */
-const secretFields = onceFor((fields: ObjectShape['fields']): readonly (readonly [string, AnyShape])[] =>
+const secretFields = onceFor((fields: ObjectSchema['fields']): readonly (readonly [string, AnySchema])[] =>
   Object.entries(fields).flatMap(([key, { shape }]) => (leadsToSecret(shape) ? [[key, shape] as const] : [])),
 );
 
-function leadsToSecret(shape: AnyShape): boolean {
+function leadsToSecret(shape: AnySchema): boolean {
   if (shape.type === 'list') return leadsToSecret(shape.item);
   return shape.type === 'secret' || (shape.type === 'object' && secretFields(shape.fields).length > 0);
 }

@@ -9,7 +9,7 @@ const BLOCK = /-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g;
  *
  * @param pem One or more PEM certificates.
  */
-export function certificateFault(pem: string): string | undefined {
+export function certificateProblem(pem: string): string | undefined {
   const blocks = pem.match(BLOCK);
   if (blocks === null) return 'it contains no PEM certificate';
   try {
@@ -24,7 +24,7 @@ export function certificateFault(pem: string): string | undefined {
  * Whether the first certificate of a text leads to a root in the same text. Go trusts any CA that it is given; haproxy
  * trusts only a whole chain.
  *
- * @param pem Certificates in which `certificateFault` finds nothing.
+ * @param pem Certificates in which `certificateProblem` finds nothing.
  */
 export function reachesRoot(pem: string): boolean {
   const all = (pem.match(BLOCK) ?? []).map((block) => new X509Certificate(block));
@@ -41,7 +41,7 @@ export function reachesRoot(pem: string): boolean {
 
 /** Whether a value is the text of certificates that everybody may read: it has no private key. */
 export function isCertificates(value: unknown): boolean {
-  return typeof value === 'string' && !value.includes('PRIVATE KEY') && certificateFault(tidyPem(value)) === undefined;
+  return typeof value === 'string' && !value.includes('PRIVATE KEY') && certificateProblem(tidyPem(value)) === undefined;
 }
 
 /** The certificates of a text, each by itself, without what stands around them. */

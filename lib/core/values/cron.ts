@@ -60,11 +60,11 @@ export class CronSchedule {
    * @throws KV1306 when it is not a schedule.
    */
   public static parse(text: string): CronSchedule {
-    const fault = CronSchedule.fault(text);
-    if (fault !== undefined) {
+    const problem = CronSchedule.fault(text);
+    if (problem !== undefined) {
       raise(
         new KvorumError(CORE.badCron, undefined, {
-          message: `the value is not a cron schedule: ${fault}`,
+          message: `the value is not a cron schedule: ${problem}`,
           given: show(text),
           allowed: 'for example 0 3 * * *',
         }),

@@ -3,26 +3,26 @@ import type * as IpAddr from 'ipaddr.js';
 import { CORE } from '../errors/codes';
 import { KvorumError, raise } from '../errors/error';
 import { show } from '../errors/format';
-import type { StringShape } from '../schema/shape';
+import type { StringSchema } from '../schema/schema';
 
 const OCTET = '(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)';
 const ADDRESS = `${OCTET}(\\.${OCTET}){3}`;
 const LENGTH = '(3[0-2]|[12]?\\d)';
 
 /** The form of an IPv4 address, for tables. */
-export const IPV4_FORM: Omit<StringShape, 'type'> = {
+export const IPV4_FORM: Omit<StringSchema, 'type'> = {
   pattern: new RegExp(`^${ADDRESS}$`),
   form: 'an IPv4 address, for example 10.0.0.10',
 };
 
 /** The form of an IPv4 network, for tables. Host bits are allowed. */
-export const NETWORK_FORM: Omit<StringShape, 'type'> = {
+export const NETWORK_FORM: Omit<StringSchema, 'type'> = {
   pattern: new RegExp(`^${ADDRESS}/${LENGTH}$`),
   form: 'an IPv4 network, for example 10.0.0.0/8',
 };
 
 /** The form of an IPv4 address or network, for tables. */
-export const ADDRESS_OR_NETWORK_FORM: Omit<StringShape, 'type'> = {
+export const ADDRESS_OR_NETWORK_FORM: Omit<StringSchema, 'type'> = {
   pattern: new RegExp(`^${ADDRESS}(/${LENGTH})?$`),
   form: 'an IPv4 address or network, for example 10.0.0.1 or 10.0.0.0/8',
 };

@@ -1,11 +1,11 @@
-import { acknowledgements, openFaults } from '../../audit/acknowledge';
+import { acknowledgements, validateOpen } from '../../audit/acknowledge';
 import { checkSource } from '../../audit/check';
 import type { AuditFinding, SourceFile } from '../../audit/finding';
 import { locatedFindings, sourceFile } from '../../audit/finding';
 import { kubernetesMinor } from '../../audit/kubernetes-version';
 import { lintPolicy } from '../../audit/lint';
 import { DeckhouseRelease } from '../release';
-import { deckhouseAuditFaults, deckhouseFileFaults } from './audit-faults';
+import { validateDeckhouseAudit, validateDeckhouseFile } from './validate-audit';
 
 /** The target of a check of a policy. */
 export interface DeckhouseAuditCheck {
@@ -36,11 +36,11 @@ export function checkForDeckhouse(content: Uint8Array, check: DeckhouseAuditChec
   const { refused, ignored, spec, source } = checked;
   const file: SourceFile = sourceFile(check.file, source);
   if (check.asServer) return locatedFindings(refused, file);
-  const ofFile = deckhouseFileFaults(checked);
+  const ofFile = validateDeckhouseFile(checked);
   const lints =
-    refused.length > 0 ? [] : [...lintPolicy(spec), ...deckhouseAuditFaults(spec, release, check.builtInRules)];
+    refused.length > 0 ? [] : [...lintPolicy(spec), ...validateDeckhouseAudit(spec, release, check.builtInRules)];
   // Faults that the hook refuses are not reported a second time as ignored.
   const said = new Set(ofFile.map(({ span }) => span));
-  const faults = [...refused, ...ofFile, ...ignored.filter(({ span }) => !said.has(span)), ...lints];
-  return locatedFindings(openFaults(faults, acknowledged), file);
+  const problems = [...refused, ...ofFile, ...ignored.filter(({ span }) => !said.has(span)), ...lints];
+  return locatedFindings(validateOpen(problems, acknowledged), file);
 }

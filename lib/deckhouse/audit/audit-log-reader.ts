@@ -2,10 +2,10 @@ import { ApiObject } from 'cdk8s';
 import type { Construct } from 'constructs';
 
 import { CORE } from '../../core/errors/codes';
-import { fault, refuse } from '../../core/errors/diagnostic';
-import { ANY_TARGET, checkShape } from '../../core/schema/check-shape';
+import { problem, refuse } from '../../core/errors/diagnostic';
+import { ANY_TARGET, checkSchema } from '../../core/schema/check-schema';
 import { SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
-import { list, object, optional, text } from '../../core/schema/shape';
+import { list, object, optional, text } from '../../core/schema/schema';
 import type { ApiserverSettings } from '../settings/control-plane-manager-apiserver';
 
 /** Where the module log-shipper sends the audit log of each master. At least one of the two is required. */
@@ -46,12 +46,12 @@ const API_SERVERS = {
  * @throws KV12xx for an invalid reader.
  */
 export function addAuditLogReader(scope: Construct, reader: AuditLogReader, log: ApiserverSettings['auditLog']): void {
-  refuse(scope, checkShape(READER, reader, 'audit.reader', ANY_TARGET));
+  refuse(scope, checkSchema(READER, reader, 'audit.reader', ANY_TARGET));
   const { loki, destinations = [] } = reader;
   const destinationRefs = [...new Set([...(loki === undefined ? [] : [NAME]), ...destinations])];
   if (destinationRefs.length === 0) {
     refuse(scope, [
-      fault(CORE.requiredField, 'audit.reader', 'the log would go nowhere', { fix: 'set loki or destinations' }),
+      problem(CORE.requiredField, 'audit.reader', 'the log would go nowhere', { fix: 'set loki or destinations' }),
     ]);
   }
   const add = (kind: string, spec: object): void =>

@@ -1,10 +1,10 @@
 import { AuditPolicy } from '../../audit/policy';
-import { auditPolicyFault } from '../../audit/policy-fault';
+import { auditPolicyProblem } from '../../audit/policy-problem';
 import { CORE } from '../../core/errors/codes';
 import { joinErrors, KvorumError, raise } from '../../core/errors/error';
 import { defineFinding } from '../../core/errors/finding-type';
 import { show } from '../../core/errors/format';
-import { isPlain } from '../../core/schema/check-shape';
+import { isPlain } from '../../core/schema/check-schema';
 import type { ControlPlaneManagerSettings } from '../settings/control-plane-manager';
 import type { ApiserverSettings } from '../settings/control-plane-manager-apiserver';
 import type { AuditLogReader } from './audit-log-reader';
@@ -83,8 +83,8 @@ export function auditOptions(path: string, given: AuditPolicy | AuditLogOptions)
     raise(new KvorumError(CORE.unknownField, path, details));
   }
   const { policy, builtInRules } = given as AuditLogOptions;
-  const fault = policy === undefined ? undefined : auditPolicyFault(path, 'audit.policy', policy);
-  if (fault !== undefined) raise(fault);
+  const problem = policy === undefined ? undefined : auditPolicyProblem(path, 'audit.policy', policy);
+  if (problem !== undefined) raise(problem);
   if (builtInRules !== undefined && typeof builtInRules !== 'boolean') {
     wrong('audit.builtInRules', builtInRules, 'true or false');
   }

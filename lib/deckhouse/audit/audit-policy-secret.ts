@@ -4,7 +4,7 @@ import { Construct } from 'constructs';
 import type { AuditFinding } from '../../audit/finding';
 import { lintPolicy } from '../../audit/lint';
 import { AuditPolicy } from '../../audit/policy';
-import { auditPolicyFault } from '../../audit/policy-fault';
+import { auditPolicyProblem } from '../../audit/policy-problem';
 import { pathOf } from '../../core/construct-path';
 import type { FindingDetails } from '../../core/errors/error';
 import { raise } from '../../core/errors/error';
@@ -14,7 +14,7 @@ import type { DeckhouseRelease } from '../release';
 import { targetOf } from '../release';
 import { AUDIT_SECRET } from '../rules/audit';
 import { watchTree } from '../rules/run';
-import { deckhouseAuditFaults } from './audit-faults';
+import { validateDeckhouseAudit } from './validate-audit';
 import { policyWasWritten, writtenForm } from './written-policy';
 
 /** Props of `AuditPolicySecret`. */
@@ -51,8 +51,8 @@ export class AuditPolicySecret extends Construct {
   public constructor(scope: Construct, id: string, props: AuditPolicySecretProps) {
     const path = pathOf(scope, id);
     const { policy, builtInRules = true, release: named } = givenProps(path, props);
-    const fault = auditPolicyFault(path, 'policy', policy);
-    if (fault !== undefined) raise(fault);
+    const problem = auditPolicyProblem(path, 'policy', policy);
+    if (problem !== undefined) raise(problem);
     const release = targetOf(scope, named);
     super(scope, id);
     this.policy = policy;
@@ -70,8 +70,8 @@ export class AuditPolicySecret extends Construct {
     Findings.of(this).addCheck(() => {
       // Tests run all checks on this one, for every release.
       if (policy === AuditPolicy.recommended()) return [];
-      const faults = [...lintPolicy(spec), ...deckhouseAuditFaults(spec, release, builtInRules)];
-      return policy._findingsOf(faults).map((f) => ({ type: f.type, scope: this, details: placed(f) }));
+      const problems = [...lintPolicy(spec), ...validateDeckhouseAudit(spec, release, builtInRules)];
+      return policy._findingsOf(problems).map((f) => ({ type: f.type, scope: this, details: placed(f) }));
     });
   }
 }

@@ -5,7 +5,7 @@ import { onceFor } from '../../core/once-for';
 import { fieldsAt } from '../../core/schema/fields-at';
 import type { GuardedField } from '../../core/schema/guarded-fields';
 import { guardedFields, guardedPaths } from '../../core/schema/guarded-fields';
-import type { ObjectShape } from '../../core/schema/shape';
+import type { ObjectSchema } from '../../core/schema/schema';
 import { isPlain } from '../../core/schema/type-guards';
 import { holdsPlaceholder } from '../../core/secrets/secret-value';
 import type { ClusterContext } from '../../roles/cluster-context';
@@ -16,7 +16,7 @@ import { machineZones } from '../dhctl/machine-zones';
 import { ALL_KINDS } from '../kinds';
 import { CLUSTER_CONFIGURATION } from '../kinds/dhctl/cluster-configuration';
 import type { FieldValues, KindTable } from '../kinds/kind';
-import { rootShape, secretShape } from '../kinds/kind';
+import { rootShape, secretSchema } from '../kinds/kind';
 import { MODULE_CONFIG } from '../kinds/module-config';
 import { ARBITER } from '../nodes/arbiter';
 import type { DeckhouseRelease } from '../release';
@@ -119,7 +119,7 @@ export function describeCluster(
 }
 
 const pathsOfKind = onceFor((table: KindTable) => guardedPaths(rootShape(table), table.change));
-const pathsOfModule = onceFor((shape: ObjectShape) => guardedPaths(shape));
+const pathsOfModule = onceFor((shape: ObjectSchema) => guardedPaths(shape));
 
 /**
  * The fields whose change the tables name, whether a cluster has them or not.
@@ -132,7 +132,7 @@ function trackedFields(kinds: readonly string[]): NonNullable<ClusterDescription
     [
       ...tables.map((table) => [table.kind, pathsOfKind(table)] as const),
       ...Object.keys(RAW_SETTINGS).map(
-        (name) => [`ModuleConfig/${name}`, pathsOfModule(secretShape(MODULE_CONFIG, name))] as const,
+        (name) => [`ModuleConfig/${name}`, pathsOfModule(secretSchema(MODULE_CONFIG, name))] as const,
       ),
       ['release', ['*']] as const,
       ['master', ['zone']] as const,

@@ -1,10 +1,10 @@
 import { CORE } from '../../core/errors/codes';
-import { fault, refuse } from '../../core/errors/diagnostic';
+import { problem, refuse } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
-import { ANY_TARGET, checkShape } from '../../core/schema/check-shape';
+import { ANY_TARGET, checkSchema } from '../../core/schema/check-schema';
 import { fieldsAt, itemsAt } from '../../core/schema/fields-at';
 import { givenProps, OBJECT, TEXT } from '../../core/schema/props';
-import { object, oneOf } from '../../core/schema/shape';
+import { object, oneOf } from '../../core/schema/schema';
 import { placeSecrets } from '../../core/schema/snapshot';
 import { isPlain } from '../../core/schema/type-guards';
 import type { ClusterContext } from '../../roles/cluster-context';
@@ -51,7 +51,7 @@ export class DhctlCloud implements IDhctlInfrastructure {
   public constructor(props: DhctlCloudProps) {
     this.props = givenProps('', props, PROPS);
     const { kind } = fieldsAt(this.props.configuration);
-    refuse('', checkShape(oneOf(CLOUD_KINDS), kind, 'configuration.kind', ANY_TARGET));
+    refuse('', checkSchema(oneOf(CLOUD_KINDS), kind, 'configuration.kind', ANY_TARGET));
   }
 
   /** No hosts: dhctl names the machines, and their addresses are only known afterwards. */
@@ -101,7 +101,7 @@ function checkMembers(context: ClusterContext, configuration: CloudConfiguration
   const at = 'infrastructure.configuration';
   const { replicas = context.masters } = fieldsAt(configuration, 'masterNodeGroup');
   const hasArbiter = itemsAt(configuration, 'nodeGroups').some(isArbiter);
-  const otherCount = fault(
+  const otherCount = problem(
     CORE.notInSet,
     `${at}.masterNodeGroup.replicas`,
     'the cluster has another number of masters',
@@ -111,7 +111,7 @@ function checkMembers(context: ClusterContext, configuration: CloudConfiguration
       fix: 'remove it, and set only `replicas` of the cluster',
     },
   );
-  const otherArbiter = fault(
+  const otherArbiter = problem(
     DECKHOUSE.arbiterMachine,
     `${at}.nodeGroups`,
     hasArbiter ? 'there is a group named arbiter, but the cluster has no arbiter' : 'the arbiter has no machine',

@@ -2,18 +2,18 @@ import { Construct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import { joinErrors, KvorumError, raise } from '../../core/errors/error';
 import { show } from '../../core/errors/format';
 import { hasMark } from '../../core/mark';
-import { isPlain, isUnresolved } from '../../core/schema/check-shape';
+import { isPlain, isUnresolved } from '../../core/schema/check-schema';
 import type { GuardedField } from '../../core/schema/guarded-fields';
 import { guardedFields } from '../../core/schema/guarded-fields';
 import { givenProps } from '../../core/schema/props';
-import type { AnyShape } from '../../core/schema/shape';
+import type { AnySchema } from '../../core/schema/schema';
 import { wrapSecrets } from '../../core/secrets/secret-fields';
 import type { FieldValues, KindTable } from '../kinds/kind';
-import { apiVersionOf, fieldFaults, rootShape } from '../kinds/kind';
+import { apiVersionOf, validateField, rootShape } from '../kinds/kind';
 import type { DeckhouseRelease } from '../release';
 import { targetOf } from '../release';
 import { newObjectErrors } from '../resources/new-object';
@@ -102,21 +102,21 @@ export abstract class DhctlDocument extends Construct {
    *
    * @internal
    */
-  public _check(document: FieldValues): readonly ShapeFault[] {
+  public _check(document: FieldValues): readonly Diagnostic[] {
     const { apiVersion: _apiVersion, kind: _kind, ...body } = document;
-    return fieldFaults(this.table, body, '', this.release);
+    return validateField(this.table, body, '', this.release);
   }
 }
 
 /** A copy in the order of the table, with late values in place and without what counts as absent. */
-function tidied(shape: AnyShape, value: unknown): unknown {
+function tidied(shape: AnySchema, value: unknown): unknown {
   if (isUnresolved(value)) return tidied(shape, lateValue(value));
   if (Array.isArray(value)) {
     return value.map((item: unknown) => tidied(shape.type === 'list' ? shape.item : { type: 'json' }, item));
   }
   if (!isPlain(value)) return value;
   const fields = shape.type === 'object' ? shape.fields : {};
-  const inner: AnyShape = shape.type === 'map' ? shape.value : { type: 'json' };
+  const inner: AnySchema = shape.type === 'map' ? shape.value : { type: 'json' };
   const keys = shape.type === 'object' ? Object.keys(fields) : Object.keys(value).sort();
   const known = [...keys, ...Object.keys(value).filter((key) => !keys.includes(key))];
   return Object.fromEntries(

@@ -1,12 +1,12 @@
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault, refuse } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem, refuse } from '../../core/errors/diagnostic';
 import { KvorumError, raise } from '../../core/errors/error';
 import { propertyPath, show } from '../../core/errors/format';
-import { isPlain } from '../../core/schema/check-shape';
+import { isPlain } from '../../core/schema/check-schema';
 import { withoutAbsent } from '../../core/schema/fields-at';
 import { givenProps } from '../../core/schema/props';
-import type { ObjectShape } from '../../core/schema/shape';
+import type { ObjectSchema } from '../../core/schema/schema';
 import { placeSecrets } from '../../core/schema/snapshot';
 import type { SecretValue } from '../../core/secrets/secret-value';
 import type { ClusterContext } from '../../roles/cluster-context';
@@ -204,14 +204,14 @@ export class DhctlYandexCloud implements IDhctlInfrastructure {
   }
 }
 
-const MACHINE = (YANDEX_MASTER_INSTANCE_CLASS as ObjectShape).fields;
+const MACHINE = (YANDEX_MASTER_INSTANCE_CLASS as ObjectSchema).fields;
 
 /** In plain JavaScript masters and arbiter may have properties that are those of their machines. */
-function unknownFields(given: unknown, name: string): readonly ShapeFault[] {
+function unknownFields(given: unknown, name: string): readonly Diagnostic[] {
   if (!isPlain(given)) return [];
   const { instanceClass: _instanceClass, zones: _zones, ...unknown } = given;
   return Object.keys(unknown).map((key) =>
-    fault(CORE.unknownField, propertyPath(`infrastructure.${name}`, key), `the field ${show(key)} is unknown`, {
+    problem(CORE.unknownField, propertyPath(`infrastructure.${name}`, key), `the field ${show(key)} is unknown`, {
       allowed: 'instanceClass, zones',
       ...(Object.hasOwn(MACHINE, key) ? { fix: 'move it into instanceClass' } : {}),
     }),

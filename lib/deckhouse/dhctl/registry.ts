@@ -1,4 +1,4 @@
-import { isPlain } from '../../core/schema/check-shape';
+import { isPlain } from '../../core/schema/check-schema';
 import { decodeBase64 } from '../nodes/private-key';
 
 const PUBLIC_REGISTRY = 'registry.deckhouse.io';
@@ -15,7 +15,7 @@ export function registryHost(imagesRepo: unknown): string {
  * @param value The credentials.
  * @param host The host of the images.
  */
-export function dockerConfigFault(value: string, host: string): string | undefined {
+export function dockerConfigProblem(value: string, host: string): string | undefined {
   const form = "Docker's config.json, encoded in base64";
   const decoded = decodeBase64(value.trim());
   if (decoded === undefined) return form;

@@ -1,4 +1,4 @@
-import { isPlain, isUnresolved } from '../../core/schema/check-shape';
+import { isPlain, isUnresolved } from '../../core/schema/check-schema';
 import { holdsPlaceholder, SecretValue } from '../../core/secrets/secret-value';
 import type { FieldValues } from '../kinds/kind';
 

@@ -1,13 +1,13 @@
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { isUnresolved } from '../../core/schema/check-shape';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { isUnresolved } from '../../core/schema/check-schema';
 import { LABEL_PATTERN } from '../../core/schema/patterns';
-import { exactlyOneOf, flag, list, map, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { exactlyOneOf, flag, list, map, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { LABEL_KEY_FORM } from '../../core/values/labels';
 import type { FieldValues, PlatformKind } from './kind';
 import { OBJECT_NAME } from './kind';
 import type { LabelSelector } from './node-group-instances';
-import { MATCH_EXPRESSIONS, SELECTOR_VALUE, valuesFault } from './node-group-instances';
+import { MATCH_EXPRESSIONS, SELECTOR_VALUE, valuesProblem } from './node-group-instances';
 
 /** A user, group or service account that gets permissions. */
 export interface AuthorizationSubject {
@@ -153,26 +153,26 @@ export const CLUSTER_AUTHORIZATION_RULE: PlatformKind = {
   apiVersions: [{ since: '1.66', apiVersion: 'deckhouse.io/v1' }],
   fields: { spec: required(CLUSTER_AUTHORIZATION_RULE_SPEC) },
   name: OBJECT_NAME,
-  validate: ruleFaults,
+  validate: validateRule,
 };
 
-function ruleFaults(body: FieldValues): readonly ShapeFault[] {
+function validateRule(body: FieldValues): readonly Diagnostic[] {
   if (isUnresolved(body.spec)) return [];
   const { subjects, namespaceSelector } = body.spec as ClusterAuthorizationRuleSpec;
   return [
-    ...(isUnresolved(subjects) ? [] : subjects.flatMap(subjectFaults)),
-    ...(isUnresolved(namespaceSelector) ? [] : namespaceFaults(namespaceSelector ?? {})),
+    ...(isUnresolved(subjects) ? [] : subjects.flatMap(validateSubject)),
+    ...(isUnresolved(namespaceSelector) ? [] : validateNamespace(namespaceSelector ?? {})),
   ];
 }
 
-function subjectFaults({ kind, namespace }: AuthorizationSubject, i: number): readonly ShapeFault[] {
+function validateSubject({ kind, namespace }: AuthorizationSubject, i: number): readonly Diagnostic[] {
   if (kind !== 'ServiceAccount' || (namespace !== undefined && namespace !== null)) return [];
   const property = `spec.subjects[${i}].namespace`;
   const details = { message: 'the namespace of the ServiceAccount is missing', property, fix: 'add namespace' };
   return [{ type: CORE.requiredField, details }];
 }
 
-function namespaceFaults({ labelSelector, matchAny }: AuthorizedNamespaces): readonly ShapeFault[] {
+function validateNamespace({ labelSelector, matchAny }: AuthorizedNamespaces): readonly Diagnostic[] {
   const at = 'spec.namespaceSelector';
   if (matchAny === false) {
     const details = {
@@ -190,8 +190,8 @@ function namespaceFaults({ labelSelector, matchAny }: AuthorizedNamespaces): rea
     return [{ type: CORE.noneOfChoice, details }];
   }
   return (isUnresolved(matchExpressions) ? [] : matchExpressions).flatMap((condition, i) => {
-    const fault = valuesFault(condition);
+    const problem = valuesProblem(condition);
     const property = `${at}.labelSelector.matchExpressions[${i}].values`;
-    return fault === undefined ? [] : [{ type: CORE.requiredField, details: { ...fault, property } }];
+    return problem === undefined ? [] : [{ type: CORE.requiredField, details: { ...problem, property } }];
   });
 }

@@ -1,4 +1,4 @@
-import { list, object, oneOf, required, text } from '../../core/schema/shape';
+import { list, object, oneOf, required, text } from '../../core/schema/schema';
 import type { PlatformKind } from './kind';
 import { OBJECT_NAME } from './kind';
 

@@ -1,5 +1,5 @@
-import { isUnresolved } from '../../core/schema/check-shape';
-import { flag, integer, list, map, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { isUnresolved } from '../../core/schema/check-schema';
+import { flag, integer, list, map, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { NETWORK_FORM } from '../../core/values/ip';
 import { LABEL_KEY_FORM } from '../../core/values/labels';
 import { INGRESS_CLASS } from '../settings/patterns';
@@ -14,7 +14,7 @@ import type {
   IngressProxyHostPort,
   IngressProxyLoadBalancer,
 } from './ingress-nginx-inlets';
-import { inletFaults, INLETS } from './ingress-nginx-inlets';
+import { validateInlet, INLETS } from './ingress-nginx-inlets';
 import type {
   IngressCustomErrors,
   IngressDefaultCertificate,
@@ -311,5 +311,5 @@ export const INGRESS_NGINX_CONTROLLER: PlatformKind = {
   fields: { spec: required(INGRESS_NGINX_CONTROLLER_SPEC) },
   name: OBJECT_NAME,
   validate: ({ spec }, _name, release) =>
-    isUnresolved(spec) ? [] : inletFaults(spec as IngressNginxControllerSpec, release),
+    isUnresolved(spec) ? [] : validateInlet(spec as IngressNginxControllerSpec, release),
 };

@@ -1,7 +1,7 @@
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { isUnresolved } from '../../core/schema/check-shape';
-import { flag, integer, list, map, object, optional, text } from '../../core/schema/shape';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { isUnresolved } from '../../core/schema/check-schema';
+import { flag, integer, list, map, object, optional, text } from '../../core/schema/schema';
 import { NETWORK_FORM } from '../../core/values/ip';
 import { LABEL_KEY_FORM } from '../../core/values/labels';
 import type { DeckhouseRelease } from '../release';
@@ -171,11 +171,11 @@ interface ByInlet {
 }
 
 /** Settings that do not fit the inlet of a controller. */
-export function inletFaults(spec: ByInlet, release: DeckhouseRelease): readonly ShapeFault[] {
+export function validateInlet(spec: ByInlet, release: DeckhouseRelease): readonly Diagnostic[] {
   const { inlet, controllerVersion, enableHTTP3, enableIstioSidecar, nginxProfilingEnabled } = spec;
-  const faults: ShapeFault[] = [];
+  const problems: Diagnostic[] = [];
   const refuse = (property: string, message: string, fix: string): void =>
-    void faults.push({ type: CORE.severalOfChoice, details: { message, property: `spec.${property}`, fix } });
+    void problems.push({ type: CORE.severalOfChoice, details: { message, property: `spec.${property}`, fix } });
   if (enableHTTP3 === true && inlet.endsWith('WithProxyProtocol')) {
     refuse('enableHTTP3', `HTTP/3 does not work with the inlet ${inlet}`, 'remove enableHTTP3, or change the inlet');
   }
@@ -187,13 +187,13 @@ export function inletFaults(spec: ByInlet, release: DeckhouseRelease): readonly 
   if (needsVersion && controllerVersion !== '1.10') {
     const message = `${enableHTTP3 === true ? 'HTTP/3' : 'profiling'} needs the controller 1.10 by name`;
     const details = { message, property: 'spec.controllerVersion', fix: "write controllerVersion: '1.10'" };
-    faults.push({ type: CORE.requiredField, details });
+    problems.push({ type: CORE.requiredField, details });
   }
-  return [...faults, ...Object.entries(HOST_PORTS).flatMap(([owner, key]) => portFaults(spec, key, owner === inlet))];
+  return [...problems, ...Object.entries(HOST_PORTS).flatMap(([owner, key]) => validatePort(spec, key, owner === inlet))];
 }
 
 /** Faults of the ports of an inlet. Options of an inlet that is not used need a port, too. */
-function portFaults(spec: ByInlet, key: HostPortField, isNeeded: boolean): readonly ShapeFault[] {
+function validatePort(spec: ByInlet, key: HostPortField, isNeeded: boolean): readonly Diagnostic[] {
   const ports = spec[key] ?? undefined;
   if (isUnresolved(ports) || (ports === undefined && !isNeeded)) return [];
   const { httpPort, httpsPort } = ports ?? {};

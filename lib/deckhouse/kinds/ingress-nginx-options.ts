@@ -1,6 +1,6 @@
 import { KUBERNETES_SUBDOMAIN_PATTERN, LABEL_PATTERN } from '../../core/schema/patterns';
-import type { Shape } from '../../core/schema/shape';
-import { flag, integer, list, object, oneOf, optional, required, secret, text } from '../../core/schema/shape';
+import type { Schema } from '../../core/schema/schema';
+import { flag, integer, list, object, oneOf, optional, required, secret, text } from '../../core/schema/schema';
 import type { SecretValue } from '../../core/secrets/secret-value';
 
 /** Options of HSTS: browsers remember to reach a site only through https. */
@@ -191,7 +191,7 @@ const EDITIONS = [
   'GeoLite2-Country',
   'GeoLite2-City',
 ];
-const bounds = (min: string, max: string): Shape<IngressRequestBounds> =>
+const bounds = (min: string, max: string): Schema<IngressRequestBounds> =>
   object<IngressRequestBounds>({
     max: optional(text(), { platformDefault: max }),
     min: optional(text(), { platformDefault: min }),

@@ -1,9 +1,9 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
 import { onceFor } from '../../core/once-for';
-import { checkShape, isError } from '../../core/schema/check-shape';
+import { checkSchema, isError } from '../../core/schema/check-schema';
 import { KUBERNETES_SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
-import type { AnyField, FieldChange, ObjectShape, StringShape } from '../../core/schema/shape';
+import type { AnyField, FieldChange, ObjectSchema, StringSchema } from '../../core/schema/schema';
 import { DECKHOUSE } from '../codes';
 import type { DeckhouseRelease } from '../release';
 
@@ -35,24 +35,24 @@ export interface KindTable {
    *
    * @default - `fields` know all of them
    */
-  readonly secrets?: (name: string) => ObjectShape | undefined;
+  readonly secrets?: (name: string) => ObjectSchema | undefined;
   /**
    * Faults between fields that belong to the form of the kind and are not a separate rule.
    * Only called with fields that fit the table.
    *
    * @default - nothing
    */
-  readonly validate?: (body: FieldValues, name: string, release: DeckhouseRelease) => readonly ShapeFault[];
+  readonly validate?: (body: FieldValues, name: string, release: DeckhouseRelease) => readonly Diagnostic[];
 }
 
 /** A kind of objects of the cluster. */
 export interface PlatformKind extends KindTable {
   /** The form of metadata.name. */
-  readonly name: StringShape;
+  readonly name: StringSchema;
 }
 
 /** The usual form of names of cluster-scoped objects. */
-export const OBJECT_NAME: StringShape = {
+export const OBJECT_NAME: StringSchema = {
   type: 'string',
   ...KUBERNETES_SUBDOMAIN_PATTERN,
   form: 'lower-case letters, digits, hyphens and dots, starting and ending with a letter or digit',
@@ -65,37 +65,37 @@ export function apiVersionOf(table: KindTable, release: DeckhouseRelease): strin
 }
 
 /** The table of the fields other than apiVersion, kind and metadata. */
-export const rootShape = onceFor(({ fields, isOpen = false }: KindTable): ObjectShape => ({
+export const rootShape = onceFor(({ fields, isOpen = false }: KindTable): ObjectSchema => ({
   type: 'object',
   fields,
   isOpen,
 }));
 
 /** The table by which the secrets of an object are found. */
-export function secretShape(table: KindTable, name: string): ObjectShape {
+export function secretSchema(table: KindTable, name: string): ObjectSchema {
   return table.secrets?.(name) ?? rootShape(table);
 }
 
 /** The faults of an object whose kind or API version differs from that of its class. */
-export function identityFaults(table: KindTable, given: FieldValues, release: DeckhouseRelease): readonly ShapeFault[] {
-  const faults: ShapeFault[] = [];
+export function validateIdentity(table: KindTable, given: FieldValues, release: DeckhouseRelease): readonly Diagnostic[] {
+  const problems: Diagnostic[] = [];
   const compare = (key: 'apiVersion' | 'kind', allowed: string): void => {
     if (given[key] === undefined || given[key] === allowed) return;
     const details = { message: `${key} does not match the kind`, property: key, given: show(given[key]), allowed };
-    faults.push({ type: DECKHOUSE.apiVersion, details });
+    problems.push({ type: DECKHOUSE.apiVersion, details });
   };
   compare('apiVersion', apiVersionOf(table, release));
   compare('kind', table.kind);
-  return faults;
+  return problems;
 }
 
 /** The faults of the fields of an object, checked against the table of its kind. */
-export function fieldFaults(
+export function validateField(
   table: KindTable,
   body: FieldValues,
   name: string,
   release: DeckhouseRelease,
-): readonly ShapeFault[] {
-  const faults = checkShape(rootShape(table), body, '', release);
-  return faults.some(isError) ? faults : [...faults, ...(table.validate?.(body, name, release) ?? [])];
+): readonly Diagnostic[] {
+  const problems = checkSchema(rootShape(table), body, '', release);
+  return problems.some(isError) ? problems : [...problems, ...(table.validate?.(body, name, release) ?? [])];
 }

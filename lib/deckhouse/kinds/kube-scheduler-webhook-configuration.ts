@@ -1,5 +1,5 @@
 import { ANY_LABEL_PATTERN } from '../../core/schema/patterns';
-import { integer, list, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { integer, list, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import type { PlatformKind } from './kind';
 import { OBJECT_NAME } from './kind';
 

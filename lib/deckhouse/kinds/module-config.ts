@@ -1,10 +1,10 @@
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { isUnresolved } from '../../core/schema/check-shape';
-import type { ObjectShape } from '../../core/schema/shape';
-import { flag, integer, jsonObject, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { isUnresolved } from '../../core/schema/check-schema';
+import type { ObjectSchema } from '../../core/schema/schema';
+import { flag, integer, jsonObject, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import type { DeckhouseRelease } from '../release';
-import { RAW_SETTINGS, rawSettingsFaults, typedModule } from '../settings/raw';
+import { RAW_SETTINGS, validateRawSettings, typedModule } from '../settings/raw';
 import type { FieldValues, PlatformKind } from './kind';
 import { OBJECT_NAME } from './kind';
 
@@ -61,9 +61,9 @@ export const MODULE_CONFIG_SPEC = object<ModuleConfigSpec>({
 });
 
 /** The tables of ModuleConfigs whose settings are known, by the name of the module. */
-const WITH_SECRETS: ReadonlyMap<string, ObjectShape> = new Map(
+const WITH_SECRETS: ReadonlyMap<string, ObjectSchema> = new Map(
   Object.entries(RAW_SETTINGS).map(([name, settings]) => {
-    const spec: ObjectShape = { type: 'object', fields: { settings: { shape: settings, required: false } } };
+    const spec: ObjectSchema = { type: 'object', fields: { settings: { shape: settings, required: false } } };
     return [name, { type: 'object', fields: { spec: { shape: spec, required: true } } }];
   }),
 );
@@ -74,11 +74,11 @@ export const MODULE_CONFIG: PlatformKind = {
   apiVersions: [{ since: '1.66', apiVersion: 'deckhouse.io/v1alpha1' }],
   fields: { spec: required(MODULE_CONFIG_SPEC) },
   name: OBJECT_NAME,
-  validate: settingsFaults,
+  validate: validateSettings,
   secrets: (name) => WITH_SECRETS.get(name),
 };
 
-function settingsFaults(body: FieldValues, name: string, release: DeckhouseRelease): readonly ShapeFault[] {
+function validateSettings(body: FieldValues, name: string, release: DeckhouseRelease): readonly Diagnostic[] {
   const { version, settings } = body.spec as ModuleConfigSpec;
   // Late values are checked again once they are known.
   if (isUnresolved(body.spec) || isUnresolved(version) || isUnresolved(settings)) return [];
@@ -94,5 +94,5 @@ function settingsFaults(body: FieldValues, name: string, release: DeckhouseRelea
   const module = typedModule(name);
   // Without settings the platform ignores the version.
   if (module === undefined || empty || version === undefined || version === null) return [];
-  return rawSettingsFaults(module, version, settings, release);
+  return validateRawSettings(module, version, settings, release);
 }

@@ -1,6 +1,6 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { checkShape, isUnresolved } from '../../core/schema/check-shape';
-import { integer, list, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { checkSchema, isUnresolved } from '../../core/schema/check-schema';
+import { integer, list, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import type { DeckhouseRelease } from '../release';
 import type { FieldValues, PlatformKind } from './kind';
 import { OBJECT_NAME } from './kind';
@@ -49,7 +49,7 @@ export const NODE_GROUP_CONFIGURATION: PlatformKind = {
   validate: unknownBundles,
 };
 
-function unknownBundles(body: FieldValues, _name: string, release: DeckhouseRelease): readonly ShapeFault[] {
+function unknownBundles(body: FieldValues, _name: string, release: DeckhouseRelease): readonly Diagnostic[] {
   if (!release.isAtLeast('1.67') || isUnresolved(body.spec)) return [];
-  return checkShape(BUNDLES, (body.spec as NodeGroupConfigurationSpec).bundles, 'spec.bundles', release);
+  return checkSchema(BUNDLES, (body.spec as NodeGroupConfigurationSpec).bundles, 'spec.bundles', release);
 }

@@ -1,4 +1,4 @@
-import { integer, list, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { integer, list, object, oneOf, optional, required, text } from '../../core/schema/schema';
 
 /** Time slicing of a GPU. */
 export interface GpuTimeSlicing {

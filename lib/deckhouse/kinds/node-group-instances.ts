@@ -1,5 +1,5 @@
-import type { FieldsOf } from '../../core/schema/shape';
-import { either, flag, integer, list, map, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import type { FieldsOf } from '../../core/schema/schema';
+import { either, flag, integer, list, map, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { LABEL_KEY_FORM, LABEL_VALUE_FORM } from '../../core/values/labels';
 
 /** One condition on labels. */
@@ -223,7 +223,7 @@ export const MATCH_EXPRESSIONS = list(
 );
 
 /** The fault in the values of a condition, with the change to make; undefined when they fit its operator. */
-export function valuesFault({
+export function valuesProblem({
   operator,
   values,
 }: LabelSelectorRequirement): { readonly message: string; readonly fix: string } | undefined {

@@ -1,4 +1,4 @@
-import { either, flag, integer, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { either, flag, integer, object, oneOf, optional, required, text } from '../../core/schema/schema';
 
 /** Options of a container runtime that Deckhouse installs. */
 export interface ContainerdOptions {

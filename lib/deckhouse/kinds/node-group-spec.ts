@@ -1,5 +1,5 @@
-import type { FieldsOf } from '../../core/schema/shape';
-import { either, flag, integer, list, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import type { FieldsOf } from '../../core/schema/schema';
+import { either, flag, integer, list, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import type { NodeGroupGpu } from './node-group-gpu';
 import { GPU } from './node-group-gpu';
 import type { NodeGroupCloudInstances, NodeGroupStaticInstances, NodeTemplate } from './node-group-instances';

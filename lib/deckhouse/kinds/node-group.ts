@@ -1,5 +1,5 @@
 import { ANY_LABEL_PATTERN } from '../../core/schema/patterns';
-import { required } from '../../core/schema/shape';
+import { required } from '../../core/schema/schema';
 import type { PlatformKind } from './kind';
 import { NODE_GROUP_SPEC } from './node-group-spec';
 

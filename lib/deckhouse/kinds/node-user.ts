@@ -1,7 +1,7 @@
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { isUnresolved } from '../../core/schema/check-shape';
-import { exactlyOneOf, flag, integer, list, object, optional, required, secret, text } from '../../core/schema/shape';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { isUnresolved } from '../../core/schema/check-schema';
+import { exactlyOneOf, flag, integer, list, object, optional, required, secret, text } from '../../core/schema/schema';
 import type { SecretValue } from '../../core/secrets/secret-value';
 import { isAuthorizedKey } from '../nodes/public-key';
 import type { DeckhouseRelease } from '../release';
@@ -63,7 +63,7 @@ export const NODE_USER_SPEC = object<NodeUserSpec>(
     uid: required(integer({ min: 1001 })),
     sshPublicKey: optional(text({ minLength: 1 })),
     sshPublicKeys: optional(list(text({ minLength: 1 }), { minItems: 1, unique: true })),
-    passwordHash: optional(secret(shadowHashFault)),
+    passwordHash: optional(secret(shadowHashProblem)),
     isSudoer: optional(flag(), { platformDefault: 'false' }),
     extraGroups: optional(list(text({ minLength: 1 }), { unique: true })),
     nodeGroups: optional(list(text({ minLength: 1 }), { unique: true })),
@@ -77,17 +77,17 @@ export const NODE_USER: PlatformKind = {
   apiVersions: [{ since: '1.66', apiVersion: 'deckhouse.io/v1' }],
   fields: { spec: required(NODE_USER_SPEC) },
   name: OBJECT_NAME,
-  validate: loginFaults,
+  validate: validateLogin,
 };
 
-function loginFaults(body: FieldValues, _name: string, release: DeckhouseRelease): readonly ShapeFault[] {
+function validateLogin(body: FieldValues, _name: string, release: DeckhouseRelease): readonly Diagnostic[] {
   if (isUnresolved(body.spec)) return [];
   const { sshPublicKey, sshPublicKeys = [], passwordHash } = body.spec as NodeUserSpec;
   const keys: (readonly [string, unknown])[] = isUnresolved(sshPublicKeys)
     ? []
     : sshPublicKeys.map((key, i) => [`spec.sshPublicKeys[${i}]`, key] as const);
   if (sshPublicKey !== undefined && sshPublicKey !== null) keys.push(['spec.sshPublicKey', sshPublicKey]);
-  const faults: ShapeFault[] = keys
+  const problems: Diagnostic[] = keys
     .filter(([, key]) => typeof key === 'string' && !isAuthorizedKey(key))
     .map(([property, key]) => {
       const isPrivate = String(key).includes('PRIVATE KEY');
@@ -99,14 +99,14 @@ function loginFaults(body: FieldValues, _name: string, release: DeckhouseRelease
     });
   if (!release.isAtLeast('1.71') && (passwordHash === undefined || passwordHash === null)) {
     const message = 'the field passwordHash is missing, which is required before 1.71';
-    faults.push({
+    problems.push({
       type: CORE.requiredField,
       details: { message, property: 'spec.passwordHash', fix: 'add passwordHash' },
     });
   }
-  return faults;
+  return problems;
 }
 
-function shadowHashFault(value: string): string | undefined {
+function shadowHashProblem(value: string): string | undefined {
   return /^\$[0-9a-z]+\$[!-9;-~]+$/.test(value) ? undefined : 'a hash as in /etc/shadow, made by openssl passwd -6';
 }

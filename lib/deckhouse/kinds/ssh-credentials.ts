@@ -1,10 +1,10 @@
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { isUnresolved } from '../../core/schema/check-shape';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { isUnresolved } from '../../core/schema/check-schema';
 import { USER_NAME_PATTERN } from '../../core/schema/patterns';
-import { integer, object, optional, required, secret, text } from '../../core/schema/shape';
+import { integer, object, optional, required, secret, text } from '../../core/schema/schema';
 import type { SecretValue } from '../../core/secrets/secret-value';
-import { decodeBase64, encodedPrivateKeyFault, tidyEncodedPrivateKey } from '../nodes/private-key';
+import { decodeBase64, encodedPrivateKeyProblem, tidyEncodedPrivateKey } from '../nodes/private-key';
 import type { DeckhouseRelease } from '../release';
 import type { FieldValues, PlatformKind } from './kind';
 import { OBJECT_NAME } from './kind';
@@ -58,12 +58,12 @@ export interface SSHCredentialsSpec {
 /** The table of the fields of SSHCredentials. */
 export const SSH_CREDENTIALS_SPEC = object<SSHCredentialsSpec>({
   user: required(text(USER_NAME_PATTERN)),
-  privateSSHKey: optional(secret(encodedPrivateKeyFault, tidyEncodedPrivateKey)),
-  sudoPassword: optional(secret(plainPasswordFault), {
+  privateSSHKey: optional(secret(encodedPrivateKeyProblem, tidyEncodedPrivateKey)),
+  sudoPassword: optional(secret(plainPasswordProblem), {
     until: '1.71',
     instead: 'use sudoPasswordEncoded, the password in base64',
   }),
-  sudoPasswordEncoded: optional(secret(encodedPasswordFault), {
+  sudoPasswordEncoded: optional(secret(encodedPasswordProblem), {
     since: '1.71',
     instead: 'use sudoPassword, the password in plain text',
   }),
@@ -83,7 +83,7 @@ export const SSH_CREDENTIALS: PlatformKind = {
   validate: missingCredential,
 };
 
-function missingCredential(body: FieldValues, _name: string, release: DeckhouseRelease): readonly ShapeFault[] {
+function missingCredential(body: FieldValues, _name: string, release: DeckhouseRelease): readonly Diagnostic[] {
   if (isUnresolved(body.spec)) return [];
   const { privateSSHKey, sudoPasswordEncoded } = body.spec as SSHCredentialsSpec;
   const given = (value: unknown): boolean => value !== undefined && value !== null;
@@ -100,16 +100,16 @@ function missingCredential(body: FieldValues, _name: string, release: DeckhouseR
   return [{ type: CORE.requiredField, details }];
 }
 
-function plainPasswordFault(value: string): string | undefined {
+function plainPasswordProblem(value: string): string | undefined {
   if (value.trim() === '<omitted>') return 'the password itself: users without permission see <omitted> instead';
   return /[\r\n\0]/.test(value) ? 'a password on one line' : undefined;
 }
 
-function encodedPasswordFault(value: string): string | undefined {
-  if (value.trim() === '<omitted>') return plainPasswordFault(value);
+function encodedPasswordProblem(value: string): string | undefined {
+  if (value.trim() === '<omitted>') return plainPasswordProblem(value);
   const decoded = decodeBase64(value);
   if (decoded === undefined || /[\r\n]/.test(value)) return 'the password encoded in base64, on one line';
-  return plainPasswordFault(decoded) === undefined
+  return plainPasswordProblem(decoded) === undefined
     ? undefined
     : 'a password on one line, encoded in base64 (was a line break encoded with it?)';
 }

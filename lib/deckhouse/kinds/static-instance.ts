@@ -1,4 +1,4 @@
-import { object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { IPV4_FORM } from '../../core/values/ip';
 import type { PlatformKind } from './kind';
 import { OBJECT_NAME } from './kind';

@@ -1,8 +1,8 @@
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
-import { isUnresolved } from '../../core/schema/check-shape';
-import { list, object, optional, required, secret, text } from '../../core/schema/shape';
+import { isUnresolved } from '../../core/schema/check-schema';
+import { list, object, optional, required, secret, text } from '../../core/schema/schema';
 import type { SecretValue } from '../../core/secrets/secret-value';
 import { decodeBase64 } from '../nodes/private-key';
 import type { DeckhouseRelease } from '../release';
@@ -46,7 +46,7 @@ export interface UserSpec {
 /** The table of a User's fields. */
 export const USER_SPEC = object<UserSpec>({
   email: required(text({ pattern: /^[^\s@]+@[^\s@]+$/, form: 'an e-mail address' })),
-  password: required(secret(passwordHashFault)),
+  password: required(secret(passwordHashProblem)),
   userID: optional(text()),
   groups: optional(list(text({ minLength: 1 }))),
   ttl: optional(
@@ -60,10 +60,10 @@ export const USER: PlatformKind = {
   apiVersions: [{ since: '1.66', apiVersion: 'deckhouse.io/v1' }],
   fields: { spec: required(USER_SPEC) },
   name: OBJECT_NAME,
-  validate: capitalFaults,
+  validate: validateCapital,
 };
 
-function capitalFaults(body: FieldValues, _name: string, release: DeckhouseRelease): readonly ShapeFault[] {
+function validateCapital(body: FieldValues, _name: string, release: DeckhouseRelease): readonly Diagnostic[] {
   const { email } = (isUnresolved(body.spec) ? {} : body.spec) as Partial<UserSpec>;
   if (typeof email !== 'string' || email === email.toLowerCase() || !release.isAtLeast('1.73')) return [];
   const details = {
@@ -77,7 +77,7 @@ function capitalFaults(body: FieldValues, _name: string, release: DeckhouseRelea
 
 const BCRYPT = /^\$2[aby]\$\d\d\$[./A-Za-z0-9]{53}$/;
 
-function passwordHashFault(value: string): string | undefined {
+function passwordHashProblem(value: string): string | undefined {
   if (BCRYPT.test(value.trim()) || BCRYPT.test(decodeBase64(value.trim())?.trim() ?? '')) return undefined;
   return 'the bcrypt hash of the password, as it is or in base64, for example by htpasswd -BinC 10 ""';
 }

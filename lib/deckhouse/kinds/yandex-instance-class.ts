@@ -1,4 +1,4 @@
-import { flag, integer, list, map, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { flag, integer, list, map, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import type { YandexDisk } from '../../yandex/facts/disks';
 import { YANDEX_DISKS } from '../../yandex/facts/disks';
 import type { YandexCoreFraction } from '../../yandex/facts/platforms';

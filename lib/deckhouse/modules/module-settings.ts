@@ -8,7 +8,7 @@ import { joinErrors, KvorumError, raise } from '../../core/errors/error';
 import { orRollback } from '../../core/errors/rollback';
 import { readsManifests } from '../../core/output/rendered';
 import { ANYTHING, FLAG, givenProps, OBJECT } from '../../core/schema/props';
-import { object } from '../../core/schema/shape';
+import { object } from '../../core/schema/schema';
 import { addAuditLogReader } from '../audit/audit-log-reader';
 import type { AuditLogOptions } from '../audit/audit-options';
 import { auditOptions, withAudit } from '../audit/audit-options';
@@ -124,8 +124,8 @@ export abstract class ModuleSettings extends Construct {
     const path = pathOf(scope, id);
     const release = targetOf(scope, options.release);
     const converted = toRelease(module, settings, release, options.newestVersion);
-    if (converted.faults.length > 0) {
-      raise(joinErrors(converted.faults.map((f) => new KvorumError(f.type, path, f.details))));
+    if (converted.problems.length > 0) {
+      raise(joinErrors(converted.problems.map((f) => new KvorumError(f.type, path, f.details))));
     }
     super(scope, id);
     const isEmpty = (s: Settings): boolean => Object.keys(s).length === 0;

@@ -5,7 +5,7 @@ import { CORE } from '../../core/errors/codes';
 import { KvorumError, raise } from '../../core/errors/error';
 import { show } from '../../core/errors/format';
 import { ANYTHING, FLAG, givenProps } from '../../core/schema/props';
-import { object } from '../../core/schema/shape';
+import { object } from '../../core/schema/schema';
 import type { DeckhouseProps } from '../deckhouse-props';
 import type { CertManagerSettings } from '../settings/cert-manager';
 import type { DeckhouseModuleSettings } from '../settings/deckhouse';

@@ -2,13 +2,13 @@ import { Construct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import { joinErrors, KvorumError, raise } from '../../core/errors/error';
 import { orRollback } from '../../core/errors/rollback';
 import { ANYTHING, givenProps, LIST, TEXT } from '../../core/schema/props';
-import { object } from '../../core/schema/shape';
+import { object } from '../../core/schema/schema';
 import type { CompleteExtender, SchedulerExtender } from '../../roles/scheduler-extender';
-import { completeExtender, extenderFaults } from '../../roles/scheduler-extender';
+import { completeExtender, validateExtender } from '../../roles/scheduler-extender';
 import type { SchedulerWebhook } from '../kinds/kube-scheduler-webhook-configuration';
 import type { DeckhouseRelease } from '../release';
 import { targetOf } from '../release';
@@ -53,8 +53,8 @@ export class SchedulerExtenders extends Construct {
     const path = pathOf(scope, id);
     const given = givenProps(path, props, PROPS);
     const release = targetOf(scope, given.release);
-    const faults = listFaults(given.extenders, release);
-    if (faults.length > 0) raise(joinErrors(faults.map((f) => new KvorumError(f.type, path, f.details))));
+    const problems = validateList(given.extenders, release);
+    if (problems.length > 0) raise(joinErrors(problems.map((f) => new KvorumError(f.type, path, f.details))));
     super(scope, id);
     const webhooks = given.extenders.map((extender) => webhookOf(completeExtender(extender), release));
     const metadata = { name: given.name ?? id };
@@ -64,7 +64,7 @@ export class SchedulerExtenders extends Construct {
   }
 }
 
-function listFaults(extenders: unknown, release: DeckhouseRelease): readonly ShapeFault[] {
+function validateList(extenders: unknown, release: DeckhouseRelease): readonly Diagnostic[] {
   if (!Array.isArray(extenders) || extenders.length === 0) {
     const details = {
       message: 'the list of extenders is empty',
@@ -75,13 +75,13 @@ function listFaults(extenders: unknown, release: DeckhouseRelease): readonly Sha
   }
   return extenders.flatMap((extender: unknown, i) => {
     const at = `extenders[${i}]`;
-    const faults = extenderFaults(extender, at);
-    return faults.length > 0 ? faults : verbFaults(extender as SchedulerExtender, at, release);
+    const problems = validateExtender(extender, at);
+    return problems.length > 0 ? problems : validateVerb(extender as SchedulerExtender, at, release);
   });
 }
 
 /** Before 1.75 an extender is always called to filter and to score, by these two names. */
-function verbFaults(extender: SchedulerExtender, at: string, release: DeckhouseRelease): readonly ShapeFault[] {
+function validateVerb(extender: SchedulerExtender, at: string, release: DeckhouseRelease): readonly Diagnostic[] {
   if (release.isAtLeast(VERBS)) return [];
   const { filterVerb, prioritizeVerb, preemptVerb } = completeExtender(extender);
   const asked = {

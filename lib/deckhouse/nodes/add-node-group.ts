@@ -5,7 +5,7 @@ import { CORE } from '../../core/errors/codes';
 import { KvorumError, raise } from '../../core/errors/error';
 import { show } from '../../core/errors/format';
 import { ANYTHING, givenProps } from '../../core/schema/props';
-import { object } from '../../core/schema/shape';
+import { object } from '../../core/schema/schema';
 import { DECKHOUSE } from '../codes';
 import type { CloudInstancesOptions } from '../kinds/node-group-instances';
 import type { NodeGroupTraits, NodeType } from '../kinds/node-group-spec';

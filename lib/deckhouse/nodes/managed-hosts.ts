@@ -1,12 +1,12 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault, refuse } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem, refuse } from '../../core/errors/diagnostic';
 import type { ErrorCollector } from '../../core/errors/error-collector';
 import { Findings } from '../../core/errors/findings';
 import { propertyPath } from '../../core/errors/format';
-import { ANY_TARGET, checkShape } from '../../core/schema/check-shape';
+import { ANY_TARGET, checkSchema } from '../../core/schema/check-schema';
 import { withoutAbsent } from '../../core/schema/fields-at';
 import { ANYTHING, OBJECT } from '../../core/schema/props';
-import { object, oneOf, optional } from '../../core/schema/shape';
+import { object, oneOf, optional } from '../../core/schema/schema';
 import type { ClusterContext } from '../../roles/cluster-context';
 import type { HostGroup } from '../../roles/host-group';
 import type { HostPlan } from '../../roles/plans';
@@ -81,23 +81,23 @@ export class ManagedHosts {
   public checkGroups(errors: ErrorCollector): void {
     for (const name of Object.keys(this.plan.groups ?? {})) {
       const at = propertyPath('infrastructure.groups', name);
-      errors.attempt(() => refuse(this.context.chart, checkShape(GROUP, this.groupNamed(name), at, ANY_TARGET)));
+      errors.attempt(() => refuse(this.context.chart, checkSchema(GROUP, this.groupNamed(name), at, ANY_TARGET)));
     }
-    errors.attempt(() => refuse(this.context.chart, this.scriptFaults()));
+    errors.attempt(() => refuse(this.context.chart, this.validateScript()));
   }
 
   /** Hosts that must not join by script. */
-  private scriptFaults(): readonly ShapeFault[] {
+  private validateScript(): readonly Diagnostic[] {
     const { objects = {} } = this.context.deployed ?? {};
     return this.plan.hosts
       .filter((host) => joinsByScript(this.plan, host))
       .flatMap((host) => {
         const at = `${propertyPath('infrastructure.groups', groupOf(host))}.joinBy`;
         if (host.role !== 'worker')
-          return [fault(TOPOLOGY.badHost, at, `${host.name} is not a worker`, { fix: 'leave it out' })];
+          return [problem(TOPOLOGY.badHost, at, `${host.name} is not a worker`, { fix: 'leave it out' })];
         if (!(`StaticInstance/${host.name}` in objects)) return [];
         const message = `${host.name} would lose its StaticInstance, and Deckhouse would wipe it`;
-        return [fault(TOPOLOGY.badHost, at, message, { fix: 'put hosts that join by script into a new group' })];
+        return [problem(TOPOLOGY.badHost, at, message, { fix: 'put hosts that join by script into a new group' })];
       });
   }
 

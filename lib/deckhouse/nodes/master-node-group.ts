@@ -6,7 +6,7 @@ import { KvorumError, raise } from '../../core/errors/error';
 import { show } from '../../core/errors/format';
 import { withoutAbsent } from '../../core/schema/fields-at';
 import { ANYTHING, givenProps } from '../../core/schema/props';
-import { object } from '../../core/schema/shape';
+import { object } from '../../core/schema/schema';
 import type { LabelSelector, NodeTaint } from '../kinds/node-group-instances';
 import type { NodeGroupTraits } from '../kinds/node-group-spec';
 import type { DeckhouseRelease } from '../release';
@@ -111,7 +111,7 @@ export class MasterNodeGroup extends NodeGroupBase {
 
 /** Checks the props that are not fields of the NodeGroup and not covered by its table. */
 function checkMasters(path: string, { bootstrapped = 0, schedulable = false }: MasterNodeGroupProps): void {
-  const fault = (property: string, given: unknown, allowed: string): never =>
+  const problem = (property: string, given: unknown, allowed: string): never =>
     raise(
       new KvorumError(CORE.wrongType, path, {
         message: 'the value has the wrong type',
@@ -121,6 +121,6 @@ function checkMasters(path: string, { bootstrapped = 0, schedulable = false }: M
       }),
     );
   if (!Number.isSafeInteger(bootstrapped) || bootstrapped < 0)
-    fault('bootstrapped', bootstrapped, 'a whole number from 0');
-  if (typeof schedulable !== 'boolean') fault('schedulable', schedulable, 'true or false');
+    problem('bootstrapped', bootstrapped, 'a whole number from 0');
+  if (typeof schedulable !== 'boolean') problem('schedulable', schedulable, 'true or false');
 }

@@ -3,7 +3,7 @@ import { Construct } from 'constructs';
 import { orRollback } from '../../core/errors/rollback';
 import { withoutAbsent } from '../../core/schema/fields-at';
 import { ANYTHING } from '../../core/schema/props';
-import type { FieldsOf } from '../../core/schema/shape';
+import type { FieldsOf } from '../../core/schema/schema';
 import { isPlain } from '../../core/schema/type-guards';
 import type { NodeTaint, NodeTemplate } from '../kinds/node-group-instances';
 import { TEMPLATE_FIELDS } from '../kinds/node-group-instances';

@@ -5,9 +5,9 @@ import { CORE } from '../../core/errors/codes';
 import { joinErrors, KvorumError, raise } from '../../core/errors/error';
 import { typeName } from '../../core/errors/format';
 import { orRollback } from '../../core/errors/rollback';
-import { checkShape, isUnresolved } from '../../core/schema/check-shape';
+import { checkSchema, isUnresolved } from '../../core/schema/check-schema';
 import { givenProps } from '../../core/schema/props';
-import { integer, object, optional, required, secret, text } from '../../core/schema/shape';
+import { integer, object, optional, required, secret, text } from '../../core/schema/schema';
 import { SecretValue } from '../../core/secrets/secret-value';
 import { withoutByteOrderMark } from '../../core/values/saved-text';
 import { ExistingObjects } from '../existing-objects';
@@ -18,7 +18,7 @@ import type { CredentialsReference } from '../kinds/static-instance';
 import type { DeckhouseRelease } from '../release';
 import { targetOf } from '../release';
 import { SSHCredentials } from '../resources/cluster-objects';
-import { privateKeyFault, tidyPrivateKey } from './private-key';
+import { privateKeyProblem, tidyPrivateKey } from './private-key';
 
 /** SSH credentials for machines. */
 export interface ISshAccess {
@@ -112,8 +112,8 @@ export class NodeSshAccess extends Construct implements ISshAccess {
     const { release: named, ...given } = givenProps(path, props);
     const release = targetOf(scope, named);
     for (const key of ['privateKey', 'sudoPassword'] as const) refuseLate(path, key, given[key]);
-    const faults = checkShape(PROPS, given, '', release);
-    if (faults.length > 0) raise(joinErrors(faults.map((f) => new KvorumError(f.type, path, f.details))));
+    const problems = checkSchema(PROPS, given, '', release);
+    if (problems.length > 0) raise(joinErrors(problems.map((f) => new KvorumError(f.type, path, f.details))));
     super(scope, id);
     const name = given.name ?? id;
     const spec = specOf(given, release);
@@ -158,7 +158,7 @@ export function withoutLineBreak(password: SecretValue): SecretValue {
  * sees.
  */
 function encodedKey(key: SecretValue): SecretValue {
-  return key._tidied(tidyPrivateKey).checked(privateKeyFault).base64();
+  return key._tidied(tidyPrivateKey).checked(privateKeyProblem).base64();
 }
 
 // In plain JavaScript it may be a string.

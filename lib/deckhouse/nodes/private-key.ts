@@ -13,7 +13,7 @@ const OMITTED = '<omitted>';
  * The required form of a private key, or undefined when the text is a usable one: PEM, of a readable key type, and
  * without a passphrase, since it could not be entered.
  */
-export function privateKeyFault(value: string): string | undefined {
+export function privateKeyProblem(value: string): string | undefined {
   if (value.trim() === OMITTED) return 'the private key itself: users without permission see <omitted> instead';
   const [, label, body = ''] = PEM.exec(value.trimStart()) ?? [];
   if (label === undefined) {
@@ -21,20 +21,20 @@ export function privateKeyFault(value: string): string | undefined {
       ? 'PEM text, not encoded in base64'
       : 'a private key in PEM form (-----BEGIN ... PRIVATE KEY-----)';
   }
-  return label === 'OPENSSH PRIVATE KEY' ? openSshFault(body) : pemFault(value);
+  return label === 'OPENSSH PRIVATE KEY' ? openSshProblem(body) : pemProblem(value);
 }
 
-/** Like `privateKeyFault`, for a key that is encoded in base64, exactly once. */
-export function encodedPrivateKeyFault(value: string): string | undefined {
-  if (value.trim() === OMITTED) return privateKeyFault(value);
+/** Like `privateKeyProblem`, for a key that is encoded in base64, exactly once. */
+export function encodedPrivateKeyProblem(value: string): string | undefined {
+  if (value.trim() === OMITTED) return privateKeyProblem(value);
   if (value.includes('-----BEGIN')) return 'the PEM text encoded in base64 (this is the PEM text itself)';
   const decoded = decodeBase64(value);
   if (decoded === undefined) return 'a private key in PEM form, encoded in base64';
   if (!decoded.includes('-----BEGIN') && decodeBase64(decoded)?.includes('-----BEGIN') === true) {
     return 'a private key in PEM form, encoded in base64 once (this one is encoded twice)';
   }
-  const fault = privateKeyFault(decoded);
-  return fault === undefined ? undefined : `${fault}, encoded in base64`;
+  const problem = privateKeyProblem(decoded);
+  return problem === undefined ? undefined : `${problem}, encoded in base64`;
 }
 
 /** A private key as ssh can load it. It refuses its own format with the line ends of Windows. */
@@ -58,7 +58,7 @@ export function decodeBase64(value: string): string | undefined {
   return Buffer.from(compact, 'base64').toString('utf8');
 }
 
-function pemFault(value: string): string | undefined {
+function pemProblem(value: string): string | undefined {
   try {
     createPrivateKey({ key: value, format: 'pem' });
     return undefined;
@@ -73,7 +73,7 @@ function pemFault(value: string): string | undefined {
 /**
  * The fault of a key in OpenSSH's own container, which node:crypto does not read: the name of the cipher comes first.
  */
-function openSshFault(body: string): string | undefined {
+function openSshProblem(body: string): string | undefined {
   const broken = 'an OpenSSH private key that can be parsed';
   const compact = body.replace(/\s+/g, '');
   if (!BASE64.test(compact)) return broken;

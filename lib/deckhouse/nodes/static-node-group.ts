@@ -3,7 +3,7 @@ import type { Construct } from 'constructs';
 import { pathOf } from '../../core/construct-path';
 import { withoutAbsent } from '../../core/schema/fields-at';
 import { ANYTHING, givenProps } from '../../core/schema/props';
-import { object } from '../../core/schema/shape';
+import { object } from '../../core/schema/schema';
 import type { LabelSelector, NodeGroupStaticInstances } from '../kinds/node-group-instances';
 import type { NodeGroupOptions } from './node-group-options';
 import { commonSpec, NodeGroupBase, OPTIONS } from './node-group-options';

@@ -2,9 +2,9 @@ import type { Construct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
 import { refuse } from '../../core/errors/diagnostic';
-import { ANY_TARGET, checkShape } from '../../core/schema/check-shape';
+import { ANY_TARGET, checkSchema } from '../../core/schema/check-schema';
 import { givenProps } from '../../core/schema/props';
-import { oneOf } from '../../core/schema/shape';
+import { oneOf } from '../../core/schema/schema';
 import type { DhctlDocumentProps } from '../dhctl/dhctl-document';
 import { DhctlDocument } from '../dhctl/dhctl-document';
 import { CLOUD_KINDS, OPEN_CLOUD_TABLES } from '../kinds/dhctl/cloud-configuration';
@@ -103,7 +103,7 @@ export class CloudConfiguration extends DhctlDocument {
   public constructor(scope: Construct, id: string, props: CloudConfigurationProps) {
     const path = pathOf(scope, id);
     const { kind } = givenProps(path, props);
-    refuse(path, checkShape(oneOf(CLOUD_KINDS), kind, 'kind', ANY_TARGET));
+    refuse(path, checkSchema(oneOf(CLOUD_KINDS), kind, 'kind', ANY_TARGET));
     super(scope, id, OPEN_CLOUD_TABLES.find((table) => table.kind === kind) ?? YANDEX_CLUSTER_CONFIGURATION, props);
   }
 }

@@ -1,9 +1,9 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import { KvorumError } from '../../core/errors/error';
-import { isError } from '../../core/schema/check-shape';
-import { literalSecretFaults } from '../../core/secrets/secret-fields';
+import { isError } from '../../core/schema/check-schema';
+import { validateLiteralSecret } from '../../core/secrets/secret-fields';
 import type { FieldValues, KindTable } from '../kinds/kind';
-import { fieldFaults, identityFaults, rootShape } from '../kinds/kind';
+import { validateField, validateIdentity, rootShape } from '../kinds/kind';
 import type { DeckhouseRelease } from '../release';
 import { refuseAtOnce } from '../rules/run';
 
@@ -19,7 +19,7 @@ export interface NewObject {
    *
    * @default - the kind has no metadata
    */
-  readonly metadataFaults?: readonly ShapeFault[];
+  readonly validateMetadata?: readonly Diagnostic[];
 }
 
 /**
@@ -27,17 +27,17 @@ export interface NewObject {
  *
  * @returns The errors; empty when there are none.
  */
-export function newObjectErrors({ path, table, release, given, metadataFaults }: NewObject): readonly KvorumError[] {
+export function newObjectErrors({ path, table, release, given, validateMetadata }: NewObject): readonly KvorumError[] {
   const { apiVersion: _apiVersion, kind: _kind, ...rest } = given;
   const { metadata, ...withoutMetadata } = rest;
-  const body = metadataFaults === undefined ? rest : withoutMetadata;
+  const body = validateMetadata === undefined ? rest : withoutMetadata;
   const name = (metadata as { name?: unknown } | undefined)?.name;
-  const faults = [
-    ...identityFaults(table, given, release),
-    ...(metadataFaults ?? []),
-    ...fieldFaults(table, body, typeof name === 'string' ? name : '', release),
-    ...literalSecretFaults(rootShape(table), body, ''),
+  const problems = [
+    ...validateIdentity(table, given, release),
+    ...(validateMetadata ?? []),
+    ...validateField(table, body, typeof name === 'string' ? name : '', release),
+    ...validateLiteralSecret(rootShape(table), body, ''),
   ].filter(isError); // The synth reports the warnings.
-  if (faults.length > 0) return faults.map((f) => new KvorumError(f.type, path, f.details));
+  if (problems.length > 0) return problems.map((f) => new KvorumError(f.type, path, f.details));
   return refuseAtOnce({ path, kind: table.kind, release, manifest: given });
 }

@@ -4,7 +4,7 @@ import type { Construct, IConstruct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import { joinErrors, KvorumError, raise } from '../../core/errors/error';
 import { hasMark } from '../../core/mark';
 import { renderedManifest } from '../../core/output/rendered';
@@ -16,12 +16,12 @@ import { DECKHOUSE } from '../codes';
 import type { WrittenDocument } from '../dhctl/written-document';
 import { documentOf } from '../dhctl/written-document';
 import type { FieldValues, PlatformKind } from '../kinds/kind';
-import { apiVersionOf, fieldFaults, identityFaults, secretShape } from '../kinds/kind';
+import { apiVersionOf, validateField, validateIdentity, secretSchema } from '../kinds/kind';
 import type { DeckhouseRelease } from '../release';
 import { targetOf } from '../release';
 import { watchTree } from '../rules/run';
 import { newObjectErrors } from './new-object';
-import { metadataFaults } from './object-metadata';
+import { validateMetadata } from './object-metadata';
 
 /** Props that every object of layer 1 has in addition to its own fields. */
 export interface PlatformObjectProps {
@@ -57,12 +57,12 @@ export abstract class PlatformObject extends ApiObject {
     const path = pathOf(scope, id);
     const { release, ...given } = givenProps(path, props);
     const target = targetOf(scope, release);
-    const faults = metadataFaults(table, given.metadata, target);
-    const errors = newObjectErrors({ path, table, release: target, given: { ...given }, metadataFaults: faults });
+    const problems = validateMetadata(table, given.metadata, target);
+    const errors = newObjectErrors({ path, table, release: target, given: { ...given }, validateMetadata: problems });
     if (errors.length > 0) raise(joinErrors(errors));
     const chart = chartOf(scope, path);
     const own = { apiVersion: apiVersionOf(table, target), kind: table.kind };
-    const body = { ...(wrapSecrets(secretShape(table, given.metadata.name ?? ''), given) as FieldValues), ...own };
+    const body = { ...(wrapSecrets(secretSchema(table, given.metadata.name ?? ''), given) as FieldValues), ...own };
     super(scope, id, body);
     this.#given = body;
     this.release = target;
@@ -82,7 +82,7 @@ export abstract class PlatformObject extends ApiObject {
   public _addToSpec(fields: FieldValues): void {
     const whole = { ...this.#given, spec: { ...(this.#given.spec as FieldValues), ...fields } };
     const { release, table } = this;
-    const errors = newObjectErrors({ path: this.node.path, table, release, given: whole, metadataFaults: [] });
+    const errors = newObjectErrors({ path: this.node.path, table, release, given: whole, validateMetadata: [] });
     if (errors.length > 0) raise(joinErrors(errors));
     // cdk8s renders the object that it was given.
     Object.assign(this.#given.spec as object, fields);
@@ -97,7 +97,7 @@ export abstract class PlatformObject extends ApiObject {
     try {
       return super.toJson();
     } catch (e) {
-      const [secret] = secretsOf(secretShape(this.table, this.name), this.#given);
+      const [secret] = secretsOf(secretSchema(this.table, this.name), this.#given);
       if (secret !== undefined && String(e).includes(CORE.secretNeedsClusterApp.code)) secret.resolve();
       throw e;
     }
@@ -110,7 +110,7 @@ export abstract class PlatformObject extends ApiObject {
    * @internal
    */
   public _document(): FieldValues {
-    const shape = secretShape(this.table, this.name);
+    const shape = secretSchema(this.table, this.name);
     try {
       return renderedManifest(this) as FieldValues;
     } catch (e) {
@@ -125,7 +125,7 @@ export abstract class PlatformObject extends ApiObject {
    * @internal
    */
   public _guardedFields(): readonly GuardedField[] {
-    return guardedFields(secretShape(this.table, this.name), this._document());
+    return guardedFields(secretSchema(this.table, this.name), this._document());
   }
 
   /**
@@ -143,12 +143,12 @@ export abstract class PlatformObject extends ApiObject {
    *
    * @internal
    */
-  public _check(manifest: Readonly<Record<string, unknown>>): readonly ShapeFault[] {
+  public _check(manifest: Readonly<Record<string, unknown>>): readonly Diagnostic[] {
     const { apiVersion: _apiVersion, kind: _kind, metadata, ...body } = manifest;
     return [
-      ...identityFaults(this.table, manifest, this.release),
-      ...metadataFaults(this.table, metadata, this.release),
-      ...fieldFaults(this.table, body, this.name, this.release),
+      ...validateIdentity(this.table, manifest, this.release),
+      ...validateMetadata(this.table, metadata, this.release),
+      ...validateField(this.table, body, this.name, this.release),
     ];
   }
 }

@@ -11,7 +11,7 @@ import { findingFor } from './engine/rule';
 import { OBJECT_RULES, TREE_RULES } from './index';
 
 /** What the rules over several objects find in one cluster. */
-export function judgeCluster(tree: RenderedTree): readonly Finding[] {
+export function applyTreeRules(tree: RenderedTree): readonly Finding[] {
   const findings: Finding[] = [];
   const byScope = new Map(tree.all.map((o) => [o.scope, o]));
   for (const rule of TREE_RULES) {

@@ -1,12 +1,12 @@
 import { checkSource } from '../../audit/check';
-import { pathText } from '../../audit/fault';
 import { sourceFile } from '../../audit/finding';
 import { kubernetesMinor } from '../../audit/kubernetes-version';
 import type { AuditPolicySpec } from '../../audit/model';
-import { serverFaults } from '../../audit/server-faults';
+import { pathText } from '../../audit/policy-place';
+import { validateServer } from '../../audit/validate-server';
 import { onceFor } from '../../core/once-for';
-import { isPlain } from '../../core/schema/check-shape';
-import { deckhouseFileFaults } from '../audit/audit-faults';
+import { isPlain } from '../../core/schema/check-schema';
+import { validateDeckhouseFile } from '../audit/validate-audit';
 import { writtenPolicy } from '../audit/written-policy';
 import { decodeBase64 } from '../nodes/private-key';
 import type { ControlPlaneManagerSettings } from '../settings/control-plane-manager';
@@ -127,7 +127,7 @@ const starting = onceFor<AuditPolicySpec, Map<number, boolean>>(() => new Map())
 /** Whether an API server of a version starts with a policy. All clusters of a fleet may share one. */
 function startsServer(spec: AuditPolicySpec, minor: number): boolean {
   const known = starting(spec);
-  const starts = known.get(minor) ?? serverFaults(spec, minor).length === 0;
+  const starts = known.get(minor) ?? validateServer(spec, minor).length === 0;
   known.set(minor, starts);
   return starts;
 }
@@ -154,11 +154,11 @@ export const POLICY_STARTS_THE_SERVER = treeRule(
       if (own !== undefined && startsServer(own, minor)) continue;
       const checked = checkSource(found.text, minor);
       const file = sourceFile('', checked.source);
-      for (const fault of checked.refused) {
-        const { line, column } = file.position(file.spanOf(fault).start);
-        const { message, ...details } = fault.details;
-        const what = [`line ${line}, column ${column}`, pathText(fault.path)].filter((s) => s !== '').join(', ');
-        report(object.scope, found.property, { message: `${message} (${what}; ${fault.type.code})`, ...details });
+      for (const problem of checked.refused) {
+        const { line, column } = file.position(file.spanOf(problem).start);
+        const { message, ...details } = problem.details;
+        const what = [`line ${line}, column ${column}`, pathText(problem.path)].filter((s) => s !== '').join(', ');
+        report(object.scope, found.property, { message: `${message} (${what}; ${problem.type.code})`, ...details });
       }
     }
   },
@@ -179,7 +179,7 @@ export const POLICY_IS_READ_STRICTLY = treeRule(
     for (const object of auditSecrets(tree)) {
       const found = textOf(object);
       if (found === undefined || writtenPolicy(object.scope, found.text) !== undefined) continue;
-      for (const { type, path, details } of deckhouseFileFaults(checkSource(found.text, 0))) {
+      for (const { type, path, details } of validateDeckhouseFile(checkSource(found.text, 0))) {
         if (type.level !== 'error') continue;
         report(object.scope, found.property, { ...details, message: `${details.message} (${pathText(path)})` });
       }

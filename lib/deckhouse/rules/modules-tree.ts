@@ -1,5 +1,5 @@
 import { closest } from '../../core/errors/format';
-import { isPlain } from '../../core/schema/check-shape';
+import { isPlain } from '../../core/schema/check-schema';
 import { CronSchedule } from '../../core/values/cron';
 import { featureGatesOf, knowsFeatureGate, mayHaveNewGates } from '../modules/feature-gates';
 import type { ControlPlaneManagerSettings } from '../settings/control-plane-manager';

@@ -273,9 +273,9 @@ export const SCHEDULES_ARE_VALID = controlPlaneRule(
       const schedule = etcd?.[key]?.cronSchedule;
       if (schedule === undefined) continue;
       // The backup is a CronJob of Kubernetes; the hook of the defragmentation accepts only the five fields.
-      const fault = key === 'backup' ? CronSchedule.faultInCronJob(schedule) : CronSchedule.fault(schedule);
-      if (fault !== undefined)
-        report(`etcd.${key}.cronSchedule`, { message: fault, given: schedule, allowed: 'for example 0 3 * * *' });
+      const problem = key === 'backup' ? CronSchedule.faultInCronJob(schedule) : CronSchedule.fault(schedule);
+      if (problem !== undefined)
+        report(`etcd.${key}.cronSchedule`, { message: problem, given: schedule, allowed: 'for example 0 3 * * *' });
     }
   },
 );

@@ -1,4 +1,4 @@
-import { isPlain } from '../../core/schema/check-shape';
+import { isPlain } from '../../core/schema/check-schema';
 import { groupOf } from './engine/rendered-object';
 import { treeRule } from './engine/rule';
 

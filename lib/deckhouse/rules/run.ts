@@ -1,18 +1,18 @@
 import type { IConstruct } from 'constructs';
 
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import { KvorumError } from '../../core/errors/error';
 import type { Finding } from '../../core/errors/finding';
 import { Findings } from '../../core/errors/findings';
 import { onceFor } from '../../core/once-for';
-import { isError, isUnresolved } from '../../core/schema/check-shape';
+import { isError, isUnresolved } from '../../core/schema/check-schema';
 import { SecretValue } from '../../core/secrets/secret-value';
 import { isMarked } from '../../topology/cluster-mark';
 import { clustersOf } from '../cluster-scope';
 import { existingFacts } from '../existing-objects';
 import type { FieldValues } from '../kinds/kind';
 import type { DeckhouseRelease } from '../release';
-import { judge, judgeCluster } from './apply-rules';
+import { judge, applyTreeRules } from './apply-rules';
 import { renderedObjectOf } from './engine/object-of-construct';
 import { objectView } from './engine/object-view';
 import type { RenderedObject } from './engine/rendered-object';
@@ -21,7 +21,7 @@ import { RenderedTree } from './engine/rendered-tree';
 /** An object whose fields have a table of their own. */
 interface Checked {
   /** @internal */
-  _check(manifest: Readonly<Record<string, unknown>>): readonly ShapeFault[];
+  _check(manifest: Readonly<Record<string, unknown>>): readonly Diagnostic[];
 }
 
 /** An object that is about to be constructed. */
@@ -71,10 +71,10 @@ function judgeTree(root: IConstruct): readonly Finding[] {
   for (const scope of constructs) {
     const object = renderedOrUndefined(scope);
     if (object === undefined) continue;
-    const faults = object.own ? (scope as unknown as Checked)._check(object.manifest) : [];
-    for (const { type, details } of faults) findings.push({ type, scope, details });
-    byCluster.get(clusters.of(scope))?.[faults.some(isError) ? 'faulty' : 'sound'].push(object);
-    if (faults.some(isError) || !object.own) continue;
+    const problems = object.own ? (scope as unknown as Checked)._check(object.manifest) : [];
+    for (const { type, details } of problems) findings.push({ type, scope, details });
+    byCluster.get(clusters.of(scope))?.[problems.some(isError) ? 'faulty' : 'sound'].push(object);
+    if (problems.some(isError) || !object.own) continue;
     for (const [type, details] of judge(object)) findings.push({ type, scope, details });
   }
   const factsOf = existingFacts(clusters, constructs);
@@ -85,7 +85,7 @@ function judgeTree(root: IConstruct): readonly Finding[] {
     // Where the extent of a cluster is only guessed, references may lead anywhere.
     const isGuessed = clusters.all.length > 1 && !isMarked(cluster);
     const others = isGuessed ? allNames() : namesOf(faulty);
-    findings.push(...judgeCluster(new RenderedTree(cluster, sound, factsOf(cluster), others)));
+    findings.push(...applyTreeRules(new RenderedTree(cluster, sound, factsOf(cluster), others)));
   }
   return findings;
 }

@@ -1,4 +1,4 @@
-import { certificateFault } from '../../core/values/certificate';
+import { certificateProblem } from '../../core/values/certificate';
 import type { SchedulerWebhook } from '../kinds/kube-scheduler-webhook-configuration';
 import { decodeBase64 } from '../nodes/private-key';
 import { objectRule } from './engine/rule';
@@ -22,9 +22,9 @@ export const CA_IS_A_CERTIFICATE = objectRule<SchedulerBody>(
   KIND,
   ({ fields }, report) => {
     fields.webhooks.forEach(({ clientConfig }, i) => {
-      const fault = certificateFault(decodeBase64(clientConfig.caBundle) ?? '');
-      if (fault !== undefined)
-        report(`webhooks[${i}].clientConfig.caBundle`, { message: fault, allowed: 'a PEM certificate in base64' });
+      const problem = certificateProblem(decodeBase64(clientConfig.caBundle) ?? '');
+      if (problem !== undefined)
+        report(`webhooks[${i}].clientConfig.caBundle`, { message: problem, allowed: 'a PEM certificate in base64' });
     });
   },
 );

@@ -1,4 +1,4 @@
-import { isPlain } from '../../core/schema/check-shape';
+import { isPlain } from '../../core/schema/check-schema';
 import { SchedulerProfile } from '../modules/scheduler-profile';
 import type { RenderedObject } from './engine/rendered-object';
 import type { RenderedTree } from './engine/rendered-tree';

@@ -1,8 +1,8 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import { SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
 import { checkedProps } from '../../core/schema/props';
-import { list, object, optional, required, text } from '../../core/schema/shape';
+import { list, object, optional, required, text } from '../../core/schema/schema';
 import type { EtcdVersion } from '../../etcd/version';
 import { VERSION } from '../../etcd/version';
 import { BashFile } from '../../runbooks/bash-file';
@@ -10,7 +10,7 @@ import type { ScriptParts } from '../../runbooks/cluster';
 import { newerReleaseNotice, RunbookCluster, STATIC_POD } from '../../runbooks/cluster';
 import { OPERATIONS } from '../../runbooks/codes';
 import type { RunbookHost } from '../../runbooks/host';
-import { countFaults, HOST, hostFaults, HOSTS, NAME } from '../../runbooks/host';
+import { validateCount, HOST, validateHost, HOSTS, NAME } from '../../runbooks/host';
 import { NODES } from '../../runbooks/script/status-nodes';
 import type { RunbookText } from '../../runbooks/text';
 import source from './status.sh';
@@ -91,11 +91,11 @@ export class DeckhouseRunbookCluster extends RunbookCluster {
     private readonly machines: 'static' | 'cloud',
   ) {
     const given = checkedProps('', PROPS, props, (all) => [
-      ...(all.arbiter === undefined ? countFaults(all.masters, 'masters') : arbiterFaults(all)),
-      ...hostFaults([...membersOf(all), ...(all.workers ?? [])]),
+      ...(all.arbiter === undefined ? validateCount(all.masters, 'masters') : validateArbiter(all)),
+      ...validateHost([...membersOf(all), ...(all.workers ?? [])]),
       ...(all.bootstrapped ?? [])
         .filter((name) => !membersOf(all).some((host) => host.name === name))
-        .map((name) => fault(OPERATIONS.unknownHost, 'bootstrapped', 'no master has this name', { given: name })),
+        .map((name) => problem(OPERATIONS.unknownHost, 'bootstrapped', 'no master has this name', { given: name })),
     ]);
     const { name = 'cluster', release, etcd, arbiter, workers = [] } = given;
     const masters = membersOf(given);
@@ -115,15 +115,15 @@ function membersOf({ masters, arbiter }: DeckhouseRunbooksProps): readonly Runbo
   return arbiter === undefined ? masters : [...masters, arbiter];
 }
 
-function arbiterFaults({ release, masters }: DeckhouseRunbooksProps): readonly ShapeFault[] {
+function validateArbiter({ release, masters }: DeckhouseRunbooksProps): readonly Diagnostic[] {
   const count = `${masters.length}`;
   return [
     ...(masters.length === 2
       ? []
-      : [fault(OPERATIONS.count, 'masters', `${count} masters and an arbiter`, { given: count, allowed: '2' })]),
+      : [problem(OPERATIONS.count, 'masters', `${count} masters and an arbiter`, { given: count, allowed: '2' })]),
     ...(knowsArbiter(release)
       ? []
-      : [fault(OPERATIONS.noArbiter, 'arbiter', `Deckhouse ${release} has no arbiter`, { given: release })]),
+      : [problem(OPERATIONS.noArbiter, 'arbiter', `Deckhouse ${release} has no arbiter`, { given: release })]),
   ];
 }
 

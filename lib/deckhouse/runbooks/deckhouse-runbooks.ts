@@ -1,5 +1,5 @@
 import { checkedProps } from '../../core/schema/props';
-import { object, oneOf, optional, required, text as textField } from '../../core/schema/shape';
+import { object, oneOf, optional, required, text as textField } from '../../core/schema/schema';
 import type { Observed } from '../../runbooks/observed';
 import type { Plan } from '../../runbooks/plan';
 import { backUpNow } from '../../runbooks/procedures/back-up';

@@ -1,4 +1,4 @@
-import { flag, integer, list, object, optional, secret, text } from '../../core/schema/shape';
+import { flag, integer, list, object, optional, secret, text } from '../../core/schema/schema';
 import type { SecretValue } from '../../core/secrets/secret-value';
 import type { RequestedResources } from './patterns';
 import { REQUESTED_RESOURCES } from './patterns';

@@ -1,4 +1,4 @@
-import { decimal, either, flag, list, object, oneOf, optional, text } from '../../core/schema/shape';
+import { decimal, either, flag, list, object, oneOf, optional, text } from '../../core/schema/schema';
 import { NETWORK_FORM } from '../../core/values/ip';
 import type { RequestedResources } from './patterns';
 import { CPU_REQUEST, MEMORY_REQUEST, REQUESTED_RESOURCES } from './patterns';

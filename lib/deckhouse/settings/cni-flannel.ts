@@ -1,4 +1,4 @@
-import { object, oneOf, optional } from '../../core/schema/shape';
+import { object, oneOf, optional } from '../../core/schema/schema';
 
 /**
  * Settings of the module cni-flannel.

@@ -1,4 +1,4 @@
-import { flag, list, object, oneOf, optional, text } from '../../core/schema/shape';
+import { flag, list, object, oneOf, optional, text } from '../../core/schema/schema';
 import type { PublishApi } from './control-plane-manager-publish';
 import { PUBLISH_API } from './control-plane-manager-publish';
 

@@ -1,4 +1,4 @@
-import { flag, integer, list, map, object, oneOf, optional, text } from '../../core/schema/shape';
+import { flag, integer, list, map, object, oneOf, optional, text } from '../../core/schema/schema';
 import { ADDRESS_OR_NETWORK_FORM, NETWORK_FORM } from '../../core/values/ip';
 import { LABEL_KEY_FORM } from '../../core/values/labels';
 import { INGRESS_CLASS } from './patterns';

@@ -1,4 +1,4 @@
-import { flag, integer, list, object, oneOf, optional, text } from '../../core/schema/shape';
+import { flag, integer, list, object, oneOf, optional, text } from '../../core/schema/schema';
 import { NETWORK_FORM } from '../../core/values/ip';
 import type { KubernetesMinor, NewerKubernetesMinor } from '../kubernetes-version';
 import { kubernetesVersion } from '../kubernetes-version';

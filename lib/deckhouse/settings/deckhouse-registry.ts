@@ -1,4 +1,4 @@
-import { atMostOneOf, object, oneOf, optional, secret, text } from '../../core/schema/shape';
+import { atMostOneOf, object, oneOf, optional, secret, text } from '../../core/schema/schema';
 import type { SecretValue } from '../../core/secrets/secret-value';
 
 /** A registry with the platform's images. */

@@ -10,7 +10,7 @@ import {
   required,
   secret,
   text,
-} from '../../core/schema/shape';
+} from '../../core/schema/schema';
 import type { SecretValue } from '../../core/secrets/secret-value';
 import type { DisruptionWindow } from '../kinds/node-group-spec';
 import { WINDOWS } from '../kinds/node-group-spec';

@@ -1,5 +1,5 @@
 import { ANY_LABEL, ANY_LABEL_PATTERN } from '../../core/schema/patterns';
-import { flag, jsonObject, list, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { flag, jsonObject, list, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import type { ControlPlaneRequests } from './control-plane-manager';
 import { CPU_REQUEST, INGRESS_CLASS, MEMORY_REQUEST } from './patterns';
 

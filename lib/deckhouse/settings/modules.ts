@@ -1,5 +1,5 @@
-import type { AnyShape } from '../../core/schema/shape';
-import { object } from '../../core/schema/shape';
+import type { AnySchema } from '../../core/schema/schema';
+import { object } from '../../core/schema/schema';
 import type { TypedModule } from '../release';
 import { CERT_MANAGER } from './cert-manager';
 import { CNI_CILIUM } from './cni-cilium';
@@ -11,7 +11,7 @@ import { NODE_MANAGER } from './node-manager';
 import { USER_AUTHN } from './user-authn';
 
 /** The tables of the modules' settings, in the shape of the newest release. */
-export const MODULES: Readonly<Record<TypedModule, AnyShape>> = {
+export const MODULES: Readonly<Record<TypedModule, AnySchema>> = {
   'cert-manager': CERT_MANAGER,
   'cni-cilium': CNI_CILIUM,
   'cni-flannel': CNI_FLANNEL,

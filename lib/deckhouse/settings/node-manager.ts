@@ -1,4 +1,4 @@
-import { flag, jsonObject, list, object, oneOf, optional, text } from '../../core/schema/shape';
+import { flag, jsonObject, list, object, oneOf, optional, text } from '../../core/schema/schema';
 
 /**
  * Settings of the module node-manager, with the fields of the newest release. Settings that the target release does not

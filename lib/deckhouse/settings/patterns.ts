@@ -1,5 +1,5 @@
 import { KUBERNETES_SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
-import { decimal, either, object, optional, text } from '../../core/schema/shape';
+import { decimal, either, object, optional, text } from '../../core/schema/schema';
 
 /** Forms that the settings of several modules share. They are those of the schemas, as far as the readers agree. */
 

@@ -1,4 +1,4 @@
-import { integer, list, map, object, oneOf, optional, text } from '../../core/schema/shape';
+import { integer, list, map, object, oneOf, optional, text } from '../../core/schema/schema';
 import { LABEL_KEY_FORM } from '../../core/values/labels';
 
 /** A taint that Pods of a module tolerate. */

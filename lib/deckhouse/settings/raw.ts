@@ -1,10 +1,10 @@
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
-import type { Target } from '../../core/schema/check-shape';
-import { checkShape } from '../../core/schema/check-shape';
-import type { AnyField, AnyShape, ObjectShape } from '../../core/schema/shape';
-import { flag, map, optional, text } from '../../core/schema/shape';
+import type { Target } from '../../core/schema/check-schema';
+import { checkSchema } from '../../core/schema/check-schema';
+import type { AnyField, AnySchema, ObjectSchema } from '../../core/schema/schema';
+import { flag, map, optional, text } from '../../core/schema/schema';
 import type { DeckhouseRelease, TypedModule } from '../release';
 import { BARE_LOAD_BALANCER } from './control-plane-manager-publish';
 import { MODULES } from './modules';
@@ -13,7 +13,7 @@ import { MODULES } from './modules';
  * The tables of the settings as a ModuleConfig holds them, all versions of a module's settings in one. They are those
  * of the newest shape, plus the fields that older versions have elsewhere.
  */
-export const RAW_SETTINGS: Readonly<Record<TypedModule, ObjectShape>> = {
+export const RAW_SETTINGS: Readonly<Record<TypedModule, ObjectSchema>> = {
   'cert-manager': byVersion(MODULES['cert-manager']),
   'cni-cilium': byVersion(MODULES['cni-cilium']),
   'cni-flannel': byVersion(MODULES['cni-flannel']),
@@ -59,12 +59,12 @@ export function typedModule(name: string): TypedModule | undefined {
  * @param settings The settings.
  * @param release The release that reads them.
  */
-export function rawSettingsFaults(
+export function validateRawSettings(
   module: TypedModule,
   version: number,
   settings: unknown,
   release: DeckhouseRelease,
-): readonly ShapeFault[] {
+): readonly Diagnostic[] {
   const newest = release.settingsVersion(module);
   if (version > newest && release.isNewerThanKnown) {
     const message = `version ${version} of the settings is not checked, because it may be new in ${release.name}`;
@@ -81,18 +81,18 @@ export function rawSettingsFaults(
   }
   const { name, isNewerThanKnown } = release;
   const target = { name, isNewerThanKnown, settings: version, isAtLeast: (r: string) => release.isAtLeast(r) };
-  const faults = checkShape(RAW_SETTINGS[module], settings, 'spec.settings', target);
-  return [...faults, ...gatewayFaults(module, settings, target)];
+  const problems = checkSchema(RAW_SETTINGS[module], settings, 'spec.settings', target);
+  return [...problems, ...validateGateway(module, settings, target)];
 }
 
 /** The gateway needs both names, whatever else is given. */
-function gatewayFaults(module: TypedModule, settings: unknown, target: Target): readonly ShapeFault[] {
+function validateGateway(module: TypedModule, settings: unknown, target: Target): readonly Diagnostic[] {
   const gateway = (settings as { modules?: { gatewayAPIGateway?: unknown } } | undefined)?.modules?.gatewayAPIGateway;
   if (module !== 'global' || gateway === undefined || gateway === null) return [];
   const at = 'spec.settings.modules.gatewayAPIGateway';
   return (['name', 'namespace'] as const).flatMap((key) => {
     const value = (gateway as Readonly<Record<string, unknown>>)[key];
-    if (value !== undefined && value !== null) return checkShape(text(), value, `${at}.${key}`, target);
+    if (value !== undefined && value !== null) return checkSchema(text(), value, `${at}.${key}`, target);
     return [
       {
         type: CORE.requiredField,
@@ -106,8 +106,8 @@ function gatewayFaults(module: TypedModule, settings: unknown, target: Target): 
  * The table with fields bound to versions of the settings instead of releases: a later release accepts an older
  * version, and converts it.
  */
-function byVersion(shape: AnyShape): ObjectShape {
-  const { fields, choices }: Pick<ObjectShape, 'fields' | 'choices'> = shape.type === 'object' ? shape : { fields: {} };
+function byVersion(shape: AnySchema): ObjectSchema {
+  const { fields, choices }: Pick<ObjectSchema, 'fields' | 'choices'> = shape.type === 'object' ? shape : { fields: {} };
   return {
     type: 'object',
     ...(choices && { choices }),
@@ -123,11 +123,11 @@ function byVersion(shape: AnyShape): ObjectShape {
 }
 
 /** The table with some fields added or changed, by their paths. */
-function change(shape: ObjectShape, changes: Readonly<Record<string, Partial<AnyField>>>): ObjectShape {
+function change(shape: ObjectSchema, changes: Readonly<Record<string, Partial<AnyField>>>): ObjectSchema {
   return Object.entries(changes).reduce((changed, [path, field]) => changeOne(changed, path.split('.'), field), shape);
 }
 
-function changeOne(shape: ObjectShape, [key = '', ...rest]: readonly string[], field: Partial<AnyField>): ObjectShape {
+function changeOne(shape: ObjectSchema, [key = '', ...rest]: readonly string[], field: Partial<AnyField>): ObjectSchema {
   const old: AnyField = shape.fields[key] ?? { shape: map(text()), required: false };
   const made: AnyField =
     rest.length === 0 || old.shape.type !== 'object'

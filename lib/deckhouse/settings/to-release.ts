@@ -1,5 +1,5 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { checkShape, isError, isPlain } from '../../core/schema/check-shape';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { checkSchema, isError, isPlain } from '../../core/schema/check-schema';
 import { fieldAt } from '../../core/schema/fields-at';
 import { wrapSecrets } from '../../core/secrets/secret-fields';
 import type { DeckhouseRelease, TypedModule } from '../release';
@@ -12,7 +12,7 @@ export interface VersionedSettings {
   /** The settings in the form of this version; empty when there are faults. */
   readonly settings: Readonly<Record<string, unknown>>;
   /** Their faults, at the properties that the user wrote. */
-  readonly faults: readonly ShapeFault[];
+  readonly problems: readonly Diagnostic[];
 }
 
 type Settings = Readonly<Record<string, unknown>>;
@@ -36,12 +36,12 @@ export function toRelease(
   const most = isNewest || release.isAtLeast('1.79') ? Infinity : neededVersion(module, settings);
   const version = Math.min(release.settingsVersion(module), most);
   // The ModuleConfig reports the warnings.
-  const faults = checkShape(MODULES[module], settings, 'settings', release).filter(isError);
-  if (faults.length > 0 || !isPlain(settings)) return { version, settings: {}, faults };
+  const problems = checkSchema(MODULES[module], settings, 'settings', release).filter(isError);
+  if (problems.length > 0 || !isPlain(settings)) return { version, settings: {}, problems };
   if (module === 'control-plane-manager' && version < 3)
-    return { version, settings: withBareLoadBalancer(settings), faults };
-  if (module === 'global' && version < 2) return { version, settings: withRootStorageClass(settings), faults };
-  return { version, settings: wrapSecrets(MODULES[module], settings) as Settings, faults };
+    return { version, settings: withBareLoadBalancer(settings), problems };
+  if (module === 'global' && version < 2) return { version, settings: withRootStorageClass(settings), problems };
+  return { version, settings: wrapSecrets(MODULES[module], settings) as Settings, problems };
 }
 
 /** 1.78 converts version 2 of these modules, so programs that were written for it keep their output. */

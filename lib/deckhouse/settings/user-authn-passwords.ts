@@ -1,4 +1,4 @@
-import { flag, integer, list, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { flag, integer, list, object, oneOf, optional, required, text } from '../../core/schema/schema';
 
 /** Rules for passwords, at `complexityLevel: 'Custom'`. */
 export interface CustomPasswordRules {

@@ -1,4 +1,4 @@
-import { flag, integer, list, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { flag, integer, list, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import type { PublishedIngress } from './control-plane-manager-publish';
 import { PUBLISHED_INGRESS } from './control-plane-manager-publish';
 import type { ModulesHttps } from './global';

@@ -1,14 +1,14 @@
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import { KvorumError, raise } from '../../core/errors/error';
 import { LABEL_PATTERN, SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
 import { checkedProps, readProps } from '../../core/schema/props';
-import type { Shape } from '../../core/schema/shape';
-import { instance, list, object, optional, required, text } from '../../core/schema/shape';
+import type { Schema } from '../../core/schema/schema';
+import { instance, list, object, optional, required, text } from '../../core/schema/schema';
 import { IMAGE_PATTERN } from '../../core/values/image-name';
 import { ETCD } from '../codes';
-import { imageFaults } from '../image';
+import { validateImage } from '../image';
 import type { ContainerSpec, VolumeMount } from '../jobs/pod';
 
 /** Props of `AgeEncryption`. */
@@ -63,8 +63,8 @@ export class AgeEncryption {
     const given = readProps('', props);
     refusePrivateKeys(given);
     this.props = checkedProps('', AGE, given, ({ image, recipients }) => [
-      ...imageFaults(image, 'image'),
-      ...mixedKeyFaults(recipients),
+      ...validateImage(image, 'image'),
+      ...validateMixedKey(recipients),
     ]);
     const { identitySecretName: secretName, identityKey: key = 'identity' } = this.props;
     this.identity = secretName === undefined ? undefined : { secretName, key };
@@ -91,10 +91,10 @@ export class AgeEncryption {
 }
 
 /** age refuses the mix, because the weaker key would open the file. */
-function mixedKeyFaults(recipients: readonly string[]): readonly ShapeFault[] {
+function validateMixedKey(recipients: readonly string[]): readonly Diagnostic[] {
   if (new Set(recipients.map((key) => key.startsWith('age1pq1'))).size === 1) return [];
   const more = { allowed: 'keys of one kind', fix: 'use only post-quantum keys, or none' };
-  return [fault(CORE.wrongFormat, 'recipients', 'age does not mix post-quantum keys with others', more)];
+  return [problem(CORE.wrongFormat, 'recipients', 'age does not mix post-quantum keys with others', more)];
 }
 
 /** Runs before the table, whose errors show the given value. */
@@ -108,6 +108,6 @@ function refusePrivateKeys({ recipients }: { readonly recipients: unknown }): vo
 }
 
 /** An AgeEncryption among props. */
-export const AGE_ENCRYPTION: Shape<AgeEncryption> = instance('an AgeEncryption', (value) => {
+export const AGE_ENCRYPTION: Schema<AgeEncryption> = instance('an AgeEncryption', (value) => {
   return typeof (value as Partial<AgeEncryption>).encrypt === 'function';
 });

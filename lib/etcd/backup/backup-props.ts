@@ -1,5 +1,5 @@
 import { PLAIN_PATH_PATTERN } from '../../core/schema/patterns';
-import { integer, object, optional, required, text } from '../../core/schema/shape';
+import { integer, object, optional, required, text } from '../../core/schema/schema';
 import { IMAGE_PATTERN } from '../../core/values/image-name';
 import type { EtcdCronJobProps } from '../jobs/cron-job-props';
 import { CRON_JOB_DEFAULTS, CRON_JOB_FIELDS } from '../jobs/cron-job-props';

@@ -2,15 +2,15 @@ import type { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import { Findings } from '../../core/errors/findings';
 import { show } from '../../core/errors/format';
 import { checkedProps, readProps } from '../../core/schema/props';
 import { ETCD } from '../codes';
-import { etcdImageFaults, warnOfPatch } from '../image';
-import { cronJob, scheduleFaults } from '../jobs/cron-job';
+import { validateEtcdImage, warnOfPatch } from '../image';
+import { cronJob, validateSchedule } from '../jobs/cron-job';
 import { cronJobAlerts } from '../jobs/cron-job-alerts';
-import { cronJobFaults, endpointOfNode } from '../jobs/cron-job-props';
+import { validateCronJob, endpointOfNode } from '../jobs/cron-job-props';
 import { backupPod, drillPod } from './backup-pods';
 import type { EtcdBackupProps, FilledBackupProps } from './backup-props';
 import { BACKUP_DEFAULTS, BACKUP_PROPS, DRILL_DEFAULTS } from './backup-props';
@@ -36,7 +36,7 @@ export class EtcdBackup extends Construct {
    */
   public constructor(scope: Construct, id: string, props: EtcdBackupProps) {
     const path = pathOf(scope, id);
-    const named = checkedProps(path, BACKUP_PROPS, { name: id, ...readProps(path, props) }, valueFaults);
+    const named = checkedProps(path, BACKUP_PROPS, { name: id, ...readProps(path, props) }, validateValue);
     super(scope, id);
     const endpoint = endpointOfNode(named.ipFamily);
     const filled: FilledBackupProps = { ...BACKUP_DEFAULTS, name: id, restoreImage: named.image, endpoint, ...named };
@@ -74,14 +74,14 @@ const TAKEN = ['/var/lib/etcd', '/etc/kubernetes', '/var/lib/kubelet', '/var/lib
 
 const VOLATILE = /^\/(?:run|tmp|dev|var\/run|var\/tmp)(?:\/|$)/;
 
-function valueFaults(props: EtcdBackupProps): readonly ShapeFault[] {
+function validateValue(props: EtcdBackupProps): readonly Diagnostic[] {
   const { version, image, restoreImage, hostPath, encryption, controlPlaneFiles, drill } = props;
   const plainKeys = { message: 'the files would not be encrypted', property: 'controlPlaneFiles' };
   return [
-    ...etcdImageFaults(image, 'image', version),
-    ...(restoreImage === undefined ? [] : etcdImageFaults(restoreImage, 'restoreImage', version)),
-    ...cronJobFaults(props),
-    ...scheduleFaults(drill?.schedule, 'drill.schedule'),
+    ...validateEtcdImage(image, 'image', version),
+    ...(restoreImage === undefined ? [] : validateEtcdImage(restoreImage, 'restoreImage', version)),
+    ...validateCronJob(props),
+    ...validateSchedule(drill?.schedule, 'drill.schedule'),
     ...(controlPlaneFiles !== undefined && encryption === undefined
       ? [{ type: ETCD.plainKeys, details: plainKeys }]
       : []),
@@ -89,19 +89,19 @@ function valueFaults(props: EtcdBackupProps): readonly ShapeFault[] {
       type: ETCD.backupInTheWay,
       details: { message: `${taken} cannot hold backups`, property: 'hostPath', given: show(hostPath) },
     })),
-    ...(drill === undefined ? [] : drillFaults(props)),
+    ...(drill === undefined ? [] : validateDrill(props)),
   ];
 }
 
-function drillFaults({ encryption, offCluster, node }: EtcdBackupProps): readonly ShapeFault[] {
-  const faults: ShapeFault[] = [];
+function validateDrill({ encryption, offCluster, node }: EtcdBackupProps): readonly Diagnostic[] {
+  const problems: Diagnostic[] = [];
   if (encryption !== undefined && encryption.identity === undefined) {
     const details = { message: 'the drill does not have a private key', property: 'encryption.identitySecretName' };
-    faults.push({ type: ETCD.drillCannotDecrypt, details });
+    problems.push({ type: ETCD.drillCannotDecrypt, details });
   }
   if (offCluster === undefined && node === undefined) {
     const details = { message: 'the node with the backup for the drill is unknown', property: 'node' };
-    faults.push({ type: ETCD.drillReadsOneNode, details });
+    problems.push({ type: ETCD.drillReadsOneNode, details });
   }
-  return faults;
+  return problems;
 }

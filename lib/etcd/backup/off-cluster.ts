@@ -1,7 +1,7 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import type { Shape } from '../../core/schema/shape';
-import { instance, integer, object, optional, required } from '../../core/schema/shape';
-import { imageFaults } from '../image';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import type { Schema } from '../../core/schema/schema';
+import { instance, integer, object, optional, required } from '../../core/schema/schema';
+import { validateImage } from '../image';
 import type { ContainerSpec, VolumeMount } from '../jobs/pod';
 
 /** A copy of a folder to or from storage outside the cluster. */
@@ -29,7 +29,7 @@ export interface IOffClusterCopy {
 }
 
 /** A place off the cluster among props. */
-export const OFF_CLUSTER_COPY: Shape<IOffClusterCopy> = instance('a ResticRepository or an RcloneRemote', (value) => {
+export const OFF_CLUSTER_COPY: Schema<IOffClusterCopy> = instance('a ResticRepository or an RcloneRemote', (value) => {
   const { copyTo, fetchNewest } = value as Partial<IOffClusterCopy>;
   return typeof copyTo === 'function' && typeof fetchNewest === 'function';
 });
@@ -64,8 +64,8 @@ export function retentionVariables({ keep, keepDays = 0 }: CopyRetention): Varia
 }
 
 /** The fault of the image of a tool. */
-export function toolImageFaults({ image }: { readonly image: string }): readonly ShapeFault[] {
-  return imageFaults(image, 'image');
+export function validateToolImage({ image }: { readonly image: string }): readonly Diagnostic[] {
+  return validateImage(image, 'image');
 }
 
 /** The container of a tool. It gets its settings from a Secret. */

@@ -1,12 +1,12 @@
 import { BashSource } from '../../core/output/bash-source';
 import { SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
 import { checkedProps } from '../../core/schema/props';
-import { object, optional, required, text } from '../../core/schema/shape';
+import { object, optional, required, text } from '../../core/schema/schema';
 import { IMAGE_PATTERN } from '../../core/values/image-name';
 import type { ContainerSpec } from '../jobs/pod';
 import { shellScript } from '../jobs/shell-functions';
 import type { CopyRetention, IOffClusterCopy, Transport } from './off-cluster';
-import { RETENTION, retentionVariables, toolContainer, toolImageFaults } from './off-cluster';
+import { RETENTION, retentionVariables, toolContainer, validateToolImage } from './off-cluster';
 import source from './restic.sh';
 
 /** Props of `ResticRepository`. */
@@ -47,7 +47,7 @@ export class ResticRepository implements IOffClusterCopy {
 
   /** @throws KV12xx for invalid props, KV4502 for an image without a fixed tag. */
   public constructor(props: ResticRepositoryProps) {
-    this.props = checkedProps('', PROPS, props, toolImageFaults);
+    this.props = checkedProps('', PROPS, props, validateToolImage);
   }
 
   /** @internal */

@@ -1,5 +1,5 @@
 import { LABEL_PATTERN, PLAIN_PATH_PATTERN } from '../../core/schema/patterns';
-import { integer, list, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { integer, list, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { HOST_FORM, IP_FORM } from '../../core/values/host';
 import type { ClientFiles } from '../commands';
 import { CLIENT_FILES } from '../connection';

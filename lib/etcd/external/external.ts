@@ -2,7 +2,7 @@ import { toYaml } from '../../core/output/yaml';
 import type { Construct } from 'constructs';
 
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import { Findings } from '../../core/errors/findings';
 import { show } from '../../core/errors/format';
 import { OutputFile } from '../../core/output/output-file';
@@ -11,13 +11,13 @@ import { inUrl, isIpAddress, isSameHost } from '../../core/values/host';
 import { REPLICAS } from '../../topology/quorum';
 import { ETCD } from '../codes';
 import { EtcdConnection } from '../connection';
-import { etcdImageFaults, warnOfPatch } from '../image';
+import { validateEtcdImage, warnOfPatch } from '../image';
 import type { EtcdVersion } from '../version';
 import type { EtcdLoadBalancer, ExternalEtcdMember, ExternalEtcdProps } from './external-props';
 import { EXTERNAL_PROPS } from './external-props';
 import type { MemberSettings } from './member';
 import { EtcdMember } from './member';
-import { certificateFaults, declaredSanFaults } from './member-certificate';
+import { validateCertificate, validateDeclaredSan } from './member-certificate';
 import type { MemberForm } from './member-form';
 
 export type { EtcdLoadBalancer, ExternalEtcdMember, ExternalEtcdProps } from './external-props';
@@ -39,7 +39,7 @@ export class ExternalEtcd {
    * not form a sound cluster.
    */
   public constructor(props: ExternalEtcdProps) {
-    const given = checkedProps('', EXTERNAL_PROPS, props, valueFaults);
+    const given = checkedProps('', EXTERNAL_PROPS, props, validateValue);
     const { version, members, token, form, state = 'new', loadBalancer, quotaBytes, clientFiles } = given;
     const { dataDir = '/var/lib/etcd', pkiPath = '/etc/kubernetes/pki/etcd' } = given;
     const ports = portsOf(given);
@@ -108,23 +108,23 @@ function reachedAs(member: ExternalEtcdMember, balancer: EtcdLoadBalancer | unde
 
 const MOST_MEMBERS = 7;
 
-function valueFaults(props: ExternalEtcdProps): readonly ShapeFault[] {
+function validateValue(props: ExternalEtcdProps): readonly Diagnostic[] {
   const { version, members, token, form } = props;
-  const faults: ShapeFault[] = [];
+  const problems: Diagnostic[] = [];
   if (!REPLICAS.includes(members.length as never)) {
     const message =
       members.length > MOST_MEMBERS
         ? `${members.length} members are too many`
         : `${members.length} is an even number of members`;
     const details = { message, property: 'members', given: `${members.length} members`, allowed: '1, 3, 5, 7' };
-    faults.push({ type: ETCD.memberCount, details });
+    problems.push({ type: ETCD.memberCount, details });
   }
   for (const key of ['name', 'address'] as const) {
     members.forEach((member, i) => {
       const first = members.findIndex((other) => isSameHost(other[key], member[key]));
       if (first === i) return;
       const message = `the ${key} is used by members[${first}] already`;
-      faults.push({
+      problems.push({
         type: ETCD.duplicateMember,
         details: { message, property: `members[${i}].${key}`, given: show(member[key]) },
       });
@@ -132,28 +132,28 @@ function valueFaults(props: ExternalEtcdProps): readonly ShapeFault[] {
   }
   if (/^etcd-cluster(-1)?$/.test(token)) {
     const message = 'the token is the default of clusters that do not set one';
-    faults.push({ type: ETCD.sharedToken, details: { message, property: 'token', given: show(token) } });
+    problems.push({ type: ETCD.sharedToken, details: { message, property: 'token', given: show(token) } });
   }
-  if (form.image !== undefined) faults.push(...etcdImageFaults(form.image, 'form.image', version));
+  if (form.image !== undefined) problems.push(...validateEtcdImage(form.image, 'form.image', version));
   const { client, peer, metrics } = portsOf(props);
   if (new Set([client, peer, metrics]).size < 3) {
     const message = 'two ports of a member are the same';
     const details = { message, given: `clientPort ${client}, peerPort ${peer}, metricsPort ${metrics}` };
-    faults.push({ type: CORE.duplicateItem, details });
+    problems.push({ type: CORE.duplicateItem, details });
   }
-  return [...faults, ...members.flatMap((member, i) => sanFaults(member, props.loadBalancer, `members[${i}]`))];
+  return [...problems, ...members.flatMap((member, i) => validateSan(member, props.loadBalancer, `members[${i}]`))];
 }
 
-function sanFaults(
+function validateSan(
   member: ExternalEtcdMember,
   balancer: EtcdLoadBalancer | undefined,
   at: string,
-): readonly ShapeFault[] {
+): readonly Diagnostic[] {
   const { address, serverCertificate, peerCertificate, serverSans } = member;
   const names = reachedAs(member, balancer);
   return [
-    ...(serverSans === undefined ? [] : declaredSanFaults(serverSans, names, `${at}.serverSans`)),
-    ...(serverCertificate === undefined ? [] : certificateFaults(serverCertificate, names, `${at}.serverCertificate`)),
-    ...(peerCertificate === undefined ? [] : certificateFaults(peerCertificate, [address], `${at}.peerCertificate`)),
+    ...(serverSans === undefined ? [] : validateDeclaredSan(serverSans, names, `${at}.serverSans`)),
+    ...(serverCertificate === undefined ? [] : validateCertificate(serverCertificate, names, `${at}.serverCertificate`)),
+    ...(peerCertificate === undefined ? [] : validateCertificate(peerCertificate, [address], `${at}.peerCertificate`)),
   ];
 }

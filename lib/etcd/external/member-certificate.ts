@@ -1,6 +1,6 @@
 import { X509Certificate } from 'node:crypto';
 
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import { isIpAddress, isSameHost } from '../../core/values/host';
 import { ETCD } from '../codes';
 
@@ -11,7 +11,7 @@ import { ETCD } from '../codes';
  * @param reachedAs Names and addresses under which the member is reached.
  * @param property The property that it was given as.
  */
-export function certificateFaults(pem: string, reachedAs: readonly string[], property: string): readonly ShapeFault[] {
+export function validateCertificate(pem: string, reachedAs: readonly string[], property: string): readonly Diagnostic[] {
   let certificate: X509Certificate;
   try {
     certificate = new X509Certificate(pem);
@@ -20,21 +20,21 @@ export function certificateFaults(pem: string, reachedAs: readonly string[], pro
   }
   const usages = certificate.keyUsage as readonly string[] | undefined;
   const unusable = usages === undefined ? undefined : USAGES.find(([oid]) => !usages.includes(oid));
-  const faults = missingSans((name) => isNamed(certificate, name), reachedAs, certificate.subjectAltName, property);
-  if (unusable === undefined) return faults;
+  const problems = missingSans((name) => isNamed(certificate, name), reachedAs, certificate.subjectAltName, property);
+  if (unusable === undefined) return problems;
   const message = `the certificate is not valid for ${unusable[1]}`;
   return [
-    ...faults,
+    ...problems,
     { type: ETCD.badCertificate, details: { message, property, allowed: 'a certificate for servers and clients' } },
   ];
 }
 
 /** The fault of SANs that were declared. */
-export function declaredSanFaults(
+export function validateDeclaredSan(
   sans: readonly string[],
   reachedAs: readonly string[],
   property: string,
-): readonly ShapeFault[] {
+): readonly Diagnostic[] {
   return missingSans((name) => sans.some((san) => isSameHost(san, name)), reachedAs, sans.join(', '), property);
 }
 
@@ -48,7 +48,7 @@ function missingSans(
   reachedAs: readonly string[],
   given: string | undefined,
   property: string,
-): readonly ShapeFault[] {
+): readonly Diagnostic[] {
   const missing = reachedAs.filter((name) => !isThere(name));
   if (missing.length === 0) return [];
   const details = {

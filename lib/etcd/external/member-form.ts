@@ -1,9 +1,9 @@
 import { PLAIN_PATH_PATTERN } from '../../core/schema/patterns';
 import { checkedProps } from '../../core/schema/props';
-import type { Shape } from '../../core/schema/shape';
-import { instance, object, required, text } from '../../core/schema/shape';
+import type { Schema } from '../../core/schema/schema';
+import { instance, object, required, text } from '../../core/schema/schema';
 import { IMAGE_PATTERN } from '../../core/values/image-name';
-import { imageFaults } from '../image';
+import { validateImage } from '../image';
 
 /** Props of `MemberForm.systemd`. */
 export interface SystemdFormProps {
@@ -28,7 +28,7 @@ export class MemberForm {
   /** As a static Pod of a standalone kubelet, `etcd.yaml`. */
   public static staticPod(props: StaticPodFormProps): MemberForm {
     const table = object<StaticPodFormProps>({ image: required(text(IMAGE_PATTERN)) });
-    return new MemberForm(undefined, checkedProps('', table, props, ({ image }) => imageFaults(image, 'image')).image);
+    return new MemberForm(undefined, checkedProps('', table, props, ({ image }) => validateImage(image, 'image')).image);
   }
 
   private constructor(
@@ -40,7 +40,7 @@ export class MemberForm {
 }
 
 /** A MemberForm among props. */
-export const MEMBER_FORM: Shape<MemberForm> = instance(
+export const MEMBER_FORM: Schema<MemberForm> = instance(
   'MemberForm.systemd(...) or MemberForm.staticPod(...)',
   (value) => {
     const form = value as Partial<MemberForm> | null;

@@ -1,14 +1,14 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
 import { LABEL_PATTERN, PLAIN_PATH_PATTERN } from '../../core/schema/patterns';
-import type { FieldsOf } from '../../core/schema/shape';
-import { flag, map, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import type { FieldsOf } from '../../core/schema/schema';
+import { flag, map, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { IMAGE_PATTERN } from '../../core/values/image-name';
 import { LABEL_KEY_FORM, LABEL_VALUE_FORM } from '../../core/values/labels';
 import { ETCD } from '../codes';
-import { imageFaults } from '../image';
+import { validateImage } from '../image';
 import { SPAN_PATTERN } from '../patterns';
-import { scheduleFaults, TIME_ZONE_PATTERN, timeZoneFaults } from './cron-job';
+import { validateSchedule, TIME_ZONE_PATTERN, validateTimeZone } from './cron-job';
 
 /** Alerts for Prometheus. */
 export interface CronJobAlerts {
@@ -135,13 +135,13 @@ export function endpointOfNode(ipFamily: 'IPv4' | 'IPv6' = 'IPv4'): string {
 const LOOPBACK = /^https:\/\/(?:localhost|127\.|\[(?:::1|[0:]*:0*1)\])/i;
 
 /** The faults of the props that their table cannot see. */
-export function cronJobFaults(props: EtcdCronJobProps & { readonly schedule?: string }): readonly ShapeFault[] {
+export function validateCronJob(props: EtcdCronJobProps & { readonly schedule?: string }): readonly Diagnostic[] {
   const { toolImage, schedule, timeZone, endpoint = '', hostNetwork = false } = props;
   const loopback = { message: 'the endpoint is loopback of the Pod', property: 'endpoint', given: show(endpoint) };
   return [
-    ...imageFaults(toolImage, 'toolImage'),
-    ...scheduleFaults(schedule, 'schedule'),
-    ...timeZoneFaults(timeZone),
+    ...validateImage(toolImage, 'toolImage'),
+    ...validateSchedule(schedule, 'schedule'),
+    ...validateTimeZone(timeZone),
     ...(!hostNetwork && LOOPBACK.test(endpoint) ? [{ type: ETCD.loopbackEndpoint, details: loopback }] : []),
   ];
 }

@@ -2,33 +2,33 @@ import { ApiObject } from 'cdk8s';
 import type { Construct } from 'constructs';
 
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import { closest, show } from '../../core/errors/format';
-import type { StringShape } from '../../core/schema/shape';
+import type { StringSchema } from '../../core/schema/schema';
 import { CronSchedule } from '../../core/values/cron';
 import { Duration } from '../../core/values/duration';
 import { ETCD } from '../codes';
 import { QUIET_POD } from './pod';
 
 /** The form of a time zone, for tables. */
-export const TIME_ZONE_PATTERN: Omit<StringShape, 'type'> = {
+export const TIME_ZONE_PATTERN: Omit<StringSchema, 'type'> = {
   // The API server refuses Local.
   pattern: /^(?!Local$)[A-Z][A-Za-z0-9_+-]*(\/[A-Za-z0-9_+-]+){0,2}$/,
   form: 'the name of a time zone, for example Etc/UTC',
 };
 
 /** The fault of the schedule of a CronJob, which may also be `@daily` or `@every 90m`. */
-export function scheduleFaults(schedule: unknown, property: string): readonly ShapeFault[] {
-  const fault = schedule === undefined ? undefined : CronSchedule.faultInCronJob(schedule);
-  if (fault === undefined) return [];
-  const message = `the value is not a cron schedule: ${fault}`;
+export function validateSchedule(schedule: unknown, property: string): readonly Diagnostic[] {
+  const problem = schedule === undefined ? undefined : CronSchedule.faultInCronJob(schedule);
+  if (problem === undefined) return [];
+  const message = `the value is not a cron schedule: ${problem}`;
   return [
     { type: CORE.badCron, details: { message, property, given: show(schedule), allowed: 'for example 0 */6 * * *' } },
   ];
 }
 
 /** The fault of a time zone that has the form of one. The API server refuses those that its database does not have. */
-export function timeZoneFaults(timeZone: string | undefined): readonly ShapeFault[] {
+export function validateTimeZone(timeZone: string | undefined): readonly Diagnostic[] {
   if (timeZone === undefined || !TIME_ZONE_PATTERN.pattern?.test(timeZone)) return [];
   const zones = Intl.supportedValuesOf('timeZone');
   // Node finds zones in any case, and has more names than it lists.

@@ -3,12 +3,12 @@ import { Construct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
 import { checkedProps, readProps } from '../../core/schema/props';
-import { integer, object, optional, text } from '../../core/schema/shape';
+import { integer, object, optional, text } from '../../core/schema/schema';
 import { CRON_JOB_NAME_PATTERN } from '../patterns';
 import { controlPlaneNode, cronJob } from './cron-job';
 import { cronJobAlerts } from './cron-job-alerts';
 import type { EtcdCronJobProps } from './cron-job-props';
-import { CRON_JOB_DEFAULTS, CRON_JOB_FIELDS, cronJobFaults, endpointOfNode } from './cron-job-props';
+import { CRON_JOB_DEFAULTS, CRON_JOB_FIELDS, validateCronJob, endpointOfNode } from './cron-job-props';
 import { DEFRAGMENTATION_SCRIPT } from './defragmentation-script';
 import type { VolumeMount } from './pod';
 import { container, hostPath, scriptContainer, WORK } from './pod';
@@ -65,7 +65,7 @@ export class EtcdDefragmentation extends Construct {
    */
   public constructor(scope: Construct, id: string, props: EtcdDefragmentationProps) {
     const path = pathOf(scope, id);
-    const named = checkedProps(path, PROPS, { name: id, ...readProps(path, props) }, cronJobFaults);
+    const named = checkedProps(path, PROPS, { name: id, ...readProps(path, props) }, validateCronJob);
     super(scope, id);
     const filled = { ...DEFAULTS, name: id, endpoint: endpointOfNode(named.ipFamily), ...named };
     this.resource = cronJob(this, 'Resource', { ...filled, program: 'etcd-defragmentation' }, podSpec(filled));

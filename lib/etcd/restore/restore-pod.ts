@@ -2,7 +2,7 @@ import { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import { Findings } from '../../core/errors/findings';
 import { show } from '../../core/errors/format';
 import { checkedProps, readProps } from '../../core/schema/props';
@@ -11,13 +11,13 @@ import { warnOfShell } from '../backup/copy-rules';
 import { ETCD } from '../codes';
 import type { RestoredMember } from '../commands';
 import { restoreCommand, serveCommand } from '../commands';
-import { etcdImageFaults, imageFaults } from '../image';
+import { validateEtcdImage, validateImage } from '../image';
 import { controlPlaneNode } from '../jobs/cron-job';
 import type { ContainerSpec } from '../jobs/pod';
 import { container, pullSecrets, QUIET_POD } from '../jobs/pod';
 import type { EtcdRestorePodProps } from './restore-props';
 import { RESTORE_PROPS } from './restore-props';
-import { restoreSource, sourceFaults, STORE } from './restore-source';
+import { restoreSource, validateSource, STORE } from './restore-source';
 import { isDatabaseOfMember } from './snapshot-path';
 
 export type { EtcdRestorePodProps } from './restore-props';
@@ -51,7 +51,7 @@ export class EtcdRestorePod extends Construct {
    */
   public constructor(scope: Construct, id: string, props: EtcdRestorePodProps) {
     const path = pathOf(scope, id);
-    const checked = checkedProps(path, RESTORE_PROPS, { name: id, ...readProps(path, props) }, valueFaults);
+    const checked = checkedProps(path, RESTORE_PROPS, { name: id, ...readProps(path, props) }, validateValue);
     super(scope, id);
     const { name, namespace } = checked;
     this.resource = new ApiObject(this, 'Resource', {
@@ -81,13 +81,13 @@ export class EtcdRestorePod extends Construct {
   }
 }
 
-function valueFaults(props: EtcdRestorePodProps): readonly ShapeFault[] {
+function validateValue(props: EtcdRestorePodProps): readonly Diagnostic[] {
   const { version, image, restoreImage, toolImage } = props;
   return [
-    ...sourceFaults(props),
-    ...etcdImageFaults(image, 'image', version),
-    ...(restoreImage === undefined ? [] : etcdImageFaults(restoreImage, 'restoreImage', version)),
-    ...(toolImage === undefined ? [] : imageFaults(toolImage, 'toolImage')),
+    ...validateSource(props),
+    ...validateEtcdImage(image, 'image', version),
+    ...(restoreImage === undefined ? [] : validateEtcdImage(restoreImage, 'restoreImage', version)),
+    ...(toolImage === undefined ? [] : validateImage(toolImage, 'toolImage')),
   ];
 }
 

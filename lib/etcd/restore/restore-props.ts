@@ -1,5 +1,5 @@
 import { LABEL_PATTERN, PLAIN_PATH_PATTERN, SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
-import { atMostOneOf, exactlyOneOf, flag, list, object, optional, required, text } from '../../core/schema/shape';
+import { atMostOneOf, exactlyOneOf, flag, list, object, optional, required, text } from '../../core/schema/schema';
 import { IMAGE_PATTERN } from '../../core/values/image-name';
 import type { AgeEncryption } from '../backup/age-encryption';
 import { AGE_ENCRYPTION } from '../backup/age-encryption';

@@ -1,12 +1,12 @@
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import { ETCD } from '../codes';
 import type { ContainerSpec, VolumeMount } from '../jobs/pod';
 import { hostPath, scriptContainer } from '../jobs/pod';
 import type { EtcdRestorePodProps } from './restore-props';
 import type { RestoreStep } from './restore-script';
 import { restoreScript } from './restore-script';
-import { formOf, snapshotPathFaults } from './snapshot-path';
+import { formOf, validateSnapshotPath } from './snapshot-path';
 
 /** The volume of the restored store. What is fetched, decrypted and unpacked is there, too. */
 export const STORE: VolumeMount = { name: 'store', mountPath: '/restore' };
@@ -29,7 +29,7 @@ export interface RestoreSource {
   readonly volumes: readonly Volume[];
 }
 
-/** The source of a restore Pod, for props without `sourceFaults`. */
+/** The source of a restore Pod, for props without `validateSource`. */
 export function restoreSource(props: EtcdRestorePodProps): RestoreSource {
   const { snapshotPath, offCluster } = props;
   if (snapshotPath === undefined) {
@@ -80,10 +80,10 @@ function prepared(props: EtcdRestorePodProps, source: RestoreSource, isFolder: b
 }
 
 /** The faults of a source: what it needs is missing, or no snapshot can come from its path. */
-export function sourceFaults(props: EtcdRestorePodProps): readonly ShapeFault[] {
+export function validateSource(props: EtcdRestorePodProps): readonly Diagnostic[] {
   const { snapshotPath, encryption } = props;
   const needed = snapshotPath === undefined ? (['backupName', 'toolImage'] as const) : (['nodeName'] as const);
-  const faults: ShapeFault[] = needed
+  const problems: Diagnostic[] = needed
     .filter((name) => props[name] === undefined)
     .map((property) => ({
       type: CORE.requiredField,
@@ -91,7 +91,7 @@ export function sourceFaults(props: EtcdRestorePodProps): readonly ShapeFault[] 
     }));
   if (encryption !== undefined && encryption.identity === undefined) {
     const details = { message: 'the Pod does not have a private key', property: 'encryption.identitySecretName' };
-    faults.push({ type: ETCD.restoreCannotDecrypt, details });
+    problems.push({ type: ETCD.restoreCannotDecrypt, details });
   }
-  return [...faults, ...(snapshotPath === undefined ? [] : snapshotPathFaults(snapshotPath, props))];
+  return [...problems, ...(snapshotPath === undefined ? [] : validateSnapshotPath(snapshotPath, props))];
 }

@@ -1,4 +1,4 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
 import { ETCD } from '../codes';
 import type { EtcdRestorePodProps } from './restore-props';
@@ -43,8 +43,8 @@ export function formOf(path: string): SnapshotForm {
 }
 
 /** The fault of a path that no snapshot can come from, with the other props. */
-export function snapshotPathFaults(path: string, props: EtcdRestorePodProps): readonly ShapeFault[] {
-  const fault = (message: string, fix: string): readonly ShapeFault[] => [
+export function validateSnapshotPath(path: string, props: EtcdRestorePodProps): readonly Diagnostic[] {
+  const problem = (message: string, fix: string): readonly Diagnostic[] => [
     { type: ETCD.notASnapshot, details: { message, property: 'snapshotPath', given: show(path), fix } },
   ];
   const { isFolder, isEncrypted, packing } = formOf(path);
@@ -54,16 +54,16 @@ export function snapshotPathFaults(path: string, props: EtcdRestorePodProps): re
   ];
   if (missing.length > 0 || packing?.isForPod === false) {
     const or = packing?.isForPod === false ? '' : `; or set ${missing.join(' and ')}`;
-    return fault('the file is packed or encrypted', `${onNode(path)}${or}`);
+    return problem('the file is packed or encrypted', `${onNode(path)}${or}`);
   }
   if (isEncrypted || packing !== undefined) return [];
   if (LIVE_DATA.test(path) && !isDatabaseOfMember(props))
-    return fault('this belongs to the running etcd', 'save a snapshot with etcdctl, and name it');
+    return problem('this belongs to the running etcd', 'save a snapshot with etcdctl, and name it');
   if (isFolder && props.toolImage === undefined) {
-    return fault('this is the folder of a backup', `name ${path}/snapshot.db, or set \`toolImage\``);
+    return problem('this is the folder of a backup', `name ${path}/snapshot.db, or set \`toolImage\``);
   }
   if (path.endsWith('/member/snap/db') && props.copiedDatabase !== true) {
-    return fault('this is a copy of a member, without a hash', 'set `copiedDatabase: true`');
+    return problem('this is a copy of a member, without a hash', 'set `copiedDatabase: true`');
   }
   return [];
 }

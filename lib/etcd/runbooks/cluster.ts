@@ -1,9 +1,9 @@
 import { PLAIN_PATH_PATTERN, UNIT_NAME_PATTERN } from '../../core/schema/patterns';
 import { checkedProps } from '../../core/schema/props';
-import { integer, object, optional, required, text } from '../../core/schema/shape';
+import { integer, object, optional, required, text } from '../../core/schema/schema';
 import { RunbookCluster } from '../../runbooks/cluster';
 import type { RunbookHost } from '../../runbooks/host';
-import { countFaults, hostFaults, HOSTS, NAME } from '../../runbooks/host';
+import { validateCount, validateHost, HOSTS, NAME } from '../../runbooks/host';
 import type { EtcdVersion } from '../version';
 import { VERSION } from '../version';
 
@@ -70,8 +70,8 @@ export class EtcdRunbookCluster extends RunbookCluster {
   /** @throws KV12xx for invalid props, KV8001 for hosts that occur twice, KV8002 for a number of members that etcd cannot have. */
   public constructor(props: EtcdRunbooksProps) {
     const given = checkedProps('', PROPS, props, ({ members }) => [
-      ...countFaults(members, 'members'),
-      ...hostFaults(members),
+      ...validateCount(members, 'members'),
+      ...validateHost(members),
     ]);
     const { name = 'etcd', etcd, members: masters, unit = 'etcd.service', dataDir = '/var/lib/etcd' } = given;
     const { pkiPath = '/etc/kubernetes/pki/etcd', clientPort = 2379, peerPort = 2380 } = given;

@@ -1,5 +1,5 @@
 import { AuditPolicy } from '../../audit/policy';
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import { fieldAt } from '../../core/schema/fields-at';
 import { checkForDeckhouse } from '../../deckhouse/audit/audit-check';
 import { AUDIT_SECRET } from '../../deckhouse/rules/audit';
@@ -30,11 +30,11 @@ export function policyContent(object: SourceObject, { objects }: Inventory): Sou
 const OLDEST = 24;
 
 /** What `kvorum audit check` finds in the policies among the files. */
-export function policyFaults(
+export function validatePolicy(
   inventory: Inventory,
   version: string,
   release: string | undefined,
-): readonly ShapeFault<ObjectPlace>[] {
+): readonly Diagnostic<ObjectPlace>[] {
   const kubernetes = `1.${Math.max(OLDEST, Number(version.split('.')[1]))}`;
   const manager = inventory.find('deckhouse.io', 'ModuleConfig/control-plane-manager')?.value;
   const builtInRules = fieldAt(manager, 'spec', 'settings', 'apiserver', 'basicAuditPolicyEnabled') !== false;

@@ -1,7 +1,7 @@
-import { peerFaults } from '../../balancer/existing/keepalived-faults';
 import { readHaproxy } from '../../balancer/existing/read-haproxy';
 import { readKeepalived } from '../../balancer/existing/read-keepalived';
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import { validatePeer } from '../../balancer/existing/validate-keepalived';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import { EXISTING } from '../codes';
 import type { Inventory } from '../inventory';
 import { secretsInText } from '../secret-text';
@@ -9,7 +9,7 @@ import type { FilePlace, SourceText } from '../source-text';
 
 /** The faults of the configurations of haproxy and keepalived, and the lines that the library cannot judge. */
 export function balancerVerdict(inventory: Inventory): {
-  readonly faults: readonly ShapeFault<FilePlace>[];
+  readonly problems: readonly Diagnostic<FilePlace>[];
   readonly leftAlone: readonly string[];
 } {
   const haproxy = inventory.filesOf('haproxy').map((file) => ({ file, read: readHaproxy(file.text) }));
@@ -18,15 +18,15 @@ export function balancerVerdict(inventory: Inventory): {
   const between = hosts.flatMap(({ file, read }, i) =>
     hosts
       .slice(0, i)
-      .flatMap((other) => peerFaults(read.props, other.read.props, other.file.name))
+      .flatMap((other) => validatePeer(read.props, other.read.props, other.file.name))
       .map((one) => ({ ...read.notes.placed(one), file })),
   );
   const all = [...haproxy, ...keepalived];
   return {
-    faults: [
+    problems: [
       ...all.flatMap(({ file, read }) => [
-        ...read.notes.faults.map((one) => ({ ...one, file })),
-        ...passwordFaults(file),
+        ...read.notes.problems.map((one) => ({ ...one, file })),
+        ...validatePassword(file),
       ]),
       ...between,
     ],
@@ -39,7 +39,7 @@ export function balancerVerdict(inventory: Inventory): {
   };
 }
 
-function passwordFaults(file: SourceText): readonly ShapeFault<FilePlace>[] {
+function validatePassword(file: SourceText): readonly Diagnostic<FilePlace>[] {
   const details = {
     message: 'the file holds a password in plain text',
     fix: 'keep it out of Git: `kvorum import` writes a program that reads it from the environment',

@@ -1,18 +1,18 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import { fieldAt } from '../../core/schema/fields-at';
 import { DeckhouseRelease } from '../../deckhouse/release';
 import { typedModule } from '../../deckhouse/settings/raw';
-import type * as Kubeadm from '../../kubeadm/existing/document-faults';
+import type * as Kubeadm from '../../kubeadm/existing/validate-document';
 import { describingRelease } from '../deckhouse-object';
 import type { Inventory } from '../inventory';
 import { EMBEDDED } from '../inventory';
-import { misspelledKindFaults } from '../misspelled-kinds';
-import { plainSecretFaults } from '../object-secrets';
+import { validateMisspelledKind } from '../misspelled-kinds';
+import { validatePlainSecret } from '../object-secrets';
 import { withoutRepeats } from '../repeated-objects';
 import type { ObjectPlace, SourceObject } from '../source-object';
-import { policyFaults, policyFileOf } from './audit';
+import { validatePolicy, policyFileOf } from './audit';
 import type * as Balancers from './balancers';
-import { assumedObjects, objectFaults, treeFaults } from './deckhouse';
+import { assumedObjects, validateObject, validateTree } from './deckhouse';
 import type * as MachineConfigs from './machine-configs';
 import type { KnownVersion } from './versions';
 import { deckhouseOf, kubernetesOf } from './versions';
@@ -29,7 +29,7 @@ export interface CheckOptions {
 export interface FilesVerdict {
   readonly deckhouse: KnownVersion | undefined;
   readonly kubernetes: KnownVersion;
-  readonly faults: readonly ShapeFault<ObjectPlace>[];
+  readonly problems: readonly Diagnostic<ObjectPlace>[];
   /** The number of objects and configurations that were checked. */
   readonly checked: number;
   /** The objects that the files refer to, and that are taken to exist. */
@@ -40,7 +40,7 @@ export interface FilesVerdict {
 
 // Most folders have none of these, and a hook should not wait for their tables.
 /* eslint-disable @typescript-eslint/no-require-imports */
-const kubeadm = (): typeof Kubeadm => require('../../kubeadm/existing/document-faults') as typeof Kubeadm;
+const kubeadm = (): typeof Kubeadm => require('../../kubeadm/existing/validate-document') as typeof Kubeadm;
 const balancers = (): typeof Balancers => require('./balancers') as typeof Balancers;
 const machineConfigs = (): typeof MachineConfigs => require('./machine-configs') as typeof MachineConfigs;
 /* eslint-enable @typescript-eslint/no-require-imports */
@@ -58,7 +58,7 @@ export function checkFiles(inventory: Inventory, options: CheckOptions = {}): Fi
   const deckhouse = deckhouseOf(inventory, options.deckhouse);
   const kubernetes = kubernetesOf(inventory, options.kubernetes, deckhouse);
   const release = deckhouse && DeckhouseRelease.of(deckhouse.version);
-  const { unique, faults: repeated } = withoutRepeats(objects);
+  const { unique, problems: repeated } = withoutRepeats(objects);
   const assumed = assumedObjects(objects);
   const ofKubeadm = new Set(
     objects.filter(
@@ -68,7 +68,7 @@ export function checkFiles(inventory: Inventory, options: CheckOptions = {}): Fi
     ),
   );
   const machines = (['butane', 'ignition'] as const).flatMap((format) =>
-    inventory.filesOf(format).map((file) => machineConfigs().machineConfigFaults(file, format)),
+    inventory.filesOf(format).map((file) => machineConfigs().validateMachineConfig(file, format)),
   );
   const balancerFiles = inventory.filesOf('haproxy').length + inventory.filesOf('keepalived').length;
   const ofBalancers = balancerFiles === 0 ? undefined : balancers().balancerVerdict(inventory);
@@ -77,33 +77,33 @@ export function checkFiles(inventory: Inventory, options: CheckOptions = {}): Fi
     (object) =>
       !(release && describingRelease(object, release)) && !ofKubeadm.has(object) && policyFileOf(object) === undefined,
   );
-  const faults = [
-    ...inventory.faults,
+  const problems = [
+    ...inventory.problems,
     ...repeated,
-    ...own.flatMap(plainSecretFaults),
-    ...unknown.flatMap((object) => misspelledKindFaults(object).map((one) => object.placed(one))),
+    ...own.flatMap(validatePlainSecret),
+    ...unknown.flatMap((object) => validateMisspelledKind(object).map((one) => object.placed(one))),
     ...(release === undefined
       ? []
       : [
-          ...objects.flatMap((object) => objectFaults(object, release).faults.map((one) => object.placed(one))),
-          ...treeFaults(unique, release, [...assumed, ...(options.exists ?? [])]),
+          ...objects.flatMap((object) => validateObject(object, release).problems.map((one) => object.placed(one))),
+          ...validateTree(unique, release, [...assumed, ...(options.exists ?? [])]),
         ]),
-    ...policyFaults(inventory, kubernetes.version, deckhouse?.version),
+    ...validatePolicy(inventory, kubernetes.version, deckhouse?.version),
     ...[...ofKubeadm].flatMap((object) =>
       kubeadm()
-        .documentFaults(object.value, kubernetes.version)
+        .validateDocument(object.value, kubernetes.version)
         .map((one) => object.placed(one)),
     ),
-    ...podAddressFaults([...ofKubeadm]),
+    ...validatePodAddress([...ofKubeadm]),
     ...objects
       .filter(({ group }) => group === 'apiserver.config.k8s.io')
       .flatMap((object) =>
         kubeadm()
-          .serverFileFaults(object.value, kubernetes.version)
+          .validateServerFile(object.value, kubernetes.version)
           .map((one) => object.placed(one)),
       ),
     ...machines.flat(),
-    ...(ofBalancers?.faults ?? []),
+    ...(ofBalancers?.problems ?? []),
   ];
   const leftAlone = [
     ...named(
@@ -132,14 +132,14 @@ export function checkFiles(inventory: Inventory, options: CheckOptions = {}): Fi
     ),
   ];
   const checked = own.length - unknown.length + machines.length + balancerFiles;
-  return { deckhouse, kubernetes, faults, checked, assumed, leftAlone };
+  return { deckhouse, kubernetes, problems, checked, assumed, leftAlone };
 }
 
-function podAddressFaults(objects: readonly SourceObject[]): readonly ShapeFault<ObjectPlace>[] {
+function validatePodAddress(objects: readonly SourceObject[]): readonly Diagnostic<ObjectPlace>[] {
   if (objects.length === 0) return [];
   const byValue = new Map(objects.map((object) => [object.value, object]));
   return kubeadm()
-    .podAddressFaults([...byValue.keys()])
+    .validatePodAddress([...byValue.keys()])
     .map(([document, found]) => byValue.get(document)!.placed(found));
 }
 

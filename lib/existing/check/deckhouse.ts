@@ -3,12 +3,12 @@ import { basename } from 'node:path';
 import type { IConstruct } from 'constructs';
 import { RootConstruct } from 'constructs';
 
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import { onceFor } from '../../core/once-for';
-import { isError } from '../../core/schema/check-shape';
+import { isError } from '../../core/schema/check-schema';
 import type { Fields } from '../../core/schema/fields-at';
 import type { DeckhouseRelease } from '../../deckhouse/release';
-import { judge, judgeCluster } from '../../deckhouse/rules/apply-rules';
+import { judge, applyTreeRules } from '../../deckhouse/rules/apply-rules';
 import { ENABLED_POLICY_EXISTS, POLICY_IS_ENABLED, POLICY_IS_READ_STRICTLY, POLICY_STARTS_THE_SERVER } from '../../deckhouse/rules/audit';
 import type { ObjectView } from '../../deckhouse/rules/engine/object-view';
 import { objectView } from '../../deckhouse/rules/engine/object-view';
@@ -17,34 +17,34 @@ import { RenderedTree } from '../../deckhouse/rules/engine/rendered-tree';
 import { GROUPS_OF_CONFIGURATION_EXIST, SELECTED_GROUPS_EXIST } from '../../deckhouse/rules/nodes/node-configuration';
 import { INSTANCE_CLASS_EXISTS } from '../../deckhouse/rules/nodes/node-group-tree';
 import { CREDENTIALS_EXIST } from '../../deckhouse/rules/nodes/static-instances';
-import { AUDIT_IDENTITY, describingRelease, missingObjects, tableFaults } from '../deckhouse-object';
+import { AUDIT_IDENTITY, describingRelease, missingObjects, validateTable } from '../deckhouse-object';
 import type { ObjectPlace, SourceObject } from '../source-object';
 
 /** The rules that report a missing object. Their usual fix names a construct, which files do not have. */
 const REFERENCE_RULES = [ENABLED_POLICY_EXISTS, POLICY_IS_ENABLED, GROUPS_OF_CONFIGURATION_EXIST, SELECTED_GROUPS_EXIST, INSTANCE_CLASS_EXISTS, CREDENTIALS_EXIST];
 
 /** The faults of one object: by its table, or else by the rules about single objects. */
-export function objectFaults(
+export function validateObject(
   object: SourceObject,
   release: DeckhouseRelease,
-): { readonly faults: readonly ShapeFault[]; readonly view?: ObjectView<Fields> } {
+): { readonly problems: readonly Diagnostic[]; readonly view?: ObjectView<Fields> } {
   const known = verdicts(object);
   let verdict = known.get(release.version);
   if (verdict !== undefined) return verdict;
-  const faults = tableFaults(object, release);
-  if (faults.some(isError)) verdict = { faults };
+  const problems = validateTable(object, release);
+  if (problems.some(isError)) verdict = { problems };
   else {
     const own = describingRelease(object, release);
     const view = objectView(object.value, own ?? release);
     const ofRules = own === undefined ? [] : judge(view).map(([type, details]) => ({ type, details }));
-    verdict = { view, faults: [...faults, ...ofRules] };
+    verdict = { view, problems: [...problems, ...ofRules] };
   }
   known.set(release.version, verdict);
   return verdict;
 }
 
 // The search for the release has checked every object already.
-const verdicts = onceFor<SourceObject, Map<string, ReturnType<typeof objectFaults>>>(() => new Map());
+const verdicts = onceFor<SourceObject, Map<string, ReturnType<typeof validateObject>>>(() => new Map());
 
 // The policy is checked as a file, which gives the place of each fault.
 const OF_POLICY = [POLICY_STARTS_THE_SERVER.finding, POLICY_IS_READ_STRICTLY.finding];
@@ -54,15 +54,15 @@ const OF_POLICY = [POLICY_STARTS_THE_SERVER.finding, POLICY_IS_READ_STRICTLY.fin
  *
  * @param existing The identities of objects that are only in the cluster.
  */
-export function treeFaults(
+export function validateTree(
   objects: readonly SourceObject[],
   release: DeckhouseRelease,
   existing: readonly string[],
-): readonly ShapeFault<ObjectPlace>[] {
+): readonly Diagnostic<ObjectPlace>[] {
   const byScope = new Map<IConstruct, SourceObject>();
   const others = new Set(existing);
   const sound = objects.flatMap((object): readonly RenderedObject<Fields>[] => {
-    const { view } = objectFaults(object, release);
+    const { view } = validateObject(object, release);
     if (view === undefined) {
       others.add(object.identity);
       return [];
@@ -76,7 +76,7 @@ export function treeFaults(
   });
   if (sound.length === 0) return [];
   const tree = new RenderedTree(sound[0]!.scope, sound, { objects: others, nodeAddresses: new Set(), hosts: [] });
-  return judgeCluster(tree)
+  return applyTreeRules(tree)
     .filter(({ type }) => !OF_POLICY.includes(type))
     .map(({ type, scope, details }) => {
       const isReference = REFERENCE_RULES.some(({ finding }) => finding.code === type.code);

@@ -1,13 +1,13 @@
 import { dirname } from 'node:path';
 
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import { transpile } from '../../machine/butane/transpile';
 import { checkInput, verdictOn } from '../../machine/ignition/checked-input';
 import { EXISTING } from '../codes';
 import type { FilePlace, SourceText } from '../source-text';
 
 /** What Butane and Ignition find in a config. Local files of Butane are looked for beside it. */
-export function machineConfigFaults(file: SourceText, format: 'butane' | 'ignition'): readonly ShapeFault<FilePlace>[] {
+export function validateMachineConfig(file: SourceText, format: 'butane' | 'ignition'): readonly Diagnostic<FilePlace>[] {
   const content = Buffer.from(file.input.content);
   const { report, failure } =
     format === 'butane'
@@ -17,12 +17,12 @@ export function machineConfigFaults(file: SourceText, format: 'butane' | 'igniti
     const [start, end] = indices![1]!;
     file.hide({ start, end });
   }
-  const faults = report.entries.map(({ type, level, message, path, line = 1, column = 1 }): ShapeFault<FilePlace> => ({
+  const problems = report.entries.map(({ type, level, message, path, line = 1, column = 1 }): Diagnostic<FilePlace> => ({
     type: { ...type, level: level === 'error' ? 'error' : 'warning' },
     details: { message, ...(path !== '' && { property: path }) },
     file,
     span: file.wordAt(line, column),
   }));
-  if (failure === undefined || report.isFatal) return faults;
-  return [...faults, { type: EXISTING.syntax, details: { message: failure }, file, span: file.wordAt(1, 1) }];
+  if (failure === undefined || report.isFatal) return problems;
+  return [...problems, { type: EXISTING.syntax, details: { message: failure }, file, span: file.wordAt(1, 1) }];
 }

@@ -2,7 +2,7 @@ import type { ClusterRecord, RecordedField } from '../../changes/lock/cluster-re
 import { STORED } from '../../changes/lock/stored-values';
 import { digestOf } from '../../core/digest';
 import { guardedFields, guardedPaths } from '../../core/schema/guarded-fields';
-import type { AnyShape, FieldChange } from '../../core/schema/shape';
+import type { AnySchema, FieldChange } from '../../core/schema/schema';
 import type { ClusterDescription } from '../../roles/cluster-description';
 import type { ClusterLayout, ClusterPlan } from '../cluster-plan';
 import { usesInstaller } from '../installer/installed-hosts';
@@ -45,7 +45,7 @@ export function describeCluster(plan: ClusterPlan): ClusterDescription {
 /** The description of a cluster whose settings have a table. */
 export function describeByTable(
   { endpoint, input }: ClusterLayout,
-  table: AnyShape,
+  table: AnySchema,
   given: { readonly kubernetesVersion: string },
 ): ClusterDescription {
   const [fields, paths] = table.type === 'object' ? [guardedFields(table, given), guardedPaths(table)] : [[], []];

@@ -1,15 +1,15 @@
 import { posix } from 'node:path';
 
 import { readSource } from '../../audit/reader/source';
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import type { SecretValue } from '../../core/secrets/secret-value';
 import type { SourceNode } from '../../yaml/kubernetes/node';
 import { CLUSTER } from '../cluster-codes';
 import type { ApiServerFile, KubeadmProps } from '../kubeadm-props';
 import type { ComponentSettings } from './component';
-import { lateFormatFaults, STABLE_SINCE } from './late-formats';
-import { missingFlagFaults } from './missing-flags';
+import { validateLateFormat, STABLE_SINCE } from './late-formats';
+import { validateMissingFlag } from './missing-flags';
 
 const AUTHENTICATION = 'authentication-config';
 /** The pages that the kubelet and joining hosts ask for without credentials. */
@@ -49,15 +49,15 @@ const REFERENCES: ReadonlyMap<unknown, readonly string[]> = new Map([
 ]);
 
 /** Files and flags with which no API server would become ready. */
-export function apiServerFileFaults(
+export function validateApiServerFile(
   { files = [], extraArgs, kubernetesVersion }: KubeadmProps,
   { flags }: ComponentSettings,
-): readonly ShapeFault[] {
+): readonly Diagnostic[] {
   const all = { ...Object.fromEntries(flags.map(({ name, value }) => [name, value])), ...extraArgs?.apiServer };
   const has = (flag: string): boolean => Object.hasOwn(all, flag);
-  const excluded = (property: string, by: string, fix: string): ShapeFault =>
-    fault(CLUSTER.ownedFlag, `distribution.${property}`, `the API server does not start with it and ${by}`, { fix });
-  const ofAuthorization = (flag: string, property: string): readonly ShapeFault[] =>
+  const excluded = (property: string, by: string, fix: string): Diagnostic =>
+    problem(CLUSTER.ownedFlag, `distribution.${property}`, `the API server does not start with it and ${by}`, { fix });
+  const ofAuthorization = (flag: string, property: string): readonly Diagnostic[] =>
     has('authorization-config') && /^authorization-(?:mode$|webhook-)/.test(flag)
       ? [excluded(property, 'authorization-config', 'leave the flag out, and list the authorizers in that file')]
       : [];
@@ -69,22 +69,22 @@ export function apiServerFileFaults(
     const closed = flag === AUTHENTICATION && typeof content === 'string' ? closedProbes(content) : [];
     if (closed.length === 0) return ofAuthorization(flag, `files[${i}].flag`);
     const message = `probes of ${closed.join(' and ')} would get 401`;
-    return [fault(CLUSTER.anonymous, `distribution.files[${i}].content`, message, { fix: `write ${OPEN_PROBES}` })];
+    return [problem(CLUSTER.anonymous, `distribution.files[${i}].content`, message, { fix: `write ${OPEN_PROBES}` })];
   });
   return [
     ...ofFiles,
     ...Object.keys(extraArgs?.apiServer ?? {}).flatMap((flag) => ofAuthorization(flag, `extraArgs.apiServer.${flag}`)),
-    ...missingFlagFaults(all, (flag) => {
+    ...validateMissingFlag(all, (flag) => {
       const i = files.findIndex((file) => file.flag === flag);
       return i === -1 ? `distribution.extraArgs.apiServer.${flag}` : `distribution.files[${i}].flag`;
     }),
-    ...files.flatMap((file, i) => versionFaults(file, `distribution.files[${i}].content`, kubernetesVersion.minor)),
+    ...files.flatMap((file, i) => validateVersion(file, `distribution.files[${i}].content`, kubernetesVersion.minor)),
   ];
 }
 
-function versionFaults({ flag = '', content }: ApiServerFile, property: string, minor: number): readonly ShapeFault[] {
+function validateVersion({ flag = '', content }: ApiServerFile, property: string, minor: number): readonly Diagnostic[] {
   if (typeof content !== 'string' || !STABLE_SINCE.has(flag)) return [];
-  return lateFormatFaults(flag, valuesAt(readSource(content).root, 'apiVersion')[0], property, minor);
+  return validateLateFormat(flag, valuesAt(readSource(content).root, 'apiVersion')[0], property, minor);
 }
 
 /** The content of a file. That of a secret can only be checked when it is read. */
@@ -101,7 +101,7 @@ export function checkedContent({ flag, content }: ApiServerFile): string | Secre
 export function unmountedFiles(
   { files = [], extraArgs }: KubeadmProps,
   { mounts }: ComponentSettings,
-): readonly ShapeFault[] {
+): readonly Diagnostic[] {
   const mounted = [...MOUNTED, ...mounts.map(({ mountPath }) => mountPath)];
   const ofFlags = Object.entries(extraArgs?.apiServer ?? {})
     .filter(([flag, value]) => /(?:file|config)$/.test(flag) && value.startsWith('/'))
@@ -112,7 +112,7 @@ export function unmountedFiles(
   return [...ofFlags, ...ofFiles]
     .filter(({ path }) => !mounted.some((folder) => `${path}/`.startsWith(`${folder}/`)))
     .map(({ property, path }) =>
-      fault(CLUSTER.unmountedFile, `distribution.${property}`, 'the API server cannot read this path', { given: path }),
+      problem(CLUSTER.unmountedFile, `distribution.${property}`, 'the API server cannot read this path', { given: path }),
     );
 }
 

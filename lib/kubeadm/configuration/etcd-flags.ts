@@ -1,5 +1,5 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import { closest } from '../../core/errors/format';
 import type { TextPattern } from '../../core/schema/patterns';
 import { GO_DURATION_FORM } from '../../core/values/duration';
@@ -60,13 +60,13 @@ const FORMS: readonly (readonly [flags: RegExp, TextPattern])[] = [
  *
  * @param at The place of the flags in the props.
  */
-export function etcdFlagFaults(flags: Flags, at: string): readonly ShapeFault[] {
+export function validateEtcdFlag(flags: Flags, at: string): readonly Diagnostic[] {
   const unread = Object.entries(flags).flatMap(([name, given]) => {
     const form = ETCD_FLAG_NAMES.get(name)?.isSwitch === true ? SWITCH : FORMS.find(([names]) => names.test(name))?.[1];
     if (form === undefined || form.pattern.test(given)) return [];
-    return [fault(CLUSTER.etcdFlag, `${at}.${name}`, 'etcd cannot read the value', { given, allowed: form.form })];
+    return [problem(CLUSTER.etcdFlag, `${at}.${name}`, 'etcd cannot read the value', { given, allowed: form.form })];
   });
-  return [...unread, ...electionFaults(flags, at), ...tlsFaults(flags, at)];
+  return [...unread, ...validateElection(flags, at), ...validateTls(flags, at)];
 }
 
 /** The bytes up to which the database can grow; undefined if it has no limit. */
@@ -76,7 +76,7 @@ export function etcdQuota(flags: Flags): number | undefined {
   return bytes > 0 ? bytes : undefined;
 }
 
-function electionFaults(flags: Flags, at: string): readonly ShapeFault[] {
+function validateElection(flags: Flags, at: string): readonly Diagnostic[] {
   const heartbeat = Number(flags['heartbeat-interval'] ?? 100);
   const election = Number(flags['election-timeout'] ?? 1000);
   if (!(election > 0 && (election < 5 * heartbeat || election > LONGEST_ELECTION))) return [];
@@ -84,17 +84,17 @@ function electionFaults(flags: Flags, at: string): readonly ShapeFault[] {
     given: `${election} ms`,
     allowed: `at least five heartbeats (${5 * heartbeat} ms), at most ${LONGEST_ELECTION} ms`,
   };
-  return [fault(CLUSTER.etcdFlag, `${at}.election-timeout`, 'etcd refuses this timeout', more)];
+  return [problem(CLUSTER.etcdFlag, `${at}.election-timeout`, 'etcd refuses this timeout', more)];
 }
 
-function tlsFaults(flags: Flags, at: string): readonly ShapeFault[] {
+function validateTls(flags: Flags, at: string): readonly Diagnostic[] {
   if (flags['tls-min-version'] !== 'TLS1.3') return [];
   return Object.entries(flags)
     .filter(([name, given]) =>
       name === 'cipher-suites' ? given !== '' : `${name}=${given}` === 'tls-max-version=TLS1.2',
     )
     .map(([name, given]) =>
-      fault(CLUSTER.etcdFlag, `${at}.${name}`, 'etcd refuses it if tls-min-version is TLS1.3', {
+      problem(CLUSTER.etcdFlag, `${at}.${name}`, 'etcd refuses it if tls-min-version is TLS1.3', {
         given,
         fix: 'leave one of the two flags out',
       }),
@@ -102,7 +102,7 @@ function tlsFaults(flags: Flags, at: string): readonly ShapeFault[] {
 }
 
 /** Flags that the etcd of a Kubernetes version does not have. An upgrade of Kubernetes upgrades etcd, too. */
-export function unknownEtcdFlags(flags: Flags, at: string, { version }: KubernetesVersion): readonly ShapeFault[] {
+export function unknownEtcdFlags(flags: Flags, at: string, { version }: KubernetesVersion): readonly Diagnostic[] {
   const { name: etcd } = etcdOfKubernetes(version)!;
   return flagsUnknownTo(etcd, flags, at, `Kubernetes ${version} comes with etcd ${etcd}`);
 }
@@ -112,7 +112,7 @@ export function unknownEtcdFlags(flags: Flags, at: string, { version }: Kubernet
  *
  * @param origin The start of the messages, which says why it is this version.
  */
-export function flagsUnknownTo(etcd: string, flags: Flags, at: string, origin: string): readonly ShapeFault[] {
+export function flagsUnknownTo(etcd: string, flags: Flags, at: string, origin: string): readonly Diagnostic[] {
   const minor = Number(etcd.split('.')[1]);
   const known = [...ETCD_FLAG_NAMES].flatMap(([name, { since, until }]) =>
     since <= minor && minor <= until ? [name] : [],
@@ -125,6 +125,6 @@ export function flagsUnknownTo(etcd: string, flags: Flags, at: string, origin: s
       const renamed = [name.replace(/^experimental-/, ''), `experimental-${name}`].find((one) => known.includes(one));
       const guess = renamed ?? (ETCD_FLAG_NAMES.has(name) ? undefined : closest(name, known));
       const message = `${origin}, which has no flag --${name}`;
-      return fault(CLUSTER.unknownFlag, `${at}.${name}`, message, guess === undefined ? {} : { fix: `write ${guess}` });
+      return problem(CLUSTER.unknownFlag, `${at}.${name}`, message, guess === undefined ? {} : { fix: `write ${guess}` });
     });
 }

@@ -1,16 +1,16 @@
 import type { Construct } from 'constructs';
 
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import { refuse } from '../../core/errors/diagnostic';
 import { OutputFile } from '../../core/output/output-file';
 import { toYaml } from '../../core/output/yaml';
-import { ANY_TARGET, checkShape } from '../../core/schema/check-shape';
+import { ANY_TARGET, checkSchema } from '../../core/schema/check-schema';
 import { ANY_LABEL } from '../../core/schema/patterns';
 import { givenProps, LIST, TEXT } from '../../core/schema/props';
-import { flag, list, object, optional, required, text } from '../../core/schema/shape';
+import { flag, list, object, optional, required, text } from '../../core/schema/schema';
 import type { SchedulerExtender } from '../../roles/scheduler-extender';
-import { completeExtender, extenderFaults } from '../../roles/scheduler-extender';
+import { completeExtender, validateExtender } from '../../roles/scheduler-extender';
 import { KUBEADM } from '../codes';
 
 /** A resource that an extender manages. */
@@ -115,8 +115,8 @@ export class KubeSchedulerConfiguration {
    */
   public constructor(props: KubeSchedulerConfigurationProps) {
     const { extenders, hostPath = '/etc/kubernetes/scheduler-configuration.yaml' } = givenProps('', props, PROPS);
-    const faults = [...listFaults(extenders), ...pathFaults(hostPath)];
-    refuse('', faults);
+    const problems = [...validateList(extenders), ...validatePath(hostPath)];
+    refuse('', problems);
     this.extenders = extenders;
     this.hostPath = hostPath;
   }
@@ -155,26 +155,26 @@ export class KubeSchedulerConfiguration {
   }
 }
 
-function listFaults(extenders: unknown): readonly ShapeFault[] {
+function validateList(extenders: unknown): readonly Diagnostic[] {
   if (!Array.isArray(extenders) || extenders.length === 0) {
     return [
       { type: CORE.requiredField, details: { message: 'the list of extenders is empty', property: 'extenders' } },
     ];
   }
-  const faults = extenders.flatMap((extender: unknown, i) => ownFaults(extender, `extenders[${i}]`));
-  return faults.length > 0 ? faults : [...binderFaults(extenders), ...resourceFaults(extenders)];
+  const problems = extenders.flatMap((extender: unknown, i) => validateOwn(extender, `extenders[${i}]`));
+  return problems.length > 0 ? problems : [...validateBinder(extenders), ...validateResource(extenders)];
 }
 
-function ownFaults(given: unknown, at: string): readonly ShapeFault[] {
-  if (typeof given !== 'object' || given === null) return extenderFaults(given, at);
+function validateOwn(given: unknown, at: string): readonly Diagnostic[] {
+  if (typeof given !== 'object' || given === null) return validateExtender(given, at);
   const { url, bindVerb, nodeCacheCapable, managedResources, ...shared } = given as KubeadmSchedulerExtender;
   const extra = Object.fromEntries(
     Object.entries({ url, bindVerb, nodeCacheCapable, managedResources }).filter(([, value]) => value !== undefined),
   );
-  return [...extenderFaults(shared, at), ...checkShape({ type: 'object', fields: EXTRA }, extra, at, ANY_TARGET)];
+  return [...validateExtender(shared, at), ...checkSchema({ type: 'object', fields: EXTRA }, extra, at, ANY_TARGET)];
 }
 
-function binderFaults(extenders: readonly KubeadmSchedulerExtender[]): readonly ShapeFault[] {
+function validateBinder(extenders: readonly KubeadmSchedulerExtender[]): readonly Diagnostic[] {
   const binders = extenders.flatMap(({ bindVerb = '' }, i) => (bindVerb === '' ? [] : [i]));
   return binders.slice(1).map((i) => ({
     type: KUBEADM.twoBinders,
@@ -192,10 +192,10 @@ const EXTENDED = new RegExp(
   `^(?!requests\\.)(?:${ANY_LABEL}\\.)*${ANY_LABEL}/[A-Za-z0-9](?:[-A-Za-z0-9_.]{0,61}[A-Za-z0-9])?$`,
 );
 
-function resourceFaults(extenders: readonly KubeadmSchedulerExtender[]): readonly ShapeFault[] {
+function validateResource(extenders: readonly KubeadmSchedulerExtender[]): readonly Diagnostic[] {
   const seen = new Set<string>();
   return extenders.flatMap(({ managedResources = [] }, i) =>
-    managedResources.flatMap(({ name }, j): readonly ShapeFault[] => {
+    managedResources.flatMap(({ name }, j): readonly Diagnostic[] => {
       const property = `extenders[${i}].managedResources[${j}].name`;
       const known = seen.has(name);
       seen.add(name);
@@ -237,7 +237,7 @@ function extenderOf(given: KubeadmSchedulerExtender): Readonly<Record<string, un
   return Object.fromEntries(entries.filter(([, value]) => value !== undefined && value !== ''));
 }
 
-function pathFaults(path: string): readonly ShapeFault[] {
+function validatePath(path: string): readonly Diagnostic[] {
   if (/^(\/[A-Za-z0-9._-]+)+$/.test(path) && !path.split('/').includes('..')) return [];
   const details = {
     message: 'the value is not a file path',

@@ -1,5 +1,5 @@
-import type { AnyShape, ObjectShape } from '../../core/schema/shape';
-import { decimal, flag, integer, jsonObject, list, map, oneOf, text } from '../../core/schema/shape';
+import type { AnySchema, ObjectSchema } from '../../core/schema/schema';
+import { decimal, flag, integer, jsonObject, list, map, oneOf, text } from '../../core/schema/schema';
 import { GO_DURATION_FORM } from '../../core/values/duration';
 
 const QUANTITY = text({
@@ -8,7 +8,7 @@ const QUANTITY = text({
 });
 
 /** The fields of kubelet.config.k8s.io/v1beta1, by their types. The kubelet only logs one that it does not know. */
-const FIELDS: readonly (readonly [AnyShape, names: string])[] = [
+const FIELDS: readonly (readonly [AnySchema, names: string])[] = [
   [QUANTITY, `containerLogMaxSize`],
   [decimal(), `memoryThrottlingFactor`],
   [
@@ -64,7 +64,7 @@ const FIELDS: readonly (readonly [AnyShape, names: string])[] = [
 ];
 
 /** The table of a KubeletConfiguration. */
-export const KUBELET_FIELDS: ObjectShape = {
+export const KUBELET_FIELDS: ObjectSchema = {
   type: 'object',
   fields: Object.fromEntries(
     FIELDS.flatMap(([shape, names]) => names.split(/\s+/).map((name) => [name, { shape, required: false }])),

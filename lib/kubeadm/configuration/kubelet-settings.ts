@@ -1,6 +1,6 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
-import { ANY_TARGET, checkShape } from '../../core/schema/check-shape';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
+import { ANY_TARGET, checkSchema } from '../../core/schema/check-schema';
 import { Duration } from '../../core/values/duration';
 import type { NodeOptions } from '../../topology/host';
 import { CLUSTER } from '../cluster-codes';
@@ -98,46 +98,46 @@ export function enforcedCgroups({
 }
 
 /** Settings that a kubelet would ignore, or exit with. What several hosts have in common is said once. */
-export function kubeletFaults({ props, hosts }: ClusterPlan): readonly ShapeFault[] {
+export function validateKubelet({ props, hosts }: ClusterPlan): readonly Diagnostic[] {
   const { minor } = props.kubernetesVersion;
   const ofAll = props.kubelet === undefined ? 'distribution.extraArgs.kubelet' : 'distribution.kubelet';
-  const common = fieldFaults(props.kubelet ?? {}, ofAll, minor);
+  const common = validateField(props.kubelet ?? {}, ofAll, minor);
   const different = new Map([...hosts].reverse().map((host) => [JSON.stringify(host.kubelet), host]));
   const own = [...different.values()].flatMap((host) => {
     const at = host.kubelet === undefined ? ofAll : `infrastructure.${host.name}.kubelet`;
-    const wrong = fieldFaults(host.kubelet ?? {}, at, minor);
+    const wrong = validateField(host.kubelet ?? {}, at, minor);
     if (common.length + wrong.length > 0) return wrong;
     const settings = kubeletSettings(props, host);
     return kubeletConflicts(settings).flatMap((message) =>
-      message === false ? [] : [fault(CLUSTER.kubeletSettings, at, message)],
+      message === false ? [] : [problem(CLUSTER.kubeletSettings, at, message)],
     );
   });
-  return [...common, ...own, ...taintFaults(props, hosts)];
+  return [...common, ...own, ...validateTaint(props, hosts)];
 }
 
 /** kubeadm passes the taints of a worker in this flag, and the flag of the program would take its place. */
-function taintFaults({ extraArgs }: KubeadmProps, hosts: ClusterPlan['hosts']): readonly ShapeFault[] {
+function validateTaint({ extraArgs }: KubeadmProps, hosts: ClusterPlan['hosts']): readonly Diagnostic[] {
   const given = extraArgs?.kubelet?.['register-with-taints'];
   const tainted = hosts.find(({ role, taints = [] }) => role === 'worker' && taints.length > 0);
   if (given === undefined || tainted === undefined) return [];
   const more = { given, fix: 'leave the flag out, and add these taints to those of the hosts' };
   const property = 'distribution.extraArgs.kubelet.register-with-taints';
-  return [fault(CLUSTER.ownedFlag, property, `it would replace the taints of ${tainted.name}`, more)];
+  return [problem(CLUSTER.ownedFlag, property, `it would replace the taints of ${tainted.name}`, more)];
 }
 
-function fieldFaults(fields: object, at: string, minor: number): readonly ShapeFault[] {
+function validateField(fields: object, at: string, minor: number): readonly Diagnostic[] {
   const refused = Object.keys(fields).flatMap((name) => {
     if (Object.hasOwn(OWNED, name)) {
       return [
-        fault(CLUSTER.ownedFlag, `${at}.${name}`, 'the field cannot be set', { fix: `leave it out: ${OWNED[name]}` }),
+        problem(CLUSTER.ownedFlag, `${at}.${name}`, 'the field cannot be set', { fix: `leave it out: ${OWNED[name]}` }),
       ];
     }
     const since = KUBELET_FIELDS_SINCE[name] ?? 0;
     return since > minor
-      ? [fault(CLUSTER.unknownFlag, `${at}.${name}`, `kubelet 1.${minor} has no such field: it comes with 1.${since}`)]
+      ? [problem(CLUSTER.unknownFlag, `${at}.${name}`, `kubelet 1.${minor} has no such field: it comes with 1.${since}`)]
       : [];
   });
-  return [...checkShape(KUBELET_FIELDS, fields, at, ANY_TARGET), ...refused];
+  return [...checkSchema(KUBELET_FIELDS, fields, at, ANY_TARGET), ...refused];
 }
 
 /** What a kubelet exits with although each field is valid; false for each rule that holds. */

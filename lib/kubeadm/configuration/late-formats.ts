@@ -1,5 +1,5 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import { CLUSTER } from '../cluster-codes';
 
 const STABLE = 'apiserver.config.k8s.io/v1';
@@ -10,9 +10,9 @@ export const STABLE_SINCE: ReadonlyMap<string, number> = new Map([
 ]);
 
 /** A fault if the API server of a minor version cannot read the file of a flag with this apiVersion. */
-export function lateFormatFaults(flag: string, given: unknown, property: string, minor: number): readonly ShapeFault[] {
+export function validateLateFormat(flag: string, given: unknown, property: string, minor: number): readonly Diagnostic[] {
   const since = STABLE_SINCE.get(flag) ?? 0;
   if (given !== STABLE || !(minor < since)) return [];
   const more = { given, allowed: `${STABLE}beta1`, fix: `write ${STABLE}beta1` };
-  return [fault(CLUSTER.lateFormat, property, `this format comes with Kubernetes 1.${since}`, more)];
+  return [problem(CLUSTER.lateFormat, property, `this format comes with Kubernetes 1.${since}`, more)];
 }

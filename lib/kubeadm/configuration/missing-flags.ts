@@ -1,5 +1,5 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import { CLUSTER } from '../cluster-codes';
 
 /** A flag, or one item of its list: `authorization-mode=Webhook`. */
@@ -19,11 +19,11 @@ const CONFIGURED_PLUGINS = ['EventRateLimit', 'ImagePolicyWebhook'];
  * @param placeOf The property that sets a flag.
  * @param fixOf How to add a flag.
  */
-export function missingFlagFaults(
+export function validateMissingFlag(
   flags: Readonly<Record<string, string>>,
   placeOf: (flag: string) => string,
   fixOf: (needed: Setting) => string = fixInProps,
-): readonly ShapeFault[] {
+): readonly Diagnostic[] {
   const has = (setting: Setting): boolean => {
     const [flag = '', item] = setting.split('=');
     const value = flags[flag] ?? '';
@@ -40,7 +40,7 @@ export function missingFlagFaults(
   return needs
     .filter(([setting, needed]) => has(setting) && !has(needed))
     .map(([setting, needed]) =>
-      fault(CLUSTER.missingFlag, placeOf(setting.split('=')[0]!), `--${setting} needs --${needed}`, {
+      problem(CLUSTER.missingFlag, placeOf(setting.split('=')[0]!), `--${setting} needs --${needed}`, {
         fix: fixOf(needed),
       }),
     );

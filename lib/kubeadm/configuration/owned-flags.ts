@@ -1,5 +1,5 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import { CLUSTER } from '../cluster-codes';
 import type { KubeadmExtraArgs } from '../kubeadm-props';
 import type { ControlPlane } from './cluster-configuration';
@@ -52,7 +52,7 @@ const FLAGS_OF_OPTIONS: Readonly<Record<keyof KubeadmExtraArgs, Readonly<Record<
 };
 
 /** The flags of the program that would be written twice, or that keep health checks out. */
-export function flagFaults(extraArgs: KubeadmExtraArgs, controlPlane: ControlPlane): readonly ShapeFault[] {
+export function validateFlag(extraArgs: KubeadmExtraArgs, controlPlane: ControlPlane): readonly Diagnostic[] {
   const limitsAnonymous = controlPlane.apiServer.flags.some(({ name }) => name === 'authentication-config');
   return (Object.keys(FLAGS_OF_OPTIONS) as (keyof KubeadmExtraArgs)[]).flatMap((component) => {
     const own = FLAGS_OF_OPTIONS[component];
@@ -61,12 +61,12 @@ export function flagFaults(extraArgs: KubeadmExtraArgs, controlPlane: ControlPla
       const property = `extraArgs.${component}.${name}`;
       // The kubelet has a flag of this name, too, and its health page does not depend on it.
       if (component === 'apiServer' && name === 'anonymous-auth' && !/^(?:1|t|true)$/i.test(value)) {
-        return [fault(CLUSTER.anonymous, property, 'nobody could ask for its health', { given: value })];
+        return [problem(CLUSTER.anonymous, property, 'nobody could ask for its health', { given: value })];
       }
       if (component === 'apiServer' && limitsAnonymous && /^(?:anonymous-auth$|oidc-)/.test(name)) {
         const fix = 'leave the flag out, and add your own file for authentication-config in files';
         return [
-          fault(CLUSTER.ownedFlag, property, 'the API server does not start with it and authentication-config', {
+          problem(CLUSTER.ownedFlag, property, 'the API server does not start with it and authentication-config', {
             fix,
           }),
         ];
@@ -76,7 +76,7 @@ export function flagFaults(extraArgs: KubeadmExtraArgs, controlPlane: ControlPla
       const retention = name.startsWith('audit-log-max') ? ', and set auditLog: { maxAge, maxBackups, maxSize }' : '';
       const fix =
         option === undefined ? `leave the flag out${retention}` : `leave the flag out; it follows from ${option}`;
-      return [fault(CLUSTER.ownedFlag, property, `--${name} is written by the library`, { given: value, fix })];
+      return [problem(CLUSTER.ownedFlag, property, `--${name} is written by the library`, { given: value, fix })];
     });
   });
 }

@@ -1,5 +1,5 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import { closest } from '../../core/errors/format';
 import { CLUSTER } from '../cluster-codes';
 import type { KubeadmExtraArgs } from '../kubeadm-props';
@@ -16,19 +16,19 @@ const PROGRAMS: Readonly<Partial<Record<keyof KubeadmExtraArgs, string>>> = {
 const PLUGINS = ['admission-control', 'disable-admission-plugins', 'enable-admission-plugins'];
 
 /** The flags and admission plugins that a component does not have in the version of the cluster: it would end at once. */
-export function unknownFlagFaults(
+export function validateUnknownFlag(
   extraArgs: KubeadmExtraArgs,
   { knownMinor: minor }: KubernetesVersion,
   placeOf = (component: string): string => `distribution.extraArgs.${component}`,
-): readonly ShapeFault[] {
+): readonly Diagnostic[] {
   return (Object.keys(PROGRAMS) as (keyof KubeadmExtraArgs)[]).flatMap((component) =>
     Object.entries(extraArgs[component] ?? {}).flatMap(([name, value]) => {
       const property = `${placeOf(component)}.${name}`;
-      const unknown = (program: string, kind: string, one: WrongName | undefined): readonly ShapeFault[] => {
+      const unknown = (program: string, kind: string, one: WrongName | undefined): readonly Diagnostic[] => {
         if (one === undefined) return [];
         const message = `${program} 1.${minor} has no ${kind}${one.why}`;
         return [
-          fault(CLUSTER.unknownFlag, property, message, one.guess === undefined ? {} : { fix: `write ${one.guess}` }),
+          problem(CLUSTER.unknownFlag, property, message, one.guess === undefined ? {} : { fix: `write ${one.guess}` }),
         ];
       };
       const ofFlag = unknown(PROGRAMS[component]!, `flag --${name}`, wrongName(component, name, minor));

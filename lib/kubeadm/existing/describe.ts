@@ -1,5 +1,5 @@
-import type { ObjectShape } from '../../core/schema/shape';
-import { optional, text } from '../../core/schema/shape';
+import type { ObjectSchema } from '../../core/schema/schema';
+import { optional, text } from '../../core/schema/schema';
 import type { ClusterDescription } from '../../roles/cluster-description';
 import { describeByTable } from '../changes/describe-cluster';
 import { DNS_DOMAIN, SERVICE_SUBNET } from '../configuration/cluster-configuration';
@@ -9,7 +9,7 @@ import { EXISTING_FIELDS } from './props';
 const FIXED = optional(text(), { change: 'refused' });
 
 /** The networks have the same keys as in the records of `Kubeadm`, by which `kvorum accept` reads and corrects them. */
-const RECORDED: ObjectShape = {
+const RECORDED: ObjectSchema = {
   type: 'object',
   fields: { ...EXISTING_FIELDS, network: FIXED, serviceSubnet: FIXED, dnsDomain: FIXED },
 };

@@ -2,8 +2,8 @@ import { propertyPath } from '../../core/errors/format';
 import type { Fields } from '../../core/schema/fields-at';
 import { fieldAt, fieldsAt, itemsAt, omitting, scalarText, stringAt } from '../../core/schema/fields-at';
 import { ANYTHING } from '../../core/schema/props';
-import type { AnyField, AnyShape, ObjectShape } from '../../core/schema/shape';
-import { list, map, object, optional, required, text } from '../../core/schema/shape';
+import type { AnyField, AnySchema, ObjectSchema } from '../../core/schema/schema';
+import { list, map, object, optional, required, text } from '../../core/schema/schema';
 import { KUBEADM_API } from '../configuration/cluster-configuration';
 import type { Flag } from '../configuration/component';
 import { KUBELET_FIELDS } from '../configuration/kubelet-fields';
@@ -74,14 +74,14 @@ export function lastValues(flags: readonly WrittenFlag[]): Readonly<Record<strin
   return Object.fromEntries(flags.map(({ name, value }) => [name, value]));
 }
 
-type Table = ObjectShape['fields'];
+type Table = ObjectSchema['fields'];
 
 const nested = (fields: Table): AnyField => ({ required: false, shape: { type: 'object', fields } });
 const unchecked = (...names: readonly string[]): Table => Object.fromEntries(names.map((name) => [name, ANYTHING]));
-const extended = ({ shape }: AnyField, more: Table): AnyField => nested({ ...(shape as ObjectShape).fields, ...more });
+const extended = ({ shape }: AnyField, more: Table): AnyField => nested({ ...(shape as ObjectSchema).fields, ...more });
 
 /** The table of a document of kubeadm; undefined for other kinds, and for versions before v1beta3. */
-export function documentShape({ apiVersion, kind }: Fields): AnyShape | undefined {
+export function documentShape({ apiVersion, kind }: Fields): AnySchema | undefined {
   if (kind === 'KubeletConfiguration')
     return nested({ ...KUBELET_FIELDS.fields, ...unchecked('apiVersion', 'kind') }).shape;
   const isCurrent = apiVersion === KUBEADM_API;

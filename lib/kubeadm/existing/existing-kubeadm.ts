@@ -1,13 +1,13 @@
 import { posix } from 'node:path';
 
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault, refuse } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem, refuse } from '../../core/errors/diagnostic';
 import type { FindingDetails } from '../../core/errors/error';
 import { Findings } from '../../core/errors/findings';
 import { OutputFile } from '../../core/output/output-file';
 import { toYaml } from '../../core/output/yaml';
 import { checkedProps } from '../../core/schema/props';
-import { object } from '../../core/schema/shape';
+import { object } from '../../core/schema/schema';
 import type { ClusterContext } from '../../roles/cluster-context';
 import type { ClusterDescription } from '../../roles/cluster-description';
 import type { ClusterOption } from '../../roles/cluster-options';
@@ -17,13 +17,13 @@ import type { RunbookFile } from '../../runbooks/file';
 import type { Plan } from '../../runbooks/plan';
 import type { Refusal } from '../../runbooks/refusal';
 import { CLUSTER } from '../cluster-codes';
-import { backupFaults, gateFaults } from '../cluster-faults';
 import { layoutOf } from '../cluster-layout';
 import { API_SERVER_PORT } from '../cluster-plan';
-import { etcdFlagFaults } from '../configuration/etcd-flags';
-import { unknownFlagFaults } from '../configuration/unknown-flags';
+import { validateEtcdFlag } from '../configuration/etcd-flags';
+import { validateUnknownFlag } from '../configuration/unknown-flags';
 import { addEtcdBackup } from '../etcd-backup';
 import { runbooksModule } from '../runbooks-module';
+import { validateBackup, validateGate } from '../validate-cluster';
 import type { ExistingPlan } from './configuration';
 import { auditFile, CERTIFICATES, existingConfiguration } from './configuration';
 import { describeExisting } from './describe';
@@ -69,7 +69,7 @@ export class ExistingKubeadm implements IDistribution {
   public bindDistribution(context: ClusterContext, input: DistributionInput): DistributionPlan {
     const { chart, folder } = context;
     const plan = this.planOf(context, input);
-    refuse(chart, faultsOf(plan));
+    refuse(chart, problemsOf(plan));
     for (const details of otherFolders(this.props)) Findings.of(chart).report(CLUSTER.otherFolders, details);
     addEtcdBackup(chart, input, this.props);
     const content = toYaml(existingConfiguration(plan));
@@ -108,7 +108,7 @@ export class ExistingKubeadm implements IDistribution {
   }
 }
 
-function faultsOf(plan: ExistingPlan): readonly ShapeFault[] {
+function problemsOf(plan: ExistingPlan): readonly Diagnostic[] {
   const { props, input } = plan;
   const flags = (['apiServer', 'controllerManager', 'scheduler'] as const).map((component) => {
     const given = Object.entries(props[component]?.extraArgs ?? {});
@@ -119,24 +119,24 @@ function faultsOf(plan: ExistingPlan): readonly ShapeFault[] {
   );
   const isMounted = input.audit === undefined || auditFile(plan) !== undefined;
   return [
-    ...unknownFlagFaults(
+    ...validateUnknownFlag(
       Object.fromEntries(flags),
       props.kubernetesVersion,
       (name) => `distribution.${name}.extraArgs`,
     ),
-    ...gateFaults(props),
-    ...etcdFlagFaults(Object.fromEntries(ofEtcd), 'distribution.localEtcd.extraArgs'),
+    ...validateGate(props),
+    ...validateEtcdFlag(Object.fromEntries(ofEtcd), 'distribution.localEtcd.extraArgs'),
     ...plan.hosts
       .filter(({ taints, kubelet }) => (taints ?? kubelet) !== undefined)
       .map(({ name }) =>
-        fault(CLUSTER.idleOption, 'infrastructure', `\`taints\` and \`kubelet\` of ${name} need a machine config`, {
+        problem(CLUSTER.idleOption, 'infrastructure', `\`taints\` and \`kubelet\` of ${name} need a machine config`, {
           fix: 'leave them out',
         }),
       ),
-    ...backupFaults(input, props.toolImage),
+    ...validateBackup(input, props.toolImage),
     ...(isMounted
       ? []
-      : [fault(CLUSTER.policyNotMounted, 'distribution.apiServer.extraVolumes', 'no volume holds the audit policy')]),
+      : [problem(CLUSTER.policyNotMounted, 'distribution.apiServer.extraVolumes', 'no volume holds the audit policy')]),
   ];
 }
 

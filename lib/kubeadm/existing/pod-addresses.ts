@@ -1,5 +1,5 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import type { Fields } from '../../core/schema/fields-at';
 import { stringAt } from '../../core/schema/fields-at';
 import { Cidr } from '../../core/values/ip';
@@ -9,10 +9,10 @@ import type { WrittenFlag } from './documents';
 import { componentOfPod, flagsAt, lastValues } from './documents';
 
 /** A fault, and the document that has it. */
-export type DocumentFault = readonly [Fields, ShapeFault];
+export type DocumentProblem = readonly [Fields, Diagnostic];
 
 /** The places in the documents of one cluster that let a node accept more Pods than it has addresses. */
-export function podAddressFaults(documents: readonly Fields[]): readonly DocumentFault[] {
+export function validatePodAddress(documents: readonly Fields[]): readonly DocumentProblem[] {
   const [network] = documents.flatMap(nodeNetworkOf);
   if (network === undefined) return [];
   const { mostPods, message } = podRoom(nodeMask({ extraArgs: { controllerManager: lastValues(network.flags) } }));
@@ -29,7 +29,7 @@ export function podAddressFaults(documents: readonly Fields[]): readonly Documen
     .filter(({ pods }) => pods > mostPods)
     .map(({ document, property, given }) => [
       document,
-      fault(CLUSTER.fewPodAddresses, property, message, { given, allowed: `maxPods up to ${mostPods}` }),
+      problem(CLUSTER.fewPodAddresses, property, message, { given, allowed: `maxPods up to ${mostPods}` }),
     ]);
 }
 

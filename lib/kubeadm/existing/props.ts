@@ -1,6 +1,6 @@
 import { PLAIN_PATH_PATTERN, SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
-import type { FieldsOf } from '../../core/schema/shape';
-import { either, flag, jsonObject, list, map, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import type { FieldsOf } from '../../core/schema/schema';
+import { either, flag, jsonObject, list, map, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { IMAGE_PATTERN } from '../../core/values/image-name';
 import { FLAG_NAME } from '../kubeadm-props';
 import type { KubernetesVersion } from '../kubernetes/kubernetes-version';

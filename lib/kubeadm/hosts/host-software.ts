@@ -1,5 +1,5 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import type { MachineConfig } from '../../machine/config/machine-config';
 import type { MachineOs } from '../../machine/config/machine-os';
 import { isAtLeast } from '../../machine/schema/ignition-release';
@@ -11,13 +11,13 @@ import type { ImageNeed } from './image-needs';
 import { imageNeeds } from './image-needs';
 
 /** Warnings about software that the program expects in the host images, but that they do not contain. */
-export function imageAdvice(plan: ClusterPlan): readonly ShapeFault[] {
+export function imageAdvice(plan: ClusterPlan): readonly Diagnostic[] {
   const all = [...imageNeeds(plan)].flatMap(([os, needs]) => needs.flatMap((need) => validateNeed(need, os)));
   // Hosts can have equal MachineOs objects.
   return [...new Map(all.map((problem) => [problem.details.message, problem])).values()];
 }
 
-function validateNeed(need: ImageNeed, os: MachineOs): readonly ShapeFault[] {
+function validateNeed(need: ImageNeed, os: MachineOs): readonly Diagnostic[] {
   const { item, name, property, version, directories, alternative } = need;
   const found = os.contains[item] ?? false;
   const image = `the ${os.name} image`;
@@ -25,16 +25,16 @@ function validateNeed(need: ImageNeed, os: MachineOs): readonly ShapeFault[] {
   if (directories !== undefined) {
     if (typeof found === 'string' && directories.includes(found)) return [];
     const message = `flannel needs ${name}, but ${image} has none in ${directories.join(' or ')}`;
-    return [fault(HOST.noCniPlugins, property, message, { fix: `${alternative}${orDeclare(`'${directories[0]}'`)}` })];
+    return [problem(HOST.noCniPlugins, property, message, { fix: `${alternative}${orDeclare(`'${directories[0]}'`)}` })];
   }
   const declaration = orDeclare(version === undefined ? 'true' : `'${version}'`);
   if (found === false) {
-    return [fault(HOST.notInImage, property, `${image} does not contain ${name}`, { fix: alternative + declaration })];
+    return [problem(HOST.notInImage, property, `${image} does not contain ${name}`, { fix: alternative + declaration })];
   }
   if (found === true || version === undefined || isSameVersion(found, version)) return [];
   const fix = (item === 'containerd' ? `set version: '${found}'` : alternative) + declaration;
   const more = { given: version, allowed: found, fix };
-  return [fault(HOST.otherVersionInImage, property, `${image} contains ${name} ${found}`, more)];
+  return [problem(HOST.otherVersionInImage, property, `${image} contains ${name} ${found}`, more)];
 }
 
 /** Compares only the numbers that both versions have. */
@@ -43,13 +43,13 @@ function isSameVersion(one: string, other: string): boolean {
 }
 
 /** Warns about a Kubernetes version that the library does not know yet. */
-export function versionAdvice({ kubernetesVersion: { minor, knownMinor } }: KubeadmProps): readonly ShapeFault[] {
+export function versionAdvice({ kubernetesVersion: { minor, knownMinor } }: KubeadmProps): readonly Diagnostic[] {
   const message = `Kubernetes 1.${minor} is treated like 1.${knownMinor}, the newest version that this version of kvorum knows`;
-  return minor === knownMinor ? [] : [fault(HOST.newerVersion, 'distribution.kubernetesVersion', message)];
+  return minor === knownMinor ? [] : [problem(HOST.newerVersion, 'distribution.kubernetesVersion', message)];
 }
 
 /** Warns about a downloaded containerd that upstream does not list for the cluster's Kubernetes version. */
-export function containerdAdvice({ runtime: { _source }, kubernetesVersion }: KubeadmProps): readonly ShapeFault[] {
+export function containerdAdvice({ runtime: { _source }, kubernetesVersion }: KubeadmProps): readonly Diagnostic[] {
   const listed = supportedContainerd(kubernetesVersion);
   if (_source.type !== 'release' || listed.length === 0) return [];
   const { version } = _source.options.containerd;
@@ -57,19 +57,19 @@ export function containerdAdvice({ runtime: { _source }, kubernetesVersion }: Ku
   if (listed.some((minimum) => isSameVersion(minimum, series) && isAtLeast(version, minimum))) return [];
   const message = `containerd ${version} is not listed for Kubernetes 1.${kubernetesVersion.minor}`;
   const more = { given: version, allowed: `${listed.join(', ')}, or a later patch release` };
-  return [fault(HOST.unlistedContainerd, 'distribution.runtime.containerd.version', message, more)];
+  return [problem(HOST.unlistedContainerd, 'distribution.runtime.containerd.version', message, more)];
 }
 
 /** Warns about hosts on which CRI-O would not find the filesystem for its btrfs driver. */
 export function btrfsAdvice(
   { runtime: { _source } }: KubeadmProps,
   machines: readonly MachineConfig[],
-): readonly ShapeFault[] {
+): readonly Diagnostic[] {
   if (_source.type !== 'crio' || _source.options.storageDriver !== 'btrfs') return [];
   const hosts = machines
     .filter((machine) => !(machine.toButane().storage?.filesystems ?? []).some(({ format }) => format === 'btrfs'))
     .map(({ host }) => host);
   if (hosts.length === 0) return [];
   const message = 'no part creates a btrfs filesystem';
-  return [fault(HOST.noBtrfs, 'distribution.runtime.storageDriver', message, { given: hosts.join(', ') })];
+  return [problem(HOST.noBtrfs, 'distribution.runtime.storageDriver', message, { given: hosts.join(', ') })];
 }

@@ -1,5 +1,5 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import type { IMachine, IMachinePart } from '../../machine/config/machine';
 import type { MachineConfig } from '../../machine/config/machine-config';
 import { sameOnAllHosts } from '../../machine/config/shared-parts';
@@ -52,13 +52,13 @@ export function kubeletParts({ kubelet }: KubeadmProps, host: PlannedHost): read
 }
 
 /** What the kubelet of a host needs, and its machine does not have. */
-export function kubeletNeeds(props: KubeadmProps, host: NodeOptions, machine: MachineConfig): readonly ShapeFault[] {
+export function kubeletNeeds(props: KubeadmProps, host: NodeOptions, machine: MachineConfig): readonly Diagnostic[] {
   const settings = kubeletSettings(props, host);
   const slices = enforcedCgroups(settings)
     .map((field) => `${(settings[field] ?? '').replace(/^.*\/|\.slice$/g, '')}.slice`)
     .filter((slice) => slice !== 'system.slice' && !machine._hasUnit(slice))
     .map((slice) =>
-      fault(CLUSTER.kubeletNeeds, 'distribution.kubelet', `nothing creates the cgroup ${slice}`, {
+      problem(CLUSTER.kubeletNeeds, 'distribution.kubelet', `nothing creates the cgroup ${slice}`, {
         fix: `add the unit ${slice}, or do not enforce the reservation`,
       }),
     );
@@ -72,6 +72,6 @@ export function kubeletNeeds(props: KubeadmProps, host: NodeOptions, machine: Ma
   const fix = 'replace the flag with kubelet: { protectKernelDefaults: true }, which also sets the kernel parameters';
   return [
     ...slices,
-    fault(CLUSTER.kubeletNeeds, 'distribution.extraArgs.kubelet.protect-kernel-defaults', message, { fix }),
+    problem(CLUSTER.kubeletNeeds, 'distribution.extraArgs.kubelet.protect-kernel-defaults', message, { fix }),
   ];
 }

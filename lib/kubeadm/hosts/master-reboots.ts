@@ -1,5 +1,5 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import type { IMachinePart } from '../../machine/config/machine';
 import type { MachineConfig } from '../../machine/config/machine-config';
 import type { RebootDay } from '../../machine/parts/update-reboots';
@@ -31,7 +31,7 @@ export function isUpdatedByRunbook({ props, hosts }: ClusterPlan): boolean {
 }
 
 /** Masters that can be away for an update at the same time. */
-export function rebootAdvice(masters: readonly MachineConfig[]): readonly ShapeFault[] {
+export function rebootAdvice(masters: readonly MachineConfig[]): readonly Diagnostic[] {
   const windows = masters.flatMap((machine) => windowOf(machine) ?? []);
   const beginsIn = (one: Window, other: Window): boolean =>
     (one.start - other.start + WEEK) % WEEK < other.minutes + RETURN;
@@ -41,7 +41,7 @@ export function rebootAdvice(masters: readonly MachineConfig[]): readonly ShapeF
   if (meeting.length === 0) return [];
   const given = meeting.map(({ host }) => host).join(', ');
   return [
-    fault(CLUSTER.ownReboots, 'distribution.masterReboots', 'masters can reboot for updates at the same time', {
+    problem(CLUSTER.ownReboots, 'distribution.masterReboots', 'masters can reboot for updates at the same time', {
       given,
     }),
   ];

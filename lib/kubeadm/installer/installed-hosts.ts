@@ -1,5 +1,5 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import type { IMachinePart } from '../../machine/config/machine';
 import { CLUSTER } from '../cluster-codes';
 import type { ClusterLayout } from '../cluster-plan';
@@ -10,17 +10,17 @@ export function usesInstaller({ hosts }: ClusterLayout): boolean {
 }
 
 /** Reports the hosts that `apply.sh` could not set up. */
-export function validateInstalledHosts(layout: ClusterLayout): readonly ShapeFault[] {
+export function validateInstalledHosts(layout: ClusterLayout): readonly Diagnostic[] {
   if (!usesInstaller(layout)) return [];
   return layout.hosts.flatMap(({ name, address, machine }) => {
     if (machine?.os?.setup === 'ignition') {
       const message = `${name} boots from an Ignition config, but other hosts have an installer`;
       return [
-        fault(CLUSTER.notInstallable, 'infrastructure', message, { given: machine.os.name, allowed: 'Debian, Ubuntu' }),
+        problem(CLUSTER.notInstallable, 'infrastructure', message, { given: machine.os.name, allowed: 'Debian, Ubuntu' }),
       ];
     }
     return address.ifFixed === undefined
-      ? [fault(CLUSTER.notInstallable, 'infrastructure', `${name} has no fixed address`)]
+      ? [problem(CLUSTER.notInstallable, 'infrastructure', `${name} has no fixed address`)]
       : [];
   });
 }

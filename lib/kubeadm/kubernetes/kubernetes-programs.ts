@@ -1,8 +1,8 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault, refuse } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem, refuse } from '../../core/errors/diagnostic';
 import { checkedProps } from '../../core/schema/props';
-import type { Shape } from '../../core/schema/shape';
-import { instance, object, optional, required, text } from '../../core/schema/shape';
+import type { Schema } from '../../core/schema/schema';
+import { instance, object, optional, required, text } from '../../core/schema/schema';
 import type { IMachine, IMachinePart } from '../../machine/config/machine';
 import type { MachineOs } from '../../machine/config/machine-os';
 import { addBakeryExtension, disableDropIn, extensionPath } from '../../machine/downloads/bakery';
@@ -10,7 +10,7 @@ import type { HostDownload } from '../../machine/downloads/downloads';
 import { addDownloads } from '../../machine/downloads/downloads';
 import type { ReleaseSource } from '../../machine/downloads/release';
 import { MIRROR_URL, RELEASE_SOURCE, SHA_256 } from '../../machine/downloads/release';
-import { urlFaults } from '../../machine/entries/remote-content';
+import { validateUrl } from '../../machine/entries/remote-content';
 import type { Download } from '../../machine/installer/requests';
 import { requestDownloads, requestPackages } from '../../machine/installer/requests';
 import { SystemdCommand } from '../../systemd/command';
@@ -121,7 +121,7 @@ export class KubernetesPrograms {
    * @throws KV12xx for invalid props, KV5645 for an unsupported URL.
    */
   public static download(props: KubernetesDownloadProps): KubernetesPrograms {
-    const { baseUrl, sha256 } = checkedProps('', DOWNLOAD, props, (given) => urlFaults('baseUrl', given.baseUrl));
+    const { baseUrl, sha256 } = checkedProps('', DOWNLOAD, props, (given) => validateUrl('baseUrl', given.baseUrl));
     const files = BINARIES.map((name): Fetched => ({
       kind: 'binary',
       architecture: 'any',
@@ -158,7 +158,7 @@ export class KubernetesPrograms {
    * @throws KV12xx for invalid props, KV5645 for an unsupported URL.
    */
   public static sysext(props: KubernetesSysextProps): KubernetesPrograms {
-    const { url, sha256 } = checkedProps('', SYSEXT, props, (given) => urlFaults('url', given.url));
+    const { url, sha256 } = checkedProps('', SYSEXT, props, (given) => validateUrl('url', given.url));
     const file: Fetched = { kind: 'extension', architecture: 'any', target: SYSEXT_IMAGE, url, checksum: sha256 };
     return new KubernetesPrograms(IN_USR, { type: 'sysext', files: [file] });
   }
@@ -189,7 +189,7 @@ export class KubernetesPrograms {
    */
   public _parts(version: KubernetesVersion): readonly IMachinePart[] {
     const files = 'files' in this.source ? this.source.files : [];
-    refuse('', files.flatMap(({ url }) => versionFaults(url, version)).slice(0, 1));
+    refuse('', files.flatMap(({ url }) => validateVersion(url, version)).slice(0, 1));
     return [{ name: 'kubernetes-programs', bind: (machine) => this.bind(machine, version) }];
   }
 
@@ -245,7 +245,7 @@ function addFetched(machine: IMachine, files: readonly Fetched[]): void {
 }
 
 /** KubernetesPrograms among props. */
-export const KUBERNETES_PROGRAMS: Shape<KubernetesPrograms> = instance(
+export const KUBERNETES_PROGRAMS: Schema<KubernetesPrograms> = instance(
   'KubernetesPrograms, for example KubernetesPrograms.inImage()',
   (value) => KubernetesPrograms.isKubernetesPrograms(value),
 );
@@ -307,9 +307,9 @@ function kubeletUnit(directory: string, os: MachineOs): SystemdUnit {
 }
 
 /** The folders of releases are named after them. */
-function versionFaults(url: string, version: KubernetesVersion): readonly ShapeFault[] {
+function validateVersion(url: string, version: KubernetesVersion): readonly Diagnostic[] {
   const [named] = /(?<![\d.])v?1\.\d{1,3}\.\d{1,3}(?![\d.])/.exec(url) ?? [];
   if (named === undefined || named.replace('v', '') === version.version) return [];
   const message = `the programs are version ${named}, but the cluster is ${version.version}`;
-  return [fault(HOST.programsOfOtherVersion, 'programs', message, { given: url })];
+  return [problem(HOST.programsOfOtherVersion, 'programs', message, { given: url })];
 }

@@ -1,7 +1,7 @@
 import { KvorumError, raise } from '../../core/errors/error';
 import { show } from '../../core/errors/format';
-import type { Shape } from '../../core/schema/shape';
-import { instance } from '../../core/schema/shape';
+import type { Schema } from '../../core/schema/schema';
+import { instance } from '../../core/schema/schema';
 import { ETCD_OF_KUBERNETES, tagOfPatch } from '../../etcd/of-kubernetes';
 import { EtcdVersion } from '../../etcd/version';
 import { HOST } from '../host-codes';
@@ -139,7 +139,7 @@ export class KubernetesVersion {
 }
 
 /** A KubernetesVersion among props. */
-export const KUBERNETES_VERSION: Shape<KubernetesVersion> = instance("KubernetesVersion.of('1.36.3')", (value) =>
+export const KUBERNETES_VERSION: Schema<KubernetesVersion> = instance("KubernetesVersion.of('1.36.3')", (value) =>
   KubernetesVersion.isKubernetesVersion(value),
 );
 

@@ -1,18 +1,18 @@
 import type { Chart } from 'cdk8s';
 
 import { CORE } from '../../core/errors/codes';
-import { fault, refuse } from '../../core/errors/diagnostic';
+import { problem, refuse } from '../../core/errors/diagnostic';
 import { typeName } from '../../core/errors/type-name';
 import { hasMark } from '../../core/mark';
 import { PLAIN_PATH_PATTERN } from '../../core/schema/patterns';
 import { checkedProps } from '../../core/schema/props';
-import type { Shape } from '../../core/schema/shape';
-import { instance, object, optional, required, text } from '../../core/schema/shape';
+import type { Schema } from '../../core/schema/schema';
+import { instance, object, optional, required, text } from '../../core/schema/schema';
 import { NETWORK_FORM } from '../../core/values/ip';
 import { CLUSTER } from '../cluster-codes';
 import type { FlannelOptions } from './flannel';
 import { FLANNEL_DEFAULTS, FLANNEL_OPTIONS, renderFlannel } from './flannel';
-import { manifestFault } from './manifest';
+import { manifestProblem } from './manifest';
 import { renderNetworkChart } from './network-chart';
 
 /** Options of `ClusterNetwork.manifest` and `ClusterNetwork.chart`. */
@@ -60,18 +60,18 @@ export class ClusterNetwork {
   public static manifest(manifest: string, options: ClusterNetworkOptions): ClusterNetwork {
     const { podSubnet } = checkedProps('', OPTIONS, options);
     if (typeof manifest !== 'string') {
-      refuse('', [fault(CORE.wrongType, 'manifest', `the manifest is ${typeName(manifest)}`, { allowed: 'a string' })]);
+      refuse('', [problem(CORE.wrongType, 'manifest', `the manifest is ${typeName(manifest)}`, { allowed: 'a string' })]);
     }
     if (PLAIN_PATH_PATTERN.pattern.test(manifest)) return new ClusterNetwork(podSubnet, manifest, undefined);
-    const reason = manifestFault(manifest);
+    const reason = manifestProblem(manifest);
     if (reason !== undefined) {
       const more = { allowed: 'an absolute path, or the YAML of Kubernetes objects' };
-      refuse('', [fault(CLUSTER.badNetwork, 'manifest', `kubectl would not apply it: ${reason}`, more)]);
+      refuse('', [problem(CLUSTER.badNetwork, 'manifest', `kubectl would not apply it: ${reason}`, more)]);
     }
     const [, own] = /"Network"\s*:\s*"([^"]*)"/.exec(manifest) ?? [];
     if (own !== undefined && own !== podSubnet) {
       const more = { given: podSubnet, allowed: `${own}, as in the manifest` };
-      refuse('', [fault(CLUSTER.otherPodSubnet, 'podSubnet', 'the manifest has another network', more)]);
+      refuse('', [problem(CLUSTER.otherPodSubnet, 'podSubnet', 'the manifest has another network', more)]);
     }
     return new ClusterNetwork(podSubnet, undefined, manifest);
   }
@@ -124,7 +124,7 @@ export class ClusterNetwork {
 }
 
 /** A ClusterNetwork among props. */
-export const CLUSTER_NETWORK: Shape<ClusterNetwork> = instance(
+export const CLUSTER_NETWORK: Schema<ClusterNetwork> = instance(
   "ClusterNetwork.flannel(), ClusterNetwork.manifest('...', { podSubnet: '10.244.0.0/16' }), ClusterNetwork.chart(...), or ClusterNetwork.none()",
   (value) => ClusterNetwork.isClusterNetwork(value),
 );

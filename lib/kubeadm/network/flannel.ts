@@ -1,5 +1,5 @@
 import { streamText } from '../../core/output/yaml';
-import { object, oneOf, optional, text } from '../../core/schema/shape';
+import { object, oneOf, optional, text } from '../../core/schema/schema';
 import { IMAGE_PATTERN } from '../../core/values/image-name';
 import { NETWORK_FORM } from '../../core/values/ip';
 

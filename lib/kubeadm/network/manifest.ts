@@ -1,4 +1,4 @@
-import { YamlFault } from '../../yaml/fault';
+import { YamlError } from '../../yaml/error';
 import type { RawNode } from '../../yaml/node';
 import { parseYaml } from '../../yaml/parser';
 
@@ -6,23 +6,23 @@ import { parseYaml } from '../../yaml/parser';
  * Why kubectl would not apply a manifest; undefined where it would try. Every document needs a kind, an apiVersion and a
  * name.
  */
-export function manifestFault(text: string): string | undefined {
+export function manifestProblem(text: string): string | undefined {
   // kubectl splits before it reads, at every line that begins with three dashes.
   const documents = text.split(/^---.*$/m).filter((document) => /^[^#\s]/m.test(document));
   if (documents.length === 0) return 'it has no object';
   for (const [i, document] of documents.entries()) {
-    const fault = documentFault(document);
-    if (fault !== undefined) return `${fault}, in document ${i + 1}`;
+    const problem = documentProblem(document);
+    if (problem !== undefined) return `${problem}, in document ${i + 1}`;
   }
   return undefined;
 }
 
-function documentFault(text: string): string | undefined {
+function documentProblem(text: string): string | undefined {
   let root: RawNode | undefined;
   try {
     ({ root } = parseYaml(text, { dialect: 'v2' }));
   } catch (e) {
-    if (e instanceof YamlFault) return e.message;
+    if (e instanceof YamlError) return e.message;
     throw e;
   }
   const missing = ['apiVersion', 'kind'].find((key) => textOf(child(root, key)) === undefined);

@@ -1,8 +1,8 @@
 import { Chart } from 'cdk8s';
 
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault, refuse } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem, refuse } from '../../core/errors/diagnostic';
 import { typeName } from '../../core/errors/type-name';
 import { streamText } from '../../core/output/yaml';
 import { holdsPlaceholder, withPlaceholders } from '../../core/secrets/secret-value';
@@ -30,12 +30,12 @@ const SUBNET_SETTINGS: Readonly<Record<string, RegExp>> = {
  */
 export function renderNetworkChart(chart: Chart, podSubnet: string): string {
   if (!Chart.isChart(chart)) {
-    refuse('', [fault(CORE.wrongType, 'chart', `the chart is ${typeName(chart)}`, { allowed: 'a cdk8s Chart' })]);
+    refuse('', [problem(CORE.wrongType, 'chart', `the chart is ${typeName(chart)}`, { allowed: 'a cdk8s Chart' })]);
   }
   const objects = withPlaceholders(() => JSON.parse(JSON.stringify(chart.toJson())) as readonly ChartObject[]);
   if (objects.length === 0) {
     const more = { given: chart.node.path, fix: 'add its objects before you call ClusterNetwork.chart()' };
-    refuse('', [fault(CLUSTER.badNetwork, 'chart', 'the chart is empty', more)]);
+    refuse('', [problem(CLUSTER.badNetwork, 'chart', 'the chart is empty', more)]);
   }
   refuse(
     '',
@@ -44,16 +44,16 @@ export function renderNetworkChart(chart: Chart, podSubnet: string): string {
   return streamText(objects);
 }
 
-function validateObject(object: ChartObject, podSubnet: string): readonly ShapeFault[] {
+function validateObject(object: ChartObject, podSubnet: string): readonly Diagnostic[] {
   const json = JSON.stringify(object);
   const name = `${object.kind} ${object.metadata?.name ?? ''}`;
   const hasData = Object.keys({ ...object.data, ...object.stringData }).length > 0;
   if ((object.kind === 'Secret' && hasData) || holdsPlaceholder(json)) {
-    return [fault(HOST.secretInNetwork, 'chart', `${name} contains a secret`, { given: name })];
+    return [problem(HOST.secretInNetwork, 'chart', `${name} contains a secret`, { given: name })];
   }
   return Object.entries(SUBNET_SETTINGS).flatMap(([setting, pattern]) => {
     const [, subnet = podSubnet] = pattern.exec(json) ?? [];
     const more = { given: podSubnet, allowed: `${subnet}, as in ${name}` };
-    return subnet === podSubnet ? [] : [fault(CLUSTER.otherPodSubnet, 'podSubnet', `${setting} is ${subnet}`, more)];
+    return subnet === podSubnet ? [] : [problem(CLUSTER.otherPodSubnet, 'podSubnet', `${setting} is ${subnet}`, more)];
   });
 }

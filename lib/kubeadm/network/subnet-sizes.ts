@@ -1,5 +1,5 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault, patternFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem, patternProblem } from '../../core/errors/diagnostic';
 import { Cidr } from '../../core/values/ip';
 import { CLUSTER } from '../cluster-codes';
 import type { ClusterPlan } from '../cluster-plan';
@@ -19,7 +19,7 @@ type Networks = Pick<KubeadmProps, 'serviceSubnet' | 'extraArgs'> & {
 };
 
 /** Networks that kubeadm refuses for their size. */
-export function subnetSizeFaults(props: Networks): readonly ShapeFault[] {
+export function validateSubnetSize(props: Networks): readonly Diagnostic[] {
   const mask = nodeMask(props);
   const limits = [
     ['distribution.serviceSubnet', props.serviceSubnet, 12, NARROWEST],
@@ -29,12 +29,12 @@ export function subnetSizeFaults(props: Networks): readonly ShapeFault[] {
     const prefix = Cidr.lenient(given)?.prefix;
     if (prefix === undefined || !(prefix < widest || prefix > narrowest)) return [];
     const message = `the network is too ${prefix < widest ? 'large' : 'small'}`;
-    return [fault(CLUSTER.subnetSize, property, message, { given, allowed: `/${widest} to /${narrowest}` })];
+    return [problem(CLUSTER.subnetSize, property, message, { given, allowed: `/${widest} to /${narrowest}` })];
   });
 }
 
 /** A network of Pods that is too small for the hosts, or for one more. */
-export function podSubnetAdvice({ props, hosts }: ClusterPlan): readonly ShapeFault[] {
+export function podSubnetAdvice({ props, hosts }: ClusterPlan): readonly Diagnostic[] {
   const { podSubnet, path = '', text = '' } = props.network;
   const pods = Cidr.lenient(podSubnet);
   if (pods === undefined) return [];
@@ -45,32 +45,32 @@ export function podSubnetAdvice({ props, hosts }: ClusterPlan): readonly ShapeFa
   const isFatal = room < hosts.length && `${path}${text}`.includes('kube-flannel');
   const message = `each host takes a /${mask}: there is room for ${room}, and the cluster has ${hosts.length}`;
   const more = { given: pods.toString(), allowed: `a /${mask - Math.ceil(Math.log2(hosts.length + 1))} or larger` };
-  return [fault(isFatal ? CLUSTER.noPodNetwork : CLUSTER.fewPodNetworks, PODS, message, more)];
+  return [problem(isFatal ? CLUSTER.noPodNetwork : CLUSTER.fewPodNetworks, PODS, message, more)];
 }
 
 /** Masks with which the controller manager exits. */
-export function nodeMaskFaults({ extraArgs }: Networks): readonly ShapeFault[] {
+export function validateNodeMask({ extraArgs }: Networks): readonly Diagnostic[] {
   const flags = extraArgs?.controllerManager ?? {};
   const masks = Object.entries(flags).filter(([name]) => name.startsWith(MASK));
   return masks.flatMap(([name, given]) => {
     const property = `distribution.extraArgs.controllerManager.${name}`;
-    if (!/^\d+$/.test(given)) return [patternFault(property, given, 'the length of a prefix, for example 24')];
+    if (!/^\d+$/.test(given)) return [patternProblem(property, given, 'the length of a prefix, for example 24')];
     const isSecond = name !== MASK && flags[MASK] !== undefined && Number(flags[MASK]) !== 0 && Number(given) !== 0;
     if (!isSecond) return [];
     const message = `the controller manager does not start with it and ${MASK}`;
-    return [fault(CLUSTER.ownedFlag, property, message, { given, fix: 'leave the flag out' })];
+    return [problem(CLUSTER.ownedFlag, property, message, { given, fix: 'leave the flag out' })];
   });
 }
 
 /** The hosts that accept more Pods than their part of the network holds. */
-export function podAddressAdvice({ props, hosts }: ClusterPlan): readonly ShapeFault[] {
+export function podAddressAdvice({ props, hosts }: ClusterPlan): readonly Diagnostic[] {
   if (props.network.podSubnet === undefined) return [];
   const mask = nodeMask(props);
   const { message, mostPods } = podRoom(mask);
   const crowded = hosts.filter((host) => (kubeletSettings(props, host).maxPods ?? USUAL_PODS) > mostPods);
   if (crowded.length === 0) return [];
   const given = `maxPods of ${crowded[0]!.name}${crowded.length > 1 ? ` and ${crowded.length - 1} more` : ''}`;
-  return [fault(CLUSTER.fewPodAddresses, 'distribution.kubelet.maxPods', message, { given })];
+  return [problem(CLUSTER.fewPodAddresses, 'distribution.kubelet.maxPods', message, { given })];
 }
 
 /** The highest maxPods for a node with a network of this size, and the message for a higher one. */

@@ -1,5 +1,5 @@
 import { checkedProps } from '../../core/schema/props';
-import { flag, integer, list, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { flag, integer, list, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { IPV4_FORM } from '../../core/values/ip';
 import { NEWEST_KUBERNETES } from '../../etcd/of-kubernetes';
 import type { EtcdVersion } from '../../etcd/version';
@@ -8,7 +8,7 @@ import { BashFile } from '../../runbooks/bash-file';
 import type { ScriptParts } from '../../runbooks/cluster';
 import { newerReleaseNotice, RunbookCluster, STATIC_POD } from '../../runbooks/cluster';
 import type { RunbookHost } from '../../runbooks/host';
-import { countFaults, hostFaults, HOSTS, NAME } from '../../runbooks/host';
+import { validateCount, validateHost, HOSTS, NAME } from '../../runbooks/host';
 import { NODES } from '../../runbooks/script/status-nodes';
 import source from './status.sh';
 
@@ -130,8 +130,8 @@ export class KubeadmRunbookCluster extends RunbookCluster {
   /** @throws KV12xx for invalid props, KV8001 for hosts that occur twice, KV8002 for a number of masters that etcd cannot have. */
   public constructor(props: KubeadmRunbooksProps) {
     const given = checkedProps('', PROPS, props, ({ masters, externalEtcd, workers = [] }) => [
-      ...(externalEtcd === undefined || masters.length === 0 ? countFaults(masters, 'masters') : []),
-      ...hostFaults([...masters, ...workers]),
+      ...(externalEtcd === undefined || masters.length === 0 ? validateCount(masters, 'masters') : []),
+      ...validateHost([...masters, ...workers]),
     ]);
     const { name = 'cluster', kubernetes, etcd, masters, workers = [], externalEtcd: etcdServers } = given;
     const parts = partsOf(given);

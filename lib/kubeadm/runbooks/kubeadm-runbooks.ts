@@ -1,6 +1,6 @@
 import { PLAIN_PATH_PATTERN, SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
 import { checkedProps } from '../../core/schema/props';
-import { list, object, oneOf, optional, required, text as textField } from '../../core/schema/shape';
+import { list, object, oneOf, optional, required, text as textField } from '../../core/schema/schema';
 import { OPERATIONS } from '../../runbooks/codes';
 import type { RunbookHost } from '../../runbooks/host';
 import { HOST } from '../../runbooks/host';

@@ -1,6 +1,6 @@
 import { bashWord } from '../../core/output/bash-word';
 import { PLAIN_PATH_PATTERN } from '../../core/schema/patterns';
-import { flag, object, optional, required, text as textField } from '../../core/schema/shape';
+import { flag, object, optional, required, text as textField } from '../../core/schema/schema';
 import { BashFile } from '../../runbooks/bash-file';
 import type { RunbookHost } from '../../runbooks/host';
 import type { Procedure } from '../../runbooks/procedure';

@@ -1,4 +1,4 @@
-import { integer, object, required } from '../../core/schema/shape';
+import { integer, object, required } from '../../core/schema/schema';
 import { BashFile } from '../../runbooks/bash-file';
 import { OPERATIONS } from '../../runbooks/codes';
 import type { Procedure } from '../../runbooks/procedure';

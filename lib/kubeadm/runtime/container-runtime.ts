@@ -1,8 +1,8 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import { checkedProps } from '../../core/schema/props';
-import type { Shape } from '../../core/schema/shape';
-import { instance } from '../../core/schema/shape';
+import type { Schema } from '../../core/schema/schema';
+import { instance } from '../../core/schema/schema';
 import type { IMachine, IMachinePart } from '../../machine/config/machine';
 import type { MachineOs } from '../../machine/config/machine-os';
 import { addDownloads, DOWNLOAD_UNIT } from '../../machine/downloads/downloads';
@@ -67,7 +67,7 @@ export class ContainerRuntime {
    * @throws KV6521 for an older one.
    */
   public static containerd(options: ContainerdOptions): ContainerRuntime {
-    const given = checkedProps('', CONTAINERD_OPTIONS, options, ({ version }) => versionFaults('version', version));
+    const given = checkedProps('', CONTAINERD_OPTIONS, options, ({ version }) => validateVersion('version', version));
     return new ContainerRuntime({ type: 'containerd', options: given });
   }
 
@@ -90,7 +90,7 @@ export class ContainerRuntime {
    */
   public static containerdRelease(options: ContainerdReleaseOptions): ContainerRuntime {
     const given = checkedProps('', CONTAINERD_RELEASE_OPTIONS, options, ({ containerd }) =>
-      versionFaults('containerd.version', containerd.version),
+      validateVersion('containerd.version', containerd.version),
     );
     return new ContainerRuntime({ type: 'release', options: given });
   }
@@ -137,12 +137,12 @@ export class ContainerRuntime {
    *
    * @internal
    */
-  public _advice(): readonly ShapeFault[] {
+  public _advice(): readonly Diagnostic[] {
     return (this._source.options.mirrors ?? []).flatMap(({ mirror, plainHttp, login }, i) => {
       if (login === undefined || plainHttp !== true || LOOPBACK.test(mirror)) return [];
       const more = { given: `http://${mirror}`, allowed: 'a login over HTTPS' };
       return [
-        fault(HOST.loginInClear, `distribution.runtime.mirrors[${i}].login`, 'the login is sent over plain HTTP', more),
+        problem(HOST.loginInClear, `distribution.runtime.mirrors[${i}].login`, 'the login is sent over plain HTTP', more),
       ];
     });
   }
@@ -218,7 +218,7 @@ export class ContainerRuntime {
 }
 
 /** A ContainerRuntime among props. */
-export const CONTAINER_RUNTIME: Shape<ContainerRuntime> = instance(
+export const CONTAINER_RUNTIME: Schema<ContainerRuntime> = instance(
   'a ContainerRuntime, for example ContainerRuntime.crio()',
   (value) => ContainerRuntime.isContainerRuntime(value),
 );
@@ -243,9 +243,9 @@ function oldestVersion(version: string, { contains: { containerd } }: MachineOs)
   return typeof containerd === 'string' && isAtLeast(version, containerd) ? containerd : version;
 }
 
-function versionFaults(property: string, version: string): readonly ShapeFault[] {
+function validateVersion(property: string, version: string): readonly Diagnostic[] {
   const [major = 0, minor = 0] = version.split('.').map(Number);
   if (major === 2 || (major === 1 && minor >= 6)) return [];
   const message = 'this version of containerd cannot be set up for Kubernetes';
-  return [fault(HOST.unknownContainerd, property, message, { given: version, allowed: '1.6, 1.7 and 2.x' })];
+  return [problem(HOST.unknownContainerd, property, message, { given: version, allowed: '1.6, 1.7 and 2.x' })];
 }

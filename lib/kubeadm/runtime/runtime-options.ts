@@ -1,6 +1,6 @@
 import type { TextPattern } from '../../core/schema/patterns';
 import { PLAIN_PATH_PATTERN } from '../../core/schema/patterns';
-import { flag, instance, list, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { flag, instance, list, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { SecretValue } from '../../core/secrets/secret-value';
 import { isCertificates } from '../../core/values/certificate';
 import type { ReleaseDownload } from '../../machine/downloads/release';

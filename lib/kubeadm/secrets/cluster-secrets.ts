@@ -1,10 +1,10 @@
 import { normalize } from 'node:path/posix';
 
 import { CORE } from '../../core/errors/codes';
-import { fault, refuse } from '../../core/errors/diagnostic';
+import { problem, refuse } from '../../core/errors/diagnostic';
 import { show, typeName } from '../../core/errors/format';
-import type { Shape } from '../../core/schema/shape';
-import { instance } from '../../core/schema/shape';
+import type { Schema } from '../../core/schema/schema';
+import { instance } from '../../core/schema/schema';
 import { SecretValue } from '../../core/secrets/secret-value';
 import { tidyPem } from '../../core/values/saved-text';
 import type { AuthorityFiles } from './files';
@@ -50,12 +50,12 @@ export class ClusterSecrets {
   public static fromDirectory(path: string): ClusterSecrets {
     if (typeof path !== 'string' || path === '' || path.includes('\0')) {
       const more = { given: typeName(path), allowed: 'the path of the folder, for example ~/.kvorum/lab' };
-      refuse('', [fault(CORE.secretName, 'path', 'the path of the folder of secrets is not usable', more)]);
+      refuse('', [problem(CORE.secretName, 'path', 'the path of the folder of secrets is not usable', more)]);
     }
     // One folder has one name, so that two clusters that share it are found out.
     const folder = normalize(`${path}/.`);
     const newer = newerFormat(folder);
-    if (newer !== undefined) refuse('', [fault(CORE.secretUnreadable, 'path', newer, { fix: 'update the library' })]);
+    if (newer !== undefined) refuse('', [problem(CORE.secretUnreadable, 'path', newer, { fix: 'update the library' })]);
     const fix = (options = ''): string =>
       `run \`kvorum secrets init ${folder}${options}\`, which creates missing files and keeps the others, or name another folder`;
     return new ClusterSecrets(`file:${folder}`, (file, options) =>
@@ -73,7 +73,7 @@ export class ClusterSecrets {
   public static fromEnv(prefix: string): ClusterSecrets {
     if (typeof prefix !== 'string' || !/^[A-Za-z_]\w*$/.test(prefix)) {
       const more = { given: show(prefix), allowed: 'letters, digits and underscore, for example LAB' };
-      refuse('', [fault(CORE.secretName, 'prefix', 'the prefix of the environment variables is not usable', more)]);
+      refuse('', [problem(CORE.secretName, 'prefix', 'the prefix of the environment variables is not usable', more)]);
     }
     return new ClusterSecrets(`env:${prefix}`, (file) => SecretValue.fromEnv(variableOf(prefix, file)));
   }
@@ -121,7 +121,7 @@ export class ClusterSecrets {
 }
 
 /** ClusterSecrets among props. */
-export const CLUSTER_SECRETS: Shape<ClusterSecrets> = instance(
+export const CLUSTER_SECRETS: Schema<ClusterSecrets> = instance(
   "ClusterSecrets, for example ClusterSecrets.fromDirectory('~/.kvorum/lab')",
   (value) => ClusterSecrets.isClusterSecrets(value),
 );

@@ -1,7 +1,7 @@
 import type { KeyObject } from 'node:crypto';
 import { createPrivateKey, createPublicKey, X509Certificate } from 'node:crypto';
 
-import { certificateFault, reachesRoot } from '../../core/values/certificate';
+import { certificateProblem, reachesRoot } from '../../core/values/certificate';
 
 // Each function returns the required format if a value does not have it, but never the value itself.
 
@@ -12,7 +12,7 @@ const KEY_BYTES = 32;
 /** The certificate of a CA. Those of its parents may follow. */
 export function authorityForm(pem: string): string | undefined {
   const certificate = certificateOf(pem);
-  if (certificate === undefined || certificateFault(pem) !== undefined) return 'a certificate in PEM form';
+  if (certificate === undefined || certificateProblem(pem) !== undefined) return 'a certificate in PEM form';
   // Every worker gets the file.
   if (pem.includes('PRIVATE KEY')) return 'a certificate without its private key, which has a separate file';
   if (!certificate.ca) return 'the certificate of a CA (basicConstraints CA:TRUE)';
@@ -21,7 +21,7 @@ export function authorityForm(pem: string): string | undefined {
 
 /** A CA by which haproxy can verify API servers. */
 export function chainForm(pem: string): string | undefined {
-  return certificateFault(pem) !== undefined || reachesRoot(pem)
+  return certificateProblem(pem) !== undefined || reachesRoot(pem)
     ? undefined
     : 'the intermediate CA, followed by all certificates up to its root: without them haproxy trusts no API server. ' +
         'API servers then accept clients of that root, too';

@@ -3,7 +3,7 @@ import type { ClusterRecord, RecordedField } from '../../changes/lock/cluster-re
 import { isSame } from '../../changes/lock/lock-text';
 import { STORED, storedPool } from '../../changes/lock/stored-values';
 import { digestOf } from '../../core/digest';
-import type { FieldChange } from '../../core/schema/shape';
+import type { FieldChange } from '../../core/schema/schema';
 import type { MachineConfig } from '../../machine/config/machine-config';
 import type { ClusterDescription } from '../../roles/cluster-description';
 import type { Domain } from '../domain';

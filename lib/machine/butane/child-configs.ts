@@ -45,13 +45,13 @@ interface FoundInside extends FoundInText {
 function foundIn(text: string, path: Path, spec: Spec, compat: boolean): readonly FoundInside[] {
   const document = readDocument(bytesOfText(text));
   const struct = rootStruct(ignitionDialect(spec));
-  const read = document.fault === undefined ? readConfig(document, struct) : undefined;
-  const fault = document.fault ?? read?.fault;
-  if (fault !== undefined || read === undefined) {
+  const read = document.problem === undefined ? readConfig(document, struct) : undefined;
+  const problem = document.problem ?? read?.problem;
+  if (problem !== undefined || read === undefined) {
     const whole = [...path, 'inline'];
-    const inner = document.fault === undefined ? {} : { inner: document.faultAt };
+    const inner = document.problem === undefined ? {} : { inner: document.problemAt };
     return [
-      { rule: CHILD_JSON, path: compat ? [] : whole, message: fault!, ...inner },
+      { rule: CHILD_JSON, path: compat ? [] : whole, message: problem!, ...inner },
       { rule: BAD_CHILD, path: whole, message: BAD_CHILD.message },
     ];
   }

@@ -3,7 +3,7 @@ import type { RawAlias, RawMap, RawNode, RawScalar } from '../../yaml/node';
 import type { DialectField, DialectStruct } from '../schema/dialect-struct';
 import type { ConfigObject, Value } from '../value';
 import { quote } from '../syntax/quote';
-import { asBool, asInt, resolveScalar, ScalarFailure, shortTag, tagOf } from './scalars';
+import { asBool, asInt, resolveScalar, ScalarError, shortTag, tagOf } from './scalars';
 
 /** A value of the wrong type, and its place. */
 export interface DecodeError {
@@ -16,7 +16,7 @@ export interface DecodeError {
 }
 
 /** A document that cannot be read at all, in the words of Butane, which names no place. */
-export class DecodeFailure extends Error {}
+export class DecodeError extends Error {}
 
 // No Butane config is deeper; a document may be.
 const DEEPEST = 1_000;
@@ -47,7 +47,7 @@ export class Decoder {
   /**
    * The config of a document.
    *
-   * @throws DecodeFailure for what ends the reading: an alias that contains itself, a tag that does not fit.
+   * @throws DecodeError for what ends the reading: an alias that contains itself, a tag that does not fit.
    */
   public root(node: RawNode, struct: DialectStruct): ConfigObject {
     const config: ConfigObject = {};
@@ -60,7 +60,7 @@ export class Decoder {
     if (this.aliasDepth === 0) return;
     this.fromAliases += 1;
     if (isTooMuchFromAliases(this.fromAliases, this.decoded)) {
-      throw new DecodeFailure('document contains excessive aliasing');
+      throw new DecodeError('document contains excessive aliasing');
     }
   }
 
@@ -69,7 +69,7 @@ export class Decoder {
     this.count();
     if (node.type !== 'alias') return use(node);
     this.isOdd = true;
-    if (this.open.has(node)) throw new DecodeFailure(`anchor '${node.name}' value contains itself`);
+    if (this.open.has(node)) throw new DecodeError(`anchor '${node.name}' value contains itself`);
     this.open.add(node);
     this.aliasDepth += 1;
     const result = this.follow(node.target, use);
@@ -92,7 +92,7 @@ export class Decoder {
     const { children } = node;
     if (this.hasRepeatedKey(children)) return false;
     this.depth += 1;
-    if (this.depth > DEEPEST) throw new DecodeFailure('exceeded max depth');
+    if (this.depth > DEEPEST) throw new DecodeError('exceeded max depth');
     let merge: RawNode | undefined;
     for (let i = 0; i < children.length; i += 2) {
       const key = children[i]!;
@@ -160,7 +160,7 @@ export class Decoder {
     const sources = merge.type === 'list' ? merge.children : [merge];
     for (const source of sources) {
       const target = source.type === 'alias' ? source.target : source;
-      if (target.type !== 'map') throw new DecodeFailure('map merge requires map or sequence of maps as the value');
+      if (target.type !== 'map') throw new DecodeError('map merge requires map or sequence of maps as the value');
       this.follow(source, () => this.map(target, struct, into, merged));
     }
   }
@@ -225,7 +225,7 @@ export class Decoder {
     try {
       return resolveScalar(node);
     } catch (e) {
-      throw e instanceof ScalarFailure ? new DecodeFailure(e.message) : e;
+      throw e instanceof ScalarError ? new DecodeError(e.message) : e;
     }
   }
 

@@ -16,7 +16,7 @@ export const UNREAD_BY_IMAGE = rulesOf('Ignition: an unsupported spec version fa
 );
 
 /** The fault of a version of Butane whose spec the image does not read. */
-export function dialectFault(image: ImageIgnition, { variant, version, spec }: Dialect): FoundInText | undefined {
+export function dialectProblem(image: ImageIgnition, { variant, version, spec }: Dialect): FoundInText | undefined {
   if (image.reads(spec)) return undefined;
   const newest = newestDialect(variant, (its) => image.reads(its))?.version;
   const would =
@@ -26,7 +26,7 @@ export function dialectFault(image: ImageIgnition, { variant, version, spec }: D
 }
 
 /** The fault of a config that is merged: the image reads it by itself. */
-export function childFault(image: ImageIgnition, contents: string | Uint8Array, path: Path): FoundInText | undefined {
+export function childProblem(image: ImageIgnition, contents: string | Uint8Array, path: Path): FoundInText | undefined {
   const version = versionOf(typeof contents === 'string' ? contents : textOfBytes(contents));
   const spec = SPECS.find((its: Spec) => specText(its) === version);
   if (spec === undefined || image.reads(spec)) return undefined;

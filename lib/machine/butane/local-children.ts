@@ -1,5 +1,5 @@
 import { decodeText } from '../../yaml/bytes';
-import { YamlFault } from '../../yaml/fault';
+import { YamlError } from '../../yaml/error';
 import { parseYaml } from '../../yaml/parser';
 import { Ignition } from '../ignition/ignition';
 import type { Path } from '../report/path';
@@ -8,9 +8,9 @@ import type { ReportRule } from '../report/rule';
 import { childOf } from '../report/source-map';
 import { UNREAD_BY_IMAGE } from './image-rules';
 import { CHILD_AS_IT_IS, CHILD_AT_ITSELF, IN_BUTANE_CHILD, IN_IGNITION_CHILD, NO_CHILD, OF_CHILDREN } from './notes';
-import type { Transpiled } from './transpiled';
 import type { MergedFiles, Translation } from './translation';
 import { addAt } from './translation';
+import type { Transpiled } from './transpiled';
 
 /** Transpiles a config that is merged, given the configs around it. */
 export type ChildTranspiler = (contents: Uint8Array, children: LocalChildren) => Transpiled;
@@ -87,7 +87,7 @@ function isButane(contents: Uint8Array): boolean {
     const { root } = parseYaml(text, { dialect: 'v3' });
     return root !== undefined && childOf(root, 'variant') !== undefined;
   } catch (e) {
-    if (!(e instanceof YamlFault)) throw e;
+    if (!(e instanceof YamlError)) throw e;
     return /^variant[ \t]*:/m.test(text);
   }
 }

@@ -6,7 +6,7 @@ import { bytesOfText } from '../text-bytes';
 import { CANNOT_READ, ESCAPES, LINK_ESCAPES, NO_FILES_DIR } from './rules';
 
 /** Why a local file was not read. */
-export class LocalFileFault extends Error {
+export class LocalFileError extends Error {
   public constructor(
     public readonly rule: ReportRule,
     message: string = rule.message,
@@ -31,9 +31,9 @@ const MESSAGES: Readonly<Record<string, string>> = {
 };
 
 /** The fault of a failed call to the system, as a program in Go words it. */
-export function systemFault(call: string, path: string, error: unknown): LocalFileFault {
+export function systemProblem(call: string, path: string, error: unknown): LocalFileError {
   const { code = 'EIO' } = error as NodeJS.ErrnoException;
-  return new LocalFileFault(CANNOT_READ, `${call} ${path}: ${MESSAGES[code] ?? code}`);
+  return new LocalFileError(CANNOT_READ, `${call} ${path}: ${MESSAGES[code] ?? code}`);
 }
 
 /** The files directory: the only place that a config reads local files from. */
@@ -57,7 +57,7 @@ export class LocalFiles {
   /**
    * The contents of a local file.
    *
-   * @throws LocalFileFault when it cannot be read, or is elsewhere.
+   * @throws LocalFileError when it cannot be read, or is elsewhere.
    */
   public read(local: string): Buffer {
     const path = this.pathOf(local);
@@ -65,12 +65,12 @@ export class LocalFiles {
     try {
       // Reading a pipe would block, and a device might be endless.
       const stats = statSync(nameOf(path));
-      if (!stats.isFile() && !stats.isDirectory()) throw new LocalFileFault(CANNOT_READ, `open ${path}: not a file`);
+      if (!stats.isFile() && !stats.isDirectory()) throw new LocalFileError(CANNOT_READ, `open ${path}: not a file`);
       return readFileSync(nameOf(path));
     } catch (e) {
-      if (e instanceof LocalFileFault) throw e;
+      if (e instanceof LocalFileError) throw e;
       const isDirectory = (e as NodeJS.ErrnoException).code === 'EISDIR';
-      throw systemFault(isDirectory ? 'read' : 'open', path, e);
+      throw systemProblem(isDirectory ? 'read' : 'open', path, e);
     }
   }
 
@@ -78,7 +78,7 @@ export class LocalFiles {
    * Looks where the links of a path lead.
    *
    * @param call How the call to the system is named when it fails.
-   * @throws LocalFileFault when they lead out of the files directory.
+   * @throws LocalFileError when they lead out of the files directory.
    */
   public checkLinks(path: string, call: string): void {
     if (this.followsLinks) return;
@@ -86,38 +86,38 @@ export class LocalFiles {
     try {
       real = realpathSync.native(nameOf(path), { encoding: 'latin1' });
     } catch (e) {
-      throw systemFault(call, path, e);
+      throw systemProblem(call, path, e);
     }
     // Where the path is there, its folder is.
     this.realFolder ??= realpathSync.native(this.folder!, { encoding: 'latin1' });
-    if (!isInside(real, this.realFolder)) throw new LocalFileFault(LINK_ESCAPES);
+    if (!isInside(real, this.realFolder)) throw new LocalFileError(LINK_ESCAPES);
   }
 
   /**
    * The file that a local path leads to, whatever links are on the way.
    *
-   * @throws LocalFileFault when there is none.
+   * @throws LocalFileError when there is none.
    */
   public realPath(local: string): string {
     const path = this.pathOf(local);
     try {
       return realpathSync(nameOf(path));
     } catch (e) {
-      throw systemFault('open', path, e);
+      throw systemProblem('open', path, e);
     }
   }
 
   /**
    * Where a local path lies.
    *
-   * @throws LocalFileFault without a files directory, and for a path that leaves it.
+   * @throws LocalFileError without a files directory, and for a path that leaves it.
    */
   public pathOf(local: string): string {
-    if (this.folder === undefined || this.folder === '') throw new LocalFileFault(NO_FILES_DIR);
+    if (this.folder === undefined || this.folder === '') throw new LocalFileError(NO_FILES_DIR);
     // An absolute path begins in the files directory as well.
     const path = join(this.folder, local);
     const clean = path.length > 1 && path.endsWith(sep) ? path.slice(0, -1) : path;
-    if (!isInside(resolve(clean), resolve(this.folder))) throw new LocalFileFault(ESCAPES);
+    if (!isInside(resolve(clean), resolve(this.folder))) throw new LocalFileError(ESCAPES);
     return clean;
   }
 }

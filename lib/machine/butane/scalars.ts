@@ -11,7 +11,7 @@ export interface Resolved {
 }
 
 /** A scalar whose explicit tag it does not fit: the reader stops there, and says nothing else. */
-export class ScalarFailure extends Error {}
+export class ScalarError extends Error {}
 
 const LONG = 'tag:yaml.org,2002:';
 const RESOLVABLE = new Set(['', '!!str', '!!bool', '!!int', '!!float', '!!null', '!!timestamp']);
@@ -54,7 +54,7 @@ export function tagOf(scalar: RawScalar): string {
 
 /** Resolves a scalar.
  *
- * @throws ScalarFailure when its explicit tag does not fit.
+ * @throws ScalarError when its explicit tag does not fit.
  */
 export function resolveScalar(scalar: RawScalar): Resolved {
   const given = scalar.tag === '!' ? '' : shortTag(scalar.tag);
@@ -69,7 +69,7 @@ export function resolveScalar(scalar: RawScalar): Resolved {
   const found = resolvePlain(given, value);
   if (found.tag === given) return found;
   if (given === '!!float' && found.tag === '!!int') return float(Number(found.value));
-  throw new ScalarFailure(`cannot decode ${found.tag} \`${value}\` as a ${given}`);
+  throw new ScalarError(`cannot decode ${found.tag} \`${value}\` as a ${given}`);
 }
 
 function resolvePlain(tag: string, text: string): Resolved {
@@ -135,7 +135,7 @@ function isTimestamp(text: string): boolean {
 function fromBase64(text: string): string {
   const digits = text.replace(/[\r\n]/g, '');
   if (!/^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/.test(digits)) {
-    throw new ScalarFailure('!!binary value contains invalid base64 data');
+    throw new ScalarError('!!binary value contains invalid base64 data');
   }
   return textOfBytes(Buffer.from(digits, 'base64'));
 }

@@ -1,5 +1,5 @@
 import { decodeLoosely, decodeText } from '../../yaml/bytes';
-import { YamlFault } from '../../yaml/fault';
+import { YamlError } from '../../yaml/error';
 import { LineMap } from '../../yaml/line-map';
 import type { RawNode } from '../../yaml/node';
 import { RawMap } from '../../yaml/node';
@@ -15,7 +15,7 @@ import { dialectOf, fcosInsteadOf, KNOWN_VERSIONS } from '../schema/versions';
 import { parseSemver } from '../syntax/semver';
 import type { ConfigObject } from '../value';
 import { textOf } from '../value';
-import { DecodeFailure, Decoder } from './decode';
+import { DecodeError, Decoder } from './decode';
 import * as rules from './rules-of-reading';
 import { readTyped } from './typed-source';
 
@@ -38,7 +38,7 @@ export interface ButaneSource {
 }
 
 /** Why something is not a config. */
-export class Unread extends Error {
+export class UnreadableError extends Error {
   /**
    * @param message The message of butane.
    * @param found The same faults, each with its place.
@@ -67,7 +67,7 @@ export function readSource(input: string | Uint8Array | object): ButaneSource {
   if (typeof input === 'string' || input instanceof Uint8Array) return readText(input);
   const { root, pathAt, found } = readTyped(input);
   const reader = new SourceReader(root, '', (number) => pathText(pathAt(number)), pathAt);
-  if (found.length > 0) throw new Unread('the config holds what no config holds', found, '');
+  if (found.length > 0) throw new UnreadableError('the config holds what no config holds', found, '');
   return { ...reader.read(), given: '', isTyped: true, rest: undefined };
 }
 
@@ -80,11 +80,11 @@ function readText(input: string | Uint8Array): ButaneSource {
     const reader = new SourceReader(root, text, (offset) => `line ${lines.lineOf(offset)}`);
     return { ...reader.read(), given: input, isTyped: false, rest };
   } catch (e) {
-    if (!(e instanceof YamlFault)) throw e;
+    if (!(e instanceof YamlError)) throw e;
     const shown = text === '' && typeof input !== 'string' ? decodeLoosely(input) : text;
     const line = new LineMap(shown).lineOf(e.offset);
     const found = [{ rule: rules.BAD_YAML, path: [], message: e.message, offset: e.offset }];
-    throw new Unread(`Error unmarshaling yaml: yaml: line ${line}: ${e.message}`, found, shown);
+    throw new UnreadableError(`Error unmarshaling yaml: yaml: line ${line}: ${e.message}`, found, shown);
   }
 }
 
@@ -123,7 +123,7 @@ class SourceReader {
   }
 
   private fail(rule: ReportRule, path: Path, failure: string, message = failure): never {
-    throw new Unread(failure, [{ rule, path, message }], this.text, this.pathAt === undefined ? this.root : undefined);
+    throw new UnreadableError(failure, [{ rule, path, message }], this.text, this.pathAt === undefined ? this.root : undefined);
   }
 
   private decode(struct: DialectStruct, prefix: string): { readonly config: ConfigObject; readonly decoder: Decoder } {
@@ -135,7 +135,7 @@ class SourceReader {
     try {
       config = decoder.root(node, struct);
     } catch (e) {
-      if (!(e instanceof DecodeFailure)) throw e;
+      if (!(e instanceof DecodeError)) throw e;
       return this.fail(rules.BAD_DOCUMENT, [], `${prefix}yaml: ${e.message}`, e.message);
     }
     if (decoder.errors.length === 0) return { config, decoder };
@@ -144,7 +144,7 @@ class SourceReader {
       const rule = isRepeatedKey ? rules.REPEATED_KEY : rules.WRONG_TYPE;
       return pathAt === undefined ? { rule, path: [], message, offset } : { rule, path: pathAt(offset), message };
     });
-    throw new Unread(
+    throw new UnreadableError(
       `${prefix}yaml: unmarshal errors:${errors.join('')}`,
       found,
       this.text,

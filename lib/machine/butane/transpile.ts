@@ -1,5 +1,5 @@
 import { CORE } from '../../core/errors/codes';
-import { fault, refuse } from '../../core/errors/diagnostic';
+import { problem, refuse } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
 import { decodeAsItIs } from '../../yaml/bytes';
 import { check } from '../ignition/check';
@@ -24,13 +24,13 @@ import { addMountUnits } from './desugar/mount-units';
 import { addQuadlets } from './desugar/quadlets';
 import { addTrees } from './desugar/trees';
 import { notesOnHost } from './host-notes';
-import { dialectFault } from './image-rules';
+import { dialectProblem } from './image-rules';
 import { LocalChildren } from './local-children';
 import { LocalFiles } from './local-files';
 import { notesOn } from './notes';
 import { Origins } from './origins';
 import type { ButaneSource } from './source';
-import { readSource, Unread } from './source';
+import { readSource, UnreadableError } from './source';
 import type { Translation } from './translation';
 import { Transpiled } from './transpiled';
 import { refuseUnknownFields } from './typed-fields';
@@ -97,7 +97,7 @@ function transpileWith(
     // There are findings in merged parts: transpile once more, recording where the parts come from.
     return new Transpilation(readSource(input), options, children, true).run();
   } catch (e) {
-    if (!(e instanceof Unread)) throw e;
+    if (!(e instanceof UnreadableError)) throw e;
     // Upstream does not report places for a config that it cannot read.
     if (compat) return new Transpiled(e.message, undefined, new Report([], e.text, true));
     return new Transpiled(BAD_SOURCE, undefined, reportOf(e.found, e.text, e.root, false));
@@ -108,7 +108,7 @@ function imageOf(ignition: string | undefined): ImageIgnition | undefined {
   if (ignition === undefined) return undefined;
   const image = typeof ignition === 'string' ? ImageIgnition.of(ignition) : undefined;
   const more = { given: show(ignition), allowed: ImageIgnition.form };
-  refuse('', image === undefined ? [fault(CORE.wrongFormat, 'ignition', 'the value is not a version', more)] : []);
+  refuse('', image === undefined ? [problem(CORE.wrongFormat, 'ignition', 'the value is not a version', more)] : []);
   return image;
 }
 
@@ -144,7 +144,7 @@ class Transpilation {
     const { context, source, struct, dialect } = this;
     // Before the config becomes another one.
     if (!this.compat && !source.isTyped) this.notes = [...notesOn(source), ...notesOnHost(source.config, dialect)];
-    const unread = this.image && dialectFault(this.image, dialect);
+    const unread = this.image && dialectProblem(this.image, dialect);
     if (unread !== undefined) context.found.push(unread);
     if (source.isOdd) checkUnusedKeys(source.config, struct, source.root, 'name', context);
     if (source.isTyped) refuseUnknownFields(source, context);

@@ -1,5 +1,5 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import { toYaml } from '../../core/output/yaml';
 import { holdsPlaceholder } from '../../core/secrets/secret-value';
 import type { ButaneConfig, ButaneUser } from '../butane/config';
@@ -22,12 +22,12 @@ export function renderUserData(machine: MachineConfig): string {
 }
 
 /** Reports the machines that nobody could install, because no user can both log in and become root. */
-export function validateLogins(machines: readonly MachineConfig[]): readonly ShapeFault[] {
+export function validateLogins(machines: readonly MachineConfig[]): readonly Diagnostic[] {
   const hosts = machines.filter((one) => one.os.setup === 'installer' && !hasAdmin(one.toButane()));
   if (hosts.length === 0) return [];
   const message = `no user of ${hosts.map(({ host }) => host).join(', ')} has an SSH key and sudo without a password`;
   const allowed = "root with an SSH key, or a user with an SSH key and the rule { commands: 'ALL', noPassword: true }";
-  return [fault(INSTALLER.noLogin, 'infrastructure.parts', message, { allowed })];
+  return [problem(INSTALLER.noLogin, 'infrastructure.parts', message, { allowed })];
 }
 
 function hasAdmin(config: ButaneConfig): boolean {

@@ -1,6 +1,6 @@
 import { escaped, INVISIBLE } from '../../core/errors/printable';
 import { documentText } from '../../core/output/yaml';
-import { isPlain } from '../../core/schema/check-shape';
+import { isPlain } from '../../core/schema/check-schema';
 import type { ButaneConfig } from '../butane/config';
 
 function ranks(keys: readonly string[]): ReadonlyMap<string, number> {

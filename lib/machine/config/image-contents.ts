@@ -1,5 +1,5 @@
 import { PLAIN_PATH_PATTERN } from '../../core/schema/patterns';
-import { either, flag, object, optional, text } from '../../core/schema/shape';
+import { either, flag, object, optional, text } from '../../core/schema/schema';
 
 /** The software in an operating system image that a cluster can use. The synth compares the program with it. */
 export interface ImageContents {

@@ -1,6 +1,6 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
-import { instance, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
+import { instance, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { INSTALLER } from '../codes/installer';
 import { NODE_NAME_PATTERN } from '../entries/patterns';
 import type { IMachinePart } from './machine';
@@ -63,7 +63,7 @@ export const MACHINE_CONFIG_PROPS = object<MachineConfigProps>({
 });
 
 /** Reports the props that only a system with Ignition can use. */
-export function ignitionOnlyFaults({ os, platform, pointer, form }: MachineConfigProps): readonly ShapeFault[] {
+export function validateIgnitionOnly({ os, platform, pointer, form }: MachineConfigProps): readonly Diagnostic[] {
   if (os.setup !== 'installer') return [];
   return Object.entries({
     platform: platform === 'metal' ? undefined : platform,
@@ -71,5 +71,5 @@ export function ignitionOnlyFaults({ os, platform, pointer, form }: MachineConfi
     form: form === 'flat' ? undefined : form,
   })
     .filter(([, value]) => value !== undefined)
-    .map(([name, given]) => fault(INSTALLER.noIgnition, name, `${os.toString()} has no Ignition config`, { given }));
+    .map(([name, given]) => problem(INSTALLER.noIgnition, name, `${os.toString()} has no Ignition config`, { given }));
 }

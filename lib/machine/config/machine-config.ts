@@ -2,8 +2,8 @@ import { Construct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault, refuse } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem, refuse } from '../../core/errors/diagnostic';
 import type { FindingDetails } from '../../core/errors/error';
 import { KvorumError, raise } from '../../core/errors/error';
 import type { Finding } from '../../core/errors/finding';
@@ -20,7 +20,7 @@ import { MACHINE } from '../codes/machine';
 import type { MachineDisk, MachineFilesystem } from '../entries/disks';
 import type { MachineDirectory, MachineFile, MachineLink } from '../entries/files';
 import { NODE_NAME_PATTERN } from '../entries/patterns';
-import { urlFaults } from '../entries/remote-content';
+import { validateUrl } from '../entries/remote-content';
 import type { MachineGroup, MachineUser } from '../entries/users';
 import type { MachineLuks, MachineRaid } from '../entries/volumes';
 import { validateForInstaller } from '../installer/validate';
@@ -28,7 +28,7 @@ import { LastTranspiled } from './last-transpiled';
 import type { IMachine, IMachinePart, MachineButane, MachineHostsEntry, MachineKernelArguments } from './machine';
 import { configFindings } from './machine-checks';
 import type { MachineConfigProps } from './machine-config-props';
-import { ignitionOnlyFaults, MACHINE_CONFIG_PROPS } from './machine-config-props';
+import { validateIgnitionOnly, MACHINE_CONFIG_PROPS } from './machine-config-props';
 import type { MachineOs } from './machine-os';
 import { MachineOutput } from './machine-output';
 import { PartCollection } from './part-collection';
@@ -68,14 +68,14 @@ export class MachineConfig extends Construct implements IMachine {
   public constructor(scope: Construct, id: string, props: MachineConfigProps) {
     const path = pathOf(scope, id);
     const given = checkedProps(path, MACHINE_CONFIG_PROPS, props, ({ pointer }) =>
-      pointer === undefined ? [] : urlFaults('pointer', pointer),
+      pointer === undefined ? [] : validateUrl('pointer', pointer),
     );
     const host = given.host ?? id;
     if (!NODE_NAME_PATTERN.pattern.test(host)) {
       const more = { given: host, allowed: NODE_NAME_PATTERN.form, fix: 'give `host`' };
-      refuse(path, [fault(CORE.wrongFormat, 'id', 'the id is not a host name', more)]);
+      refuse(path, [problem(CORE.wrongFormat, 'id', 'the id is not a host name', more)]);
     }
-    refuse(path, ignitionOnlyFaults(given));
+    refuse(path, validateIgnitionOnly(given));
     // A refused construct must not be added to the tree.
     const collection = new PartCollection(path, given.os, host);
     const findings = (given.parts ?? []).flatMap((part) => collection.add(part));
@@ -288,7 +288,7 @@ export class MachineConfig extends Construct implements IMachine {
     this.additions++;
   }
 
-  private report(findings: readonly ShapeFault[]): void {
+  private report(findings: readonly Diagnostic[]): void {
     for (const { type, details } of findings) Findings.of(this).report(type, details);
   }
 

@@ -1,12 +1,12 @@
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault, refuse } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem, refuse } from '../../core/errors/diagnostic';
 import { KvorumError, raise } from '../../core/errors/error';
 import { hasMark } from '../../core/mark';
 import type { TextPattern } from '../../core/schema/patterns';
 import { USER_NAME_PATTERN } from '../../core/schema/patterns';
 import { checkedProps } from '../../core/schema/props';
-import { object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { object, oneOf, optional, required, text } from '../../core/schema/schema';
 import type { FcosVersion, FlatcarVersion } from '../butane/config';
 import { MACHINE } from '../codes/machine';
 import type { Path } from '../report/path';
@@ -215,7 +215,7 @@ export class MachineOs {
    * @param options `release`, `ignition` or `butane` has to be named.
    */
   public static flatcar(options: FlatcarImageOptions): MachineOs {
-    const given = checkedProps('', FLATCAR_OPTIONS, options, flatcarFaults);
+    const given = checkedProps('', FLATCAR_OPTIONS, options, validateFlatcar);
     const { release, ignition = release === undefined ? undefined : IGNITION_OF_FIRST_FLATCAR } = given;
     return new MachineOs('Flatcar', dialectFor('flatcar', ignition, given.butane), {
       ...{ network: 'systemd-networkd', time: 'systemd-timesyncd', adminGroup: 'sudo', images: 'containerd' },
@@ -303,11 +303,11 @@ export class MachineOs {
    *
    * @internal
    */
-  public _fieldFault(property: string, path: Path): ShapeFault | undefined {
+  public _fieldProblem(property: string, path: Path): Diagnostic | undefined {
     const message = whyTooNew(this.dialect, path);
     return message === undefined
       ? undefined
-      : fault(MACHINE.fieldTooNew, property, message, { given: this.toString() });
+      : problem(MACHINE.fieldTooNew, property, message, { given: this.toString() });
   }
 }
 
@@ -318,13 +318,13 @@ function dialectFor(variant: 'fcos' | 'flatcar', ignition: string | undefined, b
     const first = DIALECTS.find((dialect) => dialect.variant === variant);
     const message = `Ignition ${ignition} does not read any specification of ${variant}`;
     const allowed = first && `${ignitionFor(first)} and later`;
-    refuse('', [fault(MACHINE.specTooNew, 'ignition', message, { ...(allowed !== undefined && { allowed }) })]);
+    refuse('', [problem(MACHINE.specTooNew, 'ignition', message, { ...(allowed !== undefined && { allowed }) })]);
   }
   const named = butane === undefined ? undefined : dialectOf(variant, butane);
   if (named !== undefined && ignition !== undefined && !isAtLeast(ignition, ignitionFor(named))) {
     const message = `${variant} ${butane} needs Ignition ${ignitionFor(named)}`;
     const given = `Ignition ${ignition}`;
-    refuse('', [fault(MACHINE.specTooNew, 'butane', message, { given, allowed: `${newest?.version} and older` })]);
+    refuse('', [problem(MACHINE.specTooNew, 'butane', message, { given, allowed: `${newest?.version} and older` })]);
   }
   const dialect = named ?? newest;
   if (dialect !== undefined) return dialect;
@@ -335,8 +335,8 @@ function dialectFor(variant: 'fcos' | 'flatcar', ignition: string | undefined, b
   return raise(nothing);
 }
 
-function flatcarFaults({ release }: FlatcarImageOptions): readonly ShapeFault[] {
+function validateFlatcar({ release }: FlatcarImageOptions): readonly Diagnostic[] {
   if (release === undefined || isAtLeast(release, FIRST_FLATCAR)) return [];
   const message = 'the release does not read configs of this kind';
-  return [fault(CORE.notYetKnown, 'release', message, { given: release, allowed: `${FIRST_FLATCAR} and later` })];
+  return [problem(CORE.notYetKnown, 'release', message, { given: release, allowed: `${FIRST_FLATCAR} and later` })];
 }

@@ -1,5 +1,5 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault, refuse } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem, refuse } from '../../core/errors/diagnostic';
 import { joinErrors, KvorumError, raise } from '../../core/errors/error';
 import { typeName } from '../../core/errors/format';
 import { LABEL_PATTERN } from '../../core/schema/patterns';
@@ -35,16 +35,16 @@ export class PartCollection {
    *
    * @returns The findings that it reported.
    */
-  public add(part: IMachinePart): readonly ShapeFault[] {
+  public add(part: IMachinePart): readonly Diagnostic[] {
     const { name, bind } = (part ?? {}) as Partial<IMachinePart>;
     if (typeof bind !== 'function' || typeof name !== 'string' || !LABEL_PATTERN.pattern.test(name)) {
       const more = { given: typeName(part), allowed: `an object with bind and a name: ${LABEL_PATTERN.form}` };
-      refuse(this.path, [fault(MACHINE.badPart, 'part', 'the value is not a part', more)]);
+      refuse(this.path, [problem(MACHINE.badPart, 'part', 'the value is not a part', more)]);
       return [];
     }
     if (this.names.includes(name)) {
       refuse(this.path, [
-        fault(MACHINE.partName, 'part.name', 'a part with this name has already been added', { given: name }),
+        problem(MACHINE.partName, 'part.name', 'a part with this name has already been added', { given: name }),
       ]);
     }
     const recorder = recordedPart(part, this.os, () => this.record(name, (machine) => part.bind(machine)));
@@ -54,7 +54,7 @@ export class PartCollection {
   }
 
   /** Like `add`, for entries of the machine itself. */
-  public addOwn(action: (recorder: PartRecorder) => void): readonly ShapeFault[] {
+  public addOwn(action: (recorder: PartRecorder) => void): readonly Diagnostic[] {
     return this.take(this.record(this.path, action));
   }
 
@@ -70,7 +70,7 @@ export class PartCollection {
     return recorder;
   }
 
-  private take({ entries, findings }: PartRecorder): readonly ShapeFault[] {
+  private take({ entries, findings }: PartRecorder): readonly Diagnostic[] {
     refuse(this.path, this.entries.add(entries));
     return findings;
   }

@@ -1,6 +1,6 @@
 import type { FindingDetails } from '../../core/errors/error';
 import type { FindingType } from '../../core/errors/finding-type';
-import { isPlain } from '../../core/schema/check-shape';
+import { isPlain } from '../../core/schema/check-schema';
 import { unescapePath } from '../../systemd/escape';
 import { ACCESS } from '../codes/access';
 import { STORAGE } from '../codes/storage';

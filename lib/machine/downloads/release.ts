@@ -1,5 +1,5 @@
 import type { TextPattern } from '../../core/schema/patterns';
-import { object, optional, required, text } from '../../core/schema/shape';
+import { object, optional, required, text } from '../../core/schema/schema';
 import type { Architecture } from '../installer/requests';
 import type { HostDownload } from './downloads';
 

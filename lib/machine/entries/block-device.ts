@@ -1,6 +1,6 @@
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault, refuse } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem, refuse } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
 import { hasMark } from '../../core/mark';
 import { PATH_PATTERN } from './patterns';
@@ -39,13 +39,13 @@ export class BlockDevice {
 
   /** An encrypted or logical volume. */
   public static mapper(name: string): BlockDevice {
-    refuse('', nameFaults('name', name));
+    refuse('', validateName('name', name));
     return new BlockDevice(`/dev/mapper/${name}`);
   }
 
   /** An array of disks. */
   public static raid(name: string): BlockDevice {
-    refuse('', nameFaults('name', name));
+    refuse('', validateName('name', name));
     return new BlockDevice(`/dev/md/${name}`);
   }
 
@@ -53,7 +53,7 @@ export class BlockDevice {
   public static of(path: string): BlockDevice {
     const isDevice = typeof path === 'string' && path.startsWith('/dev/') && PATH_PATTERN.pattern.test(path);
     const more = { given: show(path), allowed: 'a path below /dev, for example /dev/disk/by-id/virtio-data' };
-    refuse('', isDevice ? [] : [fault(CORE.wrongFormat, 'path', 'the value is not the path of a device', more)]);
+    refuse('', isDevice ? [] : [problem(CORE.wrongFormat, 'path', 'the value is not the path of a device', more)]);
     return new BlockDevice(path);
   }
 
@@ -94,12 +94,12 @@ export function isKernelName(path: string): boolean {
 }
 
 function named(folder: string, name: string): BlockDevice {
-  refuse('', nameFaults('name', name));
+  refuse('', validateName('name', name));
   return BlockDevice.of(`/dev/disk/${folder}/${name}`);
 }
 
-function nameFaults(property: string, name: unknown): readonly ShapeFault[] {
+function validateName(property: string, name: unknown): readonly Diagnostic[] {
   if (typeof name === 'string' && /^(?!\.{1,2}$)[A-Za-z0-9#+\-.:=@_]+$/.test(name)) return [];
   const more = { given: show(name), allowed: 'letters, digits and # + - . : = @ _' };
-  return [fault(CORE.wrongFormat, property, 'the value is not the name of a device', more)];
+  return [problem(CORE.wrongFormat, property, 'the value is not the name of a device', more)];
 }

@@ -1,8 +1,8 @@
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import { typeName } from '../../core/errors/format';
-import { isPlain } from '../../core/schema/check-shape';
+import { isPlain } from '../../core/schema/check-schema';
 import type { MachineButane } from '../config/machine';
 import type { Entry, EntryKind } from './entry';
 
@@ -29,11 +29,11 @@ const WHOLE = ['ignition', 'boot_device', 'grub'];
 export function butaneEntries(
   config: MachineButane,
   part: string,
-): { readonly entries: readonly Entry[]; readonly faults: readonly ShapeFault[] } {
+): { readonly entries: readonly Entry[]; readonly problems: readonly Diagnostic[] } {
   const entries: Entry[] = [];
-  const faults: ShapeFault[] = [];
+  const problems: Diagnostic[] = [];
   const wrong = (at: string, value: unknown, allowed: string): unknown =>
-    faults.push(fault(CORE.wrongType, at, `the value is ${typeName(value)}`, { allowed }));
+    problems.push(problem(CORE.wrongType, at, `the value is ${typeName(value)}`, { allowed }));
   for (const [section, body] of Object.entries(config) as [string, unknown][]) {
     if (WHOLE.includes(section)) {
       entries.push({ kind: 'settings', key: `the section ${section}`, part, value: { section, body } });
@@ -48,14 +48,14 @@ export function butaneEntries(
       }
     } else if (LISTS[section] === undefined) {
       const allowed = [...Object.keys(LISTS), 'kernel_arguments', ...WHOLE].join(', ');
-      faults.push(fault(CORE.unknownField, section, 'there is no such section', { allowed }));
+      problems.push(problem(CORE.unknownField, section, 'there is no such section', { allowed }));
     } else {
       for (const [list, items] of Object.entries(body)) {
         const at = `${section}.${list}`;
         const keyField = LISTS[section][list as EntryKind];
         if (keyField === undefined) {
           const allowed = Object.keys(LISTS[section]).join(', ');
-          faults.push(fault(CORE.unknownField, at, 'there is no such list', { allowed }));
+          problems.push(problem(CORE.unknownField, at, 'there is no such list', { allowed }));
         } else if (!Array.isArray(items)) wrong(at, items, 'a list');
         else {
           items.forEach((value: unknown, i) => {
@@ -67,5 +67,5 @@ export function butaneEntries(
       }
     }
   }
-  return { entries, faults };
+  return { entries, problems };
 }

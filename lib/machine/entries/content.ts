@@ -1,6 +1,6 @@
 import { FileContent } from '../../core/output/output-file';
-import type { Shape } from '../../core/schema/shape';
-import { instance } from '../../core/schema/shape';
+import type { Schema } from '../../core/schema/schema';
+import { instance } from '../../core/schema/schema';
 import { SecretValue } from '../../core/secrets/secret-value';
 import type { ButaneResource } from '../butane/config';
 import { RemoteContent } from './remote-content';
@@ -9,7 +9,7 @@ import { RemoteContent } from './remote-content';
 export type MachineFileContent = string | FileContent | SecretValue | RemoteContent;
 
 /** Contents among the props of a call. */
-export const CONTENT: Shape<MachineFileContent> = instance(
+export const CONTENT: Schema<MachineFileContent> = instance(
   'a string, a FileContent, a SecretValue or a RemoteContent',
   isContent,
 );

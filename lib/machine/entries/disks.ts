@@ -1,12 +1,12 @@
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
 import { checkedProps } from '../../core/schema/props';
-import type { Shape } from '../../core/schema/shape';
-import { flag, instance, integer, list, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import type { Schema } from '../../core/schema/schema';
+import { flag, instance, integer, list, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { STORAGE } from '../codes/storage';
-import { filesystemLabelFault, partitionLabelFault } from '../syntax/labels';
+import { filesystemLabelProblem, partitionLabelProblem } from '../syntax/labels';
 import { BlockDevice } from './block-device';
 import type { Entry } from './entry';
 import { PATH_PATTERN } from './patterns';
@@ -96,7 +96,7 @@ const GUID = {
 };
 
 /** A device among the props of a call. */
-export const DEVICE: Shape<BlockDevice> = instance(
+export const DEVICE: Schema<BlockDevice> = instance(
   "a BlockDevice, for example BlockDevice.byId('virtio-data')",
   (value) => BlockDevice.isBlockDevice(value),
 );
@@ -129,7 +129,7 @@ const FILESYSTEM = object<MachineFilesystem>({
 
 /** The entry of a disk. */
 export function diskEntries(path: string, part: string, props: MachineDisk): readonly Entry[] {
-  const { device, wipeTable, partitions } = checkedProps(path, DISK, props, diskFaults);
+  const { device, wipeTable, partitions } = checkedProps(path, DISK, props, validateDisk);
   const value = {
     device: device.path,
     ...(wipeTable !== undefined && { wipe_table: wipeTable }),
@@ -147,12 +147,12 @@ export function diskEntries(path: string, part: string, props: MachineDisk): rea
   return [{ kind: 'disks', key: device.path, part, value }, ...labels];
 }
 
-function diskFaults({ partitions }: MachineDisk): readonly ShapeFault[] {
+function validateDisk({ partitions }: MachineDisk): readonly Diagnostic[] {
   return partitions.flatMap(({ label, number }, i) => {
     const at = `partitions[${i}]`;
-    const faults: ShapeFault[] = [];
-    const tooLong = partitionLabelFault(label);
-    if (tooLong !== undefined) faults.push(fault(STORAGE.labelTooLong, `${at}.label`, tooLong, { given: show(label) }));
+    const problems: Diagnostic[] = [];
+    const tooLong = partitionLabelProblem(label);
+    if (tooLong !== undefined) problems.push(problem(STORAGE.labelTooLong, `${at}.label`, tooLong, { given: show(label) }));
     for (const [key, value] of [
       ['label', label],
       ['number', number],
@@ -160,15 +160,15 @@ function diskFaults({ partitions }: MachineDisk): readonly ShapeFault[] {
       const first = partitions.findIndex((other) => value !== undefined && other[key] === value);
       if (value === undefined || first === i) continue;
       const message = `the ${key} is already used by partitions[${first}]`;
-      faults.push(fault(STORAGE.badPartition, `${at}.${key}`, message, { given: show(value) }));
+      problems.push(problem(STORAGE.badPartition, `${at}.${key}`, message, { given: show(value) }));
     }
-    return faults;
+    return problems;
   });
 }
 
 /** The entries of a filesystem. */
 export function filesystemEntries(path: string, part: string, props: MachineFilesystem): readonly Entry[] {
-  const given = checkedProps(path, FILESYSTEM, props, filesystemFaults);
+  const given = checkedProps(path, FILESYSTEM, props, validateFilesystem);
   const { device, wipeFilesystem, ...rest } = given;
   const value: Readonly<Record<string, unknown>> = {
     ...rest,
@@ -180,19 +180,19 @@ export function filesystemEntries(path: string, part: string, props: MachineFile
   return [entry, { kind: 'settings', key: `the mount point ${rest.path}`, part, value: { device: device.path } }];
 }
 
-function filesystemFaults({ format, label = '', path, options }: MachineFilesystem): readonly ShapeFault[] {
-  const faults: ShapeFault[] = [];
-  const tooLong = filesystemLabelFault(label, format);
-  if (tooLong !== undefined) faults.push(fault(STORAGE.labelTooLong, 'label', tooLong, { given: show(label) }));
+function validateFilesystem({ format, label = '', path, options }: MachineFilesystem): readonly Diagnostic[] {
+  const problems: Diagnostic[] = [];
+  const tooLong = filesystemLabelProblem(label, format);
+  if (tooLong !== undefined) problems.push(problem(STORAGE.labelTooLong, 'label', tooLong, { given: show(label) }));
   if (format === 'swap' && path !== undefined) {
-    faults.push(
-      fault(CORE.wrongFormat, 'path', 'swap space is not mounted', { given: show(path), allowed: 'nothing' }),
+    problems.push(
+      problem(CORE.wrongFormat, 'path', 'swap space is not mounted', { given: show(path), allowed: 'nothing' }),
     );
   }
   options?.forEach((option, i) => {
     if (/^[!-~]+$/.test(option)) return;
     const more = { given: show(option), allowed: 'printable ASCII characters without spaces' };
-    faults.push(fault(CORE.wrongFormat, `options[${i}]`, 'the argument cannot be passed to mkfs', more));
+    problems.push(problem(CORE.wrongFormat, `options[${i}]`, 'the argument cannot be passed to mkfs', more));
   });
-  return faults;
+  return problems;
 }

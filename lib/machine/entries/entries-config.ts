@@ -1,4 +1,4 @@
-import { isPlain } from '../../core/schema/check-shape';
+import { isPlain } from '../../core/schema/check-schema';
 import { SecretValue } from '../../core/secrets/secret-value';
 import type { ButaneConfig, ButaneIgnition, ButaneResource } from '../butane/config';
 import type { MachineOs } from '../config/machine-os';

@@ -1,7 +1,7 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import type { FindingType } from '../../core/errors/finding-type';
-import { isPlain } from '../../core/schema/check-shape';
+import { isPlain } from '../../core/schema/check-schema';
 import { MACHINE } from '../codes/machine';
 import { isSameContent } from './content';
 import type { Entry, EntryKind, MergedEntry } from './entry';
@@ -99,17 +99,17 @@ export class MachineEntries {
    *
    * @returns The conflicts with existing entries; if there are any, nothing is added.
    */
-  public add(entries: readonly Entry[]): readonly ShapeFault[] {
+  public add(entries: readonly Entry[]): readonly Diagnostic[] {
     const added = new Map<string, MergedEntry>();
-    const faults: ShapeFault[] = [];
+    const problems: Diagnostic[] = [];
     for (const entry of entries) {
       const id = `${RULES[entry.kind].space} ${entry.key}`;
       const { merged, differing } = merge(added.get(id) ?? this.byKey.get(id), entry);
-      if (differing.length > 0) faults.push(conflict(entry, differing));
+      if (differing.length > 0) problems.push(conflict(entry, differing));
       added.set(id, merged);
     }
-    if (faults.length === 0) faults.push(...this.paths.add(added.values()));
-    if (faults.length > 0) return faults;
+    if (problems.length === 0) problems.push(...this.paths.add(added.values()));
+    if (problems.length > 0) return problems;
     for (const [id, entry] of added) this.set(id, entry);
     this.hosts = undefined;
     for (const entry of entries) this.given.push(entry);
@@ -192,7 +192,7 @@ function isSame(a: unknown, b: unknown): boolean {
   return [...keys].every((key) => isSame(a[key], b[key]));
 }
 
-function conflict({ kind, key, part }: Entry, differing: readonly Difference[]): ShapeFault {
+function conflict({ kind, key, part }: Entry, differing: readonly Difference[]): Diagnostic {
   const { noun, conflict: code } = RULES[kind];
   const others = [...new Set(differing.map((d) => d.part))];
   const fields = differing.map((d) => d.field).join(', ');
@@ -202,7 +202,7 @@ function conflict({ kind, key, part }: Entry, differing: readonly Difference[]):
     ? `twice by the part ${part}, differently`
     : `differently by the parts ${others.join(' and ')} and ${part}`;
   const message = `${subject} is described ${by}`;
-  return fault(code, noun === '' ? key : `${noun} ${key}`, message, { given: `they differ in ${fields}` });
+  return problem(code, noun === '' ? key : `${noun} ${key}`, message, { given: `they differ in ${fields}` });
 }
 
 // The entries of every image.

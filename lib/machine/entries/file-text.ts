@@ -1,8 +1,8 @@
 import { CORE } from '../../core/errors/codes';
-import { fault, refuse } from '../../core/errors/diagnostic';
+import { problem, refuse } from '../../core/errors/diagnostic';
 import { typeName } from '../../core/errors/format';
 import { documentText } from '../../core/output/yaml';
-import { isPlain } from '../../core/schema/check-shape';
+import { isPlain } from '../../core/schema/check-schema';
 import { snapshot } from '../../core/schema/snapshot';
 import { tomlText } from './toml-text';
 
@@ -25,8 +25,8 @@ export class FileText {
    * @throws KV1203 for a value that TOML cannot hold.
    */
   public static toml(value: Readonly<Record<string, unknown>>): string {
-    const { text, faults } = tomlText(requireObject(value));
-    refuse('', faults);
+    const { text, problems } = tomlText(requireObject(value));
+    refuse('', problems);
     return text;
   }
 
@@ -38,6 +38,6 @@ export class FileText {
 function requireObject(value: unknown): Readonly<Record<string, unknown>> {
   const given = snapshot(value, '');
   if (isPlain(given)) return given;
-  refuse('', [fault(CORE.wrongType, 'value', `the value is ${typeName(value)}`, { allowed: 'an object' })]);
+  refuse('', [problem(CORE.wrongType, 'value', `the value is ${typeName(value)}`, { allowed: 'an object' })]);
   return {};
 }

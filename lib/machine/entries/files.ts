@@ -1,11 +1,11 @@
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import { typeName } from '../../core/errors/format';
 import type { TextPattern } from '../../core/schema/patterns';
 import { USER_NAME_PATTERN } from '../../core/schema/patterns';
 import { checkedProps } from '../../core/schema/props';
-import { either, flag, integer, list, object, optional, required, text } from '../../core/schema/shape';
+import { either, flag, integer, list, object, optional, required, text } from '../../core/schema/schema';
 import type { ButaneDirectory, ButaneLink, ButaneOwner } from '../butane/config';
 import type { MachineFileContent } from './content';
 import { CONTENT } from './content';
@@ -122,34 +122,34 @@ const LINK = object<MachineLink>({
 
 /** The entry of a file. */
 export function fileEntries(path: string, part: string, props: MachineFile): readonly Entry[] {
-  const { user, group, ...rest } = checkedProps(path, FILE, props, fileFaults);
+  const { user, group, ...rest } = checkedProps(path, FILE, props, validateFile);
   return [{ kind: 'files', key: rest.path, part, value: { ...rest, ...owners(user, group) } }];
 }
 
-function fileFaults({ contents, append, overwrite }: MachineFile): readonly ShapeFault[] {
+function validateFile({ contents, append, overwrite }: MachineFile): readonly Diagnostic[] {
   const broken = [contents, ...(append ?? [])].filter((c) => typeof c === 'string' && !c.isWellFormed());
   if (broken.length > 0) {
     return [
-      fault(CORE.fileContent, 'contents', 'the value contains half of a surrogate pair, which UTF-8 cannot encode'),
+      problem(CORE.fileContent, 'contents', 'the value contains half of a surrogate pair, which UTF-8 cannot encode'),
     ];
   }
   if (overwrite !== true || contents !== undefined) return [];
   const given = append === undefined ? typeName(contents) : 'append alone';
-  return [fault(CORE.requiredField, 'contents', 'a file that replaces another needs contents', { given })];
+  return [problem(CORE.requiredField, 'contents', 'a file that replaces another needs contents', { given })];
 }
 
 /** The entries of a directory, and of those above it. */
 export function directoryEntries(path: string, part: string, props: MachineDirectory): readonly Entry[] {
-  const { ensureParents, user, group, ...rest } = checkedProps(path, DIRECTORY, props, parentFaults);
+  const { ensureParents, user, group, ...rest } = checkedProps(path, DIRECTORY, props, validateParent);
   const value: ButaneDirectory = { ...rest, ...owners(user, group) };
   const between = ensureParents === undefined ? [] : directoriesBetween(ensureParents, rest.path);
   return [...between, rest.path].map((key) => ({ kind: 'directories', key, part, value: { ...value, path: key } }));
 }
 
-function parentFaults({ ensureParents, path }: MachineDirectory): readonly ShapeFault[] {
+function validateParent({ ensureParents, path }: MachineDirectory): readonly Diagnostic[] {
   if (ensureParents === undefined || isBelow(path, ensureParents)) return [];
   const more = { given: ensureParents, allowed: 'a directory above it' };
-  return [fault(CORE.wrongFormat, 'ensureParents', `${path} is not below it`, more)];
+  return [problem(CORE.wrongFormat, 'ensureParents', `${path} is not below it`, more)];
 }
 
 function isBelow(path: string, folder: string): boolean {

@@ -1,6 +1,6 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
-import { isPlain } from '../../core/schema/check-shape';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
+import { isPlain } from '../../core/schema/check-schema';
 import { MACHINE } from '../codes/machine';
 import type { EntryKind, MergedEntry } from './entry';
 import { PATH_PATTERN } from './patterns';
@@ -36,18 +36,18 @@ export class PathSpace {
    *
    * @returns The conflicts; if there are any, nothing is added.
    */
-  public add(entries: Iterable<MergedEntry>): readonly ShapeFault[] {
+  public add(entries: Iterable<MergedEntry>): readonly Diagnostic[] {
     const fresh = new PathSpace();
-    const faults: ShapeFault[] = [];
+    const problems: Diagnostic[] = [];
     for (const entry of entries) {
       for (const place of placesOf(entry)) {
         const other = fresh.clash(place) ?? this.clash(place);
-        if (other !== undefined) faults.push(other);
+        if (other !== undefined) problems.push(other);
         fresh.put(place);
       }
     }
-    if (faults.length === 0) for (const place of fresh.at.values()) this.put(place);
-    return faults;
+    if (problems.length === 0) for (const place of fresh.at.values()) this.put(place);
+    return problems;
   }
 
   private put(place: Place): void {
@@ -55,12 +55,12 @@ export class PathSpace {
     for (const folder of foldersOf(place.path)) this.below.set(folder, place);
   }
 
-  private clash(place: Place): ShapeFault | undefined {
+  private clash(place: Place): Diagnostic | undefined {
     const { path, noun, parts, isOfUnit, isFolder } = place;
     const same = this.at.get(path);
     if (same !== undefined && same.isOfUnit !== isOfUnit) {
       const message = `${path} is the ${same.noun} of the part ${same.parts} and the ${noun} of the part ${parts}`;
-      return fault(MACHINE.pathConflict, `path ${path}`, message);
+      return problem(MACHINE.pathConflict, `path ${path}`, message);
     }
     const outer = foldersOf(path)
       .map((folder) => this.at.get(folder))
@@ -71,9 +71,9 @@ export class PathSpace {
   }
 }
 
-function nested(inner: Place, outer: Place): ShapeFault {
+function nested(inner: Place, outer: Place): Diagnostic {
   const where = `is below the ${outer.noun} ${outer.path} of the part ${outer.parts}`;
-  return fault(MACHINE.fileBelowFile, `path ${inner.path}`, `${inner.path} of the part ${inner.parts} ${where}`);
+  return problem(MACHINE.fileBelowFile, `path ${inner.path}`, `${inner.path} of the part ${inner.parts} ${where}`);
 }
 
 /** The paths of an entry. Paths that are not normalized are left to the transpiler, which refuses them. */

@@ -1,13 +1,13 @@
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault, refuse } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem, refuse } from '../../core/errors/diagnostic';
 import type { FindingDetails } from '../../core/errors/error';
 import type { FindingType } from '../../core/errors/finding-type';
 import { typeName } from '../../core/errors/format';
-import { isPlain } from '../../core/schema/check-shape';
+import { isPlain } from '../../core/schema/check-schema';
 import { HOST_NAME_PATTERN } from '../../core/schema/patterns';
 import { checkedProps } from '../../core/schema/props';
-import { list, object, optional, required, text } from '../../core/schema/shape';
+import { list, object, optional, required, text } from '../../core/schema/schema';
 import { snapshot } from '../../core/schema/snapshot';
 import { IPV4_FORM } from '../../core/values/ip';
 import { SystemdDropIn, SystemdUnit } from '../../systemd/unit';
@@ -135,7 +135,7 @@ export class PartRecorder implements IMachine {
   }
 
   public addHostsEntry(entry: MachineHostsEntry): void {
-    const { address, names } = checkedProps(this.path, HOSTS_ENTRY, entry, loopbackFaults);
+    const { address, names } = checkedProps(this.path, HOSTS_ENTRY, entry, validateLoopback);
     const { part } = this;
     const file: Entry = { kind: 'files', key: HOSTS_FILE, part, value: { path: HOSTS_FILE, hosts: true } };
     this.record([
@@ -150,10 +150,10 @@ export class PartRecorder implements IMachine {
   public addButane(config: MachineButane): void {
     if (!isPlain(config)) {
       const details = { given: typeName(config), allowed: 'an object' };
-      refuse(this.path, [fault(CORE.wrongType, 'config', 'the config is not an object', details)]);
+      refuse(this.path, [problem(CORE.wrongType, 'config', 'the config is not an object', details)]);
     }
-    const { entries, faults } = butaneEntries(snapshot(config, this.path) as MachineButane, this.part);
-    refuse(this.path, faults);
+    const { entries, problems } = butaneEntries(snapshot(config, this.path) as MachineButane, this.part);
+    refuse(this.path, problems);
     this.record(entries);
   }
 
@@ -170,8 +170,8 @@ export class PartRecorder implements IMachine {
   }
 
   private record(entries: readonly Entry[]): void {
-    const faults = entries.flatMap((entry) => this.fieldFaults(sectionPath(entry.kind), entry.key, writtenPart(entry)));
-    refuse(this.path, faults);
+    const problems = entries.flatMap((entry) => this.validateField(sectionPath(entry.kind), entry.key, writtenPart(entry)));
+    refuse(this.path, problems);
     this.entries.push(...entries);
     const devices = new Set(
       entries.flatMap(({ kind, value }) => (DEVICE_KINDS.includes(kind) ? devicesOf(value) : [])),
@@ -183,18 +183,18 @@ export class PartRecorder implements IMachine {
   }
 
   /** Fields that the specification of the machine does not have yet. */
-  private fieldFaults(path: Path, key: string, value: unknown): readonly ShapeFault[] {
-    if (Array.isArray(value)) return value.flatMap((item) => this.fieldFaults(path, key, item));
+  private validateField(path: Path, key: string, value: unknown): readonly Diagnostic[] {
+    if (Array.isArray(value)) return value.flatMap((item) => this.validateField(path, key, item));
     if (!isPlain(value)) return [];
     return Object.entries(value).flatMap(([field, inner]) => {
       const below = [...path, field];
-      const own = this.os._fieldFault([...path.slice(-1), key, field].join(' '), below);
-      return own === undefined ? this.fieldFaults(below, key, inner) : [own];
+      const own = this.os._fieldProblem([...path.slice(-1), key, field].join(' '), below);
+      return own === undefined ? this.validateField(below, key, inner) : [own];
     });
   }
 
   private requireInstance(isOne: boolean, property: string, value: unknown, allowed: string): void {
-    if (!isOne) refuse(this.path, [fault(CORE.wrongType, property, `the value is ${typeName(value)}`, { allowed })]);
+    if (!isOne) refuse(this.path, [problem(CORE.wrongType, property, `the value is ${typeName(value)}`, { allowed })]);
   }
 }
 
@@ -211,7 +211,7 @@ function devicesOf({ device, devices }: Readonly<Record<string, unknown>>): read
   return all.filter((path) => typeof path === 'string');
 }
 
-function loopbackFaults({ names }: MachineHostsEntry): readonly ShapeFault[] {
+function validateLoopback({ names }: MachineHostsEntry): readonly Diagnostic[] {
   if (!names.includes('localhost')) return [];
-  return [fault(CORE.wrongFormat, 'names', 'localhost is the machine itself', { fix: 'leave localhost out' })];
+  return [problem(CORE.wrongFormat, 'names', 'localhost is the machine itself', { fix: 'leave localhost out' })];
 }

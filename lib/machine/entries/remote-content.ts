@@ -1,13 +1,13 @@
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import type { FindingDetails } from '../../core/errors/error';
 import type { FindingType } from '../../core/errors/finding-type';
 import { show } from '../../core/errors/format';
 import { hasMark } from '../../core/mark';
 import { checkedProps } from '../../core/schema/props';
-import type { Shape } from '../../core/schema/shape';
-import { atMostOneOf, either, instance, map, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import type { Schema } from '../../core/schema/schema';
+import { atMostOneOf, either, instance, map, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { SecretValue } from '../../core/secrets/secret-value';
 import type { ButaneResource } from '../butane/config';
 import { FETCHING } from '../codes/fetching';
@@ -49,7 +49,7 @@ const HEADER_VALUE = {
   form: 'printable ASCII characters without spaces around them',
   maxLength: 4096,
 };
-const SECRET: Shape<SecretValue> = instance('a SecretValue, for example SecretValue.fromEnv', (value) =>
+const SECRET: Schema<SecretValue> = instance('a SecretValue, for example SecretValue.fromEnv', (value) =>
   SecretValue.isSecretValue(value),
 );
 
@@ -81,8 +81,8 @@ export class RemoteContent {
    */
   public static of(props: RemoteContentProps): RemoteContent {
     const { url, sha512, sha256, compression, headers } = checkedProps('', PROPS, props, (given) => [
-      ...urlFaults('url', given.url),
-      ...headerFaults(given),
+      ...validateUrl('url', given.url),
+      ...validateHeader(given),
     ]);
     const hash = sha512 === undefined ? sha256 && `sha256-${sha256}` : `sha512-${sha512}`;
     const resource = {
@@ -119,34 +119,34 @@ function checked(value: string | SecretValue): string | SecretValue {
 const FETCHED = /^(?:https?|tftp|s3|gs|arn):[!-~]+$/;
 
 /** The fault of the URL of something that a machine fetches. */
-export function urlFaults(property: string, url: string): readonly ShapeFault[] {
+export function validateUrl(property: string, url: string): readonly Diagnostic[] {
   if (FETCHED.test(url) && !/["<>\\^`{|}]/.test(url)) return [];
   const allowed = 'a URL with http, https, tftp, s3, gs or arn, without blanks';
   return [
-    fault(MACHINE.badPointer, property, 'the value is not a URL that Ignition supports', { given: show(url), allowed }),
+    problem(MACHINE.badPointer, property, 'the value is not a URL that Ignition supports', { given: show(url), allowed }),
   ];
 }
 
 // Headers that say who asks, or let anyone ask in the name of another.
 const PROOFS = ['authorization', 'proxy-authorization', 'cookie', 'x-auth-token', 'x-vault-token', 'private-token'];
 
-function headerFaults({ url, headers = {} }: RemoteContentProps): readonly ShapeFault[] {
+function validateHeader({ url, headers = {} }: RemoteContentProps): readonly Diagnostic[] {
   const names = Object.keys(headers);
-  const faults: ShapeFault[] = [];
+  const problems: Diagnostic[] = [];
   if (names.length > 0 && !/^https?:/.test(url)) {
     const more = { given: show(url), fix: 'leave the headers out, or fetch by https' };
-    faults.push(fault(FETCHING.badHeader, 'headers', 'only requests by http and https have headers', more));
+    problems.push(problem(FETCHING.badHeader, 'headers', 'only requests by http and https have headers', more));
   }
   const lower = names.map((name) => name.toLowerCase());
   names.forEach((name, i) => {
     const at = `headers.${name}`;
-    if (lower.indexOf(lower[i]!) < i) faults.push(fault(CORE.duplicateItem, at, 'the header is there twice'));
+    if (lower.indexOf(lower[i]!) < i) problems.push(problem(CORE.duplicateItem, at, 'the header is there twice'));
     if (typeof headers[name] !== 'string' || !PROOFS.includes(lower[i]!)) return;
     // The value is not shown.
     const fix = 'give a SecretValue, for example SecretValue.fromEnv';
-    faults.push(fault(FETCHING.badHeader, at, 'the header is a secret, but is given in plain text', { fix }));
+    problems.push(problem(FETCHING.badHeader, at, 'the header is a secret, but is given in plain text', { fix }));
   });
-  return faults;
+  return problems;
 }
 
 /** Warnings about contents that are fetched. */

@@ -1,5 +1,5 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import { ACCESS } from '../codes/access';
 
 // The types that OpenSSH accepts; ssh-dss was removed in 2015.
@@ -21,9 +21,9 @@ const SMALLEST_RSA = 2048;
  * @param property The property that holds it.
  * @param line The line.
  */
-export function sshKeyFaults(property: string, line: string): readonly ShapeFault[] {
-  const refuse = (message: string): readonly ShapeFault[] => [
-    fault(ACCESS.badSshKey, property, message, {
+export function validateSshKey(property: string, line: string): readonly Diagnostic[] {
+  const refuse = (message: string): readonly Diagnostic[] => [
+    problem(ACCESS.badSshKey, property, message, {
       allowed: `TYPE BASE64 COMMENT on one line, TYPE one of ${TYPES.join(', ')}`,
     }),
   ];

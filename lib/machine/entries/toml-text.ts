@@ -1,21 +1,21 @@
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import { propertyPath, typeName } from '../../core/errors/format';
-import { isPlain } from '../../core/schema/check-shape';
+import { isPlain } from '../../core/schema/check-schema';
 
 type Table = Readonly<Record<string, unknown>>;
 
 /** A TOML document, and the values that could not be written. */
-export function tomlText(document: Table): { readonly text: string; readonly faults: readonly ShapeFault[] } {
+export function tomlText(document: Table): { readonly text: string; readonly problems: readonly Diagnostic[] } {
   const writer = new TomlWriter();
   writer.table(document, []);
-  return { text: `${writer.lines.join('\n').trim()}\n`, faults: writer.faults };
+  return { text: `${writer.lines.join('\n').trim()}\n`, problems: writer.problems };
 }
 
 class TomlWriter {
   public readonly lines: string[] = [];
-  public readonly faults: ShapeFault[] = [];
+  public readonly problems: Diagnostic[] = [];
 
   /** Values come before tables: whatever follows a table header belongs to that table. */
   public table(table: Table, path: readonly string[]): void {
@@ -45,7 +45,7 @@ class TomlWriter {
       return `{ ${entries.join(', ')} }`;
     }
     const allowed = 'a string, a number, true, false, a list or an object';
-    this.faults.push(fault(CORE.wrongType, at, `the value is ${typeName(value)}`, { allowed }));
+    this.problems.push(problem(CORE.wrongType, at, `the value is ${typeName(value)}`, { allowed }));
     return '';
   }
 
@@ -56,8 +56,8 @@ class TomlWriter {
   private string(text: string, at: string): string {
     if (!text.isWellFormed()) {
       const more = { allowed: 'complete characters' };
-      this.faults.push(
-        fault(CORE.wrongFormat, at, 'the value contains half of a surrogate pair, which UTF-8 cannot encode', more),
+      this.problems.push(
+        problem(CORE.wrongFormat, at, 'the value contains half of a surrogate pair, which UTF-8 cannot encode', more),
       );
     }
     return tomlString(text);

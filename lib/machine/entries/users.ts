@@ -1,14 +1,14 @@
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import type { TextPattern } from '../../core/schema/patterns';
 import { PLAIN_PATH_PATTERN, USER_NAME_PATTERN } from '../../core/schema/patterns';
 import { checkedProps } from '../../core/schema/props';
-import { flag, instance, integer, list, object, optional, required, text } from '../../core/schema/shape';
+import { flag, instance, integer, list, object, optional, required, text } from '../../core/schema/schema';
 import { SecretValue } from '../../core/secrets/secret-value';
 import type { Entry } from './entry';
 import { ID_RANGE } from './patterns';
-import { sshKeyFaults } from './ssh-key';
+import { validateSshKey } from './ssh-key';
 
 /** A user of a machine. Existing users of the image are changed. */
 export interface MachineUser {
@@ -156,8 +156,8 @@ const FIELDS: Readonly<Record<string, string>> = {
 
 /** The entry of a user. */
 export function userEntries(path: string, part: string, props: MachineUser): readonly Entry[] {
-  const { passwordHash, ...rest } = checkedProps(path, USER, props, userFaults);
-  const value = { ...rest, ...(passwordHash && { passwordHash: passwordHash.checked(hashFault) }) };
+  const { passwordHash, ...rest } = checkedProps(path, USER, props, validateUser);
+  const value = { ...rest, ...(passwordHash && { passwordHash: passwordHash.checked(hashProblem) }) };
   return [
     { kind: 'users', key: rest.name, part, value: renamed(value) },
     ...numberEntries('user', part, rest.name, rest.uid),
@@ -182,18 +182,18 @@ function renamed(value: object): Readonly<Record<string, unknown>> {
   return Object.fromEntries(Object.entries(value).map(([key, field]) => [FIELDS[key] ?? key, field]));
 }
 
-function userFaults({ shouldExist, ...user }: MachineUser): readonly ShapeFault[] {
-  const keys = (user.sshAuthorizedKeys ?? []).flatMap((key, i) => sshKeyFaults(`sshAuthorizedKeys[${i}]`, key));
+function validateUser({ shouldExist, ...user }: MachineUser): readonly Diagnostic[] {
+  const keys = (user.sshAuthorizedKeys ?? []).flatMap((key, i) => validateSshKey(`sshAuthorizedKeys[${i}]`, key));
   if (shouldExist !== false || Object.keys(user).length === 1) return keys;
   const message = 'a removed user cannot have other fields';
-  return [...keys, fault(CORE.wrongFormat, 'shouldExist', message, { given: Object.keys(user).join(', ') })];
+  return [...keys, problem(CORE.wrongFormat, 'shouldExist', message, { given: Object.keys(user).join(', ') })];
 }
 
 // The methods that libxcrypt still produces, and a lock.
 const CRYPT = /^(?:\$(?:y|gy|7|2[aby]|6|5)\$[!-9;-~]+|!|\*)$/;
 
 /** The required form of a password hash. */
-function hashFault(value: string): string | undefined {
+function hashProblem(value: string): string | undefined {
   return CRYPT.test(value)
     ? undefined
     : 'a hash of crypt(3), without line end, that starts with $y$, $6$, $5$, $2b$, $7$ or $gy$';

@@ -1,9 +1,9 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
 import { checkedProps } from '../../core/schema/props';
-import type { FieldsOf } from '../../core/schema/shape';
-import { flag, integer, list, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import type { FieldsOf } from '../../core/schema/schema';
+import { flag, integer, list, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import type { ButaneTang } from '../butane/config';
 import { STORAGE } from '../codes/storage';
 import type { BlockDevice } from './block-device';
@@ -137,26 +137,26 @@ const LUKS = object<MachineLuks>({
 
 /** The entry of an array. */
 export function raidEntries(path: string, part: string, props: MachineRaid): readonly Entry[] {
-  const { devices, ...rest } = checkedProps(path, RAID, props, raidFaults);
+  const { devices, ...rest } = checkedProps(path, RAID, props, validateRaid);
   return [{ kind: 'raid', key: rest.name, part, value: { ...rest, devices: devices.map((device) => device.path) } }];
 }
 
 // mdadm makes no array of fewer.
 const FEWEST = { linear: 1, raid0: 1, raid1: 1, raid4: 2, raid5: 2, raid6: 4, raid10: 2 } as const;
 
-function raidFaults({ level, devices, spares = 0 }: MachineRaid): readonly ShapeFault[] {
+function validateRaid({ level, devices, spares = 0 }: MachineRaid): readonly Diagnostic[] {
   const active = devices.length - spares;
   const given = `${devices.length} devices, ${spares} of them spares`;
   if (active < FEWEST[level]) {
     const more = { given, allowed: `at least ${FEWEST[level]} besides the spares` };
-    return [fault(STORAGE.badRaid, 'devices', `${level} cannot be made of so few devices`, more)];
+    return [problem(STORAGE.badRaid, 'devices', `${level} cannot be made of so few devices`, more)];
   }
   return [];
 }
 
 /** The entry of an encrypted volume. */
 export function luksEntries(path: string, part: string, props: MachineLuks): readonly Entry[] {
-  const given = checkedProps(path, LUKS, props, unlockingFaults);
+  const given = checkedProps(path, LUKS, props, validateUnlocking);
   const { device, keyFile, wipeVolume, tpm2, tang, threshold, ...rest } = given;
   const value = {
     ...rest,
@@ -178,9 +178,9 @@ export function keysOf({ tpm2, tang, threshold }: VolumeUnlocking): Readonly<Rec
 }
 
 /** The fault of a volume that nothing could unlock. */
-export function unlockingFaults({ tpm2 = false, tang = [], threshold = 1 }: VolumeUnlocking): readonly ShapeFault[] {
+export function validateUnlocking({ tpm2 = false, tang = [], threshold = 1 }: VolumeUnlocking): readonly Diagnostic[] {
   const keys = tang.length + (tpm2 ? 1 : 0);
   if (threshold <= keys || threshold === 1) return [];
   const more = { given: show(threshold), allowed: `at most ${keys}, the number of keys` };
-  return [fault(STORAGE.neverUnlocked, 'threshold', 'more keys are needed than there are', more)];
+  return [problem(STORAGE.neverUnlocked, 'threshold', 'more keys are needed than there are', more)];
 }

@@ -25,9 +25,9 @@ export class CheckContext {
    * Adds the finding of a text, if any: the rule with this message. Any other message, such as one of a decoder,
    * belongs to the last rule.
    */
-  public addFault(fault: string | undefined, at: Path, ...rules: readonly ReportRule[]): void {
-    if (fault === undefined) return;
-    this.add(rules.find(({ message }) => message === fault) ?? rules[rules.length - 1]!, at, fault);
+  public addProblem(problem: string | undefined, at: Path, ...rules: readonly ReportRule[]): void {
+    if (problem === undefined) return;
+    this.add(rules.find(({ message }) => message === problem) ?? rules[rules.length - 1]!, at, problem);
   }
 
   /** Adds a finding at a field of the object that is being checked. */

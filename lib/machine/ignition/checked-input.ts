@@ -26,7 +26,7 @@ export function checkInput(config: string | Uint8Array | IgnitionConfig): Checke
 /** The verdict on a config that has been checked. */
 export function verdictOn({ document, checked }: CheckedInput): ValidatedConfig {
   const { failure, found, spec } = checked;
-  const root = document.fault === undefined ? document.root : undefined;
+  const root = document.problem === undefined ? document.root : undefined;
   const report = reportOf(found, document.text, root, false, 'json');
   return new ValidatedConfig(failure, report, failure === undefined ? specText(spec) : undefined);
 }

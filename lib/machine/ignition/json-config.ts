@@ -11,9 +11,9 @@ const MOST = 2n ** 63n - 1n;
 /** Reads the nodes of a JSON text into a config, as Go's reader does. */
 export class JsonConfigReader {
   /** The first value of a wrong type, in the words of Go; undefined when there is none. */
-  public fault: string | undefined;
+  public problem: string | undefined;
   /** Its place, in characters of the text. */
-  public faultAt = 0;
+  public problemAt = 0;
   private readonly fields: string[] = [];
   private struct = '';
 
@@ -85,14 +85,14 @@ export class JsonConfigReader {
   }
 
   private refuse(node: RawNode, go: string): undefined {
-    if (this.fault !== undefined) return undefined;
+    if (this.problem !== undefined) return undefined;
     const what = kindOf(node, go);
     const where =
       this.fields.length === 0
         ? `value of type ${go}`
         : `struct field ${this.struct}.${this.fields.join('.')} of type ${go}`;
-    this.faultAt = node.start;
-    this.fault = `json: cannot unmarshal ${what} into Go ${where}`;
+    this.problemAt = node.start;
+    this.problem = `json: cannot unmarshal ${what} into Go ${where}`;
     return undefined;
   }
 }

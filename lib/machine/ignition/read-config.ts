@@ -7,16 +7,16 @@ import type { DialectStruct } from '../schema/dialect-struct';
 import { bytesOfText } from '../text-bytes';
 import type { ConfigObject } from '../value';
 import { JsonConfigReader } from './json-config';
-import { jsonFault } from './json-fault';
+import { jsonProblem } from './json-problem';
 
 /** The JSON of a config whose spec is not known yet. */
 export interface JsonDocument {
   readonly text: string;
   readonly root: RawNode;
   /** Why it is not JSON, in the words of Go; undefined when it is JSON. */
-  readonly fault: string | undefined;
+  readonly problem: string | undefined;
   /** Where the fault is, in characters of the text. */
-  readonly faultAt: number;
+  readonly problemAt: number;
 }
 
 /** Reads JSON. */
@@ -26,13 +26,13 @@ export function readDocument(input: string | Uint8Array): JsonDocument {
   const text = bytes === undefined ? (input as string) : `${startsWithMark(bytes) ? '\ufeff' : ''}${decodeLoosely8(bytes)}`;
   const nothing = new RawScalar('null', 'plain', '', 0, 0);
   try {
-    return { text, root: readJson(text), fault: undefined, faultAt: 0 };
+    return { text, root: readJson(text), problem: undefined, problemAt: 0 };
   } catch (e) {
     if (!(e instanceof NotJson)) throw e;
     const whole = bytes ?? bytesOfText(text);
-    const fault = jsonFault(whole) ?? { message: 'unexpected end of JSON input', offset: whole.length };
-    const faultAt = Math.max(0, decodeLoosely8(whole.subarray(0, fault.offset)).length - 1);
-    return { text, root: nothing, fault: fault.message, faultAt };
+    const problem = jsonProblem(whole) ?? { message: 'unexpected end of JSON input', offset: whole.length };
+    const problemAt = Math.max(0, decodeLoosely8(whole.subarray(0, problem.offset)).length - 1);
+    return { text, root: nothing, problem: problem.message, problemAt };
   }
 }
 
@@ -46,16 +46,16 @@ function decodeLoosely8(bytes: Uint8Array): string {
 export interface ReadConfig {
   readonly config: ConfigObject;
   /** The first value of a wrong type, in the words of Go; undefined when there is none. */
-  readonly fault: string | undefined;
+  readonly problem: string | undefined;
   /** Its place, in characters of the text. */
-  readonly faultAt: number;
+  readonly problemAt: number;
 }
 
 /** The config of a document, by the table of a spec. */
 export function readConfig({ root }: JsonDocument, struct: DialectStruct): ReadConfig {
   const reader = new JsonConfigReader();
   const config = reader.root(root, struct);
-  return { config, fault: reader.fault, faultAt: reader.faultAt };
+  return { config, problem: reader.problem, problemAt: reader.problemAt };
 }
 
 /** Whether there is a number that is beyond a float of 64 bits. */

@@ -35,9 +35,9 @@ export function checkDocument(document: JsonDocument): CheckedConfig {
   });
   if (document.text === '') return fail('not a config (empty)');
   const unread = (message: string, offset = 0): FoundInText => ({ rule: BAD_JSON, path: [], message, offset });
-  if (document.fault !== undefined) return fail(NOT_VALID, [unread(document.fault, document.faultAt)]);
+  if (document.problem !== undefined) return fail(NOT_VALID, [unread(document.problem, document.problemAt)]);
   const stub = readConfig(document, versionStruct());
-  if (stub.fault !== undefined) return fail(NOT_VALID, [unread(stub.fault, stub.faultAt)]);
+  if (stub.problem !== undefined) return fail(NOT_VALID, [unread(stub.problem, stub.problemAt)]);
   const version = parseSemver(textOf(objectOf(stub.config, 'ignition'), 'version') ?? '');
   const at = { path: ['ignition', 'version'] };
   if (version === undefined)
@@ -46,8 +46,8 @@ export function checkDocument(document: JsonDocument): CheckedConfig {
   if (spec === undefined)
     return fail(UNKNOWN_VERSION.message, [{ rule: UNKNOWN_VERSION, message: UNKNOWN_VERSION.message, ...at }]);
   const struct = rootStruct(ignitionDialect(spec));
-  const { config, fault, faultAt } = readConfig(document, struct);
-  if (fault !== undefined) return fail(NOT_VALID, [unread(fault, faultAt)]);
+  const { config, problem, problemAt } = readConfig(document, struct);
+  if (problem !== undefined) return fail(NOT_VALID, [unread(problem, problemAt)]);
   const found = checkConfig(config, struct, document, spec);
   const isFatal = found.some(({ rule }) => rule.type.level === 'error');
   return { failure: isFatal ? NOT_VALID : undefined, found, config, spec };

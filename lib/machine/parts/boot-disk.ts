@@ -1,11 +1,11 @@
 import { checkedProps } from '../../core/schema/props';
-import { list, object, oneOf, optional } from '../../core/schema/shape';
+import { list, object, oneOf, optional } from '../../core/schema/schema';
 import type { ButaneLayout } from '../butane/config';
 import type { IMachine, IMachinePart } from '../config/machine';
 import type { BlockDevice } from '../entries/block-device';
 import { DEVICE } from '../entries/disks';
 import type { VolumeUnlocking } from '../entries/volumes';
-import { keysOf, UNLOCKING_FIELDS, unlockingFaults } from '../entries/volumes';
+import { keysOf, UNLOCKING_FIELDS, validateUnlocking } from '../entries/volumes';
 
 /** Props of `BootDisk`. */
 export interface BootDiskProps {
@@ -44,9 +44,9 @@ export class BootDisk implements IMachinePart {
   /** @throws KV12xx for invalid props, KV5707 for a disk that nothing could unlock. */
   public constructor(props: BootDiskProps) {
     this.props = checkedProps('', PROPS, props, ({ encryption }) =>
-      unlockingFaults(encryption ?? {}).map((fault) => ({
-        ...fault,
-        details: { ...fault.details, property: `encryption.${fault.details.property}` },
+      validateUnlocking(encryption ?? {}).map((problem) => ({
+        ...problem,
+        details: { ...problem.details, property: `encryption.${problem.details.property}` },
       })),
     );
   }

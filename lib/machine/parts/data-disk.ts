@@ -1,10 +1,10 @@
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
 import { LABEL_PATTERN, PLAIN_PATH_PATTERN, UNIT_NAME_PATTERN } from '../../core/schema/patterns';
 import { checkedProps } from '../../core/schema/props';
-import { flag, list, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { flag, list, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { SystemdDropIn } from '../../systemd/unit';
 import { STORAGE } from '../codes/storage';
 import type { IMachine, IMachinePart } from '../config/machine';
@@ -119,7 +119,7 @@ export class DataDisk implements IMachinePart {
    * @throws KV12xx for invalid props, KV5703 for a label that is too long, KV5704 for a mount point outside of /var.
    */
   public constructor(props: DataDiskProps) {
-    this.props = checkedProps('', PROPS, props, diskFaults);
+    this.props = checkedProps('', PROPS, props, validateDisk);
     this.name = this.props.name ?? 'data';
     this.device = this.props.device;
   }
@@ -150,18 +150,18 @@ export class DataDisk implements IMachinePart {
 
 const LONGEST_LABEL = 12;
 
-function diskFaults({ mountPoint, bindings = [] }: DataDiskProps): readonly ShapeFault[] {
-  const faults: ShapeFault[] = [];
+function validateDisk({ mountPoint, bindings = [] }: DataDiskProps): readonly Diagnostic[] {
+  const problems: Diagnostic[] = [];
   const mounts = [mountPoint, ...bindings.map(({ to }) => to)];
   mounts.forEach((path, i) => {
     const at = i === 0 ? 'mountPoint' : `bindings[${i - 1}].to`;
     if (!path.startsWith('/var/')) {
       const more = { given: path, allowed: 'a path below /var' };
-      faults.push(fault(STORAGE.mountUnitPlace, at, 'the mount point is not below /var', more));
+      problems.push(problem(STORAGE.mountUnitPlace, at, 'the mount point is not below /var', more));
     }
     const first = mounts.indexOf(path);
     if (first === i) return;
-    faults.push(fault(CORE.duplicateItem, at, 'another filesystem is already mounted there', { given: show(path) }));
+    problems.push(problem(CORE.duplicateItem, at, 'another filesystem is already mounted there', { given: show(path) }));
   });
-  return faults;
+  return problems;
 }

@@ -2,12 +2,12 @@ import type { Stats } from 'node:fs';
 import { lstatSync, readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { fault, refuse } from '../../core/errors/diagnostic';
+import { problem, refuse } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
 import { FileContent } from '../../core/output/output-file';
 import { LABEL_PATTERN } from '../../core/schema/patterns';
 import { checkedProps } from '../../core/schema/props';
-import { object, optional, required, text } from '../../core/schema/shape';
+import { object, optional, required, text } from '../../core/schema/schema';
 import { PARTS } from '../codes/parts';
 import type { IMachine, IMachinePart } from '../config/machine';
 import type { MachineFile, MachineLink } from '../entries/files';
@@ -57,11 +57,11 @@ export class FileTree implements IMachinePart {
   public constructor(props: FileTreeProps) {
     const { from, to = '/', name = 'files' } = checkedProps('', PROPS, props);
     this.name = name;
-    const faults = new Map<string, string>();
-    this.read(from, to === '/' ? '' : to, faults);
+    const problems = new Map<string, string>();
+    this.read(from, to === '/' ? '' : to, problems);
     refuse(
       '',
-      [...faults].map(([path, message]) => fault(PARTS.badTree, 'from', message, { given: show(path) })),
+      [...problems].map(([path, message]) => problem(PARTS.badTree, 'from', message, { given: show(path) })),
     );
   }
 
@@ -71,31 +71,31 @@ export class FileTree implements IMachinePart {
     for (const link of this.links) machine.addLink(link);
   }
 
-  private read(folder: string, to: string, faults: Map<string, string>): void {
-    if (faults.size >= MOST_FAULTS) return;
+  private read(folder: string, to: string, problems: Map<string, string>): void {
+    if (problems.size >= MOST_FAULTS) return;
     let names: readonly string[];
     try {
-      if (!statSync(folder).isDirectory()) return void faults.set(folder, 'it is not a folder');
+      if (!statSync(folder).isDirectory()) return void problems.set(folder, 'it is not a folder');
       names = readdirSync(folder).sort();
     } catch (e) {
-      return void faults.set(folder, whyNot(e));
+      return void problems.set(folder, whyNot(e));
     }
     for (const name of names) {
       const [local, path] = [join(folder, name), `${to}/${name}`];
       try {
         const stats = lstatSync(local);
-        if (stats.isDirectory()) this.read(local, path, faults);
-        else if (!PATH_PATTERN.pattern.test(path)) faults.set(local, 'the name cannot be written');
+        if (stats.isDirectory()) this.read(local, path, problems);
+        else if (!PATH_PATTERN.pattern.test(path)) problems.set(local, 'the name cannot be written');
         else if (stats.isSymbolicLink()) this.links.push({ path, target: readlinkSync(local), overwrite: true });
         else if (stats.isFile()) {
           this.bytes += stats.size;
           if (this.files.length >= MOST_FILES || this.bytes > MOST_BYTES) {
-            return void faults.set(folder, `there are more than ${MOST_FILES} files, or more than 64 MiB`);
+            return void problems.set(folder, `there are more than ${MOST_FILES} files, or more than 64 MiB`);
           }
           this.files.push({ path, contents: contentsOf(local), mode: modeOf(stats), overwrite: true });
-        } else faults.set(local, 'it is neither a file nor a link');
+        } else problems.set(local, 'it is neither a file nor a link');
       } catch (e) {
-        faults.set(local, whyNot(e));
+        problems.set(local, whyNot(e));
       }
     }
   }

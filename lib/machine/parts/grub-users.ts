@@ -1,6 +1,6 @@
 import { USER_NAME_PATTERN } from '../../core/schema/patterns';
 import { checkedProps } from '../../core/schema/props';
-import { instance, list, object, required, text } from '../../core/schema/shape';
+import { instance, list, object, required, text } from '../../core/schema/schema';
 import { SecretValue } from '../../core/secrets/secret-value';
 import type { IMachine, IMachinePart } from '../config/machine';
 

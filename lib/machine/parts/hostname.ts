@@ -1,5 +1,5 @@
 import { checkedProps } from '../../core/schema/props';
-import { object, required, text } from '../../core/schema/shape';
+import { object, required, text } from '../../core/schema/schema';
 import type { IMachine, IMachinePart } from '../config/machine';
 import { NODE_NAME_PATTERN } from '../entries/patterns';
 

@@ -1,6 +1,6 @@
 import { HOST_NAME_PATTERN, LABEL_PATTERN } from '../../core/schema/patterns';
 import { checkedProps } from '../../core/schema/props';
-import { list, object, optional, required, text } from '../../core/schema/shape';
+import { list, object, optional, required, text } from '../../core/schema/schema';
 import { IPV4_FORM } from '../../core/values/ip';
 import type { IMachine, IMachinePart, MachineHostsEntry } from '../config/machine';
 

@@ -1,8 +1,8 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import { LABEL_PATTERN, PLAIN_PATH_PATTERN, UNIT_NAME_PATTERN } from '../../core/schema/patterns';
 import { checkedProps } from '../../core/schema/props';
-import { list, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { list, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { SystemdCommand } from '../../systemd/command';
 import { SystemdUnit } from '../../systemd/unit';
 import { PARTS } from '../codes/parts';
@@ -75,7 +75,7 @@ export class ImageArchives implements IMachinePart {
    * @throws KV12xx for invalid paths and units, KV5792 when no unit waits for the images.
    */
   public constructor(props: ImageArchivesProps) {
-    this.props = checkedProps('', PROPS, props, loaderFaults);
+    this.props = checkedProps('', PROPS, props, validateLoader);
     this.name = this.props.name ?? 'load-images';
   }
 
@@ -111,6 +111,6 @@ export class ImageArchives implements IMachinePart {
   }
 }
 
-function loaderFaults({ before }: ImageArchivesProps): readonly ShapeFault[] {
-  return before.length > 0 ? [] : [fault(PARTS.badLoader, 'before', 'no unit waits for the images')];
+function validateLoader({ before }: ImageArchivesProps): readonly Diagnostic[] {
+  return before.length > 0 ? [] : [problem(PARTS.badLoader, 'before', 'no unit waits for the images')];
 }

@@ -1,6 +1,6 @@
 import { LABEL_PATTERN } from '../../core/schema/patterns';
 import { checkedProps } from '../../core/schema/props';
-import { list, object, optional, required, text } from '../../core/schema/shape';
+import { list, object, optional, required, text } from '../../core/schema/schema';
 import type { IMachine, IMachinePart } from '../config/machine';
 
 /** Props of `KernelModules`. */

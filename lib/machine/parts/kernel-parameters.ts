@@ -1,9 +1,9 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
 import { LABEL_PATTERN } from '../../core/schema/patterns';
 import { checkedProps } from '../../core/schema/props';
-import { either, integer, map, object, optional, required, text } from '../../core/schema/shape';
+import { either, integer, map, object, optional, required, text } from '../../core/schema/schema';
 import { PARTS } from '../codes/parts';
 import type { IMachine, IMachinePart } from '../config/machine';
 
@@ -34,7 +34,7 @@ export class KernelParameters implements IMachinePart {
    * @throws KV5791 for parameters that cannot be written.
    */
   public constructor(props: KernelParametersProps) {
-    const { parameters, name = 'sysctl' } = checkedProps('', PROPS, props, parameterFaults);
+    const { parameters, name = 'sysctl' } = checkedProps('', PROPS, props, validateParameter);
     this.name = name;
     this.parameters = Object.entries(parameters).map(([key, value]) => [key, String(value)]);
   }
@@ -53,15 +53,15 @@ function dotted(name: string): string {
   return isDotted ? name : name.replace(/[./]/g, (char) => (char === '/' ? '.' : '/'));
 }
 
-function parameterFaults({ parameters }: KernelParametersProps): readonly ShapeFault[] {
+function validateParameter({ parameters }: KernelParametersProps): readonly Diagnostic[] {
   return Object.entries(parameters).flatMap(([key, value]) => {
     const at = `parameters.${key}`;
     if (!/^[a-z0-9_]+(?:[./][A-Za-z0-9_*-]+)+$/.test(key)) {
       const more = { given: show(key), allowed: 'names with dots, for example net.ipv4.ip_forward' };
-      return [fault(PARTS.badSysctl, at, 'the value is not the name of a kernel parameter', more)];
+      return [problem(PARTS.badSysctl, at, 'the value is not the name of a kernel parameter', more)];
     }
     if (/^[!-~]+(?:[ \t][!-~]+)*$/.test(String(value))) return [];
     const more = { given: show(value), allowed: 'printable ASCII words' };
-    return [fault(PARTS.badSysctl, at, 'the value cannot be written', more)];
+    return [problem(PARTS.badSysctl, at, 'the value cannot be written', more)];
   });
 }

@@ -1,7 +1,7 @@
 import { singleQuoted } from '../../core/output/bash-word';
 import { LABEL_PATTERN } from '../../core/schema/patterns';
 import { checkedProps } from '../../core/schema/props';
-import { flag, map, object, optional, required, text } from '../../core/schema/shape';
+import { flag, map, object, optional, required, text } from '../../core/schema/schema';
 import type { IMachine, IMachinePart } from '../config/machine';
 
 /** Props of `LoginEnvironment`. */

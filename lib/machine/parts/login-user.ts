@@ -1,7 +1,7 @@
-import { patternFault, refuse } from '../../core/errors/diagnostic';
+import { patternProblem, refuse } from '../../core/errors/diagnostic';
 import { LABEL_PATTERN } from '../../core/schema/patterns';
 import { checkedProps, FLAG, givenProps, TEXT } from '../../core/schema/props';
-import { object } from '../../core/schema/shape';
+import { object } from '../../core/schema/schema';
 import type { IMachine, IMachinePart } from '../config/machine';
 import type { MachineUser } from '../entries/users';
 import { userEntries } from '../entries/users';
@@ -40,7 +40,7 @@ export class LoginUser implements IMachinePart {
     userEntries('', '', user);
     this.name = part ?? `user-${user.name.replace(/_/g, '-')}`;
     if (!LABEL_PATTERN.pattern.test(this.name)) {
-      refuse('', [patternFault('part', this.name, LABEL_PATTERN.form)]);
+      refuse('', [patternProblem('part', this.name, LABEL_PATTERN.form)]);
     }
     this.user = user;
     this.admin = admin;

@@ -1,9 +1,9 @@
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault, refuse } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem, refuse } from '../../core/errors/diagnostic';
 import { closest, show } from '../../core/errors/format';
 import { checkedProps, OBJECT } from '../../core/schema/props';
-import { either, flag, integer, list, map, object, optional, required, text } from '../../core/schema/shape';
+import { either, flag, integer, list, map, object, optional, required, text } from '../../core/schema/schema';
 import { LINE_PATTERN } from '../../systemd/directives';
 import { sectionText } from '../../systemd/section-text';
 import type { SystemdInstallSection, SystemdUnitSection } from '../../systemd/sections';
@@ -78,7 +78,7 @@ export class Quadlet implements IMachinePart {
 
   /** @throws KV12xx for invalid props, KV5794 for a file that podman would make no unit of, KV5662 for other sections. */
   public constructor(props: QuadletProps) {
-    const { name, options, unit, service, install, rootless = false } = checkedProps('', PROPS, props, optionFaults);
+    const { name, options, unit, service, install, rootless = false } = checkedProps('', PROPS, props, validateOption);
     this.name = name.replace('.', '-');
     this.path = `/etc/containers/systemd/${rootless ? 'users/' : ''}${name}`;
     const sections = Object.entries({ Unit: unit, Service: service, Install: install }).flatMap(([title, section]) =>
@@ -86,7 +86,7 @@ export class Quadlet implements IMachinePart {
     );
     refuse(
       '',
-      sections.flatMap(({ faults }) => faults),
+      sections.flatMap(({ problems }) => problems),
     );
     const own = [
       `[${typeOf(name).section}]`,
@@ -116,16 +116,16 @@ function linesOf(key: string, value: QuadletProps['options'][string]): readonly 
   return values.map((one) => `${key}=${one}`);
 }
 
-function optionFaults({ name, options }: QuadletProps): readonly ShapeFault[] {
+function validateOption({ name, options }: QuadletProps): readonly Diagnostic[] {
   const { section, keys, needs } = typeOf(name);
   const unknown = Object.keys(options)
     .filter((key) => !keys.includes(key))
     .map((key) => {
       const guess = closest(key, keys);
       const more = guess === undefined ? {} : { fix: `did you mean ${guess}?` };
-      return fault(CORE.unknownField, `options.${key}`, `the section ${section} has no ${show(key)}`, more);
+      return problem(CORE.unknownField, `options.${key}`, `the section ${section} has no ${show(key)}`, more);
     });
   if (needs.length === 0 || needs.some((key) => options[key] !== undefined)) return unknown;
   const message = `the section ${section} lacks ${needs.join(' or ')}`;
-  return [...unknown, fault(PARTS.badQuadlet, 'options', message, { fix: `add ${needs.join(' or ')}` })];
+  return [...unknown, problem(PARTS.badQuadlet, 'options', message, { fix: `add ${needs.join(' or ')}` })];
 }

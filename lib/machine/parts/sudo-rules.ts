@@ -1,9 +1,9 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
 import { LABEL_PATTERN, USER_NAME_PATTERN } from '../../core/schema/patterns';
 import { checkedProps } from '../../core/schema/props';
-import { either, flag, list, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { either, flag, list, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { ACCESS } from '../codes/access';
 import type { IMachine, IMachinePart } from '../config/machine';
 
@@ -98,7 +98,7 @@ export class SudoRules implements IMachinePart {
    * @throws KV12xx for invalid props, KV5767 for rules that sudo would refuse.
    */
   public constructor(props: SudoRulesProps) {
-    const { rules, name = 'sudo' } = checkedProps('', PROPS, props, ruleFaults);
+    const { rules, name = 'sudo' } = checkedProps('', PROPS, props, validateRule);
     this.name = name;
     this.rules = rules;
   }
@@ -135,16 +135,16 @@ function escaped(arg: string): string {
   return arg.replace(/[,:=*?[\]!#]/g, '\\$&');
 }
 
-function ruleFaults({ rules }: SudoRulesProps): readonly ShapeFault[] {
+function validateRule({ rules }: SudoRulesProps): readonly Diagnostic[] {
   return rules.flatMap((rule, i) => {
     const at = `rules[${i}]`;
-    const faults: ShapeFault[] = [];
+    const problems: Diagnostic[] = [];
     const add = (property: string, message: string, more: { given?: string; allowed?: string } = {}): unknown =>
-      faults.push(fault(ACCESS.badSudoRule, `${at}.${property}`, message, more));
+      problems.push(problem(ACCESS.badSudoRule, `${at}.${property}`, message, more));
     if ((rule.user === undefined) === (rule.group === undefined)) {
       add('user', 'the rule needs either a user or a group', { given: rule.user === undefined ? 'neither' : 'both' });
     }
-    if (rule.commands === 'ALL') return faults;
+    if (rule.commands === 'ALL') return problems;
     rule.commands.forEach(({ program, args }, j) => {
       if (!/^(?:\/(?!\.{1,2}(?:\/|$))[A-Za-z0-9._+@-]+)+\/?$/.test(program)) {
         const more = { given: show(program), allowed: 'an absolute path of letters, digits and . _ + @ -' };
@@ -163,6 +163,6 @@ function ruleFaults({ rules }: SudoRulesProps): readonly ShapeFault[] {
         add(`commands[${j}].args[${k}]`, 'the argument cannot be written', more);
       });
     });
-    return faults;
+    return problems;
   });
 }

@@ -1,6 +1,6 @@
 import { LABEL_PATTERN } from '../../core/schema/patterns';
 import { checkedProps } from '../../core/schema/props';
-import { integer, object, optional, required, text } from '../../core/schema/shape';
+import { integer, object, optional, required, text } from '../../core/schema/schema';
 import { escapePath } from '../../systemd/escape';
 import { SystemdUnit } from '../../systemd/unit';
 import type { IMachine, IMachinePart } from '../config/machine';

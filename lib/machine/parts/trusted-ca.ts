@@ -1,6 +1,6 @@
 import { LABEL_PATTERN } from '../../core/schema/patterns';
 import { checkedProps } from '../../core/schema/props';
-import { instance, object, optional, required, text } from '../../core/schema/shape';
+import { instance, object, optional, required, text } from '../../core/schema/schema';
 import { certificatesIn, isCertificates } from '../../core/values/certificate';
 import { SystemdCommand } from '../../systemd/command';
 import { SystemdUnit } from '../../systemd/unit';

@@ -1,6 +1,6 @@
 import { LABEL_PATTERN } from '../../core/schema/patterns';
 import { checkedProps } from '../../core/schema/props';
-import { either, integer, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { either, integer, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { SystemdDropIn, SystemdUnit } from '../../systemd/unit';
 import type { IMachine, IMachinePart } from '../config/machine';
 import type { MachineOs } from '../config/machine-os';

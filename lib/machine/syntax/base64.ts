@@ -5,9 +5,9 @@ const SLASHES_AND_LETTERS = /[A-Za-z0-9+/]/;
  *
  * @param text Of the base64 alphabet, `=` and line feeds only.
  */
-export function base64Fault(text: string): string | undefined {
+export function base64Problem(text: string): string | undefined {
   if (text.length % 4 === 0 && /^={0,2}$/.test(paddingOf(text)) && !text.includes('\n')) return undefined;
-  const at = faultAt(text);
+  const at = problemAt(text);
   return at === undefined ? undefined : `illegal base64 data at input byte ${at}`;
 }
 
@@ -17,7 +17,7 @@ function paddingOf(text: string): string {
   return at < 0 ? '' : text.slice(at);
 }
 
-function faultAt(text: string): number | undefined {
+function problemAt(text: string): number | undefined {
   let digits = 0;
   let at = 0;
   for (; at < text.length; at++) {

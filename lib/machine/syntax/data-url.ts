@@ -1,12 +1,12 @@
-import { base64Fault } from './base64';
+import { base64Problem } from './base64';
 import { gzipIfBelow } from './gzip';
 import { readMediaType } from './media-type';
-import { escapeBytes, escapedLength, escapeFault, unescapeBytes } from './percent-escape';
+import { escapeBytes, escapedLength, escapeProblem, unescapeBytes } from './percent-escape';
 
 /** A data URL, decoded. */
 export interface DecodedDataUrl {
   /** Why it is not a data URL, in Ignition's words; undefined when it is one. */
-  readonly fault: string | undefined;
+  readonly problem: string | undefined;
   /** The decoded contents; empty when it is not a data URL. */
   readonly bytes: Buffer;
 }
@@ -31,25 +31,25 @@ const NOT_URL = /[^!$-;=?-Z_a-z~]/;
 const NOT_BASE64 = /[^A-Za-z0-9+/=\n]/;
 
 /** The fault of a data URL, in Ignition's words. */
-export function dataUrlFault(text: string): string | undefined {
-  return taken(text).fault;
+export function dataUrlProblem(text: string): string | undefined {
+  return taken(text).problem;
 }
 
 /** Decodes a data URL. */
 export function decodeDataUrl(text: string): DecodedDataUrl {
-  const { fault, base64, data } = taken(text);
-  if (fault !== undefined) return { fault, bytes: Buffer.alloc(0) };
-  return { fault, bytes: base64 ? Buffer.from(data, 'base64') : unescapeBytes(data) };
+  const { problem, base64, data } = taken(text);
+  if (problem !== undefined) return { problem, bytes: Buffer.alloc(0) };
+  return { problem, bytes: base64 ? Buffer.from(data, 'base64') : unescapeBytes(data) };
 }
 
-function taken(text: string): { readonly fault?: string; readonly base64: boolean; readonly data: string } {
+function taken(text: string): { readonly problem?: string; readonly base64: boolean; readonly data: string } {
   const head = readMediaType(text);
   const { base64, comma } = head;
-  if (head.fault !== undefined) return { fault: head.fault, base64, data: '' };
+  if (head.problem !== undefined) return { problem: head.problem, base64, data: '' };
   const data = text.slice(comma + 1);
-  if ((base64 ? NOT_BASE64 : NOT_URL).test(data)) return { fault: 'invalid data character', base64, data };
-  const fault = base64 ? base64Fault(data) : escapeFault(data);
-  return fault === undefined ? { base64, data } : { fault, base64, data };
+  if ((base64 ? NOT_BASE64 : NOT_URL).test(data)) return { problem: 'invalid data character', base64, data };
+  const problem = base64 ? base64Problem(data) : escapeProblem(data);
+  return problem === undefined ? { base64, data } : { problem, base64, data };
 }
 
 const BASE64 = ';base64,';

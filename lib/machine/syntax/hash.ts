@@ -17,7 +17,7 @@ const FUNCTIONS: readonly HashFunction[] = [
  * The fault of the hash of a verification, `FUNCTION-SUM`, in Ignition's words. That the sum is hex, Ignition finds
  * out only when it fetches.
  */
-export function hashFault(hash: string, spec: IgnitionSpec): string | undefined {
+export function hashProblem(hash: string, spec: IgnitionSpec): string | undefined {
   const dash = hash.indexOf('-');
   if (dash < 0) return 'malformed hash specifier';
   const known = FUNCTIONS.find(({ name, since }) => name === hash.slice(0, dash) && isSince(spec, since));

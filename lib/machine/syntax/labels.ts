@@ -26,13 +26,13 @@ const LONGEST_SHARE_TAG = 36;
 const LONGEST_LUKS_LABEL = 47;
 
 /** The fault of the format of a filesystem, in Ignition's words. */
-export function formatFault(format: string, spec: IgnitionSpec): string | undefined {
+export function formatProblem(format: string, spec: IgnitionSpec): string | undefined {
   const known = FORMATS.some(({ name, since }) => name === format && isSince(spec, since));
   return known ? undefined : 'invalid filesystem format';
 }
 
 /** The fault of the label of a filesystem, in Ignition's words; an empty format is one that is not given. */
-export function filesystemLabelFault(label: string, format: string): string | undefined {
+export function filesystemLabelProblem(label: string, format: string): string | undefined {
   if (label === '') return undefined;
   if (format === '') return 'filesystem must specify format if label is specified';
   const longest = FORMATS.find(({ name }) => name === format)?.longestLabel;
@@ -42,7 +42,7 @@ export function filesystemLabelFault(label: string, format: string): string | un
 }
 
 /** The fault of the tag of a shared folder, in Ignition's words. */
-export function shareTagFault(tag: string): string | undefined {
+export function shareTagProblem(tag: string): string | undefined {
   if (tag === '') return 'device not specified';
   return byteLength(tag) > LONGEST_SHARE_TAG
     ? `virtiofs device tag cannot be longer than ${LONGEST_SHARE_TAG} bytes`
@@ -50,7 +50,7 @@ export function shareTagFault(tag: string): string | undefined {
 }
 
 /** The fault of the label of a partition, in Ignition's words. */
-export function partitionLabelFault(label: string): string | undefined {
+export function partitionLabelProblem(label: string): string | undefined {
   if (byteLength(label) > LONGEST_PARTITION_LABEL) {
     return `partition labels may not exceed ${LONGEST_PARTITION_LABEL} characters`;
   }
@@ -58,7 +58,7 @@ export function partitionLabelFault(label: string): string | undefined {
 }
 
 /** The fault of the label of a LUKS device, in Ignition's words. */
-export function luksLabelFault(label: string): string | undefined {
+export function luksLabelProblem(label: string): string | undefined {
   return byteLength(label) > LONGEST_LUKS_LABEL
     ? `luks device labels cannot be longer than ${LONGEST_LUKS_LABEL} characters`
     : undefined;

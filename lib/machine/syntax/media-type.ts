@@ -1,9 +1,9 @@
-import { escapeFault } from './percent-escape';
+import { escapeProblem } from './percent-escape';
 
 /** The part of a data URL up to the comma. */
 export interface MediaType {
   /** Its fault, in Ignition's words; undefined when nothing is. */
-  readonly fault: string | undefined;
+  readonly problem: string | undefined;
   /** Whether the data is base64. */
   readonly base64: boolean;
   /** Where the comma is. */
@@ -20,8 +20,8 @@ const QUOTED = /^([^\\\n]|\\([abfnrtv\\"]|x[0-9A-Fa-f]{2}|u[0-9A-Fa-f]{4}|U[0-9A
 /** Reads the part before the data: a media type, parameters, the word base64; all are optional. */
 export function readMediaType(text: string): MediaType {
   const reader = new Reader(text);
-  const fault = reader.read();
-  return { fault, base64: reader.base64, comma: reader.at };
+  const problem = reader.read();
+  return { problem, base64: reader.base64, comma: reader.at };
 }
 
 /** Each method starts where `at` is, and gives the fault that it finds. */
@@ -37,13 +37,13 @@ class Reader {
     if (!this.text.startsWith(PREFIX)) return 'missing data prefix';
     const first = this.next();
     if (first === '') return 'missing comma before data';
-    let fault: string | undefined;
+    let problem: string | undefined;
     if (first !== ';' && first !== ',') {
       if (!TOKEN.test(first)) return 'invalid character after data prefix';
-      fault = this.type(first) ?? this.subtype();
+      problem = this.type(first) ?? this.subtype();
     }
-    while (fault === undefined && this.next() === ';') fault = this.parameter();
-    return fault;
+    while (problem === undefined && this.next() === ';') problem = this.parameter();
+    return problem;
   }
 
   /** The character here; empty at the end. */
@@ -95,7 +95,7 @@ class Reader {
     const start = this.at;
     this.skipTokens();
     if (this.at > start && this.next() === '') return 'missing comma before data';
-    return this.at > start && this.endsValue() ? this.valueFault(start) : 'invalid character for parameter value';
+    return this.at > start && this.endsValue() ? this.valueProblem(start) : 'invalid character for parameter value';
   }
 
   private quotedValue(): string | undefined {
@@ -109,8 +109,8 @@ class Reader {
       if (this.next() > '\x7f') return isEscape ? 'invalid escaped character' : 'invalid character for parameter value';
       this.at++;
     }
-    const fault = this.at > start ? this.valueFault(start) : undefined;
-    if (fault !== undefined) return fault;
+    const problem = this.at > start ? this.valueProblem(start) : undefined;
+    if (problem !== undefined) return problem;
     this.at++;
     if (this.next() === '') return 'missing comma before data';
     return this.endsValue() ? undefined : 'expected semicolon or comma';
@@ -124,9 +124,9 @@ class Reader {
     while (TOKEN.test(this.text.charAt(this.at))) this.at++;
   }
 
-  private valueFault(start: number): string | undefined {
+  private valueProblem(start: number): string | undefined {
     const value = this.text.slice(start, this.at);
-    if (!this.quoted) return escapeFault(value);
+    if (!this.quoted) return escapeProblem(value);
     this.quoted = false;
     const isGood = QUOTED.test(value) && [...value.matchAll(/\\(.[0-9A-Fa-f]*)/gs)].every(([, e = '']) => isCode(e));
     return isGood ? undefined : 'invalid syntax';

@@ -3,7 +3,7 @@
  *
  * @returns undefined when it is absolute and has no part that could be left out.
  */
-export function pathFault(path: string): string | undefined {
+export function pathProblem(path: string): string | undefined {
   if (path === '') return 'path not specified';
   if (!path.startsWith('/')) return 'path not absolute';
   return cleanPath(path) === path ? undefined : 'path is not fully simplified';

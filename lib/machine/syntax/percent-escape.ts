@@ -9,7 +9,7 @@ const WIDTHS = Uint8Array.from({ length: 256 }, (_, byte) =>
 );
 
 /** The fault of the escapes of a text, in Ignition's words. */
-export function escapeFault(text: string): string | undefined {
+export function escapeProblem(text: string): string | undefined {
   const bad = BAD_ESCAPE.exec(text);
   if (bad === null) return undefined;
   const [, first, second] = text.slice(bad.index, bad.index + 3);

@@ -35,8 +35,8 @@ export class UnitText {
   /** Reads all; gives what is wrong, or undefined. */
   public read(): string | undefined {
     for (;;) {
-      const fault = this.lineFault();
-      if (fault !== undefined) return fault;
+      const problem = this.lineProblem();
+      if (problem !== undefined) return problem;
       const start = this.at;
       const code = this.next();
       if (code === END) return undefined;
@@ -46,11 +46,11 @@ export class UnitText {
   }
 
   private part(code: number, start: number): string | undefined {
-    if (code === OPEN) return this.lineFault() ?? this.sectionHead();
+    if (code === OPEN) return this.lineProblem() ?? this.sectionHead();
     if (code === HASH || code === SEMICOLON) {
-      const fault = this.lineFault();
-      if (fault === undefined) this.skipComment();
-      return fault;
+      const problem = this.lineProblem();
+      if (problem === undefined) this.skipComment();
+      return problem;
     }
     // Text before the first section is not an option.
     if (this.section === undefined || isSpace(code)) return undefined;
@@ -61,8 +61,8 @@ export class UnitText {
   private sectionHead(): string | undefined {
     const name = this.until(CLOSE);
     if (name.at(-1) !== CLOSE) return 'unable to find end of section';
-    const fault = this.lineFault();
-    if (fault !== undefined) return fault;
+    const problem = this.lineProblem();
+    if (problem !== undefined) return problem;
     const rest = trimSpace(this.line());
     // The name that the message means to show is always empty.
     if (rest.length > 0) return `found garbage after section name : ${quote(rest)}`;
@@ -71,8 +71,8 @@ export class UnitText {
   }
 
   private option(section: string): string | undefined {
-    const fault = this.lineFault();
-    if (fault !== undefined) return fault;
+    const problem = this.lineProblem();
+    if (problem !== undefined) return problem;
     for (;;) {
       const code = this.next();
       if (code === END) return 'EOF';
@@ -80,7 +80,7 @@ export class UnitText {
       if (code === EQUALS) break;
     }
     for (;;) {
-      const tooLong = this.lineFault();
+      const tooLong = this.lineProblem();
       if (tooLong !== undefined) return tooLong;
       const line = this.line();
       if (line.at(-1) !== BACKSLASH) break;
@@ -134,7 +134,7 @@ export class UnitText {
     this.ahead = Math.min(this.at + READ_AHEAD, this.bytes.length);
   }
 
-  private lineFault(): string | undefined {
+  private lineProblem(): string | undefined {
     if (this.ahead - this.at < LINE_MAX) return undefined;
     if (this.newline < this.at) {
       let end = this.at;

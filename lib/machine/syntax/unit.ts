@@ -6,7 +6,7 @@ import { UnitText } from './unit-text';
 /** The text of a systemd unit as Ignition reads it. */
 export interface ReadUnit {
   /** Why it cannot be read, in Ignition's words; undefined when it can. */
-  readonly fault: string | undefined;
+  readonly problem: string | undefined;
   /** Whether a section `[Install]` has at least one option; never where the text cannot be read. */
   readonly hasInstall: boolean;
 }
@@ -29,18 +29,18 @@ const UNIT_EXTENSIONS = [
 /** Reads the text of a unit or a drop-in. Names and values of options are not looked at. */
 export function readUnit(contents: string | Uint8Array): ReadUnit {
   const text = new UnitText(bytesOf(contents));
-  const fault = text.read();
-  if (fault !== undefined) return { fault: `invalid unit content: ${fault}`, hasInstall: false };
-  return { fault: undefined, hasInstall: text.sections.has('Install') };
+  const problem = text.read();
+  if (problem !== undefined) return { problem: `invalid unit content: ${problem}`, hasInstall: false };
+  return { problem: undefined, hasInstall: text.sections.has('Install') };
 }
 
 /** The fault of the name of a unit, in Ignition's words. */
-export function unitNameFault(name: string): string | undefined {
+export function unitNameProblem(name: string): string | undefined {
   return UNIT_EXTENSIONS.includes(extensionOf(name)) ? undefined : 'invalid systemd unit extension';
 }
 
 /** The fault of the name of a drop-in, in Ignition's words. */
-export function dropinNameFault(name: string): string | undefined {
+export function dropinNameProblem(name: string): string | undefined {
   return extensionOf(name) === '.conf' ? undefined : 'invalid systemd drop-in extension';
 }
 

@@ -1,10 +1,10 @@
-import { addressFault } from './ip-literal';
+import { addressProblem } from './ip-literal';
 import { quote } from './quote';
 
 /** A URL, taken apart as far as Ignition looks at it. */
 export interface ParsedUrl {
   /** Why it is not a URL, in the words of Go's net/url; undefined when it is one. */
-  readonly fault: string | undefined;
+  readonly problem: string | undefined;
   /** In lower case; empty without one. */
   readonly scheme: string;
   /** The rest after the scheme when no slash follows, without the query. */
@@ -24,9 +24,9 @@ export function parseUrl(text: string): ParsedUrl {
   const hash = text.indexOf('#');
   const url = hash < 0 ? text : text.slice(0, hash);
   const parsed = parseWithoutFragment(url);
-  if (parsed.fault !== undefined) return { ...parsed, fault: `parse ${quote(url)}: ${parsed.fault}` };
-  const fault = hash < 0 ? undefined : escapeFault(text.slice(hash + 1), 'text');
-  return fault === undefined ? parsed : failed(`parse ${quote(text)}: ${fault}`);
+  if (parsed.problem !== undefined) return { ...parsed, problem: `parse ${quote(url)}: ${parsed.problem}` };
+  const problem = hash < 0 ? undefined : escapeProblem(text.slice(hash + 1), 'text');
+  return problem === undefined ? parsed : failed(`parse ${quote(text)}: ${problem}`);
 }
 
 /** The first value of a key of the query; undefined without one. Invalid pairs do not count. */
@@ -37,7 +37,7 @@ export function queryValue(query: string, key: string): string | undefined {
     const equals = pair.indexOf('=');
     const name = equals < 0 ? pair : pair.slice(0, equals);
     const value = equals < 0 ? '' : pair.slice(equals + 1);
-    if (pair.includes(';') || [name, value].some((part) => escapeFault(part, 'text') !== undefined)) continue;
+    if (pair.includes(';') || [name, value].some((part) => escapeProblem(part, 'text') !== undefined)) continue;
     if (unescape(bytesAsText(name).replaceAll('+', ' ')) === key) return unescape(value);
   }
   return undefined;
@@ -55,7 +55,7 @@ function parseWithoutFragment(text: string): ParsedUrl {
   const mark = behind.indexOf('?');
   const rest = mark < 0 ? behind : behind.slice(0, mark);
   const query = mark < 0 ? '' : behind.slice(mark + 1);
-  const parsed = { fault: undefined, scheme: scheme.toLowerCase(), opaque: '', query };
+  const parsed = { problem: undefined, scheme: scheme.toLowerCase(), opaque: '', query };
 
   if (!rest.startsWith('/')) {
     if (scheme !== '') return { ...parsed, opaque: rest };
@@ -68,50 +68,50 @@ function parseWithoutFragment(text: string): ParsedUrl {
   const slash = hasAuthority ? rest.indexOf('/', 2) : 0;
   const authority = hasAuthority ? rest.slice(2, slash < 0 ? undefined : slash) : '';
   const path = slash < 0 ? '' : rest.slice(slash);
-  const fault = authorityFault(authority) ?? escapeFault(path, 'text');
-  return fault === undefined ? parsed : failed(fault);
+  const problem = authorityProblem(authority) ?? escapeProblem(path, 'text');
+  return problem === undefined ? parsed : failed(problem);
 }
 
-function failed(fault: string): ParsedUrl {
-  return { fault, scheme: '', opaque: '', query: '' };
+function failed(problem: string): ParsedUrl {
+  return { problem, scheme: '', opaque: '', query: '' };
 }
 
-function authorityFault(authority: string): string | undefined {
+function authorityProblem(authority: string): string | undefined {
   const at = authority.lastIndexOf('@');
-  const fault = hostFault(authority.slice(at + 1));
-  if (fault !== undefined || at < 0) return fault;
+  const problem = hostProblem(authority.slice(at + 1));
+  if (problem !== undefined || at < 0) return problem;
   const user = authority.slice(0, at);
   if (!USER.test(user)) return 'net/url: invalid userinfo';
   const colon = user.indexOf(':');
-  if (colon < 0) return escapeFault(user, 'text');
-  return escapeFault(user.slice(0, colon), 'text') ?? escapeFault(user.slice(colon + 1), 'text');
+  if (colon < 0) return escapeProblem(user, 'text');
+  return escapeProblem(user.slice(0, colon), 'text') ?? escapeProblem(user.slice(colon + 1), 'text');
 }
 
-function hostFault(host: string): string | undefined {
+function hostProblem(host: string): string | undefined {
   const open = host.lastIndexOf('[');
   if (open > 0) return 'invalid IP-literal';
   if (open < 0) {
     const colon = host.lastIndexOf(':');
-    return (colon < 0 ? undefined : portFault(host.slice(colon))) ?? escapeFault(host, 'host');
+    return (colon < 0 ? undefined : portProblem(host.slice(colon))) ?? escapeProblem(host, 'host');
   }
   const close = host.lastIndexOf(']');
   if (close < 0) return "missing ']' in host";
   const literal = host.slice(1, close);
   const zone = literal.indexOf('%25');
   const address = zone < 0 ? literal : literal.slice(0, zone);
-  const fault =
-    portFault(host.slice(close + 1)) ??
-    escapeFault(address, 'host') ??
-    (zone < 0 ? undefined : escapeFault(literal.slice(zone), 'zone'));
-  return fault ?? addressFault(unescape(bytesAsText(literal)));
+  const problem =
+    portProblem(host.slice(close + 1)) ??
+    escapeProblem(address, 'host') ??
+    (zone < 0 ? undefined : escapeProblem(literal.slice(zone), 'zone'));
+  return problem ?? addressProblem(unescape(bytesAsText(literal)));
 }
 
-function portFault(port: string): string | undefined {
+function portProblem(port: string): string | undefined {
   return port === '' || /^:\d*$/.test(port) ? undefined : `invalid port ${quote(port)} after host`;
 }
 
 /** The first bad escape, or the first character that this part must not contain. */
-function escapeFault(text: string, part: Part): string | undefined {
+function escapeProblem(text: string, part: Part): string | undefined {
   if (part === 'text' && !text.includes('%')) return undefined;
   for (let i = 0; i < text.length; i++) {
     const char = text.charAt(i);

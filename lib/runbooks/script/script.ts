@@ -57,7 +57,7 @@ export function part(text: string, values?: Readonly<Record<string, string>>): s
 /** A runbook as one file for bash. */
 export function scriptOf(input: ScriptInput): string {
   const { cluster, steps, afterwards = text('Done.') } = input;
-  // Steps of one kind are the same, see stepsFault.
+  // Steps of one kind are the same, see stepsProblem.
   const kinds = new Map(steps.map((step) => [step.kind, step]));
   const sections = [
     header(input),

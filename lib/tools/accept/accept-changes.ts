@@ -2,13 +2,13 @@ import { existsSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 
 import type { ChangedCluster } from '../../changes/change-report';
-import { runbooksIn, sentenceOf } from '../../changes/change-report';
+import { runbooksIn, describeChange } from '../../changes/change-report';
 import type { Acceptance } from '../../changes/lock/cluster-record';
 import { Lock } from '../../changes/lock/lock';
 import type { ClusterFiles } from '../project/deployed-clusters';
 import { changedCluster, lockPath, outputPath, readPlan, synthesizedClusters } from '../project/deployed-clusters';
 import { digestOfProgram } from '../project/program-digest';
-import { CommandFault, UsageError } from '../system/errors';
+import { CommandError, UsageError } from '../system/errors';
 import type { TextSink } from '../system/text-sink';
 import { adoptedRecord, reportAssumed, withUnread } from './adopted-record';
 import { keysIn } from './cluster-keys';
@@ -33,7 +33,7 @@ export function rejectOutdatedSynth(lock: Lock, names: readonly string[], values
   for (const cluster of synthesizedClusters(values, names)) {
     const compared = changedCluster(lock, cluster);
     if (compared === undefined || compared.plan !== undefined || compared.changes.length === 0) continue;
-    throw new CommandFault(`the output of ${cluster.name} is older than the lock: run the program again`);
+    throw new CommandError(`the output of ${cluster.name} is older than the lock: run the program again`);
   }
 }
 
@@ -45,7 +45,7 @@ export function archiveJournal(journal: string): void {
 export function forgetClusters(lock: Lock | undefined, names: readonly string[]): Lock {
   if (names.length === 0) throw new UsageError('--forget requires names of clusters');
   const unknown = names.find((name) => lock?.cluster(name) === undefined);
-  if (unknown !== undefined) throw new CommandFault(`the lock has no cluster ${JSON.stringify(unknown)}`);
+  if (unknown !== undefined) throw new CommandError(`the lock has no cluster ${JSON.stringify(unknown)}`);
   return names.reduce((next, name) => next.without(name), lock!);
 }
 
@@ -61,7 +61,7 @@ export function acceptChanges(
   out: TextSink,
 ): Lock {
   if (lock === undefined && values.adopt !== true) {
-    throw new CommandFault(
+    throw new CommandError(
       `there is no ${lockPath(values)}: run \`kvorum accept --adopt\` to create it from the running clusters`,
     );
   }
@@ -73,7 +73,7 @@ export function acceptChanges(
   const known = clusters.map((cluster) => [cluster, changedCluster(lock ?? Lock.EMPTY, cluster)] as const);
   const fresh = known.find(([, change]) => change === undefined)?.[0];
   if (fresh !== undefined && values.adopt !== true) {
-    throw new CommandFault(
+    throw new CommandError(
       `the lock does not know ${fresh.name}: once it runs, run \`kvorum accept --adopt ${fresh.name}\``,
     );
   }
@@ -102,7 +102,7 @@ export function acceptChanges(
 
 /** What the lock gets, and what somebody has to do for it. */
 function recorded({ changes }: ChangedCluster): string {
-  const sentences = changes.filter(({ effect }) => effect !== 'held back').map(sentenceOf);
+  const sentences = changes.filter(({ effect }) => effect !== 'held back').map(describeChange);
   if (sentences.length === 0) return 'nothing has changed';
   const isHeld = runbooksIn(changes).length > 0;
   const next = isHeld ? '\nRun the program again, and apply its output: what was held back is in it.' : '';
@@ -120,21 +120,21 @@ function acceptanceOf(
   if (byHand !== undefined) return { byHand };
   const refused = changes.find(({ effect }) => effect === 'refused');
   if (refused !== undefined) {
-    throw new CommandFault(`${name} refuses the change: ${sentenceOf(refused)}. Run \`kvorum plan\` for details`);
+    throw new CommandError(`${name} refuses the change: ${describeChange(refused)}. Run \`kvorum plan\` for details`);
   }
   const [runbook, another] = runbooksIn(changes);
   if (runbook === undefined) return undefined;
   if (another !== undefined) {
-    throw new CommandFault(`${name} needs ${runbook} and ${another}: make these changes one after the other`);
+    throw new CommandError(`${name} needs ${runbook} and ${another}: make these changes one after the other`);
   }
   const plan = readPlan(folder);
   const hash = plan?.runbooks[runbook];
   if (typeof hash !== 'string') {
-    throw new CommandFault(`there is no script for ${runbook}: when the change is done, use --by-hand with a reason`);
+    throw new CommandError(`there is no script for ${runbook}: when the change is done, use --by-hand with a reason`);
   }
   const journal = values.journal ?? join(folder, 'runbooks', `${runbook}.journal`);
   if (!existsSync(journal)) {
-    throw new CommandFault(
+    throw new CommandError(
       `${name} needs ${runbook}, and there is no ${journal}: carry it out first, or use --by-hand with a reason if you have typed its steps`,
     );
   }
@@ -144,7 +144,7 @@ function acceptanceOf(
     if (values.journal === undefined) journals.push(journal);
     return { plan: done };
   }
-  throw new CommandFault(
+  throw new CommandError(
     last.startsWith('END ')
       ? `${journal} belongs to another plan: run ${join(folder, 'runbooks', runbook)}.sh again`
       : `${journal} is incomplete: run ${join(folder, 'runbooks', runbook)}.sh again to continue`,

@@ -1,6 +1,6 @@
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
-import { YamlFault } from '../../yaml/fault';
-import { CommandFault } from '../system/errors';
+import { YamlError } from '../../yaml/error';
+import { CommandError } from '../system/errors';
 import { Kubectl } from '../system/kubectl';
 import { yamlText } from '../system/yaml-text';
 
@@ -58,14 +58,14 @@ export function assumedFacts({ platform, fields }: ClusterRecord): readonly Clus
  *
  * @param context The context of kubectl.
  * @returns Those that the record has, as the cluster has them.
- * @throws CommandFault when kubectl cannot read them.
+ * @throws CommandError when kubectl cannot read them.
  */
 export function readFacts(record: ClusterRecord, context: string): readonly ClusterFact[] {
   const source = SOURCES[record.platform];
-  if (source === undefined) throw new CommandFault(`--context does not know where ${record.platform} keeps its values`);
+  if (source === undefined) throw new CommandError(`--context does not know where ${record.platform} keeps its values`);
   const [kind = '', name = ''] = source.object;
   const text = source.text(dataOf(context, kind, name));
-  if (text === undefined) throw new CommandFault(`the ${kind} ${name} of ${context} has no configuration`);
+  if (text === undefined) throw new CommandError(`the ${kind} ${name} of ${context} has no configuration`);
   return assumedFacts(record).flatMap((fact) => {
     const value = valueAt(text, source.places[fact.key]!, `the ${kind} ${name} of ${context}`);
     return value === undefined ? [] : [{ ...fact, value }];
@@ -76,14 +76,14 @@ function dataOf(context: string, kind: string, name: string): Readonly<Record<st
   const { objects, reason } = new Kubectl(context).get({ resource: kind, names: [name], namespace: 'kube-system' });
   const [object] = objects;
   if (object !== undefined) return (object.data ?? {}) as Readonly<Record<string, string>>;
-  throw new CommandFault(`kubectl cannot read the ${kind} ${name} of ${context}: ${reason ?? 'it does not exist'}`);
+  throw new CommandError(`kubectl cannot read the ${kind} ${name} of ${context}: ${reason ?? 'it does not exist'}`);
 }
 
 function valueAt(text: string, place: readonly string[], where: string): string | undefined {
   try {
     return yamlText(text, ...place);
   } catch (e) {
-    if (!(e instanceof YamlFault)) throw e;
-    throw new CommandFault(`${where} cannot be read: ${e.message}`);
+    if (!(e instanceof YamlError)) throw e;
+    throw new CommandError(`${where} cannot be read: ${e.message}`);
   }
 }

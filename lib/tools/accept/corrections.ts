@@ -2,7 +2,7 @@ import type { ClusterRecord, RecordedField } from '../../changes/lock/cluster-re
 import type { Lock } from '../../changes/lock/lock';
 import { split } from '../../changes/lock/object-keys';
 import { closest } from '../../core/errors/format';
-import { CommandFault, UsageError } from '../system/errors';
+import { CommandError, UsageError } from '../system/errors';
 import type { ClusterFact } from './cluster-facts';
 
 /**
@@ -10,13 +10,13 @@ import type { ClusterFact } from './cluster-facts';
  *
  * @param names The cluster; empty where the lock has only one.
  * @param corrections `FIELD=VALUE` each.
- * @throws CommandFault for a field that the lock does not have, or that can change.
+ * @throws CommandError for a field that the lock does not have, or that can change.
  */
 export function corrected(lock: Lock, names: readonly string[], corrections: readonly string[]): Lock {
   const [name, more] = names.length === 0 ? lock.clusters : names;
   if (name === undefined || more !== undefined) throw new UsageError('--correct requires the name of one cluster');
   const record = lock.cluster(name);
-  if (record === undefined) throw new CommandFault(`the lock has no cluster ${JSON.stringify(name)}`);
+  if (record === undefined) throw new CommandError(`the lock has no cluster ${JSON.stringify(name)}`);
   const facts = corrections.map((text): ClusterFact => {
     const [, field = '', value = ''] = /^([^=]+)=(.+)$/s.exec(text) ?? [];
     if (field === '') throw new UsageError(`--correct takes FIELD=VALUE, not ${JSON.stringify(text)}`);
@@ -47,11 +47,11 @@ function keyOf({ fields }: ClusterRecord, cluster: string, given: string): strin
   const known = Object.keys(fields).filter((key) => cannotChange(fields[key]!));
   const found = known.filter((key) => key === given || `.${split(key).at(-1)}`.endsWith(`.${given}`));
   const [key, another] = found;
-  if (another !== undefined) throw new CommandFault(`${given} is the name of several fields: ${found.join(', ')}`);
+  if (another !== undefined) throw new CommandError(`${given} is the name of several fields: ${found.join(', ')}`);
   if (key !== undefined) return key;
   const names = [...new Set(known.map((one) => split(one).at(-1)!))];
   const guess = closest(given, names) ?? names.join(', ');
-  throw new CommandFault(`the lock has no field ${given} of ${cluster} that cannot change; it has ${guess}`);
+  throw new CommandError(`the lock has no field ${given} of ${cluster} that cannot change; it has ${guess}`);
 }
 
 /** A value of the type that the lock has. */
@@ -63,5 +63,5 @@ function valueLike(before: unknown, text: string, field: string): unknown {
   } catch {
     // The message says what is expected.
   }
-  throw new CommandFault(`${field} is a value like ${JSON.stringify(before)}, not ${text}`);
+  throw new CommandError(`${field} is a value like ${JSON.stringify(before)}, not ${text}`);
 }

@@ -2,7 +2,7 @@ import { readFileSync, rmSync } from 'node:fs';
 
 import { isRunning } from '../../app/writer/is-running';
 import { Lock } from '../../changes/lock/lock';
-import { CommandFault } from '../system/errors';
+import { CommandError } from '../system/errors';
 import { createFile, writeOutput } from '../system/files';
 
 /**
@@ -10,7 +10,7 @@ import { createFile, writeOutput } from '../system/files';
  *
  * @param change Returns the new lock. It gets undefined where there is none.
  * @returns Whether the file is another one now.
- * @throws CommandFault when another command is at work, or a newer version of the library has written the lock.
+ * @throws CommandError when another command is at work, or a newer version of the library has written the lock.
  */
 export function changeLock(path: string, change: (lock: Lock | undefined) => Lock): boolean {
   return alone(path, () => {
@@ -23,12 +23,12 @@ export function changeLock(path: string, change: (lock: Lock | undefined) => Loc
   });
 }
 
-/** @throws CommandFault when the lock holds fields of a newer library: writing it would lose them. */
+/** @throws CommandError when the lock holds fields of a newer library: writing it would lose them. */
 function keepLaterFields(lock: Lock | undefined): void {
   const [first, ...others] = lock?._later ?? [];
   if (first === undefined) return;
   const more = others.length === 0 ? '' : ` and ${others.length} more`;
-  throw new CommandFault(
+  throw new CommandError(
     `a newer version of the library has written ${first}${more} into the lock: update the library, then accept`,
   );
 }
@@ -41,9 +41,9 @@ function alone<T>(lock: string, action: () => T): T {
     take();
   } catch (e) {
     if ((e as NodeJS.ErrnoException).code !== 'EEXIST')
-      throw new CommandFault(`${lock} cannot be changed: ${(e as Error).message}`);
+      throw new CommandError(`${lock} cannot be changed: ${(e as Error).message}`);
     const owner = Number(readFileSync(mark, 'utf8'));
-    if (isRunning(owner)) throw new CommandFault(`another \`kvorum accept\` is at work, process ${owner}`);
+    if (isRunning(owner)) throw new CommandError(`another \`kvorum accept\` is at work, process ${owner}`);
     rmSync(mark, { force: true });
     take();
   }

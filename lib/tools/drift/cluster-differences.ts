@@ -28,7 +28,7 @@ const MOST_AT_ONCE = 200;
  * The changes that an apply of the manifests would make.
  *
  * @param asksServer Whether the API server predicts them, by a dry run.
- * @throws CommandFault when the cluster does not answer.
+ * @throws CommandError when the cluster does not answer.
  */
 export function differences(manifests: readonly ClusterObject[], kubectl: Kubectl, asksServer: boolean): Differences {
   const changes: Row[] = [];

@@ -7,18 +7,18 @@ import { aboutObject } from '../../changes/target';
 import { fieldAt, withoutAbsent } from '../../core/schema/fields-at';
 import type { GuardedField } from '../../core/schema/guarded-fields';
 import { guardedFields } from '../../core/schema/guarded-fields';
-import type { ObjectShape } from '../../core/schema/shape';
+import type { ObjectSchema } from '../../core/schema/schema';
 import { literalSecrets } from '../../core/secrets/secret-fields';
 import { mayHoldSecret } from '../../core/secrets/secret-names';
 import { holdsPlaceholder } from '../../core/secrets/secret-value';
 import { DECKHOUSE_EFFECTS } from '../../deckhouse/changes/field-effects';
 import { objectVerdict } from '../../deckhouse/changes/object-effects';
 import { KINDS } from '../../deckhouse/kinds';
-import { secretShape } from '../../deckhouse/kinds/kind';
+import { secretSchema } from '../../deckhouse/kinds/kind';
 import type { ClusterObject } from '../system/kubectl';
 import { declaredPart } from './applied-object';
 
-const NO_TABLE: ObjectShape = { type: 'object', fields: {} };
+const NO_TABLE: ObjectSchema = { type: 'object', fields: {} };
 
 /** The fields in which an object differs after an apply, each with the effect that `kvorum plan` would name. */
 export function fieldChanges(key: string, manifest: ClusterObject, live: ClusterObject, applied: ClusterObject): readonly Row[] {
@@ -42,11 +42,11 @@ export function fieldChanges(key: string, manifest: ClusterObject, live: Cluster
     });
 }
 
-function shapeOf(manifest: ClusterObject): ObjectShape {
+function shapeOf(manifest: ClusterObject): ObjectSchema {
   const table = String(manifest.apiVersion).startsWith('deckhouse.io/')
     ? KINDS.find(({ kind }) => kind === manifest.kind)
     : undefined;
-  return table === undefined ? NO_TABLE : secretShape(table, String(fieldAt(manifest, 'metadata', 'name')));
+  return table === undefined ? NO_TABLE : secretSchema(table, String(fieldAt(manifest, 'metadata', 'name')));
 }
 
 function effectAt(

@@ -23,7 +23,7 @@ export function addBalancers(draft: Draft): void {
     const candidates = format === 'haproxy' ? ['Haproxy', 'ExistingHaproxy'] : ['ExistingKeepalived'];
     const [obstacle] = [
       ...notes.unfit,
-      ...notes.faults.filter(({ type }) => type.level === 'error').map(({ span }) => span),
+      ...notes.problems.filter(({ type }) => type.level === 'error').map(({ span }) => span),
     ];
     const hasOtherSecret = text.split('\n').some((line) => variablesIn(line).length > 0 && !line.includes('auth_pass'));
     const model =

@@ -1,4 +1,4 @@
-import { checkShape } from '../../core/schema/check-shape';
+import { checkSchema } from '../../core/schema/check-schema';
 import type { Fields } from '../../core/schema/fields-at';
 import { fieldAt, fieldsAt, itemsAt } from '../../core/schema/fields-at';
 import { CLOUD_KINDS } from '../../deckhouse/kinds/dhctl/cloud-configuration';
@@ -9,7 +9,7 @@ import type { SourceObject } from '../../existing/source-object';
 import { takePolicy } from './audit-policy';
 import { beyond, cloudMachines, staticMachines, traitsOf } from './deckhouse-hosts';
 import type { Draft } from './draft';
-import { NoWholeCluster, unlessEmpty } from './draft';
+import { IncompleteClusterError, unlessEmpty } from './draft';
 import { newOf, staticCall } from './expression';
 import { MASTER_LABELS } from './hosts';
 
@@ -32,7 +32,7 @@ const CNI_OF_MODULE = {
 /**
  * The props of a `MultiMasterCluster` with Deckhouse.
  *
- * @throws NoWholeCluster
+ * @throws IncompleteClusterError
  */
 export function deckhouseCluster(draft: Draft, release: DeckhouseRelease): Fields {
   const find = (identity: string): SourceObject | undefined => draft.input.inventory.find('deckhouse.io', identity);
@@ -44,13 +44,13 @@ export function deckhouseCluster(draft: Draft, release: DeckhouseRelease): Field
     .flatMap((identity) => find(identity) ?? [])
     .find((object) => !draft.fitsClass(object));
   if (unfit !== undefined)
-    throw new NoWholeCluster(`${unfit.identity} does not fit ${release.name}: see \`kvorum check\``);
+    throw new IncompleteClusterError(`${unfit.identity} does not fit ${release.name}: see \`kvorum check\``);
 
   const { clusterType, cloud, ...install } = take('ClusterConfiguration') ?? {};
   const [provider] = CLOUD_KINDS.flatMap((kind) => find(kind) ?? []);
   const masterType = fieldAt(find('NodeGroup/master')?.value, 'spec', 'nodeType') ?? 'Static';
   if (provider === undefined && (clusterType === 'Cloud' || masterType !== 'Static'))
-    throw new NoWholeCluster(
+    throw new IncompleteClusterError(
       'the masters are in a cloud, and there is no configuration of the provider, such as YandexClusterConfiguration',
     );
   const { replicas, infrastructure, existingCredentials } =
@@ -69,7 +69,7 @@ export function deckhouseCluster(draft: Draft, release: DeckhouseRelease): Field
   const settingsOf = (module: TypedModule): Fields => {
     const settings = Object.entries(fieldsAt(take(`ModuleConfig/${module}`), 'spec', 'settings'));
     return Object.fromEntries(
-      settings.filter(([key, value]) => checkShape(MODULES[module], { [key]: value }, '', release).length === 0),
+      settings.filter(([key, value]) => checkSchema(MODULES[module], { [key]: value }, '', release).length === 0),
     );
   };
   const isTyped = (module: TypedModule): boolean => {

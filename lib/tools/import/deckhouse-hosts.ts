@@ -6,7 +6,7 @@ import { TRAITS } from '../../deckhouse/nodes/node-group-options';
 import type { SourceObject } from '../../existing/source-object';
 import type { ExistingHost, ExistingWorker } from '../../roles/existing-hosts-props';
 import type { Draft } from './draft';
-import { NoWholeCluster, unlessEmpty } from './draft';
+import { IncompleteClusterError, unlessEmpty } from './draft';
 import type { Expression } from './expression';
 import { newOf } from './expression';
 import { mastersOf, nodesOf } from './hosts';
@@ -56,7 +56,7 @@ export function staticMachines(draft: Draft): Machines {
   const known = mastersOf(draft);
   const managed = membersOf(fitting.find(({ identity }) => identity === 'NodeGroup/master'));
   if (managed?.every((one) => known.some(({ address }) => address === addressOf(one))) !== true) {
-    throw new NoWholeCluster(
+    throw new IncompleteClusterError(
       'the StaticInstances that NodeGroup/master selects are not exactly masters with the same credentials',
     );
   }

@@ -24,12 +24,12 @@ export interface Rival {
 export function keepOneDefinition(inventory: Inventory, files: readonly InputFile[]): readonly Rival[] {
   const patches = new Map(files.flatMap(patchesIn));
   const overlayOf = (object: SourceObject): string | undefined => patches.get(resolve(inputOf(object).name));
-  const { unique, faults } = withoutRepeats([
+  const { unique, problems } = withoutRepeats([
     ...inventory.objects.filter((object) => overlayOf(object) === undefined),
     ...inventory.objects.filter((object) => overlayOf(object) !== undefined),
   ]);
   inventory.keepOnly(unique);
-  return faults.map(({ object, first: taken }) => {
+  return problems.map(({ object, first: taken }) => {
     const overlay = overlayOf(object);
     const advice =
       overlay !== undefined

@@ -1,6 +1,6 @@
 import { basename } from 'node:path';
 
-import type { ShapeFault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
 import { isAcknowledgeable } from '../../core/errors/finding-type';
 import type { Fields } from '../../core/schema/fields-at';
 import { omitting } from '../../core/schema/fields-at';
@@ -37,7 +37,7 @@ export interface Outcome {
 }
 
 /** The reason why the input cannot be a `MultiMasterCluster`. */
-export class NoWholeCluster extends Error {}
+export class IncompleteClusterError extends Error {}
 
 /** The variable of the program that holds the cluster, or the chart. */
 export const SCOPE = Expression.named('scope');
@@ -71,8 +71,8 @@ export class Draft {
   }
 
   /** The first error for which a synth would refuse an object. */
-  public refusalOf(object: SourceObject): ShapeFault<ObjectPlace> | undefined {
-    return this.input.verdict.faults.find((one) => one.object === object && !isAcknowledgeable(one.type));
+  public refusalOf(object: SourceObject): Diagnostic<ObjectPlace> | undefined {
+    return this.input.verdict.problems.find((one) => one.object === object && !isAcknowledgeable(one.type));
   }
 
   /** Whether an object can be written as the props of its class. */

@@ -4,7 +4,7 @@ import { fieldsAt, itemsAt, stringAt } from '../../core/schema/fields-at';
 import { Ipv4 } from '../../core/values/ip';
 import type { ExistingHost } from '../../roles/existing-hosts-props';
 import type { Draft } from './draft';
-import { NoWholeCluster } from './draft';
+import { IncompleteClusterError } from './draft';
 
 /** A Node of the cluster. */
 export interface KnownNode {
@@ -29,7 +29,7 @@ export function nodesOf({ input }: Draft): readonly KnownNode[] {
         .find((one) => Ipv4.isValid(one));
       const isMaster = MASTER_LABELS.some((label) => label in labels);
       if (address === undefined && isMaster && input.masters.length === 0)
-        throw new NoWholeCluster(`the master ${name} has no internal IPv4 address: name all masters with --master`);
+        throw new IncompleteClusterError(`the master ${name} has no internal IPv4 address: name all masters with --master`);
       if (address === undefined) return [];
       return [
         {
@@ -45,7 +45,7 @@ export function nodesOf({ input }: Draft): readonly KnownNode[] {
  * The masters: those that the user names, else the Nodes, else the API servers behind haproxy. StaticInstances do not
  * tell, because the first master has none.
  *
- * @throws NoWholeCluster when nothing names them.
+ * @throws IncompleteClusterError when nothing names them.
  */
 export function mastersOf(draft: Draft): readonly ExistingHost[] {
   const { masters, inventory } = draft.input;
@@ -64,7 +64,7 @@ export function mastersOf(draft: Draft): readonly ExistingHost[] {
     );
     return api.server.map(({ name, address }) => ({ name, address }));
   }
-  throw new NoWholeCluster(
+  throw new IncompleteClusterError(
     'nothing names the masters: import again with --context, or with --master NAME=ADDRESS for each',
   );
 }

@@ -8,7 +8,7 @@ import { addBalancers } from './balancers';
 import type { Difference } from './compare-objects';
 import { deckhouseCluster } from './deckhouse-cluster';
 import type { ImportInput } from './draft';
-import { Draft, NoWholeCluster, SCOPE } from './draft';
+import { Draft, IncompleteClusterError, SCOPE } from './draft';
 import { Expression, newOf, staticCall } from './expression';
 import { kubeadmCluster } from './kubeadm-cluster';
 import { addOtherObjects } from './other-objects';
@@ -33,7 +33,7 @@ export function importedProgram(input: ImportInput): ImportedProgram {
   try {
     return wholeCluster(new Draft(input));
   } catch (e) {
-    if (!(e instanceof NoWholeCluster) && !KvorumError.isKvorumError(e)) throw e;
+    if (!(e instanceof IncompleteClusterError) && !KvorumError.isKvorumError(e)) throw e;
     const draft = new Draft(input);
     const { deckhouse } = input.verdict;
     const release =
@@ -42,7 +42,7 @@ export function importedProgram(input: ImportInput): ImportedProgram {
     return {
       draft,
       trial: acknowledgedTrial(draft),
-      obstacle: e instanceof NoWholeCluster ? e.message : e.all.map(({ message }) => message).join('\n'),
+      obstacle: e instanceof IncompleteClusterError ? e.message : e.all.map(({ message }) => message).join('\n'),
     };
   }
 }
@@ -59,7 +59,7 @@ function wholeCluster(draft: Draft): ImportedProgram {
       ? ofKubeadm && kubeadmCluster(draft, ofKubeadm)
       : deckhouseCluster(draft, DeckhouseRelease.of(deckhouse.version));
   if (props === undefined)
-    throw new NoWholeCluster('the input has neither objects of Deckhouse nor a ClusterConfiguration of kubeadm');
+    throw new IncompleteClusterError('the input has neither objects of Deckhouse nor a ClusterConfiguration of kubeadm');
   addParts(draft, [newOf('MultiMasterCluster', APP, name, props).declare('scope')]);
   let trial = acknowledgedTrial(draft);
   const patches = unexplained(draft, trial)
@@ -71,7 +71,7 @@ function wholeCluster(draft: Draft): ImportedProgram {
   }
   const [[object, [difference] = []] = []] = unexplained(draft, trial);
   if (object !== undefined)
-    throw new NoWholeCluster(`it would change ${difference?.path.join('.')} of ${object.identity}`);
+    throw new IncompleteClusterError(`it would change ${difference?.path.join('.')} of ${object.identity}`);
   return { draft, trial };
 }
 
@@ -106,7 +106,7 @@ function acknowledgedTrial(draft: Draft): Trial {
 
 function unexplained(draft: Draft, trial: Trial): readonly (readonly [SourceObject, readonly Difference[]])[] {
   return [...trial.differences].flatMap(([object, all]) => {
-    if (all === undefined) throw new NoWholeCluster(`it would lose ${object.identity}`);
+    if (all === undefined) throw new IncompleteClusterError(`it would lose ${object.identity}`);
     const open = all.filter(({ reason }) => reason === undefined);
     return open.length > 0 && draft.taken.get(object) === 'cluster' ? [[object, open] as const] : [];
   });

@@ -5,12 +5,12 @@ import { fieldAt, fieldsAt, itemsAt, omitting, stringAt } from '../../core/schem
 import { isPlain } from '../../core/schema/type-guards';
 import { isControlPlanePod } from '../../existing/repeated-objects';
 import type { SourceObject } from '../../existing/source-object';
-import { knownVersion } from '../../kubeadm/existing/document-faults';
 import { COMPONENT_OF, componentOfPod, flagsAt } from '../../kubeadm/existing/documents';
 import { editsOf, flagMap } from '../../kubeadm/existing/edited-flags';
+import { knownVersion } from '../../kubeadm/existing/validate-document';
 import { takePolicy } from './audit-policy';
 import type { Draft } from './draft';
-import { NoWholeCluster, unlessEmpty } from './draft';
+import { IncompleteClusterError, unlessEmpty } from './draft';
 import { newOf, staticCall } from './expression';
 import { mastersOf, nodesOf } from './hosts';
 
@@ -32,16 +32,16 @@ export function normalConfiguration(document: Fields): Fields {
 /**
  * The props of a `MultiMasterCluster` with `ExistingKubeadm`.
  *
- * @throws NoWholeCluster
+ * @throws IncompleteClusterError
  */
 export function kubeadmCluster(draft: Draft, source: SourceObject): Fields {
   const { version } = draft.input.verdict.kubernetes;
   if (knownVersion(version) === undefined)
-    throw new NoWholeCluster(
+    throw new IncompleteClusterError(
       `the library does not know Kubernetes ${version}; if the cluster has another version by now, pass it with --kubernetes`,
     );
   if (version.split('.').length < 3)
-    throw new NoWholeCluster(
+    throw new IncompleteClusterError(
       'the patch version of Kubernetes is unknown: import again with --kubernetes 1.MINOR.PATCH',
     );
   const masters = mastersOf(draft);

@@ -4,7 +4,7 @@ import { AUDIT_IDENTITY } from '../../existing/deckhouse-object';
 import type { InputFile } from '../../existing/input-files';
 import { EMBEDDED } from '../../existing/inventory';
 import { COMPONENT_OF } from '../../kubeadm/existing/documents';
-import { CommandFault } from '../system/errors';
+import { CommandError } from '../system/errors';
 import type { ClusterObject, ObjectQuery } from '../system/kubectl';
 import { Kubectl } from '../system/kubectl';
 import { MASTER_LABELS } from './hosts';
@@ -18,7 +18,7 @@ const OTHER_KINDS = [
 /**
  * What a running cluster has, as a file. Only `get` is used, and SSHCredentials are named but never read.
  *
- * @throws CommandFault when the cluster does not answer, or hides what every program needs.
+ * @throws CommandError when the cluster does not answer, or hides what every program needs.
  */
 export function readCluster(context: string): { readonly file: InputFile; readonly notes: readonly string[] } {
   const kubectl = new Kubectl(context);
@@ -27,7 +27,7 @@ export function readCluster(context: string): { readonly file: InputFile; readon
     const { objects, refusal, reason } = kubectl.get(query);
     const what = [query.resource, ...(query.names ?? [])].join(' ');
     if (refusal === undefined || refusal === 'unknown kind') return objects;
-    if (isNeeded) throw new CommandFault(`${context} does not show its ${what}: ${reason}`);
+    if (isNeeded) throw new CommandError(`${context} does not show its ${what}: ${reason}`);
     notes.push(`${context} does not let you read ${what}: the program lacks what is there.`);
     return [];
   };

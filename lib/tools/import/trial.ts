@@ -9,7 +9,7 @@ import { Inventory } from '../../existing/inventory';
 import type { SourceObject } from '../../existing/source-object';
 import { writeProject } from '../scaffold/write-project';
 import type { Difference } from './compare-objects';
-import { differencesOf } from './compare-objects';
+import { diffImportedObject } from './compare-objects';
 import type { Draft } from './draft';
 
 /** The output of a program, compared with what was read. */
@@ -39,7 +39,7 @@ export class Trial {
       written.set(keyOf(object), [...(written.get(keyOf(object)) ?? []), object]);
     for (const source of draft.taken.keys()) {
       const candidates = (written.get(keyOf(source)) ?? []).map((output) =>
-        differencesOf(source, draft.redacted(source), output),
+        diffImportedObject(source, draft.redacted(source), output),
       );
       this.differences.set(source, candidates.sort((a, b) => a.length - b.length)[0]);
     }

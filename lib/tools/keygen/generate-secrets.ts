@@ -14,7 +14,7 @@ import {
   encryptionKeyFile,
   SERVICE_ACCOUNT,
 } from '../../kubeadm/secrets/files';
-import { CommandFault } from '../system/errors';
+import { CommandError } from '../system/errors';
 import type { KeyAlgorithm } from './key-algorithms';
 import { selfSignedAuthority } from './self-signed';
 
@@ -27,7 +27,7 @@ const KEY_MAKERS: Readonly<Record<KeyAlgorithm, () => KeyObject>> = {
 };
 
 /** The reason why secrets cannot be made. */
-export class InitFault extends CommandFault {}
+export class KeygenError extends CommandError {}
 
 // As long as those that kubeadm makes.
 const DAYS = 3650;
@@ -53,7 +53,7 @@ interface Step {
  *
  * @param keyNumber The number of a key for Secrets to make beside the first one.
  * @returns The files that were made.
- * @throws InitFault before anything is written. Errors of the file system.
+ * @throws KeygenError before anything is written. Errors of the file system.
  */
 export function initSecrets(folder: string, algorithm: KeyAlgorithm, keyNumber = 1): readonly string[] {
   makeFolder(folder);
@@ -69,7 +69,7 @@ export function initSecrets(folder: string, algorithm: KeyAlgorithm, keyNumber =
     const missing = steps.filter(({ file }) => !existsSync(join(folder, file)));
     const lost = missing.filter(({ owner }) => owner !== undefined && existsSync(join(folder, owner)));
     if (lost.length > 0)
-      throw new InitFault(lost.map((step) => step.lost?.(folder) ?? lostKey(folder, step)).join('\n'));
+      throw new KeygenError(lost.map((step) => step.lost?.(folder) ?? lostKey(folder, step)).join('\n'));
     for (const { file, make } of missing) {
       const content = make((name) => readFileSync(join(folder, name), 'utf8'));
       place(content, join(lock.folderIn(folder), 'new'), join(folder, file));
@@ -130,7 +130,7 @@ function refuseForeign(folder: string, steps: readonly Step[]): void {
   const known = steps.map(({ file }) => file.split('/')[0]);
   const other = readdirSync(folder).find((name) => !known.includes(name) && !name.startsWith(RUN_PREFIX));
   if (other !== undefined)
-    throw new InitFault(`${folder} holds other files (${other}): name a folder for the secrets alone`);
+    throw new KeygenError(`${folder} holds other files (${other}): name a folder for the secrets alone`);
 }
 
 function lostKey(folder: string, { file, owner = '' }: Step): string {

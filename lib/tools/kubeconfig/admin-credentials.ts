@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 
 import { printable } from '../../core/errors/printable';
-import { CommandFault } from '../system/errors';
+import { CommandError } from '../system/errors';
 
 /** The CA of a cluster and an administrator's certificate and key, each as base64 of PEM. */
 export interface AdminCredentials {
@@ -19,7 +19,7 @@ const TIMEOUT_MS = 300_000;
  * Reads the credentials from the first master that answers over SSH. KVORUM_SSH sets the command, as for the runbooks.
  *
  * @param hosts Destinations for ssh.
- * @throws CommandFault with the reason of each host if none has them.
+ * @throws CommandError with the reason of each host if none has them.
  */
 export function fetchAdminCredentials(hosts: readonly string[]): AdminCredentials {
   const reasons: string[] = [];
@@ -30,7 +30,7 @@ export function fetchAdminCredentials(hosts: readonly string[]): AdminCredential
   }
   const fix =
     "Set another user or a jump host with KVORUM_SSH='ssh -l USER -J JUMP_HOST', or another master with --host.";
-  throw new CommandFault([`cannot read ${ADMIN_CONFIG} from a master`, ...reasons, fix].join('\n'));
+  throw new CommandError([`cannot read ${ADMIN_CONFIG} from a master`, ...reasons, fix].join('\n'));
 }
 
 /** The credentials, or why there are none. */

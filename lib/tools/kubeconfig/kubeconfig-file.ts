@@ -6,7 +6,7 @@ import { join } from 'node:path';
 import { printable } from '../../core/errors/printable';
 import { toYaml } from '../../core/output/yaml';
 import type { SynthesizedCluster } from '../project/deployed-clusters';
-import { CommandFault } from '../system/errors';
+import { CommandError } from '../system/errors';
 import type { TextSink } from '../system/text-sink';
 import type { AdminCredentials } from './admin-credentials';
 import type { ApiAddress } from './api-addresses';
@@ -16,17 +16,17 @@ export function validateCredentials({ name, folder }: SynthesizedCluster, { ca, 
   const withoutSpaces = (pem: Buffer): string => pem.toString().replace(/\s/g, '');
   const own = join(folder, 'ca.crt');
   if (existsSync(own) && withoutSpaces(readFileSync(own)) !== withoutSpaces(Buffer.from(ca, 'base64'))) {
-    throw new CommandFault(`the master has another CA than ${own}: check that its address is that of ${name}`);
+    throw new CommandError(`the master has another CA than ${own}: check that its address is that of ${name}`);
   }
   let expiry: Date;
   try {
     expiry = new Date(new X509Certificate(Buffer.from(certificate, 'base64')).validTo);
   } catch {
-    throw new CommandFault("the certificate in the master's admin.conf is damaged: name another master with --host");
+    throw new CommandError("the certificate in the master's admin.conf is damaged: name another master with --host");
   }
   const date = expiry.toISOString().slice(0, 10);
   if (expiry.getTime() > Date.now()) return date;
-  throw new CommandFault(`the master's admin.conf expired on ${date}: run ${folder}/runbooks/renew-certificates.sh`);
+  throw new CommandError(`the master's admin.conf expired on ${date}: run ${folder}/runbooks/renew-certificates.sh`);
 }
 
 export function renderKubeconfig(name: string, server: string, endpoint: string | undefined, credentials: AdminCredentials): string {
@@ -70,5 +70,5 @@ export function chooseAddress(
   }
   const fix =
     'Name an address with --server: a public one, or https://127.0.0.1:6443 through `ssh -L 6443:MASTER:6443 HOST`.';
-  throw new CommandFault(['the API does not answer from this machine', ...reasons, fix].join('\n'));
+  throw new CommandError(['the API does not answer from this machine', ...reasons, fix].join('\n'));
 }

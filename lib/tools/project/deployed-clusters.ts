@@ -12,7 +12,7 @@ import { KvorumError } from '../../core/errors/error';
 import { closest } from '../../core/errors/format';
 import { digestOfCluster } from '../../plan/cluster-changes';
 import { compareClusters } from '../../plan/compare-clusters';
-import { CommandFault } from '../system/errors';
+import { CommandError } from '../system/errors';
 
 /** Where the commands find the clusters, as their options say it. */
 export interface ClusterFiles {
@@ -41,13 +41,13 @@ export function lockPath({ lock = 'kvorum.lock.json' }: ClusterFiles): string {
  * The clusters that the last synth has written, by name.
  *
  * @param names Those that are asked for; empty for all.
- * @throws CommandFault when there are none, or not the one that is asked for.
+ * @throws CommandError when there are none, or not the one that is asked for.
  */
 export function synthesizedClusters(files: ClusterFiles, names: readonly string[]): readonly SynthesizedCluster[] {
   const output = outputPath(files);
   const found = clustersBelow(output);
   if (found.length === 0) {
-    throw new CommandFault(
+    throw new CommandError(
       `${output} holds no clusters: run the program first, or name its output folder with --output`,
     );
   }
@@ -73,7 +73,7 @@ export function clustersBelow(output: string): readonly SynthesizedCluster[] {
  * The clusters that are asked for.
  *
  * @param names Their names; empty for all.
- * @throws CommandFault for a name that none of them has.
+ * @throws CommandError for a name that none of them has.
  */
 export function clustersNamed<T extends { readonly name: string }>(
   found: readonly T[],
@@ -83,7 +83,7 @@ export function clustersNamed<T extends { readonly name: string }>(
   const unknown = names.find((name) => !known.includes(name));
   if (unknown !== undefined) {
     const guess = closest(unknown, known) ?? known.join(', ');
-    throw new CommandFault(`the program has no cluster ${JSON.stringify(unknown)}; it has ${guess}`);
+    throw new CommandError(`the program has no cluster ${JSON.stringify(unknown)}; it has ${guess}`);
   }
   return found.filter(({ name }) => names.length === 0 || names.includes(name));
 }
@@ -94,8 +94,8 @@ function shapeAt(path: string): Lock {
     return Lock.parse(readFileSync(path, 'utf8'), path);
   } catch (e) {
     if (!KvorumError.isKvorumError(e)) throw e;
-    if (e.code === CHANGES.newerLock.code) throw new CommandFault(`${path} ${BY_NEWER}`);
-    throw new CommandFault(`${path} cannot be read: run the program again\n${e.message}`);
+    if (e.code === CHANGES.newerLock.code) throw new CommandError(`${path} ${BY_NEWER}`);
+    throw new CommandError(`${path} cannot be read: run the program again\n${e.message}`);
   }
 }
 
@@ -126,7 +126,7 @@ export interface ComparedCluster extends ChangedCluster {
  *
  * @param isOfLock Whether the synth has compared it with this lock, too.
  * @returns Undefined when the lock does not know it.
- * @throws CommandFault when the lock has changed since.
+ * @throws CommandError when the lock has changed since.
  */
 export function changedCluster(
   lock: Lock,
@@ -143,7 +143,7 @@ export function changedCluster(
     return { name, formerly, deployed, wanted, plan: undefined, changes: [] };
   }
   if (isStale) {
-    throw new CommandFault(`the lock has changed since ${name} was synthesized: run the program again`);
+    throw new CommandError(`the lock has changed since ${name} was synthesized: run the program again`);
   }
   const changes = plan?.changes ?? compareClusters(deployed, wanted).map(toChange);
   return { name, formerly, deployed, wanted, plan, changes };
@@ -156,7 +156,7 @@ export function readPlan(folder: string): WrittenPlan | undefined {
   const path = join(folder, 'plan.json');
   if (!existsSync(path)) return undefined;
   const plan = planOf(readFileSync(path, 'utf8'));
-  if (plan === undefined) throw new CommandFault(`${path} cannot be read: run the program again`);
-  if ((plan.version ?? 1) > PLAN_VERSION) throw new CommandFault(`${path} ${BY_NEWER}`);
+  if (plan === undefined) throw new CommandError(`${path} cannot be read: run the program again`);
+  if ((plan.version ?? 1) > PLAN_VERSION) throw new CommandError(`${path} ${BY_NEWER}`);
   return plan;
 }

@@ -4,7 +4,7 @@ import { tmpdir } from 'node:os';
 import { dirname, join } from 'node:path';
 
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
-import { CommandFault } from '../system/errors';
+import { CommandError } from '../system/errors';
 import type { SynthesizedCluster } from './deployed-clusters';
 import { clustersBelow } from './deployed-clusters';
 import type { Program } from './program';
@@ -29,7 +29,7 @@ export function clustersOfOutput(folder: string): EarlierClusters | undefined {
  * @param reference A branch or a commit.
  * @param program The program of today, for one that had no `cdk8s.yaml` yet.
  * @param seconds The time that it may take.
- * @throws CommandFault when git does not know the commit, or the program of that time fails.
+ * @throws CommandError when git does not know the commit, or the program of that time fails.
  */
 export async function clustersSince(reference: string, program: Program, seconds: number): Promise<EarlierClusters> {
   const [top = '', below = ''] = git('rev-parse', '--show-toplevel', '--show-prefix').split('\n');
@@ -57,8 +57,8 @@ export async function clustersSince(reference: string, program: Program, seconds
         ),
       );
     } catch (e) {
-      if (!(e instanceof CommandFault)) throw e;
-      throw new CommandFault(`the program of ${commit.slice(0, 10)} has no plan: ${e.message}\n${said.join('')}`);
+      if (!(e instanceof CommandError)) throw e;
+      throw new CommandError(`the program of ${commit.slice(0, 10)} has no plan: ${e.message}\n${said.join('')}`);
     }
   } finally {
     rmSync(place, { recursive: true, force: true });
@@ -86,7 +86,7 @@ function git(...args: readonly string[]): string {
   return gitIn('.', {}, ...args);
 }
 
-/** @throws CommandFault with what git says. */
+/** @throws CommandError with what git says. */
 function gitIn(folder: string, env: NodeJS.ProcessEnv, ...args: readonly string[]): string {
   const { status, stdout, stderr, error } = spawnSync('git', args, {
     cwd: folder,
@@ -97,5 +97,5 @@ function gitIn(folder: string, env: NodeJS.ProcessEnv, ...args: readonly string[
   if (status === 0) return stdout.trimEnd();
   const reason = error?.message ?? stderr.trim().split('\n')[0] ?? '';
   const hint = reason === '' ? 'the commit is not in this clone: fetch it first' : reason;
-  throw new CommandFault(`git ${args[0]}: ${hint}`);
+  throw new CommandError(`git ${args[0]}: ${hint}`);
 }

@@ -1,7 +1,7 @@
 import { relative } from 'node:path';
 
 import { Lock } from '../../changes/lock/lock';
-import { CommandFault, UsageError } from '../system/errors';
+import { CommandError, UsageError } from '../system/errors';
 import type { SynthesizedCluster } from './deployed-clusters';
 import { clustersBelow } from './deployed-clusters';
 import type { AppPlan } from './run-program';
@@ -30,7 +30,7 @@ export interface PlannedApp {
  * The apps of a program, each with its own lock.
  *
  * @param given Another lock. If it is that of some apps, the others are left out.
- * @throws CommandFault when no app has a lock.
+ * @throws CommandError when no app has a lock.
  */
 export function appsOf(apps: readonly AppPlan[], given: string | undefined): readonly PlannedApp[] {
   const compared = apps.flatMap((app): readonly PlannedApp[] => {
@@ -42,7 +42,7 @@ export function appsOf(apps: readonly AppPlan[], given: string | undefined): rea
       { places, lock: Lock.read(lock), clusters: clustersBelow(app.folder), isOfLock: relative('.', lock) === own },
     ];
   });
-  if (compared.length === 0) throw new CommandFault('the program compares nothing: its apps have `lock: false`');
+  if (compared.length === 0) throw new CommandError('the program compares nothing: its apps have `lock: false`');
   const ofLock = compared.filter(({ isOfLock }) => isOfLock);
   return ofLock.length > 0 ? ofLock : compared;
 }

@@ -1,8 +1,8 @@
 import { existsSync, readFileSync } from 'node:fs';
 import { delimiter, dirname, join, resolve } from 'node:path';
 
-import { YamlFault } from '../../yaml/fault';
-import { CommandFault } from '../system/errors';
+import { YamlError } from '../../yaml/error';
+import { CommandError } from '../system/errors';
 import { yamlText } from '../system/yaml-text';
 
 /** How a program is run. */
@@ -18,7 +18,7 @@ export interface Program {
 /**
  * The program of a folder, by its `cdk8s.yaml`. Undefined without one, or where it names no `app`.
  *
- * @throws CommandFault when the file cannot be read.
+ * @throws CommandError when the file cannot be read.
  */
 export function programOf(folder: string): Program | undefined {
   const path = join(folder, 'cdk8s.yaml');
@@ -39,8 +39,8 @@ function appOf(path: string): string | undefined {
     return yamlText(readFileSync(path, 'utf8'), 'app');
   } catch (e) {
     const { code } = e as NodeJS.ErrnoException;
-    if (code === undefined && !(e instanceof YamlFault)) throw e;
-    throw new CommandFault(`${path} cannot be read: ${code ?? (e as Error).message}`);
+    if (code === undefined && !(e instanceof YamlError)) throw e;
+    throw new CommandError(`${path} cannot be read: ${code ?? (e as Error).message}`);
   }
 }
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import type { PlannedApp } from '../../app/planned-app';
 import { PLAN_FOLDER, PLANNED_APP } from '../../app/planned-app';
 import { CHANGES } from '../../changes/codes';
-import { CommandFault } from '../system/errors';
+import { CommandError } from '../system/errors';
 import { runShell } from '../system/shell';
 import type { TextSink } from '../system/text-sink';
 import type { Program } from './program';
@@ -29,7 +29,7 @@ export interface ProgramOptions {
  *
  * @param read Reads the plan. The folder is removed afterwards.
  * @param err Takes what the program says.
- * @throws CommandFault when it fails, does not end, or has no app. Changes that a cluster refuses are in its plan.
+ * @throws CommandError when it fails, does not end, or has no app. Changes that a cluster refuses are in its plan.
  */
 export async function planProgram<T>(
   program: Program,
@@ -41,21 +41,21 @@ export async function planProgram<T>(
   if (compiler !== undefined) await run(compiler, { ...options, env }, err);
   const place = mkdtempSync(join(tmpdir(), 'kvorum-plan-'));
   try {
-    let fault: ProgramFailed | undefined;
+    let problem: ProgramFailed | undefined;
     try {
       await run(command, { ...options, env: { ...env, [PLAN_FOLDER]: place } }, err);
     } catch (e) {
       if (!(e instanceof ProgramFailed)) throw e;
-      fault = e;
+      problem = e;
     }
     const apps = appsIn(place);
     const codes = [...new Set(apps.flatMap(({ errors }) => errors))];
     const isRefused = codes.length > 0 && codes.every((code) => code === CHANGES.refused.code);
     if (isRefused) return read(apps);
-    if (codes.length > 0) throw new CommandFault(`the program has errors, so there is no plan: ${codes.join(', ')}`);
-    if (fault !== undefined) throw fault;
+    if (codes.length > 0) throw new CommandError(`the program has errors, so there is no plan: ${codes.join(', ')}`);
+    if (problem !== undefined) throw problem;
     if (apps.length === 0) {
-      throw new CommandFault(
+      throw new CommandError(
         `\`${command}\` has synthesized no ClusterApp: call app.synth() at its end, or name the output of another program with --output`,
       );
     }
@@ -66,7 +66,7 @@ export async function planProgram<T>(
 }
 
 /** A command of the program has ended with an error. */
-class ProgramFailed extends CommandFault {}
+class ProgramFailed extends CommandError {}
 
 async function run(command: string, options: ProgramOptions & Pick<Program, 'env'>, err: TextSink): Promise<void> {
   const { status, isLate, printed } = await runShell(command, options, err);

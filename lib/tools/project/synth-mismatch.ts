@@ -1,11 +1,11 @@
 import { hasSameSources } from '../../app/last-synth';
 import type { Change } from '../../changes/change';
-import { runbooksIn, sentenceOf } from '../../changes/change-report';
+import { runbooksIn, describeChange } from '../../changes/change-report';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { bashWord } from '../../core/output/bash-word';
 import { digestOfCluster } from '../../plan/cluster-changes';
 import { compareClusters } from '../../plan/compare-clusters';
-import { CommandFault } from '../system/errors';
+import { CommandError } from '../system/errors';
 import type { SynthesizedCluster } from './deployed-clusters';
 import { clustersBelow, readPlan } from './deployed-clusters';
 import type { PlannedApp } from './planned-apps';
@@ -39,7 +39,7 @@ export function compareWithLastSynth(apps: readonly PlannedApp[], names: readonl
         return clusters.flatMap((cluster) => compareCluster(writers, cluster) ?? []);
       } catch (e) {
         // The command does not need the old output, so a damaged one must not stop it.
-        if (e instanceof CommandFault) return [];
+        if (e instanceof CommandError) return [];
         throw e;
       }
     });
@@ -49,7 +49,7 @@ export function compareWithLastSynth(apps: readonly PlannedApp[], names: readonl
 export function describeMismatches(mismatches: readonly SynthMismatch[]): string {
   const lines = mismatches.map(({ name, differences: [first, ...others] = [] }) => {
     if (first === undefined) return `  ${name}: only the last synth has this cluster, and changes it`;
-    return `  ${name}: ${sentenceOf(first)}${others.length === 0 ? '' : `, and ${others.length} more`}`;
+    return `  ${name}: ${describeChange(first)}${others.length === 0 ? '' : `, and ${others.length} more`}`;
   });
   const options = new Set(mismatches.map(({ output }) => `\`--output ${bashWord(output)}\``));
   return [

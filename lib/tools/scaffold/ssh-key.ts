@@ -2,7 +2,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 
-import { sshKeyFaults } from '../../machine/entries/ssh-key';
+import { validateSshKey } from '../../machine/entries/ssh-key';
 import { UsageError } from '../system/errors';
 import type { Ask } from '../system/question';
 
@@ -38,7 +38,7 @@ export function readSshKey(file: string): string {
   if (known?.isFile() !== true) throw reject('there is no such file');
   if (known.size > MAX_BYTES) throw reject('the file is too large');
   const key = readFileSync(path, 'utf8').trim();
-  const [problem] = sshKeyFaults('', key);
+  const [problem] = validateSshKey('', key);
   if (problem !== undefined) throw reject(problem.details.message);
   return key;
 }

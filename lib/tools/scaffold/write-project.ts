@@ -2,7 +2,7 @@ import { mkdirSync, readdirSync, statSync, writeFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 
 import { packageFolder, packageManifest } from '../package-manifest';
-import { CommandFault } from '../system/errors';
+import { CommandError } from '../system/errors';
 import { findOrigin } from './origin';
 import { packSelf } from './package-archive';
 import type { Versions } from './project-files';
@@ -37,11 +37,11 @@ export function writeProject(folder: string, files: Readonly<Record<string, stri
 export function requireEmptyFolder(folder: string, given: string, example = 'kvorum init my-cluster'): void {
   const known = statSync(folder, { throwIfNoEntry: false });
   if (known === undefined) return;
-  if (!known.isDirectory()) throw new CommandFault(`${given} is a file: choose a new or empty folder`);
+  if (!known.isDirectory()) throw new CommandError(`${given} is a file: choose a new or empty folder`);
   // A repository that has just been made or cloned is empty, too.
   const [other] = readdirSync(folder).filter((name) => name !== '.git');
   if (other !== undefined) {
-    throw new CommandFault(`${given} is not empty (${other}): choose a new or empty folder, for example ${example}`);
+    throw new CommandError(`${given} is not empty (${other}): choose a new or empty folder, for example ${example}`);
   }
 }
 

@@ -1,11 +1,11 @@
 import { mkdirSync } from 'node:fs';
 import { basename, extname, join } from 'node:path';
 
-import { systemFault } from '../../machine/butane/local-files';
-import { FileFault } from './files';
+import { systemProblem } from '../../machine/butane/local-files';
+import { FileError } from './files';
 
 /** Two files whose configs would have one name in the folder. */
-export class SameName extends Error {}
+export class NameClashError extends Error {}
 
 /** The folder that the configs of several files are written to: `hosts/node-1.bu` becomes `DIR/node-1.ign`. */
 export class ButaneFolder {
@@ -14,7 +14,7 @@ export class ButaneFolder {
   /**
    * @param folder Its path.
    * @param files All files.
-   * @throws SameName
+   * @throws NameClashError
    */
   public constructor(
     private readonly folder: string,
@@ -25,7 +25,7 @@ export class ButaneFolder {
       const name = `${basename(file, extname(file))}.ign`;
       const other = taken.get(name);
       if (other !== undefined)
-        throw new SameName(`${other} and ${file} would both be written to ${join(folder, name)}`);
+        throw new NameClashError(`${other} and ${file} would both be written to ${join(folder, name)}`);
       taken.set(name, file);
     }
     this.names = new Map([...taken].map(([name, file]) => [file, name]));
@@ -36,7 +36,7 @@ export class ButaneFolder {
     try {
       mkdirSync(this.folder, { recursive: true });
     } catch (e) {
-      throw new FileFault(`failed to make the folder ${this.folder}: ${systemFault('mkdir', this.folder, e).message}`);
+      throw new FileError(`failed to make the folder ${this.folder}: ${systemProblem('mkdir', this.folder, e).message}`);
     }
   }
 

@@ -3,7 +3,7 @@ import { hasMark } from '../../core/mark';
 
 // Commands that have a file of their own in the package have their own copies of these classes.
 const USAGE_ERROR = Symbol.for('kvorum/UsageError');
-const COMMAND_FAULT = Symbol.for('kvorum/CommandFault');
+const COMMAND_ERROR = Symbol.for('kvorum/CommandFault');
 
 /** Words on the command line that make no sense. */
 export class UsageError extends Error {
@@ -15,12 +15,12 @@ export class UsageError extends Error {
 }
 
 /** The reason why a command cannot do its work, in one line: a file that cannot be read, a folder that is taken. */
-export class CommandFault extends Error {
-  public static isCommandFault(x: unknown): x is CommandFault {
-    return hasMark(x, COMMAND_FAULT);
+export class CommandError extends Error {
+  public static isCommandError(x: unknown): x is CommandError {
+    return hasMark(x, COMMAND_ERROR);
   }
 
-  public readonly [COMMAND_FAULT] = true;
+  public readonly [COMMAND_ERROR] = true;
 }
 
 /** `; did you mean check?` when a known word is near; else nothing. */

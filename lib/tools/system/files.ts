@@ -14,11 +14,11 @@ import {
 
 import { KvorumError } from '../../core/errors/error';
 import { readBytes } from '../../core/read-bytes';
-import { systemFault } from '../../machine/butane/local-files';
-import { CommandFault } from './errors';
+import { systemProblem } from '../../machine/butane/local-files';
+import { CommandError } from './errors';
 
 /** A file that cannot be read or written, in the words of programs in Go. */
-export class FileFault extends CommandFault {}
+export class FileError extends CommandError {}
 
 /** The contents of a file; without one, the standard input. */
 export function readInput(file: string | undefined): Buffer {
@@ -26,10 +26,10 @@ export function readInput(file: string | undefined): Buffer {
   try {
     return readBytes(file === undefined || file === '' ? 0 : file, name);
   } catch (e) {
-    if (KvorumError.isKvorumError(e)) throw new FileFault(e.message);
+    if (KvorumError.isKvorumError(e)) throw new FileError(e.message);
     const isOpen = ['EISDIR', 'EIO', 'EAGAIN'].includes((e as NodeJS.ErrnoException).code ?? '');
     const [verb, call] = isOpen ? ['read', 'read'] : ['open', 'open'];
-    throw new FileFault(`failed to ${verb} ${name}: ${systemFault(call, name, e).message}`);
+    throw new FileError(`failed to ${verb} ${name}: ${systemProblem(call, name, e).message}`);
   }
 }
 
@@ -70,6 +70,6 @@ export function writeOutput(file: string, text: string): void {
       throw e;
     }
   } catch (e) {
-    throw new FileFault(`failed to open ${file}: ${systemFault('open', file, e).message}`);
+    throw new FileError(`failed to open ${file}: ${systemProblem('open', file, e).message}`);
   }
 }

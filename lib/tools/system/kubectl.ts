@@ -1,7 +1,7 @@
 import { spawnSync } from 'node:child_process';
 
 import { isPlain } from '../../core/schema/type-guards';
-import { CommandFault } from './errors';
+import { CommandError } from './errors';
 
 /** An object as the API server returns it. */
 export type ClusterObject = Readonly<Record<string, unknown>>;
@@ -46,7 +46,7 @@ export class Kubectl {
   /**
    * Reads objects.
    *
-   * @throws CommandFault when kubectl is missing, or the cluster does not answer.
+   * @throws CommandError when kubectl is missing, or the cluster does not answer.
    */
   public get({ resource, names = [], namespace }: ObjectQuery): KubectlAnswer {
     const place = namespace === undefined ? [] : ['--namespace', namespace];
@@ -57,7 +57,7 @@ export class Kubectl {
   /**
    * The object that `kubectl apply` would leave, by a dry run on the API server. It requires the right to write.
    *
-   * @throws CommandFault as `get`.
+   * @throws CommandError as `get`.
    */
   public dryRun(object: ClusterObject): KubectlAnswer {
     const words = ['apply', '--dry-run=server', '--filename', '-', '--output', 'json'];
@@ -69,17 +69,17 @@ export class Kubectl {
     const common = [...(context === undefined ? [] : ['--context', context]), '--request-timeout', '15s'];
     const options = { encoding: 'utf8', env: process.env, input, timeout: LIMIT_MS, maxBuffer: MOST_BYTES } as const;
     const { status, stdout, stderr, error } = spawnSync('kubectl', [...common, ...words], options);
-    const fault = (reason: string): CommandFault =>
-      new CommandFault(`kubectl cannot ${task} of ${context ?? 'the current context'}: ${reason}`);
-    if (status === null) throw fault(error?.message ?? 'it was killed');
+    const problem = (reason: string): CommandError =>
+      new CommandError(`kubectl cannot ${task} of ${context ?? 'the current context'}: ${reason}`);
+    if (status === null) throw problem(error?.message ?? 'it was killed');
     if (status === 0) {
       const objects = objectsIn(stdout);
-      if (objects === undefined) throw fault('it printed no JSON');
+      if (objects === undefined) throw problem('it printed no JSON');
       return { objects };
     }
     const reason = stderr.trim().split('\n').at(-1) ?? '';
     const [refusal] = REFUSALS.find(([, pattern]) => pattern.test(stderr)) ?? [];
-    if (refusal === undefined) throw fault(reason);
+    if (refusal === undefined) throw problem(reason);
     return { objects: [], refusal, reason };
   }
 }

@@ -85,14 +85,14 @@ export function runShell(line: string, { folder, env, seconds }: ShellOptions, e
         clearTimeout(left);
         settle();
         if (asked === undefined) resolve({ status, isLate, printed });
-        else reject(new Interrupted(asked));
+        else reject(new InterruptedError(asked));
       });
     });
   });
 }
 
 /** This process was asked to end while a command ran. */
-export class Interrupted extends Error {
+export class InterruptedError extends Error {
   public constructor(public readonly signal: NodeJS.Signals) {
     super(`interrupted by ${signal}`);
   }

@@ -6,7 +6,7 @@ import { parseYaml } from '../../yaml/parser';
  *
  * @param path The keys on the way to it.
  * @returns Undefined where there is none.
- * @throws YamlFault for a text that is not YAML.
+ * @throws YamlError for a text that is not YAML.
  */
 export function yamlText(text: string, ...path: readonly string[]): string | undefined {
   let node: RawNode | undefined = parseYaml(text, { dialect: 'v3' }).root;

@@ -1,5 +1,5 @@
 import { isMergeKey, isTooMuchFromAliases } from '../aliases';
-import { refuse } from '../fault';
+import { refuse } from '../error';
 import type { RawCollection, RawNode, RawScalar } from '../node';
 import type { Entry, ListNode, MapNode, ScalarNode, SourceNode } from './node';
 import { resolveScalar } from './resolve';
@@ -7,7 +7,7 @@ import { resolveScalar } from './resolve';
 /**
  * The value of a document: scalars resolved, aliases followed, merge keys applied.
  *
- * @throws a `YamlFault` for faults that the API server's reader finds only here: an alias that contains itself, a key
+ * @throws a `YamlError` for faults that the API server's reader finds only here: an alias that contains itself, a key
  * that is not a string, aliases that multiply.
  */
 export function compose(root: RawNode): SourceNode {

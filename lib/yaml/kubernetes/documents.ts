@@ -1,4 +1,4 @@
-import { YamlFault } from '../fault';
+import { YamlError } from '../error';
 import type { Span } from '../node';
 import { parseYaml } from '../parser';
 import { compose } from './compose';
@@ -11,7 +11,7 @@ export interface StreamDocument extends Span {
   /** Undefined when the document is empty, or cannot be read. */
   readonly root?: SourceNode | undefined;
   /** Why it cannot be read. */
-  readonly fault?: YamlFault;
+  readonly problem?: YamlError;
   /** The start of text that kubectl silently drops. */
   readonly rest?: number | undefined;
 }
@@ -27,8 +27,8 @@ export function readDocuments(text: string): readonly StreamDocument[] {
     readPart(text, start, index, documents);
     start = index + line.length;
     if (/^\s*(?:#|$)/.test(after)) continue;
-    const fault = new YamlFault('kubectl allows only a comment after ---', 3, line.length);
-    documents.push({ start: index, end: start, fault });
+    const problem = new YamlError('kubectl allows only a comment after ---', 3, line.length);
+    documents.push({ start: index, end: start, problem });
   }
   readPart(text, start, text.length, documents);
   return documents;
@@ -49,7 +49,7 @@ function readPart(text: string, start: number, end: number, documents: StreamDoc
     const { root, rest } = parseYaml(text.slice(start, end), { dialect: 'v2' });
     documents.push({ start, end, root: root && compose(root), rest });
   } catch (e) {
-    if (!(e instanceof YamlFault)) throw e;
-    documents.push({ start, end, fault: e });
+    if (!(e instanceof YamlError)) throw e;
+    documents.push({ start, end, problem: e });
   }
 }

@@ -1,5 +1,5 @@
-import { refuse } from '../fault';
-import type { JsonFault, JsonToken } from '../json-tokens';
+import { refuse } from '../error';
+import type { JsonProblem, JsonToken } from '../json-tokens';
 import { JsonTokens, NotJson } from '../json-tokens';
 import type { Entry, ListNode, MapNode, ScalarNode, SourceNode } from './node';
 
@@ -19,7 +19,7 @@ export function parseJson(text: string): SourceNode {
     return node;
   } catch (e) {
     if (!(e instanceof NotJson)) throw e;
-    return refuseJson(e.fault, text);
+    return refuseJson(e.problem, text);
   }
 }
 
@@ -60,7 +60,7 @@ function mapOf(tokens: JsonTokens): MapNode {
   return { type: 'map', entries, repeated, start, end: tokens.end };
 }
 
-function refuseJson({ problem, expected, start, at }: JsonFault, text: string): never {
+function refuseJson({ problem, expected, start, at }: JsonProblem, text: string): never {
   if (problem === 'depth') return refuse('the file is nested too deeply', at);
   if (expected === 'end') return refuse('the JSON text ends here unexpectedly', at, text.length);
   if (expected === ':') return refuse("this is not JSON: ':' is expected here", at);

@@ -1,4 +1,4 @@
-import { refuse } from '../fault';
+import { refuse } from '../error';
 import type { RawScalar } from '../node';
 
 /** The value of the text of a scalar. */

@@ -1,7 +1,7 @@
 import type { TerraformMetaArguments } from 'cdktf';
 import type { Construct } from 'constructs';
 
-import { integer, list, object, required, text } from '../../core/schema/shape';
+import { integer, list, object, required, text } from '../../core/schema/schema';
 import type { OwnProperties } from '../../terraform/check-config';
 import { resourceTable } from '../../terraform/check-config';
 import type { Timeouts } from '../../terraform/fields';

@@ -1,7 +1,7 @@
 import type { IResolvable } from 'cdktf';
 import type { Construct } from 'constructs';
 
-import { list, object, optional, required, text } from '../../core/schema/shape';
+import { list, object, optional, required, text } from '../../core/schema/schema';
 import type { OwnProperties } from '../../terraform/check-config';
 import { resourceTable } from '../../terraform/check-config';
 import { FLAG } from '../../terraform/fields';

@@ -1,7 +1,7 @@
 import type { IResolvable } from 'cdktf';
 import type { Construct } from 'constructs';
 
-import { object, oneOf, optional, text } from '../../core/schema/shape';
+import { object, oneOf, optional, text } from '../../core/schema/schema';
 import type { OwnProperties } from '../../terraform/check-config';
 import { resourceTable } from '../../terraform/check-config';
 import { DURATION, FLAG } from '../../terraform/fields';

@@ -1,7 +1,7 @@
 import type { IResolvable } from 'cdktf';
 import type { Construct } from 'constructs';
 
-import { exactlyOneOf, integer, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { exactlyOneOf, integer, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { IPV4_FORM } from '../../core/values/ip';
 import type { OwnProperties } from '../../terraform/check-config';
 import { resourceTable } from '../../terraform/check-config';

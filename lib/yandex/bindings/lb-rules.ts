@@ -1,8 +1,8 @@
 import type { Construct, IConstruct } from 'constructs';
 
 import { isAttached } from '../../core/construct-path';
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import { Findings } from '../../core/errors/findings';
 import { onceFor } from '../../core/once-for';
 import { isPlain } from '../../core/schema/type-guards';
@@ -21,33 +21,33 @@ const users = onceFor<IConstruct, Map<string, Construct>>(() => new Map());
  * @param attributes As they are written, with names in snake case.
  */
 export function checkBalancer(balancer: Construct, attributes: Block): void {
-  const faults = [...typeFaults(attributes), ...checkFaults(attributes), ...portFaults(balancer, attributes)];
-  Findings.of(balancer).addCheck(() => faults.map((one) => ({ ...one, scope: balancer })));
+  const problems = [...validateType(attributes), ...validateCheck(attributes), ...validatePort(balancer, attributes)];
+  Findings.of(balancer).addCheck(() => problems.map((one) => ({ ...one, scope: balancer })));
 }
 
-function typeFaults({ type = 'external', listener }: Block): readonly ShapeFault[] {
+function validateType({ type = 'external', listener }: Block): readonly Diagnostic[] {
   if (type !== 'external' && type !== 'internal') return [];
   return blocksOf(listener).flatMap((one, i) =>
     one[type === 'external' ? 'internal_address_spec' : 'external_address_spec'] === undefined
       ? []
       : [
-          fault(RESOURCE.listenerType, `listener[${i}]`, `the load balancer is ${type}`, {
+          problem(RESOURCE.listenerType, `listener[${i}]`, `the load balancer is ${type}`, {
             allowed: `${type}AddressSpec`,
           }),
         ],
   );
 }
 
-function checkFaults({ attached_target_group: groups }: Block): readonly ShapeFault[] {
+function validateCheck({ attached_target_group: groups }: Block): readonly Diagnostic[] {
   return blocksOf(groups).flatMap(({ healthcheck }, i) => {
     const options = blocksOf(healthcheck)[0]?.http_options;
     if (!isPlain(options) || !TLS_PORTS.includes(options.port)) return [];
     const property = `attachedTargetGroup[${i}].healthcheck[0].httpOptions.port`;
-    return [fault(RESOURCE.plainCheck, property, 'the check does not speak TLS', { given: String(options.port) })];
+    return [problem(RESOURCE.plainCheck, property, 'the check does not speak TLS', { given: String(options.port) })];
   });
 }
 
-function portFaults(balancer: Construct, { listener, attached_target_group: groups }: Block): readonly ShapeFault[] {
+function validatePort(balancer: Construct, { listener, attached_target_group: groups }: Block): readonly Diagnostic[] {
   const known = users(balancer.node.root);
   return blocksOf(listener).flatMap(({ port, target_port: target = port, protocol = 'tcp' }, i) =>
     blocksOf(groups).flatMap(({ target_group_id: group }) => {
@@ -59,7 +59,7 @@ function portFaults(balancer: Construct, { listener, attached_target_group: grou
         return [];
       }
       const message = `${other.node.path} uses this port of the same target group`;
-      return [fault(RESOURCE.sharedTargets, `listener[${i}].targetPort`, message, { given: String(target) })];
+      return [problem(RESOURCE.sharedTargets, `listener[${i}].targetPort`, message, { given: String(target) })];
     }),
   );
 }

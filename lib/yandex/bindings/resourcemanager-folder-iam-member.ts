@@ -1,7 +1,7 @@
 import type { TerraformMetaArguments } from 'cdktf';
 import type { Construct } from 'constructs';
 
-import { integer, object, optional, required, text } from '../../core/schema/shape';
+import { integer, object, optional, required, text } from '../../core/schema/schema';
 import type { OwnProperties } from '../../terraform/check-config';
 import { resourceTable } from '../../terraform/check-config';
 import { YandexResource } from './resource';

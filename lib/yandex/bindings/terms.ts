@@ -1,8 +1,8 @@
 // What all resources of Yandex Cloud have in common: names, labels, descriptions, ids.
 import type { TerraformMetaArguments } from 'cdktf';
 
-import type { FieldsOf, Shape } from '../../core/schema/shape';
-import { map, oneOf, optional, text } from '../../core/schema/shape';
+import type { FieldsOf, Schema } from '../../core/schema/schema';
+import { map, oneOf, optional, text } from '../../core/schema/schema';
 import type { Timeouts } from '../../terraform/fields';
 import { TIMEOUTS_FIELD } from '../../terraform/fields';
 import type { YandexZone } from '../facts/zones';
@@ -122,8 +122,8 @@ export const PLAIN_LABELS = map(
 
 /** The fields of `CommonConfig`. A change of the folder replaces most resources. */
 export function commonFields(
-  name: Shape<string>,
-  labels: Shape<Readonly<Record<string, string>>>,
+  name: Schema<string>,
+  labels: Schema<Readonly<Record<string, string>>>,
 ): FieldsOf<Omit<CommonConfig, keyof TerraformMetaArguments>> {
   return {
     name: optional(name),

@@ -3,8 +3,8 @@ import type { IResolvable } from 'cdktf';
 import type { Construct } from 'constructs';
 
 import { KvorumError, raise } from '../../core/errors/error';
-import type { Shape } from '../../core/schema/shape';
-import { atMostOneOf, integer, object, optional, text } from '../../core/schema/shape';
+import type { Schema } from '../../core/schema/schema';
+import { atMostOneOf, integer, object, optional, text } from '../../core/schema/schema';
 import { isUnresolved } from '../../core/schema/type-guards';
 import { checkedConfig, resourceTable } from '../../terraform/check-config';
 import { TERRAFORM } from '../../terraform/codes';
@@ -145,12 +145,12 @@ export interface YandexProviderConfig {
 }
 
 // Neither is shown in errors: the first is a secret, the second may be the key itself in the place of its path.
-const SECRET: Shape<string> = {
+const SECRET: Schema<string> = {
   type: 'opaque',
   allowed: 'an expression, for example that of a sensitive variable; a text would be written to cdk.tf.json',
   fits: isUnresolved,
 };
-const KEY_FILE: Shape<string> = {
+const KEY_FILE: Schema<string> = {
   type: 'opaque',
   allowed: 'the path of a file; its content would be written to cdk.tf.json',
   fits: (value) => isUnresolved(value) || (typeof value === 'string' && /^[^{}\r\n]+$/.test(value)),

@@ -78,7 +78,7 @@ export function hasPlatform(zone: unknown, platform: unknown): boolean {
 }
 
 /** The reason why a machine is not sold, in words of its properties. */
-export interface SizeFault {
+export interface SizeProblem {
   readonly property: 'coreFraction' | 'cores' | 'memory';
   readonly given: string;
   readonly allowed: string;
@@ -93,12 +93,12 @@ export interface SizeFault {
  * @param fraction How much of each core is guaranteed, in percent.
  * @returns The first reason; undefined when it has one.
  */
-export function sizeFault(
+export function sizeProblem(
   platform: YandexPlatform,
   cores: number,
   memory: number,
   fraction: number,
-): SizeFault | undefined {
+): SizeProblem | undefined {
   const all = SIZES[platform];
   const ofFraction = all.filter((size) => size.fractions.some((f) => f === fraction));
   if (ofFraction.length === 0) {

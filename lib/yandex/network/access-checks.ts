@@ -1,5 +1,5 @@
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import { SecretValue } from '../../core/secrets/secret-value';
 import { validateLogins } from '../../machine/cloud-init/user-data';
 import type { ClusterContext } from '../../roles/cluster-context';
@@ -15,19 +15,19 @@ export function validateAccess(
   { os, backend }: YandexCloudProps,
   machines: readonly ConfiguredHost[],
   groups: SecurityGroups,
-): readonly ShapeFault[] {
+): readonly Diagnostic[] {
   const configs = machines.map(({ config }) => config);
   const problems = [...validateLogins(configs)];
   // The workers allow all traffic from the masters, so a master can be their jump host.
   if ((os.setup === 'installer' || context._hasRunbooks === true) && !groups.masters._isOpen(SSH_PORT)) {
     const blocked = os.setup === 'installer' ? 'hosts/apply.sh cannot install them' : 'no runbook can work';
-    problems.push(fault(CLOUD.noSsh, 'infrastructure.sshClients', `the masters allow no SSH, so ${blocked}`));
+    problems.push(problem(CLOUD.noSsh, 'infrastructure.sshClients', `the masters allow no SSH, so ${blocked}`));
   }
   if (os.setup === 'ignition' && configs.some((config) => SecretValue.isSecretValue(config.ignition()))) {
     const message = 'every Pod can read the Ignition config of its host, with keys of the cluster, from the metadata';
-    problems.push(fault(CLOUD.keysInMetadata, 'infrastructure.os', message, { given: os.name }));
+    problems.push(problem(CLOUD.keysInMetadata, 'infrastructure.os', message, { given: os.name }));
     if (backend === undefined)
-      problems.push(fault(CLOUD.localState, 'infrastructure.backend', 'the stacks have no backend'));
+      problems.push(problem(CLOUD.localState, 'infrastructure.backend', 'the stacks have no backend'));
   }
   return problems;
 }

@@ -1,11 +1,11 @@
 import { Construct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import { orRollback } from '../../core/errors/rollback';
 import { checkedProps } from '../../core/schema/props';
-import { integer, list, map, object, optional, required, text } from '../../core/schema/shape';
+import { integer, list, map, object, optional, required, text } from '../../core/schema/schema';
 import { IPV4_FORM } from '../../core/values/ip';
 import { setStateAddress } from '../../terraform/state-address';
 import { TerraformExpression } from '../../terraform/terraform-expression';
@@ -109,7 +109,7 @@ export class ApiLoadBalancer extends Construct {
 
   /** @throws KV12xx, KV7109 with all faults in one error. */
   public constructor(scope: Construct, id: string, props: ApiLoadBalancerProps) {
-    const given = checkedProps(pathOf(scope, id), PROPS, props, targetFaults);
+    const given = checkedProps(pathOf(scope, id), PROPS, props, validateTarget);
     super(scope, id);
     this.address = orRollback(this, () => this.make(given));
   }
@@ -139,8 +139,8 @@ export class ApiLoadBalancer extends Construct {
   }
 }
 
-function targetFaults({ internal }: ApiLoadBalancerProps): readonly ShapeFault[] {
+function validateTarget({ internal }: ApiLoadBalancerProps): readonly Diagnostic[] {
   if (internal?.targetPort !== API_PORT) return [];
   const message = 'the masters could no longer reach each other on 6443';
-  return [fault(CLOUD.balancedPort, 'internal.targetPort', message, { given: '6443', allowed: 'another port' })];
+  return [problem(CLOUD.balancedPort, 'internal.targetPort', message, { given: '6443', allowed: 'another port' })];
 }

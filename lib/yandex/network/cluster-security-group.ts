@@ -1,8 +1,8 @@
 import { Construct } from 'constructs';
 
 import { checkedProps } from '../../core/schema/props';
-import type { Shape } from '../../core/schema/shape';
-import { instance, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import type { Schema } from '../../core/schema/schema';
+import { instance, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { setStateAddress } from '../../terraform/state-address';
 import { checkRuleCount } from '../bindings/vpc/security-group-limits';
 import { VpcSecurityGroup } from '../bindings/vpc/vpc-security-group';
@@ -14,7 +14,7 @@ import { SecurityRuleTarget, TARGET } from './security-rule';
 type Ports = number | readonly [first: number, last: number];
 
 const isPort = (value: unknown): boolean => Number.isInteger(value) && Number(value) > 0 && Number(value) < 65536;
-const PORTS: Shape<Ports> = instance('a port from 1 to 65535, or the first and the last one', (value) =>
+const PORTS: Schema<Ports> = instance('a port from 1 to 65535, or the first and the last one', (value) =>
   Array.isArray(value) ? value.length === 2 && value.every(isPort) : isPort(value),
 );
 

@@ -3,7 +3,7 @@ import { Construct } from 'constructs';
 import { pathOf } from '../../core/construct-path';
 import { orRollback } from '../../core/errors/rollback';
 import { checkedProps } from '../../core/schema/props';
-import { integer, list, object, optional, required, text } from '../../core/schema/shape';
+import { integer, list, object, optional, required, text } from '../../core/schema/schema';
 import { NETWORK_FORM } from '../../core/values/ip';
 import { ClusterSecurityGroup } from './cluster-security-group';
 import { SecurityRuleTarget } from './security-rule';

@@ -1,6 +1,6 @@
 import { hasMark } from '../../core/mark';
-import type { Shape } from '../../core/schema/shape';
-import { instance } from '../../core/schema/shape';
+import type { Schema } from '../../core/schema/schema';
+import { instance } from '../../core/schema/schema';
 import type { VpcSecurityRule } from '../bindings/vpc/vpc-security-rule';
 
 const MARK = Symbol.for('kvorum/SecurityRuleTarget');
@@ -38,7 +38,7 @@ export class SecurityRuleTarget {
 }
 
 /** The shape of a target, also one from another copy of the library. */
-export const TARGET: Shape<SecurityRuleTarget> = instance('a SecurityRuleTarget', (value) => hasMark(value, MARK));
+export const TARGET: Schema<SecurityRuleTarget> = instance('a SecurityRuleTarget', (value) => hasMark(value, MARK));
 
 /** A rule of a security group. */
 export interface SecurityRule {

@@ -1,9 +1,9 @@
 import type { Construct } from 'constructs';
 
 import { CORE } from '../../core/errors/codes';
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
-import { integer, list, object, optional, required, text } from '../../core/schema/shape';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
+import { integer, list, object, optional, required, text } from '../../core/schema/schema';
 import { IPV4_FORM, NETWORK_FORM } from '../../core/values/ip';
 import { setStateAddress } from '../../terraform/state-address';
 import { LbNetworkLoadBalancer } from '../bindings/lb-network-load-balancer';
@@ -44,12 +44,12 @@ export const WORKERS_BALANCER = object<YandexWorkersBalancer>({
 });
 
 /** Ports that two listeners have. */
-export function balancerFaults(balancer: YandexWorkersBalancer | undefined): readonly ShapeFault[] {
+export function validateBalancer(balancer: YandexWorkersBalancer | undefined): readonly Diagnostic[] {
   return (balancer?.ports ?? []).flatMap((one, i, all) =>
     (['port', 'targetPort'] as const)
       .filter((key) => all.findIndex((other) => other[key] === one[key]) < i)
       .map((key) =>
-        fault(CORE.wrongFormat, `workers.balancer.ports[${i}].${key}`, 'the port is there twice', {
+        problem(CORE.wrongFormat, `workers.balancer.ports[${i}].${key}`, 'the port is there twice', {
           given: `${one[key]}`,
           fix: 'choose another port',
         }),

@@ -1,12 +1,12 @@
 import { Construct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
-import type { ShapeFault } from '../../core/errors/diagnostic';
-import { fault } from '../../core/errors/diagnostic';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
 import { KvorumError, raise } from '../../core/errors/error';
 import { orRollback } from '../../core/errors/rollback';
 import { checkedProps } from '../../core/schema/props';
-import { flag, list, map, object, oneOf, optional, required, text } from '../../core/schema/shape';
+import { flag, list, map, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { Cidr } from '../../core/values/ip';
 import { setStateAddress } from '../../terraform/state-address';
 import { VpcGateway } from '../bindings/vpc/vpc-gateway';
@@ -120,7 +120,7 @@ export class YandexNetwork extends Construct implements IYandexNetwork {
    * @throws KV12xx, KV7104 with all faults in one error.
    */
   public static fromIds(network: ExistingNetwork): IYandexNetwork {
-    const { networkId, subnets } = checkedProps('', EXISTING, network, existingFaults);
+    const { networkId, subnets } = checkedProps('', EXISTING, network, validateExisting);
     const found = inOrder(subnets.map(({ zone, id, cidr }) => YandexSubnet._of(zone, id, cidr)));
     return { networkId, subnets: found, subnet: (zone) => subnetIn(found, zone) };
   }
@@ -132,7 +132,7 @@ export class YandexNetwork extends Construct implements IYandexNetwork {
 
   /** @throws KV12xx, KV7005 with all faults in one error. */
   public constructor(scope: Construct, id: string, props: YandexNetworkProps) {
-    const given = checkedProps(pathOf(scope, id), PROPS, props, rangeFaults);
+    const given = checkedProps(pathOf(scope, id), PROPS, props, validateRange);
     super(scope, id);
     const made = orRollback(this, () => this.make(given));
     this.networkId = made.networkId;
@@ -210,20 +210,20 @@ function rangesOf({ cidr, zones = UNNAMED_ZONES, ranges = {} }: YandexNetworkPro
   return used.map((zone) => ({ zone, range: ranges[zone] ?? String(quarters[QUARTERS[zone]]) }));
 }
 
-function rangeFaults(props: YandexNetworkProps): readonly ShapeFault[] {
+function validateRange(props: YandexNetworkProps): readonly Diagnostic[] {
   const { cidr, ranges = {} } = props;
   if (!isNetworkOf(cidr, 14, 26)) {
     const allowed = 'a private network without host bits, /14 to /26, for example 10.10.0.0/16';
-    return [fault(RESOURCE.network, 'cidr', 'the network cannot be split into subnets', { given: cidr, allowed })];
+    return [problem(RESOURCE.network, 'cidr', 'the network cannot be split into subnets', { given: cidr, allowed })];
   }
   const bad = Object.entries(ranges).filter(([, range]) => !isNetworkOf(range, 16, 28));
   if (bad.length > 0) {
     const allowed = 'a private network without host bits, /16 to /28, for example 10.10.64.0/18';
     return bad.map(([zone, given]) =>
-      fault(RESOURCE.network, `ranges.${zone}`, 'a subnet cannot have this range', { given, allowed }),
+      problem(RESOURCE.network, `ranges.${zone}`, 'a subnet cannot have this range', { given, allowed }),
     );
   }
-  return overlapFaults(rangesOf(props));
+  return validateOverlap(rangesOf(props));
 }
 
 function isNetworkOf(text: string, widest: number, narrowest: number): boolean {
@@ -231,31 +231,31 @@ function isNetworkOf(text: string, widest: number, narrowest: number): boolean {
   return range !== undefined && range.prefix >= widest && range.prefix <= narrowest && isPrivate(range);
 }
 
-function overlapFaults(all: readonly ZoneRange[]): readonly ShapeFault[] {
+function validateOverlap(all: readonly ZoneRange[]): readonly Diagnostic[] {
   return all.flatMap(({ zone, range }, i) => {
     const other = all.slice(0, i).find((earlier) => Cidr.parse(earlier.range).overlaps(Cidr.parse(range)));
     if (other === undefined) return [];
     const fix =
       `set a range for the new one in ranges, for example the range of a zone that the network never had: ` +
       `ranges: { '${zone}': '...' }`;
-    return [fault(CLOUD.ranges, `ranges.${zone}`, `it overlaps that of ${other.zone}`, { given: range, fix })];
+    return [problem(CLOUD.ranges, `ranges.${zone}`, `it overlaps that of ${other.zone}`, { given: range, fix })];
   });
 }
 
-function existingFaults({ subnets }: ExistingNetwork): readonly ShapeFault[] {
+function validateExisting({ subnets }: ExistingNetwork): readonly Diagnostic[] {
   return subnets.flatMap(({ cidr, zone }, i) => {
     const at = `subnets[${i}]`;
     if (!Cidr.isValid(cidr)) {
       const details = { given: cidr, allowed: 'for example 10.0.0.0/24' };
-      return [fault(RESOURCE.network, `${at}.cidr`, 'the value is not a network', details)];
+      return [problem(RESOURCE.network, `${at}.cidr`, 'the value is not a network', details)];
     }
     const earlier = subnets.slice(0, i);
     const same = earlier.some((other) => other.zone === zone);
     const range = Cidr.parse(cidr);
     const overlap = earlier.find((other) => Cidr.lenient(other.cidr)?.overlaps(range));
     return [
-      ...(same ? [fault(CLOUD.zone, `${at}.zone`, 'the zone has a subnet already', { given: zone })] : []),
-      ...(overlap ? [fault(CLOUD.ranges, `${at}.cidr`, `it overlaps ${overlap.cidr}`, { given: cidr })] : []),
+      ...(same ? [problem(CLOUD.zone, `${at}.zone`, 'the zone has a subnet already', { given: zone })] : []),
+      ...(overlap ? [problem(CLOUD.ranges, `${at}.cidr`, `it overlaps ${overlap.cidr}`, { given: cidr })] : []),
     ];
   });
 }

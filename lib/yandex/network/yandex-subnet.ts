@@ -1,8 +1,8 @@
 import { KvorumError, raise } from '../../core/errors/error';
 import { show } from '../../core/errors/format';
 import { hasMark } from '../../core/mark';
-import type { Shape } from '../../core/schema/shape';
-import { instance } from '../../core/schema/shape';
+import type { Schema } from '../../core/schema/schema';
+import { instance } from '../../core/schema/schema';
 import { Cidr, Ipv4 } from '../../core/values/ip';
 import { CLOUD } from '../codes';
 import type { YandexZone } from '../facts/zones';
@@ -54,4 +54,4 @@ export class YandexSubnet {
 }
 
 /** The shape of a subnet, also one from another copy of the library. */
-export const SUBNET: Shape<YandexSubnet> = instance('a subnet of a YandexNetwork', (value) => hasMark(value, MARK));
+export const SUBNET: Schema<YandexSubnet> = instance('a subnet of a YandexNetwork', (value) => hasMark(value, MARK));

@@ -1,6 +1,6 @@
 import type { TypedModule } from '../../../lib/deckhouse';
 import { DeckhouseRelease } from '../../../lib/deckhouse';
-import { rawSettingsFaults } from '../../../lib/deckhouse/settings/raw';
+import { validateRawSettings } from '../../../lib/deckhouse/settings/raw';
 import { toRelease } from '../../../lib/deckhouse/settings/to-release';
 
 const faultsOf = (release: string, module: TypedModule, settings: unknown): string[] =>
@@ -18,7 +18,7 @@ describe('settings of the modules that installs carry', () => {
     ['1.78', 'cni-cilium', { nodePortAddresses: ['10.0.0.0/24'], encryption: { mode: 'WireGuard' } }, 1],
   ])('for %s, %s takes %j', (release, module, settings, version) => {
     expect(toRelease(module, settings, DeckhouseRelease.of(release))).toEqual({ version, settings, faults: [] });
-    expect(rawSettingsFaults(module, version, settings, DeckhouseRelease.of(release))).toEqual([]);
+    expect(validateRawSettings(module, version, settings, DeckhouseRelease.of(release))).toEqual([]);
   });
 
   it.each<[string, TypedModule, object, string]>([

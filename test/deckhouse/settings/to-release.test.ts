@@ -1,6 +1,6 @@
 import { DeckhouseRelease } from '../../../lib/deckhouse';
 import type { TypedModule } from '../../../lib/deckhouse';
-import { rawSettingsFaults } from '../../../lib/deckhouse/settings/raw';
+import { validateRawSettings } from '../../../lib/deckhouse/settings/raw';
 import { toRelease } from '../../../lib/deckhouse/settings/to-release';
 
 const of = (module: TypedModule, settings: unknown, release: string) => {
@@ -69,7 +69,7 @@ describe('settings in the shape of the newest release', () => {
     ['1.78', 'node-manager', { capiEmergencyBrake: true }, 3, { capiEmergencyBrake: true }],
   ])('for %s %s writes %j as version %i', (release, module, settings, version, written) => {
     expect(of(module, settings, release)).toEqual({ version, settings: written });
-    expect(rawSettingsFaults(module, version, written, DeckhouseRelease.of(release))).toEqual([]);
+    expect(validateRawSettings(module, version, written, DeckhouseRelease.of(release))).toEqual([]);
   });
 
   it.each<[string, TypedModule, object, string]>([

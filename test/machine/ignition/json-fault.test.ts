@@ -1,4 +1,4 @@
-import { jsonFault } from '../../../lib/machine/ignition/json-fault';
+import { jsonProblem } from '../../../lib/machine/ignition/json-problem';
 
 it.each([
   ['[-', "invalid character ' ' in numeric literal"],
@@ -12,5 +12,5 @@ it.each([
   ['{"a"', 'unexpected end of JSON input'],
   ['', 'unexpected end of JSON input'],
 ])('%j ends where Go says: %s', (text, message) => {
-  expect(jsonFault(Buffer.from(text))?.message).toBe(message);
+  expect(jsonProblem(Buffer.from(text))?.message).toBe(message);
 });

@@ -1,6 +1,6 @@
 import { gunzipSync } from 'node:zlib';
 
-import { dataUrlFault, decodeDataUrl, encodeDataUrl } from '../../../lib/machine/syntax/data-url';
+import { dataUrlProblem, decodeDataUrl, encodeDataUrl } from '../../../lib/machine/syntax/data-url';
 
 const random = Buffer.from(Array.from({ length: 200 }, (_, i) => (i * 167 + 13) & 0xff));
 
@@ -16,7 +16,7 @@ describe('a data URL', () => {
     ['data:textual/x,a', 'a'],
     ['data:;a=%41;base64,QQ==', 'A'],
   ])('%j holds %j', (text, held) => {
-    expect(dataUrlFault(text)).toBeUndefined();
+    expect(dataUrlProblem(text)).toBeUndefined();
     expect(decodeDataUrl(text)).toEqual({ fault: undefined, bytes: Buffer.from(held) });
   });
 
@@ -51,13 +51,13 @@ describe('a data URL', () => {
     ['data:;base64,QQ==QQ==', 'illegal base64 data at input byte 4'],
     ['data:;base64,QQ=Q', 'illegal base64 data at input byte 2'],
   ])('%j is none: %s', (text, fault) => {
-    expect(dataUrlFault(text)).toBe(fault);
+    expect(dataUrlProblem(text)).toBe(fault);
     expect(decodeDataUrl(text)).toEqual({ fault, bytes: Buffer.alloc(0) });
   });
 
   it('with an empty parameter in quotes reads the next value as if it stood in quotes, too', () => {
-    expect(dataUrlFault('data:;a="";b=%zz,c')).toBeUndefined();
-    expect(dataUrlFault('data:;a="x";b=%zz,c')).toBe('rfc2396: invalid char 0x25 in unescape sequence');
+    expect(dataUrlProblem('data:;a="";b=%zz,c')).toBeUndefined();
+    expect(dataUrlProblem('data:;a="x";b=%zz,c')).toBe('rfc2396: invalid char 0x25 in unescape sequence');
   });
 });
 

@@ -1,8 +1,8 @@
 import {
-  headersFault,
+  headersProblem,
   httpsProxyWarning,
-  proxyFault,
-  tangUrlFault,
+  proxyProblem,
+  tangUrlProblem,
   validateUrl,
 } from '../../../lib/machine/syntax/source';
 import { IGNITION_SPECS } from '../../../lib/machine/schema/versions';
@@ -40,26 +40,26 @@ describe('the source of a resource', () => {
   });
 
   it('goes with HTTP headers only over HTTP', () => {
-    expect(headersFault('https://a')).toBeUndefined();
-    expect(headersFault('tftp://a')).toBe('cannot use HTTP headers with this source scheme');
-    expect(headersFault('')).toBe('unable to parse url');
-    expect(headersFault('http://a b')).toBe('unable to parse url');
+    expect(headersProblem('https://a')).toBeUndefined();
+    expect(headersProblem('tftp://a')).toBe('cannot use HTTP headers with this source scheme');
+    expect(headersProblem('')).toBe('unable to parse url');
+    expect(headersProblem('http://a b')).toBe('unable to parse url');
   });
 });
 
 describe('the URL of a Tang server', () => {
   it('is one of HTTP', () => {
-    expect(tangUrlFault('http://tang.example')).toBeUndefined();
-    expect(tangUrlFault('data:,')).toBe('invalid url scheme');
-    expect(tangUrlFault('%')).toBe('unable to parse url');
+    expect(tangUrlProblem('http://tang.example')).toBeUndefined();
+    expect(tangUrlProblem('data:,')).toBe('invalid url scheme');
+    expect(tangUrlProblem('%')).toBe('unable to parse url');
   });
 });
 
 describe('the URL of a proxy', () => {
   it('is one of HTTP', () => {
-    expect(proxyFault('https://proxy.example')).toBeUndefined();
-    expect(proxyFault('socks5://proxy.example')).toBe('proxies must be http(s)');
-    expect(proxyFault('http://[')).toBe('unable to parse url');
+    expect(proxyProblem('https://proxy.example')).toBeUndefined();
+    expect(proxyProblem('socks5://proxy.example')).toBe('proxies must be http(s)');
+    expect(proxyProblem('http://[')).toBe('unable to parse url');
   });
 
   it('for HTTPS should itself be HTTPS', () => {

@@ -1,12 +1,12 @@
-import { guidFault } from '../../../lib/machine/syntax/guid';
-import { hashFault } from '../../../lib/machine/syntax/hash';
+import { guidProblem } from '../../../lib/machine/syntax/guid';
+import { hashProblem } from '../../../lib/machine/syntax/hash';
 import {
-  filesystemLabelFault,
-  formatFault,
-  luksLabelFault,
-  partitionLabelFault,
+  filesystemLabelProblem,
+  formatProblem,
+  luksLabelProblem,
+  partitionLabelProblem,
 } from '../../../lib/machine/syntax/labels';
-import { cleanPath, extensionOf, joinPaths, pathFault } from '../../../lib/machine/syntax/node-path';
+import { cleanPath, extensionOf, joinPaths, pathProblem } from '../../../lib/machine/syntax/node-path';
 import { quote } from '../../../lib/machine/syntax/quote';
 import { parseSemver } from '../../../lib/machine/syntax/semver';
 import { escapePath } from '../../../lib/systemd/escape';
@@ -43,11 +43,11 @@ describe('a version', () => {
 
 describe('a path', () => {
   it('is absolute, and has no part that could be left out', () => {
-    for (const path of ['/', '/etc', '/etc/a b', '/..a', '/...']) expect(pathFault(path)).toBeUndefined();
-    expect(pathFault('')).toBe('path not specified');
-    expect(pathFault('etc')).toBe('path not absolute');
+    for (const path of ['/', '/etc', '/etc/a b', '/..a', '/...']) expect(pathProblem(path)).toBeUndefined();
+    expect(pathProblem('')).toBe('path not specified');
+    expect(pathProblem('etc')).toBe('path not absolute');
     for (const path of ['/etc/', '//etc', '/a//b', '/a/./b', '/a/../b', '/..']) {
-      expect(pathFault(path)).toBe('path is not fully simplified');
+      expect(pathProblem(path)).toBe('path is not fully simplified');
     }
   });
 
@@ -108,40 +108,40 @@ describe('a text in a message', () => {
 
 describe('a hash', () => {
   it('is a function and a sum of its length', () => {
-    expect(hashFault(`sha512-${'0'.repeat(128)}`, '3.0.0')).toBeUndefined();
-    expect(hashFault(`sha512-${'z'.repeat(128)}`, '3.6.0')).toBeUndefined();
-    expect(hashFault(`sha512-${'0'.repeat(127)}`, '3.6.0')).toBe('incorrect size for hash sum');
-    expect(hashFault('sha512', '3.6.0')).toBe('malformed hash specifier');
-    expect(hashFault('', '3.6.0')).toBe('malformed hash specifier');
-    expect(hashFault('md5-0', '3.6.0')).toBe('unrecognized hash function');
+    expect(hashProblem(`sha512-${'0'.repeat(128)}`, '3.0.0')).toBeUndefined();
+    expect(hashProblem(`sha512-${'z'.repeat(128)}`, '3.6.0')).toBeUndefined();
+    expect(hashProblem(`sha512-${'0'.repeat(127)}`, '3.6.0')).toBe('incorrect size for hash sum');
+    expect(hashProblem('sha512', '3.6.0')).toBe('malformed hash specifier');
+    expect(hashProblem('', '3.6.0')).toBe('malformed hash specifier');
+    expect(hashProblem('md5-0', '3.6.0')).toBe('unrecognized hash function');
   });
 
   it('is a SHA-256 only since 3.1.0', () => {
-    expect(hashFault(`sha256-${'0'.repeat(64)}`, '3.0.0')).toBe('unrecognized hash function');
-    expect(hashFault(`sha256-${'0'.repeat(64)}`, '3.1.0')).toBeUndefined();
+    expect(hashProblem(`sha256-${'0'.repeat(64)}`, '3.0.0')).toBe('unrecognized hash function');
+    expect(hashProblem(`sha256-${'0'.repeat(64)}`, '3.1.0')).toBeUndefined();
   });
 });
 
 describe('a GUID', () => {
   it('is empty or has its five groups', () => {
-    expect(guidFault('')).toBeUndefined();
-    expect(guidFault('01234567-89AB-cdef-EDCB-A98765432101')).toBeUndefined();
+    expect(guidProblem('')).toBeUndefined();
+    expect(guidProblem('01234567-89AB-cdef-EDCB-A98765432101')).toBeUndefined();
     for (const guid of ['x', '0123456789ABCDEFEDCBA98765432101', '01234567-89AB-CDEF-EDCB-A98765432101\n']) {
-      expect(guidFault(guid)).toBe('doesn\'t match the form "01234567-89AB-CDEF-EDCB-A98765432101"');
+      expect(guidProblem(guid)).toBe('doesn\'t match the form "01234567-89AB-CDEF-EDCB-A98765432101"');
     }
   });
 });
 
 describe('a label', () => {
   it('of a partition has 36 bytes at most, and no colon', () => {
-    expect(partitionLabelFault('ы'.repeat(18))).toBeUndefined();
-    expect(partitionLabelFault('ы'.repeat(18) + 'a')).toBe('partition labels may not exceed 36 characters');
-    expect(partitionLabelFault('a:b')).toBe('partition label will be truncated to text before the colon');
+    expect(partitionLabelProblem('ы'.repeat(18))).toBeUndefined();
+    expect(partitionLabelProblem('ы'.repeat(18) + 'a')).toBe('partition labels may not exceed 36 characters');
+    expect(partitionLabelProblem('a:b')).toBe('partition label will be truncated to text before the colon');
   });
 
   it('of a LUKS device has 47 bytes at most', () => {
-    expect(luksLabelFault('x'.repeat(47))).toBeUndefined();
-    expect(luksLabelFault('x'.repeat(48))).toBe('luks device labels cannot be longer than 47 characters');
+    expect(luksLabelProblem('x'.repeat(47))).toBeUndefined();
+    expect(luksLabelProblem('x'.repeat(48))).toBe('luks device labels cannot be longer than 47 characters');
   });
 
   it.each([
@@ -151,24 +151,24 @@ describe('a label', () => {
     ['swap', 15],
     ['vfat', 11],
   ])('of %s has %d bytes at most', (format, longest) => {
-    expect(filesystemLabelFault('x'.repeat(longest), format)).toBeUndefined();
-    expect(filesystemLabelFault('x'.repeat(longest + 1), format)).toBe(
+    expect(filesystemLabelProblem('x'.repeat(longest), format)).toBeUndefined();
+    expect(filesystemLabelProblem('x'.repeat(longest + 1), format)).toBe(
       `filesystem labels cannot be longer than ${longest} characters when using ${format}`,
     );
   });
 
   it('needs a format', () => {
-    expect(filesystemLabelFault('a', '')).toBe('filesystem must specify format if label is specified');
-    expect(filesystemLabelFault('', '')).toBeUndefined();
-    expect(filesystemLabelFault('x'.repeat(1000), 'none')).toBeUndefined();
+    expect(filesystemLabelProblem('a', '')).toBe('filesystem must specify format if label is specified');
+    expect(filesystemLabelProblem('', '')).toBeUndefined();
+    expect(filesystemLabelProblem('x'.repeat(1000), 'none')).toBeUndefined();
   });
 });
 
 describe('a format', () => {
   it('is one that Ignition can make; none since 3.3.0', () => {
-    expect(formatFault('xfs', '3.0.0')).toBeUndefined();
-    expect(formatFault('zfs', '3.6.0')).toBe('invalid filesystem format');
-    expect(formatFault('none', '3.2.0')).toBe('invalid filesystem format');
-    expect(formatFault('none', '3.3.0')).toBeUndefined();
+    expect(formatProblem('xfs', '3.0.0')).toBeUndefined();
+    expect(formatProblem('zfs', '3.6.0')).toBe('invalid filesystem format');
+    expect(formatProblem('none', '3.2.0')).toBe('invalid filesystem format');
+    expect(formatProblem('none', '3.3.0')).toBeUndefined();
   });
 });

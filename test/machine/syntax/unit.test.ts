@@ -1,10 +1,10 @@
 import {
-  dropinNameFault,
+  dropinNameProblem,
   noInstallWarning,
   readUnit,
   templateOf,
   templateWithoutInstallWarning,
-  unitNameFault,
+  unitNameProblem,
 } from '../../../lib/machine/syntax/unit';
 
 const long = 'x'.repeat(2048);
@@ -60,16 +60,16 @@ describe('the text of a unit', () => {
 describe('the name of a unit', () => {
   it('has the extension of a unit', () => {
     for (const name of ['etcd.service', 'var-lib.mount', '.service', 'a@b.timer', 'a.b.slice']) {
-      expect(unitNameFault(name)).toBeUndefined();
+      expect(unitNameProblem(name)).toBeUndefined();
     }
     for (const name of ['etcd', 'etcd.Service', 'etcd.conf', '', 'etcd.service/x']) {
-      expect(unitNameFault(name)).toBe('invalid systemd unit extension');
+      expect(unitNameProblem(name)).toBe('invalid systemd unit extension');
     }
   });
 
   it('of a drop-in ends in .conf', () => {
-    expect(dropinNameFault('10-a.conf')).toBeUndefined();
-    expect(dropinNameFault('10-a.service')).toBe('invalid systemd drop-in extension');
+    expect(dropinNameProblem('10-a.conf')).toBeUndefined();
+    expect(dropinNameProblem('10-a.service')).toBe('invalid systemd drop-in extension');
   });
 
   it('says of an instance which template it has', () => {

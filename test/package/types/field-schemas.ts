@@ -1,6 +1,6 @@
 // The schema of an object's fields must match its interface.
-import type { Shape } from '../../../lib/core/schema/shape';
-import { either, integer, list, map, object, oneOf, optional, required, secret, text } from '../../../lib/core/schema/shape';
+import type { Schema } from '../../../lib/core/schema/schema';
+import { either, integer, list, map, object, oneOf, optional, required, secret, text } from '../../../lib/core/schema/schema';
 
 interface Disk {
   readonly name: string;
@@ -17,7 +17,7 @@ const parts = optional(list(object<{ at: number }>({ at: required(integer()) }))
 
 export const DISK = object<Disk>({ name, kind, size, labels, parts });
 
-export const mismatches: readonly (() => Shape<Disk>)[] = [
+export const mismatches: readonly (() => Schema<Disk>)[] = [
   // @ts-expect-error a field is missing
   () => object<Disk>({ name, kind, size, labels }),
   // @ts-expect-error a field too many

@@ -11,7 +11,7 @@ import { prove } from '../../../lib/runbooks/model/proof';
 import { situationOf } from '../../../lib/runbooks/model/situation';
 import { AT_LENGTH } from '../../support/seed';
 import { arbiterShape, clusterOf, deckhouseShape, etcdShape, kubeadmShape } from '../shapes';
-import { CERTIFICATES, MANIFESTS, StatusHosts } from './status-hosts';
+import { CERTIFICATES, MANIFESTS, StatusHosts } from './status/status-hosts';
 
 /** A fault of a host. One without power may be lost for good, and `given up` is one without which the others have gone on. */
 type Fault = Ailment | 'no power' | 'given up';

@@ -1,6 +1,6 @@
 import { TerraformStack } from 'cdktf';
 
-import type { AnyShape, ObjectShape } from '../../../lib/core/schema/shape';
+import type { AnySchema, ObjectSchema } from '../../../lib/core/schema/schema';
 import { snakeCase } from '../../../lib/terraform/render';
 import { codesOf, refusals } from '../../support/errors';
 import type { Binding } from '../bindings';
@@ -20,7 +20,7 @@ function writtenOf({ type, table, kind }: Binding, config: object): unknown {
 const refusalsOf = (binding: Binding, config: object) => refusals(() => writtenOf(binding, config));
 
 /** The names of a value as Terraform has them, those of inner blocks as well. */
-function namesOf(shape: AnyShape, value: unknown, at = ''): readonly string[] {
+function namesOf(shape: AnySchema, value: unknown, at = ''): readonly string[] {
   if (shape.type === 'list') return (value as readonly unknown[]).flatMap((item) => namesOf(shape.item, item, at));
   if (shape.type !== 'object') return [];
   return Object.entries(value as object).flatMap(([name, inner]) => {
@@ -36,7 +36,7 @@ function pathsOf(value: unknown, at = ''): readonly string[] {
 }
 
 /** The objects of a shape that stand in it one by one, by their paths. */
-function blocksOf(shape: ObjectShape, at = ''): readonly (readonly [string, ObjectShape])[] {
+function blocksOf(shape: ObjectSchema, at = ''): readonly (readonly [string, ObjectSchema])[] {
   return Object.entries(shape.fields).flatMap(([name, { shape: inner }]) =>
     inner.type === 'object' ? [[`${at}${name}`, inner] as const, ...blocksOf(inner, `${at}${name}.`)] : [],
   );

@@ -1,5 +1,5 @@
-import type { AnyField, ObjectShape } from '../../../core/schema/shape';
-import { integer, list, openObject, optional, required, secret, text } from '../../../core/schema/shape';
+import type { AnyField, ObjectSchema } from '../../../core/schema/schema';
+import { integer, list, openObject, optional, required, secret, text } from '../../../core/schema/schema';
 import { NETWORK_FORM } from '../../../core/values/ip';
 import type { KindTable } from '../kind';
 import type { NodeTemplate } from '../node-group-instances';
@@ -92,7 +92,7 @@ export function cloudOfKind(kind: unknown): Cloud | undefined {
 
 const ZONES = optional(list(text({ minLength: 1 }), { unique: true }));
 
-const COMMON_FIELDS: ObjectShape['fields'] = {
+const COMMON_FIELDS: ObjectSchema['fields'] = {
   masterNodeGroup: required(
     openObject({
       replicas: required(integer({ min: 1 }), { change: 'scales masters' }),
@@ -116,7 +116,7 @@ function tableOf({ kind, networks, secrets }: Cloud): KindTable {
   const fields: Record<string, AnyField> = { ...COMMON_FIELDS };
   const add = (path: string, field: AnyField): void => {
     const [outer = '', inner] = path.split('.');
-    const siblings = (fields[outer]?.shape as ObjectShape | undefined)?.fields;
+    const siblings = (fields[outer]?.shape as ObjectSchema | undefined)?.fields;
     fields[outer] = inner === undefined ? field : optional(openObject({ ...siblings, [inner]: field }));
   };
   for (const path of networks) add(path, optional(text(NETWORK_FORM), { change: 'refused' }));

@@ -1,9 +1,9 @@
 import { CORE } from '../../../core/errors/codes';
-import type { ShapeFault } from '../../../core/errors/diagnostic';
-import { isUnresolved } from '../../../core/schema/check-shape';
+import type { Diagnostic } from '../../../core/errors/diagnostic';
+import { isUnresolved } from '../../../core/schema/check-schema';
 import { ANY_LABEL_PATTERN, KUBERNETES_SUBDOMAIN_PATTERN } from '../../../core/schema/patterns';
-import type { FieldsOf } from '../../../core/schema/shape';
-import { list, object, oneOf, optional, required, secret, text } from '../../../core/schema/shape';
+import type { FieldsOf } from '../../../core/schema/schema';
+import { list, object, oneOf, optional, required, secret, text } from '../../../core/schema/schema';
 import type { SecretValue } from '../../../core/secrets/secret-value';
 import { NETWORK_FORM } from '../../../core/values/ip';
 import type { KubernetesMinor, NewerKubernetesMinor } from '../../kubernetes-version';
@@ -187,7 +187,7 @@ export const CLUSTER_CONFIGURATION: KindTable = {
   validate: missingCloud,
 };
 
-function missingCloud(body: FieldValues): readonly ShapeFault[] {
+function missingCloud(body: FieldValues): readonly Diagnostic[] {
   const { clusterType, cloud } = body;
   if (clusterType !== 'Cloud' || (cloud !== undefined && cloud !== null) || isUnresolved(cloud)) return [];
   const details = {

@@ -1,7 +1,7 @@
-import type { FieldsOf } from '../../../core/schema/shape';
-import { object, oneOf, optional, required, secret, text } from '../../../core/schema/shape';
+import type { FieldsOf } from '../../../core/schema/schema';
+import { object, oneOf, optional, required, secret, text } from '../../../core/schema/schema';
 import type { SecretValue } from '../../../core/secrets/secret-value';
-import { dockerConfigFault, registryHost } from '../../dhctl/registry';
+import { dockerConfigProblem, registryHost } from '../../dhctl/registry';
 import type { KindTable } from '../kind';
 
 /** How dhctl and the first master reach the registry with Deckhouse's images. */
@@ -87,7 +87,7 @@ export const INIT_CONFIGURATION_FIELDS: FieldsOf<InitConfigurationFields> = {
         { platformDefault: 'registry.deckhouse.io/deckhouse/ce' },
       ),
       registryDockerCfg: optional(
-        secret((value, { imagesRepo }) => dockerConfigFault(value, registryHost(imagesRepo))),
+        secret((value, { imagesRepo }) => dockerConfigProblem(value, registryHost(imagesRepo))),
       ),
       registryCA: optional(text()),
       registryScheme: optional(oneOf(['HTTP', 'HTTPS']), { platformDefault: 'HTTPS' }),

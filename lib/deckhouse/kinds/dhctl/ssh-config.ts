@@ -1,10 +1,10 @@
 import { CORE } from '../../../core/errors/codes';
-import type { ShapeFault } from '../../../core/errors/diagnostic';
+import type { Diagnostic } from '../../../core/errors/diagnostic';
 import { SSH_HOST_PATTERN, USER_NAME_PATTERN } from '../../../core/schema/patterns';
-import type { FieldsOf } from '../../../core/schema/shape';
-import { flag, integer, list, object, optional, required, secret, text } from '../../../core/schema/shape';
+import type { FieldsOf } from '../../../core/schema/schema';
+import { flag, integer, list, object, optional, required, secret, text } from '../../../core/schema/schema';
 import type { SecretValue } from '../../../core/secrets/secret-value';
-import { privateKeyFault, tidyPrivateKey } from '../../nodes/private-key';
+import { privateKeyProblem, tidyPrivateKey } from '../../nodes/private-key';
 import type { DeckhouseRelease } from '../../release';
 import type { FieldValues, KindTable } from '../kind';
 
@@ -107,7 +107,7 @@ export const SSH_CONFIG_FIELDS: FieldsOf<SSHConfigFields> = {
   sshAgentPrivateKeys: optional(
     list(
       object<SSHAgentPrivateKey>({
-        key: required(secret(agentKeyFault, tidyPrivateKey)),
+        key: required(secret(agentKeyProblem, tidyPrivateKey)),
         passphrase: optional(secret()),
       }),
       {
@@ -145,17 +145,17 @@ export const SSH_HOST: KindTable = {
   fields: SSH_HOST_FIELDS,
 };
 
-function agentKeyFault(value: string, { passphrase }: Readonly<Record<string, unknown>>): string | undefined {
-  const fault = privateKeyFault(value);
+function agentKeyProblem(value: string, { passphrase }: Readonly<Record<string, unknown>>): string | undefined {
+  const problem = privateKeyProblem(value);
   // Whether a passphrase fits its key is only known to dhctl.
-  return passphrase !== undefined && passphrase !== null && fault?.includes('encrypted') === true ? undefined : fault;
+  return passphrase !== undefined && passphrase !== null && problem?.includes('encrypted') === true ? undefined : problem;
 }
 
 function missingKey(
   { sshAgentPrivateKeys, sudoPassword }: FieldValues,
   _name: string,
   release: DeckhouseRelease,
-): readonly ShapeFault[] {
+): readonly Diagnostic[] {
   const given = (value: unknown): boolean => value !== undefined && value !== null;
   if (given(sshAgentPrivateKeys) || (release.isAtLeast('1.76') && given(sudoPassword))) return [];
   const details = {

@@ -1,5 +1,5 @@
-import type { FieldsOf } from '../../../core/schema/shape';
-import { list, optional, text } from '../../../core/schema/shape';
+import type { FieldsOf } from '../../../core/schema/schema';
+import { list, optional, text } from '../../../core/schema/schema';
 import { NETWORK_FORM } from '../../../core/values/ip';
 import type { KindTable } from '../kind';
 

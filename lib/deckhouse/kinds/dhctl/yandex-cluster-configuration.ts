@@ -1,6 +1,6 @@
 import { ANY_LABEL_PATTERN } from '../../../core/schema/patterns';
-import type { FieldsOf } from '../../../core/schema/shape';
-import { integer, list, map, object, oneOf, optional, required, secret, text } from '../../../core/schema/shape';
+import type { FieldsOf } from '../../../core/schema/schema';
+import { integer, list, map, object, oneOf, optional, required, secret, text } from '../../../core/schema/schema';
 import type { SecretValue } from '../../../core/secrets/secret-value';
 import { IPV4_FORM, NETWORK_FORM } from '../../../core/values/ip';
 import type { YandexZone } from '../../../yandex/facts/zones';
@@ -218,7 +218,7 @@ export const YANDEX_CLUSTER_CONFIGURATION_FIELDS: FieldsOf<YandexClusterConfigur
     object<YandexProvider>({
       cloudID: required(ID, { change: 'refused' }),
       folderID: required(ID, { change: 'refused' }),
-      serviceAccountJSON: required(secret(serviceAccountFault)),
+      serviceAccountJSON: required(secret(serviceAccountProblem)),
     }),
   ),
   masterNodeGroup: required(
@@ -281,7 +281,7 @@ export const YANDEX_CLUSTER_CONFIGURATION: KindTable = {
   fields: YANDEX_CLUSTER_CONFIGURATION_FIELDS,
 };
 
-function serviceAccountFault(value: string): string | undefined {
+function serviceAccountProblem(value: string): string | undefined {
   try {
     const key: unknown = JSON.parse(value);
     return typeof key === 'object' && key !== null && !Array.isArray(key)

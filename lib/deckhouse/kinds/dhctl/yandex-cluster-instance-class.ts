@@ -1,5 +1,5 @@
-import type { FieldChange, FieldsOf } from '../../../core/schema/shape';
-import { integer, list, map, object, oneOf, optional, required, text } from '../../../core/schema/shape';
+import type { FieldChange, FieldsOf } from '../../../core/schema/schema';
+import { integer, list, map, object, oneOf, optional, required, text } from '../../../core/schema/schema';
 import { IPV4_FORM } from '../../../core/values/ip';
 import type { YandexCoreFraction } from '../../../yandex/facts/platforms';
 import type { YandexZone } from '../../../yandex/facts/zones';

@@ -1,7 +1,7 @@
 import type { IConstruct } from 'constructs';
 
-import { checkShape } from '../../../core/schema/check-shape';
-import type { ObjectShape } from '../../../core/schema/shape';
+import { checkSchema } from '../../../core/schema/check-schema';
+import type { ObjectSchema } from '../../../core/schema/schema';
 import { isPlain } from '../../../core/schema/type-guards';
 import type { ExistingFacts, KnownHost } from '../../existing-objects';
 import { CLOUD_KINDS } from '../../kinds/dhctl/cloud-configuration';
@@ -133,8 +133,8 @@ function nodeGroupOf(object: RenderedObject<FieldValues>): RenderedObject<NodeGr
   const { spec } = object.fields;
   if (object.own) return object as unknown as RenderedObject<NodeGroupFields>;
   if (!isPlain(spec)) return undefined;
-  const fits = Object.entries((NODE_GROUP_SPEC as ObjectShape).fields).filter(
-    ([key, { shape }]) => spec[key] !== undefined && checkShape(shape, spec[key], key, object.release).length === 0,
+  const fits = Object.entries((NODE_GROUP_SPEC as ObjectSchema).fields).filter(
+    ([key, { shape }]) => spec[key] !== undefined && checkSchema(shape, spec[key], key, object.release).length === 0,
   );
   const nodeType = OLD_TYPES[String(spec.nodeType)];
   const read = { ...Object.fromEntries(fits.map(([key]) => [key, spec[key]])), ...(nodeType && { nodeType }) };

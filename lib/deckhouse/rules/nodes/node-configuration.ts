@@ -195,15 +195,15 @@ export const TEMPLATES_ARE_CLOSED = objectRule<ConfigurationBody>(
   },
   KIND,
   ({ fields: { spec } }, report) => {
-    const fault = templateFault(spec.content);
-    if (fault !== undefined) report('spec.content', fault);
+    const problem = templateProblem(spec.content);
+    if (problem !== undefined) report('spec.content', problem);
   },
 );
 
 const OPENS = /^-?\s*(if|range|with|block|define)\b/;
 const CLOSES = /^-?\s*end\b/;
 
-function templateFault(content: string): { readonly message: string; readonly given: string } | undefined {
+function templateProblem(content: string): { readonly message: string; readonly given: string } | undefined {
   const open: string[] = [];
   const { actions, rest } = actionsOf(content);
   for (const action of actions) {

@@ -1,4 +1,4 @@
-import { valuesFault } from '../../kinds/node-group-instances';
+import { valuesProblem } from '../../kinds/node-group-instances';
 import type { NodeGroupFields } from '../engine/rendered-tree';
 import { objectRule } from '../engine/rule';
 
@@ -194,8 +194,8 @@ export const SELECTOR_VALUES = objectRule<NodeGroupFields>(
   KINDS,
   ({ fields: { spec } }, report) => {
     spec.staticInstances?.labelSelector?.matchExpressions?.forEach((condition, i) => {
-      const fault = valuesFault(condition);
-      if (fault !== undefined) report(`spec.staticInstances.labelSelector.matchExpressions[${i}].values`, fault);
+      const problem = valuesProblem(condition);
+      if (problem !== undefined) report(`spec.staticInstances.labelSelector.matchExpressions[${i}].values`, problem);
     });
   },
 );

@@ -1,4 +1,4 @@
-import { isPlain } from '../../../core/schema/check-shape';
+import { isPlain } from '../../../core/schema/check-schema';
 import type { LabelSelector } from '../../kinds/node-group-instances';
 import { LabelIndex } from '../engine/label-index';
 import { isEmptySelector } from '../engine/label-selector';

@@ -109,7 +109,7 @@ export const ADDRESSES_DIFFER = objectRule<YandexClusterConfigurationFields>(
 );
 
 /** The fault of the size of a disk, by its type. */
-function diskFault(type: string | undefined, size: number | undefined, usual: number): string | undefined {
+function diskProblem(type: string | undefined, size: number | undefined, usual: number): string | undefined {
   if (!hasSteps(type)) return undefined;
   if (size === undefined) return `${usual} GB, the default`;
   return size % DISK_STEP === 0 ? undefined : `${size} GB`;
@@ -130,10 +130,10 @@ export const DISKS_IN_STEPS = objectRule<YandexClusterConfigurationFields>(
   DOCUMENT,
   ({ fields }, report) => {
     for (const { property, instanceClass } of yandexGroups(fields)) {
-      const boot = diskFault(instanceClass.diskType, instanceClass.diskSizeGB, 50);
+      const boot = diskProblem(instanceClass.diskType, instanceClass.diskSizeGB, 50);
       if (boot !== undefined) report(`${property}.instanceClass.diskSizeGB`, { ...DISK_SIZES, given: boot });
       if (property !== 'masterNodeGroup') continue;
-      const etcd = diskFault(instanceClass.diskType, (instanceClass as YandexMasterInstanceClass).etcdDiskSizeGb, 10);
+      const etcd = diskProblem(instanceClass.diskType, (instanceClass as YandexMasterInstanceClass).etcdDiskSizeGb, 10);
       if (etcd !== undefined) report(`${property}.instanceClass.etcdDiskSizeGb`, { ...DISK_SIZES, given: etcd });
     }
   },
@@ -152,8 +152,8 @@ export const CLASS_DISK_IN_STEPS = objectRule<{ readonly spec: YandexInstanceCla
   },
   ['YandexInstanceClass'],
   ({ fields: { spec } }, report) => {
-    const fault = diskFault(spec.diskType, spec.diskSizeGB, 50);
-    if (fault !== undefined) report('spec.diskSizeGB', { ...DISK_SIZES, given: fault });
+    const problem = diskProblem(spec.diskType, spec.diskSizeGB, 50);
+    if (problem !== undefined) report('spec.diskSizeGB', { ...DISK_SIZES, given: problem });
   },
 );
 

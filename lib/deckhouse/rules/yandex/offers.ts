@@ -1,5 +1,5 @@
 import type { YandexPlatform } from '../../../yandex/facts/platforms';
-import { hasPlatform, sizeFault, YANDEX_PLATFORMS } from '../../../yandex/facts/platforms';
+import { hasPlatform, sizeProblem, YANDEX_PLATFORMS } from '../../../yandex/facts/platforms';
 import { FULL_ZONE } from '../../../yandex/facts/zones';
 import type { YandexPermanentInstanceClass } from '../../kinds/dhctl/yandex-cluster-instance-class';
 import type { YandexInstanceClassSpec } from '../../kinds/yandex-instance-class';
@@ -93,7 +93,7 @@ export const MACHINES_ARE_OFFERED = treeRule(
       }
       // KV3607 and KV3608 report memory that is not a whole number of gigabytes.
       if (!YANDEX_PLATFORMS.includes(platform as YandexPlatform) || size.memory % 1024 !== 0) continue;
-      const found = sizeFault(platform as YandexPlatform, size.cores, size.memory / 1024, size.coreFraction ?? 100);
+      const found = sizeProblem(platform as YandexPlatform, size.cores, size.memory / 1024, size.coreFraction ?? 100);
       if (found === undefined) continue;
       const { property, given, allowed } = found;
       report(place.scope, `${place.property}.${property}`, {

@@ -1,6 +1,6 @@
 import { SUBDOMAIN_PATTERN } from '../../../core/schema/patterns';
 import { checkedProps } from '../../../core/schema/props';
-import { list, map, object, optional, required, text as textField } from '../../../core/schema/shape';
+import { list, map, object, optional, required, text as textField } from '../../../core/schema/schema';
 import type { RunbookHost } from '../../../runbooks/host';
 import { HOST_OR_NAME, hostsOf } from '../../../runbooks/masters-to';
 import type { Observed } from '../../../runbooks/observed';

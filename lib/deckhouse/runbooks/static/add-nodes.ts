@@ -1,5 +1,5 @@
 import { SUBDOMAIN_PATTERN } from '../../../core/schema/patterns';
-import { list, map, object, required } from '../../../core/schema/shape';
+import { list, map, object, required } from '../../../core/schema/schema';
 import { BashFile } from '../../../runbooks/bash-file';
 import { OPERATIONS } from '../../../runbooks/codes';
 import type { RunbookHost } from '../../../runbooks/host';

@@ -3,8 +3,8 @@ import { escapeBytes } from '../../syntax/percent-escape';
 import { bytesOfText, textOfBytes } from '../../text-bytes';
 import type { ConfigObject, Value } from '../../value';
 import { objectOf, objectsOf, textOf, textsOf } from '../../value';
-import { LocalFileFault } from '../local-files';
-import { childFault } from '../image-rules';
+import { LocalFileError } from '../local-files';
+import { childProblem } from '../image-rules';
 import type { Translation } from '../translation';
 import { addAt } from '../translation';
 
@@ -48,7 +48,7 @@ export function read(local: string, path: At, translation: Translation): Buffer 
   try {
     return translation.files.read(local);
   } catch (e) {
-    if (!(e instanceof LocalFileFault)) throw e;
+    if (!(e instanceof LocalFileError)) throw e;
     addAt(translation, e.rule, path, e.message);
     return undefined;
   }
@@ -64,8 +64,8 @@ function child(object: ConfigObject | undefined, path: At, translation: Translat
   resource(object, path, translation, (contents, at) => {
     const local = textOf(object, 'local') ?? '';
     const made = typeof contents === 'string' ? contents : children?.embedded(contents, local, at, translation);
-    const fault = image && childFault(image, made ?? contents, at);
-    if (fault !== undefined) context.found.push(fault);
+    const problem = image && childProblem(image, made ?? contents, at);
+    if (problem !== undefined) context.found.push(problem);
     return made ?? contents;
   });
 }
@@ -127,7 +127,7 @@ function keys(user: ConfigObject, path: At, translation: Translation): void {
       }
     });
   } catch (e) {
-    if (!(e instanceof LocalFileFault)) throw e;
+    if (!(e instanceof LocalFileError)) throw e;
     // Without a files directory the list itself is at fault, once.
     addAt(translation, e.rule, from, e.message);
   }

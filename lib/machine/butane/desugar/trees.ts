@@ -6,7 +6,7 @@ import { cleanPath } from '../../syntax/node-path';
 import type { Path } from '../../report/path';
 import type { ConfigObject } from '../../value';
 import { numberOf, objectOf, objectsOf, textOf } from '../../value';
-import { LocalFileFault, systemFault } from '../local-files';
+import { LocalFileError, systemProblem } from '../local-files';
 import * as rules from '../rules';
 import type { Translation } from '../translation';
 import { addAt } from '../translation';
@@ -41,19 +41,19 @@ class TreeWriter {
       try {
         stats = statSync(folder);
       } catch (e) {
-        throw systemFault('stat', folder, e);
+        throw systemProblem('stat', folder, e);
       }
-      if (!stats.isDirectory()) throw new LocalFileFault(rules.TREE_NOT_DIRECTORY);
+      if (!stats.isDirectory()) throw new LocalFileError(rules.TREE_NOT_DIRECTORY);
       this.translation.files.checkLinks(folder, 'stat');
       const given = textOf(tree, 'path') ?? '';
       this.visit(folder, lstatSync(folder), cleanPath(given === '' ? '/' : given), tree, path);
     } catch (e) {
-      this.fault(e, path);
+      this.problem(e, path);
     }
   }
 
-  private fault(e: unknown, path: Path): void {
-    if (!(e instanceof LocalFileFault)) throw e;
+  private problem(e: unknown, path: Path): void {
+    if (!(e instanceof LocalFileError)) throw e;
     addAt(this.translation, e.rule, path, e.message);
   }
 
@@ -62,16 +62,16 @@ class TreeWriter {
       if (stats.isDirectory()) this.directory(to, tree, path);
       else if (stats.isFile()) this.file(from, stats, to, tree, path);
       else if (stats.isSymbolicLink()) this.link(from, to, tree, path);
-      else throw new LocalFileFault(rules.TREE_FILE_TYPE);
+      else throw new LocalFileError(rules.TREE_FILE_TYPE);
     } catch (e) {
-      this.fault(e, path);
+      this.problem(e, path);
     }
     if (!stats.isDirectory()) return;
     let names: Buffer[];
     try {
       names = readdirSync(from, { encoding: 'buffer' });
     } catch (e) {
-      return this.fault(systemFault('open', from, e), path);
+      return this.problem(systemProblem('open', from, e), path);
     }
     for (const name of names.sort((a, b) => a.compare(b))) {
       const inside = join(from, name.toString('utf8'));
@@ -79,7 +79,7 @@ class TreeWriter {
       try {
         its = lstatSync(inside);
       } catch (e) {
-        this.fault(systemFault('lstat', inside, e), path);
+        this.problem(systemProblem('lstat', inside, e), path);
         continue;
       }
       this.visit(inside, its, cleanPath(`${to}/${name.toString('utf8')}`), tree, path);
@@ -90,21 +90,21 @@ class TreeWriter {
     const mode = numberOf(tree, 'dir_mode');
     const isOwned = Object.keys(ownerOf(tree)).length > 0;
     if (mode === undefined && !isOwned) return;
-    if (this.nodes.at(to) !== undefined) throw new LocalFileFault(rules.NODE_EXISTS);
+    if (this.nodes.at(to) !== undefined) throw new LocalFileError(rules.NODE_EXISTS);
     this.nodes.add('directories', { ...ownerOf(tree), path: to, mode: mode ?? 0o755 }, path);
   }
 
   private file(from: string, stats: Stats, to: string, tree: ConfigObject, path: Path): void {
     const known = this.nodes.at(to);
-    if (known !== undefined && known.list !== 'files') throw new LocalFileFault(rules.NODE_EXISTS);
+    if (known !== undefined && known.list !== 'files') throw new LocalFileError(rules.NODE_EXISTS);
     const existing = objectOf(known?.object, 'contents');
-    if ((textOf(existing, 'source') ?? '') !== '') throw new LocalFileFault(rules.NODE_EXISTS);
+    if ((textOf(existing, 'source') ?? '') !== '') throw new LocalFileError(rules.NODE_EXISTS);
     const file = known?.object ?? this.nodes.add('files', { ...ownerOf(tree), path: to }, path);
     let bytes: Buffer;
     try {
       bytes = readFileSync(from);
     } catch (e) {
-      throw systemFault('open', from, e);
+      throw systemProblem('open', from, e);
     }
     const contents: ConfigObject = { ...existing };
     encode(contents, bytes, this.translation);
@@ -120,13 +120,13 @@ class TreeWriter {
 
   private link(from: string, to: string, tree: ConfigObject, path: Path): void {
     const known = this.nodes.at(to);
-    if (known !== undefined && known.list !== 'links') throw new LocalFileFault(rules.NODE_EXISTS);
-    if ((textOf(known?.object, 'target') ?? '') !== '') throw new LocalFileFault(rules.NODE_EXISTS);
+    if (known !== undefined && known.list !== 'links') throw new LocalFileError(rules.NODE_EXISTS);
+    if ((textOf(known?.object, 'target') ?? '') !== '') throw new LocalFileError(rules.NODE_EXISTS);
     const link = known?.object ?? this.nodes.add('links', { ...ownerOf(tree), path: to }, path);
     try {
       link.target = readlinkSync(from);
     } catch (e) {
-      throw systemFault('readlink', from, e);
+      throw systemProblem('readlink', from, e);
     }
     this.translation.origins.setField(link, 'target', path);
   }

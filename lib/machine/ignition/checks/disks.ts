@@ -1,17 +1,17 @@
-import { guidFault } from '../../syntax/guid';
+import { guidProblem } from '../../syntax/guid';
 import {
-  filesystemLabelFault,
-  formatFault,
-  partitionLabelFault,
+  filesystemLabelProblem,
+  formatProblem,
+  partitionLabelProblem,
   SHARED_FOLDER,
-  shareTagFault,
+  shareTagProblem,
 } from '../../syntax/labels';
 import type { ConfigObject } from '../../value';
 import { isTrue, numberOf, objectOf, objectsOf, textOf, textsOf } from '../../value';
 import type { Check, CheckContext } from '../check-context';
 import * as rules from '../rules-of-disks';
 import { overlap } from './overlap';
-import { addPathFault } from './paths';
+import { addPathProblem } from './paths';
 
 const RAID_LEVELS = new Set(
   ['linear', 'stripe', 'mirror'].concat([0, 1, 4, 5, 6, 10].flatMap((level) => [`raid${level}`, String(level)])),
@@ -22,7 +22,7 @@ const WITHOUT_SPARES = new Set(['linear', 'raid0', '0', 'stripe']);
 export const disk: Check<ConfigObject> = (object, context) => {
   const device = textOf(object, 'device') ?? '';
   if (device === '') return context.add(rules.DEVICE_REQUIRED, ['device']);
-  addPathFault(context, ['device'], device);
+  addPathProblem(context, ['device'], device);
   const partitions = objectsOf(object, 'partitions');
   const number = (partition: ConfigObject): number | bigint => numberOf(partition, 'number') ?? 0;
   const repeated = secondOfTwo(
@@ -75,21 +75,21 @@ export const partition: Check<ConfigObject> = (object, context) => {
     'size_mib' in object;
   if (object.should_exist === false && hasMore) context.add(rules.ABSENT_WITH_OTHERS);
   if ((numberOf(object, 'number') ?? 0) === 0 && label === undefined) context.add(rules.LABEL_OR_NUMBER);
-  const labelFault = label === undefined ? undefined : partitionLabelFault(label);
-  context.addFault(labelFault, ['label'], rules.PARTITION_LABEL_TOO_LONG, rules.PARTITION_LABEL_COLON);
-  context.addFault(guidFault(guids[0] ?? ''), ['guid'], rules.BAD_GUID);
-  context.addFault(guidFault(guids[1] ?? ''), ['type_guid'], rules.BAD_GUID);
+  const labelProblem = label === undefined ? undefined : partitionLabelProblem(label);
+  context.addProblem(labelProblem, ['label'], rules.PARTITION_LABEL_TOO_LONG, rules.PARTITION_LABEL_COLON);
+  context.addProblem(guidProblem(guids[0] ?? ''), ['guid'], rules.BAD_GUID);
+  context.addProblem(guidProblem(guids[1] ?? ''), ['type_guid'], rules.BAD_GUID);
 };
 
 /** A filesystem. */
 export const filesystem: Check<ConfigObject> = (object, context) => {
   const path = textOf(object, 'path') ?? '';
-  if (path !== '') addPathFault(context, ['path'], path);
+  if (path !== '') addPathProblem(context, ['path'], path);
   const device = textOf(object, 'device') ?? '';
   const format = textOf(object, 'format') ?? '';
   const isShare = context.spec >= 7 && format === SHARED_FOLDER;
-  if (isShare) context.addFault(shareTagFault(device), ['device'], rules.SHARE_WITHOUT_TAG, rules.SHARE_TAG_TOO_LONG);
-  else addPathFault(context, ['device'], device);
+  if (isShare) context.addProblem(shareTagProblem(device), ['device'], rules.SHARE_WITHOUT_TAG, rules.SHARE_TAG_TOO_LONG);
+  else addPathProblem(context, ['device'], device);
   const label = textOf(object, 'label') ?? '';
   const hasMore =
     path !== '' ||
@@ -98,10 +98,10 @@ export const filesystem: Check<ConfigObject> = (object, context) => {
     isTrue(object, 'wipe_filesystem') ||
     textsOf(object, 'mount_options').length > 0 ||
     textsOf(object, 'options').length > 0;
-  if (format !== '') context.addFault(formatFault(format, context.version), ['format'], rules.BAD_FORMAT);
+  if (format !== '') context.addProblem(formatProblem(format, context.version), ['format'], rules.BAD_FORMAT);
   else if (hasMore) context.add(rules.FORMAT_REQUIRED, ['format']);
-  const labelFault = filesystemLabelFault(label, format);
-  context.addFault(labelFault, ['label'], rules.LABEL_NEEDS_FORMAT, ...rules.FILESYSTEM_LABELS);
+  const labelProblem = filesystemLabelProblem(label, format);
+  context.addProblem(labelProblem, ['label'], rules.LABEL_NEEDS_FORMAT, ...rules.FILESYSTEM_LABELS);
   if (isShare) checkShare(object, context);
 };
 
@@ -137,7 +137,7 @@ export const raid: Check<ConfigObject> = (object, context) => {
   else if (WITHOUT_SPARES.has(level) && spares !== 0) context.add(rules.SPARES_UNSUPPORTED, ['level']);
   const devices = textsOf(object, 'devices');
   if (devices.length === 0) context.add(rules.RAID_DEVICES_REQUIRED, ['devices']);
-  devices.forEach((device, i) => addPathFault(context, ['devices', i], device));
+  devices.forEach((device, i) => addPathProblem(context, ['devices', i], device));
 };
 
 /** Whether clevis opens a volume. */

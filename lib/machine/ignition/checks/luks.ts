@@ -1,20 +1,20 @@
-import { luksLabelFault } from '../../syntax/labels';
-import { tangUrlFault, validateUrl } from '../../syntax/source';
+import { luksLabelProblem } from '../../syntax/labels';
+import { tangUrlProblem, validateUrl } from '../../syntax/source';
 import type { ConfigObject } from '../../value';
 import { isTrue, objectOf, textOf } from '../../value';
 import type { Check } from '../check-context';
 import { BAD_SCHEME, BAD_URL } from '../rules';
 import * as rules from '../rules-of-disks';
 import { hasClevis, hasOtherClevis } from './disks';
-import { addPathFault } from './paths';
+import { addPathProblem } from './paths';
 
 /** An encrypted volume. */
 export const luks: Check<ConfigObject> = (object, context) => {
   if ((textOf(object, 'name') ?? '').includes('/')) context.add(rules.LUKS_NAME_SLASH, ['name']);
-  context.addFault(luksLabelFault(textOf(object, 'label') ?? ''), ['label'], rules.LUKS_LABEL_TOO_LONG);
+  context.addProblem(luksLabelProblem(textOf(object, 'label') ?? ''), ['label'], rules.LUKS_LABEL_TOO_LONG);
   const device = textOf(object, 'device') ?? '';
   if (device === '') context.add(rules.DEVICE_REQUIRED, ['device']);
-  else addPathFault(context, ['device'], device);
+  else addPathProblem(context, ['device'], device);
   const clevis = objectOf(object, 'clevis');
   const custom = objectOf(clevis, 'custom');
   const hasCustom = context.spec <= 2 ? custom !== undefined : (textOf(custom, 'pin') ?? '') !== '';
@@ -49,7 +49,7 @@ export const clevisCustom: Check<ConfigObject> = (object, context) => {
 
 /** A server of keys. */
 export const tang: Check<ConfigObject> = (object, context) => {
-  context.addFault(tangUrlFault(textOf(object, 'url') ?? ''), ['url'], BAD_URL, BAD_SCHEME);
+  context.addProblem(tangUrlProblem(textOf(object, 'url') ?? ''), ['url'], BAD_URL, BAD_SCHEME);
   if ((textOf(object, 'thumbprint') ?? '') === '') context.add(rules.THUMBPRINT_REQUIRED, ['thumbprint']);
   const advertisement = textOf(object, 'advertisement') ?? '';
   if (advertisement !== '' && !isJson(advertisement)) context.add(rules.BAD_ADVERTISEMENT, ['advertisement']);

@@ -5,7 +5,7 @@ import type { ConfigObject } from '../../value';
 import { isTrue, numberOf, objectOf, objectsOf, textOf } from '../../value';
 import type { Check, CheckContext } from '../check-context';
 import * as rules from '../rules';
-import { addPathFault } from './paths';
+import { addPathProblem } from './paths';
 
 /** The owner of a file. */
 export const owner: Check<ConfigObject> = (object, context) => {
@@ -16,19 +16,19 @@ export const owner: Check<ConfigObject> = (object, context) => {
 function mode(object: ConfigObject, context: CheckContext): void {
   const value = numberOf(object, 'mode');
   if (value === undefined) return;
-  context.addFault(modeFault(Number(value)), ['mode'], rules.ILLEGAL_MODE);
+  context.addProblem(modeFault(Number(value)), ['mode'], rules.ILLEGAL_MODE);
 }
 
 function specialBits(object: ConfigObject, context: CheckContext): void {
   const value = numberOf(object, 'mode');
   if (value === undefined || context.spec > 5) return;
   const bits = Number(BigInt.asUintN(32, BigInt(value)));
-  context.addFault(specialBitsWarning(bits), ['mode'], rules.SPECIAL_BITS);
+  context.addProblem(specialBitsWarning(bits), ['mode'], rules.SPECIAL_BITS);
 }
 
 /** A directory. */
 export const directory: Check<ConfigObject> = (object, context) => {
-  addPathFault(context, ['path'], textOf(object, 'path') ?? '');
+  addPathProblem(context, ['path'], textOf(object, 'path') ?? '');
   mode(object, context);
   specialBits(object, context);
 };
@@ -43,7 +43,7 @@ export const file: Check<ConfigObject> = (object, context) => {
 
 /** A link. */
 export const link: Check<ConfigObject> = (object, context) => {
-  addPathFault(context, ['path'], textOf(object, 'path') ?? '');
+  addPathProblem(context, ['path'], textOf(object, 'path') ?? '');
 };
 
 // A node gets an entry for each of its links, which may all have one path: the rest would be noise.

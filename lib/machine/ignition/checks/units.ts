@@ -1,10 +1,10 @@
 import {
-  dropinNameFault,
+  dropinNameProblem,
   noInstallWarning,
   readUnit,
   templateOf,
   templateWithoutInstallWarning,
-  unitNameFault,
+  unitNameProblem,
 } from '../../syntax/unit';
 import type { ConfigObject } from '../../value';
 import { isTrue, objectsOf, textOf } from '../../value';
@@ -13,15 +13,15 @@ import * as rules from '../rules-of-units';
 
 /** Whether nothing more can be said of the install section: it is there, or the text cannot be read. */
 function isDone(object: ConfigObject, context: CheckContext): boolean {
-  const { fault, hasInstall } = readUnit(textOf(object, 'contents') ?? '');
-  if (fault !== undefined) context.add(rules.BAD_UNIT_CONTENTS, ['contents'], fault);
-  return fault !== undefined || hasInstall;
+  const { problem, hasInstall } = readUnit(textOf(object, 'contents') ?? '');
+  if (problem !== undefined) context.add(rules.BAD_UNIT_CONTENTS, ['contents'], problem);
+  return problem !== undefined || hasInstall;
 }
 
 /** A unit. */
 export const unit: Check<ConfigObject> = (object, context) => {
   const name = textOf(object, 'name') ?? '';
-  if (unitNameFault(name) !== undefined) context.add(rules.BAD_UNIT_EXTENSION, ['name']);
+  if (unitNameProblem(name) !== undefined) context.add(rules.BAD_UNIT_EXTENSION, ['name']);
   const done = isDone(object, context);
   if (!isTrue(object, 'enabled') || (textOf(object, 'contents') ?? '') === '' || done) return;
   context.add(rules.NO_INSTALL_SECTION, ['contents'], noInstallWarning(name));
@@ -30,7 +30,7 @@ export const unit: Check<ConfigObject> = (object, context) => {
 /** A drop-in of a unit. */
 export const dropin: Check<ConfigObject> = (object, context) => {
   isDone(object, context);
-  if (dropinNameFault(textOf(object, 'name') ?? '') !== undefined) context.add(rules.BAD_DROPIN_EXTENSION, ['name']);
+  if (dropinNameProblem(textOf(object, 'name') ?? '') !== undefined) context.add(rules.BAD_DROPIN_EXTENSION, ['name']);
 };
 
 /** Contradictions between units. */
@@ -52,6 +52,6 @@ export const systemd: Check<ConfigObject> = (object, context) => {
 function lacksInstall(unit: ConfigObject | undefined): boolean {
   const contents = textOf(unit, 'contents') ?? '';
   if (contents === '') return false;
-  const { fault, hasInstall } = readUnit(contents);
-  return fault === undefined && !hasInstall;
+  const { problem, hasInstall } = readUnit(contents);
+  return problem === undefined && !hasInstall;
 }

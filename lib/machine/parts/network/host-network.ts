@@ -1,10 +1,10 @@
 import { CORE } from '../../../core/errors/codes';
-import type { ShapeFault } from '../../../core/errors/diagnostic';
-import { fault } from '../../../core/errors/diagnostic';
+import type { Diagnostic } from '../../../core/errors/diagnostic';
+import { problem } from '../../../core/errors/diagnostic';
 import { show } from '../../../core/errors/format';
 import { HOST_NAME_PATTERN, LABEL_PATTERN } from '../../../core/schema/patterns';
 import { checkedProps } from '../../../core/schema/props';
-import { flag, integer, list, object, optional, required, text } from '../../../core/schema/shape';
+import { flag, integer, list, object, optional, required, text } from '../../../core/schema/schema';
 import { IP_FORM, IPV6_FORM, isIpv6Neighbour, isSameHost } from '../../../core/values/host';
 import { Cidr, Ipv4, IPV4_FORM } from '../../../core/values/ip';
 import { addNetplanNetwork } from '../../cloud-init/netplan';
@@ -59,7 +59,7 @@ export class HostNetwork implements IMachinePart, IVlanParent {
    * @throws KV12xx for invalid props, KV5731 to KV5733 for networks that cannot work.
    */
   public constructor(props: HostNetworkProps) {
-    const given = checkedProps('', PROPS, props, networkFaults);
+    const given = checkedProps('', PROPS, props, validateNetwork);
     this.name = given.name ?? 'network';
     const { device, mac, interfaceName = device?.name, acceptRa = true } = given;
     this._interface = { mac, interfaceName };
@@ -88,70 +88,70 @@ function addNetworkFiles(machine: IMachine, network: InterfaceNetwork): void {
   for (const { path, contents } of files) machine.addFile({ path, overwrite: true, contents, mode });
 }
 
-function networkFaults(props: HostNetworkProps): readonly ShapeFault[] {
+function validateNetwork(props: HostNetworkProps): readonly Diagnostic[] {
   const { mac, interfaceName, device, dhcp, acceptRa, gateway } = props;
-  const faults: ShapeFault[] = [...ipv6Faults(props)];
+  const problems: Diagnostic[] = [...validateIpv6(props)];
   const matches = [mac, interfaceName, device].filter((match) => match !== undefined).length;
   if (matches !== 1) {
     const more = { given: matches === 0 ? 'none of them' : 'several', allowed: 'mac, interfaceName or device' };
-    faults.push(fault(CORE.requiredField, 'mac', 'the interface is matched by one of the three', more));
+    problems.push(problem(CORE.requiredField, 'mac', 'the interface is matched by one of the three', more));
   }
   const all = props.addresses?.map((address, i) => ({ address, at: `addresses[${i}]` }));
   const ipv4 = all?.filter(({ address }) => !isIpv6(address)) ?? [];
   const addresses = ipv4.length === 0 ? undefined : ipv4.map(({ address }) => address);
   if (all === undefined && dhcp === false && acceptRa !== true) {
-    faults.push(fault(PARTS.noAddress, 'addresses', 'the interface does not get an address'));
+    problems.push(problem(PARTS.noAddress, 'addresses', 'the interface does not get an address'));
   }
   if (addresses === undefined && gateway !== undefined && (dhcp !== false || all !== undefined)) {
     const message = 'without a static address the network of the gateway is unknown';
-    faults.push(
-      fault(PARTS.badGateway, 'gateway', message, { given: gateway, fix: 'give `addresses`, or leave it to DHCP' }),
+    problems.push(
+      problem(PARTS.badGateway, 'gateway', message, { given: gateway, fix: 'give `addresses`, or leave it to DHCP' }),
     );
   }
-  const parsed = ipv4.map(({ address, at }) => addressOf(address, at, faults));
-  if (gateway === undefined || addresses === undefined) return faults;
+  const parsed = ipv4.map(({ address, at }) => addressOf(address, at, problems));
+  if (gateway === undefined || addresses === undefined) return problems;
   const own = parsed.some((network, i) => network !== undefined && addresses[i]?.startsWith(`${gateway}/`) === true);
   const reaches = parsed.some((network) => network?.contains(Ipv4.parse(gateway)) === true);
   if (own || (!reaches && parsed.every((network) => network !== undefined))) {
     const message = own ? 'the gateway is the machine itself' : 'the gateway is not in any of the networks';
-    faults.push(
-      fault(PARTS.badGateway, 'gateway', message, { given: gateway, allowed: `an address of ${parsed.join(', ')}` }),
+    problems.push(
+      problem(PARTS.badGateway, 'gateway', message, { given: gateway, allowed: `an address of ${parsed.join(', ')}` }),
     );
   }
-  return faults;
+  return problems;
 }
 
-function ipv6Faults({ addresses = [], ipv6Gateway, routes = [] }: HostNetworkProps): readonly ShapeFault[] {
-  const faults = routes.flatMap(({ to, via }, i) => {
+function validateIpv6({ addresses = [], ipv6Gateway, routes = [] }: HostNetworkProps): readonly Diagnostic[] {
+  const problems = routes.flatMap(({ to, via }, i) => {
     if (via === undefined || isIpv6(via) === isIpv6(to)) return [];
     const more = { given: via, allowed: `an address of the same family as ${to}` };
-    return [fault(PARTS.badGateway, `routes[${i}].via`, 'the router is of the other family', more)];
+    return [problem(PARTS.badGateway, `routes[${i}].via`, 'the router is of the other family', more)];
   });
-  if (ipv6Gateway === undefined) return faults;
+  if (ipv6Gateway === undefined) return problems;
   const networks = addresses.filter(isIpv6);
   const isOwn = networks.some((network) => isSameHost(network.slice(0, network.indexOf('/')), ipv6Gateway));
   const isNear = isIpv6Neighbour(ipv6Gateway, networks);
-  if (isNear && !isOwn) return faults;
+  if (isNear && !isOwn) return problems;
   const message = isOwn ? 'the gateway is the machine itself' : 'the gateway is not in any of the networks';
   const allowed = ['a link-local address', ...networks.map((network) => `an address of ${network}`)].join(', ');
-  return [...faults, fault(PARTS.badGateway, 'ipv6Gateway', message, { given: ipv6Gateway, allowed })];
+  return [...problems, problem(PARTS.badGateway, 'ipv6Gateway', message, { given: ipv6Gateway, allowed })];
 }
 
 const SMALLEST_WITH_ENDS = 4;
 
-function addressOf(address: string, at: string, faults: ShapeFault[]): Cidr | undefined {
+function addressOf(address: string, at: string, problems: Diagnostic[]): Cidr | undefined {
   const network = Cidr.lenient(address);
   const host = address.slice(0, address.indexOf('/'));
   if (network === undefined || !Ipv4.isValid(host)) {
     const more = { given: show(address), allowed: 'for example 10.150.0.161/24' };
-    faults.push(fault(CORE.badIp, at, 'the value is not an IPv4 address', more));
+    problems.push(problem(CORE.badIp, at, 'the value is not an IPv4 address', more));
     return undefined;
   }
   const offset = Ipv4.parse(host).toNumber() - network.network.toNumber();
   if (network.size >= SMALLEST_WITH_ENDS && (offset === 0 || offset === network.size - 1)) {
     const message = offset === 0 ? 'the address is the network address' : 'the address is the broadcast address';
-    faults.push(
-      fault(PARTS.badInterfaceAddress, at, message, {
+    problems.push(
+      problem(PARTS.badInterfaceAddress, at, message, {
         given: address,
         allowed: `another one of ${network.toString()}`,
       }),

@@ -1,11 +1,11 @@
 import { CORE } from '../../../core/errors/codes';
-import type { ShapeFault } from '../../../core/errors/diagnostic';
-import { fault } from '../../../core/errors/diagnostic';
+import type { Diagnostic } from '../../../core/errors/diagnostic';
+import { problem } from '../../../core/errors/diagnostic';
 import { show } from '../../../core/errors/format';
 import { hasMark } from '../../../core/mark';
 import { checkedProps } from '../../../core/schema/props';
-import type { Shape } from '../../../core/schema/shape';
-import { either, flag, instance, integer, list, object, oneOf, optional, required, text } from '../../../core/schema/shape';
+import type { Schema } from '../../../core/schema/schema';
+import { either, flag, instance, integer, list, object, oneOf, optional, required, text } from '../../../core/schema/schema';
 import { INTERFACE_PATTERN, MAC_PATTERN } from '../../entries/patterns';
 import type { InterfaceMatch, IVlanParent } from './interface-match';
 
@@ -61,12 +61,12 @@ export interface VlanProps {
 const DEVICE_MARK = Symbol.for('kvorum/NetworkDevice');
 
 /** A device among props. */
-export const NETWORK_DEVICE: Shape<NetworkDevice> = instance(
+export const NETWORK_DEVICE: Schema<NetworkDevice> = instance(
   'a NetworkDevice, for example NetworkDevice.bridge(...)',
   (value) => NetworkDevice.isNetworkDevice(value),
 );
 
-const PORT: Shape<NetworkPort> = either(
+const PORT: Schema<NetworkPort> = either(
   text({
     pattern: new RegExp(`${INTERFACE_PATTERN.pattern.source}|${MAC_PATTERN.pattern.source}`),
     form: 'the name of an interface or its hardware address, for example eth0 or 52:54:00:12:34:56',
@@ -113,7 +113,7 @@ export class NetworkDevice {
    * @throws KV12xx for invalid props.
    */
   public static bridge(props: BridgeProps): NetworkDevice {
-    const { name, ports, stp = false } = checkedProps('', BRIDGE, props, portFaults);
+    const { name, ports, stp = false } = checkedProps('', BRIDGE, props, validatePort);
     return new NetworkDevice(name, ports, { kind: 'bridge', stp });
   }
 
@@ -123,7 +123,7 @@ export class NetworkDevice {
    * @throws KV12xx for invalid props.
    */
   public static bond(props: BondProps): NetworkDevice {
-    const { name, ports, mode = 'active-backup' } = checkedProps('', BOND, props, portFaults);
+    const { name, ports, mode = 'active-backup' } = checkedProps('', BOND, props, validatePort);
     return new NetworkDevice(name, ports, { kind: 'bond', mode });
   }
 
@@ -192,12 +192,12 @@ export function takenInterfaces(device: NetworkDevice): readonly (readonly [port
   });
 }
 
-function portFaults({ name, ports }: BridgeProps | BondProps): readonly ShapeFault[] {
+function validatePort({ name, ports }: BridgeProps | BondProps): readonly Diagnostic[] {
   const names = ports.map(idOf);
   return names.flatMap((port, i) => {
     const at = `ports[${i}]`;
-    if (port === idOf(name)) return [fault(CORE.duplicateItem, at, 'the device is a port of itself')];
+    if (port === idOf(name)) return [problem(CORE.duplicateItem, at, 'the device is a port of itself')];
     if (names.indexOf(port) === i) return [];
-    return [fault(CORE.duplicateItem, at, 'the interface is a port already', { given: show(port) })];
+    return [problem(CORE.duplicateItem, at, 'the interface is a port already', { given: show(port) })];
   });
 }

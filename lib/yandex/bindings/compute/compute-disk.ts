@@ -1,7 +1,7 @@
 import type { IResolvable } from 'cdktf';
 import type { Construct } from 'constructs';
 
-import { atMostOneOf, integer, object, oneOf, optional, required, text } from '../../../core/schema/shape';
+import { atMostOneOf, integer, object, oneOf, optional, required, text } from '../../../core/schema/schema';
 import type { OwnProperties } from '../../../terraform/check-config';
 import { resourceTable } from '../../../terraform/check-config';
 import { FLAG } from '../../../terraform/fields';
@@ -12,7 +12,7 @@ import { YandexResource } from '../resource';
 import type { CommonConfig } from '../terms';
 import { commonFields, COMPUTE_NAME, ID, LABELS, ZONE } from '../terms';
 import { reportRecreation } from './allow-recreate';
-import { diskFaults } from './compute-instance-rules';
+import { validateDisk } from './compute-instance-rules';
 
 /** The disk placement group of a disk. */
 export interface ComputeDiskDiskPlacementPolicy {
@@ -147,7 +147,7 @@ export const COMPUTE_DISK = resourceTable(
     },
     [atMostOneOf('imageId', 'snapshotId')],
   ),
-  (config) => diskFaults(config, 'size'),
+  (config) => validateDisk(config, 'size'),
 );
 
 /** A disk: `yandex_compute_disk`. */

@@ -1,6 +1,6 @@
 import type { IResolvable } from 'cdktf';
 
-import { exactlyOneOf, integer, object, oneOf, optional, required, text } from '../../../core/schema/shape';
+import { exactlyOneOf, integer, object, oneOf, optional, required, text } from '../../../core/schema/schema';
 import { FLAG } from '../../../terraform/fields';
 import type { YandexDisk } from '../../facts/disks';
 import { YANDEX_DISKS } from '../../facts/disks';

@@ -1,6 +1,6 @@
 import type { IResolvable } from 'cdktf';
 
-import { integer, list, object, optional, required, text } from '../../../core/schema/shape';
+import { integer, list, object, optional, required, text } from '../../../core/schema/schema';
 import { IPV4_FORM } from '../../../core/values/ip';
 import { blocks, FLAG } from '../../../terraform/fields';
 import { ID } from '../terms';

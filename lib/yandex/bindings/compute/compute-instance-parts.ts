@@ -1,6 +1,6 @@
 import type { IResolvable } from 'cdktf';
 
-import { decimal, integer, list, object, oneOf, optional, required } from '../../../core/schema/shape';
+import { decimal, integer, list, object, oneOf, optional, required } from '../../../core/schema/schema';
 import { blocks, FLAG } from '../../../terraform/fields';
 import type { YandexCoreFraction } from '../../facts/platforms';
 import { ID } from '../terms';

@@ -1,64 +1,64 @@
-import type { ShapeFault } from '../../../core/errors/diagnostic';
-import { fault } from '../../../core/errors/diagnostic';
+import type { Diagnostic } from '../../../core/errors/diagnostic';
+import { problem } from '../../../core/errors/diagnostic';
 import { isPlain } from '../../../core/schema/type-guards';
 import { PLATFORM_LIMITS } from '../../../machine/config/platform';
 import type { Judged } from '../../../terraform/check-config';
 import { RESOURCE } from '../../codes';
 import { DISK_SIZES, DISK_STEP, hasSteps } from '../../facts/disks';
 import type { YandexPlatform } from '../../facts/platforms';
-import { hasPlatform, sizeFault } from '../../facts/platforms';
+import { hasPlatform, sizeProblem } from '../../facts/platforms';
 
 const MOST_BYTES_OF_A_VALUE = PLATFORM_LIMITS.yandex.bytes;
 const MOST_BYTES = 524288;
 
 /** Faults of a machine that concern more than one of its properties. Late values are passed over. */
-export function instanceFaults(config: Judged): readonly ShapeFault[] {
+export function validateInstance(config: Judged): readonly Diagnostic[] {
   const { resources, platformId = 'standard-v1', zone, bootDisk, metadata } = config;
   const disk = isPlain(bootDisk) && isPlain(bootDisk.initializeParams) ? bootDisk.initializeParams : {};
   return [
-    ...(isPlain(resources) ? machineFaults(platformId, resources) : []),
-    ...platformFaults(platformId, zone, 'platformId'),
-    ...diskFaults(disk, 'bootDisk.initializeParams.size'),
-    ...(isPlain(metadata) ? metadataFaults(metadata) : []),
+    ...(isPlain(resources) ? validateMachine(platformId, resources) : []),
+    ...validatePlatform(platformId, zone, 'platformId'),
+    ...validateDisk(disk, 'bootDisk.initializeParams.size'),
+    ...(isPlain(metadata) ? validateMetadata(metadata) : []),
   ];
 }
 
 /** The fault of a platform that a zone does not have. */
-export function platformFaults(platform: unknown, zone: unknown, property: string): readonly ShapeFault[] {
+export function validatePlatform(platform: unknown, zone: unknown, property: string): readonly Diagnostic[] {
   if (hasPlatform(zone, platform)) return [];
   const more = {
     given: `${String(platform)} in ${String(zone)}`,
     allowed: 'standard-v2 and later',
     fix: `set ${property}: 'standard-v3'`,
   };
-  return [fault(RESOURCE.size, property, 'the zone does not have this platform', more)];
+  return [problem(RESOURCE.size, property, 'the zone does not have this platform', more)];
 }
 
 /** The fault of a disk whose size is no multiple of 93 GB, and has to be. */
-export function diskFaults({ type, size }: Judged, property: string): readonly ShapeFault[] {
+export function validateDisk({ type, size }: Judged, property: string): readonly Diagnostic[] {
   if (!hasSteps(type) || typeof size !== 'number' || size % DISK_STEP === 0) return [];
   const { message, allowed } = DISK_SIZES;
-  return [fault(RESOURCE.diskStep, property, message, { given: `${size} GB`, allowed })];
+  return [problem(RESOURCE.diskStep, property, message, { given: `${size} GB`, allowed })];
 }
 
-function machineFaults(platform: unknown, { cores, memory, coreFraction = 100, gpus }: Judged): readonly ShapeFault[] {
+function validateMachine(platform: unknown, { cores, memory, coreFraction = 100, gpus }: Judged): readonly Diagnostic[] {
   // The sizes of machines with GPUs are others.
   if (typeof platform !== 'string' || gpus !== undefined) return [];
   if (typeof cores !== 'number' || typeof memory !== 'number' || typeof coreFraction !== 'number') return [];
-  const found = sizeFault(platform as YandexPlatform, cores, memory, coreFraction);
+  const found = sizeProblem(platform as YandexPlatform, cores, memory, coreFraction);
   if (found === undefined) return [];
   const { property, given, allowed } = found;
-  return [fault(RESOURCE.size, `resources.${property}`, 'the cloud does not offer this machine', { given, allowed })];
+  return [problem(RESOURCE.size, `resources.${property}`, 'the cloud does not offer this machine', { given, allowed })];
 }
 
-function metadataFaults(metadata: Judged): readonly ShapeFault[] {
+function validateMetadata(metadata: Judged): readonly Diagnostic[] {
   const sizes = Object.entries(metadata).flatMap(([key, value]) =>
     typeof value === 'string' ? [{ key, bytes: Buffer.byteLength(value) }] : [],
   );
   const large = sizes.filter(({ bytes }) => bytes > MOST_BYTES_OF_A_VALUE);
   const total = sizes.reduce((sum, { key, bytes }) => sum + bytes + Buffer.byteLength(key), 0);
-  const tooMuch = (property: string, bytes: number, most: number): ShapeFault =>
-    fault(RESOURCE.metadataSize, property, 'it is too large', { given: `${bytes} bytes`, allowed: `at most ${most}` });
+  const tooMuch = (property: string, bytes: number, most: number): Diagnostic =>
+    problem(RESOURCE.metadataSize, property, 'it is too large', { given: `${bytes} bytes`, allowed: `at most ${most}` });
   return [
     ...large.map(({ key, bytes }) => tooMuch(`metadata.${key}`, bytes, MOST_BYTES_OF_A_VALUE)),
     ...(total < MOST_BYTES ? [] : [tooMuch('metadata', total, MOST_BYTES - 1)]),

@@ -1,7 +1,7 @@
 import type { IResolvable } from 'cdktf';
 import type { Construct } from 'constructs';
 
-import { map, object, oneOf, optional, required, text } from '../../../core/schema/shape';
+import { map, object, oneOf, optional, required, text } from '../../../core/schema/schema';
 import type { OwnProperties } from '../../../terraform/check-config';
 import { resourceTable } from '../../../terraform/check-config';
 import { blocks, DURATION, FLAG } from '../../../terraform/fields';
@@ -28,7 +28,7 @@ import type {
   ComputeInstanceSchedulingPolicy,
 } from './compute-instance-parts';
 import { METADATA_OPTIONS, PLACEMENT_POLICY, RESOURCES, SCHEDULING_POLICY } from './compute-instance-parts';
-import { instanceFaults } from './compute-instance-rules';
+import { validateInstance } from './compute-instance-rules';
 
 /** The config of a machine. */
 export interface ComputeInstanceConfig extends CommonConfig {
@@ -176,7 +176,7 @@ export const COMPUTE_INSTANCE = resourceTable(
     ...commonFields(COMPUTE_NAME, LABELS),
     folderId: optional(ID, STOPS),
   }),
-  instanceFaults,
+  validateInstance,
 );
 
 /** A machine: `yandex_compute_instance`. */

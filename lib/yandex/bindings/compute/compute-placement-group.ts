@@ -1,7 +1,7 @@
 import type { Construct } from 'constructs';
 
-import type { AnyShape, Shape } from '../../../core/schema/shape';
-import { atMostOneOf, integer, object, optional } from '../../../core/schema/shape';
+import type { AnySchema, Schema } from '../../../core/schema/schema';
+import { atMostOneOf, integer, object, optional } from '../../../core/schema/schema';
 import type { OwnProperties } from '../../../terraform/check-config';
 import { resourceTable } from '../../../terraform/check-config';
 import { YandexResource } from '../resource';
@@ -25,8 +25,8 @@ export interface ComputePlacementGroupConfig extends CommonConfig {
   readonly placementStrategyPartitions?: number;
 }
 
-const TRUE: AnyShape = { type: 'opaque', allowed: 'true, or partitions', fits: (value) => value === true };
-const SPREAD: Shape<true> = TRUE;
+const TRUE: AnySchema = { type: 'opaque', allowed: 'true, or partitions', fits: (value) => value === true };
+const SPREAD: Schema<true> = TRUE;
 
 /** The table of a placement group. */
 export const COMPUTE_PLACEMENT_GROUP = resourceTable(

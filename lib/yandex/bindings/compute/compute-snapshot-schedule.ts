@@ -1,6 +1,6 @@
 import type { Construct } from 'constructs';
 
-import { atMostOneOf, integer, list, map, object, optional, text } from '../../../core/schema/shape';
+import { atMostOneOf, integer, list, map, object, optional, text } from '../../../core/schema/schema';
 import type { OwnProperties } from '../../../terraform/check-config';
 import { resourceTable } from '../../../terraform/check-config';
 import { DURATION } from '../../../terraform/fields';

@@ -1,6 +1,6 @@
 import type { Construct } from 'constructs';
 
-import { exactlyOneOf, object, optional } from '../../../core/schema/shape';
+import { exactlyOneOf, object, optional } from '../../../core/schema/schema';
 import type { OwnProperties } from '../../../terraform/check-config';
 import { resourceTable } from '../../../terraform/check-config';
 import { YandexDataSource } from '../resource';

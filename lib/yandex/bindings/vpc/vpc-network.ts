@@ -1,6 +1,6 @@
 import type { Construct } from 'constructs';
 
-import { object } from '../../../core/schema/shape';
+import { object } from '../../../core/schema/schema';
 import type { OwnProperties } from '../../../terraform/check-config';
 import { resourceTable } from '../../../terraform/check-config';
 import { YandexResource } from '../resource';

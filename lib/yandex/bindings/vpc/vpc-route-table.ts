@@ -1,9 +1,9 @@
 import type { IResolvable } from 'cdktf';
 import type { Construct } from 'constructs';
 
-import type { ShapeFault } from '../../../core/errors/diagnostic';
-import { fault } from '../../../core/errors/diagnostic';
-import { exactlyOneOf, object, optional, required, text } from '../../../core/schema/shape';
+import type { Diagnostic } from '../../../core/errors/diagnostic';
+import { problem } from '../../../core/errors/diagnostic';
+import { exactlyOneOf, object, optional, required, text } from '../../../core/schema/schema';
 import { isPlain } from '../../../core/schema/type-guards';
 import { IPV4_FORM, NETWORK_FORM } from '../../../core/values/ip';
 import type { Judged, OwnProperties } from '../../../terraform/check-config';
@@ -69,7 +69,7 @@ export const VPC_ROUTE_TABLE = resourceTable(
     ),
     ...commonFields(VPC_NAME, PLAIN_LABELS),
   }),
-  routeFaults,
+  validateRoute,
 );
 
 /** A route table: `yandex_vpc_route_table`. */
@@ -88,13 +88,13 @@ export class VpcRouteTable extends YandexResource {
   }
 }
 
-function routeFaults({ staticRoute }: Judged): readonly ShapeFault[] {
+function validateRoute({ staticRoute }: Judged): readonly Diagnostic[] {
   if (!Array.isArray(staticRoute)) return [];
   return staticRoute.flatMap((route: unknown, i) => {
     const { gatewayId, destinationPrefix } = isPlain(route) ? route : {};
     if (gatewayId === undefined || typeof destinationPrefix !== 'string' || destinationPrefix === '0.0.0.0/0')
       return [];
     const details = { given: destinationPrefix, allowed: '0.0.0.0/0' };
-    return [fault(RESOURCE.route, `staticRoute[${i}].destinationPrefix`, 'the route leads to a gateway', details)];
+    return [problem(RESOURCE.route, `staticRoute[${i}].destinationPrefix`, 'the route leads to a gateway', details)];
   });
 }

@@ -1,7 +1,7 @@
 import type { TerraformMetaArguments } from 'cdktf';
 import type { Construct } from 'constructs';
 
-import { object, oneOf, optional, required } from '../../../core/schema/shape';
+import { object, oneOf, optional, required } from '../../../core/schema/schema';
 import type { OwnProperties } from '../../../terraform/check-config';
 import { resourceTable } from '../../../terraform/check-config';
 import type { Timeouts } from '../../../terraform/fields';
@@ -10,7 +10,7 @@ import { YandexResource } from '../resource';
 import { ID } from '../terms';
 import { checkNetworkCount } from './security-group-limits';
 import type { SecurityRuleProtocol, VpcSecurityRule } from './vpc-security-rule';
-import { portFaults, PROTOCOL, RULE_CHOICES, RULE_FIELDS } from './vpc-security-rule';
+import { validatePort, PROTOCOL, RULE_CHOICES, RULE_FIELDS } from './vpc-security-rule';
 
 /** The config of a rule as a separate resource, so that a plan shows each changed rule separately. */
 export interface VpcSecurityGroupRuleConfig extends TerraformMetaArguments, VpcSecurityRule {
@@ -47,7 +47,7 @@ export const VPC_SECURITY_GROUP_RULE = resourceTable(
     },
     RULE_CHOICES,
   ),
-  (config) => portFaults(config, ''),
+  (config) => validatePort(config, ''),
 );
 
 /** A rule of a security group: `yandex_vpc_security_group_rule`. */

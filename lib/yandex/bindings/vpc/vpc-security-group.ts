@@ -1,8 +1,8 @@
 import type { IResolvable } from 'cdktf';
 import type { Construct } from 'constructs';
 
-import type { ShapeFault } from '../../../core/errors/diagnostic';
-import { object, optional, required } from '../../../core/schema/shape';
+import type { Diagnostic } from '../../../core/errors/diagnostic';
+import { object, optional, required } from '../../../core/schema/schema';
 import { isPlain } from '../../../core/schema/type-guards';
 import type { OwnProperties } from '../../../terraform/check-config';
 import { resourceTable } from '../../../terraform/check-config';
@@ -12,7 +12,7 @@ import type { CommonConfig } from '../terms';
 import { commonFields, ID, LABELS, VPC_NAME } from '../terms';
 import { checkNetworkCount, checkRuleCount } from './security-group-limits';
 import type { SecurityRuleProtocol, VpcSecurityRule } from './vpc-security-rule';
-import { portFaults, PROTOCOL, RULE_CHOICES, RULE_FIELDS } from './vpc-security-rule';
+import { validatePort, PROTOCOL, RULE_CHOICES, RULE_FIELDS } from './vpc-security-rule';
 
 /** A rule in the config of its group. */
 export interface VpcSecurityGroupIngress extends VpcSecurityRule {
@@ -50,7 +50,7 @@ export const VPC_SECURITY_GROUP = resourceTable(
     ...commonFields(VPC_NAME, LABELS),
     folderId: optional(ID),
   }),
-  ({ ingress, egress }) => [...rulesFaults(ingress, 'ingress'), ...rulesFaults(egress, 'egress')],
+  ({ ingress, egress }) => [...validateRules(ingress, 'ingress'), ...validateRules(egress, 'egress')],
 );
 
 /** A security group: `yandex_vpc_security_group`. */
@@ -78,7 +78,7 @@ export class VpcSecurityGroup extends YandexResource {
   }
 }
 
-function rulesFaults(rules: unknown, at: string): readonly ShapeFault[] {
+function validateRules(rules: unknown, at: string): readonly Diagnostic[] {
   if (!Array.isArray(rules)) return [];
-  return rules.flatMap((rule: unknown, i) => (isPlain(rule) ? portFaults(rule, `${at}[${i}]`) : []));
+  return rules.flatMap((rule: unknown, i) => (isPlain(rule) ? validatePort(rule, `${at}[${i}]`) : []));
 }

@@ -1,7 +1,7 @@
-import type { ShapeFault } from '../../../core/errors/diagnostic';
-import { fault } from '../../../core/errors/diagnostic';
-import type { FieldChoice } from '../../../core/schema/shape';
-import { atMostOneOf, exactlyOneOf, integer, list, oneOf, optional, text } from '../../../core/schema/shape';
+import type { Diagnostic } from '../../../core/errors/diagnostic';
+import { problem } from '../../../core/errors/diagnostic';
+import type { FieldChoice } from '../../../core/schema/schema';
+import { atMostOneOf, exactlyOneOf, integer, list, oneOf, optional, text } from '../../../core/schema/schema';
 import { NETWORK_FORM } from '../../../core/values/ip';
 import type { Judged } from '../../../terraform/check-config';
 import { RESOURCE } from '../../codes';
@@ -102,18 +102,18 @@ export const RULE_CHOICES: readonly FieldChoice<keyof VpcSecurityRule>[] = [
 ];
 
 /** Faults of the ports of a rule. */
-export function portFaults({ protocol, port, fromPort, toPort }: Judged, at: string): readonly ShapeFault[] {
+export function validatePort({ protocol, port, fromPort, toPort }: Judged, at: string): readonly Diagnostic[] {
   const property = (name: string): string => (at === '' ? name : `${at}.${name}`);
   const given = [port, fromPort, toPort].filter((each) => each !== undefined);
   if ((protocol === 'ICMP' || protocol === 'IPV6_ICMP') && given.some((each) => each !== -1)) {
-    return [fault(RESOURCE.ports, property('protocol'), 'the protocol has no ports', { given: protocol })];
+    return [problem(RESOURCE.ports, property('protocol'), 'the protocol has no ports', { given: protocol })];
   }
   if ((fromPort === undefined) !== (toPort === undefined)) {
     const missing = fromPort === undefined ? 'fromPort' : 'toPort';
-    return [fault(RESOURCE.ports, property(missing), 'a range of ports has two ends', { fix: `add ${missing}` })];
+    return [problem(RESOURCE.ports, property(missing), 'a range of ports has two ends', { fix: `add ${missing}` })];
   }
   if (typeof fromPort !== 'number' || typeof toPort !== 'number' || fromPort < toPort) return [];
   const message = fromPort === toPort ? 'the range consists of one port' : 'the range ends before it begins';
   const fix = fromPort === toPort ? `write port: ${fromPort}` : 'give the lower port first';
-  return [fault(RESOURCE.ports, property('toPort'), message, { given: `${fromPort} to ${toPort}`, fix })];
+  return [problem(RESOURCE.ports, property('toPort'), message, { given: `${fromPort} to ${toPort}`, fix })];
 }

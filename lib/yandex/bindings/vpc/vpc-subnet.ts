@@ -1,8 +1,8 @@
 import type { Construct } from 'constructs';
 
-import type { ShapeFault } from '../../../core/errors/diagnostic';
-import { fault } from '../../../core/errors/diagnostic';
-import { list, object, optional, required, text } from '../../../core/schema/shape';
+import type { Diagnostic } from '../../../core/errors/diagnostic';
+import { problem } from '../../../core/errors/diagnostic';
+import { list, object, optional, required, text } from '../../../core/schema/schema';
 import { Cidr, IPV4_FORM, NETWORK_FORM } from '../../../core/values/ip';
 import type { Judged, OwnProperties } from '../../../terraform/check-config';
 import { resourceTable } from '../../../terraform/check-config';
@@ -80,7 +80,7 @@ export const VPC_SUBNET = resourceTable(
     ),
     ...commonFields(VPC_NAME, PLAIN_LABELS),
   }),
-  rangeFaults,
+  validateRange,
 );
 
 /** A subnet, in one zone: `yandex_vpc_subnet`. */
@@ -104,13 +104,13 @@ export class VpcSubnet extends YandexResource {
   }
 }
 
-function rangeFaults({ v4CidrBlocks }: Judged): readonly ShapeFault[] {
+function validateRange({ v4CidrBlocks }: Judged): readonly Diagnostic[] {
   if (!Array.isArray(v4CidrBlocks)) return [];
   return v4CidrBlocks.flatMap((range: unknown, i) =>
     typeof range !== 'string' || isRangeOfSubnet(range)
       ? []
       : [
-          fault(RESOURCE.network, `v4CidrBlocks[${i}]`, 'a subnet cannot have this range', {
+          problem(RESOURCE.network, `v4CidrBlocks[${i}]`, 'a subnet cannot have this range', {
             given: range,
             allowed: RANGES,
           }),

@@ -1,0 +1,215 @@
+import { CORE } from '../../core/errors/codes';
+import type { Diagnostic } from '../../core/errors/diagnostic';
+import { problem } from '../../core/errors/diagnostic';
+import { ANY_TARGET, checkSchema } from '../../core/schema/check-schema';
+import type { Fields } from '../../core/schema/fields-at';
+import { fieldsAt, itemsAt, stringAt } from '../../core/schema/fields-at';
+import { Cidr } from '../../core/values/ip';
+import { CLUSTER } from '../cluster-codes';
+import { SERVICE_SUBNET } from '../configuration/cluster-configuration';
+import { validateEtcdFlag, flagsUnknownTo, unknownEtcdFlags } from '../configuration/etcd-flags';
+import { kubeletConflicts } from '../configuration/kubelet-settings';
+import { validateLateFormat } from '../configuration/late-formats';
+import { validateMissingFlag } from '../configuration/missing-flags';
+import { validateUnknownFlag } from '../configuration/unknown-flags';
+import type { KubeadmExtraArgs } from '../kubeadm-props';
+import { KUBERNETES } from '../kubernetes/kubernetes-facts';
+import { KubernetesVersion } from '../kubernetes/kubernetes-version';
+import { validateSubnetSize } from '../network/subnet-sizes';
+import { validateGate } from '../validate-cluster';
+import { KUBEADM_FILE } from './codes';
+import { CERTIFICATES } from './configuration';
+import type { WrittenFlag } from './documents';
+import {
+  COMPONENT_OF,
+  componentOfPod,
+  documentShape,
+  flagsAt,
+  flagsOfPod,
+  lastValues,
+  programOfPod,
+} from './documents';
+
+export { validatePodAddress } from './pod-addresses';
+
+/** Whether a document is a configuration of kubeadm, or a static Pod, that the library can check. */
+export function isKnownDocument(document: Fields): boolean {
+  return (documentShape(document) ?? componentOfPod(document)) !== undefined || programOfPod(document) === 'etcd';
+}
+
+/** A version such as 1.31 or 1.31.4, if the library knows its flags. */
+export function knownVersion(version: string): KubernetesVersion | undefined {
+  const [, minor = 0, patch = 0] = version.split('.').map(Number);
+  return minor in KUBERNETES ? KubernetesVersion.of(`1.${minor}.${patch}`) : undefined;
+}
+
+/** The faults of a document for which `isKnownDocument` holds. */
+export function validateDocument(document: Fields, kubernetes: string): readonly Diagnostic[] {
+  const version = knownVersion(kubernetes);
+  if (programOfPod(document) === 'etcd') {
+    const image = stringAt(itemsAt(document, 'spec', 'containers')[0], 'image') ?? '';
+    return validateEtcd(flagsOfPod(document), /:([^:/@]+)(?:@|$)/.exec(image)?.[1] ?? 'latest', version);
+  }
+  const pod = componentOfPod(document);
+  if (pod !== undefined) {
+    const mounts = itemsAt(itemsAt(document, 'spec', 'containers')[0], 'volumeMounts');
+    return [...wrongFlags(pod.component, pod.flags, version), ...validateMount(pod.flags, mounts)];
+  }
+  const ofFields = checkSchema(documentShape(document)!, document, '', ANY_TARGET)
+    // To kubeadm, an empty string means unset.
+    .filter(({ details }) => details.given !== '""')
+    .map((found) => (found.type === CORE.unknownField ? { ...found, type: KUBEADM_FILE.ignoredField } : found));
+  if (document.kind === 'KubeletConfiguration') {
+    // Flags of the kubelet, which are not in this document, may resolve a conflict.
+    const type = { ...CLUSTER.kubeletSettings, level: 'warning' } as const;
+    return ofFields.length > 0
+      ? ofFields
+      : kubeletConflicts(document).flatMap((message) => (message === false ? [] : [{ type, details: { message } }]));
+  }
+  const usualMounts = [stringAt(document, 'certificatesDir') ?? CERTIFICATES, ...CA_FOLDERS].map((mountPath) => ({
+    mountPath,
+  }));
+  const featureGates = fieldsAt(document, 'featureGates') as Readonly<Record<string, boolean>>;
+  return [
+    ...ofFields,
+    ...wrongFlags('kubelet', flagsAt(document, 'nodeRegistration.kubeletExtraArgs'), version),
+    ...Object.values(COMPONENT_OF).flatMap((component) => {
+      const flags = flagsAt(document, `${component}.extraArgs`);
+      return [
+        ...wrongFlags(component, flags, version),
+        ...validateMount(flags, [...usualMounts, ...itemsAt(document, component, 'extraVolumes')]),
+      ];
+    }),
+    ...(version === undefined ? [] : validateGate({ featureGates, kubernetesVersion: version })).map((found) =>
+      at(found.details.property!.replace('distribution.', ''), found),
+    ),
+    ...validateNetwork(document),
+    ...validateSize(document),
+    ...validateEtcd(
+      flagsAt(document, 'etcd.local.extraArgs'),
+      stringAt(document, 'etcd', 'local', 'imageTag') ?? '',
+      version,
+    ),
+  ];
+}
+
+const FLAG_OF_KIND: ReadonlyMap<unknown, string> = new Map([
+  ['AuthenticationConfiguration', 'authentication-config'],
+  ['AuthorizationConfiguration', 'authorization-config'],
+]);
+
+/** The faults of a file that the API server reads. Only its version is checked. */
+export function validateServerFile({ kind, apiVersion }: Fields, kubernetes: string): readonly Diagnostic[] {
+  return validateLateFormat(FLAG_OF_KIND.get(kind) ?? '', apiVersion, 'apiVersion', Number(kubernetes.split('.')[1]));
+}
+
+// kubeadm mounts them by itself.
+const CA_FOLDERS = [
+  '/etc/ssl/certs',
+  '/etc/pki',
+  '/etc/ca-certificates',
+  '/usr/share/ca-certificates',
+  '/usr/local/share/ca-certificates',
+];
+
+function at(property: string, { type, details }: Diagnostic): Diagnostic {
+  return { type, details: { ...details, property } };
+}
+
+function wrongFlags(
+  component: keyof KubeadmExtraArgs,
+  flags: readonly WrittenFlag[],
+  version: KubernetesVersion | undefined,
+): readonly Diagnostic[] {
+  const hasOwnAuthentication = flags.some(({ name }) => name === 'authentication-config');
+  const ofEach = flags.flatMap(({ name, value, property }) => {
+    if (component === 'apiServer' && name === 'anonymous-auth' && value === 'false') {
+      return [
+        problem(
+          { ...CLUSTER.anonymous, level: 'warning' },
+          property,
+          'the probes of the kubelet are refused, unless a patch replaces them',
+        ),
+      ];
+    }
+    if (hasOwnAuthentication && name.startsWith('oidc-')) {
+      return [
+        problem(CLUSTER.ownedFlag, property, 'the API server does not start with this flag and authentication-config', {
+          fix: 'move it into that file',
+        }),
+      ];
+    }
+    return version === undefined
+      ? []
+      : validateUnknownFlag({ [component]: { [name]: value } }, version).map((found) => at(property, found));
+  });
+  return component === 'apiServer' ? [...ofEach, ...missingFlags(flags)] : ofEach;
+}
+
+function missingFlags(flags: readonly WrittenFlag[]): readonly Diagnostic[] {
+  // The items of a repeated flag add up.
+  const values = new Map<string, string>();
+  for (const { name, value } of flags) values.set(name, [values.get(name), value].filter(Boolean).join());
+  return validateMissingFlag(
+    Object.fromEntries(values),
+    (flag) => flags.findLast(({ name }) => name === flag)!.property,
+    (needed) => `add --${needed} to the flags of the API server`,
+  );
+}
+
+function validateMount(flags: readonly WrittenFlag[], mounts: readonly unknown[]): readonly Diagnostic[] {
+  const folders = mounts.flatMap((mount) => stringAt(mount, 'mountPath')?.replace(/\/?$/, '/') ?? []);
+  return flags
+    .filter(
+      ({ name, value }) =>
+        /(?:^|-)(?:file|config)$/.test(name) &&
+        value.startsWith('/') &&
+        !folders.some((folder) => `${value}/`.startsWith(folder)),
+    )
+    .map(({ name, value, property }) =>
+      problem(KUBEADM_FILE.notMounted, property, `no volume holds the file of --${name}`, { given: value }),
+    );
+}
+
+function validateNetwork(document: Fields): readonly Diagnostic[] {
+  const pods = Cidr.lenient(stringAt(document, 'networking', 'podSubnet'));
+  const services = Cidr.lenient(stringAt(document, 'networking', 'serviceSubnet') ?? SERVICE_SUBNET);
+  if (services === undefined || pods?.overlaps(services) !== true) return [];
+  return [
+    problem(CLUSTER.subnets, 'networking.podSubnet', 'Pods and Services share addresses', {
+      allowed: `a network outside ${services.toString()}`,
+    }),
+  ];
+}
+
+function validateSize(document: Fields): readonly Diagnostic[] {
+  return validateSubnetSize({
+    serviceSubnet: stringAt(document, 'networking', 'serviceSubnet'),
+    network: { podSubnet: stringAt(document, 'networking', 'podSubnet') },
+    extraArgs: { controllerManager: lastValues(flagsAt(document, 'controllerManager.extraArgs')) },
+  }).map((found) => at(`networking.${found.details.property!.split('.').at(-1)}`, found));
+}
+
+/** @param tag The tag of the image; empty for the one that comes with Kubernetes. */
+function validateEtcd(
+  flags: readonly WrittenFlag[],
+  tag: string,
+  version: KubernetesVersion | undefined,
+): readonly Diagnostic[] {
+  const values = lastValues(flags);
+  const own = /^v?(3\.\d+\.\d+)/.exec(tag)?.[1];
+  // The kubelet replaces $(NAME) by the value of a variable.
+  const literal = lastValues(flags.filter(({ value }) => !value.includes('$(')));
+  return [
+    ...(own === undefined ? [] : flagsUnknownTo(own, values, '', `the image has etcd ${own}`)),
+    ...(tag === '' && version !== undefined ? unknownEtcdFlags(values, '', version) : []),
+    ...validateEtcdFlag(literal, ''),
+  ].map((found) =>
+    // A default may be at fault: the election timeout, beside a long heartbeat.
+    at(
+      (flags.findLast(({ name }) => `.${name}` === found.details.property) ??
+        flags.findLast(({ name }) => name === 'heartbeat-interval'))!.property,
+      found,
+    ),
+  );
+}

@@ -1,0 +1,144 @@
+import { generateKeyPairSync } from 'node:crypto';
+import { readFileSync, writeFileSync } from 'node:fs';
+import { dirname, join } from 'node:path';
+
+import { ApiServer, apiServerJudges } from '../../judges/apiserver';
+import { kubectl } from '../../judges/kubectl';
+import { describeConformance, judge } from '../../judges/shared';
+import type { Outcome } from '../../package/built';
+import { checkout, run } from '../../package/built';
+import { crdsOf, schemaNeeds } from '../deckhouse/settings';
+
+const from = (path: string): string => `require(${JSON.stringify(join(checkout, path))})`;
+const PROGRAM = `const { ApiObject } = ${from('node_modules/cdk8s')};
+const { ClusterApp, Drift, ExistingHosts, MultiMasterCluster, SecretValue } = ${from('build')};
+const { Cni, Deckhouse, DeckhouseRelease } = ${from('build/deckhouse')};
+const { group = { kubelet: { maxPods: 100 }, labels: { disk: 'ssd' } }, env = [{ name: 'A', value: 'hunter' }], word = 'hunter', drift, more } = JSON.parse(process.env.WISH);
+const app = new ClusterApp();
+const cluster = new MultiMasterCluster(app, 'prod', {
+  replicas: 3,
+  distribution: new Deckhouse({ release: DeckhouseRelease.V1_76, cni: Cni.cilium({ tunnelMode: 'VXLAN' }) }),
+  infrastructure: new ExistingHosts({
+    masters: [0, 1, 2].map((i) => ({ name: 'master-' + i, address: '10.0.0.1' + i })),
+    ssh: { user: 'ubuntu', privateKey: SecretValue.fromEnv('KEY') },
+  }),
+});
+cluster.deckhouse.addNodeGroup('worker', group);
+const metadata = { name: 'web', namespace: 'default' };
+const container = { name: 'web', image: 'web:1', env, args: [], ports: [{ containerPort: 80 }], resources: { requests: { cpu: 0.5 } } };
+const template = { metadata: { labels: { app: 'web' } }, spec: { hostNetwork: false, containers: [container] } };
+new ApiObject(cluster, 'web', { apiVersion: 'apps/v1', kind: 'Deployment', metadata, spec: { selector: { matchLabels: { app: 'web' } }, template } });
+new ApiObject(cluster, 'word', { apiVersion: 'v1', kind: 'Secret', metadata, stringData: { word } });
+if (more) new ApiObject(cluster, 'more', { metadata, ...more });
+if (drift) Drift.of(cluster).acknowledge(drift);
+app.synth();
+`;
+
+describeConformance('kvorum diff', { shared: schemaNeeds, judges: apiServerJudges }, () => {
+  let server: ApiServer;
+  const at = (name: string): string => join(server.folder, name);
+  const admin = async (line: string, ...more: readonly string[]): Promise<void> => {
+    expect(await kubectl(server.kubeconfig, [...line.split(' '), ...more])).toMatchObject({ accepted: true });
+  };
+  const diff = (wish: object, ...args: readonly string[]): Outcome =>
+    run(process.execPath, [join(checkout, 'build/cli/main.js'), 'diff', ...args], server.folder, {
+      PATH: `${dirname(judge('kubectl'))}:${process.env.PATH}`,
+      KUBECONFIG: at('contexts'),
+      KUBECACHEDIR: at('kubectl'),
+      WISH: JSON.stringify(wish),
+    });
+  const rowsOf = ({ stdout }: Outcome): readonly string[] =>
+    (stdout.match(/^ {2}[~+!] .*/gm) ?? []).map((row) => row.trim().replace(/ +/g, ' '));
+
+  beforeAll(async () => {
+    server = await ApiServer.start({ crds: crdsOf('v1.76') });
+    writeFileSync(at('cdk8s.yaml'), 'app: node main.js\n');
+    writeFileSync(at('main.js'), PROGRAM);
+    const KEY = generateKeyPairSync('ed25519').privateKey.export({ type: 'pkcs8', format: 'pem' }).toString();
+    expect(run(process.execPath, ['main.js'], server.folder, { KEY, WISH: '{}' })).toMatchObject({ status: 0 });
+    const config = JSON.parse(readFileSync(server.kubeconfig, 'utf8')) as {
+      users: { name: string; user: object }[];
+      contexts: object[];
+    };
+    config.users.push({ name: 'reader', user: { ...config.users[0]!.user, as: 'reader' } });
+    config.contexts.push({ name: 'reader', context: { cluster: 'judge', user: 'reader' } });
+    writeFileSync(at('contexts'), JSON.stringify(config));
+    await admin('create clusterrole reader --verb=get --resource=nodegroups,moduleconfigs,staticinstances,deployments');
+    await admin('create clusterrolebinding reader --clusterrole=reader --user=reader');
+  });
+  afterAll(() => server.stop());
+
+  const CHANGED = { group: { kubelet: { maxPods: 120 } }, env: [{ name: 'B', value: 'hunter' }], word: 'hunter2' };
+
+  describe.each(['apply', 'apply --server-side --field-manager=kustomize-controller'])('after kubectl %s', (apply) => {
+    beforeAll(async () => {
+      await admin('delete --ignore-not-found -f', at('dist'));
+      await admin(`${apply} -f`, at('dist'));
+      await admin('label nodegroup worker added=by-a-controller');
+      await admin('set env deployment/web INJECTED=1');
+    });
+
+    it('finds nothing in what servers and controllers have filled in', () => {
+      const outcome = diff({});
+      expect([outcome.status, rowsOf(outcome), outcome.stderr]).toEqual([0, [], '']);
+      expect(outcome.stdout).toContain('without the values of their secrets:\n  SSHCredentials static-nodes\n');
+    });
+
+    it('names changed and dropped fields with their effects, and no secret', () => {
+      const outcome = diff(CHANGED);
+      expect([outcome.status, ...rowsOf(outcome)]).toEqual([
+        2,
+        '~ NodeGroup worker kubelet.maxPods 100 -> 120 restarts kubelet, on one node after the other',
+        '~ NodeGroup worker nodeTemplate.labels.disk ssd -> none',
+        ...['A.name', 'A.value', 'B.name', 'B.value'].map(
+          (place) => `~ Deployment default/web template.spec.containers.web.env.${place}`,
+        ),
+        '~ Secret default/web data.word',
+      ]);
+      expect(outcome.stdout).not.toMatch(/hunter|aHVudGVy/);
+    });
+
+    if (apply === 'apply') {
+      it('agrees with the dry run of the server, which changes nothing', () => {
+        expect(rowsOf(diff(CHANGED, '--server'))).toEqual(rowsOf(diff(CHANGED)));
+      });
+    }
+  });
+
+  it('needs read access only, and says what it may not see', () => {
+    const { status, stdout } = diff(CHANGED, '--context', 'reader');
+    expect([status, stdout]).toEqual([5, expect.stringContaining('100 -> 120')]);
+    expect(stdout).toContain('  Secret default/web: User "reader" cannot get resource "secrets"');
+  });
+
+  it('shows new objects, kinds that the cluster lacks, and what the server would refuse', () => {
+    const more = { apiVersion: 'v1', kind: 'ConfigMap', data: { 'no key': '' } };
+    expect(rowsOf(diff({ more }))).toEqual(['+ ConfigMap default/web']);
+    expect(diff({ more }, '--server')).toMatchObject({
+      status: 1,
+      stdout: expect.stringMatching(/! ConfigMap .*no key/),
+    });
+    expect(rowsOf(diff({ more: { apiVersion: 'example.org/v1', kind: 'Thing' } }))).toEqual([
+      expect.stringContaining('does not serve this kind'),
+    ]);
+  });
+
+  it('takes no answer for no difference', () => {
+    expect(diff({}, '--context', 'other')).toMatchObject({
+      status: 1,
+      stdout: '',
+      stderr: expect.stringContaining('kubectl cannot read'),
+    });
+  });
+
+  it('finds an edit by hand, unless that field is acknowledged', async () => {
+    await admin('patch nodegroup worker --type=merge -p', '{"spec":{"kubelet":{"maxPods":90}}}');
+    const drift = { object: 'NodeGroup/worker', field: 'spec.kubelet', reason: 'an experiment' };
+    expect(diff({ drift })).toMatchObject({ status: 0, stdout: expect.stringContaining('90 -> 100: an experiment') });
+    const { status, stdout } = diff({ drift: { ...drift, field: 'spec.kube' } }, 'prod', '--json');
+    expect([status, JSON.parse(stdout)]).toMatchObject([
+      2,
+      { changes: [{ before: 90, after: 100 }], unused: [{ field: 'spec.kube' }] },
+    ]);
+  });
+});

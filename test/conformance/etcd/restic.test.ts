@@ -1,0 +1,108 @@
+/** Runs that meet in a repository of restic, and one that was killed there. */
+import { spawn } from 'node:child_process';
+import type { ChildProcess } from 'node:child_process';
+import { once } from 'node:events';
+import { mkdirSync, readdirSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { ResticRepository } from 'kvorum/etcd';
+
+import { must, run, until } from '../../judges/run';
+import { describeConformance, judge } from '../../judges/shared';
+import { newFolder, removeFolder } from '../../support/folders';
+
+describeConformance('a repository of restic', { judges: ['restic', 'shellcheck'] }, () => {
+  const repository = new ResticRepository({ image: 'restic/restic:0.14.0', secretName: 'r', retention: { keep: 1 } });
+  let folder: string;
+  let env: Readonly<Record<string, string>>;
+  let others: ChildProcess[] = [];
+
+  beforeEach(() => {
+    folder = newFolder();
+    for (const name of ['bin', 'tmp', 'backups', 'restored']) mkdirSync(join(folder, name));
+    symlinkSync(judge('restic'), join(folder, 'bin/restic'));
+    writeFileSync(join(folder, 'backups/snapshot.db'), 'data');
+    env = {
+      ...{ RESTIC_REPOSITORY: join(folder, 'repository'), RESTIC_PASSWORD: 'secret', HOME: join(folder, 'tmp') },
+      PATH: `${join(folder, 'bin')}:${process.env.PATH}`,
+    };
+  });
+  afterEach(async () => {
+    for (const other of others) {
+      if (other.exitCode === null && other.signalCode === null && other.kill('SIGKILL')) await once(other, 'exit');
+    }
+    others = [];
+    removeFolder(folder);
+  });
+
+  /** The container that copies a folder there, or fetches one. */
+  function containerOf(way: 'copyTo' | 'fetchNewest') {
+    const transport = { container: 'copy', volumeMounts: [], temporary: join(folder, 'tmp'), label: 'lab' };
+    const [container] = repository[way]({
+      ...transport,
+      folder: join(folder, way === 'copyTo' ? 'backups' : 'restored'),
+    });
+    const variables = (container!.more as { readonly env: readonly { name: string; value?: string }[] }).env;
+    const own = Object.fromEntries(
+      variables.flatMap(({ name, value }) => (value === undefined ? [] : [[name, value]])),
+    );
+    return { command: container!.command, env: { ...own, ...env } };
+  }
+
+  async function runs(way: 'copyTo' | 'fetchNewest' = 'copyTo') {
+    const { command, env: own } = containerOf(way);
+    const { code, stderr } = await run(command[0]!, command.slice(1), { env: own });
+    return { code, stderr };
+  }
+
+  /** A backup of another cluster, which goes on until its input ends. */
+  async function otherBackup(): Promise<ChildProcess> {
+    const other = spawn(judge('restic'), ['--no-cache', 'backup', '--stdin', '--host=other'], {
+      ...{ env, stdio: ['pipe', 'ignore', 'ignore'] },
+    });
+    others.push(other);
+    await until('it has its lock', () => readdirSync(join(folder, 'repository/locks')).length > 0);
+    return other;
+  }
+
+  it('takes the next run after one that was killed', async () => {
+    expect(await runs()).toEqual({ code: 0, stderr: '' });
+    const other = await otherBackup();
+    const exit = once(other, 'exit');
+    other.kill('SIGKILL');
+    await exit;
+    expect(readdirSync(join(folder, 'repository/locks'))).toHaveLength(1);
+    expect(await runs()).toEqual({ code: 0, stderr: '' });
+    expect(readdirSync(join(folder, 'repository/locks'))).toEqual([]);
+    expect(await runs('fetchNewest')).toEqual({ code: 0, stderr: '' });
+  });
+
+  it('lets a run wait for that of another cluster, and does not take its lock away', async () => {
+    expect(await runs()).toEqual({ code: 0, stderr: '' });
+    const other = await otherBackup();
+    const exit = once(other, 'exit');
+    const waiting = runs();
+    setTimeout(() => other.stdin!.end('the data of the other cluster'), 3000);
+    expect(await waiting).toEqual({ code: 0, stderr: '' });
+    expect((await exit)[0]).toBe(0);
+    const snapshots = JSON.parse(
+      await must(judge('restic'), ['--no-cache', 'snapshots', '--json'], { env }),
+    ) as object[];
+    expect(snapshots).toHaveLength(2);
+  });
+
+  it('says at once what else is wrong', async () => {
+    expect(await runs()).toEqual({ code: 0, stderr: '' });
+    env = { ...env, RESTIC_PASSWORD: 'other' };
+    expect(await runs()).toEqual({ code: 1, stderr: expect.stringContaining('wrong password') as string });
+    expect(await runs('fetchNewest')).toEqual({ code: 1, stderr: expect.stringContaining('wrong password') as string });
+  });
+
+  it('is asked by scripts that shellcheck has nothing against', async () => {
+    for (const way of ['copyTo', 'fetchNewest'] as const) {
+      const file = join(folder, 'script.sh');
+      writeFileSync(file, `#!/bin/sh\n${containerOf(way).command[2]}`);
+      await must(judge('shellcheck'), [file]);
+    }
+  });
+});

@@ -1,0 +1,191 @@
+/** The installer's disks and users, with the real programs: on loop devices and a copy of /etc, in a mount namespace. It needs root. */
+import { execFileSync, spawnSync } from 'node:child_process';
+import { mkdirSync, readFileSync, symlinkSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { ClusterApp, SecretValue } from 'kvorum';
+import { BlockDevice, DataDisk, LoginUser, MachineConfig } from 'kvorum/machine';
+import type { DataDiskProps, IMachinePart, LoginUserProps } from 'kvorum/machine';
+
+import { describeConformance, judge } from '../../judges/shared';
+import { DEBIAN, SSH_KEY } from '../../machine/cloud-clusters';
+import { freshFolder, textsBelow } from '../../support/folders';
+import { silentStderr } from '../../support/stderr';
+
+const folder = freshFolder();
+const at = (path: string): string => join(folder(), path);
+const shell = (line: string): string => execFileSync('bash', ['-euc', line], { cwd: folder(), encoding: 'utf8' });
+silentStderr();
+
+let synths = 0;
+function installerOf(parts: readonly IMachinePart[]): string {
+  const out = at(`synth-${++synths}`);
+  const app = new ClusterApp({ outdir: join(out, 'dist') });
+  new MachineConfig(app, 'host', { os: DEBIAN, parts });
+  app.synth();
+  return Object.entries(textsBelow(out)).find(([path]) => path.endsWith('install.sh'))![1];
+}
+
+/** Runs bash on the host. `install` and `compare` run the installer's `set_up_host`. Mounts end with the run, as at a reboot. */
+function onHost(parts: readonly IMachinePart[], lines: string) {
+  writeFileSync(
+    at('host.sh'),
+    `for path in etc home var/lib var/log; do mount --bind ${folder()}/$path /$path; done
+    ${installerOf(parts).replace(/\nmain .*\n$/, '\n')}
+    install_packages() { echo "\${packages[*]}" >> ${at('packages')}; }
+    udevadm() { [ "$*" = settle ]; }
+    install() { mode=install; set_up_host; }
+    compare() { mode=diff; set_up_host; }
+    ${lines}`,
+  );
+  const { status, stdout, stderr } = spawnSync('unshare', ['--mount', '--net', 'bash', at('host.sh')], {
+    encoding: 'utf8',
+  });
+  return { status, stdout: stdout.trim(), stderr };
+}
+
+const failure = (reason: string) => ({ status: 1, stderr: expect.stringContaining(reason) as string });
+
+beforeEach(() => {
+  for (const path of ['home', 'var/lib', 'var/log']) mkdirSync(at(path), { recursive: true });
+  shell('cp -a /etc etc');
+});
+
+describeConformance('the disks of an installer', { judges: ['sfdisk', 'mkfs.xfs', 'shellcheck'] }, () => {
+  let loop: string;
+  const disk = (props: Partial<DataDiskProps> = {}) => [
+    new DataDisk({ name: 'kvorum-test', device: BlockDevice.of(loop), mountPoint: '/var/lib/data', ...props }),
+  ];
+  const partition = (label: string) => `echo 'name=${label}' | sfdisk -q --label gpt ${loop}; partx --update ${loop}`;
+  /** The start and the end of the disk. */
+  const digest = () => shell(`{ head -c 32M ${loop}; tail -c 1M ${loop}; } | cksum`);
+
+  beforeEach(() => {
+    loop = shell('truncate --size 400M disk; losetup --find --show --partscan disk').trim();
+  });
+  afterEach(() => shell(`losetup --detach ${loop}`));
+
+  it.each(['xfs', 'ext4'] as const)('formats an empty disk as %s once, and keeps its data afterwards', (format) => {
+    const parts = disk({ format, options: ['noatime'], bindings: [{ from: 'a', to: '/var/lib/bound' }] });
+    const empty = digest();
+    expect(onHost(parts, 'compare')).toMatchObject({ status: 0, stdout: '/var/lib/data\n/var/lib/bound' });
+    expect(digest()).toBe(empty);
+    const first = onHost(
+      parts,
+      'install; echo kept > /var/lib/bound/file; compare; install; findmnt -no FSTYPE,OPTIONS /var/lib/data',
+    );
+    expect(first).toMatchObject({ status: 0, stderr: '' });
+    expect(first.stdout).toMatch(new RegExp(`^formatting ${loop}p1 for /var/lib/data\n${format} +rw,noatime`));
+    expect(readFileSync(at('packages'), 'utf8')).toBe(`fdisk ${format === 'xfs' ? 'xfsprogs' : 'e2fsprogs'}\n`);
+    expect(shell(`blkid -p -o export ${loop}p1`)).toMatch(/^LABEL=kvorum-test$[^]*^PART_ENTRY_NAME=kvorum-test$/m);
+    // `wipe` is true by default, and a new machine has no record of the disk.
+    shell('rm -r var/lib/*');
+    expect(onHost(parts, 'install; cat /var/lib/data/a/file')).toMatchObject({ status: 0, stdout: 'kept' });
+  });
+
+  it('leaves a disk alone if its mount unit is skipped', () => {
+    const empty = digest();
+    expect(onHost(disk(), "skip=('/etc/systemd/system/*.mount'); compare; install")).toMatchObject({
+      status: 0,
+      stdout: '',
+    });
+    expect(digest()).toBe(empty);
+  });
+
+  it('continues after it was interrupted between partitioning and formatting', () => {
+    shell(partition('kvorum-test'));
+    expect(onHost(disk(), 'install; findmnt -no FSTYPE /var/lib/data').stdout).toMatch(/^formatting .*\nxfs$/);
+  });
+
+  it.each<readonly [string, () => string, string]>([
+    ['a filesystem', () => `mkfs.ext4 -q ${loop}`, 'ext4'],
+    ['a filesystem of the same format, without the partition', () => `mkfs.xfs -q ${loop}`, 'xfs'],
+    ['another partition', () => partition('other'), 'PMBR gpt'],
+    [
+      'only the backup of a partition table',
+      () => `${partition('other')}; dd if=/dev/zero of=${loop} bs=512 count=1 seek=1 status=none`,
+      'PMBR gpt',
+    ],
+    ['data without a signature', () => `echo data | dd of=${loop} bs=1M seek=15 status=none`, 'of an unknown type'],
+    ['another filesystem in its partition', () => `${partition('kvorum-test')}; mkfs.ext4 -q ${loop}p1`, 'ext4'],
+    [
+      'raw data in its partition',
+      () => `${partition('kvorum-test')}; echo data | dd of=${loop}p1 conv=nocreat status=none`,
+      'of an unknown type',
+    ],
+  ])('does not touch a disk that has %s', (_, prepare, found) => {
+    shell(prepare());
+    const before = digest();
+    expect(onHost(disk({ wipe: true }), 'install')).toMatchObject(failure(`holds data (${found})`));
+    expect(digest()).toBe(before);
+  });
+
+  it.each([
+    ['files at the mount point', 'mkdir -p /var/lib/data/member', 'a mount would hide its files'],
+    ['another mount there', 'mkdir /var/lib/data; mount -t tmpfs other /var/lib/data', 'is mounted from other'],
+  ])('stops at %s', (_, prepare, reason) => {
+    const empty = digest();
+    expect(onHost(disk(), `${prepare}; install`)).toMatchObject(failure(reason));
+    expect(digest()).toBe(empty);
+  });
+
+  it('stops if the disk is missing, or another disk has its label', () => {
+    const missing = disk({ device: BlockDevice.byId('kvorum-missing') });
+    expect(onHost(missing, 'install')).toMatchObject(failure('kvorum-missing for /var/lib/data does not exist'));
+    const ownDev = `cp -a ${loop} /dev/null /dev/zero /var/log; mount -t tmpfs dev /dev; cp -a /var/log/* /dev`;
+    const taken = `${ownDev}; mkdir -p /dev/disk/by-partlabel; ln -s /dev/null /dev/disk/by-partlabel/kvorum-test`;
+    expect(onHost(disk(), `${taken}; install`)).toMatchObject(failure('another disk has a partition labeled'));
+  });
+
+  it('shellcheck accepts an installer with disks and users', () => {
+    const passwordHash = SecretValue.unsafePlainText('$6$salt$hash');
+    writeFileSync(at('install.sh'), installerOf([...disk(), new LoginUser({ name: 'ops', passwordHash })]));
+    expect(spawnSync(judge('shellcheck'), [at('install.sh')], { encoding: 'utf8' }).stdout).toBe('');
+  });
+});
+
+describeConformance('the users of an installer', {}, () => {
+  const NEW_KEY = SSH_KEY.replace('HR4f ops', 'HR4g new');
+  const KEYS = '/home/kvorum-ops/.ssh/authorized_keys';
+  const user = (props: Partial<LoginUserProps> = {}) => [
+    { name: 'team', bind: (machine) => machine.addGroup({ name: 'kvorum-team', gid: 4321 }) } satisfies IMachinePart,
+    new LoginUser({ name: 'kvorum-ops', uid: 4320, sshAuthorizedKeys: [SSH_KEY], ...props }),
+  ];
+
+  it('creates a user once, and then changes what differs', () => {
+    expect(onHost(user(), "only=('/usr/*'); compare; install")).toMatchObject({ status: 0, stdout: '' });
+    expect(onHost(user(), 'compare').stdout).toBe('/etc/group\n/etc/passwd\n/var/lib/kvorum/ssh-keys/kvorum-ops');
+    expect(onHost(user(), `install; compare; getent passwd kvorum-ops; stat -c '%a %U' ${KEYS}`)).toEqual({
+      ...{ status: 0, stderr: '' },
+      stdout: 'kvorum-ops:x:4320:4320::/home/kvorum-ops:/bin/bash\n600 kvorum-ops',
+    });
+    const passwordHash = SecretValue.unsafePlainText('$6$salt$hash');
+    const changed = user({ gecos: "it's $(false)", groups: ['kvorum-team'], shell: '/bin/sh', passwordHash });
+    const shown = 'getent passwd kvorum-ops | cut -d: -f5,7; id -G kvorum-ops; getent shadow kvorum-ops | cut -d: -f2';
+    expect(onHost(changed, `install; compare; ${shown}`).stdout).toBe("it's $(false):/bin/sh\n4320 4321\n$6$salt$hash");
+    expect(onHost(user({ uid: 4399 }), 'install')).toMatchObject(failure('already has the ID 4320'));
+    const removed = [new LoginUser({ name: 'kvorum-ops', shouldExist: false })];
+    expect(onHost(removed, 'install; compare; grep -c ^kvorum-ops /etc/passwd').stdout).toBe('0');
+  });
+
+  it("removes a key that has left the program, and keeps other people's keys", () => {
+    onHost(user(), `install; echo 'ssh-ed25519 theirs' >> ${KEYS}`);
+    expect(onHost(user(), 'compare').stdout).toBe('');
+    expect(onHost(user({ sshAuthorizedKeys: [NEW_KEY] }), `install; compare; cat ${KEYS}`).stdout).toBe(
+      `ssh-ed25519 theirs\n${NEW_KEY}`,
+    );
+    expect(onHost(user({ sshAuthorizedKeys: undefined, system: true }), `install; compare; cat ${KEYS}`).stdout).toBe(
+      'ssh-ed25519 theirs',
+    );
+  });
+
+  it("does not follow a user's link to a file of root", () => {
+    onHost(user(), 'install');
+    symlinkSync('/etc/shadow', at(`${KEYS}.new`));
+    const before = readFileSync(at('etc/shadow'), 'utf8');
+    expect(onHost(user({ sshAuthorizedKeys: [NEW_KEY] }), 'install')).toMatchObject(
+      failure('cannot write the SSH keys'),
+    );
+    expect(readFileSync(at('etc/shadow'), 'utf8')).toBe(before);
+  });
+});

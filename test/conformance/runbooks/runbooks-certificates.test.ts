@@ -1,0 +1,31 @@
+import { Operation } from 'kvorum/operations';
+
+import { etcdJudges } from '../../judges/etcd';
+import { EtcdHosts, HOSTS } from '../../judges/etcd-hosts';
+import { describeConformance } from '../../judges/shared';
+import { scriptOf } from './runbooks-on-etcd';
+
+const NAMES = HOSTS.slice(0, 3).map(({ name }) => name);
+
+describeConformance('members of etcd whose certificates have ended', { judges: etcdJudges }, () => {
+  let hosts: EtcdHosts;
+  beforeAll(async () => (hosts = await EtcdHosts.start('3.6', 3)));
+  afterAll(() => hosts.stop());
+
+  test('are no lost majority, and answer again with new ones, without a restart', async () => {
+    await hosts.etcdctl('etcd-1', 'put', 'kept', 'there');
+    for (const name of NAMES) await hosts.certify(name, false);
+    await Promise.all(NAMES.map((name) => hosts.shell(name, 'systemctl restart etcd.service')));
+    await expect(hosts.etcdctl('etcd-1', 'get', 'kept')).rejects.toThrow();
+
+    const path = hosts.write('recover-quorum', scriptOf(Operation.recoverQuorum(), hosts.shape(3)));
+    for (const args of [[], ['--survivor', 'etcd-1']]) {
+      const { code, stderr } = await hosts.operate(path, args);
+      expect([code, stderr]).toEqual([10, expect.stringMatching(/a certificate of etcd-1 has ended.*\/server\.crt/)]);
+    }
+
+    for (const name of NAMES) await hosts.certify(name, true);
+    await hosts.healthy(NAMES);
+    expect(await hosts.etcdctl('etcd-1', 'get', 'kept', '--print-value-only')).toBe('there\n');
+  });
+});

@@ -1,0 +1,64 @@
+import { readFileSync, writeFileSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { Operation, runbooksOf } from 'kvorum/operations';
+
+import { etcdJudges } from '../../judges/etcd';
+import { EtcdHosts } from '../../judges/etcd-hosts';
+import type { Outcome } from '../../judges/run';
+import { describeConformance } from '../../judges/shared';
+import { AT_LENGTH } from '../../support/seed';
+import { scriptOf } from './runbooks-on-etcd';
+
+const QUOTA = 24 * 1024 * 1024;
+const VALUE = 'head -c 400000 /dev/zero | tr "\\0" x';
+
+describeConformance('an etcd that has reached its quota', { judges: etcdJudges }, () => {
+  describe.each(AT_LENGTH ? (['3.4', '3.5', '3.6'] as const) : (['3.6'] as const))('etcd %s', (version) => {
+    let hosts: EtcdHosts;
+    beforeAll(async () => {
+      hosts = await EtcdHosts.start(version, 1);
+      const unit = join(hosts.folder, 'etcd-1/etc/systemd/system/etcd.service');
+      writeFileSync(unit, readFileSync(unit, 'utf8').replace(/^ExecStart=\S+/m, `$& --quota-backend-bytes=${QUOTA}`));
+      await hosts.powerOff('etcd-1');
+      await hosts.boot('etcd-1');
+      await hosts.healthy(['etcd-1']);
+    });
+    afterAll(() => hosts.stop());
+
+    /** Writes until etcd refuses. With `keys` below the number of writes, old versions of them are left behind. */
+    const fill = async (prefix: string, keys: number): Promise<void> => {
+      const put = hosts.etcdctlLine('etcd-1', 'put');
+      const { stderr } = await hosts.shell(
+        'etcd-1',
+        `i=0; while ${VALUE} | ${put} ${prefix}$((i % ${keys})); do i=$((i + 1)); done`,
+      );
+      expect(stderr).toContain('database space exceeded');
+    };
+    const freeSpace = (): Promise<Outcome> => {
+      const script = scriptOf(Operation.freeSpace(), hosts.shape(1));
+      return hosts.operate(hosts.write('free-space', script));
+    };
+
+    test('status.sh names it first, and free-space.sh helps although most of it is in use', async () => {
+      await fill('report-', 42);
+      const { stdout } = await hosts.operate(hosts.write('status', runbooksOf(hosts.shape(1))[0]!.text()));
+      expect(/^! .*/m.exec(stdout)?.[0]).toMatch(/^! etcd has no space left, and refuses writes/);
+      expect(await freeSpace()).toMatchObject({ code: 0, stderr: '' });
+      await hosts.etcdctl('etcd-1', 'put', 'after', 'works');
+      expect(
+        (await hosts.etcdctl('etcd-1', 'get', '--prefix', '--keys-only', 'report-')).match(/report-/g),
+      ).toHaveLength(42);
+    });
+
+    test('what was deleted while it is full gives room, too', async () => {
+      await fill('log-', 1000);
+      await hosts.etcdctl('etcd-1', 'del', '--prefix', 'log-');
+      expect(await freeSpace()).toMatchObject({ code: 0, stderr: '' });
+      expect(await hosts.etcdctl('etcd-1', 'alarm', 'list')).toBe('');
+      // Defragmentation alone may get just below the quota. The deleted values are gone only after a compaction.
+      const status = await hosts.etcdctl('etcd-1', 'endpoint', 'status', '-w', 'json');
+      expect(Number(/"dbSize":(\d+)/.exec(status)![1])).toBeLessThan(QUOTA * 0.8);
+    });
+  });
+});

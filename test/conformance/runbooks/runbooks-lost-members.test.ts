@@ -1,0 +1,36 @@
+import { Operation } from 'kvorum/operations';
+
+import { etcdJudges } from '../../judges/etcd';
+import { EtcdHosts } from '../../judges/etcd-hosts';
+import { describeConformance } from '../../judges/shared';
+import { AT_LENGTH } from '../../support/seed';
+import { expectWhole, scriptOf } from './runbooks-on-etcd';
+
+describeConformance('of five members of etcd, two are lost', { judges: etcdJudges }, () => {
+  let hosts: EtcdHosts;
+  beforeAll(async () => {
+    hosts = await EtcdHosts.start('3.6', 5);
+  });
+  afterAll(() => hosts.stop());
+
+  test('both are replaced, one after the other', async () => {
+    await hosts.etcdctl('etcd-1', 'put', 'kept', 'there');
+    for (const name of ['etcd-4', 'etcd-5']) await hosts.powerOff(name, true);
+    const path = hosts.write('replace-master', scriptOf(Operation.replaceMaster(), hosts.shape(5)));
+    const alone = await hosts.operate(path, ['--dead', 'etcd-4']);
+    expect([alone.code, alone.stderr]).toEqual([10, expect.stringContaining('add --lost with its name')]);
+
+    await hosts.install('etcd-4');
+    await hosts.boot('etcd-4');
+    const both = await hosts.operate(path, ['--dead', 'etcd-4', '--lost', 'etcd-5'], 'etcd-5\netcd-4');
+    expect([both.code, both.stderr]).toEqual([0, '']);
+    await expectWhole(hosts, ['etcd-1', 'etcd-2', 'etcd-3', 'etcd-4']);
+    // From here on it is like any other replacement.
+    if (!AT_LENGTH) return;
+
+    await hosts.install('etcd-5');
+    await hosts.boot('etcd-5');
+    expect(await hosts.operate(path, ['--dead', 'etcd-5'])).toMatchObject({ code: 0, stderr: '' });
+    await expectWhole(hosts, ['etcd-1', 'etcd-2', 'etcd-3', 'etcd-4', 'etcd-5']);
+  });
+});

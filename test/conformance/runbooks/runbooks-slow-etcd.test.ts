@@ -1,0 +1,29 @@
+import { runbooksOf } from 'kvorum/operations';
+
+import { etcdJudges } from '../../judges/etcd';
+import { EtcdHosts } from '../../judges/etcd-hosts';
+import { describeConformance } from '../../judges/shared';
+
+describeConformance('status.sh of an etcd that answers late', { judges: etcdJudges }, () => {
+  let hosts: EtcdHosts;
+  beforeAll(async () => {
+    hosts = await EtcdHosts.start('3.6', 3);
+  });
+  afterAll(() => hosts.stop());
+
+  test('it names the slow members, and no others', async () => {
+    const path = hosts.write('status', runbooksOf(hosts.shape(3))[0]!.text());
+    const look = async (): Promise<string> => {
+      const { stdout } = await hosts.operate(path);
+      return /^! (etcd is slow on|\S+ etcd needs) .*/m.exec(stdout)?.[0] ?? 'well';
+    };
+    expect(await look()).toBe('well');
+
+    await hosts.delayAnswers('etcd-2', 400);
+    expect(await look()).toMatch(/^! etcd-2\S* etcd needs /);
+
+    await hosts.delayAnswers('etcd-1', 400);
+    await hosts.delayAnswers('etcd-3', 400);
+    expect(await look()).toMatch(/^! etcd is slow on etcd-1 etcd-2 etcd-3: /);
+  });
+});

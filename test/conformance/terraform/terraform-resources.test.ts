@@ -1,0 +1,43 @@
+/** The classes of layer 1, with everything that they let users set, judged by Terraform at two versions of the provider. */
+import { join } from 'node:path';
+
+import { TerraformStack } from 'cdktf';
+
+import { ClusterApp } from '../../../lib/app';
+import { Findings } from '../../../lib/core';
+import { describeConformance } from '../../judges/shared';
+import { providerVersions, Terraform, terraformNeeds } from '../../judges/terraform';
+import { freshFolder } from '../../support/folders';
+import { BINDINGS, samplesOf } from '../../yandex/bindings';
+
+describeConformance('every resource of Yandex Cloud, with all of its properties', terraformNeeds, () => {
+  const folder = freshFolder();
+
+  it.each(providerVersions)('is made by Terraform, which then has nothing left to do, at %s', async (version) => {
+    const app = new ClusterApp({ outdir: join(folder(), 'dist') });
+    const stack = new TerraformStack(app, 'all');
+    const addresses: string[] = [];
+    for (const { name, kind, table, type } of BINDINGS) {
+      for (const [i, sample] of samplesOf(table).entries()) {
+        // Each of several providers has another name, and one has none.
+        const config = kind === 'provider' ? { ...sample, alias: i === 0 ? undefined : `other${i}` } : sample;
+        const made = new type(stack, `${name}${i}`, config);
+        if (name === 'LbNetworkLoadBalancer' && i > 0)
+          Findings.of(made).acknowledge('KV7020', 'All samples have the same values.');
+        if (kind === 'resource') addresses.push(`${table.type}.${name}${i}`);
+      }
+    }
+    app.synth();
+    const terraform = new Terraform([version]);
+    try {
+      const written = join(folder(), 'cdktf.out/stacks/all');
+      expect(await terraform.init(written)).toBe(version);
+      const { actions, errors } = await terraform.apply(written);
+      expect(errors).toEqual([]);
+      expect(actions).toEqual(Object.fromEntries(addresses.map((address) => [address, 'create'])));
+      expect(await terraform.plan(written)).toEqual({ actions: {}, errors: [] });
+    } finally {
+      terraform.stop();
+    }
+  });
+});

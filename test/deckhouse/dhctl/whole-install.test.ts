@@ -1,0 +1,169 @@
+import { ApiObject, Chart } from 'cdk8s';
+import { ClusterApp, ExistingHosts, MultiMasterCluster, SecretValue } from 'kvorum';
+import type { DeckhouseProps } from 'kvorum/deckhouse';
+import { CertManager, Cni, CniModule, Deckhouse, DeckhouseRelease, ModuleConfig } from 'kvorum/deckhouse';
+import { loadAll } from 'js-yaml';
+
+import { refusals } from '../../support/errors';
+import { manifestsOf } from '../../support/manifests';
+import { chartFor } from '../objects';
+
+// What dhctl gets to read, so that the first master has all that it needs.
+
+interface Document {
+  readonly kind: string;
+  readonly metadata?: { readonly name: string };
+  readonly spec?: unknown;
+}
+
+const masters = [0, 1, 2].map((i) => ({ name: `master-${i}`, address: `10.0.0.1${i}` }));
+
+function cluster(props: DeckhouseProps = {}): MultiMasterCluster {
+  return new MultiMasterCluster(ClusterApp.forTesting(), 'prod', {
+    replicas: 3,
+    distribution: new Deckhouse({ release: DeckhouseRelease.V1_77, cni: Cni.cilium(), ...props }),
+    infrastructure: new ExistingHosts({ masters }),
+  });
+}
+
+function configOf({ node }: MultiMasterCluster): string {
+  return (node.root as ClusterApp).render().find(({ path }) => path.endsWith('config.yml'))?.text ?? '';
+}
+
+/** The ModuleConfigs of config.yml, by name. */
+function modulesOf(of: MultiMasterCluster): Readonly<Record<string, unknown>> {
+  const documents = loadAll(configOf(of)) as Document[];
+  const modules = documents.filter(({ kind }) => kind === 'ModuleConfig');
+  return Object.fromEntries(modules.map(({ metadata, spec }) => [metadata?.name, spec]));
+}
+
+describe('the configuration of dhctl', () => {
+  it('has the CNI and every ModuleConfig of the cluster, as they are in the manifests', () => {
+    const prod = cluster({
+      cni: Cni.cilium({ tunnelMode: 'VXLAN' }),
+      deckhouse: { releaseChannel: 'Stable', bundle: 'Default', logLevel: 'Info' },
+      userAuthn: { publishAPI: { enabled: true } },
+    });
+    new ModuleConfig(prod, 'prometheus', { metadata: { name: 'prometheus' }, spec: { enabled: false } });
+    const modules = modulesOf(prod);
+    expect(Object.keys(modules)).toEqual([
+      'cni-cilium',
+      'control-plane-manager',
+      'deckhouse',
+      'global',
+      'prometheus',
+      'user-authn',
+    ]);
+    expect(modules['cni-cilium']).toEqual({ enabled: true, version: 1, settings: { tunnelMode: 'VXLAN' } });
+    expect(modules.deckhouse).toEqual({
+      enabled: true,
+      version: 1,
+      settings: { releaseChannel: 'Stable', bundle: 'Default', logLevel: 'Info' },
+    });
+    const applied = manifestsOf(prod).filter(({ kind }) => kind === 'ModuleConfig');
+    expect(Object.fromEntries(applied.map(({ metadata, spec }) => [metadata.name, spec]))).toEqual(modules);
+  });
+
+  it('leaves out what dhctl refuses: a module that is neither on nor off', () => {
+    const prod = cluster();
+    new ModuleConfig(prod, 'loki', {
+      metadata: { name: 'loki' },
+      spec: { version: 1, settings: { storageClass: 'a' } },
+    });
+    expect(Object.keys(modulesOf(prod))).not.toContain('loki');
+  });
+
+  it('has hand-written ModuleConfigs, and none of another API group', () => {
+    const prod = cluster();
+    const write = (id: string, apiVersion: string) =>
+      new ApiObject(prod, id, { apiVersion, kind: 'ModuleConfig', metadata: { name: id }, spec: { enabled: true } });
+    write('console', 'deckhouse.io/v1alpha1');
+    write('other', 'example.com/v1');
+    expect(Object.keys(modulesOf(prod))).toContain('console');
+    expect(Object.keys(modulesOf(prod))).not.toContain('other');
+  });
+
+  it('has the ModuleConfigs of its own cluster only', () => {
+    const prod = cluster();
+    const test = new MultiMasterCluster(prod.node.root, 'test', {
+      replicas: 1,
+      distribution: new Deckhouse({ release: DeckhouseRelease.V1_77, cni: Cni.flannel() }),
+      infrastructure: new ExistingHosts({ masters: [{ name: 'test-0', address: '10.0.1.1' }] }),
+    });
+    expect(Object.keys(modulesOf(prod))).toContain('cni-cilium');
+    expect(Object.keys(modulesOf(prod))).not.toContain('cni-flannel');
+    expect(test.deckhouse.modules.map(({ resource }) => resource.name)).toEqual(['cni-flannel']);
+  });
+
+  it('holds the secrets of modules as secrets', () => {
+    const prod = cluster({
+      certManager: { email: 'ops@example.com', cloudflareAPIToken: SecretValue.fromEnv('CLOUDFLARE_TOKEN') },
+      deckhouse: { registry: { mode: 'Direct', direct: { license: SecretValue.unsafePlainText('the-license') } } },
+    });
+    const text = configOf(prod);
+    expect(text).toContain('cloudflareAPIToken: <secret:env:CLOUDFLARE_TOKEN>');
+    expect(text).toContain('license: <secret:plain-text>');
+    const file = prod.deckhouse.dhctl?.configFile._produce();
+    expect(SecretValue.isSecretValue(file)).toBe(true);
+    process.env.CLOUDFLARE_TOKEN = 'the-token';
+    try {
+      expect((file as SecretValue)._resolve()).toContain('cloudflareAPIToken: the-token');
+      expect((file as SecretValue)._resolve()).toContain('license: the-license');
+    } finally {
+      delete process.env.CLOUDFLARE_TOKEN;
+    }
+  });
+});
+
+describe('the modules of a cluster', () => {
+  it('are only those that the program names', () => {
+    expect(cluster().deckhouse.modules.map(({ resource }) => resource.name)).toEqual(['cni-cilium']);
+    const all = cluster({ deckhouse: {}, userAuthn: {}, certManager: {} });
+    expect(all.deckhouse.modules.map(({ resource }) => resource.name)).toEqual([
+      'cni-cilium',
+      'deckhouse',
+      'user-authn',
+      'cert-manager',
+    ]);
+  });
+
+  it('are refused with the property that was written', () => {
+    const props = {
+      cni: Cni.cilium({ tunelMode: 'VXLAN' } as never),
+      deckhouse: { releaseChannel: 'stable' as never },
+      userAuthn: { idTokenTTL: '10' },
+    };
+    expect(refusals(() => cluster(props))).toEqual([
+      'KV1201 settings.tunelMode',
+      'KV1204 settings.releaseChannel',
+      'KV1206 settings.idTokenTTL',
+    ]);
+  });
+
+  it.each(['cilium', {}, null, () => Cni.cilium()])('%p is no CNI', (cni) => {
+    expect(refusals(() => new CniModule(chartFor(), 'cni', { cni: cni as never }))).toEqual(['KV1203 cni']);
+  });
+
+  it('keep the secrets of a plain ModuleConfig, too', () => {
+    const app = ClusterApp.forTesting();
+    const chart = new Chart(app, 'modules');
+    new ModuleConfig(chart, 'certs', {
+      metadata: { name: 'cert-manager' },
+      release: DeckhouseRelease.V1_76,
+      spec: { enabled: true, version: 1, settings: { cloudflareAPIToken: 'the-token' } },
+    });
+    const [file] = app.render().filter(({ kind }) => kind === 'manifest');
+    expect([file?.path, file?.mode]).toEqual(['modules-secrets.k8s.yaml', 0o600]);
+    expect(file?.text).not.toContain('the-token');
+  });
+
+  it('can be made alone', () => {
+    const chart = chartFor('1.76');
+    new CniModule(chart, 'cni', { cni: Cni.simpleBridge() });
+    const { resource } = new CertManager(chart, 'certs', { settings: { email: 'ops@example.com' } });
+    expect(resource.toJson()).toMatchObject({
+      metadata: { name: 'cert-manager' },
+      spec: { enabled: true, version: 1, settings: { email: 'ops@example.com' } },
+    });
+  });
+});

@@ -1,0 +1,51 @@
+import { spawnSync } from 'node:child_process';
+
+import { Operation } from 'kvorum/operations';
+
+import { planOf } from '../../runbooks/plan-of';
+import { deckhouseShape } from '../../runbooks/shapes';
+
+const { steps } = planOf(Operation.replaceMaster(), deckhouseShape(3, { machines: 'cloud' }));
+
+/** Asks a step, or runs it, where kubectl answers with a value, and prints what changes something. */
+function run(id: string, part: 'question' | 'command', value: string): string {
+  const step = steps.find((one) => one.id === id)!;
+  const body =
+    part === 'question'
+      ? step.question
+      : step.commands.map((command) => ('run' in command ? command.run : '')).join('\n');
+  const kube = `kube() { case " $* " in *" get "*) printf '%s' '${value}' ;; " create "* | " patch "*) printf '%s ' "$1" "$3" "\${@: -1}" ;; *) echo "unknown: $*" >&2 ;; esac; }`;
+  const { stdout, stderr } = spawnSync('bash', ['-c', `${kube}\nstep() {\n${body}\n}\nstep`], { encoding: 'utf8' });
+  expect(stderr).toBe('');
+  return stdout.trim();
+}
+
+test('it is switched off while a runbook changes masters, unless it was off before', () => {
+  expect(run('converger-off', 'question', '')).toMatch(/^no: it converges each hour/);
+  expect(run('converger-off', 'question', 'false')).toBe('yes');
+  expect(run('converger-off', 'command', 'moduleconfig/terraform-manager')).toMatch(/"autoConvergerEnabled":false/);
+});
+
+test('it is switched on again by whoever has switched it off', () => {
+  expect(run('converger-on', 'question', '')).toBe('yes');
+  expect(run('converger-on', 'question', 'paused')).toMatch(/^no: this runbook has switched it off/);
+  expect(run('converger-on', 'command', '')).toMatch(/"kvorum.io\/converger":null[^]*"autoConvergerEnabled":null/);
+});
+
+test.each([
+  ['scale-masters', Operation.scaleMasters({ to: ['master-1'] }), 'leave_by_converge master-2'],
+  ['rebuild-masters', Operation.rebuildMasters({ image: 'new' }), 'come_back_by_converge master-1'],
+])('a finished %s leaves it alone, and one whose last task is open does not', (_, operation, last) => {
+  const plan = planOf(operation, deckhouseShape(3, { machines: 'cloud' }));
+  const { question } = plan.steps.find(({ id }) => id === 'converger-off')!;
+  const answer = (open: string): string => {
+    const ask = `ask() { if [ "$*" = '${open}' ]; then echo no; else echo yes; fi; }`;
+    return spawnSync(
+      'bash',
+      ['-c', `kube() { [ "$1" = get ] || echo "unknown: $*"; }\n${ask}\nstep() {\n${question}\n}\nstep`],
+      { encoding: 'utf8' },
+    ).stdout;
+  };
+  expect(answer('')).toBe('yes: dhctl has nothing left to do\n');
+  expect(answer(last)).toBe('no: it converges each hour\n');
+});

@@ -1,0 +1,63 @@
+import type { Plan } from 'kvorum/operations';
+import { Operation } from 'kvorum/operations';
+
+import { idsOf, planOf as planOfShape } from '../../runbooks/plan-of';
+import { deckhouseShape } from '../../runbooks/shapes';
+
+const planOf = (operation: Operation, masters: number): Plan => planOfShape(operation, deckhouseShape(masters));
+
+/** Deckhouse forgets the others once the data are safe on one master, and not before. */
+const LET_GO = ['kubectl', 'nodes', 'release', 'queue', 'works', 'fencing', 'end'];
+
+test.each([3, 5])('%i masters: after a lost majority Deckhouse lets go of all but one', (count) => {
+  expect(idsOf(planOf(Operation.recoverQuorum(), count))).toEqual([
+    ...[
+      'tools',
+      'lost',
+      'fence',
+      'stop-api',
+      'stop-etcd',
+      'salvage',
+      'prepare',
+      'swap',
+      'start-etcd',
+      'start-api',
+      'members',
+    ],
+    ...LET_GO,
+  ]);
+});
+
+test.each([3, 5])('%i masters go back to a snapshot on one, which is proven before anything stops', (count) => {
+  expect(idsOf(planOf(Operation.restoreCluster(), count))).toEqual([
+    ...['tools', 'prepare', 'keys', 'silent', 'stop-api', 'fence', 'stop-etcd', 'swap', 'keys-back'],
+    ...['start-etcd', 'start-api', 'members', 'kubeconfig'],
+    ...LET_GO,
+  ]);
+});
+
+test('a single master goes back to a snapshot, and nobody else is looked for', () => {
+  const plan = planOf(Operation.restoreCluster(), 1);
+  expect(idsOf(plan)).not.toContain('release');
+  expect(plan.script()).not.toMatch(/^step .*\$(others|gone)/m);
+});
+
+test('a lost master is out of etcd before Deckhouse lets go of it, and its machine empty before it is taken in', () => {
+  const plan = planOf(Operation.replaceMaster(), 3);
+  expect(idsOf(plan)).toEqual([
+    ...['others', 'tools', 'backup', 'kubectl', 'silence', 'remove', 'release', 'node', 'queue'],
+    ...['machine', 'instance', 'clear', 'others-wait', 'group', 'join', 'works', 'label', 'queue-after'],
+  ]);
+  for (const { id, quorum } of plan.steps) expect([id, quorum!.live >= quorum!.needed]).toEqual([id, true]);
+  // A StaticInstance keeps its address.
+  expect(plan.script()).not.toContain('--address');
+});
+
+test.each(['static', 'cloud'] as const)(
+  'on machines that are %s a single master is neither replaced nor recovered',
+  (machines) => {
+    const planOfSingle = (operation: Operation): unknown => operation.plan(deckhouseShape(1, { machines }));
+    expect(planOfSingle(Operation.replaceMaster())).toMatchObject({ code: 'KV8109' });
+    expect(planOfSingle(Operation.recoverQuorum())).toMatchObject({ code: 'KV8109' });
+  },
+);

@@ -1,0 +1,92 @@
+/** Other settings for a control plane that runs. */
+import { existsSync } from 'node:fs';
+import { join } from 'node:path';
+
+import { AuditPolicy, AuditRule } from 'kvorum/audit';
+import { KubernetesVersion } from 'kvorum/kubeadm';
+import type { KubeadmProps } from 'kvorum/kubeadm';
+import type { Plan } from 'kvorum/operations';
+import { Operation } from 'kvorum/operations';
+
+import type { ChangeResult, Program } from '../../cluster/changed-programs';
+import { adopted, changed, outputOf } from '../../cluster/changed-programs';
+import { deckhouseShape, kubeadmShape, mastersAlone } from '../../runbooks/shapes';
+import { refusals } from '../../support/errors';
+import { freshFolder } from '../../support/folders';
+import { silentStderr } from '../../support/stderr';
+import { kubeadm, lab } from '../clusters';
+
+const RUNBOOK = 'lab/runbooks/reconfigure-control-plane.sh';
+const CONFIGURATION = 'kubernetesVersion: v1.34.4\n';
+const folder = freshFolder();
+silentStderr();
+
+function program(props: Partial<KubeadmProps> = {}, audit = AuditPolicy.recommended()): Program {
+  return (app) => void lab(app, kubeadm(props), { audit });
+}
+
+const change = (to: Program, from = program()): ChangeResult => changed(to, adopted(from, folder()));
+
+test('masters get their settings one after the other, each when the one before works', () => {
+  const plan = Operation.reconfigureControlPlane({ configuration: CONFIGURATION }).plan(kubeadmShape(3)) as Plan;
+  const ids = plan.steps.map(({ id }) => id);
+  expect(ids.slice(ids.indexOf('configuration'))).toEqual([
+    'configuration',
+    ...['master-1', 'master-2', 'master-3'].flatMap((name) => [`members-${name}`, `settings-${name}`, `works-${name}`]),
+  ]);
+});
+
+test('masters whose etcd runs elsewhere get them, too, while another one answers', () => {
+  const plan = Operation.reconfigureControlPlane({ configuration: CONFIGURATION }).plan(mastersAlone(3)) as Plan;
+  const ids = plan.steps.map(({ id }) => id);
+  expect(ids.slice(ids.indexOf('settings-master-1') - 1)).toEqual(
+    ['master-1', 'master-2', 'master-3'].flatMap((name, i) => [
+      ...(i === 0 ? [] : [`members-${name}`]),
+      ...[`before-settings-${name}`, `settings-${name}`, `works-${name}`],
+    ]),
+  );
+});
+
+test.each([
+  ['a flag of the scheduler', { extraArgs: { scheduler: { v: '4' } } }, '- name: v\n'],
+  ['the time until Pods leave', { nodeFailure: { evictAfter: '30s' } }, 'default-unreachable-toleration-seconds'],
+])('%s: the runbook has the new settings', (_, props, expected) => {
+  const { code, app } = change(program(props));
+  expect(code).toBe(3);
+  expect(outputOf(app, RUNBOOK)).toContain(expected);
+});
+
+test('old manifests do not lie where a recovery looks for those that it has stopped', () => {
+  const plan = Operation.reconfigureControlPlane({ configuration: CONFIGURATION }).plan(kubeadmShape(3)) as Plan;
+  const { commands } = plan.steps.find(({ id }) => id === 'settings-master-1')!;
+  expect(JSON.stringify(commands)).toContain('kube-apiserver');
+  expect(JSON.stringify(commands)).not.toContain('/etc/kubernetes/stopped');
+});
+
+test('a changed audit policy comes with the runbook', () => {
+  const { app } = change(program({}, AuditPolicy.of([AuditRule.metadata({ namespaces: ['shop'] })])));
+  expect(outputOf(app, RUNBOOK)).toMatch(/^policy='[^']*- shop/m);
+});
+
+test.each<readonly [string, Partial<KubeadmProps>]>([
+  ['the encryption of Secrets', { encryption: 'none' }],
+  ['a flag of etcd', { extraArgs: { etcd: { 'quota-backend-bytes': '4294967296' } } }],
+])('%s is left to a person', (_, props) => {
+  const { code, app } = change(program(props));
+  expect([code, existsSync(join(app.kvorumOutdir, RUNBOOK))]).toEqual([3, false]);
+});
+
+test('a new version comes first, and keeps its place in the settings', () => {
+  const { app } = change(
+    program({ kubernetesVersion: KubernetesVersion.of('1.36.8'), extraArgs: { scheduler: { v: '4' } } }),
+  );
+  expect(outputOf(app, RUNBOOK)).toContain('/^kubernetesVersion: / { $2 = version }');
+});
+
+test('it is for clusters of kubeadm, and wants their configuration', () => {
+  const operation = Operation.reconfigureControlPlane({ configuration: CONFIGURATION });
+  expect(operation.plan(deckhouseShape(3))).toMatchObject({ code: 'KV8110' });
+  expect(refusals(() => Operation.reconfigureControlPlane({ configuration: 'kind: Pod' }))).toEqual([
+    expect.stringContaining('configuration'),
+  ]);
+});

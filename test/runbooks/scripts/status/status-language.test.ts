@@ -1,0 +1,22 @@
+/** status.sh speaks the language of its operator. */
+import { kubeadmShape } from '../../shapes';
+import { StatusHosts } from './status-hosts';
+
+let world: StatusHosts;
+beforeEach(() => {
+  world = new StatusHosts(kubeadmShape(3));
+  world.power('10.0.0.2', false);
+});
+afterEach(() => world.end());
+
+const RUSSIAN = '! master-2 не отвечает: No route to host. Он выключен? Включите, и он вернётся сам.';
+const ENGLISH = '! master-2 does not answer: No route to host. Is it off? Switch it on, and it comes back by itself.';
+
+test.each([
+  ['a Russian shell', [], { LANG: 'ru_RU.UTF-8' }, RUSSIAN],
+  ['--lang ru', ['--lang', 'ru'], {}, RUSSIAN],
+  ['any other shell', [], { LANG: 'de_DE.UTF-8' }, ENGLISH],
+] as const)('in %s', async (_, args, env, line) => {
+  const { stdout, stderr } = await world.look(args, env);
+  expect([stderr, stdout]).toEqual(['', expect.stringContaining(line)]);
+});

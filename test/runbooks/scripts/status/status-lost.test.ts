@@ -1,0 +1,447 @@
+/** What status.sh says when masters are lost: the next step depends on the majority, and on what comes back by itself. */
+import type { ClusterShape } from 'kvorum/operations';
+
+import { ARBITER, arbiterShape, deckhouseShape, etcdShape, kubeadmShape, mastersAlone } from '../../shapes';
+import type { Finding } from './status-hosts';
+import { CERTIFICATE, StatusHosts } from './status-hosts';
+
+let world: StatusHosts;
+afterEach(() => world.end());
+
+type Case = readonly [
+  name: string,
+  shape: ClusterShape,
+  change: () => void,
+  code: number,
+  findings: readonly Finding[],
+];
+
+async function says(...[, shape, change, code, findings]: Case): Promise<void> {
+  world = new StatusHosts(shape);
+  change();
+  await world.expectVerdict(code, findings);
+}
+
+const FROM_DATABASE =
+  "ssh 10.0.0.1 'cat /var/lib/etcd/member/snap/db' > etcd.db. Then ./restore-cluster.sh --snapshot etcd.db";
+const BACKUP = '~/.kvorum/backups/prod/20260301T100000Z/etcd.db';
+const DENIED = 'Authorized people only\nroot@10.0.0.2: Permission denied (publickey).\n';
+const CRASH = '{"level":"fatal","ts":"2026","caller":"a.go:1","msg":"discovery failed","error":"walpb: crc mismatch"}';
+const SLOW: Finding = ['master-1: etcd needs 1.73 s for an answer or a write', "ssh 10.0.0.1 'vmstat 1 5'"];
+const [one, three, five] = [1, 3, 5].map((masters) => kubeadmShape(masters)) as [
+  ClusterShape,
+  ClusterShape,
+  ClusterShape,
+];
+const off = (...addresses: readonly string[]): void => addresses.forEach((address) => world.power(address, false));
+const stopEtcd = (...addresses: readonly string[]): void =>
+  addresses.forEach((address) => world.stop(address, 'etcd', 'kube-apiserver'));
+
+describe('of a host that does not answer', () => {
+  test.each<Case>([
+    [
+      'it says what ssh has said: the machine may work',
+      three,
+      () => world.keep('ssh-10.0.0.2', DENIED),
+      5,
+      [['master-2 could not be asked: root@10.0.0.2: Permission denied (publickey). ', "ssh 10.0.0.2 'true'"]],
+    ],
+    [
+      'it asks whether it is off, and names the runbook for one that is lost',
+      three,
+      () => off('10.0.0.2'),
+      5,
+      [['master-2 does not answer: No route to host. Is it off?', './replace-master.sh --dead master-2']],
+    ],
+    [
+      'it says so of each, as long as there is a majority',
+      five,
+      () => off('10.0.0.2', '10.0.0.4'),
+      5,
+      [
+        ['master-2 does not answer', 'and master-4, too? ./replace-master.sh --dead master-2 --lost master-4'],
+        ['master-4 does not answer', 'and master-2, too? ./replace-master.sh --dead master-4 --lost master-2'],
+      ],
+    ],
+    [
+      'it says so, too, where etcd runs elsewhere',
+      mastersAlone(3),
+      () => off('10.0.0.2'),
+      5,
+      [['master-2 does not answer', './replace-master.sh --dead master-2']],
+    ],
+    [
+      'it says so, too, of an etcd on machines of its own',
+      etcdShape(3),
+      () => off('10.0.0.2'),
+      5,
+      [['master-2 does not answer', './replace-master.sh --dead master-2']],
+    ],
+    [
+      'it names the runbook of the arbiter',
+      arbiterShape(),
+      () => off(ARBITER.address),
+      5,
+      [['arbiter-1 does not answer', './replace-arbiter.sh']],
+    ],
+  ])('%s', says);
+});
+
+describe('without a majority', () => {
+  test.each<Case>([
+    [
+      'it names one runbook for all lost masters',
+      three,
+      () => off('10.0.0.2', '10.0.0.3'),
+      5,
+      [['etcd has no majority: master-2 does not answer (No route to host), master-3 does', './recover-quorum.sh']],
+    ],
+    [
+      'it keeps the data of the one that runs, where another one answers, too',
+      three,
+      () => {
+        off('10.0.0.1');
+        stopEtcd('10.0.0.2');
+      },
+      5,
+      [['etcd has no majority', 'may the last writes be missing? ./recover-quorum.sh --survivor master-3']],
+    ],
+    [
+      'it saves what can still be read from a failed disk, when there is nothing else',
+      three,
+      () => {
+        off('10.0.0.1', '10.0.0.2');
+        stopEtcd('10.0.0.3');
+        world.write('10.0.0.3', 'var/lib/etcd/.read-only');
+      },
+      5,
+      [['etcd has no majority', './restore-cluster.sh --snapshot etcd.db']],
+    ],
+    [
+      'it gives nobody up while a disk is full',
+      three,
+      () => {
+        off('10.0.0.3');
+        stopEtcd('10.0.0.2');
+        world.write('10.0.0.2', 'free', '12');
+      },
+      5,
+      [
+        ['master-2: the disk of /var/lib/etcd is full', 'sort -h | tail'],
+        ['master-3 does not answer', 'Look again when the others work: ./status.sh'],
+      ],
+    ],
+    [
+      'it gives nobody up whom it could not ask',
+      three,
+      () => {
+        off('10.0.0.3');
+        stopEtcd('10.0.0.2');
+        world.keep('ssh-10.0.0.2', DENIED);
+      },
+      5,
+      [
+        ['master-2 could not be asked', "ssh 10.0.0.2 'true'"],
+        ['master-3 does not answer', 'Look again when the others work: ./status.sh'],
+      ],
+    ],
+    [
+      'it asks for the network of the operator where nobody answers',
+      three,
+      () => off(...world.addresses),
+      5,
+      [['no master answers: No route to host. Is it your own network?', `./restore-cluster.sh --snapshot ${BACKUP}`]],
+    ],
+    [
+      'it saves the data of the arbiter where both masters are lost',
+      arbiterShape(),
+      () => off('10.0.0.1', '10.0.0.2'),
+      5,
+      [['etcd has no majority', './back-up-arbiter.sh']],
+    ],
+  ])('%s', says);
+});
+
+describe('of an etcd that does not run', () => {
+  test.each<Case>([
+    [
+      'it says its last words, and names the runbook',
+      three,
+      () => {
+        stopEtcd('10.0.0.2');
+        world.log('10.0.0.2', 'etcd', CRASH, '{"level":"info","msg":"bye"}');
+      },
+      4,
+      [['master-2: etcd does not run: discovery failed: walpb: crc mismatch. ', './replace-master.sh --dead master-2']],
+    ],
+    [
+      'it says that its disk has failed, and that another one is needed',
+      three,
+      () => {
+        stopEtcd('10.0.0.2');
+        world.write('10.0.0.2', 'var/lib/etcd/.read-only');
+      },
+      4,
+      [
+        [
+          'master-2: etcd does not run, because /var/lib/etcd can only be read. The kernel does that to a disk that fails. Reboot',
+          'Then it needs another disk, or another machine, and this: ./replace-master.sh --dead master-2',
+        ],
+      ],
+    ],
+    [
+      'it says so, too, of a unit',
+      etcdShape(3),
+      () => {
+        stopEtcd('10.0.0.2');
+        world.write('10.0.0.2', 'journal-etcd.service', `${CRASH}\netcd.service: Failed with result 'exit-code'.\n`);
+      },
+      4,
+      [['master-2: etcd does not run: discovery failed: walpb: crc mismatch. ', './replace-master.sh --dead master-2']],
+    ],
+    [
+      'it says that a runbook has stopped it',
+      three,
+      () => {
+        stopEtcd('10.0.0.2');
+        world.remove('disks/10.0.0.2/etc/kubernetes/manifests/etcd.yaml');
+        world.write('10.0.0.2', 'etc/kubernetes/stopped/etcd.yaml');
+      },
+      4,
+      [['master-2: etcd does not run: a runbook has stopped it. ', './replace-master.sh --dead master-2']],
+    ],
+    [
+      'it goes back to the last backup on a single master',
+      one,
+      () => stopEtcd('10.0.0.1'),
+      4,
+      [['master-1: etcd does not run', `./restore-cluster.sh --snapshot ${BACKUP}`]],
+    ],
+    [
+      'it takes the database of a single master whose log is damaged',
+      one,
+      () => {
+        stopEtcd('10.0.0.1');
+        world.log('10.0.0.1', 'etcd', '{"level":"fatal","msg":"discovery failed","error":"walpb: crc mismatch"}');
+      },
+      4,
+      [['master-1: etcd does not run', FROM_DATABASE]],
+    ],
+    [
+      'and of one without a backup',
+      one,
+      () => {
+        stopEtcd('10.0.0.1');
+        world.remove(BACKUP.replace('~', 'home'));
+      },
+      4,
+      [['master-1: etcd does not run', FROM_DATABASE]],
+    ],
+  ])('%s', says);
+});
+
+describe('of an etcd that runs', () => {
+  const grow = (bytes: string): void => world.keep('fields', `"DBSize" : ${bytes}\n"DBSizeQuota" : 2147483648\n`);
+  test.each<Case>([
+    [
+      'it says that it takes no more writes',
+      three,
+      () => world.keep('alarms', 'memberID:12 alarm:NOSPACE \n'),
+      4,
+      [['etcd has no space left, and refuses writes', './free-space.sh']],
+    ],
+    [
+      'it says that first, and that a scheduler without its lease comes back',
+      three,
+      () => {
+        world.keep('alarms', 'memberID:12 alarm:NOSPACE \n');
+        world.stop('10.0.0.1', 'kube-scheduler');
+        world.log('10.0.0.1', 'kube-scheduler', 'E1222 00:18:11.1 1 server.go:337] "Leaderelection lost"');
+      },
+      4,
+      [
+        ['etcd has no space left, and refuses writes', './free-space.sh'],
+        ['master-1: kube-scheduler has ended because it could not write to etcd', './status.sh'],
+      ],
+    ],
+    [
+      'it says that it comes near to its limit',
+      three,
+      () => grow('1900000000'),
+      4,
+      [['master-1, master-2, master-3: etcd has 1811 MB of the 2048 MB', './free-space.sh']],
+    ],
+    [
+      'it says so, too, of one before 3.6',
+      one,
+      () => {
+        world.keep('fields', '"DBSize" : 1900000000\n');
+        world.keep('metrics', 'etcd_server_quota_backend_bytes 2.147483648e+09\n');
+      },
+      4,
+      [['master-1: etcd has 1811 MB of the 2048 MB', './free-space.sh']],
+    ],
+    ['it says nothing of half of that', three, () => grow('1100000000'), 0, []],
+    ['it says that it is slow', one, () => world.keep('took', '1.734s\n'), 4, [SLOW]],
+    [
+      'it says so in one line where all of them are',
+      three,
+      () => world.keep('took', '431.2ms\n8ms\n460ms\n'),
+      4,
+      [['etcd is slow on master-1 master-2 master-3: it needs up to 0.4', "ssh 10.0.0.1 'vmstat 1 5'"]],
+    ],
+    [
+      'it says so, too, where only writes are',
+      one,
+      () => world.keep('seconds-per-write', '0.45\n'),
+      4,
+      [['master-1: etcd needs 0.4', "ssh 10.0.0.1 'vmstat 1 5'"]],
+    ],
+    [
+      'it says that after a broken file, which it does not explain',
+      one,
+      () => {
+        world.keep('took', '1.734s\n');
+        world.stop('10.0.0.1', 'kube-scheduler');
+      },
+      4,
+      [['master-1: kube-scheduler does not run', './repair-host.sh --node master-1'], SLOW],
+    ],
+    [
+      'it says that before a member is called lost',
+      three,
+      () => {
+        world.keep('took', '1.734s\n');
+        off('10.0.0.3');
+      },
+      5,
+      [
+        ['etcd is slow on master-1 master-2', "'vmstat 1 5'"],
+        ['master-3 does not answer', './replace-master.sh --dead master-3'],
+      ],
+    ],
+    [
+      'it says that an API server waits for it',
+      one,
+      () => {
+        world.keep('took', '1.734s\n');
+        world.write('10.0.0.1', 'silent-api');
+      },
+      4,
+      [SLOW, ['master-1: the API server is not ready. It may be waiting for etcd', './status.sh']],
+    ],
+    [
+      'it does not blame the kubelets that cannot write to it',
+      three,
+      () => {
+        world.keep('alarms', 'memberID:12 alarm:NOSPACE \n');
+        world.showNodes(three.masters.map(({ name }, i) => ({ name, ready: i === 0 ? 'Unknown' : 'True' })));
+      },
+      4,
+      [
+        ['etcd has no space left, and refuses writes', './free-space.sh'],
+        ['master-1: not Ready. A kubelet cannot report while etcd is slow or refuses writes', './status.sh'],
+      ],
+    ],
+    [
+      'it keeps the reason of a kubelet that has reported',
+      one,
+      () => {
+        world.keep('took', '1.734s\n');
+        world.showNodes([{ name: 'master-1', ready: 'False', reason: 'container runtime is down' }]);
+      },
+      4,
+      [['master-1 is not Ready: container runtime is down', "'journalctl -u kubelet -n 20'"], SLOW],
+    ],
+    ['it says nothing of one slow answer among others', one, () => world.keep('took', '5ms\n1.534s\n6ms\n'), 0, []],
+    ['it says nothing of writes on a good disk', one, () => world.keep('seconds-per-write', '0.02\n'), 0, []],
+  ])('%s', says);
+});
+
+describe('of the clock of a single master', () => {
+  test.each<Case>([
+    [
+      'it says nothing: that of this machine may be the wrong one',
+      one,
+      () => world.write('10.0.0.1', 'clock', '99'),
+      0,
+      [],
+    ],
+  ])('%s', says);
+});
+
+describe('Deckhouse', () => {
+  test.each<Case>([
+    ['is as planned', deckhouseShape(3), () => undefined, 0, []],
+    ['is as planned in a cloud', deckhouseShape(3, { machines: 'cloud' }), () => undefined, 0, []],
+    [
+      'has lost a master in a cloud',
+      deckhouseShape(3, { machines: 'cloud' }),
+      () => off('10.0.0.2'),
+      5,
+      [['master-2 does not answer: No route to host', './replace-master.sh --dead master-2']],
+    ],
+    [
+      'has another machine at the address of a master',
+      deckhouseShape(3, { machines: 'cloud' }),
+      () => world.write('10.0.0.2', 'var/lib/bashible/discovered-node-name', 'worker-7\n'),
+      5,
+      [['master-2 could not be asked: 10.0.0.2 is worker-7 now', "ssh 10.0.0.2 'true'"]],
+    ],
+    ['is as planned with an arbiter', arbiterShape(), () => undefined, 0, []],
+    [
+      'has no scheduler, and writes its manifest anew',
+      deckhouseShape(3),
+      () => world.stop('10.0.0.2', 'kube-scheduler'),
+      4,
+      [['master-2: kube-scheduler does not run', '--field-selector=spec.nodeName=master-2']],
+    ],
+    [
+      'has an API server that refuses a flag',
+      deckhouseShape(3),
+      () => {
+        world.stop('10.0.0.2', 'kube-apiserver');
+        world.log('10.0.0.2', 'kube-apiserver', 'Error: unknown flag: --log-levl');
+      },
+      4,
+      [['master-2: the API server does not run: Error: unknown flag', './repair-api-server.sh --master master-2']],
+    ],
+    [
+      'has certificates that have ended',
+      deckhouseShape(3, { machines: 'cloud' }),
+      () => {
+        stopEtcd(...world.addresses);
+        for (const address of world.addresses) world.write(address, CERTIFICATE, 'ends 2020-01-01\n');
+      },
+      4,
+      three.masters.map(({ name }) => [
+        `${name}: /etc/kubernetes/pki/apiserver.crt has ended`,
+        './renew-certificates.sh',
+      ]),
+    ],
+    [
+      'has tasks',
+      deckhouseShape(3),
+      () => world.keep('queue', "- 'main' queue: 3 tasks.\n"),
+      4,
+      [['Deckhouse has tasks in its queue', 'deckhouse-controller queue list']],
+    ],
+    [
+      'does not say whether it has tasks',
+      deckhouseShape(3),
+      () => world.keep('queue', ''),
+      5,
+      [['the queue of Deckhouse could not be asked', 'deckhouse-controller queue list']],
+    ],
+  ])('%s', says);
+
+  test('does not know where its masters are while its API is silent', async () => {
+    world = new StatusHosts(deckhouseShape(3, { machines: 'cloud' }));
+    world.keep('no-api', '');
+    const { code, stdout } = await world.look();
+    expect([code, stdout]).toEqual([
+      5,
+      expect.stringContaining('! master-1, master-2, master-3: no address is known.'),
+    ]);
+  });
+});

@@ -1,0 +1,120 @@
+/** Why a worker is not Ready, and what helps: status.sh asks the worker itself. */
+import type { ClusterShape } from 'kvorum/operations';
+
+import { deckhouseShape, kubeadmShape } from '../../shapes';
+import type { Finding } from './status-hosts';
+import { StatusHosts } from './status-hosts';
+
+const WORKER = { name: 'worker-1', address: '10.0.0.21' };
+const KUBELET = 'var/lib/kubelet/pki/kubelet-client-current.pem';
+const workers = [WORKER];
+const [kubeadm, onHosts, inCloud] = [
+  kubeadmShape(3, { workers }),
+  deckhouseShape(3, { workers }),
+  deckhouseShape(3, { workers, machines: 'cloud' }),
+] as const;
+let world: StatusHosts;
+afterEach(() => world.end());
+
+type Case = readonly [name: string, shape: ClusterShape, change: () => void, finding: Finding];
+
+test.each<Case>([
+  [
+    'the certificate of its kubelet has ended',
+    kubeadm,
+    () => world.write(WORKER.address, KUBELET, 'ends 2020-01-01 12:30 UTC\n'),
+    [
+      'worker-1 is not Ready: the certificate of its kubelet has ended, on 2020-01-01 12:30 UTC.',
+      './renew-kubelets.sh --node worker-1',
+    ],
+  ],
+  [
+    'so, where there is no openssl, and the kubelet says it',
+    kubeadm,
+    () => {
+      const said = 'part of the existing bootstrap client certificate in /etc/kubernetes/kubelet.conf is expired';
+      world.write(WORKER.address, 'journal-kubelet', `E1222 a.go:1] err="${said}: 2020-01-01 12:30:00 +0000 UTC"\n`);
+    },
+    ['worker-1 is not Ready: the certificate of its kubelet has ended', './renew-kubelets.sh --node worker-1'],
+  ],
+  [
+    'the same on static hosts of Deckhouse',
+    onHosts,
+    () => world.write(WORKER.address, KUBELET, 'ends 2020-01-01\n'),
+    ['worker-1 is not Ready: the certificate of its kubelet has ended', './renew-kubelets.sh --node worker-1'],
+  ],
+  [
+    'its kubelet does not run',
+    kubeadm,
+    () => world.stop(WORKER.address, 'kubelet'),
+    ['worker-1 is not Ready: the kubelet does not run', "ssh 10.0.0.21 'systemctl restart kubelet'"],
+  ],
+  [
+    'its haproxy does not run, through which the kubelet reaches the API',
+    kubeadm,
+    () =>
+      world.write(
+        WORKER.address,
+        'units',
+        'Id=haproxy.service\nLoadState=loaded\nActiveState=failed\nSubState=failed\nNRestarts=0\nStateChangeTimestampMonotonic=1\n',
+      ),
+    ['worker-1 is not Ready: haproxy does not run there', './repair-host.sh --node worker-1'],
+  ],
+  [
+    'its disk is full',
+    kubeadm,
+    () => world.write(WORKER.address, 'free', '12'),
+    ['worker-1 is not Ready: its disk is full. Old journals may go at once', 'sort -h | tail'],
+  ],
+  [
+    'it is off, or lost for good',
+    kubeadm,
+    () => world.power(WORKER.address, false),
+    ['worker-1 is not Ready, and does not answer: No route to host. Is it off?', 'kubectl delete node worker-1'],
+  ],
+  [
+    'the same on static hosts of Deckhouse, which has to forget the node first',
+    onHosts,
+    () => world.power(WORKER.address, false),
+    [
+      'worker-1 is not Ready, and does not answer: No route to host. Is it off?',
+      'kubectl delete node worker-1 && ./remove-nodes.sh --node worker-1',
+    ],
+  ],
+  [
+    'in a cloud nobody knows its address, and a new machine comes',
+    inCloud,
+    () => undefined,
+    ['worker-1 is not Ready: Kubelet stopped posting node status.', 'or else dhctl converge does'],
+  ],
+  [
+    'it lets nobody in, and may well work',
+    kubeadm,
+    () => world.keep(`ssh-${WORKER.address}`, 'Permission denied (publickey).\n'),
+    ['worker-1 is not Ready, and could not be asked: Permission denied (publickey).', "ssh 10.0.0.21 'true'"],
+  ],
+  [
+    'nothing of that, and its journal may tell',
+    kubeadm,
+    () => undefined,
+    ['worker-1 is not Ready: Kubelet stopped posting node status.', "ssh 10.0.0.21 'journalctl -u kubelet -n 20'"],
+  ],
+])('%s', async (_, shape, change, finding) => {
+  world = new StatusHosts(shape);
+  const reason = 'Kubelet stopped posting node status.';
+  world.showNodes([
+    ...shape.masters.map(({ name }) => ({ name })),
+    { name: WORKER.name, isMaster: false, ready: 'Unknown', reason },
+  ]);
+  world.power(WORKER.address, true);
+  world.write(WORKER.address, 'run/.keep');
+  change();
+  await world.expectVerdict(4, [finding]);
+});
+
+test('a worker that is Ready is not asked', async () => {
+  world = new StatusHosts(kubeadm);
+  world.showNodes([...kubeadm.masters.map(({ name }) => ({ name })), { name: WORKER.name, isMaster: false }]);
+  await world.expectVerdict(0, []);
+  expect(world.find('calls')).not.toContain(WORKER.address);
+});

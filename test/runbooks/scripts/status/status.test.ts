@@ -1,0 +1,561 @@
+/** What status.sh says of a cluster of kubeadm, and what it must not make up. */
+import { rmSync } from 'node:fs';
+
+import { entriesOf } from '../../../support/folders';
+import { kubeadmShape } from '../../shapes';
+import type { Finding, StubNode } from './status-hosts';
+import { CERTIFICATE, CERTIFICATES, MANIFESTS, StatusHosts } from './status-hosts';
+
+const VIRTUAL_IP = '10.0.0.100';
+const SHAPE = kubeadmShape(3, { balancers: ['haproxy', 'keepalived'], virtualIp: VIRTUAL_IP, tokenExpires: true });
+let world: StatusHosts;
+
+beforeEach(() => {
+  world = new StatusHosts(SHAPE);
+  world.write('10.0.0.1', 'addresses', `${VIRTUAL_IP}\n`);
+});
+afterEach(() => world.end());
+
+/** The backup on this machine is eight and a half days old: at a whole number, the result would depend on rounding. */
+const DAYS_AGO = `#!/bin/bash
+if [ "$1" = -r ]; then echo $(($(/usr/bin/date +%s) - 204 * 3600)); else exec /usr/bin/date "$@"; fi
+`;
+
+type Case = readonly [name: string, change: () => void, code: number, findings: readonly Finding[]];
+
+async function says(_: string, change: () => void, code: number, findings: readonly Finding[]): Promise<void> {
+  change();
+  await world.expectVerdict(code, findings);
+}
+
+describe('of the whole it says', () => {
+  test.each<Case>([
+    ['nothing, when all is as planned', () => undefined, 0, []],
+    [
+      'that there is no backup, which does not count as a fault',
+      () => world.remove('home/.kvorum/backups/prod/20260301T100000Z/etcd.db'),
+      0,
+      [['there is no backup, neither on this machine nor on a master', './back-up.sh']],
+    ],
+    [
+      'that a master keeps the bootstrap token valid, which does not count as a fault',
+      () => world.write('10.0.0.2', 'etc/systemd/system/timers.target.wants/kvorum-token.timer'),
+      0,
+      [['master-2: it keeps the bootstrap token valid', "'systemctl disable --now kvorum-token.timer'"]],
+    ],
+    [
+      'how old the last backup is',
+      () => world.keep('programs/date', DAYS_AGO, 0o755),
+      0,
+      [['the last backup is 8 days old', './back-up.sh']],
+    ],
+    [
+      'nothing of that where a master has a newer one',
+      () => {
+        world.keep('programs/date', DAYS_AGO, 0o755);
+        world.write('10.0.0.2', 'var/lib/etcd/etcd-backup.tar.gz');
+      },
+      0,
+      [],
+    ],
+    [
+      'that a runbook was begun and has not ended, with the whole command',
+      () =>
+        world.keep(
+          'replace-master.journal',
+          '2026-12-22T00:00:00Z replace-master 12ab --dead master-2\n2026-12-22T00:00:00Z begins remove\n',
+        ),
+      0,
+      [['replace-master was begun and has not ended', './replace-master.sh --dead master-2']],
+    ],
+    [
+      'so, too, of a run of an earlier release, whose options nobody has kept',
+      () =>
+        world.keep('free-space.journal', '2026-12-22T00:00:00Z free-space 12ab\n2026-12-22T00:00:00Z begins compact\n'),
+      0,
+      [['free-space was begun and has not ended', './free-space.sh']],
+    ],
+    [
+      'nothing of runbooks that have ended, or have changed nothing',
+      () => {
+        world.keep('replace-master.journal', '2026-12-22T00:00:00Z begins remove\nEND 12ab\n');
+        world.keep('free-space.journal', '2026-12-22T00:00:00Z begins backup\n');
+      },
+      0,
+      [],
+    ],
+    [
+      'that an answer is not whole',
+      () => world.keep('cut-10.0.0.2', '60'),
+      5,
+      [['master-2 did not answer to the end', './status.sh']],
+    ],
+  ])('%s', says);
+});
+
+test('it says so when nothing is wrong, and only then', async () => {
+  const sentence = 'No fault was found.';
+  expect((await world.look()).stdout).toContain(sentence);
+  world.stop('10.0.0.2', 'kube-scheduler');
+  expect((await world.look()).stdout).not.toContain(sentence);
+});
+
+const JOURNALS = "ssh 10.0.0.2 'journalctl --vacuum-size=100M; du -xah /var/lib/etcd'";
+
+describe('the command that frees a full disk', () => {
+  const DATA = 'var/lib/etcd';
+  const typeFirstCommand = async (): Promise<void> => {
+    world.write('10.0.0.2', 'free', '12');
+    world.write('10.0.0.2', `${DATA}/member/snap/db`, 'data');
+    const [, command = ''] = /^! .*: (ssh .*)$/m.exec((await world.look()).stdout) ?? [];
+    expect(await world.run(`${world.path('programs')}/${command}`, [])).toMatchObject({ code: 0, stderr: '' });
+  };
+
+  test.each(['member copy', "member's", 'member;', 'membe?', '$(echo member)', 'снимок 1'])(
+    'removes %j, and nothing else',
+    async (name) => {
+      world.write('10.0.0.2', `${DATA}/${name}/snap/db`, 'x'.repeat(3_000_000));
+      await typeFirstCommand();
+      expect(entriesOf(world.path(`disks/10.0.0.2/${DATA}`))).toEqual(['member']);
+    },
+  );
+
+  test('leaves the log of etcd alone where it has a folder of its own', async () => {
+    world.write('10.0.0.2', `${DATA}/wal/0.wal`, 'x'.repeat(9_000_000));
+    world.write('10.0.0.2', `${DATA}/old.db`, 'x'.repeat(3_000_000));
+    await typeFirstCommand();
+    expect(entriesOf(world.path(`disks/10.0.0.2/${DATA}`))).toEqual(['member', 'wal']);
+  });
+
+  test('does not name data that were moved away while etcd has no others', async () => {
+    world.write('10.0.0.2', 'free', '12');
+    world.write('10.0.0.2', `${DATA}/member/snap/db`, 'data');
+    world.write('10.0.0.2', `${DATA}/replaced-1/member/snap/db`, 'x'.repeat(3_000_000));
+    expect((await world.look()).stdout).toContain(`rm -r /${DATA}/replaced-1`);
+    rmSync(world.path(`disks/10.0.0.2/${DATA}/member`), { recursive: true });
+    expect((await world.look()).stdout).not.toContain('rm -r');
+  });
+});
+
+describe('of a host it says', () => {
+  const COPY = `/${MANIFESTS}/etcd.yaml.bak`;
+  test.each<Case>([
+    [
+      'that its disk is full, and not that its etcd is lost',
+      () => {
+        world.stop('10.0.0.2', 'etcd', 'kube-apiserver');
+        world.write('10.0.0.2', 'free', '12');
+      },
+      4,
+      [['master-2: the disk of /var/lib/etcd is full. Old journals may go at once', `${JOURNALS} | sort -h | tail`]],
+    ],
+    [
+      'which file may go there, the largest one',
+      () => {
+        world.write('10.0.0.2', 'free', '12');
+        world.write('10.0.0.2', 'var/lib/etcd/member/snap/db', 'x'.repeat(9_000_000));
+        world.write('10.0.0.2', 'var/lib/etcd/old.db', 'x'.repeat(3_000_000));
+        world.write('10.0.0.2', 'var/lib/etcd/older.db', 'x'.repeat(2_000_000));
+      },
+      4,
+      [
+        [
+          'master-2: the disk of /var/lib/etcd is full. 3 MB of it are not data of etcd, but /var/lib/etcd/old.db. ',
+          "ssh 10.0.0.2 'rm -r /var/lib/etcd/old.db'",
+        ],
+      ],
+    ],
+    [
+      'that the copy of a defragmentation may go, unless etcd runs',
+      () => {
+        world.stop('10.0.0.2', 'etcd', 'kube-apiserver');
+        for (const address of ['10.0.0.1', '10.0.0.2']) {
+          world.write(address, 'free', '12');
+          world.write(address, 'mount', `${world.path(`disks/${address}/var/lib/etcd`)}\n`);
+          world.write(address, 'var/lib/etcd/member/snap/db.tmp.12', 'x'.repeat(3_000_000));
+        }
+      },
+      4,
+      [
+        [
+          'master-1: the disk of /var/lib/etcd is full, and only etcd has files there',
+          "ssh 10.0.0.1 'df -h /var/lib/etcd'",
+        ],
+        [
+          'master-2: the disk of /var/lib/etcd is full. 3 MB',
+          "ssh 10.0.0.2 'rm -r /var/lib/etcd/member/snap/db.tmp.12'",
+        ],
+      ],
+    ],
+    [
+      'to make the database smaller where half of it is empty, and nothing else is there',
+      () => {
+        world.keep('fields', '"DBSize" : 900000000\n"DBSizeInUse" : 90000000\n"DBSizeQuota" : 2147483648\n');
+        world.write('10.0.0.2', 'free', '12');
+        world.write('10.0.0.2', 'mount', `${world.path('disks/10.0.0.2/var/lib/etcd')}\n`);
+      },
+      4,
+      [['master-2: the disk of /var/lib/etcd is full, and only etcd has files there. Remove none', './free-space.sh']],
+    ],
+    [
+      'that little space is left',
+      () => world.write('10.0.0.2', 'free', '900000'),
+      4,
+      [
+        [
+          'master-2: only 878 MB are left for /var/lib/etcd',
+          "ssh 10.0.0.2 'du -xh --max-depth=3 /var' | sort -h | tail",
+        ],
+      ],
+    ],
+    ['nothing of a disk with enough space', () => world.write('10.0.0.2', 'free', '2200000'), 0, []],
+    [
+      'that its clock is wrong',
+      () => world.write('10.0.0.2', 'clock', '-3600'),
+      4,
+      [['master-2: its clock is 3', 'ssh 10.0.0.2 "date -s @$(date +%s)"']],
+    ],
+    ['nothing of a clock that is a second off', () => world.write('10.0.0.2', 'clock', '1'), 0, []],
+    [
+      'that a copy lies among its manifests',
+      () => world.write('10.0.0.2', `${MANIFESTS}/etcd.yaml.bak`),
+      4,
+      [[`master-2: the kubelet also starts what is in ${COPY}`, './repair-host.sh --node master-2']],
+    ],
+    [
+      'so, too, when the copy has a name of its own',
+      () => world.write('10.0.0.2', `${MANIFESTS}/old.yaml`, 'metadata:\n  name: kube-scheduler\n'),
+      4,
+      [['master-2: the kubelet also starts', './repair-host.sh --node master-2']],
+    ],
+    [
+      'nothing of the manifests of other Pods',
+      () => {
+        world.write('10.0.0.2', `${MANIFESTS}/etcd-defrag.yaml`, 'metadata:\n  name: etcd-defrag\n');
+      },
+      0,
+      [],
+    ],
+  ])('%s', says);
+});
+
+test('where the clock of this machine is wrong, too, the time comes from either master that has it right', async () => {
+  for (const address of world.addresses.slice(1)) world.write(address, 'clock', '-3600');
+  const { code, stdout } = await world.look();
+  const line = /^! master-1: its clock is 3.* ssh 10\.0\.0\.1 "date -s @\$\(ssh 10\.0\.0\.[23] 'date \+%s'\)"$/;
+  expect([code, stdout.match(/^!.*/gm)]).toEqual([4, [expect.stringMatching(line)]]);
+});
+
+describe('of certificates it says', () => {
+  const inside = (text: string): string => `    client-certificate-data: ${Buffer.from(text).toString('base64')}\n`;
+  const ENDED = 'ends 2020-01-01 12:30 UTC\n';
+  test.each<Case>([
+    [
+      'which has ended, and when',
+      () => world.write('10.0.0.2', CERTIFICATE, ENDED),
+      4,
+      [[`master-2: /${CERTIFICATE} has ended, on 2020-01-01 12:30 UTC.`, './renew-certificates.sh']],
+    ],
+    [
+      'so, too, when it is inside of a kubeconfig',
+      () => world.write('10.0.0.2', 'etc/kubernetes/admin.conf', inside(ENDED)),
+      4,
+      [['master-2: /etc/kubernetes/admin.conf has ended', './renew-certificates.sh']],
+    ],
+    [
+      'so, and not that etcd has no majority, when all have ended',
+      () => {
+        world.remove('disks/10.0.0.1/addresses');
+        for (const address of world.addresses) {
+          world.write(address, CERTIFICATE, ENDED);
+          world.stop(address, 'etcd', 'kube-apiserver');
+        }
+      },
+      4,
+      SHAPE.masters.map(({ name }) => [`${name}: /${CERTIFICATE} has ended`, './renew-certificates.sh']),
+    ],
+    [
+      'that the one of a kubelet has ended',
+      () => world.write('10.0.0.2', 'var/lib/kubelet/pki/kubelet-client-current.pem', ENDED),
+      4,
+      [['master-2: the certificate of its kubelet has ended, on 2020-01-01', './renew-certificates.sh']],
+    ],
+    [
+      "that the operator's own has ended, which is not a fault of the cluster",
+      () => world.keep('home/.kube/config', inside(ENDED)),
+      0,
+      [
+        [
+          'the certificate in your own kubeconfig has ended',
+          "ssh 10.0.0.3 'cat /etc/kubernetes/admin.conf' | sed 's#server: .*#server: https://10.0.0.3:6443#' > ~/.kvorum/prod.conf) && export KUBECONFIG=~/.kvorum/prod.conf",
+        ],
+      ],
+    ],
+    [
+      "nothing of the operator's own while it is valid",
+      () => world.keep('home/.kube/config', inside('ends 2099-01-01\n')),
+      0,
+      [],
+    ],
+    [
+      'that nobody knows how long they last',
+      () => CERTIFICATES.forEach((path) => world.remove(`disks/10.0.0.2/${path}`)),
+      5,
+      [['master-2 does not say how long its certificates last', "ssh 10.0.0.2 'ls -l /etc/kubernetes/pki/etcd'"]],
+    ],
+  ])('%s', says);
+});
+
+/** A unit as systemctl shows it. Its state has changed when the host was started. */
+function units(name: string, state: string, part: string, restarts: number): string {
+  return [
+    ...[`Id=${name}.service`, 'LoadState=loaded', `ActiveState=${state}`, `SubState=${part}`],
+    ...['StateChangeTimestampMonotonic=9000000', `NRestarts=${restarts}`, ''],
+  ].join('\n');
+}
+
+describe('of programs it says', () => {
+  const HAPROXY = [
+    '[NOTICE]   (71) : haproxy version is 2.6.12',
+    "[ALERT]    (71) : config : parsing [/etc/haproxy/haproxy.cfg:27] : unknown keyword 'leastcon'",
+    '[ALERT]    (71) : config : Fatal errors found in configuration.',
+    "haproxy.service: Failed with result 'exit-code'.",
+    'Failed to start haproxy.service.',
+  ].join('\n');
+  const MANIFEST = `E1222 00:18:11.1 1 file.go:108] "Unable to process watch event" err="can't process config file \\"/${MANIFESTS}/kube-apiserver.yaml\\""`;
+  const AUDIT = 'E1222 00:18:11.1 1 run.go:72] "command failed" err="loading audit policy file: failed decoding"';
+  test.each<Case>([
+    [
+      'that a controller manager does not run, with its last words',
+      () => {
+        world.log('10.0.0.2', 'kube-controller-manager', 'Error: unknown flag: --log-levl');
+        world.stop('10.0.0.2', 'kube-controller-manager');
+      },
+      4,
+      [
+        [
+          'master-2: kube-controller-manager does not run: Error: unknown flag: --log-levl. ',
+          './repair-host.sh --node master-2',
+        ],
+      ],
+    ],
+    [
+      'which line of its file haproxy does not take',
+      () => {
+        world.write('10.0.0.2', 'journal-haproxy', HAPROXY);
+        world.stop('10.0.0.2', 'haproxy');
+      },
+      4,
+      [
+        [
+          "master-2: haproxy does not run: [/etc/haproxy/haproxy.cfg:27] : unknown keyword 'leastcon'. ",
+          './repair-host.sh --node master-2',
+        ],
+      ],
+    ],
+    [
+      'that systemd starts keepalived again and again',
+      () => world.write('10.0.0.2', 'units', units('keepalived', 'activating', 'auto-restart', 7)),
+      4,
+      [['master-2: keepalived does not run', './repair-host.sh --node master-2']],
+    ],
+    [
+      'nothing of units that run, and of those that are not there',
+      () => {
+        const missing = units('haproxy', 'inactive', 'dead', 0).replace('loaded', 'not-found');
+        world.write('10.0.0.2', 'units', `${units('keepalived', 'active', 'running', 0)}\n${missing}`);
+      },
+      0,
+      [],
+    ],
+    [
+      'that the kubelet does not run, and nothing of what it would start',
+      () => world.stop('10.0.0.2', 'kubelet', 'kube-apiserver', 'kube-scheduler'),
+      4,
+      [['master-2: the kubelet does not run', "ssh 10.0.0.2 'systemctl restart kubelet'"]],
+    ],
+    [
+      'that an API server refuses its audit policy',
+      () => {
+        world.stop('10.0.0.2', 'kube-apiserver', 'kube-scheduler');
+        world.log('10.0.0.2', 'kube-apiserver', AUDIT, 'I1222 00:18:11.1 1 a.go:1] bye');
+      },
+      4,
+      [['master-2: the API server refuses its audit policy', './repair-api-server.sh --master master-2']],
+    ],
+    [
+      'that the manifest of an API server is broken, and not its audit policy',
+      () => {
+        world.stop('10.0.0.2', 'kube-apiserver');
+        world.log('10.0.0.2', 'kube-apiserver', AUDIT);
+        world.write('10.0.0.2', 'journal-kubelet', MANIFEST);
+      },
+      4,
+      [['master-2: the API server does not run: ', './repair-host.sh --node master-2']],
+    ],
+    [
+      'that the manifest of etcd is gone, and not that its data are lost',
+      () => {
+        world.stop('10.0.0.2', 'etcd', 'kube-apiserver');
+        world.remove(`disks/10.0.0.2/${MANIFESTS}/etcd.yaml`);
+      },
+      4,
+      [[`master-2: etcd does not run: /${MANIFESTS}/etcd.yaml is missing. `, './repair-host.sh --node master-2']],
+    ],
+    [
+      'to wait for one whose manifest was changed just now, and for how long it has been so',
+      () => {
+        world.write('10.0.0.2', 'seconds-changed', '11');
+        world.log('10.0.0.2', 'kube-controller-manager', 'Error: unknown flag: --log-levl');
+        world.stop('10.0.0.2', 'kube-controller-manager');
+      },
+      4,
+      [['master-2: kube-controller-manager has been starting for 1', './status.sh']],
+    ],
+    [
+      'to wait for all of them on a host that was switched on just now',
+      () => {
+        world.write('10.0.0.2', 'seconds-on', '20\n');
+        world.stop('10.0.0.2', 'etcd', 'kube-apiserver', 'kube-scheduler');
+      },
+      4,
+      [['master-2: etcd has been starting for 20 s. Do nothing', './status.sh']],
+    ],
+    [
+      'not to wait for an etcd that has found its log damaged',
+      () => {
+        world.write('10.0.0.2', 'seconds-on', '20\n');
+        world.log('10.0.0.2', 'etcd', '{"level":"fatal","msg":"failed to read WAL","error":"walpb: crc mismatch"}');
+        world.stop('10.0.0.2', 'etcd', 'kube-apiserver');
+      },
+      4,
+      [['master-2: etcd does not run: failed to read WAL', './replace-master.sh --dead master-2']],
+    ],
+    [
+      'not to wait where the kubelet cannot read the new manifest',
+      () => {
+        world.write('10.0.0.2', 'seconds-changed', '11');
+        world.write('10.0.0.2', 'journal-kubelet', MANIFEST);
+        world.stop('10.0.0.2', 'kube-apiserver');
+      },
+      4,
+      [['master-2: the API server does not run: ', './repair-host.sh --node master-2']],
+    ],
+    [
+      'to wait for an API server that has just started',
+      () => world.write('10.0.0.2', 'silent-api'),
+      4,
+      [['master-2: the API server is not ready. It comes back by itself', './status.sh']],
+    ],
+  ])('%s', says);
+});
+
+describe('of the virtual address it says', () => {
+  test.each<Case>([
+    [
+      'that nobody has it',
+      () => world.remove('disks/10.0.0.1/addresses'),
+      4,
+      [[`no master has the address ${VIRTUAL_IP}`, "ssh 10.0.0.3 'systemctl restart keepalived'"]],
+    ],
+    [
+      'that two have it',
+      () => world.write('10.0.0.3', 'addresses', `${VIRTUAL_IP}\n`),
+      4,
+      [[`master-1 master-3 have the address ${VIRTUAL_IP} at once`, "ssh 10.0.0.1 'ping -c 3 10.0.0.3'"]],
+    ],
+    [
+      'nothing more where a dead keepalived has left it',
+      () => {
+        world.write('10.0.0.3', 'addresses', `${VIRTUAL_IP}\n`);
+        world.stop('10.0.0.3', 'keepalived');
+      },
+      4,
+      [['master-3: keepalived does not run', './repair-host.sh --node master-3']],
+    ],
+  ])('%s', says);
+});
+
+describe('of nodes it says', () => {
+  const [first, second, third] = SHAPE.masters.map(({ name }): StubNode => ({ name })) as [
+    StubNode,
+    StubNode,
+    StubNode,
+  ];
+  const reason = 'Kubelet stopped posting node status.';
+  test.each<Case>([
+    [
+      'that one is not ready, and why',
+      () => world.showNodes([first, second, { ...third, ready: 'Unknown', reason }]),
+      4,
+      [[`master-3 is not Ready: ${reason} `, "ssh 10.0.0.3 'journalctl -u kubelet -n 20'"]],
+    ],
+    [
+      'that one is missing',
+      () => world.showNodes([first, second]),
+      4,
+      [['master-3 is missing among the nodes', "ssh 10.0.0.1 'kubeadm token create --print-join-command'"]],
+    ],
+    [
+      'that one is a master, and should not be',
+      () => world.showNodes([first, second, third, { name: 'worker-1' }]),
+      4,
+      [['worker-1 is a master, and should not be', 'Add it to the program']],
+    ],
+    [
+      'that one has another version',
+      () => world.showNodes([first, second, { ...third, version: 'v1.35.1' }]),
+      4,
+      [['master-3 runs Kubernetes 1.35.1, and 1.34 is planned', 'Give the program the same version']],
+    ],
+    [
+      'nothing of nodes that nobody has planned',
+      () => world.showNodes([first, second, third, { name: 'guest', isMaster: false, ready: 'False' }]),
+      0,
+      [],
+    ],
+    [
+      'that nobody could ask for them',
+      () => world.keep('no-api', ''),
+      5,
+      [['the nodes could not be asked', "ssh 10.0.0.3 'kubectl --kubeconfig=/etc/kubernetes/admin.conf get nodes'"]],
+    ],
+  ])('%s', says);
+});
+
+describe('after recover-quorum it says', () => {
+  const only = (master: number): string =>
+    `a${master}, started, master-${master}, https://10.0.0.${master}:2380, https://10.0.0.${master}:2379, false\n`;
+
+  const KEEP_OFF =
+    /^! master-2: etcd has gone on without it\. .* keep it off .* \.\/replace-master\.sh --dead master-2$/m;
+
+  test('that masters which were given up stay off', async () => {
+    world.keep('members', only(1));
+    for (const address of ['10.0.0.2', '10.0.0.3']) world.power(address, false);
+    const { stdout } = await world.look();
+    expect(stdout).toMatch(KEEP_OFF);
+    expect(stdout).toContain('./replace-master.sh --dead master-3');
+    expect(stdout).not.toContain('Switch it on');
+  });
+
+  test('that one with power has to be switched off, too', async () => {
+    world.keep('members', only(1));
+    world.keep('members-10.0.0.2', only(2) + only(3));
+    world.power('10.0.0.3', false);
+    expect((await world.look()).stdout).toMatch(KEEP_OFF);
+  });
+
+  test('that there are two clusters, before anything else', async () => {
+    world.keep('members', only(1));
+    for (const address of ['10.0.0.2', '10.0.0.3']) world.keep(`members-${address}`, only(2) + only(3));
+    const [first = ''] = (await world.look()).stdout.match(/^! .*/gm) ?? [];
+    expect(first).toContain('there are two clusters: master-1 and master-2 are not members of the same etcd');
+  });
+
+  test('nothing of that while a master is only off', async () => {
+    world.power('10.0.0.3', false);
+    expect((await world.look()).stdout).toContain('master-3 does not answer: ');
+    expect((await world.look()).stdout).toContain('Switch it on, and it comes back by itself');
+  });
+});
