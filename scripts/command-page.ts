@@ -18,7 +18,9 @@ export function commandPage(): Readonly<Record<string, string>> {
     '',
     '| code | when |',
     '|---|---|',
-    ...Object.entries(EXIT_CODES).map(([name, description]) => `| ${EXIT[name as keyof typeof EXIT]} | ${description} |`),
+    ...Object.entries(EXIT_CODES).map(
+      ([name, description]) => `| ${EXIT[name as keyof typeof EXIT]} | ${description} |`,
+    ),
     '',
     '`kvorum butane` ends as butane does: 0, 1 for a config that is refused, 2 for wrong usage.',
     '',

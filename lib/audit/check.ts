@@ -49,7 +49,11 @@ export function checkSource(content: string | Uint8Array, minor: number): Checke
 }
 
 // A field that was dropped for its type must not also be reported as missing.
-function validateField(value: Decoded['value'], validateType: readonly Diagnostic<PolicyPlace>[], minor: number): readonly Diagnostic<PolicyPlace>[] {
+function validateField(
+  value: Decoded['value'],
+  validateType: readonly Diagnostic<PolicyPlace>[],
+  minor: number,
+): readonly Diagnostic<PolicyPlace>[] {
   const lost = new Set(validateType.map(({ path }) => path.join('/')));
   if (lost.has('')) return [];
   const around = new Set(validateType.flatMap(({ path }) => waysTo(path)));
@@ -67,7 +71,10 @@ const API_VERSION = 'audit.k8s.io/v1';
 const KIND = 'Policy';
 
 // The server finds these two with a case-insensitive reader.
-function validateKind(root: SourceNode, validateType: readonly Diagnostic<PolicyPlace>[]): readonly Diagnostic<PolicyPlace>[] {
+function validateKind(
+  root: SourceNode,
+  validateType: readonly Diagnostic<PolicyPlace>[],
+): readonly Diagnostic<PolicyPlace>[] {
   if (root.type !== 'map') return [];
   const problems: Diagnostic<PolicyPlace>[] = [];
   for (const [name, allowed] of [

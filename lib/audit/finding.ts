@@ -171,7 +171,10 @@ export function sourceFile(name: string, source: Source): SourceFile {
 }
 
 /** Faults as findings, in the order of their places. */
-export function locatedFindings(problems: readonly Diagnostic<PolicyPlace>[], file: SourceFile | undefined): readonly AuditFinding[] {
+export function locatedFindings(
+  problems: readonly Diagnostic<PolicyPlace>[],
+  file: SourceFile | undefined,
+): readonly AuditFinding[] {
   return problems
     .map((problem) => ({ problem, at: file?.spanOf(problem).start ?? 0 }))
     .sort((a, b) => a.at - b.at)

@@ -89,7 +89,9 @@ export class AuditRule {
     const problems = validateRule(spec, NEWEST_MINOR, []);
     if (problems.length > 0) {
       raise(
-        joinErrors(problems.map((f) => new KvorumError(f.type, undefined, { ...f.details, property: pathText(f.path) }))),
+        joinErrors(
+          problems.map((f) => new KvorumError(f.type, undefined, { ...f.details, property: pathText(f.path) })),
+        ),
       );
     }
     return new AuditRule(spec);

@@ -35,7 +35,12 @@ export type {
   NodeManagerProps,
 } from './modules/module-settings';
 export { CertManager, CniModule, DeckhouseSettings, UserAuthn } from './modules/platform-modules';
-export type { CertManagerProps, CniModuleProps, DeckhouseSettingsProps, UserAuthnProps } from './modules/platform-modules';
+export type {
+  CertManagerProps,
+  CniModuleProps,
+  DeckhouseSettingsProps,
+  UserAuthnProps,
+} from './modules/platform-modules';
 export { NodeGroupBase } from './nodes/node-group-options';
 export type { NodeGroupOptions } from './nodes/node-group-options';
 export { NodeSshAccess } from './nodes/node-ssh-access';

@@ -113,7 +113,9 @@ export function validateGate({
     }
     if (!gate.locked || gate.enabledByDefault === value) return [];
     return [
-      problem(CLUSTER.badGate, property, `kubeadm ${kubernetesVersion.version} has locked it`, { given: String(value) }),
+      problem(CLUSTER.badGate, property, `kubeadm ${kubernetesVersion.version} has locked it`, {
+        given: String(value),
+      }),
     ];
   });
 }
@@ -164,7 +166,9 @@ const OPEN =
 function validateLabel({ name, labels = {} }: PlannedHost): readonly Diagnostic[] {
   return Object.keys(labels)
     .filter((key) => RESERVED.test(key) && !OPEN.test(key))
-    .map((key) => problem(CLUSTER.badLabel, 'infrastructure', `the label ${key} of ${name} is refused`, { given: key }));
+    .map((key) =>
+      problem(CLUSTER.badLabel, 'infrastructure', `the label ${key} of ${name} is refused`, { given: key }),
+    );
 }
 
 /** The name of a host becomes the label kubernetes.io/hostname of its node. */

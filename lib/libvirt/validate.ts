@@ -136,7 +136,10 @@ export function* validateDomain(
 }
 
 /** What the loss of each hypervisor with several masters would cost. */
-export function* validatePlacement({ hypervisors }: LibvirtHostsProps, domains: readonly Domain[]): Iterable<Diagnostic> {
+export function* validatePlacement(
+  { hypervisors }: LibvirtHostsProps,
+  domains: readonly Domain[],
+): Iterable<Diagnostic> {
   const masters = domains.filter(({ role }) => role === 'master');
   for (const { name, nat = false } of hypervisors) {
     const here = masters.filter(({ hypervisor }) => hypervisor === name).map(({ host }) => host);

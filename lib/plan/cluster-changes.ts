@@ -70,9 +70,7 @@ export class ClusterChanges {
         return { type: CHANGES.refused, details: { message: reason, fix: instead } };
       }),
       ...runbooksIn(this.changes).map((runbook) => {
-        const causes = this.rows.filter(
-          (change) => change.runbook === runbook && change.effect === 'needs a runbook',
-        );
+        const causes = this.rows.filter((change) => change.runbook === runbook && change.effect === 'needs a runbook');
         const message = `${causes.map(describeChange).join('; ')}: it waits for the runbook ${runbook}`;
         const fix =
           this.planOf(runbook) === undefined

@@ -12,7 +12,13 @@ import { TERRAFORM_RULES } from '../terraform/changes/rules';
 import { YANDEX_RULES } from '../yandex/changes/rules';
 
 /** The rules of all platforms. A lock does not name the infrastructure, and other packages may use any field effect. */
-export const PLATFORMS: readonly PlatformRules[] = [KUBEADM_RULES, DECKHOUSE_RULES, LIBVIRT_RULES, TERRAFORM_RULES, YANDEX_RULES];
+export const PLATFORMS: readonly PlatformRules[] = [
+  KUBEADM_RULES,
+  DECKHOUSE_RULES,
+  LIBVIRT_RULES,
+  TERRAFORM_RULES,
+  YANDEX_RULES,
+];
 
 /** Every effect that a lock can store. This does not compile if no platform defines one of them. */
 export const FIELD_EFFECTS: Readonly<Record<FieldChange, FieldEffect>> = {

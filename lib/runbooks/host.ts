@@ -52,6 +52,8 @@ export function validateHost(hosts: readonly RunbookHost[]): readonly Diagnostic
   const byIpv6 = hosts.filter(({ address }) => address.includes(':'));
   return [
     ...twice,
-    ...byIpv6.map(({ name, address: given }) => problem(OPERATIONS.ipv6, 'address', `the address of ${name}`, { given })),
+    ...byIpv6.map(({ name, address: given }) =>
+      problem(OPERATIONS.ipv6, 'address', `the address of ${name}`, { given }),
+    ),
   ];
 }

@@ -21,7 +21,10 @@ export function validateUnit(props: SystemdUnitProps, contents: string | undefin
   ];
 }
 
-function validateMask({ name, masked, enabled }: SystemdUnitProps, contents: string | undefined): readonly Diagnostic[] {
+function validateMask(
+  { name, masked, enabled }: SystemdUnitProps,
+  contents: string | undefined,
+): readonly Diagnostic[] {
   if (masked !== true || (contents === undefined && enabled !== true)) return [];
   const given = contents === undefined ? 'masked and enabled' : 'masked, with sections';
   return [problem(UNITS.maskedUnit, 'masked', `${name} is masked, but other fields are set`, { given })];

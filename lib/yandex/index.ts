@@ -94,7 +94,11 @@ export { VpcSecurityGroupRule } from './bindings/vpc/vpc-security-group-rule';
 export type { VpcSecurityGroupRuleConfig } from './bindings/vpc/vpc-security-group-rule';
 export { VpcSecurityGroup } from './bindings/vpc/vpc-security-group';
 export type { VpcSecurityGroupConfig, VpcSecurityGroupIngress } from './bindings/vpc/vpc-security-group';
-export type { SecurityRulePredefinedTarget, SecurityRuleProtocol, VpcSecurityRule } from './bindings/vpc/vpc-security-rule';
+export type {
+  SecurityRulePredefinedTarget,
+  SecurityRuleProtocol,
+  VpcSecurityRule,
+} from './bindings/vpc/vpc-security-rule';
 export { VpcSubnet } from './bindings/vpc/vpc-subnet';
 export type { VpcSubnetConfig, VpcSubnetDhcpOptions } from './bindings/vpc/vpc-subnet';
 export { YandexProvider } from './bindings/yandex-provider';

@@ -284,7 +284,9 @@ function validateAddress(props: YandexCloudProps, masters: number): readonly Dia
     const addresses = props[role]?.publicAddresses;
     if (typeof addresses !== 'object' || addresses.length >= counts[role]) return [];
     const property = `infrastructure.${role}.publicAddresses`;
-    return [problem(CLOUD.fewAddresses, property, `there are ${counts[role]} ${role}`, { given: addresses.join(', ') })];
+    return [
+      problem(CLOUD.fewAddresses, property, `there are ${counts[role]} ${role}`, { given: addresses.join(', ') }),
+    ];
   });
 }
 

@@ -20,7 +20,7 @@ function faultOf(text: string): JsonProblem | undefined {
     return undefined;
   } catch (e) {
     if (!(e instanceof NotJson)) throw e;
-    return e.fault;
+    return e.problem;
   }
 }
 

@@ -22,7 +22,10 @@ const LISTS = ['users', 'userGroups', 'verbs', 'namespaces', 'nonResourceURLs'] 
  * @param policy The policy.
  * @param entries What the lints of single entries found: an entry among others costs nothing, a whole list of them the rule.
  */
-export function deadRules(policy: AuditPolicySpec, entries: readonly Diagnostic<PolicyPlace>[]): readonly Diagnostic<PolicyPlace>[] {
+export function deadRules(
+  policy: AuditPolicySpec,
+  entries: readonly Diagnostic<PolicyPlace>[],
+): readonly Diagnostic<PolicyPlace>[] {
   const dead = new Map<number, Set<string>>();
   for (const { path } of entries) {
     const [, rule, ...entry] = path;

@@ -1,5 +1,16 @@
 import type { FieldsOf } from '../../core/schema/schema';
-import { decimal, flag, integer, list, object, oneOf, optional, required, secret, text } from '../../core/schema/schema';
+import {
+  decimal,
+  flag,
+  integer,
+  list,
+  object,
+  oneOf,
+  optional,
+  required,
+  secret,
+  text,
+} from '../../core/schema/schema';
 import type { SecretValue } from '../../core/secrets/secret-value';
 import { LINE_PATTERN } from '../../systemd/directives';
 import { WORD_PATTERN } from '../patterns';

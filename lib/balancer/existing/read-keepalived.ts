@@ -47,7 +47,8 @@ export function readKeepalived(text: string): KeepalivedReading {
   if (directives.length > 0 || notes.problems.some(({ type }) => type.level === 'error'))
     return { props, notes, isSound: false };
   const problems = checkSchema(object<ExistingKeepalivedProps>(KEEPALIVED_FILE), props, '', ANY_TARGET);
-  for (const found of problems.length > 0 ? problems : validateHost(props)) notes.problems.push(notes.placed(asInUse(found)));
+  for (const found of problems.length > 0 ? problems : validateHost(props))
+    notes.problems.push(notes.placed(asInUse(found)));
   return { props, notes, isSound: problems.length === 0 };
 }
 

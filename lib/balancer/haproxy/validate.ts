@@ -125,7 +125,9 @@ function validateFrontend(
     ...validateTimeout(frontend, at, defaults, ['client']),
   ];
   if (target !== undefined && found === undefined) {
-    problems.push(problem(HAPROXY.unknownBackend, property, `there is no backend ${target}`, { given: target, allowed }));
+    problems.push(
+      problem(HAPROXY.unknownBackend, property, `there is no backend ${target}`, { given: target, allowed }),
+    );
   } else if (found !== undefined && modeOf(found, defaults) !== mode) {
     const message = `the mode of the frontend is ${mode}, that of the backend ${modeOf(found, defaults)}`;
     problems.push(problem(HAPROXY.otherMode, property, message, { given: found.name }));
@@ -160,7 +162,12 @@ function modeOf(section: HaproxyProxy, defaults: HaproxyDefaults): Mode {
   return section.mode ?? defaults.mode ?? 'tcp';
 }
 
-function validateHttpOption(section: Section, at: string, defaults: HaproxyDefaults, mode: Mode): readonly Diagnostic[] {
+function validateHttpOption(
+  section: Section,
+  at: string,
+  defaults: HaproxyDefaults,
+  mode: Mode,
+): readonly Diagnostic[] {
   if (mode === 'http') return [];
   return HTTP_OPTIONS.flatMap((name) => {
     const own = section.option?.[name];

@@ -162,7 +162,12 @@ function noSuchHost(host: string, hosts: readonly VirtualAddressHost[]): never {
 }
 
 /** The faults of an address and its hosts that no table can express. */
-export function validateAddress({ address, subnet, hosts, virtualRouterId }: VirtualAddressProps): readonly Diagnostic[] {
+export function validateAddress({
+  address,
+  subnet,
+  hosts,
+  virtualRouterId,
+}: VirtualAddressProps): readonly Diagnostic[] {
   const problems: Diagnostic[] = [];
   const network = Cidr.lenient(subnet);
   if (network !== undefined && !isUsable(address, network)) {
@@ -177,7 +182,9 @@ export function validateAddress({ address, subnet, hosts, virtualRouterId }: Vir
     }
     if (network !== undefined && !isUsable(host.address, network)) {
       const more = { given: host.address, allowed: `an address of ${network.toString()}` };
-      problems.push(problem(KEEPALIVED.addressOutside, `hosts[${i}].address`, `${host.name} is in another subnet`, more));
+      problems.push(
+        problem(KEEPALIVED.addressOutside, `hosts[${i}].address`, `${host.name} is in another subnet`, more),
+      );
     }
   });
   for (const key of ['name', 'address'] as const) {

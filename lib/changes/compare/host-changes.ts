@@ -12,14 +12,18 @@ import { hostOf } from './platform-rules';
 export function diffGuardedHosts(comparison: Comparison): readonly Row[] {
   const platformRows = comparison.platforms.flatMap((platform) => platform.diffHosts?.(comparison) ?? []);
   // A master in another zone also has another address. The runbook for the move covers both.
-  const moved = new Set(platformRows.filter(({ property }) => property === 'zone').map(({ target }) => targetId(target)));
+  const moved = new Set(
+    platformRows.filter(({ property }) => property === 'zone').map(({ target }) => targetId(target)),
+  );
   return [...diffMasters(comparison).filter(({ target }) => !moved.has(targetId(target))), ...platformRows];
 }
 
 /** Rows for the workers that the program no longer has, for a platform with a runbook that removes them. */
 export function listLeavingWorkers({ before, after }: Records, runbook: string): readonly Row[] {
   return Object.entries(before.hosts)
-    .filter(([name, { role, address }]) => role === 'worker' && address !== undefined && !Object.hasOwn(after.hosts, name))
+    .filter(
+      ([name, { role, address }]) => role === 'worker' && address !== undefined && !Object.hasOwn(after.hosts, name),
+    )
     .map(([name, { address }]) => ({ ...aboutHost(name), before: address, ...needsRunbook(runbook) }));
 }
 

@@ -34,7 +34,8 @@ export function diffObjectContents(comparison: Comparison, reported: readonly Ro
   for (const row of reported) {
     const { type, name } = row.target;
     // The fields of a machine describe its hardware, and its digest describes its config.
-    if (type === 'object' && kindOf(name) !== MACHINE) reportedByKey.set(name, [...(reportedByKey.get(name) ?? []), row]);
+    if (type === 'object' && kindOf(name) !== MACHINE)
+      reportedByKey.set(name, [...(reportedByKey.get(name) ?? []), row]);
   }
   const isRecordedInBoth = (kind: string): boolean =>
     !LATER_KINDS.includes(kind) || (isTracked(before, kind) === true && isTracked(after, kind) === true);

@@ -40,7 +40,9 @@ export function diffZones({ before, after, platforms }: Comparison, reported: re
 /** Copies the zones of these rows into a record. */
 export function withZones(record: ClusterRecord, rows: readonly Row[]): ClusterRecord {
   if (record.route === undefined) return record;
-  const zones = new Map(rows.filter(({ property }) => property === 'zone').map((row) => [targetId(row.target), row.after]));
+  const zones = new Map(
+    rows.filter(({ property }) => property === 'zone').map((row) => [targetId(row.target), row.after]),
+  );
   const relabel = <T extends Location>(type: Target['type'], name: string, location: T): T => {
     const id = targetId({ type, name });
     return zones.has(id) ? withoutAbsent({ ...location, zone: zones.get(id) }) : location;
@@ -73,6 +75,8 @@ function listMachines({ hosts, route = {} }: ClusterRecord): readonly Machine[] 
   return [
     ...nodes.map(([name, host]) => ({ start: aboutHost(name, host.role), location: host })),
     ...(route.holders ?? []).filter(isExternal).map((holder) => external('balancer', holder.name, holder)),
-    ...(route.etcdMembers ?? []).filter(isExternal).map((member) => external('etcd member', String(member.address), member)),
+    ...(route.etcdMembers ?? [])
+      .filter(isExternal)
+      .map((member) => external('etcd member', String(member.address), member)),
   ];
 }

@@ -22,7 +22,11 @@ interface HeldObject {
  *
  * @param folder The folder of the cluster in the output.
  */
-export function holdBack(folder: string, comparison: Omit<Comparison, 'fieldEffects'>, changes: readonly Change[]): ManifestRevision {
+export function holdBack(
+  folder: string,
+  comparison: Omit<Comparison, 'fieldEffects'>,
+  changes: readonly Change[],
+): ManifestRevision {
   const held = heldObjects(listHeldValues(changes, comparison));
   const order = comparison.platforms.flatMap(({ applyOrder = [] }) => applyOrder);
   const direction = comparison.after.masters > comparison.before.masters ? 1 : -1;

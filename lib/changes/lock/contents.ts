@@ -50,7 +50,9 @@ export function diffContents(before: Contents, after: Contents, isEqual = isSame
 
 /** Drops each path that contains another changed path: that an object was empty, or is empty now, adds nothing. */
 export function innermost(changed: readonly ChangedValue[]): readonly ChangedValue[] {
-  return changed.filter((outer) => !changed.some((other) => other !== outer && isWithin(other.property, outer.property)));
+  return changed.filter(
+    (outer) => !changed.some((other) => other !== outer && isWithin(other.property, outer.property)),
+  );
 }
 
 /** Whether a place is another one, or lies below it. */

@@ -27,12 +27,18 @@ export const BUTANE_FLAGS = {
     choices: ['auto', 'never'],
     description: 'compress contents if that is shorter: "auto" or "never" (default "auto")',
   },
-  'files-dir': { type: 'string', value: 'string', short: 'd', description: 'allow embedding local files from this directory' },
+  'files-dir': {
+    type: 'string',
+    value: 'string',
+    short: 'd',
+    description: 'allow embedding local files from this directory',
+  },
   help: { type: 'boolean', short: 'h', description: 'show usage and exit' },
   ignition: {
     type: 'string',
     value: 'string',
-    description: 'refuse what the Ignition in the image cannot read: its version, such as 2.14, or its newest spec, such as 3.3.0',
+    description:
+      'refuse what the Ignition in the image cannot read: its version, such as 2.14, or its newest spec, such as 3.3.0',
   },
   output: {
     type: 'string',

@@ -22,8 +22,16 @@ const kubernetes = {
   description: 'the version of the API server (default 1.34, or the version in the Deckhouse release)',
 } as const;
 const versions = {
-  deckhouse: { type: 'string', value: 'RELEASE', description: 'the Deckhouse release (default: inferred from the input)' },
-  kubernetes: { type: 'string', value: 'VERSION', description: 'the Kubernetes version (default: inferred from the input)' },
+  deckhouse: {
+    type: 'string',
+    value: 'RELEASE',
+    description: 'the Deckhouse release (default: inferred from the input)',
+  },
+  kubernetes: {
+    type: 'string',
+    value: 'VERSION',
+    description: 'the Kubernetes version (default: inferred from the input)',
+  },
 } as const;
 const rawErrors = {
   type: 'boolean',
@@ -130,7 +138,11 @@ export const COMMANDS = {
         value: 'DIR',
         description: 'a new or empty folder, whose name the cluster gets (default cluster)',
       },
-      context: { type: 'string', value: 'NAME', description: 'also read the cluster of this context, with kubectl get' },
+      context: {
+        type: 'string',
+        value: 'NAME',
+        description: 'also read the cluster of this context, with kubectl get',
+      },
       master: {
         type: 'string',
         value: 'NAME=ADDRESS',
@@ -172,7 +184,8 @@ export const COMMANDS = {
       since: {
         type: 'string',
         value: 'REF',
-        description: 'show first what has changed since the program left this branch or commit; or since another output folder',
+        description:
+          'show first what has changed since the program left this branch or commit; or since another output folder',
       },
       timeout: { type: 'string', value: 'SECONDS', description: 'the time that the program may take (default 600)' },
       markdown: { type: 'boolean', description: 'print a table, for a merge request' },
@@ -188,7 +201,10 @@ export const COMMANDS = {
       'lock nor secrets. Fields that servers and controllers fill in are left out. CLUSTER is required if the program has several.',
     options: {
       context: { type: 'string', value: 'NAME', description: 'the context of kubectl (default: the current one)' },
-      server: { type: 'boolean', description: 'let the API server try the apply as a dry run; requires the right to write' },
+      server: {
+        type: 'boolean',
+        description: 'let the API server try the apply as a dry run; requires the right to write',
+      },
       timeout: { type: 'string', value: 'SECONDS', description: 'the time that the program may take (default 600)' },
       json,
     },
@@ -200,21 +216,28 @@ export const COMMANDS = {
     options: {
       ordinary: {
         type: 'boolean',
-        description: 'after an apply: accept what it did by itself, and leave changes that need a runbook; runs the program, as plan does',
+        description:
+          'after an apply: accept what it did by itself, and leave changes that need a runbook; runs the program, as plan does',
       },
       adopt: { type: 'boolean', description: 'add running clusters that are not in the lock yet' },
       context: {
         type: 'string',
         value: 'NAME',
-        description: 'with --adopt: read by kubectl, in this context, what only the cluster knows, such as its networks',
+        description:
+          'with --adopt: read by kubectl, in this context, what only the cluster knows, such as its networks',
       },
       correct: {
         type: 'string',
         value: 'FIELD=VALUE',
         multiple: true,
-        description: 'correct a value that the lock has wrong, and the cluster has always had: podSubnetCIDR=10.244.0.0/16',
+        description:
+          'correct a value that the lock has wrong, and the cluster has always had: podSubnetCIDR=10.244.0.0/16',
       },
-      journal: { type: 'string', value: 'FILE', description: 'the journal of the runbook (default: next to its script)' },
+      journal: {
+        type: 'string',
+        value: 'FILE',
+        description: 'the journal of the runbook (default: next to its script)',
+      },
       'by-hand': {
         type: 'string',
         value: 'REASON',
@@ -239,7 +262,11 @@ export const COMMANDS = {
     options: {
       file: { type: 'string', value: 'FILE', description: 'the file to write (default ~/.kvorum/CLUSTER.conf)' },
       force: { type: 'boolean', description: 'replace an existing file without asking' },
-      server: { type: 'string', value: 'URL', description: 'the address of the API, such as a public one or an SSH tunnel' },
+      server: {
+        type: 'string',
+        value: 'URL',
+        description: 'the address of the API, such as a public one or an SSH tunnel',
+      },
       host: {
         type: 'string',
         value: 'ADDRESS',

@@ -5,7 +5,13 @@ import type { Lock } from '../../changes/lock/lock';
 import { takeOrdinaryChanges } from '../../plan/ordinary-changes';
 import { changeLock } from '../../tools/accept/locked-file';
 import type { SynthesizedCluster } from '../../tools/project/deployed-clusters';
-import { changedCluster, clustersNamed, lockPath, outputPath, synthesizedClusters } from '../../tools/project/deployed-clusters';
+import {
+  changedCluster,
+  clustersNamed,
+  lockPath,
+  outputPath,
+  synthesizedClusters,
+} from '../../tools/project/deployed-clusters';
 import { appsOf, secondsOf } from '../../tools/project/planned-apps';
 import { programOf } from '../../tools/project/program';
 import { digestOfProgram } from '../../tools/project/program-digest';

@@ -94,12 +94,14 @@ complete -o default -F _kvorum kvorum
 function zsh(): string {
   const bracketed = (text: string): string => text.replace(/[[\]:\\]/g, (sign) => `\\${sign}`);
   const cases = places().map(({ name, command }) => {
-    const flags = Object.entries(command.options).flatMap(([option, { short, value, choices, multiple, description }]) => {
-      const offered = choices === undefined ? '_files' : `(${choices.join(' ')})`;
-      const end = `[${bracketed(description)}]${value === undefined ? '' : `:${value}:${offered}`}`;
-      const many = multiple === true ? '*' : '';
-      return [`--${option}`, ...(short ? [`-${short}`] : [])].map((flag) => singleQuoted(`${many}${flag}${end}`));
-    });
+    const flags = Object.entries(command.options).flatMap(
+      ([option, { short, value, choices, multiple, description }]) => {
+        const offered = choices === undefined ? '_files' : `(${choices.join(' ')})`;
+        const end = `[${bracketed(description)}]${value === undefined ? '' : `:${value}:${offered}`}`;
+        const many = multiple === true ? '*' : '';
+        return [`--${option}`, ...(short ? [`-${short}`] : [])].map((flag) => singleQuoted(`${many}${flag}${end}`));
+      },
+    );
     const words = wordsOf(command);
     const follows =
       words.length > 0 ? `(${words.join(' ')})` : command.completes === 'folders' ? '_files -/' : '_files';

@@ -48,7 +48,9 @@ export function diff({ words, values }: Args<'diff'>, out: TextSink, err: TextSi
         parts.flatMap((part) => part.drift),
       ),
     };
-    readable(out).write(values.json === true ? `${JSON.stringify(withoutTargets(report), undefined, 2)}\n` : pageOf(report));
+    readable(out).write(
+      values.json === true ? `${JSON.stringify(withoutTargets(report), undefined, 2)}\n` : pageOf(report),
+    );
     if (report.changes.some(({ effect }) => effect === 'refused')) return EXIT.failure;
     if (report.unseen.length > 0) return EXIT.unknown;
     return report.changes.length > 0 ? EXIT.differences : EXIT.ok;
@@ -79,8 +81,7 @@ function withoutWanted(found: Differences, wanted: readonly WantedDrift[]): Omit
   // An apply that would fail is no drift.
   const reasonOf = (change: Row): string | undefined =>
     change.effect === 'refused' ? undefined : wanted.find((drift) => covers(drift, change))?.reason;
-  const isSeen = ({ object }: WantedDrift): boolean =>
-    !found.unseen.some(({ target }) => target.name === object);
+  const isSeen = ({ object }: WantedDrift): boolean => !found.unseen.some(({ target }) => target.name === object);
   return {
     ...found,
     changes: found.changes.filter((change) => reasonOf(change) === undefined),

@@ -24,7 +24,9 @@ export function helpOf(commands: typeof ALL): string {
 function helpOfOne(name: string, command: Command): string {
   const parts = [`Usage: ${usage(name, command.words)}\n`, wrap(sentences(command))];
   parts.push(`Options:\n${table(optionRows({ ...command.options, ...HELP }))}`);
-  const codes = Object.entries(EXIT_CODES).map(([key, description]) => [`  ${EXIT[key as keyof typeof EXIT]}`, description] as const);
+  const codes = Object.entries(EXIT_CODES).map(
+    ([key, description]) => [`  ${EXIT[key as keyof typeof EXIT]}`, description] as const,
+  );
   parts.push(`Exit codes:\n${table(codes)}`);
   return parts.join('\n');
 }

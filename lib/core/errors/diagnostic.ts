@@ -43,5 +43,6 @@ export function patternProblem(property: string, given: unknown, allowed: string
  * @param scope The construct that they are about, or its path; empty for values that have none.
  */
 export function refuse(scope: IConstruct | string, problems: readonly Diagnostic[]): void {
-  if (problems.length > 0) raise(joinErrors(problems.map(({ type, details }) => new KvorumError(type, scope, details))));
+  if (problems.length > 0)
+    raise(joinErrors(problems.map(({ type, details }) => new KvorumError(type, scope, details))));
 }

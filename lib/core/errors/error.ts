@@ -247,7 +247,8 @@ function summary(parts: readonly KvorumError[]): string {
 // More would only scroll the first ones away.
 const MOST_MESSAGES = 50;
 
-const OWN_FOLDER = __dirname.replace(/core[\/]errors$/, '');
+// This file is in lib/core/errors, and in build/chunks in the package.
+const OWN_FOLDER = __dirname.replace(/(?:core[\\/]errors|chunks)$/, '');
 const MOST_FRAMES = 100;
 
 /** Drops the frames of the library and of cdk8s, which leaves the line of the user's program. */

@@ -216,7 +216,8 @@ class Checker {
       if (field === undefined && shape.isOpen === true) this.checkJson(value[key], propertyPath(at, key), []);
       else if (field === undefined) this.atKey(() => this.unknownField(shape, key, at));
       else if (this.isKnown(field)) this.check(field.shape, value[key], propertyPath(at, key));
-      else if (!this.isKnown(field)) this.atKey(() => this.checkAvailability(field, `the field ${key}`, propertyPath(at, key)));
+      else if (!this.isKnown(field))
+        this.atKey(() => this.checkAvailability(field, `the field ${key}`, propertyPath(at, key)));
     }
     for (const [key, field] of requiredFields(shape.fields)) {
       if ((value[key] !== undefined && value[key] !== null) || !isRequiredBy(this.target, field)) continue;
@@ -241,7 +242,11 @@ class Checker {
         // Two choices may have the same fields in them.
         if (said.has(message)) continue;
         said.add(message);
-        this.problem(CORE.severalOfChoice, at, { message, given: given.join(', '), allowed: `one of ${of.join(', ')}` });
+        this.problem(CORE.severalOfChoice, at, {
+          message,
+          given: given.join(', '),
+          allowed: `one of ${of.join(', ')}`,
+        });
       } else if (given.length === 0 && isNeeded) {
         this.problem(CORE.noneOfChoice, at, { message: `one of ${of.join(', ')} is missing`, fix: `add one of them` });
       }

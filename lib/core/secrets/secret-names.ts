@@ -9,7 +9,8 @@ export const SECRET_NAMES =
 /** Matches a field name whose value is a secret. */
 export const SECRET_KEY = new RegExp(`(?:${SECRET_NAMES})$`, 'i');
 
-const SECRET_HINTS = 'passw|secret|token|credential|private|licen[cs]e|access[_-]?key|accountjson|\\benv\\b|://[^/@]{1,200}@';
+const SECRET_HINTS =
+  'passw|secret|token|credential|private|licen[cs]e|access[_-]?key|accountjson|\\benv\\b|://[^/@]{1,200}@';
 const MAY_HOLD_SECRET = new RegExp(`${SECRET_NAMES}|${SECRET_HINTS}`, 'i');
 
 /** Whether a string must not be printed, because it may contain a secret. */

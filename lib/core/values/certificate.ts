@@ -41,7 +41,9 @@ export function reachesRoot(pem: string): boolean {
 
 /** Whether a value is the text of certificates that everybody may read: it has no private key. */
 export function isCertificates(value: unknown): boolean {
-  return typeof value === 'string' && !value.includes('PRIVATE KEY') && certificateProblem(tidyPem(value)) === undefined;
+  return (
+    typeof value === 'string' && !value.includes('PRIVATE KEY') && certificateProblem(tidyPem(value)) === undefined
+  );
 }
 
 /** The certificates of a text, each by itself, without what stands around them. */

@@ -44,7 +44,8 @@ function reviseRow(row: Row, key: string, { before, after }: Records): Row | und
   const to = after.fields[key];
   const { change } = (to ?? from)!;
   // A machine that is added or removed does not move.
-  if ((change === 'moves masters' || change === 'moves nodes') && (from === undefined || to === undefined)) return undefined;
+  if ((change === 'moves masters' || change === 'moves nodes') && (from === undefined || to === undefined))
+    return undefined;
   if (change === 'places machines' && isTracked(before, 'master', 'zone') === true) {
     const note = 'machines that move have a row of their own';
     return { ...row, before: from?.value, after: to?.value, effect: 'in place', note };
@@ -81,7 +82,8 @@ function listImpliedUpgrade(rows: readonly Row[], { before, after }: Records): r
 
 /** The dhctl node groups that only one record has. Their other fields, such as the cores, affect no running machine. */
 function listAddedOrRemovedGroups({ before, after }: Records): readonly string[] {
-  const isInOneRecord = (key: string): boolean => Object.hasOwn(before.fields, key) !== Object.hasOwn(after.fields, key);
+  const isInOneRecord = (key: string): boolean =>
+    Object.hasOwn(before.fields, key) !== Object.hasOwn(after.fields, key);
   return keysOf(before.fields, after.fields)
     .flatMap((key) => /^(\w+ nodeGroups\..+)\.replicas$/.exec(key)?.[1] ?? [])
     .filter((group) => isInOneRecord(`${group}.name`) && isInOneRecord(`${group}.replicas`));

@@ -33,13 +33,16 @@ function listAbandonedNodes({ before, after }: Records): readonly Row[] {
   const note = 'the count of its group falls, and Deckhouse cleans up a machine: keep its StaticInstance';
   return hostsThatGainInstance(after, before).map((name): Row => {
     const row = { ...aboutHost(name, 'node'), property: 'set up by', before: 'a StaticInstance', note };
-    return after.hosts[name]!.role === 'worker' ? { ...row, effect: 'unknown' } : { ...row, ...needsRunbook(SCALE_MASTERS) };
+    return after.hosts[name]!.role === 'worker'
+      ? { ...row, effect: 'unknown' }
+      : { ...row, ...needsRunbook(SCALE_MASTERS) };
   });
 }
 
 /** Hosts that have the same role in both records, and a StaticInstance only in the second. */
 function hostsThatGainInstance(from: ClusterRecord, to: ClusterRecord): readonly string[] {
-  const hasInstance = ({ objects }: ClusterRecord, name: string): boolean => Object.hasOwn(objects, `StaticInstance/${name}`);
+  const hasInstance = ({ objects }: ClusterRecord, name: string): boolean =>
+    Object.hasOwn(objects, `StaticInstance/${name}`);
   return Object.keys(from.hosts)
     .filter((name) => from.hosts[name]!.role === to.hosts[name]?.role)
     .filter((name) => !hasInstance(from, name) && hasInstance(to, name));

@@ -35,7 +35,9 @@ export function presenceEffect(key: string, records: Records): Verdict | undefin
   if (kind !== 'NodeGroup' && kind !== 'ModuleConfig') return undefined;
   const verdicts = (fieldsByObject(records).get(key) ?? [])
     .filter(({ value }) => value !== null)
-    .map((field) => (isAdded ? fieldEffect(DECKHOUSE_EFFECTS, undefined, field) : fieldEffect(DECKHOUSE_EFFECTS, field)));
+    .map((field) =>
+      isAdded ? fieldEffect(DECKHOUSE_EFFECTS, undefined, field) : fieldEffect(DECKHOUSE_EFFECTS, field),
+    );
   // The other fields of a group describe nodes that do not exist yet, or no longer exist.
   if (kind === 'NodeGroup') return verdicts.find(({ effect }) => effect === CHANGES_NODES);
   const restarts = RESTARTS.flatMap((restart) => verdicts.filter(({ effect }) => effect === restart));

@@ -18,7 +18,10 @@ import type {
   YandexNatInstance,
   YandexPermanentNodeGroup,
 } from '../kinds/dhctl/yandex-cluster-configuration';
-import type { YandexMasterInstanceClass, YandexPermanentInstanceClass } from '../kinds/dhctl/yandex-cluster-instance-class';
+import type {
+  YandexMasterInstanceClass,
+  YandexPermanentInstanceClass,
+} from '../kinds/dhctl/yandex-cluster-instance-class';
 import { YANDEX_MASTER_INSTANCE_CLASS } from '../kinds/dhctl/yandex-cluster-instance-class';
 import { ARBITER, ARBITER_TRAITS } from '../nodes/arbiter';
 import type { DhctlProviderPlan, IDhctlInfrastructure } from './dhctl-infrastructure';

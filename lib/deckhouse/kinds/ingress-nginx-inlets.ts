@@ -189,7 +189,10 @@ export function validateInlet(spec: ByInlet, release: DeckhouseRelease): readonl
     const details = { message, property: 'spec.controllerVersion', fix: "write controllerVersion: '1.10'" };
     problems.push({ type: CORE.requiredField, details });
   }
-  return [...problems, ...Object.entries(HOST_PORTS).flatMap(([owner, key]) => validatePort(spec, key, owner === inlet))];
+  return [
+    ...problems,
+    ...Object.entries(HOST_PORTS).flatMap(([owner, key]) => validatePort(spec, key, owner === inlet)),
+  ];
 }
 
 /** Faults of the ports of an inlet. Options of an inlet that is not used need a port, too. */

@@ -77,7 +77,11 @@ export function secretSchema(table: KindTable, name: string): ObjectSchema {
 }
 
 /** The faults of an object whose kind or API version differs from that of its class. */
-export function validateIdentity(table: KindTable, given: FieldValues, release: DeckhouseRelease): readonly Diagnostic[] {
+export function validateIdentity(
+  table: KindTable,
+  given: FieldValues,
+  release: DeckhouseRelease,
+): readonly Diagnostic[] {
   const problems: Diagnostic[] = [];
   const compare = (key: 'apiVersion' | 'kind', allowed: string): void => {
     if (given[key] === undefined || given[key] === allowed) return;

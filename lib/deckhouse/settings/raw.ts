@@ -107,7 +107,8 @@ function validateGateway(module: TypedModule, settings: unknown, target: Target)
  * version, and converts it.
  */
 function byVersion(shape: AnySchema): ObjectSchema {
-  const { fields, choices }: Pick<ObjectSchema, 'fields' | 'choices'> = shape.type === 'object' ? shape : { fields: {} };
+  const { fields, choices }: Pick<ObjectSchema, 'fields' | 'choices'> =
+    shape.type === 'object' ? shape : { fields: {} };
   return {
     type: 'object',
     ...(choices && { choices }),
@@ -127,7 +128,11 @@ function change(shape: ObjectSchema, changes: Readonly<Record<string, Partial<An
   return Object.entries(changes).reduce((changed, [path, field]) => changeOne(changed, path.split('.'), field), shape);
 }
 
-function changeOne(shape: ObjectSchema, [key = '', ...rest]: readonly string[], field: Partial<AnyField>): ObjectSchema {
+function changeOne(
+  shape: ObjectSchema,
+  [key = '', ...rest]: readonly string[],
+  field: Partial<AnyField>,
+): ObjectSchema {
   const old: AnyField = shape.fields[key] ?? { shape: map(text()), required: false };
   const made: AnyField =
     rest.length === 0 || old.shape.type !== 'object'

@@ -60,7 +60,9 @@ export class ResticRepository implements IOffClusterCopy {
     const { folder: FOLDER, label: LABEL } = transport;
     const { retention } = this.props;
     const [lines, kept] =
-      retention === undefined ? [BASH.body('backup'), {}] : [`${BASH.body('backup')}\n${BASH.body('forget')}`, retentionVariables(retention)];
+      retention === undefined
+        ? [BASH.body('backup'), {}]
+        : [`${BASH.body('backup')}\n${BASH.body('forget')}`, retentionVariables(retention)];
     const command = ['/bin/sh', '-c', shellScript('etcd-backup', [BASH.definition('in_turn')], lines)];
     return [toolContainer(transport, this.props, command, { FOLDER, LABEL, ...kept })];
   }

@@ -153,7 +153,9 @@ function validateSan(
   const names = reachedAs(member, balancer);
   return [
     ...(serverSans === undefined ? [] : validateDeclaredSan(serverSans, names, `${at}.serverSans`)),
-    ...(serverCertificate === undefined ? [] : validateCertificate(serverCertificate, names, `${at}.serverCertificate`)),
+    ...(serverCertificate === undefined
+      ? []
+      : validateCertificate(serverCertificate, names, `${at}.serverCertificate`)),
     ...(peerCertificate === undefined ? [] : validateCertificate(peerCertificate, [address], `${at}.peerCertificate`)),
   ];
 }

@@ -11,7 +11,11 @@ import { ETCD } from '../codes';
  * @param reachedAs Names and addresses under which the member is reached.
  * @param property The property that it was given as.
  */
-export function validateCertificate(pem: string, reachedAs: readonly string[], property: string): readonly Diagnostic[] {
+export function validateCertificate(
+  pem: string,
+  reachedAs: readonly string[],
+  property: string,
+): readonly Diagnostic[] {
   let certificate: X509Certificate;
   try {
     certificate = new X509Certificate(pem);

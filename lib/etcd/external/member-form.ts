@@ -28,7 +28,10 @@ export class MemberForm {
   /** As a static Pod of a standalone kubelet, `etcd.yaml`. */
   public static staticPod(props: StaticPodFormProps): MemberForm {
     const table = object<StaticPodFormProps>({ image: required(text(IMAGE_PATTERN)) });
-    return new MemberForm(undefined, checkedProps('', table, props, ({ image }) => validateImage(image, 'image')).image);
+    return new MemberForm(
+      undefined,
+      checkedProps('', table, props, ({ image }) => validateImage(image, 'image')).image,
+    );
   }
 
   private constructor(

@@ -8,7 +8,10 @@ export type RestoreStep = 'check' | 'unpack';
 const BASH = new BashSource(source);
 
 /** The functions that each step calls. */
-const FUNCTIONS: Readonly<Record<RestoreStep, readonly string[]>> = { check: [], unpack: ['part', 'names', 'databases'] };
+const FUNCTIONS: Readonly<Record<RestoreStep, readonly string[]>> = {
+  check: [],
+  unpack: ['part', 'names', 'databases'],
+};
 
 /** The script of a step. */
 export function restoreScript(step: RestoreStep): string {

@@ -9,7 +9,12 @@ import { isError } from '../../core/schema/check-schema';
 import type { Fields } from '../../core/schema/fields-at';
 import type { DeckhouseRelease } from '../../deckhouse/release';
 import { judge, applyTreeRules } from '../../deckhouse/rules/apply-rules';
-import { ENABLED_POLICY_EXISTS, POLICY_IS_ENABLED, POLICY_IS_READ_STRICTLY, POLICY_STARTS_THE_SERVER } from '../../deckhouse/rules/audit';
+import {
+  ENABLED_POLICY_EXISTS,
+  POLICY_IS_ENABLED,
+  POLICY_IS_READ_STRICTLY,
+  POLICY_STARTS_THE_SERVER,
+} from '../../deckhouse/rules/audit';
 import type { ObjectView } from '../../deckhouse/rules/engine/object-view';
 import { objectView } from '../../deckhouse/rules/engine/object-view';
 import type { RenderedObject } from '../../deckhouse/rules/engine/rendered-object';
@@ -21,7 +26,14 @@ import { AUDIT_IDENTITY, describingRelease, missingObjects, validateTable } from
 import type { ObjectPlace, SourceObject } from '../source-object';
 
 /** The rules that report a missing object. Their usual fix names a construct, which files do not have. */
-const REFERENCE_RULES = [ENABLED_POLICY_EXISTS, POLICY_IS_ENABLED, GROUPS_OF_CONFIGURATION_EXIST, SELECTED_GROUPS_EXIST, INSTANCE_CLASS_EXISTS, CREDENTIALS_EXIST];
+const REFERENCE_RULES = [
+  ENABLED_POLICY_EXISTS,
+  POLICY_IS_ENABLED,
+  GROUPS_OF_CONFIGURATION_EXIST,
+  SELECTED_GROUPS_EXIST,
+  INSTANCE_CLASS_EXISTS,
+  CREDENTIALS_EXIST,
+];
 
 /** The faults of one object: by its table, or else by the rules about single objects. */
 export function validateObject(

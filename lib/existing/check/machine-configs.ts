@@ -7,7 +7,10 @@ import { EXISTING } from '../codes';
 import type { FilePlace, SourceText } from '../source-text';
 
 /** What Butane and Ignition find in a config. Local files of Butane are looked for beside it. */
-export function validateMachineConfig(file: SourceText, format: 'butane' | 'ignition'): readonly Diagnostic<FilePlace>[] {
+export function validateMachineConfig(
+  file: SourceText,
+  format: 'butane' | 'ignition',
+): readonly Diagnostic<FilePlace>[] {
   const content = Buffer.from(file.input.content);
   const { report, failure } =
     format === 'butane'
@@ -17,12 +20,14 @@ export function validateMachineConfig(file: SourceText, format: 'butane' | 'igni
     const [start, end] = indices![1]!;
     file.hide({ start, end });
   }
-  const problems = report.entries.map(({ type, level, message, path, line = 1, column = 1 }): Diagnostic<FilePlace> => ({
-    type: { ...type, level: level === 'error' ? 'error' : 'warning' },
-    details: { message, ...(path !== '' && { property: path }) },
-    file,
-    span: file.wordAt(line, column),
-  }));
+  const problems = report.entries.map(
+    ({ type, level, message, path, line = 1, column = 1 }): Diagnostic<FilePlace> => ({
+      type: { ...type, level: level === 'error' ? 'error' : 'warning' },
+      details: { message, ...(path !== '' && { property: path }) },
+      file,
+      span: file.wordAt(line, column),
+    }),
+  );
   if (failure === undefined || report.isFatal) return problems;
   return [...problems, { type: EXISTING.syntax, details: { message: failure }, file, span: file.wordAt(1, 1) }];
 }

@@ -41,7 +41,8 @@ export function deckhouseOf({ objects }: Inventory, given: string | undefined): 
     return undefined;
   const usual = DeckhouseRelease.DEFAULT;
   const refusals = (some: readonly SourceObject[], release: DeckhouseRelease): number =>
-    some.flatMap((object) => validateObject(object, release).problems).filter(({ type }) => type.level === 'error').length;
+    some.flatMap((object) => validateObject(object, release).problems).filter(({ type }) => type.level === 'error')
+      .length;
   const refused = objects.filter((object) => refusals([object], usual) > 0);
   // Only a release that accepts a refused object whole is a better guess: one fault may hide another.
   const [best = usual] = [

@@ -82,7 +82,11 @@ export function validateApiServerFile(
   ];
 }
 
-function validateVersion({ flag = '', content }: ApiServerFile, property: string, minor: number): readonly Diagnostic[] {
+function validateVersion(
+  { flag = '', content }: ApiServerFile,
+  property: string,
+  minor: number,
+): readonly Diagnostic[] {
   if (typeof content !== 'string' || !STABLE_SINCE.has(flag)) return [];
   return validateLateFormat(flag, valuesAt(readSource(content).root, 'apiVersion')[0], property, minor);
 }
@@ -112,7 +116,9 @@ export function unmountedFiles(
   return [...ofFlags, ...ofFiles]
     .filter(({ path }) => !mounted.some((folder) => `${path}/`.startsWith(`${folder}/`)))
     .map(({ property, path }) =>
-      problem(CLUSTER.unmountedFile, `distribution.${property}`, 'the API server cannot read this path', { given: path }),
+      problem(CLUSTER.unmountedFile, `distribution.${property}`, 'the API server cannot read this path', {
+        given: path,
+      }),
     );
 }
 

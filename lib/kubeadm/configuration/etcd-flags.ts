@@ -125,6 +125,11 @@ export function flagsUnknownTo(etcd: string, flags: Flags, at: string, origin: s
       const renamed = [name.replace(/^experimental-/, ''), `experimental-${name}`].find((one) => known.includes(one));
       const guess = renamed ?? (ETCD_FLAG_NAMES.has(name) ? undefined : closest(name, known));
       const message = `${origin}, which has no flag --${name}`;
-      return problem(CLUSTER.unknownFlag, `${at}.${name}`, message, guess === undefined ? {} : { fix: `write ${guess}` });
+      return problem(
+        CLUSTER.unknownFlag,
+        `${at}.${name}`,
+        message,
+        guess === undefined ? {} : { fix: `write ${guess}` },
+      );
     });
 }

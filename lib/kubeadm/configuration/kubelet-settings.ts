@@ -134,7 +134,13 @@ function validateField(fields: object, at: string, minor: number): readonly Diag
     }
     const since = KUBELET_FIELDS_SINCE[name] ?? 0;
     return since > minor
-      ? [problem(CLUSTER.unknownFlag, `${at}.${name}`, `kubelet 1.${minor} has no such field: it comes with 1.${since}`)]
+      ? [
+          problem(
+            CLUSTER.unknownFlag,
+            `${at}.${name}`,
+            `kubelet 1.${minor} has no such field: it comes with 1.${since}`,
+          ),
+        ]
       : [];
   });
   return [...checkSchema(KUBELET_FIELDS, fields, at, ANY_TARGET), ...refused];

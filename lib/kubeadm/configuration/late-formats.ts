@@ -10,7 +10,12 @@ export const STABLE_SINCE: ReadonlyMap<string, number> = new Map([
 ]);
 
 /** A fault if the API server of a minor version cannot read the file of a flag with this apiVersion. */
-export function validateLateFormat(flag: string, given: unknown, property: string, minor: number): readonly Diagnostic[] {
+export function validateLateFormat(
+  flag: string,
+  given: unknown,
+  property: string,
+  minor: number,
+): readonly Diagnostic[] {
   const since = STABLE_SINCE.get(flag) ?? 0;
   if (given !== STABLE || !(minor < since)) return [];
   const more = { given, allowed: `${STABLE}beta1`, fix: `write ${STABLE}beta1` };

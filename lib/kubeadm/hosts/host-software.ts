@@ -25,11 +25,15 @@ function validateNeed(need: ImageNeed, os: MachineOs): readonly Diagnostic[] {
   if (directories !== undefined) {
     if (typeof found === 'string' && directories.includes(found)) return [];
     const message = `flannel needs ${name}, but ${image} has none in ${directories.join(' or ')}`;
-    return [problem(HOST.noCniPlugins, property, message, { fix: `${alternative}${orDeclare(`'${directories[0]}'`)}` })];
+    return [
+      problem(HOST.noCniPlugins, property, message, { fix: `${alternative}${orDeclare(`'${directories[0]}'`)}` }),
+    ];
   }
   const declaration = orDeclare(version === undefined ? 'true' : `'${version}'`);
   if (found === false) {
-    return [problem(HOST.notInImage, property, `${image} does not contain ${name}`, { fix: alternative + declaration })];
+    return [
+      problem(HOST.notInImage, property, `${image} does not contain ${name}`, { fix: alternative + declaration }),
+    ];
   }
   if (found === true || version === undefined || isSameVersion(found, version)) return [];
   const fix = (item === 'containerd' ? `set version: '${found}'` : alternative) + declaration;

@@ -16,7 +16,10 @@ export function validateInstalledHosts(layout: ClusterLayout): readonly Diagnost
     if (machine?.os?.setup === 'ignition') {
       const message = `${name} boots from an Ignition config, but other hosts have an installer`;
       return [
-        problem(CLUSTER.notInstallable, 'infrastructure', message, { given: machine.os.name, allowed: 'Debian, Ubuntu' }),
+        problem(CLUSTER.notInstallable, 'infrastructure', message, {
+          given: machine.os.name,
+          allowed: 'Debian, Ubuntu',
+        }),
       ];
     }
     return address.ifFixed === undefined

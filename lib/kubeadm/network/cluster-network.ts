@@ -60,7 +60,9 @@ export class ClusterNetwork {
   public static manifest(manifest: string, options: ClusterNetworkOptions): ClusterNetwork {
     const { podSubnet } = checkedProps('', OPTIONS, options);
     if (typeof manifest !== 'string') {
-      refuse('', [problem(CORE.wrongType, 'manifest', `the manifest is ${typeName(manifest)}`, { allowed: 'a string' })]);
+      refuse('', [
+        problem(CORE.wrongType, 'manifest', `the manifest is ${typeName(manifest)}`, { allowed: 'a string' }),
+      ]);
     }
     if (PLAIN_PATH_PATTERN.pattern.test(manifest)) return new ClusterNetwork(podSubnet, manifest, undefined);
     const reason = manifestProblem(manifest);

@@ -142,7 +142,12 @@ export class ContainerRuntime {
       if (login === undefined || plainHttp !== true || LOOPBACK.test(mirror)) return [];
       const more = { given: `http://${mirror}`, allowed: 'a login over HTTPS' };
       return [
-        problem(HOST.loginInClear, `distribution.runtime.mirrors[${i}].login`, 'the login is sent over plain HTTP', more),
+        problem(
+          HOST.loginInClear,
+          `distribution.runtime.mirrors[${i}].login`,
+          'the login is sent over plain HTTP',
+          more,
+        ),
       ];
     });
   }

@@ -72,7 +72,10 @@ export function waitingFor(
     .filter((domain) =>
       Object.entries(domainFields(settings, domain, deployed)).some(([key, after]) => {
         const before = deployed.fields[key];
-        return !isSame(before?.value, after.value) && fieldEffect(LIBVIRT_RULES.fieldEffects, before, after).runbook === runbook;
+        return (
+          !isSame(before?.value, after.value) &&
+          fieldEffect(LIBVIRT_RULES.fieldEffects, before, after).runbook === runbook
+        );
       }),
     );
 }

@@ -9,7 +9,9 @@ export const LIBVIRT_RULES = {
   fieldEffects: {
     'restarts machines': CHANGE_MACHINES,
     'grows disks': (before, after) =>
-      after === undefined || shrinks(before, after) ? { effect: 'refused', note: 'a disk can only grow' } : CHANGE_MACHINES,
+      after === undefined || shrinks(before, after)
+        ? { effect: 'refused', note: 'a disk can only grow' }
+        : CHANGE_MACHINES,
     'replaces lost masters': needsRunbook('replace-master'),
   },
   // The scripts repeat what other rows report, and earlier releases did not record them.

@@ -6,7 +6,7 @@ import { quote } from '../syntax/quote';
 import { asBool, asInt, resolveScalar, ScalarError, shortTag, tagOf } from './scalars';
 
 /** A value of the wrong type, and its place. */
-export interface DecodeError {
+export interface DecodeProblem {
   /** The fault, in Butane's words. */
   readonly message: string;
   /** The offset where it begins. */
@@ -28,7 +28,7 @@ const MOST_ERRORS = 1_000;
  */
 export class Decoder {
   /** Every value of a wrong type, and every key that occurs twice. */
-  public readonly errors: DecodeError[] = [];
+  public readonly errors: DecodeProblem[] = [];
   /** Whether the document has something that needs a closer look for unused keys. */
   public isOdd = false;
   /** Numbers with a fraction where a whole number is expected: the fraction is dropped. */

@@ -123,7 +123,12 @@ class SourceReader {
   }
 
   private fail(rule: ReportRule, path: Path, failure: string, message = failure): never {
-    throw new UnreadableError(failure, [{ rule, path, message }], this.text, this.pathAt === undefined ? this.root : undefined);
+    throw new UnreadableError(
+      failure,
+      [{ rule, path, message }],
+      this.text,
+      this.pathAt === undefined ? this.root : undefined,
+    );
   }
 
   private decode(struct: DialectStruct, prefix: string): { readonly config: ConfigObject; readonly decoder: Decoder } {

@@ -152,7 +152,8 @@ function validateDisk({ partitions }: MachineDisk): readonly Diagnostic[] {
     const at = `partitions[${i}]`;
     const problems: Diagnostic[] = [];
     const tooLong = partitionLabelProblem(label);
-    if (tooLong !== undefined) problems.push(problem(STORAGE.labelTooLong, `${at}.label`, tooLong, { given: show(label) }));
+    if (tooLong !== undefined)
+      problems.push(problem(STORAGE.labelTooLong, `${at}.label`, tooLong, { given: show(label) }));
     for (const [key, value] of [
       ['label', label],
       ['number', number],

@@ -170,7 +170,9 @@ export class PartRecorder implements IMachine {
   }
 
   private record(entries: readonly Entry[]): void {
-    const problems = entries.flatMap((entry) => this.validateField(sectionPath(entry.kind), entry.key, writtenPart(entry)));
+    const problems = entries.flatMap((entry) =>
+      this.validateField(sectionPath(entry.kind), entry.key, writtenPart(entry)),
+    );
     refuse(this.path, problems);
     this.entries.push(...entries);
     const devices = new Set(

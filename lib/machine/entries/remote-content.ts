@@ -123,7 +123,10 @@ export function validateUrl(property: string, url: string): readonly Diagnostic[
   if (FETCHED.test(url) && !/["<>\\^`{|}]/.test(url)) return [];
   const allowed = 'a URL with http, https, tftp, s3, gs or arn, without blanks';
   return [
-    problem(MACHINE.badPointer, property, 'the value is not a URL that Ignition supports', { given: show(url), allowed }),
+    problem(MACHINE.badPointer, property, 'the value is not a URL that Ignition supports', {
+      given: show(url),
+      allowed,
+    }),
   ];
 }
 

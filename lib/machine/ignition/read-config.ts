@@ -23,7 +23,8 @@ export interface JsonDocument {
 export function readDocument(input: string | Uint8Array): JsonDocument {
   const bytes = typeof input === 'string' ? undefined : input;
   // A byte order mark is a fault, and is not skipped.
-  const text = bytes === undefined ? (input as string) : `${startsWithMark(bytes) ? '\ufeff' : ''}${decodeLoosely8(bytes)}`;
+  const text =
+    bytes === undefined ? (input as string) : `${startsWithMark(bytes) ? '\ufeff' : ''}${decodeLoosely8(bytes)}`;
   const nothing = new RawScalar('null', 'plain', '', 0, 0);
   try {
     return { text, root: readJson(text), problem: undefined, problemAt: 0 };

@@ -161,7 +161,9 @@ function validateDisk({ mountPoint, bindings = [] }: DataDiskProps): readonly Di
     }
     const first = mounts.indexOf(path);
     if (first === i) return;
-    problems.push(problem(CORE.duplicateItem, at, 'another filesystem is already mounted there', { given: show(path) }));
+    problems.push(
+      problem(CORE.duplicateItem, at, 'another filesystem is already mounted there', { given: show(path) }),
+    );
   });
   return problems;
 }

@@ -9,7 +9,9 @@ const STATE_MOVES = 'if the state moves, run `terraform init -migrate-state` fir
 export const TERRAFORM_RULES = {
   fieldEffects: {
     replaces: { effect: 'replaces resources' },
-    'replaces when smaller': (before, after) => ({ effect: shrinks(before, after) ? 'replaces resources' : 'in place' }),
+    'replaces when smaller': (before, after) => ({
+      effect: shrinks(before, after) ? 'replaces resources' : 'in place',
+    }),
     'refused by Terraform': { effect: 'refused by Terraform' },
     'grows while it is off': (before, after) =>
       shrinks(before, after)

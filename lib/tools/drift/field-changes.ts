@@ -21,7 +21,12 @@ import { declaredPart } from './applied-object';
 const NO_TABLE: ObjectSchema = { type: 'object', fields: {} };
 
 /** The fields in which an object differs after an apply, each with the effect that `kvorum plan` would name. */
-export function fieldChanges(key: string, manifest: ClusterObject, live: ClusterObject, applied: ClusterObject): readonly Row[] {
+export function fieldChanges(
+  key: string,
+  manifest: ClusterObject,
+  live: ClusterObject,
+  applied: ClusterObject,
+): readonly Row[] {
   const shape = shapeOf(manifest);
   const liveFields = guardedFields(shape, live);
   const appliedFields = guardedFields(shape, applied);
@@ -30,16 +35,17 @@ export function fieldChanges(key: string, manifest: ClusterObject, live: Cluster
   const ofProgram = valuesIn(manifest);
   const changed = diffContents(valuesIn(declaredPart(live, manifest)), valuesIn(declaredPart(applied, manifest)));
   return innermost(changed).map(({ property, before, after }): Row => {
-      const values = withoutAbsent({ before, after });
-      const text = JSON.stringify([property, values, ofProgram[property]]);
-      const isSecret =
-        manifest.kind === 'Secret' ||
-        holdsPlaceholder(text) ||
-        mayHoldSecret(text) ||
-        secrets.some((secret) => text.includes(secret));
-      const verdict = (isWithin(property, 'metadata') ? undefined : whole) ?? effectAt(property, liveFields, appliedFields);
-      return { ...aboutObject(key), property, ...(isSecret ? {} : values), ...verdict };
-    });
+    const values = withoutAbsent({ before, after });
+    const text = JSON.stringify([property, values, ofProgram[property]]);
+    const isSecret =
+      manifest.kind === 'Secret' ||
+      holdsPlaceholder(text) ||
+      mayHoldSecret(text) ||
+      secrets.some((secret) => text.includes(secret));
+    const verdict =
+      (isWithin(property, 'metadata') ? undefined : whole) ?? effectAt(property, liveFields, appliedFields);
+    return { ...aboutObject(key), property, ...(isSecret ? {} : values), ...verdict };
+  });
 }
 
 function shapeOf(manifest: ClusterObject): ObjectSchema {
@@ -49,11 +55,7 @@ function shapeOf(manifest: ClusterObject): ObjectSchema {
   return table === undefined ? NO_TABLE : secretSchema(table, String(fieldAt(manifest, 'metadata', 'name')));
 }
 
-function effectAt(
-  place: string,
-  were: readonly GuardedField[],
-  are: readonly GuardedField[],
-): Verdict {
+function effectAt(place: string, were: readonly GuardedField[], are: readonly GuardedField[]): Verdict {
   for (const { property } of [...are, ...were]) {
     if (!isWithin(place, property) && !isWithin(property, place)) continue;
     const before = were.find((field) => field.property === property);

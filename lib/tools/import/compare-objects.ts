@@ -61,7 +61,11 @@ const OF_KUBEADM: readonly (readonly [RegExp, string])[] = [
 ];
 
 /** The differences between an object that was read, with its secrets redacted, and the one that the program writes. */
-export function diffImportedObject(source: SourceObject, redacted: Fields, output: SourceObject): readonly Difference[] {
+export function diffImportedObject(
+  source: SourceObject,
+  redacted: Fields,
+  output: SourceObject,
+): readonly Difference[] {
   const explain = ({ path, before: read, after: written }: ValueDifference): Difference => {
     const reasons = source.group === 'kubeadm.k8s.io' ? OF_KUBEADM : read === undefined ? ADDED : [];
     const reason = reasons.find(([pattern]) => pattern.test(`${source.identity} ${path.join('.')}`))?.[1];

@@ -29,7 +29,9 @@ export function nodesOf({ input }: Draft): readonly KnownNode[] {
         .find((one) => Ipv4.isValid(one));
       const isMaster = MASTER_LABELS.some((label) => label in labels);
       if (address === undefined && isMaster && input.masters.length === 0)
-        throw new IncompleteClusterError(`the master ${name} has no internal IPv4 address: name all masters with --master`);
+        throw new IncompleteClusterError(
+          `the master ${name} has no internal IPv4 address: name all masters with --master`,
+        );
       if (address === undefined) return [];
       return [
         {

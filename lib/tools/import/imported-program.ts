@@ -59,7 +59,9 @@ function wholeCluster(draft: Draft): ImportedProgram {
       ? ofKubeadm && kubeadmCluster(draft, ofKubeadm)
       : deckhouseCluster(draft, DeckhouseRelease.of(deckhouse.version));
   if (props === undefined)
-    throw new IncompleteClusterError('the input has neither objects of Deckhouse nor a ClusterConfiguration of kubeadm');
+    throw new IncompleteClusterError(
+      'the input has neither objects of Deckhouse nor a ClusterConfiguration of kubeadm',
+    );
   addParts(draft, [newOf('MultiMasterCluster', APP, name, props).declare('scope')]);
   let trial = acknowledgedTrial(draft);
   const patches = unexplained(draft, trial)

@@ -12,7 +12,10 @@ import type { AdminCredentials } from './admin-credentials';
 import type { ApiAddress } from './api-addresses';
 
 /** Returns the date on which the certificate expires. */
-export function validateCredentials({ name, folder }: SynthesizedCluster, { ca, certificate }: AdminCredentials): string {
+export function validateCredentials(
+  { name, folder }: SynthesizedCluster,
+  { ca, certificate }: AdminCredentials,
+): string {
   const withoutSpaces = (pem: Buffer): string => pem.toString().replace(/\s/g, '');
   const own = join(folder, 'ca.crt');
   if (existsSync(own) && withoutSpaces(readFileSync(own)) !== withoutSpaces(Buffer.from(ca, 'base64'))) {
@@ -29,7 +32,12 @@ export function validateCredentials({ name, folder }: SynthesizedCluster, { ca, 
   throw new CommandError(`the master's admin.conf expired on ${date}: run ${folder}/runbooks/renew-certificates.sh`);
 }
 
-export function renderKubeconfig(name: string, server: string, endpoint: string | undefined, credentials: AdminCredentials): string {
+export function renderKubeconfig(
+  name: string,
+  server: string,
+  endpoint: string | undefined,
+  credentials: AdminCredentials,
+): string {
   // Every API server certificate has the name `kubernetes`, so that tunnels and public addresses work, too.
   const serverName = server === `https://${endpoint}` ? {} : { 'tls-server-name': 'kubernetes' };
   const user = `${name}-admin`;

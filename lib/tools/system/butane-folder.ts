@@ -36,7 +36,9 @@ export class ButaneFolder {
     try {
       mkdirSync(this.folder, { recursive: true });
     } catch (e) {
-      throw new FileError(`failed to make the folder ${this.folder}: ${systemProblem('mkdir', this.folder, e).message}`);
+      throw new FileError(
+        `failed to make the folder ${this.folder}: ${systemProblem('mkdir', this.folder, e).message}`,
+      );
     }
   }
 

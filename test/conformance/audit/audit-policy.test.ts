@@ -41,7 +41,9 @@ describeConformance('audit policies, by the loader of the API server', { judges:
       const { ignored, source } = checkSource(policy, 36);
       // The server says nothing of a second document.
       const found = ignored.filter(({ type }) => type.code !== 'KV4104').length > 0;
-      return error !== '' || source.fault !== undefined || found === (warning !== '') ? [] : [{ name, warning, found }];
+      return error !== '' || source.problem !== undefined || found === (warning !== '')
+        ? []
+        : [{ name, warning, found }];
     });
     expect(wrong).toEqual([]);
   });

@@ -215,9 +215,9 @@ const rules: readonly Rule<never>[] = [
     config: (contents) => ({ systemd: { units: [{ name: 'a"ы.service', enabled: true, contents }] } }),
     at: '$.systemd.units.0.contents',
     ours: (contents) => {
-      const { fault, hasInstall } = readUnit(contents);
-      const isIdle = fault === undefined && contents !== '' && !hasInstall;
-      return [error(fault), warning(isIdle ? noInstallWarning('a"ы.service') : undefined)];
+      const { problem, hasInstall } = readUnit(contents);
+      const isIdle = problem === undefined && contents !== '' && !hasInstall;
+      return [error(problem), warning(isIdle ? noInstallWarning('a"ы.service') : undefined)];
     },
   }),
   rule<string>({

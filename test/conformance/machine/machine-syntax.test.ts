@@ -66,8 +66,8 @@ describeConformance('a text of an Ignition config', { judges: ['ignition-judge-2
       random(URLS),
       ({ error, value }) => [error, value],
       (text) => {
-        const { fault = '', scheme } = parseUrl(text as string);
-        return [fault, scheme];
+        const { problem = '', scheme } = parseUrl(text as string);
+        return [problem, scheme];
       },
     );
   });
@@ -102,7 +102,7 @@ describeConformance('a text of an Ignition config', { judges: ['ignition-judge-2
       'url',
       literals.map((literal) => `http://[${literal}]/`),
       ({ error }) => error,
-      (text) => parseUrl(text as string).fault ?? '',
+      (text) => parseUrl(text as string).problem ?? '',
     );
     expect(addressProblem('::1')).toBeUndefined();
   });
@@ -113,8 +113,8 @@ describeConformance('a text of an Ignition config', { judges: ['ignition-judge-2
       random(DATA_URLS),
       ({ error, output }) => [error, output.toString('hex')],
       (text) => {
-        const { fault = '', bytes } = decodeDataUrl(text as string);
-        return [fault, bytes.toString('hex')];
+        const { problem = '', bytes } = decodeDataUrl(text as string);
+        return [problem, bytes.toString('hex')];
       },
     );
   });
@@ -133,8 +133,8 @@ describeConformance('a text of an Ignition config', { judges: ['ignition-judge-2
       [...random(UNITS), ...broken],
       ({ error, value }) => [error, value === 'true'],
       (text) => {
-        const { fault = '', hasInstall } = readUnit(text);
-        return [fault, hasInstall];
+        const { problem = '', hasInstall } = readUnit(text);
+        return [problem, hasInstall];
       },
     );
   });

@@ -42,8 +42,8 @@ function plain(node: SourceNode | undefined): unknown {
 
 /** What a reader of YAML 1.1 makes of a text. */
 function read(text: string): unknown {
-  const { root, fault } = readSource(text);
-  expect(fault).toBeUndefined();
+  const { root, problem } = readSource(text);
+  expect(problem).toBeUndefined();
   return plain(root);
 }
 

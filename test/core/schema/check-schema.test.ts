@@ -188,7 +188,8 @@ describe('a table', () => {
 describe('what may be a secret in the wrong place', () => {
   const KEY = '-----BEGIN KEY-----';
   const credentials = object<{ readonly password: SecretValue | string }>({ password: required(secret()) });
-  const printed = (shape: AnySchema, value: unknown): string => JSON.stringify(checkSchema(shape, value, 's', target(5)));
+  const printed = (shape: AnySchema, value: unknown): string =>
+    JSON.stringify(checkSchema(shape, value, 's', target(5)));
 
   it.each<[string, AnySchema, unknown]>([
     ['an object with a secret', credentials, KEY],

@@ -1,7 +1,7 @@
 import { Lazy } from 'cdk8s';
 
 import { CORE } from '../../../lib/core/errors/codes';
-import { fault } from '../../../lib/core/errors/diagnostic';
+import { problem } from '../../../lib/core/errors/diagnostic';
 import { ANYTHING, checkedProps, FLAG, givenProps, LIST, OBJECT, TEXT } from '../../../lib/core/schema/props';
 import { instance, list, object, optional, required, text } from '../../../lib/core/schema/schema';
 import { codesOf, errorsOf, refusals } from '../../support/errors';
@@ -98,7 +98,7 @@ describe('props that are checked by their table alone', () => {
   });
 
   it('are validated further only when the table finds none', () => {
-    const validate = jest.fn(() => [fault(CORE.wrongFormat, 'name', 'not this one')]);
+    const validate = jest.fn(() => [problem(CORE.wrongFormat, 'name', 'not this one')]);
     expect(codesOf(() => checkedProps('', TABLE, { name: 'too long' }, validate))).toEqual(['KV1205']);
     expect(validate).not.toHaveBeenCalled();
     expect(codesOf(() => checkedProps('', TABLE, { name: 'a' }, validate))).toEqual(['KV1206']);

@@ -1,5 +1,17 @@
 import type { AnyField, FieldsOf } from '../../../lib/core/schema/schema';
-import { decimal, flag, integer, json, list, map, object, oneOf, optional, required, text } from '../../../lib/core/schema/schema';
+import {
+  decimal,
+  flag,
+  integer,
+  json,
+  list,
+  map,
+  object,
+  oneOf,
+  optional,
+  required,
+  text,
+} from '../../../lib/core/schema/schema';
 
 // Schemas that must not compile are in test/package/types/field-schemas.ts.
 interface Disk {

@@ -4,7 +4,7 @@ import { validateRawSettings } from '../../../lib/deckhouse/settings/raw';
 import { toRelease } from '../../../lib/deckhouse/settings/to-release';
 
 const faultsOf = (release: string, module: TypedModule, settings: unknown): string[] =>
-  toRelease(module, settings, DeckhouseRelease.of(release)).faults.map((f) => `${f.type.code} ${f.details.property}`);
+  toRelease(module, settings, DeckhouseRelease.of(release)).problems.map((f) => `${f.type.code} ${f.details.property}`);
 
 describe('settings of the modules that installs carry', () => {
   it.each<[string, TypedModule, object, number]>([
@@ -17,7 +17,7 @@ describe('settings of the modules that installs carry', () => {
     ['1.78', 'user-authn', { passwordPolicy: { complexityLevel: 'Custom', custom: { minLength: 12 } } }, 2],
     ['1.78', 'cni-cilium', { nodePortAddresses: ['10.0.0.0/24'], encryption: { mode: 'WireGuard' } }, 1],
   ])('for %s, %s takes %j', (release, module, settings, version) => {
-    expect(toRelease(module, settings, DeckhouseRelease.of(release))).toEqual({ version, settings, faults: [] });
+    expect(toRelease(module, settings, DeckhouseRelease.of(release))).toEqual({ version, settings, problems: [] });
     expect(validateRawSettings(module, version, settings, DeckhouseRelease.of(release))).toEqual([]);
   });
 

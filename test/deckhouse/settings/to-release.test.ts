@@ -4,10 +4,10 @@ import { validateRawSettings } from '../../../lib/deckhouse/settings/raw';
 import { toRelease } from '../../../lib/deckhouse/settings/to-release';
 
 const of = (module: TypedModule, settings: unknown, release: string) => {
-  const { version, settings: written, faults } = toRelease(module, settings, DeckhouseRelease.of(release));
-  return faults.length === 0
+  const { version, settings: written, problems } = toRelease(module, settings, DeckhouseRelease.of(release));
+  return problems.length === 0
     ? { version, settings: written }
-    : faults.map((f) => `${f.type.code} ${f.details.property}: ${f.details.fix ?? f.details.allowed}`);
+    : problems.map((f) => `${f.type.code} ${f.details.property}: ${f.details.fix ?? f.details.allowed}`);
 };
 
 const CPM = 'control-plane-manager';
@@ -222,10 +222,10 @@ describe('settings in the shape of the newest release', () => {
     ],
     ['a brake as text', 'node-manager', { mcmEmergencyBrake: 'true' }, 'KV1203 settings.mcmEmergencyBrake'],
   ])('refuse %s', (_what, module, settings, expected) => {
-    const faults = toRelease(module, settings, DeckhouseRelease.V1_78).faults.map(
+    const problems = toRelease(module, settings, DeckhouseRelease.V1_78).problems.map(
       (f) => `${f.type.code} ${f.details.property}`,
     );
-    expect(faults).toEqual([expected]);
+    expect(problems).toEqual([expected]);
   });
 
   it.each<[TypedModule, object]>([
@@ -252,6 +252,6 @@ describe('settings in the shape of the newest release', () => {
       { applications: { publicDomainTemplate: '%s.%s.example.com' }, modules: { publicDomainTemplate: '%s' } },
     ],
   ])('of %s take %j', (module, settings) => {
-    expect(toRelease(module, settings, DeckhouseRelease.V1_78).faults).toEqual([]);
+    expect(toRelease(module, settings, DeckhouseRelease.V1_78).problems).toEqual([]);
   });
 });

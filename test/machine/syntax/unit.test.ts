@@ -25,7 +25,7 @@ describe('the text of a unit', () => {
     ['[Unit]\u00a0\n\u3000A=b\n', false],
     [`[Unit]\nA=${'x'.repeat(2045)}\n`, false],
   ])('%j is good', (text, hasInstall) => {
-    expect(readUnit(text)).toEqual({ fault: undefined, hasInstall });
+    expect(readUnit(text)).toEqual({ problem: undefined, hasInstall });
   });
 
   it.each([
@@ -37,23 +37,23 @@ describe('the text of a unit', () => {
     ['[Unit]\nDescription', 'EOF'],
     [`[Unit]\nA=${long}\n`, 'line too long (max 2048 bytes)'],
     [`[Unit]\n# ${'ы'.repeat(1024)}\n`, 'line too long (max 2048 bytes)'],
-  ])('%j is bad: %s', (text, fault) => {
-    expect(readUnit(text)).toEqual({ fault: `invalid unit content: ${fault}`, hasInstall: false });
+  ])('%j is bad: %s', (text, problem) => {
+    expect(readUnit(text)).toEqual({ problem: `invalid unit content: ${problem}`, hasInstall: false });
   });
 
   it('may have a long line where Ignition does not see it: beyond what it has read ahead', () => {
     const before = 'A=b\n'.repeat(1000);
-    expect(readUnit(`[Unit]\n${before}C=${long}\n`).fault).toBeUndefined();
+    expect(readUnit(`[Unit]\n${before}C=${long}\n`).problem).toBeUndefined();
   });
 
   it('is read from bytes, which need not be text', () => {
-    expect(readUnit(Buffer.from('[Unit]\nA=\xff\n', 'latin1')).fault).toBeUndefined();
-    expect(readUnit(Buffer.from('[Unit] \xff\n', 'latin1')).fault).toContain('"\\xff"');
+    expect(readUnit(Buffer.from('[Unit]\nA=\xff\n', 'latin1')).problem).toBeUndefined();
+    expect(readUnit(Buffer.from('[Unit] \xff\n', 'latin1')).problem).toContain('"\\xff"');
   });
 
   it('is read in no time when it is long', () => {
-    expect(readUnit(`[Unit]\n${'Key=value\n'.repeat(200_000)}`).fault).toBeUndefined();
-    expect(readUnit('x'.repeat(2000).concat('\n').repeat(1000)).fault).toBeUndefined();
+    expect(readUnit(`[Unit]\n${'Key=value\n'.repeat(200_000)}`).problem).toBeUndefined();
+    expect(readUnit('x'.repeat(2000).concat('\n').repeat(1000)).problem).toBeUndefined();
   });
 });
 

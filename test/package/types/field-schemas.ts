@@ -1,6 +1,17 @@
 // The schema of an object's fields must match its interface.
 import type { Schema } from '../../../lib/core/schema/schema';
-import { either, integer, list, map, object, oneOf, optional, required, secret, text } from '../../../lib/core/schema/schema';
+import {
+  either,
+  integer,
+  list,
+  map,
+  object,
+  oneOf,
+  optional,
+  required,
+  secret,
+  text,
+} from '../../../lib/core/schema/schema';
 
 interface Disk {
   readonly name: string;

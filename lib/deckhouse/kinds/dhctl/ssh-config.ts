@@ -148,7 +148,9 @@ export const SSH_HOST: KindTable = {
 function agentKeyProblem(value: string, { passphrase }: Readonly<Record<string, unknown>>): string | undefined {
   const problem = privateKeyProblem(value);
   // Whether a passphrase fits its key is only known to dhctl.
-  return passphrase !== undefined && passphrase !== null && problem?.includes('encrypted') === true ? undefined : problem;
+  return passphrase !== undefined && passphrase !== null && problem?.includes('encrypted') === true
+    ? undefined
+    : problem;
 }
 
 function missingKey(

@@ -2,7 +2,13 @@ import type { Procedure } from '../../../runbooks/procedure';
 import type { Refusal } from '../../../runbooks/refusal';
 import type { Machine } from '../../../runbooks/step';
 import { backUp, findTools } from '../../../runbooks/steps/backup';
-import { deadMaster, lostCases, otherLostMasters, NEW_ADDRESS, refusalOfLostMaster } from '../../../runbooks/steps/lost';
+import {
+  deadMaster,
+  lostCases,
+  otherLostMasters,
+  NEW_ADDRESS,
+  refusalOfLostMaster,
+} from '../../../runbooks/steps/lost';
 import {
   END_IF_IT_WORKS,
   findOthers,

@@ -88,7 +88,8 @@ export const filesystem: Check<ConfigObject> = (object, context) => {
   const device = textOf(object, 'device') ?? '';
   const format = textOf(object, 'format') ?? '';
   const isShare = context.spec >= 7 && format === SHARED_FOLDER;
-  if (isShare) context.addProblem(shareTagProblem(device), ['device'], rules.SHARE_WITHOUT_TAG, rules.SHARE_TAG_TOO_LONG);
+  if (isShare)
+    context.addProblem(shareTagProblem(device), ['device'], rules.SHARE_WITHOUT_TAG, rules.SHARE_TAG_TOO_LONG);
   else addPathProblem(context, ['device'], device);
   const label = textOf(object, 'label') ?? '';
   const hasMore =

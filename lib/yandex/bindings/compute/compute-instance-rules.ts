@@ -41,7 +41,10 @@ export function validateDisk({ type, size }: Judged, property: string): readonly
   return [problem(RESOURCE.diskStep, property, message, { given: `${size} GB`, allowed })];
 }
 
-function validateMachine(platform: unknown, { cores, memory, coreFraction = 100, gpus }: Judged): readonly Diagnostic[] {
+function validateMachine(
+  platform: unknown,
+  { cores, memory, coreFraction = 100, gpus }: Judged,
+): readonly Diagnostic[] {
   // The sizes of machines with GPUs are others.
   if (typeof platform !== 'string' || gpus !== undefined) return [];
   if (typeof cores !== 'number' || typeof memory !== 'number' || typeof coreFraction !== 'number') return [];
@@ -58,7 +61,10 @@ function validateMetadata(metadata: Judged): readonly Diagnostic[] {
   const large = sizes.filter(({ bytes }) => bytes > MOST_BYTES_OF_A_VALUE);
   const total = sizes.reduce((sum, { key, bytes }) => sum + bytes + Buffer.byteLength(key), 0);
   const tooMuch = (property: string, bytes: number, most: number): Diagnostic =>
-    problem(RESOURCE.metadataSize, property, 'it is too large', { given: `${bytes} bytes`, allowed: `at most ${most}` });
+    problem(RESOURCE.metadataSize, property, 'it is too large', {
+      given: `${bytes} bytes`,
+      allowed: `at most ${most}`,
+    });
   return [
     ...large.map(({ key, bytes }) => tooMuch(`metadata.${key}`, bytes, MOST_BYTES_OF_A_VALUE)),
     ...(total < MOST_BYTES ? [] : [tooMuch('metadata', total, MOST_BYTES - 1)]),
