@@ -69,6 +69,6 @@ for (const [name, modules] of needed) {
   // Of two types of one name, the second gets a number.
   if (exported.has(name.replace(/_\d+$/, ''))) continue;
   stale += 1;
-  console.error(`${name} stands in a signature of ${modules.join(', ')}, and no subpath exports it`);
+  console.error(`${name} is in a signature of ${modules.join(', ')}, and no subpath exports it`);
 }
 process.exitCode = stale === 0 ? 0 : 1;

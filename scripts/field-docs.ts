@@ -22,7 +22,7 @@ export interface Property {
 
 /** A field of a table with the property of its interface. */
 export interface FieldDoc extends Property {
-  /** Where it stands in the object, for example `spec.nodeTemplate.taints[].key`. */
+  /** Where it is in the object, for example `spec.nodeTemplate.taints[].key`. */
   readonly path: string;
   readonly field: AnyField;
 }
@@ -91,7 +91,7 @@ export interface ResourceDoc extends Table {
   readonly table: ResourceTable;
 }
 
-/** The classes that stand in a file with their tables. */
+/** The classes that are in a file with their tables. */
 export function resources(): readonly ResourceDoc[] {
   return sources.flatMap((source) => {
     // eslint-disable-next-line @typescript-eslint/no-require-imports -- the files are only known now

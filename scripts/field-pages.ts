@@ -96,7 +96,7 @@ function nameOf({ path, field }: FieldDoc): string {
 }
 
 function defaultOf({ defaults: [said = ''] }: FieldDoc): string {
-  // A default without a dash is a value as it stands in a file.
+  // A default without a dash is a value as it is in a file.
   return said.startsWith('- ') ? said.slice(2) : said === '' ? '' : `\`${said}\``;
 }
 

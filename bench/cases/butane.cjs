@@ -9,6 +9,6 @@ const transpile = (text) => {
   if (json === undefined || !report.isClean) throw new Error(report.toString());
 };
 if (state === 'warm') hosts(3000).forEach(transpile);
-// The first large ones are compiled anew.
+// The first large ones are compiled again.
 if (state === 'warm' && kind === 'large') [1, 2, 3].forEach(() => transpile(large(1_000_000)));
 once(() => texts.forEach(transpile));

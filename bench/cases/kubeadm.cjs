@@ -1,4 +1,4 @@
-// A cluster of kubeadm with three masters, without runbooks: kubeadm.cjs WORKERS, which writes its files into the current folder.
+// A kubeadm cluster with three masters, without runbooks: kubeadm.cjs WORKERS, which writes its files into the current folder.
 // kubeadm.cjs configs FOLDER only transpiles the Butane configs of such a folder, and writes both files of each.
 const { execFileSync } = require('node:child_process');
 const { mkdirSync, readdirSync, readFileSync, writeFileSync } = require('node:fs');

@@ -76,7 +76,7 @@ function everyMachine(): readonly IMachinePart[] {
   ];
 }
 
-/** Three masters and three workers of ALT Container OS, as in its documentation, with its faults mended. */
+/** Three masters and three workers of ALT Container OS, as in its documentation, with its faults fixed. */
 export function program(app: ClusterApp): readonly MachineConfig[] {
   const lab = new Construct(app, 'lab');
   Findings.of(lab).acknowledge('KV6010', 'haproxy starts before kubeadm makes the CA');

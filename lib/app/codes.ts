@@ -9,8 +9,8 @@ export const APP = {
     explanation:
       'The manifest of the object holds something that is not plain data (an instance of a class, a ' +
       'value that refers to ' +
-      'itself), or one of its late values failed. The message names the cause.',
-    fix: 'put plain data into the field that the message names, or correct its late value',
+      'itself), or one of its lazy values failed. The message names the cause.',
+    fix: 'put plain data into the field that the message names, or correct its lazy value',
     source: 'cdk8s, ApiObject.toJson',
   }),
   dependencyCycle: defineFinding('app', {
@@ -62,7 +62,7 @@ export const APP = {
     level: 'error',
     title: 'a construct was created during the synth',
     explanation: 'The output is already decided by then, and the construct would not be written to any file.',
-    fix: 'create it before app.synth(), not in a late value, a check or a validation',
+    fix: 'create it before app.synth(), not in a lazy value, a check or a validation',
     source: 'kvorum',
   }),
   nestedSynth: defineFinding('app', {
@@ -70,7 +70,7 @@ export const APP = {
     level: 'error',
     title: 'a synth is started while another one is running',
     explanation:
-      'A late value, a check or a validation calls app.synth(), and would do so forever. Call it once, at the end.',
+      'A lazy value, a check or a validation calls app.synth(), and would do so forever. Call it once, at the end.',
     fix: 'call app.synth() once, at the end of the program',
     source: 'kvorum',
   }),
@@ -112,7 +112,7 @@ export const APP = {
   lazyInTerraform: defineFinding('app', {
     code: 'KV1514',
     level: 'error',
-    title: 'a Terraform stack holds a late value of cdk8s',
+    title: 'a Terraform stack holds a lazy value of cdk8s',
     explanation: 'cdktf does not know cdk8s.Lazy and would write its inner structure.',
     fix: 'use the Lazy of cdktf',
     source: 'cdktf, cdk8s',

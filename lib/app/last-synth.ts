@@ -43,7 +43,7 @@ export function hasSameSources(output: string): boolean | undefined {
   }
 }
 
-/** When the program in the working folder last wrote an output, in milliseconds. Undefined where nobody can tell. */
+/** When the program in the working folder last wrote an output, in milliseconds. Undefined if nobody can tell. */
 export function timeOfSynth(output: string): number | undefined {
   try {
     const record = recordOf(output);

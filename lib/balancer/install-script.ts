@@ -26,7 +26,7 @@ export interface InstallScriptProps {
  * The script that installs the balancer on a server.
  *
  * Every value in it has the form of a name, an address or a path without any character that a shell interprets; only the name of the
- * cluster may be any text, and stands in a comment.
+ * cluster may be any text, and is in a comment.
  */
 export function installScript({ cluster, host, caFiles }: InstallScriptProps): string {
   const dropIns = [

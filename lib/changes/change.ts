@@ -67,7 +67,7 @@ export interface Change {
   /** Its effect on the cluster. */
   readonly effect: ChangeEffect;
   /**
-   * The runbook that carries it out.
+   * The runbook that applies it.
    *
    * @default - none is needed
    */

@@ -35,7 +35,7 @@ export const CHANGES = {
       'Some fields are read once, when a cluster or an object is made. A later change is refused by the platform, or leaves the cluster without its network or its data.',
     // The lock may be wrong: a test cluster is re-created every week.
     advice: true,
-    fix: 'take the change back',
+    fix: 'revert the change',
     source: 'Deckhouse, Kubernetes',
   }),
   pending: defineFinding('operations', {
@@ -43,8 +43,8 @@ export const CHANGES = {
     level: 'warning',
     title: 'a change waits for its runbook',
     explanation:
-      'What would carry it out by itself is written as the cluster has it now. So it can be merged and applied at any time. The new form is written once `kvorum accept` has seen that the runbook is done. Acknowledge it only to carry the change out by other means: then the new form is written at once.',
-    fix: 'carry out the runbook, then say `kvorum accept`',
+      'What would apply it by itself is written as the cluster has it now. So it can be merged and applied at any time. The new form is written once `kvorum accept` has seen that the runbook is done. Acknowledge it only to carry the change out by other means: then the new form is written at once.',
+    fix: 'run the runbook, then run `kvorum accept`',
     source: 'kvorum',
   }),
   openRun: defineFinding('operations', {
@@ -70,8 +70,8 @@ export const CHANGES = {
     level: 'warning',
     title: 'a cluster without a lock has fewer masters than at the last synth',
     explanation:
-      'Whoever applies the output may remove the masters at once, without a look at whether the others are healthy. With a lock, they stay until a runbook has removed them one after the other.',
-    fix: 'take the change back, run `kvorum accept --adopt`, and make the change again',
+      'Whoever applies the output may remove the masters at once, without a look at whether the others are healthy. With a lock, they stay until a runbook has removed them one at a time.',
+    fix: 'revert the change, run `kvorum accept --adopt`, and make the change again',
     source: 'kvorum',
   }),
   otherKey: defineFinding('operations', {

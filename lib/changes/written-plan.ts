@@ -28,7 +28,7 @@ export interface WrittenPlan {
   readonly earlier?: Readonly<Record<string, readonly string[]>>;
 }
 
-/** Reads the text of `plan.json`; undefined for one that is not. Nobody commits it: the next synth writes it anew. */
+/** Reads the text of `plan.json`; undefined for one that is not. Nobody commits it: the next synth writes it again. */
 export function planOf(text: string): WrittenPlan | undefined {
   try {
     const plan = JSON.parse(text) as unknown;

@@ -38,7 +38,7 @@ export interface BoundCluster {
 }
 
 /**
- * Binds the strategies of a cluster, one after the other.
+ * Binds the strategies of a cluster, one at a time.
  *
  * @param firstMaster The name of the first master, where the program has chosen it.
  * @param errors What was found before. It is thrown together with the faults of the strategies.

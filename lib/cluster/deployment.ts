@@ -79,7 +79,7 @@ function watchUnguarded(cluster: RecordedCluster): void {
   Findings.of(chart).report(planModule().CHANGES.fewerMasters, details);
 }
 
-/** The number of masters in the record of an earlier synth; 0 without one. The next synth writes it anew, whatever it is. */
+/** The number of masters in the record of an earlier synth; 0 without one. The next synth writes it again, whatever it is. */
 function mastersAt(path: string, name: string): number {
   if (!existsSync(path)) return 0;
   try {

@@ -186,7 +186,7 @@ export class MultiMasterCluster extends Chart {
     return this.context.secretsChart();
   }
 
-  /** The hosts as programs know them: of hosts that exist, the first master of Deckhouse is a node before all others. */
+  /** The hosts as programs know them: of hosts that exist, the first Deckhouse master is a node before all others. */
   private hostsOf(plan: HostPlan): HostPlan {
     if (!(this.infrastructure instanceof ExistingHosts && Deckhouse.isDeckhouse(this.distribution))) return plan;
     return { ...plan, hosts: hostsAfterDhctl(plan.hosts, this.context.firstMaster) };

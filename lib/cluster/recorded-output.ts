@@ -155,7 +155,7 @@ export function digestsOfFiles(
   );
 }
 
-/** The content of a file without its secrets; undefined where it cannot be produced, which is an error of the synth in any case. */
+/** The content of a file without its secrets; undefined if it cannot be produced, which is an error of the synth in any case. */
 function contentOf(file: OutputFile): string | undefined {
   try {
     const content = file._produce();

@@ -11,7 +11,7 @@ import type { ClusterStep } from '../topology/cluster-step';
 /**
  * The steps of all plans in one order, each with the steps that come before it.
  *
- * @param plans The steps of the plans, in the order in which the plans are carried out.
+ * @param plans The steps of the plans, in the order in which the plans are run.
  * @throws KV2209 for invalid steps.
  */
 export function orderedSteps(

@@ -262,7 +262,7 @@ function arbiterOf({ hosts }: DistributionInput): RunbookHost | undefined {
   return plannedHosts(hosts.hosts.filter(({ role }) => role === 'arbiter'))[0];
 }
 
-/** The masters that dhctl makes, by the names that it gives them; undefined where people provide the machines. */
+/** The masters that dhctl makes, by the names that it gives them; undefined if people provide the machines. */
 function mastersInCloud(cluster: DeckhouseCluster, count: number): readonly RunbookHost[] | undefined {
   const prefix = prefixOf(cluster);
   if (prefix === undefined) return undefined;

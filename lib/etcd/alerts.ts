@@ -76,14 +76,14 @@ function membersMissing(members: EtcdAlertsProps['members'], job: string): reado
   const present = `(count(etcd_server_has_leader{job=~"${job}"} == 1) or vector(0))`;
   const quorum = quorumOf(members);
   const description =
-    'Look at the hosts, and at the Pods of etcd in kube-system. A member that is lost for good has to be replaced.';
+    'Look at the hosts, and at the Pods of etcd in kube-system. A member that is lost permanently has to be replaced.';
   const atRisk: Alert = {
     name: 'EtcdQuorumAtRisk',
     // A single member is all that there ever is.
     expression: members === 1 ? `${present} < 1` : `${present} <= ${quorum}`,
     lasting: '3m',
     severity: 'critical',
-    summary: `Of ${members} members of etcd, {{ $value }} are there. With fewer than ${quorum} the cluster stops`,
+    summary: `Of ${members} etcd members, {{ $value }} are there. With fewer than ${quorum} the cluster stops`,
     description,
   };
   if (tolerated(members) <= 1) return [atRisk];
@@ -92,7 +92,7 @@ function membersMissing(members: EtcdAlertsProps['members'], job: string): reado
     expression: `(${present} < ${members}) > ${quorum}`,
     lasting: '10m',
     severity: 'warning',
-    summary: `Of ${members} members of etcd, {{ $value }} are there`,
+    summary: `Of ${members} etcd members, {{ $value }} are there`,
     description,
   };
   return [atRisk, missing];

@@ -73,7 +73,7 @@ export class EtcdVersion {
 
   private constructor(
     private readonly minor: number,
-    /** The patch level; undefined where only the minor version is known. */
+    /** The patch level; undefined if only the minor version is known. */
     public readonly patch?: number,
   ) {
     Object.defineProperty(this, ETCD_VERSION, { value: true });

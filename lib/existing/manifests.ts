@@ -169,7 +169,7 @@ export class Manifests extends Construct {
 function secretValueOf({ text: given, isDeclared }: ObjectSecret): unknown {
   const value = withReferences(given);
   const secret = typeof value === 'string' ? SecretValue.unsafePlainText(value) : value;
-  // A field for ordinary text takes a late value, but not a secret.
+  // A field for ordinary text takes a lazy value, but not a secret.
   return isDeclared ? secret : Lazy.any({ produce: () => secret });
 }
 

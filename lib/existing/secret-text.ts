@@ -29,7 +29,7 @@ export function secretsInText(text: string): readonly Span[] {
   return spans;
 }
 
-/** What stands in a file for the value of an environment variable. */
+/** What is in a file for the value of an environment variable. */
 export function referenceTo(variable: string): string {
   return SecretValue.fromEnv(variable).placeholder;
 }

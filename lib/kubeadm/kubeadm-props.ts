@@ -286,7 +286,7 @@ export const FLAG_NAME = {
   pattern: /^[a-z][a-z0-9-]*$/,
   form: 'a name without hyphens in front, for example event-ttl',
 };
-/** A flag stands in a manifest and in an environment file of systemd. */
+/** A flag is in a manifest and in an environment file of systemd. */
 const FLAG_VALUE = {
   // eslint-disable-next-line no-control-regex -- control characters are what is left out
   pattern: /^[^\u0000-\u001f\u007f"'\\\s]*$/,

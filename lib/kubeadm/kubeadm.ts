@@ -41,7 +41,7 @@ import { validateCluster } from './validate-cluster';
  * Kubernetes with kubeadm, on hosts that boot from Ignition, or on running Debian and Ubuntu hosts, which `apply.sh` sets up.
  *
  * Each host gets everything that it needs to join by itself: the first master creates the control plane, then the other
- * masters join one after the other, then the workers. Nobody has to log in, and a power cut at any time only causes a
+ * masters join one at a time, then the workers. Nobody has to log in, and a power cut at any time only causes a
  * delay.
  */
 export class Kubeadm implements IDistribution {

@@ -80,7 +80,7 @@ export const LIBVIRT = {
     explanation:
       '`apply.sh` destroys the machines of retired hosts. A master that is destroyed while it is a member still ' +
       'counts for the majority of etcd.',
-    fix: 'remove its address, carry out the runbook that `kvorum plan` names, accept the change, and only then retire it',
+    fix: 'remove its address, run the runbook that `kvorum plan` names, accept the change, and only then retire it',
     source: 'kvorum',
   }),
   forgottenHypervisor: defineFinding('libvirt', {

@@ -23,7 +23,7 @@ export interface DeckhouseShapeProps extends DeckhouseRunbooksProps {
   readonly machines?: 'static' | 'cloud';
 }
 
-/** The platform of a cluster of Deckhouse. */
+/** The platform of a Deckhouse cluster. */
 export interface DeckhousePlatform extends Required<
   Pick<DeckhouseShapeProps, 'release' | 'machines' | 'bootstrapped'>
 > {
@@ -50,7 +50,7 @@ const MACHINES = object<Pick<DeckhouseShapeProps, 'machines'>>({ machines: optio
  */
 export class ClusterShape {
   /**
-   * A cluster of kubeadm, made by the library or by hand. Each master has a member of etcd, as a static Pod, or none of them has.
+   * A kubeadm cluster, made by the library or by hand. Each master has an etcd member, as a static Pod, or none of them has.
    *
    * @throws KV12xx for invalid props, KV8001 for hosts that occur twice, KV8002 for a number of masters that etcd cannot have.
    */
@@ -63,7 +63,7 @@ export class ClusterShape {
   }
 
   /**
-   * A cluster of Deckhouse. Each master has a member of etcd, as a static Pod, and so has the arbiter.
+   * A Deckhouse cluster. Each master has an etcd member, as a static Pod, and so has the arbiter.
    *
    * @throws KV12xx for invalid props, KV8001 for hosts that occur twice, KV8002 for a number of masters that etcd cannot have,
    * KV8004 for an arbiter that the release does not know, KV8101 for a `bootstrapped` that is not a master.
@@ -92,9 +92,9 @@ export class ClusterShape {
   public readonly kubeadm?: Required<Pick<KubeadmRunbooksProps, 'kubernetes' | 'endpoint' | 'joins'>> | undefined;
   /** The Deckhouse; undefined for other clusters. */
   public readonly deckhouse?: DeckhousePlatform | undefined;
-  /** The unit of etcd; undefined where it is a static Pod. */
+  /** The unit of etcd; undefined if it is a static Pod. */
   public readonly unit?: string | undefined;
-  /** The URLs of an etcd that is not on the masters, for its API servers; undefined where each master has a member. */
+  /** The URLs of an etcd that is not on the masters, for its API servers; undefined if each master has a member. */
   public readonly etcdServers?: readonly string[] | undefined;
   /** The name of the cluster. */
   public readonly name: string;
@@ -132,7 +132,7 @@ export class ClusterShape {
     return this.cluster.hasKubernetes;
   }
 
-  /** Whether `masters` carry the members of etcd. */
+  /** Whether `masters` carry the etcd members. */
   public get hasEtcd(): boolean {
     return this.cluster.hasEtcd;
   }

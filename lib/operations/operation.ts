@@ -70,7 +70,7 @@ export class Operation {
   }
 
   /**
-   * Replaces a master that is lost for good, also the first one, by a machine with the same name.
+   * Replaces a master that is lost permanently, also the first one, by a machine with the same name.
    *
    * @throws KV12xx for invalid props.
    */
@@ -79,7 +79,7 @@ export class Operation {
     return new Operation('replace-master', ({ runbooks }) => runbooks.replaceMaster(dead));
   }
 
-  /** Replaces a lost etcd arbiter by a machine with the same name and address. For clusters of Deckhouse that have one. */
+  /** Replaces a lost etcd arbiter by a machine with the same name and address. For Deckhouse clusters that have one. */
   public static replaceArbiter(): Operation {
     return new Operation('replace-arbiter', (of) =>
       of.platform === 'deckhouse' ? of.runbooks.replaceArbiter() : undefined,
@@ -87,7 +87,7 @@ export class Operation {
   }
 
   /**
-   * Takes workers out of a cluster of kubeadm, or of Deckhouse on static hosts, which also empties their machines.
+   * Takes workers out of a kubeadm cluster, or of Deckhouse on static hosts, which also empties their machines.
    *
    * @throws KV12xx for invalid props.
    */
@@ -99,7 +99,7 @@ export class Operation {
   }
 
   /**
-   * Gives hosts of a cluster of kubeadm new machines at other addresses, for example in another zone, one after the other.
+   * Gives hosts of a kubeadm cluster new machines at other addresses, for example in another zone, one at a time.
    *
    * @throws KV12xx for invalid props.
    */
@@ -134,7 +134,7 @@ export class Operation {
   }
 
   /**
-   * Takes a cluster of kubeadm to the next version of Kubernetes: the control planes one after the other, then the kubelets.
+   * Takes a kubeadm cluster to the next version of Kubernetes: the control planes one at a time, then the kubelets.
    *
    * @throws KV12xx for invalid props.
    */
@@ -146,7 +146,7 @@ export class Operation {
   }
 
   /**
-   * Gives the control plane of a cluster of kubeadm other settings: flags of its components, and the audit policy.
+   * Gives the control plane of a kubeadm cluster other settings: flags of its components, and the audit policy.
    *
    * @throws KV12xx for invalid props.
    */
@@ -169,7 +169,7 @@ export class Operation {
     );
   }
 
-  /** Updates Flatcar or Fedora CoreOS on the masters of a cluster of kubeadm, one by one. */
+  /** Updates Flatcar or Fedora CoreOS on the masters of a kubeadm cluster, one by one. */
   public static updateMasters(): Operation {
     return new Operation('update-masters', (of) =>
       of.platform === 'kubeadm' ? of.runbooks.updateMasters() : undefined,
@@ -177,7 +177,7 @@ export class Operation {
   }
 
   /**
-   * Makes nodes of hosts that a cluster of Deckhouse cannot reach by SSH.
+   * Makes nodes of hosts that a Deckhouse cluster cannot reach by SSH.
    *
    * @throws KV12xx for invalid props.
    */
@@ -187,7 +187,7 @@ export class Operation {
   }
 
   /**
-   * Takes a cluster of Deckhouse to the next release.
+   * Takes a Deckhouse cluster to the next release.
    *
    * @throws KV12xx for invalid props.
    */
@@ -215,7 +215,7 @@ export class Operation {
   }
 
   /**
-   * Tells the API servers of a cluster of kubeadm that the external etcd has other members, one after the other. The new ones serve
+   * Tells the API servers of a kubeadm cluster that the external etcd has other members, one at a time. The new ones serve
    * before, and the old ones leave after it.
    *
    * @throws KV12xx for invalid props.
@@ -249,7 +249,7 @@ export class Operation {
     return new Operation('back-up', ({ runbooks }) => runbooks.backUp());
   }
 
-  /** Saves the data of the etcd arbiter after both masters were lost for good. For clusters of Deckhouse that have one. */
+  /** Saves the data of the etcd arbiter after both masters were lost permanently. For Deckhouse clusters that have one. */
   public static backUpArbiter(): Operation {
     return new Operation('back-up-arbiter', (of) =>
       of.platform === 'deckhouse' ? of.runbooks.backUpArbiter() : undefined,
@@ -297,7 +297,7 @@ export class Operation {
 
   private notServed({ deckhouse }: ClusterShape): Refusal {
     if (deckhouse !== undefined) return notServedByDeckhouse(this.name, deckhouse.machines, deckhouse.arbiter);
-    return refusal(OPERATIONS.notServed, `an external etcd has no ${this.name}`, 'it is for clusters of kubeadm');
+    return refusal(OPERATIONS.notServed, `an external etcd has no ${this.name}`, 'it is for kubeadm clusters');
   }
 }
 

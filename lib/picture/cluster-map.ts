@@ -21,7 +21,7 @@ export interface ClusterMap {
   readonly hosts: readonly MappedHost[];
   /** The hosts with an API server. */
   readonly masters: readonly MappedHost[];
-  /** The hosts with a member of etcd. */
+  /** The hosts with an etcd member. */
   readonly members: readonly MappedHost[];
   /** The members of an external etcd whose URLs the API servers have. */
   readonly askedMembers: readonly MappedHost[];

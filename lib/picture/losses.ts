@@ -105,7 +105,7 @@ function without(map: ClusterMap, isLost: (host: MappedHost) => boolean): Verdic
   const [members, masters, holders] = [left(map.members), left(map.masters), left(map.holders)];
   const spare = members - quorumOf(map.members.length);
   const ofEtcd = `${members} of ${map.members.length} etcd members left`;
-  if (members === 0) return { outcome: 'gone', note: 'no etcd member left; if for good, only a backup helps' };
+  if (members === 0) return { outcome: 'gone', note: 'no etcd member left; if permanently, only a backup helps' };
   if (spare < 0) return { outcome: 'no quorum', note: `${ofEtcd}: kubectl fails, running Pods go on` };
   if (masters === 0) return { outcome: 'unreachable', note: 'no API server left; etcd keeps the data' };
   if (map.askedMembers.length > 0 && left(map.askedMembers) + map.etcdBalancers.length === 0) return NO_WAY_TO_ETCD;

@@ -61,8 +61,8 @@ export class ClusterChanges {
         const correct = `\`kvorum accept ${this.name} --correct ${bashWord(`${property}=${String(after)}`)}\` when it has always been so`;
         const fix =
           note === undefined
-            ? `take the change back, or say \`kvorum accept --forget ${this.name}\` when the cluster was re-created${typeof after === 'string' && property !== undefined ? `, or ${correct}` : ''}`
-            : `take the change back: ${note}`;
+            ? `revert the change, or run \`kvorum accept --forget ${this.name}\` when the cluster was re-created${typeof after === 'string' && property !== undefined ? `, or ${correct}` : ''}`
+            : `revert the change: ${note}`;
         const details = { message: describeChange(change), property: property ?? subject, fix };
         return { type: CHANGES.refused, details };
       }),
@@ -75,8 +75,8 @@ export class ClusterChanges {
         const fix =
           this.planOf(runbook) === undefined
             ? (causes.find((row) => row.fix !== undefined)?.fix ??
-              `carry it out by hand, then say \`kvorum accept ${this.name} --by-hand REASON\``)
-            : `carry out ${folder}/${runbook}.md, then say \`kvorum accept ${this.name}\``;
+              `apply it by hand, then run \`kvorum accept ${this.name} --by-hand REASON\``)
+            : `run ${folder}/${runbook}.md, then run \`kvorum accept ${this.name}\``;
         return { type: CHANGES.pending, details: { message, fix } };
       }),
     ];

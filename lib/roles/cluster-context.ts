@@ -24,7 +24,7 @@ export interface ClusterContext {
   readonly replicas: Replicas;
   /** Number of masters. */
   readonly masters: number;
-  /** Whether a small third node runs the third member of etcd. */
+  /** Whether a small third node runs the third etcd member. */
   readonly arbiter: boolean;
   /**
    * The master on which the control plane starts, and which the others join; undefined before the infrastructure has

@@ -27,7 +27,7 @@ export interface ClusterSite {
   readonly replicas: Replicas;
   /** Number of masters. */
   readonly masters: number;
-  /** Whether a small third node runs the third member of etcd. */
+  /** Whether a small third node runs the third etcd member. */
   readonly arbiter: boolean;
   /** The second chart of the cluster, for objects with secrets. It is created at the first call. */
   secretsChart(): Chart;

@@ -14,7 +14,7 @@ const FORMER_OPTIONS: readonly ClusterOption[] = ['audit', 'endpoint', 'etcd.bac
 
 const isFormer = ({ serves }: Partial<IDistribution>): boolean => serves === undefined;
 
-/** The options that a distribution carries out. */
+/** The options that a distribution runs. */
 export function servedBy(distribution: IDistribution): readonly ClusterOption[] {
   return isFormer(distribution) ? FORMER_OPTIONS : distribution.serves;
 }

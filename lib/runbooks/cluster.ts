@@ -53,7 +53,7 @@ export interface ScriptParts {
   /** Folders on a host with more programs, as `PATH` has them; undefined for none. */
   readonly programs: string | undefined;
   /**
-   * Commands with which a host tells its own name and address, where only the API knows the addresses; undefined where the program
+   * Commands with which a host tells its own name and address, where only the API knows the addresses; undefined if the program
    * does.
    */
   readonly itself: { readonly name: string; readonly address: string } | undefined;
@@ -83,11 +83,11 @@ export interface ClusterData {
   readonly masters: readonly RunbookHost[];
   readonly workers: readonly RunbookHost[];
   readonly places: EtcdPlaces;
-  /** The unit of systemd that runs etcd; undefined where it is a static Pod of a master. */
+  /** The unit of systemd that runs etcd; undefined if it is a static Pod of a master. */
   readonly unit?: string | undefined;
-  /** The URLs of an etcd that is not on the masters; undefined where each master has a member. */
+  /** The URLs of an etcd that is not on the masters; undefined if each master has a member. */
   readonly etcdServers?: readonly string[] | undefined;
-  /** The name of a host that has a member of etcd and no API server; undefined where there is none. */
+  /** The name of a host that has an etcd member and no API server; undefined if there is none. */
   readonly arbiter?: string | undefined;
   readonly parts: ScriptParts;
 }
@@ -107,11 +107,11 @@ export abstract class RunbookCluster {
   public readonly workers: readonly RunbookHost[];
   /** Where etcd has its things on a host. */
   public readonly places: EtcdPlaces;
-  /** The unit of etcd; undefined where it is a static Pod. */
+  /** The unit of etcd; undefined if it is a static Pod. */
   public readonly unit: string | undefined;
-  /** The URLs of an etcd that is not on the masters, for its API servers; undefined where each master has a member. */
+  /** The URLs of an etcd that is not on the masters, for its API servers; undefined if each master has a member. */
   public readonly etcdServers: readonly string[] | undefined;
-  /** The name of the etcd arbiter; undefined where there is none. */
+  /** The name of the etcd arbiter; undefined if there is none. */
   public readonly arbiter: string | undefined;
   /** The parts of scripts that depend on the platform. */
   public readonly parts: ScriptParts;
@@ -136,7 +136,7 @@ export abstract class RunbookCluster {
     return this.unit === undefined;
   }
 
-  /** Whether `masters` carry the members of etcd. */
+  /** Whether `masters` carry the etcd members. */
   public get hasEtcd(): boolean {
     return this.etcdServers === undefined;
   }

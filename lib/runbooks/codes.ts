@@ -13,7 +13,7 @@ export const OPERATIONS = {
   count: defineFinding('operations', {
     code: 'KV8002',
     level: 'error',
-    title: 'the number of members of etcd makes no sense',
+    title: 'the number of etcd members makes no sense',
     explanation:
       'An even number tolerates no more losses than the odd one below it, and more than seven make each write slower.',
     fix: 'have 1, 3, 5 or 7',
@@ -32,7 +32,7 @@ export const OPERATIONS = {
     level: 'error',
     title: 'the release of Deckhouse does not support an etcd arbiter',
     explanation:
-      'Before 1.75 the label of an arbiter means nothing, and the two masters would have no third member of etcd.',
+      'Before 1.75 the label of an arbiter means nothing, and the two masters would have no third etcd member.',
     fix: 'go to release 1.75 first, or have 1, 3, 5 or 7 masters',
     source: 'Deckhouse',
   }),
@@ -76,7 +76,7 @@ export const OPERATIONS = {
     explanation:
       'Without it etcd takes no writes, and no member can be added or removed. What is meant to help destroys the last copy then: ' +
       '`kubeadm reset` empties the data directory and exits 0.',
-    fix: 'switch one of the lost masters on again, or carry out recover-quorum',
+    fix: 'switch one of the lost masters on again, or run recover-quorum',
     source: 'etcd, kubeadm',
   }),
   hasMajority: defineFinding('operations', {
@@ -85,7 +85,7 @@ export const OPERATIONS = {
     title: 'the majority of the masters is there',
     explanation:
       'A recovery makes a new cluster of one copy of the data. While others write to the old one, there would be two clusters.',
-    fix: 'carry out replace-master, for one lost master after the other',
+    fix: 'run replace-master, for one lost master after the other',
     source: 'etcd',
   }),
   otherIsDead: defineFinding('operations', {
@@ -101,7 +101,7 @@ export const OPERATIONS = {
     level: 'error',
     title: 'the master that is to be replaced is alive',
     explanation: 'A master that works leaves in another order than one that is lost: first its work, then its member.',
-    fix: 'carry out rebuild-masters, which makes masters anew that work',
+    fix: 'run rebuild-masters, which makes masters again that work',
     source: 'kvorum',
   }),
   onlyMaster: defineFinding('operations', {
@@ -116,7 +116,7 @@ export const OPERATIONS = {
     code: 'KV8110',
     level: 'error',
     title: 'the procedure is not there for this kind of cluster',
-    explanation: 'Some procedures are about parts that only clusters of kubeadm have.',
+    explanation: 'Some procedures are about parts that only kubeadm clusters have.',
     fix: 'take the procedure that the refusal names',
     source: 'kvorum',
   }),

@@ -7,7 +7,7 @@ import { OPERATIONS } from './codes';
 
 /** A host of a cluster, as runbooks know it. */
 export interface RunbookHost {
-  /** Its name, which is also that of its Node and of its member of etcd. */
+  /** Its name, which is also that of its Node and of its etcd member. */
   readonly name: string;
   /** The address by which the other hosts and the operator reach it: IPv4, or a DNS name. */
   readonly address: string;
@@ -37,7 +37,7 @@ const COUNTS = [1, 3, 5, 7];
 /** The fault of a number of members that etcd cannot have. */
 export function validateCount(hosts: readonly RunbookHost[], property: string): readonly Diagnostic[] {
   if (COUNTS.includes(hosts.length)) return [];
-  const message = hosts.length === 0 ? 'the cluster has no masters' : `${hosts.length} members of etcd`;
+  const message = hosts.length === 0 ? 'the cluster has no masters' : `${hosts.length} etcd members`;
   return [problem(OPERATIONS.count, property, message, { given: `${hosts.length}`, allowed: COUNTS.join(', ') })];
 }
 

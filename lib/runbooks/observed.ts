@@ -29,7 +29,7 @@ export function observedRefusal(
     return refusal(OPERATIONS.unknownHost, `no master is called ${unknown}`, `name one of ${names.join(', ')}`);
   }
   if (!isForLostMajority && dead.length > 0 && names.every((name) => dead.includes(name))) {
-    const instead = 'switch them on again. Where they are lost for good: make a new cluster, then restore-cluster';
+    const instead = 'switch them on again. Where they are lost permanently: make a new cluster, then restore-cluster';
     return refusal(OPERATIONS.noMajority, 'no master is left', instead);
   }
   const isLost = names.length - new Set(dead).size < (cluster.hasEtcd ? quorumOf(names.length) : 1);
@@ -53,7 +53,7 @@ export function observedRefusal(
   if (cases.some(fits)) return undefined;
   const usual = cases.filter(({ result }) => result === undefined);
   const expected = usual.flatMap(({ lost }) => lost);
-  // Masters without etcd are replaced one after the other, whichever comes first.
+  // Masters without etcd are replaced one at a time, whichever comes first.
   if (!cluster.hasEtcd && dead.some((host) => expected.includes(host))) return undefined;
   const other = dead.find((host) => !expected.includes(host)) ?? (expected.length > 0 ? dead[1] : undefined);
   if (other !== undefined) {
@@ -61,7 +61,7 @@ export function observedRefusal(
     return refusal(OPERATIONS.otherIsDead, `${other} is lost, too`, instead);
   }
   if (usual.length === 1 && expected[0] !== undefined && dead.length === 0) {
-    const instead = 'rebuild-masters makes masters anew that work; restart-masters boots them';
+    const instead = 'rebuild-masters makes masters again that work; restart-masters boots them';
     return refusal(OPERATIONS.isAlive, `${expected[0]} is alive`, instead);
   }
   return undefined;

@@ -74,7 +74,7 @@ export class Plan {
     return this.procedure.purpose;
   }
 
-  /** The steps, in order, each with the members of etcd at its worst moment. */
+  /** The steps, in order, each with the etcd members at its worst moment. */
   public get steps(): readonly Step[] {
     return this.procedure.steps;
   }

@@ -79,7 +79,7 @@ export interface Procedure {
    */
   readonly isForLostMajority?: boolean;
   /**
-   * Whether it may be carried out while any number of members is lost, as long as there is a majority.
+   * Whether it may be run while any number of members is lost, as long as there is a majority.
    *
    * @default false
    */

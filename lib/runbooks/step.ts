@@ -39,7 +39,7 @@ export interface RunbookCopy {
   readonly local: string;
 }
 
-/** Members of etcd at the worst moment of a step. */
+/** etcd members at the worst moment of a step. */
 export interface QuorumLine {
   /** How many members vote. */
   readonly voters: number;
@@ -117,13 +117,13 @@ export interface Step {
    */
   readonly isInTurn?: boolean;
   /**
-   * Whether it is about members of etcd. Masters whose etcd runs on separate machines do not need it.
+   * Whether it is about etcd members. Masters whose etcd runs on separate machines do not need it.
    *
    * @default false
    */
   readonly isOfEtcd?: boolean;
   /**
-   * The members of etcd at its worst moment. The proof fills it in.
+   * The etcd members at its worst moment. The proof fills it in.
    *
    * @default - not proven yet
    */

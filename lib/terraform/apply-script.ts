@@ -22,11 +22,11 @@ export interface MachineResource {
 }
 
 /**
- * The script that applies the stacks of a cluster, one after the other.
+ * The script that applies the stacks of a cluster, one at a time.
  *
  * @param folder The folder of the cluster in the output.
  * @param stacks The stacks, in order.
- * @param leaving The addresses of masters that no longer have a stack, and are still members of etcd.
+ * @param leaving The addresses of masters that no longer have a stack, and are still etcd members.
  */
 export function applyScript(
   machine: MachineResource,

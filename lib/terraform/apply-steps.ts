@@ -22,8 +22,8 @@ export function leavingHosts(
  *
  * @param machine The resources that are machines.
  * @param stacks The stacks, in order.
- * @param leaving Masters that no longer have a stack, and are still members of etcd.
- * @param ca The certificate of the cluster's CA; undefined where the distribution has none.
+ * @param leaving Masters that no longer have a stack, and are still etcd members.
+ * @param ca The certificate of the cluster's CA; undefined if the distribution has none.
  * @returns The steps of the cluster that run it.
  */
 export function writeApplyScript(

@@ -11,7 +11,7 @@ import type { AnyField, ObjectSchema, Schema } from '../core/schema/schema';
 import { isPlain, isUnresolved, passes } from '../core/schema/type-guards';
 import { TERRAFORM } from './codes';
 
-/** A config in which late values are unknown: rules look at the type of a value before they judge it. */
+/** A config in which lazy values are unknown: rules look at the type of a value before they judge it. */
 export type Judged = Readonly<Record<string, unknown>>;
 
 /** A resource or data source: everything that is known of it. */
@@ -96,7 +96,7 @@ class Late {
 
 const LATE = new Late();
 
-/** Stands for a late value of another library, which cdktf would take apart. No shape takes it. */
+/** Stands for a lazy value of another library, which cdktf would take apart. No shape takes it. */
 class Lazy {}
 
 /** A copy in which everything that holds a token of cdktf is unknown. Tokens look like texts, numbers, lists and maps. */

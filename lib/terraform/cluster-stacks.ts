@@ -14,7 +14,7 @@ export interface ClusterStack {
   readonly master?: string;
   /** The address that its master has until a runbook has moved it; undefined for masters that stay. */
   readonly formerly?: string | undefined;
-  /** The host whose machine its apply may destroy, because the program names it; undefined where there is none. */
+  /** The host whose machine its apply may destroy, because the program names it; undefined if there is none. */
   readonly destroys?: string | undefined;
 }
 

@@ -10,7 +10,7 @@ export interface PackageManifest {
 
 /** The package's own package.json. */
 export function packageManifest(): PackageManifest {
-  // eslint-disable-next-line @typescript-eslint/no-require-imports -- the file lies beside build/, outside of the sources
+  // eslint-disable-next-line @typescript-eslint/no-require-imports -- the file is next to build/, outside of the sources
   return require('../../package.json') as PackageManifest;
 }
 

@@ -1,7 +1,7 @@
 import type { IConstruct } from 'constructs';
 
 /**
- * Where a step is carried out.
+ * Where a step is run.
  * - `workstation`: where the output folders are: the machine of a person, or a CI job.
  * - `host`: on the hosts of the step.
  */
@@ -37,10 +37,10 @@ export interface ClusterStep {
   readonly id: string;
   /** One line for people, in the imperative. */
   readonly title: string;
-  /** Where the step is carried out. */
+  /** Where the step is run. */
   readonly where: StepPlace;
   /**
-   * Names of the hosts on which, or for which, it is carried out.
+   * Names of the hosts on which, or for which, it is run.
    *
    * @default - none: it is for the whole cluster
    */

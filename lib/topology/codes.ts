@@ -15,7 +15,7 @@ export const TOPOLOGY = {
     code: 'KV2002',
     level: 'error',
     title: 'the number of master hosts does not match replicas',
-    explanation: 'Every master is a member of etcd. One host too many or too few changes the quorum.',
+    explanation: 'Every master is an etcd member. One host too many or too few changes the quorum.',
     fix: 'name exactly as many masters as `replicas`; for 2+arbiter, two masters and one arbiter',
     source: 'kvorum',
   }),

@@ -1,7 +1,7 @@
 /**
  * Number of masters in a control plane. An even number tolerates no more losses than the next lower odd one.
  *
- * `2+arbiter`: two masters, and a small node that only runs the third member of etcd.
+ * `2+arbiter`: two masters, and a small node that only runs the third etcd member.
  */
 export type Replicas = 1 | 3 | 5 | 7 | '2+arbiter';
 
@@ -28,7 +28,7 @@ export function tolerated(members: number): number {
   return members - quorumOf(members);
 }
 
-/** Whether a number of masters is valid: odd, or two with an arbiter, which is a third member of etcd. */
+/** Whether a number of masters is valid: odd, or two with an arbiter, which is a third etcd member. */
 export function isQuorate(masters: number, arbiter: boolean): boolean {
   return arbiter ? masters === 2 : masters % 2 === 1;
 }

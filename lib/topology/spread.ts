@@ -1,6 +1,6 @@
 /**
  * Spreads hosts with the same role over zones. A host that has one of the zones keeps it. Each of the others gets the
- * zone with the fewest hosts, which is one zone after the other in a new cluster.
+ * zone with the fewest hosts, which is one zone at a time in a new cluster.
  *
  * @param names The hosts, in order.
  * @param zones At least one.

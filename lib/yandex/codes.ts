@@ -224,9 +224,9 @@ export const CLOUD = {
     advice: true,
     title: 'a machine is to be retired while its host is still a master',
     explanation:
-      'The next apply would destroy a member of etcd. The runbook `scale-masters` removes it from the cluster ' +
+      'The next apply would destroy an etcd member. The runbook `scale-masters` removes it from the cluster ' +
       'first, and checks that the others are healthy.',
-    fix: 'carry out the runbook, run `kvorum accept`, then add the host to `retired`',
+    fix: 'run the runbook, run `kvorum accept`, then add the host to `retired`',
     source: 'etcd: runtime reconfiguration',
   }),
   fullZone: defineFinding('yandex', {
@@ -255,7 +255,7 @@ export const CLOUD = {
     title: 'machines would move, because the lock does not know their zones',
     explanation:
       'Locks of kvorum 0.1.0 do not record the zones of hosts. So with another list of zones, all machines are ' +
-      'distributed anew, although most of them could stay.',
+      'distributed again, although most of them could stay.',
     fix: 'restore the old `zones`, run the program and `kvorum accept`, and then change them',
     source: 'kvorum',
   }),

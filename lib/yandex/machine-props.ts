@@ -103,7 +103,7 @@ export interface YandexMachineProps {
   readonly replacing?: boolean;
   /**
    * Whether an existing machine stays where it is, although `subnet` and `address` name another place. Only a machine
-   * that is made anew goes there.
+   * that is recreated goes there.
    *
    * @default false: the plan for another zone is refused, because it would destroy the machine
    */

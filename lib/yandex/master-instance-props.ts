@@ -10,7 +10,7 @@ export interface MasterInstanceProps extends YandexMachineProps {
    */
   readonly etcdDiskSize?: number;
   /**
-   * Whether `replacing` also makes the etcd disk anew where it cannot stay: for another zone, another disk type or a
+   * Whether `replacing` also makes the etcd disk again where it cannot stay: for another zone, another disk type or a
    * smaller size. Its data is lost.
    *
    * @default false: no apply destroys the disk

@@ -121,7 +121,7 @@ export function leavingMachines(
 ): readonly LeavingMachine[] {
   const { deployed } = context;
   const leaving = leavingHosts(context, 'worker', workers);
-  // A lock without zones has the workers of a program that has dealt them out one after the other.
+  // A lock without zones has the workers of a program that has dealt them out one at a time.
   const names = Array.from({ length: workers.length + leaving.length }, (_, i) => `worker-${i}`);
   const dealt = dealtZones(names, zonesOfNetwork(zones, deployed), deployed);
   return leaving.map(({ name, address }) => ({

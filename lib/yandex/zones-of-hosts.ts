@@ -31,7 +31,7 @@ function inOrder(zones: readonly string[]): readonly YandexZone[] {
 
 /**
  * Deals zones out to hosts with the same role. A host that has one of them keeps it. Each of the others gets the zone with the fewest hosts,
- * which is one zone after the other in a new cluster.
+ * which is one zone at a time in a new cluster.
  *
  * @param names The hosts, in order.
  * @param deployed The cluster in the lock. One that an earlier version has written knows no zones.

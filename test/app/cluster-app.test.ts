@@ -143,7 +143,7 @@ describe('the output folders', () => {
     expect(foldersOf(newApp())).toEqual(['dist', 'kvorum.out', 'cdktf.out']);
   });
 
-  test('lie beside each other when the program names that of the manifests', () => {
+  test('are next to each other when the program names that of the manifests', () => {
     expect(foldersOf(new ClusterApp({ outdir: 'out/manifests' }))).toEqual([
       'out/manifests',
       'out/kvorum.out',
@@ -162,7 +162,7 @@ describe('the output folders', () => {
     expect(foldersOf(newApp())).toEqual(['dist', 'kvorum.out', 'cdktf.out']);
   });
 
-  test('must not lie in that of the manifests, nor be one', () => {
+  test('must not are in that of the manifests, nor be one', () => {
     for (const props of [
       { kvorumOutdir: 'dist' },
       { kvorumOutdir: 'dist/more' },
@@ -246,7 +246,7 @@ describe('all errors of a program come together', () => {
     expect(textsBelow(folder())).toEqual(before);
   });
 
-  test('an error of a late value keeps its code and gets the path of its object', () => {
+  test('an error of a lazy value keeps its code and gets the path of its object', () => {
     const app = newApp();
     const raised = new KvorumError(advice, undefined, { message: 'late' });
     configMap(new Chart(app, 'prod'), 'settings', {
@@ -260,7 +260,7 @@ describe('all errors of a program come together', () => {
     expect([error.code, error.path]).toEqual(['KV1998', 'prod/settings']);
   });
 
-  test('an error of a late value that is no error of ours is named with its field', () => {
+  test('an error of a lazy value that is no error of ours is named with its field', () => {
     const app = newApp();
     configMap(new Chart(app, 'prod'), 'settings', {
       a: Lazy.any({
@@ -297,7 +297,7 @@ describe('findings', () => {
     );
   });
 
-  test('acknowledged ones are silent, and stand in the report with their reason', () => {
+  test('acknowledged ones are silent, and are in the report with their reason', () => {
     const app = newApp();
     const chart = new Chart(app, 'prod');
     Findings.of(chart).report(warning, { message: 'known' });

@@ -86,7 +86,7 @@ test('a Map or a Set in a JSON patch is refused, not written as nothing', () => 
   }
 });
 
-describe('a late value that takes what another object renders', () => {
+describe('a lazy value that takes what another object renders', () => {
   const object = (chart: Chart): ApiObject =>
     new ApiObject(chart, 'a', { apiVersion: 'v1', kind: 'Secret', metadata: { name: 'a' }, stringData: { p: secret } });
   const borrow = (chart: Chart, take: (json: Record<string, unknown>) => unknown): ApiObject =>

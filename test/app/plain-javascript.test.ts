@@ -95,7 +95,7 @@ describe('something thrown that is no error and has no text', () => {
   test.each<[string, (app: ClusterApp, chart: Chart) => unknown, string]>([
     ['a validation', (_, chart) => chart.node.addValidation({ validate: fail }), 'KV1005'],
     ['a check', (_, chart) => Findings.of(chart).addCheck(fail), 'KV1006'],
-    ['a late value', (_, chart) => configMap(chart, 'x', { a: Lazy.any({ produce: fail }) }), 'KV1501'],
+    ['a lazy value', (_, chart) => configMap(chart, 'x', { a: Lazy.any({ produce: fail }) }), 'KV1501'],
     ['toJson of an object', (_, chart) => (configMap(chart, 'x').toJson = fail), 'KV1501'],
     ['toJson of a chart', (_, chart) => (chart.toJson = fail), 'KV1501'],
     [
@@ -134,7 +134,7 @@ describe('a construct that is created during the synth', () => {
   test.each<[string, (app: ClusterApp, chart: Chart) => unknown]>([
     ['a validation', (_, chart) => chart.node.addValidation({ validate: () => add(chart) })],
     ['a check', (_, chart) => Findings.of(chart).addCheck(() => add(chart) as never)],
-    ['a late value', (_, chart) => configMap(chart, 'x', { a: Lazy.any({ produce: () => add(chart).length }) })],
+    ['a lazy value', (_, chart) => configMap(chart, 'x', { a: Lazy.any({ produce: () => add(chart).length }) })],
     [
       'the content of a file',
       (app, chart) => new OutputFile(app, 'f', { path: 'f', content: FileContent.lazy(() => add(chart).join('')) }),

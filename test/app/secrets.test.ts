@@ -140,7 +140,7 @@ describe('objects with a secret', () => {
     expect(manifests()).toEqual(expected);
   });
 
-  test('may hold it anywhere below the head, also from a late value or a resolver of the user', () => {
+  test('may hold it anywhere below the head, also from a lazy value or a resolver of the user', () => {
     const app = newApp({ resolvers: [{ resolve: (c) => c.value === 'password' && c.replaceValue(secret()) }] });
     const object = new ApiObject(new Chart(app, 'prod'), 'x', {
       apiVersion: 'v1',

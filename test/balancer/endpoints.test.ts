@@ -238,7 +238,7 @@ describe('NodeLocalEndpoint', () => {
     expect(refusals(make)).toEqual(faults);
   });
 
-  it('refuses a name that stands in the hosts file with another address', () => {
+  it('refuses a name that is in the hosts file with another address', () => {
     const clash = [new HostsEntries({ entries: [{ address: '10.0.0.9', names: [NAME] }] })];
     const endpoint = new NodeLocalEndpoint({ name: NAME, port: 8443, programs, ca: CA });
     expect(new Set(refusals(() => lab(new ClusterApp(), endpoint, clash)))).toEqual(

@@ -101,7 +101,7 @@ describe('Haproxy', () => {
     const tcp = { mode: 'tcp' as const, option: { forwardfor: false } };
     const web = { name: 'web', bind: [':80'] };
 
-    it('stands in the others, because haproxy has no line for it', () => {
+    it('is in the others, because haproxy has no line for it', () => {
       const frontends = [{ ...frontend!, ...tcp }, web];
       const text = new Haproxy({ ...RIGHT, defaults, frontends, backends: [{ ...backend!, ...tcp }] }).toString();
       expect(text).toMatchSnapshot();

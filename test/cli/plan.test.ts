@@ -68,13 +68,13 @@ describe('kvorum plan', () => {
       'Merge, run the program, apply its output, and record it: `npx kvorum accept`.\n',
     );
     expect(next(onHosts({ masters: 1 }))).toContain(
-      'Carry out out/prod/runbooks/scale-masters.md, then record it: `npx kvorum accept prod`.',
+      'Run out/prod/runbooks/scale-masters.md, then record it: `npx kvorum accept prod`.',
     );
     const both = { install: { kubernetesVersion: '1.33' } } as const;
     edit(lock, (text) =>
       text.replace('"value":"Automatic"', '"value":"1.32"').replace(/("kubernetes": ?)"1\.33"/, '$1"1.32"'),
     );
-    expect(next(onHosts({ masters: 1, deckhouse: both }))).toContain('make these changes one after the other');
+    expect(next(onHosts({ masters: 1, deckhouse: both }))).toContain('make these changes one at a time');
   });
 
   it('tells apart what an update of the library writes otherwise', () => {
@@ -176,7 +176,7 @@ describe('kvorum accept', () => {
     const before = readFileSync(lock, 'utf8');
     const result = changed(ofKubeadm(), lock);
     const journal = join(result.app.kvorumOutdir, 'lab/runbooks/scale-masters.journal');
-    expect(accept(lock, result).err).toContain('carry it out first');
+    expect(accept(lock, result).err).toContain('apply it first');
     writeFileSync(journal, 'backup done\n');
     expect(accept(lock, result).err).toContain('is incomplete: run');
     writeFileSync(journal, 'END 0123456789abcdef\n');
@@ -198,7 +198,7 @@ describe('kvorum accept', () => {
     const before = readFileSync(lock, 'utf8');
     expect(accept(lock, result).code).toBe(0);
     writeFileSync(lock, before);
-    expect(accept(lock, result).err).toContain('carry it out first');
+    expect(accept(lock, result).err).toContain('apply it first');
   });
 
   it('keeps the reason of what was done by hand', () => {
@@ -215,7 +215,7 @@ describe('kvorum accept', () => {
   it('refuses two runbooks at once', () => {
     const lock = adopted(onHosts({ deckhouse: { install: { kubernetesVersion: '1.32' } } }), folder());
     const result = changed(onHosts({ masters: 1, deckhouse: { install: { kubernetesVersion: '1.33' } } }), lock);
-    expect(accept(lock, result).err).toContain('make these changes one after the other');
+    expect(accept(lock, result).err).toContain('make these changes one at a time');
   });
 
   it('forgets a cluster', () => {

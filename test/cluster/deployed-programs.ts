@@ -123,7 +123,7 @@ export function inCloud(wish: InCloud = {}): Program {
   };
 }
 
-/** A cluster of kubeadm. */
+/** A kubeadm cluster. */
 export function ofKubeadm(
   masters: 1 | 3 | 5 = 3,
   props: Partial<KubeadmProps> = {},

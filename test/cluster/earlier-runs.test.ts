@@ -91,7 +91,7 @@ it('a run that has only made a backup holds nothing up', () => {
   expect(readFileSync(runbook('scale-masters.sh'), 'utf8')).not.toContain('# written earlier');
 });
 
-it('a plan that nobody can read is written anew', () => {
+it('a plan that nobody can read is written again', () => {
   const lock = adopted(ofKubeadm(1), folder());
   writtenEarlier(lock);
   writeFileSync(runbook('scale-masters.journal'), BEGUN);

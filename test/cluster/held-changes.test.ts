@@ -139,7 +139,7 @@ describe('a change that waits for its runbook', () => {
       places,
     );
     expect(manifests(app).includes('name: arbiter-0')).toBe(places > 0);
-    expect(printed()).toContain('carry out kvorum.out/prod/runbooks/scale-masters.md');
+    expect(printed()).toContain('run kvorum.out/prod/runbooks/scale-masters.md');
   });
 
   it('is written at once where the program takes it into its own hands', () => {
@@ -151,8 +151,8 @@ describe('a change that waits for its runbook', () => {
   });
 
   it.each([
-    ['the number of masters', 3, { masters: 1 }, 'carry out kvorum.out/prod/runbooks/scale-masters.md'],
-    ['their image', 3, { cloud: { masters: newImage } }, 'carry out kvorum.out/prod/runbooks/rebuild-masters.md'],
+    ['the number of masters', 3, { masters: 1 }, 'run kvorum.out/prod/runbooks/scale-masters.md'],
+    ['their image', 3, { cloud: { masters: newImage } }, 'run kvorum.out/prod/runbooks/rebuild-masters.md'],
     ['the image of a single one', 1, { cloud: { masters: newImage } }, 'dhctl would delete the only master'],
   ])('in a cloud has a runbook for %s, where dhctl does it', (_, masters, change, fix) => {
     const { app } = changed(inCloud({ masters, ...change }), adopted(inCloud({ masters }), folder()));

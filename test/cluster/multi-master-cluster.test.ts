@@ -136,7 +136,7 @@ describe('existing hosts', () => {
     expect(manifestOf(objects, 'NodeGroup', 'worker').spec.staticInstances.count).toBe(1);
   });
 
-  it('credentials stand in a chart beside the cluster, whose file only its owner can read', () => {
+  it('credentials are in a chart beside the cluster, whose file only its owner can read', () => {
     const app = ClusterApp.forTesting();
     make(app);
     const files = app.render();

@@ -71,7 +71,7 @@ describe.each(withLock)('the lock of %s', (release) => {
     expect(command('plan')).toMatchObject({ code: 0, out: expect.stringContaining('nothing changes') as string });
   });
 
-  it('takes the journal of a runbook that was carried out before the update', () => {
+  it('takes the journal of a runbook that was run before the update', () => {
     checkOut(release);
     synth(1);
     expect(command('plan').code).toBe(3);

@@ -1,4 +1,4 @@
-/** The runbooks of a cluster, run on it one after the other. Each one is killed once and started again. */
+/** The runbooks of a cluster, run on it one at a time. Each one is killed once and started again. */
 import { readFileSync, rmSync } from 'node:fs';
 import { join } from 'node:path';
 
@@ -60,7 +60,7 @@ export function describeRunbooks(clusterOf: () => KubeadmCluster): void {
     );
 
     whole(
-      'every master gets a new image, one after the other',
+      'every master gets a new image, one at a time',
       async () => {
         const since = `${Math.floor(Date.now() / 1000)}`;
         const makeAnew = async (name: string): Promise<void> => {
@@ -81,7 +81,7 @@ export function describeRunbooks(clusterOf: () => KubeadmCluster): void {
     );
 
     whole(
-      'all masters boot again, one after the other',
+      'all masters boot again, one at a time',
       async () => {
         const bootAgain = async (name: string): Promise<void> => {
           await operator.untilOff(name, 3 * LIMIT);

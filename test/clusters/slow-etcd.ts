@@ -1,4 +1,4 @@
-/** Members of etcd in the lab that are as slow as on a storage which answers after half a second. */
+/** etcd members in the lab that are as slow as on a storage which answers after half a second. */
 import { spawn } from 'node:child_process';
 import { once } from 'node:events';
 

@@ -8,7 +8,7 @@ export const ENCRYPTED_PEM = generateKeyPairSync('ed25519')
   .privateKey.export({ type: 'pkcs8', format: 'pem', cipher: 'aes-256-cbc', passphrase: 'secret' })
   .toString();
 
-/** A public key as it stands in a file of OpenSSH. */
+/** A public key as it is in a file of OpenSSH. */
 export const PUBLIC_KEY = `ssh-ed25519 ${Buffer.concat([field('ssh-ed25519'), field(createHash('sha256').update('key').digest())]).toString('base64')} me@host`;
 
 /** A private key in the container of OpenSSH, as ssh-keygen writes it. */

@@ -54,7 +54,7 @@ test.each([
   ['three masters', {}, onHosts()],
   ['two and an arbiter', {}, TWO],
   ['three masters, and a worker that is adopted', { workers: BY_HAND }, onHosts()],
-])('%s: the new manifests lie beside the runbook that applies them', (_, before, after) => {
+])('%s: the new manifests are next to the runbook that applies them', (_, before, after) => {
   const runbooks = join(change(onHosts({ masters: 1, ...before }), after).kvorumOutdir, 'prod/runbooks');
   const names = readdirSync(join(runbooks, 'scale-masters')).map((name) => name.replace(/^\d+-/, ''));
   const script = readFileSync(join(runbooks, 'scale-masters.sh'), 'utf8');

@@ -96,7 +96,7 @@ test('apply.sh recognizes real API servers and kubelets', async () => {
   expect(await apply('--erase-configs')).toMatchObject({ code: 0, stderr: '' });
 });
 
-test('three masters get more memory, one after the other', async () => {
+test('three masters get more memory, one at a time', async () => {
   synth({ masters: LARGER });
   const { sent, failed } = await carryOut();
   // On a machine that does other things, too, the balancers lose their API servers now and then.

@@ -1,4 +1,4 @@
-/** Power cuts while a cluster of kubeadm forms itself, and its other endpoints. The first boot is in test/clusters. */
+/** Power cuts while a kubeadm cluster forms itself, and its other endpoints. The first boot is in test/clusters. */
 import { existsSync } from 'node:fs';
 import { join } from 'node:path';
 

@@ -1,6 +1,6 @@
 /**
  * What the library writes for Yandex Cloud, validated by the provider itself: 0.130.0, the newest one that can be built from its sources.
- * It stands in the mirror under the name of a version that the library allows.
+ * It is in the mirror under the name of a version that the library allows.
  */
 import { readdirSync } from 'node:fs';
 import os from 'node:os';

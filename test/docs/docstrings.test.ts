@@ -87,7 +87,7 @@ describe('releases', () => {
     expect(missing).toEqual([]);
   });
 
-  it('the default of the platform stands in the comment', () => {
+  it('the default of the platform is in the comment', () => {
     const missing = entries.filter(({ field, defaults }) => {
       const { platformDefault } = field;
       return platformDefault !== undefined && !defaults.join(' ').toLowerCase().includes(platformDefault.toLowerCase());

@@ -6,7 +6,7 @@
  * - `text` is what the program above it throws, or prints to stderr. What a program throws or prints is shown.
  * - `sh` is not checked, and no other language is taken.
  *
- * UPDATE_PAGES=1 npx jest test/docs --selectProjects unit writes the `text` blocks anew. Read the difference before you
+ * UPDATE_PAGES=1 npx jest test/docs --selectProjects unit writes the `text` blocks again. Read the difference before you
  * commit it.
  */
 import { existsSync, readdirSync, readFileSync, writeFileSync } from 'node:fs';
@@ -127,7 +127,7 @@ app.synth();
     expect(lies(fence('ts', failing))).toHaveLength(1);
   });
 
-  it('and its messages can be written anew', () => {
+  it('and its messages can be written again', () => {
     const page = `${fence('ts', failing)}${fence('text', 'KV1302: something else\nand more\n')}the end\n`;
     const updated = withMessages('page.md', page);
     expect(programsOf('page.md', updated).flatMap(liesOf)).toEqual([]);

@@ -1,4 +1,4 @@
-/** The versions that the library knows stand in many texts. A new one is in all of them, or this says where it is not. */
+/** The versions that the library knows are in many texts. A new one is in all of them, or this says where it is not. */
 import { readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 

@@ -22,7 +22,7 @@ import { newFolder, removeFolder } from '../support/folders';
 import { stderrOf } from '../support/stderr';
 
 const examples = join(__dirname, '../../examples');
-// UPDATE_GOLDEN=1 npm test -- golden writes the golden output anew. Read the difference before you commit it.
+// UPDATE_GOLDEN=1 npm test -- golden writes the golden output again. Read the difference before you commit it.
 const update = process.env.UPDATE_GOLDEN === '1';
 
 const REPORT = 'kvorum.out/report.json';

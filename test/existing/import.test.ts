@@ -180,7 +180,7 @@ it('leaves a folder alone that is in use', () => {
   expect(textsBelow(used)).toEqual({ 'cluster.ts': 'mine' });
 });
 
-it('does not take a cluster of kubeadm for Deckhouse because of a Secret with a policy', () => {
+it('does not take a kubeadm cluster for Deckhouse because of a Secret with a policy', () => {
   const { program, subjects } = imported({ ...NODES, 'a.yaml': KUBEADM, 'b.yaml': stream(PLATFORM.at(-1)!) });
   expect([program, subjects('equal')]).toEqual([expect.stringContaining('new ExistingKubeadm'), ['audit-policy']]);
 });

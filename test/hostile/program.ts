@@ -8,13 +8,13 @@ import { MachineConfig, MachineOs } from 'kvorum/machine';
 export interface Program {
   /** The class, and what is special when there are several programs for it. */
   readonly name: string;
-  /** Props that are accepted, made anew each time. */
+  /** Props that are accepted, recreated each time. */
   readonly props: () => any;
   /** What the class needs to be there. */
   readonly around: (app: ClusterApp) => any;
   /** Makes it. */
   readonly make: (around: any, props: any) => unknown;
-  /** Whether `make` takes the props apart, so that nothing else can stand in place of all of them. */
+  /** Whether `make` takes the props apart, so that nothing else can are in place of all of them. */
   readonly isTakenApart?: boolean;
 }
 
@@ -25,7 +25,7 @@ export function takenApart(program: Program): Program {
 
 export const RELEASE = DeckhouseRelease.V1_76;
 
-/** A program around something that stands in the app itself. */
+/** A program around something that is in the app itself. */
 export function inApp(name: string, props: () => unknown, make: (app: ClusterApp, props: any) => unknown): Program {
   return { name, props, around: (app) => app, make };
 }

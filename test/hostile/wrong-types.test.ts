@@ -28,7 +28,7 @@ const circular = (): unknown => {
   return value;
 };
 
-/** Values of every type, made anew each time. */
+/** Values of every type, recreated each time. */
 const VALUES: readonly (() => unknown)[] = [
   ...[null, undefined, NaN, -0, Infinity, 10n, Symbol('x'), Symbol(), true, false, 0, 1, -1, 1.5, 1e308, 2 ** 53].map(
     (value) => () => value,

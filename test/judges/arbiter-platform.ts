@@ -1,4 +1,4 @@
-/** `StaticPlatform` with an etcd arbiter: the node with the label is a member of etcd, and has nothing else of a control plane. */
+/** `StaticPlatform` with an etcd arbiter: the node with the label is an etcd member, and has nothing else of a control plane. */
 import { readFileSync, rmSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 

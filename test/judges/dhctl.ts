@@ -95,7 +95,7 @@ export class Dhctl {
     return new Map(items.map((secret) => [secret.metadata.labels[NAME]!, stateOf(secret)]));
   }
 
-  /** The machine that the cloud has for a master; undefined where it has none. */
+  /** The machine that the cloud has for a master; undefined if it has none. */
   private machineOf(name: string): string | undefined {
     const file = join(this.platform.hosts.folder, name, 'etc/machine-id');
     return existsSync(file) ? readFileSync(file, 'utf8').trim() : undefined;

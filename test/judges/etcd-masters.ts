@@ -14,7 +14,7 @@ const SCRIPTS = join(__dirname, 'etcd-hosts');
 const KUBERNETES = '/etc/kubernetes';
 const PKI = `${KUBERNETES}/pki/etcd`;
 
-/** The masters: hosts of which none is a member of etcd. */
+/** The masters: hosts of which none is an etcd member. */
 export const MASTERS: readonly ShapeHost[] = HOSTS.slice(6, 8);
 
 /** The answers that a client of the API got. */
@@ -68,7 +68,7 @@ export class EtcdMasters {
     return code === 0 ? stdout : '';
   }
 
-  /** The members of etcd that the API server of a master was started with. */
+  /** The etcd members that the API server of a master was started with. */
   public async serversOf(name: string): Promise<string> {
     const { stdout } = await this.hosts.shell(name, "pgrep -af '^kube-apiserver ' | grep -o 'etcd-servers=[^ ]*'");
     return stdout.trim();

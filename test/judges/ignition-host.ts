@@ -9,7 +9,7 @@ import { newFolder, removeFolder } from '../support/folders';
 const TOOLS = ['usr', 'bin', 'lib', 'lib64', 'sbin'];
 const ACCOUNTS = ['passwd', 'group', 'shadow', 'gshadow', 'login.defs'];
 
-// The tools of this machine lie in the folder only within the namespace, which ends with its program.
+// The tools of this machine are in the folder only within the namespace, which ends with its program.
 const SCRIPT = `
 set -eu
 root=$1 ignition=$2 config=$3 cache=$4

@@ -19,7 +19,7 @@ const { openSync, closeSync, rmSync } = require('node:fs');
 const { join } = require('node:path');
 const { createInterface } = require('node:readline');
 
-// It removes its folder: as a module it would do so to whatever stands in the arguments of another program.
+// It removes its folder: as a module it would do so to whatever is in the arguments of another program.
 if (require.main !== module) throw new Error('keeper.cjs is a program, no module');
 const folder = process.argv[2];
 /** @type {{ name: string, child: import('node:child_process').ChildProcess, ended: Promise<void> }[]} */

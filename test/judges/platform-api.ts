@@ -1,4 +1,4 @@
-/** A real API server on a master of Deckhouse, which keeps its objects in the etcd of that host. So they are in its snapshots. */
+/** A real API server on a Deckhouse master, which keeps its objects in the etcd of that host. So they are in its snapshots. */
 import { generateKeyPairSync } from 'node:crypto';
 import { chmodSync, copyFileSync, readFileSync, renameSync, symlinkSync, writeFileSync } from 'node:fs';
 import { join } from 'node:path';

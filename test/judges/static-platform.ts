@@ -36,7 +36,7 @@ export interface ApiObject {
   readonly status?: { readonly currentStatus?: { readonly phase?: string } };
 }
 
-/** Static hosts, the first of which is a cluster of Deckhouse with one master. */
+/** Static hosts, the first of which is a Deckhouse cluster with one master. */
 export class StaticPlatform extends PlatformObjects {
   public static async start(release = DECKHOUSE): Promise<StaticPlatform> {
     const api = await ApiServer.start({ crds: upstream(UPSTREAM[release], 'crds') });
@@ -143,7 +143,7 @@ export class StaticPlatform extends PlatformObjects {
     this.work = this.watch();
   }
 
-  /** The files that a master of Deckhouse has. */
+  /** The files that a Deckhouse master has. */
   private equip(name: string): void {
     const disk = join(this.hosts.folder, name);
     // In a cloud both are on a second disk. Scripts that work with these links work without them, too.

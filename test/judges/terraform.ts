@@ -1,5 +1,5 @@
 /**
- * Terraform, with a provider of the tests in the place of Yandex Cloud's: see terraform-provider/main.go. It lies in a
+ * Terraform, with a provider of the tests in the place of Yandex Cloud's: see terraform-provider/main.go. It is in a
  * mirror in several versions, so that `terraform init` really chooses one. Nothing is downloaded, and nothing is made.
  */
 import { existsSync, mkdirSync, mkdtempSync, readFileSync, rmSync, writeFileSync } from 'node:fs';

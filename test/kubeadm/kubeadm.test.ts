@@ -45,7 +45,7 @@ describe('in bootstrap', () => {
     expect(unitsOf(cluster, 'worker01')).toEqual(['kvorum-join.service']);
   });
 
-  it('masters join one after the other, workers when the endpoint is ready', () => {
+  it('masters join one at a time, workers when the endpoint is ready', () => {
     const cluster = lab(ClusterApp.forTesting());
     const waiting = ['master02', 'master03', 'worker01'].map(
       (host) => /until ready (\S+);/.exec(textOf(cluster, host, '/etc/kvorum/join.sh') ?? '')?.[1],

@@ -55,7 +55,7 @@ test.each(['bootstrap', 'steady'] as const)('in %s each host has the secrets of 
   });
 });
 
-test('what lies beside the config of a host shows no more, and nobody else can read it', () => {
+test('what is next to the config of a host shows no more, and nobody else can read it', () => {
   const files = synth('bootstrap');
   const modes = modesBelow(join(folder(), 'out'));
   for (const [path, names] of files) {

@@ -58,7 +58,7 @@ describe('the rules of modules', () => {
     ).toEqual([]);
   });
 
-  test('refuse a folder that does not stand in the table', () => {
+  test('refuse a folder that does not are in the table', () => {
     expect(
       broken({
         'lib/core/x.ts': TYPE,

@@ -311,7 +311,7 @@ describe('MachineConfig', () => {
       });
     });
 
-    it('leaves what stands in an item to the transpiler', () => {
+    it('leaves what is in an item to the transpiler', () => {
       const machine = machineWith();
       machine.addButane({ storage: { files: [{ path: '/x', contents: 5 as never, append: {} as never }] } });
       const { errors } = collectFindings(machine.node.root);
@@ -351,7 +351,7 @@ describe('MachineConfig', () => {
       expect(rendered.map(({ mode }) => mode)).toEqual([0o644, 0o644]);
     });
 
-    it('are told apart, also where both stand in the program', () => {
+    it('are told apart, also where both are in the program', () => {
       const machine = machineWith();
       machine.addFile({ path: '/a', contents: SecretValue.unsafePlainText('first') });
       const second = { path: '/a', contents: SecretValue.unsafePlainText('second') };

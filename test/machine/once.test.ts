@@ -60,7 +60,7 @@ describe('the transpiler', () => {
     expect(runs([motd], { pointer: 'https://example.org/x.ign' })).toBe(2);
   });
 
-  it('runs anew for what has changed since the last synth', () => {
+  it('runs again for what has changed since the last synth', () => {
     const machine = machineWith([motd]);
     const first = filesOf(machine);
     transpiled.mockClear();

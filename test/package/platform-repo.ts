@@ -5,7 +5,7 @@ import type { Outcome } from './built';
 import { checkout, run } from './built';
 import { EmptyRepo } from './empty-repo';
 
-/** The example `platform-repo`, as it stands in the checkout. */
+/** The example `platform-repo`, as it is in the checkout. */
 export const PLATFORM_REPO = join(checkout, 'examples/platform-repo');
 
 const PACKAGES = ['cdk8s', 'cdk8s-plus-28', 'constructs', 'ignore', 'ipaddr.js', '@types/node', 'undici-types'];

@@ -58,7 +58,7 @@ it('leaves a runbook that waits to the part in which the change was made', () =>
   expect(divided(onHosts({ masters: 1 }), onHosts({ masters: 1 }), onHosts())[0]).toContain('masters 1 3');
 });
 
-it('needs no runbook to take back what was never carried out', () => {
+it('needs no runbook to take back what was never run', () => {
   expect(divided(onHosts(), onHosts({ masters: 1 }), onHosts())).toEqual([
     expect.not.arrayContaining([expect.stringContaining('masters')]),
     [],

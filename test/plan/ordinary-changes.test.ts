@@ -61,7 +61,7 @@ it.each<[string, Program, Program]>([
       cloud: { masters: { instanceClass: { cores: 4, memory: 8192, imageID: 'fd80example0image111' } } },
     }),
   ],
-  ['fewer masters of kubeadm', ofKubeadm(), ofKubeadm(1)],
+  ['fewer kubeadm masters', ofKubeadm(), ofKubeadm(1)],
 ])('leaves %s, with all that belongs to it', (_, before, after) => {
   const { left, taken, rest } = partOf(before, after);
   expect([left.length > 0, taken.length > 0]).toEqual([true, true]);

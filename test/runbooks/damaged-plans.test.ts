@@ -290,7 +290,7 @@ describe.each(Object.entries(CASES))('%s', (_, one) => {
   // Steps without an effect are checks of programs.
   const relevant = steps.filter(({ effects }) => effects.length > 0);
 
-  test('as it is, it can be carried out', () => {
+  test('as it is, it can be run', () => {
     expect(gapOf(steps)).toBeUndefined();
   });
 

@@ -88,8 +88,8 @@ test.each([kubeadmShape(1), kubeadmShape(5), etcdShape(3)])('no text is left ope
 
 test('a document tells what a person has to do from what a person has to see', () => {
   const sections = plan.markdown('en').split(/^### /m).slice(1);
-  const labels = sections.map((section) => /^\*\*(Your task|You must see):/m.exec(section)?.[1]);
-  expect(labels).toEqual(plan.steps.map(({ isByHand }) => (isByHand === true ? 'Your task' : 'You must see')));
+  const labels = sections.map((section) => /^\*\*(Your task|Expected result):/m.exec(section)?.[1]);
+  expect(labels).toEqual(plan.steps.map(({ isByHand }) => (isByHand === true ? 'Your task' : 'Expected result')));
   expect(labels).toContain('Your task');
 });
 

@@ -14,7 +14,7 @@ export function hosts(count: number, first = 1): readonly ShapeHost[] {
   return Array.from({ length: count }, (_, i) => ({ name: `master-${first + i}`, address: `10.0.0.${first + i}` }));
 }
 
-/** A cluster of kubeadm with some masters. */
+/** A kubeadm cluster with some masters. */
 export function kubeadmShape(masters: number, change: Partial<KubeadmShapeProps> = {}): ClusterShape {
   return ClusterShape.kubeadm({
     name: 'prod',
@@ -31,12 +31,12 @@ export function servers(count: number, first = 1): readonly string[] {
   return Array.from({ length: count }, (_, i) => `https://10.0.1.${first + i}:2379`);
 }
 
-/** A cluster of kubeadm whose etcd runs on machines of its own. */
+/** A kubeadm cluster whose etcd runs on machines of its own. */
 export function mastersAlone(masters: number, change: Partial<KubeadmShapeProps> = {}): ClusterShape {
   return kubeadmShape(masters, { externalEtcd: servers(3), ...change });
 }
 
-/** A cluster of Deckhouse on static hosts: dhctl has set up the first master. */
+/** A Deckhouse cluster on static hosts: dhctl has set up the first master. */
 export function deckhouseShape(masters: number, change: Partial<DeckhouseShapeProps> = {}): ClusterShape {
   return ClusterShape.deckhouse({
     name: 'prod',
@@ -50,7 +50,7 @@ export function deckhouseShape(masters: number, change: Partial<DeckhouseShapePr
 /** The etcd arbiter beside `master-1` and `master-2`. */
 export const ARBITER: ShapeHost = { name: 'arbiter-1', address: '10.0.0.21' };
 
-/** A cluster of Deckhouse with two masters and an arbiter. */
+/** A Deckhouse cluster with two masters and an arbiter. */
 export function arbiterShape(change: Partial<DeckhouseShapeProps> = {}): ClusterShape {
   return deckhouseShape(2, { arbiter: ARBITER, ...change });
 }

@@ -19,7 +19,7 @@ interface AlertRules {
 
 const PAGES = ['README.md', 'README.ru.md'] as const;
 
-test.each(Object.entries(SHAPES))('%s: it names files that lie beside it, and every script', (_, shape) => {
+test.each(Object.entries(SHAPES))('%s: it names files that are next to it, and every script', (_, shape) => {
   const files = runbooksOf(shape);
   const names = files.map(({ name }) => name);
   for (const page of PAGES) {
@@ -32,7 +32,7 @@ test.each(Object.entries(SHAPES))('%s: it names files that lie beside it, and ev
 });
 
 test.each([
-  ['a cluster of kubeadm', kubeadmShape(3), ['renew-certificates', 'recover-quorum'], ['replace-arbiter']],
+  ['a kubeadm cluster', kubeadmShape(3), ['renew-certificates', 'recover-quorum'], ['replace-arbiter']],
   ['masters without etcd', mastersAlone(3), ['renew-certificates'], ['recover-quorum', 'free-space']],
   ['an etcd of its own', etcdShape(3), ['recover-quorum'], ['renew-certificates', 'restore-objects']],
   [

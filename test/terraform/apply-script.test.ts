@@ -150,7 +150,7 @@ describe('apply.sh', () => {
     expect(isApplied()).toBe(false);
   });
 
-  it('carries out no plan that cannot be read', async () => {
+  it('runs no plan that cannot be read', async () => {
     rmSync(at('master-1/changes'));
     expect((await apply()).said).toContain('the plan of master-1 cannot be read');
     expect(isApplied()).toBe(false);
@@ -162,7 +162,7 @@ describe('apply.sh', () => {
       ['nothing, when it only makes again what has vanished', `"resource_drift":[${gone}],"resource_changes":[]`, true],
       ['nothing, when only outputs change', `"resource_drift":[${gone}],"output_changes":{}`, true],
       ['a machine', `"resource_drift":[],"resource_changes":[${gone}]`, false],
-      ['a machine that is made anew', `"resource_changes":[{"change":{"actions":["create","delete"]}}]`, false],
+      ['a machine that is recreated', `"resource_changes":[{"change":{"actions":["create","delete"]}}]`, false],
       [
         'a machine, whatever the texts in it say',
         `"resource_changes":[${gone},{"change":{"actions":["update"],"before":"\\"resource_changes\\":["}}]`,
@@ -307,7 +307,7 @@ done
     });
     const run = (...words: readonly string[]) => apply(words, { KVORUM_KUBECTL: at('kubectl') });
 
-    it('that stop do so one after the other, while all others are Ready', async () => {
+    it('that stop do so one at a time, while all others are Ready', async () => {
       plans(machine('worker_0', update, '4', '8'), machine('worker_1', update, '4', '8'));
       expect(await run()).toEqual({ code: 0, said: '' });
       expect(readFileSync(at('workers/plans'), 'utf8').match(/-target=\S+/g)).toEqual([
@@ -368,7 +368,7 @@ done
       expect(said).toContain('This destroys the machine of worker-2.');
     });
 
-    it('are made anew by their names, and not by that of their stack', async () => {
+    it('are recreated by their names, and not by that of their stack', async () => {
       plans(machine('worker_1', '["delete","create"]'));
       expect((await run('--replace', 'workers')).said).toBe('apply.sh: there is no stack and no host workers');
       expect(await run('--replace', 'worker-1')).toEqual({ code: 0, said: '' });

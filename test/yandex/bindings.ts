@@ -20,7 +20,7 @@ export interface Binding {
 const FOLDER = join(__dirname, '../../lib/yandex/bindings');
 
 /** Every class that a file exports beside its table: a new one needs no change here. */
-export const BINDINGS: readonly Binding[] = readdirSync(FOLDER).flatMap((file) => {
+export const BINDINGS: readonly Binding[] = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.ts')).flatMap((file) => {
   // eslint-disable-next-line @typescript-eslint/no-require-imports -- the files are only known now
   const exported = Object.entries(require(join(FOLDER, file)) as Record<string, unknown>);
   const table = exported.map(([, value]) => value as ResourceTable).find((value) => isTable(value));

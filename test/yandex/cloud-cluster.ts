@@ -1,4 +1,4 @@
-/** A cluster of kubeadm in Yandex Cloud. */
+/** A kubeadm cluster in Yandex Cloud. */
 import { S3Backend } from 'cdktf';
 import type { ClusterApp, Replicas } from 'kvorum';
 import { MultiMasterCluster } from 'kvorum';

@@ -223,7 +223,7 @@ describe('user data', () => {
       'ClusterApp',
       () => new ClusterApp({ outdir: join(folder(), 'dist'), terraformOutdir: join(folder(), 'cdktf.out') }),
     ],
-  ])('lies beside the stack, for its owner only: %s', (_name, newApp) => {
+  ])('is next to the stack, for its owner only: %s', (_name, newApp) => {
     const app = newApp();
     const stack = new TerraformStack(app, 'lab');
     new YandexProvider(stack, 'yandex');

@@ -37,7 +37,7 @@ it('the plan names each of them, and the runbook', () => {
   expect(text).not.toMatch(/master-[02] +(zone|address)|replace-master/);
 });
 
-it('their machines and disks stay where they are until they are made anew, and both subnets are there', () => {
+it('their machines and disks stay where they are until they are recreated, and both subnets are there', () => {
   const { app } = changed(program('ade'), lock);
   const stacks = stacksIn(app);
   const ignored = (stack: string, name: string): unknown =>

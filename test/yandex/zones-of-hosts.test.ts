@@ -49,7 +49,7 @@ function zonesIn({ kvorumOutdir }: ClusterApp): string {
 
 const zonesAfter = (before: Wish, after: Wish): string => zonesIn(appAfter(before, after));
 
-it('are dealt out one after the other in a new cluster', () => {
+it('are dealt out one at a time in a new cluster', () => {
   expect(zonesAfter({ zones: zonesOf('ade') }, { zones: zonesOf('eda') })).toBe('ade adead');
 });
 
@@ -68,7 +68,7 @@ it('stay where the program no longer names any', () => {
   expect(zonesAfter({ zones: zonesOf('ade') }, {})).toBe('ade adead');
 });
 
-it('are dealt out anew for a lock that has none, with a warning where a host would move', () => {
+it('are dealt out again for a lock that has none, with a warning where a host would move', () => {
   const withoutZones = (lock: Lock): Lock => {
     const record = lock.cluster('prod')!;
     const hosts = Object.entries(record.hosts).map(([name, { zone: _, ...host }]) => [name, host] as const);

@@ -129,7 +129,7 @@ export class Renderer {
     return [new KvorumError(APP.notRenderable, object, { message: `it cannot be rendered: ${message}`, property })];
   }
 
-  /** A late value may use what another object renders. Its secrets are marked there, and the marks must not be lost. */
+  /** A lazy value may use what another object renders. Its secrets are marked there, and the marks must not be lost. */
   private refuseLostSecrets({ secrets }: RenderedDocument, object: ApiObject): void {
     for (const secret of new Set(this.resolver.borrowed)) {
       if (secrets.includes(secret)) continue;

@@ -14,7 +14,7 @@ export interface StepPhase {
   /** Names of the hosts that it concerns. */
   readonly hosts: readonly string[];
   readonly once: boolean;
-  /** The command; undefined where a person does it. */
+  /** The command; undefined if a person does it. */
   readonly run: readonly StepWord[] | undefined;
   /** Files of the output that it takes, each with the output folder in front. */
   readonly files: readonly string[];

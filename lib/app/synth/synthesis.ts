@@ -105,7 +105,7 @@ function run(app: App, options: SynthesisOptions, earlier: readonly Finding[]): 
   });
 }
 
-/** Constructs that a late value, a check or a validation has added: they are not in any file. */
+/** Constructs that a lazy value, a check or a validation has added: they are not in any file. */
 function lateConstructs(app: App, tree: ConstructIndex): KvorumError[] {
   if (tree.isComplete()) return [];
   const now = new ConstructIndex(app).constructs;

@@ -7,7 +7,7 @@ import { LOST_KEY } from '../../core/schema/lost-text';
 
 export { holdsPlaceholder } from '../../core/secrets/secret-value';
 
-/** A failure of a late value, kept because cdk8s turns every error of an object into one text. */
+/** A failure of a lazy value, kept because cdk8s turns every error of an object into one text. */
 export interface ResolveFailure {
   readonly object: ApiObject;
   readonly key: readonly string[];
@@ -88,7 +88,7 @@ export function isTerraformNumber(value: number): boolean {
 export class ValueResolver implements IResolver {
   /** Set while a synth renders the app. Outside of it, a secret turns into its placeholder. */
   public markers: Markers | undefined;
-  /** The object that is being rendered. A late value may render another one meanwhile. */
+  /** The object that is being rendered. A lazy value may render another one meanwhile. */
   public current: ApiObject | undefined;
   /** Secrets of other objects that were marked since the current one began. */
   public readonly borrowed: SecretValue[] = [];

@@ -8,7 +8,7 @@ type Rules = ReturnType<typeof Ignore>;
 
 /** A worktree of git, as far as its files tell. No program is run for it. */
 export class GitWorktree {
-  /** The worktree that a folder lies in. */
+  /** The worktree that a folder is in. */
   public static around(folder: string): GitWorktree | undefined {
     for (let at = folder; ; at = dirname(at)) {
       if (existsSync(join(at, '.git'))) return new GitWorktree(at);

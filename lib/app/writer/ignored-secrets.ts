@@ -66,7 +66,7 @@ function warning(message: string): WriteWarning {
   return { type: APP.secretNotIgnored, message };
 }
 
-/** Whether nothing else lies in the folder that keeps the list: what people keep there they may want to commit. */
+/** Whether nothing else is in the folder that keeps the list: what people keep there they may want to commit. */
 function isOurs(writer: Writer, folder: OutputFolder): boolean {
   const names = new Set([LIST_NAME, SECRET_LIST_NAME]);
   for (const path of [...writer.knownPaths, ...folder.files.map((file) => join(folder.root, file.path))]) {

@@ -15,7 +15,7 @@ export interface JournalFile {
 
 /** The intended changes of a run to one folder. */
 export interface JournalFolder {
-  /** Whether the temporary files lie in the folder itself, which is of another file system. */
+  /** Whether the temporary files are in the folder itself, which is of another file system. */
   readonly apart: boolean;
   /** The files, by the path that they get. */
   readonly files: ReadonlyMap<string, JournalFile>;

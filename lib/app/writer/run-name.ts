@@ -86,7 +86,7 @@ function pidNamespace(): string {
 
 /**
  * When a process was started, in a unit of the platform; `ended` for one that is only kept for its parent to ask after.
- * Undefined where the platform does not tell.
+ * Undefined if the platform does not tell.
  */
 function startOf(pid: number | 'self'): string | undefined {
   try {

@@ -1,7 +1,7 @@
 import type { HaproxyOptions } from './options';
 import type { HaproxyProps } from './sections';
 
-/** Where an option can stand beside the defaults, and the keywords that take its place there. */
+/** Where an option can are next to the defaults, and the keywords that take its place there. */
 interface Place {
   readonly sections: readonly ('frontends' | 'backends')[];
   readonly replacedBy: readonly string[];

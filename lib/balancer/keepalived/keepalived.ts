@@ -154,7 +154,7 @@ export class Keepalived {
     const given = checkedOnce(PROPS, props, validateKeepalived);
     this.scriptUser = given.global.scriptUser ?? SCRIPT_USER;
     this._addresses = given.instances.flatMap((one) => one.virtualAddresses.map((address) => address.split('/')[0]!));
-    this._interfaces = given.instances.map((instance) => instance.interface);
+    this._interfaces = given.instances.map((instance) => instance._interface);
     this.text = configurationText(given, this.scriptUser);
     Object.defineProperty(this, MARK, { value: true });
   }

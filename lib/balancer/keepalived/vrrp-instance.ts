@@ -159,6 +159,8 @@ export class VrrpInstance {
   public readonly priority: number;
   /** The virtual addresses. */
   public readonly virtualAddresses: readonly string[];
+  /** @internal */
+  public readonly _interface: string;
 
   private constructor(
     private readonly props: PreemptingInstanceProps,
@@ -167,6 +169,7 @@ export class VrrpInstance {
     this.name = props.name;
     this.virtualRouterId = props.virtualRouterId;
     this.priority = props.priority;
+    this._interface = props.interface;
     this.virtualAddresses = [...props.virtualAddresses];
     Object.defineProperty(this, MARK, { value: true });
   }

@@ -2,9 +2,9 @@
 export interface MastersOfCluster {
   /** Their number. In a cloud nobody may know their names. */
   readonly count: number;
-  /** The masters, each with its address; undefined where the program does not know it. */
+  /** The masters, each with its address; undefined if the program does not know it. */
   readonly masters: ReadonlyMap<string, string | undefined>;
-  /** The name and the address of the etcd arbiter; undefined where there is none. */
+  /** The name and the address of the etcd arbiter; undefined if there is none. */
   readonly arbiter: readonly [name: string, address: string | undefined] | undefined;
 }
 

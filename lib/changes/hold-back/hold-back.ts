@@ -17,7 +17,7 @@ interface HeldObject {
 }
 
 /**
- * The manifests while runbooks are pending: everything that would carry out the change by itself, as the cluster has it now. The
+ * The manifests while runbooks are pending: everything that would run the change by itself, as the cluster has it now. The
  * new form of each object is a file beside the runbook.
  *
  * @param folder The folder of the cluster in the output.

@@ -38,7 +38,7 @@ export interface RecordedField {
 /** How the last change was accepted. */
 export interface Acceptance {
   /**
-   * The plan that was carried out: the last line of its journal.
+   * The plan that was run: the last line of its journal.
    *
    * @default - no runbook was needed, or it was done by hand
    */
@@ -111,7 +111,7 @@ export interface ClusterRecord {
   readonly objects: Readonly<Record<string, string>>;
   /**
    * What is in them, by object and place, so that a plan can say what differs. Secrets, long texts, and all that the library did not make
-   * itself are digests. What stands in `held` is not there again.
+   * itself are digests. What is in `held` is not there again.
    *
    * @default - the library that wrote the lock did not record it
    */

@@ -70,7 +70,7 @@ export function isSameContent(a: unknown, b: unknown): boolean {
   return isSame(a, b) || (a !== undefined && b !== undefined && (a === mark(b) || b === mark(a)));
 }
 
-/** What is in an object of a record; undefined where nobody recorded it. */
+/** What is in an object of a record; undefined if nobody recorded it. */
 export function recordedContents({ contents = {}, held }: ClusterRecord, object: string): Contents | undefined {
   if (Object.hasOwn(contents, object)) return contents[object];
   const holder = Object.values(held).find((values) => Object.hasOwn(values, object));

@@ -30,7 +30,7 @@ const DEFAULTS = {
 /**
  * Writes a new program for a cluster.
  *
- * @param ask Asks for what no option says; undefined where nobody can answer.
+ * @param ask Asks for what no option says; undefined if nobody can answer.
  */
 export function init(
   { words, values }: Args<'init'>,

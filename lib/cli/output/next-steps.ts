@@ -44,13 +44,13 @@ function runbookSteps({ name, changes, plan, places }: PlacedCluster): readonly 
   if (runbook === undefined) return [];
   if (others.length > 0) {
     const all = [runbook, ...others].join(' and ');
-    return [`${name} needs ${all}: make these changes one after the other, each with a merge of its own.`];
+    return [`${name} needs ${all}: make these changes one at a time, each with a merge of its own.`];
   }
   const isByHand = plan !== undefined && typeof plan.runbooks[runbook] !== 'string';
   const done = acceptCommand(places, name, ...(isByHand ? ["--by-hand 'REASON'"] : []));
   return [
     isByHand
       ? `Make the change ${runbook} of ${name} by hand, then record it: ${done}.`
-      : `Carry out ${places.output}/${name}/runbooks/${runbook}.md, then record it: ${done}.`,
+      : `Run ${places.output}/${name}/runbooks/${runbook}.md, then record it: ${done}.`,
   ];
 }

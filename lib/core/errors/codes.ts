@@ -51,7 +51,7 @@ export const CORE = {
   checkFailed: defineFinding('core', {
     code: 'KV1006',
     level: 'error',
-    title: 'a check could not be carried out',
+    title: 'a check could not be run',
     explanation: 'A value has a structure that the check did not expect. The message says what it found.',
     fix: 'correct the value that the message names, or the check itself when it is yours',
     source: 'kvorum',

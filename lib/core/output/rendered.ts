@@ -1,13 +1,13 @@
 import type { ApiObject } from 'cdk8s';
 
-// Variables of the module: late values of cdk8s and checks of users ask for manifests, and both are called without arguments.
+// Variables of the module: lazy values of cdk8s and checks of users ask for manifests, and both are called without arguments.
 let held: ReadonlyMap<ApiObject, unknown> = new Map();
 
 // An ApiObject has no place for a remark of ours.
 const readers = new WeakSet<ApiObject>();
 
 /**
- * Has ClusterApp render an object after those that are not readers themselves, because its late values read their
+ * Has ClusterApp render an object after those that are not readers themselves, because its lazy values read their
  * manifests.
  *
  * @internal

@@ -55,7 +55,7 @@ export function checkedProps<T extends object>(
   return given;
 }
 
-// Fields of props that are checked where they are used. Unlike `text()` and `flag()` they refuse late values, because a
+// Fields of props that are checked where they are used. Unlike `text()` and `flag()` they refuse lazy values, because a
 // construct reads its props at once, and never show a value, which may be a secret in the wrong place.
 function opaque(allowed: string, fits: (value: unknown) => boolean): AnyField & { readonly required: false } {
   return { required: false, shape: instance(allowed, fits) };

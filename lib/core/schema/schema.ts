@@ -180,10 +180,10 @@ export interface AnyField extends Availability {
  * - `upgrades Kubernetes`, `upgrades Deckhouse`: a version, which goes up one minor version at a time.
  * - `upgrades Deckhouse on LTS`: the same, up to ten minor releases at once.
  * - `adds or removes nodes`
- * - `scales masters`: the same for members of etcd.
- * - `replaces nodes`: machines are replaced, one after the other.
- * - `replaces masters`: the same for machines with members of etcd.
- * - `disrupts nodes`: nodes are drained for the change, one after the other.
+ * - `scales masters`: the same for etcd members.
+ * - `replaces nodes`: machines are replaced, one at a time.
+ * - `replaces masters`: the same for machines with etcd members.
+ * - `disrupts nodes`: nodes are drained for the change, one at a time.
  * - `taints nodes`: with `NoExecute`, Pods that do not tolerate it are evicted at once.
  * - `needs reboots`: somebody has to reboot all nodes afterwards.
  * - `restarts kubelet`: on one node after the other. Pods keep running.
@@ -191,7 +191,7 @@ export interface AnyField extends Availability {
  * - `restarts the control plane and kubelet`: the same, and kubelet on each node where it reads the value.
  * - `restarts the control plane, for new Pods`: the same, and Pods that exist keep the old value until they are restarted.
  * - `rotates the encryption key`: all API servers get the new key, and every Secret is written again.
- * - `changes the members of etcd`: the API servers get the new list, one after the other.
+ * - `changes the members of etcd`: the API servers get the new list, one at a time.
  * - `is set when the cluster is made`: nothing applies a later change automatically.
  * - `new clusters only`: an existing cluster never reads it again.
  * - `new machines only`: existing machines keep what they were made with.
@@ -200,7 +200,7 @@ export interface AnyField extends Availability {
  * - `places machines`: it decides on the zones of machines. Those that move have a field of their own.
  * - `changes public addresses`
  * - `grows while it is off`: the cloud enlarges a disk only while its machine is stopped; a smaller one is refused.
- * - `restarts machines`: a runbook shuts them down, changes and starts them, one after the other.
+ * - `restarts machines`: a runbook shuts them down, changes and starts them, one at a time.
  * - `grows disks`: the same for a larger disk; a smaller one, or none, is refused.
  * - `replaces lost masters`: the machine of a master is gone, and it gets a new one.
  * - `refused by Terraform`: the change would destroy a guarded resource.

@@ -12,7 +12,7 @@ const DEEPEST = 100;
 /**
  * A copy of the user's value as plain data: every property is read once, here.
  *
- * Properties that are undefined or null are left out of objects. Instances of classes (secrets, late values,
+ * Properties that are undefined or null are left out of objects. Instances of classes (secrets, lazy values,
  * constructs) are kept as they are.
  *
  * @param value The user's value.

@@ -33,7 +33,7 @@ export function isIpAddress(text: string): boolean {
   return IP_FORM.pattern.test(text);
 }
 
-/** A host as it stands in a URL: IPv6 addresses in brackets. */
+/** A host as it is in a URL: IPv6 addresses in brackets. */
 export function inUrl(host: string): string {
   return host.includes(':') ? `[${host}]` : host;
 }

@@ -11,7 +11,7 @@ export const IMAGE_PATTERN: TextPattern = {
   maxLength: 512,
 };
 
-/** The tag of an image; undefined where there is none. */
+/** The tag of an image; undefined if there is none. */
 export function tagOf(image: string): string | undefined {
   return /:([^/:@]+)(?:@|$)/.exec(image.replace(/@sha256:[0-9a-f]+$/, ''))?.[1];
 }

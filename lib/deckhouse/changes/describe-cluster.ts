@@ -86,7 +86,7 @@ export function describeCluster(
   for (const { runbook, object, property } of HELD) {
     hold(runbook, `${object} ${property}`, valueAt(documents.get(object), property));
   }
-  // Its label gives a node a member of etcd, and a node stays a member when the group is deleted.
+  // Its label gives a node an etcd member, and a node stays a member when the group is deleted.
   hold('scale-masters', `NodeGroup/${ARBITER}`, documents.get(`NodeGroup/${ARBITER}`));
   const labels = masterLabels(documents.get('NodeGroup/master'));
   for (const [identity, document] of documents) {

@@ -31,7 +31,7 @@ export const OBJECT_EFFECTS: Readonly<Record<string, ObjectEffect>> = {
   },
 };
 
-/** The effect of an object of Deckhouse as a whole; undefined where its fields have their own. */
+/** The effect of an object of Deckhouse as a whole; undefined if its fields have their own. */
 export function objectVerdict(object: string, isRemoved: boolean): Verdict | undefined {
   const key = [object, kindOf(object)].find((one) => Object.hasOwn(OBJECT_EFFECTS, one));
   if (key === undefined) return undefined;

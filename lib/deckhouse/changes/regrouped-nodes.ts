@@ -17,7 +17,7 @@ interface Group {
 }
 
 const WAY =
-  'Deckhouse cannot move its node to another group. Remove the host from the program, carry out remove-nodes, and then add it to the other group';
+  'Deckhouse cannot move its node to another group. Remove the host from the program, run remove-nodes, and then add it to the other group';
 const IF_IN_USE = 'Deckhouse cannot move a node to another group: only apply it while the instance is Pending';
 
 /** StaticInstances of workers whose new labels take them from one group to another. */

@@ -7,7 +7,7 @@ const OWN_CONFIGURATION = /\/etc\/containerd\/conf2?\.d\b/;
 
 /**
  * Why the platform refuses another runtime for a group: a NodeGroupConfiguration writes files for the one that it has, and nodes with such
- * files keep their runtime. Undefined where nothing stands in the way.
+ * files keep their runtime. Undefined if nothing stands in the way.
  *
  * @param group The identity of the group: `NodeGroup/worker`.
  * @param documents The objects of the cluster, by their identities.

@@ -48,7 +48,7 @@ export abstract class DhctlDocument extends Construct {
   /** Kind of the document, for example `ClusterConfiguration`. */
   public readonly kind: string;
   private readonly table: KindTable;
-  // The fields, every secret wrapped. Not reachable by walking over the properties: it may hold late values.
+  // The fields, every secret wrapped. Not reachable by walking over the properties: it may hold lazy values.
   readonly #fields: FieldValues;
 
   /** @internal */
@@ -87,7 +87,7 @@ export abstract class DhctlDocument extends Construct {
   }
 
   /**
-   * The document as it is now, late values in place.
+   * The document as it is now, lazy values in place.
    *
    * @internal
    */
@@ -98,7 +98,7 @@ export abstract class DhctlDocument extends Construct {
   }
 
   /**
-   * Holds the document against the table again: late values have changed it.
+   * Holds the document against the table again: lazy values have changed it.
    *
    * @internal
    */
@@ -108,7 +108,7 @@ export abstract class DhctlDocument extends Construct {
   }
 }
 
-/** A copy in the order of the table, with late values in place and without what counts as absent. */
+/** A copy in the order of the table, with lazy values in place and without what counts as absent. */
 function tidied(shape: AnySchema, value: unknown): unknown {
   if (isUnresolved(value)) return tidied(shape, lateValue(value));
   if (Array.isArray(value)) {

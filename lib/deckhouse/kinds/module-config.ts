@@ -80,7 +80,7 @@ export const MODULE_CONFIG: PlatformKind = {
 
 function validateSettings(body: FieldValues, name: string, release: DeckhouseRelease): readonly Diagnostic[] {
   const { version, settings } = body.spec as ModuleConfigSpec;
-  // Late values are checked again once they are known.
+  // Lazy values are checked again once they are known.
   if (isUnresolved(body.spec) || isUnresolved(version) || isUnresolved(settings)) return [];
   const empty = settings === undefined || settings === null || Object.keys(settings).length === 0;
   if ((version === undefined || version === null) && !empty) {

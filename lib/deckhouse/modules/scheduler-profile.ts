@@ -28,7 +28,7 @@ export class SchedulerProfile {
   ) {}
 
   /**
-   * cdk8s calls it when the profile itself stands in a manifest.
+   * cdk8s calls it when the profile itself is in a manifest.
    *
    * @internal
    */

@@ -122,7 +122,7 @@ export class NodeSshAccess extends Construct implements ISshAccess {
   }
 }
 
-/** A late value would be known too late to be encoded. */
+/** A lazy value would be known too late to be encoded. */
 function refuseLate(path: string, property: string, value: unknown): void {
   if (!isUnresolved(value)) return;
   raise(

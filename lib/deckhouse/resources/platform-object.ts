@@ -139,7 +139,7 @@ export abstract class PlatformObject extends ApiObject {
   }
 
   /**
-   * Checks the rendered object against the table again, because patches and late values may have changed it.
+   * Checks the rendered object against the table again, because patches and lazy values may have changed it.
    *
    * @internal
    */

@@ -27,10 +27,10 @@ export interface DeckhouseRunbooksProps {
   readonly release: string;
   /** The version of etcd: 3.6 from Deckhouse 1.71, 3.5 before. */
   readonly etcd: EtcdVersion;
-  /** The masters. Each has a member of etcd. In a cloud their addresses are not used: the API is asked for them when a script runs. */
+  /** The masters. Each has an etcd member. In a cloud their addresses are not used: the API is asked for them when a script runs. */
   readonly masters: readonly RunbookHost[];
   /**
-   * The etcd arbiter beside two masters: a node with the third member of etcd, and nothing else of the control plane. From release 1.75 on.
+   * The etcd arbiter beside two masters: a node with the third etcd member, and nothing else of the control plane. From release 1.75 on.
    *
    * @default - there is none
    */
@@ -74,7 +74,7 @@ export function knowsArbiter(release: string): boolean {
   return isAtLeast(release, 75);
 }
 
-/** A cluster of Deckhouse. Each master has a member of etcd, as a static Pod, and so has the arbiter. */
+/** A Deckhouse cluster. Each master has an etcd member, as a static Pod, and so has the arbiter. */
 export class DeckhouseRunbookCluster extends RunbookCluster {
   /** Its release: `1.76`. */
   public readonly release: string;

@@ -55,7 +55,7 @@ export const UPGRADE_DECKHOUSE = object<UpgradeDeckhouseProps>({
   channel: optional(oneOf(['LTS'])),
 });
 
-/** The runbooks that every cluster of Deckhouse has, wherever its machines come from. */
+/** The runbooks that every Deckhouse cluster has, wherever its machines come from. */
 export abstract class DeckhouseRunbooks extends Runbooks {
   /** @internal */
   declare public readonly _cluster: DeckhouseRunbookCluster;

@@ -7,7 +7,7 @@ export function notServedByDeckhouse(name: string, machines: 'static' | 'cloud',
   const where = machines === 'cloud' ? 'machines of a cloud' : 'static hosts';
   return refusal(
     OPERATIONS.notServed,
-    `a cluster of Deckhouse on ${where}${arbiter === undefined ? '' : ', with an arbiter,'} has no ${name}`,
+    `a Deckhouse cluster on ${where}${arbiter === undefined ? '' : ', with an arbiter,'} has no ${name}`,
     'follow the documentation of your release, and look with status.sh after each step',
   );
 }

@@ -53,7 +53,7 @@ export function renewKubelets(cluster: DeckhouseRunbookCluster): Procedure {
   return renewBy(cluster, SIGN_KUBELET);
 }
 
-/** No certificate has ended. Members of etcd do not hear each other with one that has: so all masters get new ones at once. */
+/** No certificate has ended. etcd members do not hear each other with one that has: so all masters get new ones at once. */
 function signEnded({ masterNames }: DeckhouseRunbookCluster): Step {
   const find_ended = BASH.lines('find_ended', { certificate_in: CERTIFICATE_IN });
   return {

@@ -40,7 +40,7 @@ export function upgradeDeckhouse(
     name: 'upgrade-deckhouse',
     notice: noticeFor(to),
     purpose: text('Takes Deckhouse from {from} to {to}.', { from, to }),
-    notFor: text('While a master is lost, or a node does not get its changes: mend that first.'),
+    notFor: text('While a master is lost, or a node does not get its changes: fix that first.'),
     needs: whileCalm(
       text(
         'A release channel that brings {to}. New fields of other objects than ModuleConfigs come afterwards: Deckhouse {from} may not know them.',
@@ -57,7 +57,7 @@ export function upgradeDeckhouse(
       approveRelease(to),
       { ...queueEmpty('queue-after'), seconds: 3600 },
       ...(kubernetes === undefined ? [] : [upgradedKubernetes(kubernetes)]),
-      // Masters get new manifests of their control plane one after the other.
+      // Masters get new manifests of their control plane one at a time.
       membersAnswer(cluster, { id: 'members-after', seconds: 600 }),
       ...cluster.masters.map((host) => hostWorks(cluster, host, to)),
     ],

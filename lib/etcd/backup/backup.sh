@@ -30,7 +30,7 @@ known_form() {
   ! grep -q '"version":' "$1" || grep -q '"version":@version@,' "$1"
 }
 
-# backups: the finished ones, the oldest first. Whatever else lies in the folder is not ours.
+# backups: the finished ones, the oldest first. Whatever else is in the folder is not ours.
 backups() {
   for folder in "$BACKUPS"/etcd-[0-9]*Z; do
     if [ -f "$folder/manifest.json" ] && known_form "$folder/manifest.json"; then echo "$folder"; fi

@@ -77,7 +77,7 @@ export class EtcdRunbooks extends Runbooks {
   }
 
   /**
-   * Replaces a member that is lost for good by a machine with the same name.
+   * Replaces a member that is lost permanently by a machine with the same name.
    *
    * @param dead The name of its host. Default: it is named when the script is run, `--dead etcd-2`.
    */

@@ -37,7 +37,7 @@ export function upgradeEtcd(cluster: EtcdRunbookCluster, to: EtcdVersion, folder
       from: etcd.version,
       to: to.version,
     }),
-    notFor: text('For clusters of kubeadm with etcd on the masters: `upgrade-kubernetes` brings it.'),
+    notFor: text('For kubeadm clusters with etcd on the masters: `upgrade-kubernetes` brings it.'),
     needs: whileCalm(
       text('The programs of etcd {version}. After the last member there is no way back but a snapshot.', {
         version: to.version,

@@ -18,13 +18,13 @@ export function recordedServers({ fields }: ClusterRecord): readonly string[] {
   return Object.keys(fields).flatMap((key) => (key.startsWith(before) ? [key.slice(before.length)] : []));
 }
 
-/** The number of the key that encrypts the Secrets of a deployed cluster; undefined where none does. */
+/** The number of the key that encrypts the Secrets of a deployed cluster; undefined if none does. */
 export function recordedKeyNumber({ fields }: ClusterRecord): number | undefined {
   if (fields['kubeadm encryption']?.value === 'none') return undefined;
   return Number(fields['kubeadm encryptionKeyNumber']?.value ?? 1);
 }
 
-/** The version of a cluster of kubeadm, and the values that cannot simply change once it runs. */
+/** The version of a kubeadm cluster, and the values that cannot simply change once it runs. */
 export function describeCluster(plan: ClusterPlan): ClusterDescription {
   const { kubernetesVersion, network, certSANs = [] } = plan.props;
   const given = {

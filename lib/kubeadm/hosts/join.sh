@@ -37,7 +37,7 @@ prepare() {
   if [ -e @state@/begun-@command@ ]; then
     echo 'an earlier try was not finished: this one goes on with what it left'
     systemctl stop kubelet.service
-    # A power cut may have left any of them empty. kubeadm makes them anew, from the cluster's CAs.
+    # A power cut may have left any of them empty. kubeadm makes them again, from the cluster's CAs.
     find /etc/kubernetes -maxdepth 1 -name '*.conf' -delete
     find /etc/kubernetes/pki -type f ! -path @ca_file@ -delete
     rm -rf /var/lib/kubelet/pki

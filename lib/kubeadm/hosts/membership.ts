@@ -84,7 +84,7 @@ export class Membership implements IMachinePart {
 }
 
 /**
- * The API server that must be ready before a host joins. While the cluster is made, masters join one after the other: etcd takes in one
+ * The API server that must be ready before a host joins. While the cluster is made, masters join one at a time: etcd takes in one
  * member at a time.
  */
 function waitsFor({ props, masters, endpoint }: ClusterPlan, host: PlannedHost): string {

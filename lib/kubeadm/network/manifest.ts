@@ -3,7 +3,7 @@ import type { RawNode } from '../../yaml/node';
 import { parseYaml } from '../../yaml/parser';
 
 /**
- * Why kubectl would not apply a manifest; undefined where it would try. Every document needs a kind, an apiVersion and a
+ * Why kubectl would not apply a manifest; undefined if it would try. Every document needs a kind, an apiVersion and a
  * name.
  */
 export function manifestProblem(text: string): string | undefined {

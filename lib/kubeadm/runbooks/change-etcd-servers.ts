@@ -14,7 +14,7 @@ import source from './change-etcd-servers.sh';
 const BASH = new BashFile(source);
 
 /**
- * Gives the API servers another list of the members of their external etcd, one after the other. Where some come and others go, each of
+ * Gives the API servers another list of the members of their external etcd, one at a time. Where some come and others go, each of
  * them knows all before the first one forgets any.
  *
  * @param to The URLs of the members at the end.
@@ -23,7 +23,7 @@ export function changeEtcdServers(cluster: KubeadmRunbookCluster, to: readonly s
   const { masters, etcdServers } = cluster;
   if (etcdServers === undefined) {
     const instead = 'change the masters: scale-masters';
-    return refusal(OPERATIONS.notServed, 'each API server uses the member of etcd beside it', instead);
+    return refusal(OPERATIONS.notServed, 'each API server uses the etcd member beside it', instead);
   }
   const coming = to.filter((server) => !etcdServers.includes(server));
   const leaving = etcdServers.filter((server) => !to.includes(server));
@@ -34,7 +34,7 @@ export function changeEtcdServers(cluster: KubeadmRunbookCluster, to: readonly s
   const isExchange = coming.length > 0 && leaving.length > 0;
   return {
     name: 'change-etcd-servers',
-    purpose: text('Tells the API servers which members their etcd has now, one after the other.'),
+    purpose: text('Tells the API servers which members their etcd has now, one at a time.'),
     notFor: text('For the members themselves: `scale-masters` or `replace-master` of the etcd.'),
     needs: text('The new members serve already, and the old ones still do.'),
     steps: [

@@ -26,7 +26,7 @@ export interface KubeadmRunbooksProps {
   readonly etcd: EtcdVersion;
   /** Host and port by which kubectl and the nodes reach the API, for example `api.example.org:8443`. */
   readonly endpoint: string;
-  /** The masters. Each has a member of etcd, unless there is `externalEtcd`. */
+  /** The masters. Each has an etcd member, unless there is `externalEtcd`. */
   readonly masters: readonly RunbookHost[];
   /**
    * The URLs of an etcd on separate machines, as `--etcd-servers` of the API servers has them. Any number of masters makes sense then.
@@ -112,7 +112,7 @@ const PROPS = object<KubeadmRunbooksProps>({
 
 const BASH = new BashFile(source);
 
-/** A cluster of kubeadm, made by the library or by hand. Each master has a member of etcd, as a static Pod, or none of them has. */
+/** A kubeadm cluster, made by the library or by hand. Each master has an etcd member, as a static Pod, or none of them has. */
 export class KubeadmRunbookCluster extends RunbookCluster {
   /** The release of its Kubernetes. */
   public readonly kubernetes: string;

@@ -131,7 +131,7 @@ export const CHANGE_SERVERS = object<ChangeEtcdServersProps>({ to: required(ETCD
 const LOST = object<{ readonly dead?: string }>({ dead: optional(textField(SUBDOMAIN_PATTERN)) });
 
 /**
- * The runbooks of a cluster of kubeadm, made by the library or by hand. Each method gives a plan, or the reason why there is none.
+ * The runbooks of a kubeadm cluster, made by the library or by hand. Each method gives a plan, or the reason why there is none.
  *
  * @throws KV12xx for invalid props, also of the methods.
  */
@@ -156,7 +156,7 @@ export class KubeadmRunbooks extends Runbooks {
   }
 
   /**
-   * Replaces a master that is lost for good, also the first one, by a machine with the same name.
+   * Replaces a master that is lost permanently, also the first one, by a machine with the same name.
    *
    * @param dead Its name. Default: it is named when the script is run, `--dead master-2`.
    */
@@ -169,17 +169,17 @@ export class KubeadmRunbooks extends Runbooks {
     return this._plan(rebuildMasters(this._cluster));
   }
 
-  /** Gives hosts that work new machines at other addresses, for example in another zone, one after the other. */
+  /** Gives hosts that work new machines at other addresses, for example in another zone, one at a time. */
   public moveHosts(props: MoveHostsProps): Plan | Refusal {
     return this._plan(moveHosts(this._cluster, checkedProps('', MOVE, props).to));
   }
 
-  /** Takes workers out of the cluster, one after the other. Their machines stay. */
+  /** Takes workers out of the cluster, one at a time. Their machines stay. */
   public removeNodes(props: KubeadmRemoveNodesProps = {}): Plan | Refusal {
     return this._plan(removeNodes(this._cluster, checkedProps('', REMOVE, props).nodes));
   }
 
-  /** Takes the cluster to the next version of Kubernetes: the control planes one after the other, then the kubelets. */
+  /** Takes the cluster to the next version of Kubernetes: the control planes one at a time, then the kubelets. */
   public upgradeKubernetes(props: UpgradeKubernetesProps): Plan | Refusal {
     const { to, programs, patches, ignorePreflightErrors = [] } = checkedProps('', UPGRADE_KUBERNETES, props);
     const ignored =
@@ -194,7 +194,7 @@ export class KubeadmRunbooks extends Runbooks {
   }
 
   /**
-   * Tells the API servers that their external etcd has other members, one after the other. The new ones serve before, and the old ones
+   * Tells the API servers that their external etcd has other members, one at a time. The new ones serve before, and the old ones
    * leave after it.
    */
   public changeEtcdServers(props: ChangeEtcdServersProps): Plan | Refusal {
@@ -293,7 +293,7 @@ export class KubeadmRunbooks extends Runbooks {
     return super._plan(withInstaller(this._cluster, { ...procedure, steps }));
   }
 
-  /** An operation on the members of etcd. Masters whose etcd runs elsewhere leave it to the runbooks of that etcd. */
+  /** An operation on the etcd members. Masters whose etcd runs elsewhere leave it to the runbooks of that etcd. */
   private ofEtcd(name: string, procedure: () => Procedure | Refusal): Plan | Refusal {
     return this._cluster.hasEtcd ? this._plan(procedure()) : notOnMasters(name);
   }
@@ -302,5 +302,5 @@ export class KubeadmRunbooks extends Runbooks {
 /** The refusal of an operation on members that the masters do not have. */
 export function notOnMasters(name: string): Refusal {
   const instead = `${name} of the etcd itself, whose shape is ClusterShape.externalEtcd`;
-  return refusal(OPERATIONS.notServed, 'the masters carry no members of etcd', instead);
+  return refusal(OPERATIONS.notServed, 'the masters carry no etcd members', instead);
 }

@@ -51,7 +51,7 @@ export function moveHosts(cluster: KubeadmRunbookCluster, to: readonly RunbookHo
   const staying = [...cluster.masters, ...cluster.workers].filter(({ name }) => !moving.has(name));
   return {
     name: 'move-hosts',
-    purpose: text('Moves {names} to new machines at other addresses, one after the other.', {
+    purpose: text('Moves {names} to new machines at other addresses, one at a time.', {
       names: listed([...masters, ...workers].map(({ host }) => host.name)),
     }),
     notFor: text('While a master is lost: `replace-master` comes first, with `--address` and its new address.'),

@@ -60,7 +60,7 @@ export const RECONFIGURE = object<ReconfigureControlPlaneProps>({
   newCertificates: optional(flag()),
 });
 
-/** Gives the control plane of a cluster of kubeadm other settings, master by master. */
+/** Gives the control plane of a kubeadm cluster other settings, master by master. */
 export function reconfigureControlPlane(
   cluster: KubeadmRunbookCluster,
   { configuration, auditPolicy, patches, newCertificates = false }: ReconfigureControlPlaneProps,
@@ -110,7 +110,7 @@ function keepConfiguration(): Step {
 }
 
 /**
- * The components of a master run with the new settings, one after the other. Its etcd is left alone. Old manifests do not go to the
+ * The components of a master run with the new settings, one at a time. Its etcd is left alone. Old manifests do not go to the
  * folder of stopped ones: a recovery would start the API server with what it finds there.
  */
 function applySettings(

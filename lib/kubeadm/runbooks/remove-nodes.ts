@@ -16,7 +16,7 @@ const BASH = new BashFile(source);
 const UNLESS_GONE = { unless_gone: BASH.lines('unless_gone') };
 
 /**
- * Takes workers out of a cluster, one after the other. Their machines stay.
+ * Takes workers out of a cluster, one at a time. Their machines stay.
  *
  * @param nodes Their names. Undefined: one is named when the script is run.
  */

@@ -20,7 +20,7 @@ import { signKubelet } from './steps/renew-kubelets';
 const BASH = new BashFile(source);
 const UNPACK = text('unpack the archive in /var/lib/kvorum');
 
-/** Renews the certificates of a cluster of kubeadm. */
+/** Renews the certificates of a kubeadm cluster. */
 export function renewCertificates(cluster: KubeadmRunbookCluster): Procedure {
   return {
     name: 'renew-certificates',
@@ -52,7 +52,7 @@ export function renewCertificates(cluster: KubeadmRunbookCluster): Procedure {
 }
 
 /**
- * No certificate has ended. With one that has, members of etcd do not hear each other, and nobody can be asked for anything: so all masters
+ * No certificate has ended. With one that has, etcd members do not hear each other, and nobody can be asked for anything: so all masters
  * get new ones at once. etcd reads them by itself.
  */
 function renewEnded({ hasEtcd, masterNames }: KubeadmRunbookCluster): Step {

@@ -104,7 +104,7 @@ function putManifestsBack(lines: Lines, id: string, pods: readonly string[], nee
     kind: `put_manifests_back_${id.replace('-', '_')}`,
     title: text('No manifest is broken: {pods}', { pods: pods.join(', ') }),
     hosts: ['$node'],
-    expect: text('Processes that stay, and do not begin anew every few seconds.'),
+    expect: text('Processes that stay, and do not begin again every few seconds.'),
     look: 'ps -o lstart=,args= -p "$(pgrep -d, -f \'^(etcd|kube-[a-z-]+) \')"',
     seconds: 180,
     back: KEPT,

@@ -22,7 +22,7 @@ case $keys in
   '@old@' | '@old@ @new@' | '@new@ @old@' | '@new@') ;;
   *) echo "no: $host has the keys $keys" && return ;;
 esac
-# The file is written anew, and must not lose what somebody has added.
+# The file is written again, and must not lose what somebody has added.
 if grep -q -v -E '^[ -]*((apiVersion|kind|resources|providers|secretbox|keys|name|secret|identity):|secrets$|$)' "$config"; then
   echo "no: $config of $host has more than Secrets and secretbox" && return
 fi

@@ -29,7 +29,7 @@ judge_servers() {
     servers=${servers% }
     case $servers in
       '' | '@planned@') ;;
-      *) found 75 4 "$host" 'the API server uses %s, and other members of etcd are planned. %s' "$servers" "$(runbook change-etcd-servers '' "$(tell 'Look which are right, and correct the program or the cluster')")" ;;
+      *) found 75 4 "$host" 'the API server uses %s, and other etcd members are planned. %s' "$servers" "$(runbook change-etcd-servers '' "$(tell 'Look which are right, and correct the program or the cluster')")" ;;
     esac
 }
 

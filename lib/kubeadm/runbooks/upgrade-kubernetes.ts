@@ -28,13 +28,13 @@ const BASH = new BashFile(source);
 export interface NewKubernetes {
   /** `1.35.1`. */
   readonly version: string;
-  /** The folder of its programs on the hosts; undefined where people install them. */
+  /** The folder of its programs on the hosts; undefined if people install them. */
   readonly folder: string | undefined;
   /** Flags of `kubeadm upgrade`, each with a space before it. */
   readonly flags: string;
 }
 
-/** Takes a cluster of kubeadm to the next version: first the control plane, master by master, then the kubelets, node by node. */
+/** Takes a kubeadm cluster to the next version: first the control plane, master by master, then the kubelets, node by node. */
 export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: NewKubernetes): Procedure | Refusal {
   const { masters, workers, etcd, hasEtcd, kubernetes: from } = cluster;
   const { version, folder } = kubernetes;
@@ -48,7 +48,7 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
     purpose: text('Takes the cluster from Kubernetes {from} to {version}: master by master, then node by node.', {
       ...{ from, version },
     }),
-    notFor: text('While a master is lost: `replace-master`. For two minor versions: one after the other.'),
+    notFor: text('While a master is lost: `replace-master`. For two minor versions: one at a time.'),
     needs: whileCalm(
       text(
         'kubeadm and kubelet {version}, and its images where hosts can get them. Every node that the cluster has is open for Pods afterwards, also one that you had closed.',
@@ -156,7 +156,7 @@ function newKubelet({ name }: RunbookHost, { version, folder }: NewKubernetes): 
   });
 }
 
-/** The kubelet of a master is new. It may start all containers anew, that of etcd, too. */
+/** The kubelet of a master is new. It may start all containers again, that of etcd, too. */
 function restartKubelet(cluster: KubeadmRunbookCluster, host: RunbookHost, { version }: NewKubernetes): Step {
   const { name } = host;
   return {

@@ -131,7 +131,7 @@ function authority(files: AuthorityFiles, read: (file: string) => SecretValue): 
   return { certificate, key: pairedWith(certificate, read(files.key), keyOfCertificateForm) };
 }
 
-/** A key that is only written when it belongs to what lies beside it. */
+/** A key that is only written when it belongs to what is next to it. */
 function pairedWith(
   owner: SecretValue,
   key: SecretValue,

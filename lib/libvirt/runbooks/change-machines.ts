@@ -29,7 +29,7 @@ export interface ChangedMachines {
 
 /**
  * Restarts machines with other memory, cores or disks, or on another hypervisor: first the masters, then the workers,
- * one at a time. They keep their disks and addresses, so the members of etcd stay the same.
+ * one at a time. They keep their disks and addresses, so the etcd members stay the same.
  */
 export function changeMachines(cluster: RunbookCluster, { hosts, moves, table }: ChangedMachines): Procedure {
   const changes = ({ name }: RunbookHost): boolean => hosts.includes(name);

@@ -43,7 +43,7 @@ survey() {
   local at all active name host path
   for at in "${hypervisors[@]}"; do
     all=$(on "$at" list --all --name) ||
-      fail "$at does not answer at ${uri[$at]}. If it is gone for good, give it state: 'lost' in the program"
+      fail "$at does not answer at ${uri[$at]}. If it is gone permanently, give it state: 'lost' in the program"
     active=$(on "$at" list --name)
     on "$at" pool-refresh "$pool" || fail "the pool $pool is not ready on $at. Run prepare-hypervisor.sh there"
     path=$(on "$at" pool-dumpxml "$pool" | sed -n 's|.*<path>\(.*\)</path>.*|\1|p')

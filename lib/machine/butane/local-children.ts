@@ -66,7 +66,7 @@ export class LocalChildren implements MergedFiles {
     return contents;
   }
 
-  /** The result of a file; undefined where files merge one another endlessly. */
+  /** The result of a file; undefined if files merge one another endlessly. */
   private resultOf(file: string, contents: Uint8Array): Transpiled | undefined {
     const { around, budget, known } = this;
     const before = known.get(file);

@@ -224,7 +224,7 @@ function withSecrets(
 /** In JSON and in data URLs a placeholder is escaped, and could not be distinguished from other text. */
 function shown(text: string, values: readonly string[]): string {
   return values.filter(holdsPlaceholder).reduce((result, value) => {
-    // The placeholder of a whole file has line breaks and quotes, and stands in a string of JSON.
+    // The placeholder of a whole file has line breaks and quotes, and is in a string of JSON.
     const readable = JSON.stringify(value).slice(1, -1);
     const inJson = readable.replace(/</g, '\\u003c').replace(/>/g, '\\u003e');
     const inUrl = encodeURIComponent(value);

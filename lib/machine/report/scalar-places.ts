@@ -28,7 +28,7 @@ export class ScalarPlaces {
   }
 
   /**
-   * The place of a character of the scalar's text in the document; undefined where the document differs: folded, or
+   * The place of a character of the scalar's text in the document; undefined if the document differs: folded, or
    * with escapes.
    *
    * @param offset The number of the character in the text.

@@ -22,7 +22,7 @@ export interface DataUrlOptions {
 /** Contents as a source, with the compression. */
 export interface EncodedDataUrl {
   readonly source: string;
-  /** The new value of `compression`; undefined where the user's own value stays. */
+  /** The new value of `compression`; undefined if the user's own value stays. */
   readonly compression: 'gzip' | '' | undefined;
 }
 

@@ -13,7 +13,7 @@ const UNKNOWN_SYSTEM = 0xff;
  * Compresses bytes if butane's result would be shorter than a limit.
  *
  * @param limit A number of bytes; butane compresses where its result is shorter.
- * @returns undefined where it is not. Else the same contents, as zlib writes them: in other bytes than butane's.
+ * @returns undefined if it is not. Else the same contents, as zlib writes them: in other bytes than butane's.
  */
 export function gzipIfBelow(bytes: Uint8Array, limit: number): Buffer | undefined {
   if (limit <= SMALLEST) return undefined;

@@ -7,7 +7,7 @@ export const SHARED_FOLDER = 'virtiofs';
 interface FilesystemFormat {
   readonly name: string;
   readonly since: IgnitionSpec;
-  /** Of its label, in bytes; undefined where Ignition does not look. */
+  /** Of its label, in bytes; undefined if Ignition does not look. */
   readonly longestLabel: number | undefined;
 }
 

@@ -107,13 +107,13 @@ function section(step: Step, number: number, language: RunbookLanguage, hasEtcd:
     ...(toType === undefined
       ? []
       : [text('On your machine, this prints the commands to type:')[language], code(asBlock(withKubectl(toType)))]),
-    `**${(step.isByHand === true ? text('Your task') : text('You must see'))[language]}:** ${expect[language]}`,
+    `**${(step.isByHand === true ? text('Your task') : text('Expected result'))[language]}:** ${expect[language]}`,
     // A host that comes or goes cannot tell who the members are.
     ...(look?.includes('etcdctl member list') === true && !PLACE_NAMES.has(hosts[0]!)
       ? [PLACES.serving[language]]
       : []),
     ...(look === undefined ? [] : [code(withHost(look, hosts))]),
-    `**${text('The way back')[language]}:** ${back[language]}.`,
+    `**${text('Rollback')[language]}:** ${back[language]}.`,
   ];
 }
 

@@ -6,7 +6,7 @@ export interface Symptom {
   readonly sees: RunbookText;
   /** The question that tells whether it is this. */
   readonly question: RunbookText;
-  /** The runbook that repairs it; undefined where there is none, and none is needed. */
+  /** The runbook that repairs it; undefined if there is none, and none is needed. */
   readonly runbook?: string;
   /** What to do: the runbook with its options where there is one. */
   readonly way: RunbookText;
@@ -51,7 +51,7 @@ export function symptoms({ master }: ExampleHosts): readonly Symptom[] {
     },
     {
       sees: text('a master does not come back, or its etcd does not start'),
-      question: text('Is the machine, its disk or its data lost for good, and do most masters work?'),
+      question: text('Is the machine, its disk or its data lost permanently, and do most masters work?'),
       ...run('replace-master', `--dead ${master}`),
     },
     {
@@ -76,7 +76,7 @@ export function symptoms({ master }: ExampleHosts): readonly Symptom[] {
       ...run('replace-arbiter'),
     },
     {
-      sees: text('both masters are lost for good, and the arbiter works'),
+      sees: text('both masters are lost permanently, and the arbiter works'),
       question: text('Is there no newer backup?'),
       ...run('back-up-arbiter'),
     },

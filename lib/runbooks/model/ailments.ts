@@ -8,11 +8,11 @@ export type Ailment =
   | 'broken manifest'
   | 'copied manifest';
 
-/** What an ailment does to a member of etcd. */
+/** What an ailment does to an etcd member. */
 interface AilmentFacts {
   /** Whether the others still hear the member. */
   readonly isHeard: boolean;
-  /** Whether it is mended on the host, and the member then comes back with its data. */
+  /** Whether it is fixed on the host, and the member then comes back with its data. */
   readonly isMended: boolean;
 }
 
@@ -41,7 +41,7 @@ export function isBeyondRepair(ailments: readonly Ailment[]): boolean {
   return ailments.some((one) => !FACTS[one].isMended);
 }
 
-/** Why nobody may give up a member that is silent: it comes back when this is mended. Undefined when it does not. */
+/** Why nobody may give up a member that is silent: it comes back when this is fixed. Undefined when it does not. */
 export function mendedReason(ailments: readonly Ailment[]): Ailment | undefined {
   if (isBeyondRepair(ailments)) return undefined;
   return ailments.find((one) => !FACTS[one].isHeard);

@@ -12,14 +12,14 @@ const noSnapshot = 'no snapshot has been taken and checked';
  *
  * - `check`: every member has answered, but for `except` and the others that are `lost`; `host` is one of them.
  * - `ask`: each of the hosts has answered by itself. Those of an earlier `ask` still count.
- * - `look again`: the majority is lost still, just before it is given up, and for nothing that can be mended.
- * - `mend`: the ailment of the hosts is gone. Where it was the only one, etcd and API server are heard again.
+ * - `look again`: the majority is lost still, just before it is given up, and for nothing that can be fixed.
+ * - `fix`: the ailment of the hosts is gone. Where it was the only one, etcd and API server are heard again.
  * - `save`: a snapshot is proven by a restore, and outside of the cluster.
  * - `salvage`: the same, of the data of a host whose etcd is stopped.
  * - `hand over`: the host is not the leader of etcd; without etcd on the masters, another one answers.
  * - `silence`: nobody sends to the lost host any more.
  * - `dismiss`: the platform takes the control plane off the host, and its member out of etcd.
- * - `remove`, `join`: of the members of etcd. Who joins copies before it votes.
+ * - `remove`, `join`: of the etcd members. Who joins copies before it votes.
  * - `join as arbiter`: the same for a host that gets no API server. It may be a node already.
  * - `provide`: the host has a machine.
  * - `give up machine`: it has none any more that counts, nor its data.
@@ -80,7 +80,7 @@ type Changes = {
 const CHANGES: Changes = {
   check: (now, { except, lost = [], host }) => {
     if (!takesWrites(now)) return now.hasEtcd ? 'etcd has no majority' : 'no API server answers';
-    if (host !== undefined && !now.members.has(host)) return `${host} is not a member of etcd`;
+    if (host !== undefined && !now.members.has(host)) return `${host} is not an etcd member`;
     const silent = [...now.members].find(([name, { isLive, isLearner }]) => {
       // Masters without etcd do not need each other.
       const isMeant = now.hasEtcd ? name !== except && !lost.includes(name) : name === host;
@@ -145,19 +145,19 @@ const CHANGES: Changes = {
     return typeof next === 'string' || isLive ? next : { ...next, isCheckedBesideLost: true };
   },
   provide: (now, { host }) =>
-    now.members.has(host) ? `${host} is still a member of etcd` : withHosts(now, [host], { hasMachine: true }),
+    now.members.has(host) ? `${host} is still an etcd member` : withHosts(now, [host], { hasMachine: true }),
   'give up machine': (now, { host }) =>
     now.members.has(host)
-      ? `${host} is still a member of etcd`
+      ? `${host} is still an etcd member`
       : withHosts(now, [host], { hasMachine: false, hasData: false }),
   clear: (now, { host }) => {
-    if (now.members.has(host)) return `${host} is still a member of etcd`;
+    if (now.members.has(host)) return `${host} is still an etcd member`;
     if (hostOf(now, host).isNode) return `the Node ${host} is still there`;
     if (!hostOf(now, host).hasMachine) return `${host} has no machine`;
     return withHosts(now, [host], { hasData: false, hasApi: false, isClear: true });
   },
   strip: (now, { host }) =>
-    now.members.has(host) ? `${host} is still a member of etcd` : withHosts(now, [host], { hasData: false }),
+    now.members.has(host) ? `${host} is still an etcd member` : withHosts(now, [host], { hasData: false }),
   join: (now, { host }) => {
     const { isClear, isNode } = hostOf(now, host);
     if (!isClear) return `${host} may have old data of etcd`;
@@ -184,7 +184,7 @@ const CHANGES: Changes = {
       ? `${host} is still a master`
       : withHosts(now, [host], { isNode: true }),
   'forget node': (now, { host }) => {
-    if (now.hasEtcd && now.members.has(host)) return `${host} is still a member of etcd`;
+    if (now.hasEtcd && now.members.has(host)) return `${host} is still an etcd member`;
     if (hostOf(now, host).hasApi) return `the API server of ${host} still runs`;
     if (now.serving === 0) return 'no API server runs';
     const others = new Map([...now.members].filter(([name]) => name !== host));
@@ -215,7 +215,7 @@ const CHANGES: Changes = {
     return late === undefined ? { ...now, isRewritten: true } : `${late} still writes with the old key`;
   },
   unused: (now, { host }) =>
-    now.members.has(host) ? { ...now, unused: [...now.unused, host] } : `${host} is not a member of etcd any more`,
+    now.members.has(host) ? { ...now, unused: [...now.unused, host] } : `${host} is not an etcd member any more`,
   drain: (now, { host }) => {
     const [other] = now.drained;
     return other === undefined ? (needsCheck(now) ?? { ...now, drained: [host] }) : `${other} takes no Pods yet`;
@@ -293,7 +293,7 @@ function joinedAlone(now: Situation, host: string): Situation {
 }
 
 function comesBack(host: string, reason: Ailment): string {
-  return `${host} comes back by itself when this is mended: ${reason}`;
+  return `${host} comes back by itself when this is fixed: ${reason}`;
 }
 
 function neededText({ hasEtcd }: Situation, host: string): string {

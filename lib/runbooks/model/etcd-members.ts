@@ -1,6 +1,6 @@
 import { quorumOf } from '../../topology/quorum';
 
-/** A member of etcd, as the others know it. */
+/** An etcd member, as the others know it. */
 export interface Member {
   /** Whether it only copies, and does not vote. */
   readonly isLearner: boolean;

@@ -9,7 +9,7 @@ import { hostOf, neededOf, takesWrites, withMembers } from './situation';
 /** The hosts that the variables of the shell in a plan stand for. */
 export type Binding = Readonly<Record<string, readonly string[]>>;
 
-/** Why a plan cannot be carried out. */
+/** Why a plan cannot be run. */
 export interface Gap {
   /** The step. */
   readonly step: string;
@@ -17,7 +17,7 @@ export interface Gap {
   readonly reason: string;
 }
 
-/** The result of a proof: the members of etcd at each step, or the first gap. */
+/** The result of a proof: the etcd members at each step, or the first gap. */
 export type Proof = { readonly gap: Gap } | { readonly gap?: undefined; readonly lines: readonly QuorumLine[] };
 
 /**
@@ -78,7 +78,7 @@ function missingAtEnd(begin: Situation, now: Situation, wanted: readonly string[
   const used = gone.find(([name]) => !now.unused.includes(name) && !now.fenced.includes(name));
   if (used !== undefined) return `clients may still use the member of ${used[0]}`;
   if (new Set(members.map((name) => hostOf(now, name).etcdServers.join())).size > 1) {
-    return 'the API servers know different members of etcd';
+    return 'the API servers know different etcd members';
   }
   if (new Set(members.map((name) => hostOf(now, name).keys.join())).size > 1) {
     return 'the API servers have different keys';

@@ -35,11 +35,11 @@ export type UpgradedPart = 'control plane' | 'etcd' | 'kubelet';
 /** The cluster at one moment of a plan, and what the steps before have made sure of. */
 export interface Situation {
   /**
-   * Whether the masters carry the members of etcd. Where they do not, `members` are the masters themselves, and one that answers is
+   * Whether the masters carry the etcd members. Where they do not, `members` are the masters themselves, and one that answers is
    * enough.
    */
   readonly hasEtcd: boolean;
-  /** The members of etcd, by the names of their hosts. */
+  /** The etcd members, by the names of their hosts. */
   readonly members: Members;
   /**
    * The masters, and the other hosts that the plan has changed. The map belongs to one proof, which changes it in place: an upgrade is about

@@ -4,9 +4,9 @@ import type { ProcedureCase } from '../procedure';
 import { ONLY_CASE } from '../procedure';
 import { text } from '../text';
 
-/** The way back where a master does not answer while certificates are renewed. */
+/** Rollback where a master does not answer while certificates are renewed. */
 export const LOST_MASTER = text(
-  'the certificates of the masters that answer are good again. One that is lost for good: `replace-master`, then this once more',
+  'the certificates of the masters that answer are good again. One that is lost permanently: `replace-master`, then this once more',
 );
 
 /** Hosts on which certificates have ended. */

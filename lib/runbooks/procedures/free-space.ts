@@ -61,7 +61,7 @@ function defragment(cluster: RunbookCluster, machine: Machine): Step {
     look: 'etcdctl endpoint status -w table',
     seconds: 180,
     takes: '0.1 s for 30 MB',
-    back: text('nothing to take back'),
+    back: text('nothing to roll back'),
     effects: [
       { type: 'hand over', host: machine.name },
       { type: 'restart', host: machine.name },
@@ -82,7 +82,7 @@ function disarm(): Step {
     look: 'etcdctl alarm list && etcdctl put kvorum/write-test ok && etcdctl del kvorum/write-test',
     seconds: 60,
     takes: '0.1 s',
-    back: text('nothing to take back'),
+    back: text('nothing to roll back'),
     effects: [],
   };
 }

@@ -18,7 +18,7 @@ export interface Recovery {
   readonly renewal: string;
   /** More lines before the first step; undefined for none. */
   readonly opening?: string;
-  /** Lines that refuse to go on with the data of some host; undefined where each of them will do. */
+  /** Lines that refuse to go on with the data of some host; undefined if each of them will do. */
   readonly notWithIt?: string;
   /** The other masters cannot come back. */
   readonly fence: Step;

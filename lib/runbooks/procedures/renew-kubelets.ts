@@ -7,7 +7,7 @@ import source from './renew-kubelets.sh';
 
 const BASH = new BashFile(source);
 const VALID = text('The kubelet has a certificate that is valid');
-const OLD_ONE = text('the old certificate lies beside it in /var/lib/kubelet/pki');
+const OLD_ONE = text('the old certificate is next to it in /var/lib/kubelet/pki');
 
 /**
  * Gives kubelets new certificates that were off when they had to renew their own. They cannot ask for one with a certificate that has ended.

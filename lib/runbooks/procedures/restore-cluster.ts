@@ -20,7 +20,7 @@ import { text } from '../text';
 /** What becomes of the API servers of an external etcd, which this runbook does not know. */
 function clientsOf({ etcd }: RunbookCluster): RunbookText {
   return etcd.bumpsRevision
-    ? text(' API servers may run on: etcd ends their watches, and they read everything anew.')
+    ? text(' API servers may run on: etcd ends their watches, and they read everything again.')
     : text(
         ' Stop every API server of this etcd before, and start them afterwards: they would go on with what they remember.',
       );

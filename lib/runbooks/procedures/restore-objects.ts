@@ -107,7 +107,7 @@ function stopServing(): Step {
     look: 'ls /var/lib/kvorum/objects',
     seconds: 60,
     takes: '1 s',
-    back: text('nothing to take back'),
+    back: text('nothing to roll back'),
     effects: [],
   };
 }

@@ -110,7 +110,7 @@ is_strange() {
     esac
 }
 
-# The same questions about masters that carry no member of etcd: their API servers are asked. Nodes that are gone may have had an address, too.
+# The same questions about masters that carry no etcd member: their API servers are asked. Nodes that are gone may have had an address, too.
 masters() {
   # serves ADDRESS: whether the API server there is ready.
   serves() {

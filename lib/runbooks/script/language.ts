@@ -10,7 +10,7 @@ const ALWAYS: readonly RunbookText[] = [
   text('What the programs said: %s'),
   text('Nothing was changed.'),
   text('Nothing further is started. What was done stays done: the same command goes on from here.'),
-  text('The way back: %s'),
+  text('Rollback: %s'),
   text('      This cannot be undone. Type %s to go on:'),
   text('It was not confirmed.'),
   text('      it failed, and is tried again: %s'),

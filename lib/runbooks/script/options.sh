@@ -1,7 +1,7 @@
 # --- options
 
 # @give_address@
-mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to take back'
+mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to roll back'
 again='' announced='' passed=''
 harmless=@harmless@ in_turn=@in_turn@
 # @unset@

@@ -65,7 +65,7 @@ export function scriptOf(input: ScriptInput): string {
     definitions(input),
     [
       part(transport, { remote: remote(cluster) }),
-      // The arbiter has a member of etcd, and cannot be asked for anything else.
+      // The arbiter has an etcd member, and cannot be asked for anything else.
       part(hosts, { arbiter: cluster.arbiter === undefined ? '' : `${cluster.arbiter} ` }),
     ].join('\n'),
     ...(cluster.hasKubernetes ? [part(kubectl)] : []),

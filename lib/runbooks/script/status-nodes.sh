@@ -65,11 +65,11 @@ unready() {
         found 72 4 '' '%s is not Ready: %s. Look with %s' "$host" "${reason:+${reason%.}}" "$(at "$host" 'journalctl -u kubelet -n 20')"
       fi
     elif ! address_of "$host" > /dev/null; then
-      found 72 4 '' '%s is not Ready: %s. Is it off? Switch it on, and it comes back by itself. Lost for good? %s' "$host" "${reason%.}" "$(lost_worker)"
+      found 72 4 '' '%s is not Ready: %s. Is it off? Switch it on, and it comes back by itself. Lost permanently? %s' "$host" "${reason%.}" "$(lost_worker)"
     elif is_refused "$last"; then
       found 72 4 '' '%s is not Ready, and could not be asked: %s. Try %s' "$host" "$last" "$(at "$host" true)"
     else
-      found 72 4 '' '%s is not Ready, and does not answer: %s. Is it off? Switch it on, and it comes back by itself. Lost for good? %s' "$host" "$last" "$(lost_worker)"
+      found 72 4 '' '%s is not Ready, and does not answer: %s. Is it off? Switch it on, and it comes back by itself. Lost permanently? %s' "$host" "$last" "$(lost_worker)"
     fi
   }
 }

@@ -36,7 +36,7 @@ is_refused() {
     *) return 1 ;;
   esac
 }
-# starts PROGRAM: whether a program that does not run was to start less than a minute ago. Waiting mends neither a manifest that the kubelet
+# starts PROGRAM: whether a program that does not run was to start less than a minute ago. Waiting fixes neither a manifest that the kubelet
 # cannot read nor a damaged log.
 starts() {
   [ -n "${said[$host starting-$1]-}" ] && [[ ! ${said[$host words-$1]-} =~ manifests/|crc\ mismatch|failed\ to\ read\ WAL ]]
@@ -46,7 +46,7 @@ wait_for() {
   found 62 4 "$host" '%s has been starting for %s s. Do nothing, and look again in a minute: %s' "$1" "${said[$host starting-$1]}" ./status.sh
 }
 
-# What has its reason on the host itself is `explained`: it comes back when that is mended.
+# What has its reason on the host itself is `explained`: it comes back when that is fixed.
 declare -A state=()
 judge_host() {
   local last
@@ -74,7 +74,7 @@ judge_host() {
   fi
 }
 
-# What can stop everything on a host, and is mended there.
+# What can stop everything on a host, and is fixed there.
 judge_reasons() {
   local days=${said[$host days]-} copies=${said[$host copies]-} file day
   judge_space
@@ -233,7 +233,7 @@ judge_etcd() {
     found 60 4 "$host" 'etcd has gone on without it. With its old disk it could begin the old cluster again: keep it off until this asks for it: %s' "$(for_good)"
   done
   for host in "${gone[@]}"; do
-    found 60 5 '' '%s does not answer: %s. Is it off? Switch it on, and it comes back by itself. %s' "$host" "${why[$host]}" "$(for_good "$(tell 'Lost for good?') ")"
+    found 60 5 '' '%s does not answer: %s. Is it off? Switch it on, and it comes back by itself. %s' "$host" "${why[$host]}" "$(for_good "$(tell 'Lost permanently?') ")"
   done
   for host in "${broken[@]}"; do found 60 4 "$host" '%s %s' "$(why_broken)" "$(for_good)"; done
   # Without a majority the others wait for those that are lost.
@@ -290,7 +290,7 @@ for_good() {
       if [ "$other" != "$host" ]; then also="$also,$other"; fi
     done
   fi
-  if [ -n "$also" ]; then question="$(tell 'Lost for good, and %s, too?' "${also#,}") "; fi
+  if [ -n "$also" ]; then question="$(tell 'Lost permanently, and %s, too?' "${also#,}") "; fi
   if [ -z "$serving" ]; then
     tell 'Look again when the others work: %s' ./status.sh
   elif [ "$host" = '@arbiter@' ]; then
@@ -306,7 +306,7 @@ judge_lost_majority() {
   if [ "${#gone[@]}" != 0 ]; then all=5; fi
   if [ "${#gone[@]}" = "$whole" ]; then
     host=${gone[0]}
-    found 60 5 '' 'no master answers: %s. Is it your own network? Are they off? Switch them on, and the cluster comes back by itself. Lost for good? Set up new ones, then %s' "${why[$host]}" "./restore-cluster.sh --snapshot ${last:-FILE}"
+    found 60 5 '' 'no master answers: %s. Is it your own network? Are they off? Switch them on, and the cluster comes back by itself. Lost permanently? Set up new ones, then %s' "${why[$host]}" "./restore-cluster.sh --snapshot ${last:-FILE}"
     return
   fi
   # The data of a running member with the newest ones are kept, before those of one that does not run. Nothing can be restored to a failed disk.
@@ -329,13 +329,13 @@ judge_lost_majority() {
   for host in "${gone[@]}"; do what="$what, $(tell '%s does not answer (%s)' "$host" "${why[$host]}")"; done
   for host in "${broken[@]}"; do what="$what, $(tell 'etcd does not run on %s%s' "$host" "$(words etcd)")"; done
   if [ -n "$left" ] && [ "${#broken[@]}" = 0 ]; then
-    cure="$(tell 'All lost for good?') $(runbook recover-quorum '' "$(by_hand)")"
+    cure="$(tell 'All lost permanently?') $(runbook recover-quorum '' "$(by_hand)")"
   elif [ -n "$left" ]; then
-    cure="$(tell 'All lost for good, and may the last writes be missing?') $(runbook recover-quorum "--survivor $left" "$(by_hand)")"
+    cure="$(tell 'All lost permanently, and may the last writes be missing?') $(runbook recover-quorum "--survivor $left" "$(by_hand)")"
   elif [ "${#waits[@]}" != 0 ]; then
-    cure="$(tell 'All lost for good?') $(runbook back-up-arbiter '' "$(by_hand)")"
+    cure="$(tell 'All lost permanently?') $(runbook back-up-arbiter '' "$(by_hand)")"
   else
-    cure=$(tell 'All lost for good? The disk of %s can still be read. Save its data: %s. Then set up new masters, and %s' "$readable" "$(at "$readable" "cat ${said[$readable read-only]}/member/snap/db") > etcd.db" './restore-cluster.sh --snapshot etcd.db')
+    cure=$(tell 'All lost permanently? The disk of %s can still be read. Save its data: %s. Then set up new masters, and %s' "$readable" "$(at "$readable" "cat ${said[$readable read-only]}/member/snap/db") > etcd.db" './restore-cluster.sh --snapshot etcd.db')
   fi
   found 60 "$all" '' 'etcd has no majority: %s. Can you switch on or repair one of them? Do that, and the cluster comes back by itself. %s' "${what#, }" "$cure"
 }

@@ -22,7 +22,7 @@ export function deadMaster(dead: string | undefined): ScriptOption {
 export function otherLostMasters(cluster: RunbookCluster): readonly ScriptOption[] {
   if (!mayLoseMore(cluster)) return [];
   const help = text(
-    'more masters that are lost for good, with commas between them: each is replaced afterwards (none)',
+    'more masters that are lost permanently, with commas between them: each is replaced afterwards (none)',
   );
   return [{ name: 'lost', type: 'masters', help, otherwise: "''" }];
 }

@@ -1,11 +1,11 @@
-# Every member of etcd is known and answers
+# Every etcd member is known and answers
 is_members_answer() {
   on serving << 'HOST'
 in_order
 HOST
 }
 
-# Every member of etcd is known and answers
+# Every etcd member is known and answers
 is_present_members_answer() {
   on serving << 'HOST'
 in_order $coming
@@ -30,14 +30,14 @@ but_halfway() {
   done
 }
 
-# It is the only member of etcd, and answers
+# It is the only etcd member, and answers
 is_survivor_answers() {
   on "$1" << 'HOST'
 in_order
 HOST
 }
 
-# Every other member of etcd answers
+# Every other etcd member answers
 is_others_answer() {
   on serving << 'HOST'
 in_order "@address@" "$new_address"
@@ -50,7 +50,7 @@ is_others_answer_beside_lost() {
 in_order "@address@" "$new_address" $lost_addresses
 HOST
   )
-  case $said in *'does not answer') said="$said. If its master is lost for good, too, add --lost with its name" ;; esac
+  case $said in *'does not answer') said="$said. If its master is lost permanently, too, add --lost with its name" ;; esac
   echo "$said"
 }
 
@@ -144,7 +144,7 @@ answer grep -qx "node/$its_name" <<< "$node"
 HOST
 }
 
-# Ends a question with yes when the host is no longer a member of etcd.
+# Ends a question with yes when the host is no longer an etcd member.
 unless_absent() {
   state=$(on serving << 'HOST'
 standing "$its_address"
@@ -176,7 +176,7 @@ find_others_lost() {
   done
 }
 
-# Adds the masters that do not answer to avoid, where none of them carries a member of etcd.
+# Adds the masters that do not answer to avoid, where none of them carries an etcd member.
 find_silent_masters() {
   avoid=$dead others=''
   # After a recovery other masters may be gone, too. Those that work are asked.

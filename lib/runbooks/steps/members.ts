@@ -15,12 +15,12 @@ type Members = Pick<RunbookCluster, 'arbiter' | 'hasEtcd'>;
 
 const NOTHING_DONE = text('nothing was done yet');
 
-/** Every member of etcd is one of the plan, votes and answers. */
+/** Every etcd member is one of the plan, votes and answers. */
 export function membersAnswer(cluster: Members, change: Partial<Step> = {}): Step {
   const step: Step = {
     ...BASH.step('members_answer'),
     id: 'members',
-    title: text('Every member of etcd is known and answers'),
+    title: text('Every etcd member is known and answers'),
     hosts: ['serving'],
     expect:
       cluster.arbiter === undefined
@@ -37,7 +37,7 @@ export function membersAnswer(cluster: Members, change: Partial<Step> = {}): Ste
   return cluster.hasEtcd ? step : apiServersAnswer(step);
 }
 
-/** The same for masters that carry no member of etcd: each of them answers, but for those that are on their way out. */
+/** The same for masters that carry no etcd member: each of them answers, but for those that are on their way out. */
 function apiServersAnswer(step: Step): Step {
   return {
     ...step,
@@ -68,7 +68,7 @@ export const BUT_HALFWAY = BASH.lines('but_halfway');
 export function survivorAnswers(cluster: RunbookCluster): Step {
   return membersAnswer(cluster, {
     ...BASH.step('survivor_answers'),
-    title: text('It is the only member of etcd, and answers'),
+    title: text('It is the only etcd member, and answers'),
     expect: text('One line, with `started` and `false` at the end.'),
     seconds: 60,
     hosts: ['$survivor'],
@@ -87,7 +87,7 @@ export function othersAnswer(cluster: RunbookCluster, { address, name }: Machine
   return membersAnswer(cluster, {
     ...BASH.step(more ? 'others_answer_beside_lost' : 'others_answer', { address }),
     id: 'others',
-    title: text('Every other member of etcd answers'),
+    title: text('Every other etcd member answers'),
     expect: more
       ? text('Only members that are lost do not answer. Name each of them: one in `--dead`, the others in `--lost`.')
       : text('Only the member that is being replaced does not answer. If another one is silent, too, stop here.'),
@@ -198,7 +198,7 @@ export function removeMember(cluster: RunbookCluster, machine: Machine): Step {
 /** Asks whether a host is a master: its member votes, and its node has the role. */
 export const IS_MASTER = BASH.lines('is_master');
 
-/** A step for a master that leaves. Once it is no longer a member of etcd, the step is done: the host may have become something else. */
+/** A step for a master that leaves. Once it is no longer an etcd member, the step is done: the host may have become something else. */
 export function whileMember(step: Step): Step {
   return { ...step, kind: `${step.kind}_of_member`, question: `${BASH.lines('unless_absent')}\n${step.question}` };
 }

@@ -15,7 +15,7 @@ export const MOVE_COPIES = BASH.lines('move_copies', { copies: COPIES });
 
 /**
  * The API servers of some masters, and what works with them, are stopped. The kubelet takes every file in the folder of manifests for a
- * Pod: what is stopped lies beside it.
+ * Pod: what is stopped is next to it.
  */
 export function stopControlPlane(hosts: readonly string[], id = 'stop-api'): Step {
   return {
@@ -54,7 +54,7 @@ export function startControlPlane(hosts: readonly string[]): Step {
 }
 
 /**
- * etcd is stopped on some hosts, on one after the other: a leader that stops with all others waits 7 seconds for somebody to take over.
+ * etcd is stopped on some hosts, on one at a time: a leader that stops with all others waits 7 seconds for somebody to take over.
  */
 export function stopEtcd({ unit }: RunbookCluster, hosts: readonly string[]): Step {
   return {
@@ -80,7 +80,7 @@ export function stopEtcd({ unit }: RunbookCluster, hosts: readonly string[]): St
 }
 
 /**
- * etcd runs on some hosts, and takes writes. They start one after the other: members that start at the same moment wait 14 seconds for
+ * etcd runs on some hosts, and takes writes. They start one at a time: members that start at the same moment wait 14 seconds for
  * each other's checksums.
  */
 export function startEtcd({ unit }: RunbookCluster, hosts: readonly string[]): Step {

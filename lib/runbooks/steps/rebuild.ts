@@ -29,7 +29,7 @@ export function refusalOfOnlyMaster({ masters }: RunbookCluster): Refusal {
   return refusal(OPERATIONS.onlyMaster, `${masters[0]?.name} is the only master`, instead);
 }
 
-/** A step for a master that has its old machine. One that has left, or was made anew, has this behind it. */
+/** A step for a master that has its old machine. One that has left, or was recreated, has this behind it. */
 export function whileOld(step: Step): Step {
   return whileMember({ ...step, question: `${BASH.lines('unless_new')}\n${step.question}` });
 }
@@ -37,14 +37,14 @@ export function whileOld(step: Step): Step {
 /** Lines that answer no while a master has its old machine. */
 export const UNLESS_OLD = BASH.lines('unless_old');
 
-/** Removes the member of a master whose machine is made anew. From here on the old machine and its data count for nothing. */
+/** Removes the member of a master whose machine is recreated. From here on the old machine and its data count for nothing. */
 export function giveUpMember(cluster: RunbookCluster, machine: Machine): Step {
   const removal = removeMember(cluster, machine);
   return whileOld({ ...removal, effects: [...removal.effects, { type: 'give up machine', host: machine.name }] });
 }
 
 /**
- * A person makes the machine of a host anew.
+ * A person makes the machine of a host again.
  *
  * @param provided The step in which a person gives the host a machine.
  */
@@ -55,7 +55,7 @@ export function rebuildMachine(provided: Step): Step {
     title: text('The host has a new machine that answers'),
     question: `${UNLESS_OLD}\n${provided.question}`,
     expect: text(
-      'The old machine and its disk are no longer needed. Make it anew from the new image, with the same name and address. {task}',
+      'The old machine and its disk are no longer needed. Make it again from the new image, with the same name and address. {task}',
       { task: provided.expect },
     ),
     look: 'ls -l /etc/machine-id',

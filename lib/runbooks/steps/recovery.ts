@@ -103,7 +103,7 @@ export function salvage({ places, etcd }: RunbookCluster): Step {
   };
 }
 
-/** The mark of the recovery is gone: the next one begins anew. */
+/** The mark of the recovery is gone: the next one begins again. */
 export function endRecovery(): Step {
   return {
     ...BASH.step('end_recovery'),
@@ -113,7 +113,7 @@ export function endRecovery(): Step {
     expect: text('The file is gone.'),
     look: 'ls /var/lib/kvorum/recovery',
     seconds: 30,
-    back: text('nothing to take back'),
+    back: text('nothing to roll back'),
     effects: [],
   };
 }

@@ -86,7 +86,7 @@ export function prepareRestore(cluster: RunbookCluster, hosts: readonly string[]
   };
 }
 
-/** The way back once the restored data are in place. */
+/** Rollback once the restored data are in place. */
 export function oldData({ places: { dataDir } }: RunbookCluster): RunbookText {
   return text('on every host: stop etcd, and exchange `member` for the one in {dataDir}/replaced-*', { dataDir });
 }
@@ -118,7 +118,7 @@ export function endRestore(): Step {
     expect: text('The file is there.'),
     look: 'ls "$restored"',
     seconds: 30,
-    back: text('nothing to take back'),
+    back: text('nothing to roll back'),
     effects: [],
   };
 }

@@ -73,7 +73,7 @@ export function readyForEtcd({ masterNames, etcd }: RunbookCluster, to: EtcdVers
     expect:
       isNew && next === '3.6'
         ? text(
-            'etcd 3.5.{patch} or later on each host. Older ones bring members back that were removed. Take them to the newest patch level of 3.5 first, one after the other.',
+            'etcd 3.5.{patch} or later on each host. Older ones bring members back that were removed. Take them to the newest patch level of 3.5 first, one at a time.',
             { patch: OLDEST_3_5 },
           )
         : text('The version that runs, on each host.'),
@@ -95,7 +95,7 @@ interface NewPrograms {
   readonly find: string;
   /** The version that it must be, a pattern of the shell. */
   readonly version: string;
-  /** The folder on the hosts to which they are copied; undefined where a person installs them. */
+  /** The folder on the hosts to which they are copied; undefined if a person installs them. */
   readonly folder: string | undefined;
   /** More for the person who installs them. */
   readonly hint: RunbookText;

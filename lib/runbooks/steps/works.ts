@@ -32,7 +32,7 @@ export function masterWorks(cluster: RunbookCluster, machine: Machine, mayBeHalf
   return cluster.hasEtcd ? step : withoutMember(step);
 }
 
-/** The same for a master that carries no member of etcd. */
+/** The same for a master that carries no etcd member. */
 function withoutMember(step: Step): Step {
   return {
     ...step,

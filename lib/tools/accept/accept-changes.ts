@@ -125,7 +125,7 @@ function acceptanceOf(
   const [runbook, another] = runbooksIn(changes);
   if (runbook === undefined) return undefined;
   if (another !== undefined) {
-    throw new CommandError(`${name} needs ${runbook} and ${another}: make these changes one after the other`);
+    throw new CommandError(`${name} needs ${runbook} and ${another}: make these changes one at a time`);
   }
   const plan = readPlan(folder);
   const hash = plan?.runbooks[runbook];
@@ -135,7 +135,7 @@ function acceptanceOf(
   const journal = values.journal ?? join(folder, 'runbooks', `${runbook}.journal`);
   if (!existsSync(journal)) {
     throw new CommandError(
-      `${name} needs ${runbook}, and there is no ${journal}: carry it out first, or use --by-hand with a reason if you have typed its steps`,
+      `${name} needs ${runbook}, and there is no ${journal}: apply it first, or use --by-hand with a reason if you have typed its steps`,
     );
   }
   const last = readFileSync(journal, 'utf8').trimEnd().split('\n').at(-1) ?? '';

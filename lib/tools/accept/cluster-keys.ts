@@ -8,7 +8,7 @@ import { isPlain } from '../../core/schema/type-guards';
  * The digests of a cluster's keys, which a synth writes beside its other files.
  *
  * @param folder The folder of the cluster.
- * @returns Undefined where the synth could not read the keys: it has written placeholders.
+ * @returns Undefined if the synth could not read the keys: it has written placeholders.
  */
 export function keysIn(folder: string): ClusterRecord['keys'] {
   const path = join(folder, 'keys.json');

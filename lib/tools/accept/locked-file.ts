@@ -8,7 +8,7 @@ import { createFile, writeOutput } from '../system/files';
 /**
  * Changes the file of a lock, while no other `kvorum accept` does.
  *
- * @param change Returns the new lock. It gets undefined where there is none.
+ * @param change Returns the new lock. It gets undefined if there is none.
  * @returns Whether the file is another one now.
  * @throws CommandError when another command is at work, or a newer version of the library has written the lock.
  */

@@ -60,7 +60,7 @@ export function outputPath({ output }: ClusterFiles): string {
   return output ?? (setting === '' ? 'kvorum.out' : setting);
 }
 
-/** The clusters whose records lie in a folder, or below it. */
+/** The clusters whose records are in a folder, or below it. */
 export function clustersBelow(output: string): readonly SynthesizedCluster[] {
   return shapesBelow(output, 0).flatMap((folder): readonly SynthesizedCluster[] => {
     const path = join(folder, 'shape.json');
@@ -88,7 +88,7 @@ export function clustersNamed<T extends { readonly name: string }>(
   return found.filter(({ name }) => names.length === 0 || names.includes(name));
 }
 
-/** `shape.json` has the form of a lock, but nobody commits it: what is wrong with it is mended by a synth. */
+/** `shape.json` has the form of a lock, but nobody commits it: what is wrong with it is fixed by a synth. */
 function shapeAt(path: string): Lock {
   try {
     return Lock.parse(readFileSync(path, 'utf8'), path);

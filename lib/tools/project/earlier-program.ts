@@ -69,7 +69,7 @@ function byName(clusters: readonly SynthesizedCluster[], program?: string): Earl
   return new Map(clusters.map(({ name, wanted }) => [name, { ...wanted, program }]));
 }
 
-/** Packages lie beside the program, or above it. */
+/** Packages are next to the program, or above it. */
 function linkPackages(top: string, files: string, below: string): void {
   for (let at = join(below, '.'); ; at = dirname(at)) {
     const packages = join(top, at, 'node_modules');

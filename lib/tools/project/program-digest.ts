@@ -36,7 +36,7 @@ const MOST_FILES = 2000;
  * A digest of all that a program is made of, without the version of the library. While it stays the same, other output is the doing of
  * the library. Only files that git tracks count: whoever can read the lock can read them, too, so the digest gives no secret away.
  *
- * @returns Undefined where the same files need not be the same program.
+ * @returns Undefined if the same files need not be the same program.
  */
 export function digestOfFiles({ top, root, paths }: ProgramFiles): string | undefined {
   const inputs = inputsAmong(paths);

@@ -9,7 +9,7 @@ import { yamlText } from '../system/yaml-text';
 export interface Program {
   /** The command, as `cdk8s.yaml` has it. */
   readonly command: string;
-  /** The command that compiles it first; undefined where none is needed. */
+  /** The command that compiles it first; undefined if none is needed. */
   readonly compiler: string | undefined;
   /** The environment with the commands of its packages. */
   readonly env: NodeJS.ProcessEnv;

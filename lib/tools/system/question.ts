@@ -13,7 +13,7 @@ export type Ask = (question: string, usual: string, choices: readonly string[] |
 const INPUT = 0;
 const PAUSE_MS = 20;
 
-/** Asks on the terminal; undefined where there is none, and in CI. */
+/** Asks on the terminal; undefined if there is none, and in CI. */
 export function terminalQuestion(env: NodeJS.ProcessEnv = process.env): Ask | undefined {
   if (isCi(env) || !process.stdin.isTTY || !process.stderr.isTTY) return undefined;
   return (question, usual, choices) => {

@@ -5,7 +5,7 @@ import { parseYaml } from '../../yaml/parser';
  * A text of a YAML document.
  *
  * @param path The keys on the way to it.
- * @returns Undefined where there is none.
+ * @returns Undefined if there is none.
  * @throws YamlError for a text that is not YAML.
  */
 export function yamlText(text: string, ...path: readonly string[]): string | undefined {

@@ -16,7 +16,7 @@ const TLS_PORTS: readonly unknown[] = [443, 6443, 8443];
 const users = onceFor<IConstruct, Map<string, Construct>>(() => new Map());
 
 /**
- * Reports what the provider accepts of a load balancer, and what then fails in the cloud. Late values are passed over.
+ * Reports what the provider accepts of a load balancer, and what then fails in the cloud. Lazy values are passed over.
  *
  * @param attributes As they are written, with names in snake case.
  */

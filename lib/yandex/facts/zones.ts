@@ -29,7 +29,7 @@ export const NEW_ZONES: readonly YandexZone[] = ['ru-central1-a', 'ru-central1-d
  */
 export function zonesFix(fresh: readonly string[]): string {
   return (
-    `set zones: ${listed(fresh)}. If the cluster runs, say \`kvorum accept\` before that: a runbook then moves the ` +
+    `set zones: ${listed(fresh)}. If the cluster runs, run \`kvorum accept\` before that: a runbook then moves the ` +
     'machines that have to leave'
   );
 }

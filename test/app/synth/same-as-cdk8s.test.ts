@@ -127,7 +127,7 @@ test('charts whose ids are numbers come in the order of cdk8s', () => {
   });
 });
 
-test('late values, values that resolve themselves, and resolvers of the user are resolved as by cdk8s', () => {
+test('lazy values, values that resolve themselves, and resolvers of the user are resolved as by cdk8s', () => {
   class Shout implements IResolver {
     public resolve(context: ResolutionContext): void {
       if (context.value === 'shout') context.replaceValue('LOUD');

@@ -147,7 +147,7 @@ describe('What a killed synth leaves', () => {
   }
   const runFolders = (): string[] => entriesOf(at('out/kvorum.out')).filter((name) => name.startsWith('.kvorum-run-'));
 
-  it('lies in one folder that only its owner can look into', () => {
+  it('is in one folder that only its owner can look into', () => {
     killMidway();
     const [run, ...others] = runFolders();
     expect(others).toEqual([]);

@@ -106,7 +106,7 @@ test('an old file that cannot be removed is seen before anything is written', ()
   expect(textsBelow(folder())).toEqual(before);
 });
 
-describe('output folders that lie in each other', () => {
+describe('output folders that are in each other', () => {
   test('two files of one place are refused, whichever folder they belong to', () => {
     const app = program(['dist/c.k8s.yaml'], { outdir: at('out/dist'), kvorumOutdir: at('out') });
     const error = errorOf(() => app.synth());

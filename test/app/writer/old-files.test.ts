@@ -72,7 +72,7 @@ describe('a file of an earlier synth that is no longer produced', () => {
     expect(others()).toEqual(['dist/a.k8s.yaml', 'dist/b.k8s.yaml']);
   });
 
-  test('is left alone when a folder or a link stands in its place', () => {
+  test('is left alone when a folder or a link is in its place', () => {
     synth({ files: { a: '1', b: '1', 'dir/c': '1' } });
     mkdirSync(at('elsewhere'));
     writeFileSync(at('elsewhere/c'), '1');

@@ -45,7 +45,7 @@ const INPUTS: Readonly<Record<string, string | Buffer>> = {
 
 interface Line {
   readonly args: readonly string[];
-  /** What stands in the standard input. */
+  /** What is in the standard input. */
   readonly input?: string;
   readonly env?: NodeJS.ProcessEnv;
 }

@@ -23,7 +23,7 @@ const OTHER_WORDS: readonly string[] = [
   '305-neg-yaml-json-surrogate-pair',
 ];
 /**
- * What our own mode places otherwise: inside of a config that stands in a config, where the real program looks for its
+ * What our own mode places otherwise: inside of a config that is in a config, where the real program looks for its
  * paths in the outer one.
  */
 const OTHER_PLACES: readonly string[] = [

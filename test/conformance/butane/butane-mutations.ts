@@ -34,7 +34,7 @@ const PIECES: readonly string[] = ['', ' ', '#', '"', ':', '-', 'ё', '😀', '\
 export class ButaneMutations {
   private readonly lines: readonly string[];
 
-  /** @param texts Where lines are taken from that stand in no place of theirs. */
+  /** @param texts Where lines are taken from that are in no place of theirs. */
   public constructor(
     texts: readonly string[],
     private readonly random: Mulberry,

@@ -7,7 +7,7 @@ import type { Mulberry } from '../mulberry';
 import { GENERATED, GOOD, GOOD_OF_TYPE, ODD, WRONG } from './butane-values';
 import { type MapSketch, type ScalarSketch, type Sketch, YamlWriter } from './butane-yaml';
 
-/** Exactly one of these stands in a right config. */
+/** Exactly one of these is in a right config. */
 const ONE_OF: readonly (readonly string[])[] = [
   ['source', 'inline', 'local'],
   ['contents', 'contents_local'],

@@ -83,7 +83,7 @@ describeConformance('kvorum import --context', { shared: schemaNeeds, judges: ap
     await server.stop();
   });
 
-  it('reads a cluster of kubeadm', async () => {
+  it('reads a kubeadm cluster', async () => {
     const metadata = {
       name: 'kube-scheduler-cp-0',
       namespace: 'kube-system',

@@ -6,8 +6,8 @@
  */
 export type ServerSays = 'refused' | 'accepted';
 
-/** A bad object: what is wrong, its name, what stands beside its metadata, and what the server says. */
+/** A bad object: what is wrong, its name, what is next to its metadata, and what the server says. */
 export type BadObject = readonly [wrong: string, name: string, body: object, server: ServerSays];
 
-/** What stands beside the metadata of an object with these fields. */
+/** What is next to the metadata of an object with these fields. */
 export const spec = (fields: object): object => ({ spec: fields });

@@ -71,7 +71,7 @@ export function settingsVersion(release: SchemaRelease, module: Module): number 
 }
 
 /**
- * What a release finds wrong with the settings of a module: what stands in `spec.settings` of its
+ * What a release finds wrong with the settings of a module: what is in `spec.settings` of its
  * ModuleConfig, in the form of that release's version.
  *
  * @returns one line an error; none when the settings are accepted.
@@ -137,7 +137,7 @@ function readSchema(release: SchemaRelease, file: string): unknown {
   return files.get(path);
 }
 
-/** A value with the merge keys of YAML 1.1 (`<<`) carried out: the reader knows only 1.2. */
+/** A value with the merge keys of YAML 1.1 (`<<`) run: the reader knows only 1.2. */
 export function merged(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(merged);
   if (!isRecord(value)) return value;

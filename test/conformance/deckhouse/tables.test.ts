@@ -100,7 +100,7 @@ function read(folder: SchemaRelease, ...path: string[]): unknown[] {
   return loadAll(text.replace(/^( *)description: '(?:[^']|'')*'$/gm, '$1description: left out')).map(merged);
 }
 
-/** The schema of what stands beside apiVersion, kind, metadata and status. */
+/** The schema of what is next to apiVersion, kind, metadata and status. */
 function schemaOf(folder: SchemaRelease, table: KindTable, release: DeckhouseRelease): Schema {
   const apiVersion = table.apiVersions.filter((v) => release.isAtLeast(v.since)).at(-1)?.apiVersion ?? '';
   const schema = isPlatformKind(table)

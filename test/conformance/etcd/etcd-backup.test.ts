@@ -41,7 +41,7 @@ interface CronJob {
   readonly spec: { readonly jobTemplate: { readonly spec: { readonly template: { readonly spec: PodSpec } } } };
 }
 
-/** The CronJobs as they stand in the YAML that a plain app writes. */
+/** The CronJobs as they are in the YAML that a plain app writes. */
 function manifestsOf(version: string, props: Partial<EtcdBackupProps> = {}): readonly CronJob[] {
   const app = new App();
   const chart = new Chart(app, 'etcd', { namespace: 'kube-system' });

@@ -17,7 +17,7 @@ import { describeConformance } from '../../judges/shared';
 import type { ExternalCluster } from './external-etcd';
 import { externalClusters } from './external-etcd';
 
-/** The CronJob as it stands in the YAML that a plain app writes. */
+/** The CronJob as it is in the YAML that a plain app writes. */
 function manifestOf(props: Partial<EtcdDefragmentationProps> = {}): any {
   const chart = new Chart(new App(), 'etcd', { namespace: 'kube-system' });
   new EtcdDefragmentation(chart, 'etcd-defragmentation', { toolImage: 'docker.io/curlimages/curl:8.14.1', ...props });

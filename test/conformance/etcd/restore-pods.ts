@@ -12,7 +12,7 @@ import { PodRun, type PodOptions, type PodSpec } from '../../judges/pod';
 import { type Outcome, run, until } from '../../judges/run';
 import { judge } from '../../judges/shared';
 
-/** The Pod as it stands in the YAML that a plain app writes. */
+/** The Pod as it is in the YAML that a plain app writes. */
 export function restoreManifest(version: EtcdMinor, props: Partial<EtcdRestorePodProps>): { readonly spec: PodSpec } {
   const chart = new Chart(new App(), 'etcd');
   new EtcdRestorePod(chart, 'restore', {

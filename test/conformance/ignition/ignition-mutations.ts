@@ -78,7 +78,7 @@ const BYTES: readonly string[] = [
 export class IgnitionMutations {
   private readonly entries: (readonly [key: string, value: Node])[] = [];
 
-  /** @param configs Where entries are taken from that stand in no place of theirs. */
+  /** @param configs Where entries are taken from that are in no place of theirs. */
   public constructor(
     configs: readonly string[],
     private readonly random: Mulberry,

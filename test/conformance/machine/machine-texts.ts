@@ -1,4 +1,4 @@
-/** Texts that stand in Ignition configs, good ones and ones that are wrong in one place or in many. */
+/** Texts that are in Ignition configs, good ones and ones that are wrong in one place or in many. */
 import type { Mulberry } from '../mulberry';
 
 /** Good texts, and what is put into them. */

@@ -10,7 +10,7 @@ import { configWith, textOf } from '../../machine/machines';
 import { newFolder, removeFolder } from '../../support/folders';
 import { Mulberry } from '../mulberry';
 
-// What may stand in an argument, each character of it.
+// What may are in an argument, each character of it.
 const CHARACTERS = Array.from({ length: 0x5e }, (_, i) => String.fromCharCode(0x21 + i)).filter((c) => c !== '\\');
 const SEED = Number(process.env.KVORUM_SEED ?? 20265);
 const RULES = 400;

@@ -35,7 +35,7 @@ function program(masters: 1 | 3): Program {
     });
 }
 
-describeConformance('the masters of Deckhouse on static hosts', platformNeeds, () => {
+describeConformance('the Deckhouse masters on static hosts', platformNeeds, () => {
   const folder = freshFolder();
   silentStderr();
   let platform: StaticPlatform;

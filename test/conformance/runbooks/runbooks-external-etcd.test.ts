@@ -70,7 +70,7 @@ describeConformance('API servers of an external etcd', { judges: [...apiServerJu
   test('status.sh says which API server uses other members than planned', async () => {
     const said = async (members: typeof HOSTS): Promise<readonly string[]> => {
       const { stdout } = await hosts.operate(hosts.write('status', runbooksOf(mastersWith(members))[0]!.text()));
-      return stdout.match(/^! .*other members of etcd.*/gm) ?? [];
+      return stdout.match(/^! .*other etcd members.*/gm) ?? [];
     };
     expect(await said(NEW)).toEqual([]);
     expect(await said(OLD)).toEqual([expect.stringMatching(/^! etcd-7, etcd-8: the API server uses /)]);

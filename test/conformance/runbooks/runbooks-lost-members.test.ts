@@ -6,14 +6,14 @@ import { describeConformance } from '../../judges/shared';
 import { AT_LENGTH } from '../../support/seed';
 import { expectWhole, scriptOf } from './runbooks-on-etcd';
 
-describeConformance('of five members of etcd, two are lost', { judges: etcdJudges }, () => {
+describeConformance('of five etcd members, two are lost', { judges: etcdJudges }, () => {
   let hosts: EtcdHosts;
   beforeAll(async () => {
     hosts = await EtcdHosts.start('3.6', 5);
   });
   afterAll(() => hosts.stop());
 
-  test('both are replaced, one after the other', async () => {
+  test('both are replaced, one at a time', async () => {
     await hosts.etcdctl('etcd-1', 'put', 'kept', 'there');
     for (const name of ['etcd-4', 'etcd-5']) await hosts.powerOff(name, true);
     const path = hosts.write('replace-master', scriptOf(Operation.replaceMaster(), hosts.shape(5)));

@@ -184,7 +184,7 @@ describeConformance('a cluster that is not as the runbook expects it', { judges:
   test.each([
     [[], '--since is missing'],
     [['--since', '9999999999'], 'that time is yet to come'],
-  ])('masters are not made anew with options %j', async (args, why) => {
+  ])('masters are not recreated with options %j', async (args, why) => {
     await expectRefusal(await run(Operation.rebuildMasters(), args), why);
   });
 });

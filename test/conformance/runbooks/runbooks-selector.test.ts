@@ -37,7 +37,7 @@ describeConformance(
         })),
       ];
       const script = `kube() { '${judge('kubectl')}' --kubeconfig='${server.kubeconfig}' --cache-dir='${server.folder}' "$@"; }
-source '${join(__dirname, '../../../lib/deckhouse/runbooks', file)}'
+source '${join(__dirname, '../../../lib/deckhouse/runbooks/steps', file)}'
 managed=(old new) dead=new
 { kube delete nodegroups,staticinstances --all; kube create -f - <<< "$0"; ${step}; } >&2
 labels=$(kube get nodegroup ${group} -o 'jsonpath={.spec.staticInstances.labelSelector.matchLabels}' | tr -d '{}"' | tr : =)

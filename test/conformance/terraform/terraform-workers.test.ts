@@ -23,7 +23,7 @@ describeConformance('workers', terraformNeeds, () => {
     cluster.end();
   });
 
-  it('are made at once, and stop one after the other', async () => {
+  it('are made at once, and stop one at a time', async () => {
     synth(3);
     expect(await cluster.apply([], { KVORUM_KUBECTL: 'none' })).toMatchObject({ code: 0, said: [] });
     writeFileSync(cluster.at('nodes'), 'worker-0 worker-1 worker-2');

@@ -1,4 +1,4 @@
-/** What the shared data says of values, broken one after the other: the classes of layer 1 must refuse each. */
+/** What the shared data says of values, broken one at a time: the classes of layer 1 must refuse each. */
 import { readFileSync } from 'node:fs';
 
 import { TerraformStack } from 'cdktf';

@@ -189,8 +189,8 @@ function compiled(name: string): string {
     module: { type: 'commonjs' },
   });
   return code.replace(
-    /require\("\.\/([-a-z]+)"\)/g,
-    (_, other: string) => `((exports) => {${compiled(other)}\nreturn exports;})({})`,
+    /require\("(\.\.?\/[-a-z]+)"\)/g,
+    (_, other: string) => `((exports) => {${compiled(join(name, '..', other))}\nreturn exports;})({})`,
   );
 }
 
@@ -199,7 +199,7 @@ function program(count: number): string {
   const made = Array.from({ length: count }, (_, i) => {
     return `new KvorumError(${JSON.stringify(kind)}, 'prod', { message: 'fault ${i}' })`;
   });
-  return `${compiled('error')}\nconst fail = () => raise(joinErrors([${made.join(', ')}]));\n`;
+  return `${compiled('errors/error')}\nconst fail = () => raise(joinErrors([${made.join(', ')}]));\n`;
 }
 
 describe('an uncaught error', () => {

@@ -83,7 +83,7 @@ describe('an acknowledgement', () => {
     ]);
   });
 
-  test('does not reach what stands beside it or above', () => {
+  test('does not reach what is next to it or above', () => {
     Findings.of(prod).report(warning, { message: 'look' });
     Findings.of(worker).acknowledge('KV1490', 'not here');
     const { warnings } = collectFindings(root);

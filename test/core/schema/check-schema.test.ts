@@ -77,8 +77,8 @@ describe('a table', () => {
     ['map of as many entries as it may have', map(text(), undefined, 1), { a: 'b' }],
     ['one of a choice', ONE_WAY, { by: 'a', to: 'b', from: null }],
     ['none of a choice that is free', object<Way>(WAY_FIELDS, [atMostOneOf('from', 'to')]), {}],
-    ['late value', SAMPLE, Lazy.any({ produce: () => 1 })],
-    ['late value of a field', SAMPLE, { name: Lazy.any({ produce: () => 1 }) }],
+    ['lazy value', SAMPLE, Lazy.any({ produce: () => 1 })],
+    ['lazy value of a field', SAMPLE, { name: Lazy.any({ produce: () => 1 }) }],
   ])('takes a %s', (_what, shape, value) => {
     expect(check(shape, value)).toEqual([]);
   });

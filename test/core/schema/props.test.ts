@@ -49,7 +49,7 @@ it('what fits, and what is not given, passes', () => {
   expect([read({ labels: undefined, hosts: null }), read(undefined), read(null)]).toEqual([{}, {}, {}]);
 });
 
-it('late values are refused where a construct reads its props at once', () => {
+it('lazy values are refused where a construct reads its props at once', () => {
   const late = Lazy.any({ produce: () => true });
   expect(said({ path: late, enabled: late })).toEqual(['KV1203 path', 'KV1203 enabled']);
   expect(said({ release: late })).toEqual([]);

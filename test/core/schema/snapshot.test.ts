@@ -34,7 +34,7 @@ describe('a snapshot', () => {
     });
   });
 
-  it('keeps secrets, late values, functions and other instances as they are', () => {
+  it('keeps secrets, lazy values, functions and other instances as they are', () => {
     const kept = {
       a: SecretValue.fromEnv('A'),
       b: Lazy.any({ produce: () => 1 }),

@@ -31,13 +31,13 @@ describe('secret fields of a table', () => {
     expect(GIVEN.word).toBe('a');
   });
 
-  it('are checked when they are resolved, with what stands beside them', () => {
+  it('are checked when they are resolved, with what is next to them', () => {
     const [word] = secretsOf(SHAPE, wrapSecrets(SHAPE, { name: 'a', word: SecretValue.unsafePlainText('other') }));
     const errors = errorsOf(() => word?._resolve());
     expect(errors.map((e) => [e.code, e.allowed])).toEqual([['KV1103', 'the name once more']]);
   });
 
-  it('are checked at once when they stand in the program, without showing them', () => {
+  it('are checked at once when they are in the program, without showing them', () => {
     const faults = validateLiteralSecret(SHAPE, { name: 'a', word: 'other' }, 'spec');
     expect(faults.map((f) => `${f.type.code} ${f.details.property}: ${f.details.allowed}`)).toEqual([
       'KV1103 spec.word: the name once more',

@@ -31,7 +31,7 @@ describe('an IPv6 address', () => {
     );
   });
 
-  it('stands in brackets in a URL', () => {
+  it('is in brackets in a URL', () => {
     expect(['fd00::1', '10.0.0.1', 'a.example.org'].map(inUrl)).toEqual(['[fd00::1]', '10.0.0.1', 'a.example.org']);
   });
 

@@ -224,7 +224,7 @@ describe('a static worker in another group', () => {
     const { code, text } = changed(inGroup('front'), adopted(inGroup('worker'), folder()));
     expect(code).toBe(1);
     expect(text).toMatch(/KV8511 .*StaticInstance worker-1 group worker -> front/);
-    expect(text).toContain('carry out remove-nodes, and then add it to the other group');
+    expect(text).toContain('run remove-nodes, and then add it to the other group');
   });
 
   it('is taken once it has left', () => {

@@ -396,7 +396,7 @@ describe('documents of dhctl', () => {
     );
   });
 
-  it('take late values, and judge them at synth', () => {
+  it('take lazy values, and judge them at synth', () => {
     const chart = chartFor();
     new StaticClusterConfiguration(chart, 'late', {
       internalNetworkCIDRs: Lazy.any({ produce: () => ['junk'] }) as never,

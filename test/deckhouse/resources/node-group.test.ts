@@ -482,10 +482,10 @@ describe('from plain JavaScript', () => {
   });
 });
 
-describe('late values and patches', () => {
+describe('lazy values and patches', () => {
   const late = (value: unknown): unknown => Lazy.any({ produce: () => value });
 
-  it('passes late values over until synth', () => {
+  it('passes lazy values over until synth', () => {
     const { app, chart } = program();
     new NodeGroup(chart, 'good', { metadata: { name: 'g' }, spec: late(STATIC) as never });
     new NodeGroup(chart, 'bad', { metadata: { name: 'h' }, spec: { nodeType: late('Sttic') as never } });

@@ -95,7 +95,7 @@ describe('a chart beside several clusters', () => {
   });
 });
 
-it('declarations on what several clusters stand in hold for all of them', () => {
+it('declarations on what several clusters are in hold for all of them', () => {
   const { app } = program();
   const stage = new Construct(app, 'stage');
   for (const id of ['one', 'two']) {

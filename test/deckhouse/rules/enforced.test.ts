@@ -75,7 +75,7 @@ describe.each(CASES)('%s', (_what, since, before, code, advice, build) => {
     return refused.length > 0 ? refused : found(app).map((text) => text.slice(0, 6));
   };
 
-  it(`is refused from ${since}, for good`, () => {
+  it(`is refused from ${since}, permanently`, () => {
     expect(codesFor(since)).toContain(code);
     expect(codesFor(since)).not.toContain(advice);
     expect(codesOf(() => Findings.of(program().app).acknowledge(code, 'no'))).toEqual(['KV1002']);

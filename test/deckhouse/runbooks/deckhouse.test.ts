@@ -18,7 +18,7 @@ test.each(COUNTS.flatMap((from) => COUNTS.filter((to) => to !== from).map((to) =
   },
 );
 
-test('masters leave one after the other, the newest first, and only after those that stay have answered', () => {
+test('masters leave one at a time, the newest first, and only after those that stay have answered', () => {
   const ids = idsOf(planOf(deckhouseShape(3), 1));
   const ofHost = (name: string): readonly string[] =>
     ['queue', 'remaining', 'dismiss', 'drain', 'clean', 'forget', 'members-after'].map((step) => `${step}-${name}`);

@@ -12,7 +12,7 @@ describe('workers that leave', () => {
       (step) => `${step}-${name}`,
     );
 
-  test('one after the other, and the count of the group is lowered when the machine is empty', () => {
+  test('one at a time, and the count of the group is lowered when the machine is empty', () => {
     const plan = planOf(Operation.removeNodes({ nodes: ['worker-2', 'worker-1'] }), shape);
     const begin = ['members', 'kubectl', 'queue'];
     expect(idsOf(plan)).toEqual([...begin, ...steps('worker-2'), ...steps('worker-1'), 'reserve-after']);
@@ -29,7 +29,7 @@ describe('workers that leave', () => {
     ['a master', shape, ['master-2'], 'KV8101', 'take it away with scale-masters'],
     ['a stranger', shape, ['worker-9'], 'KV8101', 'name one of worker-1, worker-2'],
     ['none that is known', deckhouseShape(3), undefined, 'KV8101', 'name them in `workers`'],
-    ['a master of kubeadm', kubeadmShape(3, { workers }), ['master-2'], 'KV8101', 'take it away with scale-masters'],
+    ['a kubeadm master', kubeadmShape(3, { workers }), ['master-2'], 'KV8101', 'take it away with scale-masters'],
     ['a stranger of kubeadm', kubeadmShape(3, { workers }), ['worker-9'], 'KV8101', 'worker-1, worker-2'],
     ['none of kubeadm that is known', kubeadmShape(3), undefined, 'KV8101', 'name them in `workers`'],
     ['one of a cloud', deckhouseShape(3, { workers, machines: 'cloud' }), ['worker-1'], 'KV8110', ''],

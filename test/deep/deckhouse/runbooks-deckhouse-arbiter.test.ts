@@ -48,7 +48,7 @@ const shape = ClusterShape.deckhouse({
   ...{ name: 'judged', release: DECKHOUSE, etcd: EtcdVersion.V3_6 },
   ...{ masters: MASTERS['2+arbiter'], arbiter: ARBITER },
 });
-describeConformance('two masters of Deckhouse and an etcd arbiter', platformNeeds, () => {
+describeConformance('two Deckhouse masters and an etcd arbiter', platformNeeds, () => {
   const folder = freshFolder();
   silentStderr();
   let platform: ArbiterPlatform;

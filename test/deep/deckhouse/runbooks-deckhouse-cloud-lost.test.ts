@@ -19,7 +19,7 @@ const SHAPE = ClusterShape.deckhouse({
   ...{ name: 'judged', release: DECKHOUSE, etcd: EtcdVersion.V3_6, machines: 'cloud' },
   masters: NAMES.map((name) => ({ name, address: name })),
 });
-describeConformance('masters of Deckhouse in a cloud are lost', platformNeeds, () => {
+describeConformance('Deckhouse masters in a cloud are lost', platformNeeds, () => {
   let platform: StaticPlatform;
   let dhctl: Dhctl;
   let kept: string;

@@ -13,7 +13,7 @@ import { describeConformance } from '../../judges/shared';
 import { StaticPlatform } from '../../judges/static-platform';
 
 const NAMES = HOSTS.slice(0, 3).map(({ name }) => name);
-describeConformance('the masters of Deckhouse in a cloud', platformNeeds, () => {
+describeConformance('the Deckhouse masters in a cloud', platformNeeds, () => {
   let platform: StaticPlatform;
   let dhctl: Dhctl;
   beforeAll(async () => {

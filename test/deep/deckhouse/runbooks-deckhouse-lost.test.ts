@@ -32,7 +32,7 @@ function manifests(): string {
   return app.outdir;
 }
 
-describeConformance('masters of Deckhouse on static hosts are lost', platformNeeds, () => {
+describeConformance('Deckhouse masters on static hosts are lost', platformNeeds, () => {
   silentStderr();
   let platform: StaticPlatform;
   beforeAll(async () => {

@@ -27,7 +27,7 @@ function program(props: Partial<KubeadmProps> = {}, audit = AuditPolicy.recommen
 
 const change = (to: Program, from = program()): ChangeResult => changed(to, adopted(from, folder()));
 
-test('masters get their settings one after the other, each when the one before works', () => {
+test('masters get their settings one at a time, each when the one before works', () => {
   const plan = Operation.reconfigureControlPlane({ configuration: CONFIGURATION }).plan(kubeadmShape(3)) as Plan;
   const ids = plan.steps.map(({ id }) => id);
   expect(ids.slice(ids.indexOf('configuration'))).toEqual([
@@ -83,7 +83,7 @@ test('a new version comes first, and keeps its place in the settings', () => {
   expect(outputOf(app, RUNBOOK)).toContain('/^kubernetesVersion: / { $2 = version }');
 });
 
-test('it is for clusters of kubeadm, and wants their configuration', () => {
+test('it is for kubeadm clusters, and wants their configuration', () => {
   const operation = Operation.reconfigureControlPlane({ configuration: CONFIGURATION });
   expect(operation.plan(deckhouseShape(3))).toMatchObject({ code: 'KV8110' });
   expect(refusals(() => Operation.reconfigureControlPlane({ configuration: 'kind: Pod' }))).toEqual([

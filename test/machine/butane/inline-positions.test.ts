@@ -1,4 +1,4 @@
-/** Places inside of configs that stand in a config. The place is marked by a `»`. */
+/** Places inside of configs that are in a config. The place is marked by a `»`. */
 import { Butane } from '../../../lib/machine';
 
 const HEAD = 'variant: fcos\nversion: 1.5.0\nignition:\n  config:\n    merge:\n';

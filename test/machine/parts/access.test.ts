@@ -65,7 +65,7 @@ describe('public keys', () => {
   const rsa = (bits: number) =>
     `ssh-rsa ${blob('ssh-rsa', Buffer.from([1, 0, 1]), Buffer.concat([Buffer.from([0, 128]), Buffer.alloc(bits / 8 - 1)]))}`;
 
-  it('are taken as they stand in .pub files', () => {
+  it('are taken as they are in .pub files', () => {
     for (const key of [KEY, KEY.split(' ').slice(0, 2).join(' '), rsa(2048), rsa(4096)])
       expect(withKey(key)).toEqual([]);
   });

@@ -80,7 +80,7 @@ describe('the name of a unit', () => {
     expect(templateOf('a\n@b.service')).toBeUndefined();
   });
 
-  it('stands in quotes in warnings', () => {
+  it('is in quotes in warnings', () => {
     expect(noInstallWarning('a"b.service')).toBe(
       'unit "a\\"b.service" is enabled, but has no install section so enable does nothing',
     );

@@ -1,4 +1,4 @@
-/** Hosts that a cluster of Deckhouse cannot reach become nodes by the script of their group. */
+/** Hosts that a Deckhouse cluster cannot reach become nodes by the script of their group. */
 import { ClusterApp, ExistingHosts, SecretValue } from 'kvorum';
 import type { ExistingHostsProps } from 'kvorum';
 

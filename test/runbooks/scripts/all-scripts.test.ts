@@ -264,7 +264,7 @@ test.each(['node/master-1', 'yesterday', 'no\nyes'])('the answer %j is none', as
 
 describe('a script speaks the language of its operator', () => {
   const replace = planOf(Operation.replaceMaster(), THREE).script();
-  const TITLE = { en: 'Every other member of etcd answers', ru: 'Все остальные участники etcd отвечают' };
+  const TITLE = { en: 'Every other etcd member answers', ru: 'Все остальные участники etcd отвечают' };
   const until = ['--dead', 'master-3', '--until', 'others'];
 
   test.each([

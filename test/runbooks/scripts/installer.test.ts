@@ -1,4 +1,4 @@
-/** The commands for dhctl that runbooks of Deckhouse in a cloud print. */
+/** The commands for dhctl that Deckhouse runbooks in a cloud print. */
 import { Operation } from 'kvorum/operations';
 import type { Plan } from 'kvorum/operations';
 

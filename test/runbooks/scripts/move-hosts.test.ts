@@ -18,7 +18,7 @@ const script = withOwnIds(planOf(Operation.moveHosts({ to }), shape).script()).r
   '$DISK/etc/',
 );
 
-// A host that joins becomes a node, and a master also a member of etcd.
+// A host that joins becomes a node, and a master also an etcd member.
 const SYSTEMCTL = `
   *is-active*) exit 1 ;;
   'start --no-block kvorum-join')
@@ -72,7 +72,7 @@ async function makeAnew({ name, from, to: address }: typeof MASTER): Promise<voi
 const BOTH = ['drain master-2', 'remove a1', 'delete master-2', 'join master-2'];
 const OF_WORKER = ['drain worker-1', 'delete worker-1', 'join worker-1'];
 
-test('one after the other, and those that stay learn the new addresses', async () => {
+test('one at a time, and those that stay learn the new addresses', async () => {
   const [outcome] = await Promise.all([world.run(script), makeAnew(MASTER), makeAnew(WORKER)]);
   expect([outcome.stderr, outcome.code]).toEqual(['', 0]);
   expect(world.read(WORKER.to, 'etc/kvorum/discovery.conf')).toContain('token: abcdef.0123456789abcdef');

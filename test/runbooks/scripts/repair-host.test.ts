@@ -125,7 +125,7 @@ test('copies leave the folder, whatever their names end with; manifests of other
   expect(entriesOf(world.path(`disks/${AT}/${BEFORE}`))).toHaveLength(2);
 });
 
-test('an etcd without data is not begun anew', async () => {
+test('an etcd without data is not begun again', async () => {
   world.write(AT, `${MANIFESTS}/etcd.yaml`, 'broken\n  name: etcd\n');
   world.remove(`disks/${AT}/var/lib/etcd/member/wal/0.wal`);
   const impatient = script.replace('put_manifests_back_etcd 180 ', 'put_manifests_back_etcd 1 ');

@@ -31,7 +31,7 @@ export class StubHosts {
   private readonly folder = newFolder();
   private script: ChildProcess | undefined;
 
-  /** Hosts with power, and a member of etcd on each. */
+  /** Hosts with power, and an etcd member on each. */
   public constructor(private readonly members: readonly ShapeHost[]) {
     const { folder } = this;
     const programs = join(folder, 'programs');
@@ -77,7 +77,7 @@ export class StubHosts {
     writeFileSync(file, text);
   }
 
-  /** A file on a host; undefined where there is none. */
+  /** A file on a host; undefined if there is none. */
   public read(address: string, path: string): string | undefined {
     return this.find(join('disks', address, path));
   }

@@ -13,7 +13,7 @@ import { AT_LENGTH } from '../../support/seed';
 import { arbiterShape, clusterOf, deckhouseShape, etcdShape, kubeadmShape } from '../shapes';
 import { CERTIFICATES, MANIFESTS, StatusHosts } from './status/status-hosts';
 
-/** A fault of a host. One without power may be lost for good, and `given up` is one without which the others have gone on. */
+/** A fault of a host. One without power may be lost permanently, and `given up` is one without which the others have gone on. */
 type Fault = Ailment | 'no power' | 'given up';
 /** Faults by the names of hosts. */
 type State = Readonly<Record<string, readonly Fault[]>>;
@@ -52,7 +52,7 @@ const BREAKS: Readonly<Record<Fault, (world: StatusHosts, address: string) => vo
 };
 const FAULTS = (Object.keys(BREAKS) as Fault[]).filter((fault) => fault !== 'given up');
 
-/** What a person or a runbook mends when it does what a line ends with. */
+/** What a person or a runbook fixes when it does what a line ends with. */
 const MENDED: readonly (readonly [command: RegExp, faults: readonly Fault[]])[] = [
   [/renew-certificates|Put new ones there/, ['ended certificate']],
   [/date -s/, ['wrong clock']],
@@ -185,7 +185,7 @@ function without(state: State, isLeft: (name: string) => boolean): State {
   return Object.fromEntries(Object.entries(state).filter(([name]) => !isLeft(name)));
 }
 
-/** What the model lacks for a runbook in this state; undefined when it can be carried out. */
+/** What the model lacks for a runbook in this state; undefined when it can be run. */
 function gapOf(
   shape: ClusterShape,
   state: State,
@@ -229,7 +229,7 @@ test.each(STATES)('%s: %s', async (kind, _, shape, begin) => {
     expect([seen, typeof after === 'object' && 'fault' in after ? after.fault : '']).toEqual([seen, '']);
     if (after === 'out' || Object.keys(after).length === 0) return;
     expect(seen).not.toContain(`${kind} ${JSON.stringify(after)}`);
-    // Masters that were given up come back one after the other, in the same way.
+    // Masters that were given up come back one at a time, in the same way.
     if (
       Object.values(after)
         .flat()

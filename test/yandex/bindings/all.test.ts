@@ -35,7 +35,7 @@ function pathsOf(value: unknown, at = ''): readonly string[] {
   return Object.entries(value).flatMap(([name, inner]) => [`${at}${name}`, ...pathsOf(inner, `${at}${name}.`)]);
 }
 
-/** The objects of a shape that stand in it one by one, by their paths. */
+/** The objects of a shape that are in it one by one, by their paths. */
 function blocksOf(shape: ObjectSchema, at = ''): readonly (readonly [string, ObjectSchema])[] {
   return Object.entries(shape.fields).flatMap(([name, { shape: inner }]) =>
     inner.type === 'object' ? [[`${at}${name}`, inner] as const, ...blocksOf(inner, `${at}${name}.`)] : [],

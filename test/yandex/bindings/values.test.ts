@@ -131,7 +131,7 @@ describe('the provider', () => {
 });
 
 describe('a resource', () => {
-  it('that may be made anew without a word is an error, which can be acknowledged', () => {
+  it('that may be recreated without a word is an error, which can be acknowledged', () => {
     const stack = newStack();
     new ComputeDisk(stack, 'disk', { allowRecreate: true });
     new ComputeDisk(stack, 'other', { allowRecreate: false });

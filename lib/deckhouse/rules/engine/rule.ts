@@ -86,7 +86,7 @@ export interface TreeRule extends Rule {
 
 /**
  * Defines a rule about a single object. Errors of the platform are raised by the constructor, and again at synth for
- * the object after patches and late values; advice and warnings are reported at synth.
+ * the object after patches and lazy values; advice and warnings are reported at synth.
  *
  * @param text Code and texts of the rule.
  * @param kinds The kinds it checks.

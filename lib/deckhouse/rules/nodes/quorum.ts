@@ -121,7 +121,7 @@ export const MASTERS_ARE_ODD = treeRule(
     advice: true,
     title: 'the number of etcd members is even',
     explanation:
-      'Two members of etcd tolerate no loss. Four tolerate one, as three do, and one more can fail. Run 1, 3, 5 or ' +
+      'Two etcd members tolerate no loss. Four tolerate one, as three do, and one more can fail. Run 1, 3, 5 or ' +
       '7 masters, or 2 and an arbiter (from 1.75), which is a member too. Of static masters, the one ' +
       'that dhctl has bootstrapped is not counted ' +
       'in staticInstances.count: three masters mean a count of 2.',
@@ -194,7 +194,7 @@ export const ARBITER_IS_TAINTED = treeRule(
     code: 'KV3104',
     level: 'warning',
     title: 'the etcd arbiter lacks a NoSchedule taint',
-    explanation: 'Ordinary Pods then run next to the third member of etcd, on a node that is usually small.',
+    explanation: 'Ordinary Pods then run next to the third etcd member, on a node that is usually small.',
     fix: 'add a taint with effect NoSchedule to the group of the arbiter',
     source: "Deckhouse's documentation on the arbiter",
   },
@@ -217,7 +217,7 @@ export const ARBITER_IS_KNOWN = treeRule(
     level: 'error',
     advice: true,
     title: 'the release does not support an etcd arbiter',
-    explanation: 'Before 1.75 the label has no effect: the cluster would run two members of etcd and survive no loss.',
+    explanation: 'Before 1.75 the label has no effect: the cluster would run two etcd members and survive no loss.',
     fix: 'raise the release to 1.75, or run 1, 3, 5 or 7 masters without an arbiter',
     source: 'Deckhouse 1.75; earlier releases accept the label',
   },

@@ -38,7 +38,7 @@ export const REBUILD = object<RebuildMastersProps>({
 });
 
 /**
- * The runbooks of a cluster of Deckhouse in a cloud, where dhctl makes the machines. Each method gives a plan, or the reason why there is
+ * The runbooks of a Deckhouse cluster in a cloud, where dhctl makes the machines. Each method gives a plan, or the reason why there is
  * none.
  */
 export class CloudDeckhouseRunbooks extends DeckhouseRunbooks {
@@ -62,7 +62,7 @@ export class CloudDeckhouseRunbooks extends DeckhouseRunbooks {
   }
 
   /**
-   * Replaces a master that is lost for good by a new machine, which dhctl makes.
+   * Replaces a master that is lost permanently by a new machine, which dhctl makes.
    *
    * @param dead Its name. Default: it is named when the script is run, `--dead prod-master-1`.
    */

@@ -29,7 +29,7 @@ export interface RebuildMastersProps {
 }
 
 /**
- * Gives the masters of a cluster of Deckhouse in a cloud new machines, by one converge. The last one goes first.
+ * Gives the masters of a Deckhouse cluster in a cloud new machines, by one converge. The last one goes first.
  *
  * @param change The new image, as dhctl is told of it, and the masters that move to another zone. Without either, the operator sees to it.
  */
@@ -51,7 +51,7 @@ export function rebuildCloudMasters(
         })
       : text('Gives all masters new machines from a new image, one by one.'),
     notFor: text(
-      'While a master is lost or broken: mend it first. For a new kernel of the same system: `restart-masters`.',
+      'While a master is lost or broken: fix it first. For a new kernel of the same system: `restart-masters`.',
     ),
     needs: withQuota(
       isMove

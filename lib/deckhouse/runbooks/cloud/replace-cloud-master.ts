@@ -25,7 +25,7 @@ import source from './replace-cloud-master.sh';
 const BASH = new BashFile(source);
 
 /**
- * Replaces a lost master of Deckhouse in a cloud by a new machine, which dhctl makes. Its address may be another one.
+ * Replaces a lost Deckhouse master in a cloud by a new machine, which dhctl makes. Its address may be another one.
  *
  * @param dead Its name. Undefined: it is named when the script is run.
  */
@@ -35,9 +35,9 @@ export function replaceCloudMaster(cluster: DeckhouseRunbookCluster, dead?: stri
   const machine: Machine = { name: '$dead', address: '$dead_address' };
   return {
     name: 'replace-master',
-    purpose: text('Replaces a master that is lost for good.'),
+    purpose: text('Replaces a master that is lost permanently.'),
     notFor: text(
-      'For a master that works: `restart-masters` restarts it, `rebuild-masters` makes it anew. When the majority is lost: `recover-quorum`.',
+      'For a master that works: `restart-masters` restarts it, `rebuild-masters` makes it again. When the majority is lost: `recover-quorum`.',
     ),
     needs: text('The lost machine has no power, or is deleted. {installer}', { installer: INSTALLER }),
     options: [deadMaster(dead), ...otherLostMasters(cluster)],

@@ -21,7 +21,7 @@ const WHICH_STATE: ScriptOption = {
 };
 
 /**
- * Takes a cluster of Deckhouse in a cloud back to a snapshot, on one master. The machines do not go back with it, so dhctl keeps the state
+ * Takes a Deckhouse cluster in a cloud back to a snapshot, on one master. The machines do not go back with it, so dhctl keeps the state
  * that it has.
  */
 export function restoreCloudCluster(cluster: DeckhouseRunbookCluster): Procedure {

@@ -17,7 +17,7 @@ import { anotherLeads, comeByConverge, leaveByConverge, setReplicas } from './co
 import { withoutConverger } from './converger';
 
 /**
- * Adds masters to a cluster of Deckhouse in a cloud, or takes some away. dhctl does it, and the runbook says when it may: Deckhouse rests, each
+ * Adds masters to a Deckhouse cluster in a cloud, or takes some away. dhctl does it, and the runbook says when it may: Deckhouse rests, each
  * of the others works by itself, and one of them leads. A converge asks for none of this.
  *
  * @param to The masters at the end.
@@ -33,7 +33,7 @@ export function scaleCloudMasters(cluster: DeckhouseRunbookCluster, to: readonly
   return {
     name: 'scale-masters',
     purpose: changeOfMasters(masters.length, to.length),
-    notFor: text('While a master is lost or broken: mend it first. A converge would take those away that work.'),
+    notFor: text('While a master is lost or broken: fix it first. A converge would take those away that work.'),
     needs: withQuota(
       text(
         '{installer} The other manifests of the change are applied, and a GitOps controller that applies them is paused.',

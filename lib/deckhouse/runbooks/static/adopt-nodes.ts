@@ -19,7 +19,7 @@ const BASH = new BashFile(source);
 const FIRST_SAFE = 70;
 
 /**
- * Hands static nodes over to Deckhouse as they are, one after the other.
+ * Hands static nodes over to Deckhouse as they are, one at a time.
  *
  * @param nodes Their names. Undefined: one is named when the script is run.
  * @param credentials The name of the SSHCredentials with which Deckhouse reaches them.
@@ -69,7 +69,7 @@ export function adoptNodes(
     ],
     ...(nodes === undefined ? { cases: known.map((name) => ({ binding: { $node: [name] }, lost: [] })) } : {}),
     afterwards: text(
-      'Set `bootstrapped: false` for the host in the program, and say `kvorum accept`, before you apply its manifests again. Then the GitOps controller may go on.',
+      'Set `bootstrapped: false` for the host in the program, and run `kvorum accept`, before you apply its manifests again. Then the GitOps controller may go on.',
     ),
   };
 }

@@ -19,7 +19,7 @@ export function backUpArbiter(cluster: DeckhouseRunbookCluster): Procedure | Ref
   if (arbiter === undefined) return withoutArbiter('back-up saves the data of the masters');
   return {
     name: 'back-up-arbiter',
-    purpose: text('Saves the data of the arbiter on your machine, after both masters were lost for good.'),
+    purpose: text('Saves the data of the arbiter on your machine, after both masters were lost permanently.'),
     notFor: text(
       'While a master can be switched on again: then the cluster comes back by itself. While etcd takes writes: `back-up`.',
     ),

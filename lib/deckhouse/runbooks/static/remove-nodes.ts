@@ -17,7 +17,7 @@ import source from './remove-nodes.sh';
 const BASH = new BashFile(source);
 
 /**
- * Takes workers out of a cluster of Deckhouse on static hosts, one after the other, whether Deckhouse has set them up or a person.
+ * Takes workers out of a Deckhouse cluster on static hosts, one at a time, whether Deckhouse has set them up or a person.
  *
  * @param nodes Their names. Undefined: one is named when the script is run.
  */

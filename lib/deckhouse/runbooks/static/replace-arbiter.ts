@@ -17,7 +17,7 @@ export function replaceArbiter(cluster: DeckhouseRunbookCluster): Procedure | Re
   );
   return {
     name: 'replace-arbiter',
-    purpose: text('Replaces an etcd arbiter that is lost for good.'),
+    purpose: text('Replaces an etcd arbiter that is lost permanently.'),
     notFor: text('For a lost master: `replace-master`. When a master is lost, too: `recover-quorum`.'),
     needs: text(
       'A machine with the same address. The old one has no power, or comes back without its disk. Until it is replaced, both masters are needed.',

@@ -29,7 +29,7 @@ import {
 import { wipeHost, provideStaticHost } from '../steps/static-instances';
 
 /**
- * Replaces a lost master of Deckhouse by a machine with the same name and address, which a StaticInstance cannot change.
+ * Replaces a lost Deckhouse master by a machine with the same name and address, which a StaticInstance cannot change.
  *
  * @param dead Its name. Undefined: it is named when the script is run.
  */
@@ -43,7 +43,7 @@ export function replaceStaticMaster(cluster: DeckhouseRunbookCluster, dead?: str
   const machine: Machine = { name: '$dead', address: '$dead_address' };
   return {
     name: 'replace-master',
-    purpose: text('Replaces a master that is lost for good.'),
+    purpose: text('Replaces a master that is lost permanently.'),
     notFor: text(
       'For a master that works: `restart-masters` restarts it. When the majority is lost: `recover-quorum`.',
     ),

@@ -38,9 +38,9 @@ export interface StateOfDhctl {
 }
 
 /**
- * Takes a cluster of Deckhouse back to a snapshot: on one master, as its documentation wants it. The others come back as new ones.
+ * Takes a Deckhouse cluster back to a snapshot: on one master, as its documentation wants it. The others come back as new ones.
  *
- * @param dhctl Undefined where people provide the machines.
+ * @param dhctl Undefined if people provide the machines.
  */
 export function restoreStaticCluster(cluster: DeckhouseRunbookCluster, dhctl?: StateOfDhctl): Procedure {
   const { masterNames: names, mastersWithApi, bootstrapped } = cluster;

@@ -32,7 +32,7 @@ export const NOT_WHILE_LOST = text(
 );
 
 /**
- * Adds masters to a cluster of Deckhouse on static hosts, or takes some away, one StaticInstance at a time.
+ * Adds masters to a Deckhouse cluster on static hosts, or takes some away, one StaticInstance at a time.
  *
  * @param to The masters at the end.
  */

@@ -49,7 +49,7 @@ interface Moves {
 }
 
 /**
- * Changes the masters of a cluster of Deckhouse on static hosts that has an etcd arbiter, or gets one. On the way between one member of etcd
+ * Changes the masters of a Deckhouse cluster on static hosts that has an etcd arbiter, or gets one. On the way between one etcd member
  * and three there are two for a moment, and neither may fail. So everything slow happens before or after it.
  *
  * @param to The masters at the end.

@@ -95,7 +95,7 @@ export const ADOPT_NODES = object<AdoptNodesProps>({
 
 const LOST = object<{ readonly dead?: string }>({ dead: optional(textField(SUBDOMAIN_PATTERN)) });
 
-/** The runbooks of a cluster of Deckhouse on static hosts. Each method gives a plan, or the reason why there is none. */
+/** The runbooks of a Deckhouse cluster on static hosts. Each method gives a plan, or the reason why there is none. */
 export class StaticDeckhouseRunbooks extends DeckhouseRunbooks {
   /**
    * @param props The cluster.
@@ -124,7 +124,7 @@ export class StaticDeckhouseRunbooks extends DeckhouseRunbooks {
   }
 
   /**
-   * Replaces a master that is lost for good, also the first one, by a machine with the same name and address.
+   * Replaces a master that is lost permanently, also the first one, by a machine with the same name and address.
    *
    * @param dead Its name. Default: it is named when the script is run, `--dead master-2`.
    */
@@ -137,7 +137,7 @@ export class StaticDeckhouseRunbooks extends DeckhouseRunbooks {
     return this._plan(replaceArbiter(this._cluster));
   }
 
-  /** Saves the data of the etcd arbiter after both masters were lost for good. */
+  /** Saves the data of the etcd arbiter after both masters were lost permanently. */
   public backUpArbiter(): Plan | Refusal {
     return this._plan(backUpArbiter(this._cluster));
   }

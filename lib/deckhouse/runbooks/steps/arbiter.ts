@@ -37,7 +37,7 @@ export function becomeNode(machine: Machine): Step {
   };
 }
 
-/** The group of the arbiter gets its label, and the node a member of etcd. */
+/** The group of the arbiter gets its label, and the node an etcd member. */
 export function nameArbiter(machine: Machine): Step {
   return {
     ...takeInInstance(machine),

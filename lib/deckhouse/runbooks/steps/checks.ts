@@ -14,14 +14,14 @@ const NOTHING_DONE = text('nothing was changed by this step');
 /** `d8 system queue list` does the same, and is newer than some releases. */
 const QUEUE = 'kubectl -n d8-system exec svc/deckhouse-leader -c deckhouse -- deckhouse-controller queue list';
 
-/** Deckhouse has carried out everything that it was told. A change before that would meet one that is halfway done. */
+/** Deckhouse has run everything that it was told. A change before that would meet one that is halfway done. */
 export function queueEmpty(id = 'queue'): Step {
   return {
     ...BASH.step('queue_empty'),
     id,
     title: text('The queue of Deckhouse is empty'),
     hosts: ['workstation'],
-    expect: text('The last line is `no tasks to handle`. A task that fails again and again has to be mended first.'),
+    expect: text('The last line is `no tasks to handle`. A task that fails again and again has to be fixed first.'),
     look: QUEUE,
     seconds: 900,
     back: NOTHING_DONE,

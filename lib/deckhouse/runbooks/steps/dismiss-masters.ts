@@ -104,7 +104,7 @@ function groupTakesHosts(hosts: readonly string[], group: string): Step {
   };
 }
 
-/** The control plane of the host has ended. A member of etcd that still ran would write its data again. */
+/** The control plane of the host has ended. An etcd member that still ran would write its data again. */
 function endControlPlane(machine: Machine): Step {
   return {
     ...BASH.step('end_control_plane'),

@@ -145,7 +145,7 @@ export function removeBootstrapLabel(machine: Machine): Step {
     expect: text('The column is empty.'),
     look: ALLOW,
     seconds: 60,
-    back: text('nothing to take back'),
+    back: text('nothing to roll back'),
     effects: [],
   };
 }

@@ -38,7 +38,7 @@ export function resumeFencing(master: string): Step {
     expect: text('All nodes are Ready. A node with fencing stops while it has no API, and you have to restart it.'),
     look: 'kubectl get nodes',
     seconds: 120,
-    back: text('nothing to take back'),
+    back: text('nothing to roll back'),
     effects: [],
   };
 }

@@ -10,7 +10,7 @@ import source from './recovery.sh';
 
 const BASH = new BashFile(source);
 
-/** Lines that refuse to go on with the data of the etcd arbiter; undefined where there is none. */
+/** Lines that refuse to go on with the data of the etcd arbiter; undefined if there is none. */
 export function notArbiter({ arbiter }: DeckhouseRunbookCluster): string | undefined {
   return arbiter === undefined ? undefined : BASH.lines('not_arbiter', { arbiter });
 }

@@ -35,7 +35,7 @@ export function freeReserve(): Step {
     expect: text('None is listed.'),
     look: 'kubectl get staticinstances --selector=kvorum/in-reserve -o name',
     seconds: 60,
-    back: text('nothing to take back'),
+    back: text('nothing to roll back'),
     effects: [],
   };
 }

@@ -9,7 +9,7 @@ HOST
   if [ -z "$left" ]; then echo yes && return; fi
   phase=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.status.currentStatus.phase}')
   case $phase in Bootstrapping | Running) echo yes && return ;; esac
-  # A master that somebody has set up has no StaticInstance. While it is a member of etcd, it is in use.
+  # A master that somebody has set up has no StaticInstance. While it is an etcd member, it is in use.
   state=$(on serving << 'HOST'
 standing "$its_address"
 HOST
@@ -102,7 +102,7 @@ do_forget_instance() {
   kube patch nodegroup master --type=merge --patch="{\"spec\":{\"staticInstances\":{\"count\":$count}}}"
 }
 
-# The new manifests of groups and hosts lie beside the script for as long as the change waits for it.
+# The new manifests of groups and hosts are next to the script for as long as the change waits for it.
 find_manifests() {
   manifests=${0%.sh}
   for file in @files@; do

@@ -31,7 +31,7 @@ export function provideStaticHost(machine: Machine): Step {
 }
 
 /**
- * The host has never been a node. Deckhouse does nothing on one that has, and a new member of etcd does not start beside the data of an
+ * The host has never been a node. Deckhouse does nothing on one that has, and a new etcd member does not start beside the data of an
  * old one.
  */
 export function wipeHost(machine: Machine): Step {
@@ -161,7 +161,7 @@ interface InstanceChange {
   readonly groups: readonly string[];
 }
 
-/** Lines that name the hosts of a change, and make sure that the manifests of new ones lie beside the script for as long as it waits. */
+/** Lines that name the hosts of a change, and make sure that the manifests of new ones are next to the script for as long as it waits. */
 export function instanceVariables({ coming, leaving, masters, groups }: InstanceChange): string {
   const names = (hosts: readonly RunbookHost[]): string => hosts.map(({ name }) => name).join(' ');
   const files = [...groups.map((group) => `NodeGroup-${group}`), ...coming.map(({ name }) => `StaticInstance-${name}`)];

@@ -14,7 +14,7 @@ export const COMMON: RunbookCatalogue = {
   'Nothing was changed.': 'Ничего не изменено.',
   'Nothing further is started. What was done stays done: the same command goes on from here.':
     'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.',
-  'The way back: %s': 'Откат: %s',
+  'Rollback: %s': 'Откат: %s',
   '      This cannot be undone. Type %s to go on:': '      Это нельзя отменить. Чтобы продолжить, введите %s:',
   'It was not confirmed.': 'Нет подтверждения.',
   '      it failed, and is tried again: %s': '      не удалось, пробуем ещё раз: %s',
@@ -45,9 +45,9 @@ export const COMMON: RunbookCatalogue = {
     'Запаса нет: до конца шага не перезагружайте и не трогайте остальные мастера.',
   'The cluster stands still.': 'Кластер не работает.',
   'This cannot be undone.': 'Этого не отменить.',
-  'You must see': 'Вы должны увидеть',
+  'Expected result': 'Вы должны увидеть',
   'Your task': 'Сделайте сами',
-  'The way back': 'Откат',
+  'Rollback': 'Откат',
   Afterwards: 'После этого',
   'What it prints is `${variable}` below.': 'Сохраните вывод в переменную `${variable}`: ниже он понадобится.',
   'On the host:': 'На хосте:',
@@ -59,7 +59,7 @@ export const COMMON: RunbookCatalogue = {
   '{others} and {last}': '{others} и {last}',
   'a folder on this machine with the new {names}': 'папка с новыми программами на вашем компьютере ({names})',
   'the worker that leaves': 'рабочий узел, который уходит',
-  'more masters that are lost for good, with commas between them: each is replaced afterwards (none)':
+  'more masters that are lost permanently, with commas between them: each is replaced afterwards (none)':
     'другие безвозвратно потерянные мастера, через запятую: каждый заменяют следом (нет)',
   'Only members that are lost do not answer. Name each of them: one in `--dead`, the others in `--lost`.':
     'Не отвечают только потерянные участники. Назовите их все: один в `--dead`, остальные в `--lost`.',
@@ -100,8 +100,8 @@ export const COMMON: RunbookCatalogue = {
     'все мастера вместе с новыми, в виде `managed=(master-1 master-2 master-3)`',
   'the other masters': 'остальные мастера',
   'the master whose data are kept': 'мастер, данные которого сохраняются',
-  'the new `ClusterConfiguration`: it stands in the script': 'новая `ClusterConfiguration`: она есть в скрипте',
-  'the new audit policy: it stands in the script': 'новая политика аудита: она есть в скрипте',
+  'the new `ClusterConfiguration`: it is in the script': 'новая `ClusterConfiguration`: она есть в скрипте',
+  'the new audit policy: it is in the script': 'новая политика аудита: она есть в скрипте',
   'a file for the state of dhctl': 'файл для состояния dhctl',
   'a file for the objects': 'файл для объектов',
   'an empty folder': 'пустая папка',
@@ -131,8 +131,8 @@ export const COMMON: RunbookCatalogue = {
     'Для подов Deployment и других контроллеров: верните сам контроллер. Для всего сразу: `restore-cluster`.',
   'A snapshot of this cluster, and 500 MB of memory on a master for a minute.':
     'Снимок этого кластера и 500 МБ памяти на мастере на минуту.',
-  'Replaces a master that is lost for good.': 'Заменяет мастер, потерянный навсегда.',
-  'For a master that works: `restart-masters` restarts it, `rebuild-masters` makes it anew. When the majority is lost: `recover-quorum`.':
+  'Replaces a master that is lost permanently.': 'Заменяет мастер, потерянный навсегда.',
+  'For a master that works: `restart-masters` restarts it, `rebuild-masters` makes it again. When the majority is lost: `recover-quorum`.':
     'Для мастера, который работает: `restart-masters` перезапускает его, `rebuild-masters` пересоздаёт. Если потеряно большинство: `recover-quorum`.',
   'A machine for it. The old one has no power, or comes back without its disk. One whose disk has failed needs another disk.':
     'Машина для него. Старая обесточена или вернётся без своего диска. Если отказал диск, машине нужен другой.',
@@ -141,7 +141,7 @@ export const COMMON: RunbookCatalogue = {
     'Для отдельных объектов: `restore-objects`. Если потеряны мастера: `recover-quorum` сохранит и то, что новее снимка.',
   'The snapshot, and every master with power. Everything that was written after the snapshot is lost.{clients}':
     'Снимок и все мастера включены. Всё, что записано после снимка, будет потеряно.{clients}',
-  ' API servers may run on: etcd ends their watches, and they read everything anew.':
+  ' API servers may run on: etcd ends their watches, and they read everything again.':
     ' API-серверы можно не останавливать: etcd закроет их watch-соединения, и они перечитают всё заново.',
   ' Stop every API server of this etcd before, and start them afterwards: they would go on with what they remember.':
     ' Сначала остановите все API-серверы этого etcd, а после запустите снова: иначе они продолжат работать со старыми данными из памяти.',
@@ -175,12 +175,12 @@ export const COMMON: RunbookCatalogue = {
   'nothing was changed yet': 'не нужен, пока ничего не изменено',
   'No certificate has ended': 'Ни один сертификат не истёк',
   'unpack the archive in /var/lib/kvorum': 'распакуйте архив из /var/lib/kvorum',
-  'Every member of etcd is known and answers': 'Все участники etcd известны и отвечают',
+  'Every etcd member is known and answers': 'Все участники etcd известны и отвечают',
   'As many lines as there are masters, each `started` and `false` at the end; every endpoint is healthy.':
     'Столько строк, сколько мастеров, в каждой `started` и `false` в конце; каждый адрес отвечает `healthy`.',
-  'It is the only member of etcd, and answers': 'Он единственный участник etcd и отвечает',
+  'It is the only etcd member, and answers': 'Он единственный участник etcd и отвечает',
   'One line, with `started` and `false` at the end.': 'Одна строка: `started` и `false` в конце.',
-  'Every other member of etcd answers': 'Все остальные участники etcd отвечают',
+  'Every other etcd member answers': 'Все остальные участники etcd отвечают',
   'Only the member that is being replaced does not answer. If another one is silent, too, stop here.':
     'Не отвечает только тот участник, которого заменяют. Если молчит ещё кто-то, остановитесь.',
   'Each member in the list is `started` and `false`, and answers. A lost master is not in it.':
@@ -205,7 +205,7 @@ export const COMMON: RunbookCatalogue = {
   'No `SchedulingDisabled` is left.': 'Пометки `SchedulingDisabled` нет.',
   'kubectl cordon': 'kubectl cordon',
   'the cluster works without it, with fewer spare members': 'кластер работает и без этой машины, но с меньшим запасом',
-  'nothing to take back': 'возвращать нечего',
+  'nothing to roll back': 'возвращать нечего',
   'The API server of every master answers': 'API-серверы всех мастеров отвечают',
   '`ok` from each of them.': 'Каждый отвечает `ok`.',
   'The master works: API server, controllers, node': 'Мастер работает: API-сервер, контроллеры, узел',
@@ -313,7 +313,7 @@ export const COMMON: RunbookCatalogue = {
   'the master': 'мастер',
   'Every endpoint of etcd is healthy, and {master} itself says `ok`. That a node is Ready proves nothing yet: it stays so for 40 seconds after its death.':
     'Каждый адрес etcd отвечает `healthy`, и сам {master} отвечает `ok`. То, что узел Ready, ещё ничего не значит: узел остаётся Ready ещё 40 секунд после отказа.',
-  'etcd 3.5.{patch} or later on each host. Older ones bring members back that were removed. Take them to the newest patch level of 3.5 first, one after the other.':
+  'etcd 3.5.{patch} or later on each host. Older ones bring members back that were removed. Take them to the newest patch level of 3.5 first, one at a time.':
     'На каждом хосте etcd 3.5.{patch} или новее: после более старых возвращаются удалённые участники. Сначала обновите их по одному до последнего выпуска 3.5.',
   'The version that runs, on each host.': 'Работающая версия на каждом хосте.',
   'the path of the `apply.sh` that installs the hosts: `BOOT.md` names it':
@@ -322,17 +322,17 @@ export const COMMON: RunbookCatalogue = {
     '{task} Если ssh не принимает новый ключ хоста: `ssh-keygen -R` с его адресом.',
   'Install {names} {version}, by packages or as you do it elsewhere. {hint}':
     'Установите {names} {version} из пакетов или так, как у вас принято. {hint}',
-  'The old machine and its disk are no longer needed. Make it anew from the new image, with the same name and address. {task}':
+  'The old machine and its disk are no longer needed. Make it again from the new image, with the same name and address. {task}':
     'Старая машина и её диск больше не нужны. Пересоздайте её из нового образа, с тем же именем и адресом. {task}',
   'move /etc/kubernetes/stopped/etcd.yaml back to /etc/kubernetes/manifests':
     'верните /etc/kubernetes/stopped/etcd.yaml в /etc/kubernetes/manifests',
-  'the certificates of the masters that answer are good again. One that is lost for good: `replace-master`, then this once more':
+  'the certificates of the masters that answer are good again. One that is lost permanently: `replace-master`, then this once more':
     'на доступных мастерах сертификаты уже новые. Если какой-то мастер потерян насовсем, замените его (`replace-master`) и запустите этот скрипт ещё раз',
   'Workers that stay NotReady were off for months, too: `renew-kubelets` renews the certificates of their kubelets.':
     'Если рабочие узлы остались NotReady, они тоже были выключены месяцами: сертификаты их kubelet обновит `renew-kubelets`.',
   'You have a valid kubeconfig': 'У вас есть действующий kubeconfig',
   'The kubelet has a certificate that is valid': 'У kubelet действующий сертификат',
-  'the old certificate lies beside it in /var/lib/kubelet/pki': 'старый сертификат лежит рядом, в /var/lib/kubelet/pki',
+  'the old certificate is next to it in /var/lib/kubelet/pki': 'старый сертификат лежит рядом, в /var/lib/kubelet/pki',
   'Gives kubelets a new certificate after theirs has ended: on hosts that were off for months.':
     'Выдаёт новый сертификат kubelet, если старый истёк, пока хост месяцами был выключен.',
   'While no API server answers: `renew-certificates` first.':
@@ -388,7 +388,7 @@ export const COMMON: RunbookCatalogue = {
     'не запускается haproxy, keepalived или компонент управляющего слоя',
   'Was its file changed by hand?': 'Его файл меняли вручную?',
   'a master does not come back, or its etcd does not start': 'мастер не возвращается, или на нём не запускается etcd',
-  'Is the machine, its disk or its data lost for good, and do most masters work?':
+  'Is the machine, its disk or its data lost permanently, and do most masters work?':
     'Машина, диск или данные потеряны насовсем, а большинство мастеров работает?',
   'most masters are lost, and `kubectl` gets no answer': 'потеряно большинство мастеров, `kubectl` не получает ответа',
   'Can none of them be switched on again?': 'Ни один из них уже не включить?',
@@ -401,7 +401,7 @@ export const COMMON: RunbookCatalogue = {
     'Создайте новый кластер той же программой, затем `./restore-cluster.sh --snapshot FILE`',
   'the etcd arbiter does not come back': 'арбитр etcd не возвращается',
   'Do both masters work?': 'Оба мастера работают?',
-  'both masters are lost for good, and the arbiter works': 'оба мастера потеряны насовсем, арбитр работает',
+  'both masters are lost permanently, and the arbiter works': 'оба мастера потеряны насовсем, арбитр работает',
   'Is there no newer backup?': 'Более свежей резервной копии нет?',
   '`database space exceeded`: etcd refuses writes': '`database space exceeded`: etcd не принимает запись',
   'Has somebody stopped what writes so much?': 'То, что заполнило базу, уже остановлено?',
@@ -428,10 +428,10 @@ export const COMMON: RunbookCatalogue = {
   'the certificate in your own kubeconfig has ended. Take that of a master, which may do everything: %s':
     'у сертификата в вашем kubeconfig истёк срок. Возьмите kubeconfig с мастера, он даёт полные права: %s',
   '%s is not Ready: %s. Look with %s': '%s не Ready: %s. Подробности покажет %s',
-  '%s is not Ready: %s. Is it off? Switch it on, and it comes back by itself. Lost for good? %s':
+  '%s is not Ready: %s. Is it off? Switch it on, and it comes back by itself. Lost permanently? %s':
     '%s не Ready: %s. Он выключен? Включите, и он вернётся сам. Потерян насовсем? %s',
   '%s is not Ready, and could not be asked: %s. Try %s': '%s не Ready, и зайти на него не удалось: %s. Проверьте: %s',
-  '%s is not Ready, and does not answer: %s. Is it off? Switch it on, and it comes back by itself. Lost for good? %s':
+  '%s is not Ready, and does not answer: %s. Is it off? Switch it on, and it comes back by itself. Lost permanently? %s':
     '%s не Ready и не отвечает: %s. Он выключен? Включите, и он вернётся сам. Потерян насовсем? %s',
   '%s has been starting for %s s. Do nothing, and look again in a minute: %s':
     '%s запускается уже %s с. Ничего не делайте и проверьте через минуту: %s',
@@ -487,8 +487,8 @@ export const COMMON: RunbookCatalogue = {
     'etcd продолжил работу без этого мастера. Со старым диском он может снова собрать старый кластер: не включайте его, пока об этом не попросит %s',
   '%s does not answer: %s. Is it off? Switch it on, and it comes back by itself. %s':
     '%s не отвечает: %s. Он выключен? Включите, и он вернётся сам. %s',
-  'Lost for good?': 'Потерян насовсем?',
-  'Lost for good, and %s, too?': 'Потерян насовсем, и %s тоже?',
+  'Lost permanently?': 'Потерян насовсем?',
+  'Lost permanently, and %s, too?': 'Потерян насовсем, и %s тоже?',
   'etcd runs and does not answer%s. It comes back by itself: wait a minute, then %s':
     'etcd запущен, но не отвечает%s. Он поднимется сам: подождите минуту, затем %s',
   'there are two clusters: %s and %s are not members of the same etcd, and both take writes. Switch off every master but the one that recover-quorum has kept, then %s':
@@ -500,18 +500,18 @@ export const COMMON: RunbookCatalogue = {
   'etcd does not run%s. Are its data or its disk broken?': 'etcd не запущен%s. Повреждены данные или диск?',
   'Look again when the others work: %s': 'Проверьте ещё раз, когда заработают остальные: %s',
   'Follow the documentation of your release': 'Действуйте по документации вашей версии',
-  'no master answers: %s. Is it your own network? Are they off? Switch them on, and the cluster comes back by itself. Lost for good? Set up new ones, then %s':
+  'no master answers: %s. Is it your own network? Are they off? Switch them on, and the cluster comes back by itself. Lost permanently? Set up new ones, then %s':
     'не отвечает ни один мастер: %s. Дело в вашей сети? Они выключены? Включите, и кластер восстановится сам. Потеряны насовсем? Установите новые, затем %s',
   '%s does not answer (%s)': '%s не отвечает (%s)',
   'etcd does not run on %s%s': 'etcd не запущен на %s%s',
-  'All lost for good?': 'Все потеряны насовсем?',
-  'All lost for good, and may the last writes be missing?': 'Все потеряны насовсем, и последние записи можно потерять?',
+  'All lost permanently?': 'Все потеряны насовсем?',
+  'All lost permanently, and may the last writes be missing?': 'Все потеряны насовсем, и последние записи можно потерять?',
   '%s has ended because it could not write to etcd. It comes back by itself, within five minutes: %s':
     '%s завершился, потому что не смог записать в etcd. Он запустится сам в течение пяти минут: %s',
   'somebody has deleted a namespace': 'кто-то удалил пространство имён',
   'Its database may still be readable, without the last writes. Save it: %s. Then %s':
     'Его база, возможно, ещё читается, но без последних записей. Сохраните её: %s. Затем запустите %s',
-  'All lost for good? The disk of %s can still be read. Save its data: %s. Then set up new masters, and %s':
+  'All lost permanently? The disk of %s can still be read. Save its data: %s. Then set up new masters, and %s':
     'Все потеряны насовсем? Диск %s ещё читается. Сохраните данные: %s. Затем установите новые мастера и запустите %s',
   'etcd has no majority: %s. Can you switch on or repair one of them? Do that, and the cluster comes back by itself. %s':
     'у etcd нет большинства: %s. Хотя бы один из них можно включить или починить? Сделайте это, и кластер восстановится сам. %s',

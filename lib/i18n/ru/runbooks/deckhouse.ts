@@ -32,9 +32,9 @@ export const DECKHOUSE: RunbookCatalogue = {
     'Для машины, которая ещё не узел: достаточно StaticInstance, и Deckhouse настроит её сам.',
   'In the cluster, the SSHCredentials with which Deckhouse reaches the host. A GitOps controller that applies the manifests is paused: it would lower the count of the group again, and Deckhouse would empty a machine.':
     'SSHCredentials в кластере, с которыми Deckhouse зайдёт на хост. GitOps-контроллер, который применяет манифесты, приостановлен: иначе он снова уменьшит число узлов группы, и Deckhouse очистит одну из машин.',
-  'Set `bootstrapped: false` for the host in the program, and say `kvorum accept`, before you apply its manifests again. Then the GitOps controller may go on.':
+  'Set `bootstrapped: false` for the host in the program, and run `kvorum accept`, before you apply its manifests again. Then the GitOps controller may go on.':
     'Укажите в программе `bootstrapped: false` для этого хоста и выполните `kvorum accept`, прежде чем снова применять манифесты. После этого GitOps-контроллер можно возобновить.',
-  'Saves the data of the arbiter on your machine, after both masters were lost for good.':
+  'Saves the data of the arbiter on your machine, after both masters were lost permanently.':
     'Сохраняет данные арбитра на ваш компьютер, когда оба мастера потеряны навсегда.',
   'While a master can be switched on again: then the cluster comes back by itself. While etcd takes writes: `back-up`.':
     'Пока хотя бы один мастер ещё можно включить: кластер восстановится сам. Пока etcd принимает записи: `back-up`.',
@@ -48,7 +48,7 @@ export const DECKHOUSE: RunbookCatalogue = {
     'Выполните `kvorum accept` и примените манифесты следующего синтеза. После этого GitOps-контроллер можно возобновить.',
   'Gives all masters new machines from a new image, one by one.':
     'Заменяет машины всех мастеров новыми, из нового образа, по одной.',
-  'While a master is lost or broken: mend it first. For a new kernel of the same system: `restart-masters`.':
+  'While a master is lost or broken: fix it first. For a new kernel of the same system: `restart-masters`.':
     'Пока один из мастеров потерян или неисправен: сначала почините его. Если обновилось только ядро той же системы: `restart-masters`.',
   'The cluster has one master now. In the cloud, delete the machines of the others and their disks kubernetes-data-N: two of them with power would be the old cluster. Then start replace-master for each. One dhctl converge makes all of them again.':
     'Теперь в кластере один мастер. В облаке удалите машины остальных и их диски kubernetes-data-N: две такие машины вместе снова станут старым кластером. Затем запустите replace-master для каждого. Все машины создаст один dhctl converge.',
@@ -58,7 +58,7 @@ export const DECKHOUSE: RunbookCatalogue = {
     'Выводит рабочий узел из кластера и очищает его машину.',
   'Room for the Pods on the other workers. What Pods keep on the disks of the host is lost: move replicated volumes first. A GitOps controller that applies the manifests is paused: it would take these steps back.':
     'Место для подов на остальных рабочих узлах. Данные подов на дисках хоста будут потеряны: реплицируемые тома перенесите заранее. GitOps-контроллер, который применяет манифесты, приостановлен: иначе он отменит эти шаги.',
-  'Replaces an etcd arbiter that is lost for good.': 'Заменяет арбитр etcd, потерянный навсегда.',
+  'Replaces an etcd arbiter that is lost permanently.': 'Заменяет арбитр etcd, потерянный навсегда.',
   'For a lost master: `replace-master`. When a master is lost, too: `recover-quorum`.':
     'Для потерянного мастера: `replace-master`. Если потерян ещё и мастер: `recover-quorum`.',
   'A machine with the same address. The old one has no power, or comes back without its disk. Until it is replaced, both masters are needed.':
@@ -72,12 +72,12 @@ export const DECKHOUSE: RunbookCatalogue = {
     'Пока потерян мастер или арбитр: `replace-master`, `replace-arbiter`. Рядом с молчащим участником нельзя удалять других.',
   'A second terminal, for the installer container of the release that the cluster has. The script prints the commands: fill in what is in capitals, and the address of your registry if you have one. `dhctl` counts a question that it cannot ask as a no.':
     'Второй терминал для контейнера установщика той же версии, что и кластер. Команды выведет скрипт: замените слова, набранные заглавными буквами, и укажите свой registry, если он у вас есть. Вопрос, который негде задать, `dhctl` считает отказом.',
-  'While a master is lost or broken: mend it first. A converge would take those away that work.':
+  'While a master is lost or broken: fix it first. A converge would take those away that work.':
     'Пока один из мастеров потерян или неисправен: сначала почините его. Converge удалил бы исправные.',
   'While a master is lost: bring it back first. None may leave beside one that is silent.':
     'Пока один из мастеров потерян: сначала верните его. Рядом с молчащим мастером нельзя удалять другие.',
   'Takes Deckhouse from {from} to {to}.': 'Обновляет Deckhouse с {from} до {to}.',
-  'While a master is lost, or a node does not get its changes: mend that first.':
+  'While a master is lost, or a node does not get its changes: fix that first.':
     'Пока один из мастеров потерян или узел не получает изменений: сначала устраните это.',
   'A release channel that brings {to}. New fields of other objects than ModuleConfigs come afterwards: Deckhouse {from} may not know them.':
     'Канал обновлений, в котором есть {to}. Новые поля остальных объектов, кроме ModuleConfig, применяйте только после: Deckhouse {from} может их не знать.',
@@ -157,7 +157,7 @@ export const DECKHOUSE: RunbookCatalogue = {
     'Converge продолжает сам. Если ssh не принимает новый ключ хоста: `ssh-keygen -R` с его адресом.',
   'start the converge again: it goes on where it was': 'запустите converge снова: он продолжит с того же места',
   'The queue of Deckhouse is empty': 'Очередь Deckhouse пуста',
-  'The last line is `no tasks to handle`. A task that fails again and again has to be mended first.':
+  'The last line is `no tasks to handle`. A task that fails again and again has to be fixed first.':
     'Последняя строка — `no tasks to handle`. Если какая-то задача раз за разом завершается ошибкой, сначала устраните причину.',
   'The arbiter works: etcd, node': 'Арбитр работает: etcd, узел',
   'Every endpoint of etcd is healthy, and a master says that the node is Ready.':

@@ -3,7 +3,7 @@ import type { RunbookCatalogue } from '../../catalogue';
 export const ETCD: RunbookCatalogue = {
   'Where an address has come or gone, the API servers need the new list of members: `change-etcd-servers` of each cluster that uses this etcd.':
     'Если какой-то адрес появился или исчез, API-серверам нужен новый список участников: `change-etcd-servers` каждого кластера, который пользуется этим etcd.',
-  'For clusters of kubeadm with etcd on the masters: `upgrade-kubernetes` brings it.':
+  'For kubeadm clusters with etcd on the masters: `upgrade-kubernetes` brings it.':
     'Для кластеров kubeadm с etcd на мастерах: его обновляет `upgrade-kubernetes`.',
   'The programs of etcd {version}. After the last member there is no way back but a snapshot.':
     'Программы etcd {version}. После последнего участника вернуться можно только из снимка.',

@@ -38,7 +38,7 @@ export const KUBEADM: RunbookCatalogue = {
     'прежде чем обновлять следующий мастер, выясните, почему релиз не загружается: `journalctl -b -1`',
   'The API server shows a certificate with the new names': 'API-сервер предъявляет сертификат с новыми именами',
   'All names and addresses of `certSANs`.': 'Все имена и адреса из `certSANs`.',
-  'Tells the API servers which members their etcd has now, one after the other.':
+  'Tells the API servers which members their etcd has now, one at a time.':
     'Сообщает API-серверам новый состав участников etcd, по одному.',
   'For the members themselves: `scale-masters` or `replace-master` of the etcd.':
     'Для самих участников: `scale-masters` или `replace-master` этого etcd.',
@@ -59,7 +59,7 @@ export const KUBEADM: RunbookCatalogue = {
     'Для самих центров сертификации: они действуют десять лет. Свои сертификаты kubelet обновляет сам.',
   'Takes the cluster from Kubernetes {from} to {version}: master by master, then node by node.':
     'Обновляет Kubernetes с {from} до {version}: сначала мастер за мастером, потом узел за узлом.',
-  'While a master is lost: `replace-master`. For two minor versions: one after the other.':
+  'While a master is lost: `replace-master`. For two minor versions: one at a time.':
     'Пока один из мастеров потерян: `replace-master`. Через версию: по очереди, сначала до промежуточной.',
   'kubeadm and kubelet {version}, and its images where hosts can get them. Every node that the cluster has is open for Pods afterwards, also one that you had closed.':
     'kubeadm и kubelet {version}, а также образы этой версии там, откуда хосты их загрузят. После обновления все узлы принимают поды, даже закрытые вами раньше.',
@@ -120,7 +120,7 @@ export const KUBEADM: RunbookCatalogue = {
   'systemctl enable --now keepalived': 'systemctl enable --now keepalived',
   'The host is no longer a worker': 'Хост больше не рабочий узел',
   'No kubelet.conf is left.': 'Файла kubelet.conf нет.',
-  'Moves {names} to new machines at other addresses, one after the other.':
+  'Moves {names} to new machines at other addresses, one at a time.':
     'Переносит {names} на новые машины с другими адресами, по одному.',
   'While a master is lost: `replace-master` comes first, with `--address` and its new address.':
     'Если мастер потерян, сначала `replace-master` с `--address` и его новым адресом.',
@@ -180,7 +180,7 @@ export const KUBEADM: RunbookCatalogue = {
   'One file for each component. The kubelet also runs files that end with `.bak` or `.old`.':
     'Один файл на каждый компонент. Файлы с окончанием `.bak` или `.old` kubelet тоже запускает.',
   'No manifest is broken: {pods}': 'Испорченных манифестов нет: {pods}',
-  'Processes that stay, and do not begin anew every few seconds.':
+  'Processes that stay, and do not begin again every few seconds.':
     'Процессы работают и не перезапускаются каждые несколько секунд.',
   '{program} runs with its planned configuration': '{program} работает с исходной конфигурацией',
   '`active`. Where the program has planned none for this host, there is nothing to do.':
@@ -190,7 +190,7 @@ export const KUBEADM: RunbookCatalogue = {
     '`Ready`, и ни один под control plane не перезапускается по кругу.',
   'the reason is in `journalctl -u kubelet`, or at the end of a log below /var/log/pods':
     'причину ищите в `journalctl -u kubelet` или в конце логов в /var/log/pods',
-  'the API server uses %s, and other members of etcd are planned. %s':
+  'the API server uses %s, and other etcd members are planned. %s':
     'API-сервер подключён к %s, а в программе другие участники etcd. %s',
   'Look which are right, and correct the program or the cluster':
     'Выясните, какие верны, и исправьте программу или кластер',

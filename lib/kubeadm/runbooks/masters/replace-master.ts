@@ -25,7 +25,7 @@ import { CHECK_NEW_ADDRESS, updateBalancers } from '../steps/installer-steps';
 import { newMaster } from '../steps/new-master';
 
 /**
- * Replaces a master that is lost for good: with the same name, and with the same or a new address.
+ * Replaces a master that is lost permanently: with the same name, and with the same or a new address.
  *
  * @param dead Its name. Undefined: it is named when the script is run.
  */
@@ -35,9 +35,9 @@ export function replaceMaster(cluster: KubeadmRunbookCluster, dead?: string): Pr
   const machine: Machine = { name: '$dead', address: '$dead_address' };
   return {
     name: 'replace-master',
-    purpose: text('Replaces a master that is lost for good.'),
+    purpose: text('Replaces a master that is lost permanently.'),
     notFor: text(
-      'For a master that works: `restart-masters` restarts it, `rebuild-masters` makes it anew. When the majority is lost: `recover-quorum`.',
+      'For a master that works: `restart-masters` restarts it, `rebuild-masters` makes it again. When the majority is lost: `recover-quorum`.',
     ),
     needs: text(
       'A machine for it. The old one has no power, or comes back without its disk. One whose disk has failed needs another disk.',

@@ -89,7 +89,7 @@ done
 HOST
 }
 
-# The host is a master, where the masters carry no member of etcd.
+# The host is a master, where the masters carry no etcd member.
 is_master_without_member() {
   on serving << 'HOST'
 state=$(standing "$its_address")

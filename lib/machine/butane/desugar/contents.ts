@@ -43,7 +43,7 @@ export function translateContents(root: ConfigObject, translation: Translation):
   });
 }
 
-/** The bytes of a local file; undefined where it cannot be read, which is a finding. */
+/** The bytes of a local file; undefined if it cannot be read, which is a finding. */
 export function read(local: string, path: At, translation: Translation): Buffer | undefined {
   try {
     return translation.files.read(local);

@@ -11,7 +11,7 @@ import { hasPlatform, sizeProblem } from '../../facts/platforms';
 const MOST_BYTES_OF_A_VALUE = PLATFORM_LIMITS.yandex.bytes;
 const MOST_BYTES = 524288;
 
-/** Faults of a machine that concern more than one of its properties. Late values are passed over. */
+/** Faults of a machine that concern more than one of its properties. Lazy values are passed over. */
 export function validateInstance(config: Judged): readonly Diagnostic[] {
   const { resources, platformId = 'standard-v1', zone, bootDisk, metadata } = config;
   const disk = isPlain(bootDisk) && isPlain(bootDisk.initializeParams) ? bootDisk.initializeParams : {};

@@ -94,7 +94,7 @@ describe('KV3331: the instance class', () => {
     expect([allowed(), allowed('x', 'y')]).toEqual(['no YandexInstanceClass is created or declared', 'x, y']);
   });
 
-  it('stands in another chart, is written by hand, or is declared', () => {
+  it('is in another chart, is written by hand, or is declared', () => {
     expect(said('KV3331', (one, two) => (group(one, 'g', cloud()), yandexClass(two, 'w')))).toEqual([]);
     expect(
       said('KV3331', (one, two) => (group(one, 'g', cloud()), handWritten(two, 'YandexInstanceClass', 'w'))),
@@ -192,7 +192,7 @@ describe('KV3334 and KV3335: taint keys', () => {
     'node-role.kubernetes.io/master',
   ];
 
-  it('must stand in customTolerationKeys', () => {
+  it('must are in customTolerationKeys', () => {
     const build = (one: Chart, two: Chart): void => {
       global(one, 'gpu');
       group(two, 'g', tainted('gpu', 'db', 'dedicated'));
@@ -235,7 +235,7 @@ describe('KV3334 and KV3335: taint keys', () => {
     expect(found(app)).toEqual([]);
   });
 
-  it('are collected anew by each rendering, with what was patched since', () => {
+  it('are collected again by each rendering, with what was patched since', () => {
     const app = ClusterApp.forTesting();
     const chart = new Chart(app, 'c');
     const settings = new GlobalSettings(chart, 'global', { release: DeckhouseRelease.V1_77 });
@@ -331,7 +331,7 @@ describe('two clusters in one app', () => {
     expect(found(app)).toEqual(['KV3331 c/g spec.cloudInstances.classReference', 'KV3712 d/cluster cloud.provider']);
   });
 
-  it('have each what stands in a chart of their own, and a chart beside', () => {
+  it('have each what is in a chart of their own, and a chart beside', () => {
     const { app, one, two } = twoClusters();
     const beside = new Chart(app, 'one-classes');
     markMember(beside, one);

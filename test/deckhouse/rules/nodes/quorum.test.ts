@@ -42,7 +42,7 @@ function instance(chart: Chart, name: string, labels: Record<string, string>, ad
   });
 }
 
-describe('KV3101: the members of etcd', () => {
+describe('KV3101: the etcd members', () => {
   it.each<[string, string[], Build]>([
     ['are 3 with a count of 2, the bootstrapped master being the third', [], (one) => masters(one, { count: 2 })],
     [

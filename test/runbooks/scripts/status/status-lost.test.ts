@@ -390,7 +390,7 @@ describe('Deckhouse', () => {
     ],
     ['is as planned with an arbiter', arbiterShape(), () => undefined, 0, []],
     [
-      'has no scheduler, and writes its manifest anew',
+      'has no scheduler, and writes its manifest again',
       deckhouseShape(3),
       () => world.stop('10.0.0.2', 'kube-scheduler'),
       4,

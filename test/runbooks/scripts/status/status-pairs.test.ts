@@ -1,4 +1,4 @@
-/** Two faults at once: there is always a next step, and no master is given up for what can be mended. */
+/** Two faults at once: there is always a next step, and no master is given up for what can be fixed. */
 import { sampleOf } from '../../../support/seed';
 import { kubeadmShape } from '../../shapes';
 import { CERTIFICATE, StatusHosts } from './status-hosts';
@@ -8,7 +8,7 @@ type Fault = (world: StatusHosts, address: string) => void;
 
 const dies = (world: StatusHosts, address: string): void => world.stop(address, 'etcd', 'kube-apiserver');
 
-/** What comes back when it is mended. */
+/** What comes back when it is fixed. */
 const MENDED: Readonly<Record<string, Fault>> = {
   'full disk': (world, address) => {
     dies(world, address);

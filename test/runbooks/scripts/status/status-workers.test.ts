@@ -38,7 +38,7 @@ test.each<Case>([
     ['worker-1 is not Ready: the certificate of its kubelet has ended', './renew-kubelets.sh --node worker-1'],
   ],
   [
-    'the same on static hosts of Deckhouse',
+    'the same on static Deckhouse hosts',
     onHosts,
     () => world.write(WORKER.address, KUBELET, 'ends 2020-01-01\n'),
     ['worker-1 is not Ready: the certificate of its kubelet has ended', './renew-kubelets.sh --node worker-1'],
@@ -67,13 +67,13 @@ test.each<Case>([
     ['worker-1 is not Ready: its disk is full. Old journals may go at once', 'sort -h | tail'],
   ],
   [
-    'it is off, or lost for good',
+    'it is off, or lost permanently',
     kubeadm,
     () => world.power(WORKER.address, false),
     ['worker-1 is not Ready, and does not answer: No route to host. Is it off?', 'kubectl delete node worker-1'],
   ],
   [
-    'the same on static hosts of Deckhouse, which has to forget the node first',
+    'the same on static Deckhouse hosts, which has to forget the node first',
     onHosts,
     () => world.power(WORKER.address, false),
     [

@@ -1,4 +1,4 @@
-/** What status.sh says of a cluster of kubeadm, and what it must not make up. */
+/** What status.sh says of a kubeadm cluster, and what it must not make up. */
 import { rmSync } from 'node:fs';
 
 import { entriesOf } from '../../../support/folders';
