@@ -79,7 +79,7 @@ export function tables(): readonly Table[] {
     // Shapes of texts and numbers are shared parts, and have no fields.
     if (argument === undefined || (argument.aliasSymbol ?? argument.symbol) === undefined) return [];
     const name = nameOf(argument);
-    if (type.aliasSymbol?.name === 'Shape') return [{ name, fields: fieldsOfShape(value as AnySchema, argument, '') }];
+    if (type.aliasSymbol?.name === 'Schema') return [{ name, fields: fieldsOfShape(value as AnySchema, argument, '') }];
     if (type.aliasSymbol?.name !== 'FieldsOf') return [];
     return [{ name, fields: fieldsOf(value as Record<string, AnyField>, argument, '') }];
   });

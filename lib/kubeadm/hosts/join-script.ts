@@ -51,7 +51,7 @@ const PATHS = {
 export function joinScript(input: ScriptInput): string {
   const { plan, host, waitsFor } = input;
   const isFirst = plan.firstMaster.name === host && plan.props.phase === 'bootstrap';
-  return assemble(input, `Makes the host ${host} a member of the cluster ${printable(plan.name)}.`, [
+  return assemble(input, `Makes the host ${host} a member of the cluster ${printable(plan.name)}`, [
     BASH.body('wait_for_api', { url: waitsFor }),
     ...(input.isMaster ? [BASH.body('wait_for_old_node', { ...PATHS, host })] : []),
     preparation(input, 'join'),
@@ -64,7 +64,7 @@ export function initScript(input: ScriptInput): string {
   const { plan, host } = input;
   const others = plan.masters.filter(({ name }) => name !== host).map(({ address }) => apiUrl(address));
   const servers = [apiUrl(plan.endpoint.host, plan.endpoint.port), ...others].join(' ');
-  return assemble(input, `Makes the cluster ${printable(plan.name)} on its first master, ${host}.`, [
+  return assemble(input, `Makes the cluster ${printable(plan.name)} on its first master, ${host}`, [
     BASH.body('join_existing_cluster', { ...PATHS, servers }),
     preparation(input, 'init'),
     `run_kubeadm init ${KUBEADM_FILE} --skip-token-print --skip-certificate-key-print`,

@@ -2,7 +2,7 @@
 # The parts of init.sh and join.sh. Both scripts can be interrupted at any moment, and run again.
 
 header() {
-  # @purpose@
+  # @purpose@.
   #
   # A unit of systemd runs it until it succeeds, and never again after that. Data of etcd are never removed here: this may be the
   # last host that has them.
