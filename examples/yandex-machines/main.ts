@@ -58,7 +58,7 @@ export function program(app: App): void {
   let previous: TerraformStack = shared;
   for (const [host, zone] of Object.entries(masters)) {
     const stack = new LabStack(app, host);
-    // One after the other: `cdktf deploy '*'` would start all three at once.
+    // One at a time: `cdktf deploy '*'` would start all three at once.
     stack.addDependency(previous);
     previous = stack;
     const subnet = network.subnet(zone);

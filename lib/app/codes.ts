@@ -270,9 +270,9 @@ export const APP = {
     explanation:
       'If two synths wrote at the same time, the folder would contain files of both. A synth waits five seconds ' +
       'for the other one. The lock is a folder whose name begins with .kvorum-run- in each output folder. The lock ' +
-      'of a process that has ended does not count, but whether a process on another host or in another container ' +
-      'has ended cannot be determined.',
-    fix: 'wait until it has ended, and run the program again',
+      'of a process that has exited does not count, but whether a process on another host or in another container ' +
+      'has exited cannot be determined.',
+    fix: 'wait until it finishes, and run the program again',
     source: 'kvorum',
   }),
   staleChanged: defineFinding('app', {

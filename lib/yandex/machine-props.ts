@@ -120,7 +120,7 @@ export interface YandexSavings {
   readonly coreFraction?: YandexCoreFraction;
   /**
    * Whether the cloud may stop the machine at any time, and does so after 24 hours. Nothing starts it again. A change
-   * stops the machine. To take it back, write `false`: Terraform keeps a value that is left out.
+   * stops the machine. To revert it, write `false`: Terraform keeps a value that is left out.
    *
    * @default false
    */

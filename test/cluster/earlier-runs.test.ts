@@ -46,7 +46,7 @@ function writtenEarlier(lock: string): string {
 const BEGUN = '2026-12-01T10:00:00Z scale-masters 0123456789abcdef\n2026-12-01T10:00:01Z begins join-master-1\n';
 
 describe('a runbook that was begun before an update of the library', () => {
-  it('keeps its script until it has ended, and counts then', () => {
+  it('keeps its script until it finishes, and counts then', () => {
     const lock = adopted(ofKubeadm(1), folder());
     const earlier = writtenEarlier(lock);
     writeFileSync(runbook('scale-masters.journal'), BEGUN);

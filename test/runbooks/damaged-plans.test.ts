@@ -258,7 +258,7 @@ const CASES: Readonly<Record<string, Case>> = {
       ...THREE.map((name) => `without restart-${name}`),
     ],
   },
-  'renew-certificates that have ended': {
+  'renew-certificates that have expired': {
     ...{ operation: Operation.renewCertificates(), masters: 3, ailing: onAll('ended certificate'), result: THREE },
     harmless: ['backup before members', ...THREE.map((name) => `without restart-${name}`)],
   },

@@ -81,7 +81,7 @@ export abstract class DeckhouseRunbooks extends Runbooks {
     return this._plan({ ...procedure, steps: [...steps, resumeFencing(only!)] });
   }
 
-  /** Renews certificates that have ended, which Deckhouse cannot do any more. */
+  /** Renews certificates that have expired, which Deckhouse cannot do any more. */
   public renewCertificates(): Plan | Refusal {
     return this._plan(renewCertificates(this._cluster));
   }

@@ -1,4 +1,4 @@
-# Lines for a master: the CA lies here, so that neither etcd nor an API server is needed. Hosts of Deckhouse have no kubeadm.
+# Lines for a master: the CA lies here, so that neither etcd nor an API server is needed. Deckhouse hosts have no kubeadm.
 sign_kubelet() {
   umask 077
   new=/run/kvorum-kubelet
@@ -13,7 +13,7 @@ sign_kubelet() {
   rm -r "$new"
 }
 
-# No certificate has ended
+# No certificate has expired
 is_sign_ended() {
   status=0
   on "$1" << 'HOST' || status=$?
@@ -25,7 +25,7 @@ HOST
 }
 do_sign_ended() {
   on "$1" << 'HOST'
-# Only where one has ended.
+# Only where one has expired.
 umask 077
 mkdir -p /var/lib/kvorum
 # @archive@
@@ -46,7 +46,7 @@ certificate_in() {
   }
 }
 
-# Sets ended to the files whose certificates have ended.
+# Sets ended to the files whose certificates have expired.
 find_ended() {
   # @certificate_in@
   ended=''
@@ -80,7 +80,7 @@ sign_again() {
     openssl x509 -x509toreq -in "$new/old" -signkey "$new/key" -out "$new/request" 2> /dev/null
     openssl x509 -req -days 365 -in "$new/request" -extfile "$new/uses" -set_serial "0x$(openssl rand -hex 8)" \
       -CA "$ca.crt" -CAkey "$ca.key" -out "$new/certificate" 2> /dev/null
-    # Below a CA that has ended, too, nobody would take it.
+    # Below a CA that has expired, too, nobody would take it.
     openssl verify -CAfile "$ca.crt" "$new/certificate"
     # The file keeps its owner and its rights.
     case $file in

@@ -21,14 +21,14 @@ export const SIGN_AGAIN = BASH.lines('sign_again');
 export const CERTIFICATE_IN = BASH.lines('certificate_in');
 
 /**
- * Renews certificates that have ended. Deckhouse renews all others, in a Pod that needs a kubelet and an API server: after months
+ * Renews certificates that have expired. Deckhouse renews all others, in a Pod that needs a kubelet and an API server: after months
  * without power it has neither.
  */
 export function renewCertificates(cluster: DeckhouseRunbookCluster): Procedure {
   const { arbiter, mastersWithApi, masters } = cluster;
   return {
     name: 'renew-certificates',
-    purpose: text('Renews certificates that have ended: of masters that were off for months.'),
+    purpose: text('Renews certificates that have expired: of masters that were off for months.'),
     notFor: text('While they are valid: Deckhouse renews them by itself, 30 days before they end.'),
     needs: ONLY_ACCESS,
     steps: [
@@ -53,7 +53,7 @@ export function renewKubelets(cluster: DeckhouseRunbookCluster): Procedure {
   return renewBy(cluster, SIGN_KUBELET);
 }
 
-/** No certificate has ended. etcd members do not hear each other with one that has: so all masters get new ones at once. */
+/** No certificate has expired. etcd members do not hear each other with one that has: so all masters get new ones at once. */
 function signEnded({ masterNames }: DeckhouseRunbookCluster): Step {
   const find_ended = BASH.lines('find_ended', { certificate_in: CERTIFICATE_IN });
   return {
@@ -63,12 +63,12 @@ function signEnded({ masterNames }: DeckhouseRunbookCluster): Step {
       sign_again: SIGN_AGAIN,
     }),
     id: 'ended',
-    title: text('No certificate has ended'),
+    title: text('No certificate has expired'),
     hosts: masterNames,
     expect: text('A date in the future for each of them.'),
     look: 'for file in /etc/kubernetes/pki/*.crt /etc/kubernetes/pki/etcd/*.crt; do openssl x509 -noout -enddate -in "$file"; done',
     seconds: 120,
     back: text('unpack the archive in /var/lib/kvorum'),
-    effects: [{ type: 'mend', ailment: 'ended certificate', hosts: masterNames }],
+    effects: [{ type: 'repair', ailment: 'ended certificate', hosts: masterNames }],
   };
 }

@@ -61,7 +61,7 @@ export function upgradeDeckhouse(
       membersAnswer(cluster, { id: 'members-after', seconds: 600 }),
       ...cluster.masters.map((host) => hostWorks(cluster, host, to)),
     ],
-    afterwards: text('Say `kvorum accept`, and apply the manifests of the next synth.'),
+    afterwards: text('Run `kvorum accept`, and apply the manifests of the next synth.'),
   };
 }
 

@@ -222,7 +222,7 @@ export class KubeadmRunbooks extends Runbooks {
     return this._plan(renewCertificates(this._cluster));
   }
 
-  /** Gives kubelets a new certificate after theirs has ended. */
+  /** Gives kubelets a new certificate after theirs has expired. */
   public renewKubelets(): Plan | Refusal {
     return this._plan(renewKubelets(this._cluster));
   }

@@ -79,7 +79,7 @@ export function moveHosts(cluster: KubeadmRunbookCluster, to: readonly RunbookHo
       ...updateBalancers(cluster),
     ],
     afterwards: text(
-      'Say `kvorum accept`, and run the program again. The next `apply.sh` removes subnets that are empty.',
+      'Run `kvorum accept`, and run the program again. The next `apply.sh` removes subnets that are empty.',
     ),
   };
 }

@@ -42,7 +42,7 @@ export function removeNodes(cluster: KubeadmRunbookCluster, nodes: readonly stri
     steps: [membersAnswer(cluster), rightKubectl(), ...machines.flatMap(takeOutNode)],
     ...(nodes === undefined ? { cases: known.map((name) => ({ binding: { $node: [name] }, lost: [] })) } : {}),
     afterwards: text(
-      'Say `kvorum accept`, and run the program again. If Terraform has made the machine, the next `apply.sh` destroys it, and asks first.',
+      'Run `kvorum accept`, and run the program again. If Terraform has made the machine, the next `apply.sh` destroys it, and asks first.',
     ),
   };
 }

@@ -1,8 +1,8 @@
-# No certificate has ended
+# No certificate has expired
 is_renew_ended() {
   status=0
   on "$1" << 'HOST' || status=$?
-# Where it is missing, the next step tells: nobody hears a member whose certificate has ended.
+# Where it is missing, the next step tells: a member with an expired certificate is unreachable.
 if ! command -v openssl > /dev/null; then echo yes && return; fi
 for file in @files@; do
   case $file in */ca.crt | */front-proxy-ca.crt) continue ;; esac
@@ -15,7 +15,7 @@ HOST
 }
 do_renew_ended() {
   on "$1" << 'HOST'
-# Only where one has ended.
+# Only where one has expired.
 umask 077
 mkdir -p /var/lib/kvorum
 tar -cf "/var/lib/kvorum/kubernetes-$(date +%s).tar" -C / etc/kubernetes

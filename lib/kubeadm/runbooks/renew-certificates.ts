@@ -29,7 +29,7 @@ export function renewCertificates(cluster: KubeadmRunbookCluster): Procedure {
     needs: ONLY_ACCESS,
     options: [SINCE],
     steps: [
-      // Nothing before the members answer needs etcd or an API server: both are silent once their certificates have ended.
+      // Nothing before the members answer needs etcd or an API server: both are silent once their certificates have expired.
       renewOwnKubelets(signKubelet(cluster), cluster.masterNames),
       renewEnded(cluster),
       // Other runbooks need kubectl, such as that for a lost master, which would be the next one.
@@ -52,7 +52,7 @@ export function renewCertificates(cluster: KubeadmRunbookCluster): Procedure {
 }
 
 /**
- * No certificate has ended. With one that has, etcd members do not hear each other, and nobody can be asked for anything: so all masters
+ * No certificate has expired. With one that has, etcd members do not hear each other, and nobody can be asked for anything: so all masters
  * get new ones at once. etcd reads them by itself.
  */
 function renewEnded({ hasEtcd, masterNames }: KubeadmRunbookCluster): Step {
@@ -63,14 +63,14 @@ function renewEnded({ hasEtcd, masterNames }: KubeadmRunbookCluster): Step {
   return {
     ...BASH.step('renew_ended', { files, of_etcd_elsewhere: hasEtcd ? '' : BASH.lines('of_etcd_elsewhere') }),
     id: 'ended',
-    title: text('No certificate has ended'),
+    title: text('No certificate has expired'),
     hosts: masterNames,
     expect: text('No line says `<invalid>`.'),
     look: 'kubeadm certs check-expiration',
     seconds: 60,
     takes: '15 s',
     back: UNPACK,
-    effects: [{ type: 'mend', ailment: 'ended certificate', hosts: masterNames }],
+    effects: [{ type: 'repair', ailment: 'ended certificate', hosts: masterNames }],
   };
 }
 

@@ -36,7 +36,7 @@ export function symptoms({ master }: ExampleHosts): readonly Symptom[] {
     },
     {
       sees: text('`certificate has expired`, or `Unauthorized`'),
-      question: text('Does `./status.sh` name a certificate that has ended?'),
+      question: text('Does `./status.sh` name a certificate that has expired?'),
       ...run('renew-certificates'),
     },
     {

@@ -42,7 +42,7 @@ export type Effect =
   | { readonly type: 'check'; readonly except?: string; readonly lost?: readonly string[]; readonly host?: string }
   | { readonly type: 'ask'; readonly hosts: readonly string[] }
   | { readonly type: 'look again' }
-  | { readonly type: 'mend'; readonly ailment: Ailment; readonly hosts: readonly string[] }
+  | { readonly type: 'repair'; readonly ailment: Ailment; readonly hosts: readonly string[] }
   | { readonly type: 'save' }
   | { readonly type: 'salvage'; readonly hosts: readonly string[] }
   | { readonly type: 'restore'; readonly hosts: readonly string[] }
@@ -100,7 +100,7 @@ const CHANGES: Changes = {
     }
     return takesWrites(now) ? 'etcd has its majority' : { ...now, isLost: true };
   },
-  mend: (now, { ailment, hosts }) =>
+  repair: (now, { ailment, hosts }) =>
     hosts.reduce((all, host) => {
       const { ailments, isArbiter } = hostOf(all, host);
       if (!ailments.includes(ailment)) return all;

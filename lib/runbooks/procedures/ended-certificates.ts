@@ -9,7 +9,7 @@ export const LOST_MASTER = text(
   'the certificates of the masters that answer are good again. One that is lost permanently: `replace-master`, then this once more',
 );
 
-/** Hosts on which certificates have ended. */
+/** Hosts on which certificates have expired. */
 function endedOn(hosts: readonly string[]): Ailing {
   return Object.fromEntries(hosts.map((host) => [host, ['ended certificate']]));
 }

@@ -69,7 +69,7 @@ if [ "$ready" = True ]; then echo yes; else echo "no: $its_name is not Ready"; f
 HOST
 }
 
-# Sets node to the hosts whose kubelet has a certificate that has ended, where none is named.
+# Sets node to the hosts whose kubelet has a certificate that has expired, where none is named.
 find_kubelets() {
   known='@nodes@'
   if [ -n "$node" ]; then

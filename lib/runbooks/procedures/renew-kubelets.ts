@@ -10,7 +10,7 @@ const VALID = text('The kubelet has a certificate that is valid');
 const OLD_ONE = text('the old certificate is next to it in /var/lib/kubelet/pki');
 
 /**
- * Gives kubelets new certificates that were off when they had to renew their own. They cannot ask for one with a certificate that has ended.
+ * Gives kubelets new certificates that were off when they had to renew their own. They cannot ask for one with a certificate that has expired.
  *
  * @param sign Lines for a master that set `credentials` to a certificate and its key for the kubelet that is called `$user`.
  */
@@ -18,7 +18,7 @@ export function renewKubelets(cluster: RunbookCluster, sign: string): Procedure 
   const names = [...cluster.workers, ...cluster.masters].map(({ name }) => name);
   return {
     name: 'renew-kubelets',
-    purpose: text('Gives kubelets a new certificate after theirs has ended: on hosts that were off for months.'),
+    purpose: text('Gives kubelets a new certificate after theirs has expired: on hosts that were off for months.'),
     notFor: text('While no API server answers: `renew-certificates` first.'),
     needs: text('Access to the hosts, and a master that works.'),
     options: [

@@ -66,7 +66,7 @@ demand_addresses() {
   if [ -z "$api" ]; then touch "$work/silent" && find_masters; fi
   if [ -z "${addresses// /}" ]; then
     if [ -n "$api" ]; then refuse "kubectl knows none of $masters. Choose its context"; fi
-    refuse "nobody knows where the masters are. Say it with --address NAME=IP, once for each"
+    refuse "the addresses of the masters are unknown. Say it with --address NAME=IP, once for each"
   fi
 }
 

@@ -50,7 +50,7 @@ unready() {
     local last=''
     if [ -e "$work/ssh-$host" ]; then last=$(last_of_ssh "$host"); fi
     if [ -n "${said[$host kubelet-ended]-}" ]; then
-      found 72 4 '' '%s is not Ready: the certificate of its kubelet has ended, on %s. %s' "$host" "${said[$host kubelet-ended]}" "$(runbook renew-kubelets "--node $host" "$(by_hand)")"
+      found 72 4 '' '%s is not Ready: the certificate of its kubelet expired on %s. %s' "$host" "${said[$host kubelet-ended]}" "$(runbook renew-kubelets "--node $host" "$(by_hand)")"
     elif [ -n "${said[$host full]-}" ]; then
       found 72 4 '' '%s is not Ready: its disk is full. Old journals may go at once. Then remove what does not belong there: %s' "$host" "$(at "$host" 'journalctl --vacuum-size=100M; du -xh --max-depth=3 /var') | sort -h | tail"
     elif [ -n "${said[$host stopped-haproxy]-}" ]; then
@@ -80,7 +80,7 @@ judge_kubeconfig() {
   read -ra kubectl <<< "${KVORUM_KUBECTL:-kubectl}"
   "${in_time[@]}" "${kubectl[@]}" config view --raw --flatten --minify > "$work/own.conf" 2> /dev/null || true
   if [ -n "$answers" ] && [ -z "${said[$answers ended]-}" ] && has_ended "$work/own.conf" 2> /dev/null; then
-    found 88 0 '' 'the certificate in your own kubeconfig has ended. Take that of a master, which may do everything: %s' \
+    found 88 0 '' 'the certificate in your own kubeconfig has expired. Take that of a master, which may do everything: %s' \
       "(umask 077 && mkdir -p ~/.kvorum && $(at "$answers" 'cat /etc/kubernetes/admin.conf') | sed 's#server: .*#server: https://$(address_of "$answers"):6443#' > ~/.kvorum/@cluster@.conf) && export KUBECONFIG=~/.kvorum/@cluster@.conf"
   fi
 }

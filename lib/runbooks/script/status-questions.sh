@@ -249,7 +249,7 @@ programs() {
   }
 }
 
-# Without the last answer the connection has ended too early.
+# Without the last answer the connection closed too early.
 last() {
   echo "end yes"
 }

@@ -85,13 +85,13 @@ judge_reasons() {
     else
       found 30 4 "$host" 'its clock is %s s behind the others. Set it, and see that its time service runs: %s' "${off[$host]#-}" "$(at "$host" "date -s @\$($right_time)" '"')"
     fi
-    # By such a clock nobody can tell which certificates have ended.
+    # By such a clock nobody can tell which certificates have expired.
     return
   fi
   if [ -n "${said[$host ended]-}" ]; then
     state[$host]=explained
     read -r file day <<< "${said[$host ended]}"
-    found 40 4 "$host" '%s has ended, on %s. %s' "$file" "$day" "$(renewal)"
+    found 40 4 "$host" '%s expired on %s. %s' "$file" "$day" "$(renewal)"
   elif [ -z "$days" ]; then
     found 10 5 '' '%s does not say how long its certificates last. Is openssl there? Look with %s' "$host" "$(at "$host" 'ls -l @pki@')"
   elif [ "$days" -lt 30 ]; then
@@ -139,7 +139,7 @@ judge_programs() {
   if [ -n "${said[$host programs]-}" ]; then found 10 5 '' '%s does not say which programs run. Look with %s' "$host" "$(at "$host" 'ps aux')"; fi
   if [ -n "${said[$host kubelet-ended]-}" ]; then
     if [ -n "${said[$host stopped-kubelet]-}" ]; then state[$host]=explained; fi
-    found 45 4 "$host" 'the certificate of its kubelet has ended, on %s. %s' "${said[$host kubelet-ended]}" "$(renewal)"
+    found 45 4 "$host" 'the certificate of its kubelet expired on %s. %s' "${said[$host kubelet-ended]}" "$(renewal)"
   elif [ -n "${said[$host stopped-kubelet]-}" ]; then
     state[$host]=explained
     found 45 4 "$host" 'the kubelet does not run%s. Start it: %s' "$(words kubelet)" "$(at "$host" 'systemctl restart kubelet')"
@@ -155,7 +155,7 @@ judge_programs() {
     if [ -z "${said[$host stopped-$program]-}" ]; then continue; fi
     if starts "$program"; then wait_for "$program" && continue; fi
     if [[ ${said[$host words-$program]-} = *[Ll]eaderelection' lost'* ]]; then
-      found 85 4 "$host" '%s has ended because it could not write to etcd. It comes back by itself, within five minutes: %s' "$program" ./status.sh
+      found 85 4 "$host" '%s exited because it could not write to etcd. It comes back by itself, within five minutes: %s' "$program" ./status.sh
       continue
     fi
     found 70 4 "$host" '%s does not run%s. Is its manifest broken or gone? Put back the planned one: %s' "$program" "$(words "$program")" "$(put_back "$program")"

@@ -31,7 +31,7 @@ export function stopControlPlane(hosts: readonly string[], id = 'stop-api'): Ste
     takes: '31 s',
     back: text('move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests'),
     effects: [
-      { type: 'mend', ailment: 'copied manifest', hosts },
+      { type: 'repair', ailment: 'copied manifest', hosts },
       { type: 'stop', part: 'api', hosts },
     ],
   };
@@ -72,7 +72,7 @@ export function stopEtcd({ unit }: RunbookCluster, hosts: readonly string[]): St
         ? text('move /etc/kubernetes/stopped/etcd.yaml back to /etc/kubernetes/manifests')
         : text('systemctl start {unit}', { unit }),
     effects: [
-      { type: 'mend', ailment: 'copied manifest', hosts },
+      { type: 'repair', ailment: 'copied manifest', hosts },
       { type: 'stop', part: 'etcd', hosts },
     ],
     isInTurn: hosts.length > 1,

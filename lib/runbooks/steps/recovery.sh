@@ -28,7 +28,7 @@ HOST
       '') silent="$silent $host" ;;
       serves) refuse "etcd has its majority: $host takes writes. Nothing has to be recovered" ;;
       recovering*) found=$host newest=999999999999999999 identity=${progress#recovering } ;;
-      ended*) refuse "a certificate of $host has ended, so that nobody hears its etcd: ${progress#ended }. @renewal@" ;;
+      ended*) refuse "a certificate of $host has ended, so its etcd is unreachable: ${progress#ended }. @renewal@" ;;
       unknown) stopped=$host ;;
       *) if [ "$progress" -gt "$newest" ]; then newest=$progress found=$host; fi ;;
     esac

@@ -13,7 +13,7 @@ survivor_alone() {
   members_after=$survivor=https://$(address_of "$survivor"):@port@
 }
 survivor_alone_if_known() {
-  address_of "$survivor" > /dev/null || refuse "nobody knows where $survivor is: --address $survivor=IP"
+  address_of "$survivor" > /dev/null || refuse "the address of $survivor is unknown: --address $survivor=IP"
   members_after=$survivor=https://$(address_of "$survivor"):@port@
 }
 

@@ -147,7 +147,7 @@ export interface YandexProviderConfig {
 // Neither is shown in errors: the first is a secret, the second may be the key itself in the place of its path.
 const SECRET: Schema<string> = {
   type: 'opaque',
-  allowed: 'an expression, for example that of a sensitive variable; a text would be written to cdk.tf.json',
+  allowed: 'an expression, for example that of a sensitive variable; a string would be written to cdk.tf.json',
   fits: isUnresolved,
 };
 const KEY_FILE: Schema<string> = {

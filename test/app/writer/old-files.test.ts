@@ -248,7 +248,7 @@ describe('the list of what was written', () => {
 });
 
 describe('temporary files of releases without run folders', () => {
-  /** A file as a synth of such a release wrote it beside its target, of a process that has ended or not. */
+  /** A file as a synth of such a release wrote it beside its target, of a process that has exited or not. */
   function leave(path: string, hoursAgo: number): void {
     writeFileSync(at(path), 'a secret');
     const then = new Date(Date.now() - hoursAgo * 3_600_000);

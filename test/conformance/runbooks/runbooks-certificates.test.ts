@@ -7,7 +7,7 @@ import { scriptOf } from './runbooks-on-etcd';
 
 const NAMES = HOSTS.slice(0, 3).map(({ name }) => name);
 
-describeConformance('etcd members whose certificates have ended', { judges: etcdJudges }, () => {
+describeConformance('etcd members whose certificates have expired', { judges: etcdJudges }, () => {
   let hosts: EtcdHosts;
   beforeAll(async () => (hosts = await EtcdHosts.start('3.6', 3)));
   afterAll(() => hosts.stop());

@@ -113,7 +113,7 @@ describeConformance('Deckhouse masters in a cloud are lost', platformNeeds, () =
 
     const right = readFileSync(kept, 'utf8');
     renameSync(kept, `${kept}.away`);
-    await expectStop(path, [], 'nobody knows where the masters are');
+    await expectStop(path, [], 'the addresses of the masters are unknown');
     await expectStop(path, ['--address', 'etcd-9=10.77.0.12'], 'etcd-9 is not one of');
     await expectStop(path, ['--address', 'etcd-2=$(reboot)'], 'is not NAME=IP');
     // Another machine has the address by now.

@@ -123,7 +123,7 @@ describe('the kubeconfig of the operator', () => {
     const outcome = await world.run(script);
     expect([outcome.stderr, outcome.code]).toEqual(['', 0]);
     expect(outcome.stdout).toMatch(
-      /yours has ended with the others\. Type: export KUBECONFIG=\S*\/\.kvorum\/prod\.conf/,
+      /yours has expired with the others\. Type: export KUBECONFIG=\S*\/\.kvorum\/prod\.conf/,
     );
     expect(world.find('home/.kvorum/prod.conf')).toBe(kubeconfig('new'));
   });

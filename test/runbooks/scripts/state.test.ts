@@ -64,7 +64,7 @@ describe('a journal', () => {
     world.keep('runbook.journal', LINES);
     const { code, stdout } = await world.run(plan.script());
     expect(code).toBe(0);
-    expect(stdout).toContain('An earlier run of another plan has ended in its step backup.');
+    expect(stdout).toContain('An earlier run of another plan stopped in its step backup.');
     const journal = world.find('runbook.journal')!;
     expect([journal.startsWith(LINES), journal.endsWith(end)]).toEqual([true, true]);
   });

@@ -15,7 +15,7 @@ HOST
   )
   if [ "$swapped" = yes ]; then echo yes && return; fi
   if [ ! -e "$dhctl_state" ]; then echo no && return; fi
-  # A run that was given up days ago has left old machines. Without an API nobody knows newer ones.
+  # A run that was given up days ago has left old machines. Newer ones cannot be found without an API.
   recent=$(find "$dhctl_state" -mmin -60)
   if [ -n "$recent" ] || [ -z "$api" ]; then echo yes; else echo "no: it is older than an hour"; fi
 }

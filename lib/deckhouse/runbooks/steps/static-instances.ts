@@ -19,7 +19,7 @@ export const APPLIED_AND_PAUSED: RunbookText = text(
 
 /** The end of a change for which manifests were held back. */
 export const ACCEPT = text(
-  'Say `kvorum accept`, and apply the manifests of the next synth. Then the GitOps controller may go on.',
+  'Run `kvorum accept`, and apply the manifests of the next synth. Then the GitOps controller may go on.',
 );
 
 /** A person gives the host a machine that Deckhouse can reach. */

@@ -173,7 +173,7 @@ export const COMMON: RunbookCatalogue = {
   'A snapshot is proven by a restore, and on your machine':
     'Снимок проверен восстановлением и лежит на вашем компьютере',
   'nothing was changed yet': 'не нужен, пока ничего не изменено',
-  'No certificate has ended': 'Ни один сертификат не истёк',
+  'No certificate has expired': 'Ни один сертификат не истёк',
   'unpack the archive in /var/lib/kvorum': 'распакуйте архив из /var/lib/kvorum',
   'Every etcd member is known and answers': 'Все участники etcd известны и отвечают',
   'As many lines as there are masters, each `started` and `false` at the end; every endpoint is healthy.':
@@ -333,7 +333,7 @@ export const COMMON: RunbookCatalogue = {
   'You have a valid kubeconfig': 'У вас есть действующий kubeconfig',
   'The kubelet has a certificate that is valid': 'У kubelet действующий сертификат',
   'the old certificate is next to it in /var/lib/kubelet/pki': 'старый сертификат лежит рядом, в /var/lib/kubelet/pki',
-  'Gives kubelets a new certificate after theirs has ended: on hosts that were off for months.':
+  'Gives kubelets a new certificate after theirs has expired: on hosts that were off for months.':
     'Выдаёт новый сертификат kubelet, если старый истёк, пока хост месяцами был выключен.',
   'While no API server answers: `renew-certificates` first.':
     'Если не отвечает ни один API-сервер, начните с `renew-certificates`.',
@@ -381,7 +381,7 @@ export const COMMON: RunbookCatalogue = {
   'Remove what `./status.sh` names: etcd comes back by itself':
     'Удалите то, что назовёт `./status.sh`: etcd поднимется сам',
   '`certificate has expired`, or `Unauthorized`': '`certificate has expired` или `Unauthorized`',
-  'Does `./status.sh` name a certificate that has ended?': '`./status.sh` показывает истёкший сертификат?',
+  'Does `./status.sh` name a certificate that has expired?': '`./status.sh` показывает истёкший сертификат?',
   'a worker stays `NotReady`': 'рабочий узел остаётся `NotReady`',
   'Was it off for months?': 'Он был выключен несколько месяцев?',
   'haproxy, keepalived or a program of the control plane does not start':
@@ -416,7 +416,7 @@ export const COMMON: RunbookCatalogue = {
     'не удалось получить список узлов: kubectl не работает ни на одном мастере. Причину покажет %s',
   '%s has little space, and loses its Pods. Look with %s':
     'на %s мало места, kubelet вытесняет поды. Что занимает диск, покажет %s',
-  '%s is not Ready: the certificate of its kubelet has ended, on %s. %s':
+  '%s is not Ready: the certificate of its kubelet expired on %s. %s':
     '%s не Ready: сертификат kubelet истёк %s. %s',
   '%s is not Ready: its disk is full. Old journals may go at once. Then remove what does not belong there: %s':
     '%s не Ready: диск заполнен. Старые журналы можно удалить сразу, затем уберите лишнее: %s',
@@ -425,7 +425,7 @@ export const COMMON: RunbookCatalogue = {
   '%s is not Ready: the kubelet does not run%s. Start it: %s': '%s не Ready: kubelet не запущен%s. Запустите его: %s',
   'not Ready. A kubelet cannot report while etcd is slow or refuses writes. Look again when etcd is well: %s':
     'не Ready. Пока etcd работает медленно или не принимает записи, kubelet не может сообщить о себе. Проверьте снова, когда etcd будет в порядке: %s',
-  'the certificate in your own kubeconfig has ended. Take that of a master, which may do everything: %s':
+  'the certificate in your own kubeconfig has expired. Take that of a master, which may do everything: %s':
     'у сертификата в вашем kubeconfig истёк срок. Возьмите kubeconfig с мастера, он даёт полные права: %s',
   '%s is not Ready: %s. Look with %s': '%s не Ready: %s. Подробности покажет %s',
   '%s is not Ready: %s. Is it off? Switch it on, and it comes back by itself. Lost permanently? %s':
@@ -445,7 +445,7 @@ export const COMMON: RunbookCatalogue = {
     'часы спешат на %s с относительно остальных. Переведите их и проверьте, что работает синхронизация времени: %s',
   'its clock is %s s behind the others. Set it, and see that its time service runs: %s':
     'часы отстают на %s с от остальных. Переведите их и проверьте, что работает синхронизация времени: %s',
-  '%s has ended, on %s. %s': 'сертификат %s истёк %s. %s',
+  '%s expired on %s. %s': 'сертификат %s истёк %s. %s',
   '%s does not say how long its certificates last. Is openssl there? Look with %s':
     'на %s не удалось узнать срок действия сертификатов. Там есть openssl? Посмотрите: %s',
   'a certificate ends in %s days. %s': 'до конца срока сертификата осталось дней: %s. %s',
@@ -466,7 +466,7 @@ export const COMMON: RunbookCatalogue = {
   'etcd does not run: %s. Correct what starts it: %s': 'etcd не запущен: %s. Исправьте то, что его запускает: %s',
   '%s does not say which programs run. Look with %s':
     'не удалось узнать, какие процессы работают на %s. Посмотрите: %s',
-  'the certificate of its kubelet has ended, on %s. %s': 'сертификат kubelet истёк %s. %s',
+  'the certificate of its kubelet expired on %s. %s': 'сертификат kubelet истёк %s. %s',
   'the kubelet does not run%s. Start it: %s': 'kubelet не запущен%s. Запустите его: %s',
   '%s does not run%s. Is its file broken? Put back the planned one: %s':
     '%s не запущен%s. Испорчен файл настроек? Верните исходный: %s',
@@ -506,7 +506,7 @@ export const COMMON: RunbookCatalogue = {
   'etcd does not run on %s%s': 'etcd не запущен на %s%s',
   'All lost permanently?': 'Все потеряны насовсем?',
   'All lost permanently, and may the last writes be missing?': 'Все потеряны насовсем, и последние записи можно потерять?',
-  '%s has ended because it could not write to etcd. It comes back by itself, within five minutes: %s':
+  '%s exited because it could not write to etcd. It comes back by itself, within five minutes: %s':
     '%s завершился, потому что не смог записать в etcd. Он запустится сам в течение пяти минут: %s',
   'somebody has deleted a namespace': 'кто-то удалил пространство имён',
   'Its database may still be readable, without the last writes. Save it: %s. Then %s':

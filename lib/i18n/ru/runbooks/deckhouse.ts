@@ -44,7 +44,7 @@ export const DECKHOUSE: RunbookCatalogue = {
     'Создайте новый кластер и восстановите в нём снимок: `restore-cluster` с `--foreign yes`.',
   'The group {group}, for static nodes. A GitOps controller that applies the manifests is paused: it would take these steps back.':
     'Группа {group} для статических узлов. GitOps-контроллер, который применяет манифесты, приостановлен: иначе он отменит эти шаги.',
-  'Say `kvorum accept`, and apply the manifests of the next synth. Then the GitOps controller may go on.':
+  'Run `kvorum accept`, and apply the manifests of the next synth. Then the GitOps controller may go on.':
     'Выполните `kvorum accept` и примените манифесты следующего синтеза. После этого GitOps-контроллер можно возобновить.',
   'Gives all masters new machines from a new image, one by one.':
     'Заменяет машины всех мастеров новыми, из нового образа, по одной.',
@@ -81,7 +81,7 @@ export const DECKHOUSE: RunbookCatalogue = {
     'Пока один из мастеров потерян или узел не получает изменений: сначала устраните это.',
   'A release channel that brings {to}. New fields of other objects than ModuleConfigs come afterwards: Deckhouse {from} may not know them.':
     'Канал обновлений, в котором есть {to}. Новые поля остальных объектов, кроме ModuleConfig, применяйте только после: Deckhouse {from} может их не знать.',
-  'Say `kvorum accept`, and apply the manifests of the next synth.':
+  'Run `kvorum accept`, and apply the manifests of the next synth.':
     'Выполните `kvorum accept` и примените манифесты следующего синтеза.',
   'The node can be adopted': 'Узел можно передать Deckhouse',
   'The node is Ready, with a group. The SSHCredentials are there, and the count of the group is not above the number of its StaticInstances that run.':
@@ -311,7 +311,7 @@ export const DECKHOUSE: RunbookCatalogue = {
   'Deckhouse has tasks in its queue. Was something changed? They end by themselves: wait, then %s. If they do not: %s':
     'в очереди Deckhouse есть задачи. Что-то меняли? Подождите, они выполнятся сами, затем %s. Если очередь не пустеет: %s',
   'the queue of Deckhouse could not be asked. See why: %s': 'не удалось получить очередь Deckhouse. Причину покажет %s',
-  'Renews certificates that have ended: of masters that were off for months.':
+  'Renews certificates that have expired: of masters that were off for months.':
     'Обновляет истёкшие сертификаты мастеров, которые месяцами были выключены.',
   'While they are valid: Deckhouse renews them by itself, 30 days before they end.':
     'Пока они действуют: Deckhouse сам обновляет их за 30 дней до конца срока.',

@@ -126,7 +126,7 @@ export const KUBEADM: RunbookCatalogue = {
     'Если мастер потерян, сначала `replace-master` с `--address` и его новым адресом.',
   'The subnets of the new machines: `apply.sh` makes them. Where there are three masters, none of the other two may fail while one moves. What Pods keep on the disks of workers is lost.':
     'Подсети для новых машин: их создаёт `apply.sh`. Если мастеров три, то, пока переезжает один, ни один из двух других не должен отказать. Данные подов на дисках рабочих узлов будут потеряны.',
-  'Say `kvorum accept`, and run the program again. The next `apply.sh` removes subnets that are empty.':
+  'Run `kvorum accept`, and run the program again. The next `apply.sh` removes subnets that are empty.':
     'Выполните `kvorum accept` и снова запустите программу. Следующий `apply.sh` удалит опустевшие подсети.',
   'Its old machine and disk are no longer needed. Type `../apply.sh --replace {name}` in the folder of this runbook, or run that in the pipeline that applies. The new machine has the address {address}. Without Terraform, boot one there with the Ignition config of this host.':
     'Старая машина и её диск больше не нужны. Введите `../apply.sh --replace {name}` в папке этого сценария или выполните это в конвейере, который применяет изменения. Адрес новой машины: {address}. Без Terraform загрузите машину с этим адресом и Ignition-конфигом этого хоста.',
@@ -137,7 +137,7 @@ export const KUBEADM: RunbookCatalogue = {
   'Takes {names} out of the cluster.': 'Выводит {names} из кластера.',
   'Room for the Pods on the other workers. What Pods keep on the disks of the host is lost: move replicated volumes first.':
     'Место для подов на остальных рабочих узлах. Данные подов на дисках хоста будут потеряны: реплицируемые тома перенесите заранее.',
-  'Say `kvorum accept`, and run the program again. If Terraform has made the machine, the next `apply.sh` destroys it, and asks first.':
+  'Run `kvorum accept`, and run the program again. If Terraform has made the machine, the next `apply.sh` destroys it, and asks first.':
     'Выполните `kvorum accept` и снова запустите программу. Если машину создал Terraform, следующий `apply.sh` удалит её, но сначала спросит.',
   'Boot a machine with the Ignition config of this host. It joins by itself.':
     'Загрузите машину с конфигурацией Ignition этого хоста. Она присоединится сама.',

@@ -407,7 +407,7 @@ describe('Deckhouse', () => {
       [['master-2: the API server does not run: Error: unknown flag', './repair-api-server.sh --master master-2']],
     ],
     [
-      'has certificates that have ended',
+      'has certificates that have expired',
       deckhouseShape(3, { machines: 'cloud' }),
       () => {
         stopEtcd(...world.addresses);

@@ -20,11 +20,11 @@ type Case = readonly [name: string, shape: ClusterShape, change: () => void, fin
 
 test.each<Case>([
   [
-    'the certificate of its kubelet has ended',
+    'the certificate of its kubelet has expired',
     kubeadm,
     () => world.write(WORKER.address, KUBELET, 'ends 2020-01-01 12:30 UTC\n'),
     [
-      'worker-1 is not Ready: the certificate of its kubelet has ended, on 2020-01-01 12:30 UTC.',
+      'worker-1 is not Ready: the certificate of its kubelet expired on 2020-01-01 12:30 UTC.',
       './renew-kubelets.sh --node worker-1',
     ],
   ],
@@ -35,13 +35,13 @@ test.each<Case>([
       const said = 'part of the existing bootstrap client certificate in /etc/kubernetes/kubelet.conf is expired';
       world.write(WORKER.address, 'journal-kubelet', `E1222 a.go:1] err="${said}: 2020-01-01 12:30:00 +0000 UTC"\n`);
     },
-    ['worker-1 is not Ready: the certificate of its kubelet has ended', './renew-kubelets.sh --node worker-1'],
+    ['worker-1 is not Ready: the certificate of its kubelet has expired', './renew-kubelets.sh --node worker-1'],
   ],
   [
     'the same on static Deckhouse hosts',
     onHosts,
     () => world.write(WORKER.address, KUBELET, 'ends 2020-01-01\n'),
-    ['worker-1 is not Ready: the certificate of its kubelet has ended', './renew-kubelets.sh --node worker-1'],
+    ['worker-1 is not Ready: the certificate of its kubelet has expired', './renew-kubelets.sh --node worker-1'],
   ],
   [
     'its kubelet does not run',

@@ -275,10 +275,10 @@ describe('of certificates it says', () => {
       SHAPE.masters.map(({ name }) => [`${name}: /${CERTIFICATE} has ended`, './renew-certificates.sh']),
     ],
     [
-      'that the one of a kubelet has ended',
+      'that the one of a kubelet has expired',
       () => world.write('10.0.0.2', 'var/lib/kubelet/pki/kubelet-client-current.pem', ENDED),
       4,
-      [['master-2: the certificate of its kubelet has ended, on 2020-01-01', './renew-certificates.sh']],
+      [['master-2: the certificate of its kubelet expired on 2020-01-01', './renew-certificates.sh']],
     ],
     [
       "that the operator's own has ended, which is not a fault of the cluster",
@@ -286,7 +286,7 @@ describe('of certificates it says', () => {
       0,
       [
         [
-          'the certificate in your own kubeconfig has ended',
+          'the certificate in your own kubeconfig has expired',
           "ssh 10.0.0.3 'cat /etc/kubernetes/admin.conf' | sed 's#server: .*#server: https://10.0.0.3:6443#' > ~/.kvorum/prod.conf) && export KUBECONFIG=~/.kvorum/prod.conf",
         ],
       ],

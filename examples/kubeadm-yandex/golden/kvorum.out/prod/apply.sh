@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Applies the Terraform stacks of the cluster, one after the other, and one master at a time. It can be stopped, and run again.
+# Applies the Terraform stacks of the cluster, one at a time, and one master at a time. It can be stopped, and run again.
 #
 #   apply.sh                  all stacks
 #   apply.sh --plan           only shows what would change
 #   apply.sh --only NAME      one stack, or that of one host
-#   apply.sh --replace NAME   makes the machine of one host anew, when a runbook asks for it; in another zone its disk, too
+#   apply.sh --replace NAME   makes the machine of one host again, when a runbook asks for it; in another zone its disk, too
 #   apply.sh --destroy NAME   lets it destroy this machine without a question, once for each
 #   apply.sh --erase-configs  waits until the hosts have joined, and erases their Ignition configs from the metadata
 #
@@ -176,7 +176,7 @@ wait_for_others() {
   while [ -n "$waited" ]; do
     waited=
     for address in $leaving; do
-      wait_for "$address" "$1 changes only while it is ready. If it has left the cluster, say kvorum accept, and synthesize again"
+      wait_for "$address" "$1 changes only while it is ready. If it has left the cluster, run kvorum accept, and synthesize again"
     done
     for address in ${others[@]+"${others[@]}"}; do
       wait_for "$address" "$1 changes only while the other masters are ready"
@@ -184,7 +184,7 @@ wait_for_others() {
   done
 }
 
-# resource_changes ID: those of the plan of a stack, one a line. What has vanished outside of Terraform stands in the plan, too, above
+# resource_changes ID: those of the plan of a stack, one a line. What has vanished outside of Terraform is in the plan, too, above
 # them: that is gone already, and is made again. It fails if the answer is not a JSON object.
 resource_changes() {
   in_stack "$1" show -json "$plan" | grep '^{.*}$' | sed -n 's/.*"resource_changes":\[//p' | sed 's/{"address":"/\
@@ -259,7 +259,7 @@ wait_for_nodes() {
   local end=$((SECONDS + limit)) host told=
   while :; do
     if host=$(nodes_wait "$@"); then [ -n "$host" ] || return 0; else host='kubectl, which does not answer'; fi
-    [ -n "$told" ] || echo "waiting for $host: workers change one after the other, while all others are Ready"
+    [ -n "$told" ] || echo "waiting for $host: workers change one at a time, while all others are Ready"
     told=yes
     [ "$SECONDS" -lt "$end" ] || fail "$host was waited for in vain for $limit s. Look at it, and run this again"
     sleep 2
@@ -303,7 +303,7 @@ in_turn() {
   wait_for_nodes "${hosts[@]}"
 }
 
-# let_go ID ADDRESS: lets this run make a machine anew, and its disk where that cannot stay. An empty list would leave the old one in force.
+# let_go ID ADDRESS: lets this run make a machine again, and its disk where that cannot stay. An empty list would leave the old one in force.
 let_go() {
   local name=${replace//-/_} free='{"lifecycle": {"prevent_destroy": false, "ignore_changes": ["labels"]}}' disk=
   [ "$2" = - ] || disk=", \"yandex_compute_disk\": {\"${name}_etcd\": $free}"

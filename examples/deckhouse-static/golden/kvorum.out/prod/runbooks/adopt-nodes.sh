@@ -300,7 +300,7 @@ in_russian() {
     'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
     'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
-    'The way back: %s') printf '%s\n' 'Откат: %s' ;;
+    'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
@@ -308,7 +308,7 @@ in_russian() {
     'After %s seconds it has not come true%s') printf '%s\n' 'За %s с это так и не произошло%s' ;;
     'This is the step at which the run was to end.') printf '%s\n' 'На этом шаге запуск должен был закончиться.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
-    'Every member of etcd is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
+    'Every etcd member is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
     'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'kubectl talks to this cluster') printf '%s\n' 'kubectl обращается к этому кластеру' ;;
     'choose the right context of kubectl, and start again') printf '%s\n' 'выберите нужный контекст kubectl и начните снова' ;;
@@ -326,8 +326,8 @@ in_russian() {
     'Deckhouse manages the machine, and the node is the same') printf '%s\n' 'Deckhouse управляет машиной, а узел прежний' ;;
     'none is needed. To take it out of the cluster: remove-nodes') printf '%s\n' 'не нужен. Чтобы вывести узел из кластера: remove-nodes' ;;
     'Machines in reserve are free again') printf '%s\n' 'Резервные машины снова свободны' ;;
-    'nothing to take back') printf '%s\n' 'возвращать нечего' ;;
-    'Set bootstrapped: false for the host in the program, and say kvorum accept, before you apply its manifests again. Then the GitOps controller may go on.') printf '%s\n' 'Укажите в программе bootstrapped: false для этого хоста и выполните kvorum accept, прежде чем снова применять манифесты. После этого GitOps-контроллер можно возобновить.' ;;
+    'nothing to roll back') printf '%s\n' 'возвращать нечего' ;;
+    'Set bootstrapped: false for the host in the program, and run kvorum accept, before you apply its manifests again. Then the GitOps controller may go on.') printf '%s\n' 'Укажите в программе bootstrapped: false для этого хоста и выполните kvorum accept, прежде чем снова применять манифесты. После этого GitOps-контроллер можно возобновить.' ;;
     *) printf '%s\n' "$1" ;;
   esac
 }
@@ -354,7 +354,7 @@ refuse() {
 answer() {
   if "$@"; then echo yes; else echo no; fi
 }
-# give_up CODE WHY: where this run is, what is safe, and the way back. A runbook may have a clean_up.
+# give_up CODE WHY: where this run is, what is safe, and the rollback. A runbook may have a clean_up.
 give_up() {
   local code=$1
   shift
@@ -369,7 +369,7 @@ give_up() {
       tell 'Nothing was changed.'
     else
       tell 'Nothing further is started. What was done stays done: the same command goes on from here.'
-      tell 'The way back: %s' "$way_back"
+      tell 'Rollback: %s' "$way_back"
     fi
   } >&2
   if [ -z "$changed" ] && [ "$code" = 20 ]; then code=10; fi
@@ -543,7 +543,7 @@ step() {
 
 # --- what is asked and done
 
-# Every member of etcd is known and answers
+# Every etcd member is known and answers
 is_members_answer() {
 about "$1"
 on serving << 'HOST'
@@ -726,7 +726,7 @@ kube label staticinstances --selector=kvorum/in-reserve node.deckhouse.io/allow-
 
 # --- options
 
-mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to take back'
+mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to roll back'
 again='' announced='' passed=''
 harmless='find_tools back_up prepare_restore' in_turn='stop_etcd start_etcd'
 node=''
@@ -789,7 +789,7 @@ fi
 # --- the plan
 
 all_steps() {
-step members members_answer 10 serving 'Every member of etcd is known and answers' 'nothing was done yet'
+step members members_answer 10 serving 'Every etcd member is known and answers' 'nothing was done yet'
 step kubectl right_kubectl 120 workstation 'kubectl talks to this cluster' 'choose the right context of kubectl, and start again'
 step queue queue_empty 900 workstation 'The queue of Deckhouse is empty' 'nothing was changed by this step'
 step node can_be_adopted 30 "$node" 'The node can be adopted' 'nothing was changed by this step'
@@ -799,8 +799,8 @@ step instance announce_node 60 "$node" 'The node has a StaticInstance' 'delete t
 step count make_room 60 "$node" 'The group has room for it' 'label the StaticInstance with node.deckhouse.io/allow-bootstrap=false, delete it while it is Pending, and lower the count'
 step adopted is_adopted 600 "$node" 'Deckhouse manages the machine, and the node is the same' 'none is needed. To take it out of the cluster: remove-nodes'
 step queue-after queue_empty 900 workstation 'The queue of Deckhouse is empty' 'nothing was changed by this step'
-step reserve-after free_reserve 60 workstation 'Machines in reserve are free again' 'nothing to take back'
-step members-after members_answer 60 serving 'Every member of etcd is known and answers' 'nothing was done yet'
+step reserve-after free_reserve 60 workstation 'Machines in reserve are free again' 'nothing to roll back'
+step members-after members_answer 60 serving 'Every etcd member is known and answers' 'nothing was done yet'
 }
 again=yes
 while [ -n "$again" ]; do
@@ -811,5 +811,5 @@ done
 if [ "$mode" = check ]; then exit 0; fi
 note "END $plan"
 if [ -z "$changed" ]; then tell 'Nothing in the cluster had to be changed.'; fi
-say "$(in_language 'Set bootstrapped: false for the host in the program, and say kvorum accept, before you apply its manifests again. Then the GitOps controller may go on.')"
+say "$(in_language 'Set bootstrapped: false for the host in the program, and run kvorum accept, before you apply its manifests again. Then the GitOps controller may go on.')"
 if [ -s "$work/at-the-end" ]; then cat "$work/at-the-end"; fi

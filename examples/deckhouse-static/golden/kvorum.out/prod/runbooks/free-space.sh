@@ -298,7 +298,7 @@ in_russian() {
     'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
     'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
-    'The way back: %s') printf '%s\n' 'Откат: %s' ;;
+    'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
@@ -306,7 +306,7 @@ in_russian() {
     'After %s seconds it has not come true%s') printf '%s\n' 'За %s с это так и не произошло%s' ;;
     'This is the step at which the run was to end.') printf '%s\n' 'На этом шаге запуск должен был закончиться.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
-    'Every member of etcd is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
+    'Every etcd member is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
     'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'The programs of etcd are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
     'A snapshot is proven by a restore, and on your machine') printf '%s\n' 'Снимок проверен восстановлением и лежит на вашем компьютере' ;;
@@ -314,7 +314,7 @@ in_russian() {
     'Old versions of keys are forgotten') printf '%s\n' 'Старые версии ключей забыты' ;;
     'old versions cannot come back, and nobody needs them') printf '%s\n' 'старые версии не вернуть, и они никому не нужны' ;;
     'The database of the host has no empty space') printf '%s\n' 'В базе хоста нет пустого места' ;;
-    'nothing to take back') printf '%s\n' 'возвращать нечего' ;;
+    'nothing to roll back') printf '%s\n' 'возвращать нечего' ;;
     'etcd takes writes') printf '%s\n' 'etcd принимает записи' ;;
     Done.) printf '%s\n' 'Готово.' ;;
     *) printf '%s\n' "$1" ;;
@@ -343,7 +343,7 @@ refuse() {
 answer() {
   if "$@"; then echo yes; else echo no; fi
 }
-# give_up CODE WHY: where this run is, what is safe, and the way back. A runbook may have a clean_up.
+# give_up CODE WHY: where this run is, what is safe, and the rollback. A runbook may have a clean_up.
 give_up() {
   local code=$1
   shift
@@ -358,7 +358,7 @@ give_up() {
       tell 'Nothing was changed.'
     else
       tell 'Nothing further is started. What was done stays done: the same command goes on from here.'
-      tell 'The way back: %s' "$way_back"
+      tell 'Rollback: %s' "$way_back"
     fi
   } >&2
   if [ -z "$changed" ] && [ "$code" = 20 ]; then code=10; fi
@@ -532,7 +532,7 @@ step() {
 
 # --- what is asked and done
 
-# Every member of etcd is known and answers
+# Every etcd member is known and answers
 is_members_answer() {
 about "$1"
 on serving << 'HOST'
@@ -730,7 +730,7 @@ HOST
 
 # --- options
 
-mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to take back'
+mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to roll back'
 again='' announced='' passed=''
 harmless='find_tools back_up prepare_restore' in_turn='stop_etcd start_etcd'
 # What an operator types again to go on with this run.
@@ -785,17 +785,17 @@ fi
 # --- the plan
 
 all_steps() {
-step members members_answer 10 serving 'Every member of etcd is known and answers' 'nothing was done yet'
+step members members_answer 10 serving 'Every etcd member is known and answers' 'nothing was done yet'
 step tools find_tools 20 serving 'The programs of etcd are on the hosts' 'nothing was done yet'
 step backup back_up 600 workstation 'A snapshot is proven by a restore, and on your machine' 'nothing was changed yet'
 step compact compact 60 serving 'Old versions of keys are forgotten' 'old versions cannot come back, and nobody needs them'
-step defragment-master-0 defragment 180 master-0 'The database of the host has no empty space' 'nothing to take back'
-step members-after-master-0 members_answer 60 serving 'Every member of etcd is known and answers' 'nothing was done yet'
-step defragment-master-1 defragment 180 master-1 'The database of the host has no empty space' 'nothing to take back'
-step members-after-master-1 members_answer 60 serving 'Every member of etcd is known and answers' 'nothing was done yet'
-step defragment-master-2 defragment 180 master-2 'The database of the host has no empty space' 'nothing to take back'
-step members-after-master-2 members_answer 60 serving 'Every member of etcd is known and answers' 'nothing was done yet'
-step disarm disarm 60 serving 'etcd takes writes' 'nothing to take back'
+step defragment-master-0 defragment 180 master-0 'The database of the host has no empty space' 'nothing to roll back'
+step members-after-master-0 members_answer 60 serving 'Every etcd member is known and answers' 'nothing was done yet'
+step defragment-master-1 defragment 180 master-1 'The database of the host has no empty space' 'nothing to roll back'
+step members-after-master-1 members_answer 60 serving 'Every etcd member is known and answers' 'nothing was done yet'
+step defragment-master-2 defragment 180 master-2 'The database of the host has no empty space' 'nothing to roll back'
+step members-after-master-2 members_answer 60 serving 'Every etcd member is known and answers' 'nothing was done yet'
+step disarm disarm 60 serving 'etcd takes writes' 'nothing to roll back'
 }
 again=yes
 while [ -n "$again" ]; do

@@ -299,7 +299,7 @@ in_russian() {
     'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
     'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
-    'The way back: %s') printf '%s\n' 'Откат: %s' ;;
+    'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
@@ -307,7 +307,7 @@ in_russian() {
     'After %s seconds it has not come true%s') printf '%s\n' 'За %s с это так и не произошло%s' ;;
     'This is the step at which the run was to end.') printf '%s\n' 'На этом шаге запуск должен был закончиться.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
-    'Every member of etcd is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
+    'Every etcd member is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
     'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'kubectl talks to this cluster') printf '%s\n' 'kubectl обращается к этому кластеру' ;;
     'choose the right context of kubectl, and start again') printf '%s\n' 'выберите нужный контекст kubectl и начните снова' ;;
@@ -329,7 +329,7 @@ in_russian() {
     'Deckhouse does not know the machine any more') printf '%s\n' 'Deckhouse больше не знает эту машину' ;;
     'apply the StaticInstance again') printf '%s\n' 'примените StaticInstance снова' ;;
     'Machines in reserve are free again') printf '%s\n' 'Резервные машины снова свободны' ;;
-    'nothing to take back') printf '%s\n' 'возвращать нечего' ;;
+    'nothing to roll back') printf '%s\n' 'возвращать нечего' ;;
     'Say kvorum accept, and apply the manifests of the next synth. Then the GitOps controller may go on.') printf '%s\n' 'Выполните kvorum accept и примените манифесты следующего синтеза. После этого GitOps-контроллер можно возобновить.' ;;
     *) printf '%s\n' "$1" ;;
   esac
@@ -357,7 +357,7 @@ refuse() {
 answer() {
   if "$@"; then echo yes; else echo no; fi
 }
-# give_up CODE WHY: where this run is, what is safe, and the way back. A runbook may have a clean_up.
+# give_up CODE WHY: where this run is, what is safe, and the rollback. A runbook may have a clean_up.
 give_up() {
   local code=$1
   shift
@@ -372,7 +372,7 @@ give_up() {
       tell 'Nothing was changed.'
     else
       tell 'Nothing further is started. What was done stays done: the same command goes on from here.'
-      tell 'The way back: %s' "$way_back"
+      tell 'Rollback: %s' "$way_back"
     fi
   } >&2
   if [ -z "$changed" ] && [ "$code" = 20 ]; then code=10; fi
@@ -546,7 +546,7 @@ step() {
 
 # --- what is asked and done
 
-# Every member of etcd is known and answers
+# Every etcd member is known and answers
 is_members_answer() {
 about "$1"
 on serving << 'HOST'
@@ -749,7 +749,7 @@ kube label staticinstances --selector=kvorum/in-reserve node.deckhouse.io/allow-
 
 # --- options
 
-mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to take back'
+mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to roll back'
 again='' announced='' passed=''
 harmless='find_tools back_up prepare_restore' in_turn='stop_etcd start_etcd'
 node=''
@@ -808,7 +808,7 @@ fi
 # --- the plan
 
 all_steps() {
-step members members_answer 10 serving 'Every member of etcd is known and answers' 'nothing was done yet'
+step members members_answer 10 serving 'Every etcd member is known and answers' 'nothing was done yet'
 step kubectl right_kubectl 120 workstation 'kubectl talks to this cluster' 'choose the right context of kubectl, and start again'
 step queue queue_empty 900 workstation 'The queue of Deckhouse is empty' 'nothing was changed by this step'
 step worker worker 120 "$node" 'The host is a worker' 'nothing was changed by this step'
@@ -821,7 +821,7 @@ step worker-node forget_worker 60 "$node" 'The API has no worker of its name' 'l
 step count lower_count 60 "$node" 'The group has one machine less' 'raise the count again: Deckhouse takes in a machine in reserve'
 step queue-after queue_empty 900 workstation 'The queue of Deckhouse is empty' 'nothing was changed by this step'
 step forget forget_worker_instance 60 "$node" 'Deckhouse does not know the machine any more' 'apply the StaticInstance again'
-step reserve-after free_reserve 60 workstation 'Machines in reserve are free again' 'nothing to take back'
+step reserve-after free_reserve 60 workstation 'Machines in reserve are free again' 'nothing to roll back'
 }
 again=yes
 while [ -n "$again" ]; do

@@ -298,7 +298,7 @@ in_russian() {
     'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
     'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
-    'The way back: %s') printf '%s\n' 'Откат: %s' ;;
+    'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
@@ -307,13 +307,13 @@ in_russian() {
     'This is the step at which the run was to end.') printf '%s\n' 'На этом шаге запуск должен был закончиться.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'The kubelet has a certificate that is valid') printf '%s\n' 'У kubelet действующий сертификат' ;;
-    'the old certificate lies beside it in /var/lib/kubelet/pki') printf '%s\n' 'старый сертификат лежит рядом, в /var/lib/kubelet/pki' ;;
+    'the old certificate is next to it in /var/lib/kubelet/pki') printf '%s\n' 'старый сертификат лежит рядом, в /var/lib/kubelet/pki' ;;
     'No certificate has ended') printf '%s\n' 'Ни один сертификат не истёк' ;;
     'unpack the archive in /var/lib/kvorum') printf '%s\n' 'распакуйте архив из /var/lib/kvorum' ;;
     'You have a valid kubeconfig') printf '%s\n' 'У вас есть действующий kubeconfig' ;;
     'remove the file') printf '%s\n' 'удалите файл' ;;
-    'Every member of etcd is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
-    'the certificates of the masters that answer are good again. One that is lost for good: replace-master, then this once more') printf '%s\n' 'на доступных мастерах сертификаты уже новые. Если какой-то мастер потерян насовсем, замените его (replace-master) и запустите этот скрипт ещё раз' ;;
+    'Every etcd member is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
+    'the certificates of the masters that answer are good again. One that is lost permanently: replace-master, then this once more') printf '%s\n' 'на доступных мастерах сертификаты уже новые. Если какой-то мастер потерян насовсем, замените его (replace-master) и запустите этот скрипт ещё раз' ;;
     'The master works: etcd, API server, controllers, node') printf '%s\n' 'Мастер работает: etcd, API-сервер, контроллеры, узел' ;;
     'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим мастером, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
     'Workers that stay NotReady were off for months, too: renew-kubelets renews the certificates of their kubelets.') printf '%s\n' 'Если рабочие узлы остались NotReady, они тоже были выключены месяцами: сертификаты их kubelet обновит renew-kubelets.' ;;
@@ -343,7 +343,7 @@ refuse() {
 answer() {
   if "$@"; then echo yes; else echo no; fi
 }
-# give_up CODE WHY: where this run is, what is safe, and the way back. A runbook may have a clean_up.
+# give_up CODE WHY: where this run is, what is safe, and the rollback. A runbook may have a clean_up.
 give_up() {
   local code=$1
   shift
@@ -358,7 +358,7 @@ give_up() {
       tell 'Nothing was changed.'
     else
       tell 'Nothing further is started. What was done stays done: the same command goes on from here.'
-      tell 'The way back: %s' "$way_back"
+      tell 'Rollback: %s' "$way_back"
     fi
   } >&2
   if [ -z "$changed" ] && [ "$code" = 20 ]; then code=10; fi
@@ -680,7 +680,7 @@ for server in $old_server "https://$master_address:6443"; do
 done
 }
 
-# Every member of etcd is known and answers
+# Every etcd member is known and answers
 is_members_answer() {
 about "$1"
 on serving << 'HOST'
@@ -707,7 +707,7 @@ HOST
 
 # --- options
 
-mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to take back'
+mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to roll back'
 again='' announced='' passed=''
 harmless='find_tools back_up prepare_restore' in_turn='stop_etcd start_etcd'
 # What an operator types again to go on with this run.
@@ -762,10 +762,10 @@ fi
 # --- the plan
 
 all_steps() {
-step kubelets renew_own_kubelet 60 'master-0 master-1 master-2' 'The kubelet has a certificate that is valid' 'the old certificate lies beside it in /var/lib/kubelet/pki'
+step kubelets renew_own_kubelet 60 'master-0 master-1 master-2' 'The kubelet has a certificate that is valid' 'the old certificate is next to it in /var/lib/kubelet/pki'
 step ended sign_ended 120 'master-0 master-1 master-2' 'No certificate has ended' 'unpack the archive in /var/lib/kvorum'
 step kubeconfig own_kubeconfig 120 workstation 'You have a valid kubeconfig' 'remove the file'
-step members members_answer 300 serving 'Every member of etcd is known and answers' 'the certificates of the masters that answer are good again. One that is lost for good: replace-master, then this once more'
+step members members_answer 300 serving 'Every etcd member is known and answers' 'the certificates of the masters that answer are good again. One that is lost permanently: replace-master, then this once more'
 step works-master-0 deckhouse_master_works 300 master-0 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
 step works-master-1 deckhouse_master_works 300 master-1 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
 step works-master-2 deckhouse_master_works 300 master-2 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'

@@ -299,7 +299,7 @@ in_russian() {
     'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
     'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
-    'The way back: %s') printf '%s\n' 'Откат: %s' ;;
+    'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
@@ -308,7 +308,7 @@ in_russian() {
     'This is the step at which the run was to end.') printf '%s\n' 'На этом шаге запуск должен был закончиться.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'The kubelet has a certificate that is valid') printf '%s\n' 'У kubelet действующий сертификат' ;;
-    'the old certificate lies beside it in /var/lib/kubelet/pki') printf '%s\n' 'старый сертификат лежит рядом, в /var/lib/kubelet/pki' ;;
+    'the old certificate is next to it in /var/lib/kubelet/pki') printf '%s\n' 'старый сертификат лежит рядом, в /var/lib/kubelet/pki' ;;
     'The node is Ready') printf '%s\n' 'Узел в состоянии Ready' ;;
     'journalctl -u kubelet on the host says what is missing') printf '%s\n' 'причину покажет journalctl -u kubelet на этом хосте' ;;
     Done.) printf '%s\n' 'Готово.' ;;
@@ -338,7 +338,7 @@ refuse() {
 answer() {
   if "$@"; then echo yes; else echo no; fi
 }
-# give_up CODE WHY: where this run is, what is safe, and the way back. A runbook may have a clean_up.
+# give_up CODE WHY: where this run is, what is safe, and the rollback. A runbook may have a clean_up.
 give_up() {
   local code=$1
   shift
@@ -353,7 +353,7 @@ give_up() {
       tell 'Nothing was changed.'
     else
       tell 'Nothing further is started. What was done stays done: the same command goes on from here.'
-      tell 'The way back: %s' "$way_back"
+      tell 'Rollback: %s' "$way_back"
     fi
   } >&2
   if [ -z "$changed" ] && [ "$code" = 20 ]; then code=10; fi
@@ -582,7 +582,7 @@ HOST
 
 # --- options
 
-mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to take back'
+mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to roll back'
 again='' announced='' passed=''
 harmless='find_tools back_up prepare_restore' in_turn='stop_etcd start_etcd'
 node=''
@@ -665,7 +665,7 @@ fi
 # --- the plan
 
 all_steps() {
-step kubelet renew_kubelet 60 "$node" 'The kubelet has a certificate that is valid' 'the old certificate lies beside it in /var/lib/kubelet/pki'
+step kubelet renew_kubelet 60 "$node" 'The kubelet has a certificate that is valid' 'the old certificate is next to it in /var/lib/kubelet/pki'
 step ready node_ready 180 "$node" 'The node is Ready' 'journalctl -u kubelet on the host says what is missing'
 }
 again=yes

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Replaces a master that is lost for good. Cluster: prod.
+# Replaces a master that is lost permanently. Cluster: prod.
 #
 #   replace-master.sh --dead MASTER
 #
@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=replace-master
-plan=748a135499dfb62f
+plan=0d3944964f7afdd4
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -299,7 +299,7 @@ in_russian() {
     'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
     'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
-    'The way back: %s') printf '%s\n' 'Откат: %s' ;;
+    'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
@@ -307,7 +307,7 @@ in_russian() {
     'After %s seconds it has not come true%s') printf '%s\n' 'За %s с это так и не произошло%s' ;;
     'This is the step at which the run was to end.') printf '%s\n' 'На этом шаге запуск должен был закончиться.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
-    'Every other member of etcd answers') printf '%s\n' 'Все остальные участники etcd отвечают' ;;
+    'Every other etcd member answers') printf '%s\n' 'Все остальные участники etcd отвечают' ;;
     'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'The programs of etcd are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
     'A snapshot is proven by a restore, and on your machine') printf '%s\n' 'Снимок проверен восстановлением и лежит на вашем компьютере' ;;
@@ -340,7 +340,7 @@ in_russian() {
     'The master works: etcd, API server, controllers, node') printf '%s\n' 'Мастер работает: etcd, API-сервер, контроллеры, узел' ;;
     'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим мастером, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
     'The StaticInstance has no label of this runbook') printf '%s\n' 'На StaticInstance нет метки этой процедуры' ;;
-    'nothing to take back') printf '%s\n' 'возвращать нечего' ;;
+    'nothing to roll back') printf '%s\n' 'возвращать нечего' ;;
     Done.) printf '%s\n' 'Готово.' ;;
     *) printf '%s\n' "$1" ;;
   esac
@@ -368,7 +368,7 @@ refuse() {
 answer() {
   if "$@"; then echo yes; else echo no; fi
 }
-# give_up CODE WHY: where this run is, what is safe, and the way back. A runbook may have a clean_up.
+# give_up CODE WHY: where this run is, what is safe, and the rollback. A runbook may have a clean_up.
 give_up() {
   local code=$1
   shift
@@ -383,7 +383,7 @@ give_up() {
       tell 'Nothing was changed.'
     else
       tell 'Nothing further is started. What was done stays done: the same command goes on from here.'
-      tell 'The way back: %s' "$way_back"
+      tell 'Rollback: %s' "$way_back"
     fi
   } >&2
   if [ -z "$changed" ] && [ "$code" = 20 ]; then code=10; fi
@@ -557,7 +557,7 @@ step() {
 
 # --- what is asked and done
 
-# Every other member of etcd answers
+# Every other etcd member answers
 is_others_answer() {
 about "$1"
 on serving << 'HOST'
@@ -826,7 +826,7 @@ HOST
 if [ -z "$left" ]; then echo yes && return; fi
 phase=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.status.currentStatus.phase}')
 case $phase in Bootstrapping | Running) echo yes && return ;; esac
-# A master that somebody has set up has no StaticInstance. While it is a member of etcd, it is in use.
+# A master that somebody has set up has no StaticInstance. While it is an etcd member, it is in use.
 state=$(on serving << 'HOST'
 standing "$its_address"
 HOST
@@ -920,7 +920,7 @@ kube label staticinstance "$1" node.deckhouse.io/allow-bootstrap-
 
 # --- options
 
-mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to take back'
+mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to roll back'
 again='' announced='' passed=''
 harmless='find_tools back_up prepare_restore' in_turn='stop_etcd start_etcd'
 dead=''
@@ -999,7 +999,7 @@ fi
 # --- the plan
 
 all_steps() {
-step others others_answer 10 serving 'Every other member of etcd answers' 'nothing was done yet'
+step others others_answer 10 serving 'Every other etcd member answers' 'nothing was done yet'
 step tools find_tools 20 serving 'The programs of etcd are on the hosts' 'nothing was done yet'
 step backup back_up 600 workstation 'A snapshot is proven by a restore, and on your machine' 'nothing was changed yet'
 step kubectl right_kubectl 120 workstation 'kubectl talks to this cluster' 'choose the right context of kubectl, and start again'
@@ -1015,7 +1015,7 @@ step others-wait others_wait 60 "$dead" 'The members that it joins answer' 'look
 step group group_has_room 60 workstation 'The group of masters has room for it' 'lower the count again while the machine waits'
 step join take_in_again 2400 "$dead" 'The host is a master' 'label the StaticInstance with node.deckhouse.io/allow-bootstrap=false: Deckhouse cleans the host'
 step works deckhouse_master_works 300 "$dead" 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
-step label remove_mark 60 "$dead" 'The StaticInstance has no label of this runbook' 'nothing to take back'
+step label remove_mark 60 "$dead" 'The StaticInstance has no label of this runbook' 'nothing to roll back'
 step queue-after queue_empty 900 workstation 'The queue of Deckhouse is empty' 'nothing was changed by this step'
 }
 again=yes

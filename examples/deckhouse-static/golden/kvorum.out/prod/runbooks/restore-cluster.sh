@@ -302,7 +302,7 @@ in_russian() {
     'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
     'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
-    'The way back: %s') printf '%s\n' 'Откат: %s' ;;
+    'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
@@ -332,7 +332,7 @@ in_russian() {
     'the old data are beside the new ones') printf '%s\n' 'старые данные лежат рядом с новыми' ;;
     'The API servers run') printf '%s\n' 'API-серверы работают' ;;
     'look why it does not start: crictl logs') printf '%s\n' 'выясните, почему он не запускается: crictl logs' ;;
-    'It is the only member of etcd, and answers') printf '%s\n' 'Он единственный участник etcd и отвечает' ;;
+    'It is the only etcd member, and answers') printf '%s\n' 'Он единственный участник etcd и отвечает' ;;
     'You have a valid kubeconfig') printf '%s\n' 'У вас есть действующий kubeconfig' ;;
     'remove the file') printf '%s\n' 'удалите файл' ;;
     'kubectl talks to this cluster') printf '%s\n' 'kubectl обращается к этому кластеру' ;;
@@ -346,7 +346,7 @@ in_russian() {
     'The master works: etcd, API server, controllers, node') printf '%s\n' 'Мастер работает: etcd, API-сервер, контроллеры, узел' ;;
     'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим мастером, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
     'Node fencing is active again') printf '%s\n' 'Fencing узлов снова работает' ;;
-    'nothing to take back') printf '%s\n' 'возвращать нечего' ;;
+    'nothing to roll back') printf '%s\n' 'возвращать нечего' ;;
     'The restore is over') printf '%s\n' 'Восстановление закончено' ;;
     'The cluster has one master now. Bring the others back one by one, each with replace-master. Never give two of them power while they have their old disks: they would be the old cluster.') printf '%s\n' 'Теперь в кластере один мастер. Верните остальные по одному, каждый через replace-master. Не включайте два из них со старыми дисками: вместе они снова станут старым кластером.' ;;
     *) printf '%s\n' "$1" ;;
@@ -375,7 +375,7 @@ refuse() {
 answer() {
   if "$@"; then echo yes; else echo no; fi
 }
-# give_up CODE WHY: where this run is, what is safe, and the way back. A runbook may have a clean_up.
+# give_up CODE WHY: where this run is, what is safe, and the rollback. A runbook may have a clean_up.
 give_up() {
   local code=$1
   shift
@@ -390,7 +390,7 @@ give_up() {
       tell 'Nothing was changed.'
     else
       tell 'Nothing further is started. What was done stays done: the same command goes on from here.'
-      tell 'The way back: %s' "$way_back"
+      tell 'Rollback: %s' "$way_back"
     fi
   } >&2
   if [ -z "$changed" ] && [ "$code" = 20 ]; then code=10; fi
@@ -990,7 +990,7 @@ systemctl restart kubelet
 HOST
 }
 
-# It is the only member of etcd, and answers
+# It is the only etcd member, and answers
 is_survivor_answers() {
 about "$1"
 on "$1" << 'HOST'
@@ -1137,7 +1137,7 @@ HOST
 
 # --- options
 
-mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to take back'
+mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to roll back'
 again='' announced='' passed=''
 harmless='find_tools back_up prepare_restore find_old_keys' in_turn='stop_etcd start_etcd'
 snapshot=''
@@ -1256,15 +1256,15 @@ step swap swap_data 60 "$survivor" 'The restored data are in place' 'on every ho
 step keys-back put_old_keys 120 "$survivor" 'The master has the keys of the snapshot' 'unpack kubernetes.tar from the folder of the old etcd data, and put those data back'
 step start-etcd start_etcd 120 "$survivor" 'etcd runs, and takes writes' 'the old data are beside the new ones'
 step start-api start_static_api 300 "$survivor" 'The API servers run' 'look why it does not start: crictl logs'
-step members survivor_answers 60 "$survivor" 'It is the only member of etcd, and answers' 'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*'
+step members survivor_answers 60 "$survivor" 'It is the only etcd member, and answers' 'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*'
 step kubeconfig take_old_ca 120 workstation 'You have a valid kubeconfig' 'remove the file'
 step kubectl right_kubectl 300 workstation 'kubectl talks to this cluster' 'choose the right context of kubectl, and start again'
 step nodes forget_lost_nodes 300 "$gone" 'The API has no nodes of the other machines' 'a node comes back when its machine joins'
 step release release_instance 900 "$gone" 'Deckhouse lets go of the other machines' 'remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master'
 step queue queue_empty 900 workstation 'The queue of Deckhouse is empty' 'nothing was changed by this step'
 step works deckhouse_master_works 300 "$survivor" 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
-step fencing resume_fencing 120 "$survivor" 'Node fencing is active again' 'nothing to take back'
-step end end_restore 30 "$survivor" 'The restore is over' 'nothing to take back'
+step fencing resume_fencing 120 "$survivor" 'Node fencing is active again' 'nothing to roll back'
+step end end_restore 30 "$survivor" 'The restore is over' 'nothing to roll back'
 }
 again=yes
 while [ -n "$again" ]; do

@@ -207,7 +207,7 @@ in_russian() {
     'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
     'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
-    'The way back: %s') printf '%s\n' 'Откат: %s' ;;
+    'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
@@ -250,22 +250,22 @@ in_russian() {
     'etcd is slow on %s: it needs up to %s s for an answer or a write. Are their disks on the same storage? Is a host busy? Look with %s') printf '%s\n' 'etcd тормозит на %s: ответ или запись занимает до %s с. Их диски на одном хранилище? Какой-то хост перегружен? Посмотрите: %s' ;;
     'etcd has gone on without it. With its old disk it could begin the old cluster again: keep it off until this asks for it: %s') printf '%s\n' 'etcd продолжил работу без этого мастера. Со старым диском он может снова собрать старый кластер: не включайте его, пока об этом не попросит %s' ;;
     '%s does not answer: %s. Is it off? Switch it on, and it comes back by itself. %s') printf '%s\n' '%s не отвечает: %s. Он выключен? Включите, и он вернётся сам. %s' ;;
-    'Lost for good?') printf '%s\n' 'Потерян насовсем?' ;;
+    'Lost permanently?') printf '%s\n' 'Потерян насовсем?' ;;
     'etcd runs and does not answer%s. It comes back by itself: wait a minute, then %s') printf '%s\n' 'etcd запущен, но не отвечает%s. Он поднимется сам: подождите минуту, затем %s' ;;
     'there are two clusters: %s and %s are not members of the same etcd, and both take writes. Switch off every master but the one that recover-quorum has kept, then %s') printf '%s\n' 'кластеров стало два: %s и %s — участники разных etcd, и оба принимают записи. Выключите все мастера, кроме того, который оставил recover-quorum, затем %s' ;;
     'etcd does not run, because %s can only be read. The kernel does that to a disk that fails. Reboot the host once. Is it still so? Then it needs another disk, or another machine, and this:') printf '%s\n' 'etcd не запущен: %s доступен только для чтения. Так ядро поступает со сбойным диском. Перезагрузите хост один раз. Не помогло? Нужен другой диск или другая машина, а затем' ;;
     'etcd does not run: %s. Has that one not ended? Type the same command again. Was it recover-quorum, and has it ended?') printf '%s\n' 'etcd не запущен: %s. Тот скрипт не закончил работу? Запустите ту же команду ещё раз. Это был recover-quorum, и он закончил?' ;;
     'etcd does not run%s. Are its data or its disk broken?') printf '%s\n' 'etcd не запущен%s. Повреждены данные или диск?' ;;
-    'Lost for good, and %s, too?') printf '%s\n' 'Потерян насовсем, и %s тоже?' ;;
+    'Lost permanently, and %s, too?') printf '%s\n' 'Потерян насовсем, и %s тоже?' ;;
     'Look again when the others work: %s') printf '%s\n' 'Проверьте ещё раз, когда заработают остальные: %s' ;;
     'Follow the documentation of your release') printf '%s\n' 'Действуйте по документации вашей версии' ;;
-    'no master answers: %s. Is it your own network? Are they off? Switch them on, and the cluster comes back by itself. Lost for good? Set up new ones, then %s') printf '%s\n' 'не отвечает ни один мастер: %s. Дело в вашей сети? Они выключены? Включите, и кластер восстановится сам. Потеряны насовсем? Установите новые, затем %s' ;;
+    'no master answers: %s. Is it your own network? Are they off? Switch them on, and the cluster comes back by itself. Lost permanently? Set up new ones, then %s') printf '%s\n' 'не отвечает ни один мастер: %s. Дело в вашей сети? Они выключены? Включите, и кластер восстановится сам. Потеряны насовсем? Установите новые, затем %s' ;;
     'Its database may still be readable, without the last writes. Save it: %s. Then %s') printf '%s\n' 'Его база, возможно, ещё читается, но без последних записей. Сохраните её: %s. Затем запустите %s' ;;
     '%s does not answer (%s)') printf '%s\n' '%s не отвечает (%s)' ;;
     'etcd does not run on %s%s') printf '%s\n' 'etcd не запущен на %s%s' ;;
-    'All lost for good?') printf '%s\n' 'Все потеряны насовсем?' ;;
-    'All lost for good, and may the last writes be missing?') printf '%s\n' 'Все потеряны насовсем, и последние записи можно потерять?' ;;
-    'All lost for good? The disk of %s can still be read. Save its data: %s. Then set up new masters, and %s') printf '%s\n' 'Все потеряны насовсем? Диск %s ещё читается. Сохраните данные: %s. Затем установите новые мастера и запустите %s' ;;
+    'All lost permanently?') printf '%s\n' 'Все потеряны насовсем?' ;;
+    'All lost permanently, and may the last writes be missing?') printf '%s\n' 'Все потеряны насовсем, и последние записи можно потерять?' ;;
+    'All lost permanently? The disk of %s can still be read. Save its data: %s. Then set up new masters, and %s') printf '%s\n' 'Все потеряны насовсем? Диск %s ещё читается. Сохраните данные: %s. Затем установите новые мастера и запустите %s' ;;
     'etcd has no majority: %s. Can you switch on or repair one of them? Do that, and the cluster comes back by itself. %s') printf '%s\n' 'у etcd нет большинства: %s. Хотя бы один из них можно включить или починить? Сделайте это, и кластер восстановится сам. %s' ;;
     'API server') printf '%s\n' 'API-сервер' ;;
     '%s. Does a runbook work now? Wait for its end. Was one ended before? Run the same one again') printf '%s\n' '%s. Сейчас работает какой-то ранбук? Дождитесь конца. Его прервали раньше? Запустите тот же ещё раз' ;;
@@ -288,9 +288,9 @@ in_russian() {
     '%s is not Ready: the kubelet does not run%s. Start it: %s') printf '%s\n' '%s не Ready: kubelet не запущен%s. Запустите его: %s' ;;
     'not Ready. A kubelet cannot report while etcd is slow or refuses writes. Look again when etcd is well: %s') printf '%s\n' 'не Ready. Пока etcd работает медленно или не принимает записи, kubelet не может сообщить о себе. Проверьте снова, когда etcd будет в порядке: %s' ;;
     '%s is not Ready: %s. Look with %s') printf '%s\n' '%s не Ready: %s. Подробности покажет %s' ;;
-    '%s is not Ready: %s. Is it off? Switch it on, and it comes back by itself. Lost for good? %s') printf '%s\n' '%s не Ready: %s. Он выключен? Включите, и он вернётся сам. Потерян насовсем? %s' ;;
+    '%s is not Ready: %s. Is it off? Switch it on, and it comes back by itself. Lost permanently? %s') printf '%s\n' '%s не Ready: %s. Он выключен? Включите, и он вернётся сам. Потерян насовсем? %s' ;;
     '%s is not Ready, and could not be asked: %s. Try %s') printf '%s\n' '%s не Ready, и зайти на него не удалось: %s. Проверьте: %s' ;;
-    '%s is not Ready, and does not answer: %s. Is it off? Switch it on, and it comes back by itself. Lost for good? %s') printf '%s\n' '%s не Ready и не отвечает: %s. Он выключен? Включите, и он вернётся сам. Потерян насовсем? %s' ;;
+    '%s is not Ready, and does not answer: %s. Is it off? Switch it on, and it comes back by itself. Lost permanently? %s') printf '%s\n' '%s не Ready и не отвечает: %s. Он выключен? Включите, и он вернётся сам. Потерян насовсем? %s' ;;
     'the nodes could not be asked: kubectl fails on each master. See why: %s') printf '%s\n' 'не удалось получить список узлов: kubectl не работает ни на одном мастере. Причину покажет %s' ;;
     '%s has little space, and loses its Pods. Look with %s') printf '%s\n' 'на %s мало места, kubelet вытесняет поды. Что занимает диск, покажет %s' ;;
     'Deckhouse may not use %s: finish remove-nodes or adopt-nodes') printf '%s\n' 'Deckhouse не может использовать %s, пока не завершён remove-nodes или adopt-nodes' ;;
@@ -340,7 +340,7 @@ is_refused() {
     *) return 1 ;;
   esac
 }
-# starts PROGRAM: whether a program that does not run was to start less than a minute ago. Waiting mends neither a manifest that the kubelet
+# starts PROGRAM: whether a program that does not run was to start less than a minute ago. Waiting fixes neither a manifest that the kubelet
 # cannot read nor a damaged log.
 starts() {
   [ -n "${said[$host starting-$1]-}" ] && [[ ! ${said[$host words-$1]-} =~ manifests/|crc\ mismatch|failed\ to\ read\ WAL ]]
@@ -350,7 +350,7 @@ wait_for() {
   found 62 4 "$host" '%s has been starting for %s s. Do nothing, and look again in a minute: %s' "$1" "${said[$host starting-$1]}" ./status.sh
 }
 
-# What has its reason on the host itself is `explained`: it comes back when that is mended.
+# What has its reason on the host itself is `explained`: it comes back when that is fixed.
 declare -A state=()
 judge_host() {
   local last
@@ -383,7 +383,7 @@ judge_host() {
   fi
 }
 
-# What can stop everything on a host, and is mended there.
+# What can stop everything on a host, and is fixed there.
 judge_reasons() {
   local days=${said[$host days]-} copies=${said[$host copies]-} file day
   judge_space
@@ -542,7 +542,7 @@ judge_etcd() {
     found 60 4 "$host" 'etcd has gone on without it. With its old disk it could begin the old cluster again: keep it off until this asks for it: %s' "$(for_good)"
   done
   for host in "${gone[@]}"; do
-    found 60 5 '' '%s does not answer: %s. Is it off? Switch it on, and it comes back by itself. %s' "$host" "${why[$host]}" "$(for_good "$(tell 'Lost for good?') ")"
+    found 60 5 '' '%s does not answer: %s. Is it off? Switch it on, and it comes back by itself. %s' "$host" "${why[$host]}" "$(for_good "$(tell 'Lost permanently?') ")"
   done
   for host in "${broken[@]}"; do found 60 4 "$host" '%s %s' "$(why_broken)" "$(for_good)"; done
   # Without a majority the others wait for those that are lost.
@@ -599,7 +599,7 @@ for_good() {
       if [ "$other" != "$host" ]; then also="$also,$other"; fi
     done
   fi
-  if [ -n "$also" ]; then question="$(tell 'Lost for good, and %s, too?' "${also#,}") "; fi
+  if [ -n "$also" ]; then question="$(tell 'Lost permanently, and %s, too?' "${also#,}") "; fi
   if [ -z "$serving" ]; then
     tell 'Look again when the others work: %s' ./status.sh
   elif [ "$host" = '' ]; then
@@ -615,7 +615,7 @@ judge_lost_majority() {
   if [ "${#gone[@]}" != 0 ]; then all=5; fi
   if [ "${#gone[@]}" = "$whole" ]; then
     host=${gone[0]}
-    found 60 5 '' 'no master answers: %s. Is it your own network? Are they off? Switch them on, and the cluster comes back by itself. Lost for good? Set up new ones, then %s' "${why[$host]}" "./restore-cluster.sh --snapshot ${last:-FILE}"
+    found 60 5 '' 'no master answers: %s. Is it your own network? Are they off? Switch them on, and the cluster comes back by itself. Lost permanently? Set up new ones, then %s' "${why[$host]}" "./restore-cluster.sh --snapshot ${last:-FILE}"
     return
   fi
   # The data of a running member with the newest ones are kept, before those of one that does not run. Nothing can be restored to a failed disk.
@@ -638,13 +638,13 @@ judge_lost_majority() {
   for host in "${gone[@]}"; do what="$what, $(tell '%s does not answer (%s)' "$host" "${why[$host]}")"; done
   for host in "${broken[@]}"; do what="$what, $(tell 'etcd does not run on %s%s' "$host" "$(words etcd)")"; done
   if [ -n "$left" ] && [ "${#broken[@]}" = 0 ]; then
-    cure="$(tell 'All lost for good?') $(runbook recover-quorum '' "$(by_hand)")"
+    cure="$(tell 'All lost permanently?') $(runbook recover-quorum '' "$(by_hand)")"
   elif [ -n "$left" ]; then
-    cure="$(tell 'All lost for good, and may the last writes be missing?') $(runbook recover-quorum "--survivor $left" "$(by_hand)")"
+    cure="$(tell 'All lost permanently, and may the last writes be missing?') $(runbook recover-quorum "--survivor $left" "$(by_hand)")"
   elif [ "${#waits[@]}" != 0 ]; then
-    cure="$(tell 'All lost for good?') $(runbook back-up-arbiter '' "$(by_hand)")"
+    cure="$(tell 'All lost permanently?') $(runbook back-up-arbiter '' "$(by_hand)")"
   else
-    cure=$(tell 'All lost for good? The disk of %s can still be read. Save its data: %s. Then set up new masters, and %s' "$readable" "$(at "$readable" "cat ${said[$readable read-only]}/member/snap/db") > etcd.db" './restore-cluster.sh --snapshot etcd.db')
+    cure=$(tell 'All lost permanently? The disk of %s can still be read. Save its data: %s. Then set up new masters, and %s' "$readable" "$(at "$readable" "cat ${said[$readable read-only]}/member/snap/db") > etcd.db" './restore-cluster.sh --snapshot etcd.db')
   fi
   found 60 "$all" '' 'etcd has no majority: %s. Can you switch on or repair one of them? Do that, and the cluster comes back by itself. %s' "${what#, }" "$cure"
 }
@@ -1233,11 +1233,11 @@ judge_unready() {
       found 72 4 '' '%s is not Ready: %s. Look with %s' "$host" "${reason:+${reason%.}}" "$(at "$host" 'journalctl -u kubelet -n 20')"
     fi
   elif ! address_of "$host" > /dev/null; then
-    found 72 4 '' '%s is not Ready: %s. Is it off? Switch it on, and it comes back by itself. Lost for good? %s' "$host" "${reason%.}" "$(lost_worker)"
+    found 72 4 '' '%s is not Ready: %s. Is it off? Switch it on, and it comes back by itself. Lost permanently? %s' "$host" "${reason%.}" "$(lost_worker)"
   elif is_refused "$last"; then
     found 72 4 '' '%s is not Ready, and could not be asked: %s. Try %s' "$host" "$last" "$(at "$host" true)"
   else
-    found 72 4 '' '%s is not Ready, and does not answer: %s. Is it off? Switch it on, and it comes back by itself. Lost for good? %s' "$host" "$last" "$(lost_worker)"
+    found 72 4 '' '%s is not Ready, and does not answer: %s. Is it off? Switch it on, and it comes back by itself. Lost permanently? %s' "$host" "$last" "$(lost_worker)"
   fi
 }
 declare -A nodes=()

@@ -297,7 +297,7 @@ in_russian() {
     'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
     'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
-    'The way back: %s') printf '%s\n' 'Откат: %s' ;;
+    'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
@@ -305,7 +305,7 @@ in_russian() {
     'After %s seconds it has not come true%s') printf '%s\n' 'За %s с это так и не произошло%s' ;;
     'This is the step at which the run was to end.') printf '%s\n' 'На этом шаге запуск должен был закончиться.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
-    'Every member of etcd is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
+    'Every etcd member is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
     'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'The programs of etcd are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
     'A snapshot is proven by a restore, and on your machine') printf '%s\n' 'Снимок проверен восстановлением и лежит на вашем компьютере' ;;
@@ -322,7 +322,7 @@ in_russian() {
     'the node comes back when its host joins') printf '%s\n' 'узел появится снова, когда его хост присоединится' ;;
     'The host has a new machine that answers') printf '%s\n' 'У хоста новая машина, и она отвечает' ;;
     'the cluster works without it, with fewer spare members') printf '%s\n' 'кластер работает и без этой машины, но с меньшим запасом' ;;
-    'The old machine and its disk are no longer needed. Make it anew from the new image, with the same name and address. Boot a machine with the Ignition config of this host. It joins by itself. If ssh refuses its new host key: ssh-keygen -R with its address.') printf '%s\n' 'Старая машина и её диск больше не нужны. Пересоздайте её из нового образа, с тем же именем и адресом. Загрузите машину с конфигурацией Ignition этого хоста. Она присоединится сама. Если ssh не принимает новый ключ хоста: ssh-keygen -R с его адресом.' ;;
+    'The old machine and its disk are no longer needed. Make it again from the new image, with the same name and address. Boot a machine with the Ignition config of this host. It joins by itself. If ssh refuses its new host key: ssh-keygen -R with its address.') printf '%s\n' 'Старая машина и её диск больше не нужны. Пересоздайте её из нового образа, с тем же именем и адресом. Загрузите машину с конфигурацией Ignition этого хоста. Она присоединится сама. Если ssh не принимает новый ключ хоста: ssh-keygen -R с его адресом.' ;;
     'Nothing of an earlier life is on the host') printf '%s\n' 'На хосте нет остатков прежней установки' ;;
     'its old data are in /var/lib/etcd-old') printf '%s\n' 'старые данные лежат в /var/lib/etcd-old' ;;
     'The members that it joins answer') printf '%s\n' 'Участники, к которым он присоединяется, отвечают' ;;
@@ -358,7 +358,7 @@ refuse() {
 answer() {
   if "$@"; then echo yes; else echo no; fi
 }
-# give_up CODE WHY: where this run is, what is safe, and the way back. A runbook may have a clean_up.
+# give_up CODE WHY: where this run is, what is safe, and the rollback. A runbook may have a clean_up.
 give_up() {
   local code=$1
   shift
@@ -373,7 +373,7 @@ give_up() {
       tell 'Nothing was changed.'
     else
       tell 'Nothing further is started. What was done stays done: the same command goes on from here.'
-      tell 'The way back: %s' "$way_back"
+      tell 'Rollback: %s' "$way_back"
     fi
   } >&2
   if [ -z "$changed" ] && [ "$code" = 20 ]; then code=10; fi
@@ -547,7 +547,7 @@ step() {
 
 # --- what is asked and done
 
-# Every member of etcd is known and answers
+# Every etcd member is known and answers
 is_members_answer() {
 about "$1"
 on serving << 'HOST'
@@ -947,7 +947,7 @@ HOST
 
 # --- options
 
-mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to take back'
+mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to roll back'
 again='' announced='' passed=''
 harmless='find_tools back_up prepare_restore' in_turn='stop_etcd start_etcd'
 since=''
@@ -1007,7 +1007,7 @@ fi
 # --- the plan
 
 all_steps() {
-step members members_answer 10 serving 'Every member of etcd is known and answers' 'nothing was done yet'
+step members members_answer 10 serving 'Every etcd member is known and answers' 'nothing was done yet'
 step tools find_tools 20 serving 'The programs of etcd are on the hosts' 'nothing was done yet'
 step backup back_up 600 workstation 'A snapshot is proven by a restore, and on your machine' 'nothing was changed yet'
 step kubectl right_kubectl 120 workstation 'kubectl talks to this cluster' 'choose the right context of kubectl, and start again'
@@ -1016,7 +1016,7 @@ step balancer-master01 stop_balancer_of_member 60 master01 'The host does not ho
 step stop-api-master01 stop_api_of_member 120 master01 'Their API servers are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests'
 step remove-master01 remove_member_of_member 60 master01 'Its member is removed from etcd' 'let it join again'
 step node-master01 forget_node 60 master01 'The API has no node of its name' 'the node comes back when its host joins'
-step machine-master01 rebuild_machine 7200 master01 'The host has a new machine that answers' 'the cluster works without it, with fewer spare members' '' 'The old machine and its disk are no longer needed. Make it anew from the new image, with the same name and address. Boot a machine with the Ignition config of this host. It joins by itself. If ssh refuses its new host key: ssh-keygen -R with its address.'
+step machine-master01 rebuild_machine 7200 master01 'The host has a new machine that answers' 'the cluster works without it, with fewer spare members' '' 'The old machine and its disk are no longer needed. Make it again from the new image, with the same name and address. Boot a machine with the Ignition config of this host. It joins by itself. If ssh refuses its new host key: ssh-keygen -R with its address.'
 step clear-master01 clear_host 180 master01 'Nothing of an earlier life is on the host' 'its old data are in /var/lib/etcd-old'
 step others-wait-master01 others_wait 60 master01 'The members that it joins answer' 'look at the member that is silent first'
 step join-master01 start_join 900 master01 'The host is a master' 'what a failed try leaves is used by the next one; to give up, remove its member from etcd and reset the host'
@@ -1026,7 +1026,7 @@ step balancer-master02 stop_balancer_of_member 60 master02 'The host does not ho
 step stop-api-master02 stop_api_of_member 120 master02 'Their API servers are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests'
 step remove-master02 remove_member_of_member 60 master02 'Its member is removed from etcd' 'let it join again'
 step node-master02 forget_node 60 master02 'The API has no node of its name' 'the node comes back when its host joins'
-step machine-master02 rebuild_machine 7200 master02 'The host has a new machine that answers' 'the cluster works without it, with fewer spare members' '' 'The old machine and its disk are no longer needed. Make it anew from the new image, with the same name and address. Boot a machine with the Ignition config of this host. It joins by itself. If ssh refuses its new host key: ssh-keygen -R with its address.'
+step machine-master02 rebuild_machine 7200 master02 'The host has a new machine that answers' 'the cluster works without it, with fewer spare members' '' 'The old machine and its disk are no longer needed. Make it again from the new image, with the same name and address. Boot a machine with the Ignition config of this host. It joins by itself. If ssh refuses its new host key: ssh-keygen -R with its address.'
 step clear-master02 clear_host 180 master02 'Nothing of an earlier life is on the host' 'its old data are in /var/lib/etcd-old'
 step others-wait-master02 others_wait 60 master02 'The members that it joins answer' 'look at the member that is silent first'
 step join-master02 start_join 900 master02 'The host is a master' 'what a failed try leaves is used by the next one; to give up, remove its member from etcd and reset the host'
@@ -1036,7 +1036,7 @@ step balancer-master03 stop_balancer_of_member 60 master03 'The host does not ho
 step stop-api-master03 stop_api_of_member 120 master03 'Their API servers are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests'
 step remove-master03 remove_member_of_member 60 master03 'Its member is removed from etcd' 'let it join again'
 step node-master03 forget_node 60 master03 'The API has no node of its name' 'the node comes back when its host joins'
-step machine-master03 rebuild_machine 7200 master03 'The host has a new machine that answers' 'the cluster works without it, with fewer spare members' '' 'The old machine and its disk are no longer needed. Make it anew from the new image, with the same name and address. Boot a machine with the Ignition config of this host. It joins by itself. If ssh refuses its new host key: ssh-keygen -R with its address.'
+step machine-master03 rebuild_machine 7200 master03 'The host has a new machine that answers' 'the cluster works without it, with fewer spare members' '' 'The old machine and its disk are no longer needed. Make it again from the new image, with the same name and address. Boot a machine with the Ignition config of this host. It joins by itself. If ssh refuses its new host key: ssh-keygen -R with its address.'
 step clear-master03 clear_host 180 master03 'Nothing of an earlier life is on the host' 'its old data are in /var/lib/etcd-old'
 step others-wait-master03 others_wait 60 master03 'The members that it joins answer' 'look at the member that is silent first'
 step join-master03 start_join 900 master03 'The host is a master' 'what a failed try leaves is used by the next one; to give up, remove its member from etcd and reset the host'

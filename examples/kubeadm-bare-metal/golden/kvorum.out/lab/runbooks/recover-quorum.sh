@@ -297,7 +297,7 @@ in_russian() {
     'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
     'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
-    'The way back: %s') printf '%s\n' 'Откат: %s' ;;
+    'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
@@ -325,9 +325,9 @@ in_russian() {
     'the old data are beside the new ones') printf '%s\n' 'старые данные лежат рядом с новыми' ;;
     'The API servers run') printf '%s\n' 'API-серверы работают' ;;
     'look why it does not start: crictl logs') printf '%s\n' 'выясните, почему он не запускается: crictl logs' ;;
-    'It is the only member of etcd, and answers') printf '%s\n' 'Он единственный участник etcd и отвечает' ;;
+    'It is the only etcd member, and answers') printf '%s\n' 'Он единственный участник etcd и отвечает' ;;
     'The recovery is over') printf '%s\n' 'Восстановление закончено' ;;
-    'nothing to take back') printf '%s\n' 'возвращать нечего' ;;
+    'nothing to roll back') printf '%s\n' 'возвращать нечего' ;;
     'The cluster has one master now. Bring the others back one by one, each with replace-master. Never give two of them power while they have their old disks: they would be the old cluster.') printf '%s\n' 'Теперь в кластере один мастер. Верните остальные по одному, каждый через replace-master. Не включайте два из них со старыми дисками: вместе они снова станут старым кластером.' ;;
     *) printf '%s\n' "$1" ;;
   esac
@@ -355,7 +355,7 @@ refuse() {
 answer() {
   if "$@"; then echo yes; else echo no; fi
 }
-# give_up CODE WHY: where this run is, what is safe, and the way back. A runbook may have a clean_up.
+# give_up CODE WHY: where this run is, what is safe, and the rollback. A runbook may have a clean_up.
 give_up() {
   local code=$1
   shift
@@ -370,7 +370,7 @@ give_up() {
       tell 'Nothing was changed.'
     else
       tell 'Nothing further is started. What was done stays done: the same command goes on from here.'
-      tell 'The way back: %s' "$way_back"
+      tell 'Rollback: %s' "$way_back"
     fi
   } >&2
   if [ -z "$changed" ] && [ "$code" = 20 ]; then code=10; fi
@@ -832,7 +832,7 @@ systemctl restart kubelet
 HOST
 }
 
-# It is the only member of etcd, and answers
+# It is the only etcd member, and answers
 is_survivor_answers() {
 about "$1"
 on "$1" << 'HOST'
@@ -857,7 +857,7 @@ HOST
 
 # --- options
 
-mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to take back'
+mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to roll back'
 again='' announced='' passed=''
 harmless='find_tools back_up prepare_restore' in_turn='stop_etcd start_etcd'
 survivor=''
@@ -974,8 +974,8 @@ step prepare prepare_restore 600 "$survivor" 'The snapshot is restored beside th
 step swap swap_data 60 "$survivor" 'The restored data are in place' 'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*'
 step start-etcd start_etcd 120 "$survivor" 'etcd runs, and takes writes' 'the old data are beside the new ones'
 step start-api start_api 300 "$survivor" 'The API servers run' 'look why it does not start: crictl logs'
-step members survivor_answers 60 "$survivor" 'It is the only member of etcd, and answers' 'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*'
-step end end_recovery 30 "$survivor" 'The recovery is over' 'nothing to take back'
+step members survivor_answers 60 "$survivor" 'It is the only etcd member, and answers' 'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*'
+step end end_recovery 30 "$survivor" 'The recovery is over' 'nothing to roll back'
 }
 again=yes
 while [ -n "$again" ]; do

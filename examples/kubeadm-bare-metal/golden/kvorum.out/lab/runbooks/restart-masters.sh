@@ -297,7 +297,7 @@ in_russian() {
     'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
     'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
-    'The way back: %s') printf '%s\n' 'Откат: %s' ;;
+    'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
@@ -305,7 +305,7 @@ in_russian() {
     'After %s seconds it has not come true%s') printf '%s\n' 'За %s с это так и не произошло%s' ;;
     'This is the step at which the run was to end.') printf '%s\n' 'На этом шаге запуск должен был закончиться.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
-    'Every member of etcd is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
+    'Every etcd member is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
     'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'The programs of etcd are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
     'A snapshot is proven by a restore, and on your machine') printf '%s\n' 'Снимок проверен восстановлением и лежит на вашем компьютере' ;;
@@ -341,7 +341,7 @@ refuse() {
 answer() {
   if "$@"; then echo yes; else echo no; fi
 }
-# give_up CODE WHY: where this run is, what is safe, and the way back. A runbook may have a clean_up.
+# give_up CODE WHY: where this run is, what is safe, and the rollback. A runbook may have a clean_up.
 give_up() {
   local code=$1
   shift
@@ -356,7 +356,7 @@ give_up() {
       tell 'Nothing was changed.'
     else
       tell 'Nothing further is started. What was done stays done: the same command goes on from here.'
-      tell 'The way back: %s' "$way_back"
+      tell 'Rollback: %s' "$way_back"
     fi
   } >&2
   if [ -z "$changed" ] && [ "$code" = 20 ]; then code=10; fi
@@ -530,7 +530,7 @@ step() {
 
 # --- what is asked and done
 
-# Every member of etcd is known and answers
+# Every etcd member is known and answers
 is_members_answer() {
 about "$1"
 on serving << 'HOST'
@@ -691,7 +691,7 @@ HOST
 
 # --- options
 
-mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to take back'
+mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to roll back'
 again='' announced='' passed=''
 harmless='find_tools back_up prepare_restore' in_turn='stop_etcd start_etcd'
 since=''
@@ -750,7 +750,7 @@ fi
 # --- the plan
 
 all_steps() {
-step members members_answer 300 serving 'Every member of etcd is known and answers' 'nothing was done yet'
+step members members_answer 300 serving 'Every etcd member is known and answers' 'nothing was done yet'
 step tools find_tools 20 serving 'The programs of etcd are on the hosts' 'nothing was done yet'
 step backup back_up 600 workstation 'A snapshot is proven by a restore, and on your machine' 'nothing was changed yet'
 step reboot-master01 reboot 900 master01 'The host has been booted since' 'when it does not come back: replace-master'

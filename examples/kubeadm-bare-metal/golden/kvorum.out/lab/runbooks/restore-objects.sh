@@ -300,7 +300,7 @@ in_russian() {
     'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
     'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
-    'The way back: %s') printf '%s\n' 'Откат: %s' ;;
+    'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
@@ -318,7 +318,7 @@ in_russian() {
     'The cluster has the objects') printf '%s\n' 'Объекты есть в кластере' ;;
     "what this runbook has created is named in $found.created, and nothing where there is no such file: kubectl delete, with these names") printf '%s\n' "созданное этой процедурой перечислено в $found.created (нет файла — ничего не создано): kubectl delete с этими именами" ;;
     'Nothing of the snapshot is left on the master') printf '%s\n' 'На мастере ничего не осталось от снимка' ;;
-    'nothing to take back') printf '%s\n' 'возвращать нечего' ;;
+    'nothing to roll back') printf '%s\n' 'возвращать нечего' ;;
     Done.) printf '%s\n' 'Готово.' ;;
     *) printf '%s\n' "$1" ;;
   esac
@@ -346,7 +346,7 @@ refuse() {
 answer() {
   if "$@"; then echo yes; else echo no; fi
 }
-# give_up CODE WHY: where this run is, what is safe, and the way back. A runbook may have a clean_up.
+# give_up CODE WHY: where this run is, what is safe, and the rollback. A runbook may have a clean_up.
 give_up() {
   local code=$1
   shift
@@ -361,7 +361,7 @@ give_up() {
       tell 'Nothing was changed.'
     else
       tell 'Nothing further is started. What was done stays done: the same command goes on from here.'
-      tell 'The way back: %s' "$way_back"
+      tell 'Rollback: %s' "$way_back"
     fi
   } >&2
   if [ -z "$changed" ] && [ "$code" = 20 ]; then code=10; fi
@@ -750,7 +750,7 @@ HOST
 
 # --- options
 
-mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to take back'
+mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to roll back'
 again='' announced='' passed=''
 harmless='find_tools back_up prepare_restore' in_turn='stop_etcd start_etcd'
 snapshot=''
@@ -833,7 +833,7 @@ step kubectl right_kubectl 120 workstation 'kubectl talks to this cluster' 'choo
 step serve serve_snapshot 180 "$helper" 'An API server of its own serves the snapshot, on loopback of a master' 'the last step removes everything again'
 step find find_objects 60 "$helper" 'The objects are in a file on your machine' 'the last step removes everything again'
 step create create_objects 60 workstation 'The cluster has the objects' "what this runbook has created is named in $found.created, and nothing where there is no such file: kubectl delete, with these names"
-step end stop_serving 60 "$helper" 'Nothing of the snapshot is left on the master' 'nothing to take back'
+step end stop_serving 60 "$helper" 'Nothing of the snapshot is left on the master' 'nothing to roll back'
 }
 again=yes
 while [ -n "$again" ]; do

@@ -297,7 +297,7 @@ in_russian() {
     'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
     'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
-    'The way back: %s') printf '%s\n' 'Откат: %s' ;;
+    'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
@@ -305,7 +305,7 @@ in_russian() {
     'After %s seconds it has not come true%s') printf '%s\n' 'За %s с это так и не произошло%s' ;;
     'This is the step at which the run was to end.') printf '%s\n' 'На этом шаге запуск должен был закончиться.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
-    'Every member of etcd is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
+    'Every etcd member is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
     'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'The masters do not reboot by themselves') printf '%s\n' 'Мастера не перезагружаются самостоятельно' ;;
     'unmask locksmithd.service, or remove /etc/zincati/config.d/90-reboots.toml') printf '%s\n' 'снимите маску с locksmithd.service или удалите /etc/zincati/config.d/90-reboots.toml' ;;
@@ -347,7 +347,7 @@ refuse() {
 answer() {
   if "$@"; then echo yes; else echo no; fi
 }
-# give_up CODE WHY: where this run is, what is safe, and the way back. A runbook may have a clean_up.
+# give_up CODE WHY: where this run is, what is safe, and the rollback. A runbook may have a clean_up.
 give_up() {
   local code=$1
   shift
@@ -362,7 +362,7 @@ give_up() {
       tell 'Nothing was changed.'
     else
       tell 'Nothing further is started. What was done stays done: the same command goes on from here.'
-      tell 'The way back: %s' "$way_back"
+      tell 'Rollback: %s' "$way_back"
     fi
   } >&2
   if [ -z "$changed" ] && [ "$code" = 20 ]; then code=10; fi
@@ -536,7 +536,7 @@ step() {
 
 # --- what is asked and done
 
-# Every member of etcd is known and answers
+# Every etcd member is known and answers
 is_members_answer() {
 about "$1"
 on serving << 'HOST'
@@ -765,7 +765,7 @@ HOST
 
 # --- options
 
-mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to take back'
+mode=run last_step='' changed='' confirmed='' current='the beginning' way_back='there is nothing to roll back'
 again='' announced='' passed=''
 harmless='find_tools back_up prepare_restore' in_turn='stop_etcd start_etcd'
 since=''
@@ -824,22 +824,22 @@ fi
 # --- the plan
 
 all_steps() {
-step members members_answer 300 serving 'Every member of etcd is known and answers' 'nothing was done yet'
+step members members_answer 300 serving 'Every etcd member is known and answers' 'nothing was done yet'
 step reboots no_own_reboots 30 'master01 master02 master03' 'The masters do not reboot by themselves' 'unmask locksmithd.service, or remove /etc/zincati/config.d/90-reboots.toml'
 step tools find_tools 20 serving 'The programs of etcd are on the hosts' 'nothing was done yet'
 step backup back_up 600 workstation 'A snapshot is proven by a restore, and on your machine' 'nothing was changed yet'
 step fetch-master01 fetch_update 900 master01 'The host has looked for an update' 'the host runs its old release until it reboots'
-step members-master01 members_answer 60 serving 'Every member of etcd is known and answers' 'nothing was done yet'
+step members-master01 members_answer 60 serving 'Every etcd member is known and answers' 'nothing was done yet'
 step reboot-master01 boot_update 900 master01 'No update waits for a reboot' 'when it does not come back: replace-master'
 step release-master01 new_release 600 master01 'The host has not gone back to its old release' 'find out why the release does not boot before you update another master: journalctl -b -1'
 step works-master01 master_works 300 master01 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
 step fetch-master02 fetch_update 900 master02 'The host has looked for an update' 'the host runs its old release until it reboots'
-step members-master02 members_answer 60 serving 'Every member of etcd is known and answers' 'nothing was done yet'
+step members-master02 members_answer 60 serving 'Every etcd member is known and answers' 'nothing was done yet'
 step reboot-master02 boot_update 900 master02 'No update waits for a reboot' 'when it does not come back: replace-master'
 step release-master02 new_release 600 master02 'The host has not gone back to its old release' 'find out why the release does not boot before you update another master: journalctl -b -1'
 step works-master02 master_works 300 master02 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
 step fetch-master03 fetch_update 900 master03 'The host has looked for an update' 'the host runs its old release until it reboots'
-step members-master03 members_answer 60 serving 'Every member of etcd is known and answers' 'nothing was done yet'
+step members-master03 members_answer 60 serving 'Every etcd member is known and answers' 'nothing was done yet'
 step reboot-master03 boot_update 900 master03 'No update waits for a reboot' 'when it does not come back: replace-master'
 step release-master03 new_release 600 master03 'The host has not gone back to its old release' 'find out why the release does not boot before you update another master: journalctl -b -1'
 step works-master03 master_works 300 master03 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Creates and starts the missing machines of the cluster lab. Existing machines are left as they are.
 #
-#   apply.sh [--only HOST]     create what is missing, and carry out `replacing` and `retired` of the program
+#   apply.sh [--only HOST]     create what is missing, and run `replacing` and `retired` of the program
 #   apply.sh --erase-configs   wait until the hosts have joined, then erase their Ignition configs from the hypervisors
 #   apply.sh --replace HOST    destroy its machine and disks, and create them again
 #   apply.sh --prune HOST      destroy its old machine on a hypervisor that was lost and is back
@@ -271,7 +271,7 @@ survey() {
   local at all active name host path
   for at in "${hypervisors[@]}"; do
     all=$(on "$at" list --all --name) ||
-      fail "$at does not answer at ${uri[$at]}. If it is gone for good, give it state: 'lost' in the program"
+      fail "$at does not answer at ${uri[$at]}. If it is gone permanently, give it state: 'lost' in the program"
     active=$(on "$at" list --name)
     on "$at" pool-refresh "$pool" || fail "the pool $pool is not ready on $at. Run prepare-hypervisor.sh there"
     path=$(on "$at" pool-dumpxml "$pool" | sed -n 's|.*<path>\(.*\)</path>.*|\1|p')

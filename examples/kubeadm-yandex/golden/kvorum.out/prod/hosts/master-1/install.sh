@@ -489,7 +489,7 @@ patches:
   directory: /etc/kvorum/patches
 '
   put_text /etc/kvorum/join.sh 644 root root '#!/bin/sh
-# Makes the host master-1 a member of the cluster prod.
+Makes the host master-1 a member of the cluster prod.
 #
 # A unit of systemd runs it until it succeeds, and never again after that. Data of etcd are never removed here: this may be the
 # last host that has them.
@@ -532,7 +532,7 @@ known=FileAvailable--etc-kubernetes-pki-ca.crt
 if [ -e /var/lib/kvorum/begun-join ]; then
   echo '\''an earlier try was not finished: this one goes on with what it left'\''
   systemctl stop kubelet.service
-  # A power cut may have left any of them empty. kubeadm makes them anew, from the cluster'\''s CAs.
+  # A power cut may have left any of them empty. kubeadm makes them again, from the cluster'\''s CAs.
   find /etc/kubernetes -maxdepth 1 -name '\''*.conf'\'' -delete
   find /etc/kubernetes/pki -type f ! -path /etc/kubernetes/pki/ca.crt -delete
   rm -rf /var/lib/kubelet/pki
