@@ -59,7 +59,9 @@ function loadsAtOnce(file, seen = new Set()) {
 const apart = modules.filter((module) => loadsAtOnce(`lib/${module}/index.ts`));
 // All files of the command are two levels below the package, where lib/tools/package-manifest.ts expects to be.
 const outOf = (file) => file.slice('lib/'.length, -'.ts'.length).replace('cli/commands/', 'cli/');
-const entries = new Set([...lazy, ...apart.map((module) => `lib/${module}/index.ts`)]);
+// `kvorum import` synthesizes programs, so it needs the whole library, and shares its chunks.
+const IMPORT = 'lib/cli/commands/import.ts';
+const entries = new Set([...lazy, ...apart.map((module) => `lib/${module}/index.ts`), IMPORT]);
 
 /** Leaves a file that is required at its first use in the output of its entry. */
 const outside = (files) => ({
@@ -114,7 +116,7 @@ const codesAsData = {
 };
 // These commands have files of their own: no other one reads the codes, the rules or the constructs.
 const CHECK = 'lib/cli/commands/check.ts';
-const large = ['lib/cli/commands/explain.ts', CHECK, 'lib/cli/commands/import.ts', 'lib/cli/commands/diff.ts'];
+const large = ['lib/cli/commands/explain.ts', CHECK, 'lib/cli/commands/diff.ts'];
 // What most folders do not have, `check` does not read either.
 large.push(
   'lib/existing/check/balancers.ts',
@@ -127,7 +129,7 @@ const command = await build({
     { in: 'lib/cli/start.ts', out: 'cli/commands' },
     ...large.filter((file) => file !== CHECK).map((file) => ({ in: file, out: outOf(file) })),
   ],
-  plugins: [outside(new Set([...large, 'lib/i18n/ru/codes/index.ts'])), codesAsData],
+  plugins: [outside(new Set([...large, IMPORT, 'lib/i18n/ru/codes/index.ts'])), codesAsData],
 });
 
 // `check` also starts by itself: reading the file of the other commands would take a tenth of its time.

@@ -58,6 +58,7 @@ describe('the packed package', () => {
       'lib',
       'package.json',
     ]);
+    expect(readdirSync(join(root, 'examples/quick-start'))).not.toContain('golden');
     expect(readdirSync(join(root, 'bench'))).toEqual(['README.md']);
     expect(readdirSync(join(root, 'docs')).sort()).toEqual(readdirSync(join(checkout, 'docs')).sort());
     const { dependencies } = JSON.parse(readFileSync(join(root, 'package.json'), 'utf8')) as { dependencies: object };
