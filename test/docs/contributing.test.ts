@@ -2,7 +2,8 @@ import { existsSync, readdirSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
 const ROOT = join(__dirname, '../..');
-const text = readFileSync(join(ROOT, 'CONTRIBUTING.md'), 'utf8');
+const pages = readdirSync(join(ROOT, 'docs/contributing')).map((name) => `docs/contributing/${name}`);
+const text = ['CONTRIBUTING.md', ...pages].map((page) => readFileSync(join(ROOT, page), 'utf8')).join('\n');
 
 const topics = [...text.matchAll(/^\| KV(\d{4}) to KV(\d{4}) \|.*\| (.*) \|$/gm)].map(([, from, to, files = '']) => ({
   from: Number(from),
@@ -21,7 +22,7 @@ const codes = ['lib/deckhouse', 'lib/machine'].flatMap((module) =>
     }),
 );
 
-describe('CONTRIBUTING.md', () => {
+describe('the guide for contributors', () => {
   it('its topics do not overlap', () => {
     expect(topics.length).toBeGreaterThan(10);
     const bounds = topics.flatMap(({ from, to }) => [from, to]);
