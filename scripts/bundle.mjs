@@ -89,6 +89,12 @@ const allModules = {
     }));
   },
 };
+// Most folders have none of these formats, so `check` and `import` load each checker only if they need it.
+const CHECKERS = [
+  'lib/existing/check/balancers.ts',
+  'lib/existing/check/machine-configs.ts',
+  'lib/kubeadm/existing/validate-document.ts',
+];
 const library = await build({
   ...options,
   splitting: true,
@@ -97,7 +103,7 @@ const library = await build({
     { in: 'modules', out: 'modules' },
     ...[...entries].map((file) => ({ in: file, out: outOf(file) })),
   ],
-  plugins: [allModules, outside(entries)],
+  plugins: [allModules, outside(new Set([...entries, ...CHECKERS]))],
 });
 
 /** What the codes mean, as data: the modules that define them need packages that whoever asks may not have. */
@@ -116,13 +122,7 @@ const codesAsData = {
 };
 // These commands have files of their own: no other one reads the codes, the rules or the constructs.
 const CHECK = 'lib/cli/commands/check.ts';
-const large = ['lib/cli/commands/explain.ts', CHECK, 'lib/cli/commands/diff.ts'];
-// What most folders do not have, `check` does not read either.
-large.push(
-  'lib/existing/check/balancers.ts',
-  'lib/existing/check/machine-configs.ts',
-  'lib/kubeadm/existing/validate-document.ts',
-);
+const large = ['lib/cli/commands/explain.ts', CHECK, 'lib/cli/commands/diff.ts', ...CHECKERS];
 const command = await build({
   ...options,
   entryPoints: [

@@ -1,7 +1,7 @@
 // The tables of fields in lib/deckhouse and lib/yandex with the comments of their interfaces: what the generated pages print, and what
 // the tests hold against each other.
 import { readdirSync } from 'node:fs';
-import { join } from 'node:path';
+import { basename, join } from 'node:path';
 
 import * as ts from 'typescript';
 
@@ -30,9 +30,9 @@ export interface FieldDoc extends Property {
 const FOLDERS = ['deckhouse/kinds', 'deckhouse/resources', 'deckhouse/settings', 'yandex/bindings'];
 const FILES = FOLDERS.flatMap((folder) => {
   const path = join(ROOT, 'lib', folder);
-  return readdirSync(path)
+  return readdirSync(path, { recursive: true, encoding: 'utf8' })
     .filter((name) => name.endsWith('.ts'))
-    .sort()
+    .sort((a, b) => (basename(a) < basename(b) ? -1 : 1))
     .map((name) => join(path, name));
 });
 const { options } = ts.parseJsonConfigFileContent(

@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Applies the Terraform stacks of the cluster, one at a time, and one master at a time. It can be stopped, and run again.
+# Applies the Terraform stacks of the cluster in order, one master at a time. It can be stopped, and run again.
 #
 #   apply.sh                  all stacks
 #   apply.sh --plan           only shows what would change
 #   apply.sh --only NAME      one stack, or that of one host
-#   apply.sh --replace NAME   makes the machine of one host again, when a runbook asks for it; in another zone its disk, too
+#   apply.sh --replace NAME   recreates the machine of one host, when a runbook asks for it; in another zone its disk, too
 #   apply.sh --destroy NAME   lets it destroy this machine without a question, once for each
 #   apply.sh --erase-configs  waits until the hosts have joined, and erases their Ignition configs from the metadata
 #
@@ -299,7 +299,7 @@ in_turn() {
   wait_for_nodes "${hosts[@]}"
 }
 
-# let_go ID ADDRESS: lets this run make a machine again, and its disk where that cannot stay. An empty list would leave the old one in force.
+# let_go ID ADDRESS: lets this run recreate a machine, and its disk where that cannot stay. An empty list would leave the old one in force.
 let_go() {
   local name=${replace//-/_} free='{"lifecycle": {"prevent_destroy": false, "ignore_changes": ["labels"]}}' disk=
   [ "$2" = - ] || disk=", \"@disk@\": {\"${name}_etcd\": $free}"

@@ -8,7 +8,7 @@ import { targetId } from '../../lib/changes/target';
 import { compareClusters } from '../../lib/plan/compare-clusters';
 import { takeOrdinaryChanges } from '../../lib/plan/ordinary-changes';
 import type { Program } from '../cluster/changed-programs';
-import { onHosts } from '../cluster/deployed-programs';
+import { onHosts, workersOf } from '../cluster/deployed-programs';
 import { cases, runs } from '../support/seed';
 import { silentStderr } from '../support/stderr';
 import { recordOf } from './records';
@@ -24,7 +24,7 @@ interface Names {
 /** A cluster with a node group and an object. The changed one has another label on both, and one more worker. */
 function program({ host, group, object }: Names, isChanged: boolean): Program {
   return (app) => {
-    onHosts({ group: false, workers: isChanged ? [{ name: host, address: '10.0.0.50', bootstrapped: true }] : [] })(
+    onHosts({ group: false, workers: [...workersOf(1), ...(isChanged ? [{ name: host, address: '10.0.0.50', bootstrapped: true }] : [])] })(
       app,
     );
     const cluster = app.node.findChild('prod') as MultiMasterCluster;

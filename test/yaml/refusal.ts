@@ -4,11 +4,11 @@ import type { YamlDialect } from '../../lib/yaml/scanner';
 
 /** Why a text is refused and where, or that it is not. */
 export function refusal(text: string, dialect: YamlDialect = 'v3'): string {
-  return faultOf(() => parseYaml(text, { dialect }));
+  return problemOf(() => parseYaml(text, { dialect }));
 }
 
 /** The fault that something throws. */
-export function faultOf(read: () => unknown): string {
+export function problemOf(read: () => unknown): string {
   try {
     read();
   } catch (e) {

@@ -24,7 +24,7 @@ const ANY_MACHINE = 'Deckhouse cleans up machines of its own choice';
 export function reviseFields(rows: readonly Row[], records: Records): readonly Row[] {
   const groups = listAddedOrRemovedGroups(records);
   const revised = rows.flatMap((row) => {
-    const key = `${row.target.name} ${row.property}`;
+    const key = row.property === '' ? row.target.name : `${row.target.name} ${row.property}`;
     const group = groups.find((one) => isWithin(key, one));
     return group === undefined || key === `${group}.replicas` ? (reviseRow(row, key, records) ?? []) : [];
   });

@@ -1,4 +1,4 @@
-# shellcheck shell=sh
+# shellcheck shell=sh disable=SC2164 # the scripts run with set -e
 # Helper functions, and then one function for each container that runs before a restore.
 
 # part OFFSET COUNT: bytes of the input, in hex.

@@ -1,6 +1,6 @@
 # Creates and starts the missing machines of the cluster @prefix@. Existing machines are left as they are.
 #
-#   apply.sh [--only HOST]     create what is missing, and run `replacing` and `retired` of the program
+#   apply.sh [--only HOST]     create what is missing, and apply `replacing` and `retired` of the program
 #   apply.sh --erase-configs   wait until the hosts have joined, then erase their Ignition configs from the hypervisors
 #   apply.sh --replace HOST    destroy its machine and disks, and create them again
 #   apply.sh --prune HOST      destroy its old machine on a hypervisor that was lost and is back

@@ -184,7 +184,7 @@ describe('many errors', () => {
 
 /** A module of lib/core as JavaScript, those that it needs in place. */
 function compiled(name: string): string {
-  const { code } = transformSync(readFileSync(join(__dirname, `../../lib/core/${name}.ts`), 'utf8'), {
+  const { code } = transformSync(readFileSync(join(__dirname, `../../../lib/core/${name}.ts`), 'utf8'), {
     jsc: { target: 'es2022', parser: { syntax: 'typescript' } },
     module: { type: 'commonjs' },
   });

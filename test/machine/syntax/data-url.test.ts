@@ -17,7 +17,7 @@ describe('a data URL', () => {
     ['data:;a=%41;base64,QQ==', 'A'],
   ])('%j holds %j', (text, held) => {
     expect(dataUrlProblem(text)).toBeUndefined();
-    expect(decodeDataUrl(text)).toEqual({ fault: undefined, bytes: Buffer.from(held) });
+    expect(decodeDataUrl(text)).toEqual({ problem: undefined, bytes: Buffer.from(held) });
   });
 
   it.each([
@@ -50,9 +50,9 @@ describe('a data URL', () => {
     ['data:;base64,Q===', 'illegal base64 data at input byte 1'],
     ['data:;base64,QQ==QQ==', 'illegal base64 data at input byte 4'],
     ['data:;base64,QQ=Q', 'illegal base64 data at input byte 2'],
-  ])('%j is none: %s', (text, fault) => {
-    expect(dataUrlProblem(text)).toBe(fault);
-    expect(decodeDataUrl(text)).toEqual({ fault, bytes: Buffer.alloc(0) });
+  ])('%j is none: %s', (text, problem) => {
+    expect(dataUrlProblem(text)).toBe(problem);
+    expect(decodeDataUrl(text)).toEqual({ problem, bytes: Buffer.alloc(0) });
   });
 
   it('with an empty parameter in quotes reads the next value as if it stood in quotes, too', () => {

@@ -17,7 +17,7 @@ describe('a URL', () => {
     ['http://user:p@ss@host/', 'http'],
     ['http://%D1%8B.example/', 'http'],
   ])('%s is one', (text, scheme) => {
-    expect(parseUrl(text)).toMatchObject({ fault: undefined, scheme });
+    expect(parseUrl(text)).toMatchObject({ problem: undefined, scheme });
   });
 
   it.each([
@@ -37,12 +37,12 @@ describe('a URL', () => {
     ['http://[1.2.3.4]/', 'parse "http://[1.2.3.4]/": invalid IP-literal'],
     ['http://[1:2]/', 'parse "http://[1:2]/": invalid host: ParseAddr("1:2"): address string too short'],
     ['http://[::1%25]/', 'parse "http://[::1%25]/": invalid host: ParseAddr("::1%"): zone must be a non-empty string'],
-  ])('%j is none', (text, fault) => {
-    expect(parseUrl(text)).toEqual({ fault, scheme: '', opaque: '', query: '' });
+  ])('%j is none', (text, problem) => {
+    expect(parseUrl(text)).toEqual({ problem, scheme: '', opaque: '', query: '' });
   });
 
   it('is not looked at behind the scheme where no slash follows', () => {
-    expect(parseUrl('arn:%zz?a')).toEqual({ fault: undefined, scheme: 'arn', opaque: '%zz', query: 'a' });
+    expect(parseUrl('arn:%zz?a')).toEqual({ problem: undefined, scheme: 'arn', opaque: '%zz', query: 'a' });
   });
 
   it('is read in no time when it is long', () => {

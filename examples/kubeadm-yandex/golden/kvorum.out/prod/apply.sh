@@ -84,7 +84,7 @@ clean_up() {
   for row in "${stacks[@]}"; do rm -f "$folder/${row%% *}/$plan" "$folder/${row%% *}/$override"; done
 }
 
-# No way out leaves a plan behind. After a signal that is so once Terraform has ended: it is never left alone with a master.
+# No way out leaves a plan behind. After a signal that is so once Terraform has exited: it is never left alone with a master.
 trap '[ -z "$planned" ] || clean_up' EXIT
 trap 'exit 129' HUP
 trap 'exit 130' INT
@@ -119,7 +119,7 @@ one_run() {
   if [ "$machine" = "$(uname -n)" ] && ! kill -0 "$pid" 2> /dev/null; then
     fail "the run $what was killed, and a program that it has started still works. Wait for that one (fuser -v $lock names it)"
   fi
-  fail "another run is at work: $what, process $pid on $machine. Wait until it has ended"
+  fail "another run is at work: $what, process $pid on $machine. Wait until it finishes"
 }
 
 # in_stack ID ARGUMENT...: runs Terraform in the folder of a stack.

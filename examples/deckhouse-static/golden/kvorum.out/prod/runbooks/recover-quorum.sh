@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=recover-quorum
-plan=6f5d2d2ed25668cf
+plan=4f7177da8ec656fc
 etcd=3.6 tools='etcdctl etcdutl etcd'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -409,7 +409,7 @@ HOST
     if [ -n "$why" ]; then refuse "$host, at $(address_of "$host"): $why"; fi
   done
 }
-# hold HOST: lets no other run work on the host until this one has ended, and its last command with it.
+# hold HOST: lets no other run work on the host until this one has finished, and its last command with it.
 hold() {
   local lock=$work/lock-$1 begin=$SECONDS state pid machine what
   # As little as one that does not answer.
@@ -1031,7 +1031,7 @@ for host in $masters; do
     '') silent="$silent $host" ;;
     serves) refuse "etcd has its majority: $host takes writes. Nothing has to be recovered" ;;
     recovering*) found=$host newest=999999999999999999 identity=${progress#recovering } ;;
-    ended*) refuse "a certificate of $host has ended, so that nobody hears its etcd: ${progress#ended }. Run renew-certificates.sh" ;;
+    ended*) refuse "a certificate of $host has ended, so its etcd is unreachable: ${progress#ended }. Run renew-certificates.sh" ;;
     unknown) stopped=$host ;;
     *) if [ "$progress" -gt "$newest" ]; then newest=$progress found=$host; fi ;;
   esac
@@ -1055,14 +1055,14 @@ gone="$silent$others"
 read -ra leaving <<< "${gone:-none}"
 if [ "$mode" = run ]; then
   is_known "$journal" || refuse "$journal is newer than this script knows. Use the runbooks of the newer kvorum"
-  # The step in which a run of another plan has ended: an older script, or one for another change.
+  # The step in which a run of another plan stopped: an older script, or one for another change.
   left=$(awk -v operation="$operation" -v plan="$plan" '
     $2 == operation { other = $3 != plan; at = "" }
     $2 == "begins" { at = $3 }
     $2 == "done" || $1 == "END" { at = "" }
     END { if (other) print at }
   ' "$journal" 2> /dev/null || true)
-  if [ -n "$left" ]; then say "An earlier run of another plan has ended in its step $left. The cluster is asked what is done."; fi
+  if [ -n "$left" ]; then say "An earlier run of another plan stopped in its step $left. The cluster is asked what is done."; fi
   if [ ! -s "$journal" ]; then note 'format 1' || refuse "$journal cannot be written"; fi
   note "$(date -u +%FT%TZ) $operation $plan$typed" || refuse "$journal cannot be written"
   for host in $masters; do hold "$host"; done

@@ -330,7 +330,7 @@ in_russian() {
     'apply the StaticInstance again') printf '%s\n' 'примените StaticInstance снова' ;;
     'Machines in reserve are free again') printf '%s\n' 'Резервные машины снова свободны' ;;
     'nothing to roll back') printf '%s\n' 'возвращать нечего' ;;
-    'Say kvorum accept, and apply the manifests of the next synth. Then the GitOps controller may go on.') printf '%s\n' 'Выполните kvorum accept и примените манифесты следующего синтеза. После этого GitOps-контроллер можно возобновить.' ;;
+    'Run kvorum accept, and apply the manifests of the next synth. Then the GitOps controller may go on.') printf '%s\n' 'Выполните kvorum accept и примените манифесты следующего синтеза. После этого GitOps-контроллер можно возобновить.' ;;
     *) printf '%s\n' "$1" ;;
   esac
 }
@@ -398,7 +398,7 @@ HOST
     if [ -n "$why" ]; then refuse "$host, at $(address_of "$host"): $why"; fi
   done
 }
-# hold HOST: lets no other run work on the host until this one has ended, and its last command with it.
+# hold HOST: lets no other run work on the host until this one has finished, and its last command with it.
 hold() {
   local lock=$work/lock-$1 begin=$SECONDS state pid machine what
   # As little as one that does not answer.
@@ -792,14 +792,14 @@ read -ra hosts <<< "$masters"
 meet "${hosts[@]}"
 if [ "$mode" = run ]; then
   is_known "$journal" || refuse "$journal is newer than this script knows. Use the runbooks of the newer kvorum"
-  # The step in which a run of another plan has ended: an older script, or one for another change.
+  # The step in which a run of another plan stopped: an older script, or one for another change.
   left=$(awk -v operation="$operation" -v plan="$plan" '
     $2 == operation { other = $3 != plan; at = "" }
     $2 == "begins" { at = $3 }
     $2 == "done" || $1 == "END" { at = "" }
     END { if (other) print at }
   ' "$journal" 2> /dev/null || true)
-  if [ -n "$left" ]; then say "An earlier run of another plan has ended in its step $left. The cluster is asked what is done."; fi
+  if [ -n "$left" ]; then say "An earlier run of another plan stopped in its step $left. The cluster is asked what is done."; fi
   if [ ! -s "$journal" ]; then note 'format 1' || refuse "$journal cannot be written"; fi
   note "$(date -u +%FT%TZ) $operation $plan$typed" || refuse "$journal cannot be written"
   for host in $masters; do hold "$host"; done
@@ -832,5 +832,5 @@ done
 if [ "$mode" = check ]; then exit 0; fi
 note "END $plan"
 if [ -z "$changed" ]; then tell 'Nothing in the cluster had to be changed.'; fi
-say "$(in_language 'Say kvorum accept, and apply the manifests of the next synth. Then the GitOps controller may go on.')"
+say "$(in_language 'Run kvorum accept, and apply the manifests of the next synth. Then the GitOps controller may go on.')"
 if [ -s "$work/at-the-end" ]; then cat "$work/at-the-end"; fi

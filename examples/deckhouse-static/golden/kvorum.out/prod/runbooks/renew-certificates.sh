@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Renews certificates that have ended: of masters that were off for months. Cluster: prod.
+# Renews certificates that have expired: of masters that were off for months. Cluster: prod.
 #
 #   renew-certificates.sh
 #
@@ -45,7 +45,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=renew-certificates
-plan=00e0fa0c5a82d7de
+plan=66875c063619bb2f
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -308,7 +308,7 @@ in_russian() {
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'The kubelet has a certificate that is valid') printf '%s\n' 'У kubelet действующий сертификат' ;;
     'the old certificate is next to it in /var/lib/kubelet/pki') printf '%s\n' 'старый сертификат лежит рядом, в /var/lib/kubelet/pki' ;;
-    'No certificate has ended') printf '%s\n' 'Ни один сертификат не истёк' ;;
+    'No certificate has expired') printf '%s\n' 'Ни один сертификат не истёк' ;;
     'unpack the archive in /var/lib/kvorum') printf '%s\n' 'распакуйте архив из /var/lib/kvorum' ;;
     'You have a valid kubeconfig') printf '%s\n' 'У вас есть действующий kubeconfig' ;;
     'remove the file') printf '%s\n' 'удалите файл' ;;
@@ -384,7 +384,7 @@ HOST
     if [ -n "$why" ]; then refuse "$host, at $(address_of "$host"): $why"; fi
   done
 }
-# hold HOST: lets no other run work on the host until this one has ended, and its last command with it.
+# hold HOST: lets no other run work on the host until this one has finished, and its last command with it.
 hold() {
   local lock=$work/lock-$1 begin=$SECONDS state pid machine what
   # As little as one that does not answer.
@@ -570,7 +570,7 @@ systemctl restart kubelet
 HOST
 }
 
-# No certificate has ended
+# No certificate has expired
 is_sign_ended() {
 about "$1"
 status=0
@@ -592,7 +592,7 @@ if [ "$status" = 255 ]; then echo "yes: $1 does not answer"; else return "$statu
 do_sign_ended() {
 about "$1"
 on "$1" << 'HOST'
-# Only where one has ended.
+# Only where one has expired.
 umask 077
 mkdir -p /var/lib/kvorum
 tar -cf "/var/lib/kvorum/kubernetes-$(date +%s).tar" -C /etc/kubernetes/ --transform='s,^\.,etc/kubernetes,S' .
@@ -627,7 +627,7 @@ sign_again() {
   openssl x509 -x509toreq -in "$new/old" -signkey "$new/key" -out "$new/request" 2> /dev/null
   openssl x509 -req -days 365 -in "$new/request" -extfile "$new/uses" -set_serial "0x$(openssl rand -hex 8)" \
     -CA "$ca.crt" -CAkey "$ca.key" -out "$new/certificate" 2> /dev/null
-  # Below a CA that has ended, too, nobody would take it.
+  # Below a CA that has expired, too, nobody would take it.
   openssl verify -CAfile "$ca.crt" "$new/certificate"
   # The file keeps its owner and its rights.
   case $file in
@@ -658,10 +658,10 @@ if ! has_ended "$work/own.conf"; then echo yes && return; fi
 if [ -s "$new" ] && ! has_ended "$new"; then
   reached=yes
   "${kubectl[@]}" "--kubeconfig=$new" --request-timeout=5s get namespace kube-system > /dev/null || reached=''
-  echo "yes: yours has ended with the others. Type: export KUBECONFIG=$new$([ -n "$reached" ] || echo '. Warning: this machine does not reach the server in it')"
-  echo "Your own kubeconfig has ended with the others. Until you have replaced it, type in each shell: export KUBECONFIG=$new" > "$work/at-the-end"
+  echo "yes: yours has expired with the others. Type: export KUBECONFIG=$new$([ -n "$reached" ] || echo '. Warning: this machine does not reach the server in it')"
+  echo "Your own kubeconfig has expired with the others. Until you have replaced it, type in each shell: export KUBECONFIG=$new" > "$work/at-the-end"
 else
-  echo 'no: its certificate has ended'
+  echo 'no: its certificate has expired'
 fi
 }
 do_own_kubeconfig() {
@@ -746,14 +746,14 @@ read -ra hosts <<< "$masters"
 meet "${hosts[@]}"
 if [ "$mode" = run ]; then
   is_known "$journal" || refuse "$journal is newer than this script knows. Use the runbooks of the newer kvorum"
-  # The step in which a run of another plan has ended: an older script, or one for another change.
+  # The step in which a run of another plan stopped: an older script, or one for another change.
   left=$(awk -v operation="$operation" -v plan="$plan" '
     $2 == operation { other = $3 != plan; at = "" }
     $2 == "begins" { at = $3 }
     $2 == "done" || $1 == "END" { at = "" }
     END { if (other) print at }
   ' "$journal" 2> /dev/null || true)
-  if [ -n "$left" ]; then say "An earlier run of another plan has ended in its step $left. The cluster is asked what is done."; fi
+  if [ -n "$left" ]; then say "An earlier run of another plan stopped in its step $left. The cluster is asked what is done."; fi
   if [ ! -s "$journal" ]; then note 'format 1' || refuse "$journal cannot be written"; fi
   note "$(date -u +%FT%TZ) $operation $plan$typed" || refuse "$journal cannot be written"
   for host in $masters; do hold "$host"; done
@@ -763,7 +763,7 @@ fi
 
 all_steps() {
 step kubelets renew_own_kubelet 60 'master-0 master-1 master-2' 'The kubelet has a certificate that is valid' 'the old certificate is next to it in /var/lib/kubelet/pki'
-step ended sign_ended 120 'master-0 master-1 master-2' 'No certificate has ended' 'unpack the archive in /var/lib/kvorum'
+step ended sign_ended 120 'master-0 master-1 master-2' 'No certificate has expired' 'unpack the archive in /var/lib/kvorum'
 step kubeconfig own_kubeconfig 120 workstation 'You have a valid kubeconfig' 'remove the file'
 step members members_answer 300 serving 'Every etcd member is known and answers' 'the certificates of the masters that answer are good again. One that is lost permanently: replace-master, then this once more'
 step works-master-0 deckhouse_master_works 300 master-0 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'

@@ -49,7 +49,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=restore-cluster
-plan=08281a2d77185174
+plan=44c441aa7eb3da6b
 etcd=3.6 tools='etcdctl etcdutl etcd'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -416,7 +416,7 @@ HOST
     if [ -n "$why" ]; then refuse "$host, at $(address_of "$host"): $why"; fi
   done
 }
-# hold HOST: lets no other run work on the host until this one has ended, and its last command with it.
+# hold HOST: lets no other run work on the host until this one has finished, and its last command with it.
 hold() {
   local lock=$work/lock-$1 begin=$SECONDS state pid machine what
   # As little as one that does not answer.
@@ -922,7 +922,7 @@ sign_again() {
   openssl x509 -x509toreq -in "$new/old" -signkey "$new/key" -out "$new/request" 2> /dev/null
   openssl x509 -req -days 365 -in "$new/request" -extfile "$new/uses" -set_serial "0x$(openssl rand -hex 8)" \
     -CA "$ca.crt" -CAkey "$ca.key" -out "$new/certificate" 2> /dev/null
-  # Below a CA that has ended, too, nobody would take it.
+  # Below a CA that has expired, too, nobody would take it.
   openssl verify -CAfile "$ca.crt" "$new/certificate"
   # The file keeps its owner and its rights.
   case $file in
@@ -1229,14 +1229,14 @@ gone="$silent$others"
 read -ra leaving <<< "${gone:-none}"
 if [ "$mode" = run ]; then
   is_known "$journal" || refuse "$journal is newer than this script knows. Use the runbooks of the newer kvorum"
-  # The step in which a run of another plan has ended: an older script, or one for another change.
+  # The step in which a run of another plan stopped: an older script, or one for another change.
   left=$(awk -v operation="$operation" -v plan="$plan" '
     $2 == operation { other = $3 != plan; at = "" }
     $2 == "begins" { at = $3 }
     $2 == "done" || $1 == "END" { at = "" }
     END { if (other) print at }
   ' "$journal" 2> /dev/null || true)
-  if [ -n "$left" ]; then say "An earlier run of another plan has ended in its step $left. The cluster is asked what is done."; fi
+  if [ -n "$left" ]; then say "An earlier run of another plan stopped in its step $left. The cluster is asked what is done."; fi
   if [ ! -s "$journal" ]; then note 'format 1' || refuse "$journal cannot be written"; fi
   note "$(date -u +%FT%TZ) $operation $plan$typed" || refuse "$journal cannot be written"
   for host in $masters; do hold "$host"; done

@@ -224,7 +224,7 @@ in_russian() {
     'the queue of Deckhouse could not be asked. See why: %s') printf '%s\n' 'не удалось получить очередь Deckhouse. Причину покажет %s' ;;
     'its clock is %s s ahead of the others. Set it, and see that its time service runs: %s') printf '%s\n' 'часы спешат на %s с относительно остальных. Переведите их и проверьте, что работает синхронизация времени: %s' ;;
     'its clock is %s s behind the others. Set it, and see that its time service runs: %s') printf '%s\n' 'часы отстают на %s с от остальных. Переведите их и проверьте, что работает синхронизация времени: %s' ;;
-    '%s has ended, on %s. %s') printf '%s\n' 'сертификат %s истёк %s. %s' ;;
+    '%s expired on %s. %s') printf '%s\n' 'сертификат %s истёк %s. %s' ;;
     '%s does not say how long its certificates last. Is openssl there? Look with %s') printf '%s\n' 'на %s не удалось узнать срок действия сертификатов. Там есть openssl? Посмотрите: %s' ;;
     'a certificate ends in %s days. %s') printf '%s\n' 'до конца срока сертификата осталось дней: %s. %s' ;;
     'the kubelet also starts what is in %s. Is it a copy that somebody has left there? Move it away: %s') printf '%s\n' 'kubelet запускает и то, что лежит в %s. Кто-то оставил там копию манифеста? Уберите её: %s' ;;
@@ -237,10 +237,10 @@ in_russian() {
     '%s does not say how much space is left. Look with %s') printf '%s\n' 'не удалось узнать, сколько места осталось на %s. Посмотрите: %s' ;;
     'etcd does not run: %s. Correct what starts it: %s') printf '%s\n' 'etcd не запущен: %s. Исправьте то, что его запускает: %s' ;;
     '%s does not say which programs run. Look with %s') printf '%s\n' 'не удалось узнать, какие процессы работают на %s. Посмотрите: %s' ;;
-    'the certificate of its kubelet has ended, on %s. %s') printf '%s\n' 'сертификат kubelet истёк %s. %s' ;;
+    'the certificate of its kubelet expired on %s. %s') printf '%s\n' 'сертификат kubelet истёк %s. %s' ;;
     'the kubelet does not run%s. Start it: %s') printf '%s\n' 'kubelet не запущен%s. Запустите его: %s' ;;
     '%s does not run%s. Is its file broken? Put back the planned one: %s') printf '%s\n' '%s не запущен%s. Испорчен файл настроек? Верните исходный: %s' ;;
-    '%s has ended because it could not write to etcd. It comes back by itself, within five minutes: %s') printf '%s\n' '%s завершился, потому что не смог записать в etcd. Он запустится сам в течение пяти минут: %s' ;;
+    '%s exited because it could not write to etcd. It comes back by itself, within five minutes: %s') printf '%s\n' '%s завершился, потому что не смог записать в etcd. Он запустится сам в течение пяти минут: %s' ;;
     '%s does not run%s. Is its manifest broken or gone? Put back the planned one: %s') printf '%s\n' '%s не запущен%s. Манифест испорчен или удалён? Верните исходный: %s' ;;
     'the API server refuses its audit policy%s. %s') printf '%s\n' 'API-сервер не принимает политику аудита%s. %s' ;;
     'the API server does not run%s. Is its manifest broken or gone? Put back the planned one: %s') printf '%s\n' 'API-сервер не запущен%s. Манифест испорчен или удалён? Верните исходный: %s' ;;
@@ -282,7 +282,7 @@ in_russian() {
     '%s was begun and has not ended. Does it run in another terminal? Let it. If not, go on with the same command as before: %s') printf '%s\n' '%s запустили, но он не закончил. Он работает в другом терминале? Не мешайте ему. Если нет, продолжите той же командой: %s' ;;
     'Deckhouse should have renewed it. See why it has not: %s') printf '%s\n' 'Deckhouse должен был обновить его сам. Почему не обновил, покажет %s' ;;
     'no answer within a minute') printf '%s\n' 'нет ответа в течение минуты' ;;
-    '%s is not Ready: the certificate of its kubelet has ended, on %s. %s') printf '%s\n' '%s не Ready: сертификат kubelet истёк %s. %s' ;;
+    '%s is not Ready: the certificate of its kubelet expired on %s. %s') printf '%s\n' '%s не Ready: сертификат kubelet истёк %s. %s' ;;
     '%s is not Ready: its disk is full. Old journals may go at once. Then remove what does not belong there: %s') printf '%s\n' '%s не Ready: диск заполнен. Старые журналы можно удалить сразу, затем уберите лишнее: %s' ;;
     '%s is not Ready: haproxy does not run there%s. Is its file broken? Put back the planned one: %s') printf '%s\n' '%s не Ready: там не работает haproxy%s. Испорчен его файл? Верните запланированный: %s' ;;
     '%s is not Ready: the kubelet does not run%s. Start it: %s') printf '%s\n' '%s не Ready: kubelet не запущен%s. Запустите его: %s' ;;
@@ -294,7 +294,7 @@ in_russian() {
     'the nodes could not be asked: kubectl fails on each master. See why: %s') printf '%s\n' 'не удалось получить список узлов: kubectl не работает ни на одном мастере. Причину покажет %s' ;;
     '%s has little space, and loses its Pods. Look with %s') printf '%s\n' 'на %s мало места, kubelet вытесняет поды. Что занимает диск, покажет %s' ;;
     'Deckhouse may not use %s: finish remove-nodes or adopt-nodes') printf '%s\n' 'Deckhouse не может использовать %s, пока не завершён remove-nodes или adopt-nodes' ;;
-    'the certificate in your own kubeconfig has ended. Take that of a master, which may do everything: %s') printf '%s\n' 'у сертификата в вашем kubeconfig истёк срок. Возьмите kubeconfig с мастера, он даёт полные права: %s' ;;
+    'the certificate in your own kubeconfig has expired. Take that of a master, which may do everything: %s') printf '%s\n' 'у сертификата в вашем kubeconfig истёк срок. Возьмите kubeconfig с мастера, он даёт полные права: %s' ;;
     'No fault was found. Still to do:') printf '%s\n' 'Неисправностей не найдено. Осталось сделать:' ;;
     'No fault was found.') printf '%s\n' 'Неисправностей не найдено.' ;;
     'Begin with the first line, and look again: %s') printf '%s\n' 'Начните с первой строки, затем проверьте ещё раз: %s' ;;
@@ -394,13 +394,13 @@ judge_reasons() {
     else
       found 30 4 "$host" 'its clock is %s s behind the others. Set it, and see that its time service runs: %s' "${off[$host]#-}" "$(at "$host" "date -s @\$($right_time)" '"')"
     fi
-    # By such a clock nobody can tell which certificates have ended.
+    # By such a clock nobody can tell which certificates have expired.
     return
   fi
   if [ -n "${said[$host ended]-}" ]; then
     state[$host]=explained
     read -r file day <<< "${said[$host ended]}"
-    found 40 4 "$host" '%s has ended, on %s. %s' "$file" "$day" "$(renewal)"
+    found 40 4 "$host" '%s expired on %s. %s' "$file" "$day" "$(renewal)"
   elif [ -z "$days" ]; then
     found 10 5 '' '%s does not say how long its certificates last. Is openssl there? Look with %s' "$host" "$(at "$host" 'ls -l /etc/kubernetes/pki/etcd')"
   elif [ "$days" -lt 30 ]; then
@@ -448,7 +448,7 @@ judge_programs() {
   if [ -n "${said[$host programs]-}" ]; then found 10 5 '' '%s does not say which programs run. Look with %s' "$host" "$(at "$host" 'ps aux')"; fi
   if [ -n "${said[$host kubelet-ended]-}" ]; then
     if [ -n "${said[$host stopped-kubelet]-}" ]; then state[$host]=explained; fi
-    found 45 4 "$host" 'the certificate of its kubelet has ended, on %s. %s' "${said[$host kubelet-ended]}" "$(renewal)"
+    found 45 4 "$host" 'the certificate of its kubelet expired on %s. %s' "${said[$host kubelet-ended]}" "$(renewal)"
   elif [ -n "${said[$host stopped-kubelet]-}" ]; then
     state[$host]=explained
     found 45 4 "$host" 'the kubelet does not run%s. Start it: %s' "$(words kubelet)" "$(at "$host" 'systemctl restart kubelet')"
@@ -464,7 +464,7 @@ judge_programs() {
     if [ -z "${said[$host stopped-$program]-}" ]; then continue; fi
     if starts "$program"; then wait_for "$program" && continue; fi
     if [[ ${said[$host words-$program]-} = *[Ll]eaderelection' lost'* ]]; then
-      found 85 4 "$host" '%s has ended because it could not write to etcd. It comes back by itself, within five minutes: %s' "$program" ./status.sh
+      found 85 4 "$host" '%s exited because it could not write to etcd. It comes back by itself, within five minutes: %s' "$program" ./status.sh
       continue
     fi
     found 70 4 "$host" '%s does not run%s. Is its manifest broken or gone? Put back the planned one: %s' "$program" "$(words "$program")" "$(put_back "$program")"
@@ -1218,7 +1218,7 @@ judge_unready() {
   local last=''
   if [ -e "$work/ssh-$host" ]; then last=$(last_of_ssh "$host"); fi
   if [ -n "${said[$host kubelet-ended]-}" ]; then
-    found 72 4 '' '%s is not Ready: the certificate of its kubelet has ended, on %s. %s' "$host" "${said[$host kubelet-ended]}" "$(runbook renew-kubelets "--node $host" "$(by_hand)")"
+    found 72 4 '' '%s is not Ready: the certificate of its kubelet expired on %s. %s' "$host" "${said[$host kubelet-ended]}" "$(runbook renew-kubelets "--node $host" "$(by_hand)")"
   elif [ -n "${said[$host full]-}" ]; then
     found 72 4 '' '%s is not Ready: its disk is full. Old journals may go at once. Then remove what does not belong there: %s' "$host" "$(at "$host" 'journalctl --vacuum-size=100M; du -xh --max-depth=3 /var') | sort -h | tail"
   elif [ -n "${said[$host stopped-haproxy]-}" ]; then
@@ -1278,7 +1278,7 @@ has_ended() {
 read -ra kubectl <<< "${KVORUM_KUBECTL:-kubectl}"
 "${in_time[@]}" "${kubectl[@]}" config view --raw --flatten --minify > "$work/own.conf" 2> /dev/null || true
 if [ -n "$answers" ] && [ -z "${said[$answers ended]-}" ] && has_ended "$work/own.conf" 2> /dev/null; then
-  found 88 0 '' 'the certificate in your own kubeconfig has ended. Take that of a master, which may do everything: %s' \
+  found 88 0 '' 'the certificate in your own kubeconfig has expired. Take that of a master, which may do everything: %s' \
     "(umask 077 && mkdir -p ~/.kvorum && $(at "$answers" 'cat /etc/kubernetes/admin.conf') | sed 's#server: .*#server: https://$(address_of "$answers"):6443#' > ~/.kvorum/prod.conf) && export KUBECONFIG=~/.kvorum/prod.conf"
 fi
 judge_backup

@@ -378,7 +378,7 @@ HOST
     if [ -n "$why" ]; then refuse "$host, at $(address_of "$host"): $why"; fi
   done
 }
-# hold HOST: lets no other run work on the host until this one has ended, and its last command with it.
+# hold HOST: lets no other run work on the host until this one has finished, and its last command with it.
 hold() {
   local lock=$work/lock-$1 begin=$SECONDS state pid machine what
   # As little as one that does not answer.
@@ -707,14 +707,14 @@ meet "${hosts[@]}"
 touch "$work/begun"
 if [ "$mode" = run ]; then
   is_known "$journal" || refuse "$journal is newer than this script knows. Use the runbooks of the newer kvorum"
-  # The step in which a run of another plan has ended: an older script, or one for another change.
+  # The step in which a run of another plan stopped: an older script, or one for another change.
   left=$(awk -v operation="$operation" -v plan="$plan" '
     $2 == operation { other = $3 != plan; at = "" }
     $2 == "begins" { at = $3 }
     $2 == "done" || $1 == "END" { at = "" }
     END { if (other) print at }
   ' "$journal" 2> /dev/null || true)
-  if [ -n "$left" ]; then say "An earlier run of another plan has ended in its step $left. The cluster is asked what is done."; fi
+  if [ -n "$left" ]; then say "An earlier run of another plan stopped in its step $left. The cluster is asked what is done."; fi
   if [ ! -s "$journal" ]; then note 'format 1' || refuse "$journal cannot be written"; fi
   note "$(date -u +%FT%TZ) $operation $plan$typed" || refuse "$journal cannot be written"
   for host in $masters; do hold "$host"; done

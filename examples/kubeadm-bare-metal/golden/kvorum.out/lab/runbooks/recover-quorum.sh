@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=recover-quorum
-plan=5765a2170b09ae2b
+plan=209b4e03a0093b35
 etcd=3.6 tools='etcdctl etcdutl etcd'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -396,7 +396,7 @@ HOST
     if [ -n "$why" ]; then refuse "$host, at $(address_of "$host"): $why"; fi
   done
 }
-# hold HOST: lets no other run work on the host until this one has ended, and its last command with it.
+# hold HOST: lets no other run work on the host until this one has finished, and its last command with it.
 hold() {
   local lock=$work/lock-$1 begin=$SECONDS state pid machine what
   # As little as one that does not answer.
@@ -926,7 +926,7 @@ for host in $masters; do
     '') silent="$silent $host" ;;
     serves) refuse "etcd has its majority: $host takes writes. Nothing has to be recovered" ;;
     recovering*) found=$host newest=999999999999999999 identity=${progress#recovering } ;;
-    ended*) refuse "a certificate of $host has ended, so that nobody hears its etcd: ${progress#ended }. renew-certificates.sh renews them" ;;
+    ended*) refuse "a certificate of $host has ended, so its etcd is unreachable: ${progress#ended }. renew-certificates.sh renews them" ;;
     unknown) stopped=$host ;;
     *) if [ "$progress" -gt "$newest" ]; then newest=$progress found=$host; fi ;;
   esac
@@ -948,14 +948,14 @@ restored=/var/lib/etcd/replaced-$identity
 members_after=$survivor=https://$(address_of "$survivor"):2380
 if [ "$mode" = run ]; then
   is_known "$journal" || refuse "$journal is newer than this script knows. Use the runbooks of the newer kvorum"
-  # The step in which a run of another plan has ended: an older script, or one for another change.
+  # The step in which a run of another plan stopped: an older script, or one for another change.
   left=$(awk -v operation="$operation" -v plan="$plan" '
     $2 == operation { other = $3 != plan; at = "" }
     $2 == "begins" { at = $3 }
     $2 == "done" || $1 == "END" { at = "" }
     END { if (other) print at }
   ' "$journal" 2> /dev/null || true)
-  if [ -n "$left" ]; then say "An earlier run of another plan has ended in its step $left. The cluster is asked what is done."; fi
+  if [ -n "$left" ]; then say "An earlier run of another plan stopped in its step $left. The cluster is asked what is done."; fi
   if [ ! -s "$journal" ]; then note 'format 1' || refuse "$journal cannot be written"; fi
   note "$(date -u +%FT%TZ) $operation $plan$typed" || refuse "$journal cannot be written"
   for host in $masters; do hold "$host"; done

@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=repair-api-server
-plan=f9568822b25e777e
+plan=85f353f701edbea6
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -379,7 +379,7 @@ HOST
     if [ -n "$why" ]; then refuse "$host, at $(address_of "$host"): $why"; fi
   done
 }
-# hold HOST: lets no other run work on the host until this one has ended, and its last command with it.
+# hold HOST: lets no other run work on the host until this one has finished, and its last command with it.
 hold() {
   local lock=$work/lock-$1 begin=$SECONDS state pid machine what
   # As little as one that does not answer.
@@ -536,7 +536,7 @@ if curl --silent --fail --insecure --max-time 5 --output /dev/null "https://$add
 if [ -n "$(find /var/lib/kvorum -name 'refused-policy-*' -mmin -60 2> /dev/null)" ]; then echo yes && return; fi
 # The newest container may only have begun.
 logs=$(find /var/log/pods -path '*_kube-apiserver-*/kube-apiserver/*.log' -size +0 -printf '%T@ %p\n' 2> /dev/null | sort -rn | head -n 2 | cut -d ' ' -f 2-)
-if [ -z "$logs" ]; then echo "no: it has no log in /var/log/pods, so that nobody knows why. repair-host looks at its manifest" && return; fi
+if [ -z "$logs" ]; then echo "no: it has no log in /var/log/pods, so the cause is unknown. repair-host looks at its manifest" && return; fi
 last=$(while read -r log; do tail -n 3 "$log"; done <<< "$logs")
 if grep -q 'loading audit policy file' <<< "$last"; then echo yes; else echo "no: it does not complain about its policy. It says: $(tail -n 1 "$(head -n 1 <<< "$logs")" | cut -d ' ' -f 4- | cut -c 1-300)"; fi
 HOST
@@ -632,14 +632,14 @@ read -ra hosts <<< "$masters"
 meet "${hosts[@]}"
 if [ "$mode" = run ]; then
   is_known "$journal" || refuse "$journal is newer than this script knows. Use the runbooks of the newer kvorum"
-  # The step in which a run of another plan has ended: an older script, or one for another change.
+  # The step in which a run of another plan stopped: an older script, or one for another change.
   left=$(awk -v operation="$operation" -v plan="$plan" '
     $2 == operation { other = $3 != plan; at = "" }
     $2 == "begins" { at = $3 }
     $2 == "done" || $1 == "END" { at = "" }
     END { if (other) print at }
   ' "$journal" 2> /dev/null || true)
-  if [ -n "$left" ]; then say "An earlier run of another plan has ended in its step $left. The cluster is asked what is done."; fi
+  if [ -n "$left" ]; then say "An earlier run of another plan stopped in its step $left. The cluster is asked what is done."; fi
   if [ ! -s "$journal" ]; then note 'format 1' || refuse "$journal cannot be written"; fi
   note "$(date -u +%FT%TZ) $operation $plan$typed" || refuse "$journal cannot be written"
   for host in $masters; do hold "$host"; done

@@ -707,7 +707,7 @@ mode: iptables
 clusterCIDR: 10.244.0.0/16
 '
   put_text /etc/kvorum/join.sh 644 root root '#!/bin/sh
-Makes the host master-0 a member of the cluster prod.
+# Makes the host master-0 a member of the cluster prod.
 #
 # A unit of systemd runs it until it succeeds, and never again after that. Data of etcd are never removed here: this may be the
 # last host that has them.
@@ -773,7 +773,7 @@ sync
 run_kubeadm join /etc/kvorum/join.yaml
 '
   put_text /etc/kvorum/init.sh 644 root root '#!/bin/sh
-Makes the cluster prod on its first master, master-0.
+# Makes the cluster prod on its first master, master-0.
 #
 # A unit of systemd runs it until it succeeds, and never again after that. Data of etcd are never removed here: this may be the
 # last host that has them.

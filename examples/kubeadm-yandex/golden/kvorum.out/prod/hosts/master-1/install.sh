@@ -489,7 +489,7 @@ patches:
   directory: /etc/kvorum/patches
 '
   put_text /etc/kvorum/join.sh 644 root root '#!/bin/sh
-Makes the host master-1 a member of the cluster prod.
+# Makes the host master-1 a member of the cluster prod.
 #
 # A unit of systemd runs it until it succeeds, and never again after that. Data of etcd are never removed here: this may be the
 # last host that has them.
