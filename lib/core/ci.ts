@@ -1,4 +1,4 @@
-/** Whether a pipeline runs the process: GitHub, GitLab and most others set `CI`. */
+/** Whether the process runs in CI. GitHub, GitLab and most other systems set `CI`. */
 export function isCi(env: NodeJS.ProcessEnv = process.env): boolean {
   return env.CI !== undefined && env.CI !== '' && env.CI !== 'false';
 }

@@ -5,7 +5,7 @@ import { KvorumError, raise } from './errors/error';
 import { show } from './errors/format';
 
 /**
- * Refuses anything but a construct.
+ * Rejects anything that is not a construct.
  *
  * @throws KV1007
  */
@@ -19,7 +19,7 @@ export function requireConstruct(scope: unknown): IConstruct {
   return raise(new KvorumError(CORE.badScope, undefined, details));
 }
 
-/** Whether a value has a place in a construct tree. */
+/** Whether a value is part of a construct tree. */
 export function isConstruct(scope: unknown): scope is IConstruct {
   try {
     return typeof (scope as Partial<IConstruct> | null | undefined)?.node?.tryFindChild === 'function';
@@ -29,14 +29,14 @@ export function isConstruct(scope: unknown): scope is IConstruct {
 }
 
 /**
- * The path that a construct will have.
+ * Returns the path that a construct will have.
  *
- * Computed before anything is constructed: errors of a constructor name the path, and a refused construct is not
- * added to the tree.
+ * It is computed before construction, because constructor errors include the path and a rejected construct is not added
+ * to the tree.
  *
  * @param scope The parent construct.
- * @param id Its id.
- * @throws KV1007 when the scope is not a construct, KV1008 when the id is not a string or is already used.
+ * @param id The id of the new construct.
+ * @throws KV1007 if the scope is not a construct, KV1008 if the id is not a string or is already used.
  */
 export function pathOf(scope: IConstruct, id: string): string {
   const { node } = requireConstruct(scope);
@@ -51,14 +51,14 @@ export function pathOf(scope: IConstruct, id: string): string {
       }),
     );
   if (typeof id !== 'string' || id === '') refuseId('the id is not a string');
-  // `constructs` counts properties that every object inherits as children.
+  // `constructs` mistakes inherited object properties for children.
   if (id in {}) refuseId('the id is the name of a property that every object inherits');
   const full = path === '' ? id : `${path}/${id}`;
   if (node.tryFindChild(id) !== undefined) refuseId('the scope already has a construct with this id', full);
   return full;
 }
 
-/** Whether a construct is still in its tree: one that was refused is not. */
+/** Whether a construct is still in its tree. Rejected constructs are removed from it. */
 export function isAttached(construct: IConstruct): boolean {
   const { scope, id } = construct.node;
   return scope === undefined || (scope.node.tryFindChild(id) === construct && isAttached(scope));

@@ -1,6 +1,6 @@
 import { createHash } from 'node:crypto';
 
-/** The first hexadecimal digits of the SHA-256 of a text, by which it is known where it is too long to be kept. */
+/** The first hex digits of a string's SHA-256. They identify a string that is too long to store. */
 export function digestOf(text: string, digits: number): string {
   return createHash('sha256').update(text).digest('hex').slice(0, digits);
 }

@@ -1,6 +1,6 @@
 /**
- * Whether a value has the mark of a class of the library, also one from another copy of it. A proxy that does not let
- * itself be asked has none: whoever needs the class then refuses it like any other value.
+ * Whether a value has the mark of a library class, from any copy of the library. A proxy that throws when inspected has
+ * no mark, so callers reject it like any other wrong value.
  */
 export function hasMark(value: unknown, mark: symbol): boolean {
   try {

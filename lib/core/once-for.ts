@@ -1,8 +1,8 @@
 /**
- * A function that makes its result at the first call for an object, and gives the same one afterwards.
+ * Memoizes a function per object: the result is computed on the first call and reused afterwards.
  *
- * Modules also keep with it what they know of a whole program, by its root: constructs are made with a scope, an id and
- * props, so that nothing can be passed from one to the next. A result lives as long as its object.
+ * Modules also use it to keep per-program state, keyed by the root. Constructs only take a scope, an id and props, so
+ * state cannot be passed between them. A result lives as long as its object.
  */
 export function onceFor<K extends object, V>(make: (object: K) => V): (object: K) => V {
   const made = new WeakMap<K, V>();

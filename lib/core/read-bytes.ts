@@ -4,25 +4,25 @@ import { CORE } from './errors/codes';
 import { KvorumError, raise } from './errors/error';
 
 const MIB = 1024 * 1024;
-/** The longest input of the commands. Reading takes up to ten times its memory. */
+/** The size limit for command input. Reading an input takes up to ten times its size in memory. */
 const LONGEST_MIB = 32;
 // Most files are small, and buffers below 4 KiB come from a pool.
 const FIRST_PIECE = 2048;
 
 /**
- * The bytes of a file, or of the standard input.
+ * Reads a file, or the standard input.
  *
  * @param file Its path, or 0.
  * @param name Its name in errors.
- * @param size The size of a regular file, if it is known. It saves a call of the system, and a copy.
- * @throws KV1211 for one that is too long, such as a device without an end. Errors of the file system are passed on.
+ * @param size The size of a regular file, if it is known. It saves a system call and a copy.
+ * @throws KV1211 if the input is too long, such as an endless device. File system errors are passed on.
  */
 export function readBytes(file: string | 0, name: string, size = 0): Buffer {
   const descriptor = file === 0 ? 0 : openSync(file, 'r');
   try {
     const parts: Buffer[] = [];
     for (let length = 0; length <= LONGEST_MIB * MIB;) {
-      // One byte more tells whether the file has grown.
+      // Reading one extra byte detects whether the file has grown.
       const isWhole = length === 0 && size > 0 && size < MIB;
       const part = Buffer.allocUnsafe(isWhole ? size + 1 : length < FIRST_PIECE ? FIRST_PIECE : MIB);
       const count = readSync(descriptor, part, 0, part.length, null);

@@ -1,2 +1,2 @@
-/** The version of this library. It is that of package.json, which programs in one file do not have beside them. */
+/** The version of this library. It repeats package.json, which single-file programs cannot read. */
 export const LIBRARY_VERSION = '0.3.0';

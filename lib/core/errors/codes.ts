@@ -1,6 +1,6 @@
 import { defineFinding } from './finding-type';
 
-/** Codes of the core: faults of values and of the library's own mechanisms. */
+/** Core codes: problems with values and with the library's own mechanisms. */
 export const CORE = {
   unknownCode: defineFinding('core', {
     code: 'KV1001',

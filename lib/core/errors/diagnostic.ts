@@ -13,7 +13,7 @@ import { show } from './format';
 export type Diagnostic<Place = unknown> = Place & {
   readonly type: FindingType;
   readonly details: FindingDetails;
-  /** Whether the name of the property is wrong, and not its value. */
+  /** Whether the problem is the property's name rather than its value. */
   readonly isAboutKey?: boolean;
 };
 
@@ -28,9 +28,9 @@ export function problem(
 }
 
 /**
- * The fault of a text that does not match its pattern, for texts that no table describes.
+ * Creates the diagnostic for a string that does not match its pattern. For strings that have no schema.
  *
- * @param allowed The pattern in words.
+ * @param allowed A description of the pattern.
  */
 export function patternProblem(property: string, given: unknown, allowed: string): Diagnostic {
   const message = 'the value does not have the required format';
@@ -38,9 +38,9 @@ export function patternProblem(property: string, given: unknown, allowed: string
 }
 
 /**
- * Throws all faults in one error, when there are any.
+ * Throws all problems as one error, if there are any.
  *
- * @param scope The construct that they are about, or its path; empty for values that have none.
+ * @param scope The affected construct or its path. Empty for values that belong to no construct.
  */
 export function refuse(scope: IConstruct | string, problems: readonly Diagnostic[]): void {
   if (problems.length > 0)

@@ -2,15 +2,15 @@ import { joinErrors, KvorumError, raise } from './error';
 import type { FindingType } from './finding-type';
 
 /**
- * Runs the parts of one call and keeps their errors, so that a user sees all of them in one run.
+ * Runs the parts of one call and collects their errors, so that the user sees all of them in one run.
  *
- * Only errors of the library are kept: anything else is a bug, and is passed on at once.
+ * Only library errors are collected. Anything else is a bug and is rethrown immediately.
  */
 export class ErrorCollector {
   private readonly errors: KvorumError[] = [];
   private readonly overlooked = new Set<string>();
 
-  /** Whether nothing has failed so far. Parts that build on others ask before they run. */
+  /** Whether nothing has failed so far. Parts that depend on earlier parts check this before they run. */
   public get isEmpty(): boolean {
     return this.errors.length === 0;
   }
@@ -20,7 +20,7 @@ export class ErrorCollector {
     this.errors.push(...error.all.filter(({ code }) => !this.overlooked.has(code)));
   }
 
-  /** Leaves out the errors of a type from now on: they would only follow from one that is known. */
+  /** Ignores further errors of a type, because they would only be consequences of a known error. */
   public overlook(type: FindingType): void {
     this.overlooked.add(type.code);
   }
@@ -28,7 +28,7 @@ export class ErrorCollector {
   /**
    * Runs a part.
    *
-   * @returns Its result; undefined when it was refused.
+   * @returns Its result, or undefined if it failed.
    */
   public attempt<T>(part: () => T): T | undefined {
     try {
@@ -40,7 +40,7 @@ export class ErrorCollector {
     }
   }
 
-  /** Runs a part without which the others make no sense: when it is refused, all errors are thrown. */
+  /** Runs a part that the others depend on. If it fails, all collected errors are thrown. */
   public demand<T>(part: () => T): T {
     const before = this.errors.length;
     const made = this.attempt(part);
@@ -48,7 +48,7 @@ export class ErrorCollector {
     return made as T;
   }
 
-  /** Throws all errors as one, when there are any. */
+  /** Throws all errors as one, if there are any. */
   public throwAll(): void {
     if (this.errors.length > 0) raise(joinErrors(this.errors));
   }

@@ -5,7 +5,7 @@ import type { FindingType } from './finding-type';
 import { inRussian, wantsRussian } from './language';
 import { printable } from './printable';
 
-/** What a finding tells about the user's program, in addition to its code. */
+/** The details of a finding about the user's program, in addition to its code. */
 export interface FindingDetails {
   /** The problem: one sentence, lower case, without a final period. */
   readonly message: string;
@@ -63,9 +63,9 @@ export class KvorumError extends Error {
 
   /**
    * @param type The code's definition.
-   * @param scope The construct that the fault is about, or its path; undefined for values that have none.
-   * @param details The fault.
-   * @param parts The single errors, when this one carries several.
+   * @param scope The affected construct or its path. Undefined for values that belong to no construct.
+   * @param details The problem.
+   * @param parts The individual errors, if this error combines several.
    */
   public constructor(
     type: FindingType,
@@ -74,7 +74,7 @@ export class KvorumError extends Error {
     parts?: readonly KvorumError[],
   ) {
     const path = scope === undefined ? '' : typeof scope === 'string' ? scope : scope.node.path;
-    // The library's own frames come first and would use up the limit. A program that turns stacks off gets none.
+    // The library's own frames come first and would use up the limit. If the program disables stacks, they stay off.
     const limit = Error.stackTraceLimit;
     if (limit > 0) Error.stackTraceLimit = Math.max(limit, MOST_FRAMES);
     super(parts === undefined ? describe(type, path, details) : summary(parts));
@@ -135,16 +135,16 @@ export class KvorumError extends Error {
     return this.#details.allowed ?? '';
   }
 
-  /** What to change. Empty if neither the finding nor its type says so. */
+  /** What to change. Empty if neither the finding nor its type has a fix. */
   public get fix(): string {
     return this.#details.fix ?? this.#type.fix ?? '';
   }
 
   /**
-   * Adds a path to an error that has none: a value such as a secret does not know its construct.
+   * Adds a path to an error that has none, because a value such as a secret has no reference to its construct.
    *
    * @param scope The construct, or its path.
-   * @param property The property that holds the value. Default: that of the error, if it has one.
+   * @param property The property that holds the value. Default: the error's own property, if it has one.
    */
   public locatedAt(scope: IConstruct | string, property = this.property): KvorumError {
     if (this.#path !== '' || this.#parts !== undefined) return this;
@@ -152,7 +152,7 @@ export class KvorumError extends Error {
   }
 
   /**
-   * The same error with the prop of the program that it is about.
+   * The same error, with the prop in the program that caused it.
    *
    * @internal
    */
@@ -161,7 +161,7 @@ export class KvorumError extends Error {
   }
 
   /**
-   * The fault alone, without its place.
+   * The problem alone, without its location.
    *
    * @internal
    */
@@ -176,14 +176,14 @@ export class KvorumError extends Error {
   }
 }
 
-// As above, for other programs that print it.
+// Tools that print the error with `util.inspect` show only its stack, without repeating every property.
 Object.defineProperty(KvorumError.prototype, Symbol.for('nodejs.util.inspect.custom'), {
   value(this: KvorumError) {
     return this.stack ?? this.message;
   },
 });
 
-/** A list with the methods of an Array that neither the runtime nor test runners take for one. */
+/** A list that has the methods of an Array, but that the runtime and test runners do not recognize as one. */
 function unprintedList<T>(items: readonly T[]): readonly T[] {
   const hidden = { length: { value: items.length }, toJSON: { value: () => items } };
   const spreads = { [Symbol.isConcatSpreadable]: { value: true } };
@@ -212,15 +212,15 @@ export function joinErrors(errors: readonly KvorumError[]): KvorumError {
 /**
  * Throws an error.
  *
- * The runtime prints the source line of an uncaught throw before the message. A line of the library is of no use to
- * the user: the comment in the function tells the runtime to leave it out.
+ * The runtime prints the source line of an uncaught throw before the message. A library line is of no use to the user,
+ * so the comment inside this function makes the runtime omit it.
  */
 export function raise(error: KvorumError): never {
   throw error; // node-do-not-add-exception-line
 }
 
 /**
- * The text of a fault, as an error has it.
+ * Formats a problem as an error message.
  *
  * @internal
  */
@@ -244,17 +244,17 @@ function summary(parts: readonly KvorumError[]): string {
   return [`${parts.length} errors, nothing was written`, ...shown, ...last].join('\n');
 }
 
-// More would only scroll the first ones away.
+// More messages would only scroll the first ones off the screen.
 const MOST_MESSAGES = 50;
 
 // This file is in lib/core/errors, and in build/chunks in the package.
 const OWN_FOLDER = __dirname.replace(/(?:core[\\/]errors|chunks)$/, '');
 const MOST_FRAMES = 100;
 
-/** Drops the frames of the library and of cdk8s, which leaves the line of the user's program. */
+/** Drops the library and cdk8s frames, so that the stack starts in the user's program. */
 function trimStack(error: Error, limit: number): void {
   const stack: unknown = error.stack;
-  // A program may format stacks itself (Error.prepareStackTrace), and not as text.
+  // With a custom Error.prepareStackTrace, the stack may not be a string.
   if (typeof stack !== 'string') return;
   const own = stack
     .split('\n')

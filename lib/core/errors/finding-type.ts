@@ -18,8 +18,8 @@ export interface FindingType {
   /** Why it matters, in a few sentences, for `docs/errors.md` and `kvorum explain`. */
   readonly explanation: string;
   /**
-   * What to change: one line that begins with a verb, lower case, without a final period. A finding that knows more
-   * overrides it.
+   * What to change: one line that begins with a verb, lower case, without a final period. A finding can override it
+   * with a more specific fix.
    *
    * @default - each finding of the type has its own
    */
@@ -27,8 +27,8 @@ export interface FindingType {
   /** Where the rule comes from: a schema, a webhook, measured behaviour, or our own advice. */
   readonly source: string;
   /**
-   * Whether the platform would accept it, and the rule is our advice. Such errors can be acknowledged, like every
-   * warning. Errors of the platform cannot.
+   * Whether the rule is only our advice, and the platform would accept the input. Such errors can be acknowledged, like
+   * every warning. Errors that the platform enforces cannot.
    *
    * @default false for an error; a warning is always advice
    */
@@ -51,7 +51,7 @@ export interface CodeRange {
   readonly to: number;
 }
 
-/** Which module defines which codes. There is only this table, so ranges never overlap. A module can have several. */
+/** The code ranges of all modules, in one place so that they never overlap. A module can have several. */
 export const CODE_RANGES: readonly CodeRange[] = [
   { room: 'core', from: 1000, to: 1499 },
   { room: 'app', from: 1500, to: 1999 },
@@ -82,7 +82,7 @@ const kinds = new Map<string, FindingType>();
  * @param module The module that defines it, a name in `CODE_RANGES`.
  * @param type The definition.
  * @returns The type, to be passed to errors and findings.
- * @throws Error when the code is malformed, taken, or outside the range of the module. That is a bug of the library.
+ * @throws Error if the code is malformed, already used, or outside the module's range. That is a bug in the library.
  */
 export function defineFinding(module: string, type: FindingType): FindingType {
   const number = Number(/^KV(\d{4})$/.exec(type.code)?.[1]);
@@ -105,7 +105,7 @@ export function defineFinding(module: string, type: FindingType): FindingType {
   return frozen;
 }
 
-/** Whether a type has a code of the library but was defined by neither this copy of the library nor another one. */
+/** Whether a type uses a library code but was not defined by any copy of the library. */
 export function isForgedType(type: FindingType): boolean {
   return /^KV\d{4}$/i.test(type.code) && !(DEFINED in type);
 }

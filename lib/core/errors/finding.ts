@@ -23,7 +23,7 @@ export interface Finding {
 }
 
 /**
- * A finding as checks returned it before `kind` became `type`.
+ * A finding that has `kind` instead of `type`. Checks may still return it.
  *
  * @deprecated Return a `Finding`.
  */
@@ -57,11 +57,11 @@ export interface FindingSet {
 /**
  * A check that runs at synth, when the whole tree is known.
  *
- * @returns What is wrong; empty when nothing is.
+ * @returns The problems found, or an empty list.
  */
 export type FindingCheck = () => readonly Finding[];
 
-/** What a check returned, with `type` in place of `kind`. */
+/** Normalizes a finding that a check returned, replacing `kind` with `type`. */
 export function withType(returned: Finding | FindingOfKind): Finding {
   const given = returned as unknown;
   if (typeof given !== 'object' || given === null || 'type' in given || !('kind' in given)) return given as Finding;
@@ -69,13 +69,13 @@ export function withType(returned: Finding | FindingOfKind): Finding {
   return { type: kind, scope, details };
 }
 
-/** A finding as programs get it. */
+/** Adds the deprecated `kind` field to a finding that is returned to a program. */
 export function withKind<T extends Finding>(finding: T): T {
-  // Not enumerable, so that copies and JSON of a finding stay as they were.
+  // Not enumerable, so that it does not appear in copies or in JSON.
   return Object.defineProperty({ ...finding }, 'kind', { value: finding.type });
 }
 
-/** The reason why a value is not a finding; undefined when it is one. */
+/** The reason why a value is not a finding, or undefined if it is valid. */
 export function problemOf(finding: unknown): string | undefined {
   const { type, scope, details } = (finding ?? {}) as { readonly [K in keyof Finding]?: Partial<Finding[K]> | null };
   if (typeof type?.code !== 'string' || typeof type.explanation !== 'string')

@@ -28,8 +28,8 @@ const FINDINGS = Symbol.for('kvorum/Findings');
 /**
  * The warnings and deferred errors of a construct, and the acknowledgements that accept them.
  *
- * A constructor throws errors that it can detect. Problems that only show at the end, and our own advice, are collected
- * here: the app prints and reports them, and you can acknowledge them with a reason.
+ * A constructor throws the errors that it can detect. Problems that only appear at synth, and our own advice, are
+ * collected here. The app prints and reports them, and you can acknowledge them with a reason.
  */
 export class Findings {
   /** The findings of a construct. An acknowledgement also applies to everything below the construct. */
@@ -47,21 +47,21 @@ export class Findings {
   private readonly acknowledgements: Acknowledgement[] = [];
 
   private constructor(private readonly scope: IConstruct) {
-    // A plain cdk8s.App knows nothing of findings; it does ask every construct to validate itself.
+    // A plain cdk8s.App does not support findings, but it does run every construct's validations.
     scope.node.addValidation({ validate: () => validateAlone(this, scope) });
   }
 
   /**
    * Accepts every finding with this code at this construct and below it.
    *
-   * @param code A code of a warning, or of an error that is our own advice. Codes from outside the library do not start
-   * with KV.
+   * @param code The code of a warning, or of an error that is our own advice. Codes from outside the library do not
+   * start with KV.
    * @param reason Why it is accepted. The report shows it.
-   * @throws KV1001 for an unknown code, KV1002 for a fault that the platform itself refuses, KV1003 without a reason.
+   * @throws KV1001 for an unknown code, KV1002 for a problem that the platform itself rejects, KV1003 without a reason.
    */
   public acknowledge(code: string, reason: string): void {
     const type = findingType(code);
-    // Codes of other libraries become known when they are reported. If one never is, a warning says so.
+    // Codes from other libraries are only known once they are reported. A code that is never reported causes a warning.
     const isKnown = type !== undefined || retiredCode(code) !== undefined;
     if (!isKnown && (typeof code !== 'string' || code === '' || /^kv/i.test(code))) {
       raise(new KvorumError(CORE.unknownCode, this.scope, { message: 'the code does not exist', given: show(code) }));
@@ -82,7 +82,7 @@ export class Findings {
       const message = `the reason of the acknowledgement of ${code} holds a secret, and the report would show it`;
       raise(new KvorumError(CORE.secretPlace, this.scope, { message }));
     }
-    // The last reason counts: if a code had two, one of them would match no finding.
+    // The last reason wins. Otherwise one of the two acknowledgements would match no finding.
     const earlier = this.acknowledgements.findIndex((a) => a.code === code);
     if (earlier >= 0) this.acknowledgements.splice(earlier, 1);
     this.acknowledgements.push({ code, reason: reason.trim() });
@@ -92,8 +92,8 @@ export class Findings {
    * Reports a finding about this construct.
    *
    * @param type The definition of its code. Your own codes must not start with KV.
-   * @param details The fault.
-   * @throws KV1010 when the type is not defined by this library but has one of its codes.
+   * @param details The problem.
+   * @throws KV1010 if the type uses one of this library's codes but was not defined by it.
    */
   public report(type: FindingType, details: FindingDetails): void {
     const finding = { type, scope: this.scope, details };
@@ -106,7 +106,7 @@ export class Findings {
   /**
    * Adds a check that runs at synth.
    *
-   * @param check A `FindingCheck`, called once a synth. Its findings may be about any construct.
+   * @param check A `FindingCheck`, called once per synth. Its findings may be about any construct.
    */
   public addCheck(check: () => readonly (Finding | FindingOfKind)[]): void {
     if (typeof check !== 'function') {
@@ -151,7 +151,7 @@ export class Findings {
 
 type AnyCheck = Parameters<Findings['addCheck']>[0];
 
-// `addCheck` is public, and a check may call it for any construct: no argument tells it that checks run.
+// Module state, because a check may call the public `addCheck` on any construct, so this cannot be an argument.
 let checksRunning = false;
 
 function whileChecking(check: AnyCheck): ReturnType<AnyCheck> {
@@ -170,16 +170,16 @@ function forged({ type, scope }: Finding): KvorumError {
   return new KvorumError(CORE.forgedKind, scope, { message, given: show(type.code) });
 }
 
-// A plain cdk8s.App calls validations without arguments. They find out by the root of their tree who collects findings, and what
-// was printed.
+// A plain cdk8s.App calls validations without arguments, so they look up by tree root whether findings are being
+// collected, and which ones were printed.
 const collecting = new WeakSet<IConstruct>();
 const printed = new WeakMap<IConstruct, Set<string>>();
 
 /**
- * Runs all checks of a tree and all validations of its constructs, and groups the findings.
+ * Runs all checks and construct validations of a tree, and groups the findings.
  *
  * @param root The root of the tree.
- * @param extra Findings of the caller; they can be acknowledged like all others.
+ * @param extra The caller's own findings. They can be acknowledged like all others.
  * @param constructs All constructs of the tree, parents first.
  */
 export function collectFindings(
@@ -206,7 +206,7 @@ export function collectFindings(
 }
 
 /**
- * Runs an action while the constructs' own validations stay silent about findings, because the caller collects them.
+ * Runs an action during which construct validations do not report findings, because the caller collects them.
  *
  * @internal
  */
@@ -229,7 +229,7 @@ function validateForeign(scope: IConstruct): readonly string[] {
   }
 }
 
-/** A warning as it is printed. */
+/** Formats a warning for printing. */
 export function formatWarning(finding: Finding): string {
   const { type, scope, details } = finding;
   return describe(type, scope.node.path, details).replace(type.code, `warning ${type.code}`);
@@ -275,7 +275,7 @@ function findAcknowledgement(finding: Finding): { acknowledgement: Acknowledgeme
   return undefined;
 }
 
-/** Under a plain cdk8s.App: errors go back as its validation texts, warnings are printed once. */
+/** Under a plain cdk8s.App, returns errors as validation messages and prints each warning once. */
 function validateAlone(findings: Findings, scope: IConstruct): string[] {
   const root = scope.node.root;
   if (collecting.has(root)) return [];

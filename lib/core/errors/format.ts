@@ -6,9 +6,7 @@ export { reasonOf, typeName } from './type-name';
 
 const LONGEST = 80;
 
-/**
- * A given value as text for an error: short, on one line, and never a secret.
- */
+/** Formats a given value for an error: short, on one line, and never a secret. */
 export function show(value: unknown): string {
   if (value === undefined) return 'nothing';
   if (SecretValue.isSecretValue(value)) return value.placeholder;
@@ -30,8 +28,8 @@ export function propertyPath(at: string, key: string): string {
 }
 
 /**
- * The candidate that is at most two typing mistakes away, if there is one. One that differs in a digit, or in a part of one
- * letter, is another thing and not a mistake: another version, another zone.
+ * The candidate that is at most two typos away, if there is one. A difference in a digit or in a one-letter part is not
+ * a typo: it means another version or another zone.
  */
 export function closest(word: string, candidates: readonly string[]): string | undefined {
   if (word.length > LONGEST) return undefined;
@@ -41,7 +39,7 @@ export function closest(word: string, candidates: readonly string[]): string | u
     if (isAnother(word, candidate)) continue;
     const same = candidate.toLowerCase() === word.toLowerCase();
     const d = same ? 0 : distance(word, candidate);
-    // Two mistakes make another word of a short one.
+    // Two typos turn a short word into a different word.
     if (d < bestDistance && (d < 2 ? d < candidate.length / 2 : candidate.length > 6)) {
       best = candidate;
       bestDistance = d;
@@ -58,7 +56,7 @@ function isAnother(word: string, candidate: string): boolean {
   return given.length > 1 && given[other]?.length === 1 && known[other]?.length === 1;
 }
 
-/** The number of typing mistakes between two words: a letter too many, too few or wrong, or two that are swapped. */
+/** The number of typos between two words: extra, missing or wrong letters, and swapped pairs. */
 function distance(a: string, b: string): number {
   let before: number[] = [];
   let previous = Array.from({ length: b.length + 1 }, (_, i) => i);

@@ -2,11 +2,11 @@ import type { IConstruct } from 'constructs';
 
 import type { KvorumError } from './error';
 
-/** By which prop of a program a construct below another one has a property. */
+/** Maps a property of a descendant construct to the prop in the program that sets it. */
 export interface GivenProp {
-  /** The construct, by its path below the one whose props these are. */
+  /** The descendant's path, relative to the construct that received the props. */
   readonly construct: string;
-  /** The property there. Those inside of it have the same names in the prop. */
+  /** The descendant's property. Nested properties have the same names in the prop. */
   readonly property: string;
   /** The prop. */
   readonly prop: string;
@@ -20,10 +20,10 @@ interface Known {
 const known = new WeakMap<IConstruct, Known>();
 
 /**
- * Remembers where the props of a construct go, so that errors of the constructs below it can name what the program says.
+ * Records where a construct passes its props, so that errors in its descendants can name the prop in the program.
  *
- * @param props What the program gave. Values that are not in it are the library's own, and have no prop.
- * @param given The more specific ones first.
+ * @param props The props from the program. Other values come from the library and have no prop.
+ * @param given The mappings, most specific first.
  */
 export function rememberProps(
   scope: IConstruct,
@@ -33,7 +33,7 @@ export function rememberProps(
   known.set(scope, { props, given });
 }
 
-/** An error with the prop of the program that it is about, where that has another name. */
+/** Adds the program's prop to an error, if its name differs from the property's. */
 export function withProp(root: IConstruct, error: KvorumError): KvorumError {
   let scope: IConstruct | undefined = root;
   const steps = error.path

@@ -1,6 +1,9 @@
 import type * as Codes from '../../i18n/ru/codes';
 
-/** Whether `KVORUM_LANG` asks for Russian. The locale counts only with `auto`: logs must not differ between machines unasked. */
+/**
+ * Whether `KVORUM_LANG` selects Russian. The locale is used only with `auto`, so that by default logs are the same on
+ * every machine.
+ */
 export function wantsRussian(): boolean {
   const { KVORUM_LANG, LC_ALL, LC_MESSAGES, LANG } = process.env;
   const asked = KVORUM_LANG === 'auto' ? [LC_ALL, LC_MESSAGES, LANG].find(Boolean) : KVORUM_LANG;

@@ -1,10 +1,10 @@
-/** A code that no finding has any more. It is never used again. */
+/** A code that is no longer reported. It is never reused. */
 export interface RetiredCode {
   /** The code. */
   readonly code: string;
   /** What it meant: one line, lower case. */
   readonly title: string;
-  /** Why it went, and what there is in its place. */
+  /** Why it was retired, and what replaces it. */
   readonly explanation: string;
 }
 

@@ -1,8 +1,8 @@
 import type { IConstruct } from 'constructs';
 
 /**
- * Creates the parts of a construct. If that fails, the construct is removed from the tree: a program that catches the
- * error must not find half of it, and can try again with the same id.
+ * Creates the parts of a construct. If that fails, the construct is removed from the tree, so that a program that
+ * catches the error sees no half-built construct and can retry with the same id.
  *
  * @param construct The construct whose constructor is running.
  * @param make Creates its parts.

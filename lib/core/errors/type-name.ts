@@ -13,7 +13,7 @@ export function typeName(value: unknown): string {
   }
 }
 
-/** The reason of a failure, from whatever was thrown: JavaScript can throw any value. */
+/** The reason for a failure, from whatever was thrown. JavaScript can throw any value. */
 export function reasonOf(thrown: unknown): string {
   try {
     const text = typeof thrown === 'object' && thrown !== null ? (thrown as { message?: unknown }).message : thrown;

@@ -4,7 +4,7 @@ const GUARDED = Symbol.for('kvorum/guardedStream');
 /**
  * Prints a warning to stderr.
  *
- * If it cannot be printed (a full disk, a closed pipe), the program goes on: the report has it too.
+ * If printing fails (a full disk, a closed pipe), the program continues, because the warning is also in the report.
  */
 export function printWarning(text: string): void {
   const { stderr } = process;
@@ -15,10 +15,10 @@ export function printWarning(text: string): void {
   try {
     stderr.write(`${text}\n`);
   } catch {
-    // Streams that are files fail at once.
+    // File streams fail synchronously.
   }
 }
 
 function ignore(): void {
-  // See above.
+  // The warning is also in the report.
 }

@@ -1,9 +1,9 @@
-/** A text as one word of a POSIX shell, always in quotes. */
+/** Quotes a string as one POSIX shell word. */
 export function singleQuoted(text: string): string {
   return `'${text.replaceAll("'", "'\\''")}'`;
 }
 
-/** A text as one word of a POSIX shell, in quotes if it needs them. */
+/** Formats a string as one POSIX shell word, quoted only if necessary. */
 export function bashWord(text: string): string {
   return /^[\w@%+=:,./-]+$/.test(text) ? text : singleQuoted(text);
 }

@@ -94,7 +94,8 @@ export class OutputFile extends Construct {
   private readonly content: FileContent;
 
   /**
-   * @throws KV1201 for unknown props, KV1401 for a path that leaves the output folder, KV1402 for an invalid mode, KV1403 for other content.
+   * @throws KV1201 for unknown props, KV1401 for a path outside the output folder, KV1402 for an invalid mode, KV1403
+   * for unsupported content.
    */
   public constructor(scope: Construct, id: string, props: OutputFileProps) {
     const place = pathOf(scope, id);

@@ -1,14 +1,14 @@
 import { isPlain } from '../schema/type-guards';
 
 /**
- * A document of plain values as YAML: the same bytes as the library of cdk8s, at a tenth of its cost.
+ * Serializes plain values as YAML. The bytes are the same as from the YAML library of cdk8s, at a tenth of the cost.
  *
- * It differs where Kubernetes would misread the library's output: objects that occur twice are written twice, the key `<<` and
- * Go's forms of numbers are quoted, and a block that begins with a tab states its indentation.
+ * The output differs only if Kubernetes would misread that library's output: repeated objects are written out again,
+ * the key `<<` and Go number formats are quoted, and a block that begins with a tab states its indentation.
  *
  * @param document An object or a list.
- * @returns Undefined when the document holds something that this writer does not support: values that are not plain
- * data, control characters, and the few texts that need several lines in quotes. The library writes those.
+ * @returns Undefined if the document contains something unsupported: values that are not plain data, control
+ * characters, and the few strings that need multi-line quotes. The library writes those documents.
  */
 export function plainYaml(document: unknown): string | undefined {
   const writer = new PlainWriter();
@@ -47,7 +47,7 @@ class PlainWriter {
   private list(items: readonly unknown[], indent: string): string {
     let text = '';
     const inner = `${indent}${STEP}`;
-    // By index: a hole in a list is written, too.
+    // Iterates by index, so that holes in a list are written too.
     for (let i = 0; i < items.length && this.isComplete; i++) {
       const item = items[i];
       const isScalar = typeof item !== 'object' || item === null;
@@ -57,7 +57,7 @@ class PlainWriter {
   }
 
   private collection(value: object, indent: string): string {
-    // A value that contains itself ends here, long before the stack overflows.
+    // A circular value stops here, long before the stack overflows.
     if (!this.isComplete || this.depth === DEEPEST) return this.unknown();
     this.depth++;
     let text;
@@ -91,11 +91,11 @@ class PlainWriter {
     return isMarker || value === '<<' || needsQuotes(value) ? quoted(value) : value;
   }
 
-  /** A text of several lines, as a literal block. */
+  /** Writes a multi-line string as a literal block. */
   private block(value: string, indent: string): string {
     let end = value.length;
     while (value[end - 1] === '\n') end--;
-    // A block does not show blanks at its end.
+    // Trailing whitespace is not visible in a block.
     if (!/[^ \t\n]/.test(value) || /\n[ \t]+$/.test(value) || /\n[ \t]+\n+$/.test(value)) return this.unknown();
     const breaks = value.length - end;
     const chomping = breaks === 0 ? '-' : breaks === 1 ? '' : '+';
@@ -113,10 +113,10 @@ class PlainWriter {
 const STEP = '  ';
 // Deeper than any manifest.
 const DEEPEST = 200;
-// The limit of an implicit key, with room for quotes and escapes. Longer keys are written in another form.
+// The length limit of an implicit key, with room for quotes and escapes. Longer keys are written in another form.
 const LONGEST_KEY = 500;
 
-// All but control characters, halves of surrogate pairs, and what YAML reads as the end of a line or file.
+// Everything except control characters, lone surrogates, and what YAML reads as the end of a line or file.
 const PRINTABLE = /^[\t\n\x20-\x7e]*$/;
 const PRINTABLE_UNICODE =
   /^[\t\n\x20-\x7e\xa0-\u200a\u200c-\u200d\u2010-\u2027\u202f-\u205f\u206a-\ud7ff\ue000-\ufefe\uff00-\ufffd\u{10000}-\u{10ffff}]*$/u;
@@ -135,15 +135,15 @@ function quoted(value: string): string {
   return value.includes('"') && !value.includes("'") ? `'${value}'` : JSON.stringify(value);
 }
 
-/** Whether a plain line would be read as something other than this text. */
+/** Whether YAML would read this line as something else if it were unquoted. */
 function needsQuotes(value: string): boolean {
   if (INDICATOR.test(value)) return true;
   return MAYBE_A_VALUE.test(value) && (WORDS.has(value) || A_VALUE.test(value) || isNumberOnlyInGo(value));
 }
 
 /**
- * Whether Go's YAML readers take a string for a number although YAML 1.1 does not, such as `0X1F` or `-_1`. They drop all
- * underscores first. `0o14` is not among them: `documentText` writes its document as JSON.
+ * Whether Go's YAML parsers read a string as a number although YAML 1.1 does not, such as `0X1F` or `-_1`. They drop
+ * all underscores first. `0o14` is not covered here: `documentText` writes a document that contains it as JSON.
  */
 export function isNumberOnlyInGo(value: string): boolean {
   if (!/^[-+\d]/.test(value) || A_VALUE.test(value) || /^[-+]?0o[0-7_]+$/.test(value)) return false;
@@ -152,7 +152,7 @@ export function isNumberOnlyInGo(value: string): boolean {
 
 const GO_NUMBER = /^(?:[-+]?(?:0x[\da-f]+|0o[0-7]+|0b[01]+|(?:\.\d+|\d+(?:\.\d*)?)(?:e[-+]?\d+)?)|0b[-+][01]+)$/i;
 
-// Characters that have a meaning in YAML at their place.
+// Characters in positions where they are YAML syntax.
 const INDICATOR = /^[\t ,[\]{}#&*!|>'"%@`]|^[-?](?:[\t ]|$)|:[\t ]|[\t ]#|[\t :]$/;
 
 // Whatever YAML 1.1 reads as a number, a boolean, a date or null begins like this.

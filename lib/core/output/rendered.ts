@@ -1,14 +1,13 @@
 import type { ApiObject } from 'cdk8s';
 
-// Variables of the module: lazy values of cdk8s and checks of users ask for manifests, and both are called without arguments.
+// Module state, because cdk8s lazy values and user checks both read manifests, and both are called without arguments.
 let held: ReadonlyMap<ApiObject, unknown> = new Map();
 
-// An ApiObject has no place for a remark of ours.
+// An ApiObject has no field in which to store this flag.
 const readers = new WeakSet<ApiObject>();
 
 /**
- * Has ClusterApp render an object after those that are not readers themselves, because its lazy values read their
- * manifests.
+ * Makes ClusterApp render an object after all unmarked objects, because its lazy values read their manifests.
  *
  * @internal
  */
@@ -28,11 +27,11 @@ export function renderingOrder(objects: readonly ApiObject[]): readonly ApiObjec
 /**
  * The manifest of an object as it will be written, with placeholders for secrets.
  *
- * During a synth of ClusterApp, every object is rendered before the first check runs, and each call returns the same
- * result: do not change it. Outside a synth, and under a plain cdk8s.App, each call renders the object again.
+ * During a ClusterApp synth, every object is rendered before the first check runs, and each call returns the same
+ * result: do not modify it. Outside a synth, and under a plain cdk8s.App, each call renders the object again.
  *
  * @param object The object.
- * @returns The manifest; undefined when the object cannot be rendered, which is an error of the synth in any case.
+ * @returns The manifest, or undefined if the object cannot be rendered. The synth reports that as an error anyway.
  */
 export function renderedManifest(object: ApiObject): unknown {
   return held.has(object) ? held.get(object) : (object.toJson() as unknown);
@@ -41,7 +40,7 @@ export function renderedManifest(object: ApiObject): unknown {
 const results = new WeakMap<ReadonlyMap<ApiObject, unknown>, Map<object, unknown>>();
 
 /**
- * Calls a function of the program once in a synth, whoever asks for its result. Outside of one it is called each time.
+ * Calls a function of the program once per synth and caches the result. Outside a synth, it is called every time.
  *
  * @param key The object to which the result belongs.
  * @internal
@@ -54,7 +53,7 @@ export function onceInSynth<T>(key: object, make: () => T): T {
 }
 
 /**
- * Lets `renderedManifest` answer from these manifests while an action runs. Afterwards the objects may have changed.
+ * Makes `renderedManifest` return these manifests while an action runs. Afterwards the objects may have changed.
  *
  * @internal
  */

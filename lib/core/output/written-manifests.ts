@@ -2,7 +2,7 @@ import type { Chart } from 'cdk8s';
 
 /** A file that a revision adds to the output. */
 export interface RevisionFile {
-  /** Its path below the folder of output files. */
+  /** Its path below the output folder for files. */
   readonly path: string;
   /** Its text. */
   readonly text: string;
@@ -11,24 +11,24 @@ export interface RevisionFile {
 /** Manifests that are written in place of some objects of a chart. */
 export interface ManifestRevision {
   /**
-   * The manifest to write for one that the program makes.
+   * Returns the manifest to write instead of one that the program produces.
    *
    * @returns Another manifest, the same one, or undefined to leave it out.
    */
   readonly written: (manifest: unknown) => unknown;
-  /** Manifests to write beside those that the program makes. Asked for after all of those. */
+  /** Manifests to write in addition to the program's. Called after all of the program's manifests were processed. */
   readonly others: () => readonly unknown[];
-  /** Files to write beside the manifests. Asked for last. */
+  /** Files to write in addition to the manifests. Called last. */
   readonly files: () => readonly RevisionFile[];
 }
 
 const revisions = new WeakMap<Chart, () => ManifestRevision>();
 
 /**
- * Has ClusterApp write other manifests of a chart than those that its objects render. Rules and checks still see what the program
- * makes. Objects with secrets are written as they are.
+ * Makes ClusterApp write revised manifests for a chart. Rules and checks still see what the program produces. Objects
+ * with secrets are written unchanged.
  *
- * @param revise Called once a synth, when every object is rendered.
+ * @param revise Called once per synth, after every object is rendered.
  * @internal
  */
 export function reviseManifests(chart: Chart, revise: () => ManifestRevision): void {
@@ -36,7 +36,7 @@ export function reviseManifests(chart: Chart, revise: () => ManifestRevision): v
 }
 
 /**
- * The revision of a chart, which writes other manifests for some of its objects; undefined for most charts.
+ * The revision that replaces some of a chart's manifests. Undefined for most charts.
  *
  * @internal
  */

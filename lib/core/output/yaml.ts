@@ -6,15 +6,16 @@ import { isNumberOnlyInGo, plainYaml } from './plain-yaml';
 
 // Characters that YAML must escape, those that YAML 1.1 reads as the end of a line, and invisible ones.
 const UNPRINTABLE = new RegExp(`[\\u007f-\\u009f\\u2028\\u2029\\ufeff\\ufffe\\uffff${INVISIBLE}]`);
-// A number to Go's readers, but a string to the library that writes it.
+// Go parsers read this as a number, but the YAML library writes it as a plain string.
 const OCTAL = /(?:^|[ ])[-+]?0o[0-7_]+(?::[ ]|:?$)/m;
 
 /**
- * A document as YAML, its keys in their own order, in the style of cdk8s.
+ * Serializes a document as YAML in the cdk8s style, preserving the key order.
  *
- * Texts that a reader of YAML 1.1 would read as a number or a boolean ('24', '1.30', 'yes') are quoted, and lines are
- * never folded. A document with invisible characters, or with those that YAML cannot hold, is written as JSON, which
- * escapes them and is YAML too. An object that occurs twice is written twice: not every reader supports references.
+ * Strings that a YAML 1.1 parser would read as a number or a boolean ('24', '1.30', 'yes') are quoted, and lines are
+ * never folded. A document with invisible characters, or with characters that YAML cannot hold, is written as JSON,
+ * which escapes them and is valid YAML. A repeated object is written out again, because not every parser supports
+ * references.
  *
  * @param document Plain data.
  */
@@ -23,7 +24,7 @@ export function documentText(document: unknown): string {
   return text === undefined || (text.includes('0o') && OCTAL.test(text)) ? escapedJson(document) : text;
 }
 
-/** Documents as the text of one file. kubectl 1.32 reads a file that begins with `{` as JSON, and fails at the separator. */
+/** Serializes documents as one file. kubectl 1.32 reads a file that begins with `{` as JSON, and fails at the separator. */
 export function streamText(documents: readonly unknown[]): string {
   const text = documents.map(documentText).join('---\n');
   return documents.length > 1 && text.startsWith('{\n') ? `---\n${text}` : text;
@@ -39,14 +40,15 @@ export function toYaml(document: Readonly<Record<string, unknown>>): string {
 }
 
 /**
- * The text that the library of cdk8s writes.
+ * Serializes a document with the YAML library of cdk8s.
  *
- * @returns Undefined if it would write something that YAML cannot hold, or that Kubernetes would misread, such as the key `<<`.
+ * @returns Undefined if it would write something that YAML cannot hold, or that Kubernetes would misread, such as the
+ * key `<<`.
  */
 function libraryText(document: unknown): string | undefined {
   let isMisread = false;
   const unshared = (value: unknown, above: readonly unknown[]): unknown => {
-    // A value that contains itself is left to the library, which supports references.
+    // A circular value is left to the library, which supports references.
     if (above.includes(value)) return value;
     if (Array.isArray(value)) return Array.from(value, (item) => unshared(item, [...above, value]));
     if (typeof value === 'string') isMisread ||= isNumberOnlyInGo(value) || isMisreadBlock(value);
@@ -64,8 +66,8 @@ function libraryText(document: unknown): string | undefined {
 }
 
 /**
- * Whether the library spoils a string of several lines. It does not state the indentation of a block that begins with a tab or has
- * only white space, and in quotes it escapes a line of one space twice.
+ * Whether the library corrupts a multi-line string. It does not state the indentation of a block that begins with a tab
+ * or has only whitespace, and in quotes it double-escapes a line that is a single space.
  */
 function isMisreadBlock(value: string): boolean {
   if (!value.includes('\n')) return false;

@@ -8,9 +8,9 @@ export interface Target {
   readonly name: string;
   /** Whether the target is this release or a later one. */
   isAtLeast(release: string): boolean;
-  /** The version of a module's settings. @default - the object is not the settings of a module */
+  /** The version of a module's settings. @default - the object is not module settings */
   readonly settings?: number;
-  /** Whether the target is newer than the tables, so that fields and values that they lack may be valid. @default false */
+  /** Whether the target is newer than the schemas, so that unknown fields and values may be valid. @default false */
   readonly isNewerThanKnown?: boolean;
 }
 
@@ -33,9 +33,9 @@ export function isKnownTo(target: Target, { since, until, settings }: Availabili
 }
 
 /**
- * The fault of a field or value that a target does not have.
+ * Creates the diagnostic for a field or value that a target does not have.
  *
- * @param what It, in words: `the field x`.
+ * @param what Its description: `the field x`.
  */
 export function unavailable(
   target: Target,

@@ -27,21 +27,21 @@ export { isPlain, isUnresolved } from './type-guards';
 /** The target of objects that are the same for every release. */
 export const ANY_TARGET: Target = { name: 'any release', isAtLeast: () => true };
 
-/** Whether a fault makes a value unusable. Only a target that is newer than the tables gets others. */
+/** Whether a problem makes a value unusable. Milder problems occur only for a target that is newer than the schemas. */
 export function isError({ type }: Diagnostic): boolean {
   return type.level === 'error';
 }
 
 /**
- * Checks a value against a shape.
+ * Checks a value against a schema.
  *
- * Values that are only known at synth (cdk8s.Lazy and other tokens) are passed over.
+ * Values that are only known at synth (cdk8s.Lazy and other tokens) are skipped.
  *
- * @param shape The table.
- * @param value What the user gave.
+ * @param shape The schema.
+ * @param value The user's value.
  * @param property The path of the value, for example `spec`.
  * @param target The release that it is checked against.
- * @returns All faults, in the order of the value's own keys.
+ * @returns All problems, in the order of the value's own keys.
  */
 export function checkSchema(shape: AnySchema, value: unknown, property: string, target: Target): readonly Diagnostic[] {
   const checker = new Checker(target);
@@ -49,13 +49,13 @@ export function checkSchema(shape: AnySchema, value: unknown, property: string, 
   return checker.result(property);
 }
 
-// etcd accepts requests of up to 1.5 MiB. A pattern with repeated groups overflows the stack on texts of some
+// etcd accepts requests of up to 1.5 MiB. A pattern with repeated groups overflows the stack on strings of a few
 // megabytes.
 const LONGEST_MATCHED = 1_572_864;
-// More than these are usually one mistake repeated.
+// More problems than this usually mean one repeated mistake.
 const MOST_FAULTS = 50;
 
-/** The required fields of a table. Tables have many fields, and few of them are required. */
+/** The required fields of a schema. Cached, because schemas have many fields and few of them are required. */
 const requiredFields = onceFor((fields: ObjectSchema['fields']): readonly (readonly [string, AnyField])[] =>
   Object.entries(fields).filter(([, field]) => field.required || field.optionalSince !== undefined),
 );
@@ -66,7 +66,7 @@ class Checker {
 
   public constructor(private readonly target: Target) {}
 
-  /** The first faults, and how many more there are. */
+  /** The first problems, and how many more there are. */
   public result(property: string): readonly Diagnostic[] {
     if (this.more === 0) return this.problems;
     const details = { message: `it has ${this.more} more errors`, property };
@@ -239,7 +239,7 @@ class Checker {
       const given = of.filter((key) => value[key] !== undefined && value[key] !== null);
       if (given.length > 1) {
         const message = `${given.join(' and ')} exclude each other`;
-        // Two choices may have the same fields in them.
+        // Two choices may share fields.
         if (said.has(message)) continue;
         said.add(message);
         this.problem(CORE.severalOfChoice, at, {
@@ -262,7 +262,7 @@ class Checker {
   private checkEither(options: readonly AnySchema[], value: unknown, at: string): void {
     const attempts = options.map((option) => checkSchema(option, value, at, this.target));
     if (attempts.some((problems) => problems.length === 0)) return;
-    // The option that got the type right knows best what is wrong with the value.
+    // The option whose type matches gives the most useful problems.
     const best = attempts.find((problems) => problems.every((f) => f.type !== CORE.wrongType)) ?? attempts[0] ?? [];
     const allowed = attempts.map((problems) => problems[0]?.details.allowed ?? '').filter((s) => s !== '');
     const isHidden = options.some(canHoldSecret);
@@ -288,7 +288,7 @@ class Checker {
     above.pop();
   }
 
-  /** Whether there is a fault, which is reported. */
+  /** Reports the problem, if there is one, and returns whether there was. */
   private isLost(details: FindingDetails | undefined, at: string): boolean {
     if (details !== undefined) this.problem(CORE.wrongFormat, at, details);
     return details !== undefined;
@@ -311,7 +311,7 @@ class Checker {
     this.problem(CORE.mayBeNew, at, { message, ...(guess === undefined ? {} : { fix: `did you mean ${guess}?` }) });
   }
 
-  /** Marks what a check reports as being about a field's name. */
+  /** Runs a check and marks its problems as being about the field's name. */
   private atKey(check: () => void): void {
     const first = this.problems.length;
     check();
@@ -349,7 +349,7 @@ class Checker {
 
 const JSON_SHAPE: AnySchema = { type: 'json' };
 
-/** Whether every field of a table is known to a target, for documentation. */
+/** Whether every target has a field. Used for documentation. */
 export function isAlwaysKnown(field: AnyField): boolean {
   return field.since === undefined && field.until === undefined && field.settings === undefined;
 }

@@ -3,7 +3,7 @@ import { isPlain } from './type-guards';
 /** An object that was read from a file or a cluster: nothing is known about its fields. */
 export type Fields = Readonly<Record<string, unknown>>;
 
-/** The value at a path of keys; undefined when the path leads nowhere. */
+/** The value at a path of keys, or undefined if the path does not exist. */
 export function fieldAt(value: unknown, ...path: readonly string[]): unknown {
   return path.reduce(ownField, value);
 }

@@ -5,9 +5,9 @@ import type { AnyField, AnySchema, FieldChange, ObjectSchema, Schema } from './s
 import { json, openObject, optional } from './schema';
 import { isPlain } from './type-guards';
 
-/** A field of an object whose change does more than change the object. */
+/** A field whose change has side effects beyond updating the object. */
 export interface GuardedField {
-  /** Its place in the object, for example `spec.kubelet.maxPods`. */
+  /** Its path in the object, for example `spec.kubelet.maxPods`. */
   readonly property: string;
   /** Its value, without secrets. */
   readonly value: unknown;
@@ -16,21 +16,22 @@ export interface GuardedField {
 }
 
 /**
- * The fields of an object whose change does more than change the object, by the table of the object.
+ * Lists the fields of an object whose change has side effects, according to the object's schema.
  *
- * A field that has the platform's default is left out, as one that is not there. One that can be set once is there with `null`
- * until it is. Secrets are never there.
+ * A field with the platform's default value is omitted, as if it were absent. A field that can only be set once is
+ * listed as `null` until it is set. Secrets are never listed.
  *
- * @param otherwise The effect of a change of fields for which the table names none. Without it, they and those that change in place are left
- * out.
+ * @param otherwise The effect for fields that have none in the schema. Without it, those fields and the fields that
+ * change in place are omitted.
  */
 export function guardedFields(shape: ObjectSchema, values: unknown, otherwise?: FieldChange): readonly GuardedField[] {
   return fieldsOf(shape, values, '', otherwise, otherwise !== undefined);
 }
 
 /**
- * Which fields `guardedFields` looks at, whether an object has them or not: `spec.kubelet` for all that is in it, `!spec.kubelet.x` for
- * what is left out of it again, `nodeGroups.*.replicas` for all entries of a list. Secrets are never tracked.
+ * The paths that `guardedFields` tracks, whether or not an object has them: `spec.kubelet` includes everything below
+ * it, `!spec.kubelet.x` excludes a part, and `nodeGroups.*.replicas` matches every list entry. Secrets are never
+ * tracked.
  *
  * @param otherwise As for `guardedFields`.
  */
@@ -60,7 +61,7 @@ function fieldsOf(
   all: boolean,
 ): readonly GuardedField[] {
   if (!isPlain(values)) return [];
-  // Most tables have few guarded fields, and a fleet has many objects.
+  // Most schemas have few guarded fields, and a fleet has many objects.
   const fields = around === undefined ? guardedEntries(shape.fields) : Object.entries(shape.fields);
   const others =
     shape.isOpen === true ? Object.entries(values).filter(([key]) => !Object.hasOwn(shape.fields, key)) : [];
@@ -80,7 +81,7 @@ function shapeOfJson(value: unknown): Schema<never> {
   return (isPlain(value) ? openObject({}) : json()) as Schema<never>;
 }
 
-/** The fields of a table that are guarded, or have guarded ones inside. */
+/** The fields of a schema that are guarded or contain guarded fields. */
 const guardedEntries = onceFor((fields: ObjectSchema['fields']): readonly (readonly [string, AnyField])[] =>
   Object.entries(fields).filter(([, { change, shape }]) => change !== undefined || isGuarded(shape)),
 );
@@ -90,12 +91,12 @@ function isGuarded(shape: AnySchema): boolean {
   return shape.type === 'object' && guardedEntries(shape.fields).length > 0;
 }
 
-/** Tables have defaults as the platform's documentation writes them. */
+/** Schemas store defaults as they are written in the platform's documentation. */
 function isDefault(value: NonNullable<unknown>, platformDefault: string | undefined): boolean {
   return typeof value !== 'object' && `${value as string | number | boolean}` === platformDefault;
 }
 
-/** The effect of a change to a value; undefined when the field is left out. */
+/** The effect of a change to a value, or undefined if the field is omitted. */
 function changeOf(
   { change, changeTo = {} }: AnyField,
   value: unknown,
@@ -117,7 +118,7 @@ function valueOf(
   if (shape.type === 'secret') return [];
   if (shape.type === 'list' && shape.item.type === 'object' && Array.isArray(value)) {
     const { item } = shape;
-    // Entries are known by their names: their places change with those before them.
+    // Entries are identified by name, because an index shifts when earlier entries change.
     return value.flatMap((entry: unknown, i) => {
       const name = isPlain(entry) && typeof entry.name === 'string' ? entry.name : undefined;
       return fieldsOf(

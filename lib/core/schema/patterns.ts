@@ -1,6 +1,6 @@
 import type { StringSchema } from './schema';
 
-/** A regular expression and its meaning in words, for `text()` in tables. */
+/** A regular expression and its description, for `text()` in schemas. */
 export interface TextPattern extends Omit<StringSchema, 'type'> {
   readonly pattern: RegExp;
   readonly form: string;
@@ -17,7 +17,7 @@ export const ANY_LABEL_PATTERN: TextPattern = {
   form: 'lower-case letters, digits and hyphens, starting and ending with a letter or digit',
 };
 
-/** A DNS name as Kubernetes checks it: at most 253 characters, its labels of any length. */
+/** A DNS name as Kubernetes checks it: at most 253 characters, with labels of any length. */
 export const KUBERNETES_SUBDOMAIN_PATTERN: TextPattern & { readonly maxLength: number } = {
   pattern: new RegExp(`^${ANY_LABEL}(?:\\.${ANY_LABEL})*$`),
   form: 'a DNS name in lower case',
@@ -30,27 +30,27 @@ export const LABEL_PATTERN: TextPattern = {
   form: 'at most 63 lower-case letters, digits and hyphens, starting and ending with a letter or digit',
 };
 
-/** A DNS subdomain (RFC 1123), each of its labels at most 63 characters: names of Pods, nodes and Secrets. */
+/** A DNS subdomain (RFC 1123) with labels of at most 63 characters: names of Pods, nodes and Secrets. */
 export const SUBDOMAIN_PATTERN: TextPattern & { readonly maxLength: number } = {
   pattern: new RegExp(`^${LABEL}(?:\\.${LABEL})*$`),
   form: 'lower-case letters, digits, hyphens and dots, starting and ending with a letter or digit',
   maxLength: 253,
 };
 
-/** The name of a host: a DNS name without a final dot. */
+/** A host name: a DNS name without a final dot. */
 export const HOST_NAME_PATTERN: TextPattern = {
   ...SUBDOMAIN_PATTERN,
   form: 'a DNS name in lower case, for example master01 or master01.lab.example.org',
 };
 
-/** The name of a user or group of a machine. */
+/** A user or group name on a machine. */
 export const USER_NAME_PATTERN: TextPattern = {
   pattern: /^[a-z_][a-z0-9_-]{0,31}$/,
   form: 'at most 32 lower-case letters, digits, underscores and hyphens, not starting with a digit or hyphen',
 };
 
 /**
- * A host as an argument of ssh: a DNS name or an address. A text that begins with a hyphen would be an option there, and
+ * A host argument for ssh: a DNS name or an address. A string that begins with a hyphen would be read as an option, and
  * some options run commands.
  */
 export const SSH_HOST_PATTERN: TextPattern = {
@@ -59,7 +59,7 @@ export const SSH_HOST_PATTERN: TextPattern = {
   maxLength: 253,
 };
 
-/** The name of a unit of systemd with its type. */
+/** A systemd unit name, including its type. */
 export const UNIT_NAME_PATTERN: TextPattern = {
   pattern:
     /^[A-Za-z0-9:_.\\-]+(?:@(?:[A-Za-z0-9:_.\\-]|%[iIjJnNpPf])*)?\.(?:service|socket|device|mount|automount|swap|target|path|timer|slice|scope)$/,
@@ -68,8 +68,8 @@ export const UNIT_NAME_PATTERN: TextPattern = {
 };
 
 /**
- * An absolute path that can be written into shell, arguments and texts of systemd as it is: without any character
- * that one of them interprets. The API server refuses `..` in a hostPath, but accepts relative paths.
+ * An absolute path that needs no escaping in shell scripts, arguments or systemd files. The API server rejects `..` in
+ * a hostPath, but accepts relative paths.
  */
 export const PLAIN_PATH_PATTERN: TextPattern = {
   pattern: /^(?:\/(?!\.{1,2}(?:\/|$))[A-Za-z0-9._@+=-]+)+$/,

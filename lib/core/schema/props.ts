@@ -10,11 +10,11 @@ import { snapshot } from './snapshot';
 import { isPlain } from './type-guards';
 
 /**
- * A copy of the props of a construct, read once.
+ * Copies the props of a construct, reading each one once.
  *
- * @param table Their names and types. It requires none: what is missing is reported where it is used.
- * @throws KV1203 when they are not an object, or cannot be read. The value is not shown: it may be a secret in the
- * wrong place. KV12xx for what the table refuses.
+ * @param table The schema with their names and types. It requires no prop: a missing prop is reported where it is used.
+ * @throws KV1203 if the props are not an object, or cannot be read. The value is not shown, because it may be a
+ * misplaced secret. KV12xx for what the schema rejects.
  */
 export function givenProps<T extends object>(path: string, props: T | undefined, table?: Schema<Partial<T>>): T {
   const given = readProps(path, props ?? ({} as T));
@@ -35,13 +35,13 @@ export function readProps<T extends object>(path: string, props: T): T {
 }
 
 /**
- * The props of a call, read once and checked against their table.
+ * Reads the props of a call once and checks them against their schema.
  *
- * @param path The construct, or an empty string for values without one.
- * @param table Their table.
- * @param props What was given.
- * @param validate Returns faults that no table can express. Only called when the table finds none.
- * @throws KV12xx with all faults in one error.
+ * @param path The construct path, or an empty string for values without a construct.
+ * @param table The schema.
+ * @param props The given props.
+ * @param validate Returns problems that no schema can express. Only called if the schema check passes.
+ * @throws KV12xx with all problems in one error.
  */
 export function checkedProps<T extends object>(
   path: string,
@@ -55,8 +55,8 @@ export function checkedProps<T extends object>(
   return given;
 }
 
-// Fields of props that are checked where they are used. Unlike `text()` and `flag()` they refuse lazy values, because a
-// construct reads its props at once, and never show a value, which may be a secret in the wrong place.
+// A field for props that are checked where they are used. Unlike `text()` and `flag()`, it rejects lazy values, because
+// a construct reads its props immediately. It never shows a value, which may be a misplaced secret.
 function opaque(allowed: string, fits: (value: unknown) => boolean): AnyField & { readonly required: false } {
   return { required: false, shape: instance(allowed, fits) };
 }
@@ -67,7 +67,7 @@ export const ANYTHING = opaque('anything', () => true);
 export const OBJECT = opaque('an object', isPlain);
 /** A list of anything. */
 export const LIST = opaque('a list', Array.isArray);
-/** A text of any form. */
+/** Any string. */
 export const TEXT: Field<string, false> = opaque('a string', (value) => typeof value === 'string');
 /** True or false. */
 export const FLAG: Field<boolean, false> = opaque('true or false', (value) => typeof value === 'boolean');

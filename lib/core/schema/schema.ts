@@ -2,11 +2,11 @@ import { onceFor } from '../once-for';
 import type { SecretValue } from '../secrets/secret-value';
 
 /**
- * Shapes: the building blocks of the tables of the platforms' fields.
+ * The building blocks of the schemas that describe the platforms' fields.
  *
- * A shape is plain data. The checker reads it (check-shape.ts), the generated documentation reads it, and the
- * compiler compares it with the TypeScript interface of the same object: a field that is missing in one of them, or
- * has another type, does not compile.
+ * A schema is plain data. The checker (check-schema.ts) and the documentation generator read it, and the compiler
+ * compares it with the TypeScript interface of the same object. A field that is missing from either, or has a different
+ * type, does not compile.
  */
 
 /** The releases that have a field or value. Releases are `major.minor`. */
@@ -15,18 +15,18 @@ export interface Availability {
   readonly since?: string;
   /** First release that no longer has it. @default - still present */
   readonly until?: string;
-  /** First and last version of a module's settings that hold it. @default - all */
+  /** First and last version of a module's settings that have it. @default - all */
   readonly settings?: readonly [first: number, last?: number];
-  /** The replacement in releases that do not have it. @default - nothing to say */
+  /** The replacement in releases that do not have it. @default - none */
   readonly instead?: string;
 }
 
-/** Text. */
+/** A string. */
 export interface StringSchema {
   readonly type: 'string';
-  /** The form of the text. @default - any */
+  /** The format of the string. @default - any */
   readonly pattern?: RegExp;
-  /** The form in words, for the error. Needed with a pattern. */
+  /** A description of the format, for the error. Required with a pattern. */
   readonly form?: string;
   readonly minLength?: number;
   readonly maxLength?: number;
@@ -49,7 +49,7 @@ export interface BooleanSchema {
   readonly type: 'boolean';
 }
 
-/** One of a closed set of texts or numbers. */
+/** One of a closed set of strings or numbers. */
 export interface EnumSchema {
   readonly type: 'enum';
   readonly values: readonly (string | number)[];
@@ -67,20 +67,20 @@ export interface ListSchema {
   readonly unique?: boolean;
 }
 
-/** Names chosen by the user, each with a value of one shape. */
+/** User-chosen keys, whose values share one schema. */
 export interface MapSchema {
   readonly type: 'map';
   readonly value: AnySchema;
-  /** The form of the names. @default - any */
+  /** The format of the keys. @default - any */
   readonly keys?: StringSchema;
   /** @default - any number */
   readonly maxEntries?: number;
 }
 
-/** Fields of an object of which no two may be given. */
+/** Mutually exclusive fields of an object. */
 export interface FieldChoice<K extends string = string> {
   readonly of: readonly K[];
-  /** Whether one of them must be there. */
+  /** Whether one of them is required. */
   readonly required: boolean;
 }
 
@@ -88,54 +88,54 @@ export interface FieldChoice<K extends string = string> {
 export interface ObjectSchema {
   readonly type: 'object';
   readonly fields: Readonly<Record<string, AnyField>>;
-  /** @default - every field may be beside every other */
+  /** @default - all fields can be combined */
   readonly choices?: readonly FieldChoice[];
   /** Whether it may have other fields, with any JSON value. @default false */
   readonly isOpen?: boolean;
 }
 
-/** A value that fits one of several shapes, for example a number or a percentage. */
+/** A value that matches one of several schemas, for example a number or a percentage. */
 export interface EitherShape {
   readonly type: 'either';
   readonly options: readonly AnySchema[];
 }
 
 /**
- * Looks at the value of a secret when it is resolved.
+ * Checks the value of a secret when it is resolved.
  *
  * @param value The value.
  * @param siblings The object that holds the secret.
- * @returns The required form, or undefined when the value has it. Never the value.
+ * @returns The required format, or undefined if the value is valid. Never the value.
  */
 export type SecretCheck = (value: string, siblings: Readonly<Record<string, unknown>>) => string | undefined;
 
-/** A secret: a SecretValue, or a text that is then treated as one. */
+/** A secret: a SecretValue, or a string that is treated as one. */
 export interface SecretSchema {
   readonly type: 'secret';
-  /** The form of the value. @default - any */
+  /** Checks the format of the value. @default - any */
   readonly check?: SecretCheck;
-  /** Removes what an editor has left in the value, before the check. @default - removes a byte-order mark */
+  /** Removes editor artifacts from the value before the check. @default - removes a byte-order mark */
   readonly tidy?: (value: string) => string;
 }
 
-/** Whatever JSON can hold. */
+/** Any JSON value. */
 export interface JsonSchema {
   readonly type: 'json';
 }
 
 /**
- * A value that a table does not describe from the inside: an instance of a class, or a value that is checked where it
- * is used. Errors never show it.
+ * A value whose contents the schema does not describe: a class instance, or a value that is checked where it is used.
+ * Errors never show it.
  */
 export interface OpaqueShape {
   readonly type: 'opaque';
-  /** The allowed values, in words. */
+  /** A description of the allowed values. */
   readonly allowed: string;
   /** Whether a value is allowed. Also called for values that are only known at synth. */
   readonly fits: (value: unknown) => boolean;
 }
 
-/** Any of the shapes. */
+/** Any schema. */
 export type AnySchema =
   | StringSchema
   | NumberSchema
@@ -149,7 +149,7 @@ export type AnySchema =
   | JsonSchema
   | OpaqueShape;
 
-/** A field of an object: its shape, and the releases that have it. */
+/** A field of an object: its schema, and the releases that have it. */
 export interface AnyField extends Availability {
   readonly shape: AnySchema;
   readonly required: boolean;
@@ -157,15 +157,15 @@ export interface AnyField extends Availability {
   readonly optionalSince?: string;
   /** The platform's own default, as its documentation writes it. @default - none */
   readonly platformDefault?: string;
-  /** The effect of a change on what exists already. @default - as that of the field around it, else it is changed in place */
+  /** The effect of a change on existing resources. @default - inherited from the parent field, otherwise in place */
   readonly change?: FieldChange;
   /** The effect of a change to certain values. @default - `change`, whatever the value */
   readonly changeTo?: Readonly<Record<string, FieldChange>>;
 }
 
 /**
- * The effect of a change of a field on what already exists. Locks store these values, so they are identifiers that never change;
- * the plan and the manual have their own wording for each.
+ * The effect of changing a field on existing resources. Locks store these values, so they are identifiers that never
+ * change; the plan and the manual have their own wording for each.
  *
  * Terraform resources:
  * - `stops`: the machine is stopped for the change.
@@ -174,7 +174,7 @@ export interface AnyField extends Availability {
  *
  * Running clusters:
  * - `in place`: nothing else happens.
- * - `refused`: the platform refuses the change, or would lose data.
+ * - `refused`: the platform rejects the change, or would lose data.
  * - `refused once set`: the same, but a value can be set if there was none.
  * - `stays on`: it can be enabled, but never disabled again.
  * - `upgrades Kubernetes`, `upgrades Deckhouse`: a version, which goes up one minor version at a time.
@@ -185,24 +185,24 @@ export interface AnyField extends Availability {
  * - `replaces masters`: the same for machines with etcd members.
  * - `disrupts nodes`: nodes are drained for the change, one at a time.
  * - `taints nodes`: with `NoExecute`, Pods that do not tolerate it are evicted at once.
- * - `needs reboots`: somebody has to reboot all nodes afterwards.
- * - `restarts kubelet`: on one node after the other. Pods keep running.
- * - `restarts the control plane`: on one master after the other.
+ * - `needs reboots`: all nodes must be rebooted manually afterwards.
+ * - `restarts kubelet`: on one node at a time. Pods keep running.
+ * - `restarts the control plane`: on one master at a time.
  * - `restarts the control plane and kubelet`: the same, and kubelet on each node where it reads the value.
- * - `restarts the control plane, for new Pods`: the same, and Pods that exist keep the old value until they are restarted.
+ * - `restarts the control plane, for new Pods`: the same, and existing Pods keep the old value until they are restarted.
  * - `rotates the encryption key`: all API servers get the new key, and every Secret is written again.
  * - `changes the members of etcd`: the API servers get the new list, one at a time.
  * - `is set when the cluster is made`: nothing applies a later change automatically.
  * - `new clusters only`: an existing cluster never reads it again.
- * - `new machines only`: existing machines keep what they were made with.
- * - `by hand`: nothing applies it, and a person has to do it in the cloud.
- * - `moves masters`, `moves nodes`: the zone of a machine, which is recreated in another one with a new disk.
- * - `places machines`: it decides on the zones of machines. Those that move have a field of their own.
+ * - `new machines only`: existing machines keep the value that they were created with.
+ * - `by hand`: it is not applied automatically, and must be done manually in the cloud.
+ * - `moves masters`, `moves nodes`: the machine is recreated in another zone, with a new disk.
+ * - `places machines`: it determines the zones of machines. A machine that moves has its own field.
  * - `changes public addresses`
- * - `grows while it is off`: the cloud enlarges a disk only while its machine is stopped; a smaller one is refused.
+ * - `grows while it is off`: the cloud enlarges a disk only while its machine is stopped; a smaller one is rejected.
  * - `restarts machines`: a runbook shuts them down, changes and starts them, one at a time.
- * - `grows disks`: the same for a larger disk; a smaller one, or none, is refused.
- * - `replaces lost masters`: the machine of a master is gone, and it gets a new one.
+ * - `grows disks`: the same for a larger disk; a smaller one, or none, is rejected.
+ * - `replaces lost masters`: a master's machine is lost, and is replaced with a new one.
  * - `refused by Terraform`: the change would destroy a guarded resource.
  * - `unknown`: the effect has not been examined. Examine it before you apply the change.
  */
@@ -247,21 +247,21 @@ export type FieldChange =
 
 declare const OF: unique symbol;
 
-/** A shape that belongs to a TypeScript type. Invariant, so that a set that lacks a value does not fit either. */
+/** A schema for a TypeScript type. It is invariant, so that an enum that lacks a value does not compile either. */
 export type Schema<T> = AnySchema & { readonly [OF]?: (value: T) => T };
 
-/** A field that belongs to a TypeScript property. */
+/** A field for a TypeScript property. */
 export interface Field<T, R extends boolean> extends AnyField {
   readonly shape: Schema<T>;
   readonly required: R;
 }
 
-/** The table of an interface: the same names and types, and required where the interface requires it. */
+/** The schema fields of an interface: the same names and types, required if the interface requires them. */
 export type FieldsOf<T> = {
   readonly [K in keyof T]-?: undefined extends T[K] ? Field<Exclude<T[K], undefined>, false> : Field<T[K], true>;
 };
 
-/** The releases that have a field, its default, and what a change of it does. */
+/** The releases that have a field, its default, and the effect of changing it. */
 export interface FieldNotes extends Availability {
   readonly optionalSince?: string;
   readonly platformDefault?: string;
@@ -269,17 +269,17 @@ export interface FieldNotes extends Availability {
   readonly changeTo?: Readonly<Record<string, FieldChange>>;
 }
 
-/** A field that must be there. */
+/** A required field. */
 export function required<T>(shape: Schema<T>, notes: FieldNotes = {}): Field<T, true> {
   return { ...notes, shape, required: true };
 }
 
-/** A field that may be left out. */
+/** An optional field. */
 export function optional<T>(shape: Schema<T>, notes: FieldNotes = {}): Field<T, false> {
   return { ...notes, shape, required: false };
 }
 
-/** Text, of any form or of the given one. */
+/** A string, optionally with a format. */
 export function text(options: Omit<StringSchema, 'type'> = {}): Schema<string> {
   return { type: 'string', ...options };
 }
@@ -307,12 +307,12 @@ export function oneOf<const T extends string | number>(
   return { type: 'enum', values, ...(availability && { availability: availability as Record<string, Availability> }) };
 }
 
-/** A list of one shape. */
+/** A list whose items share one schema. */
 export function list<T>(item: Schema<T>, options: Omit<ListSchema, 'type' | 'item'> = {}): Schema<readonly T[]> {
   return { type: 'list', item, ...options };
 }
 
-/** Arbitrary names with values of one shape. */
+/** Arbitrary keys, whose values share one schema. */
 export function map<T>(
   value: Schema<T>,
   keys?: Omit<StringSchema, 'type'>,
@@ -336,27 +336,27 @@ export function openObject(fields: ObjectSchema['fields']): Schema<Readonly<Reco
   return { type: 'object', fields, isOpen: true };
 }
 
-/** Fields of which one must be given, and only one. */
+/** Fields of which exactly one must be given. */
 export function exactlyOneOf<const K extends string>(...of: readonly K[]): FieldChoice<K> {
   return { of, required: true };
 }
 
-/** Fields of which one may be given, and only one. */
+/** Fields of which at most one may be given. */
 export function atMostOneOf<const K extends string>(...of: readonly K[]): FieldChoice<K> {
   return { of, required: false };
 }
 
-/** A value that fits one of two shapes. */
+/** A value that matches one of two schemas. */
 export function either<A, B>(a: Schema<A>, b: Schema<B>): Schema<A | B> {
   return { type: 'either', options: [a, b] };
 }
 
-/** A secret, of any form or of one that is checked when it is resolved. */
+/** A secret, optionally with a format check that runs when it is resolved. */
 export function secret(check?: SecretCheck, tidy?: SecretSchema['tidy']): Schema<SecretValue | string> {
   return { type: 'secret', ...(check && { check }), ...(tidy && { tidy }) };
 }
 
-/** Whatever JSON can hold. */
+/** Any JSON value. */
 export function json(): Schema<unknown> {
   return { type: 'json' };
 }
@@ -369,14 +369,14 @@ export function jsonObject(): Schema<Readonly<Record<string, unknown>>> {
 /**
  * An instance of a class.
  *
- * @param allowed What is allowed, in words, for example `a SecretValue`.
+ * @param allowed A description of what is allowed, for example `a SecretValue`.
  * @param fits Whether a value is an instance, also one from another copy of the library.
  */
 export function instance<T>(allowed: string, fits: (value: unknown) => boolean): Schema<T> {
   return { type: 'opaque', allowed, fits };
 }
 
-/** Whether a value of a shape can contain a secret. */
+/** Whether a schema allows a secret anywhere in its value. */
 export const canHoldSecret: (shape: AnySchema) => boolean = onceFor(
   (shape) =>
     innerShapes(shape).some(canHoldSecret) ||

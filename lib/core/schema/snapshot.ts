@@ -10,22 +10,22 @@ const MOST_VALUES = 250_000;
 const DEEPEST = 100;
 
 /**
- * A copy of the user's value as plain data: every property is read once, here.
+ * Copies the user's value as plain data, reading every property exactly once.
  *
- * Properties that are undefined or null are left out of objects. Instances of classes (secrets, lazy values,
- * constructs) are kept as they are.
+ * Properties that are undefined or null are omitted from objects. Class instances (secrets, lazy values, constructs)
+ * are kept as they are.
  *
  * @param value The user's value.
- * @param path The construct path for errors: of the value, and of the secrets in it.
- * @param at The property that holds the value, where it is not the whole of the props.
- * @throws KV1203 for a value that contains itself, is too large for the API server, or cannot be read.
+ * @param path The construct path for errors about the value and its secrets.
+ * @param at The property that holds the value, if it is not the whole props object.
+ * @throws KV1203 for a value that is circular, is too large for the API server, or cannot be read.
  */
 export function snapshot(value: unknown, path: string, at?: string): unknown {
   return new Copier(path, at === undefined ? [] : [at]).copy(value);
 }
 
 /**
- * Lets the errors of secrets name the prop that the program wrote: those of a strategy are read before it has a cluster.
+ * Makes errors about secrets name the prop in the program. A strategy's secrets are read before it has a cluster.
  *
  * @param path The construct that the value was given to.
  * @param at The property that holds the value.
@@ -38,7 +38,10 @@ class Copier {
   private readonly above: unknown[] = [];
   private count = 0;
 
-  /** @param steps The keys and places that lead to the value being read. Most values have no fault, so no path is made of them. */
+  /**
+   * @param steps The keys and indexes that lead to the value being read. They are only joined into a path for an error,
+   * which is rare.
+   */
   public constructor(
     private readonly path: string,
     private readonly steps: (string | number)[],
@@ -56,7 +59,7 @@ class Copier {
   private inside(value: unknown): unknown {
     const isList = Array.isArray(value);
     if (!isList && !isPlain(value)) {
-      // Some proxies throw when they are inspected: it must happen here, and not where the value is used.
+      // Some proxies throw when inspected. That must happen here, not where the value is used.
       if (typeof value === 'object' && value !== null) Object.getPrototypeOf(value);
       if (this.path !== '' && value instanceof SecretValue) value._givenAt(this.path, this.property);
       return value;

@@ -21,7 +21,7 @@ export function isPlain(value: unknown): value is Readonly<Record<string, unknow
   }
 }
 
-/** Whether a value passes a test. One that throws while it is asked, such as a proxy, does not. */
+/** Whether a value passes a test. A value that throws during the test, such as a proxy, does not. */
 export function passes(test: () => boolean): boolean {
   try {
     return test();

@@ -3,7 +3,7 @@ import type { FindingDetails } from '../errors/error';
 import { KvorumError, raise } from '../errors/error';
 import { typeName } from '../errors/type-name';
 
-/** Runs a function of the user. Its error is not passed on, because it may quote the value. */
+/** Runs a user function. Its error is not passed on, because it may quote the value. */
 function attempt(source: string, action: () => unknown): unknown {
   try {
     return action();
@@ -13,11 +13,11 @@ function attempt(source: string, action: () => unknown): unknown {
 }
 
 /**
- * The result of a function of the user that converts a secret.
+ * Runs a user function that converts a secret, and returns its result.
  *
  * @param source Where the secret comes from.
- * @param values The values that the function gets: no error quotes them.
- * @throws KV1103 when the function refuses them, or makes nothing that can be written.
+ * @param values The values that the function gets. No error quotes them.
+ * @throws KV1103 if the function rejects them, or returns nothing that can be written.
  */
 export function converted(source: string, values: readonly string[], convert: () => unknown): string {
   const made = attempt(source, convert);
@@ -33,10 +33,13 @@ export function converted(source: string, values: readonly string[], convert: ()
   return raise(invalid({ message, ...(isShown && { allowed: expected }) }));
 }
 
-// A description of a format is one sentence.
+// A format description is one sentence.
 const LONGEST_FORM = 500;
 
-/** Whether a text holds a part of a secret: four characters in a row; of a long one, where chance makes four, eight. */
+/**
+ * Whether a string contains part of a secret: four consecutive characters, or eight for a long secret, where four could
+ * match by chance.
+ */
 function quotes(text: string, value: string): boolean {
   const run = Math.min(value.length, value.length < 64 ? 4 : 8);
   if (text.length > LONGEST_FORM) return true;

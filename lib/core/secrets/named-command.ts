@@ -14,8 +14,8 @@ const FAILURES: Readonly<Record<string, string>> = {
 };
 
 /**
- * Runs a command that the program has named, without a shell. It keeps the standard error, where it may ask for a login.
- * Nothing else in the library starts a process.
+ * Runs a command that the program specifies, without a shell. The command inherits the standard error, where it may
+ * prompt for a login. Nothing else in the library starts a process.
  */
 export function runNamedCommand(
   [program = '', ...args]: readonly string[],

@@ -7,21 +7,21 @@ import { withoutByteOrderMark } from '../values/saved-text';
 import { SecretValue } from './secret-value';
 
 /**
- * A value in which every secret field holds a SecretValue: texts become secrets, and those with a required form are
- * checked when they are resolved. Objects with secrets are copied, others are the given ones.
+ * Wraps every secret field of a value in a SecretValue. Strings become secrets, and required formats are checked when
+ * the secrets are resolved. Only objects that contain secrets are copied.
  *
- * @param shape The table of the value.
- * @param value A value that fits the table.
+ * @param shape The schema of the value.
+ * @param value A value that matches the schema.
  */
 export function wrapSecrets(shape: AnySchema, value: unknown): unknown {
   return walk(shape, value, '', wrapped);
 }
 
 /**
- * The faults of secrets that are written in the program as texts. Other secrets are only known when they are resolved.
+ * Validates secrets that are written in the program as strings. Other secrets are only known when they are resolved.
  *
- * @param shape The table of the value.
- * @param value A value that fits the table.
+ * @param shape The schema of the value.
+ * @param value A value that matches the schema.
  * @param at The path of the value.
  */
 export function validateLiteralSecret(shape: AnySchema, value: unknown, at: string): readonly Diagnostic[] {
@@ -38,10 +38,10 @@ export function validateLiteralSecret(shape: AnySchema, value: unknown, at: stri
 }
 
 /**
- * The secrets of a value that fits a table.
+ * Lists the secrets in a value that matches a schema.
  *
- * @param shape The table of the value.
- * @param value The value, its secrets wrapped.
+ * @param shape The schema of the value.
+ * @param value The value, with its secrets wrapped.
  */
 export function secretsOf(shape: AnySchema, value: unknown): readonly SecretValue[] {
   const found: SecretValue[] = [];
@@ -63,11 +63,11 @@ export function literalSecrets(shape: AnySchema, value: unknown): readonly strin
 }
 
 /**
- * A value with every secret replaced. Objects with secrets are copied, others are the given ones.
+ * Replaces every secret in a value. Only objects that contain secrets are copied.
  *
- * @param shape The table of the value.
- * @param value The value, its secrets wrapped.
- * @param text Returns the replacement of a secret.
+ * @param shape The schema of the value.
+ * @param value The value, with its secrets wrapped.
+ * @param text Returns the replacement for a secret.
  */
 export function replaceSecrets(shape: AnySchema, value: unknown, text: (secret: SecretValue) => string): unknown {
   return walk(shape, value, '', (_secret, given) => (SecretValue.isSecretValue(given) ? text(given) : given));
@@ -99,7 +99,7 @@ function walk(shape: AnySchema, value: unknown, at: string, visit: Visit, siblin
   return copy;
 }
 
-/** The fields of a table that are secrets, or have some in their own tables. Most have none. */
+/** The fields of a schema that are secrets or contain secrets. Most schemas have none. */
 const secretFields = onceFor((fields: ObjectSchema['fields']): readonly (readonly [string, AnySchema])[] =>
   Object.entries(fields).flatMap(([key, { shape }]) => (leadsToSecret(shape) ? [[key, shape] as const] : [])),
 );

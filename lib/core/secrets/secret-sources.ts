@@ -10,9 +10,9 @@ import { runNamedCommand } from './named-command';
 const LARGEST_FILE = 1024 * 1024;
 
 /**
- * The value of an environment variable.
+ * Reads an environment variable.
  *
- * @throws KV1101 when it is not set, or empty.
+ * @throws KV1101 if it is unset or empty.
  */
 export function fromEnvironment(name: string): string {
   // `process.env` inherits toString and other names.
@@ -29,11 +29,11 @@ export function fromEnvironment(name: string): string {
 }
 
 /**
- * The text of a file.
+ * Reads a text file.
  *
  * @param path `~/` means the home folder; other paths are relative to the working folder.
- * @param fix What to do when there is no such file.
- * @throws KV1101 when it does not exist or is empty, KV1102 when it cannot be read as text.
+ * @param fix What to do if the file does not exist.
+ * @throws KV1101 if it does not exist or is empty, KV1102 if it cannot be read as text.
  */
 export function fromFile(path: string, fix = 'create the file, or name another one'): string {
   const home = path.startsWith('~/') ? join(homedir(), path.slice(2)) : path;

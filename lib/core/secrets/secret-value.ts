@@ -10,8 +10,8 @@ import { fromCommand, fromEnvironment, fromFile } from './secret-sources';
  * Transforms the value of a secret before it is written.
  *
  * @param value The value.
- * @returns The new value, or the required form as `{ expected }`. Never put the value into `expected`: a text that
- * holds a part of it is not printed.
+ * @returns The new value, or the required format as `{ expected }`. Never put the value into `expected`: a string that
+ * contains part of it is not printed.
  */
 export type SecretStep = (value: string) => string | { readonly expected: string };
 
@@ -25,9 +25,9 @@ export type ReadSecrets = Map<SecretValue, string>;
 const SECRET_VALUE = Symbol.for('kvorum/SecretValue');
 
 /**
- * A value that must never be printed. A `SecretValue` only knows where the value comes from. ClusterApp resolves all
- * secrets of a program before it writes the first file, so that a missing one is an error like any other. When it is
- * printed, a placeholder appears in its place.
+ * A value that must never be printed. A `SecretValue` only stores where the value comes from. ClusterApp resolves all
+ * secrets of a program before it writes the first file, so a missing secret is reported like any other error. Printing
+ * a `SecretValue` shows a placeholder.
  */
 export class SecretValue {
   /** The value of an environment variable at synth time. An empty variable counts as missing. */
@@ -74,9 +74,9 @@ export class SecretValue {
   }
 
   /**
-   * Like `fromFile`, for a file that a command makes.
+   * Like `fromFile`, for a file that a command generates.
    *
-   * @param fix The command, as the change to make where there is no such file.
+   * @param fix The fix to show if the file does not exist: the command to run.
    * @internal
    */
   public static _fromMadeFile(path: string, fix: string): SecretValue {
@@ -85,7 +85,7 @@ export class SecretValue {
 
   /**
    * A value in the program itself, which anybody with access to the repository can read. For tests, and for values from
-   * the client of a secret store.
+   * a secret store client.
    */
   public static unsafePlainText(value: string): SecretValue {
     if (typeof value !== 'string' || value === '') {
@@ -98,7 +98,7 @@ export class SecretValue {
    * A string made of several secrets. The whole result is a secret.
    *
    * @param parts The secrets.
-   * @param render Builds the text from their values, in the same order. It may refuse them, as a `SecretStep` does.
+   * @param render Builds the string from their values, in the same order. It may reject them, as a `SecretStep` does.
    */
   public static combine(
     parts: readonly SecretValue[],
@@ -130,7 +130,7 @@ export class SecretValue {
   readonly #read: (known?: ReadSecrets) => string;
   readonly #renderPlaceholder: (() => unknown) | undefined;
   #placeholder: string | undefined;
-  /** The secret that this one was made of. */
+  /** The secret that this one was derived from. */
   readonly #origin: SecretValue | undefined;
   #place: { readonly path: string; readonly property: string } | undefined;
 
@@ -168,7 +168,7 @@ export class SecretValue {
    * The secret after a transformation, for example to base64.
    *
    * @param name The name of the step in the placeholder.
-   * @param step The transformation. It may refuse the value.
+   * @param step The transformation. It may reject the value.
    */
   public transformed(name: string, step: SecretStep): SecretValue {
     requireFunction(step, 'step');
@@ -176,9 +176,9 @@ export class SecretValue {
   }
 
   /**
-   * The same secret with a check of its format, which runs when it is resolved.
+   * The same secret with a format check, which runs when it is resolved.
    *
-   * @param check Returns the required form; nothing when the value has it.
+   * @param check Returns the required format, or undefined if the value is valid.
    */
   public checked(check: (value: string) => string | undefined): SecretValue {
     requireFunction(check, 'check');
@@ -190,7 +190,7 @@ export class SecretValue {
   }
 
   /**
-   * The same secret without what an editor has left in it. The placeholder stays, so that no plan shows a change.
+   * The same secret without editor artifacts. The placeholder stays the same, so that no plan shows a change.
    *
    * @internal
    */
@@ -199,7 +199,7 @@ export class SecretValue {
   }
 
   /**
-   * The same secret with a check by the library itself, whose errors have codes of their own and never quote the value.
+   * The same secret with a library check, whose errors have their own codes and never quote the value.
    *
    * @internal
    */
@@ -228,13 +228,13 @@ export class SecretValue {
   }
 
   /**
-   * A plain cdk8s.App calls this for every value that has it, and would write the result. It throws KV1104: only
-   * ClusterApp writes secrets.
+   * A plain cdk8s.App calls this method on every value that has it, and would write the result. It throws KV1104,
+   * because only ClusterApp writes secrets.
    *
    * @internal
    */
   public resolve(): string {
-    // Rules also look at objects of a plain app; what they see is never written.
+    // Rules also inspect the objects of a plain app, and that rendering is never written.
     if (readersOnly) return this.placeholder;
     const { path, property = '' } = this.#given ?? {};
     return raise(
@@ -246,8 +246,8 @@ export class SecretValue {
   }
 
   /**
-   * Remembers the prop by which the program gave it, so that its errors name that one. The first place counts: constructs
-   * of the library pass secrets on to others.
+   * Records the prop that the program passed this secret to, so that errors can name it. The first call wins, because
+   * library constructs pass secrets on to other constructs.
    *
    * @internal
    */
@@ -262,7 +262,7 @@ export class SecretValue {
     return known === undefined ? convert() : this.#placed(convert);
   }
 
-  /** The place of the secret that the program gave. */
+  /** Where the program passed in the original secret. */
   get #given(): { readonly path: string; readonly property: string } | undefined {
     const origin = this.#origin;
     return (origin === undefined ? undefined : origin.#given) ?? this.#place;
@@ -279,10 +279,10 @@ export class SecretValue {
   }
 
   /**
-   * The value. Only the app calls this, and only for output of mode 0600.
+   * Resolves the value. Only the app calls this, and only for output with mode 0600.
    *
-   * @param known The values of its synth, whose errors name the prop by which the program gave the secret. Without them
-   * one secret is read, and whoever asks for it knows its place.
+   * @param known The values that this synth has read. With them, errors name the prop that the secret was passed to.
+   * Without them, a single secret is read and the caller supplies its location.
    * @internal
    */
   public _resolve(known?: ReadSecrets): string {
@@ -301,7 +301,7 @@ Object.defineProperty(SecretValue.prototype, Symbol.for('nodejs.util.inspect.cus
   },
 });
 
-/** Whether a text holds the placeholder of a secret. */
+/** Whether a string contains the placeholder of a secret. */
 export function holdsPlaceholder(text: string): boolean {
   return text.includes('<secret:') && /<secret:(env:|file:|command:|plain-text)/.test(text);
 }
@@ -314,13 +314,13 @@ function misused(message: string, property: string, allowed: string): KvorumErro
   return new KvorumError(CORE.wrongType, undefined, { message, property, allowed });
 }
 
-// Props are given to constructs, also those of other libraries, whose signature has no room for whoever wants to know.
+// Module state, because construct signatures, including those of other libraries, have no parameter for a listener.
 let noted: Set<SecretValue> | undefined;
 
 /**
- * Runs an action, and notes the secrets that are given to constructs meanwhile.
+ * Runs an action and records the secrets that are passed to constructs while it runs.
  *
- * @param secrets Takes them.
+ * @param secrets Receives the secrets.
  * @internal
  */
 export function whileNoting<T>(secrets: Set<SecretValue>, action: () => T): T {
@@ -333,7 +333,7 @@ export function whileNoting<T>(secrets: Set<SecretValue>, action: () => T): T {
   }
 }
 
-// cdk8s calls `resolve()` without arguments, so that it cannot be told for whom it renders.
+// Module state, because cdk8s calls `resolve()` without arguments.
 let readersOnly = false;
 
 /**

@@ -5,7 +5,7 @@ import { tidyPem } from './saved-text';
 const BLOCK = /-----BEGIN CERTIFICATE-----[\s\S]+?-----END CERTIFICATE-----/g;
 
 /**
- * Describes the fault of a text that should hold certificates; undefined when it is valid.
+ * Describes the problem with a string that should contain certificates. Undefined if it is valid.
  *
  * @param pem One or more PEM certificates.
  */
@@ -21,10 +21,10 @@ export function certificateProblem(pem: string): string | undefined {
 }
 
 /**
- * Whether the first certificate of a text leads to a root in the same text. Go trusts any CA that it is given; haproxy
- * trusts only a whole chain.
+ * Whether the first certificate in a PEM bundle chains to a root in the same bundle. Go trusts any CA that it is given,
+ * but haproxy needs the whole chain.
  *
- * @param pem Certificates in which `certificateProblem` finds nothing.
+ * @param pem Certificates that pass `certificateProblem`.
  */
 export function reachesRoot(pem: string): boolean {
   const all = (pem.match(BLOCK) ?? []).map((block) => new X509Certificate(block));
@@ -39,14 +39,14 @@ export function reachesRoot(pem: string): boolean {
   return false;
 }
 
-/** Whether a value is the text of certificates that everybody may read: it has no private key. */
+/** Whether a value is a string of certificates that is safe to publish, because it has no private key. */
 export function isCertificates(value: unknown): boolean {
   return (
     typeof value === 'string' && !value.includes('PRIVATE KEY') && certificateProblem(tidyPem(value)) === undefined
   );
 }
 
-/** The certificates of a text, each by itself, without what stands around them. */
+/** Extracts the individual certificates from a string, without the surrounding text. */
 export function certificatesIn(pem: string): readonly string[] {
   return (tidyPem(pem).match(BLOCK) ?? []).map((block) => new X509Certificate(block).toString());
 }

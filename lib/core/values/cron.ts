@@ -26,7 +26,7 @@ export class CronSchedule {
     return CronSchedule.fault(text) === undefined;
   }
 
-  /** Describes the fault of a schedule; undefined when it is valid. */
+  /** Describes the problem with a schedule. Undefined if it is valid. */
   public static fault(text: unknown): string | undefined {
     if (typeof text !== 'string') return 'it is not a string';
     const parts = text.trim().split(/\s+/);
@@ -36,7 +36,7 @@ export class CronSchedule {
     return isEver(parts) ? undefined : 'none of its months has such a day';
   }
 
-  /** Describes the fault of a schedule of a Kubernetes CronJob, which also accepts `?` and macros such as `@daily`. */
+  /** Describes the problem with a Kubernetes CronJob schedule, which also accepts `?` and macros such as `@daily`. */
   public static faultInCronJob(text: unknown): string | undefined {
     if (typeof text !== 'string') return CronSchedule.fault(text);
     return EVERY.test(text) ? undefined : CronSchedule.fault(plain(text));
@@ -108,15 +108,15 @@ function isItem(field: CronField, item: string): boolean {
   );
 }
 
-/** Whether there is a day for a schedule of valid fields. */
+/** Whether a schedule with valid fields ever runs. */
 function isEver([, , day = '', month = '', weekday = '']: readonly string[]): boolean {
-  // With both a day of the month and one of the week, either is enough.
+  // If both the day of month and the day of week are set, either one may match.
   if (day.startsWith('*') || weekday !== '*') return true;
   const first = Math.min(...day.split(',').map((item) => valuesOf(FIELDS[2]!, item)[0]!));
   return month.split(',').some((item) => valuesOf(FIELDS[3]!, item).some((of) => first <= LENGTHS[of - 1]!));
 }
 
-/** The days of each month, in the longest year. */
+/** The number of days in each month of a leap year. */
 const LENGTHS = [31, 29, 31, 30, 31, 30, 31, 31, 30, 31, 30, 31];
 
 /** The values of a valid item, in their order. */
@@ -124,7 +124,7 @@ function valuesOf(field: CronField, item: string): readonly number[] {
   const [range = '', step = '1'] = item.split('/');
   const [from = field.min, to = from] =
     range === '*' ? [field.min, field.max] : range.split('-').map((end) => numberOf(field, end)!);
-  // A single value with a step goes on to the end of the field.
+  // A single value with a step runs to the field's maximum.
   const last = item.includes('/') && !range.includes('-') ? field.max : to;
   const values: number[] = [];
   for (let value = from; value <= last; value += Number(step)) values.push(value);

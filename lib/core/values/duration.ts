@@ -43,7 +43,7 @@ export class Duration {
   }
 }
 
-/** A duration as programs in Go read it, for tables. */
+/** The Go duration format, for schemas. */
 export const GO_DURATION_FORM = {
   pattern: /^[-+]?(?:0|(?:(?:\d+(?:\.\d*)?|\.\d+)(?:ns|us|µs|ms|s|m|h))+)$/,
   form: 'a duration with its unit, for example 500ms or 1m30s',

@@ -4,7 +4,7 @@ const HOST = '(?:[a-zA-Z0-9](?:[-a-zA-Z0-9.]*[a-zA-Z0-9])?(?::\\d{1,5})?/)?';
 const PATH = '[a-z0-9]+(?:(?:\\.|_|__|-+)[a-z0-9]+)*';
 const TAG = '[\\w][\\w.-]{0,127}';
 
-/** The form of the name of a container image, for tables. */
+/** The container image name format, for schemas. */
 export const IMAGE_PATTERN: TextPattern = {
   pattern: new RegExp(`^${HOST}${PATH}(?:/${PATH})*(?::${TAG})?(?:@sha256:[0-9a-f]{64})?$`),
   form: 'the name of an image with a tag or a digest, for example registry.k8s.io/etcd:3.6.6-0',
@@ -16,7 +16,7 @@ export function tagOf(image: string): string | undefined {
   return /:([^/:@]+)(?:@|$)/.exec(image.replace(/@sha256:[0-9a-f]+$/, ''))?.[1];
 }
 
-/** The reason why an image may be another one tomorrow; undefined when its name means one image. */
+/** The reason why an image name may resolve to a different image later. Undefined if the name is pinned. */
 export function whyFloating(image: string): string | undefined {
   if (image.includes('@sha256:')) return undefined;
   const tag = tagOf(image);

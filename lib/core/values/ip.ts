@@ -9,19 +9,19 @@ const OCTET = '(25[0-5]|2[0-4]\\d|1\\d\\d|[1-9]?\\d)';
 const ADDRESS = `${OCTET}(\\.${OCTET}){3}`;
 const LENGTH = '(3[0-2]|[12]?\\d)';
 
-/** The form of an IPv4 address, for tables. */
+/** The IPv4 address format, for schemas. */
 export const IPV4_FORM: Omit<StringSchema, 'type'> = {
   pattern: new RegExp(`^${ADDRESS}$`),
   form: 'an IPv4 address, for example 10.0.0.10',
 };
 
-/** The form of an IPv4 network, for tables. Host bits are allowed. */
+/** The IPv4 network format, for schemas. Host bits are allowed. */
 export const NETWORK_FORM: Omit<StringSchema, 'type'> = {
   pattern: new RegExp(`^${ADDRESS}/${LENGTH}$`),
   form: 'an IPv4 network, for example 10.0.0.0/8',
 };
 
-/** The form of an IPv4 address or network, for tables. */
+/** The format of an IPv4 address or network, for schemas. */
 export const ADDRESS_OR_NETWORK_FORM: Omit<StringSchema, 'type'> = {
   pattern: new RegExp(`^${ADDRESS}(/${LENGTH})?$`),
   form: 'an IPv4 address or network, for example 10.0.0.1 or 10.0.0.0/8',
@@ -135,10 +135,10 @@ export class Cidr {
   }
 
   /**
-   * Splits the network into parts of equal size, in order.
+   * Splits the network into subnets of equal size, in order.
    *
-   * @param prefix Length of the parts' prefix.
-   * @throws KV1307 when it is not longer than that of the network, or there would be more than 65536 parts.
+   * @param prefix The prefix length of the subnets.
+   * @throws KV1307 if it is not longer than the network's prefix, or there would be more than 65536 subnets.
    */
   public split(prefix: number): readonly Cidr[] {
     if (!Number.isInteger(prefix) || prefix <= this.prefix || prefix > Math.min(32, this.prefix + 16)) {
@@ -166,16 +166,16 @@ function numberOf(address: IpAddr.IPv4): number {
   return address.toByteArray().reduce((sum, octet) => sum * 256 + octet, 0);
 }
 
-// Loaded with the first address, so that a program without addresses starts faster.
+// Loaded on first use, so that a program without addresses starts faster.
 function library(): typeof IpAddr.IPv4 {
   // eslint-disable-next-line @typescript-eslint/no-require-imports
   return (require('ipaddr.js') as typeof IpAddr).IPv4;
 }
 
 /**
- * Why no host can have an IPv4 address, whatever its network.
+ * Why an IPv4 address cannot be assigned to a host in any network.
  *
- * @returns What the address is, for example `a loopback address`; undefined for one that a host can have.
+ * @returns The kind of address, for example `a loopback address`. Undefined if a host can have it.
  */
 export function notOfHosts(address: string): string | undefined {
   if (!Ipv4.isValid(address)) return undefined;

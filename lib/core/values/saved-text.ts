@@ -1,11 +1,11 @@
-// Editors and web pages leave characters in a text that nobody sees. Node reads over them; Go and OpenSSH do not.
+// Editors and web pages leave invisible characters in text. Node ignores them, but Go and OpenSSH do not.
 
-/** A text without the byte-order mark that editors on Windows put before it. */
+/** Removes the byte-order mark that Windows editors put at the start of a file. */
 export function withoutByteOrderMark(text: string): string {
   return text.startsWith('\ufeff') ? text.slice(1) : text;
 }
 
-/** PEM without invisible characters. Files that were joined have a byte-order mark in the middle, too. */
+/** Removes invisible characters from PEM. Concatenated files can also have a byte-order mark in the middle. */
 export function tidyPem(pem: string): string {
   return pem
     .replace(/[\ufeff\u200b]/g, '')
