@@ -9,7 +9,7 @@ import { valueLabel } from './lock/stored-values';
 export interface ChangedCluster {
   /** Its name. */
   readonly name: string;
-  /** The cluster as the lock has it. */
+  /** The cluster as recorded in the lock. */
   readonly deployed: ClusterRecord;
   /** The changes, in order. */
   readonly changes: readonly Change[];
@@ -36,7 +36,7 @@ const EFFECTS: Readonly<Record<ChangeEffect, string>> = {
   'restarts the control plane': 'restarts the control plane, on one master after the other',
 };
 
-/** The changes for a terminal. */
+/** Formats the changes for a terminal. */
 export function changesAsText(clusters: readonly ChangedCluster[]): string {
   const parts = clusters.map((cluster) =>
     [titleOf(cluster), ...rowsAsText(cluster.changes).map((row) => `  ${row}`)].join('\n'),
@@ -44,12 +44,12 @@ export function changesAsText(clusters: readonly ChangedCluster[]): string {
   return `${parts.join('\n\n')}\n`;
 }
 
-/** A line for each change, in columns. */
+/** Formats one line per change, in columns. */
 export function rowsAsText(changes: readonly Change[]): readonly string[] {
   return aligned(changes.map((change) => [`${markOf(change)} ${whatOf(change)}`, valuesOf(change), effectOf(change)]));
 }
 
-/** The changes for a merge request. */
+/** Formats the changes for a merge request. */
 export function changesAsMarkdown(clusters: readonly ChangedCluster[]): string {
   const parts = clusters.map((cluster) => {
     const rows = cluster.changes.map((change) => [
@@ -69,7 +69,7 @@ export function changesAsMarkdown(clusters: readonly ChangedCluster[]): string {
   return parts.join('\n');
 }
 
-/** How many changes of each sort there are, for the last line. */
+/** The summary line, with the number of changes of each kind. */
 export function summaryOf(clusters: readonly ChangedCluster[]): string {
   const changes = clusters.flatMap((cluster) => cluster.changes);
   const count = (effect: ChangeEffect): number => changes.filter((change) => change.effect === effect).length;
@@ -124,24 +124,24 @@ function valuesOf({ property, before, after, effect }: Change): string {
   return entriesThatDiffer(before, after) ?? fromTo(label(before), label(after));
 }
 
-/** Of two lists, only the entries that come and go; undefined for other values, and where only their order differs. */
+/** The entries that were added to or removed from a list. Undefined for other values, or if only the order differs. */
 function entriesThatDiffer(before: unknown, after: unknown): string | undefined {
   const [from, to] = [before, after].map((value, i) => value ?? (needsEntries(i === 0 ? after : before) ? [] : value));
   if (!Array.isArray(from) || !Array.isArray(to)) return undefined;
   const without = (list: readonly unknown[], other: readonly unknown[]): readonly unknown[] =>
     list.filter((entry) => !other.some((one) => isSame(one, entry)));
   const [gone, come] = [without(from, to), without(to, from)];
-  // Entries are not cut: what tells two of them apart may be at their ends.
+  // Entries are not truncated, because two of them may differ only at the end.
   const parts = [...gone.map((entry) => `- ${inFull(entry)}`), ...come.map((entry) => `+ ${inFull(entry)}`)];
   return parts.length === 0 ? undefined : parts.join(' ');
 }
 
-/** Whether a list that comes or goes as a whole would be cut in a line. */
+/** Whether a list that is added or removed as a whole would be truncated on one line. */
 function needsEntries(value: unknown): boolean {
   return Array.isArray(value) && (value.some(isPlain) || textOf(value).length > LONGEST);
 }
 
-/** Of two objects, only what differs: `count 2 -> 4`. */
+/** Shows only the fields in which two objects differ: `count 2 -> 4`. */
 function fieldsThatDiffer(before: object, after: object): string {
   return diffContents(contentsOf(before), contentsOf(after))
     .map(({ property, before: from, after: to }) => `${property} ${entriesThatDiffer(from, to) ?? fromTo(from, to)}`)
@@ -150,10 +150,10 @@ function fieldsThatDiffer(before: object, after: object): string {
 
 const LONGEST = 40;
 
-/** What stays of the common beginning of two long values. */
+/** How many characters of the common prefix of two long values are shown. */
 const CONTEXT = 10;
 
-/** Two values. Long ones that begin alike are shown from where they differ. */
+/** Formats two values. Long values with a common prefix are shown from where they differ. */
 function fromTo(before: unknown, after: unknown): string {
   const [from, to] = [textOf(before), textOf(after)];
   let same = 0;
@@ -169,7 +169,7 @@ function inFull(value: unknown): string {
   return `{${fields.join(', ')}}`;
 }
 
-/** A value in a line: of an object only its keys. */
+/** Formats a value on one line. For an object, only the keys are shown. */
 function textOf(value: unknown): string {
   if (value === undefined || value === null) return 'none';
   if (isPlain(value)) return `{${Object.keys(value).join(', ')}}`;
@@ -180,7 +180,7 @@ function shortened(text: string): string {
   return text.length > LONGEST ? `${text.slice(0, LONGEST - 3)}...` : text;
 }
 
-/** What happens, in words. */
+/** Describes the effect of a change. */
 export function effectOf({ effect, runbook, note, madeBy }: Omit<Change, 'subject'>): string {
   const words = effect === 'needs a runbook' ? `needs a runbook: ${runbook}` : EFFECTS[effect];
   return [words, note, madeBy && `by ${madeBy}, not by you`]
@@ -188,7 +188,7 @@ export function effectOf({ effect, runbook, note, madeBy }: Omit<Change, 'subjec
     .join('; ');
 }
 
-/** Rows of three cells as lines, in columns. */
+/** Formats rows of three cells as aligned columns. */
 export function aligned(rows: readonly (readonly string[])[]): readonly string[] {
   const widths = [0, 1].map((column) => Math.max(0, ...rows.map((row) => row[column]!.length)));
   return rows.map((row) =>

@@ -3,21 +3,22 @@ import type { FindingType } from '../core/errors/finding-type';
 import type { FieldChange } from '../core/schema/schema';
 
 /**
- * The effect of a change on a cluster that runs.
+ * The effect of a change on a running cluster.
  *
- * - `refused`: the cluster does not take it.
- * - `needs a runbook`: it would cost the quorum or lose data if it were applied in one go.
- * - `held back`: a part of such a change. It is written once the runbook is done.
- * - `new machines only`: machines that exist keep what they were made with.
+ * - `refused`: the cluster rejects it.
+ * - `needs a runbook`: applying it all at once would lose the quorum or data.
+ * - `held back`: part of such a change. It is written once the runbook is done.
+ * - `new machines only`: existing machines keep the value that they were created with.
  * - `needs apply.sh`: the cluster's `apply.sh` delivers it over SSH, to one host at a time.
- * - `unknown`: nobody has looked yet what it does. Look before you apply it.
- * - `not compared`: the library that wrote the lock did not look at these fields, so nobody can tell whether they change.
+ * - `unknown`: its effect has not been examined. Examine it before you apply the change.
+ * - `not compared`: the library version that wrote the lock did not track these fields, so they cannot be compared.
  * - `stops machines`: each machine is stopped for it, and started again.
  * - `runs on nodes`: a script runs as root on every node of its groups.
- * - `replaces resources`: Terraform destroys them and creates them again.
- * - `refused by Terraform`: it would destroy what is guarded. No plan of Terraform goes through until the change is taken back.
- * - `by hand`: nothing applies it. It has to be done in the cloud.
- * - `in place`: nothing else. The others say it themselves.
+ * - `replaces resources`: Terraform destroys and recreates them.
+ * - `refused by Terraform`: it would destroy a guarded resource. Every Terraform plan fails until the change is
+ * reverted.
+ * - `by hand`: it is not applied automatically, and must be done manually in the cloud.
+ * - `in place`: it has no side effects. The remaining values are self-explanatory.
  */
 export type ChangeEffect =
   | 'refused'
@@ -42,14 +43,14 @@ export type ChangeEffect =
       | 'restarts the control plane'
     >;
 
-/** A difference between a cluster as it is deployed and as the program has it. */
+/** A difference between a deployed cluster and the program. */
 export interface Change {
   /** The object or host: `NodeGroup worker`, `masters`. */
   readonly subject: string;
   /**
-   * The field of it that differs.
+   * The field that differs.
    *
-   * @default - the whole of it
+   * @default - the whole object or host
    */
   readonly property?: string;
   /**
@@ -59,7 +60,7 @@ export interface Change {
    */
   readonly before?: unknown;
   /**
-   * The value of the program.
+   * The value in the program.
    *
    * @default - there is none
    */
@@ -73,24 +74,24 @@ export interface Change {
    */
   readonly runbook?: string;
   /**
-   * More about it, one line.
+   * A one-line note.
    *
    * @default - nothing
    */
   readonly note?: string;
   /**
-   * The update of the library that has made it, while the program stayed the same: `kvorum 0.2.0 -> 0.3.0`.
+   * The library update that caused the change while the program stayed the same: `kvorum 0.2.0 -> 0.3.0`.
    *
-   * @default - the program has changed, or nobody can tell
+   * @default - the program has changed, or the cause is unknown
    */
   readonly madeBy?: string;
 }
 
-/** Something to say about a change at a synth. */
+/** A finding about a change, reported at synth. */
 export interface ChangeFinding {
   /** The definition of its code. */
   readonly type: FindingType;
-  /** The fault, and what to do. */
+  /** The problem, and how to fix it. */
   readonly details: FindingDetails;
 }
 

@@ -1,6 +1,6 @@
 import { defineFinding } from '../core/errors/finding-type';
 
-/** Codes of the lock, and of changes to clusters that run. */
+/** Codes for the lock, and for changes to running clusters. */
 export const CHANGES = {
   badLock: defineFinding('operations', {
     code: 'KV8501',

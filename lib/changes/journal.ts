@@ -1,8 +1,8 @@
-/** The ids of steps that change nothing in the cluster, as scripts of every release have them: see `isHarmless` of a step. */
+/** The ids of steps that change nothing in the cluster, in scripts from any release. See a step's `isHarmless`. */
 const HARMLESS = ['tools', 'backup', 'prepare'];
 
 /**
- * Whether a run of a runbook has begun to change the cluster, and has not ended.
+ * Whether a runbook run has started to change the cluster and has not finished.
  *
  * @param journal The text of its journal, in which each run ends with `END` and the digest of its plan.
  */

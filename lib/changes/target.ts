@@ -28,7 +28,7 @@ export function about(type: 'cluster' | 'kind', name: string): RowStart {
 /**
  * Starts a row about a host.
  *
- * @param noun How the row calls it: `host`, `node`, or its role.
+ * @param noun What the row calls it: `host`, `node`, or its role.
  */
 export function aboutHost(name: string, noun = 'host'): RowStart {
   return { target: { type: 'host', name }, subject: `${noun} ${name}` };

@@ -1,34 +1,35 @@
 import { isPlain } from '../core/schema/type-guards';
 import type { Change } from './change';
 
-/** The version of the form of `plan.json`. */
+/** The format version of `plan.json`. */
 export const PLAN_VERSION = 1;
 
-/** The content of `plan.json` of a cluster. */
+/** The content of a cluster's `plan.json`. */
 export interface WrittenPlan {
   /**
-   * The version of its form.
+   * The format version.
    *
    * @default - 1
    */
   readonly version?: number;
-  /** A digest of the cluster in the lock with which the program was compared. */
+  /** A digest of the lock's cluster record that the program was compared with. */
   readonly deployed: string;
-  /** A digest of the cluster as the program has it. */
+  /** A digest of the cluster as the program describes it. */
   readonly wanted: string;
   /** The changes. */
   readonly changes: readonly Change[];
-  /** The runbooks that they need, each with the last line of its journal once it is done; null where there is none yet. */
+  /** The runbooks that the changes need, each with the last line that its journal has on completion. Null if there is none yet. */
   readonly runbooks: Readonly<Record<string, string | null>>;
   /**
-   * The last lines of other journals that count as well: of scripts that an earlier version of the library wrote for the same change.
+   * Other last lines that are also accepted. They come from scripts that an earlier library version wrote for the same
+   * change.
    *
    * @default - none
    */
   readonly earlier?: Readonly<Record<string, readonly string[]>>;
 }
 
-/** Reads the text of `plan.json`; undefined for one that is not. Nobody commits it: the next synth writes it again. */
+/** Parses `plan.json`. Undefined if it is invalid. The file is not committed, and the next synth rewrites it. */
 export function planOf(text: string): WrittenPlan | undefined {
   try {
     const plan = JSON.parse(text) as unknown;

@@ -12,17 +12,17 @@ import '../machine';
 import '../operations';
 import '../etcd';
 import '../topology';
-// The folders themselves load cdktf.
+// Only the codes are imported, because the modules themselves load cdktf.
 import '../terraform/codes';
 import '../yandex/codes';
 import type { FindingType } from '../core/errors/finding-type';
 import { findingTypes } from '../core/errors/finding-type';
 
 /**
- * Every code, in order. The modules define them while they load.
+ * Every code, in order. The modules define them when they are loaded.
  *
- * In the package this file is a list that the build has made of it (`scripts/bundle.mjs`): the command needs neither
- * the modules nor what they need.
+ * In the published package, the build (`scripts/bundle.mjs`) replaces this file with a static list, so that the command
+ * needs neither the modules nor their dependencies.
  */
 export function allCodes(): readonly FindingType[] {
   return findingTypes();

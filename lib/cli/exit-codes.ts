@@ -1,4 +1,4 @@
-/** How the command ends. `kvorum butane` ends as butane does. */
+/** The exit codes. `kvorum butane` uses butane's exit codes instead. */
 export const EXIT = {
   ok: 0,
   failure: 1,

@@ -25,11 +25,11 @@ import type * as Verify from './commands/verify';
 import { EXIT } from './exit-codes';
 import { helpOf, overview, usage } from './output/help';
 
-/** An exit code; a promise of it from commands that run other programs. */
+/** An exit code. Commands that run other programs return a promise. */
 type Code = number | Promise<number>;
 type Handler<N extends CommandName> = (given: Args<N>, out: TextSink, err: TextSink) => Code;
 
-// Each command loads what it needs: a check of a policy in a hook must not wait for the whole library.
+// Each command loads only what it needs, so that a policy check in a hook does not wait for the whole library.
 /* eslint-disable @typescript-eslint/no-require-imports */
 const HANDLERS: { readonly [N in Exclude<CommandName, 'butane'>]: () => Handler<N> } = {
   init: () => (require('./commands/init') as typeof Init).init,
@@ -52,7 +52,7 @@ const HANDLERS: { readonly [N in Exclude<CommandName, 'butane'>]: () => Handler<
   help:
     () =>
     ({ words }, out, err) => {
-      // It looks like the help of butane.
+      // This help imitates butane's.
       if (words[0] === 'butane') return butane()(['--help'], out, err);
       out.write(words.length === 0 ? overview() : helpOf(commandsOf(words)));
       return EXIT.ok;
@@ -66,8 +66,8 @@ const OPTIONS = Object.keys(GLOBAL_OPTIONS).map((name) => `--${name}`);
 /**
  * Runs the `kvorum` command.
  *
- * @param args The words after the command's name.
- * @returns The exit code, one of `EXIT`; that of butane for `kvorum butane`.
+ * @param args The arguments after the command's name.
+ * @returns The exit code: one of `EXIT`, or butane's code for `kvorum butane`.
  */
 export function run(args: readonly string[], out: TextSink, errors: TextSink): Code {
   if (args[0] === 'butane') return butane()(args.slice(1), out, errors);
@@ -77,7 +77,7 @@ export function run(args: readonly string[], out: TextSink, errors: TextSink): C
       err.write(`kvorum: ${e.message}\n${usageOf(args)}`);
       return EXIT.wrongUsage;
     }
-    // Errors of the library and of the file system say what is wrong; others are a bug, and keep their stack.
+    // Library and file system errors explain themselves. Any other error is a bug, so its stack is printed.
     const isExpected = CommandError.isCommandError(e) || KvorumError.isKvorumError(e);
     if (!isExpected && (e as { syscall?: unknown }).syscall === undefined) throw e;
     err.write(`kvorum: ${(e as Error).message}\n`);
@@ -124,9 +124,9 @@ function runNamed<N extends CommandName>(name: N, args: readonly string[], out: 
 }
 
 /**
- * The command that words begin with; all of a group when only its name is given, or help is asked of it.
+ * The command that the arguments begin with. For a group name alone, or with a help option, all commands of the group.
  *
- * @throws UsageError when there is none.
+ * @throws UsageError if no command matches.
  */
 function commandsOf([first = '', second]: readonly string[]): typeof ALL {
   const group = ALL.filter(([name]) => name.split(' ')[0] === first);
@@ -146,7 +146,7 @@ function unknown(word: string, known: readonly string[], group = ''): string {
   return `there is no command ${JSON.stringify(`${group}${word}`)}${meant(word, known, group)}`;
 }
 
-/** How the command that was meant is called, as far as that is known. */
+/** The usage line of the intended command, as far as it can be determined. */
 function usageOf([first, second]: readonly string[]): string {
   const group = ALL.filter(([name]) => name.split(' ')[0] === first);
   const exact = group.filter(([name]) => name === `${first} ${second}`);

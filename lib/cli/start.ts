@@ -6,12 +6,12 @@ const FAILURE = 1;
 /**
  * Runs the command as a process.
  *
- * A closed pipe (`kvorum explain | head -1`) is not an error. An output that cannot be written is one.
+ * A closed pipe (`kvorum explain | head -1`) is not an error, but any other failure to write the output is.
  */
 export function start(): void {
   const failed = (e: unknown): void => {
     const { signal } = e as { readonly signal?: NodeJS.Signals };
-    // Whoever asked the command to end sees that it did.
+    // Re-raises the signal, so that the sender sees that it terminated the command.
     if (signal !== undefined) return void process.kill(process.pid, signal);
     if ((e as NodeJS.ErrnoException).code === 'EPIPE') return;
     process.exitCode = FAILURE;
@@ -27,7 +27,7 @@ export function start(): void {
     if (typeof code === 'number') ended(code);
     else code.then(ended).catch(failed);
   } catch (e) {
-    // Streams that are files fail at once.
+    // File streams fail synchronously.
     failed(e);
   }
 }

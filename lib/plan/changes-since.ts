@@ -3,22 +3,22 @@ import type { Row } from '../changes/target';
 import { targetId } from '../changes/target';
 import { compareClusters } from './compare-clusters';
 
-/** The changes of a cluster, by when the program got them. */
+/** The changes to a cluster, split by when they were made in the program. */
 export interface DividedChanges {
-  /** Those since an earlier state of the program. */
+  /** The changes since an earlier revision of the program. */
   readonly since: readonly Row[];
-  /** Those that it had then, and that the lock does not have yet. */
+  /** The changes that were already in that revision and are not in the lock yet. */
   readonly before: readonly Row[];
 }
 
 /**
- * Tells the changes of a program since an earlier state of it from those that wait to be accepted. A field that changed
- * in both is in both, each time with its own values.
+ * Separates the changes since an earlier revision of the program from older changes that are not accepted yet. A field
+ * that changed in both periods is in both lists, each with its own values.
  *
  * @param changes All changes since the lock.
  * @param deployed The cluster in the lock.
- * @param earlier The cluster as the program had it; undefined when it had none.
- * @param wanted The cluster as the program has it.
+ * @param earlier The cluster in the earlier revision. Undefined if it did not exist.
+ * @param wanted The cluster in the program.
  */
 export function divideChanges(
   changes: readonly Row[],
@@ -40,7 +40,7 @@ export function divideChanges(
   };
 }
 
-/** What is held back is not in the cluster, so only the lock can tell whether a cluster has to change for it. */
+/** Held-back values have not reached the cluster, so these effects can only be determined against the lock. */
 function isGuarded({ effect }: Row): boolean {
   return ['refused', 'needs a runbook', 'held back', 'not compared'].includes(effect);
 }

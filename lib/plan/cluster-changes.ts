@@ -16,22 +16,22 @@ import type { Refusal } from '../runbooks/refusal';
 import { isRefusal } from '../runbooks/refusal';
 import { compareClusters, PLATFORMS } from './compare-clusters';
 
-/** The difference between a cluster as it is deployed and as the program has it. */
+/** The difference between a deployed cluster and the program. */
 export class ClusterChanges {
-  /** The changes: what stops them comes first. */
+  /** The changes, blocking ones first. */
   public readonly changes: readonly Change[];
   private readonly rows: readonly Row[];
 
   /**
    * @param name The name of the cluster: its path in the app.
    * @param deployed The cluster in the lock.
-   * @param wanted The cluster as the program has it.
-   * @param plans The runbooks that were made for the change, and the reasons why there is none.
+   * @param wanted The cluster in the program.
+   * @param plans The runbooks generated for the change, and the reasons why any could not be generated.
    */
   public constructor(
     private readonly name: string,
     private readonly deployed: ClusterRecord,
-    /** The cluster as the program has it. */
+    /** The cluster as the program describes it. */
     public readonly wanted: ClusterRecord,
     private readonly plans: readonly (Plan | Refusal)[] = [],
   ) {
@@ -49,9 +49,9 @@ export class ClusterChanges {
   }
 
   /**
-   * An error for each change that the cluster refuses, and a warning for each runbook.
+   * An error for each change that the cluster rejects, and a warning for each runbook.
    *
-   * @param folder The folder of the runbooks, for the warnings.
+   * @param folder The runbook folder, for the warnings.
    */
   public findings(folder = `kvorum.out/${this.name}/runbooks`): readonly ChangeFinding[] {
     const refused = this.changes.filter(({ effect }) => effect === 'refused');
@@ -82,7 +82,7 @@ export class ClusterChanges {
     ];
   }
 
-  /** The digests of the scripts of a runbook that an earlier synth wrote for the very same change. */
+  /** The digests of the runbook scripts that an earlier synth wrote for the same change. */
   private earlierPlans(runbook: string, written: WrittenPlan): readonly string[] {
     const causes = (changes: readonly Change[]): unknown =>
       changes
@@ -100,7 +100,7 @@ export class ClusterChanges {
   /**
    * The text of `plan.json`.
    *
-   * @param written The plan with which a runbook was begun.
+   * @param written The plan that a runbook was started with.
    */
   public toText(written?: WrittenPlan): string {
     const runbooks = runbooksIn(this.changes);
@@ -119,7 +119,10 @@ export class ClusterChanges {
   }
 }
 
-/** A digest of a cluster, without how and from which files its last change was accepted, and without its keys: not every synth can read them. */
+/**
+ * A digest of a cluster. It excludes how and from which files the last change was accepted, and the keys, which not
+ * every synth can read.
+ */
 export function digestOfCluster({
   accepted: _accepted,
   keys: _keys,

@@ -9,17 +9,17 @@ import { reportedProperty } from '../deckhouse/changes/field-rows';
 import { ADOPT_NODES } from '../deckhouse/changes/host-rows';
 import { compareClusters, PLATFORMS } from './compare-clusters';
 
-/** A cluster of which the lock takes the ordinary changes. */
+/** The result of accepting only the ordinary changes of a cluster. */
 export interface OrdinaryPart {
-  /** The cluster with them. */
+  /** The cluster record with those changes applied. */
   readonly record: ClusterRecord;
-  /** The changes that it takes. */
+  /** The changes that were accepted. */
   readonly taken: readonly Row[];
-  /** The changes that somebody has to accept. */
+  /** The changes that must be accepted manually. */
   readonly left: readonly Row[];
 }
 
-/** What happens by itself once the output is applied. Of everything else somebody has to say that it is done. */
+/** Effects that happen automatically when the output is applied. All others need a person to confirm that they are done. */
 const ORDINARY: ReadonlySet<ChangeEffect> = new Set([
   'in place',
   'new machines only',
@@ -49,12 +49,12 @@ export function takeOrdinaryChanges(deployed: ClusterRecord, program: ClusterRec
   const left = changes.filter((change) => !isTaken(change));
   if (taken.length === 0) return { record: deployed, taken, left };
   if (left.length === 0) {
-    // No pipeline knows the keys of the cluster.
+    // A pipeline has no access to the cluster's keys.
     const { keys } = deployed;
     return { record: { ...wanted, ...(keys === undefined ? {} : { keys }) }, taken, left };
   }
   const record = withZones(mixed(deployed, wanted, taken, left), taken);
-  // Whoever accepts the rest later must find all of it, and a guard that is gone would not be missed.
+  // Every remaining change must still show up later, because a guard that disappeared would go unnoticed.
   const rest = new Set(compareClusters(record, wanted).map(textOf));
   const isWhole = left.every((change) => rest.has(textOf(change)));
   const isSafe = compareClusters(deployed, record).every(isTaken);
@@ -71,7 +71,7 @@ function textOf(change: Row): string {
   return JSON.stringify(sorted(change));
 }
 
-/** Two programs have a share in it, so it has the digest of neither. */
+/** The result combines two programs, so it has the digest of neither. */
 function mixed(
   { program: _program, ...deployed }: ClusterRecord,
   wanted: ClusterRecord,
@@ -100,12 +100,12 @@ function mixed(
     fields: chosen(deployed.fields, wanted.fields, (key) =>
       isTaken(split(key)[0]!, reportedProperty(key, { before: deployed, after: wanted })),
     ),
-    // An adopted node may be a master or a worker, so its runbook shares what the others hold back.
+    // An adopted node may be a master or a worker, so its runbook shares the held values of the other runbooks.
     held: chosen(deployed.held, wanted.held, (name) => !runbooks.has(name) && !runbooks.has(ADOPT_NODES)),
     objects: chosen(deployed.objects, wanted.objects, isWhole),
     contents: {
       ...chosen(contents, wantedContents, isWhole),
-      // Of an object that a runbook holds back, the rest may have changed.
+      // An object that a runbook holds back may have changed in its other fields.
       ...Object.fromEntries(
         Object.keys(contents)
           .filter((object) => !isWhole(object) && Object.hasOwn(wantedContents, object))
@@ -119,7 +119,7 @@ function mixed(
   };
 }
 
-/** The entries of one record, and of the other those that a function chooses. */
+/** Merges two records. A predicate chooses which entries come from the second one. */
 function chosen<T>(
   from: Readonly<Record<string, T>>,
   to: Readonly<Record<string, T>>,

@@ -4,7 +4,7 @@ import { keysOf, split } from '../lock/object-keys';
 import { resolveAlias } from '../lock/stored-values';
 import { isTracked } from '../lock/tracked-fields';
 
-/** The part of a record that says which fields it has, and which ones its writer tracked. */
+/** The part of a record that lists its fields, and which fields its writer tracked. */
 export type RecordedFields = Pick<ClusterRecord, 'fields' | 'tracked'>;
 
 /** The keys of the fields whose values differ, in alphabetical order. */

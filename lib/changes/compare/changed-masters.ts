@@ -1,8 +1,8 @@
 /** The members of a control plane, as far as they are known. */
 export interface MastersOfCluster {
-  /** Their number. In a cloud nobody may know their names. */
+  /** The number of masters. In a cloud, their names may be unknown. */
   readonly count: number;
-  /** The masters, each with its address; undefined if the program does not know it. */
+  /** The masters and their addresses. An address is undefined if the program does not specify it. */
   readonly masters: ReadonlyMap<string, string | undefined>;
   /** The name and the address of the etcd arbiter; undefined if there is none. */
   readonly arbiter: readonly [name: string, address: string | undefined] | undefined;
@@ -14,20 +14,20 @@ export const SCALE_MASTERS = 'scale-masters';
 /** The runbook that a change of masters needs. */
 export type MasterRunbook = 'scale-masters' | 'replace-master' | 'replace-arbiter';
 
-/** A host that has another address. Only a new machine can have it. */
+/** A host whose address has changed, which requires a new machine. */
 export interface MovedHost {
   readonly name: string;
   readonly role: 'master' | 'arbiter';
   readonly runbook: MasterRunbook;
 }
 
-/** Whether other hosts are masters, or the arbiter, than before: that is for `scale-masters`. */
+/** Whether the set of masters or the arbiter has changed, which requires `scale-masters`. */
 export function hasOtherMasters(before: MastersOfCluster, after: MastersOfCluster): boolean {
   const names = ({ masters }: MastersOfCluster): string => [...masters.keys()].sort().join();
   return before.count !== after.count || names(before) !== names(after) || before.arbiter?.[0] !== after.arbiter?.[0];
 }
 
-/** The hosts that stay what they are, and have another address. Each needs the runbook for a lost one. */
+/** The hosts that keep their role but change their address. Each needs the runbook for replacing a lost host. */
 export function movedMasters(before: MastersOfCluster, after: MastersOfCluster): readonly MovedHost[] {
   const moved = (from: string | undefined, to: string | undefined): boolean =>
     from !== undefined && to !== undefined && from !== to;

@@ -39,7 +39,7 @@ export const COMMON_EFFECTS = {
  */
 export function fieldEffect(effects: FieldEffects, before?: RecordedField, after?: RecordedField): Verdict {
   const { change } = (after ?? before)!;
-  // An obstacle is in the running cluster, so the deployed side counts.
+  // An obstacle exists in the running cluster, so the deployed side is used.
   const { obstacle } = (before ?? after)!;
   if (obstacle !== undefined) return { effect: 'unknown', note: obstacleLabel(obstacle) };
   const effect = effects[change] ?? (COMMON_EFFECTS as FieldEffects)[change] ?? COMMON_EFFECTS.unknown;

@@ -8,7 +8,7 @@ import { needsRunbook } from './field-effects';
 import type { Comparison, Records } from './platform-rules';
 import { hostOf } from './platform-rules';
 
-/** The host changes that need a runbook or a review: other masters, and whatever the platforms guard. */
+/** The host changes that need a runbook or a review: changed masters, and whatever the platforms guard. */
 export function diffGuardedHosts(comparison: Comparison): readonly Row[] {
   const platformRows = comparison.platforms.flatMap((platform) => platform.diffHosts?.(comparison) ?? []);
   // A master in another zone also has another address. The runbook for the move covers both.

@@ -10,7 +10,7 @@ export interface PlatformRules {
   readonly fieldEffects?: FieldEffects;
   /** The kinds of objects that stand for a host, and have its name. */
   readonly hostKinds?: readonly string[];
-  /** For a runbook that changes values held back by other runbooks: their names. */
+  /** For each runbook, the other runbooks whose held values it changes. */
   readonly sharedHolds?: Readonly<Record<string, readonly string[]>>;
   /** The order in which kinds are applied when masters are added. It is reversed otherwise. */
   readonly applyOrder?: readonly string[];

@@ -10,7 +10,7 @@ interface Location {
   readonly zone?: string;
 }
 
-/** The properties whose rows already report that a machine is somewhere else. */
+/** The properties whose rows already report that a machine has moved. */
 const LOCATION_PROPERTIES: readonly (string | undefined)[] = ['zone', 'hypervisor'];
 
 /**

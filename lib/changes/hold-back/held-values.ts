@@ -10,15 +10,15 @@ export interface HeldValue {
   readonly runbook: string;
   /** Its key: `NodeGroup/master spec.staticInstances`, or `StaticInstance/master-1` for an object. */
   readonly key: string;
-  /** As the lock has it. */
+  /** The value in the lock. */
   readonly deployed: unknown;
-  /** As the program has it. */
+  /** The value in the program. */
   readonly wanted: unknown;
 }
 
 /**
- * The values that a program changes, and that only runbooks may change in a cluster that runs. A value that more than one of them holds back
- * belongs to the first, which applies its new form.
+ * Lists the values that the program changes but that only a runbook may change in a running cluster. If several
+ * runbooks hold back a value, it belongs to the first one, which applies the new value.
  */
 export function listHeldValues(
   changes: readonly Change[],
@@ -26,7 +26,7 @@ export function listHeldValues(
 ): readonly HeldValue[] {
   const from = valuesOf(deployed);
   const to = valuesOf(wanted);
-  // An object whose content the lock does not have, such as one with secrets, cannot be written in its old form.
+  // If the lock lacks an object's content, as for objects with secrets, its old form cannot be written.
   const isKnown = ({ objects }: ClusterRecord, values: object, key: string): boolean =>
     Object.hasOwn(values, key) || !Object.hasOwn(objects, key);
   const held = new Map<string, HeldValue>();
@@ -42,7 +42,7 @@ export function listHeldValues(
   return [...held.values()];
 }
 
-/** A host that changes its role is known by two runbooks, before and after. */
+/** A host that changes its role belongs to one runbook before the change and to another after it. */
 function valuesOf({ held }: ClusterRecord): Readonly<Record<string, unknown>> {
   return Object.assign({}, ...Object.values(held)) as Record<string, unknown>;
 }

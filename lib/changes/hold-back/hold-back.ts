@@ -7,20 +7,20 @@ import { kindOf } from '../lock/object-keys';
 import type { HeldValue } from './held-values';
 import { listHeldValues } from './held-values';
 
-/** An object of which something is written as the cluster has it. */
+/** An object that is written with some or all of its deployed values. */
 interface HeldObject {
   readonly runbook: string;
-  /** Whether the program has another value for the whole object, or for some of its fields. */
+  /** The held fields and their deployed values. Undefined if the whole object is held back. */
   readonly fields: (readonly [path: readonly string[], deployed: unknown])[] | undefined;
-  /** The whole object as the cluster has it. */
+  /** The whole object as it is deployed. */
   readonly deployed: unknown;
 }
 
 /**
- * The manifests while runbooks are pending: everything that would run the change by itself, as the cluster has it now. The
- * new form of each object is a file beside the runbook.
+ * Revises the manifests while runbooks are pending. Objects that would trigger the change keep their deployed values.
+ * The new form of each object is written to a file next to the runbook.
  *
- * @param folder The folder of the cluster in the output.
+ * @param folder The cluster's output folder.
  */
 export function holdBack(
   folder: string,
@@ -41,7 +41,7 @@ export function holdBack(
       if (object.fields === undefined) return object.deployed;
       return object.fields.reduce((made, [path, value]) => withValue(made, path, value), manifest);
     },
-    // Both are asked for when all manifests have been seen.
+    // Both are called after all manifests have been processed.
     others: () => [...held].flatMap(([identity, object]) => (newForms.has(identity) ? [] : (object.deployed ?? []))),
     files: () => filesOf(folder, held, newForms, rank),
   };
@@ -78,11 +78,11 @@ function identityOf(manifest: unknown): string {
   return `${String(kind)}/${String(metadata?.name)}`;
 }
 
-/** A copy with another value at a path; undefined leaves the field out. Objects on the way are made where they are missing. */
+/** Copies an object with a new value at a path. Undefined removes the field. Missing parent objects are created. */
 function withValue(object: unknown, [key = '', ...inner]: readonly string[], value: unknown): unknown {
   const { [key]: old, ...others } = isPlain(object) ? object : {};
   const next = inner.length === 0 ? value : withValue(old, inner, value);
   if (next === undefined) return others;
-  // The order of the fields stays, so that the file differs in nothing else.
+  // The field order is preserved, so that nothing else in the file changes.
   return isPlain(object) && key in object ? { ...object, [key]: next } : { ...others, [key]: next };
 }

@@ -3,32 +3,32 @@ import { integer, json, list, map, object, oneOf, optional, required, text } fro
 import type { ApiRoute } from '../../topology/api-route';
 import { API_ROUTE } from '../../topology/api-route';
 
-/** A host of a cluster that is deployed. */
+/** A host of a deployed cluster. */
 export interface RecordedHost {
   /** Its role. */
   readonly role: 'master' | 'worker' | 'arbiter';
   /**
-   * Its address in the network of the cluster.
+   * Its address in the cluster network.
    *
-   * @default - the program does not know it
+   * @default - the program does not specify it
    */
   readonly address?: string;
   /**
    * Its zone, rack or room.
    *
-   * @default - the program does not know it
+   * @default - the program does not specify it
    */
   readonly zone?: string;
 }
 
-/** A field whose change does more than change the object that it is in. */
+/** A field whose change has side effects beyond updating its object. */
 export interface RecordedField {
   /** Its value. */
   readonly value?: unknown;
   /** The effect of a change to this value. */
   readonly change: FieldChange;
   /**
-   * What has to be done before the platform takes another value.
+   * What has to be done before the platform accepts another value.
    *
    * @default - nothing
    */
@@ -44,7 +44,7 @@ export interface Acceptance {
    */
   readonly plan?: string;
   /**
-   * Why there is no journal of the runbook.
+   * Why the runbook has no journal.
    *
    * @default - there is one, or none was needed
    */
@@ -52,40 +52,41 @@ export interface Acceptance {
 }
 
 /**
- * A cluster as it is deployed: what a change of the program is compared with. Plain data without secrets.
+ * The deployed state of a cluster, which the program is compared with. Plain data without secrets.
  *
- * A later release may add fields, and effects of changes. This one reads over fields that it does not know, and takes such an effect for
- * `unknown`. What must not be read over needs another version of the lock.
+ * A later release may add fields and change effects. This release ignores unknown fields, and treats an unknown effect
+ * as `unknown`. An addition that must not be ignored needs a new lock version.
  */
 export interface ClusterRecord {
   /**
    * The version of the library that wrote the record.
    *
-   * @default - one that wrote locks of version 1
+   * @default - a release that wrote version 1 locks
    */
   readonly library?: string;
   /**
-   * A digest of the files of the program that wrote all of the record. While it stays the same, only the library can have made a change.
+   * A digest of the files of the program that wrote the whole record. While it stays the same, any change must come
+   * from the library.
    *
-   * @default - not known, or the record is not that of one program
+   * @default - unknown, or the record comes from more than one program
    */
   readonly program?: string;
   /**
-   * The fields that the library looked at, by kind: what is not among them was not absent, but not recorded.
+   * The fields that the library tracked, by kind. Other fields were not recorded, so they may have been set.
    *
-   * @default - those of the library that wrote locks of version 1
+   * @default - the fields tracked in version 1 locks
    */
   readonly tracked?: Readonly<Record<string, readonly string[]>>;
   /** Its distribution, for example `Deckhouse`. */
   readonly platform: string;
   /**
-   * Its version, or that of its Kubernetes: `1.76`.
+   * The distribution's version, or its Kubernetes version: `1.76`.
    *
-   * @default - the distribution does not say it
+   * @default - the distribution does not report it
    */
   readonly version?: string;
   /**
-   * The Kubernetes minor version that results from the program, where the platform can choose it: `1.34`.
+   * The Kubernetes minor version that results from the program, if the platform can choose it: `1.34`.
    *
    * @default - it is one of the fields, or unknown
    */
@@ -95,23 +96,23 @@ export interface ClusterRecord {
   /** Its hosts, by their names. */
   readonly hosts: Readonly<Record<string, RecordedHost>>;
   /**
-   * The way of a request.
+   * The route of an API request.
    *
    * @default - the library that wrote the lock did not record it
    */
   readonly route?: ApiRoute;
-  /** Fields whose change does more, by object and property: `NodeGroup/worker spec.kubelet.maxPods`. */
+  /** Fields whose change has side effects, by object and property: `NodeGroup/worker spec.kubelet.maxPods`. */
   readonly fields: Readonly<Record<string, RecordedField>>;
   /**
-   * Values and objects that only a runbook may change, by the name of the runbook. Until it is done, they are written as they
-   * are here.
+   * Values and objects that only a runbook may change, by runbook name. Until the runbook is done, the output keeps
+   * these values.
    */
   readonly held: Readonly<Record<string, Readonly<Record<string, unknown>>>>;
-  /** Digests of all objects, of the configs of machines, and of the stacks of Terraform. */
+  /** Digests of all objects, machine configs and Terraform stacks. */
   readonly objects: Readonly<Record<string, string>>;
   /**
-   * What is in them, by object and place, so that a plan can say what differs. Secrets, long texts, and all that the library did not make
-   * itself are digests. What is in `held` is not there again.
+   * Their contents, by object and path, so that a plan can show what differs. Secrets, long strings, and anything that
+   * the library did not generate are stored as digests. Values in `held` are not repeated.
    *
    * @default - the library that wrote the lock did not record it
    */
@@ -123,21 +124,21 @@ export interface ClusterRecord {
    */
   readonly machines?: Readonly<Record<string, string | Readonly<Record<string, string>>>>;
   /**
-   * Digests of the keys without which its data cannot be read, by the names of their files.
+   * Digests of the keys that are needed to read the cluster's data, by file name.
    *
-   * @default - nobody who could read the keys has accepted a change yet
+   * @default - no change has been accepted yet with access to the keys
    */
   readonly keys?: Readonly<Record<string, string>>;
   /**
-   * The names of the cluster and its hosts in the program, by those that the lock has. Only until the change is accepted.
+   * Maps the cluster and host names in the lock to their names in the program. Only set until the change is accepted.
    *
-   * @default - they are the same
+   * @default - the names are the same
    */
   readonly moved?: Readonly<Record<string, string>>;
   /**
    * How the last change was accepted.
    *
-   * @default - the cluster was taken over as it is
+   * @default - the cluster was adopted as it is
    */
   readonly accepted?: Acceptance;
 }
@@ -160,7 +161,7 @@ const CHANGES: readonly FieldChange[] = [
 
 const DIGEST = { pattern: /^[0-9a-f]{12}$/, form: 'a digest of 12 digits' };
 
-/** The table of `ClusterRecord`. */
+/** The schema of `ClusterRecord`. */
 export const CLUSTER_RECORD = object<ClusterRecord>({
   library: optional(text()),
   program: optional(text(DIGEST)),

@@ -6,7 +6,7 @@ import { holdsPlaceholder } from '../../core/secrets/secret-value';
 import type { ClusterRecord } from './cluster-record';
 import { isSame } from './lock-text';
 
-/** The values of an object, by their places: `spec.kubelet.maxPods`. */
+/** The values of an object, by path: `spec.kubelet.maxPods`. */
 export type Contents = Readonly<Record<string, unknown>>;
 
 /** Fields that name an object, and therefore never differ. */
@@ -14,17 +14,17 @@ const IDENTITY = ['apiVersion', 'kind', 'metadata.name', 'metadata.namespace'];
 
 const DIGITS = 8;
 const LONGEST = 100;
-/** A hundred networks or so. Beyond that a line of the lock cannot be reviewed. */
+/** About a hundred networks. A longer line in the lock cannot be reviewed. */
 const LONGEST_LIST = 2000;
-/** A deeper place says less about an object that the library does not know, and the lock would grow with it. */
+/** For objects that the library does not know, deeper paths add little information and would grow the lock. */
 const DEEPEST = 3;
 
-/** The contents of an object that the library has made: with its values, for a plan that shows them. */
+/** The contents of an object that the library generated. Values are included, so that a plan can show them. */
 export function contentsOf(document: unknown): Contents {
   return leavesOf(document, Infinity, recorded);
 }
 
-/** The contents of an object that the program has made itself, as digests: nobody knows what is secret in it. */
+/** The contents of an object that the program created itself. Only digests are stored, because any value may be secret. */
 export function digestsIn(document: unknown): Contents {
   return leavesOf(document, DEEPEST, mark);
 }
@@ -48,29 +48,29 @@ export function diffContents(before: Contents, after: Contents, isEqual = isSame
     .sort((a, b) => (a.property < b.property ? -1 : 1));
 }
 
-/** Drops each path that contains another changed path: that an object was empty, or is empty now, adds nothing. */
+/** Drops each path that contains another changed path. Reporting that an object was or became empty adds nothing. */
 export function innermost(changed: readonly ChangedValue[]): readonly ChangedValue[] {
   return changed.filter(
     (outer) => !changed.some((other) => other !== outer && isWithin(other.property, outer.property)),
   );
 }
 
-/** Whether a place is another one, or lies below it. */
+/** Whether a path equals another path or is below it. */
 export function isWithin(inner: string, outer: string): boolean {
   return inner.startsWith(outer) && /^(?:$|[.[])/.test(inner.slice(outer.length));
 }
 
-/** Whether a value stands for a longer one, and says nothing to people. */
+/** Whether a value is the digest of a longer value, and therefore not worth showing. */
 export function isDigest(value: unknown): boolean {
   return typeof value === 'string' && /^#[0-9a-f]{8}$/.test(value);
 }
 
-/** Whether two recorded values are the same. One library may have kept only the digest of what another one writes out. */
+/** Whether two recorded values are the same. One release may store a digest where another stores the full value. */
 export function isSameContent(a: unknown, b: unknown): boolean {
   return isSame(a, b) || (a !== undefined && b !== undefined && (a === mark(b) || b === mark(a)));
 }
 
-/** What is in an object of a record; undefined if nobody recorded it. */
+/** The recorded contents of an object, or undefined if they were not recorded. */
 export function recordedContents({ contents = {}, held }: ClusterRecord, object: string): Contents | undefined {
   if (Object.hasOwn(contents, object)) return contents[object];
   const holder = Object.values(held).find((values) => Object.hasOwn(values, object));
@@ -91,7 +91,7 @@ function leavesOf(document: unknown, deepest: number, leaf: (value: unknown) => 
   return found;
 }
 
-/** The fields of an object, and the entries of a list by their names: their places change with those before them. */
+/** The fields of an object, or the entries of a list by name, because an index shifts when earlier entries change. */
 function entriesOf(value: unknown): readonly (readonly [string, unknown])[] | undefined {
   if (isPlain(value)) return Object.keys(value).length === 0 ? undefined : Object.entries(value);
   if (!Array.isArray(value) || value.length === 0) return undefined;
@@ -100,14 +100,14 @@ function entriesOf(value: unknown): readonly (readonly [string, unknown])[] | un
   return value.map((entry: unknown, i) => [names[i]!, entry] as const);
 }
 
-/** A value as the lock has it. A list keeps its entries, so that a plan can say which ones come and go. */
+/** Converts a value to its form in the lock. A list keeps its entries, so that a plan can show added and removed ones. */
 function recorded(value: unknown): unknown {
   if (isShort(value)) return value;
   const entries = Array.isArray(value) ? withDigests(value) : undefined;
   return entries !== undefined && JSON.stringify(entries).length <= LONGEST_LIST ? entries : mark(value);
 }
 
-/** A value with digests in place of its secrets and its long texts. */
+/** Replaces the secrets and long strings in a value with digests. */
 function withDigests(value: unknown): unknown {
   if (isShort(value)) return value;
   if (Array.isArray(value)) return value.map(withDigests);

@@ -4,9 +4,9 @@ import { JsonTokens } from '../../yaml/json-tokens';
 import { LineMap } from '../../yaml/line-map';
 
 /**
- * The line of each property of a JSON text, by its path: `clusters.prod.masters`.
+ * The line number of each property in a JSON string, by path: `clusters.prod.masters`.
  *
- * @param onRepeated Is called for a key that its object already has.
+ * @param onRepeated Called for each duplicate key.
  */
 export function linesOfJson(
   text: string,

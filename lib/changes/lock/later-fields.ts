@@ -2,18 +2,18 @@ import { propertyPath } from '../../core/errors/format';
 import type { AnySchema } from '../../core/schema/schema';
 import { isPlain } from '../../core/schema/type-guards';
 
-/** A value without what a later release has put into it. */
+/** A value without the fields that a later release added. */
 export interface KnownPart {
-  /** The value, as far as its table knows it. */
+  /** The part of the value that its schema describes. */
   readonly value: unknown;
-  /** The places of what is not in the table. */
+  /** The paths of the fields that are not in the schema. */
   readonly later: readonly string[];
 }
 
 /**
- * Reads over the fields that a table does not know. Of a closed set, a value that is not in it becomes `unknown` where the set has that.
+ * Drops the fields that are not in a schema. An unrecognized enum value becomes `unknown` if the enum has that value.
  *
- * @param at The place of the value.
+ * @param at The path of the value.
  */
 export function knownPart(shape: AnySchema, value: unknown, at = ''): KnownPart {
   if (shape.type === 'enum') {

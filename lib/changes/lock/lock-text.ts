@@ -2,17 +2,17 @@ import { isPlain } from '../../core/schema/type-guards';
 import type { ClusterRecord } from './cluster-record';
 
 /**
- * The version of the form of locks. Older ones are read. Version 2 says which fields its writer looked at, and later releases may add fields
- * to it: another version is only for what older releases must not read over.
+ * The lock format version. Older versions can still be read. Version 2 lists the fields that its writer tracked, and
+ * later releases may add fields to it. A new version is only needed for additions that older releases must not ignore.
  */
 export const LOCK_VERSION = 2;
 
-/** The text of a lock: always the same for the same clusters. */
+/** Serializes a lock. The same clusters always give the same text. */
 export function lockText(clusters: Readonly<Record<string, ClusterRecord>>): string {
   return `${entries({ version: LOCK_VERSION, clusters }, 0, DEEPEST)}\n`;
 }
 
-/** The depth at which an entry is a line: a host, a field, a digest. */
+/** The depth at which each entry is written on one line: a host, a field, a digest. */
 const DEEPEST = 4;
 
 function entries(value: unknown, depth: number, deepest: number): string {
@@ -20,10 +20,10 @@ function entries(value: unknown, depth: number, deepest: number): string {
   const present = Object.keys(value).filter((key) => value[key] !== undefined);
   if (present.length === 0) return '{}';
   if (depth >= deepest) return JSON.stringify(sorted(value));
-  // The version comes first, so that a reader of another one meets it at once.
+  // The version comes first, so that a reader of a different version sees it immediately.
   const keys = depth === 0 ? present : present.sort();
   const indent = '  '.repeat(depth + 1);
-  // What is held back stands one level deeper, by its runbook.
+  // Held values are nested one level deeper, by runbook.
   const lines = keys.map((key) => {
     const inner = entries(value[key], depth + 1, key === 'held' ? deepest + 1 : deepest);
     return `${indent}${JSON.stringify(key)}: ${inner}`;
@@ -31,7 +31,7 @@ function entries(value: unknown, depth: number, deepest: number): string {
   return `{\n${lines.join(',\n')}\n${'  '.repeat(depth)}}`;
 }
 
-/** A value of JSON with its keys in order. */
+/** Sorts the keys of a JSON value. */
 export function sorted(value: unknown): unknown {
   if (Array.isArray(value)) return value.map(sorted);
   if (!isPlain(value)) return value;
@@ -42,7 +42,7 @@ export function sorted(value: unknown): unknown {
   );
 }
 
-/** Whether two values of JSON are the same, whatever the order of their keys. */
+/** Whether two JSON values are equal, ignoring key order. */
 export function isSame(a: unknown, b: unknown): boolean {
   return JSON.stringify(sorted(a)) === JSON.stringify(sorted(b));
 }

@@ -28,21 +28,21 @@ interface LockFile {
 const FILE = object<LockFile>({ version: required(integer({ min: 1 })), clusters: required(map(CLUSTER_RECORD)) });
 
 /**
- * The clusters of a program as they are deployed: `kvorum.lock.json`, which is committed with the program.
+ * The deployed state of a program's clusters: `kvorum.lock.json`, which is committed with the program.
  *
- * `kvorum accept` writes it. It holds no secrets, no times and no paths, and each entry is a line, so that a change can be
- * reviewed, and a conflict be read.
+ * `kvorum accept` writes it. It contains no secrets, timestamps or paths. Each entry is one line, so that changes and
+ * merge conflicts are easy to read.
  */
 export class Lock {
   /** A lock without clusters. */
   public static readonly EMPTY = new Lock({});
 
   /**
-   * Reads a lock.
+   * Parses a lock.
    *
    * @param text The text of the file.
    * @param file Its name, for errors.
-   * @throws KV8501 for a text that is not a lock, with the lines, KV8502 for one of a newer version, KV8503 for a private key.
+   * @throws KV8501, with line numbers, if the text is not a lock. KV8502 for a newer version, KV8503 for a private key.
    */
   public static parse(text: string, file = 'kvorum.lock.json'): Lock {
     const refuse = (type: FindingType, details: FindingDetails): never => raise(new KvorumError(type, file, details));
@@ -57,7 +57,7 @@ export class Lock {
     if (typeof version === 'number' && version > LOCK_VERSION) {
       refuse(CHANGES.newerLock, { message: `the lock has version ${version}`, allowed: `up to ${LOCK_VERSION}` });
     }
-    // The first version is as it was, and what is not in its table was written by hand.
+    // Version 1 is frozen, so any field outside its schema was written by hand.
     const { value, later } = version === 1 ? { value: json, later: [] } : knownPart(FILE, json);
     const problems = [...checkSchema(FILE, value, '', ANY_TARGET), ...validateNull(value)];
     const lines = problems.length > 0 ? linesOfJson(text) : undefined;
@@ -72,11 +72,11 @@ export class Lock {
   }
 
   /**
-   * Reads the file of a lock.
+   * Reads a lock file.
    *
    * @param file Its path.
-   * @returns Undefined when there is none.
-   * @throws KV8501 when it cannot be read, and what `parse` throws.
+   * @returns Undefined if the file does not exist.
+   * @throws KV8501 if it cannot be read, and what `parse` throws.
    */
   public static read(file: string): Lock | undefined {
     try {
@@ -92,7 +92,8 @@ export class Lock {
   private constructor(
     private readonly records: Readonly<Record<string, ClusterRecord>>,
     /**
-     * The places of what a later release has written, and this one does not know. They are lost when the lock is written.
+     * The paths of fields that a later release wrote and this one does not know. They are lost when the lock is
+     * written.
      *
      * @internal
      */
@@ -104,17 +105,17 @@ export class Lock {
     return Object.keys(this.records).sort();
   }
 
-  /** A cluster as it is deployed; undefined when the lock does not know it. */
+  /** The deployed state of a cluster, or undefined if it is not in the lock. */
   public cluster(name: string): ClusterRecord | undefined {
     return Object.hasOwn(this.records, name) ? this.records[name] : undefined;
   }
 
   /**
-   * A cluster that the program calls otherwise.
+   * Looks up a cluster that the program may have renamed.
    *
    * @param name Its name in the program.
-   * @param moved The new names of clusters and hosts, by those in the lock.
-   * @returns Its name in the lock, and the cluster with the new names of its hosts.
+   * @param moved Maps the cluster and host names in the lock to their new names.
+   * @returns Its name in the lock, and the cluster with its hosts renamed.
    * @internal
    */
   public _moved(
@@ -127,11 +128,11 @@ export class Lock {
   }
 
   /**
-   * A finding for each cluster that the program seems to have under another name. Clusters that it does not have may
-   * belong to another program.
+   * Reports each cluster that the program seems to have renamed. Other clusters in the lock are not reported, because
+   * they may belong to another program.
    *
-   * @param known The names in the lock of those that it has.
-   * @param others The clusters of the program that the lock does not know, by name.
+   * @param known The names in the lock of the program's clusters.
+   * @param others The program's clusters that are not in the lock, by name.
    * @internal
    */
   public _renamed(
@@ -151,7 +152,7 @@ export class Lock {
     });
   }
 
-  /** This lock with a cluster as it is now. */
+  /** A copy of this lock with a cluster added or updated. */
   public with(name: string, record: ClusterRecord): Lock {
     return new Lock({ ...this.records, [name]: record });
   }
@@ -161,13 +162,13 @@ export class Lock {
     return new Lock(Object.fromEntries(Object.entries(this.records).filter(([known]) => known !== name)));
   }
 
-  /** The text of the file: always the same for the same clusters. */
+  /** The text of the file. The same clusters always give the same text. */
   public toString(): string {
     return lockText(this.records);
   }
 }
 
-/** The masters with their addresses; empty where an address is not known. */
+/** The masters and their addresses. Empty if an address is unknown. */
 function mastersIn(hosts: ClusterRecord['hosts']): string {
   const masters = Object.entries(hosts).filter(([, { role }]) => role === 'master');
   if (masters.some(([, { address }]) => address === undefined)) return '';
@@ -177,7 +178,7 @@ function mastersIn(hosts: ClusterRecord['hosts']): string {
     .join(', ');
 }
 
-/** Tables take null for a value that is left out, but every name in a lock has a record. */
+/** Schemas treat null as an omitted value, but every name in a lock must have a record. */
 function validateNull(file: unknown): readonly Diagnostic[] {
   const entries = (value: unknown): readonly [string, unknown][] => (isPlain(value) ? Object.entries(value) : []);
   const nullsIn = (value: unknown, at: string): readonly Diagnostic[] =>
@@ -204,7 +205,7 @@ function jsonOf(text: string, refuse: (type: FindingType, details: FindingDetail
   }
 }
 
-/** The line of a property, or of the one around it: a required one that is missing has no line of its own. */
+/** The line of a property, or of its parent, because a missing required property has no line. */
 function lineAt(lines: ReadonlyMap<string, number>, property: string): number {
   const around = [...lines.keys()].filter((known) => property.startsWith(known));
   const nearest = around.reduce((a, b) => (b.length > a.length ? b : a), '');
@@ -212,9 +213,9 @@ function lineAt(lines: ReadonlyMap<string, number>, property: string): number {
 }
 
 /**
- * A cluster with other names for its hosts.
+ * Renames the hosts of a cluster.
  *
- * @param moved The new names, by those that the record has.
+ * @param moved Maps the names in the record to the new names.
  */
 export function renamedHosts(record: ClusterRecord, moved: Readonly<Record<string, string>>): ClusterRecord {
   const renamed = <T>(values: Readonly<Record<string, T>>, prefix = ''): Readonly<Record<string, T>> =>

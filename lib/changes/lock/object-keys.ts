@@ -8,12 +8,12 @@ export function keysOf(a: object, b: object): readonly string[] {
   return [...new Set([...Object.keys(a), ...Object.keys(b)])].sort();
 }
 
-/** `NodeGroup` of `NodeGroup/worker`. */
+/** Returns `NodeGroup` for `NodeGroup/worker`. */
 export function kindOf(object: string): string {
   return object.split('/', 1)[0]!;
 }
 
-/** `worker` of `NodeGroup/worker`. Empty for an object without a name. */
+/** Returns `worker` for `NodeGroup/worker`. Empty for an object without a name. */
 export function nameOf(object: string): string {
   return object.slice(kindOf(object).length + 1);
 }

@@ -2,13 +2,13 @@ import type { ClusterRecord } from './cluster-record';
 import { kindOf } from './object-keys';
 
 /**
- * The fields that the writer of a record looks at, by kind or object: `spec.kubelet` with all that is in it, `!spec.kubelet.x` for what is
- * left out of it again, `nodeGroups.*.replicas` for each entry of a list, `*` for all. A field that is missing in the record was absent if
- * it is among them. Otherwise nobody looked.
+ * The fields that the writer of a record tracks, by kind or object. `spec.kubelet` includes everything below it,
+ * `!spec.kubelet.x` excludes a part, `nodeGroups.*.replicas` matches every list entry, and `*` matches everything. A
+ * tracked field that is missing from the record was unset. For an untracked field, that is unknown.
  */
 export type TrackedFields = Readonly<Record<string, readonly string[]>>;
 
-/** The fields that the library looked at when the lock had version 1, which does not list them. They never change. */
+/** The fields that were tracked in version 1 locks, which do not list them. They never change. */
 export const OF_VERSION_1: TrackedFields = {
   ClusterConfiguration: [
     ...['clusterType', 'cloud', 'podSubnetCIDR', 'serviceSubnetCIDR', 'podSubnetNodeCIDRPrefix'],
@@ -47,12 +47,12 @@ export const OF_VERSION_1: TrackedFields = {
   release: ['*'],
 };
 
-/** Props that have been compared for as long as programs can have them. If an older record lacks one, so does its cluster. */
+/** Props that have been tracked since they were introduced. If an older record lacks one, so does its cluster. */
 const ALWAYS_TRACKED: TrackedFields = { kubeadm: ['auditLog', 'certSANs', 'encryptionKeyNumber', 'folders'] };
 
-/** The stacks of Terraform among the digests of a record. */
+/** The kind of Terraform stacks in a record's digests. */
 export const STACK = 'stack';
-/** The block `terraform` of a stack: where its state lies, and the versions of its providers. */
+/** The `terraform` block of a stack: its state location and provider versions. */
 export const SETTINGS = 'terraform';
 /** The resources of stacks. */
 export const RESOURCE = 'resource';
@@ -66,11 +66,11 @@ export const SECURITY_RULES = /^resource\/yandex_vpc_security_group(?:_rule)?\./
 export const LIBVIRT_SCRIPT = /\/libvirt\/[^/]+\.sh$/;
 
 /**
- * Whether the writer of a record looked at a field, or at a sort of objects.
+ * Whether the writer of a record tracked a field, or a kind of object.
  *
- * @param object Its object: `NodeGroup/worker`.
- * @param property Its place in it; empty for the object.
- * @returns Undefined for what no table knows: strategies from elsewhere tell of their own fields.
+ * @param object The object: `NodeGroup/worker`.
+ * @param property The field's path. Empty for the whole object.
+ * @returns Undefined if no list covers it. Strategies from other packages report their own fields.
  */
 export function isTracked(
   { tracked = OF_VERSION_1 }: Pick<ClusterRecord, 'tracked'>,
@@ -91,7 +91,7 @@ export function isTracked(
   return isIn;
 }
 
-/** The steps of a path; `a["b.c"][0]` has three. */
+/** The segments of a path. `a["b.c"][0]` has three. */
 function stepsOf(path: string): readonly string[] {
   return path.match(/"(?:[^"\\]|\\.)*"|\[\d+\]|[^.[]+/g) ?? [];
 }

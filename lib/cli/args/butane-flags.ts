@@ -1,13 +1,13 @@
 import type { Option } from './command';
 import type { Flag } from './go-flags';
 
-/** A flag of butane, as its own help shows it. */
+/** A butane flag, as butane's own help shows it. */
 interface ButaneFlag extends Option {
-  /** The value, where it may be left out: `[="always"]`. */
+  /** The default value, if the value may be omitted: `[="always"]`. */
   readonly alone?: string;
 }
 
-/** The release of butane whose messages the command gives. */
+/** The butane release whose messages the command reproduces. */
 export const BUTANE = 'v0.29.0';
 
 /** The flags that help shows. */
@@ -56,7 +56,7 @@ export const BUTANE_FLAGS = {
 
 const shown = Object.entries<ButaneFlag>(BUTANE_FLAGS).map(([name, flag]) => ({ name, ...flag }));
 
-/** Every flag that is taken, those included that butane's help does not show. */
+/** Every accepted flag, including those that butane's help hides. */
 export const FLAGS: Readonly<Record<string, Flag>> = {
   ...Object.fromEntries(
     shown.map(({ name, type, short, alone }): [string, Flag] => [
@@ -73,7 +73,7 @@ export const FLAGS: Readonly<Record<string, Flag>> = {
   input: { isText: true, deprecated: 'specify filename directly on command line' },
 };
 
-/** The help, in the form of butane's. */
+/** The help text, in butane's format. */
 export function butaneUsage(): string {
   const rows = shown.map(({ name, short, value, alone, description }): readonly [string, string] => {
     const letter = short === undefined ? '   ' : `-${short},`;

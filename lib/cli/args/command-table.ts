@@ -38,9 +38,7 @@ const rawErrors = {
   description: 'print one line per error or warning, without the surrounding lines',
 } as const;
 
-/**
- * Every command of `kvorum`, by its name of one or two words. Its parser, help, completion and page are made of this.
- */
+/** Every `kvorum` command, by its one- or two-word name. Parsers, help, completion and docs are generated from this. */
 export const COMMANDS = {
   init: {
     words: '[DIR]',
@@ -418,10 +416,10 @@ export const COMMANDS = {
 /** The name of a command. */
 export type CommandName = keyof typeof COMMANDS;
 
-/** Every command, as help and completion read it. */
+/** Every command as a list, for help and completion. */
 export const ALL: readonly (readonly [CommandName, Command])[] = Object.entries(COMMANDS) as never;
 
-/** The options of the command itself. */
+/** The options of `kvorum` itself. */
 export const GLOBAL_OPTIONS = {
   help: { type: 'boolean', short: 'h', description: 'show this help, or the help of a command' },
   version: { type: 'boolean', short: 'V', description: 'show the version' },

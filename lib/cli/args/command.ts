@@ -6,26 +6,26 @@ export interface Option {
   readonly short?: string;
   /** Whether it may be given several times. */
   readonly multiple?: boolean;
-  /** A word for the value, as help shows it: `VERSION`. */
+  /** The placeholder for the value in help: `VERSION`. */
   readonly value?: string;
-  /** The only values that it takes. */
+  /** The allowed values. */
   readonly choices?: readonly string[];
   /** Its meaning, in one line. */
   readonly description: string;
 }
 
-/** A command: help, completion, its page and its parser are made of this. */
+/** A command definition, from which its help, completion, docs page and parser are generated. */
 export interface Command {
-  /** The words that follow its name, as help shows them. */
+  /** Its positional arguments, as help shows them. */
   readonly words: string;
-  /** The completions that shells offer for these words: paths, or one of a list. */
+  /** The shell completions for these arguments: paths, or a fixed list. */
   readonly completes?: 'files' | 'folders' | readonly string[];
   /** Its purpose, in one line. */
   readonly summary: string;
-  /** More about it. */
+  /** A longer description. */
   readonly details?: string;
-  /** Its options, without `--help`, which all have. */
+  /** Its options, except `--help`, which every command has. */
   readonly options: Readonly<Record<string, Option>>;
-  /** Options without an effect that it has always taken. Scripts may name them; help does not. */
+  /** Options that are accepted for compatibility but have no effect. Scripts may pass them, but help does not list them. */
   readonly ignored?: Readonly<Record<string, Pick<Option, 'type' | 'short'>>>;
 }

@@ -9,12 +9,12 @@ import { readFiles } from '../../existing/input-files';
 import type { FilePlace } from '../../existing/source-text';
 import { checkedOptions } from '../output/file-findings';
 
-/** The files that the words of a command name; `-` is the standard input. */
+/** The files that a command's arguments name. `-` is the standard input. */
 export function inputFiles(words: readonly string[]): readonly InputFile[] {
   const files = readFiles(words.filter((word) => word !== '-'));
   if (!words.includes('-')) return files;
   const piped = { name: '<stdin>', content: readBytes(0, 'the standard input') };
-  // Of two definitions of an object, the first one counts.
+  // If an object is defined twice, the first definition wins.
   return words[0] === '-' ? [piped, ...files] : [...files, piped];
 }
 
@@ -24,7 +24,7 @@ export function checkVersions({ deckhouse, kubernetes }: CheckOptions): void {
   if (kubernetes !== undefined) checkedOptions(() => kubernetesMinor(kubernetes));
 }
 
-/** Faults with their lines, by file and position. One that an alias brings again is shown once. */
+/** Problems with their lines, sorted by file and position. A problem that is repeated through an alias is shown once. */
 export function findingsInOrder(problems: readonly Diagnostic<FilePlace>[]): readonly AuditFinding[] {
   const findings = problems.map((one) => one.file.finding(one, one.span));
   const once = new Map(findings.map((one) => [JSON.stringify([one.position, one.code, one.details.message]), one]));

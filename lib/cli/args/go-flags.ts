@@ -2,26 +2,26 @@ import { quote } from '../../machine/syntax/quote';
 
 /** A flag of a command line. */
 export interface Flag {
-  /** Whether it holds a text; the others are true or false. */
+  /** Whether it takes a string. Other flags are boolean. */
   readonly isText?: boolean;
   /** The one-letter form. */
   readonly short?: string;
   /** The value when the flag is given without one. */
   readonly alone?: string;
-  /** The flag that it is another name of. */
+  /** The flag that this one is an alias for. */
   readonly as?: string;
-  /** The replacement, where it is deprecated. */
+  /** The replacement, if the flag is deprecated. */
   readonly deprecated?: string;
 }
 
 /** A parsed command line. */
 export class GoFlags {
-  /** The words that are not flags. */
+  /** The positional arguments. */
   public readonly words: string[] = [];
   private readonly texts = new Map<string, string>();
   private readonly truths = new Map<string, boolean>();
 
-  /** The text that a flag was set to. */
+  /** The string value of a flag. */
   public text(name: string): string | undefined {
     return this.texts.get(name);
   }
@@ -38,17 +38,17 @@ export class GoFlags {
   }
 }
 
-/** Invalid arguments, with the message of programs in Go. */
+/** Invalid arguments, with the message that Go programs print. */
 export class FlagError extends Error {}
 
 const TRUE = ['1', 't', 'T', 'true', 'TRUE', 'True'];
 const FALSE = ['0', 'f', 'F', 'false', 'FALSE', 'False'];
 
 /**
- * Reads a command line as programs in Go do: flags may follow other words, letters may be combined, and values may
- * follow an equals sign.
+ * Parses a command line as Go programs do: flags may follow positional arguments, short flags may be combined, and
+ * values may follow an equals sign.
  *
- * @param notice Is told of flags that are not to be used any more.
+ * @param notice Called for deprecated flags.
  * @throws FlagError
  */
 export function parseGoFlags(
@@ -132,12 +132,12 @@ class Reader {
   }
 }
 
-/** The value of a flag that is given without one; undefined when the next word is its value. */
+/** The value of a flag that is given without one. Undefined if the next argument is its value. */
 function aloneOf({ isText, alone }: Flag): string | undefined {
   return isText === true ? alone : 'true';
 }
 
-/** Such programs use the first byte as the letter, and do so twice for a letter beyond ASCII. */
+/** Go programs take the first byte as the letter, and do so twice for a non-ASCII letter. */
 function quotedLetter(letters: string): string {
   const byte = Buffer.from(letters)[0]!;
   const letter = String.fromCharCode(byte < 0x80 ? byte : 0xc3);

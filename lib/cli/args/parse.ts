@@ -5,23 +5,23 @@ import type { Command } from './command';
 import type { CommandName } from './command-table';
 import { COMMANDS } from './command-table';
 
-/** The values of options, by the table of the command. */
+/** The option values, typed from the command's definition. */
 export type Values<N extends CommandName> = ReturnType<
   typeof parseArgs<{ args: string[]; allowPositionals: true; options: (typeof COMMANDS)[N]['options'] }>
 >['values'];
 
-/** The words after the name of a command. */
+/** The arguments after the command name. */
 export interface Args<N extends CommandName> {
   /** The options. */
   readonly values: Values<N>;
-  /** The other words. */
+  /** The positional arguments. */
   readonly words: readonly string[];
 }
 
 /**
- * Reads what follows the name of a command, by its row in the table. Undefined when it asks for help.
+ * Parses the arguments after a command name, using the command's definition. Undefined if they request help.
  *
- * @throws UsageError for options that the command does not have, and for values that they do not take.
+ * @throws UsageError for unknown options and invalid values.
  */
 export function parse<N extends CommandName>(name: N, args: readonly string[]): Args<N> | undefined {
   const { options, ignored }: Command = COMMANDS[name];
@@ -47,7 +47,7 @@ export function parse<N extends CommandName>(name: N, args: readonly string[]): 
 
 function optionProblem(name: CommandName, error: Error): string {
   const [, option] = /^Unknown option '(-[^']*)'/.exec(error.message) ?? [];
-  // The other messages say what is missing, and end with advice about words that begin with a dash.
+  // The other messages state what is missing, and end with advice about arguments that begin with a dash.
   if (option === undefined) return error.message.split('\n')[0]!.replace(/\.?$/, '');
   const known = Object.keys(COMMANDS[name].options).map((its) => `--${its}`);
   return `${name} has no option ${option}${meant(option, known)}`;

@@ -22,7 +22,7 @@ import type { TextSink } from '../../tools/system/text-sink';
 import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
-/** The clusters that a lock has to take changes of. */
+/** A lock, and the clusters whose changes it has to record. */
 interface LockedClusters {
   readonly path: string;
   readonly clusters: readonly SynthesizedCluster[];
@@ -31,7 +31,7 @@ interface LockedClusters {
 }
 
 /**
- * Takes the ordinary changes of a program into its locks, after an apply. Those that need a runbook stay as they are.
+ * Records the ordinary changes of a program in its locks, after an apply. Changes that need a runbook stay pending.
  *
  * It runs the program as `kvorum plan` does, so that a pipeline needs neither secrets nor the output.
  */
@@ -69,7 +69,7 @@ export function acceptOrdinary(
   });
 }
 
-/** @param program The digest of the program that has written the clusters. */
+/** @param program The digest of the program that produced the clusters. */
 function acceptIn(locked: readonly LockedClusters[], program: string | undefined, out: TextSink): number {
   const paths = [...new Set(locked.map(({ path }) => path))];
   const changed = paths.filter((path) =>

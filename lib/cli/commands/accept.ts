@@ -10,7 +10,7 @@ import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 import { acceptOrdinary } from './accept-ordinary';
 
-/** Moves the lock: the clusters are from now on as the program has them. */
+/** Updates the lock to record the clusters as the program describes them. */
 export function accept(given: Args<'accept'>, out: TextSink, err: TextSink): number | Promise<number> {
   const { words, values } = given;
   const ways = ['journal', 'by-hand', 'forget', 'adopt', 'ordinary', 'correct'].filter(

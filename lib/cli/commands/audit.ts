@@ -10,9 +10,9 @@ import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 import { checkedOptions, findingJson, reasonsOf } from '../output/file-findings';
 
-// This file loads nothing but the modules of audit policies: no cdk8s, no YAML writer.
+// This file loads only the audit policy modules: no cdk8s, no YAML writer.
 
-/** Prints all faults of a policy. It fails when one of them is an error, or a warning with `--level warning`. */
+/** Prints all problems in a policy. Fails if there is an error, or a warning with `--level warning`. */
 export function checkPolicy({ words, values }: Args<'audit check'>, out: TextSink, err: TextSink): number {
   const policy = read(words);
   const found = checkedOptions(() => findingsOf(policy, values));
@@ -46,7 +46,7 @@ function report(found: readonly AuditFinding[], err: TextSink): number {
   return hasErrors(found) ? EXIT.failure : EXIT.ok;
 }
 
-/** Prints how a request is logged. It fails for a policy that the server refuses. */
+/** Prints how a request is logged. Fails if the API server would reject the policy. */
 export function explainRequest({ words, values }: Args<'audit explain'>, out: TextSink, err: TextSink): number {
   const { group: groups, 'api-group': apiGroup, url: path, kubernetes, json, verb = '', ...rest } = values;
   if (verb === '') throw new UsageError('--verb is missing');

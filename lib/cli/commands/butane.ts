@@ -13,14 +13,14 @@ import { FlagError, parseGoFlags } from '../args/go-flags';
 
 const SUCCESS = 0;
 const FAILURE = 1;
-/** That of butane, unlike other commands. */
+/** butane's exit code, which differs from the other commands. */
 const BAD_USAGE = 2;
 
 /**
- * Runs `kvorum butane`, which works like `butane`, with its flags, streams and exit codes.
+ * Runs `kvorum butane`, which has the same flags, streams and exit codes as `butane`.
  *
- * @param args The words after `butane`.
- * @returns The exit code: 0, 1 for a config that is refused, 2 for invalid arguments.
+ * @param args The arguments after `butane`.
+ * @returns The exit code: 0, 1 for a rejected config, 2 for invalid arguments.
  */
 export function butane(args: readonly string[], out: TextSink, err: TextSink): number {
   const plain = readable(err);
@@ -40,7 +40,7 @@ export function butane(args: readonly string[], out: TextSink, err: TextSink): n
 
 interface Words {
   readonly flags: GoFlags;
-  /** The files; none for the standard input. */
+  /** The files. Empty for the standard input. */
   readonly files: readonly string[];
 }
 
@@ -68,7 +68,7 @@ function parse(args: readonly string[], err: TextSink): Words {
   return { flags, files: words.length > 1 ? words : [input ?? words[0] ?? ''].filter((file) => file !== '') };
 }
 
-/** An empty string is none. */
+/** An empty string counts as not given. */
 function given(text: string | undefined): string | undefined {
   return text === '' ? undefined : text;
 }
@@ -93,7 +93,7 @@ function run({ flags, files }: Words, out: TextSink, err: TextSink): number {
   return SUCCESS;
 }
 
-/** Several files: the reports of all are printed, and the configs of those that are not refused are written. */
+/** Handles several files: prints the report of each, and writes the configs that are valid. */
 function runAll(files: readonly string[], flags: GoFlags, err: TextSink): number {
   const folder = flags.is('check') ? undefined : folderFor(files, flags);
   folder?.make();
@@ -121,9 +121,9 @@ function folderFor(files: readonly string[], flags: GoFlags): ButaneFolder {
 }
 
 /**
- * The config of a file, whose report is printed; undefined when it is refused.
+ * Transpiles a file and prints its report. Undefined if it is rejected.
  *
- * @param name Prefix of lines that do not name the file, when there are several.
+ * @param name With several files, the prefix for lines that do not name the file.
  */
 function transpiled(file: string | undefined, flags: GoFlags, err: TextSink, name = ''): string | undefined {
   const filesDir = flags.text('files-dir');

@@ -11,7 +11,7 @@ import { EXIT } from '../exit-codes';
 import { findingJson, reasonsOf } from '../output/file-findings';
 import { sarifOf } from '../output/sarif';
 
-/** Prints the faults of existing files. It fails when one of them is an error, or a warning with `--level warning`. */
+/** Prints the problems in existing files. Fails if there is an error, or a warning with `--level warning`. */
 export function check({ words, values }: Args<'check'>, out: TextSink, err: TextSink): number {
   if (values.json === true && values.sarif === true) throw new UsageError('--json and --sarif exclude each other');
   const unnamed = values.exists?.find((identity) => !/^\w+\/./.test(identity));

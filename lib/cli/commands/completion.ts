@@ -6,7 +6,7 @@ import { ALL, COMMANDS, GLOBAL_OPTIONS } from '../args/command-table';
 import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
-/** Prints the script by which a shell completes the words of the command. */
+/** Prints the shell completion script. */
 export function completion({ words }: Args<'completion'>, out: TextSink): number {
   const shell = onlyWord(words, 'name', 'shell');
   if (!Object.hasOwn(SCRIPTS, shell)) {
@@ -22,7 +22,7 @@ const SCRIPTS = { bash, zsh, fish } as const satisfies Record<
   () => string
 >;
 
-/** Where the line stands, and what may follow there. Longer names come first: the first that fits counts. */
+/** A position in the command line and its completions. Longer names come first, because the first match wins. */
 interface Place {
   readonly name: string;
   readonly command: Command;

@@ -22,7 +22,7 @@ import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
 interface Report extends Differences {
-  /** The number of objects of the program. */
+  /** The number of objects in the program. */
   readonly objects: number;
   readonly acknowledged: readonly (Row & { readonly reason: string })[];
   /** Acknowledgements that match no difference. */
@@ -63,7 +63,7 @@ function objectsOf({ folder }: AppPlan): readonly PlannedObjects[] {
   return JSON.parse(readFileSync(path, 'utf8')) as readonly PlannedObjects[];
 }
 
-/** The objects of one cluster, with those of its app that belong to no cluster. */
+/** The objects of one cluster, plus the app's objects that belong to no cluster. */
 function partsOf(apps: readonly (readonly PlannedObjects[])[], name: string | undefined): readonly PlannedObjects[] {
   const names = [...new Set(apps.flat().flatMap(({ cluster }) => cluster ?? []))];
   if (name === undefined) {
@@ -78,7 +78,7 @@ function partsOf(apps: readonly (readonly PlannedObjects[])[], name: string | un
 function withoutWanted(found: Differences, wanted: readonly WantedDrift[]): Omit<Report, 'objects'> {
   const covers = ({ object, field }: WantedDrift, { target, property = '' }: Row): boolean =>
     object === target.name && (field === undefined || isWithin(property, field));
-  // An apply that would fail is no drift.
+  // An apply that would fail does not count as drift.
   const reasonOf = (change: Row): string | undefined =>
     change.effect === 'refused' ? undefined : wanted.find((drift) => covers(drift, change))?.reason;
   const isSeen = ({ object }: WantedDrift): boolean => !found.unseen.some(({ target }) => target.name === object);

@@ -9,7 +9,7 @@ import { allCodes } from '../all-codes';
 import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
-/** Prints what codes mean; without a code, all of them, a line each. It fails when one of them does not exist. */
+/** Explains the given codes, or lists all codes one per line. Fails if a code does not exist. */
 export function explain({ words, values }: Args<'explain'>, out: TextSink, err: TextSink): number {
   const isRussian = values.lang === undefined ? wantsRussian() : values.lang === 'ru';
   const known = new Map(allCodes().map((type) => [type.code, isRussian ? { ...type, ...inRussian(type.code) } : type]));

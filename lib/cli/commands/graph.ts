@@ -14,7 +14,7 @@ import { readable } from '../../tools/system/text-sink';
 import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
-/** Prints what the clusters of a program survive, or the picture of one. */
+/** Prints the failures that a program's clusters survive, or a diagram of one cluster. */
 export function graph({ words, values }: Args<'graph'>, out: TextSink, err: TextSink): number | Promise<number> {
   if (values.svg === true && values.json === true) throw new UsageError('--svg and --json exclude each other');
   const show = (clusters: readonly SynthesizedCluster[]): number => {

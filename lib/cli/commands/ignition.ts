@@ -16,7 +16,7 @@ function nameOf(file: string): string {
   return file === '-' ? '<stdin>' : file;
 }
 
-/** Prints the faults of a config. It fails for one that Ignition refuses. */
+/** Prints the problems in a config. Fails if Ignition would reject it. */
 export function validate({ words, values }: Args<'ignition validate'>, out: TextSink, err: TextSink): number {
   const file = onlyWord(words, 'file', 'config');
   const input = checkInput(read(file));
@@ -29,7 +29,7 @@ export function validate({ words, values }: Args<'ignition validate'>, out: Text
   return failure === undefined ? EXIT.ok : EXIT.failure;
 }
 
-/** Prints the faults of a file. */
+/** Prints the problems in a file. */
 function isValid(input: CheckedInput, file: string, isRaw: boolean, err: TextSink): boolean {
   const { report, failure } = verdictOn(input);
   err.write(isRaw ? report.toString() : report.pretty({ file: nameOf(file) }));
@@ -38,7 +38,7 @@ function isValid(input: CheckedInput, file: string, isRaw: boolean, err: TextSin
   return false;
 }
 
-/** Writes one config made of several. It fails when one of them, or the result, is refused. */
+/** Merges several configs into one. Fails if an input or the result is rejected. */
 export function merge({ words: files, values }: Args<'ignition merge'>, out: TextSink, err: TextSink): number {
   if (files.length < 2) throw new UsageError('a parent and a child are needed');
   if (files.filter((file) => file === '-').length > 1) throw new UsageError('the standard input can be read only once');

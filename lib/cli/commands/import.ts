@@ -25,7 +25,7 @@ const SEVERAL_DEFINITIONS =
   'The files define some objects in more than one way: see "Left out". If they describe several clusters, the program ' +
   'mixes their objects: import the files of each cluster separately.';
 
-/** Writes a project whose program gives back what files or a cluster have, and prints how the two compare. */
+/** Writes a project whose program reproduces existing files or a cluster, and prints how the two compare. */
 export function importCluster({ words, values }: Args<'import'>, out: TextSink, err: TextSink): number {
   const { context, into = 'cluster' } = values;
   if (words.length === 0 && context === undefined)

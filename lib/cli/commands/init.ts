@@ -30,7 +30,7 @@ const DEFAULTS = {
 /**
  * Writes a new program for a cluster.
  *
- * @param ask Asks for what no option says; undefined if nobody can answer.
+ * @param ask Prompts for values that no option sets. Undefined if the run is not interactive.
  */
 export function init(
   { words, values }: Args<'init'>,

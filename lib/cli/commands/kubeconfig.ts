@@ -21,9 +21,9 @@ const SERVER = /^https:\/\/[A-Za-z0-9.:[\]-]+\/?$/;
 const SSH_DESTINATION = /^(?:\w[\w.-]*@)?[A-Za-z0-9][A-Za-z0-9.-]*$/;
 
 /**
- * Writes an administrator's kubeconfig with an API address that answers from this machine.
+ * Writes an administrator's kubeconfig with an API address that is reachable from this machine.
  *
- * @param ask Asks whether to replace a file. Undefined if nobody can answer.
+ * @param ask Asks whether to replace a file. Undefined if the run is not interactive.
  */
 export function kubeconfig(
   { words, values }: Args<'kubeconfig'>,

@@ -32,15 +32,15 @@ import { dividedClusters, planPage } from '../output/plan-page';
 
 type Values = Args<'plan'>['values'];
 
-/** The clusters of a program: those that a lock knows, and the others. */
+/** The clusters of a program, split by whether they are in a lock. */
 interface Compared {
   readonly known: readonly PlacedCluster[];
   readonly unknown: readonly { readonly name: string; readonly places: ProgramPlaces }[];
-  /** Clusters of the locks that no app has. */
+  /** Clusters that are in a lock but in no app. */
   readonly missing: readonly string[];
 }
 
-/** Prints what the program changes in the clusters that run. */
+/** Prints what the program changes in the running clusters. */
 export function plan({ words, values }: Args<'plan'>, out: TextSink, err: TextSink): number | Promise<number> {
   const seconds = secondsOf(values.timeout);
   const program = values.output === undefined ? programOf('.') : undefined;
@@ -95,8 +95,8 @@ function noLock(places: ProgramPlaces): CommandError {
 }
 
 /**
- * @param output The folder of the last synth, where the program was not run.
- * @throws CommandError when there is no lock at all, or no cluster of a name that is asked for.
+ * @param output The folder of the last synth, if the program was not run.
+ * @throws CommandError if there is no lock at all, or a requested cluster does not exist.
  */
 function compare(apps: readonly PlannedApp[], names: readonly string[], output?: string): Compared {
   const [first] = apps;

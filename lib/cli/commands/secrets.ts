@@ -12,7 +12,7 @@ import type { TextSink } from '../../tools/system/text-sink';
 import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
-/** Makes the secrets that are missing. It never prints one. */
+/** Generates the missing secrets. It never prints one. */
 export function init({ words, values }: Args<'secrets init'>, out: TextSink, err: TextSink): number {
   const folder = knownFolder(words);
   const number = values['encryption-key'] ?? '1';
@@ -30,7 +30,7 @@ export function init({ words, values }: Args<'secrets init'>, out: TextSink, err
   return EXIT.ok;
 }
 
-/** @throws CommandError for a folder of a later release. */
+/** @throws CommandError for a folder that a later release created. */
 function knownFolder(words: readonly string[]): string {
   const folder = onlyWord(words, 'folder', 'secrets');
   const newer = newerFormat(folder);
@@ -45,7 +45,7 @@ function isOpenToGit(folder: string): boolean {
   return worktree !== undefined && path !== undefined && !worktree.ignores(path);
 }
 
-/** Prints what is there, and until when. It fails when something is missing or wrong. */
+/** Prints which secrets exist and when they expire. Fails if something is missing or wrong. */
 export function check({ words, values }: Args<'secrets check'>, out: TextSink, err: TextSink): number {
   const reports = checkSecrets(knownFolder(words));
   const code = reports.every(({ faults }) => faults.length === 0) ? EXIT.ok : EXIT.failure;

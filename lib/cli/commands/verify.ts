@@ -7,7 +7,7 @@ import type { TextSink } from '../../tools/system/text-sink';
 import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
-/** Asks clusters whether they are as the lock has them. */
+/** Checks whether the running clusters match the lock. */
 export function verify({ words, values }: Args<'verify'>, out: TextSink, err: TextSink): number {
   const codes = synthesizedClusters(values, words).map(({ name, folder }) => {
     const script = join(folder, 'runbooks/status.sh');
@@ -25,6 +25,6 @@ export function verify({ words, values }: Args<'verify'>, out: TextSink, err: Te
     err.write(error === undefined ? (stderr ?? '') : `${error.message}\n`);
     return status === EXIT.ok || status === EXIT.notAsPlanned ? status : EXIT.unknown;
   });
-  // What could not be asked counts more than what is known to differ.
+  // A cluster that could not be checked takes precedence over one that is known to differ.
   return Math.max(...codes);
 }

@@ -13,7 +13,7 @@ export function reasonsOf(given: readonly string[]): Readonly<Record<string, str
   return Object.fromEntries(pairs);
 }
 
-/** Faults that are found before a file is read are those of the options: of a version, or a request. */
+/** Reports problems that are found before any file is read as option errors: a bad version or request. */
 export function checkedOptions<T>(check: () => T): T {
   try {
     return check();

@@ -31,17 +31,17 @@ function helpOfOne(name: string, command: Command): string {
   return parts.join('\n');
 }
 
-/** The description of a command, in whole sentences. */
+/** The description of a command, in full sentences. */
 export function sentences({ summary, details }: Command): string {
   return `${summary.slice(0, 1).toUpperCase()}${summary.slice(1)}.${details === undefined ? '' : ` ${details}`}`;
 }
 
-/** How a command is called. */
+/** The usage line of a command. */
 export function usage(name: string, words: string): string {
   return `kvorum ${name} ${words} [options]`.replace('  ', ' ');
 }
 
-/** Each option as it is written, and its meaning. */
+/** The syntax and description of each option. */
 export function optionRows(options: Command['options']): readonly (readonly [string, string])[] {
   return Object.entries(options).map(([name, { short, value, choices, description }]) => {
     const letter = short === undefined ? '   ' : `-${short},`;

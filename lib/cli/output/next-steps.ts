@@ -21,7 +21,7 @@ export function acceptCommand({ lock, output }: ProgramPlaces, ...words: readonl
 const ON_TRUST =
   'Make sure that the program has the values of the cluster for what is not compared: the lock will trust it.';
 
-/** What to do after a plan, a line each. Empty when nothing changes. */
+/** What to do after a plan, one step per line. Empty if nothing changes. */
 export function nextSteps(clusters: readonly PlacedCluster[]): readonly string[] {
   const changed = clusters.filter(({ changes }) => changes.length > 0);
   const refusing = changed.filter(({ changes }) => changes.some(({ effect }) => effect === 'refused'));

@@ -12,13 +12,13 @@ import { acceptCommand, nextSteps } from './next-steps';
 
 /** A cluster with its changes in two parts. */
 export interface DividedCluster {
-  /** Since an earlier state of the program. */
+  /** The changes since an earlier revision of the program. */
   readonly since: ChangedCluster;
-  /** Those that it had then, and that nobody has accepted yet. */
+  /** The changes that were already in that revision and are not accepted yet. */
   readonly before: ChangedCluster;
-  /** The update of the library that is among the first part; undefined without one. */
+  /** The library update among the `since` changes, if there is one. */
   readonly updateSince: string | undefined;
-  /** The update of the library that is among the second part; undefined without one. */
+  /** The library update among the `before` changes, if there is one. */
   readonly updateBefore: string | undefined;
 }
 
@@ -52,9 +52,9 @@ export interface PageOptions {
 }
 
 /**
- * The plan as people read it: the changes of each cluster, and what to do next.
+ * Formats the plan for reading: the changes to each cluster, and what to do next.
  *
- * @param parts The changes in two parts; undefined to keep them together.
+ * @param parts The changes in two parts. Undefined to keep them together.
  */
 export function planPage(
   known: readonly PlacedCluster[],
@@ -94,7 +94,7 @@ function updateNote(known: readonly PlacedCluster[]): string {
   return `Some changes may come from the update ${update}. \`--since\` with a branch or commit shows yours apart.\n`;
 }
 
-/** Fields that the update starts to track are no change, but nothing guards them until the lock has them. */
+/** Fields that the update starts to track are not changes, but nothing guards them until the lock has them. */
 function newFieldsPart(known: readonly PlacedCluster[]): readonly string[] {
   return known
     .filter(({ hasNewFields }) => hasNewFields)

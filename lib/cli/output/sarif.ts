@@ -5,7 +5,7 @@ import type { AuditFinding } from '../../audit/finding';
 import { describe } from '../../core/errors/error';
 import { packageVersion } from '../../tools/package-manifest';
 
-/** Findings as a log of SARIF 2.1.0. */
+/** Converts findings to a SARIF 2.1.0 log. */
 export function sarifOf(findings: readonly AuditFinding[]): object {
   const types = new Map(findings.map(({ type }) => [type.code, type]));
   const rules = [...types.values()].map(({ code, title, explanation, fix }) => ({
