@@ -67,9 +67,9 @@ const FIELDS: Readonly<Record<string, AnyField>> = {
 };
 
 /**
- * The validated props of an app.
+ * Validates the props of an app.
  *
- * @throws KV1201 for unknown ones, KV1203 and the like for wrong ones.
+ * @throws KV1201 for unknown props, KV1203 and similar codes for invalid ones.
  */
 export function appProps(props: ClusterAppProps | undefined): ClusterAppProps {
   const given = givenProps('', props);

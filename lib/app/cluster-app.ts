@@ -37,7 +37,7 @@ import { writeOutput } from './writer/write-output';
 
 /**
  * The root of a program: a cdk8s.App whose synth also writes Terraform stacks and all other files of a cluster, and
- * keeps secrets in separate files. It reports all errors at once, and writes nothing while there is one. Its time is
+ * keeps secrets in separate files. It reports all errors at once, and writes nothing if there are any. Its run time is
  * linear in the number of constructs.
  */
 export class ClusterApp extends App {
@@ -53,10 +53,10 @@ export class ClusterApp extends App {
     const { outdir = join(folder, 'dist'), kvorumOutdir = join(folder, 'kvorum.out'), lock = false } = given;
     const app = new ClusterApp({ ...given, outdir, kvorumOutdir, lock });
     app.#isTesting = true;
-    // Only people who want to look at the files set a folder.
+    // A test sets a folder only if someone wants to inspect the files.
     app.#isSilent = given.outdir === undefined;
     noteUse(app);
-    // Regardless of the environment of the test.
+    // Ignores the test's environment variables.
     (app as { terraformOutdir: string }).terraformOutdir = given.terraformOutdir ?? join(folder, 'cdktf.out');
     return app;
   }
@@ -78,12 +78,10 @@ export class ClusterApp extends App {
   #isSilent = false;
   #isSynthesizing = false;
 
-  /**
-   * @throws KV1201 for unknown props, KV1203 and the like for wrong ones.
-   */
+  /** @throws KV1201 for unknown props, KV1203 and similar codes for invalid ones. */
   public constructor(props: ClusterAppProps = {}) {
     const given = appProps(props);
-    // cdk8s reads an empty variable as the working folder itself.
+    // cdk8s treats an empty variable as the working folder.
     super({ ...given, outdir: given.outdir ?? setting('CDK8S_OUTDIR') ?? 'dist' });
     const beside = given.outdir === undefined ? '.' : join(given.outdir, '..');
     this.kvorumOutdir = given.kvorumOutdir ?? setting('KVORUM_OUTDIR') ?? join(beside, 'kvorum.out');
@@ -111,17 +109,17 @@ export class ClusterApp extends App {
    * Writes everything.
    *
    * When `cdk8s synth` runs the program (it sets CDK8S_OUTDIR), the stacks are left out; when `cdktf synth` does (it
-   * sets CDKTF_OUTDIR), only the stacks are written. What is written has the same bytes each time. When `kvorum plan` runs
+   * sets CDKTF_OUTDIR), only the stacks are written. The output is byte-identical on every run. When `kvorum plan` runs
    * the program, nothing is written, and no secret is read.
    *
-   * @throws KvorumError that carries every error of the program in `all`. Nothing is written or removed then.
+   * @throws KvorumError with every error of the program in `all`. Nothing is written or removed in that case.
    */
   public override synth(): void {
     const asked = setting(PLAN_FOLDER);
     if (asked !== undefined) return this.plan(asked);
     const { places, caller } = this;
     const placeErrors = validatePlace(places);
-    // Whatever the program is like now: what an earlier one has left behind may hold secrets.
+    // Cleans up even if this program has errors, because the leftovers of an earlier run may contain secrets.
     const cut =
       placeErrors.length > 0 ? [] : settleEndedRuns(outputsOf(places, caller, OutputLock.hasRuns(places.terraform)));
     for (const note of cut) printWarning(`warning ${APP.cutOff.code}: ${note}`);
@@ -156,7 +154,7 @@ export class ClusterApp extends App {
     );
   }
 
-  /** Gives the command its plan, in place of a synth. */
+  /** Writes the plan for the command, instead of the output. */
   private plan(folder: string): void {
     const { files, charts, errors, findings } = this.synthesize();
     const all = [...errors, ...validatePlace(this.places)];
@@ -175,7 +173,7 @@ export class ClusterApp extends App {
    * Renders every file in memory and writes none. Secrets are not resolved: the files contain placeholders, so that you
    * can print and compare them.
    *
-   * @throws KvorumError as `synth`, except for faults of folders and of the values of secrets.
+   * @throws KvorumError as `synth`, except for problems with folders and secret values.
    */
   public render(): readonly RenderedFile[] {
     return this.checked().files.map((file) => file.toRenderedFile());
@@ -234,7 +232,7 @@ export class ClusterApp extends App {
     };
   }
 
-  /** The command that runs the program, as each of the two shows in the environment. */
+  /** The command that runs the program, detected from its environment variable. */
   private get caller(): Caller {
     if (this.#isTesting) return 'nobody';
     if (setting('CDKTF_OUTDIR') !== undefined) return 'cdktf';
@@ -246,7 +244,7 @@ export class ClusterApp extends App {
   }
 }
 
-/** The plan has a row for it. */
+/** The plan already shows this as a row. */
 const WAITS_FOR_RUNBOOK = 'KV8512';
 
 function printWarnings(warnings: readonly Finding[]): void {

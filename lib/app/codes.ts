@@ -1,6 +1,6 @@
 import { defineFinding } from '../core/errors/finding-type';
 
-/** Codes of the app: what can be wrong with a program as a whole, and with the folders that it writes to. */
+/** App codes: problems with a program as a whole, and with the folders that it writes to. */
 export const APP = {
   notRenderable: defineFinding('app', {
     code: 'KV1501',

@@ -4,7 +4,7 @@ import { requireConstruct } from '../core/construct-path';
 import { checkedProps } from '../core/schema/props';
 import { object, optional, required, text } from '../core/schema/schema';
 
-/** A difference between the program and the running cluster that is there on purpose. */
+/** An intentional difference between the program and the running cluster. */
 export interface WantedDrift {
   /** The object: `NodeGroup/worker`, or with its namespace `Deployment/shop/web`. */
   readonly object: string;

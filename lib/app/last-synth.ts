@@ -6,11 +6,11 @@ import { digestOf } from '../core/digest';
 import { LIST_NAME } from './writer/written-list';
 
 /**
- * Remembers the sources of a synth that has succeeded, so that `kvorum plan` can tell whether its output is still that of
- * the program. It is kept in the cache of `node_modules`, and nowhere without one: the output has to be the same on every
+ * Records the sources of a successful synth, so that `kvorum plan` can detect outdated output. The record is kept in
+ * the `node_modules` cache, and skipped if there is none. It cannot go into the output, which must be the same on every
  * machine.
  *
- * @param output The folder of the files of the clusters.
+ * @param output The folder with the clusters' files.
  */
 export function rememberSynth(output: string): void {
   try {
@@ -21,7 +21,7 @@ export function rememberSynth(output: string): void {
     writeFileSync(`${record}.${process.pid}`, JSON.stringify({ folder: resolve('.'), sources }));
     renameSync(`${record}.${process.pid}`, record);
   } catch {
-    // Without the record, the command says nothing about the sources.
+    // Without the record, the command just does not report on the sources.
   }
 }
 
@@ -43,7 +43,7 @@ export function hasSameSources(output: string): boolean | undefined {
   }
 }
 
-/** When the program in the working folder last wrote an output, in milliseconds. Undefined if nobody can tell. */
+/** When the program in the working folder last wrote its output, in milliseconds. Undefined if that is unknown. */
 export function timeOfSynth(output: string): number | undefined {
   try {
     const record = recordOf(output);
@@ -55,7 +55,7 @@ export function timeOfSynth(output: string): number | undefined {
   }
 }
 
-/** The path of the record; undefined without a folder `node_modules`. */
+/** The path of the record. Undefined if there is no `node_modules` folder. */
 function recordOf(output: string): string | undefined {
   for (let at = resolve('.'); ; at = dirname(at)) {
     const modules = join(at, 'node_modules');
@@ -67,10 +67,10 @@ function recordOf(output: string): string | undefined {
 const CODE = /\.[cm]?[jt]sx?$/;
 const TEST = /\.(?:test|spec)\.[^.]+$/;
 const DATA = /\.(?:json|ya?ml)$/;
-/** A repository with more has other programs, too. */
+/** A repository with more files also contains other programs. */
 const MOST_FILES = 500;
 
-/** A digest of the code in a folder, and of the data files beside it. Undefined for too many of them. */
+/** A digest of the code in a folder and the data files next to it. Undefined if there are too many files. */
 function digestOfSources(folder: string): string | undefined {
   const hash = createHash('sha256');
   const folders = [''];

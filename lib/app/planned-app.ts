@@ -1,25 +1,25 @@
 import type { WantedDrift } from './drift';
 
 /**
- * The environment variable by which `kvorum plan` asks a program for its plan: a private folder. No `ClusterApp` writes
- * its output then.
+ * The environment variable with the private folder in which `kvorum plan` requests a program's plan. If it is set, no
+ * `ClusterApp` writes its output.
  */
 export const PLAN_FOLDER = 'KVORUM_PLAN_FOLDER';
 
-/** The file with what an app tells the command about itself. */
+/** The file that contains a `PlannedApp`. */
 export const PLANNED_APP = 'app.json';
 
-/** What an app tells the command about itself. */
+/** The information about an app that the command needs. */
 export interface PlannedApp {
   /** The absolute path of the lock; null when the program compares nothing. */
   readonly lock: string | null;
-  /** The folder in which a synth would write the files of the clusters, as the program names it. */
+  /** The folder to which a synth would write the clusters' files, as the program specifies it. */
   readonly output: string;
   /** The codes of its errors. */
   readonly errors: readonly string[];
 }
 
-/** The environment variable by which `kvorum diff` asks for the objects as well. */
+/** The environment variable with which `kvorum diff` also requests the objects. */
 export const PLAN_OBJECTS = 'KVORUM_PLAN_OBJECTS';
 
 /** The file with a list of `PlannedObjects`. */

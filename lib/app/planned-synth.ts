@@ -13,16 +13,16 @@ import type { RenderedChart } from './synth/manifests';
 import type { PendingFile } from './synth/pending-file';
 import { writeError } from './writer/writer';
 
-// A synth that is called again replaces the plan of the first one.
+// A repeated synth replaces the plan of the first one.
 const places = new WeakMap<object, string>();
 
 /**
- * Writes what the command needs of a synth: the records of the clusters, and their changes.
+ * Writes what the command needs from a synth: the cluster records and their changes.
  *
- * @param folder The folder of the command. Each app gets one of its own there, numbered in their order.
+ * @param folder The command's folder. Each app gets its own subfolder, numbered in order.
  * @param files Every file of the synth.
  * @param errors Every error of the synth.
- * @throws KV1545 when it cannot be written.
+ * @throws KV1545 if the plan cannot be written.
  */
 export function reportPlan(
   folder: string,
@@ -37,7 +37,7 @@ export function reportPlan(
     errors: [...new Set(errors.flatMap(({ all }) => all.map(({ code }) => code)))],
   };
   const records = files.filter((file) => file.folder === 'files' && /\/(?:shape|plan)\.json$/.test(file.path));
-  // With an error, there may be no record.
+  // If the synth has errors, a record may fail to render.
   const contents = records.flatMap((file): readonly (readonly [string, Uint8Array])[] => {
     try {
       return [[file.path, file.publicContent()]];
@@ -55,14 +55,14 @@ export function reportPlan(
       writeFileSync(path, content);
     }
     if (objects !== undefined) writeFileSync(join(place, PLANNED_OBJECTS), JSON.stringify(objects));
-    // The command reads no folder without it, so it comes last.
+    // The command ignores a folder without this file, so it is written last.
     writeFileSync(join(place, PLANNED_APP), JSON.stringify(about));
   } catch (e) {
     throw writeError(e);
   }
 }
 
-/** The objects of an app, and the drift that it wants, by cluster. */
+/** The objects of an app and its acknowledged drift, by cluster. */
 export function plannedObjects(app: IConstruct, charts: readonly RenderedChart[]): readonly PlannedObjects[] {
   const parts = new Map<string | undefined, PlannedObjects>();
   const partOf = (construct: IConstruct): PlannedObjects => {
@@ -78,7 +78,7 @@ export function plannedObjects(app: IConstruct, charts: readonly RenderedChart[]
   return [...parts.values()];
 }
 
-/** A program may start others, which number their apps at the same time. */
+/** A program may start other programs, which number their apps concurrently. */
 function nextFolder(folder: string): string {
   for (let number = 1; ; number++) {
     const place = join(folder, String(number).padStart(6, '0'));

@@ -4,7 +4,7 @@ import { PendingFile } from './synth/pending-file';
 import type { Phase } from './synth/phases';
 import type { StepPhase } from './synth/step-phases';
 
-/** Name of the report in the folder of the files. */
+/** The report's file name in the output folder. */
 export const REPORT_NAME = 'report.json';
 
 /** Input of `reportFile`. */
@@ -17,11 +17,11 @@ export interface ReportInput {
 }
 
 /**
- * The machine-readable account of a synth: what was written, the warnings, the acknowledgements with their reasons,
- * and the order in which the parts are applied.
+ * The machine-readable report of a synth: what was written, the warnings, the acknowledgements with their reasons, and
+ * the order in which the parts are applied.
  *
- * It does not depend on the command that started the synth, nor on the location of the folders. It has no hash of a
- * file that holds a secret: a weak secret could be guessed from it.
+ * It does not depend on the command that started the synth, or on the location of the folders. It has no hashes of
+ * files with secrets, because a weak secret could be guessed from the hash.
  */
 export function reportFile(input: ReportInput): PendingFile {
   return new PendingFile({
@@ -38,7 +38,7 @@ export function reportFile(input: ReportInput): PendingFile {
 function reportOf({ pending, findings, phases, steps }: ReportInput): object {
   return {
     version: 1,
-    // Without the file that cdk8s-cli requests by its environment; otherwise the report would depend on the caller.
+    // Excludes the file that cdk8s-cli requests through the environment, or the report would depend on the caller.
     files: pending
       .filter((d) => d.kind !== 'construct-metadata')
       .sort(byPlace)
@@ -49,7 +49,7 @@ function reportOf({ pending, findings, phases, steps }: ReportInput): object {
   };
 }
 
-/** The charts and stacks, each with what must hold before the next one is applied. */
+/** The charts and stacks, each with the condition to wait for before the next one is applied. */
 function phasesWithWaits(phases: readonly Phase[], steps: readonly StepPhase[]): readonly object[] {
   const waits = new Map<string, StepPhase['until'][]>();
   for (const { applies, until } of steps) {

@@ -15,11 +15,11 @@ import { PendingFile } from './synth/pending-file';
 
 /** Props of `SopsEncryption`. */
 export interface SopsEncryptionProps {
-  /** Public age keys, `age1...`: that of the cluster, and those of the people who may read the secrets. */
+  /** Public age keys, `age1...`: the cluster's key, and the keys of the people who may read the secrets. */
   readonly recipients: readonly string[];
   /**
-   * A random secret of at least 32 characters, for example from `openssl rand -hex 32`. It is the key of the digest by
-   * which a synth recognizes a file whose content has not changed. It decrypts nothing, but whoever has it can test guesses.
+   * A random secret of at least 32 characters, for example from `openssl rand -hex 32`. It keys the digest with which a
+   * synth recognizes unchanged files. It decrypts nothing, but whoever has it can test guesses.
    */
   readonly digestKey: SecretValue;
   /**
@@ -31,7 +31,7 @@ export interface SopsEncryptionProps {
 }
 
 const PROPS = object<SopsEncryptionProps>({
-  // Not a pattern of the table, whose error would print a private key that was pasted here.
+  // Not a schema pattern, because that error would print a private key that was pasted here by mistake.
   recipients: required(
     list(
       instance<string>(
@@ -54,7 +54,7 @@ const SHORTEST_KEY = 32;
  * change.
  */
 export class SopsEncryption {
-  /** Whether `x` is one, also when it comes from another copy of the library. */
+  /** Whether `x` is a `SopsEncryption`, also one from another copy of the library. */
   public static isSopsEncryption(x: unknown): x is SopsEncryption {
     return hasMark(x, MARK);
   }
@@ -83,9 +83,9 @@ export class SopsEncryption {
   }
 
   /**
-   * The encrypted form of a manifest file, which git may take.
+   * Encrypts a manifest file, so that it can be committed.
    *
-   * @param outdir The folder with the file of the last synth.
+   * @param outdir The folder with the file from the last synth.
    * @internal
    */
   public _encrypt(file: PendingFile, outdir: string, reveal: Reveal): PendingFile {
@@ -123,7 +123,7 @@ export class SopsEncryption {
   }
 }
 
-/** Empty if the file cannot be read: the writer reports what is wrong with its place. */
+/** Empty if the file cannot be read. The writer reports any problem with its path. */
 function lastText(path: string): string {
   try {
     return readFileSync(path, 'utf8').replaceAll('\r\n', '\n');

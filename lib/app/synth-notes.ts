@@ -14,8 +14,8 @@ function isQuiet(): boolean {
 }
 
 /**
- * Says on stderr what a synth has written: a line for each folder on a terminal, one line in CI, and nothing where a
- * program reads the stream, or with `KVORUM_QUIET=1`.
+ * Prints to stderr what a synth has written: one line per folder on a terminal, a single line in CI, and nothing if a
+ * program reads the stream or `KVORUM_QUIET=1` is set.
  */
 export function noteSynth(app: IConstruct, folders: readonly OutputFolder[], warnings: number): void {
   if (isQuiet()) return;
@@ -36,23 +36,23 @@ export function noteSynth(app: IConstruct, folders: readonly OutputFolder[], war
   }
 }
 
-/** An app whose clusters a lock may know. */
+/** An app whose clusters may be in a lock. */
 interface GuardedApp {
-  /** The folder of the files of the clusters. */
+  /** The folder with the clusters' files. */
   readonly kvorumOutdir: string;
   /** The lock; undefined when the program compares nothing. */
   readonly lockFile: string | undefined;
 }
 
 /**
- * Says how to begin with the lock, in a line, where no lock knows a cluster. Only with output that has changed, and only
- * where `noteSynth` speaks: many runs of a program come before its cluster.
+ * Prints a one-line hint on adopting clusters that are not in the lock. A program is run many times before its cluster
+ * exists, so the hint appears only if the output has changed and `noteSynth` prints too.
  */
 export function noteUnguarded({ kvorumOutdir, lockFile }: GuardedApp, folders: readonly OutputFolder[]): void {
   if (lockFile === undefined || isQuiet() || 'it' in globalThis || !(isCi() || process.stderr.isTTY)) return;
   if (folders.every(({ news }) => news.length === 0)) return;
   const paths = new Set(folders.flatMap(({ files }) => files.map(({ path }) => path)));
-  // A synth writes the changes of each cluster that the lock knows beside its record.
+  // For each cluster in the lock, a synth writes its changes next to its record.
   const unknown = [...paths].flatMap((path) => {
     const [, name] = /^(.+)\/shape\.json$/.exec(path) ?? [];
     return name === undefined || paths.has(`${name}/plan.json`) ? [] : [name];
@@ -89,9 +89,9 @@ const unwritten = new Set<WeakRef<IConstruct>>();
 let isWatching = false;
 const references = new WeakMap<IConstruct, WeakRef<IConstruct>>();
 
-/** Has the end of the process say so when an app was built, and never synthesized. */
+/** Prints a warning at process exit if an app was built but never synthesized. */
 export function expectSynth(app: IConstruct): void {
-  // Tests often build an app for its errors alone. Their runners have this function.
+  // Tests often build an app only to check its errors. Test runners define the global `it`.
   if ('it' in globalThis) return;
   if (!isWatching) process.once('exit', noteForgotten);
   isWatching = true;
@@ -100,7 +100,7 @@ export function expectSynth(app: IConstruct): void {
   unwritten.add(reference);
 }
 
-/** The app has been synthesized, or rendered. */
+/** Records that the app has been synthesized or rendered. */
 export function noteUse(app: IConstruct): void {
   const reference = references.get(app);
   if (reference !== undefined) unwritten.delete(reference);

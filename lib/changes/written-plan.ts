@@ -18,7 +18,7 @@ export interface WrittenPlan {
   readonly wanted: string;
   /** The changes. */
   readonly changes: readonly Change[];
-  /** The runbooks that the changes need, each with the last line that its journal has on completion. Null if there is none yet. */
+  /** The runbooks that the changes need, each with the last line of a completed journal. Null if it has no plan yet. */
   readonly runbooks: Readonly<Record<string, string | null>>;
   /**
    * Other last lines that are also accepted. They come from scripts that an earlier library version wrote for the same

@@ -4,27 +4,27 @@ import { ApiObject as ApiObjectClass, Chart } from 'cdk8s';
 
 const STACK = Symbol.for('cdktf/TerraformStack');
 
-/** Whether `x` is a stack of cdktf or of cdktn, detected without loading either. */
+/** Whether `x` is a cdktf or cdktn stack, detected without loading either. */
 export function isStack(x: object): boolean {
   return STACK in x;
 }
 
 /**
- * All constructs of an app as one numbered list, parents before children, so that everything below a construct is a
- * range of numbers. Built once a synth; the getters of constructs compute their results on each call.
+ * All constructs of an app as one numbered list, parents before children, so that each subtree is a range of numbers.
+ * Built once per synth, because the getters of constructs recompute their results on each call.
  */
 export class ConstructIndex {
   /** Every construct, parents first, children in the order of their creation. */
   public readonly constructs: readonly IConstruct[];
   /** Number of the parent; -1 for the root. */
   public readonly parents: readonly number[];
-  /** The number after the last one below a construct. */
+  /** The exclusive end of each construct's subtree. */
   public readonly ends: readonly number[];
   /** Number of the chart that a construct belongs to (itself, for a chart); -1 outside of charts. */
   public readonly charts: readonly number[];
   /** Number of the chart or stack that a construct belongs to; -1 outside of both. */
   public readonly units: readonly number[];
-  /** The number of objects of the construct's own chart at or below it. */
+  /** The number of objects at or below a construct that belong to its own chart. */
   public readonly objectCounts: readonly number[];
   private numbers: ReadonlyMap<IConstruct, number> | undefined;
 
@@ -62,7 +62,7 @@ export class ConstructIndex {
     this.objectCounts = counts;
   }
 
-  /** Whether no construct was added or removed since. */
+  /** Whether no construct was added or removed since the index was built. */
   public isComplete(): boolean {
     const { constructs, ends } = this;
     return constructs.every((construct, number) => {
@@ -92,7 +92,7 @@ export class ConstructIndex {
     return this.numbers.get(construct);
   }
 
-  /** The construct of a number. */
+  /** The construct with a given number. */
   public at(number: number): IConstruct {
     return this.constructs[number]!;
   }
@@ -117,12 +117,12 @@ export class ConstructIndex {
     return found;
   }
 
-  /** The object of a number. Ask `isObject` first. */
+  /** The object with a given number. Check `isObject` first. */
   public objectAt(number: number): ApiObject {
     return this.at(number) as ApiObject;
   }
 
-  /** The charts or stacks that a construct means as a dependency: the one that it belongs to, else those below it. */
+  /** The charts or stacks that a construct stands for in a dependency: the one that it belongs to, otherwise those below it. */
   public unitsOf(number: number): number[] {
     const own = this.units[number]!;
     if (own >= 0) return [own];

@@ -15,9 +15,10 @@ interface Declared {
 /**
  * The dependencies of a tree: those declared by `addDependency`, and those that follow from them.
  *
- * The rules are those of cdk8s: a chart comes after the charts directly inside it; a dependency between constructs of
- * two charts is one of the charts too; and every object of the one construct depends on every object of the other.
- * The last are never expanded here: between two charts of a hundred objects they would be ten thousand.
+ * The rules are the same as in cdk8s. A chart comes after the charts directly inside it. A dependency between
+ * constructs in two charts is also a dependency between the charts. Every object of one construct depends on every
+ * object of the other. These object pairs are never expanded here, because two charts of a hundred objects would
+ * produce ten thousand.
  */
 export class Dependencies {
   /** For each construct in a chart, the constructs in charts that it depends on. */
@@ -67,7 +68,7 @@ export class Dependencies {
     targets.forEach((list, source) => {
       for (const target of list) noteUnits(chartOf(tree, source), chartOf(tree, target), { source, target });
     });
-    // cdk8s refuses a dependency without a chart on both sides. Here it is one between charts and stacks.
+    // cdk8s rejects a dependency unless both sides are in a chart. Here it becomes one between charts and stacks.
     for (const declared of outside) {
       for (const source of tree.unitsOf(declared.source)) {
         for (const target of tree.unitsOf(declared.target)) noteUnits(source, target, declared);
@@ -86,7 +87,7 @@ export class Dependencies {
     this.problems = problems;
   }
 
-  /** The declared dependencies behind those of charts and stacks in a circle, as text. */
+  /** Describes the declared dependencies that cause a cycle of charts and stacks. */
   public explain(tree: ConstructIndex, cycle: readonly number[]): string {
     return cycle
       .map((source, i) => this.origins.get(`${source} ${cycle[(i + 1) % cycle.length]!}`))
@@ -96,7 +97,7 @@ export class Dependencies {
   }
 }
 
-/** How a construct is named in a text: the root has an empty path. */
+/** The name of a construct in messages. The root needs one because its path is empty. */
 export function nameOf(construct: IConstruct): string {
   return construct.node.path === '' ? 'the app' : construct.node.path;
 }
@@ -105,7 +106,7 @@ function chartOf(tree: ConstructIndex, number: number): number {
   return tree.charts[number]!;
 }
 
-/** Adds the missing dependencies to those of a chart. */
+/** Returns a function that adds a dependency to a chart, unless the chart already has it. */
 function chartTargets(targets: number[][]): (chart: number, target: number) => void {
   const known = new Map<number, Set<number>>();
   return (chart, target) => {
@@ -118,7 +119,7 @@ function chartTargets(targets: number[][]): (chart: number, target: number) => v
   };
 }
 
-/** The dependencies of stacks that cdktf knows, including those from references between them. */
+/** The stack dependencies that cdktf has recorded, including those from cross-stack references. */
 function stackDependencies(tree: ConstructIndex, stack: number): number[] {
   const { dependencies } = tree.at(stack) as IConstruct & { readonly dependencies?: readonly IConstruct[] };
   return (dependencies ?? []).map((d) => tree.numberOf(d)).filter((n) => n !== undefined);

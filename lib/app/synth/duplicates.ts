@@ -17,10 +17,7 @@ import { nameOf } from './dependencies';
 import type { PendingFile } from './pending-file';
 import type { RenderedDocument } from './render';
 
-/**
- * Objects that would overwrite each other when all files of a cluster are applied to it. Objects of several clusters
- * are compared cluster by cluster.
- */
+/** Finds objects that would overwrite each other when all files of a cluster are applied. Each cluster is checked separately. */
 export function duplicateObjects(root: IConstruct, documents: readonly RenderedDocument[]): Finding[] {
   const clusters = markedClusters(root);
   const several = clusters.length > 1;
@@ -53,9 +50,9 @@ function clustersTogether(root: IConstruct, clusters: readonly IConstruct[]): Fi
 }
 
 /**
- * Files that would overwrite each other.
+ * Finds files that would overwrite each other.
  *
- * @param places The folders: one may be inside another.
+ * @param places The output folders. One may be inside another.
  */
 export function validatePath(pending: readonly PendingFile[], places: OutputPlaces): KvorumError[] {
   const roots: OutputPlaces = {
@@ -86,8 +83,8 @@ export function validatePath(pending: readonly PendingFile[], places: OutputPlac
     if ([key, ...above].some((k) => reserved.has(k)) || parts.some(isRunFolder))
       clash(file, `the path ${file.path} is taken by the app's own record of what it wrote`);
     else if (twin !== undefined) {
-      // The app's own files come last and have no construct: the fault is reported at a construct, where it can be
-      // corrected.
+      // The app's own files come last and have no construct. The problem is reported at a construct, where it can be
+      // fixed.
       const [at, other] = file.sources.length === 0 ? [twin, file] : [file, twin];
       clash(at, `the path ${at.path} is also taken by ${describeTwin(other, at)}`);
     } else files.set(key, file);
@@ -114,11 +111,11 @@ function unusablePath(path: string, root: string): string | undefined {
     : undefined;
 }
 
-// The limit of the common file systems.
+// The file name limit of common file systems.
 const LONGEST_NAME = 255;
 const LONGEST_PATH = 4095;
 
-/** On file systems that ignore case, `A` and `a` are one file; on some, the two ways to write an accent are. */
+/** On case-insensitive file systems, `A` and `a` are the same file. On some, so are the two encodings of an accent. */
 function placeKey(root: string, path: string): string {
   return `${root}/${path}`.normalize('NFC').toLowerCase();
 }
@@ -149,7 +146,7 @@ function identityOf(manifest: unknown): string | undefined {
     return undefined;
   const group = apiVersion.includes('/') ? apiVersion.split('/')[0] : '';
   const { name, namespace } = metadata;
-  // None of the parts can contain a slash: the API server would refuse it.
+  // None of the parts can contain a slash, because the API server would reject it.
   return `${String(group)}/${kind}/${typeof namespace === 'string' ? namespace : ''}/${name}`;
 }
 

@@ -6,7 +6,7 @@ import { EXAMPLE_SSH_KEYS, SSH_KEY_PLACEHOLDER } from '../../core/secrets/exampl
 import { APP } from '../codes';
 import type { PendingFile } from './pending-file';
 
-/** Finds SSH keys that nobody owns in the output of a real synth. A key gets there through many constructs, so this reads the files. */
+/** Finds example SSH keys in the output of a real synth. Many constructs can write a key, so this searches the files. */
 export function findExampleKeys(
   app: IConstruct,
   files: readonly PendingFile[],

@@ -22,16 +22,16 @@ export interface ManifestLayout {
   readonly extension: string;
   /** Whether file names start with the chart's number: cdk8s does so when any chart depends on another. */
   readonly numbered: boolean;
-  /** The secret that the encryption of files with secrets needs; undefined if they are written in plain text. */
+  /** The secret needed to encrypt files with secrets. Undefined if they are written in plain text. */
   readonly encryptionSecret?: SecretValue | undefined;
 }
 
 /**
- * Spreads the documents of all charts over files, as cdk8s does, with secrets kept apart.
+ * Distributes the documents of all charts over files, as cdk8s does, but keeps secrets separate.
  *
- * Where a file holds several objects, those with a secret go to a file of their own (`prod-secrets.k8s.yaml` beside
- * `prod.k8s.yaml`), so that the other one can be reviewed. Where each object has its own file, that of a secret ends in
- * `-secrets` as well.
+ * If a file holds several objects, those with a secret go to a separate file (`prod-secrets.k8s.yaml` next to
+ * `prod.k8s.yaml`), so that the main file can be reviewed. If each object has its own file, the name of a file with a
+ * secret also ends in `-secrets`.
  */
 export function layOut(charts: readonly RenderedChart[], layout: ManifestLayout, markers: Markers): PendingFile[] {
   switch (layout.type) {
@@ -90,7 +90,7 @@ function filePerChart(charts: readonly RenderedChart[], layout: ManifestLayout, 
     // A chart that only has secrets does not leave an empty file; a chart without objects does, as under cdk8s.
     if (open.length > 0 || documents.length === 0) put(plan, chart, open);
   }
-  // After that, so that a chart's own objects come first in a shared file.
+  // A second pass, so that a chart's own objects come first in a shared file.
   for (const { chart, documents } of charts) {
     const secret = isSecretsChart(chart) ? [] : documents.filter(isSecret);
     if (secret.length === 0) continue;
@@ -106,12 +106,12 @@ function filePerChart(charts: readonly RenderedChart[], layout: ManifestLayout, 
 
 const SECRETS_SUFFIX = '-secrets';
 
-/** A chart that is kept apart as a whole, because its name says so. */
+/** Whether the chart's name marks the whole chart as secret. */
 function isSecretsChart(chart: Chart): boolean {
   return chart.node.id.endsWith(SECRETS_SUFFIX);
 }
 
-/** The chart next to a chart of the app that holds its secrets. */
+/** The sibling chart that holds a chart's secrets. */
 function secretsChartOf(chart: Chart): IConstruct | undefined {
   const { scope, root, id } = chart.node;
   return scope === root ? root.node.tryFindChild(`${id}${SECRETS_SUFFIX}`) : undefined;
@@ -127,7 +127,7 @@ function resourceName(resource: unknown): string {
   return `${String(kind)}.${String(metadata?.name)}`.replace(/[^0-9a-zA-Z-_.]/g, '');
 }
 
-/** The name of a file for one object. One that holds a secret says so, as the files of whole charts do. */
+/** The file name for a single object. It is marked if the object holds a secret, like the files of whole charts. */
 function fileName(document: RenderedDocument, resource: unknown, { extension }: ManifestLayout): string {
   return `${resourceName(resource)}${isSecret(document) ? SECRETS_SUFFIX : ''}${extension}`;
 }
@@ -164,14 +164,14 @@ function pendingFile(
   if (encryptionSecret === undefined || secrets.length === 0) return new PendingFile(file);
   return new PendingFile({
     ...file,
-    // With another name, the line of .gitignore for plain secrets can stay, and still guards against them.
+    // A different name lets the .gitignore line for plain-text secrets stay in place and keep working.
     path: `${path.slice(0, path.length - extension.length)}.sops${extension}`,
     secrets: [...secrets, { secret: encryptionSecret, scope: charts[0]! }],
     encryptedKeys: [...new Set(documents.flatMap(keysToEncrypt))].sort(),
   });
 }
 
-/** GitOps tools must be able to read which object a document is. Secrets in metadata are refused. */
+/** GitOps tools must be able to identify the object in a document. Secrets in metadata are rejected. */
 function keysToEncrypt({ manifest }: RenderedDocument): readonly string[] {
   return Object.keys(manifest ?? {}).filter((key) => !['apiVersion', 'kind', 'metadata'].includes(key));
 }

@@ -11,11 +11,11 @@ interface Walked {
 }
 
 /**
- * The order of charts, and of the objects in each, that cdk8s itself would choose, found in linear time.
+ * Computes in linear time the same order of charts and objects that cdk8s would choose.
  *
- * Both orders are depth-first walks over constructs. Two types of helper vertices represent the dependencies of objects
- * that follow from those of their scopes: "all that the scopes of this object depend on" and "all objects below this
- * construct". So the walk visits the objects in the order of cdk8s, without an edge for each pair of objects.
+ * Both orders are depth-first walks over constructs. Objects inherit the dependencies of their scopes, which two types
+ * of helper vertices represent: "everything that the scopes of this object depend on" and "all objects below this
+ * construct". So the walk visits objects in the cdk8s order without an edge for each pair of objects.
  */
 export class SynthOrder {
   private readonly size: number;
@@ -25,7 +25,7 @@ export class SynthOrder {
   private readonly reachedFromInside = new Set<number>();
   /** Charts with dependencies between their own constructs. */
   private readonly ordered = new Set<number>();
-  /** Objects that are source and target of one dependency: what is below them must not lead back to them. */
+  /** Objects that are both source and target of one dependency. Their descendants must not lead back to them. */
   private readonly overlapping = new Set<number>();
   private whole: Walked | undefined;
 
@@ -89,7 +89,7 @@ export class SynthOrder {
     const dependents = this.dependents(members, inside);
     const walk = new PostOrderWalk((vertex) => this.outbound(vertex, inside));
     const sorted = this.byPath(members);
-    // What is left after the walk has started at every construct without dependents is behind a cycle.
+    // Starts at the constructs without dependents. Anything still unvisited after that is behind a cycle.
     for (const i of [...sorted.filter((m) => !dependents.has(m)), ...sorted]) {
       const cycle = walk.visit(i);
       if (cycle.length > 0) return { order: [], cycle: cycle.filter((v) => v < this.size) };
@@ -97,7 +97,7 @@ export class SynthOrder {
     return { order: walk.visited.filter((v) => v < this.size), cycle: [] };
   }
 
-  /** cdk8s keeps constructs under their paths in a plain object, and those list integer-like keys first. */
+  /** cdk8s stores constructs by path in a plain object, which lists integer-like keys first. */
   private byPath(members: readonly number[]): readonly number[] {
     const indexOf = (i: number): number => {
       const { path } = this.tree.at(i).node;
@@ -109,7 +109,7 @@ export class SynthOrder {
     return [...first.sort((a, b) => indexOf(a) - indexOf(b)), ...rest];
   }
 
-  /** The members on which another one depends. */
+  /** The members that another member depends on. */
   private dependents(members: readonly number[], inside: (i: number) => boolean): Set<number> {
     const found = new Set<number>();
     const marked = new Set<number>();
@@ -170,7 +170,7 @@ export class SynthOrder {
     );
   }
 
-  /** The objects that are on both sides of a dependency; no more than two of them. */
+  /** Up to two objects that are on both sides of a dependency. */
   private shared(source: number, target: number): number[] {
     if (this.chart(source) !== this.chart(target)) return [];
     if (this.tree.contains(source, target)) return this.tree.objectsOf(target).slice(0, 2);
@@ -211,7 +211,7 @@ export class SynthOrder {
   }
 }
 
-/** Helper vertex: all that the scopes of an object depend on. */
+/** Helper vertex: everything that the scopes of an object depend on. */
 const OF_SCOPES = 1;
-/** Helper vertex: all objects of its chart at or below a construct. */
+/** Helper vertex: all objects at or below a construct that belong to its chart. */
 const BELOW = 2;

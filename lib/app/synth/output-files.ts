@@ -14,7 +14,7 @@ import type { PendingFileProps } from './pending-file';
 import { PendingFile } from './pending-file';
 import { holdsPlaceholder, holdsTerraformText } from './value-resolver';
 
-// The warning at the end of a process asks for it, and knows the app alone.
+// Read by the warning at process exit, which only has a reference to the app.
 const written = new WeakSet<IConstruct>();
 
 /** Whether `OutputFiles.write` has written files of an app. */
@@ -83,7 +83,7 @@ const READABLE_BY_ALL = 0o644;
 const OWNER_ONLY = 0o600;
 const OTHERS = 0o077;
 
-/** The output files among constructs, as pending files. */
+/** Converts the OutputFile constructs in a list to pending files. */
 export function pendingFilesOf(constructs: readonly IConstruct[]): { pending: PendingFile[]; errors: KvorumError[] } {
   const pending: PendingFile[] = [];
   const errors: KvorumError[] = [];

@@ -17,7 +17,7 @@ export interface PendingFileProps {
   readonly sources: readonly IConstruct[];
   /** The secrets that it holds, each with the construct that holds it. */
   readonly secrets: readonly PlacedSecret[];
-  /** The keys of its documents below which values are encrypted. @default - it is not encrypted */
+  /** The document keys whose values are encrypted. @default - it is not encrypted */
   readonly encryptedKeys?: readonly string[];
   /** Produces the content. Called once with values and once with placeholders. */
   readonly produce: (reveal: Reveal) => string | Uint8Array;

@@ -15,7 +15,7 @@ export interface Phase {
   readonly kind: 'chart' | 'stack';
   /** Paths of the charts and stacks that come first. */
   readonly dependsOn: readonly string[];
-  /** Its files, each with the output folder in front, for example `manifests/prod.k8s.yaml`. */
+  /** Its files, each prefixed with the output folder, for example `manifests/prod.k8s.yaml`. */
   readonly files: readonly string[];
 }
 
@@ -26,10 +26,10 @@ export interface PhasePlan {
 }
 
 /**
- * Orders charts and stacks together. cdk8s and cdktf each order their own; only here does a chart wait for the
- * machines of a stack.
+ * Orders charts and stacks together. cdk8s and cdktf each order only their own, so this is the only place where a chart
+ * waits for a stack's machines.
  *
- * @param charts The charts, in their own order.
+ * @param charts The charts, already in order.
  */
 export function planPhases(
   tree: ConstructIndex,
@@ -40,7 +40,7 @@ export function planPhases(
   const stacks = tree.units.map((unit, i) => (unit === i && !Chart.isChart(tree.at(i)) ? i : -1)).filter((i) => i >= 0);
   const targetsOf = (unit: number): number[] => [...(dependencies.units.get(unit) ?? [])].sort((a, b) => a - b);
   const walk = new PostOrderWalk(targetsOf);
-  // Machines come before what runs on them, unless the program says otherwise.
+  // Machines come before what runs on them, unless the program declares otherwise.
   for (const unit of [...stacks, ...charts]) {
     const cycle = walk.visit(unit);
     if (cycle.length > 0) return { phases: [], problems: [cycleProblem(tree, dependencies, cycle)] };

@@ -1,9 +1,8 @@
 /**
- * Visits vertices depth first; each comes after what it depends on, and dependencies come in the order in which they
- * are listed.
+ * Visits vertices depth first. Each vertex comes after its dependencies, which come in their listed order.
  *
- * The walk keeps its own stack, so a chain may be as long as memory allows, and asks for the dependencies of a vertex
- * once, when it first gets there. Vertices are numbers below 2^31.
+ * The walk keeps its own stack, so a chain may be as long as memory allows. It requests a vertex's dependencies once,
+ * on the first visit. Vertices are numbers below 2^31.
  */
 export class PostOrderWalk {
   private readonly entered = new Set<number>();

@@ -21,9 +21,9 @@ export interface RenderedDocument {
   readonly secrets: readonly SecretValue[];
 }
 
-/** Renders the objects of one synth, each once, and collects what is wrong with them. */
+/** Renders each object of a synth once, and collects their errors. */
 export class Renderer {
-  /** The faults of the objects rendered so far. */
+  /** The errors in the objects rendered so far. */
   public readonly errors: KvorumError[] = [];
 
   public constructor(
@@ -31,7 +31,7 @@ export class Renderer {
     private readonly markers: Markers,
   ) {}
 
-  /** Does something while secrets are marked in what cdk8s renders. */
+  /** Runs an action during which cdk8s renders secrets as markers. */
   public run<T>(action: () => T): T {
     this.resolver.markers = this.markers;
     try {
@@ -129,7 +129,7 @@ export class Renderer {
     return [new KvorumError(APP.notRenderable, object, { message: `it cannot be rendered: ${message}`, property })];
   }
 
-  /** A lazy value may use what another object renders. Its secrets are marked there, and the marks must not be lost. */
+  /** A lazy value may use another object's rendered output. The secret markers in that output must not be lost. */
   private refuseLostSecrets({ secrets }: RenderedDocument, object: ApiObject): void {
     for (const secret of new Set(this.resolver.borrowed)) {
       if (secrets.includes(secret)) continue;
@@ -155,7 +155,7 @@ export class Renderer {
   }
 }
 
-/** Whether `toJson` of a chart is that of cdk8s, from any copy of cdk8s. */
+/** Whether a chart uses the standard `toJson`, from any copy of cdk8s. */
 function hasStockRendering(chart: Chart): boolean {
   for (let at: object | null = chart; at !== null; at = Object.getPrototypeOf(at) as object | null) {
     if (!Object.hasOwn(at, 'toJson')) continue;
@@ -171,7 +171,7 @@ const JSII = Symbol.for('jsii.rtti');
 const PUBLIC_FIELDS: ReadonlySet<string> = new Set(['apiVersion', 'kind', 'metadata']);
 
 /**
- * A copy of a document in which every marked secret is replaced.
+ * Copies a document, replacing every marked secret.
  *
  * @param reveal Returns the text to write for a secret.
  */
@@ -189,20 +189,20 @@ export function holdsSecret(value: unknown, depth = 0): boolean {
   return SecretValue.isSecretValue(value) || Object.values(value).some((inner) => holdsSecret(inner, depth + 1));
 }
 
-// Deeper than any manifest; a value that contains itself ends here.
+// Deeper than any manifest. A circular value stops here.
 const DEEPEST = 50;
 
 interface Inspection {
   readonly secrets: { readonly key: readonly string[]; readonly secret: SecretValue }[];
   readonly terraform: (readonly string[])[];
   readonly placeholders: (readonly string[])[];
-  /** Texts with a reserved character. */
+  /** Strings with a reserved character. */
   readonly reserved: (readonly string[])[];
   /** A value that is not plain data. */
   readonly foreign: { readonly key: readonly string[]; readonly what: string }[];
 }
 
-// The length of a late number of cdktf; the marker of a secret is longer. Most keys and many values are shorter.
+// The length of a cdktf number token. A secret marker is longer, and most keys and many values are shorter.
 const SHORTEST_TRACE = '-1e+300'.length;
 
 function inspect(json: unknown, markers: Markers): Inspection {

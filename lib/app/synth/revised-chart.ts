@@ -5,13 +5,13 @@ import type { RenderedChart } from './manifests';
 import { PendingFile } from './pending-file';
 import type { RenderedDocument } from './render';
 
-/** A chart as it is written, and the files that belong to what is written in another form. */
+/** A chart as it is written, and the extra files for its revised objects. */
 export interface RevisedChart {
   readonly rendered: RenderedChart;
   readonly files: readonly PendingFile[];
 }
 
-/** A chart with what is written in place of some of its objects. */
+/** Applies a chart's revision, which replaces some of its objects. */
 export function revised(rendered: RenderedChart): RevisedChart {
   const { chart, documents } = rendered;
   const revision = revisionOf(chart);

@@ -7,7 +7,7 @@ import type { PendingFile, Reveal } from './pending-file';
 /** The values of all secrets of a synth. */
 export interface ResolvedSecrets {
   readonly reveal: Reveal;
-  /** The errors of those that cannot be resolved. */
+  /** The errors of the secrets that cannot be resolved. */
   readonly errors: readonly KvorumError[];
 }
 
@@ -23,7 +23,8 @@ export function resolveSecrets(pending: readonly PendingFile[]): ResolvedSecrets
     } catch (e) {
       values.set(secret, '');
       const error = (KvorumError.isKvorumError(e) ? e : stepError(secret)).locatedAt(scope);
-      // A variable may be used in a hundred places; its absence is one error. A wrong form is an error of each place.
+      // A missing variable is one error, even if it is used in a hundred places. A wrong format is an error at each
+      // place.
       const key = error.code === CORE.secretInvalid.code ? error.message : error._summary;
       if (!errors.has(key)) errors.set(key, error);
     }
@@ -31,7 +32,7 @@ export function resolveSecrets(pending: readonly PendingFile[]): ResolvedSecrets
   return { reveal: (secret) => values.get(secret) ?? secret.placeholder, errors: [...errors.values()] };
 }
 
-/** The message of a foreign error may quote the value (JSON.parse does), so it is not passed on. */
+/** An error from outside the library may quote the value (JSON.parse does), so its message is not passed on. */
 function stepError(secret: SecretValue): KvorumError {
   const message = `the secret ${secret.source} cannot be converted to the required format`;
   return new KvorumError(CORE.secretInvalid, undefined, { message });

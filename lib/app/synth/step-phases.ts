@@ -16,13 +16,13 @@ export interface StepPhase {
   readonly once: boolean;
   /** The command; undefined if a person does it. */
   readonly run: readonly StepWord[] | undefined;
-  /** Files of the output that it takes, each with the output folder in front. */
+  /** The output files that it uses, each prefixed with the output folder. */
   readonly files: readonly string[];
   /** Paths of the charts and stacks that it applies. */
   readonly applies: readonly string[];
   /** Paths of the steps that come first. */
   readonly dependsOn: readonly string[];
-  /** The condition that must hold before the next step. */
+  /** The condition that must be true before the next step. */
   readonly until: ClusterStep['until'];
 }
 

@@ -10,9 +10,10 @@ import { holdsPlaceholder } from './value-resolver';
 const DEEPEST = 20;
 
 /**
- * Values in a Terraform stack that cdktf would write as text or as the internals of an object: secrets, Lazy of cdk8s.
+ * Finds values in a Terraform stack that cdktf would write as text or as object internals: secrets and cdk8s Lazy
+ * values.
  *
- * Looks at the properties of an element, not at its rendering: there cdktf has already taken foreign objects apart.
+ * It inspects an element's properties rather than its rendering, in which cdktf has already taken such objects apart.
  */
 export function strayValues(stack: IConstruct): KvorumError[] {
   const errors: KvorumError[] = [];

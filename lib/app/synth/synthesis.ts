@@ -55,7 +55,7 @@ export interface Synthesis {
 /**
  * Renders a whole app in memory, in one pass, and collects all of its errors.
  *
- * @param earlier What was found before it.
+ * @param earlier Findings from before the synth.
  */
 export function synthesize(app: App, options: SynthesisOptions, earlier: readonly Finding[]): Synthesis {
   return whileCollecting(app, () => run(app, options, earlier));
@@ -95,7 +95,7 @@ function run(app: App, options: SynthesisOptions, earlier: readonly Finding[]): 
     pending.push(reportFile({ pending: [...pending], findings, phases: plan.phases, steps: stepPhases(app) }));
 
     const errors = [...stacks.errors, ...orderProblems, ...renderer.errors, ...findings.errors, ...files.errors];
-    // The app's own files come first: a fault concerns the construct that uses one of their paths.
+    // The app's own files come first, so that a clash is reported at the construct that uses one of their paths.
     const ownFirst = [...pending].sort((a, b) => Number(a.sources.length > 0) - Number(b.sources.length > 0));
     for (const error of [...plan.problems, ...validatePath(ownFirst, options.places)]) errors.push(error);
     if (errors.length === 0) for (const error of contentErrors(pending)) errors.push(error);
@@ -105,7 +105,7 @@ function run(app: App, options: SynthesisOptions, earlier: readonly Finding[]): 
   });
 }
 
-/** Constructs that a lazy value, a check or a validation has added: they are not in any file. */
+/** Reports constructs that a lazy value, a check or a validation has added, because they are not in any file. */
 function lateConstructs(app: App, tree: ConstructIndex): KvorumError[] {
   if (tree.isComplete()) return [];
   const now = new ConstructIndex(app).constructs;
@@ -122,7 +122,7 @@ interface RenderedTree {
   readonly charts: readonly RenderedChart[];
 }
 
-/** Renders every object once. Secrets are marked meanwhile, and only meanwhile: rules see placeholders. */
+/** Renders every object once. Secrets are markers only during this step, so rules see placeholders. */
 function renderAll(
   tree: ConstructIndex,
   order: SynthOrder,

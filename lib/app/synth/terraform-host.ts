@@ -3,12 +3,12 @@ import type { IConstruct } from 'constructs';
 import { KvorumError, raise } from '../../core';
 import { APP } from '../codes';
 
-/** The manifest of cdktf; the class itself belongs to cdktf. */
+/** The cdktf manifest. The class itself is defined by cdktf. */
 export interface StackManifest {
   writeToFile(): void;
 }
 
-/** A stack, as far as it is used here. cdktf and cdktn have the same. */
+/** The members of a stack that are used here. They are the same in cdktf and cdktn. */
 export interface Stack extends IConstruct {
   cdktfVersion?: unknown;
   prepareStack(): void;
@@ -21,13 +21,13 @@ export interface Stack extends IConstruct {
 /**
  * Makes a cdk8s.App look like the root that cdktf expects, without loading cdktf.
  *
- * cdktf recognises its app by a symbol, and asks it for references between stacks and for the manifest. The members
- * are not enumerable and not part of the public class.
+ * cdktf recognises its app by a symbol, and uses it for cross-stack references and the manifest. These members are not
+ * enumerable and not part of the public class.
  */
 export class TerraformHost {
   /** The manifest of the current synth. */
   public manifest: StackManifest | undefined;
-  /** Whether stacks are written in HCL, which `cdktf synth --hcl` asks for. */
+  /** Whether stacks are written in HCL, as requested by `cdktf synth --hcl`. */
   public readonly isHcl: boolean;
 
   /**
@@ -45,13 +45,13 @@ export class TerraformHost {
       crossStackReference: { value: referBetweenStacks },
     };
     Object.defineProperties(app, members);
-    // Otherwise every annotation brings the absolute paths of this machine into manifest.json.
+    // Otherwise every annotation adds this machine's absolute paths to manifest.json.
     app.node.setContext('@cdktf/disable_stack_trace_in_metadata', true);
     for (const [key, value] of Object.entries(contextOfCaller(app))) app.node.setContext(key, value);
   }
 }
 
-/** A value of one stack that another one uses: an output there, read through the remote state here. */
+/** Passes a value between stacks: an output in the source stack, read through remote state in the other. */
 function referBetweenStacks(from: Stack, to: Stack, identifier: string): unknown {
   to.addDependency(from);
   const output = from.registerOutgoingCrossStackReference(identifier).friendlyUniqueId;

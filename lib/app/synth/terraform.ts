@@ -49,8 +49,7 @@ export function renderStacks(
   if (misplaced.length > 0) return { pending: [], errors: misplaced, findings: [] };
   const cdktf = loadCdktf();
   if (cdktf === undefined) {
-    // The command of cdktf reads a manifest that only cdktf can write; without stacks and without cdktf the result is
-    // empty.
+    // The cdktf command reads a manifest that only cdktf can write. With neither stacks nor cdktf, the result is empty.
     const errors = stacks.map(
       (stack) => new KvorumError(APP.cdktfMissing, stack, { message: 'cdktf is not installed' }),
     );
@@ -107,9 +106,9 @@ class StackRun {
     }
     const backend = stack.node.findAll().find((c) => BACKEND in c) as Backend | undefined;
     if (backend === undefined) {
-      // cdktf would add one with the absolute path of the working folder, and the output would differ from machine to
-      // machine. This path leads to the same place, the folder that holds cdktf.out: the state must not lie inside of
-      // it, where a clean-up would delete it as output.
+      // cdktf would add a backend with the absolute path of the working folder, so the output would differ between
+      // machines. This relative path leads to the same place, the parent of cdktf.out. The state must not be inside
+      // cdktf.out, where a clean-up would delete it as output.
       new this.cdktf.LocalBackend(stack, { path: `../../../terraform.${stack.node.id}.tfstate` });
     } else if (backend.name === 'local' && isAbsolute(backend.props?.path ?? '')) {
       const message = 'the path of the local backend is absolute, and is written to cdk.tf.json';
@@ -145,7 +144,7 @@ class StackRun {
   }
 }
 
-/** The files that constructs of the stacks write for their owner alone. */
+/** The files of the stacks that only their owner may read. */
 function ownerOnlyFiles(stacks: readonly Stack[]): ReadonlySet<string> {
   const paths = stacks.flatMap((stack) =>
     stack.node
@@ -196,7 +195,7 @@ function stackErrors(stack: Stack, e: unknown): readonly KvorumError[] {
   return [new KvorumError(APP.stackFailed, stack, { message })];
 }
 
-/** cdktf, or cdktn, which has the same classes and symbols: beside this library, or beside the program. */
+/** Loads cdktf, or cdktn, which has the same classes and symbols. Looks next to this library and next to the program. */
 function loadCdktf(): { library: Cdktf; version: string } | undefined {
   const load = createRequire(__filename);
   const paths = [__dirname, process.cwd()];

@@ -7,7 +7,7 @@ import { LOST_KEY } from '../../core/schema/lost-text';
 
 export { holdsPlaceholder } from '../../core/secrets/secret-value';
 
-/** A failure of a lazy value, kept because cdk8s turns every error of an object into one text. */
+/** A failure of a lazy value, kept because cdk8s turns every error of an object into a single string. */
 export interface ResolveFailure {
   readonly object: ApiObject;
   readonly key: readonly string[];
@@ -15,35 +15,35 @@ export interface ResolveFailure {
 }
 
 /**
- * Placeholders in a manifest, while it is rendered, for values that are not plain data.
+ * Markers that stand for values that are not plain data while a manifest is rendered.
  *
- * A secret is not resolved at that time, so no text of cdk8s, of a resolver or of an error can hold it. Its place is
- * marked, and the marker is replaced by the value when the file is written.
+ * Secrets are not resolved at that time, so no string in cdk8s, a resolver or an error can contain one. Each marker is
+ * replaced by its value when the file is written.
  */
 export class Markers {
   private readonly values: (SecretValue | undefined)[] = [];
-  // A text of the program that names another object's secret would be written with its value. So markers hold a
-  // number that no input can know; it is never written, as all markers are replaced.
+  // A string in the program that imitated another object's marker would be written with that secret's value. So markers
+  // contain a number that no input can guess. It is never written, because all markers are replaced.
   private readonly start = `${RESERVED}${randomUUID()}:`;
   private readonly marker = new RegExp(`${this.start}(\\d+)${END}`, 'g');
 
-  /** The marker of a secret, or, without one, of a value of Terraform. */
+  /** The marker for a secret, or for a Terraform value if no secret is given. */
   public mark(value?: SecretValue): string {
     this.values.push(value);
     return `${this.start}${this.values.length - 1}${END}`;
   }
 
-  /** Whether a text holds a marker of this synth. */
+  /** Whether a string contains a marker from this synth. */
   public isIn(text: string): boolean {
     return text.includes(this.start);
   }
 
-  /** The secrets behind the markers in a text, in order of appearance. */
+  /** The secrets behind the markers in a string, in order of appearance. */
   public find(text: string): readonly (SecretValue | undefined)[] {
     return [...text.matchAll(this.marker)].map((m) => this.values[Number(m[1])]);
   }
 
-  /** The text with every marked secret replaced. */
+  /** Replaces every marked secret in a string. */
   public replace(text: string, reveal: (secret: SecretValue) => string): string {
     return text.replace(this.marker, (_, index: string) => {
       const value = this.values[Number(index)];
@@ -58,7 +58,7 @@ const RESERVED = '\uE0F0';
 const END = '\uE0F1';
 const TERRAFORM_VALUE = '<terraform>';
 
-/** Whether a text holds a character that is reserved for markers. */
+/** Whether a string contains a character that is reserved for markers. */
 export function holdsReserved(text: string): boolean {
   return text.includes(RESERVED) || text.includes(END);
 }
@@ -66,13 +66,13 @@ export function holdsReserved(text: string): boolean {
 /** Whether a string is, or holds, a value that cdktf fills in later. */
 export function holdsTerraformText(text: string): boolean {
   if (text.includes('{TfToken[')) return true;
-  // A late number inside a text. Few texts hold a number of this size.
+  // A number token inside a string. Few strings contain a number of this size.
   return text.includes('e+') && [...text.matchAll(HUGE_NUMBER)].some(([number]) => isTerraformNumber(Number(number)));
 }
 
 const HUGE_NUMBER = /-\d(?:\.\d+)?e\+\d{3}/g;
 
-/** cdktf keeps late numbers in the form of doubles with these upper 16 bits: one form for numbers, one for lists. */
+/** cdktf encodes number tokens as doubles with these upper 16 bits: one pattern for numbers, one for lists. */
 export function isTerraformNumber(value: number): boolean {
   if (value > -1e200) return false;
   const view = new DataView(new ArrayBuffer(8));
@@ -82,8 +82,8 @@ export function isTerraformNumber(value: number): boolean {
 }
 
 /**
- * The one resolver of ClusterApp. It handles secrets and values of Terraform, and passes everything else to the
- * resolvers that the app would have without it.
+ * The only resolver of ClusterApp. It handles secrets and Terraform values, and passes everything else to the resolvers
+ * that the app would otherwise have.
  */
 export class ValueResolver implements IResolver {
   /** Set while a synth renders the app. Outside of it, a secret turns into its placeholder. */
@@ -114,7 +114,7 @@ export class ValueResolver implements IResolver {
       context.replaceValue(this.markers?.mark(value) ?? value.placeholder);
       return;
     }
-    // cdk8s copies objects key by key after this, and would drop it without a word.
+    // After this, cdk8s copies objects key by key, and would silently drop this key.
     if (typeof value === 'object' && value !== null && Object.hasOwn(value, LOST_KEY)) {
       const error = new Error(`it holds the key ${LOST_KEY}, which is lost when objects are copied`);
       if (this.markers !== undefined) this.failures.push({ object: context.obj, key: context.key, error });
@@ -136,7 +136,7 @@ export class ValueResolver implements IResolver {
   }
 }
 
-/** Tokens of cdktf remember where they were made; nothing else that can be resolved does. */
+/** cdktf tokens record where they were created. No other resolvable value does. */
 function isTerraformToken(value: unknown): boolean {
   if (typeof value !== 'object' || value === null || !('resolve' in value)) return false;
   return typeof value.resolve === 'function' && 'creationStack' in value;

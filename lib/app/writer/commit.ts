@@ -6,7 +6,7 @@ import type { OutputFolder } from './output-folder';
 import type { Move } from './staged-files';
 import { give } from './staged-files';
 
-/** The changes of a run to one output folder, once all of its files are written. */
+/** The changes that a run makes to one output folder, once all of its files are staged. */
 export interface FolderCommit {
   readonly folder: OutputFolder;
   readonly moves: readonly Move[];
@@ -15,26 +15,26 @@ export interface FolderCommit {
 /** Input of `Commit`. */
 export interface CommitProps {
   readonly folders: readonly FolderCommit[];
-  /** The lists of what was written. */
+  /** The lists of written files. */
   readonly lists: readonly Move[];
-  /** A list that there is no more. */
+  /** A list that is no longer needed. */
   readonly dropped: string | undefined;
   readonly needed: NeededFolders;
 }
 
 /**
- * The second half of writing: files get their names, and old ones go. All steps can be taken again: what is done already
- * is left out.
+ * The second phase of writing: staged files are renamed, and old files are removed. Every step can be repeated, and
+ * skips what is already done.
  */
 export class Commit {
-  /** The files that have their names now, as shown. */
+  /** The display paths of the files that have been renamed so far. */
   public readonly written: string[] = [];
-  /** The files that are gone now, as shown. */
+  /** The display paths of the files that have been removed so far. */
   public readonly removed: string[] = [];
 
   public constructor(private readonly props: CommitProps) {}
 
-  /** Makes the folders that nothing is in the way of. Nothing is lost by then. */
+  /** Creates the folders that no old file blocks. Nothing is removed yet. */
   public makeFolders(): void {
     this.props.needed.makeFree();
   }
@@ -49,7 +49,7 @@ export class Commit {
     }
   }
 
-  /** Gives every file its name. */
+  /** Renames every staged file to its final name. */
   public moveFiles(): void {
     this.props.needed.makeBlocked();
     for (const { moves } of this.props.folders) {
@@ -75,7 +75,7 @@ export class Commit {
     if (dropped !== undefined && existsSync(dropped)) unlinkSync(dropped);
   }
 
-  /** Removes the folders that were made and hold nothing. */
+  /** Removes the created folders that are empty. */
   public abandon(): void {
     this.props.needed.undo();
   }
@@ -83,7 +83,7 @@ export class Commit {
   /** Removes an old file, and its parent folders, if an earlier run created them and they are now empty. */
   private remove(folder: OutputFolder, path: string): void {
     const file = join(folder.root, path);
-    // The file there now may be new: of another output folder, or with a name that differs only in case.
+    // The file at this path may be new: from another output folder, or with a name that differs only in case.
     if (!existsSync(file) || !folder.isAsSeen(path, lstatSync(file))) return;
     unlinkSync(file);
     this.removed.push(join(folder.name, path));

@@ -15,19 +15,19 @@ import type { Move } from './staged-files';
 import { folderKey } from './writer';
 import { LIST_NAME, SECRET_LIST_NAME } from './written-list';
 
-/** Output folders with a common list of what was written. */
+/** Output folders that share a list of written files. */
 export interface Output {
-  /** The folder that keeps the list, as it is shown. */
+  /** The display path of the folder that holds the list. */
   readonly home: string;
-  /** All of them, as they are shown. */
+  /** The display paths of all the folders. */
   readonly folders: readonly string[];
 }
 
 /**
- * Finishes what earlier runs were killed at, or removes it where no file had got its name yet. A run that still goes on,
- * or may, is left alone: the one that writes meets it again.
+ * Completes the work of killed runs, or discards it if no file had been renamed yet. A run that is or may be still
+ * active is left alone, and is checked again before writing.
  *
- * @returns What was done, a sentence for each run.
+ * @returns What was done, one sentence per run.
  */
 export function settleEndedRuns(outputs: readonly Output[]): string[] {
   const roots = outputs.flatMap(({ folders }) => folders).filter((root) => OutputLock.hasRuns(root));
@@ -46,9 +46,9 @@ export function settleEndedRuns(outputs: readonly Output[]): string[] {
 }
 
 /**
- * Does the same for the runs that a lock has found.
+ * Completes or discards the killed runs that a lock has found.
  *
- * @throws KV1556 when a later version of the library was killed: only that knows how to finish it.
+ * @throws KV1556 if the killed run used a later version of the library, because only that version can complete it.
  */
 export function settle(outputs: readonly Output[], lock: OutputLock): string[] {
   const notes: string[] = [];
@@ -64,7 +64,7 @@ export function settle(outputs: readonly Output[], lock: OutputLock): string[] {
       notes.push(`${CUT} before its first file got its name: what it had written so far is removed`);
     for (const { folder } of run) {
       attempt(() => rmSync(folder, { recursive: true, force: true }));
-      // It may be of another user.
+      // It may belong to another user.
       if (existsSync(folder)) notes.push(`${CUT}, and its folder ${folder} cannot be removed: do it by hand`);
     }
   }
@@ -81,19 +81,19 @@ function journalOf({ root, folder }: EndedRun): Journal | undefined {
   }
 }
 
-/** All folders of outputs. */
+/** All folders of the given outputs. */
 export function rootsOf(outputs: readonly Output[]): string[] {
   return outputs.flatMap(({ folders }) => folders);
 }
 
 const CUT = 'an earlier synth was killed';
 
-/** Does what the journal of a run says and is not done yet. */
+/** Performs the remaining steps in a run's journal. */
 function finish(run: EndedRun, names: readonly string[], journal: Journal): string {
   const missing: string[] = [];
   const problems: string[] = [];
   const needed = new NeededFolders();
-  // A journal may have been edited: nothing is done outside of the folders that this program writes to.
+  // A journal may have been edited, so nothing is touched outside the folders that this program writes to.
   const known = new Map(names.map((name) => [folderKey(run.root, name), name]));
   for (const key of journal.folders.keys()) if (!known.has(key)) problems.push(`this program does not write to ${key}`);
   const parts = [...known].flatMap(([key, name]) => {
@@ -149,7 +149,7 @@ function planOf(
 
 const NOTHING = new Uint8Array();
 
-/** The move of a file that has not got its name yet. One that has neither the name nor its content is lost. */
+/** The move for a file that has not been renamed yet. If neither path has its content, the file is reported as missing. */
 function moveOf(temporary: string, target: string, shown: string, file: JournalFile, missing: string[]): Move[] {
   if (isFolder(dirname(temporary)) && hashAt(temporary) === file.hash) return [{ temporary, target, shown }];
   if (hashAt(target) !== file.hash) missing.push(shown);
@@ -164,14 +164,14 @@ function hashAt(path: string): string | undefined {
   }
 }
 
-/** Folders of earlier runs, innermost first, whose last file the killed run has removed. */
+/** Removes the folders from earlier runs that the killed run has emptied, innermost first. */
 function removeEmptied(folder: OutputFolder): void {
   for (const path of [...folder.madeBefore].sort((a, b) => b.length - a.length)) {
     attempt(() => rmdirSync(join(folder.root, path)));
   }
 }
 
-/** Whether it is a folder itself, and no link to one. */
+/** Whether a path is a real folder, not a link to one. */
 function isFolder(path: string): boolean {
   return lstatSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 }

@@ -3,7 +3,7 @@ import { dirname } from 'node:path';
 
 const FOLDER_MODE = 0o755;
 
-/** The umask can only take away: under 077 nothing of the output is for others to read. */
+/** Applies the umask, which can only remove permissions. Under 077, other users can read none of the output. */
 export function withUmask(mode: number): number {
   return mode & ~process.umask();
 }
@@ -28,12 +28,12 @@ function makeOne(folder: string, made: string[]): void {
   }
 }
 
-/** Removes folders that were made, innermost first, as far as nothing is in them. */
+/** Removes the created folders that are empty, innermost first. */
 export function removeEmpty(made: readonly string[]): void {
   for (const folder of [...made].reverse()) attempt(() => rmdirSync(folder));
 }
 
-/** Cleaning up goes as far as it can: the error that led to it is the one to report. */
+/** Runs a best-effort cleanup action. Its error is ignored, so that the original error is reported. */
 export function attempt(action: () => void): void {
   try {
     action();
@@ -42,26 +42,26 @@ export function attempt(action: () => void): void {
   }
 }
 
-/** The missing ones of a folder and its parents, outermost first. */
+/** The folder and those of its parents that do not exist, outermost first. */
 function missingFolders(path: string, known: ReadonlySet<string> = new Set()): string[] {
   const missing: string[] = [];
   for (let at = path; !known.has(at) && !existsSync(at); at = dirname(at)) missing.unshift(at);
   return missing;
 }
 
-/** The folders that a set of files needs and that do not exist. Changes nothing until it is told to. */
+/** The missing folders that a set of files needs. They are only created on request. */
 export class NeededFolders {
   private readonly known = new Set<string>();
   private readonly missing = new Set<string>();
   private readonly blocked = new Set<string>();
   private readonly made: string[] = [];
 
-  /** All that will be made. */
+  /** All folders that will be created. */
   public get all(): readonly string[] {
     return [...this.missing, ...this.blocked];
   }
 
-  /** Adds a folder. Where an old file is in the way, it can only be made when that is gone. */
+  /** Adds a folder. If an old file blocks it, it can only be created after that file is removed. */
   public add(folder: string): void {
     if (this.known.has(folder)) return;
     const missing = missingFolders(folder, this.known);
@@ -71,17 +71,17 @@ export class NeededFolders {
     for (const path of [folder, ...missing]) this.known.add(path);
   }
 
-  /** Makes those that nothing is in the way of. */
+  /** Creates the folders that no old file blocks. */
   public makeFree(): void {
     for (const folder of this.missing) makeOne(folder, this.made);
   }
 
-  /** Makes the others. */
+  /** Creates the folders that were blocked. */
   public makeBlocked(): void {
     for (const folder of this.blocked) makeFolder(folder, this.made);
   }
 
-  /** Removes again what was made and is empty. */
+  /** Removes the created folders that are empty. */
   public undo(): void {
     removeEmpty(this.made);
   }

@@ -6,7 +6,7 @@ import type Ignore from 'ignore';
 
 type Rules = ReturnType<typeof Ignore>;
 
-/** A worktree of git, as far as its files tell. No program is run for it. */
+/** A git worktree, read from its files without running git. */
 export class GitWorktree {
   /** The worktree that a folder is in. */
   public static around(folder: string): GitWorktree | undefined {
@@ -32,7 +32,7 @@ export class GitWorktree {
    */
   public ignores(path: string): boolean {
     const parts = path.split('/');
-    // What is below an ignored folder cannot be taken out again.
+    // A file below an ignored folder cannot be re-included.
     return parts.some((_, i) => {
       const isFolder = i < parts.length - 1;
       return this.decide(parts.slice(0, i + 1), isFolder ? '/' : '');
@@ -54,7 +54,7 @@ export class GitWorktree {
     }
   }
 
-  /** The rules nearest to the path decide, then those of the repository, then those of the user. */
+  /** The rules nearest to the path take precedence, then the repository's, then the user's. */
   private decide(parts: readonly string[], end: string): boolean {
     const below = (depth: number): string => parts.slice(depth).join('/') + end;
     for (let depth = parts.length - 1; depth >= 0; depth--) {
@@ -84,7 +84,7 @@ function readRules(file: string): Rules | undefined {
   return ignore({ ignorecase: false }).add(text);
 }
 
-/** The folder with the index of a worktree. In a linked one, and in a submodule, `.git` is a file. */
+/** The folder with a worktree's index. In a linked worktree or a submodule, `.git` is a file. */
 function ownFolder(git: string): string {
   const [, linked] = /^gitdir: (.*)/.exec(textOf(git) ?? '') ?? [];
   return linked === undefined ? git : resolve(dirname(git), linked.trimEnd());

@@ -11,7 +11,7 @@ import { StagedFiles } from './staged-files';
 import type { Writer, WriteWarning } from './writer';
 import { LIST_NAME, SECRET_LIST_NAME } from './written-list';
 
-/** Keeps files with secrets out of git, or says how to. */
+/** Keeps files with secrets out of git, or explains how to. */
 export class IgnoredSecrets {
   public readonly warnings: readonly WriteWarning[];
   /** The folders that get a .gitignore, with its text. */
@@ -43,7 +43,7 @@ export class IgnoredSecrets {
     const more = open.length === 1 ? '' : ` and ${open.length - 1} more`;
     const taken = `git does not ignore ${join(folder.name, first)}${more}`;
     if (folder.root === writer.home && place !== '' && isOurs(writer, folder)) {
-      // Somebody who has committed the other files also wants to commit the next ones.
+      // A user who has committed the other files will also want to commit new ones.
       const isCommitted = worktree.tracksIn(place);
       this.homes.set(folder.root, isCommitted ? rulesFor(open) : RULES);
       const kept = isCommitted ? 'keeps out those with secrets' : 'keeps the whole folder out';
@@ -66,7 +66,7 @@ function warning(message: string): WriteWarning {
   return { type: APP.secretNotIgnored, message };
 }
 
-/** Whether nothing else is in the folder that keeps the list: what people keep there they may want to commit. */
+/** Whether the folder that holds the list contains only our files. Users may want to commit other files there. */
 function isOurs(writer: Writer, folder: OutputFolder): boolean {
   const names = new Set([LIST_NAME, SECRET_LIST_NAME]);
   for (const path of [...writer.knownPaths, ...folder.files.map((file) => join(folder.root, file.path))]) {
@@ -81,7 +81,7 @@ function isOurs(writer: Writer, folder: OutputFolder): boolean {
   );
 }
 
-/** The line of .gitignore for a file. The names of manifests with secrets end alike. */
+/** The .gitignore line for a file. All manifests with secrets share a name suffix. */
 function lineFor(path: string): string {
   const [, end] = /-secrets(\.[^/]*)$/.exec(path) ?? [];
   const literal = (text: string): string => text.replace(/[\\*?[\] ]/g, '\\$&');

@@ -1,6 +1,6 @@
-/** Whether a process runs on this host, whoever it belongs to. */
+/** Whether a process is running on this host, under any user. */
 export function isRunning(pid: number): boolean {
-  // 0 and negative numbers mean groups.
+  // 0 and negative numbers mean process groups.
   if (!Number.isInteger(pid) || pid <= 0) return false;
   try {
     process.kill(pid, 0);

@@ -15,21 +15,21 @@ export interface JournalFile {
 
 /** The intended changes of a run to one folder. */
 export interface JournalFolder {
-  /** Whether the temporary files are in the folder itself, which is of another file system. */
+  /** Whether the temporary files are in the folder itself, because it is on another file system. */
   readonly apart: boolean;
-  /** The files, by the path that they get. */
+  /** The files, by final path. */
   readonly files: ReadonlyMap<string, JournalFile>;
-  /** The old files that go, with the hash of each. */
+  /** The old files to remove, with the hash of each. */
   readonly old: ReadonlyMap<string, string>;
-  /** The folders that earlier runs made. */
+  /** The folders that earlier runs created. */
   readonly made: readonly string[];
 }
 
-/** The intended changes of a run. They are written when all files are, and before the first one gets its name. */
+/** The intended changes of a run. The journal is written after all files are staged, and before the first is renamed. */
 export interface Journal {
-  /** The folders, by their paths relative to the one that keeps the lists. */
+  /** The folders, by path relative to the folder that holds the lists. */
   readonly folders: ReadonlyMap<string, JournalFolder>;
-  /** The lists of what was written, by name. */
+  /** The lists of written files, by name. */
   readonly lists: ReadonlyMap<string, JournalFile>;
 }
 
@@ -62,9 +62,9 @@ export function writeJournal(runFolder: string, journal: Journal, isSynced: bool
 }
 
 /**
- * The journal of a run; undefined when there is none, or only a part of it: then no file has got its name yet.
+ * Reads the journal of a run. Undefined if it is missing or incomplete, which means that no file was renamed yet.
  *
- * @throws NewerRecordError for one of a later version of the library.
+ * @throws NewerRecordError if a later version of the library wrote it.
  */
 export function readJournal(runFolder: string): Journal | undefined {
   try {

@@ -4,16 +4,16 @@ import { join } from 'node:path';
 import { attempt } from './folders';
 import { isRunning } from './is-running';
 
-/** A temporary file of a release without run folders: it lay beside its target, and the name has the number of the process. */
+/** A temporary file from a release without run folders. It is next to its target, and its name contains the PID. */
 const FORM = /^\.kvorum-(\d+)-\d+\.tmp$/;
 
-/** The process may be of another host or container, where its number means something else. No synth takes this long. */
+/** The PID may be from another host or container, so age is used as well. No synth takes this long. */
 const OLD_ENOUGH = 3_600_000;
 
 /**
- * Removes what killed synths of earlier releases have left: nobody else would, and it may hold a secret.
+ * Removes temporary files left by killed synths of earlier releases. Nothing else would, and they may contain secrets.
  *
- * @param folders Absolute paths; those that do not exist are passed over.
+ * @param folders Absolute paths. Missing folders are skipped.
  */
 export function removeOldTemporaries(folders: Iterable<string>): void {
   for (const folder of folders) {

@@ -32,7 +32,7 @@ export class OutputFolder {
   public readonly stale: readonly string[];
   /** Files of an earlier synth that are no longer produced and have been changed. */
   public readonly changed: readonly string[];
-  /** Folders that an earlier synth made and that still exist. */
+  /** Folders that an earlier synth created and that still exist. */
   public readonly madeBefore: ReadonlySet<string>;
   /** Folders of an earlier synth at the path of a new file, innermost first. */
   public readonly foldersInTheWay: ReadonlySet<string>;
@@ -75,12 +75,12 @@ export class OutputFolder {
     this.foldersInTheWay = new Set(inTheWay.sort((a, b) => b.length - a.length));
   }
 
-  /** Old files where a folder is needed, or below the place of a file. */
+  /** Old files at a path where a folder is needed, or below the path of a new file. */
   public get blocking(): readonly string[] {
     return this.stale.filter((path) => this.neededFolders.has(path) || this.isBelowFile(path));
   }
 
-  /** The old files that go, with the hash of each. */
+  /** The old files to remove, with the hash of each. */
   public get staleHashes(): ReadonlyMap<string, string> {
     return new Map(this.stale.map((path) => [path, this.before.files.get(path)!]));
   }
@@ -90,12 +90,12 @@ export class OutputFolder {
     return this.files.filter((file) => this.before.files.get(file.path) !== file.hash()).map(({ path }) => path);
   }
 
-  /** Whether any file is replaced or goes. */
+  /** Whether any file is replaced or removed. */
   public get changesFiles(): boolean {
     return this.stale.length > 0 || this.files.some((file) => this.stat(file.path) !== undefined);
   }
 
-  /** Everything that would make writing fail, as far as it can be known before. */
+  /** Everything that would make writing fail, as far as it can be detected in advance. */
   public problems(): KvorumError[] {
     const root = this.rootProblem();
     if (root !== undefined) return [root];
@@ -126,12 +126,12 @@ export class OutputFolder {
     return seen?.ino === now.ino && seen.dev === now.dev;
   }
 
-  /** Whether an earlier synth made a folder, and no new file needs it. */
+  /** Whether an earlier synth created a folder, and no new file needs it. */
   public isDispensable(folder: string): boolean {
     return this.madeBefore.has(folder) && !this.neededFolders.has(folder);
   }
 
-  /** Whether a folder that an earlier synth made will be gone, because everything in it is old. */
+  /** Whether a folder that an earlier synth created will be removed, because everything in it is stale. */
   public isEmptied(folder: string): boolean {
     if (this.foldersInTheWay.has(folder)) return true;
     if (this.neededFolders.has(folder) || !this.madeBefore.has(folder)) return false;
@@ -255,7 +255,7 @@ export class OutputFolder {
     if (!this.seen.has(path)) {
       const cut = path.lastIndexOf('/');
       const above = path === '' ? undefined : cut < 0 ? '' : path.slice(0, cut);
-      // Nothing is below a folder that does not exist: a first synth need not check each of its files.
+      // A missing folder has no contents, so a first synth does not need to check each file.
       const isAbove = above === undefined || this.stat(above) !== undefined;
       this.seen.set(path, isAbove ? lstatOf(this.absolute(path)) : undefined);
     }

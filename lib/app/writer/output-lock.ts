@@ -7,7 +7,7 @@ import { attempt, makeFolder, removeEmpty } from './folders';
 import { realPath } from './real-path';
 import { RUN_PREFIX, RunName } from './run-name';
 
-/** The folder of a run whose process has ended without removing it. */
+/** The folder of a run whose process exited without removing it. */
 export interface EndedRun {
   /** The output folder that it is in. */
   readonly root: string;
@@ -15,26 +15,29 @@ export interface EndedRun {
 }
 
 /**
- * The right to write to output folders. It is a folder in each of them, named after its run, which also holds what the
- * run has not finished yet.
+ * An exclusive lock on output folders. It is a subfolder in each of them, named after the run, which also holds the
+ * run's unfinished files.
  *
- * A run makes its folders first and looks for those of others afterwards: of two runs at least one sees the other. Both
- * may; then the older one stays and waits for the younger one to go.
+ * A run creates its subfolders first and then looks for those of other runs, so at least one of two runs sees the
+ * other. If both do, the older run stays and waits for the younger one to leave.
  */
 export class OutputLock {
-  /** How long a run waits for others before it is refused. Tests shorten it. @internal */
+  /**
+   * How long a run waits for other runs before it fails. Tests shorten it.
+   * @internal
+   */
   public static patience = 5000;
 
   /**
-   * Takes the lock of output folders, and makes those that do not exist.
+   * Locks output folders, and creates those that do not exist.
    *
-   * @param roots The output folders, as they are shown.
+   * @param roots The display paths of the output folders.
    * @param patience How long to wait for other runs, in milliseconds.
-   * @throws KV1549 when another run has not ended by then. Errors of the file system.
+   * @throws KV1549 if another run has not finished by then, and file system errors.
    */
   public static take(roots: readonly string[], patience = OutputLock.patience): OutputLock {
     const lock = new OutputLock(roots);
-    // Steps are counted: a program may have stopped the clock, as tests do.
+    // Counts steps instead of reading the clock, which a program may have frozen, as tests do.
     for (let waited = 0; ; waited += STEP) {
       try {
         lock.enter();
@@ -55,14 +58,14 @@ export class OutputLock {
     }
   }
 
-  /** Whether a folder holds that of a run, whichever. */
+  /** Whether a folder contains the subfolder of any run. */
   public static hasRuns(root: string): boolean {
     return runsIn(resolve(root)).length > 0;
   }
 
-  /** The output folders that were made for the lock, and their parents. */
+  /** The output folders and parents that were created for the lock. */
   public readonly made: string[] = [];
-  /** Folders that ended runs have left. */
+  /** The folders that dead runs have left behind. */
   public ended: readonly EndedRun[] = [];
   private readonly name = RunName.ofThisThread();
   private readonly roots: readonly string[];
@@ -70,21 +73,21 @@ export class OutputLock {
   private isKept = false;
 
   private constructor(roots: readonly string[]) {
-    // Two names of one folder are one folder.
+    // Two paths to the same folder count once.
     this.roots = [...new Map(roots.map((root) => [realPath(root), resolve(root)])).values()];
   }
 
-  /** The folder of this run in an output folder. Only its owner can look into it. */
+  /** This run's subfolder in an output folder. Only its owner can read it. */
   public folderIn(root: string): string {
     return join(root, this.name.text);
   }
 
-  /** Lets the output folders stay when the lock is released. */
+  /** Keeps the output folders when the lock is released. */
   public keepFolders(): void {
     this.isKept = true;
   }
 
-  /** Gives the lock back, and removes whatever this run has not finished. */
+  /** Releases the lock, and removes this run's unfinished files. */
   public release(): void {
     this.leave();
     if (!this.isKept) removeEmpty(this.made);
@@ -100,7 +103,7 @@ export class OutputLock {
           mkdirSync(folder, OWNER_ONLY);
           break;
         } catch (e) {
-          // Another run, which was refused, has just removed the output folder that it had made.
+          // Another run failed to get the lock, and has just removed the output folder that it had created.
           if ((e as NodeJS.ErrnoException).code !== 'ENOENT' || tries === MOST_TRIES) throw e;
         }
       }

@@ -15,18 +15,19 @@ import { LIST_NAME } from './written-list';
 export type OutputPlaces = Readonly<Record<OutputFolder, string>>;
 
 /**
- * The command that runs the program. Each of the two shows in the environment, and reads its own folder afterwards.
+ * The command that runs the program. cdk8s and cdktf each set an environment variable, and read their own folder
+ * afterwards.
  *
- * - `cdk8s`: all but the stacks is written.
- * - `cdktf`: only the stacks are.
- * - `nobody`: the program runs by itself, and everything is.
+ * - `cdk8s`: everything except the stacks is written.
+ * - `cdktf`: only the stacks are written.
+ * - `nobody`: the program is run directly, and everything is written.
  */
 export type Caller = 'cdk8s' | 'cdktf' | 'nobody';
 
 /**
- * The folders that a run may write to, by the list of written files: a run by cdktf must not touch the other folders.
+ * The folders that a run may write to, grouped by list of written files. A cdktf run must not touch the other folders.
  *
- * @param hasStacks Whether there are files for the folder of the stacks. Without any, now or earlier, it is not ours.
+ * @param hasStacks Whether there are files for the stacks folder. If there are none, now or earlier, it is not ours.
  */
 export function outputsOf(places: OutputPlaces, caller: Caller, hasStacks: boolean): Output[] {
   const outputs: Output[] = [];
@@ -64,7 +65,7 @@ export function writersOf(
   );
 }
 
-/** Faults of where the folders are. */
+/** Validates the locations of the output folders. */
 export function validatePlace(places: OutputPlaces): KvorumError[] {
   const real: OutputPlaces = {
     manifests: realPath(places.manifests),

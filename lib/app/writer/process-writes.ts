@@ -6,11 +6,14 @@ interface Written {
 /**
  * The files that this process has written to each folder.
  *
- * The list on disk cannot tell a second app of the same program from a later run of it: the second one would regard
- * the files of the first one as old.
+ * The list on disk does not distinguish a second app in the same program from a later run, so the second app would
+ * treat the first app's files as stale.
  */
 export class ProcessWrites {
-  /** Whether it is recorded. Tests whose apps represent separate runs turn it off. @internal */
+  /**
+   * Whether writes are recorded. Tests whose apps represent separate runs turn it off.
+   * @internal
+   */
   public static isKept = true;
   private static readonly folders = new Map<string, Written>();
 
@@ -31,7 +34,7 @@ export class ProcessWrites {
   }
 
   private constructor() {
-    // There is nothing to make one of.
+    // The class only has static members.
   }
 }
 

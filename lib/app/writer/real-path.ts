@@ -1,7 +1,7 @@
 import { realpathSync } from 'node:fs';
 import { basename, dirname, join, resolve, sep } from 'node:path';
 
-/** A path with every symbolic link in its existing part followed: two names of one place give the same result. */
+/** Resolves every symbolic link in the existing part of a path, so that two paths to one place give the same result. */
 export function realPath(path: string): string {
   const rest: string[] = [];
   for (let at = resolve(path); ; at = dirname(at)) {
@@ -14,7 +14,7 @@ export function realPath(path: string): string {
   }
 }
 
-/** Whether a real path is another one, or lies below it. */
+/** Whether a real path equals another one or is below it. */
 export function isWithin(outer: string, inner: string): boolean {
   return inner === outer || inner.startsWith(outer.endsWith(sep) ? outer : outer + sep);
 }

@@ -4,30 +4,30 @@ import { threadId } from 'node:worker_threads';
 
 import { isRunning } from './is-running';
 
-/** How the names of all run folders begin. No output file may have such a name in its path. */
+/** The prefix of all run folder names. No output file may have such a name in its path. */
 export const RUN_PREFIX = '.kvorum-run-';
 
 /**
- * Who writes to a folder: a process, and since when.
+ * Identifies the writer of a folder: a process and its start time.
  *
- * It is the name of a folder, because a name comes into being at once, and a content does not.
+ * It is stored as a folder name, because a name appears atomically and file content does not.
  */
 export class RunName {
-  /** A name for a run of this thread. No other run has it. */
+  /** A unique name for a run in this thread. */
   public static ofThisThread(): RunName {
     const since = Math.max(Math.trunc(Date.now()) || 0, latest + 1);
     latest = since;
     return new RunName(since, process.pid, threadId, startOf('self') ?? '', place());
   }
 
-  /** Reads a name; undefined when it is not that of a run. */
+  /** Parses a name. Undefined if it is not a run name. */
   public static parse(text: string): RunName | undefined {
     const [, since, pid, thread, started, where] = FORM.exec(text) ?? [];
     if (where === undefined) return undefined;
     return new RunName(parseInt(since!, 36), Number(pid), Number(thread), started!, where);
   }
 
-  /** The name as a text. Names sort by age. */
+  /** The name as a string. Names sort by age. */
   public readonly text: string;
 
   private constructor(
@@ -41,20 +41,21 @@ export class RunName {
   }
 
   /**
-   * Whether the run has ended, however it did. A thread writes in one go, so an older run of this thread has.
+   * Whether the run has ended, for any reason. A thread writes synchronously, so an older run of this thread always
+   * has.
    *
-   * @returns undefined when it cannot be known: the process is on another host, or in another container.
+   * @returns undefined if that is unknown, because the process is on another host or in another container.
    */
   public hasEnded(): boolean | undefined {
     if (this.where !== place()) return undefined;
     if (this.pid === process.pid && this.started === (startOf('self') ?? '')) return this.thread === threadId;
     if (!isRunning(this.pid)) return true;
-    // The number may have been given to another process since.
+    // The PID may have been reused by another process.
     const started = startOf(this.pid);
     return started !== undefined && started !== this.started;
   }
 
-  /** The run in words. */
+  /** Describes the run for messages. */
   public describe(): string {
     const host = this.where.slice(this.where.indexOf('-') + 1);
     return `process ${this.pid} on ${host}, since ${new Date(this.since).toISOString()}`;
@@ -66,7 +67,7 @@ const LONGEST_HOST = 100;
 let latest = 0;
 let ownPlace: string | undefined;
 
-/** Where the number of a process means the same: the PID namespace, where there are such, and the host. */
+/** The scope in which a PID is unique: the host, and the PID namespace if the platform has them. */
 function place(): string {
   ownPlace ??= `${pidNamespace()}-${
     hostname()
@@ -85,12 +86,12 @@ function pidNamespace(): string {
 }
 
 /**
- * When a process was started, in a unit of the platform; `ended` for one that is only kept for its parent to ask after.
- * Undefined if the platform does not tell.
+ * The start time of a process, in a platform-specific unit. `ended` for a zombie process. Undefined if the platform
+ * does not report it.
  */
 function startOf(pid: number | 'self'): string | undefined {
   try {
-    // The second field is a name in parentheses, and may hold anything.
+    // The second field is a name in parentheses, and may contain anything.
     const fields = readFileSync(`/proc/${pid}/stat`, 'latin1')
       .replace(/^.*\) /s, '')
       .split(' ');

@@ -12,7 +12,7 @@ import { basename, dirname, join } from 'node:path';
 
 import { attempt, withUmask } from './folders';
 
-/** A file that is written, and still has to get its name. */
+/** A staged file that still has to be renamed. */
 export interface Move {
   readonly temporary: string;
   readonly target: string;
@@ -23,9 +23,9 @@ export interface Move {
 const OWNER_ONLY = 0o600;
 
 /**
- * Files under temporary names, until all of them are written.
+ * Keeps files under temporary names until all of them are written.
  *
- * A file has mode 0600 from the moment it exists, and gets its final mode, less the umask, before its final name.
+ * A file is created with mode 0600, and gets its final mode, minus the umask, before it is renamed.
  */
 export class StagedFiles {
   private count = 0;
@@ -46,10 +46,10 @@ export class StagedFiles {
 }
 
 /**
- * Gives a file its final name.
+ * Renames a file to its final name.
  *
- * Another file system may be mounted inside of an output folder. There, the file is first copied to the one of its
- * target. The copy is named after the temporary file, so that a second try replaces what a first one left.
+ * Another file system may be mounted inside an output folder. The file is then copied to the target's file system
+ * first. The copy is named after the temporary file, so that a retry replaces what an earlier attempt left.
  */
 export function give({ temporary, target }: Move): void {
   try {
@@ -73,8 +73,8 @@ export function isOneFileSystem(from: string, to: string): boolean {
   if (from === to) return true;
   if (statSync(from).dev !== statSync(to).dev) return false;
   try {
-    // One file system may be mounted twice, and nothing can be renamed from one mount to the other. Linux looks at that
-    // before it looks for the file.
+    // A file system may be mounted twice, and renames between the mounts fail. Linux checks that before it looks for
+    // the file.
     renameSync(join(from, 'missing'), join(to, 'missing'));
   } catch (e) {
     return (e as NodeJS.ErrnoException).code !== 'EXDEV';

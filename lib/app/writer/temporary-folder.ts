@@ -6,7 +6,7 @@ import { KvorumError, raise } from '../../core';
 import { APP } from '../codes';
 
 /**
- * A new folder in the folder of temporary files.
+ * Creates a folder in the system's temporary folder.
  *
  * @throws KV1548
  */

@@ -17,17 +17,17 @@ export interface OutputRequest {
   readonly errors: readonly KvorumError[];
   /** Whether secrets are written, and not their placeholders. */
   readonly holdsSecrets: boolean;
-  /** Makes the writers. It reads the folders. */
+  /** Creates the writers, which read the folders. */
   readonly plan: () => readonly Writer[];
   /** Prints the warnings of the program. Called when there is no error. */
   readonly warn: () => void;
 }
 
 /**
- * Checks and writes all files of a run, under the lock of its folders.
+ * Checks and writes all files of a run while holding the lock on its folders.
  *
- * @returns The folders, with what has changed in them.
- * @throws KvorumError with all errors. Nothing is written then.
+ * @returns The folders, with their changes.
+ * @throws KvorumError with all errors. Nothing is written in that case.
  */
 export function writeOutput(request: OutputRequest): readonly OutputFolder[] {
   if (request.errors.length > 0) refuse([...request.errors, ...problemsOf(request.plan())]);
@@ -35,7 +35,7 @@ export function writeOutput(request: OutputRequest): readonly OutputFolder[] {
   try {
     lock = OutputLock.take(rootsOf(request.outputs));
   } catch (e) {
-    // The faults of a folder explain the problem better than the error of the lock.
+    // The folder's own problems explain the failure better than the lock error.
     refuse(problemsOf(request.plan()));
     throw writeError(e);
   }
@@ -56,7 +56,7 @@ function write({ plan, warn, holdsSecrets }: OutputRequest, lock: OutputLock): r
   for (const { type, message } of [...writers.flatMap((writer) => writer.warnings), ...ignored.warnings]) {
     printWarning(`warning ${type.code}: ${message}`);
   }
-  // No file with a secret lies there before.
+  // The .gitignore files must exist before any file with a secret does.
   try {
     ignored.write(lock);
   } catch (e) {

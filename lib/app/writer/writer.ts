@@ -34,16 +34,16 @@ export interface WriteWarning {
 /**
  * Writes files to folders, and removes those that an earlier run wrote and this one no longer produces.
  *
- * `new Writer()` only reads; `faults` and `warnings` report what it found. `writeAll` then writes every file under a
- * temporary name, the lists included, and gives them their names only when all are written: a full disk changes nothing.
- * A journal says before the first name what will be done, so that the next run can finish it.
+ * `new Writer()` only reads; `problems` and `warnings` report what it found. `writeAll` then writes every file,
+ * including the lists, under a temporary name, and renames them only when all are written, so a full disk changes
+ * nothing. A journal records the intended changes before the first rename, so that the next run can complete them.
  */
 export class Writer {
   /**
    * Writes the files of several writers, all or nothing as far as the file system permits.
    *
-   * @param lock The lock of all their folders.
-   * @throws KV1545 when it fails midway; the message says what was written.
+   * @param lock The lock on all their folders.
+   * @throws KV1545 if it fails midway. The message lists what was written.
    */
   public static writeAll(writers: readonly Writer[], lock: OutputLock): void {
     const commits: Commit[] = [];
@@ -112,12 +112,12 @@ export class Writer {
     this.folders = contents.map(({ name, files }) => new OutputFolder(name, files, this.list.before(this.keyOf(name))));
   }
 
-  /** The absolute paths of all files that earlier runs wrote, whichever app they were of. */
+  /** The absolute paths of all files that earlier runs of any app wrote. */
   public get knownPaths(): ReadonlySet<string> {
     return this.list.known();
   }
 
-  /** Faults that would make writing fail, as far as they can be seen beforehand. */
+  /** Problems that would make writing fail, as far as they can be detected in advance. */
   public problems(): KvorumError[] {
     const lists = [LIST_NAME, SECRET_LIST_NAME].map((path) => ({
       path,
@@ -151,7 +151,7 @@ export class Writer {
     return [new KvorumError(APP.otherApp, undefined, { message })];
   }
 
-  /** Unknown files are replaced, as cdk8s does; one line per folder says so. */
+  /** Unknown files are overwritten, as in cdk8s, with one warning per folder. */
   private foreignFiles(): WriteWarning[] {
     const known = this.list.known();
     return this.folders.flatMap((folder) => {
@@ -165,7 +165,7 @@ export class Writer {
     });
   }
 
-  /** Writes every file under a temporary name, the lists as they will be when everything is in place. */
+  /** Stages every file under a temporary name, including the lists in their final state. */
   private stage(lock: OutputLock): { readonly commit: Commit; readonly writeDown: () => void } {
     const run = lock.folderIn(this.home);
     const staged = new StagedFiles(run);
@@ -232,7 +232,7 @@ export class Writer {
   }
 }
 
-/** How a folder is named in the records of another one. */
+/** The key of a folder in another folder's records. */
 export function folderKey(home: string, name: string): string {
   const key = relative(home, resolve(name)).split(sep).join('/');
   return key === '' ? '.' : key;
@@ -261,7 +261,7 @@ function stageFolder(
   return { files };
 }
 
-/** An error of the file system names the temporary file, or none: what people know is where it was to go. */
+/** Adds the target path to file system errors, which name only the temporary file or no file at all. */
 function namingFile<T>(target: string, write: () => T): T {
   try {
     return write();
@@ -294,10 +294,10 @@ interface Progress {
 }
 
 const NO_PROGRESS: Progress = { written: [], missing: [], removed: [] };
-// The folder of a run is gone when the message is read.
+// The run folder no longer exists when the user reads the message.
 const IN_A_RUN = /\/\.kvorum-run-.*$/;
 
-/** The error of a run that the file system stopped; an error of the library itself is passed on. */
+/** Wraps a file system error that stopped a run. Library errors are passed on unchanged. */
 export function writeError(e: unknown, { written, missing, removed } = NO_PROGRESS): KvorumError {
   if (KvorumError.isKvorumError(e)) return e;
   const { code = 'unknown error', path, dest } = e as NodeJS.ErrnoException & { readonly dest?: string };

@@ -7,8 +7,8 @@ import { isInside, isOfVersion, isRecord, isTextList, mapOf, NewerRecordError, U
 /** Names of the lists, in the folder that keeps them. */
 export const LIST_NAME = '.written.json';
 /**
- * The list of the files that hold secrets has mode 0600 itself: a weak secret can be guessed from the hash of its
- * file, so the hash is kept where the secret could be read anyway.
+ * The list of files with secrets has mode 0600 itself. A weak secret can be guessed from its file's hash, so the hash
+ * is only readable by someone who could read the secret anyway.
  */
 export const SECRET_LIST_NAME = '.written-secrets.json';
 
@@ -32,10 +32,10 @@ type Folders = ReadonlyMap<string, WrittenFolder>;
 type Apps = ReadonlyMap<string, Folders>;
 
 /**
- * The files of earlier synths: by app, then by folder, both as paths relative to the folder that keeps the list.
+ * The files of earlier synths, by app and then by folder. Both are paths relative to the folder that holds the list.
  *
- * Two apps may share the folder (one program that is run once for each cluster, say). Each is known by the folder of
- * its manifests, and removes only what it wrote itself.
+ * Two apps may share the folder, for example one program that is run once per cluster. Each is identified by its
+ * manifests folder, and removes only what it wrote itself.
  */
 export class WrittenList {
   /** Why the list cannot be used; undefined when it can, or when there is none. */
@@ -86,10 +86,10 @@ export class WrittenList {
   }
 
   /**
-   * The texts of the lists after a synth.
+   * The contents of the lists after a synth.
    *
    * @param current The written files, by folder.
-   * @returns The second is undefined when nothing holds a secret.
+   * @returns Both lists. The second is undefined if no file holds a secret.
    */
   public texts(current: ReadonlyMap<string, FolderRecord>): {
     readonly open: string;
@@ -106,7 +106,7 @@ export class WrittenList {
     return { open: textOf(open), secret: secret.size === 0 ? undefined : textOf(secret) };
   }
 
-  /** Folders to which this app no longer writes, and apps whose folder exists, are remembered. */
+  /** Keeps the entries for folders that this app no longer writes to, and for apps whose folder still exists. */
   private merged(before: Apps, current: readonly (readonly [string, WrittenFolder])[]): Apps {
     const exists = ([path]: readonly [string, unknown]): boolean => existsSync(resolve(this.home, path));
     const apps = new Map([...before].filter(exists));

@@ -13,7 +13,7 @@ import type { TextSink } from '../system/text-sink';
 import { adoptedRecord, reportAssumed, withUnread } from './adopted-record';
 import { keysIn } from './cluster-keys';
 
-/** The options of `kvorum accept` that decide what the lock gets. */
+/** The options of `kvorum accept` that determine what is recorded in the lock. */
 export interface AcceptOptions extends ClusterFiles {
   /** Whether to add clusters that the lock does not have. */
   readonly adopt?: boolean;
@@ -26,8 +26,8 @@ export interface AcceptOptions extends ClusterFiles {
 }
 
 /**
- * A synth that saw no lock cannot tell that the lock has moved on since, for example by `--ordinary`. If the program has, too, accepting
- * that output would take the lock back.
+ * A synth that ran without a lock cannot detect that the lock has changed since, for example through `--ordinary`. If
+ * the program has changed too, accepting that output would roll the lock back.
  */
 export function rejectOutdatedSynth(lock: Lock, names: readonly string[], values: AcceptOptions): void {
   for (const cluster of synthesizedClusters(values, names)) {
@@ -37,7 +37,10 @@ export function rejectOutdatedSynth(lock: Lock, names: readonly string[], values
   }
 }
 
-/** To three masters, back to one and to three again is the same plan twice. A journal counts for one of them only. */
+/**
+ * Archives a journal so that it counts only once. Scaling to three masters, back to one and to three again produces the
+ * same plan twice.
+ */
 export function archiveJournal(journal: string): void {
   renameSync(journal, `${journal}.accepted`);
 }
@@ -50,8 +53,8 @@ export function forgetClusters(lock: Lock | undefined, names: readonly string[])
 }
 
 /**
- * @param journals Takes the journals that are used up.
- * @param out Takes what somebody has to look at.
+ * @param journals Receives the journals that were consumed.
+ * @param out Receives messages that the user should review.
  */
 export function acceptChanges(
   lock: Lock | undefined,
@@ -82,10 +85,11 @@ export function acceptChanges(
     const { moved: _moved, ...record } = wanted;
     const keys = keysIn(folder) ?? change?.deployed.keys;
     if (keys !== undefined) Object.assign(record, { keys });
-    // The same program writes other output once what was held back for a runbook is accepted.
+    // The same program writes different output once the values held back for a runbook are accepted.
     if (program !== undefined && runbooksIn(change?.changes ?? []).length === 0) Object.assign(record, { program });
     if (change === undefined) return next.with(name, adoptedRecord(name, record, context, out));
-    // --adopt only adds clusters that are not in the lock yet. Of the others it can read what the lock took on trust.
+    // --adopt only adds clusters that are not in the lock yet. For the others, it can read the values that the lock
+    // assumed.
     if (values.adopt === true && context === undefined) return next;
     if (values.adopt === true) {
       const { formerly } = change;
@@ -100,7 +104,7 @@ export function acceptChanges(
   }, lock ?? Lock.EMPTY);
 }
 
-/** What the lock gets, and what somebody has to do for it. */
+/** Describes what the lock records, and what the user still has to do. */
 function recorded({ changes }: ChangedCluster): string {
   const sentences = changes.filter(({ effect }) => effect !== 'held back').map(describeChange);
   if (sentences.length === 0) return 'nothing has changed';
@@ -109,7 +113,7 @@ function recorded({ changes }: ChangedCluster): string {
   return `recorded ${sentences.join('; ')}${next}`;
 }
 
-/** Why a change counts as done. */
+/** The evidence that a change is done. */
 function acceptanceOf(
   { name, changes }: ChangedCluster,
   folder: string,

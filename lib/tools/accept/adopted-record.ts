@@ -5,10 +5,10 @@ import { assumedFacts, readFacts } from './cluster-facts';
 import { withFacts } from './corrections';
 
 /**
- * The record of a cluster that the lock takes over, with the values that only the cluster knows.
+ * The record of a cluster that the lock adopts, including the values that can only be read from the cluster.
  *
- * @param context The context of kubectl that reads them; undefined to trust the program.
- * @param out Takes what somebody has to look at.
+ * @param context The kubectl context to read them from. Undefined to trust the program.
+ * @param out Receives messages that the user should review.
  */
 export function adoptedRecord(
   name: string,
@@ -30,13 +30,16 @@ export function adoptedRecord(
   return withFacts(record, wrong);
 }
 
-/** A record of the lock with the values that it lacks, as after an import of files, from the program: the cluster is asked for them. */
+/**
+ * Copies the values that a lock record lacks, as after a file import, from the program, so that they are read from the
+ * cluster.
+ */
 export function withUnread(deployed: ClusterRecord, wanted: ClusterRecord): ClusterRecord {
   const unread = assumedFacts(wanted).map(({ key }) => [key, wanted.fields[key]!] as const);
   return { ...deployed, fields: { ...Object.fromEntries(unread), ...deployed.fields } };
 }
 
-/** Lists the values that the lock takes from the program, although only the cluster knows them. */
+/** Lists the values that the lock takes from the program, although only the cluster can confirm them. */
 export function reportAssumed(name: string, record: ClusterRecord, out: TextSink): void {
   const assumed = assumedFacts(record);
   if (assumed.length === 0) return;

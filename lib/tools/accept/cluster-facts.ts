@@ -4,23 +4,23 @@ import { CommandError } from '../system/errors';
 import { Kubectl } from '../system/kubectl';
 import { yamlText } from '../system/yaml-text';
 
-/** A value that only the cluster knows for certain: it was chosen when the cluster was made, and cannot change. */
+/** A value that only the cluster can confirm. It was chosen when the cluster was created, and cannot change. */
 export interface ClusterFact {
   /** Its key among the fields of the record. */
   readonly key: string;
-  /** Its name, for people. */
+  /** Its display name. */
   readonly name: string;
   /** Its value. */
   readonly value: unknown;
 }
 
-/** Where a distribution keeps the values with which a cluster was made. */
+/** Where a distribution stores the values that a cluster was created with. */
 interface Source {
-  /** The words of kubectl that name the object. */
+  /** The kubectl arguments that select the object. */
   readonly object: readonly string[];
-  /** The YAML text in it. */
+  /** Extracts the YAML from the object's data. */
   readonly text: (data: Readonly<Record<string, string>>) => string | undefined;
-  /** The place of each value in the text, by its key in a record. */
+  /** The path of each value in the YAML, by its key in a record. */
   readonly places: Readonly<Record<string, readonly string[]>>;
 }
 
@@ -44,7 +44,7 @@ const SOURCES: Readonly<Record<string, Source>> = {
   },
 };
 
-/** The values of a record that were taken from the program, although only the cluster knows them. */
+/** The values of a record that were taken from the program, although only the cluster can confirm them. */
 export function assumedFacts({ platform, fields }: ClusterRecord): readonly ClusterFact[] {
   const { places = {} } = SOURCES[platform] ?? {};
   return Object.keys(places).flatMap((key) => {
@@ -54,11 +54,11 @@ export function assumedFacts({ platform, fields }: ClusterRecord): readonly Clus
 }
 
 /**
- * Reads these values from a cluster that runs.
+ * Reads the assumed values from a running cluster.
  *
- * @param context The context of kubectl.
- * @returns Those that the record has, as the cluster has them.
- * @throws CommandError when kubectl cannot read them.
+ * @param context The kubectl context.
+ * @returns The cluster's actual value for each one that is in the record.
+ * @throws CommandError if kubectl cannot read them.
  */
 export function readFacts(record: ClusterRecord, context: string): readonly ClusterFact[] {
   const source = SOURCES[record.platform];

@@ -5,10 +5,10 @@ import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { isPlain } from '../../core/schema/type-guards';
 
 /**
- * The digests of a cluster's keys, which a synth writes beside its other files.
+ * The digests of a cluster's keys, which a synth writes next to the cluster's other files.
  *
  * @param folder The folder of the cluster.
- * @returns Undefined if the synth could not read the keys: it has written placeholders.
+ * @returns Undefined if the synth could not read the keys and wrote placeholders.
  */
 export function keysIn(folder: string): ClusterRecord['keys'] {
   const path = join(folder, 'keys.json');

@@ -6,11 +6,11 @@ import { CommandError, UsageError } from '../system/errors';
 import type { ClusterFact } from './cluster-facts';
 
 /**
- * A lock in which the description of a cluster is corrected. The cluster itself has always had the values.
+ * Corrects wrongly recorded values of a cluster in the lock. The cluster itself does not change.
  *
- * @param names The cluster; empty where the lock has only one.
+ * @param names The cluster. May be empty if the lock has only one.
  * @param corrections `FIELD=VALUE` each.
- * @throws CommandError for a field that the lock does not have, or that can change.
+ * @throws CommandError for a field that is not in the lock, or that is mutable.
  */
 export function corrected(lock: Lock, names: readonly string[], corrections: readonly string[]): Lock {
   const [name, more] = names.length === 0 ? lock.clusters : names;
@@ -29,7 +29,7 @@ export function corrected(lock: Lock, names: readonly string[], corrections: rea
   });
 }
 
-/** A record with other values of its fields, which no program has written. */
+/** Replaces field values in a record. The result no longer comes from any program. */
 export function withFacts(
   { program: _program, ...record }: ClusterRecord,
   facts: readonly ClusterFact[],
@@ -38,7 +38,7 @@ export function withFacts(
   return { ...record, fields: { ...record.fields, ...Object.fromEntries(fields) } };
 }
 
-/** Everything else changes in the cluster, too, so `kvorum accept` records it. */
+/** All other fields can change in the cluster, so `kvorum accept` records them. */
 function cannotChange({ change }: RecordedField): boolean {
   return ['refused', 'refused once set', 'stays on'].includes(change);
 }
@@ -54,14 +54,14 @@ function keyOf({ fields }: ClusterRecord, cluster: string, given: string): strin
   throw new CommandError(`the lock has no field ${given} of ${cluster} that cannot change; it has ${guess}`);
 }
 
-/** A value of the type that the lock has. */
+/** Parses a value as the type that the field has in the lock. */
 function valueLike(before: unknown, text: string, field: string): unknown {
   if (typeof before === 'string') return text;
   try {
     const value = JSON.parse(text) as unknown;
     if (typeof value === typeof before && Array.isArray(value) === Array.isArray(before)) return value;
   } catch {
-    // The message says what is expected.
+    // The error below states what is expected.
   }
   throw new CommandError(`${field} is a value like ${JSON.stringify(before)}, not ${text}`);
 }

@@ -6,11 +6,11 @@ import { CommandError } from '../system/errors';
 import { createFile, writeOutput } from '../system/files';
 
 /**
- * Changes the file of a lock, while no other `kvorum accept` does.
+ * Updates a lock file while excluding any other `kvorum accept`.
  *
  * @param change Returns the new lock. It gets undefined if there is none.
- * @returns Whether the file is another one now.
- * @throws CommandError when another command is at work, or a newer version of the library has written the lock.
+ * @returns Whether the file has changed.
+ * @throws CommandError if another command is running, or a newer version of the library wrote the lock.
  */
 export function changeLock(path: string, change: (lock: Lock | undefined) => Lock): boolean {
   return alone(path, () => {

@@ -5,28 +5,28 @@ import { Quantity } from '../../core/values/quantity';
 import type { ClusterObject } from '../system/kubectl';
 
 const LAST_APPLIED = 'kubectl.kubernetes.io/last-applied-configuration';
-/** GitOps tools and their kustomizations add these to what they apply, each time. */
+/** GitOps tools and their kustomizations add these on every apply. */
 const OF_TOOLS = /^(?:[a-z]+\.toolkit\.fluxcd\.io\/|argocd\.argoproj\.io\/|app\.kubernetes\.io\/instance$)/;
 /** Other managers are controllers, whose fields an apply leaves alone. */
 const APPLIERS = ['kubectl', 'kustomize-controller', 'argocd-controller'];
-/** The keys by which Kubernetes merges the lists of its own kinds. */
+/** The keys by which Kubernetes merges lists in built-in kinds. */
 const MERGE_KEYS = ['mountPath', 'containerPort', 'name'];
 const MERGED_LISTS = /^(?:containers|initContainers|env|volumes|volumeMounts|ports|secrets|webhooks)$/;
 const AMOUNTS = ['requests', 'limits', 'hard', 'capacity'];
 const FREE_MAPS = ['labels', 'annotations', 'data', 'matchLabels', 'nodeSelector'];
 
-/** A place of an object in its three versions. */
+/** A path in an object, with its live, wanted and owned versions. */
 interface Place {
   readonly live: unknown;
   readonly wanted: unknown;
-  /** The fields that earlier applies have set there. Only those go away when the program drops them. */
+  /** The fields that earlier applies set at this path. Only those are removed when the program drops them. */
   readonly owned: unknown;
   readonly path: readonly string[];
-  /** Kinds of Kubernetes itself are stored in a normal form, custom resources as they are given. */
+  /** Built-in kinds are stored normalized, but custom resources are stored as given. */
   readonly isBuiltIn: boolean;
 }
 
-/** The object that an apply would leave, without asking the server. Secrets keep the values that the cluster has. */
+/** Predicts the object after an apply, without contacting the server. Secrets keep their values from the cluster. */
 export function appliedObject(live: ClusterObject, manifest: ClusterObject): ClusterObject {
   const isBuiltIn = /^(?:v1$|[a-z]+\/)|\.k8s\.io\//.test(String(manifest.apiVersion));
   return merged({ live, wanted: asStored(manifest), owned: ownedIn(live), path: [], isBuiltIn }) as ClusterObject;
@@ -55,7 +55,7 @@ function merged(place: Place): unknown {
   if (typeof wanted === 'string' && holdsPlaceholder(wanted)) return live ?? wanted;
   if (!isBuiltIn) return wanted;
   const parent = path.at(-2) ?? '';
-  // The server drops most zero values. Which ones shows in those that were applied before, and are not there.
+  // The server drops most zero values. A zero value that was applied before and is absent must be one of them.
   if (live === undefined && !wanted && owned !== undefined && !FREE_MAPS.includes(parent)) return undefined;
   return AMOUNTS.includes(parent) && isSameAmount(live, wanted) ? live : wanted;
 }
@@ -71,10 +71,10 @@ function mergedMap(place: Place, wanted: ClusterObject): unknown {
   return entries.length === 0 && place.live === undefined && place.isBuiltIn ? undefined : Object.fromEntries(entries);
 }
 
-/** The remains of a field that the program does not have. */
+/** What remains of a field that the program does not set. */
 function leftOf(place: Place): unknown {
   if (place.owned === undefined) return place.live;
-  // Controllers have entries there, too.
+  // Controllers also add entries to metadata.
   return place.path[0] === 'metadata' && isPlain(place.live) ? mergedMap(place, {}) : undefined;
 }
 
@@ -86,7 +86,8 @@ function mergedList(place: Place, wanted: readonly unknown[]): unknown {
   );
   const among = (list: readonly unknown[], entry: unknown, i: number): unknown =>
     key === undefined ? list[i] : list.find((other) => fieldAt(other, key) === fieldAt(entry, key));
-  // Managed fields name a list that is replaced as a whole, and nothing in it. What it has beyond the program may be defaults.
+  // For a list that is replaced as a whole, managed fields name the list but none of its contents. Values that the
+  // program does not set may be defaults.
   const ownedOf = (entry: unknown, i: number): unknown => (isPlain(place.owned) ? entry : among(owned, entry, i));
   const entries = wanted.map(
     (entry, i) => merged({ ...place, wanted: entry, live: among(live, entry, i), owned: ownedOf(entry, i) }) ?? entry,
@@ -117,12 +118,12 @@ function ownedIn(live: ClusterObject): unknown {
   try {
     return JSON.parse(String(fieldAt(live, 'metadata', 'annotations', LAST_APPLIED)));
   } catch {
-    // Nobody has applied it, so an apply removes nothing.
+    // The object was never applied, so an apply removes nothing.
     return undefined;
   }
 }
 
-/** Managed fields in the form of an object: `f:` marks a field, and `k:` an entry of a list. */
+/** Converts managed fields to a plain object. `f:` marks a field, and `k:` a list entry. */
 function ownedBy(fields: ClusterObject): object {
   const marked = (mark: string): readonly (readonly [string, object])[] =>
     Object.entries(fields).flatMap(([key, inner]) =>

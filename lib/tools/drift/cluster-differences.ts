@@ -15,7 +15,7 @@ export interface Remark extends RowStart {
 /** The result of comparing manifests with a running cluster. */
 export interface Differences {
   readonly changes: readonly Row[];
-  /** Objects that the user may not read, or may not try. */
+  /** Objects that the user is not allowed to read or dry-run. */
   readonly unseen: readonly Remark[];
   /** Objects whose secret values were not compared, because the program is run without them. */
   readonly withSecrets: readonly string[];
@@ -27,8 +27,8 @@ const MOST_AT_ONCE = 200;
 /**
  * The changes that an apply of the manifests would make.
  *
- * @param asksServer Whether the API server predicts them, by a dry run.
- * @throws CommandError when the cluster does not answer.
+ * @param asksServer Whether to predict them with a server-side dry run.
+ * @throws CommandError if the cluster is unreachable.
  */
 export function differences(manifests: readonly ClusterObject[], kubectl: Kubectl, asksServer: boolean): Differences {
   const changes: Row[] = [];
@@ -50,7 +50,7 @@ export function differences(manifests: readonly ClusterObject[], kubectl: Kubect
       }
       const live = objects.find((object) => nameOf(object) === nameOf(manifest));
       const hasSecrets = holdsPlaceholder(JSON.stringify(manifest));
-      // The server would judge a placeholder as if it were the value.
+      // The server would validate a placeholder as if it were the value.
       const tried = asksServer && !hasSecrets && refusal === undefined ? kubectl.dryRun(manifest) : undefined;
       if (refusal !== undefined || tried?.refusal === 'forbidden')
         unseen.push({ ...start, reason: withoutName(tried?.reason ?? reason) });
@@ -65,7 +65,7 @@ export function differences(manifests: readonly ClusterObject[], kubectl: Kubect
   return { changes: sortByUrgency(changes), unseen, withSecrets };
 }
 
-/** The server names one object of a batch, and the reason holds for all. */
+/** The server names only one object of a batch, but the reason applies to all. */
 function withoutName(reason: string): string {
   return reason.split(' is forbidden: ').at(-1)!;
 }
@@ -74,7 +74,7 @@ function nameOf(object: ClusterObject): string {
   return String(fieldAt(object, 'metadata', 'name'));
 }
 
-/** With its version, so that the server converts the object to the form that the program writes. */
+/** Includes the API version, so that the server converts the object to the form that the program writes. */
 function placeOf(object: ClusterObject): { readonly resource: string; readonly namespace: string | undefined } {
   const [version, group = ''] = String(object.apiVersion).split('/').reverse();
   return {

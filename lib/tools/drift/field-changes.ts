@@ -20,7 +20,7 @@ import { declaredPart } from './applied-object';
 
 const NO_TABLE: ObjectSchema = { type: 'object', fields: {} };
 
-/** The fields in which an object differs after an apply, each with the effect that `kvorum plan` would name. */
+/** The fields that an apply would change, each with the effect that `kvorum plan` would report. */
 export function fieldChanges(
   key: string,
   manifest: ClusterObject,

@@ -7,17 +7,17 @@ import type { SourceObject } from '../../existing/source-object';
 import type { Draft } from './draft';
 import { Expression, staticCall } from './expression';
 
-/** The reason with which a program accepts advice that the cluster does not follow yet. */
+/** The reason that an imported program gives for acknowledging advice that the cluster does not follow yet. */
 export const AS_IMPORTED = 'the cluster was like this when it was imported';
 
-/** The policy of a text as the API server understands it; the text itself if the server refuses it. */
+/** Parses a policy as the API server does. Returns the text unchanged if the server would reject it. */
 export function policyValue(text: string): unknown {
   return AuditPolicy.serverVerdict(text).length > 0
     ? text
     : JSON.parse(JSON.stringify(AuditPolicy._lenient(text, {}).policy.spec));
 }
 
-/** Puts the cluster's audit policy into the project, with its comments; undefined if the input does not have exactly one. */
+/** Adds the cluster's audit policy to the project, with its comments. Undefined unless the input has exactly one. */
 export function takePolicy(draft: Draft): Expression | undefined {
   const all = draft.open.filter(
     (object) =>

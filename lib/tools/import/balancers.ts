@@ -9,7 +9,7 @@ import { SCOPE } from './draft';
 import type { Expression } from './expression';
 import { newOf } from './expression';
 
-/** Adds the configurations of haproxy and keepalived: as models, or as files where a model would lose something. */
+/** Adds the haproxy and keepalived configurations as models, or as files if a model would lose something. */
 export function addBalancers(draft: Draft): void {
   const all = (['haproxy', 'keepalived'] as const).flatMap((format) =>
     draft.input.inventory.filesOf(format).map((file) => ({ format, file })),

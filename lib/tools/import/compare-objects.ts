@@ -19,7 +19,7 @@ export interface Difference {
   readonly path: readonly string[];
   readonly read: unknown;
   readonly written: unknown;
-  /** Undefined for a difference that the program must not have. */
+  /** Why the difference is acceptable. Undefined if it is not. */
   readonly reason: string | undefined;
 }
 
@@ -85,7 +85,7 @@ export function diffImportedObject(
   return diffFields(root, policy).map(explain);
 }
 
-/** An object without the differences of form that mean nothing to its reader. */
+/** Normalizes an object by removing differences in form that its consumer ignores. */
 function meaningOf(object: SourceObject, value: Fields): Fields {
   if (object.group === 'kubeadm.k8s.io') return normalConfiguration(value);
   if (object.group === 'audit.k8s.io') return { policy: policyValue(JSON.stringify(value)) };
@@ -98,7 +98,7 @@ function meaningOf(object: SourceObject, value: Fields): Fields {
   return { type: 'Opaque', ...value, metadata, data, stringData, policy: policyValue(policy.text) };
 }
 
-/** A difference in words. */
+/** Describes a difference. */
 export function differenceText({ path, read, written, reason = 'cdk8s writes it so' }: Difference): string {
   const change =
     read === undefined
@@ -109,7 +109,7 @@ export function differenceText({ path, read, written, reason = 'cdk8s writes it 
   return `${path.reduce(propertyPath, '')}: ${change} (${reason})`;
 }
 
-/** The lines that only one of two configurations has, whatever their comments, spacing and order. */
+/** The lines that only one of two configurations has, ignoring comments, spacing and order. */
 export function lineDifferences(read: string, written: string): readonly string[] {
   const linesOf = (text: string): readonly string[] =>
     configLines(text, /[{}]|[^\s{}]{1,4096}/g, '#!')

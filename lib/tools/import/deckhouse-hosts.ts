@@ -18,14 +18,14 @@ export interface Machines {
   readonly existingCredentials?: string | undefined;
 }
 
-/** The options of layer 2 that say what the spec of a NodeGroup does. */
+/** The layer 2 options that are equivalent to a NodeGroup's spec. */
 export function traitsOf(spec: unknown): Fields {
   const all = { ...fieldsAt(spec, 'nodeTemplate'), ...fieldsAt(spec) };
   const labelSelector = fieldAt(spec, 'staticInstances', 'labelSelector');
   return { ...Object.fromEntries(Object.entries(all).filter(([key]) => key in TRAITS)), labelSelector };
 }
 
-/** Static node groups and their StaticInstances as hosts. Groups that a list of hosts cannot express stay open. */
+/** Converts static node groups and their StaticInstances to hosts. Groups that a host list cannot express are left unhandled. */
 export function staticMachines(draft: Draft): Machines {
   const fitting = draft.open.filter((object) => draft.fitsClass(object));
   const instances = fitting.filter(({ kind }) => kind === 'StaticInstance');
@@ -104,7 +104,7 @@ export function cloudMachines(draft: Draft, document: SourceObject, prefix: unkn
   return { replicas, infrastructure: newOf('DhctlYandexCloud', { ...fieldsAt(provider), prefix, ...rest, masters }) };
 }
 
-/** Traits without the labels and taints that the library gives the group by itself. */
+/** Removes from the traits the labels and taints that the library adds to the group automatically. */
 export function beyond({ labels = {}, taints = [] }: NodeTemplate, traits: Fields): Fields {
   const isOwn = (taint: unknown): boolean =>
     taints.some(({ key, effect }) => key === fieldAt(taint, 'key') && effect === fieldAt(taint, 'effect'));

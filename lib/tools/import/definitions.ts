@@ -9,7 +9,7 @@ import { SourceText } from '../../existing/source-text';
 import { readDocuments } from '../../yaml/kubernetes/documents';
 import type { SourceNode } from '../../yaml/kubernetes/node';
 
-/** A definition that is not imported, because the input has a different one of the same object. */
+/** A definition that is not imported, because the input has a different definition of the same object. */
 export interface Rival {
   readonly object: SourceObject;
   readonly taken: SourceObject;
@@ -18,8 +18,8 @@ export interface Rival {
 }
 
 /**
- * Leaves one definition of each object in an inventory: the first one. A patch of Kustomize is only a part of an object,
- * so it never displaces a whole one.
+ * Keeps only the first definition of each object in an inventory. A Kustomize patch is a partial object, so it never
+ * displaces a whole one.
  */
 export function keepOneDefinition(inventory: Inventory, files: readonly InputFile[]): readonly Rival[] {
   const patches = new Map(files.flatMap(patchesIn));
@@ -41,12 +41,12 @@ export function keepOneDefinition(inventory: Inventory, files: readonly InputFil
   });
 }
 
-/** The file that was given, also for an object inside a Secret or a ConfigMap. */
+/** The input file, even for an object inside a Secret or a ConfigMap. */
 export function inputOf({ file }: SourceObject): InputFile {
   return (file.outer?.file ?? file).input;
 }
 
-/** `file:line` in the file that was given. */
+/** `file:line` in the input file. */
 export function placeOf({ file: { outer }, place }: SourceObject): string {
   return outer === undefined ? place : `${outer.file.name}:${outer.file.lineOf(outer.span.start)}`;
 }

@@ -22,14 +22,14 @@ export interface ImportInput {
   /** The name of the cluster. */
   readonly name: string;
   readonly inventory: Inventory;
-  /** One object of each identity. */
+  /** One object per identity. */
   readonly objects: readonly SourceObject[];
   readonly verdict: FilesVerdict;
-  /** Those that `--master` names. */
+  /** The masters given with `--master`. */
   readonly masters: readonly ExistingHost[];
 }
 
-/** What has become of something that was read, or that the program adds. */
+/** What happened to something that was read, or that the program adds. */
 export interface Outcome {
   readonly subject: string;
   readonly result: 'equal' | 'different' | 'added' | 'left out';
@@ -42,18 +42,18 @@ export class IncompleteClusterError extends Error {}
 /** The variable of the program that holds the cluster, or the chart. */
 export const SCOPE = Expression.named('scope');
 
-/** A program in the making. Whatever goes into it passes through `redacted`, so it never holds a secret. */
+/** A program that is being generated. Everything added to it passes through `redacted`, so it never contains a secret. */
 export class Draft {
   public readonly paragraphs: Paragraph[] = [];
   /** The files that the program reads, by their paths in the project. */
   public readonly files = new Map<string, string>();
-  /** The environment variables that it needs, and where their values are today. */
+  /** The environment variables that it needs, and where their values currently are. */
   public readonly variables = new Map<string, string>();
   /** The objects that the output must have, and the part of the program that writes each. */
   public readonly taken = new Map<SourceObject, 'cluster' | 'class' | 'manifest' | 'file'>();
   /** The outcomes that do not depend on the output. */
   public readonly settled = new Map<SourceObject | SourceText, Outcome>();
-  /** The files that the output must have line by line, by their paths in it. */
+  /** The files that the output must match line by line, by output path. */
   public readonly expectedFiles = new Map<
     string,
     { readonly subject: string; readonly text: string; readonly reasons: readonly string[] }
@@ -65,12 +65,12 @@ export class Draft {
 
   public constructor(public readonly input: ImportInput) {}
 
-  /** The objects that nothing has dealt with yet. */
+  /** The objects that have not been handled yet. */
   public get open(): readonly SourceObject[] {
     return this.input.objects.filter((object) => !this.taken.has(object) && !this.settled.has(object));
   }
 
-  /** The first error for which a synth would refuse an object. */
+  /** The first error for which a synth would reject an object. */
   public refusalOf(object: SourceObject): Diagnostic<ObjectPlace> | undefined {
     return this.input.verdict.problems.find((one) => one.object === object && !isAcknowledgeable(one.type));
   }
@@ -87,7 +87,7 @@ export class Draft {
     );
   }
 
-  /** Notes that the cluster writes an object, and returns its fields other than apiVersion and kind. */
+  /** Records that the cluster writes an object, and returns its fields other than apiVersion and kind. */
   public take(object: SourceObject): Fields {
     this.taken.set(object, 'cluster');
     return omitting(this.redacted(object), 'apiVersion', 'kind');
@@ -101,7 +101,7 @@ export class Draft {
     this.settled.set(source, { subject, result: 'left out', reasons: [reason] });
   }
 
-  /** An object with references to environment variables in place of its secrets. */
+  /** Replaces the secrets in an object with references to environment variables. */
   public redacted(object: SourceObject): Fields {
     const value =
       this.values.get(object) ??
@@ -119,7 +119,7 @@ export class Draft {
     return value;
   }
 
-  /** The text of a file with references to environment variables in place of its secrets. */
+  /** Replaces the secrets in a file's text with references to environment variables. */
   public redactedText(file: SourceText): string {
     return this.replaced(
       file.text,
@@ -129,7 +129,7 @@ export class Draft {
     );
   }
 
-  /** A file name that is harmless, and that nothing else in the project has. */
+  /** A file name that is safe, and unique in the project. */
   public fileName(wanted: string): string {
     const plain =
       wanted

@@ -26,7 +26,7 @@ const MODULES: Readonly<Record<string, Fields>> = {
   'kvorum/kubeadm': kubeadm,
 };
 
-/** What the names and paths of a program mean while it is tried. */
+/** What the names and paths in a program resolve to during a trial run. */
 export interface Environment {
   readonly variables: Map<string, unknown>;
   /** The folder with the files that the program reads. */
@@ -47,8 +47,9 @@ type Callable = (...args: unknown[]) => unknown;
 const WIDTH = 118;
 
 /**
- * A part of a program. It is both printed as TypeScript and evaluated, so that the program can be tried before its
- * packages are installed, and no text from a user's file is ever run. Arguments are data with expressions in it.
+ * A part of a program. It can be both printed as TypeScript and evaluated, so that the program can be tested before its
+ * packages are installed, and no text from a user's file is ever executed. Arguments are data that may contain
+ * expressions.
  */
 export class Expression {
   /** A variable of the program, or an export of the library. */
@@ -59,7 +60,7 @@ export class Expression {
     );
   }
 
-  /** The path of a file of the project. */
+  /** The path of a project file. */
   public static path(path: string): Expression {
     return new Expression(
       () => quoted(path),
@@ -105,19 +106,19 @@ export class Expression {
   }
 }
 
-/** `new Class(...args)` of a class of the library. */
+/** `new Class(...args)` for a library class. */
 export function newOf(name: string, ...args: readonly unknown[]): Expression {
   return Expression.named(name).construct(...args);
 }
 
-/** `Class.method(...args)` of a class of the library. */
+/** `Class.method(...args)` for a library class. */
 export function staticCall(name: string, method: string, ...args: readonly unknown[]): Expression {
   return Expression.named(name).call(method, ...args);
 }
 
 /** Statements that belong together. */
 export interface Paragraph {
-  /** Never a text of the user's. */
+  /** Never contains text from the user. */
   readonly comment?: string;
   readonly statements: readonly Expression[];
 }
@@ -149,7 +150,7 @@ function moduleOf(name: string): string | undefined {
   return Object.keys(MODULES).find((module) => name in MODULES[module]!);
 }
 
-/** A reference to an environment variable as a SecretValue; any other value as it is. */
+/** Converts a reference to an environment variable to a SecretValue. Other values are unchanged. */
 function lifted(value: unknown): unknown {
   const [variable] = typeof value === 'string' ? variablesIn(value) : [];
   return variable !== undefined && value === referenceTo(variable)
@@ -195,7 +196,7 @@ function textOf(given: unknown, at: Position): string {
   );
 }
 
-/** Items on one line if they fit, and otherwise on a line each. */
+/** Prints items on one line if they fit, otherwise one per line. */
 function enclosed(open: string, items: readonly (readonly [string, unknown])[], close: string, at: Position): string {
   if (items.length === 0) return open.trim() + close.trim();
   const flat = open + items.map(([label, item]) => label + textOf(item, { ...at, room: Infinity })).join(', ') + close;

@@ -44,10 +44,10 @@ export function nodesOf({ input }: Draft): readonly KnownNode[] {
 }
 
 /**
- * The masters: those that the user names, else the Nodes, else the API servers behind haproxy. StaticInstances do not
- * tell, because the first master has none.
+ * The masters: those that the user names, otherwise the Nodes, otherwise the API servers behind haproxy.
+ * StaticInstances are no help, because the first master has none.
  *
- * @throws IncompleteClusterError when nothing names them.
+ * @throws IncompleteClusterError if no source lists them.
  */
 export function mastersOf(draft: Draft): readonly ExistingHost[] {
   const { masters, inventory } = draft.input;

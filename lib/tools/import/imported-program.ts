@@ -25,7 +25,7 @@ export interface ImportedProgram {
 const APP = Expression.named('app');
 
 /**
- * The program for what was read: a whole cluster if that gives every object back, and otherwise a chart of objects.
+ * Generates the program for the input: a whole cluster if that reproduces every object, otherwise a chart of objects.
  *
  * @throws The errors of the synth, if neither works.
  */
@@ -87,7 +87,7 @@ function addParts(draft: Draft, first: readonly Expression[]): void {
   }
 }
 
-/** The cluster runs against some advice of the library. That must not keep its program from being written. */
+/** The cluster may not follow some of the library's advice. That must not prevent writing its program. */
 function acknowledgedTrial(draft: Draft): Trial {
   try {
     return new Trial(draft);

@@ -14,7 +14,7 @@ import { IncompleteClusterError, unlessEmpty } from './draft';
 import { newOf, staticCall } from './expression';
 import { mastersOf, nodesOf } from './hosts';
 
-/** A ClusterConfiguration of any version with its flags as maps, and without fields that are empty. */
+/** Normalizes a ClusterConfiguration of any version: flags become maps, and empty fields are removed. */
 export function normalConfiguration(document: Fields): Fields {
   return Object.fromEntries(
     Object.entries(document).flatMap(([key, given]) => {
@@ -80,7 +80,7 @@ export function kubeadmCluster(draft: Draft, source: SourceObject): Fields {
   };
 }
 
-/** A component with what all its static Pods have beyond the configuration. */
+/** Adds to a component the settings that all its static Pods have but the configuration lacks. */
 function withEdits(draft: Draft, configuration: Fields, name: string, component: Fields): Fields | undefined {
   const pods = draft.open.filter(
     (object) => isControlPlanePod(object) && componentOfPod(object.value)?.component === name,

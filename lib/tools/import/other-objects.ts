@@ -7,7 +7,10 @@ import type { Draft } from './draft';
 import { SCOPE } from './draft';
 import { Expression, newOf, staticCall } from './expression';
 
-/** Adds what the cluster has not taken: as layer 1 if it fits, else to `Manifests`, or as a file if nobody applies it. */
+/**
+ * Adds the objects that the cluster does not write: as layer 1 if they fit, otherwise to `Manifests`, or as files if
+ * they are never applied.
+ */
 export function addOtherObjects(draft: Draft): void {
   const [classes, files, unchecked]: [Expression[], Expression[], string[]] = [[], [], []];
   const fileNameOf = (object: SourceObject): string => draft.fileName(`${object.identity}.yaml`);
@@ -68,7 +71,7 @@ export function addOtherObjects(draft: Draft): void {
   );
 }
 
-/** A kubelet reads such a file. Applied, it would start one more Pod on some node. */
+/** Such a file is read by a kubelet. Applying it would start an extra Pod on some node. */
 function mayBeStaticPod({ kind, namespace }: SourceObject): boolean {
   return kind === 'Pod' && namespace === 'kube-system';
 }

@@ -8,7 +8,7 @@ import type { Draft } from './draft';
 import { programText } from './expression';
 import type { ImportedProgram } from './imported-program';
 
-/** The files of the project: those of `kvorum init` around the imported program, its lock, and what it reads. */
+/** The project's files: the `kvorum init` scaffold, the imported program, its lock, and the files that it reads. */
 export function importedFiles(
   program: ImportedProgram,
   ci: Choices['ci'],
@@ -17,7 +17,7 @@ export function importedFiles(
   const { draft } = program;
   const lock = lockOf(program);
   return {
-    // The choices other than the name and the pipeline only shape files that are replaced below.
+    // All choices except the name and the pipeline only affect files that are replaced below.
     ...projectFiles(
       {
         name: draft.input.name,
@@ -39,7 +39,7 @@ export function importedFiles(
   };
 }
 
-/** The lock has only what was read: a default in it would make the true value look like a change. */
+/** The lock records only what was read. A recorded default would make the real value look like a change. */
 function lockOf({ draft, trial }: ImportedProgram): string | undefined {
   const { name, objects } = draft.input;
   const shape = trial.text(`${name}/shape.json`);

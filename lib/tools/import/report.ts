@@ -7,7 +7,7 @@ import type { ImportedProgram } from './imported-program';
 const UNSEEN =
   'every cluster has it, but the input does not. Applying it may reset what the cluster has there: import again with it, or with --context';
 
-/** What has become of everything that was read. */
+/** What happened to everything that was read. */
 export function outcomesOf({ draft, trial }: ImportedProgram): readonly Outcome[] {
   const compared = (subject: string, reasons: readonly string[]): Outcome => ({
     subject,
@@ -44,7 +44,7 @@ const HEADINGS: Readonly<Record<Outcome['result'], string>> = {
 };
 const WIDTH = 116;
 
-/** The report for people. Subjects with the same reasons stand together. */
+/** The human-readable report. Subjects with the same reasons are grouped. */
 export function reportText(program: ImportedProgram): string {
   const { draft, obstacle } = program;
   const outcomes = outcomesOf(program);

@@ -9,16 +9,17 @@ import type { ClusterObject, ObjectQuery } from '../system/kubectl';
 import { Kubectl } from '../system/kubectl';
 import { MASTER_LABELS } from './hosts';
 
-// Kinds of Deckhouse that people write, and that have no class.
+// Deckhouse kinds that users write and that have no class.
 const OTHER_KINDS = [
   ...['DexProvider', 'ClusterLogDestination', 'ClusterLoggingConfig', 'CustomPrometheusRules', 'CustomAlertmanager'],
   ...['PrometheusRemoteWrite', 'OperationPolicy', 'SecurityPolicy', 'ModuleSource', 'ModuleUpdatePolicy'],
 ];
 
 /**
- * What a running cluster has, as a file. Only `get` is used, and SSHCredentials are named but never read.
+ * Reads a running cluster's objects into one input file. Only `get` is used, and SSHCredentials are listed by name but
+ * never read.
  *
- * @throws CommandError when the cluster does not answer, or hides what every program needs.
+ * @throws CommandError if the cluster is unreachable, or denies access to objects that every program needs.
  */
 export function readCluster(context: string): { readonly file: InputFile; readonly notes: readonly string[] } {
   const kubectl = new Kubectl(context);
@@ -31,7 +32,7 @@ export function readCluster(context: string): { readonly file: InputFile; readon
     notes.push(`${context} does not let you read ${what}: the program lacks what is there.`);
     return [];
   };
-  // One by one: a role may allow only some of the names.
+  // Read one at a time, because a role may allow only some of the names.
   const named = (kind: string, identities: readonly string[]): readonly ClusterObject[] =>
     identities
       .map((identity) => identity.split('/'))

@@ -15,7 +15,7 @@ import type { Draft } from './draft';
 /** The output of a program, compared with what was read. */
 export class Trial {
   public readonly files: readonly RenderedFile[];
-  /** The differences of each object that the program has taken; undefined for one that its output lacks. */
+  /** The differences of each object that the program includes. Undefined if the object is missing from the output. */
   public readonly differences = new Map<SourceObject, readonly Difference[] | undefined>();
   /** The objects that only the output has. */
   public readonly added: readonly SourceObject[];
@@ -47,7 +47,7 @@ export class Trial {
     this.added = [...written.values()].map(([first]) => first!).filter(({ isConfiguration }) => !isConfiguration);
   }
 
-  /** The text of a file of the output. */
+  /** The text of an output file. */
   public text(path: string): string | undefined {
     return this.files.find((file) => file.folder === 'files' && file.path === path)?.text;
   }

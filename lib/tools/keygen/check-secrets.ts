@@ -14,7 +14,7 @@ import {
   tokenForm,
 } from '../../kubeadm/secrets/forms';
 
-/** Fewer days than these until a CA expires are a fault: to replace one takes preparation. */
+/** A CA that expires in fewer days than this is a problem, because replacing one takes preparation. */
 const FEWEST_DAYS = 90;
 const DAY = 86_400_000;
 
@@ -23,13 +23,13 @@ export interface SecretFileReport {
   readonly file: string;
   /** A description of its content; never a secret. */
   readonly says: string;
-  /** The fault in it. */
+  /** Its problems. */
   readonly faults: readonly string[];
-  /** What only some clusters cannot work with. */
+  /** A problem that affects only some clusters. */
   readonly warning?: string;
 }
 
-/** Looks at every file of a folder of secrets. */
+/** Checks every file in a secrets folder. */
 export function checkSecrets(folder: string): readonly SecretFileReport[] {
   const texts = new Map<string, string | undefined>();
   const read = (file: string): string | undefined => {
@@ -80,12 +80,12 @@ function laterKeys(folder: string): readonly string[] {
       .filter((name) => /^encryption-key-\d+$/.test(name))
       .sort();
   } catch {
-    // Each file of a folder that cannot be read has its own fault.
+    // If the folder cannot be read, each file reports its own problem.
     return [];
   }
 }
 
-/** The subject and the life of a certificate. */
+/** Describes the subject and the validity period of a certificate. */
 function describe(pem: string): Pick<SecretFileReport, 'says' | 'faults'> {
   const certificate = certificateOf(pem);
   if (certificate === undefined) return { says: '', faults: [] };
@@ -98,7 +98,7 @@ function describe(pem: string): Pick<SecretFileReport, 'says' | 'faults'> {
   };
 }
 
-/** The certificate that has the same key, among those that were asked about. */
+/** The file of a previously checked certificate that has the same key. */
 function ownerOf(owners: Map<string, string>, pem: string, file: string): string | undefined {
   const certificate = certificateOf(pem);
   if (certificate === undefined) return undefined;

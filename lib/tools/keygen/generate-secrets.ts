@@ -26,10 +26,10 @@ const KEY_MAKERS: Readonly<Record<KeyAlgorithm, () => KeyObject>> = {
   'RSA-4096': () => generateKeyPairSync('rsa', { modulusLength: 4096 }).privateKey,
 };
 
-/** The reason why secrets cannot be made. */
+/** The reason why secrets cannot be generated. */
 export class KeygenError extends CommandError {}
 
-// As long as those that kubeadm makes.
+// The same validity as the CAs that kubeadm generates.
 const DAYS = 3650;
 const TOKEN_LETTERS = 'abcdefghijklmnopqrstuvwxyz0123456789';
 const OWNER_ONLY = 0o700;
@@ -37,23 +37,23 @@ const SECRET_MODE = 0o600;
 
 interface Step {
   readonly file: string;
-  /** The content; `read` gives that of a file which is there by then. */
+  /** Generates the content. `read` returns the content of a file from an earlier step. */
   readonly make: (read: (file: string) => string) => string;
-  /** The file that must not be there without this one. */
+  /** The file that must not exist without this one. */
   readonly owner?: string;
-  /** What to say when it is, and this one is not. */
+  /** The message if `owner` exists and this file does not. */
   readonly lost?: (folder: string) => string;
 }
 
 /**
- * Makes the secrets that are missing in a folder, and leaves the others alone.
+ * Generates the secrets that are missing in a folder, and leaves the others unchanged.
  *
- * Each file gets its name once it is complete, and a key before what is made of it. So a run that is cut leaves nothing
- * that the next one could not go on with.
+ * Each file gets its final name only when it is complete, and a key is written before anything derived from it. So the
+ * next run can always continue after an interrupted one.
  *
- * @param keyNumber The number of a key for Secrets to make beside the first one.
- * @returns The files that were made.
- * @throws KeygenError before anything is written. Errors of the file system.
+ * @param keyNumber The number of a Secret encryption key to generate in addition to the first one.
+ * @returns The generated files.
+ * @throws KeygenError before anything is written, and file system errors.
  */
 export function initSecrets(folder: string, algorithm: KeyAlgorithm, keyNumber = 1): readonly string[] {
   makeFolder(folder);
@@ -80,7 +80,7 @@ export function initSecrets(folder: string, algorithm: KeyAlgorithm, keyNumber =
   }
 }
 
-/** A recursive mkdir of Node reports a read-only disk as a missing file. */
+/** Node's recursive mkdir reports a read-only disk as a missing file. */
 function makeFolder(folder: string): void {
   if (existsSync(folder)) return;
   makeFolder(dirname(folder));
@@ -98,7 +98,7 @@ function stepsFor(newKey: () => KeyObject): readonly Step[] {
   };
   const { publicKey, privateKey } = SERVICE_ACCOUNT;
   return [
-    // Before the keys of service accounts: a run that was cut has made it, or none of them.
+    // Comes before the service account keys, so that an interrupted run never leaves those without this key.
     {
       ...{ file: ENCRYPTION_KEY, make: newEncryptionKey },
       ...{ owner: publicKey, lost: lostEncryptionKey },
@@ -124,7 +124,7 @@ function letters(count: number): string {
   return Array.from({ length: count }, () => TOKEN_LETTERS[randomInt(TOKEN_LETTERS.length)]).join('');
 }
 
-/** The folder becomes its owner's alone, so it must not be one that serves something else. */
+/** The folder is made private to its owner, so it must not be used for anything else. */
 function refuseForeign(folder: string, steps: readonly Step[]): void {
   if (steps.some(({ file }) => existsSync(join(folder, file)))) return;
   const known = steps.map(({ file }) => file.split('/')[0]);
@@ -149,7 +149,7 @@ function lostEncryptionKey(folder: string): string {
   );
 }
 
-/** Writes a file that gets its name once it is complete, and never takes that of another. */
+/** Writes a file under a temporary name and then gives it its final name, never overwriting another file. */
 function place(content: string, temporary: string, target: string): void {
   const parent = dirname(target);
   mkdirSync(parent, { recursive: true, mode: OWNER_ONLY });
@@ -162,7 +162,7 @@ function place(content: string, temporary: string, target: string): void {
   sync(parent);
 }
 
-/** A name is kept through a power cut once its folder is. */
+/** A file name survives a power cut only after its folder is synced. */
 function sync(folder: string): void {
   const opened = openSync(folder, 'r');
   try {

@@ -1,4 +1,4 @@
-/** The kinds of keys, by the names that kubeadm's `encryptionAlgorithm` has for them. The first is the default. */
+/** The key algorithms, named as in kubeadm's `encryptionAlgorithm`. The first is the default. */
 export const KEY_ALGORITHMS = ['ECDSA-P256', 'ECDSA-P384', 'RSA-2048', 'RSA-3072', 'RSA-4096'] as const;
 
 /** One of `KEY_ALGORITHMS`. */

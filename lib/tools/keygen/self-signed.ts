@@ -12,9 +12,9 @@ const HOUR = 3_600_000;
 const DAY = 24 * HOUR;
 
 /**
- * The certificate of a new CA in PEM form, signed by its own key.
+ * Creates a self-signed CA certificate in PEM format.
  *
- * @param days How long it is valid. It is valid an hour ago, too: the clock of a host may be late.
+ * @param days How long it is valid. It is backdated by an hour, because a host's clock may be behind.
  */
 export function selfSignedAuthority(commonName: string, key: KeyObject, days: number): string {
   // Only this command needs them.
@@ -37,7 +37,7 @@ export function selfSignedAuthority(commonName: string, key: KeyObject, days: nu
   const extension = (extnID: string, critical: boolean, value: unknown): X509.Extension =>
     new x509.Extension({ extnID, critical, extnValue: new OctetString(AsnConvert.serialize(value)) });
   const { keyCertSign, digitalSignature, keyEncipherment } = x509.KeyUsageFlags;
-  // RFC 7093, the first way.
+  // RFC 7093, method 1.
   const keyId = createHash('sha256').update(new Uint8Array(subjectPublicKeyInfo.subjectPublicKey)).digest();
   const { algorithm, hash } = signatureOf(key, x509);
   const now = Date.now();
@@ -78,7 +78,7 @@ function signatureOf(
   return { algorithm: new AlgorithmIdentifier({ algorithm: ECDSA_WITH[hash] }), hash };
 }
 
-/** A number that is not negative, and has no zeros in front, which X.509 forbids. */
+/** A non-negative number without leading zeros, which X.509 forbids. */
 function positive(bytes: Buffer): ArrayBuffer {
   bytes[0] = (bytes[0]! & 0x7f) | 0x40;
   return new Uint8Array(bytes).buffer;

@@ -16,10 +16,11 @@ const READ = `if [ "$(id -u)" = 0 ]; then cat ${ADMIN_CONFIG}; else sudo -n cat 
 const TIMEOUT_MS = 300_000;
 
 /**
- * Reads the credentials from the first master that answers over SSH. KVORUM_SSH sets the command, as for the runbooks.
+ * Reads the credentials from the first master that is reachable over SSH. KVORUM_SSH sets the command, as for the
+ * runbooks.
  *
  * @param hosts Destinations for ssh.
- * @throws CommandError with the reason of each host if none has them.
+ * @throws CommandError with each host's reason if none has the credentials.
  */
 export function fetchAdminCredentials(hosts: readonly string[]): AdminCredentials {
   const reasons: string[] = [];

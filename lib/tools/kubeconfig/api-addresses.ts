@@ -9,7 +9,7 @@ export interface ApiAddress {
 
 const API_SERVER_PORT = 6443;
 
-/** The addresses of the masters that the program knows. */
+/** The master addresses that the program specifies. */
 export function masterAddresses({ hosts }: ClusterRecord): readonly string[] {
   return Object.values(hosts).flatMap(({ role, address }) =>
     role === 'master' && address !== undefined ? [address] : [],

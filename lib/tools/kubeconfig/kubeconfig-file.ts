@@ -38,7 +38,7 @@ export function renderKubeconfig(
   endpoint: string | undefined,
   credentials: AdminCredentials,
 ): string {
-  // Every API server certificate has the name `kubernetes`, so that tunnels and public addresses work, too.
+  // Every API server certificate includes the name `kubernetes`, so tunnels and public addresses work too.
   const serverName = server === `https://${endpoint}` ? {} : { 'tls-server-name': 'kubernetes' };
   const user = `${name}-admin`;
   return toYaml({

@@ -14,7 +14,7 @@ import { digestOfCluster } from '../../plan/cluster-changes';
 import { compareClusters } from '../../plan/compare-clusters';
 import { CommandError } from '../system/errors';
 
-/** Where the commands find the clusters, as their options say it. */
+/** The options that tell the commands where to find the clusters. */
 export interface ClusterFiles {
   /** The lock. */
   readonly lock?: string;
@@ -28,7 +28,7 @@ export interface SynthesizedCluster {
   readonly name: string;
   /** Its folder. */
   readonly folder: string;
-  /** The cluster as the program has it. */
+  /** The cluster as the program describes it. */
   readonly wanted: ClusterRecord;
 }
 
@@ -38,10 +38,10 @@ export function lockPath({ lock = 'kvorum.lock.json' }: ClusterFiles): string {
 }
 
 /**
- * The clusters that the last synth has written, by name.
+ * The clusters that the last synth wrote, by name.
  *
- * @param names Those that are asked for; empty for all.
- * @throws CommandError when there are none, or not the one that is asked for.
+ * @param names The requested clusters. Empty for all.
+ * @throws CommandError if there are none, or a requested one is missing.
  */
 export function synthesizedClusters(files: ClusterFiles, names: readonly string[]): readonly SynthesizedCluster[] {
   const output = outputPath(files);
@@ -70,10 +70,10 @@ export function clustersBelow(output: string): readonly SynthesizedCluster[] {
 }
 
 /**
- * The clusters that are asked for.
+ * Selects the requested clusters.
  *
- * @param names Their names; empty for all.
- * @throws CommandError for a name that none of them has.
+ * @param names Their names. Empty for all.
+ * @throws CommandError for an unknown name.
  */
 export function clustersNamed<T extends { readonly name: string }>(
   found: readonly T[],
@@ -88,7 +88,7 @@ export function clustersNamed<T extends { readonly name: string }>(
   return found.filter(({ name }) => names.length === 0 || names.includes(name));
 }
 
-/** `shape.json` has the form of a lock, but nobody commits it: what is wrong with it is fixed by a synth. */
+/** `shape.json` has the lock format, but it is not committed, so a new synth fixes any problem in it. */
 function shapeAt(path: string): Lock {
   try {
     return Lock.parse(readFileSync(path, 'utf8'), path);
@@ -99,7 +99,7 @@ function shapeAt(path: string): Lock {
   }
 }
 
-/** Clusters can be nested in other constructs; their folders are, too. */
+/** Clusters can be nested in other constructs, and their folders are then nested too. */
 const DEEPEST = 10;
 
 function shapesBelow(folder: string, depth: number): readonly string[] {
@@ -111,11 +111,11 @@ function shapesBelow(folder: string, depth: number): readonly string[] {
     .flatMap(({ name }) => shapesBelow(join(folder, name), depth + 1));
 }
 
-/** A cluster beside what the lock has of it. */
+/** A cluster together with its record in the lock. */
 export interface ComparedCluster extends ChangedCluster {
   /** Its name in the lock. */
   readonly formerly: string;
-  /** The cluster as the program has it. */
+  /** The cluster as the program describes it. */
   readonly wanted: ClusterRecord;
   /** The plan that the synth has written; undefined when it ran without a lock. */
   readonly plan: WrittenPlan | undefined;
@@ -124,9 +124,9 @@ export interface ComparedCluster extends ChangedCluster {
 /**
  * Compares a cluster with the lock.
  *
- * @param isOfLock Whether the synth has compared it with this lock, too.
- * @returns Undefined when the lock does not know it.
- * @throws CommandError when the lock has changed since.
+ * @param isOfLock Whether the synth also compared it with this lock.
+ * @returns Undefined if the cluster is not in the lock.
+ * @throws CommandError if the lock has changed since the synth.
  */
 export function changedCluster(
   lock: Lock,
@@ -138,7 +138,7 @@ export function changedCluster(
   const plan = isOfLock ? readPlan(folder) : undefined;
   const isStale =
     plan !== undefined && (plan.deployed !== digestOfCluster(deployed) || plan.wanted !== digestOfCluster(wanted));
-  // Whoever accepts twice has nothing more to record.
+  // A second accept has nothing more to record.
   if (isStale && digestOfCluster(deployed) === digestOfCluster(wanted)) {
     return { name, formerly, deployed, wanted, plan: undefined, changes: [] };
   }

@@ -12,10 +12,10 @@ import { programOf } from './program';
 import { digestOfFiles } from './program-digest';
 import { planProgram } from './run-program';
 
-/** The clusters as an earlier state of the program has them, by name, with the digest of that program where it is known. */
+/** The clusters in an earlier revision of the program, by name, with that program's digest if it is known. */
 export type EarlierClusters = ReadonlyMap<string, ClusterRecord>;
 
-/** The clusters in the output of an earlier state of the program, which may have none; undefined if it is not a folder. */
+/** The clusters, if any, in the output of an earlier revision of the program. Undefined if the path is not a folder. */
 export function clustersOfOutput(folder: string): EarlierClusters | undefined {
   return statSync(folder, { throwIfNoEntry: false })?.isDirectory() === true
     ? byName(clustersBelow(folder))
@@ -23,13 +23,13 @@ export function clustersOfOutput(folder: string): EarlierClusters | undefined {
 }
 
 /**
- * The clusters as the program had them where the history parted from a commit. Its files of that time are run in a folder
- * of their own, with the packages of today.
+ * The clusters as the program described them at the merge base with a commit. That revision runs in a separate folder,
+ * with the currently installed packages.
  *
  * @param reference A branch or a commit.
- * @param program The program of today, for one that had no `cdk8s.yaml` yet.
- * @param seconds The time that it may take.
- * @throws CommandError when git does not know the commit, or the program of that time fails.
+ * @param program The current program, used if that revision has no `cdk8s.yaml`.
+ * @param seconds The timeout.
+ * @throws CommandError if git cannot find the commit, or that revision fails.
  */
 export async function clustersSince(reference: string, program: Program, seconds: number): Promise<EarlierClusters> {
   const [top = '', below = ''] = git('rev-parse', '--show-toplevel', '--show-prefix').split('\n');
@@ -39,7 +39,7 @@ export async function clustersSince(reference: string, program: Program, seconds
   try {
     const files = join(place, 'files');
     mkdirSync(join(files, below), { recursive: true });
-    // The index of the repository stays as it is.
+    // A separate index file leaves the repository's index untouched.
     const env = { GIT_INDEX_FILE: join(place, 'index') };
     gitIn(top, env, 'read-tree', commit);
     gitIn(top, env, 'checkout-index', '--all', '--force', `--prefix=${files}/`);
@@ -86,7 +86,7 @@ function git(...args: readonly string[]): string {
   return gitIn('.', {}, ...args);
 }
 
-/** @throws CommandError with what git says. */
+/** @throws CommandError with git's error message. */
 function gitIn(folder: string, env: NodeJS.ProcessEnv, ...args: readonly string[]): string {
   const { status, stdout, stderr, error } = spawnSync('git', args, {
     cwd: folder,

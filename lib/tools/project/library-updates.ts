@@ -4,10 +4,13 @@ import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { isSame } from '../../changes/lock/lock-text';
 import { isUnchangedSinceCommitOf } from './program-digest';
 
-/** Locks of format 1 do not name their writer. Only this release wrote them. */
+/** Format 1 locks do not name their writer. Only this release wrote them. */
 const WRITER_OF_FORMAT_1 = '0.1.0';
 
-/** A newer library may write other output for the same program: `kvorum 0.1.0 -> 0.2.0`. Undefined without an update. */
+/**
+ * The library update since the lock was written, `kvorum 0.1.0 -> 0.2.0`, or undefined. A newer library may write
+ * different output for the same program.
+ */
 export function updateOf({ library: from = WRITER_OF_FORMAT_1 }: ClusterRecord, to: ClusterRecord): string | undefined {
   return to.library === undefined || from === to.library ? undefined : `kvorum ${from} -> ${to.library}`;
 }
@@ -25,8 +28,8 @@ export function isProgramOfLock(
 ): boolean {
   if (program === undefined) return false;
   if (deployed.library !== undefined) return deployed.program === program;
-  // Format 1 has no digest of the program, so the commit of the lock has to stand for it. An update changes no tracked field
-  // and no host: such a row shows that the commit also had changes that were never accepted.
+  // Format 1 has no program digest, so the lock's commit is used instead. An update changes no tracked field and no
+  // host, so such a row means that the commit also had changes that were never accepted.
   const isOnlyOutput = changes.every(
     ({ effect, property, before, after }) =>
       effect === 'not compared' || [property, before, after].every((part) => part === undefined),
@@ -34,12 +37,12 @@ export function isProgramOfLock(
   return isOnlyOutput && deployed.accepted === undefined && isUnchangedSinceCommitOf(lock);
 }
 
-/** Marks changes as those of an update. The caller knows that the program is unchanged. */
+/** Marks changes as caused by a library update. The caller must ensure that the program is unchanged. */
 export function markAsUpdate(changes: readonly Change[], update: string): readonly Change[] {
   return changes.map((change) => ({ ...change, madeBy: update }));
 }
 
-/** A part of a plan with the marks that the same rows have in the whole of it. */
+/** Copies the library-update marks from the full plan to a subset of its rows. */
 export function markedAs(part: readonly Change[], whole: readonly Change[]): readonly Change[] {
   const marked = whole.filter(({ madeBy }) => madeBy !== undefined);
   return part.map((change) => marked.find((one) => isSame(one, { ...change, madeBy: one.madeBy })) ?? change);

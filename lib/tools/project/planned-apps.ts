@@ -6,7 +6,7 @@ import type { SynthesizedCluster } from './deployed-clusters';
 import { clustersBelow } from './deployed-clusters';
 import type { AppPlan } from './run-program';
 
-/** The places of a program, as its commands name them. */
+/** The paths of a program's lock and output, as they are passed to commands. */
 export interface ProgramPlaces {
   /** The lock. */
   readonly lock: string;
@@ -14,13 +14,13 @@ export interface ProgramPlaces {
   readonly output: string;
 }
 
-/** The clusters of an app, beside the lock that knows them. */
+/** The clusters of an app, together with their lock. */
 export interface PlannedApp {
-  /** Where the program keeps them. */
+  /** The paths of the lock and the output. */
   readonly places: ProgramPlaces;
   /** The lock; undefined when there is none yet. */
   readonly lock: Lock | undefined;
-  /** The clusters, as the program has them. */
+  /** The clusters, as the program describes them. */
   readonly clusters: readonly SynthesizedCluster[];
   /** Whether the program has compared them with this lock. */
   readonly isOfLock: boolean;
@@ -29,8 +29,8 @@ export interface PlannedApp {
 /**
  * The apps of a program, each with its own lock.
  *
- * @param given Another lock. If it is that of some apps, the others are left out.
- * @throws CommandError when no app has a lock.
+ * @param given A lock to use instead. If it belongs to some of the apps, the others are omitted.
+ * @throws CommandError if no app has a lock.
  */
 export function appsOf(apps: readonly AppPlan[], given: string | undefined): readonly PlannedApp[] {
   const compared = apps.flatMap((app): readonly PlannedApp[] => {
@@ -50,9 +50,9 @@ export function appsOf(apps: readonly AppPlan[], given: string | undefined): rea
 const LONGEST = 24 * 60 * 60;
 
 /**
- * The time that the program may take, in seconds.
+ * Parses the program's timeout, in seconds.
  *
- * @throws UsageError for what is no such time.
+ * @throws UsageError for an invalid timeout.
  */
 export function secondsOf(timeout: string | undefined): number {
   const seconds = Number(timeout ?? 600);

@@ -7,7 +7,7 @@ import { timeOfSynth } from '../../app/last-synth';
 import { LIST_NAME } from '../../app/writer/written-list';
 import { isPlain } from '../../core/schema/type-guards';
 
-/** The files of a repository at some time. */
+/** The files of one revision of a repository. */
 export interface ProgramFiles {
   /** The root of the repository, which has the packages that the program runs with. */
   readonly top: string;
@@ -17,26 +17,27 @@ export interface ProgramFiles {
   readonly paths: readonly string[];
 }
 
-/** Locks, prose, and the package of the library itself. */
+/** Locks, documentation, and the library's own package archive. */
 const NO_INPUT = /(?:^|\/)(?:[^/]+\.lock\.json|[^/]+\.md|kvorum-[^/]+\.tgz)$/;
 const PACKAGES = /(?:^|\/)(?:package(?:-lock)?\.json|yarn\.lock|pnpm-lock\.yaml)$/;
 const CODE = /\.[cm]?[jt]sx?$/;
 const TEST = /\.(?:test|spec)\.[^.]+$/;
-/** What a program may be made of, outside of hidden folders. Pipelines leave other files in a checkout. */
+/** Possible source files of a program, outside hidden folders. Pipelines leave other files in a checkout. */
 const SOURCE = /^(?!\.|.*\/\.).*\.(?:[cm]?[jt]sx?|json|ya?ml)$/;
-/** Programs of `kvorum init` choose their app by it, and the clusters are the same in both. */
+/** `kvorum init` programs use this to choose their app. The clusters are the same either way. */
 const PREVIEW = "process.argv.includes('--preview')";
-/** Ways in which a program gets values that are in no file of the repository. */
+/** Ways for a program to read values from outside the repository. */
 const OUTSIDE =
   /\bprocess\b|\bfetch\(|\bDate\b|Math\.random|['"](?:node:)?(?:fs|fs\/promises|child_process|https?|os)['"]/;
-/** A repository with more has other programs, too, and would never be the same twice. */
+/** A repository with more files also contains other programs, so its digest would change all the time. */
 const MOST_FILES = 2000;
 
 /**
- * A digest of all that a program is made of, without the version of the library. While it stays the same, other output is the doing of
- * the library. Only files that git tracks count: whoever can read the lock can read them, too, so the digest gives no secret away.
+ * A digest of all of a program's inputs, excluding the library version. While it stays the same, any change in the
+ * output comes from the library. Only files that git tracks count. Anyone who can read the lock can also read those, so
+ * the digest leaks no secret.
  *
- * @returns Undefined if the same files need not be the same program.
+ * @returns Undefined if the files do not fully determine the program.
  */
 export function digestOfFiles({ top, root, paths }: ProgramFiles): string | undefined {
   const inputs = inputsAmong(paths);
@@ -51,7 +52,7 @@ export function digestOfFiles({ top, root, paths }: ProgramFiles): string | unde
       hash.update(`${path}\0${content}\0`);
     }
   } catch {
-    // A file that is gone, a submodule, or a list of packages that is not JSON.
+    // A deleted file, a submodule, or a package list that is not JSON.
     return undefined;
   }
   return hash.digest('hex').slice(0, 12);
@@ -60,8 +61,8 @@ export function digestOfFiles({ top, root, paths }: ProgramFiles): string | unde
 /**
  * The digest of the program in the working folder.
  *
- * @param output The folder of a synth, if it is asked for the program that has written it.
- * @returns Undefined outside of git, with sources that git does not track yet, and with files that are newer than that synth.
+ * @param output The folder of a synth, if the digest must be that of the program that wrote it.
+ * @returns Undefined outside git, if there are untracked sources, or if files are newer than that synth.
  */
 export function digestOfProgram(output?: string): string | undefined {
   const since = output === undefined ? Infinity : timeOfSynth(output);
@@ -74,7 +75,7 @@ export function digestOfProgram(output?: string): string | undefined {
   const [tracked, present] = [new Set(paths), inputsAmong(all!)];
   if (present.some((path) => !tracked.has(path) && SOURCE.test(path))) return undefined;
   const inputs = present.filter((path) => tracked.has(path));
-  // The clock of a file system is coarse, so the same time may be a later one.
+  // File timestamps are coarse, so a file with the same timestamp may be newer.
   const isNewer = (path: string): boolean =>
     (statSync(resolve(top, path), { throwIfNoEntry: false })?.ctimeMs ?? Infinity) >= since;
   return inputs.some(isNewer) ? undefined : digestOfFiles({ top, root: top, paths: inputs });
@@ -107,7 +108,7 @@ export function isUnchangedSinceCommitOf(lock: string): boolean {
   return changed.filter((path) => inputs.has(path)).every((path) => PACKAGES.test(path) && hasSamePackages(path));
 }
 
-/** Without the folders that a synth has written. */
+/** Excludes the folders that a synth has written. */
 function inputsAmong(paths: readonly string[]): readonly string[] {
   const outputs = paths.filter((path) => basename(path) === LIST_NAME).map((path) => `${dirname(path)}/`);
   return paths
@@ -115,7 +116,7 @@ function inputsAmong(paths: readonly string[]): readonly string[] {
     .sort();
 }
 
-/** A list of packages without the library, and without the packages that only others need. */
+/** A package list without the library and without transitive dependencies. */
 function otherPackages(file: string, text: string): string {
   if (!file.endsWith('.json')) return text;
   const json = JSON.parse(text, (key, value: unknown) =>

@@ -7,18 +7,18 @@ import { yamlText } from '../system/yaml-text';
 
 /** How a program is run. */
 export interface Program {
-  /** The command, as `cdk8s.yaml` has it. */
+  /** The command from `cdk8s.yaml`. */
   readonly command: string;
   /** The command that compiles it first; undefined if none is needed. */
   readonly compiler: string | undefined;
-  /** The environment with the commands of its packages. */
+  /** The environment, with its packages' commands in `PATH`. */
   readonly env: NodeJS.ProcessEnv;
 }
 
 /**
- * The program of a folder, by its `cdk8s.yaml`. Undefined without one, or where it names no `app`.
+ * Reads a folder's program from its `cdk8s.yaml`. Undefined if the file is missing or has no `app`.
  *
- * @throws CommandError when the file cannot be read.
+ * @throws CommandError if the file cannot be read.
  */
 export function programOf(folder: string): Program | undefined {
   const path = join(folder, 'cdk8s.yaml');
@@ -47,13 +47,13 @@ function appOf(path: string): string | undefined {
 const TYPESCRIPT = /\.[cm]?tsx?(?:\s|$)/;
 const LOADER = /\b(?:ts-node|tsx|swc|esbuild|jiti)\b/;
 
-/** Node runs what the compiler has written, unless the command names the source, or a loader that compiles it. */
+/** Node runs the compiler's output, unless the command names the source file or a loader that compiles it. */
 function needsCompiler(command: string, options: string): boolean {
   if (!/^(?:\S*\/)?node\s/.test(command) || TYPESCRIPT.test(command) || LOADER.test(command)) return false;
   return existsSync(options) && !/"noEmit"\s*:\s*true/.test(readFileSync(options, 'utf8'));
 }
 
-/** The folders with the commands of packages, nearest first, as npm has them for scripts. */
+/** The folders with package commands, nearest first, as npm sets them for scripts. */
 function commandFolders(folder: string): readonly string[] {
   const found: string[] = [];
   for (let at = resolve(folder); ; at = dirname(at)) {

@@ -10,9 +10,9 @@ import { runShell } from '../system/shell';
 import type { TextSink } from '../system/text-sink';
 import type { Program } from './program';
 
-/** An app of a program that was run for its plan. */
+/** An app of a program that was run to get its plan. */
 export interface AppPlan extends PlannedApp {
-  /** The folder with the records of its clusters, until the plan has been read. */
+  /** The folder with its cluster records. It exists until the plan has been read. */
   readonly folder: string;
 }
 
@@ -20,16 +20,16 @@ export interface AppPlan extends PlannedApp {
 export interface ProgramOptions {
   /** The folder in which the program runs. */
   readonly folder: string;
-  /** The time that it may take, in seconds. */
+  /** The timeout, in seconds. */
   readonly seconds: number;
 }
 
 /**
- * Runs a program, which writes its plan into a private folder in place of its output.
+ * Runs a program so that it writes its plan to a private folder instead of writing its output.
  *
  * @param read Reads the plan. The folder is removed afterwards.
- * @param err Takes what the program says.
- * @throws CommandError when it fails, does not end, or has no app. Changes that a cluster refuses are in its plan.
+ * @param err Receives the program's messages.
+ * @throws CommandError if the program fails, times out, or has no app. Changes that a cluster rejects are in the plan.
  */
 export async function planProgram<T>(
   program: Program,
@@ -65,13 +65,13 @@ export async function planProgram<T>(
   }
 }
 
-/** A command of the program has ended with an error. */
+/** One of the program's commands has failed. */
 class ProgramFailed extends CommandError {}
 
 async function run(command: string, options: ProgramOptions & Pick<Program, 'env'>, err: TextSink): Promise<void> {
   const { status, isLate, printed } = await runShell(command, options, err);
   if (status === 0) return;
-  // Compilers print errors there, too.
+  // Compilers also print errors to the standard output.
   if (printed !== '') err.write(printed.endsWith('\n') ? printed : `${printed}\n`);
   throw new ProgramFailed(
     isLate

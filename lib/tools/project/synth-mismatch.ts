@@ -10,7 +10,7 @@ import type { SynthesizedCluster } from './deployed-clusters';
 import { clustersBelow, readPlan } from './deployed-clusters';
 import type { PlannedApp } from './planned-apps';
 
-/** A cluster for which the same sources gave another result in the last synth than in the command's own run. */
+/** A cluster for which the same sources gave different results in the last synth and in the command's own run. */
 export interface SynthMismatch {
   /** The name of the cluster. */
   readonly name: string;
@@ -79,7 +79,7 @@ function compareCluster(apps: readonly PlannedApp[], last: SynthesizedCluster): 
   return differences.length === 0 ? undefined : { ...mismatch, differences };
 }
 
-/** While a runbook is pending, the output also depends on the lock. So a lock that has changed since can explain a difference. */
+/** While a runbook is pending, the output also depends on the lock, so a changed lock can explain a difference. */
 function isExplainedByLock(
   last: SynthesizedCluster,
   rerun: SynthesizedCluster,

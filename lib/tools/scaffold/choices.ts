@@ -6,16 +6,16 @@ export const CHOICES = {
   ci: ['github', 'gitlab', 'none'],
 } as const;
 
-/** The releases that a new program names. */
+/** The releases that a new program uses. */
 export const NEW_PROGRAM = { deckhouse: '1.77', kubeadm: '1.36.3' } as const;
 
-/** The choices that make a new program. */
+/** The choices from which a new program is generated. */
 export interface Choices {
-  /** Name of the package: that of the folder. */
+  /** The package name, taken from the folder. */
   readonly name: string;
   /** Which Kubernetes the cluster runs. */
   readonly distribution: (typeof CHOICES.distribution)[number];
-  /** Its release: `1.76` of Deckhouse, `1.36.3` of Kubernetes. */
+  /** Its release: `1.76` for Deckhouse, `1.36.3` for Kubernetes. */
   readonly release: string;
   /** How many masters. */
   readonly masters: number;
@@ -25,7 +25,7 @@ export interface Choices {
   readonly os: (typeof CHOICES.os)[number];
   /** The user's public SSH key. Undefined for a placeholder. */
   readonly sshKey?: string | undefined;
-  /** Whose pipeline is written. */
+  /** The CI system to write a pipeline for. */
   readonly ci: (typeof CHOICES.ci)[number];
   /** Whether the program is an ES module. */
   readonly esm: boolean;

@@ -34,7 +34,7 @@ function imports(all: readonly Part['imports'][]): string {
   return lines.toSpliced(at, 0, importLine(['ClusterApp'], 'kvorum', 'type ')).join('');
 }
 
-/** A line that imports names of a module. */
+/** An import statement for names from a module. */
 export function importLine(names: readonly string[], module: string, kind: 'type ' | '' = ''): string {
   return `import ${kind}{ ${names.join(', ')} } from '${module}';\n`;
 }

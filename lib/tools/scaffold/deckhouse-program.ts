@@ -14,7 +14,7 @@ export function deckhouseParts(choices: Choices): readonly Part[] {
 }
 
 function distribution({ release, infrastructure: machines }: Choices): Part {
-  // In a cloud, dhctl knows the network and chooses the CNI.
+  // In a cloud, dhctl determines the network and chooses the CNI.
   const isStatic = machines === 'hosts';
   const network = isStatic
     ? `  cni: Cni.cilium({ tunnelMode: 'VXLAN' }),\n  internalNetworkCIDRs: ['10.0.0.0/24'],\n`

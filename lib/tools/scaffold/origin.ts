@@ -2,8 +2,8 @@ import { readFileSync } from 'node:fs';
 import { basename, dirname, join } from 'node:path';
 
 /**
- * Where a copy of the library came from. `other` is whatever another machine may be unable to fetch: a file, a URL of an
- * archive, a checkout, a link, a global installation, or an installation by another package manager.
+ * Where a copy of the library came from. `other` is anything that another machine may be unable to fetch: a file, an
+ * archive URL, a checkout, a link, a global installation, or an installation by another package manager.
  */
 export type Origin =
   { readonly type: 'registry' } | { readonly type: 'git'; readonly url: string } | { readonly type: 'other' };
@@ -19,8 +19,8 @@ interface LockEntry {
 const DEPENDENCY_FIELDS = ['dependencies', 'devDependencies', 'optionalDependencies'] as const;
 
 /**
- * Finds the origin in the records of npm. Anybody can publish a package named kvorum, so the result is `registry` only if
- * both npm's record and the package.json of the installing project say so.
+ * Finds the origin in npm's records. Anybody can publish a package named kvorum, so the result is `registry` only if
+ * both npm's record and the installing project's package.json confirm it.
  *
  * @param folder The folder of the library.
  * @param version Its version.
@@ -38,12 +38,12 @@ export function findOrigin(folder: string, version: string): Origin {
   return { type: isRegistry ? 'registry' : 'other' };
 }
 
-/** Whether other machines can fetch the URL, and it can be committed: over HTTP, a user name is often a token. */
+/** Whether other machines can fetch the URL, and it is safe to commit. Over HTTP, a user name is often a token. */
 function isSharedGitUrl(url: string): boolean {
   return /^git(?:\+ssh|\+https?)?:\/\//.test(url) && !/^git\+https?:\/\/[^/@]*@/.test(url);
 }
 
-/** Whether a project names kvorum by a range of versions or a tag, and not by a URL, a path or an alias. */
+/** Whether a project depends on kvorum by a version range or a tag, rather than a URL, a path or an alias. */
 function asksRegistry(project: string): boolean {
   const manifest = readJson(join(project, 'package.json')) as Record<string, { kvorum?: string }> | undefined;
   const specs = DEPENDENCY_FIELDS.flatMap((field) => manifest?.[field]?.kvorum ?? []);

@@ -52,7 +52,7 @@ function globToRegExp(glob: string): RegExp {
 
 function headerOf(path: string, size: number, mode: number): Buffer {
   const header = Buffer.alloc(BLOCK);
-  // A name has 100 bytes, and the folders before it another field.
+  // The name field holds 100 bytes. Leading folders go into a separate field.
   const cut = path.length > 100 ? path.indexOf('/', path.length - 101) : -1;
   header.write(path.slice(cut + 1), 0);
   header.write(path.slice(0, Math.max(cut, 0)), 345);
@@ -65,7 +65,7 @@ function headerOf(path: string, size: number, mode: number): Buffer {
   octal(0, 136, 11);
   header.write('0', 156);
   header.write('ustar\0' + '00', 257);
-  // The sum is made with blanks in its own place.
+  // The checksum is computed with its own field filled with spaces.
   header.fill(' ', 148, 156);
   octal(
     header.reduce((sum, byte) => sum + byte, 0),

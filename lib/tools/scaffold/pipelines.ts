@@ -1,8 +1,8 @@
 import type { Choices } from './choices';
 
 /**
- * The files of pipelines: one shows what a merge request changes, the other records in the lock what was applied. They run
- * `npx --no kvorum`, because in CI npx downloads a missing package without asking, and people copy these files into
+ * The pipeline files: one shows what a merge request changes, and the other records applied changes in the lock. They
+ * run `npx --no kvorum`, because in CI npx downloads a missing package without asking, and people copy these files into
  * repositories without our .npmrc.
  */
 export function pipeline(ci: Choices['ci']): Readonly<Record<string, string>> {
@@ -11,7 +11,7 @@ export function pipeline(ci: Choices['ci']): Readonly<Record<string, string>> {
   return { '.github/workflows/synth.yml': GITHUB, '.github/workflows/accept.yml': GITHUB_ACCEPT };
 }
 
-/** Runs a command that needs a lock, or says how to begin with one. */
+/** Runs a command that needs a lock, or explains how to create one. */
 const ifLocked = (command: string, file: string): readonly string[] => [
   'if ls ./*.lock.json > /dev/null 2>&1; then',
   `  ${command}`,
@@ -20,7 +20,7 @@ const ifLocked = (command: string, file: string): readonly string[] => [
   'fi',
 ];
 
-/** Runbooks are programs of the library, and the others repeat what the files say. */
+/** Runbooks are the library's own scripts, and the other entries only repeat what is in the remaining files. */
 const LEFT_OUT = ['runbooks', 'report.json', 'shape.json', 'plan.json', "'.written*'"];
 
 const COMPARISON: readonly string[] = [
@@ -28,7 +28,7 @@ const COMPARISON: readonly string[] = [
   'git diff --no-index --stat --patch .base/preview preview > output.diff || test -d preview',
 ];
 
-/** Commits the locks. A protected branch takes no push from a pipeline: then a branch for a merge request gets it. */
+/** Commits the locks. If the branch is protected against pipeline pushes, the commit goes to a merge request branch. */
 const push = (permission: string): readonly string[] => [
   "if git diff --quiet -- '*.lock.json'; then exit 0; fi",
   "git -c user.name=kvorum -c user.email=kvorum@example.com commit -m 'Accept what was applied' -- '*.lock.json'",

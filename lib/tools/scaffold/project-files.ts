@@ -4,7 +4,7 @@ import { clusterProgram, importLine } from './cluster-programs';
 import { pipeline } from './pipelines';
 import { readme } from './readme';
 
-/** The versions that a new program asks for, by the names of packages. */
+/** The versions that a new program depends on, by package name. */
 export type Versions = Readonly<Record<string, string>>;
 
 /** Every file of a new program, by its path. */
@@ -42,7 +42,7 @@ cluster(app);
 app.synth();
 `;
 
-// The types of Node 20 lack the function. By default it takes a folder in /tmp, where other users could put code of theirs.
+// The Node 20 types lack this function. Its default folder is in /tmp, where other users could plant code.
 const COMPILE_CACHE = `import * as nodeModule from 'node:module';
 
 // Node 22 and later can keep compiled code for the next run, which then starts sooner.
@@ -50,7 +50,7 @@ const { enableCompileCache } = nodeModule as { enableCompileCache?: (folder: str
 enableCompileCache?.('node_modules/.cache/compiled');
 `;
 
-/** The test of every program. `names` are those that it imports from cluster.ts. */
+/** The test that every program gets. `names` are its imports from cluster.ts. */
 export const synthTest = (names: readonly string[]): string => `${importLine(['ClusterApp'], 'kvorum')}
 import { ${names.join(', ')} } from './cluster.js';
 
@@ -138,7 +138,7 @@ function packageJson({ name, distribution, infrastructure, esm }: Choices, versi
     },
     dependencies: sorted({ ...pick('cdk8s', 'constructs', 'kvorum'), ...stacks }),
     devDependencies: pick('@types/jest', '@types/node', 'jest', 'typescript'),
-    // The compiled tests, and not those of a base that CI has checked out beside them.
+    // Only the compiled tests, not those of a base revision that CI has checked out next to them.
     jest: { testMatch: ['<rootDir>/*.test.js'], transform: {}, modulePathIgnorePatterns: ['<rootDir>/.base/'] },
   };
   return `${JSON.stringify(content, undefined, 2)}\n`;

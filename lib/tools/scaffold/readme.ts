@@ -1,6 +1,6 @@
 import type { Choices } from './choices';
 
-/** The commands before the first synth that is not a preview. */
+/** The commands to run before the first real synth. */
 function needs({ distribution, infrastructure }: Choices): string {
   if (distribution === 'kubeadm') return 'npx kvorum secrets init secrets && npm run synth';
   return infrastructure === 'hosts'

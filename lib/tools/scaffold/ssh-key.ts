@@ -28,7 +28,7 @@ export function askForSshKey(ask: Ask): string | undefined {
 /**
  * Reads a public SSH key.
  *
- * @throws UsageError if the file is missing, or has anything else.
+ * @throws UsageError if the file is missing, or contains anything else.
  */
 export function readSshKey(file: string): string {
   const path = expandHome(file);

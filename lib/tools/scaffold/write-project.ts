@@ -29,7 +29,7 @@ export function createProject(
 export function writeProject(folder: string, files: Readonly<Record<string, string | Buffer>>): void {
   for (const [path, content] of Object.entries(files)) {
     mkdirSync(dirname(join(folder, path)), { recursive: true });
-    // Another process may have made one since the folder was looked at.
+    // Another process may have created the file since the folder was checked.
     writeFileSync(join(folder, path), content, { flag: 'wx' });
   }
 }
@@ -38,14 +38,14 @@ export function requireEmptyFolder(folder: string, given: string, example = 'kvo
   const known = statSync(folder, { throwIfNoEntry: false });
   if (known === undefined) return;
   if (!known.isDirectory()) throw new CommandError(`${given} is a file: choose a new or empty folder`);
-  // A repository that has just been made or cloned is empty, too.
+  // A freshly created or cloned repository also counts as empty.
   const [other] = readdirSync(folder).filter((name) => name !== '.git');
   if (other !== undefined) {
     throw new CommandError(`${given} is not empty (${other}): choose a new or empty folder, for example ${example}`);
   }
 }
 
-/** A name that npm takes. */
+/** A valid npm package name for a folder. */
 export function packageNameFor(folder: string): string {
   const words = basename(folder)
     .toLowerCase()

@@ -4,7 +4,7 @@ import { basename, extname, join } from 'node:path';
 import { systemProblem } from '../../machine/butane/local-files';
 import { FileError } from './files';
 
-/** Two files whose configs would have one name in the folder. */
+/** Two files whose configs would get the same name in the folder. */
 export class NameClashError extends Error {}
 
 /** The folder that the configs of several files are written to: `hosts/node-1.bu` becomes `DIR/node-1.ign`. */
@@ -31,7 +31,7 @@ export class ButaneFolder {
     this.names = new Map([...taken].map(([name, file]) => [file, name]));
   }
 
-  /** Makes the folder where it is missing. */
+  /** Creates the folder if it is missing. */
   public make(): void {
     try {
       mkdirSync(this.folder, { recursive: true });

@@ -1,11 +1,11 @@
 import { closest } from '../../core/errors/format';
 import { hasMark } from '../../core/mark';
 
-// Commands that have a file of their own in the package have their own copies of these classes.
+// Commands that are bundled as separate files have their own copies of these classes.
 const USAGE_ERROR = Symbol.for('kvorum/UsageError');
 const COMMAND_ERROR = Symbol.for('kvorum/CommandFault');
 
-/** Words on the command line that make no sense. */
+/** Invalid command-line arguments. */
 export class UsageError extends Error {
   public static isUsageError(x: unknown): x is UsageError {
     return hasMark(x, USAGE_ERROR);
@@ -14,7 +14,7 @@ export class UsageError extends Error {
   public readonly [USAGE_ERROR] = true;
 }
 
-/** The reason why a command cannot do its work, in one line: a file that cannot be read, a folder that is taken. */
+/** Why a command failed, in one line: for example an unreadable file, or a folder that is already in use. */
 export class CommandError extends Error {
   public static isCommandError(x: unknown): x is CommandError {
     return hasMark(x, COMMAND_ERROR);
@@ -23,18 +23,18 @@ export class CommandError extends Error {
   public readonly [COMMAND_ERROR] = true;
 }
 
-/** `; did you mean check?` when a known word is near; else nothing. */
+/** Returns `; did you mean check?` if a known word is similar, otherwise an empty string. */
 export function meant(word: string, known: readonly string[], prefix = ''): string {
   const guess = closest(word, known);
   return guess === undefined ? '' : `; did you mean ${prefix}${guess}?`;
 }
 
 /**
- * The only word that a command takes.
+ * Returns a command's only positional argument.
  *
  * @param what What it is, for errors: `file`, `folder`.
- * @param owner Whose it is: `policy`.
- * @throws UsageError when there is none, or another one.
+ * @param owner What it belongs to: `policy`.
+ * @throws UsageError unless there is exactly one.
  */
 export function onlyWord(words: readonly string[], what: string, owner: string): string {
   const [word, more] = words;

@@ -17,10 +17,10 @@ import { readBytes } from '../../core/read-bytes';
 import { systemProblem } from '../../machine/butane/local-files';
 import { CommandError } from './errors';
 
-/** A file that cannot be read or written, in the words of programs in Go. */
+/** A file that cannot be read or written, with the message that Go programs print. */
 export class FileError extends CommandError {}
 
-/** The contents of a file; without one, the standard input. */
+/** Reads a file, or the standard input if none is given. */
 export function readInput(file: string | undefined): Buffer {
   const name = file ?? '/dev/stdin';
   try {
@@ -33,7 +33,7 @@ export function readInput(file: string | undefined): Buffer {
   }
 }
 
-/** Creates a file that must not exist. If it cannot be written completely, as on a full disk, nothing is left of it. */
+/** Creates a file that must not exist. If writing fails, as on a full disk, no partial file is left. */
 export function createFile(file: string, text: string, mode: number): void {
   const opened = openSync(file, 'wx', mode);
   try {

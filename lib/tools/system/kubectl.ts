@@ -6,16 +6,16 @@ import { CommandError } from './errors';
 /** An object as the API server returns it. */
 export type ClusterObject = Readonly<Record<string, unknown>>;
 
-/** Why an API server that answers did not return any objects. */
+/** Why a reachable API server did not return any objects. */
 export type KubectlRefusal = 'forbidden' | 'unknown kind' | 'invalid';
 
-/** The answer of an API server. */
+/** The response of an API server. */
 export interface KubectlAnswer {
   /** The objects. Names that do not exist are left out. */
   readonly objects: readonly ClusterObject[];
-  /** Why there are none, if the server refused. */
+  /** Why there are none, if the server rejected the request. */
   readonly refusal?: KubectlRefusal;
-  /** The server's words for the refusal. */
+  /** The server's error message. */
   readonly reason?: string;
 }
 
@@ -40,13 +40,13 @@ const MOST_BYTES = 2 ** 29;
 
 /** A running cluster, seen through the user's kubectl. No method changes it. */
 export class Kubectl {
-  /** @param context The context of kubectl; undefined for the current one. */
+  /** @param context The kubectl context. Undefined for the current one. */
   public constructor(private readonly context: string | undefined) {}
 
   /**
    * Reads objects.
    *
-   * @throws CommandError when kubectl is missing, or the cluster does not answer.
+   * @throws CommandError if kubectl is missing, or the cluster is unreachable.
    */
   public get({ resource, names = [], namespace }: ObjectQuery): KubectlAnswer {
     const place = namespace === undefined ? [] : ['--namespace', namespace];
@@ -55,7 +55,7 @@ export class Kubectl {
   }
 
   /**
-   * The object that `kubectl apply` would leave, by a dry run on the API server. It requires the right to write.
+   * The object that `kubectl apply` would produce, from a server-side dry run. It requires write permission.
    *
    * @throws CommandError as `get`.
    */

@@ -3,10 +3,10 @@ import { readSync } from 'node:fs';
 import { isCi } from '../../core/ci';
 
 /**
- * Asks a question, until the answer is one of the choices.
+ * Repeats a question until the answer is one of the choices.
  *
- * @param usual The answer when nothing is typed.
- * @param choices The answers that are possible; any when undefined.
+ * @param usual The default answer.
+ * @param choices The valid answers. Undefined allows any.
  */
 export type Ask = (question: string, usual: string, choices: readonly string[] | undefined) => string;
 
@@ -27,7 +27,7 @@ export function terminalQuestion(env: NodeJS.ProcessEnv = process.env): Ask | un
   };
 }
 
-/** A line of the standard input; undefined at its end. */
+/** Reads a line from the standard input. Undefined at the end of input. */
 function readLine(): string | undefined {
   const bytes: number[] = [];
   const byte = Buffer.alloc(1);
@@ -38,7 +38,7 @@ function readLine(): string | undefined {
   return undefined;
 }
 
-/** Node lets a terminal answer at once that nothing has been typed yet. */
+/** In Node, reading a terminal returns immediately if nothing has been typed yet. */
 function waitForByte(byte: Buffer): number {
   for (;;) {
     try {

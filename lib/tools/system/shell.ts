@@ -2,11 +2,11 @@ import { spawn } from 'node:child_process';
 
 import type { TextSink } from './text-sink';
 
-/** A command that has ended. */
+/** The result of a command. */
 export interface Ended {
   /** Its exit code; null when it was killed. */
   readonly status: number | null;
-  /** Whether it took longer than it may. */
+  /** Whether it timed out. */
   readonly isLate: boolean;
   /** The end of what it printed to the standard output. */
   readonly printed: string;
@@ -18,26 +18,26 @@ export interface ShellOptions {
   readonly folder: string;
   /** Its environment. */
   readonly env: NodeJS.ProcessEnv;
-  /** The time that it may take, in seconds. */
+  /** The timeout, in seconds. */
   readonly seconds: number;
 }
 
 const MOST_PRINTED = 20_000;
 /** Processes that a command leaves behind may keep its output open. */
 const PATIENCE_MS = 500;
-/** After this time somebody wonders whether it still works. */
+/** After this long, the user may wonder whether the command is still working. */
 const SILENCE_MS = 20_000;
 const SIGNALS = ['SIGINT', 'SIGTERM', 'SIGHUP'] as const;
 
 /**
- * Runs a line of the shell with all that it starts, and ends it when it takes too long, or when this process is asked to
- * end.
+ * Runs a shell command line. Kills it and all its children on a timeout, or when this process gets a termination
+ * signal.
  *
- * @param err Takes what it prints to the standard error, at once.
+ * @param err Receives its standard error as it is printed.
  */
 export function runShell(line: string, { folder, env, seconds }: ShellOptions, err: TextSink): Promise<Ended> {
   return new Promise((resolve, reject) => {
-    // A group of its own can be ended as a whole.
+    // A separate process group can be killed as a whole.
     const child = spawn(line, { cwd: folder, env, shell: true, detached: true, stdio: ['ignore', 'pipe', 'pipe'] });
     let printed = '';
     let isLate = false;
@@ -46,7 +46,7 @@ export function runShell(line: string, { folder, env, seconds }: ShellOptions, e
       try {
         process.kill(-child.pid!, 'SIGKILL');
       } catch {
-        // They have ended by themselves.
+        // The processes have already exited.
       }
     };
     const hint = setTimeout(
@@ -91,7 +91,7 @@ export function runShell(line: string, { folder, env, seconds }: ShellOptions, e
   });
 }
 
-/** This process was asked to end while a command ran. */
+/** This process got a termination signal while a command was running. */
 export class InterruptedError extends Error {
   public constructor(public readonly signal: NodeJS.Signals) {
     super(`interrupted by ${signal}`);

@@ -2,17 +2,17 @@ import { printable } from '../../core/errors/printable';
 
 /** The output of the command: a stream, or a list in a test. */
 export interface TextSink {
-  /** Takes the next piece of text. */
+  /** Writes the next piece of text. */
   write(text: string): unknown;
 }
 
-// Tabs and the ends of lines of Windows are in quoted lines of ordinary files; the colours are those of reports.
+// Tabs and Windows line endings occur in lines quoted from ordinary files. The colours come from reports.
 const HARMLESS = /(\t|\r(?=\n))/;
 const HARMLESS_OR_COLOR = /(\t|\r(?=\n)|\u001b\[(?:0|1;3[1346])m)/; // eslint-disable-line no-control-regex
 
 /**
- * A sink for what people read. Names of files, arguments and quoted lines come from others: what a terminal acts upon in
- * them is escaped.
+ * A sink for human-readable output. File names, arguments and quoted lines are untrusted, so terminal control
+ * characters are escaped.
  *
  * @param isColored Whether reports have colours.
  */

@@ -2,11 +2,11 @@ import type { RawNode } from '../../yaml/node';
 import { parseYaml } from '../../yaml/parser';
 
 /**
- * A text of a YAML document.
+ * Reads a string from a YAML document.
  *
- * @param path The keys on the way to it.
+ * @param path The keys that lead to it.
  * @returns Undefined if there is none.
- * @throws YamlError for a text that is not YAML.
+ * @throws YamlError if the input is not YAML.
  */
 export function yamlText(text: string, ...path: readonly string[]): string | undefined {
   let node: RawNode | undefined = parseYaml(text, { dialect: 'v3' }).root;
