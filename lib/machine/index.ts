@@ -1,4 +1,4 @@
-// Butane and Ignition, of any text.
+// Butane and Ignition, for any config.
 export { Butane } from './butane/butane';
 export type { TranspileOptions } from './butane/transpile';
 export { Transpiled } from './butane/transpiled';
@@ -51,7 +51,7 @@ export type { RemoteContentProps } from './entries/remote-content';
 export type { MachineGroup, MachineUser } from './entries/users';
 export type { MachineLuks, MachineRaid, VolumeUnlocking } from './entries/volumes';
 
-// Units of systemd.
+// systemd units.
 export { SystemdCommand } from '../systemd/command';
 export type { SystemdCommandOptions } from '../systemd/command';
 export type {

@@ -1,9 +1,9 @@
-// Go strings are bytes, which need not be UTF-8. Here, each byte that is not part of a character is kept as half of a
-// surrogate pair, which does not occur otherwise.
+// Go strings are bytes, which need not be UTF-8. Here, each byte that is not part of a character is stored as a lone
+// surrogate, which does not occur otherwise.
 const FIRST = 0xdc00;
 const HALF = /[\udc80-\udcff]/;
 
-/** The text of some bytes. Those that are not UTF-8 are kept, and come back with `bytesOfText`. */
+/** Decodes bytes to a string. Invalid UTF-8 is preserved, and `bytesOfText` restores it. */
 export function textOfBytes(bytes: Uint8Array): string {
   const text = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('utf8');
   if (!text.includes('\ufffd')) return text;
@@ -19,7 +19,7 @@ export function textOfBytes(bytes: Uint8Array): string {
   return kept;
 }
 
-/** How many bytes the character has that begins there; 0 when none does. */
+/** The byte length of the character that starts at an offset; 0 if none does. */
 function sizeOfCharacter(bytes: Uint8Array, at: number): number {
   const first = bytes[at]!;
   if (first < 0x80) return 1;
@@ -32,7 +32,7 @@ function sizeOfCharacter(bytes: Uint8Array, at: number): number {
   return isOverlong || isTooFar ? 0 : size;
 }
 
-/** The bytes of a text. */
+/** Encodes a string to bytes. */
 export function bytesOfText(text: string): Buffer {
   if (!HALF.test(text)) return Buffer.from(text, 'utf8');
   const parts: Buffer[] = [];

@@ -10,7 +10,7 @@ export class Butane {
    * messages as `butane`, with correct positions, and never throws because of the contents of a config: check `failure`
    * and `report`.
    *
-   * @param input A text, the bytes of a file, or a typed config. In a typed config a field that the version does not
+   * @param input A string, the bytes of a file, or a typed config. In a typed config, a field that the version does not
    * have is an error.
    */
   public static transpile(input: string | Uint8Array | ButaneConfig, options: TranspileOptions = {}): Transpiled {

@@ -5,13 +5,13 @@ import { isEmptyValue, isTrue, objectOf, objectsOf, textOf, textsOf } from '../v
 import * as rules from './rules';
 
 const PLAIN = new Set(['aarch64', 'ppc64le', 'x86_64']);
-/** Which disks a layout of IBM Z boots from. */
+/** The disks that each IBM Z layout can boot from. */
 const DISKS: Readonly<Record<string, RegExp>> = {
   's390x-eckd': /\/dev\/dasd[a-z]$/,
   's390x-zfcp': /\/dev\/sd[a-z]$/,
 };
 
-/** The boot device. */
+/** Checks the boot device. */
 export function bootDevice(boot: ConfigObject, context: CheckContext, { minor }: Dialect): void {
   const layout = textOf(boot, 'layout');
   const luks = objectOf(boot, 'luks');
@@ -32,7 +32,7 @@ export function bootDevice(boot: ConfigObject, context: CheckContext, { minor }:
     else if (!layout.startsWith('s390x')) context.add(rules.CEX_ARCHITECTURE, ['layout']);
     if (objectsOf(luks, 'tang').length > 0 || isTrue(luks, 'tpm2')) context.add(rules.BOOT_CEX_WITH_CLEVIS, ['luks']);
   }
-  // Upstream looks at the mirror twice: here, and at its own place.
+  // Upstream checks the mirror twice: here, and in the check of the mirror itself.
   if (mirrored === 1) context.add(rules.TOO_FEW_MIRRORS, ['mirror', 'devices']);
 }
 
@@ -44,12 +44,12 @@ function checkLayout(layout: string, device: string, context: CheckContext): voi
   else if (!disks.test(device)) context.add(rules.LUKS_DEVICE_NAME, ['layout']);
 }
 
-/** The disks of a mirror. */
+/** Checks the disks of a mirror. */
 export function bootDeviceMirror(mirror: ConfigObject, context: CheckContext): void {
   if (textsOf(mirror, 'devices').length === 1) context.add(rules.TOO_FEW_MIRRORS, ['devices']);
 }
 
-/** Whether there is a way to find the key of an encrypted boot device. */
+/** Whether an encrypted boot device has an unlock method. */
 export function hasLuksMethod(luks: ConfigObject): boolean {
   return (
     objectsOf(luks, 'tang').some((tang) => Object.values(tang).some((value) => value !== undefined && value !== '')) ||
@@ -58,9 +58,9 @@ export function hasLuksMethod(luks: ConfigObject): boolean {
   );
 }
 
-/** The encryption of the boot device. */
+/** Checks the encryption of the boot device. */
 export function bootDeviceLuks(luks: ConfigObject, context: CheckContext, { minor }: Dialect): void {
   if (minor < 7 || (textOf(luks, 'device') ?? '') === '') return;
-  // No field has this name: the position is that of luks.
+  // No field has this name, so the finding gets the position of `luks`.
   if (!hasLuksMethod(luks) && !isEmptyValue(luks)) context.add(rules.NO_LUKS_METHOD, ['luks']);
 }

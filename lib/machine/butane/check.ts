@@ -51,7 +51,7 @@ const filesystem: Check = (object, context) => {
   if (!isTrue(object, 'with_mount_unit')) return;
   const format = textOf(object, 'format') ?? '';
   const hasPath = (textOf(object, 'path') ?? '') !== '';
-  // Before swap existed, the two were checked separately.
+  // Specs without swap support check the path and the format separately.
   const isApart = context.spec < 3;
   if (isApart && !hasPath) context.add(rules.MOUNT_WITHOUT_PATH, ['path']);
   if (format === '') context.add(rules.MOUNT_WITHOUT_FORMAT, ['format']);
@@ -67,7 +67,7 @@ const grubUser: Check = (object, context) => {
   if ((textOf(object, 'password_hash') ?? '') === '') context.add(rules.GRUB_PASSWORD, ['password_hash']);
 };
 
-/** Requirements of Fedora CoreOS for a whole config, since 1.6.0. */
+/** Checks the Fedora CoreOS requirements for a whole config, since 1.6.0. */
 const config: Check = (root, context, { variant, minor }) => {
   if (variant !== 'fcos' || minor < 6) return;
   const storage = objectOf(root, 'storage');
@@ -107,9 +107,9 @@ const CHECKS = new Map<string, Check>(
 );
 
 /**
- * Checks the source by the rules of Butane.
+ * Checks the source against Butane's rules.
  *
- * @param lookAtChild Checks each resource, at the place of the context: it may be a config itself.
+ * @param lookAtChild Checks each resource at the context's current path, because a resource may itself be a config.
  */
 export function checkSource(
   root: ConfigObject,
@@ -151,7 +151,7 @@ const RESERVED: Readonly<Record<string, number>> = {
 };
 const LEAST_ROOT_MIB = 8192;
 
-/** Looks at the partitions of Fedora CoreOS, those that Butane makes included. */
+/** Checks the Fedora CoreOS partitions, including those that Butane generates. */
 export function checkPartitions(root: ConfigObject, { variant, minor }: Dialect, context: CheckContext): void {
   if (variant !== 'fcos') return;
   objectsOf(objectOf(root, 'storage'), 'disks').forEach((disk, i) => {
@@ -176,14 +176,14 @@ export function checkPartitions(root: ConfigObject, { variant, minor }: Dialect,
   });
 }
 
-/** A field that a variant has in common with the others, and does not support. */
+/** A field of the common schema that a variant does not support. */
 interface Unsupported {
   readonly variant: Dialect['variant'];
-  /** The minor numbers of its versions that do not. */
+  /** The minor versions that do not support the field. */
   readonly versions?: readonly number[];
   readonly path: readonly string[];
   readonly rule: ReportRule;
-  /** The words, where the rule has several. */
+  /** The message, if the rule has several. */
   readonly message?: string;
 }
 
@@ -214,7 +214,7 @@ export function checkVariant(root: ConfigObject, { variant, minor }: Dialect, co
   }
 }
 
-/** The places of a field that is set, in all entries of the lists above it. */
+/** The paths at which a field is set, across all entries of the enclosing lists. */
 function placesOf(value: Value | undefined, [step, ...below]: readonly string[], at: Path = []): readonly Path[] {
   if (step === undefined) return isEmptyValue(value) ? [] : [at];
   if (Array.isArray(value)) {

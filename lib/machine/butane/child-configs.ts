@@ -19,7 +19,7 @@ import type { ButaneSource } from './source';
 
 const KEY_RULES = new Set([UNUSED_KEY, TREE_MISMATCH]);
 
-/** The check of a resource that is a config itself, to be merged by Ignition, at the place of the context. */
+/** Returns the check for a resource at the context's current path that is itself a config for Ignition to merge. */
 export function childLook(source: ButaneSource, context: CheckContext, compat: boolean): (child: ConfigObject) => void {
   return (child) => {
     const [first, second] = context.path;
@@ -38,7 +38,7 @@ export function childLook(source: ButaneSource, context: CheckContext, compat: b
 
 /** The findings in an inline config. */
 interface FoundInside extends FoundInText {
-  /** Where in its own text. */
+  /** The offset in the inline config's own text. */
   readonly inner?: number;
 }
 
@@ -62,8 +62,8 @@ function foundIn(text: string, path: Path, spec: Spec, compat: boolean): readonl
   }
   const found = checkConfig(read.config, struct, document, spec);
   if (compat) {
-    // Upstream looks for the paths of the inner config in the outer text, and for unused keys with another reader,
-    // which refuses numbers that a float cannot hold.
+    // Upstream looks up the paths of the inner config in the outer text. It finds unused keys with another parser,
+    // which rejects numbers that do not fit in a float.
     return hasHugeNumber(document.root) ? found.filter(({ rule }) => !KEY_RULES.has(rule)) : found;
   }
   return found.map((its) => ({
@@ -73,7 +73,7 @@ function foundIn(text: string, path: Path, spec: Spec, compat: boolean): readonl
   }));
 }
 
-/** The places of an inline config in the text around it; undefined when it is not there as it is meant. */
+/** Maps positions in an inline config to the enclosing text; undefined if no scalar at the path has that exact value. */
 function placesOf({ root, text, isTyped }: ButaneSource, path: Path, inline: string): ScalarPlaces | undefined {
   if (isTyped) return undefined;
   let node: RawNode | undefined = root;

@@ -5,9 +5,9 @@ import type { ConfigObject, Value } from '../value';
 import { quote } from '../syntax/quote';
 import { asBool, asInt, resolveScalar, ScalarError, shortTag, tagOf } from './scalars';
 
-/** A value of the wrong type, and its place. */
+/** A value of the wrong type, and its position. */
 export interface DecodeProblem {
-  /** The fault, in Butane's words. */
+  /** The error message, as Butane words it. */
   readonly message: string;
   /** The offset where it begins. */
   readonly offset: number;
@@ -15,23 +15,23 @@ export interface DecodeProblem {
   readonly isRepeatedKey: boolean;
 }
 
-/** A document that cannot be read at all, in the words of Butane, which names no place. */
+/** A document that cannot be read at all. The message is Butane's, which has no position. */
 export class DecodeError extends Error {}
 
-// No Butane config is deeper; a document may be.
+// No Butane config is nested deeper than this, but an arbitrary document may be.
 const DEEPEST = 1_000;
 const MOST_ERRORS = 1_000;
 
 /**
- * Reads a document into a config, by the table of its dialect, as Butane's reader does: values of the wrong type are
- * collected in `errors` and left out.
+ * Decodes a document into a config using the schema of its dialect. As in Butane's decoder, values of the wrong type
+ * are collected in `errors` and omitted.
  */
 export class Decoder {
   /** Every value of a wrong type, and every key that occurs twice. */
   public readonly errors: DecodeProblem[] = [];
-  /** Whether the document has something that needs a closer look for unused keys. */
+  /** Whether the document needs the full check for unused keys. */
   public isOdd = false;
-  /** Numbers with a fraction where a whole number is expected: the fraction is dropped. */
+  /** Fractional numbers in integer fields. The fraction is dropped. */
   public readonly cut: RawScalar[] = [];
   private readonly open = new Set<RawNode>();
   private decoded = 0;
@@ -39,15 +39,13 @@ export class Decoder {
   private aliasDepth = 0;
   private depth = 0;
 
-  /**
-   * @param placeOf What messages call the place of an offset: `line 5`.
-   */
+  /** @param placeOf Formats an offset for messages, for example `line 5`. */
   public constructor(private readonly placeOf: (offset: number) => string) {}
 
   /**
-   * The config of a document.
+   * Decodes a document into a config.
    *
-   * @throws DecodeError for what ends the reading: an alias that contains itself, a tag that does not fit.
+   * @throws DecodeError for fatal errors: an alias that contains itself, or a tag that does not match its value.
    */
   public root(node: RawNode, struct: DialectStruct): ConfigObject {
     const config: ConfigObject = {};
@@ -78,7 +76,7 @@ export class Decoder {
     return result;
   }
 
-  /** Fills an object; false when the node is not one. */
+  /** Fills an object. Returns false if the node is not an object. */
   private object(node: RawNode, struct: DialectStruct, into: ConfigObject): boolean {
     return this.follow(node, (target) => {
       if (target.type === 'map') return this.map(target, struct, into, undefined);
@@ -140,7 +138,7 @@ export class Decoder {
       for (const later of seen.get(keyOf(children[i]!))!) {
         if (later <= i) continue;
         const [first, second] = [children[i]!, children[later]!];
-        // The number of pairs grows with the square of the keys, so only some are listed.
+        // The number of pairs is quadratic in the number of keys, so only some are listed.
         if (this.errors.length >= MOST_ERRORS) return true;
         const message = `mapping key ${quote(textOfKey(second))} already defined at ${this.placeOf(first.start)}`;
         this.errors.push({ message, offset: second.start, isRepeatedKey: true });
@@ -243,13 +241,13 @@ function described(node: RawNode): string {
   return `${tag} \`${node.type === 'scalar' ? shortened(node.value) : ''}\``;
 }
 
-/** At most ten bytes; of a longer text the first seven. */
+/** Keeps a string of up to ten bytes, and truncates a longer one to its first seven. */
 function shortened(text: string): string {
   const bytes = Buffer.from(text);
   return bytes.length > 10 ? `${bytes.subarray(0, 7).toString('utf8')}...` : text;
 }
 
-// Few objects have more keys; for these a loop is quicker than a set.
+// Most objects have at most this many keys, and for those a loop is faster than a set.
 const FEW_CHILDREN = 16;
 
 function repeats(children: readonly RawNode[]): boolean {
@@ -265,7 +263,7 @@ function repeats(children: readonly RawNode[]): boolean {
   return false;
 }
 
-// Keys are the same by their kind and their text, whatever the text means.
+// Keys are compared by node kind and source text, not by resolved value.
 function keyOf(node: RawNode): string {
   return node.type === 'scalar' ? node.value : `\0${node.type}${textOfKey(node)}`;
 }

@@ -38,7 +38,7 @@ const EXPERIMENTAL = note(
 
 const OEM = /^\/usr\/share\/oem(?:\/|$)/;
 
-/** Notes about settings that Butane accepts, and the host ignores. */
+/** Returns notes about settings that Butane accepts but the host ignores. */
 export function notesOnHost(config: ConfigObject, dialect: Dialect): readonly FoundInText[] {
   const { variant, minor } = dialect;
   const found: FoundInText[] = [];
@@ -64,7 +64,7 @@ export function notesOnHost(config: ConfigObject, dialect: Dialect): readonly Fo
   return found;
 }
 
-/** The name that a mount unit must have, where it has another one. */
+/** The name that a mount unit must have, if its actual name differs. */
 function mountName(unit: ConfigObject): string | undefined {
   const [, name, type] = /^(.*)(\.(?:auto)?mount)$/s.exec(textOf(unit, 'name') ?? '') ?? [];
   const where = /^[ \t]*Where[ \t]*=(.*)$/m.exec(textOf(unit, 'contents') ?? '')?.[1]?.trim();

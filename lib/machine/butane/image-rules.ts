@@ -15,7 +15,7 @@ export const UNREAD_BY_IMAGE = rulesOf('Ignition: an unsupported spec version fa
   'use the version that the message names, or an image with a newer Ignition',
 );
 
-/** The fault of a version of Butane whose spec the image does not read. */
+/** Reports a Butane version whose Ignition spec the image does not support. */
 export function dialectProblem(image: ImageIgnition, { variant, version, spec }: Dialect): FoundInText | undefined {
   if (image.reads(spec)) return undefined;
   const newest = newestDialect(variant, (its) => image.reads(its))?.version;
@@ -25,7 +25,7 @@ export function dialectProblem(image: ImageIgnition, { variant, version, spec }:
   return { rule: UNREAD_BY_IMAGE, path: ['version'], message };
 }
 
-/** The fault of a config that is merged: the image reads it by itself. */
+/** Reports a merged config that the image does not support. The image parses each merged config separately. */
 export function childProblem(image: ImageIgnition, contents: string | Uint8Array, path: Path): FoundInText | undefined {
   const version = versionOf(typeof contents === 'string' ? contents : textOfBytes(contents));
   const spec = SPECS.find((its: Spec) => specText(its) === version);
@@ -41,7 +41,7 @@ function versionOf(json: string): unknown {
   try {
     return (JSON.parse(json) as { ignition?: { version?: unknown } } | null)?.ignition?.version;
   } catch {
-    // Text that is not JSON is a finding of its own.
+    // Invalid JSON is reported as a separate finding.
     return undefined;
   }
 }

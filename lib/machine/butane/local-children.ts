@@ -12,10 +12,10 @@ import type { MergedFiles, Translation } from './translation';
 import { addAt } from './translation';
 import type { Transpiled } from './transpiled';
 
-/** Transpiles a config that is merged, given the configs around it. */
+/** Transpiles a merged config, given the configs that include it. */
 export type ChildTranspiler = (contents: Uint8Array, children: LocalChildren) => Transpiled;
 
-/** Findings of a merged file that are what they are for the file that merges it, too. */
+/** Findings in a merged file that keep their type when they are reported on the parent file. */
 const PASSED_ON = [...OF_CHILDREN, UNREAD_BY_IMAGE];
 
 // Far more layers than real configs have; a file may be merged twice.
@@ -23,16 +23,16 @@ const DEEPEST = 8;
 const MOST = 1_000;
 
 /**
- * Local files that a config merges. Butane embeds them unchecked. Here a Butane file is transpiled, and an Ignition
- * file is checked. Their faults are only notes: whatever butane accepts is accepted.
+ * Handles the local files that a config merges. Butane embeds them unchecked. Here a Butane file is transpiled and an
+ * Ignition file is validated. Their problems are only notes, so that everything that butane accepts is still accepted.
  */
 export class LocalChildren implements MergedFiles {
-  /** The result of each file: a config may be processed twice, and merge a file twice. */
+  /** Caches the result of each file: a config may be processed twice, and may merge a file twice. */
   private readonly known = new Map<string, Transpiled>();
 
   /**
    * @param transpile Transpiles a file.
-   * @param around The files that this one is merged by, the outermost first.
+   * @param around The files that merge this one, outermost first.
    * @param budget How many files may still be transpiled.
    */
   public constructor(
@@ -66,7 +66,7 @@ export class LocalChildren implements MergedFiles {
     return contents;
   }
 
-  /** The result of a file; undefined if files merge one another endlessly. */
+  /** The result of a file; undefined if files merge each other endlessly. */
   private resultOf(file: string, contents: Uint8Array): Transpiled | undefined {
     const { around, budget, known } = this;
     const before = known.get(file);
@@ -79,7 +79,7 @@ export class LocalChildren implements MergedFiles {
   }
 }
 
-/** Whether it is a config of Butane, or is meant as one. */
+/** Whether the contents are, or are meant to be, a Butane config. */
 function isButane(contents: Uint8Array): boolean {
   let text = '';
   try {

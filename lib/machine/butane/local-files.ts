@@ -5,7 +5,7 @@ import type { ReportRule } from '../report/rule';
 import { bytesOfText } from '../text-bytes';
 import { CANNOT_READ, ESCAPES, LINK_ESCAPES, NO_FILES_DIR } from './rules';
 
-/** Why a local file was not read. */
+/** A local file could not be read. */
 export class LocalFileError extends Error {
   public constructor(
     public readonly rule: ReportRule,
@@ -25,12 +25,12 @@ const MESSAGES: Readonly<Record<string, string>> = {
   ELOOP: 'too many levels of symbolic links',
   ENAMETOOLONG: 'file name too long',
   EINVAL: 'invalid argument',
-  // A NUL in the path, which Node finds itself.
+  // A NUL in the path, which Node itself detects.
   ERR_INVALID_ARG_VALUE: 'invalid argument',
   ENXIO: 'no such device or address',
 };
 
-/** The fault of a failed call to the system, as a program in Go words it. */
+/** The error for a failed system call, worded as in Go. */
 export function systemProblem(call: string, path: string, error: unknown): LocalFileError {
   const { code = 'EIO' } = error as NodeJS.ErrnoException;
   return new LocalFileError(CANNOT_READ, `${call} ${path}: ${MESSAGES[code] ?? code}`);
@@ -41,8 +41,8 @@ export class LocalFiles {
   private realFolder: string | undefined;
 
   /**
-   * @param folder The files directory; undefined when local files are not read.
-   * @param followsLinks Whether links may lead out of it, as those of butane do.
+   * @param folder The files directory; undefined if local files are not read.
+   * @param followsLinks Whether symlinks may point outside the directory, as butane allows.
    */
   public constructor(
     private readonly folder: string | undefined,
@@ -55,9 +55,9 @@ export class LocalFiles {
   }
 
   /**
-   * The contents of a local file.
+   * Reads a local file.
    *
-   * @throws LocalFileError when it cannot be read, or is elsewhere.
+   * @throws LocalFileError if it cannot be read, or is outside the files directory.
    */
   public read(local: string): Buffer {
     const path = this.pathOf(local);
@@ -75,10 +75,10 @@ export class LocalFiles {
   }
 
   /**
-   * Looks where the links of a path lead.
+   * Checks where the symlinks in a path resolve to.
    *
-   * @param call How the call to the system is named when it fails.
-   * @throws LocalFileError when they lead out of the files directory.
+   * @param call The system call to name in the error message.
+   * @throws LocalFileError if they resolve outside the files directory.
    */
   public checkLinks(path: string, call: string): void {
     if (this.followsLinks) return;
@@ -88,15 +88,15 @@ export class LocalFiles {
     } catch (e) {
       throw systemProblem(call, path, e);
     }
-    // Where the path is there, its folder is.
+    // The path exists, so the files directory exists too.
     this.realFolder ??= realpathSync.native(this.folder!, { encoding: 'latin1' });
     if (!isInside(real, this.realFolder)) throw new LocalFileError(LINK_ESCAPES);
   }
 
   /**
-   * The file that a local path leads to, whatever links are on the way.
+   * Resolves a local path to a file, following all symlinks.
    *
-   * @throws LocalFileError when there is none.
+   * @throws LocalFileError if the file does not exist.
    */
   public realPath(local: string): string {
     const path = this.pathOf(local);
@@ -108,13 +108,13 @@ export class LocalFiles {
   }
 
   /**
-   * Where a local path lies.
+   * Resolves a local path against the files directory.
    *
-   * @throws LocalFileError without a files directory, and for a path that leaves it.
+   * @throws LocalFileError if there is no files directory, or the path is outside it.
    */
   public pathOf(local: string): string {
     if (this.folder === undefined || this.folder === '') throw new LocalFileError(NO_FILES_DIR);
-    // An absolute path begins in the files directory as well.
+    // An absolute path is also resolved against the files directory.
     const path = join(this.folder, local);
     const clean = path.length > 1 && path.endsWith(sep) ? path.slice(0, -1) : path;
     if (!isInside(resolve(clean), resolve(this.folder))) throw new LocalFileError(ESCAPES);
@@ -126,7 +126,7 @@ function isInside(path: string, folder: string): boolean {
   return path === folder || path.startsWith(folder.endsWith(sep) ? folder : folder + sep);
 }
 
-/** A path as the system accepts it: it need not be UTF-8. */
+/** Converts a path to the form for system calls. It need not be valid UTF-8. */
 function nameOf(path: string): string | Buffer {
   return /\p{Cs}/u.test(path) ? bytesOfText(path) : path;
 }

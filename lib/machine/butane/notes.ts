@@ -5,7 +5,7 @@ import type { ButaneSource } from './source';
 
 const rule = rulesOf('the library: Butane does not report it');
 
-/** A rule of the library's own. */
+/** Defines a rule that is specific to this library. */
 export const note = (code: string, message: string, explanation: string, fix: string): ReportRule => ({
   ...rule(code, 'warning', message, explanation, fix),
   isNote: true,
@@ -24,7 +24,7 @@ const CUT_NUMBER = note(
   'write a whole number',
 );
 
-// Local files that are merged
+// Merged local files
 
 export const NO_CHILD = note(
   'KV5252',
@@ -57,10 +57,10 @@ export const CHILD_AT_ITSELF = note(
   'remove the file from the configs that it merges',
 );
 
-/** Findings of merged files. A file that a merged file merges gets the same ones. */
+/** Findings about merged files. They also apply to nested merges. */
 export const OF_CHILDREN = [NO_CHILD, CHILD_AS_IT_IS, IN_BUTANE_CHILD, IN_IGNITION_CHILD, CHILD_AT_ITSELF];
 
-/** Faults of a source that Butane does not see. */
+/** Finds problems in a source that Butane does not detect. */
 export function notesOn({ rest, cut }: ButaneSource): readonly FoundInText[] {
   const notes: FoundInText[] = cut.map((offset) => ({
     rule: CUT_NUMBER,

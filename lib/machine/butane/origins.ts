@@ -5,57 +5,55 @@ import { textsOf } from '../value';
 
 /** Where an object of the result comes from. */
 interface Origin {
-  /** Its place in the source. */
+  /** Its path in the source. */
   readonly path?: Path;
-  /** Whether everything in it comes from that one place. */
+  /** Whether everything in the object comes from that one path. */
   readonly isWhole?: boolean;
-  /** Fields of it that come from elsewhere, with everything in them. */
+  /** Fields that come from another path, together with their contents. */
   readonly fields?: ReadonlyMap<string | number, Path>;
-  /** Fields that come from elsewhere themselves, but not what is in them. */
+  /** Fields that come from another path, while their contents do not. */
   readonly points?: ReadonlyMap<string | number, Path>;
 }
 
 /**
- * Where the parts of a result come from. Anything not listed here has the same place in the source and the result,
- * except for fields that Butane translates: contents, keys of files, texts of units.
+ * Tracks where the parts of a result come from. Anything not listed here has the same path in the source and the
+ * result, except for the fields that Butane translates: contents, keys from files and unit contents.
  */
 export class Origins {
-  /** Whether the result was merged of two configs. */
+  /** Whether the result is a merge of two configs. */
   public isMerged = false;
   private readonly known = new Map<object, Origin>();
 
-  /**
-   * @param isKept Whether it is kept where merged parts come from. It is not needed while there are no findings.
-   */
+  /** @param isKept Whether to record the origins of merged parts. They are only needed if there are findings. */
   public constructor(public readonly isKept: boolean) {}
 
-  /** Everything in an object comes from one place of the source. */
+  /** Records that everything in an object comes from one source path. */
   public setWhole(object: object, path: Path): void {
     this.known.set(object, { path, isWhole: true });
   }
 
-  /** An object comes from a place of the source, and its fields from below it, unless they are named. */
+  /** Records the source path of an object. Its fields come from below that path, unless they are listed in `fields`. */
   public set(object: object, path: Path | undefined, fields?: ReadonlyMap<string | number, Path>): void {
     this.known.set(object, { ...(path !== undefined && { path }), ...(fields !== undefined && { fields }) });
   }
 
-  /** One field of an object comes from elsewhere. */
+  /** Records that one field of an object comes from another path. */
   public setField(object: object, field: string | number, path: Path): void {
     const before = this.known.get(object);
     this.known.set(object, { ...before, fields: new Map([...(before?.fields ?? []), [field, path]]) });
   }
 
-  /** One field of an object comes from elsewhere, but not what is in it. */
+  /** Records that one field of an object, but not its contents, comes from another path. */
   public setPoint(object: object, field: string | number, path: Path): void {
     const before = this.known.get(object);
     this.known.set(object, { ...before, points: new Map([...(before?.points ?? []), [field, path]]) });
   }
 
   /**
-   * The place in the source of a place in the result.
+   * Maps a path in the result to a path in the source.
    *
-   * A path that is missing in the result has no place: it is returned unchanged, as upstream does. In a merged result
-   * this includes empty values.
+   * A path that is missing in the result is returned unchanged, as upstream does. In a merged result, empty values
+   * count as missing.
    */
   public inSource(root: ConfigObject, path: Path, rootShape: DialectStruct): Path {
     let at: Path = [];
@@ -74,7 +72,7 @@ export class Origins {
       if (own !== undefined) at = own;
       const its: DialectField | undefined = typeof step === 'string' ? struct?.byName.get(step) : undefined;
       if (typeof step === 'string') struct = its?.struct;
-      // A merged list counts, whatever its items.
+      // A merged list counts as set, regardless of its items.
       if (typeof step === 'number') saysNothing = isSilentItem(value, struct);
       else saysNothing = its !== undefined && !(its.list !== undefined && field !== undefined) && isSilent(value, its);
     }
@@ -99,7 +97,7 @@ function isSilentItem(value: Value, struct: DialectStruct | undefined): boolean 
   });
 }
 
-/** The field of the source that a field of the result was made of, where Butane has other names. */
+/** The source field that a result field was generated from, if Butane names it differently. */
 function translatedField(holder: ConfigObject, step: string | number, at: Path): Path {
   const isMade = (name: string): boolean => typeof holder[name] === 'string' && holder[name] !== '';
   switch (step) {

@@ -4,13 +4,13 @@ import { textOfBytes } from '../text-bytes';
 /** The value of a scalar as Go reads it, and its tag in messages. */
 export interface Resolved {
   readonly tag: string;
-  /** Null for nothing at all; a string for anything that is neither a number nor a boolean. */
+  /** Null for an empty value; a string for anything that is neither a number nor a boolean. */
   readonly value: string | number | bigint | boolean | null;
-  /** Whether a number is a float: those are cut where a whole number is expected. */
+  /** Whether a number is a float. Floats are truncated in integer fields. */
   readonly isFloat?: true;
 }
 
-/** A scalar whose explicit tag it does not fit: the reader stops there, and says nothing else. */
+/** A scalar that does not match its explicit tag. The decoder stops there and reports nothing else. */
 export class ScalarError extends Error {}
 
 const LONG = 'tag:yaml.org,2002:';
@@ -41,20 +41,21 @@ const TIMESTAMP =
 const MOST_SIGNED = 2n ** 63n;
 const MOST_UNSIGNED = 2n ** 64n;
 
-/** The short form of a tag, as messages have it. */
+/** The short form of a tag, as used in messages. */
 export function shortTag(tag: string): string {
   return tag.startsWith(LONG) ? `!!${tag.slice(LONG.length)}` : tag;
 }
 
-/** The tag by which messages call a scalar. */
+/** The tag that messages show for a scalar. */
 export function tagOf(scalar: RawScalar): string {
   if (scalar.tag !== '' && scalar.tag !== '!') return shortTag(scalar.tag);
   return scalar.style === 'plain' ? resolvePlain('', scalar.value).tag : '!!str';
 }
 
-/** Resolves a scalar.
+/**
+ * Resolves a scalar.
  *
- * @throws ScalarError when its explicit tag does not fit.
+ * @throws ScalarError if it does not match its explicit tag.
  */
 export function resolveScalar(scalar: RawScalar): Resolved {
   const given = scalar.tag === '!' ? '' : shortTag(scalar.tag);
@@ -77,7 +78,7 @@ function resolvePlain(tag: string, text: string): Resolved {
   const isNumeric = (hint >= 0x30 && hint <= 0x39) || hint === 0x2b || hint === 0x2d || hint === 0x2e;
   if (!isNumeric && text.length > 5) return { tag: '!!str', value: text };
   const word = WORDS.get(text);
-  // `<` begins no word of the table: only `<<` as a key is one, which is not a value.
+  // Skip words that start with `<`: `<<` is special only as a key, not as a value.
   if (word !== undefined && hint !== 0x3c) return word;
   return (isNumeric ? resolveNumber(tag, text, hint) : undefined) ?? { tag: '!!str', value: text };
 }
@@ -98,7 +99,7 @@ function wholeNumber(text: string): Resolved | undefined {
   const parts = WHOLE.exec(text);
   if (parts === null) return undefined;
   const [, sign, digits] = parts as unknown as readonly [string, string, string];
-  // A longer number is none of 64 bits, not even in digits of two.
+  // A longer number does not fit in 64 bits, even if its digits are binary.
   if (digits.replace(/^0[xob]?0*/i, '').length > 64) return undefined;
   // Go reads a leading zero as octal.
   const isOctal = /^0[0-7]/.test(digits);
@@ -143,20 +144,20 @@ function fromBase64(text: string): string {
 const YES = new Set(['y', 'Y', 'yes', 'Yes', 'YES', 'on', 'On', 'ON']);
 const NO = new Set(['n', 'N', 'no', 'No', 'NO', 'off', 'Off', 'OFF']);
 
-/** The boolean of a resolved scalar; undefined when it is not one. */
+/** The boolean value of a resolved scalar; undefined if it is not a boolean. */
 export function asBool({ value }: Resolved): boolean | undefined {
   if (typeof value === 'boolean') return value;
   if (typeof value !== 'string') return undefined;
   return YES.has(value) ? true : NO.has(value) ? false : undefined;
 }
 
-/** The whole number of a resolved scalar, a float truncated to one; undefined when it is not a number. */
+/** The integer value of a resolved scalar, truncating a float; undefined if it is not a number. */
 export function asInt({ value, isFloat }: Resolved): number | bigint | undefined {
   if (typeof value === 'bigint') return value < MOST_SIGNED ? value : undefined;
   if (typeof value !== 'number') return undefined;
   if (isFloat !== true) return value;
   if (!(value <= Number(MOST_SIGNED))) return undefined;
-  // A value that does not fit becomes the smallest number, as on the machines that Butane runs on.
+  // A value that overflows becomes the smallest integer, as on the machines that Butane runs on.
   if (value < -Number(MOST_SIGNED) || value === Number(MOST_SIGNED)) return -MOST_SIGNED;
   const cut = Math.trunc(value) + 0;
   return Number.isSafeInteger(cut) ? cut : BigInt(cut);

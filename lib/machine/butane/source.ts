@@ -19,30 +19,30 @@ import { DecodeError, Decoder } from './decode';
 import * as rules from './rules-of-reading';
 import { readTyped } from './typed-source';
 
-/** A Butane config, read. */
+/** A parsed Butane config. */
 export interface ButaneSource {
   readonly text: string;
-  /** The given text; empty for an object of a program. */
+  /** The input text; empty for a typed config. */
   readonly given: string | Uint8Array;
   readonly root: RawNode | undefined;
   readonly dialect: Dialect;
   readonly config: ConfigObject;
   /** Whether there may be keys that the version does not have. */
   readonly isOdd: boolean;
-  /** Whether it is an object of a program, and not a text. */
+  /** Whether the input is a typed config rather than text. */
   readonly isTyped: boolean;
-  /** The places of numbers whose fraction is dropped. */
+  /** The offsets of numbers whose fraction is dropped. */
   readonly cut: readonly number[];
-  /** The offsets of further documents, which are not read. */
+  /** The offset of any further documents, which are not read. */
   readonly rest: number | undefined;
 }
 
-/** Why something is not a config. */
+/** The input cannot be read as a config. */
 export class UnreadableError extends Error {
   /**
-   * @param message The message of butane.
-   * @param found The same faults, each with its place.
-   * @param text The text.
+   * @param message The message that butane prints.
+   * @param found The same problems, each with its position.
+   * @param text The input text.
    * @param root The part that was read.
    */
   public constructor(
@@ -61,7 +61,7 @@ const REMOVED =
 /**
  * Reads a Butane config.
  *
- * @throws Unread
+ * @throws UnreadableError
  */
 export function readSource(input: string | Uint8Array | object): ButaneSource {
   if (typeof input === 'string' || input instanceof Uint8Array) return readText(input);

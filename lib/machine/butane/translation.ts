@@ -13,7 +13,7 @@ export interface MergedFiles {
    *
    * @param contents The contents of the file.
    * @param local Its name in the config.
-   * @param path The place of the name.
+   * @param path The path of that name in the config.
    */
   embedded(contents: Uint8Array, local: string, path: Path, translation: Translation): Uint8Array;
 }
@@ -22,13 +22,13 @@ export interface MergedFiles {
 export interface Translation {
   /** The variant and the version. */
   readonly dialect: Dialect;
-  /** The Ignition that is to read the result; undefined when any may. */
+  /** The Ignition that will read the result; undefined for any version. */
   readonly image: ImageIgnition | undefined;
   /** Where local files are read. */
   readonly files: LocalFiles;
-  /** The check of local files that are merged; undefined when they are embedded unchecked, as Butane does. */
+  /** Checks merged local files; undefined if they are embedded unchecked, as Butane does. */
   readonly children: MergedFiles | undefined;
-  /** Whether contents are compressed where that makes them shorter. */
+  /** Whether contents are compressed if that makes them shorter. */
   readonly compress: boolean;
   /** The findings of the translation. */
   readonly context: CheckContext;

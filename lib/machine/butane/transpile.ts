@@ -40,12 +40,11 @@ export interface TranspileOptions {
   /**
    * The folder with local files: `local`, `contents_local`, `ssh_authorized_keys_local`, `trees`.
    *
-   * @default - local files are refused
+   * @default - local files are rejected
    */
   readonly filesDir?: string;
   /**
-   * Whether contents are compressed if that makes the config shorter. The compressed bytes depend on the version of
-   * Node.
+   * Whether contents are compressed if that makes the config shorter. The compressed bytes depend on the Node version.
    *
    * @default auto
    */
@@ -57,8 +56,8 @@ export interface TranspileOptions {
    */
   readonly compat?: boolean;
   /**
-   * The version of Ignition in the image, for example 2.14, or the newest spec that it supports, for example 3.3.0.
-   * Configs that it could not read are refused.
+   * The Ignition version in the image, for example 2.14, or the newest spec that it supports, for example 3.3.0.
+   * Configs that it could not read are rejected.
    *
    * @default - any
    */
@@ -98,7 +97,7 @@ function transpileWith(
     return new Transpilation(readSource(input), options, children, true).run();
   } catch (e) {
     if (!(e instanceof UnreadableError)) throw e;
-    // Upstream does not report places for a config that it cannot read.
+    // Upstream does not report positions for a config that it cannot read.
     if (compat) return new Transpiled(e.message, undefined, new Report([], e.text, true));
     return new Transpiled(BAD_SOURCE, undefined, reportOf(e.found, e.text, e.root, false));
   }
@@ -135,14 +134,14 @@ class Transpilation {
     this.image = imageOf(options.ignition);
   }
 
-  /** Whether something was found in merged parts whose places are not known. */
+  /** Whether there are findings in merged parts whose positions are unknown. */
   public get lacksPlaces(): boolean {
     return this.origins.isMerged && !this.origins.isKept && this.context.found.length > 0;
   }
 
   public run(): Transpiled {
     const { context, source, struct, dialect } = this;
-    // Before the config becomes another one.
+    // Collect the notes before translation changes the config.
     if (!this.compat && !source.isTyped) this.notes = [...notesOn(source), ...notesOnHost(source.config, dialect)];
     const unread = this.image && dialectProblem(this.image, dialect);
     if (unread !== undefined) context.found.push(unread);

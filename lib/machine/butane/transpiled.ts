@@ -5,9 +5,9 @@ import type { Report } from '../report/report';
 export class Transpiled {
   /** @internal */
   public constructor(
-    /** Why there is no config, in the words of butane; undefined when there is one. */
+    /** The error message, as butane words it; undefined on success. */
     public readonly failure: string | undefined,
-    /** The JSON of Ignition, with a line break at its end; undefined when there is none. */
+    /** The Ignition JSON, with a trailing newline; undefined on failure. */
     public readonly json: string | undefined,
     /** The findings. */
     public readonly report: Report,

@@ -9,7 +9,7 @@ import { DIALECTS } from '../schema/versions';
 import { NEWER_FIELD, UNKNOWN_FIELD } from './rules-of-reading';
 import type { ButaneSource } from './source';
 
-/** In a program a field that the version does not have, and a number with a fraction, is an error. */
+/** Rejects unknown fields and fractional numbers, which are errors in a typed config. */
 export function refuseUnknownFields({ dialect }: ButaneSource, context: CheckContext): void {
   context.found.forEach((found, i) => {
     if (found.rule === UNUSED_KEY) context.found[i] = refusal(found, dialect);
@@ -32,7 +32,7 @@ export function newerDialectWith(path: Path, dialect: Dialect): Dialect | undefi
   );
 }
 
-/** Whether a version has a field. Places in lists do not matter. */
+/** Whether a version has a field. List indexes in the path are ignored. */
 export function hasField(dialect: Dialect, path: Path): boolean {
   let struct: DialectStruct | undefined = rootStruct(dialect);
   for (const step of path) {

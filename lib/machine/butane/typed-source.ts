@@ -4,16 +4,16 @@ import type { Path } from '../report/path';
 import type { FoundInText } from '../report/report-of';
 import { NO_VALUE_OF_CONFIG } from './rules-of-reading';
 
-/** A typed config as the nodes that a text with the same content would have. */
+/** A typed config, converted to the nodes that the equivalent YAML would have. */
 export interface TypedSource {
   readonly root: RawNode;
-  /** The way to the node that begins at a number. */
+  /** The path of the node with a given number. */
   readonly pathAt: (number: number) => Path;
-  /** Values that no config has. */
+  /** Values that are not valid in any config. */
   readonly found: readonly FoundInText[];
 }
 
-// Nothing of Butane is deeper. An object that holds itself ends here, too.
+// No Butane config is nested deeper than this. The limit also stops circular references.
 const DEEPEST = 100;
 
 /** Turns a typed config into nodes. Each has a number in place of an offset. */
@@ -44,7 +44,7 @@ class TypedReader {
 
   private list(value: readonly unknown[], at: number): RawNode {
     const list = new RawList(true, '', false, at, at);
-    // A list with holes has undefined in them, which is not a value.
+    // Holes in a sparse array read as undefined, which is not a valid value.
     list.children = Array.from(value, (item, i) => this.inside(i, item));
     return list;
   }

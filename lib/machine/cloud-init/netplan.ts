@@ -12,7 +12,7 @@ const SEED = 'the source of the network config';
 /** A netplan definition, or some of its settings. Those with the same ID are merged. */
 type Definition = readonly [section: 'ethernets' | 'bonds' | 'bridges' | 'vlans', id: string, settings: object];
 
-/** Adds the network of an interface to the network config of cloud-init. */
+/** Adds the network of an interface to the cloud-init network config. */
 export function addNetplanNetwork(machine: IMachine, network: InterfaceNetwork): void {
   const { device } = network;
   const definitions = device === undefined ? [ethernet(network)] : deviceDefinitions(device);
@@ -21,7 +21,8 @@ export function addNetplanNetwork(machine: IMachine, network: InterfaceNetwork):
 }
 
 /**
- * The network of a machine that boots with a seed. It gives its interface a name, to which other parts can add VLANs.
+ * The network part for a machine that boots with a seed. It names the interface, so that other parts can add VLANs to
+ * it.
  *
  * @param network The addresses of the interface, with its MAC address.
  */
@@ -42,7 +43,7 @@ export function hasUndeliveredNetwork(entries: MachineEntries): boolean {
   return definitionsOf(entries).length > 0 && !entries.has('settings', SEED);
 }
 
-/** Renders the `network-config` of cloud-init, in netplan's format. */
+/** Renders cloud-init's `network-config`, in netplan format. */
 export function renderNetworkConfig(entries: MachineEntries): string {
   const sections: Record<string, Map<string, object>> = {};
   for (const [section, id, settings] of definitionsOf(entries)) {
@@ -70,7 +71,7 @@ function ethernet({ mac, interfaceName = '' }: InterfaceMatch): Definition {
   return ['ethernets', `mac${macaddress.replaceAll(':', '')}`, { match: { macaddress } }];
 }
 
-/** The definitions of a device's ports, and last its own. */
+/** The definitions of a device's ports, followed by its own. */
 function deviceDefinitions({ name, _kind: kind, _ports: ports }: NetworkDevice): readonly Definition[] {
   const below = ports.map((port): readonly Definition[] => {
     if (typeof port === 'string') return [ethernet(matchOf(port))];

@@ -7,8 +7,8 @@ import { INSTALLER } from '../codes/installer';
 import type { MachineConfig } from '../config/machine-config';
 
 /**
- * Renders the `user-data` of cloud-init: the host name, the users that have SSH keys, and the sudo rules. That is what the installer
- * needs to log in. It reads the config with placeholders, so no secret can get into the result.
+ * Renders cloud-init's `user-data`: the host name, the users that have SSH keys, and the sudo rules. That is what the
+ * installer needs to log in. It reads the config with placeholders, so no secret can get into the result.
  */
 export function renderUserData(machine: MachineConfig): string {
   const config = machine.toButane();
@@ -21,7 +21,7 @@ export function renderUserData(machine: MachineConfig): string {
   })}`;
 }
 
-/** Reports the machines that nobody could install, because no user can both log in and become root. */
+/** Reports the machines that cannot be installed, because no user can both log in and become root. */
 export function validateLogins(machines: readonly MachineConfig[]): readonly Diagnostic[] {
   const hosts = machines.filter((one) => one.os.setup === 'installer' && !hasAdmin(one.toButane()));
   if (hosts.length === 0) return [];
@@ -51,7 +51,7 @@ function sudoFiles({ storage }: ButaneConfig): readonly { readonly path: string;
   );
 }
 
-/** The installer sets the other fields, the password among them. */
+/** The installer sets the other fields, including the password. */
 function cloudUser(user: ButaneUser): object {
   return {
     name: user.name,

@@ -1,6 +1,6 @@
 import { defineFinding } from '../../core/errors/finding-type';
 
-/** Codes of users, keys and sudo. */
+/** Codes for users, keys and sudo. */
 export const ACCESS = {
   badSshKey: defineFinding('machine', {
     code: 'KV5761',

@@ -1,6 +1,6 @@
 import { defineFinding } from '../../core/errors/finding-type';
 
-/** Codes of contents that a machine fetches on its first boot. */
+/** Codes for contents that a machine fetches on its first boot. */
 export const FETCHING = {
   unverified: defineFinding('machine', {
     code: 'KV5647',

@@ -1,6 +1,6 @@
 import { defineFinding } from '../../core/errors/finding-type';
 
-/** Codes of hosts that an installer sets up. */
+/** Codes for hosts that an installer sets up. */
 export const INSTALLER = {
   notDeliverable: defineFinding('machine', {
     code: 'KV5650',

@@ -1,6 +1,6 @@
 import { defineFinding } from '../../core/errors/finding-type';
 
-/** Codes of the operating system of a machine, and of the parts of its config. */
+/** Codes for a machine's operating system and the parts of its config. */
 export const MACHINE = {
   unknownOs: defineFinding('machine', {
     code: 'KV5601',

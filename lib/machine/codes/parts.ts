@@ -1,6 +1,6 @@
 import { defineFinding } from '../../core/errors/finding-type';
 
-/** Codes of networks, names and other settings of parts. */
+/** Codes for networks, names and other settings of parts. */
 export const PARTS = {
   badGateway: defineFinding('machine', {
     code: 'KV5731',

@@ -1,6 +1,6 @@
 import { defineFinding } from '../../core/errors/finding-type';
 
-/** Codes of disks, filesystems and mounts. */
+/** Codes for disks, filesystems and mounts. */
 export const STORAGE = {
   kernelName: defineFinding('machine', {
     code: 'KV5701',

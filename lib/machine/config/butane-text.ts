@@ -7,7 +7,10 @@ function ranks(keys: readonly string[]): ReadonlyMap<string, number> {
   return new Map(keys.map((key, i) => [key, i]));
 }
 
-/** The keys of Butane's objects as its documentation orders them. One list serves all: no two objects disagree. */
+/**
+ * The keys of Butane's objects, in the order of its documentation. One list is enough, because no two objects order the
+ * same keys differently.
+ */
 const ORDER = ranks([
   ...['variant', 'version', 'ignition', 'storage', 'systemd', 'passwd', 'kernel_arguments', 'boot_device', 'grub'],
   ...['config', 'timeouts', 'security', 'proxy', 'merge', 'replace'],
@@ -22,22 +25,22 @@ const ORDER = ranks([
   ...['no_create_home', 'primary_group', 'groups', 'no_user_group', 'no_log_init', 'shell', 'should_exist'],
   ...['should_not_exist', 'resize', 'system'],
 ]);
-// In units the text comes last but for drop-ins, in files before the mode.
+// In units, `contents` is the last key before the drop-ins. In files, it comes before the mode.
 const UNIT_ORDER = ranks(['name', 'enabled', 'mask', 'contents', 'contents_local', 'dropins']);
 
 const MODES = ['mode', 'file_mode', 'dir_mode'];
 
 /**
- * A readable Butane config: keys in the order of the documentation, modes in octal, texts as they are where
- * YAML can hold them so.
+ * Renders a readable Butane config: keys in the order of the documentation, modes in octal, and strings verbatim if
+ * YAML allows it.
  *
  * @param config The config.
  * @param comment A line at the top.
  */
 export function butaneText(config: ButaneConfig, comment: string): string {
   const flat = JSON.stringify(config);
-  // The writer does not support octal numbers, and writes a whole document as JSON if a single string needs it. Both are
-  // marked, and the marks, which do not occur otherwise, replaced.
+  // The YAML writer does not support octal numbers, and writes a whole document as JSON if a single string needs it.
+  // Such values are written as unique markers, which are replaced afterwards.
   let mark = 'mark-';
   while (flat.includes(mark)) mark += '-';
   const marker = new Marker(mark);
@@ -45,8 +48,9 @@ export function butaneText(config: ButaneConfig, comment: string): string {
   return `# ${comment}\n${marker.written(text)}`;
 }
 
-// Characters that YAML must escape; text that the writer puts into a block in which readers would take a leading tab
-// as indentation; and text that is a number to Go's readers but a string to the writer.
+// Strings that need quoting: those with characters that YAML must escape, those that the writer puts in a block where
+// parsers would read a leading tab as indentation, and those that Go parses as numbers but the writer treats as
+// strings.
 const UNPRINTABLE = new RegExp(`[\\u007f-\\u009f\\u2028\\u2029\\ufdd0-\\ufdef\\ufeff\\ufffe\\uffff${INVISIBLE}]`, 'g');
 const QUOTED = [new RegExp(UNPRINTABLE.source), /^[ \n]*\t/, /(?:^|[ ])[-+]?0o[0-7_]+(?::[ ]|:?$)/m];
 
@@ -55,7 +59,7 @@ class Marker {
 
   public constructor(private readonly mark: string) {}
 
-  /** A value with its keys in order and with marks. */
+  /** Returns the value with ordered keys and with markers. */
   public marked(value: unknown): unknown {
     if (typeof value === 'string') return this.markedText(value);
     if (Array.isArray(value)) return value.map((item) => this.marked(item));
@@ -68,7 +72,7 @@ class Marker {
     );
   }
 
-  /** A text with the marks replaced. */
+  /** Replaces the markers in the output. */
   public written(text: string): string {
     return text.replace(new RegExp(`${this.mark}(mode|text)-(\\d+)`, 'g'), (_, kind: string, digits: string) =>
       kind === 'mode' ? digits : quotedText(this.texts[Number(digits)] ?? ''),
@@ -88,8 +92,8 @@ class Marker {
 }
 
 /**
- * A text in JSON's quotes, which YAML accepts, but without escaped surrogate pairs: printable characters are written
- * as they are.
+ * Quotes a string as in JSON, which YAML accepts, but without escaping surrogate pairs: printable characters are
+ * written as they are.
  */
 function quotedText(text: string): string {
   return JSON.stringify(text).replace(UNPRINTABLE, escaped);

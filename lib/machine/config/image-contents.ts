@@ -1,16 +1,17 @@
 import { PLAIN_PATH_PATTERN } from '../../core/schema/patterns';
 import { either, flag, object, optional, text } from '../../core/schema/schema';
 
-/** The software in an operating system image that a cluster can use. The synth compares the program with it. */
+/** The software in an operating system image that a cluster can use. The synth checks the program against it. */
 export interface ImageContents {
   /**
-   * kubeadm, the kubelet with its unit, and kubectl in /usr/bin: their version, such as 1.36 or 1.36.3, or whether they are there.
+   * kubeadm, the kubelet with its unit, and kubectl in /usr/bin: their version, such as 1.36 or 1.36.3, or whether they
+   * are installed.
    *
    * @default - as in the public image
    */
   readonly kubernetes?: boolean | string;
   /**
-   * containerd: its version, such as 2.1, or whether it is there.
+   * containerd: its version, such as 2.1, or whether it is installed.
    *
    * @default - as in the public image
    */
@@ -71,10 +72,10 @@ export const ALT_CONTENTS: ImageContents = {
 /** Fedora CoreOS 40 and later, from its package list. */
 export const FEDORA_COREOS_CONTENTS: ImageContents = { containerd: true, podman: true };
 
-// By the major number of a stable or LTS release, from the tags of flatcar/scripts.
+// Keyed by the major number of a stable or LTS release. From the tags of flatcar/scripts.
 const FLATCAR_CONTAINERD: Readonly<Record<string, string>> = { 4081: '1.7', 4230: '1.7', 4459: '2.0', 4593: '2.1' };
 
-/** A Flatcar release, such as 4593.2.5. */
+/** The software in a Flatcar release, such as 4593.2.5. */
 export function flatcarContents(release = ''): ImageContents {
   return { containerd: FLATCAR_CONTAINERD[release.split('.')[0] ?? ''] ?? true };
 }

@@ -5,19 +5,20 @@ import { transpile } from '../butane/transpile';
 import type { Transpiled } from '../butane/transpiled';
 import { withOtherContents } from './other-contents';
 
-// The output of zlib changes with the versions of Node.
+// zlib's output differs between Node versions.
 const NEVER_COMPRESSED = { compress: 'never' } as const;
 
 /**
- * The last config of each name and its result: the files of a machine and its checks need the same ones in a synth.
+ * Caches the last config of each name with its result, because a machine's files and its checks transpile the same
+ * configs in a synth.
  *
- * Configs are compared as a whole: late contents may differ at the next synth.
+ * Whole configs are compared, because lazy contents may differ at the next synth.
  */
 export class LastTranspiled {
   private readonly last = new Map<string, { readonly config: ButaneConfig; readonly transpiled: Transpiled }>();
 
   /**
-   * The result of transpiling a config.
+   * Transpiles a config, or returns the cached result.
    *
    * @param name The role of the config: the whole machine, or a layer.
    * @param config The config, with placeholders for secrets.
@@ -31,9 +32,9 @@ export class LastTranspiled {
   }
 
   /**
-   * The JSON of a config with the values of secrets, which is not kept.
+   * The JSON of a config that contains the secret values. It is not cached.
    *
-   * @param name The role of the config, as of the one with placeholders.
+   * @param name The role of the config, the same as for the config with placeholders.
    */
   public jsonWithSecrets(name: string, config: ButaneConfig): string | undefined {
     const { config: shown, transpiled } = this.last.get(name) ?? {};

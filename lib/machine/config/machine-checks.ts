@@ -14,7 +14,7 @@ import { placeFindings } from './place-checks';
 import type { MachinePlatform } from './platform';
 import { PLATFORM_LIMITS, sizeFor } from './platform';
 
-/** The faults of the config of a machine as a whole, once every part is known. */
+/** Checks a machine's config as a whole, after all parts have been added. */
 export function configFindings(
   scope: IConstruct,
   entries: MachineEntries,
@@ -36,8 +36,8 @@ export function configFindings(
 }
 
 /**
- * The transpiler's own findings. If layers are refused, only their findings are reported; faults that only all parts
- * together have cannot be seen in a single layer.
+ * The transpiler's own findings. If any layer is rejected, only the layers' findings are reported. Problems that arise
+ * from combining parts cannot be seen in a single layer.
  */
 function transpilerFindings(configs: readonly Shown[], flat: () => Shown): readonly Found[] {
   const layers = configs.slice(0, -1);
@@ -46,14 +46,14 @@ function transpilerFindings(configs: readonly Shown[], flat: () => Shown): reado
   return layers.length === 0 || configs.some(isFatal) ? found : [...found, ...fresh(reported(flat()), found)];
 }
 
-/** The specification may not support the scheme of the URL yet: then the small config is refused. */
+/** The pointer config is rejected if the specification does not support the URL scheme yet. */
 function pointerFindings({ report }: Transpiled): readonly Found[] {
   return report.entries
     .filter(({ level }) => level !== 'note')
     .map(({ type, message }): Found => [type, { message, property: 'pointer' }]);
 }
 
-/** The findings that are not among the others. Their paths refer to other configs. */
+/** The findings that are not in `others`. Paths are ignored, because they refer to different configs. */
 function fresh(findings: readonly Found[], others: readonly Found[]): readonly Found[] {
   const idOf = ([{ code }, { message }]: Found): string => `${code} ${message}`;
   const known = new Set(others.map(idOf));
@@ -70,14 +70,14 @@ function reported({ entries, transpiled }: Shown): readonly Found[] {
     });
 }
 
-/** The subject of a report entry in terms of the program: paths of the report refer to the written config. */
+/** Describes the subject of a report entry in terms of the user's program, because report paths refer to the generated config. */
 function placeOf(entries: MachineEntries, path: string): string | undefined {
   const [, kind = '', index = ''] = /^\$\.(?:storage|systemd|passwd)\.(\w+)\.(\d+)/.exec(path) ?? [];
   const entry = entries.ofKind(kind as EntryKind)[Number(index)];
   return entry === undefined || index === '' ? undefined : `${entry.key} of the part ${partsOf(entry)}`;
 }
 
-// Users that images bring along, with their own login.
+// Users that already exist in the images and have their own way to log in.
 const OWN_WAY_IN = ['root', 'core'];
 
 function userFindings(entries: MachineEntries): readonly Found[] {
@@ -107,7 +107,7 @@ function ownerFindings(entries: MachineEntries): readonly Found[] {
     ]);
 }
 
-/** A secret counts as its placeholder here: its length is known only when it is resolved. */
+/** A secret is measured by its placeholder, because its length is unknown until it is resolved. */
 function sizeFindings(text: string, platform: MachinePlatform | undefined): readonly Found[] {
   const limit = platform && PLATFORM_LIMITS[platform];
   if (limit === undefined) return [];

@@ -51,7 +51,7 @@ export interface MachineConfigProps {
   readonly pointer?: string;
 }
 
-/** The table of the props. */
+/** The schema of the props. */
 export const MACHINE_CONFIG_PROPS = object<MachineConfigProps>({
   os: required(instance('a MachineOs, for example MachineOs.altContainer()', (value) => MachineOs.isMachineOs(value))),
   host: optional(text(NODE_NAME_PATTERN)),

@@ -41,9 +41,9 @@ export type { MachineConfigProps } from './machine-config-props';
 /**
  * The config of a machine: its state after the first boot.
  *
- * It collects parts, refuses parts that contradict each other, and writes a Butane config for reviews (`HOST.bu`) and
- * the Ignition config that the machine boots with (`HOST.ign`). If they contain a secret, only the owner can read them.
- * For Debian and Ubuntu it writes an installer instead, `install.sh`.
+ * It collects parts, rejects parts that conflict, and writes a Butane config for reviews (`HOST.bu`) and the Ignition
+ * config that the machine boots with (`HOST.ign`). If they contain a secret, only the owner can read them. For Debian
+ * and Ubuntu it writes an installer instead, `install.sh`.
  */
 export class MachineConfig extends Construct implements IMachine {
   /** The operating system. */
@@ -62,8 +62,8 @@ export class MachineConfig extends Construct implements IMachine {
   private readonly transpiled = new LastTranspiled();
 
   /**
-   * @throws KV12xx for invalid props, KV5621 to KV5628 for parts that contradict each other, KV5652 for options of Ignition
-   * on a system with an installer.
+   * @throws KV12xx for invalid props, KV5621 to KV5628 for conflicting parts, KV5652 for Ignition options on a system
+   * with an installer.
    */
   public constructor(scope: Construct, id: string, props: MachineConfigProps) {
     const path = pathOf(scope, id);
@@ -76,7 +76,7 @@ export class MachineConfig extends Construct implements IMachine {
       refuse(path, [problem(CORE.wrongFormat, 'id', 'the id is not a host name', more)]);
     }
     refuse(path, validateIgnitionOnly(given));
-    // A refused construct must not be added to the tree.
+    // A rejected construct must not be added to the tree.
     const collection = new PartCollection(path, given.os, host);
     const findings = (given.parts ?? []).flatMap((part) => collection.add(part));
     super(scope, id);
@@ -125,13 +125,14 @@ export class MachineConfig extends Construct implements IMachine {
   /**
    * Adds a part.
    *
-   * @throws KV5621 to KV5628 when it contradicts another one, or is not a part. Nothing of it is added then.
+   * @throws KV5621 to KV5628 if it conflicts with another part, or is not a part. In that case none of its entries are
+   * added.
    */
   public add(part: IMachinePart): void;
   /** Adds several parts, in order. */
   public add(part: IMachinePart, ...more: readonly IMachinePart[]): void;
   public add(part: IMachinePart, ...more: readonly IMachinePart[]): void {
-    // As a callback of forEach, it also gets the index and the list.
+    // When used as a forEach callback, this method also receives the index and the array.
     for (const one of typeof more[0] === 'number' ? [part] : [part, ...more]) {
       this.report(this.collection.add(one));
       this.additions++;
@@ -145,11 +146,11 @@ export class MachineConfig extends Construct implements IMachine {
   }
 
   /**
-   * The Ignition config that the machine boots with: with a `pointer`, the small one. A SecretValue if it contains a
-   * secret.
+   * The Ignition config that the machine boots with, or the small pointer config if `pointer` is set. A SecretValue if
+   * it contains a secret.
    *
-   * You can add parts until the synth. Read the config in a value that is produced then, such as `Lazy.string` of cdktf
-   * or `FileContent.lazy`: if a part is added after it was read, the synth fails.
+   * You can add parts until the synth. Read the config in a lazy value, such as cdktf's `Lazy.string` or
+   * `FileContent.lazy`: if a part is added after the config was read, the synth fails.
    *
    * @throws KV5652 for a system with an installer.
    */
@@ -160,7 +161,7 @@ export class MachineConfig extends Construct implements IMachine {
     return this.pointer === undefined ? output.ignition() : output.pointerIgnition();
   }
 
-  /** Adds a file, or text at the end of one. */
+  /** Adds a file, or appends to one. */
   public addFile(file: MachineFile): void {
     this.own((machine) => machine.addFile(file));
   }
@@ -185,7 +186,7 @@ export class MachineConfig extends Construct implements IMachine {
     this.own((machine) => machine.addGroup(group));
   }
 
-  /** Adds a unit, or enables or masks one of the image. */
+  /** Adds a unit, or enables or masks a unit from the image. */
   public addUnit(unit: SystemdUnit): void {
     this.own((machine) => machine.addUnit(unit));
   }
@@ -200,7 +201,7 @@ export class MachineConfig extends Construct implements IMachine {
     this.own((machine) => machine.addDisk(disk));
   }
 
-  /** Adds an array of disks. */
+  /** Adds a RAID array. */
   public addRaid(raid: MachineRaid): void {
     this.own((machine) => machine.addRaid(raid));
   }
@@ -226,14 +227,14 @@ export class MachineConfig extends Construct implements IMachine {
   }
 
   /**
-   * Adds anything that the other methods do not cover, with Butane's names. Strings in it must not contain secrets: use
-   * a SecretValue where one is accepted.
+   * Adds anything that the other methods do not cover, with Butane's field names. Strings in it must not contain
+   * secrets: use a SecretValue where one is accepted.
    */
   public addButane(config: MachineButane): void {
     this.own((machine) => machine.addButane(config));
   }
 
-  /** Declares the value of a setting, so that a part that sets another value is refused. */
+  /** Declares the value of a setting, so that a part that sets another value is rejected. */
   public claimSetting(setting: string, value: string): void {
     this.own((machine) => machine.claimSetting(setting, value));
   }
@@ -244,7 +245,7 @@ export class MachineConfig extends Construct implements IMachine {
   }
 
   /**
-   * Whether a part has added the unit, or enabled that of the image.
+   * Whether a part has added the unit, or enabled the image's unit of that name.
    *
    * @internal
    */

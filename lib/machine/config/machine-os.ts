@@ -26,7 +26,7 @@ export type TimeService = 'systemd-timesyncd' | 'chrony';
 /** The program that stores container images and loads archives of them. CRI-O shares the images of podman. */
 export type ImageStore = 'podman' | 'docker' | 'containerd';
 
-/** Differences of an operating system image from the usual one. */
+/** How an operating system image differs from the usual one. */
 export interface MachineOsTraits {
   /**
    * The service that configures the network.
@@ -60,7 +60,7 @@ export interface MachineOsTraits {
   readonly contains?: ImageContents;
 }
 
-/** An image of Fedora CoreOS, or one that boots in the same way. */
+/** A Fedora CoreOS image, or one that boots in the same way. */
 export interface FcosImageOptions extends MachineOsTraits {
   /**
    * The version of Ignition in the image, for example 2.20.0. It determines the specification.
@@ -76,10 +76,10 @@ export interface FcosImageOptions extends MachineOsTraits {
   readonly butane?: FcosVersion;
 }
 
-/** An image of Flatcar. */
+/** A Flatcar image. */
 export interface FlatcarImageOptions extends MachineOsTraits {
   /**
-   * The release of Flatcar, for example 3815.2.0. 3185.0.0 is the first that supports these configs.
+   * The Flatcar release, for example 3815.2.0. 3185.0.0 is the first that supports these configs.
    *
    * @default - unknown: `ignition` or `butane` is required
    */
@@ -166,7 +166,7 @@ const FLATCAR_OPTIONS = object<FlatcarImageOptions>({
 
 const FIRST_FLATCAR = '3185.0.0';
 const IGNITION_OF_FIRST_FLATCAR = '2.14.0';
-// The specification that the public images of ALT Container OS read, according to their documentation.
+// The specification that the public ALT Container OS images support, according to their documentation.
 const ALT_SPEC = '1.3.0';
 // An installer reads no Butane config, but the parts are still collected and checked in this specification.
 const INSTALLER_SPEC = '1.5.0';
@@ -198,7 +198,7 @@ export class MachineOs {
   /**
    * Fedora CoreOS.
    *
-   * @param options `ignition` or `butane` has to be named.
+   * @param options `ignition` or `butane` is required.
    */
   public static fedoraCoreOs(options: FcosImageOptions): MachineOs {
     const given = checkedProps('', FCOS_OPTIONS, options);
@@ -212,7 +212,7 @@ export class MachineOs {
   /**
    * Flatcar.
    *
-   * @param options `release`, `ignition` or `butane` has to be named.
+   * @param options `release`, `ignition` or `butane` is required.
    */
   public static flatcar(options: FlatcarImageOptions): MachineOs {
     const given = checkedProps('', FLATCAR_OPTIONS, options, validateFlatcar);
@@ -247,7 +247,7 @@ export class MachineOs {
     return new MachineOs(name, dialectFor('fcos', undefined, INSTALLER_SPEC), traits, release);
   }
 
-  /** Whether `x` is a MachineOs, also one from another copy of the library. */
+  /** Whether `x` is a MachineOs, including one from another copy of the library. */
   public static isMachineOs(x: unknown): x is MachineOs {
     return hasMark(x, MACHINE_OS);
   }
@@ -299,7 +299,7 @@ export class MachineOs {
   }
 
   /**
-   * Why a field cannot be used, when only a later specification has it.
+   * The problem with a field that only a later specification supports.
    *
    * @internal
    */

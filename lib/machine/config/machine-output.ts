@@ -14,7 +14,7 @@ import type { MachineOs } from './machine-os';
 import type { PlatformLimit } from './platform';
 import { sizeFor } from './platform';
 
-/** A layer of a config: the entries of one part, in files of its name. */
+/** A layer of a config: the entries of one part, in files named after the part. */
 export interface Layer {
   readonly name: string;
   readonly entries: MachineEntries;
@@ -28,9 +28,9 @@ export interface MachineSource {
   readonly entries: MachineEntries;
   /** The layers that it merges, in order; empty for a flat config. */
   readonly layers: readonly Layer[];
-  /** The URL of the config; undefined when the machine gets it directly. */
+  /** The URL of the config; undefined if the machine gets it directly. */
   readonly pointer: string | undefined;
-  /** The size limit of the platform; undefined when there is none. */
+  /** The size limit of the platform; undefined if there is none. */
   readonly limit: PlatformLimit | undefined;
   /** The results of transpiling its configs so far. */
   readonly transpiled: LastTranspiled;
@@ -50,7 +50,7 @@ export interface Shown {
   readonly transpiled: Transpiled;
 }
 
-/** The texts that a machine's files hold. */
+/** Renders the contents of a machine's files. */
 export class MachineOutput {
   public constructor(private readonly source: MachineSource) {}
 
@@ -98,7 +98,7 @@ export class MachineOutput {
     );
   }
 
-  /** The Butane text of the small config that points to the other one. */
+  /** The Butane text of the pointer config. */
   public pointerButane(): string | SecretValue {
     return withSecrets(
       (reveal, isShown) => this.config(reveal, isShown),
@@ -106,7 +106,7 @@ export class MachineOutput {
     );
   }
 
-  /** The Ignition text of the small config that points to the other one. */
+  /** The Ignition text of the pointer config. */
   public pointerIgnition(): string | SecretValue {
     const text = withSecrets(
       (reveal, isShown) => this.config(reveal, isShown),
@@ -120,7 +120,7 @@ export class MachineOutput {
     return this.config(({ placeholder }) => placeholder, true);
   }
 
-  /** The results of transpiling it and its layers, with the findings of the transpiler: the layers first. */
+  /** The results of transpiling the layers and then the config, with the transpiler's findings. */
   public shown(): readonly Shown[] {
     const { os, entries, layers, transpiled } = this.source;
     const shown = ({ placeholder }: SecretValue): string => placeholder;
@@ -133,18 +133,18 @@ export class MachineOutput {
     ];
   }
 
-  /** Like `shown`, with all entries in one config, whatever the form. */
+  /** Like `shown`, but with all entries in one config, regardless of `form`. */
   public shownFlat(entries: MachineEntries): Shown {
     const config = configOf(entries, this.source.os, ({ placeholder }) => placeholder);
     return { entries, transpiled: this.source.transpiled.of(FLAT, config) };
   }
 
-  /** The result of transpiling the small config. */
+  /** The result of transpiling the pointer config. */
   public shownPointer(): Transpiled {
     return this.source.transpiled.of(POINTER, this.pointerTo(this.shownConfig(), true));
   }
 
-  /** The length of a secret, and so of the text, is only known when it is resolved. */
+  /** The length of a secret, and therefore of the text, is unknown until the secret is resolved. */
   private limited(text: string | SecretValue): string | SecretValue {
     const { limit } = this.source;
     if (limit?.hard !== true || !SecretValue.isSecretValue(text)) return text;
@@ -164,10 +164,10 @@ export class MachineOutput {
   }
 
   /**
-   * The Ignition text of a config. Empty when the config is refused: the check of the machine reports why, and
-   * nothing is written.
+   * The Ignition text of a config. Empty if the config is rejected: the machine's validation reports why, and nothing
+   * is written.
    *
-   * @param isShown Whether it holds placeholders in place of secrets.
+   * @param isShown Whether the config has placeholders instead of secrets.
    */
   private ignitionText(config: ButaneConfig, isShown: boolean, name: string): string {
     const { transpiled } = this.source;
@@ -190,12 +190,13 @@ export class MachineOutput {
 }
 
 /**
- * A text that may hold secrets. If so, it is a secret itself, whose placeholder shows everything else.
+ * Renders text that may contain secrets. If it does, the result is itself a secret, whose placeholder shows the rest of
+ * the text.
  *
- * Secrets are distinguished by the order in which they are requested, which is always the same: two from the
- * program's own text look alike.
+ * Secrets are identified by the order in which they are requested, which is always the same. Placeholders cannot be
+ * used for that, because two plain-text secrets look alike.
  *
- * @param make Builds the config. Its argument says whether it holds placeholders in place of secrets.
+ * @param make Builds the config. Its argument tells whether to use placeholders instead of secrets.
  * @param write Renders the config as text.
  */
 function withSecrets(
@@ -221,10 +222,10 @@ function withSecrets(
   });
 }
 
-/** In JSON and in data URLs a placeholder is escaped, and could not be distinguished from other text. */
+/** Unescapes placeholders. In JSON and in data URLs they are escaped, which makes them hard to tell from other text. */
 function shown(text: string, values: readonly string[]): string {
   return values.filter(holdsPlaceholder).reduce((result, value) => {
-    // The placeholder of a whole file has line breaks and quotes, and is in a string of JSON.
+    // The placeholder of a whole file has line breaks and quotes, and ends up inside a JSON string.
     const readable = JSON.stringify(value).slice(1, -1);
     const inJson = readable.replace(/</g, '\\u003c').replace(/>/g, '\\u003e');
     const inUrl = encodeURIComponent(value);

@@ -25,7 +25,7 @@ export interface MachineKernelArguments {
   readonly shouldNotExist?: readonly string[];
 }
 
-/** A user of the boot loader of a machine. */
+/** A boot loader user of a machine. */
 export interface MachineGrubUser {
   /** The user name. */
   readonly name: string;
@@ -68,17 +68,17 @@ export interface MachineHostsEntry {
 }
 
 /**
- * A machine as its parts see it: what they can add to it. Two parts can add the same entry. If the entries differ, the
- * error names both parts.
+ * The interface through which parts add entries to a machine. Two parts can add the same entry. If the entries differ,
+ * the error names both parts.
  */
 export interface IMachine {
   /** The operating system of the machine. */
   readonly os: MachineOs;
   /** The host name of the machine. */
   readonly host: string;
-  /** Adds a file, or text to the end of one. */
+  /** Adds a file, or appends to one. */
   addFile(file: MachineFile): void;
-  /** Adds a file, or text at the end of one. */
+  /** Adds a directory. */
   addDirectory(directory: MachineDirectory): void;
   /** Adds a link. */
   addLink(link: MachineLink): void;
@@ -86,13 +86,13 @@ export interface IMachine {
   addUser(user: MachineUser): void;
   /** Adds a group. */
   addGroup(group: MachineGroup): void;
-  /** Adds a unit, or enables or masks one of the image. */
+  /** Adds a unit, or enables or masks a unit from the image. */
   addUnit(unit: SystemdUnit): void;
   /** Adds a drop-in for a unit. */
   addDropIn(dropIn: SystemdDropIn): void;
   /** Adds a disk with its partitions. */
   addDisk(disk: MachineDisk): void;
-  /** Adds an array of disks. */
+  /** Adds a RAID array. */
   addRaid(raid: MachineRaid): void;
   /** Adds an encrypted volume. */
   addLuks(volume: MachineLuks): void;
@@ -105,18 +105,18 @@ export interface IMachine {
   /**
    * Adds anything that the other methods do not cover: the boot device, the boot loader, trees.
    *
-   * @param config The config to add. Do not put secrets into its texts, but where it takes a SecretValue.
+   * @param config The config to add. Its strings must not contain secrets: use a SecretValue where one is accepted.
    */
   addButane(config: MachineButane): void;
   /**
    * Declares the value of a setting in one of the part's own files, so that another part that sets a different value is
-   * refused.
+   * rejected.
    *
-   * @param setting The setting as messages name it, for example `the kernel parameter net.ipv4.ip_forward`.
+   * @param setting The name of the setting in messages, for example `the kernel parameter net.ipv4.ip_forward`.
    * @param value The value.
    */
   claimSetting(setting: string, value: string): void;
-  /** Reports a warning, or an error of our own advice, about the machine. */
+  /** Reports a warning, or an error that can be acknowledged, about the machine. */
   addFinding(type: FindingType, details: FindingDetails): void;
 }
 

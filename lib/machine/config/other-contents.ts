@@ -5,18 +5,18 @@ import { textJson } from '../ignition/write';
 import { encodeDataUrl } from '../syntax/data-url';
 
 /**
- * The JSON of Ignition for a config that is like a transpiled one but for texts of its files: values in place of
- * placeholders. Otherwise the configs of a large cluster would all be transpiled twice.
+ * Derives the Ignition JSON of a config that differs from a transpiled one only in file contents, which have values
+ * instead of placeholders. This avoids transpiling every config of a large cluster twice.
  *
- * @param json The JSON of the transpiled one, with contents that are not compressed.
- * @param before The transpiled one.
- * @param after The other one.
- * @returns Undefined when the configs differ in more.
+ * @param json The JSON of the transpiled config, with uncompressed contents.
+ * @param before The transpiled config.
+ * @param after The other config.
+ * @returns Undefined if the configs differ in anything else.
  */
 export function withOtherContents(json: string, before: ButaneConfig, after: ButaneConfig): string | undefined {
   const [old, fresh] = [before.storage?.files ?? [], after.storage?.files ?? []];
   if (hasNoBase64(json) || !isDeepStrictEqual(withoutTexts(before, old), withoutTexts(after, fresh))) return undefined;
-  // Files keep their order. Other contents, those of merged configs, come before them.
+  // Files keep their order. The contents of merged configs come before them.
   let read = json.indexOf('"storage":{');
   let result = json.slice(0, read);
   for (const [i, file] of old.entries()) {
@@ -31,7 +31,7 @@ export function withOtherContents(json: string, before: ButaneConfig, after: But
   return result + json.slice(read);
 }
 
-/** The first specification reads data URLs in one form only. */
+/** The first specification supports only one form of data URL. */
 function hasNoBase64(json: string): boolean {
   return json.includes('"version":"3.0.0"');
 }

@@ -10,7 +10,7 @@ import type { IMachinePart } from './machine';
 import type { MachineOs } from './machine-os';
 import { recordedPart } from './shared-parts';
 
-/** The parts of a machine and all that they have added to it. */
+/** The parts of a machine, and everything that they have added to it. */
 export class PartCollection {
   /** The entries that were added. */
   public readonly entries = new MachineEntries();
@@ -63,7 +63,7 @@ export class PartCollection {
     try {
       action(recorder);
     } catch (e) {
-      // Values such as units do not know their machine.
+      // Values such as units have no reference to their machine, so its path is added to their errors here.
       if (!KvorumError.isKvorumError(e)) throw e;
       raise(joinErrors(e.all.map((error) => error.locatedAt(this.path))));
     }

@@ -8,15 +8,15 @@ import type { MachineEntries } from '../entries/entries';
 import type { MergedEntry } from '../entries/entry';
 import { foldersOf, partsOf } from '../entries/path-space';
 
-/** A finding without its place in the tree. */
+/** A finding without its location in the construct tree. */
 export type Found = readonly [type: FindingType, details: FindingDetails];
 
 const NODES = ['files', 'directories', 'links'] as const;
 const MOUNT = '.mount';
-// Mounted again at every boot, by systemd or before it.
+// Mounted again at every boot, by systemd or before systemd starts.
 const VOLATILE = ['/dev', '/proc', '/run', '/sys'];
 
-/** Files that a mount hides, and directories in which their owner cannot write. */
+/** Reports files that a mount hides, and directories that their owner cannot write to. */
 export function placeFindings(entries: MachineEntries): readonly Found[] {
   const nodes = NODES.flatMap((kind) => entries.ofKind(kind));
   return [...hiddenFindings(nodes, entries), ...homeFindings(nodes, entries)];

@@ -13,15 +13,15 @@ export interface PlatformLimit {
   readonly bytes: number;
   /** Whether the bytes are counted after base64. */
   readonly base64: boolean;
-  /** Whether a larger config is refused; otherwise it is slow. */
+  /** Whether a larger config is rejected; otherwise it is only slow. */
   readonly hard: boolean;
 }
 
-/** The limits that are known. */
+/** The known limits. */
 export const PLATFORM_LIMITS = {
   aws: { bytes: 16384, base64: false, hard: true },
   gcp: { bytes: 262144, base64: false, hard: true },
-  // Of each value of the metadata.
+  // Per metadata value.
   yandex: { bytes: 262144, base64: false, hard: true },
   openstack: { bytes: 65535, base64: true, hard: true },
   qemu: { bytes: 1024 ** 2, base64: false, hard: false },
@@ -32,7 +32,7 @@ export const PLATFORM_LIMITS = {
 /** The names of the platforms. */
 export const PLATFORMS = ['aws', 'gcp', 'yandex', 'openstack', 'qemu', 'metal', 'vmware'] as const;
 
-/** The size of a text as the limit counts it, in bytes. */
+/** The size of a string in bytes, as counted for the limit. */
 export function sizeFor({ base64 }: PlatformLimit, text: string): number {
   const bytes = Buffer.byteLength(text);
   return base64 ? Math.ceil(bytes / 3) * 4 : bytes;

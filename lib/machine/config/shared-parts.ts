@@ -22,8 +22,8 @@ import type { IMachinePart } from './machine';
 import type { MachineOs } from './machine-os';
 
 /**
- * The parts that add the same to every machine of an operating system: they are immutable and do not depend on the
- * host. Parts of other authors, and derived ones, are not known to do so.
+ * The parts that add the same entries to every machine of an operating system: they are immutable and do not depend on
+ * the host. This cannot be assumed for third-party parts or subclasses.
  */
 export const SHARED_PARTS: ReadonlySet<unknown> = new Set([
   BootDisk,
@@ -50,8 +50,8 @@ export const SHARED_PARTS: ReadonlySet<unknown> = new Set([
 const marked = new WeakSet<IMachinePart>();
 
 /**
- * Says of a part that it adds the same to every machine of an operating system. It is then asked once, however many hosts
- * have it.
+ * Marks a part as adding the same entries to every machine of an operating system. It is then bound only once, however
+ * many hosts use it.
  */
 export function sameOnAllHosts<T extends IMachinePart>(part: T): T {
   marked.add(part);
@@ -63,7 +63,7 @@ const recorded = new WeakMap<IMachinePart, WeakMap<MachineOs, PartRecorder>>();
 /**
  * The entries that a part adds to a machine, recorded once for all machines of an operating system where possible.
  *
- * @param record Lets the part add what it has.
+ * @param record Binds the part and records its entries.
  */
 export function recordedPart(part: IMachinePart, os: MachineOs, record: () => PartRecorder): PartRecorder {
   const isShared = marked.has(part) || (SHARED_PARTS.has(part.constructor) && !Object.hasOwn(part, 'bind'));

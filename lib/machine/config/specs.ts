@@ -5,8 +5,8 @@ import type { Dialect } from '../schema/versions';
 import { DIALECTS } from '../schema/versions';
 
 /**
- * Why a version of Butane does not have a field that another one has, in words; undefined when it has it, or when no
- * version of any variant has it.
+ * Explains why a Butane version lacks a field that another version has. Undefined if it has the field, or if no version
+ * of any variant does.
  */
 export function whyTooNew(dialect: Dialect, path: Path): string | undefined {
   if (hasField(dialect, path)) return undefined;

@@ -14,12 +14,12 @@ export function claimListener(machine: IMachine, address: string): void {
   machine.claimSetting(`${LISTENER}${address}`, 'yes');
 }
 
-/** Declares an address that the machine has only at times. */
+/** Declares an address that the machine holds only some of the time. */
 export function claimVirtualAddress(machine: IMachine, address: string): void {
   machine.claimSetting(`${VIRTUAL}${address}`, 'yes');
 }
 
-/** The services of a machine that could not start while another machine has their address. */
+/** Reports services of a machine that could not start while another machine holds their address. */
 export function virtualAddressFindings(scope: IConstruct, entries: MachineEntries): readonly Finding[] {
   const settings = entries.ofKind('settings');
   if (settings.some(({ key, value }) => key === NONLOCAL_BIND && value.value === '1')) return [];

@@ -5,7 +5,7 @@ import { addDownloads } from './downloads';
 import type { ReleaseSource } from './release';
 import { releaseDownloads } from './release';
 
-/** An extension of Flatcar's sysext bakery. */
+/** An extension from Flatcar's sysext bakery. */
 export interface BakeryExtension {
   readonly name: string;
   /** The version as the bakery writes it: some have a leading `v`. */
@@ -15,7 +15,7 @@ export interface BakeryExtension {
   readonly before: readonly string[];
 }
 
-/** Where a host keeps an extension image. */
+/** The path of an extension image on a host. */
 export function extensionPath(name: string): string {
   return `/opt/extensions/${name}.raw`;
 }
@@ -45,7 +45,7 @@ export function addBakeryExtension(machine: IMachine, { name, version, source, b
 }
 
 /**
- * Disables a drop-in that an extension has in /usr, with a file of the same name in /etc.
+ * Disables a drop-in that an extension has in /usr, by adding a file of the same name in /etc.
  *
  * @param dropIn Its path below the unit directory, for example `multi-user.target.d/10-keepalived.conf`.
  */

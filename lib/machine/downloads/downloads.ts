@@ -4,7 +4,7 @@ import type { IMachine } from '../config/machine';
 import type { Architecture } from '../installer/requests';
 import source from './download.sh';
 
-/** The script that downloads everything in the lists of a host. */
+/** The script that downloads everything in a host's download lists. */
 export const DOWNLOAD_SCRIPT = '/etc/kvorum/download.sh';
 /** The unit that runs the script on a host that boots from Ignition. */
 export const DOWNLOAD_UNIT = 'kvorum-download.service';
@@ -37,8 +37,8 @@ const UNIT = new SystemdUnit({
 });
 
 /**
- * Adds downloads that run once the host has its address. Ignition's own downloads run in the initramfs, which knows only DHCP.
- * On Debian and Ubuntu the installer runs them.
+ * Adds downloads that run once the host has its address. Ignition's own downloads run in the initramfs, which supports
+ * only DHCP. On Debian and Ubuntu the installer runs them.
  *
  * @param name The name of the list, unique in a machine.
  * @param before The units that need the files.

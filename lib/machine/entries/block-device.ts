@@ -12,12 +12,12 @@ const BLOCK_DEVICE = Symbol.for('kvorum/BlockDevice');
  * finds them, so /dev/sdb may be the boot disk after the next boot, or be called /dev/vdb with another driver.
  */
 export class BlockDevice {
-  /** By the name that its driver and serial number produce, for example `virtio-data`. */
+  /** A device by the name derived from its driver and serial number, for example `virtio-data`. */
   public static byId(id: string): BlockDevice {
     return named('by-id', id);
   }
 
-  /** By its location: controller, slot, port. */
+  /** A device by its location: controller, slot, port. */
   public static byPath(path: string): BlockDevice {
     return named('by-path', path);
   }
@@ -43,7 +43,7 @@ export class BlockDevice {
     return new BlockDevice(`/dev/mapper/${name}`);
   }
 
-  /** An array of disks. */
+  /** A RAID array. */
   public static raid(name: string): BlockDevice {
     refuse('', validateName('name', name));
     return new BlockDevice(`/dev/md/${name}`);
@@ -57,7 +57,7 @@ export class BlockDevice {
     return new BlockDevice(path);
   }
 
-  /** Whether `x` is a BlockDevice, also one from another copy of the library. */
+  /** Whether `x` is a BlockDevice, including one from another copy of the library. */
   public static isBlockDevice(x: unknown): x is BlockDevice {
     return hasMark(x, BLOCK_DEVICE);
   }
@@ -74,7 +74,7 @@ export class BlockDevice {
     return isKernelName(this.path);
   }
 
-  /** Whether it is based on other devices: a disk array, an encrypted or a logical volume. It has no partitions. */
+  /** Whether it is built on other devices: a RAID array, or an encrypted or logical volume. Such a device has no partitions. */
   public get isVolume(): boolean {
     return /^\/dev\/(?:md|mapper)\//.test(this.path);
   }

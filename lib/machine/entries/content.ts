@@ -8,7 +8,7 @@ import { RemoteContent } from './remote-content';
 /** The contents of a file: a string, bytes, a secret, or something that the machine downloads. */
 export type MachineFileContent = string | FileContent | SecretValue | RemoteContent;
 
-/** Contents among the props of a call. */
+/** The schema of a prop that holds file contents. */
 export const CONTENT: Schema<MachineFileContent> = instance(
   'a string, a FileContent, a SecretValue or a RemoteContent',
   isContent,
@@ -28,8 +28,8 @@ export function isContent(value: unknown): boolean {
 export type Reveal = (secret: SecretValue) => string;
 
 /**
- * Contents as Butane expects them. Bytes become a data URL: YAML holds text only. Anything else is left to the
- * transpiler.
+ * Converts contents to the form that Butane expects. Bytes become a data URL, because YAML holds only text. Anything
+ * else is left to the transpiler.
  */
 export function resourceOf(content: unknown, reveal: Reveal): ButaneResource {
   if (RemoteContent.isRemoteContent(content)) return fetched(content, reveal);
@@ -49,6 +49,6 @@ function fetched({ _resource, _headers = [] }: RemoteContent, reveal: Reveal): B
 /** Whether two contents are the same, as far as that is known before the synth. */
 export function isSameContent(a: unknown, b: unknown): boolean {
   if (a === b || !SecretValue.isSecretValue(a) || !SecretValue.isSecretValue(b)) return a === b;
-  // Secrets written in the program all look alike.
+  // All plain-text secrets have the same placeholder.
   return a.placeholder === b.placeholder && !a.source.includes('plain-text');
 }

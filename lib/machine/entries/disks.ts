@@ -95,7 +95,7 @@ const GUID = {
   form: 'a GUID, for example 0FC63DAF-8483-4772-8E79-3D69D8477DE4',
 };
 
-/** A device among the props of a call. */
+/** The schema of a prop that holds a device. */
 export const DEVICE: Schema<BlockDevice> = instance(
   "a BlockDevice, for example BlockDevice.byId('virtio-data')",
   (value) => BlockDevice.isBlockDevice(value),

@@ -17,12 +17,12 @@ const SECTIONS: Readonly<Record<string, readonly EntryKind[]>> = {
 };
 
 /**
- * The Butane config of entries.
+ * Builds the Butane config for a set of entries.
  *
  * @param entries The entries of the parts.
  * @param os The operating system.
  * @param reveal Returns the value of a secret.
- * @param layers Configs that are merged, before those that a part names.
+ * @param layers Configs to merge, before those that a part lists.
  */
 export function configOf(
   entries: MachineEntries,

@@ -17,14 +17,14 @@ import { PathSpace } from './path-space';
 type FieldRule = 'union' | 'concat' | 'named';
 
 interface KindRules {
-  /** The entry as messages name it. */
+  /** The name of the entry in messages. */
   readonly noun: string;
-  /** Entries of kinds that share a space cannot have the same key. */
+  /** Entries of kinds that share a namespace cannot have the same key. */
   readonly space: string;
   readonly conflict: FindingType;
   /** Other fields must be equal. */
   readonly fields: Readonly<Record<string, FieldRule>>;
-  /** Whether a part that leaves a field out accepts the value of another part. @default true */
+  /** Whether a part that omits a field accepts another part's value. @default true */
   readonly fills?: boolean;
 }
 
@@ -89,7 +89,7 @@ export class MachineEntries {
     return own;
   }
 
-  /** Whether no entry that is written has been added. */
+  /** Whether there are no entries to write. */
   public get isEmpty(): boolean {
     return [...this.byKey.values()].every((entry) => entry.kind === 'settings');
   }
@@ -163,7 +163,7 @@ function merge(
   return { merged: { kind, key, value: result, origins: { ...ownOrigins, ...before.origins } }, differing };
 }
 
-/** Whether a unit is both masked and used: a masked unit has no text and cannot be enabled. */
+/** Whether a unit is both masked and used: a masked unit has no contents and cannot be enabled. */
 function contradictsMask({ mask, enabled, contents }: Readonly<Record<string, unknown>>): boolean {
   return mask === true && (enabled === true || contents !== undefined);
 }
@@ -173,7 +173,7 @@ function onlyAppends(value: Readonly<Record<string, unknown>>): boolean {
   return Object.keys(value).every((field) => field === 'path' || field === 'append');
 }
 
-/** The merged value of two parts; undefined when they disagree. */
+/** The merged value of two parts; undefined if they conflict. */
 function bothOf(rule: FieldRule | undefined, a: unknown, b: unknown): unknown {
   if (rule === undefined || !Array.isArray(a) || !Array.isArray(b)) return isSame(a, b) ? a : undefined;
   const [first, second] = [a as readonly unknown[], b as readonly unknown[]];
@@ -205,13 +205,13 @@ function conflict({ kind, key, part }: Entry, differing: readonly Difference[]):
   return problem(code, noun === '' ? key : `${noun} ${key}`, message, { given: `they differ in ${fields}` });
 }
 
-// The entries of every image.
+// The entries that every image has.
 const LOOPBACK = ['127.0.0.1 localhost localhost.localdomain', '::1 localhost localhost.localdomain'];
 
 /**
- * The hosts file of all parts.
+ * Renders the hosts file from the entries of all parts.
  *
- * @param settings The settings of the machine, among which are its host names.
+ * @param settings The settings of the machine, which include its host names.
  */
 export function hostsText(settings: readonly MergedEntry[]): string {
   const byAddress = new Map<unknown, string>();

@@ -1,4 +1,4 @@
-/** The lists of a config whose items have a key, and other things that two parts may disagree about. */
+/** The keyed lists of a config, and other things that two parts can conflict on. */
 export type EntryKind =
   | 'files'
   | 'directories'
@@ -14,11 +14,11 @@ export type EntryKind =
   | 'kernel_arguments'
   | 'settings';
 
-/** Something that a part adds to a machine: an item of a list of its config, with contents and secrets unresolved. */
+/** Something that a part adds to a machine: a list item in its config, with contents and secrets unresolved. */
 export interface Entry {
   /** The list. */
   readonly kind: EntryKind;
-  /** Its key there: a path, a name, a device. */
+  /** Its key in the list: a path, a name or a device. */
   readonly key: string;
   /** Its fields, with Butane's names. */
   readonly value: Readonly<Record<string, unknown>>;
@@ -30,7 +30,7 @@ export interface Entry {
 export interface MergedEntry {
   /** The list. */
   readonly kind: EntryKind;
-  /** Its key there. */
+  /** Its key in the list. */
   readonly key: string;
   /** Its fields. */
   readonly value: Readonly<Record<string, unknown>>;

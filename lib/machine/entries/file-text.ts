@@ -19,10 +19,10 @@ export class FileText {
   }
 
   /**
-   * A TOML document: objects become tables; strings, numbers, booleans and lists become values, and objects in lists
+   * A TOML document: objects become tables; strings, numbers, booleans and lists become values; objects in lists become
    * inline tables.
    *
-   * @throws KV1203 for a value that TOML cannot hold.
+   * @throws KV1203 for a value that TOML cannot represent.
    */
   public static toml(value: Readonly<Record<string, unknown>>): string {
     const { text, problems } = tomlText(requireObject(value));
@@ -31,7 +31,7 @@ export class FileText {
   }
 
   private constructor() {
-    // There is nothing to make one of.
+    // This class has only static methods.
   }
 }
 

@@ -138,7 +138,7 @@ function validateFile({ contents, append, overwrite }: MachineFile): readonly Di
   return [problem(CORE.requiredField, 'contents', 'a file that replaces another needs contents', { given })];
 }
 
-/** The entries of a directory, and of those above it. */
+/** The entries of a directory and its parents. */
 export function directoryEntries(path: string, part: string, props: MachineDirectory): readonly Entry[] {
   const { ensureParents, user, group, ...rest } = checkedProps(path, DIRECTORY, props, validateParent);
   const value: ButaneDirectory = { ...rest, ...owners(user, group) };
@@ -156,7 +156,7 @@ function isBelow(path: string, folder: string): boolean {
   return path.startsWith(folder === '/' ? '/' : `${folder}/`) && path !== folder;
 }
 
-/** The directories above a path and below a folder. */
+/** The directories between a folder and a path below it. */
 function directoriesBetween(folder: string, path: string): readonly string[] {
   const base = folder === '/' ? '' : folder;
   const parts = path.slice(base.length + 1).split('/');

@@ -14,7 +14,7 @@ interface Place {
   readonly parts: string;
   /** Whether it can contain other paths. */
   readonly isFolder: boolean;
-  /** Whether it comes from the systemd section, and not from storage. */
+  /** Whether it comes from the systemd section rather than from storage. */
   readonly isOfUnit: boolean;
 }
 
@@ -23,8 +23,8 @@ const NOUNS: Readonly<Partial<Record<EntryKind, string>>> = { files: 'file', dir
 const UNIT_FOLDER = '/etc/systemd/system';
 
 /**
- * The paths of a machine. Nothing can be below a file or a link, and units have files as well: neither shows when
- * paths are checked one at a time.
+ * Tracks all paths of a machine, to find conflicts that checking one path at a time would miss: nothing can be below a
+ * file or a link, and units have files too.
  */
 export class PathSpace {
   private readonly at = new Map<string, Place>();
@@ -76,7 +76,7 @@ function nested(inner: Place, outer: Place): Diagnostic {
   return problem(MACHINE.fileBelowFile, `path ${inner.path}`, `${inner.path} of the part ${inner.parts} ${where}`);
 }
 
-/** The paths of an entry. Paths that are not normalized are left to the transpiler, which refuses them. */
+/** The paths of an entry. Paths that are not normalized are left to the transpiler, which rejects them. */
 function placesOf(entry: MergedEntry): readonly Place[] {
   const { kind, key, value } = entry;
   const parts = partsOf(entry);

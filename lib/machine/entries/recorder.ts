@@ -184,7 +184,7 @@ export class PartRecorder implements IMachine {
     }
   }
 
-  /** Fields that the specification of the machine does not have yet. */
+  /** Reports fields that the machine's specification does not support yet. */
   private validateField(path: Path, key: string, value: unknown): readonly Diagnostic[] {
     if (Array.isArray(value)) return value.flatMap((item) => this.validateField(path, key, item));
     if (!isPlain(value)) return [];
@@ -200,7 +200,7 @@ export class PartRecorder implements IMachine {
   }
 }
 
-/** The place in the config: a whole section, or an item of a list. Other settings have no place. */
+/** What an entry writes to the config: a whole section or a list item. Other settings write nothing. */
 function writtenPart({ kind, value }: Entry): unknown {
   if (kind !== 'settings') return value;
   return typeof value.section === 'string' ? { [value.section]: value.body } : undefined;

@@ -36,8 +36,8 @@ export interface RemoteContentProps {
    */
   readonly compression?: 'gzip';
   /**
-   * Headers of the request by name, for http and https. Since fcos 1.1.0. Credentials, such as Authorization, must be
-   * secrets: then only the owner can read the output of the machine.
+   * Request headers by name, for http and https. Since fcos 1.1.0. Credentials, such as Authorization, must be secrets:
+   * then only the owner can read the output of the machine.
    *
    * @default - none
    */
@@ -96,7 +96,7 @@ export class RemoteContent {
     );
   }
 
-  /** Whether `x` is a RemoteContent, also one from another copy of the library. */
+  /** Whether `x` is a RemoteContent, including one from another copy of the library. */
   public static isRemoteContent(x: unknown): x is RemoteContent {
     return hasMark(x, REMOTE_CONTENT);
   }
@@ -118,7 +118,7 @@ function checked(value: string | SecretValue): string | SecretValue {
 
 const FETCHED = /^(?:https?|tftp|s3|gs|arn):[!-~]+$/;
 
-/** The fault of the URL of something that a machine fetches. */
+/** Validates a URL that a machine fetches. */
 export function validateUrl(property: string, url: string): readonly Diagnostic[] {
   if (FETCHED.test(url) && !/["<>\\^`{|}]/.test(url)) return [];
   const allowed = 'a URL with http, https, tftp, s3, gs or arn, without blanks';
@@ -130,7 +130,7 @@ export function validateUrl(property: string, url: string): readonly Diagnostic[
   ];
 }
 
-// Headers that say who asks, or let anyone ask in the name of another.
+// Headers that carry credentials, with which anyone could impersonate the client.
 const PROOFS = ['authorization', 'proxy-authorization', 'cookie', 'x-auth-token', 'x-vault-token', 'private-token'];
 
 function validateHeader({ url, headers = {} }: RemoteContentProps): readonly Diagnostic[] {
@@ -152,7 +152,7 @@ function validateHeader({ url, headers = {} }: RemoteContentProps): readonly Dia
   return problems;
 }
 
-/** Warnings about contents that are fetched. */
+/** Returns warnings about fetched contents. */
 export function fetchingFindings(
   content: unknown,
   path: string,

@@ -16,7 +16,7 @@ const TYPES = [
 const SMALLEST_RSA = 2048;
 
 /**
- * The fault of a public key, a line of authorized_keys without options.
+ * Validates a public key: an authorized_keys line without options.
  *
  * @param property The property that holds it.
  * @param line The line.
@@ -41,7 +41,7 @@ export function validateSshKey(property: string, line: string): readonly Diagnos
   return bits < SMALLEST_RSA ? refuse(`the RSA key has ${bits} bits, and sshd accepts ${SMALLEST_RSA} and more`) : [];
 }
 
-/** The fields of a key, each with its length before it; undefined when it does not end with one. */
+/** Splits a key blob into its length-prefixed fields; undefined if the blob is malformed. */
 function fieldsOf(blob: Buffer): readonly Buffer[] | undefined {
   const fields: Buffer[] = [];
   let at = 0;

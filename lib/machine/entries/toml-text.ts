@@ -6,7 +6,7 @@ import { isPlain } from '../../core/schema/check-schema';
 
 type Table = Readonly<Record<string, unknown>>;
 
-/** A TOML document, and the values that could not be written. */
+/** Renders a TOML document, and reports the values that could not be written. */
 export function tomlText(document: Table): { readonly text: string; readonly problems: readonly Diagnostic[] } {
   const writer = new TomlWriter();
   writer.table(document, []);
@@ -37,7 +37,7 @@ class TomlWriter {
     if (Array.isArray(value)) {
       return `[${value.map((item, i) => this.value(item, `${at}[${i}]`)).join(', ')}]`;
     }
-    // Only those in lists come here: others are tables with a header.
+    // Only objects inside lists get here. Other objects are tables with a header.
     if (isPlain(value)) {
       const entries = Object.entries(value).map(
         ([key, item]) => `${this.key(key)} = ${this.value(item, propertyPath(at, key))}`,

@@ -51,7 +51,7 @@ export interface MachineUser {
    */
   readonly homeDir?: string;
   /**
-   * Whether to create no home directory.
+   * Whether to skip creating the home directory.
    *
    * @default false
    */
@@ -63,7 +63,7 @@ export interface MachineUser {
    */
   readonly primaryGroup?: string;
   /**
-   * Whether to create no group with the name of the user.
+   * Whether to skip creating a group with the name of the user.
    *
    * @default false
    */
@@ -173,7 +173,7 @@ export function groupEntries(path: string, part: string, props: MachineGroup): r
   ];
 }
 
-/** useradd and groupadd refuse a number that is taken, and the boot fails. */
+/** useradd and groupadd reject an ID that is already in use, and the boot fails. */
 function numberEntries(what: string, part: string, name: string, id: number | undefined): readonly Entry[] {
   return id === undefined ? [] : [{ kind: 'settings', key: `the number ${id} of a ${what}`, part, value: { name } }];
 }
@@ -189,10 +189,10 @@ function validateUser({ shouldExist, ...user }: MachineUser): readonly Diagnosti
   return [...keys, problem(CORE.wrongFormat, 'shouldExist', message, { given: Object.keys(user).join(', ') })];
 }
 
-// The methods that libxcrypt still produces, and a lock.
+// The hash methods that libxcrypt still produces, and the markers of a locked password.
 const CRYPT = /^(?:\$(?:y|gy|7|2[aby]|6|5)\$[!-9;-~]+|!|\*)$/;
 
-/** The required form of a password hash. */
+/** Checks the format of a password hash. */
 function hashProblem(value: string): string | undefined {
   return CRYPT.test(value)
     ? undefined

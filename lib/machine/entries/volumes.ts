@@ -12,7 +12,7 @@ import { CONTENT } from './content';
 import { DEVICE } from './disks';
 import type { Entry } from './entry';
 
-/** A disk array, `/dev/md/NAME`. */
+/** A RAID array, `/dev/md/NAME`. */
 export interface MachineRaid {
   /** Name of the array. */
   readonly name: string;
@@ -108,7 +108,7 @@ const RAID = object<MachineRaid>({
   options: optional(ARGUMENTS),
 });
 
-/** The rows of `VolumeUnlocking`. */
+/** The schema fields of `VolumeUnlocking`. */
 export const UNLOCKING_FIELDS: FieldsOf<VolumeUnlocking> = {
   tpm2: optional(flag()),
   tang: optional(
@@ -141,7 +141,7 @@ export function raidEntries(path: string, part: string, props: MachineRaid): rea
   return [{ kind: 'raid', key: rest.name, part, value: { ...rest, devices: devices.map((device) => device.path) } }];
 }
 
-// mdadm makes no array of fewer.
+// The minimum number of devices that mdadm requires for each level.
 const FEWEST = { linear: 1, raid0: 1, raid1: 1, raid4: 2, raid5: 2, raid6: 4, raid10: 2 } as const;
 
 function validateRaid({ level, devices, spares = 0 }: MachineRaid): readonly Diagnostic[] {
@@ -168,7 +168,7 @@ export function luksEntries(path: string, part: string, props: MachineLuks): rea
   return [{ kind: 'luks', key: rest.name, part, value }];
 }
 
-/** The keys of a volume, with the names of Butane. */
+/** The keys of a volume, with Butane's field names. */
 export function keysOf({ tpm2, tang, threshold }: VolumeUnlocking): Readonly<Record<string, unknown>> {
   return {
     ...(tpm2 !== undefined && { tpm2 }),
@@ -177,7 +177,7 @@ export function keysOf({ tpm2, tang, threshold }: VolumeUnlocking): Readonly<Rec
   };
 }
 
-/** The fault of a volume that nothing could unlock. */
+/** Reports a volume that could never be unlocked. */
 export function validateUnlocking({ tpm2 = false, tang = [], threshold = 1 }: VolumeUnlocking): readonly Diagnostic[] {
   const keys = tang.length + (tpm2 ? 1 : 0);
   if (threshold <= keys || threshold === 1) return [];

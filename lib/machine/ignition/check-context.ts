@@ -6,7 +6,7 @@ import { specText } from '../schema/versions';
 
 /** The applicable rules, and the findings so far. */
 export class CheckContext {
-  /** Everything that was found, in the order of the real program. */
+  /** All findings, in upstream's order. */
   public readonly found: FoundInText[] = [];
   /** The path of the object that is being checked. */
   public readonly path: (string | number)[] = [];
@@ -16,14 +16,14 @@ export class CheckContext {
    */
   public constructor(public readonly spec: Spec) {}
 
-  /** The spec as it is written. */
+  /** The spec as a version string. */
   public get version(): IgnitionSpec {
     return specText(this.spec);
   }
 
   /**
-   * Adds the finding of a text, if any: the rule with this message. Any other message, such as one of a decoder,
-   * belongs to the last rule.
+   * Adds a finding for `problem`, if it is set, under the rule that has this message. Any other message, such as a
+   * decoder's, is reported under the last rule.
    */
   public addProblem(problem: string | undefined, at: Path, ...rules: readonly ReportRule[]): void {
     if (problem === undefined) return;

@@ -12,7 +12,7 @@ import * as nodes from './checks/nodes';
 import * as units from './checks/units';
 import { DUPLICATE } from './rules';
 
-/** The checks of each type of object, in the order of Ignition. */
+/** The checks for each type of object, in Ignition's order. */
 const CHECKS = new Map<string, Check<ConfigObject>>(
   Object.entries({
     Config: configs.config,
@@ -50,15 +50,15 @@ const CHECKS = new Map<string, Check<ConfigObject>>(
 );
 
 /**
- * Checks a config: first for duplicate list entries, then each object. It is one walk, but the findings are in the
- * order of the real program, which walks twice.
+ * Checks a config: first for duplicate list entries, then each object. It walks the config once, but orders the
+ * findings as upstream does, which walks it twice.
  */
 export function check(root: ConfigObject, struct: DialectStruct, context: CheckContext, isRuleFirst = false): void {
   const duplicates: FoundInText[] = [];
   const before = context.found.length;
   visit(root, struct, context, duplicates);
   const later = isRuleFirst ? [] : context.found.splice(before);
-  // One by one: very many do not fit into one call.
+  // Push one at a time: spreading a very long list would exceed the argument limit.
   for (const its of duplicates) context.found.push(its);
   for (const its of later) context.found.push(its);
 }
@@ -84,7 +84,7 @@ function visit(object: ConfigObject, struct: DialectStruct, context: CheckContex
   }
 }
 
-/** Those of an object's own lists come before those of the objects in it. */
+/** Duplicates in an object's own lists come before those in its nested objects. */
 function findDuplicatesOf(object: ConfigObject, struct: DialectStruct, path: Path, duplicates: FoundInText[]): void {
   let sets: Map<string, Set<string>> | undefined;
   for (const field of struct.fields) {

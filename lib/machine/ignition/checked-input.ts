@@ -23,7 +23,7 @@ export function checkInput(config: string | Uint8Array | IgnitionConfig): Checke
   return { document, checked: checkDocument(document) };
 }
 
-/** The verdict on a config that has been checked. */
+/** The validation result for a checked config. */
 export function verdictOn({ document, checked }: CheckedInput): ValidatedConfig {
   const { failure, found, spec } = checked;
   const root = document.problem === undefined ? document.root : undefined;
@@ -31,7 +31,7 @@ export function verdictOn({ document, checked }: CheckedInput): ValidatedConfig 
   return new ValidatedConfig(failure, report, failure === undefined ? specText(spec) : undefined);
 }
 
-/** Merges two valid configs. The result has been checked, too: two valid configs can make an invalid one. */
+/** Merges two valid configs and checks the result, because merging valid configs can produce an invalid one. */
 export function mergeInputs(parent: CheckedInput, child: CheckedInput, pretty: boolean): CheckedInput {
   const [first, second] = [parent.checked, child.checked];
   const spec = first.spec > second.spec ? first.spec : second.spec;

@@ -1,4 +1,4 @@
-/** An Ignition config as data, with the names of its JSON. The spec defines the fields of each section. */
+/** An Ignition config as data, with the field names of its JSON. The spec defines the fields of each section. */
 export interface IgnitionConfig {
   /** The version of the spec, and settings of Ignition itself: other configs, proxies, certificates. */
   readonly ignition: IgnitionSection;
@@ -51,7 +51,7 @@ export interface IgnitionSection {
    */
   readonly security?: object;
   /**
-   * Time limits of requests, in seconds.
+   * Request timeouts, in seconds.
    *
    * @default - 10 seconds for the headers of a response, no limit for the complete response
    */

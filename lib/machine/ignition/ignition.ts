@@ -19,7 +19,7 @@ export class Ignition {
   /**
    * Validates a config, with the messages of `ignition-validate`.
    *
-   * @param config A text, the bytes of a file, or an object.
+   * @param config A string, the bytes of a file, or an object.
    */
   public static validate(config: string | Uint8Array | IgnitionConfig): ValidatedConfig {
     return verdictOn(checkInput(config));
@@ -52,11 +52,11 @@ export class Ignition {
 export class MergedConfig {
   /** @internal */
   public constructor(
-    /** Why there is no merged config; undefined when there is one. */
+    /** Why the merge failed; undefined on success. */
     public readonly failure: string | undefined,
-    /** The JSON of the merged config, with a line break at its end; undefined when there is none. */
+    /** The JSON of the merged config, with a trailing newline; undefined on failure. */
     public readonly json: string | undefined,
-    /** The findings of the refused config, or else of the merged one. */
+    /** The findings of the rejected config, or else of the merged one. */
     public readonly report: Report,
   ) {}
 

@@ -3,21 +3,21 @@ import type { DialectField, DialectStruct } from '../schema/dialect-struct';
 import type { ConfigObject, Value } from '../value';
 
 const WHOLE = /^-?\d+$/;
-// A longer one does not fit any field.
+// A longer number does not fit in any field.
 const LONGEST = 20;
 const LEAST = -(2n ** 63n);
 const MOST = 2n ** 63n - 1n;
 
-/** Reads the nodes of a JSON text into a config, as Go's reader does. */
+/** Decodes JSON nodes into a config, as Go's decoder does. */
 export class JsonConfigReader {
-  /** The first value of a wrong type, in the words of Go; undefined when there is none. */
+  /** Go's error message for the first value of a wrong type; undefined if there is none. */
   public problem: string | undefined;
-  /** Its place, in characters of the text. */
+  /** The offset of that value, in characters. */
   public problemAt = 0;
   private readonly fields: string[] = [];
   private struct = '';
 
-  /** The config of a document. */
+  /** Decodes a document into a config. */
   public root(node: RawNode, struct: DialectStruct): ConfigObject {
     const into: ConfigObject = {};
     if (node.type === 'map') this.object(node, struct, into);
@@ -44,12 +44,12 @@ export class JsonConfigReader {
     this.struct = outer;
   }
 
-  /** The value of a field; null when it is taken back, undefined when what was there before stays. */
+  /** Decodes a field. Returns null to unset it, and undefined to keep its previous value. */
   private value(node: RawNode, field: DialectField, before: Value | undefined): Value | null | undefined {
     if (isNull(node)) return isKept(field) ? undefined : null;
     if (field.list !== undefined) {
       if (node.type !== 'list') return this.refuse(node, field.go);
-      // A list that occurs twice is read into the same entries.
+      // A list that occurs twice is decoded into the same entries.
       const known = (before ?? []) as readonly Value[];
       return node.children.map((child, i) => this.item(child, field, known[i]));
     }
@@ -97,7 +97,7 @@ export class JsonConfigReader {
   }
 }
 
-/** The fields that null leaves unchanged: values that are not behind a pointer. */
+/** Whether null leaves a field unchanged, as it does for Go fields that are not pointers. */
 function isKept({ list, struct, required, zeroIsUnset, pointer }: DialectField): boolean {
   return list === undefined && ((struct !== undefined && !pointer) || required || zeroIsUnset);
 }
@@ -122,11 +122,11 @@ function isNull(node: RawNode): boolean {
   return node.type === 'scalar' && node.style === 'plain' && node.value === 'null';
 }
 
-/** The field of a key. Go finds one in another letter case, too. */
+/** The field for a key. Go also matches keys case-insensitively. */
 function fieldOf(struct: DialectStruct, key: string): DialectField | undefined {
   const exact = struct.byJson.get(key);
   if (exact !== undefined) return exact;
-  // A long s is an s in another case.
+  // The long s (U+017F) case-folds to s.
   const folded = key.replace(/\u017f/g, 's').toLowerCase();
   for (const [json, field] of struct.byJson) if (json.toLowerCase() === folded) return field;
   return undefined;

@@ -2,14 +2,14 @@ import type { JsonProblem } from '../../yaml/json-tokens';
 import { JsonTokens, NotJson } from '../../yaml/json-tokens';
 import { quote } from '../syntax/quote';
 
-/** Why a text is not JSON, in the words of Go's reader. */
+/** A JSON syntax error, as Go's decoder words it. */
 export interface GoJsonProblem {
   readonly message: string;
-  /** Where, in bytes. */
+  /** The offset in bytes. */
   readonly offset: number;
 }
 
-/** The message of Go's reader on bytes that are not JSON. Each byte beyond ASCII counts as one character. */
+/** The error of Go's decoder for bytes that are not JSON. Each non-ASCII byte counts as one character. */
 export function jsonProblem(bytes: Uint8Array): GoJsonProblem | undefined {
   const text = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('latin1');
   const tokens = new JsonTokens(text);
@@ -23,7 +23,7 @@ export function jsonProblem(bytes: Uint8Array): GoJsonProblem | undefined {
 }
 
 function inWordsOfGo({ problem, context, at }: JsonProblem, text: string): GoJsonProblem {
-  // At the end Go tries a blank: it is taken wherever it would be white space or part of a text.
+  // At the end of the input Go feeds its scanner a space, which is accepted as white space or inside a string.
   if (problem === 'end') {
     const isBroken = /numeric literal|escape|^in literal/.test(context);
     const message = isBroken ? `invalid character ' ' ${context}` : 'unexpected end of JSON input';

@@ -6,19 +6,19 @@ import { keyOf } from './check';
 
 /** Records where the parts of a merged config come from. */
 export interface MergeRecorder {
-  /** A field of `into` was taken from a side, from the place `from`. */
+  /** Records that a field of `into` was taken from the path `from` of one side. */
   took(into: object, field: string | number, side: 'parent' | 'child', from: Path): void;
 }
 
-/** One side of a merge: an object and its place. */
+/** One side of a merge: an object and its path. */
 interface Side {
   readonly object: ConfigObject;
   readonly path: Path;
 }
 
 /**
- * Merges a config into another one, as Ignition does: the values of the child win, lists grow, entries with the same
- * key are merged. Neither of the two is changed.
+ * Merges a config into another one, as Ignition does: the child's values win, lists are concatenated, and entries with
+ * the same key are merged. Neither input is changed.
  */
 export function mergeConfigs(
   parent: ConfigObject,
@@ -37,7 +37,7 @@ class Merge {
     const shared = sharedKeys(child.object, struct);
     for (const field of struct.fields) {
       if (field.json === undefined) {
-        // Fields that only Butane has belong to the child, which is the user's config.
+        // Butane-only fields are taken from the child, which is the user's config.
         if (child.object[field.name] !== undefined) into[field.name] = child.object[field.name];
         continue;
       }
@@ -60,7 +60,7 @@ class Merge {
       return;
     }
     const isStruct = field.struct !== undefined;
-    // An object that may be left out is there when it is empty, too; the others are not.
+    // An optional (pointer) object counts as set even if it is empty. Other objects do not.
     const isSet = (value: Value | undefined): boolean =>
       isStruct && !field.pointer ? !isEmptyValue(value) : value !== undefined;
     if (isStruct && isSet(a) && isSet(b)) {
@@ -104,11 +104,11 @@ class Merge {
       known.add(key);
       const other = shared.get(field, key);
       if (other === undefined) return add(value, 'parent', i);
-      // An entry of another list takes the place of the parent's.
+      // The child's entry in another list replaces the parent's entry.
       if (other.field !== field) return;
       if (field.struct === undefined) return add(other.value, 'child', other.index);
       const entry = other.value as ConfigObject;
-      // A header without a value takes the parent's away.
+      // A header without a value removes the parent's header.
       if (field.name === 'http_headers' && entry.value === undefined) return;
       const path = [...froms.child, other.index];
       const merged = this.objects(
@@ -131,7 +131,7 @@ interface Keyed {
   readonly index: number;
 }
 
-/** The entries of all keyed lists of an object, those of lists that share their keys together. */
+/** Indexes the entries of an object's keyed lists. Lists that share their keys are indexed together. */
 class SharedKeys {
   private readonly entries = new Map<string, Map<string, Keyed>>();
 

@@ -13,16 +13,16 @@ import { jsonProblem } from './json-problem';
 export interface JsonDocument {
   readonly text: string;
   readonly root: RawNode;
-  /** Why it is not JSON, in the words of Go; undefined when it is JSON. */
+  /** Go's syntax error message; undefined for valid JSON. */
   readonly problem: string | undefined;
-  /** Where the fault is, in characters of the text. */
+  /** The offset of the error, in characters. */
   readonly problemAt: number;
 }
 
 /** Reads JSON. */
 export function readDocument(input: string | Uint8Array): JsonDocument {
   const bytes = typeof input === 'string' ? undefined : input;
-  // A byte order mark is a fault, and is not skipped.
+  // A byte order mark is an error, so it is not skipped.
   const text =
     bytes === undefined ? (input as string) : `${startsWithMark(bytes) ? '\ufeff' : ''}${decodeLoosely8(bytes)}`;
   const nothing = new RawScalar('null', 'plain', '', 0, 0);
@@ -37,7 +37,7 @@ export function readDocument(input: string | Uint8Array): JsonDocument {
   }
 }
 
-// JSON is UTF-8 whatever its first bytes look like.
+// JSON is always decoded as UTF-8, regardless of its first bytes.
 function decodeLoosely8(bytes: Uint8Array): string {
   const isWide = (bytes[0] === 0xff && bytes[1] === 0xfe) || (bytes[0] === 0xfe && bytes[1] === 0xff);
   return isWide ? Buffer.from(bytes).toString('utf8') : decodeLoosely(bytes);
@@ -46,28 +46,28 @@ function decodeLoosely8(bytes: Uint8Array): string {
 /** A config read from JSON. */
 export interface ReadConfig {
   readonly config: ConfigObject;
-  /** The first value of a wrong type, in the words of Go; undefined when there is none. */
+  /** Go's error message for the first value of a wrong type; undefined if there is none. */
   readonly problem: string | undefined;
-  /** Its place, in characters of the text. */
+  /** The offset of that value, in characters. */
   readonly problemAt: number;
 }
 
-/** The config of a document, by the table of a spec. */
+/** Decodes a document into a config, using the schema of a spec. */
 export function readConfig({ root }: JsonDocument, struct: DialectStruct): ReadConfig {
   const reader = new JsonConfigReader();
   const config = reader.root(root, struct);
   return { config, problem: reader.problem, problemAt: reader.problemAt };
 }
 
-/** Whether there is a number that is beyond a float of 64 bits. */
+/** Whether any number is too large for a 64-bit float. */
 export function hasHugeNumber(node: RawNode): boolean {
   if (node.type === 'scalar') return node.style === 'plain' && Math.abs(Number(node.value)) === Infinity;
   return node.type !== 'alias' && node.children.some(hasHugeNumber);
 }
 
 /**
- * Reads a JSON text into nodes with their places. Texts are double-quoted scalars, everything else is a plain one, as it
- * is written.
+ * Parses JSON into nodes with positions. Strings become double-quoted scalars, and other values become plain scalars
+ * with their source text.
  *
  * @throws NotJson
  */
@@ -81,7 +81,7 @@ export function readJson(text: string): RawNode {
 function nodeOf(tokens: JsonTokens, token: JsonToken): RawNode {
   const { start, end } = tokens;
   if (token === 'text' || token === 'key') {
-    // Half a surrogate pair is not a character in Go.
+    // A lone surrogate is not a character in Go.
     const value = tokens.hasEscapes ? tokens.textValue.replace(/\p{Cs}/gu, '\ufffd') : tokens.textValue;
     return new RawScalar(value, 'double', '', start, end);
   }

@@ -6,14 +6,14 @@ import type { ConfigObject, Value } from '../value';
 import type { CheckContext } from './check-context';
 import { TREE_MISMATCH, UNUSED_KEY } from './rules-of-keys';
 
-/** The naming of the keys of a text: that of Butane, or that of Ignition. */
+/** Which key names a document uses: Butane's or Ignition's. */
 export type KeyNames = 'name' | 'json';
 
 /**
- * Looks for keys that the version does not have.
+ * Reports keys that the version does not have.
  *
- * The path of a value leads to its place in the text, as upstream has it: aliases are not followed, and after a null
- * entry of a list the others are off by one.
+ * Values are located in the text by their path, as upstream does: aliases are not followed, and entries after a null
+ * list entry are off by one.
  */
 export function checkUnusedKeys(
   root: ConfigObject,
@@ -35,7 +35,7 @@ class KeyCheck {
     const { context } = this;
     if (raw === undefined) return;
     if (raw.type !== 'map') {
-      // Nothing below it has a place in the text.
+      // Nothing below this node has a position in the text.
       const message =
         `context tree does not match content tree at ${pathText(context.path)}. Line and column reporting ` +
         'may be inconsistent. Unused keys may not be reported';
@@ -64,7 +64,7 @@ class KeyCheck {
     const { path } = this.context;
     path.push(field[this.names]!);
     if (field.list === undefined) {
-      // An object behind a pointer is not there when it is null.
+      // A pointer field that is null has no object to check.
       if (value !== undefined || !field.pointer) this.object(value as ConfigObject | undefined, struct, raw);
     } else {
       ((value ?? []) as readonly ConfigObject[]).forEach((entry, i) => {

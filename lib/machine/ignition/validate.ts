@@ -15,9 +15,9 @@ import { checkUnusedKeys } from './unused-keys';
 
 /** An Ignition config that has been read and checked. */
 export interface CheckedConfig {
-  /** Why it is not a config, in the words of Ignition; undefined when it is one. */
+  /** Ignition's error message; undefined if the config is valid. */
   readonly failure: string | undefined;
-  /** The findings, in the names of the JSON. */
+  /** The findings, with the JSON field names. */
   readonly found: readonly FoundInText[];
   readonly config: ConfigObject;
   readonly spec: Spec;
@@ -70,7 +70,7 @@ export function checkConfig(
   return [...found, ...keys.found];
 }
 
-/** A path in the names of Ignition. */
+/** Converts a path to Ignition's field names. */
 function jsonPath(path: readonly (string | number)[], root: DialectStruct): readonly (string | number)[] {
   let struct: DialectStruct | undefined = root;
   return path.map((step) => {
@@ -101,13 +101,13 @@ function oneField(field: DialectField): Pick<DialectStruct, 'fields' | 'byJson'>
   return { fields: [field], byJson: new Map([[field.json!, field]]) };
 }
 
-/** The same config for a later spec. */
+/** Converts a config to a later spec. */
 export function upgrade(config: ConfigObject, from: Spec, to: Spec): ConfigObject {
   const filled = (object: ConfigObject, names: readonly string[]): ConfigObject => ({
     ...Object.fromEntries(names.map((name) => [name, ''])),
     ...object,
   });
-  // Strings that were always written become optional, and stay.
+  // Strings that the older spec always wrote become optional, so they are set explicitly to keep them.
   const upgraded = change(config, (object, way) => {
     const place = way.filter((step) => typeof step === 'string').join('.');
     if (from < 1 && to >= 1 && place === 'ignition.security.tls.certificate_authorities')
@@ -117,7 +117,7 @@ export function upgrade(config: ConfigObject, from: Spec, to: Spec): ConfigObjec
       if (place === 'storage.raid') return filled(object, ['level']);
       if (place === 'storage.luks.clevis.custom') return filled(object, ['config', 'pin']);
     }
-    // Bits that an older spec never applied are not applied now.
+    // Mode bits that an older spec never applied must not take effect after the upgrade.
     const isNode = place === 'storage.files' || place === 'storage.directories';
     if (from < 6 && to >= 6 && isNode && object.mode !== undefined) {
       return { ...object, mode: Number(BigInt.asIntN(64, BigInt(object.mode as number) & ~0o7000n)) };

@@ -4,11 +4,11 @@ import type { Report } from '../report/report';
 export class ValidatedConfig {
   /** @internal */
   public constructor(
-    /** Why Ignition refuses the config; undefined when it accepts it. */
+    /** Why Ignition rejects the config; undefined if it is accepted. */
     public readonly failure: string | undefined,
     /** The findings. */
     public readonly report: Report,
-    /** The spec of the config: 3.4.0; undefined when it is refused. */
+    /** The spec of the config, for example 3.4.0; undefined if the config is rejected. */
     public readonly version: string | undefined,
   ) {}
 

@@ -2,7 +2,7 @@ import type { DialectField, DialectStruct } from '../schema/dialect-struct';
 import type { ConfigObject, Scalar, Value } from '../value';
 import { isEmptyValue, scalarText } from '../value';
 
-// What the encoder of Go writes in another way than JSON.stringify.
+// Characters that Go's encoder writes differently from JSON.stringify.
 const ODD = /[<>&\u2028\u2029]|\\[bf\\]|\\u[dD][89a-fA-F][\da-fA-F]{2}/g;
 
 const NEEDS_CARE = /[<>&\u2028\u2029\b\f\u007f\ud800-\udfff]/;
@@ -17,15 +17,15 @@ const SPELLINGS: Readonly<Record<string, string>> = {
   '\\\\': '\\\\',
 };
 
-/** A text in the JSON of Go's encoder. */
+/** Encodes a string as Go's JSON encoder does. */
 export function textJson(text: string): string {
   const json = JSON.stringify(text);
   if (!NEEDS_CARE.test(text)) return json;
-  // Half a surrogate pair is not a character: Go writes the replacement character.
+  // A lone surrogate is not a character: Go writes the replacement character.
   return json.replace(ODD, (found) => SPELLINGS[found] ?? '\\ufffd');
 }
 
-/** A config as Ignition's JSON, in the order and with the escapes of upstream, without a final line break. */
+/** Writes a config as Ignition JSON, with upstream's field order and escapes, and without a trailing newline. */
 export function writeConfig(root: ConfigObject, struct: DialectStruct, pretty: boolean): string {
   return objectJson(root, struct, pretty ? '\n' : '');
 }

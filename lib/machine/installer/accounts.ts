@@ -1,7 +1,7 @@
 import { bashWord, singleQuoted } from '../../core/output/bash-word';
 import type { ButaneConfig, ButaneGroup, ButaneUser } from '../butane/config';
 
-/** The calls of accounts.sh that set up the users and groups of a config. */
+/** Renders the accounts.sh calls that set up the users and groups of a config. */
 export function renderAccountCommands({ passwd }: ButaneConfig): readonly string[] {
   const { users = [], groups = [] } = passwd ?? {};
   const isRemoved = (account: ButaneUser | ButaneGroup): boolean => account.should_exist === false;

@@ -1,7 +1,7 @@
 import { bashWord } from '../../core/output/bash-word';
 import type { ButaneConfig, ButaneDisk, ButaneFilesystem } from '../butane/config';
 
-/** The packages that have `mkfs`, by format. */
+/** The packages that provide `mkfs`, by format. */
 const MKFS_PACKAGES: Readonly<Record<string, string | undefined>> = {
   xfs: 'xfsprogs',
   ext4: 'e2fsprogs',
@@ -16,7 +16,10 @@ interface Mount {
   readonly options: string;
 }
 
-/** The calls of disks.sh that create and mount the filesystems of a config. They ignore its options to wipe a disk. */
+/**
+ * Renders the disks.sh calls that create and mount the filesystems of a config. They ignore the config's options to
+ * wipe a disk.
+ */
 export function renderDiskCommands(config: ButaneConfig): readonly string[] {
   const { disks = [], filesystems = [] } = config.storage ?? {};
   return [
@@ -41,8 +44,8 @@ function renderCommand(mount: Mount | undefined, words: readonly string[]): stri
 }
 
 /**
- * A config without the directories that only exist to be mounted. Their services change their modes, containerd for example, and
- * the installer would change them back at every run.
+ * Removes the directories that exist only for mounts from a config. Services such as containerd change their modes, and
+ * the installer would revert that on every run.
  */
 export function withoutMountPoints(config: ButaneConfig): ButaneConfig {
   const { filesystems = [], directories } = config.storage ?? {};
@@ -56,7 +59,7 @@ export function withoutMountPoints(config: ButaneConfig): ButaneConfig {
   return { ...config, storage: { ...config.storage, directories: kept } };
 }
 
-/** What the installer cannot set up among the disks and filesystems of a config, by device. */
+/** The disks and filesystems of a config that the installer cannot set up, by device. */
 export function unsupportedDisks(config: ButaneConfig): readonly (readonly [device: string, what: string])[] {
   const { disks = [], filesystems = [] } = config.storage ?? {};
   const inDisk = (disk: ButaneDisk): readonly (string | false)[] => {
@@ -87,7 +90,7 @@ function mountOf(config: ButaneConfig, { path }: ButaneFilesystem): Mount | unde
   return mounts(config).find(({ where }) => where === path);
 }
 
-/** The mounts of directories that are on the config's own filesystems. */
+/** The bind mounts of directories that are on the config's own filesystems. */
 function bindMounts(config: ButaneConfig): readonly Mount[] {
   const filesystems = config.storage?.filesystems ?? [];
   return mounts(config).filter(

@@ -12,14 +12,14 @@ import { readRequests } from './requests';
 /** Where Debian and Ubuntu look for additional CA certificates. */
 export const CA_DIRECTORY = '/usr/local/share/ca-certificates';
 
-/** The prefix of file contents that are bytes. */
+/** The prefix of binary file contents. */
 export const BASE64_URL = 'data:;base64,';
 
 const UNITS = '/etc/systemd/system';
 
 /**
- * Renders the script that gives a running Debian or Ubuntu host the state of a machine config. `validateForInstaller` reports the
- * entries that it would leave out.
+ * Renders the script that applies a machine config to a running Debian or Ubuntu host. `validateForInstaller` reports
+ * the entries that it would omit.
  *
  * @param title One line for the comment at the top.
  */
@@ -43,13 +43,13 @@ export function renderInstaller(config: ButaneConfig, title: string): string {
       ...files.filter((file) => !isCertificate(file)).map(renderFile),
       ...links.map(({ path, target = '' }) => `put_link ${bashWord(path)} ${bashWord(target)}`),
       ...units.flatMap(renderUnit),
-      // The lists of downloads are files, so `diff` has already reported any change.
+      // The download lists are files, so `diff` has already reported any change.
       ...(files.some(({ path }) => path === DOWNLOAD_SCRIPT)
         ? [`[ "$mode" = diff ] || ! is_selected ${DOWNLOAD_SCRIPT} || bash ${DOWNLOAD_SCRIPT}`]
         : []),
     ]),
   ];
-  // Functions as replacements, because `$&` in a file's contents would be expanded otherwise.
+  // Use replacer functions, because `$&` in a file's contents would otherwise be expanded.
   return source.replace('@title@', () => title).replace('# @config@', () => lines.join('\n'));
 }
 

@@ -2,8 +2,8 @@ import type { ButaneFile } from '../butane/config';
 import { INSTALLER } from '../codes/installer';
 import type { IMachine } from '../config/machine';
 
-// A machine config has no entries for what only an installer can do, so a part requests it with a small file. The lock and the
-// plan then track the request like any other file, and the host keeps a record of it.
+// A machine config has no entries for things that only an installer can do, so a part requests them with a small file.
+// The lock and the plan then track the request like any other file, and the host keeps a record of it.
 const PACKAGES = '/etc/kvorum/installer/packages/';
 const DOWNLOADS = '/etc/kvorum/installer/downloads/';
 const PROXY = '/etc/kvorum/installer/proxy.json';
@@ -16,7 +16,7 @@ export interface Download {
   readonly path: string;
   readonly architecture: Architecture;
   readonly url: string;
-  /** Its SHA-256. Undefined for the one that is published as `URL.sha256`. */
+  /** Its SHA-256. If undefined, the checksum published as `URL.sha256` is used. */
   readonly sha256?: string | undefined;
 }
 
@@ -34,9 +34,9 @@ export interface InstallerRequests {
 }
 
 /**
- * Installs packages of the distribution.
+ * Installs distribution packages.
  *
- * @param option The option of the program that asks for them, for the error KV5651 on a system without an installer.
+ * @param option The option that requires them, named in error KV5651 on a system without an installer.
  */
 export function requestPackages(machine: IMachine, option: string, names: readonly string[]): void {
   if (!hasInstaller(machine, option)) return;

@@ -41,7 +41,7 @@ export class BootDisk implements IMachinePart {
   public readonly name = 'boot-disk';
   private readonly props: BootDiskProps;
 
-  /** @throws KV12xx for invalid props, KV5707 for a disk that nothing could unlock. */
+  /** @throws KV12xx for invalid props, KV5707 for a disk that could never be unlocked. */
   public constructor(props: BootDiskProps) {
     this.props = checkedProps('', PROPS, props, ({ encryption }) =>
       validateUnlocking(encryption ?? {}).map((problem) => ({

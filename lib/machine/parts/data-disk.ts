@@ -128,7 +128,7 @@ export class DataDisk implements IMachinePart {
   public bind(machine: IMachine): void {
     const { format = 'xfs', label = this.name.slice(0, LONGEST_LABEL), mountPoint, options = [] } = this.props;
     const { bindings = [], neededBy = [], wipe = true } = this.props;
-    // Volumes exist only after all disks have their partitions.
+    // Volumes are created only after all disks have been partitioned.
     const partition = this.device.isVolume ? this.device : BlockDevice.byPartLabel(label);
     if (!this.device.isVolume) {
       machine.addDisk({ device: this.device, wipeTable: wipe, partitions: [{ label, number: 1 }] });

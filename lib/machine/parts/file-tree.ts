@@ -37,7 +37,7 @@ const PROPS = object<FileTreeProps>({
   name: optional(text(LABEL_PATTERN)),
 });
 
-// More than any machine fetches at its first boot: the folder was another one than was meant.
+// More than any machine fetches on its first boot. A larger folder is probably the wrong one.
 const MOST_FILES = 10_000;
 const MOST_BYTES = 64 * 1024 ** 2;
 const MOST_FAULTS = 20;
@@ -53,7 +53,7 @@ export class FileTree implements IMachinePart {
   private readonly links: MachineLink[] = [];
   private bytes = 0;
 
-  /** @throws KV12xx for invalid props, KV5793 for a folder that cannot be read, or holds something else than files. */
+  /** @throws KV12xx for invalid props, KV5793 for a folder that cannot be read, or contains something other than files. */
   public constructor(props: FileTreeProps) {
     const { from, to = '/', name = 'files' } = checkedProps('', PROPS, props);
     this.name = name;
@@ -105,7 +105,7 @@ function modeOf({ mode }: Stats): number {
   return (mode & 0o111) === 0 ? 0o644 : 0o755;
 }
 
-/** Text stays text, so that the Butane file can be read. */
+/** Text files stay text, so that the Butane file is readable. */
 function contentsOf(path: string): string | FileContent {
   const bytes = readFileSync(path);
   try {

@@ -4,11 +4,11 @@ import { instance, list, object, required, text } from '../../core/schema/schema
 import { SecretValue } from '../../core/secrets/secret-value';
 import type { IMachine, IMachinePart } from '../config/machine';
 
-/** A user of the boot loader. */
+/** A boot loader user. */
 export interface GrubUser {
   /** The user name. It does not have to exist on the machine. */
   readonly name: string;
-  /** The password as a hash of grub2-mkpasswd-pbkdf2. */
+  /** The password hash from grub2-mkpasswd-pbkdf2. */
   readonly passwordHash: SecretValue;
 }
 
@@ -33,8 +33,8 @@ const PROPS = object<GrubUsersProps>({
 const HASH = /^grub\.pbkdf2\.sha512\.\d+\.[0-9A-Fa-f]+\.[0-9A-Fa-f]+$/;
 
 /**
- * Who can change what is booted, at the console. Without it, anybody there can become root with a kernel argument. The
- * machine still boots without a password. Since fcos 1.5.0.
+ * The users who can change what is booted at the console. Without this part, anyone at the console can become root with
+ * a kernel argument. The machine still boots without a password. Since fcos 1.5.0.
  */
 export class GrubUsers implements IMachinePart {
   /** Name of the part. A machine can have only one. */

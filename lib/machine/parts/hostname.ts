@@ -11,9 +11,7 @@ export class Hostname implements IMachinePart {
   public readonly name = 'hostname';
   private readonly hostname: string | undefined;
 
-  /**
-   * @param hostname The name, at most 64 characters. Without it, that of the machine.
-   */
+  /** @param hostname The name, at most 64 characters. Defaults to the machine's host name. */
   public constructor(hostname?: string) {
     this.hostname = hostname === undefined ? undefined : checkedProps('', PROPS, { hostname }).hostname;
   }

@@ -45,7 +45,7 @@ interface Loader {
   readonly args: readonly string[];
   /** The directory of the images. */
   readonly store: string;
-  /** The service that must run. */
+  /** The service that must be running. */
   readonly service?: string;
 }
 

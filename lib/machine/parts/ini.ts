@@ -1,7 +1,7 @@
-/** A section of a file of sections and keys: its name, and the lines in their order. */
+/** A section of an INI file: its name and its lines in order. */
 export interface IniSection {
   readonly name: string;
-  /** Keys and values. Those without value are left out. */
+  /** Keys and values. Keys without a value are omitted. */
   readonly lines: readonly IniLine[];
 }
 
@@ -11,7 +11,7 @@ export interface IniLine {
   readonly value: string | number | undefined;
 }
 
-/** The text of sections whose values have been checked to be single words or lines. */
+/** Renders sections whose values have already been validated as single words or lines. */
 export function iniText(sections: readonly IniSection[]): string {
   return sections
     .map(({ name, lines }) => ({ name, lines: lines.filter(({ value }) => value !== undefined) }))

@@ -47,7 +47,7 @@ export class KernelParameters implements IMachinePart {
   }
 }
 
-/** The first separator of a name decides the meaning of the other one: net/ipv4/conf/eth0.1 is net.ipv4.conf.eth0/1. */
+/** The first separator in a name determines the meaning of the other one: net/ipv4/conf/eth0.1 is net.ipv4.conf.eth0/1. */
 function dotted(name: string): string {
   const isDotted = name.search(/[./]/) === name.indexOf('.');
   return isDotted ? name : name.replace(/[./]/g, (char) => (char === '/' ? '.' : '/'));

@@ -12,7 +12,7 @@ export class LuksVolume implements IMachinePart {
   /** The unlocked volume as a device, `/dev/mapper/NAME`. */
   public readonly device: BlockDevice;
 
-  /** @throws KV12xx for invalid props, KV5707 for a volume that nothing could unlock. */
+  /** @throws KV12xx for invalid props, KV5707 for a volume that could never be unlocked. */
   public constructor(private readonly props: MachineLuks) {
     luksEntries('', '', props);
     if (!LABEL_PATTERN.pattern.test(props.name)) refuse('', [patternProblem('name', props.name, LABEL_PATTERN.form)]);

@@ -16,12 +16,12 @@ export interface Mount {
 /**
  * The unit of a mount.
  *
- * It is wanted, not required, by local-fs.target: a machine whose data disk is missing still boots and can be reached.
- * Units that must not run without the disk declare it by RequiresMountsFor.
+ * It is wanted, not required, by local-fs.target: a machine whose data disk is missing still boots and is reachable.
+ * Units that must not run without the disk declare that with RequiresMountsFor.
  */
 export function mountUnit({ what, where, type, options }: Mount): SystemdUnit {
   const isBind = type === undefined;
-  // Only these are repaired by fsck at boot: fsck.xfs and fsck.btrfs do nothing.
+  // Only ext4 is repaired by fsck at boot: fsck.xfs and fsck.btrfs do nothing.
   const check = type === 'ext4' ? [`systemd-fsck@${escapePath(what)}.service`] : [];
   return new SystemdUnit({
     name: `${escapePath(where)}.mount`,

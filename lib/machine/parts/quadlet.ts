@@ -25,19 +25,19 @@ export interface QuadletProps {
    */
   readonly options: Readonly<Record<string, string | number | boolean | readonly string[]>>;
   /**
-   * The section Unit.
+   * The [Unit] section.
    *
    * @default - none
    */
   readonly unit?: SystemdUnitSection;
   /**
-   * The section Service.
+   * The [Service] section.
    *
    * @default - none
    */
   readonly service?: SystemdServiceSection;
   /**
-   * The section Install.
+   * The [Install] section.
    *
    * @default - none: another unit has to start it
    */
@@ -76,7 +76,10 @@ export class Quadlet implements IMachinePart {
   private readonly path: string;
   private readonly contents: string;
 
-  /** @throws KV12xx for invalid props, KV5794 for a file that podman would make no unit of, KV5662 for other sections. */
+  /**
+   * @throws KV12xx for invalid props, KV5794 for a file from which podman would not generate a unit, KV5662 for other
+   * sections.
+   */
   public constructor(props: QuadletProps) {
     const { name, options, unit, service, install, rootless = false } = checkedProps('', PROPS, props, validateOption);
     this.name = name.replace('.', '-');

@@ -5,7 +5,7 @@ import { BlockDevice } from '../entries/block-device';
 import type { MachineRaid } from '../entries/volumes';
 import { raidEntries } from '../entries/volumes';
 
-/** A disk array. Put a LuksVolume or a DataDisk on its `device`. */
+/** A RAID array. Put a LuksVolume or a DataDisk on its `device`. */
 export class RaidArray implements IMachinePart {
   /** Name of the part: `raid-` and the name of the array. */
   public readonly name: string;

@@ -42,7 +42,7 @@ export interface SudoRule {
    */
   readonly runAs?: string;
   /**
-   * Whether sudo does not ask for a password. With ALL commands this causes a warning.
+   * Whether sudo skips the password prompt. With ALL commands this causes a warning.
    *
    * @default false
    */
@@ -51,7 +51,7 @@ export interface SudoRule {
 
 /** Props of `SudoRules`. */
 export interface SudoRulesProps {
-  /** The rules. The last matching rule counts. */
+  /** The rules. The last matching rule wins. */
   readonly rules: readonly SudoRule[];
   /**
    * The name of the part and of its file below /etc/sudoers.d.
@@ -94,9 +94,7 @@ export class SudoRules implements IMachinePart {
   public readonly name: string;
   private readonly rules: readonly SudoRule[];
 
-  /**
-   * @throws KV12xx for invalid props, KV5767 for rules that sudo would refuse.
-   */
+  /** @throws KV12xx for invalid props, KV5767 for rules that sudo would reject. */
   public constructor(props: SudoRulesProps) {
     const { rules, name = 'sudo' } = checkedProps('', PROPS, props, validateRule);
     this.name = name;
@@ -130,7 +128,7 @@ function commandText({ program, args }: SudoCommand): string {
   return [program, ...(args.length === 0 ? ['""'] : args.map(escaped))].join(' ');
 }
 
-/** In arguments sudo reads these, among them the wildcards of glob(7). Quotes are literal. */
+/** Escapes the characters that sudo interprets in arguments, including glob(7) wildcards. Quotes are literal. */
 function escaped(arg: string): string {
   return arg.replace(/[,:=*?[\]!#]/g, '\\$&');
 }

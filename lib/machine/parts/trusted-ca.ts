@@ -24,22 +24,22 @@ const PROPS = object<TrustedCaProps>({
   name: optional(text(LABEL_PATTERN)),
 });
 
-/** Where a system looks for additional CAs, and the program that adds them to its bundle. ALT does it as Fedora does. */
+/** Where a system looks for additional CAs, and the command that adds them to its bundle. ALT works like Fedora. */
 const STORES = {
   flatcar: { folder: '/etc/ssl/certs', update: 'update-ca-certificates' },
   fcos: { folder: '/etc/pki/ca-trust/source/anchors', update: 'update-ca-trust' },
 } as const;
 
 /**
- * Lets the programs of a machine trust a CA, such as that of your company: the container runtime, curl, updates. Pods
- * have their own lists, and so has Ignition, which runs earlier.
+ * Makes the software on a machine, such as the container runtime, curl and updates, trust a CA, for example your
+ * company's. Pods have their own trust stores, and so does Ignition, which runs earlier.
  */
 export class TrustedCa implements IMachinePart {
   /** The name of the part. */
   public readonly name: string;
   private readonly certificates: readonly string[];
 
-  /** @throws KV12xx for a text that holds no certificates, or a private key. */
+  /** @throws KV12xx for a string that contains no certificates, or contains a private key. */
   public constructor(props: TrustedCaProps) {
     const { certificates, name = 'trusted-ca' } = checkedProps('', PROPS, props);
     this.name = name;

@@ -25,7 +25,7 @@ export interface RebootWindow {
 
 /** Props of `UpdateReboots`. */
 export interface UpdateRebootsProps {
-  /** When the machine may reboot by itself: in a weekly window, or `never`. */
+  /** When the machine may reboot automatically: in a weekly window, or `never`. */
   readonly window: RebootWindow | 'never';
   /**
    * The name of the part.
@@ -38,7 +38,7 @@ export interface UpdateRebootsProps {
 /** The days of the week, in order. */
 export const REBOOT_DAYS: readonly RebootDay[] = ['Mon', 'Tue', 'Wed', 'Thu', 'Fri', 'Sat', 'Sun'];
 
-/** The table of `RebootWindow`. */
+/** The schema of `RebootWindow`. */
 export const REBOOT_WINDOW = object<RebootWindow>({
   day: required(oneOf<RebootDay>(REBOOT_DAYS)),
   start: required(text({ pattern: /^(?:[01]\d|2[0-3]):[0-5]\d$/, form: 'hours and minutes, for example 03:00' })),
@@ -61,8 +61,8 @@ export function rebootUnitOf({ name }: MachineOs): string | undefined {
 }
 
 /**
- * When a machine reboots for updates of its operating system. Without it, Flatcar and Fedora CoreOS do so as soon as
- * there is a release. ALT Container OS gets the same Zincati settings as Fedora CoreOS.
+ * Controls when a machine reboots for operating system updates. Without this part, Flatcar and Fedora CoreOS reboot as
+ * soon as there is a release. ALT Container OS gets the same Zincati settings as Fedora CoreOS.
  */
 export class UpdateReboots implements IMachinePart {
   /** The name of the part. */
@@ -88,7 +88,8 @@ export class UpdateReboots implements IMachinePart {
       const contents = FileText.toml({ updates: window === undefined ? { enabled: false } : periodic(window) });
       machine.addFile({ path: '/etc/zincati/config.d/90-reboots.toml', overwrite: true, contents, mode: 0o644 });
     } else if (window === undefined) {
-      // Not by update.conf, which is left to the program for its channel and its server.
+      // Mask the unit instead of writing update.conf, which the user's program may need for the update channel and
+      // server.
       machine.addUnit(new SystemdUnit({ name: LOCKSMITH, masked: true }));
     } else {
       const Environment = {

@@ -16,13 +16,13 @@ export class ReportEntry {
     public readonly level: ReportLevel,
     /** The definition of its code: why it matters, and how to fix it. */
     public readonly type: FindingType,
-    /** The fault, in the words of the real program if it reports it. */
+    /** The problem, in upstream's wording if upstream reports it. */
     public readonly message: string,
-    /** The place, in the names of the source: `$.storage.files.0.mode`. Empty for the whole document. */
+    /** The path, with the field names of the source: `$.storage.files.0.mode`. Empty for the whole document. */
     public readonly path: string,
-    /** The line, from 1; undefined when there is no text. */
+    /** The 1-based line; undefined if there is no source text. */
     public readonly line: number | undefined,
-    /** The column, from 1, in characters. */
+    /** The 1-based column, in characters. */
     public readonly column: number | undefined,
   ) {}
 

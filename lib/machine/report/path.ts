@@ -1,7 +1,7 @@
-/** The way to a value: names of fields, and numbers of entries. */
+/** The path to a value: field names and list indexes. */
 export type Path = readonly (string | number)[];
 
-/** A path as reports write it: `$.storage.files.0.mode`. */
+/** Formats a path for reports: `$.storage.files.0.mode`. */
 export function pathText(path: Path): string {
   return path.length === 0 ? '$' : `$.${path.join('.')}`;
 }

@@ -1,6 +1,6 @@
 import type { ReportEntry, ReportLevel } from './entry';
 
-/** Options of printing a report. */
+/** Options for printing a report. */
 export interface PrettyOptions {
   /**
    * The name of the file.
@@ -16,14 +16,11 @@ export interface PrettyOptions {
   readonly color?: boolean;
 }
 
-/** How the places of a text are counted and shown. */
+/** How positions in the text are counted and shown. */
 export interface Rendering extends Required<PrettyOptions> {
   /** The lines of the text. */
   readonly lines: readonly string[];
-  /**
-   * Whether a column is taken for a number of bytes, as upstream does: carets are off where letters have more than
-   * one.
-   */
+  /** Whether columns are treated as byte counts, as upstream does. Carets are then misplaced after multi-byte characters. */
   readonly inBytes: boolean;
 }
 
@@ -36,7 +33,7 @@ const LEVELS: Readonly<Record<ReportLevel, string>> = { error: RED, warning: YEL
 
 const CONTEXT_LINES = 2;
 
-/** One entry with the lines of the text around it, as `butane` prints it. */
+/** Formats one entry with the surrounding source lines, as `butane` prints it. */
 export function prettyEntry(entry: ReportEntry, rendering: Rendering): string {
   const { lines, file, color } = rendering;
   const { line, column, level } = entry;
@@ -62,14 +59,14 @@ interface Underline {
   readonly length: number;
 }
 
-/** The underlined part of a line: from the column to the next space. Undefined when the line is too short. */
+/** The underlined part of a line: from the column to the next space. Undefined if the line is too short. */
 function underline(line: string, column: number, inBytes: boolean): Underline | undefined {
   const before = column - 1;
   if (inBytes) {
     const bytes = Buffer.from(line);
     if (column < 1 || column > bytes.length) return undefined;
-    // A character for each byte; the spaces beyond ASCII are told by what the bytes mean. U+0085 is one there, and the
-    // mark of the byte order is none: a letter of as many bytes replaces it.
+    // Lengths are in bytes, but non-ASCII spaces are recognized by decoding. In Go, U+0085 is a space and the byte
+    // order mark is not, so the mark is replaced by a letter of the same byte length.
     const rest = bytes.subarray(before);
     const word = /^[^\s\u0085]*/u.exec(rest.toString('utf8').replace(/\ufeff/g, '\u65e5'))![0];
     const broken = leadingBroken(rest);
@@ -81,7 +78,7 @@ function underline(line: string, column: number, inBytes: boolean): Underline | 
   return { before, length: (end < 0 ? characters.length : end) - before };
 }
 
-/** How many bytes at the begin belong to a character that begins before them. */
+/** The number of leading bytes that continue an earlier character. */
 function leadingBroken(bytes: Uint8Array): number {
   let count = 0;
   while (count < bytes.length && (bytes[count]! & 0xc0) === 0x80) count += 1;

@@ -8,23 +8,23 @@ import type { ReportRule } from './rule';
 import type { Place } from './source-map';
 import { SourceMap } from './source-map';
 
-/** The findings in a text. */
+/** A finding in the source text. */
 export interface FoundInText {
   readonly rule: ReportRule;
-  /** Where, in the names of the text. */
+  /** The path, with the field names of the source. */
   readonly path: Path;
-  /** The words of the real program. */
+  /** Upstream's message. */
   readonly message: string;
-  /** Whether it is about the key itself, and not about its value. */
+  /** Whether it refers to the key rather than its value. */
   readonly isKey?: boolean;
-  /** Where in the text, when that is known better than by the path. */
+  /** The offset in the text, if it is more precise than the path. */
   readonly offset?: number;
 }
 
 /**
- * The report on a text.
+ * Builds the report for a source text.
  *
- * @param shown Whose lines are printed.
+ * @param shown The text whose lines are printed.
  */
 export function reportOf(
   found: readonly FoundInText[],

@@ -3,7 +3,7 @@ import type { ReportEntry } from './entry';
 import type { PrettyOptions } from './pretty';
 import { prettyEntry } from './pretty';
 
-/** The findings of a config, in the order in which the real program reports them. */
+/** The findings of a config, in the order in which the upstream tool reports them. */
 export class Report {
   /**
    * @internal

@@ -1,13 +1,13 @@
 import type { FindingType, FindingLevel } from '../../core/errors/finding-type';
 import { defineFinding } from '../../core/errors/finding-type';
 
-/** One rule for configs: its code and the message of the real program. */
+/** One rule for configs: its code and upstream's message. */
 export interface ReportRule {
   /** The definition of its code. */
   readonly type: FindingType;
-  /** The words of the real program. */
+  /** Upstream's message. */
   readonly message: string;
-  /** Whether only the library sees the fault: then it never fails a run. */
+  /** Whether only this library detects the problem. Such a finding never fails a run. */
   readonly isNote?: boolean;
 }
 
@@ -19,7 +19,7 @@ export function rulesOf(source: string) {
   });
 }
 
-// A title begins in lower case, but for names.
+// A title starts in lower case, unless it starts with a name.
 function titleOf(message: string): string {
   return /^[A-Z][a-z]/.test(message) ? message[0]!.toLowerCase() + message.slice(1) : message;
 }

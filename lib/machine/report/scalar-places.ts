@@ -4,13 +4,13 @@ import type { RawScalar } from '../../yaml/node';
 const PROPERTIES = /(?:[&!]\S*\s+)*/y;
 const BREAK = /\r\n|[\n\r\u0085\u2028\u2029]/g;
 
-/** A line of a scalar's text: where it begins there, and in the document. */
+/** A line of a scalar's value: its offset in the value and in the document. */
 interface Line {
   readonly inner: number;
   readonly outer: number;
 }
 
-/** Maps places in the text of a scalar to places in its document. */
+/** Maps positions in a scalar's value to positions in its document. */
 export class ScalarPlaces {
   private readonly lines: readonly Line[];
 
@@ -23,15 +23,14 @@ export class ScalarPlaces {
     const from = start + (PROPERTIES.exec(text)?.[0].length ?? 0);
     const quote = style === 'plain' ? 0 : 1;
     if (style === 'literal') this.lines = linesOfBlock(value, text.slice(from, end), from);
-    // On one line and without escapes, the document has the text literally.
+    // A single-line value without escapes appears verbatim in the document.
     else this.lines = text.startsWith(value, from + quote) ? [{ inner: 0, outer: from + quote }] : [];
   }
 
   /**
-   * The place of a character of the scalar's text in the document; undefined if the document differs: folded, or
-   * with escapes.
+   * Maps an offset in the scalar's value to the document; undefined if the scalar is folded or has escapes there.
    *
-   * @param offset The number of the character in the text.
+   * @param offset The index of the character in the value.
    */
   public placeOf(offset: number): number | undefined {
     const { lines } = this;
@@ -47,7 +46,7 @@ export class ScalarPlaces {
   }
 }
 
-/** The lines of a literal block; none when they are not those of the document, behind one indentation. */
+/** The lines of a literal block; empty unless they match the document's lines after a common indentation. */
 function linesOfBlock(value: string, block: string, from: number): readonly Line[] {
   const values = value.split('\n');
   const starts = [...block.matchAll(BREAK)].map(({ 0: found, index }) => index + found.length);

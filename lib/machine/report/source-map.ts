@@ -4,13 +4,13 @@ import type { RawMap, RawNode } from '../../yaml/node';
 import type { Path } from './path';
 import { onceFor } from '../../core/once-for';
 
-/** A place in a text: both from 1. */
+/** A line and column, both 1-based. */
 export interface Place {
   readonly line: number;
   readonly column: number;
 }
 
-/** Maps paths to places in a text. */
+/** Maps paths to positions in the source text. */
 export class SourceMap {
   private readonly map: LineMap;
 
@@ -27,22 +27,22 @@ export class SourceMap {
     this.map = new LineMap(text, breaks);
   }
 
-  /** The line of an offset, from 1. */
+  /** The 1-based line of an offset. */
   public lineOf(offset: number): number {
     return this.map.lineOf(offset);
   }
 
-  /** The place of an offset. */
+  /** The line and column of an offset. */
   public placeOf(offset: number): Place {
     return { line: this.map.lineOf(offset), column: this.map.columnOf(offset) };
   }
 
-  /** The place of the deepest part of a path that is there. Aliases are not followed. */
+  /** The position of the deepest existing node on a path. Aliases are not followed. */
   public place(path: Path, isKey = false): Place | undefined {
     return this.root === undefined ? undefined : this.placeOf(offsetOf(this.root, path, isKey));
   }
 
-  /** The way to the node that begins at an offset, or whose key does; empty behind the document. */
+  /** The path of the node that starts at an offset, or whose key starts there; empty past the end of the document. */
   public pathTo(offset: number): Path {
     const path: (string | number)[] = [];
     let node = this.root;
@@ -50,7 +50,7 @@ export class SourceMap {
     while (node !== undefined && (node.type === 'map' || node.type === 'list')) {
       const { children } = node;
       const step: number = node.type === 'map' ? 2 : 1;
-      // The last item, or pair, that begins before the offset, or there.
+      // Find the last item or pair that starts at or before the offset.
       let [low, high] = [0, children.length / step];
       while (low < high) {
         const middle = (low + high) >> 1;
@@ -67,7 +67,7 @@ export class SourceMap {
   }
 }
 
-/** Where the deepest part of a path that is there begins. Aliases are not followed. */
+/** The offset of the deepest existing node on a path. Aliases are not followed. */
 export function offsetOf(root: RawNode, path: Path, isKey = false): number {
   let node = root;
   for (let i = 0; i < path.length; i++) {
@@ -83,7 +83,7 @@ export function offsetOf(root: RawNode, path: Path, isKey = false): number {
   return node.start;
 }
 
-/** A value by its key or its number. */
+/** A child node by key or index. */
 export function childOf(node: RawNode, step: string | number): RawNode | undefined {
   if (node.type === 'list') return typeof step === 'number' ? node.children[step] : undefined;
   if (node.type !== 'map') return undefined;
@@ -91,10 +91,10 @@ export function childOf(node: RawNode, step: string | number): RawNode | undefin
   return at === undefined ? undefined : node.children[at + 1];
 }
 
-// Up to this many keys and values are searched; larger objects get an index.
+// Objects with up to this many keys and values are searched linearly; larger objects get an index.
 const FEW = 32;
 
-/** The index of a key: of two the last one counts. */
+/** The index of a key. If the key is repeated, the last one wins. */
 function keyIndex(node: RawMap, name: string): number | undefined {
   const { children } = node;
   if (children.length > FEW) return indexOf(node).get(name);

@@ -3,15 +3,15 @@ import { COMMON, ROOT } from './root';
 import type { Dialect } from './versions';
 import { DIALECTS, isExperimental } from './versions';
 
-/** A field as one dialect has it. */
+/** A field in one dialect. */
 export interface DialectField {
-  /** Butane's name, by which the library keeps its value. */
+  /** Butane's name, under which the library stores the value. */
   readonly name: string;
-  /** Ignition's name; undefined for what only Butane has. */
+  /** Ignition's name; undefined for Butane-only fields. */
   readonly json: string | undefined;
-  /** Its type, or that of each entry of its list; an object when `struct` is there. */
+  /** The scalar type of the field or of its list entries. If `struct` is set, they are objects instead. */
   readonly scalar: ScalarType | undefined;
-  /** The object that it holds, or that each entry of its list is. */
+  /** The object type of the field or of its list entries. */
   readonly struct: DialectStruct | undefined;
   /** Set for lists. */
   readonly list: ListRule | undefined;
@@ -23,33 +23,33 @@ export interface DialectField {
   readonly zeroIsUnset: boolean;
   /** An object that is kept when it is empty. */
   readonly pointer: boolean;
-  /** The name of the type in messages about wrong types. */
+  /** The type name in type error messages. */
   readonly go: string;
-  /** The name of the type of an entry of its list in such messages. */
+  /** The type name of a list entry in type error messages. */
   readonly goItem: string;
-  /** The name of the part of the type that it comes from; undefined when it is the type's own. */
+  /** The name of the embedded type that declares the field; undefined if the type declares it directly. */
   readonly part: string | undefined;
-  /** The beginning of the JSON of this field. */
+  /** The JSON prefix of this field. */
   readonly head: string;
 }
 
-/** An object as one dialect has it. */
+/** An object in one dialect. */
 export interface DialectStruct {
   /** The type of the object: File, Unit. */
   readonly name: string;
-  /** The name of the type in messages about wrong types. */
+  /** The type name in type error messages. */
   readonly go: string;
   /** Its fields, in the order of Ignition's JSON. */
   readonly fields: readonly DialectField[];
-  /** Those that Butane has, by its names. */
+  /** The fields that Butane has, by Butane's names. */
   readonly byName: ReadonlyMap<string, DialectField>;
-  /** Those that Ignition has, by its names. */
+  /** The fields that Ignition has, by Ignition's names. */
   readonly byJson: ReadonlyMap<string, DialectField>;
 }
 
 const structs = new Map<string, DialectStruct>();
 
-/** The whole config, as a dialect has it. Built at its first use. */
+/** The schema of a whole config in a dialect. Built on first use. */
 export function rootStruct(dialect: Dialect): DialectStruct {
   const key = `${dialect.variant} ${dialect.version}`;
   const known = structs.get(key);
@@ -59,7 +59,7 @@ export function rootStruct(dialect: Dialect): DialectStruct {
   return made;
 }
 
-/** The fields that every version of Butane has: they decide how to read the rest. */
+/** The fields that every Butane version has. They determine how the rest is read. */
 export function commonStruct(): DialectStruct {
   common ??= new Compiler(DIALECTS[0]!).structOf(COMMON);
   return common;

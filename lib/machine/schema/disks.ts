@@ -12,7 +12,7 @@ import type {
 import { bool, int, object, objects, struct, text, texts } from './field';
 import { RESOURCE } from './resource';
 
-// Butane has no name for these; Ignition has.
+// For type aliases that Ignition has but no Butane version does.
 const NEVER = -1;
 
 const concat = { list: { concat: true as const } };
@@ -32,7 +32,7 @@ const PARTITION = struct<ButanePartition>()({
   ],
 });
 
-/** A disk and its partitions, which are known by their number, or without one by their label. */
+/** A disk and its partitions, which are identified by number, or by label if they have no number. */
 export const DISK = struct<ButaneDisk>()({
   go: 'Disk',
   fields: [
@@ -74,7 +74,7 @@ export const FILESYSTEM = struct<ButaneFilesystem>()({
   ],
 });
 
-/** A server of keys. */
+/** A Tang key server. */
 export const TANG = struct<ButaneTang>()({
   go: 'Tang',
   fields: [text('advertisement', { since: 4 }), text('thumbprint'), text('url', { zeroIsUnset: true })],
@@ -100,7 +100,7 @@ const CLEVIS = struct<ButaneClevis>()({
   ],
 });
 
-/** Keys in the crypto cards of IBM Z. */
+/** Keys in IBM Z crypto cards. */
 export const CEX = struct<ButaneCex>()({ go: 'Cex', fields: [bool('enabled')] });
 
 /** An encrypted volume. */

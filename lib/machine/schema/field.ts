@@ -1,20 +1,21 @@
-// These tables are not made of the shapes of core/shape.ts, which say what values a program may give to a field. They
-// say how Butane reads and Ignition writes: the order of the JSON, by which keys lists are merged, the names of Go's
-// types, and fields that have another type in an older spec, which a table with one entry per name cannot hold.
+// These schemas do not use those of core/shape.ts, which define the values that a program may pass for a field. They
+// describe how Butane reads and Ignition writes: the JSON field order, the keys by which lists are merged, Go's type
+// names, and fields that have another type in an older spec. A schema with one entry per name cannot express the last
+// of these.
 
 /** The type of a single value. */
 export type ScalarType = 'string' | 'int' | 'bool';
 
 /**
- * One object of Butane and Ignition. The same table says how Butane's YAML is read, in which order and under which
- * names Ignition's JSON is written, since which spec a field exists, and by what two entries of a list are the same.
+ * The schema of one Butane and Ignition object. It defines how Butane's YAML is read, the order and names of the fields
+ * in Ignition's JSON, the first spec that has each field, and the key that identifies list entries.
  */
 export interface Struct {
-  /** The name of the type in messages about wrong types. */
+  /** The type name in type error messages. */
   readonly go: string;
-  /** Whether it belongs to a variant of Butane, and not to what all variants share. */
+  /** Whether it belongs to one Butane variant rather than to the base that all variants share. */
   readonly ofVariant?: boolean;
-  /** Whether it belongs to no version. */
+  /** Whether it is independent of the version. */
   readonly isOfAll?: boolean;
   /** In the order of Ignition's JSON. */
   readonly fields: readonly Field[];
@@ -22,7 +23,7 @@ export interface Struct {
 
 /** The key of the entries of a list, for merging two configs and for finding duplicates. */
 export interface ListRule {
-  /** The field that names an entry, by Butane's name. Texts name themselves. */
+  /** The field that identifies an entry, by Butane's name. A string entry is its own key. */
   readonly key?: string;
   /** Lists that share their keys: files, directories and links are all nodes of the filesystem. */
   readonly shared?: string;
@@ -30,26 +31,26 @@ export interface ListRule {
   readonly concat?: true;
 }
 
-/** One field of an object. Two fields of one name are the same one in different specs. */
+/** One field of an object. Two fields with the same name describe the same field in different specs. */
 export interface Field {
   /** Butane's name. */
   readonly name: string;
-  /** Ignition's name; undefined for what only Butane has. */
+  /** Ignition's name; undefined for Butane-only fields. */
   readonly json: string | undefined;
-  /** Its type, or that of each entry of its list. */
+  /** The type of the field or of its list entries. */
   readonly type: ScalarType | Struct;
   /**
-   * The name of the type of its entries in messages, where texts have one, and the last spec in which Butane has it.
+   * For a list of strings with a named Go type: that name in messages, and the last spec in which Butane has it.
    * Ignition always has it.
    */
   readonly alias?: { readonly go: string; readonly until: number };
-  /** The name of the type of the whole list in messages. */
+  /** The type name of the whole list in messages. */
   readonly listGo?: string;
-  /** The name of the type that it comes from, when that is a part of the object's own; messages about JSON name it. */
+  /** The name of the embedded type that declares the field, if any. JSON error messages include it. */
   readonly part?: string;
   /** Set for lists. */
   readonly list?: ListRule;
-  /** Written even when it is not set: a text as an empty one. */
+  /** Written even when it is not set, a string as an empty string. */
   readonly required?: true;
   /** Written even when it is not set, as null. */
   readonly nullable?: true;
@@ -57,13 +58,13 @@ export interface Field {
   readonly zeroIsUnset?: true;
   /** An object that is kept, and written, when it is empty. */
   readonly pointer?: true;
-  /** Only Ignition has it; it is not a key of Butane. */
+  /** Only Ignition has it; it is not a Butane key. */
   readonly ignitionOnly?: true;
   /** The first spec that has it, by its minor number: 2 is 3.2.0. */
   readonly since: number;
-  /** The last one. */
+  /** The last spec that has it. */
   readonly until: number;
-  /** The first release of Butane's variant fcos that has it; only that variant does. */
+  /** For an fcos-only field, the first fcos release that has it. */
   readonly fcos?: number;
 }
 
@@ -73,21 +74,18 @@ export type FieldOptions = Partial<Omit<Field, 'name' | 'type'>>;
 declare const NAME: unique symbol;
 declare const OF: unique symbol;
 
-/** A field that belongs to a property of an interface: its name there, and the type of its value. */
+/** A field for a property of an interface, typed with the property's name and value type. */
 export interface FieldOf<N extends string, V> extends Field {
   readonly name: N;
   readonly [NAME]?: V;
 }
 
-/**
- * A table that belongs to an interface. Invariant: one with other fields, or with fields of other types, does not
- * fit.
- */
+/** The schema of an interface. The type is invariant: a schema with other fields, or other field types, is not assignable. */
 export type StructOf<T> = Struct & { readonly [OF]?: (value: T) => T };
 
 type AnyFieldOf = Field & { readonly [NAME]?: unknown };
 
-// Of a union, such as that of a resource, every member's properties count.
+// For a union, such as a resource, the properties of all members are included.
 type NamesIn<T> = T extends unknown ? Extract<keyof T, string> : never;
 type ValueIn<T, N> = T extends unknown ? (N extends keyof T ? Exclude<T[N], undefined> : never) : never;
 
@@ -102,15 +100,15 @@ type Holds<T, V> = [T] extends [V]
 type WrongType<T, F> =
   F extends FieldOf<infer N, infer V> ? (Holds<ValueIn<T, N>, Exclude<V, undefined>> extends true ? never : N) : never;
 
-/** Fields that an interface does not have, or has with another type: nothing can be one of these. */
+/** Fields that an interface lacks, or has with another type. There must be none. */
 type Strange<T, F> = Exclude<NameOf<F>, NamesIn<T>> | WrongType<T, F>;
 
 type Table<F> = Omit<Struct, 'fields'> & { readonly fields: readonly F[] };
 type Refused<N> = [N] extends [never] ? unknown : { readonly 'does not agree with the interface': N };
 
 /**
- * The table of an interface of Butane. The compiler compares the two: a field that only one of them has, or that has
- * another type, does not compile.
+ * Defines the schema of a Butane interface. The compiler compares the two: a field that only one of them has, or that
+ * has another type, is a compile error.
  */
 export function struct<T>(): <F extends AnyFieldOf>(
   table: Table<F> & Refused<Strange<T, F> | Exclude<NamesIn<T>, NameOf<F>>>,
@@ -118,10 +116,7 @@ export function struct<T>(): <F extends AnyFieldOf>(
   return (table) => table;
 }
 
-/**
- * Like `struct`, for a table with only some of the fields of the interface: an old spec, or the fields that all
- * versions share.
- */
+/** Like `struct`, for a schema with only some of the interface's fields: an old spec, or the fields that all versions share. */
 export function partOfStruct<T>(): <F extends AnyFieldOf>(table: Table<F> & Refused<Strange<T, F>>) => StructOf<T> {
   return (table) => table;
 }
@@ -137,17 +132,17 @@ function field<N extends string>(name: N, type: ScalarType | Struct, options: Fi
   return { name, type, json: camelCase(name), since: 0, until: NEVER, ...options };
 }
 
-/** A text. */
+/** A string. */
 export function text<N extends string>(name: N, options?: FieldOptions): FieldOf<N, string> {
   return field(name, 'string', options);
 }
 
-/** A whole number. */
+/** An integer. */
 export function int<N extends string>(name: N, options?: FieldOptions): FieldOf<N, number> {
   return field(name, 'int', options);
 }
 
-/** True or false. */
+/** A boolean. */
 export function bool<N extends string>(name: N, options?: FieldOptions): FieldOf<N, boolean> {
   return field(name, 'bool', options);
 }
@@ -167,12 +162,12 @@ export function objects<N extends string, T>(
   return field(name, type, { ...options, list });
 }
 
-/** A list of texts; unless it says otherwise, two equal ones are one. */
+/** A list of strings. By default, equal strings count as one entry. */
 export function texts<N extends string>(name: N, options?: FieldOptions): FieldOf<N, readonly string[]> {
   return field(name, 'string', { list: {}, ...options });
 }
 
-/** A field that only Ignition has: it is not a key of Butane's. */
+/** A field that only Ignition has: it is not a Butane key. */
 export function onlyInIgnition(inJson: Field): FieldOf<never, never> {
   return { ...inJson, ignitionOnly: true } as FieldOf<never, never>;
 }

@@ -56,7 +56,7 @@ export const IGNITION = struct<ButaneIgnition>()({
 
 const kernelArgument = { alias: { go: 'KernelArgument', until: 99 }, list: { shared: 'kernel argument' } };
 
-/** Arguments of the kernel's command line. */
+/** Kernel command line arguments. */
 export const KERNEL_ARGUMENTS = struct<ButaneKernelArguments>()({
   go: 'KernelArguments',
   fields: [texts('should_exist', kernelArgument), texts('should_not_exist', kernelArgument)],

@@ -5,7 +5,7 @@ import { FILE_CONTENTS, RESOURCE } from './resource';
 const OWNING_GROUP = struct<ButaneOwner>()({ go: 'NodeGroup', fields: [int('id'), text('name')] });
 const OWNING_USER = struct<ButaneOwner>()({ go: 'NodeUser', fields: [int('id'), text('name')] });
 
-/** Fields that files, directories and links share. Ignition writes it first. */
+/** Fields that files, directories and links share. Ignition writes them first. */
 const ofNode = { part: 'Node' };
 const node = [
   object('group', OWNING_GROUP, ofNode),
@@ -45,7 +45,7 @@ export const LINK = struct<ButaneLink>()({
   ],
 });
 
-/** A folder of this machine whose files go onto the host. */
+/** A local folder whose files are copied to the host. */
 export const TREE = struct<ButaneTree>()({
   go: 'Tree',
   fields: [

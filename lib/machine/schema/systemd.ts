@@ -32,7 +32,7 @@ const QUADLET = struct<ButaneQuadlet>()({
   ],
 });
 
-/** Units of systemd with their drop-ins, and the files that podman makes units of. */
+/** The systemd units with their drop-ins, and the files from which podman generates units. */
 export const SYSTEMD = struct<ButaneSystemd>()({
   go: 'Systemd',
   fields: [objects('units', UNIT, byName), objects('quadlets', QUADLET, {}, { json: undefined, since: 7 })],

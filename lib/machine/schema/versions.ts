@@ -1,21 +1,21 @@
-/** The releases of Ignition's spec that the library knows, by their minor number. The last one is experimental. */
+/** The Ignition spec releases that the library supports, by minor number. The last one is experimental. */
 export const SPECS = [0, 1, 2, 3, 4, 5, 6, 7] as const;
 
 /** A release of the spec, by its minor number. */
 export type Spec = (typeof SPECS)[number];
 
-/** The spec that is still being made. Ignition reads it under this name only until it is finished. */
+/** The spec that is still in development. Ignition accepts it under this name only until it is stabilized. */
 const EXPERIMENTAL = 7;
 
-/** A release of the spec as it is written. */
+/** A spec release as a version string. */
 export type IgnitionSpec = `3.${Exclude<Spec, typeof EXPERIMENTAL>}.0` | `3.${typeof EXPERIMENTAL}.0-experimental`;
 
-/** A spec as it is written. */
+/** Formats a spec as a version string. */
 export function specText(spec: Spec): IgnitionSpec {
   return spec === EXPERIMENTAL ? `3.${spec}.0-experimental` : `3.${spec}.0`;
 }
 
-/** The specs as they are written, oldest first. */
+/** The specs as version strings, oldest first. */
 export const IGNITION_SPECS: readonly IgnitionSpec[] = SPECS.map(specText);
 
 /** Whether a spec is the given one or a newer one. */
@@ -23,14 +23,14 @@ export function isSince(spec: IgnitionSpec, since: IgnitionSpec): boolean {
   return IGNITION_SPECS.indexOf(spec) >= IGNITION_SPECS.indexOf(since);
 }
 
-/** The operating systems that have a variant of Butane here. */
+/** The supported Butane variants. */
 export type ButaneVariant = 'fcos' | 'flatcar' | 'fiot';
 
 /** One version of one variant of Butane. */
 export interface Dialect {
   /** Butane's variant, or `ignition` for a config that is written in JSON. */
   readonly variant: ButaneVariant | 'ignition';
-  /** Its version, `1.5.0`; of Ignition the spec. */
+  /** The version, for example `1.5.0`. For Ignition, the spec. */
   readonly version: string;
   /** The spec that its configs are translated to, by its minor number. */
   readonly spec: Spec;
@@ -45,19 +45,19 @@ const VARIANTS: Readonly<Record<ButaneVariant, readonly Spec[]>> = {
   fiot: [4, EXPERIMENTAL],
 };
 
-/** The first release of Ignition that reads a spec, by the spec's minor number. */
+/** The first Ignition release that supports a spec, by the spec's minor number. */
 export const FIRST_IGNITION: readonly string[] = [
   ...['2.0.0', '2.3.0', '2.7.0', '2.11.0', '2.15.0', '2.20.0', '2.26.0'],
-  // It took the place of the one before it, which was finished then.
+  // The experimental spec replaced the previous one in the release that stabilized it.
   '2.26.0',
 ];
 
-/** The versions of Butane that the library reads. */
+/** The Butane versions that the library supports. */
 export const DIALECTS: readonly Dialect[] = Object.entries(VARIANTS).flatMap(([variant, specs]) =>
   specs.map((spec, minor) => ({ variant: variant as ButaneVariant, version: versionText(minor, spec), spec, minor })),
 );
 
-/** Whether the version may change with any release of Butane, and its configs are read by few releases of Ignition. */
+/** Whether the version is experimental: it may change with any Butane release, and few Ignition releases support it. */
 export function isExperimental({ spec }: Dialect): boolean {
   return spec === EXPERIMENTAL;
 }
@@ -66,7 +66,7 @@ function versionText(minor: number, spec: Spec): string {
   return `1.${minor}.0${spec === EXPERIMENTAL ? '-experimental' : ''}`;
 }
 
-/** The known versions in a few words. */
+/** A short list of the known versions. */
 export const KNOWN_VERSIONS = Object.entries(VARIANTS)
   .map(([variant, specs]) => {
     const last = specs.length - 2;
@@ -81,7 +81,7 @@ const IGNITION: readonly Dialect[] = SPECS.map((spec) => ({
   minor: spec,
 }));
 
-/** The dialect of a variant and a version, both as they are written. */
+/** The dialect for a variant and a version string. */
 export function dialectOf(variant: string, version: string): Dialect | undefined {
   return DIALECTS.find((dialect) => dialect.variant === variant && dialect.version === version);
 }
@@ -91,7 +91,7 @@ export function ignitionDialect(spec: Spec): Dialect {
   return IGNITION[spec]!;
 }
 
-/** Variants of Butane that are not read here: fcos has the fields that a version of them gives to Ignition. */
+/** Unsupported Butane variants, with the fcos versions that produce the same Ignition fields. */
 const INSTEAD: Readonly<Record<string, readonly (readonly [lastMinor: number, fcos: string])[]>> = {
   openshift: [
     [13, '1.3.0'],
@@ -104,7 +104,7 @@ const INSTEAD: Readonly<Record<string, readonly (readonly [lastMinor: number, fc
   ],
 };
 
-/** The version of fcos that gives the same spec as one of a variant that is not read here; undefined for others. */
+/** The fcos version that produces the same spec as a version of an unsupported variant; undefined for other variants. */
 export function fcosInsteadOf(variant: string, version: string): string | undefined {
   const minor = Number(/^\d+\.(\d+)\.\d+$/.exec(version)?.[1]);
   return Object.hasOwn(INSTEAD, variant) ? INSTEAD[variant]!.find(([last]) => minor <= last)?.[1] : undefined;

@@ -1,9 +1,9 @@
 const SLASHES_AND_LETTERS = /[A-Za-z0-9+/]/;
 
 /**
- * The fault of base64 text, in the words of Go's decoder, which skips line feeds and minds the padding.
+ * Returns Go's error message for invalid base64. Go's decoder skips line feeds and checks the padding.
  *
- * @param text Of the base64 alphabet, `=` and line feeds only.
+ * @param text Contains only the base64 alphabet, `=` and line feeds.
  */
 export function base64Problem(text: string): string | undefined {
   if (text.length % 4 === 0 && /^={0,2}$/.test(paddingOf(text)) && !text.includes('\n')) return undefined;
@@ -11,7 +11,7 @@ export function base64Problem(text: string): string | undefined {
   return at === undefined ? undefined : `illegal base64 data at input byte ${at}`;
 }
 
-/** All from the first padding character on. */
+/** Everything from the first padding character on. */
 function paddingOf(text: string): string {
   const at = text.indexOf('=');
   return at < 0 ? '' : text.slice(at);
@@ -36,7 +36,7 @@ function problemAt(text: string): number | undefined {
   return next === text.length ? undefined : next;
 }
 
-/** Go counts back from the end as many bytes as it has digits, whether or not there are line feeds between them. */
+/** Go counts back from the end by the number of digits, even if there are line feeds between them. */
 function incompleteAt(text: string, digits: number): number {
   return text.length - digits;
 }

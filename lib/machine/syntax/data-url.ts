@@ -5,21 +5,21 @@ import { escapeBytes, escapedLength, escapeProblem, unescapeBytes } from './perc
 
 /** A data URL, decoded. */
 export interface DecodedDataUrl {
-  /** Why it is not a data URL, in Ignition's words; undefined when it is one. */
+  /** Ignition's error message; undefined for a valid data URL. */
   readonly problem: string | undefined;
-  /** The decoded contents; empty when it is not a data URL. */
+  /** The decoded contents; empty for an invalid data URL. */
   readonly bytes: Buffer;
 }
 
-/** Options of encoding contents. */
+/** Options for encoding contents. */
 export interface DataUrlOptions {
   /** The user's own `compression`: if it is set and not empty, the contents are compressed already. */
   readonly compression?: string | undefined;
-  /** Whether to compress where that makes the URL shorter. */
+  /** Whether to compress if that makes the URL shorter. */
   readonly compress: 'auto' | 'never';
 }
 
-/** Contents as a source, with the compression. */
+/** Contents encoded as a `source`, with their compression. */
 export interface EncodedDataUrl {
   readonly source: string;
   /** The new value of `compression`; undefined if the user's own value stays. */
@@ -30,7 +30,7 @@ export interface EncodedDataUrl {
 const NOT_URL = /[^!$-;=?-Z_a-z~]/;
 const NOT_BASE64 = /[^A-Za-z0-9+/=\n]/;
 
-/** The fault of a data URL, in Ignition's words. */
+/** Returns Ignition's error message for an invalid data URL. */
 export function dataUrlProblem(text: string): string | undefined {
   return taken(text).problem;
 }
@@ -53,7 +53,7 @@ function taken(text: string): { readonly problem?: string; readonly base64: bool
 }
 
 const BASE64 = ';base64,';
-/** The overhead of compression next to the source: this word. */
+/** Compression adds this word to the config, in addition to the source. */
 const GZIP = 'gzip';
 
 /** Writes contents as the shortest data URL: escaped, in base64, or compressed and in base64. */
@@ -74,7 +74,7 @@ function base64Length(bytes: number): number {
   return BASE64.length + 4 * Math.ceil(bytes / 3);
 }
 
-/** The smallest number of bytes that do not fit into less than so many characters. */
+/** The smallest number of bytes whose base64 URL has at least this many characters. */
 function base64Limit(characters: number): number {
   return 3 * Math.floor((characters - 1 - BASE64.length) / 4) + 1;
 }

@@ -1,38 +1,38 @@
 import type { ZlibOptions } from 'node:zlib';
 import { constants, deflateRawSync, gzipSync } from 'node:zlib';
 
-/** Header and trailer of gzip, without a name. */
+/** The size of the gzip header and trailer, without a file name. */
 const FRAME = 18;
 /** The size of the smallest gzip output. */
 const SMALLEST = 25;
-/** Place of the system in the header. */
+/** The offset of the OS byte in the header. */
 const SYSTEM = 9;
 const UNKNOWN_SYSTEM = 0xff;
 
 /**
  * Compresses bytes if butane's result would be shorter than a limit.
  *
- * @param limit A number of bytes; butane compresses where its result is shorter.
- * @returns undefined if it is not. Else the same contents, as zlib writes them: in other bytes than butane's.
+ * @param limit A number of bytes; butane compresses if its result is shorter.
+ * @returns The contents compressed by zlib, whose bytes differ from butane's; undefined if butane would not compress.
  */
 export function gzipIfBelow(bytes: Uint8Array, limit: number): Buffer | undefined {
   if (limit <= SMALLEST) return undefined;
   const packed = gzipSync(bytes, { level: constants.Z_BEST_COMPRESSION, ...roomFor(bytes.length) });
-  // zlib and Go differ by at most this much; within it, a second run decides.
+  // The zlib and Go lengths differ by at most this much. Within that margin, a second run decides.
   const apart = 8 + packed.length / 64;
   if (packed.length - apart >= limit) return undefined;
   if (packed.length + apart >= limit && lengthInGo(bytes) >= limit) return undefined;
-  // zlib writes the system that it was built for.
+  // zlib writes the OS that it was built for.
   packed[SYSTEM] = UNKNOWN_SYSTEM;
   return packed;
 }
 
 /**
  * The length of the bytes as Go compresses them. It is exact for short contents, and up to five bytes off for long
- * ones, where a compressor uses dynamic Huffman blocks.
+ * ones, for which a compressor uses dynamic Huffman blocks.
  *
- * Go closes with an empty block, as zlib does at a flush. It also finds repeats of the very first bytes, which zlib
- * does only when a dictionary precedes them: here one of bytes that do not occur in them.
+ * Go ends with an empty block, as zlib does on a flush. It also finds repeats of the very first bytes, which zlib does
+ * only after a dictionary, so this uses a dictionary of bytes that do not occur in them.
  */
 function lengthInGo(bytes: Uint8Array): number {
   const used = new Set(bytes);
@@ -43,8 +43,8 @@ function lengthInGo(bytes: Uint8Array): number {
   return FRAME + deflateRawSync(bytes, { level, finishFlush, dictionary, ...room }).length;
 }
 
-// Allocating zlib's default buffers takes longer than compressing short contents. Smaller ones give the same result if all
-// contents fit into one block, and into the window without the part that zlib keeps free.
+// Allocating zlib's default buffers takes longer than compressing short contents. Smaller buffers give the same result
+// if the contents fit in one block, and in the window minus the part that zlib reserves.
 const SHORT = 4000;
 const KEPT_FREE = 262;
 

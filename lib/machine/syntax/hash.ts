@@ -4,7 +4,7 @@ import { type IgnitionSpec, isSince } from '../schema/versions';
 interface HashFunction {
   readonly name: string;
   readonly since: IgnitionSpec;
-  /** Of the sum, in hex digits. */
+  /** The length of the sum, in hex digits. */
   readonly digits: number;
 }
 
@@ -14,8 +14,8 @@ const FUNCTIONS: readonly HashFunction[] = [
 ];
 
 /**
- * The fault of the hash of a verification, `FUNCTION-SUM`, in Ignition's words. That the sum is hex, Ignition finds
- * out only when it fetches.
+ * Returns Ignition's error message for an invalid verification hash, `FUNCTION-SUM`. Ignition checks that the sum is
+ * hex only when it fetches the contents.
  */
 export function hashProblem(hash: string, spec: IgnitionSpec): string | undefined {
   const dash = hash.indexOf('-');

@@ -1,9 +1,9 @@
 import { quote } from './quote';
 
 /**
- * Why a host in square brackets is not an IPv6 address, in the words of Go's net/netip.
+ * Returns the error message of Go's net/netip for a bracketed host that is not an IPv6 address.
  *
- * @param address One character a byte.
+ * @param address One character per byte.
  */
 export function addressProblem(address: string): string | undefined {
   const mark = /[.:%]/.exec(address)?.[0];
@@ -66,7 +66,7 @@ function ipv6Problem(address: string): string | undefined {
   return ellipsis ? problem(address, 'the :: must expand to at least one field of zeros') : undefined;
 }
 
-/** The fault of four numbers and three dots, which are an address or the end of one. */
+/** Checks a dotted IPv4 address, which may also be the end of an IPv6 address. */
 function ipv4Problem(address: string, text: string): string | undefined {
   let dots = 0;
   let value = 0;

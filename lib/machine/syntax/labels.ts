@@ -1,13 +1,13 @@
 import { byteLength } from './runes';
 import { type IgnitionSpec, isSince } from '../schema/versions';
 
-/** The format of a folder that the hypervisor shares: its device is a tag, and Ignition makes no filesystem on it. */
+/** The format of a folder shared by the hypervisor: its device is a tag, and Ignition creates no filesystem on it. */
 export const SHARED_FOLDER = 'virtiofs';
 
 interface FilesystemFormat {
   readonly name: string;
   readonly since: IgnitionSpec;
-  /** Of its label, in bytes; undefined if Ignition does not look. */
+  /** The maximum label length in bytes; undefined if Ignition does not check it. */
   readonly longestLabel: number | undefined;
 }
 
@@ -25,13 +25,13 @@ const LONGEST_PARTITION_LABEL = 36;
 const LONGEST_SHARE_TAG = 36;
 const LONGEST_LUKS_LABEL = 47;
 
-/** The fault of the format of a filesystem, in Ignition's words. */
+/** Returns Ignition's error message for an invalid filesystem format. */
 export function formatProblem(format: string, spec: IgnitionSpec): string | undefined {
   const known = FORMATS.some(({ name, since }) => name === format && isSince(spec, since));
   return known ? undefined : 'invalid filesystem format';
 }
 
-/** The fault of the label of a filesystem, in Ignition's words; an empty format is one that is not given. */
+/** Returns Ignition's error message for an invalid filesystem label. An empty format counts as unset. */
 export function filesystemLabelProblem(label: string, format: string): string | undefined {
   if (label === '') return undefined;
   if (format === '') return 'filesystem must specify format if label is specified';
@@ -41,7 +41,7 @@ export function filesystemLabelProblem(label: string, format: string): string | 
     : undefined;
 }
 
-/** The fault of the tag of a shared folder, in Ignition's words. */
+/** Returns Ignition's error message for an invalid shared folder tag. */
 export function shareTagProblem(tag: string): string | undefined {
   if (tag === '') return 'device not specified';
   return byteLength(tag) > LONGEST_SHARE_TAG
@@ -49,7 +49,7 @@ export function shareTagProblem(tag: string): string | undefined {
     : undefined;
 }
 
-/** The fault of the label of a partition, in Ignition's words. */
+/** Returns Ignition's error message for an invalid partition label. */
 export function partitionLabelProblem(label: string): string | undefined {
   if (byteLength(label) > LONGEST_PARTITION_LABEL) {
     return `partition labels may not exceed ${LONGEST_PARTITION_LABEL} characters`;
@@ -57,7 +57,7 @@ export function partitionLabelProblem(label: string): string | undefined {
   return label.includes(':') ? 'partition label will be truncated to text before the colon' : undefined;
 }
 
-/** The fault of the label of a LUKS device, in Ignition's words. */
+/** Returns Ignition's error message for an invalid LUKS label. */
 export function luksLabelProblem(label: string): string | undefined {
   return byteLength(label) > LONGEST_LUKS_LABEL
     ? `luks device labels cannot be longer than ${LONGEST_LUKS_LABEL} characters`

@@ -2,11 +2,11 @@ import { escapeProblem } from './percent-escape';
 
 /** The part of a data URL up to the comma. */
 export interface MediaType {
-  /** Its fault, in Ignition's words; undefined when nothing is. */
+  /** Ignition's error message; undefined if the media type is valid. */
   readonly problem: string | undefined;
   /** Whether the data is base64. */
   readonly base64: boolean;
-  /** Where the comma is. */
+  /** The index of the comma. */
   readonly comma: number;
 }
 
@@ -24,11 +24,11 @@ export function readMediaType(text: string): MediaType {
   return { problem, base64: reader.base64, comma: reader.at };
 }
 
-/** Each method starts where `at` is, and gives the fault that it finds. */
+/** Each method starts at `at`, and returns the error that it finds. */
 class Reader {
   public at = PREFIX.length;
   public base64 = false;
-  /** An empty string in quotes leaves this set, for the next value: so does the decoder that is followed. */
+  /** An empty quoted string leaves this set for the next value, as in the upstream decoder. */
   private quoted = false;
 
   public constructor(private readonly text: string) {}
@@ -46,7 +46,7 @@ class Reader {
     return problem;
   }
 
-  /** The character here; empty at the end. */
+  /** The current character; empty at the end. */
   private next(): string {
     const code = this.text.codePointAt(this.at);
     return code === undefined ? '' : String.fromCodePoint(code);

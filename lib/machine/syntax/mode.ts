@@ -1,19 +1,19 @@
 const LARGEST = 0o7777;
 
-/** The fault of the mode of a file or directory, in Ignition's words. */
+/** Returns Ignition's error message for an invalid file or directory mode. */
 export function modeFault(mode: number): string | undefined {
   return mode < 0 || mode > LARGEST ? 'illegal file mode' : undefined;
 }
 
-/** The warning about setuid, setgid and sticky bits, which count from spec 3.6 on, in Ignition's words. */
+/** Returns Ignition's warning about setuid, setgid and sticky bits, which take effect only from spec 3.6 on. */
 export function specialBitsWarning(mode: number): string | undefined {
-  // Of negative numbers as well, which are not modes at all: Ignition says both.
+  // This includes negative numbers, which are not valid modes: Ignition reports both problems.
   return (mode & 0o7000) !== 0
     ? 'setuid/setgid/sticky bits are not supported or functional in spec versions older than 3.6.0'
     : undefined;
 }
 
-/** The warning about a mode that looks like octal digits without the zero in front of them, in butane's words. */
+/** Returns butane's warning about a mode that looks like an octal number without the leading zero. */
 export function decimalModeWarning(mode: number, kind: 'file' | 'directory'): string | undefined {
   const digits = String(mode);
   if (!/^[0-7]{1,4}$/.test(digits)) return undefined;
@@ -31,7 +31,7 @@ export function isTypicalMode(mode: number, kind: 'file' | 'directory'): boolean
   const classes = [other, group, user];
   const isNested = (other & ~group) === 0 && (group & ~user) === 0;
   if (!isNested || !classes.every(isUsual)) return false;
-  // One class may execute what the next one may only read: rwxr-----.
+  // It is not typical if one class may execute while the next may read but not execute: rwxr-----.
   if (grows(other, group) || grows(group, user)) return false;
   if ((user & 4) === 0) return false;
   return kind === 'directory' ? isTypicalDirectory(mode, user) : isTypicalFile(mode, user);
@@ -49,7 +49,7 @@ function isTypicalFile(mode: number, user: number): boolean {
   return ((mode & 0o6000) === 0 || (canExecute && !othersWrite)) && (mode & 0o1000) === 0;
 }
 
-/** Whoever may write or execute may also read. */
+/** Write or execute permission implies read permission. */
 function isUsual(bits: number): boolean {
   return (bits & 4) !== 0 || bits === 0;
 }

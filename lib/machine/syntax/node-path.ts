@@ -1,7 +1,7 @@
 /**
- * The fault of the path of a node, a device or a mount point, in Ignition's words.
+ * Returns Ignition's error message for an invalid path of a node, a device or a mount point.
  *
- * @returns undefined when it is absolute and has no part that could be left out.
+ * @returns undefined if the path is absolute and normalized.
  */
 export function pathProblem(path: string): string | undefined {
   if (path === '') return 'path not specified';
@@ -9,7 +9,7 @@ export function pathProblem(path: string): string | undefined {
   return cleanPath(path) === path ? undefined : 'path is not fully simplified';
 }
 
-/** The shortest spelling of a path: no `//`, no `.`, no `..` that follows a name, no `/` at the end. */
+/** Normalizes a path: no `//`, no `.`, no `..` after a name, no trailing `/`. */
 export function cleanPath(path: string): string {
   const absolute = path.startsWith('/');
   const kept: string[] = [];
@@ -23,13 +23,13 @@ export function cleanPath(path: string): string {
   return clean === '' ? '.' : clean;
 }
 
-/** A path below a folder, cleaned: an absolute one counts from that folder as well. */
+/** Joins and normalizes paths. An absolute path is also treated as relative to the preceding folder. */
 export function joinPaths(...parts: readonly string[]): string {
   const given = parts.filter((part) => part !== '');
   return given.length === 0 ? '' : cleanPath(given.join('/'));
 }
 
-/** The extension of a path, from the last dot of its last part, such as `.service`; empty without a dot. */
+/** The extension of a path, from the last dot of its last segment, such as `.service`; empty without a dot. */
 export function extensionOf(path: string): string {
   const name = path.slice(path.lastIndexOf('/') + 1);
   const dot = name.lastIndexOf('.');

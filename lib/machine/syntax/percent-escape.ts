@@ -8,7 +8,7 @@ const WIDTHS = Uint8Array.from({ length: 256 }, (_, byte) =>
   /[A-Za-z0-9\-_.!~*'()]/.test(String.fromCharCode(byte)) ? 1 : 3,
 );
 
-/** The fault of the escapes of a text, in Ignition's words. */
+/** Returns Ignition's error message for invalid escapes in a string. */
 export function escapeProblem(text: string): string | undefined {
   const bad = BAD_ESCAPE.exec(text);
   if (bad === null) return undefined;
@@ -18,7 +18,7 @@ export function escapeProblem(text: string): string | undefined {
     : 'rfc2396: invalid char 0x25 in unescape sequence';
 }
 
-/** The bytes of an ASCII text whose escapes are good. */
+/** Decodes an ASCII string with valid escapes to bytes. */
 export function unescapeBytes(text: string): Buffer {
   const bytes = Buffer.from(text, 'latin1');
   let to = bytes.indexOf(PERCENT);
@@ -31,7 +31,7 @@ export function unescapeBytes(text: string): Buffer {
   return bytes.subarray(0, to);
 }
 
-/** How long the escaped bytes are. */
+/** The length of the bytes after escaping. */
 export function escapedLength(bytes: Uint8Array): number {
   let length = 0;
   // eslint-disable-next-line @typescript-eslint/prefer-for-of -- an iterator of bytes takes many times as long
@@ -39,7 +39,7 @@ export function escapedLength(bytes: Uint8Array): number {
   return length;
 }
 
-/** Bytes as ASCII text; all but letters, digits and `-_.!~*'()` are escaped. */
+/** Encodes bytes as ASCII text. Everything except letters, digits and `-_.!~*'()` is escaped. */
 export function escapeBytes(bytes: Buffer): string {
   if (isUtf8(bytes)) return encodeURIComponent(bytes.toString('utf8'));
   return Array.from(bytes, (byte) =>

@@ -1,16 +1,16 @@
-/** A type of files that podman makes units of: the section that is named after it. */
+/** A type of file from which podman generates a unit, described by the section named after it. */
 export interface QuadletType {
   /** The name of the section. */
   readonly section: string;
-  /** The keys of the section. The generator makes no unit of a file with another one. */
+  /** The keys of the section. The generator skips a file with any other key. */
   readonly keys: readonly string[];
-  /** Keys of which one has to be there. */
+  /** At least one of these keys is required. */
   readonly needs: readonly string[];
 }
 
 const words = (text: string): readonly string[] => text.trim().split(/\s+/);
 
-/** The types by the ending of the file, with the keys of podman 5.6. */
+/** The types by file extension, with the keys of podman 5.6. */
 export const QUADLET_TYPES: Readonly<Record<string, QuadletType>> = {
   container: {
     section: 'Container',

@@ -1,11 +1,11 @@
 const EXTENSIONS = ['.container', '.volume', '.network', '.kube', '.image', '.build', '.pod', '.artifact'];
 
-/** Whether podman makes a unit of a file with this name. */
+/** Whether podman generates a unit from a file with this name. */
 export function isQuadletName(name: string): boolean {
   return EXTENSIONS.some((extension) => name.endsWith(extension));
 }
 
-/** The template of which a quadlet is an instance: `web@.container` of `web@1.container`; undefined for others. */
+/** The template of a quadlet instance: `web@.container` for `web@1.container`; undefined for other names. */
 export function templateOfQuadlet(name: string): string | undefined {
   const at = name.indexOf('@');
   const end = name.lastIndexOf('.');

@@ -1,28 +1,26 @@
-/**
- * Characters as Ignition reads them: UTF-8 bytes, in which a broken one counts as one character.
- */
+/** Characters as Ignition reads them: UTF-8, where an invalid byte counts as one character. */
 
-/** The code of a broken byte. */
+/** The code of an invalid byte. */
 export const BROKEN = 0xfffd;
 
-/** A character of a text of bytes. */
+/** A character in a byte string. */
 export interface Rune {
   readonly code: number;
-  /** In bytes; 0 at the end of the text. A broken byte has the code BROKEN and the size 1. */
+  /** In bytes; 0 at the end of the text. An invalid byte has the code BROKEN and the size 1. */
   readonly size: number;
 }
 
-/** The bytes of a text. */
+/** The bytes of a string. */
 export function bytesOf(text: string | Uint8Array): Uint8Array {
   return typeof text === 'string' ? Buffer.from(text, 'utf8') : text;
 }
 
-/** How many bytes a text has in UTF-8, which is what lengths of labels are counted in. */
+/** The length of a string in UTF-8 bytes, the unit in which labels are measured. */
 export function byteLength(text: string): number {
   return Buffer.byteLength(text, 'utf8');
 }
 
-/** The character that starts at a place. */
+/** The character that starts at an offset. */
 export function runeAt(bytes: Uint8Array, at: number, end: number = bytes.length): Rune {
   const first = bytes[at];
   if (first === undefined || at >= end) return { code: BROKEN, size: 0 };
@@ -38,7 +36,7 @@ export function runeAt(bytes: Uint8Array, at: number, end: number = bytes.length
   return { code, size };
 }
 
-/** Whether the bytes up to the end hold the whole character that starts at a place, or show that it is broken. */
+/** Whether the bytes before `end` contain the whole character at an offset, or are enough to show that it is invalid. */
 export function isWholeRune(bytes: Uint8Array, at: number, end: number): boolean {
   const first = bytes[at];
   if (first === undefined || at >= end) return false;
@@ -56,7 +54,7 @@ export function isSpace(code: number): boolean {
   return code === 0x85 || (code !== 0xfeff && /^\s$/u.test(String.fromCodePoint(code)));
 }
 
-/** The bytes without white space at both ends. */
+/** Trims white space from both ends. */
 export function trimSpace(bytes: Uint8Array): Uint8Array {
   let from = 0;
   for (let rune = runeAt(bytes, 0); rune.size > 0 && isSpace(rune.code); rune = runeAt(bytes, from)) from += rune.size;
@@ -77,9 +75,7 @@ function sizeOf(first: number): number {
   return first >= 0xf0 && first <= 0xf4 ? 4 : 0;
 }
 
-/**
- * Whether a byte can be the one of this index in a character: overlong forms, surrogates and codes too large cannot.
- */
+/** Whether a byte is valid at this index of a character. Overlong forms, surrogates and out-of-range codes are not. */
 function continues(first: number, index: number, byte: number): boolean {
   let low = 0x80;
   let high = 0xbf;

@@ -9,7 +9,7 @@ const INVALID_ARN = 'invalid S3 ARN format';
 interface SourceScheme {
   readonly name: string;
   readonly since: IgnitionSpec;
-  /** Returns a further fault of a URL of this scheme. */
+  /** Runs additional checks for URLs of this scheme. */
   readonly problem: (url: ParsedUrl, text: string) => string | undefined;
 }
 
@@ -23,7 +23,7 @@ const SCHEMES: readonly SourceScheme[] = [
   { name: 'arn', since: '3.4.0', problem: arnProblem },
 ];
 
-/** The fault of the source of a resource, in Ignition's words; an empty one is for the caller. */
+/** Returns Ignition's error message for an invalid resource source. The caller handles an empty source. */
 export function validateUrl(source: string, spec: IgnitionSpec): string | undefined {
   const url = parseUrl(source);
   if (url.problem !== undefined) return INVALID_URL;
@@ -31,28 +31,28 @@ export function validateUrl(source: string, spec: IgnitionSpec): string | undefi
   return scheme === undefined ? INVALID_SCHEME : scheme.problem(url, source);
 }
 
-/** The fault of the HTTP headers of a resource for the source that it has, in Ignition's words. */
+/** Returns Ignition's error message if a resource's source does not allow HTTP headers. */
 export function headersProblem(source: string): string | undefined {
   const url = source === '' ? undefined : parseUrl(source);
   if (url === undefined || url.problem !== undefined) return INVALID_URL;
   return isHttp(url) ? undefined : 'cannot use HTTP headers with this source scheme';
 }
 
-/** The fault of the URL of a Tang server, in Ignition's words. */
+/** Returns Ignition's error message for an invalid Tang server URL. */
 export function tangUrlProblem(text: string): string | undefined {
   const url = parseUrl(text);
   if (url.problem !== undefined) return INVALID_URL;
   return isHttp(url) ? undefined : INVALID_SCHEME;
 }
 
-/** The fault of the URL of a proxy, in Ignition's words. */
+/** Returns Ignition's error message for an invalid proxy URL. */
 export function proxyProblem(text: string): string | undefined {
   const url = parseUrl(text);
   if (url.problem !== undefined) return INVALID_URL;
   return isHttp(url) ? undefined : 'proxies must be http(s)';
 }
 
-/** The warning about a proxy for HTTPS that is itself reached in plain text, in Ignition's words. */
+/** Returns Ignition's warning about an HTTPS proxy that is itself reached over plain HTTP. */
 export function httpsProxyWarning(text: string): string | undefined {
   const url = parseUrl(text);
   return url.problem === undefined && url.scheme === 'http'

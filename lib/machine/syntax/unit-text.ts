@@ -1,9 +1,9 @@
 import { quote } from './quote';
 import { isSpace, isWholeRune, runeAt, trimSpace } from './runes';
 
-/** Lines of so many bytes are cut by systemd, and refused by Ignition where its reader sees them whole. */
+/** systemd truncates lines of this many bytes. Ignition rejects them if its reader has the whole line buffered. */
 const LINE_MAX = 2048;
-/** Of the reader that Ignition reads units through: what it holds decides which long lines it sees. */
+/** The buffer size of Ignition's unit reader. The buffered data determines which long lines it detects. */
 const READ_AHEAD = 4096;
 
 const END = -1;
@@ -19,20 +19,20 @@ const SEMICOLON = 0x3b;
 
 const NEWLINE_IN_NAME = 'unexpected newline encountered while parsing option name';
 
-/** The text of a unit, read from the front as Ignition reads it. */
+/** Parses the text of a unit from the start, as Ignition does. */
 export class UnitText {
   /** The names of the sections that have an option. */
   public readonly sections = new Set<string>();
   private at = 0;
-  /** Up to here the reader has read ahead. */
+  /** The offset up to which the reader has buffered. */
   private ahead = 0;
   private newline = -1;
-  /** The section that the reader is in; undefined in front of the first one. */
+  /** The current section; undefined before the first one. */
   private section: string | undefined;
 
   public constructor(private readonly bytes: Uint8Array) {}
 
-  /** Reads all; gives what is wrong, or undefined. */
+  /** Reads the whole text. Returns the error, or undefined. */
   public read(): string | undefined {
     for (;;) {
       const problem = this.lineProblem();
@@ -64,7 +64,7 @@ export class UnitText {
     const problem = this.lineProblem();
     if (problem !== undefined) return problem;
     const rest = trimSpace(this.line());
-    // The name that the message means to show is always empty.
+    // Upstream's message is meant to include the section name, but the name is always empty.
     if (rest.length > 0) return `found garbage after section name : ${quote(rest)}`;
     this.section = Buffer.from(name.subarray(0, -1)).toString('latin1');
     return undefined;
@@ -97,7 +97,7 @@ export class UnitText {
     } while (line.at(-1) === BACKSLASH);
   }
 
-  /** The rest of the line. A carriage return in front of the line feed is a part of it. */
+  /** The rest of the line, including a carriage return before the line feed. */
   private line(): Uint8Array {
     const line = this.until(LF);
     if (line.at(-1) === LF) return line.subarray(0, -1);
@@ -117,7 +117,7 @@ export class UnitText {
     return size === 0 ? END : code;
   }
 
-  /** All up to and with a byte, or the whole rest without it. */
+  /** Reads up to and including a byte, or to the end if the byte does not occur. */
   private until(byte: number): Uint8Array {
     const start = this.at;
     const found = this.bytes.indexOf(byte, start);

@@ -5,9 +5,9 @@ import { UnitText } from './unit-text';
 
 /** The text of a systemd unit as Ignition reads it. */
 export interface ReadUnit {
-  /** Why it cannot be read, in Ignition's words; undefined when it can. */
+  /** Ignition's error message; undefined if the unit can be parsed. */
   readonly problem: string | undefined;
-  /** Whether a section `[Install]` has at least one option; never where the text cannot be read. */
+  /** Whether an `[Install]` section has at least one option; false if the unit cannot be parsed. */
   readonly hasInstall: boolean;
 }
 
@@ -26,7 +26,7 @@ const UNIT_EXTENSIONS = [
   '.scope',
 ];
 
-/** Reads the text of a unit or a drop-in. Names and values of options are not looked at. */
+/** Parses a unit or a drop-in. Option names and values are not checked. */
 export function readUnit(contents: string | Uint8Array): ReadUnit {
   const text = new UnitText(bytesOf(contents));
   const problem = text.read();
@@ -34,31 +34,31 @@ export function readUnit(contents: string | Uint8Array): ReadUnit {
   return { problem: undefined, hasInstall: text.sections.has('Install') };
 }
 
-/** The fault of the name of a unit, in Ignition's words. */
+/** Returns Ignition's error message for an invalid unit name. */
 export function unitNameProblem(name: string): string | undefined {
   return UNIT_EXTENSIONS.includes(extensionOf(name)) ? undefined : 'invalid systemd unit extension';
 }
 
-/** The fault of the name of a drop-in, in Ignition's words. */
+/** Returns Ignition's error message for an invalid drop-in name. */
 export function dropinNameProblem(name: string): string | undefined {
   return extensionOf(name) === '.conf' ? undefined : 'invalid systemd drop-in extension';
 }
 
-/** The template of which a service is an instance: `getty@.service` of `getty@tty1.service`; undefined for others. */
+/** The template of a service instance: `getty@.service` for `getty@tty1.service`; undefined for other names. */
 export function templateOf(name: string): string | undefined {
-  // By searching for the ends: a regular expression looks at each @ once more for every other one.
+  // Search by index: a regular expression would take quadratic time in the number of @ characters.
   const at = name.indexOf('@', 1);
   const end = name.length - '.service'.length;
   if (at < 0 || end <= at + 1 || !name.endsWith('.service') || name.includes('\n')) return undefined;
   return `${name.slice(0, at)}@.service`;
 }
 
-/** The warning about an enabled unit that nothing starts, in Ignition's words. */
+/** Ignition's warning about an enabled unit that nothing starts. */
 export function noInstallWarning(name: string): string {
   return `unit ${quote(name)} is enabled, but has no install section so enable does nothing`;
 }
 
-/** The warning about an enabled instance of a template that cannot be enabled, in Ignition's words. */
+/** Ignition's warning about an enabled instance of a template that cannot be enabled. */
 export function templateWithoutInstallWarning(template: string, instance: string): string {
   return `template unit ${quote(template)} for ${quote(instance)} doesn't have Install section`;
 }

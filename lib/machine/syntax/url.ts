@@ -1,11 +1,11 @@
 import { addressProblem } from './ip-literal';
 import { quote } from './quote';
 
-/** A URL, taken apart as far as Ignition looks at it. */
+/** The parts of a URL that Ignition checks. */
 export interface ParsedUrl {
-  /** Why it is not a URL, in the words of Go's net/url; undefined when it is one. */
+  /** The error message of Go's net/url; undefined for a valid URL. */
   readonly problem: string | undefined;
-  /** In lower case; empty without one. */
+  /** In lower case; empty if there is no scheme. */
   readonly scheme: string;
   /** The rest after the scheme when no slash follows, without the query. */
   readonly opaque: string;
@@ -19,7 +19,7 @@ type Part = 'text' | 'host' | 'zone';
 const HOST_CHARACTER = /^[A-Za-z0-9!$&'()*+,;=:[\]<>"\-_.~\x80-\uffff]$/;
 const USER = /^[A-Za-z0-9\-._:~!$&'()*+,;=%@]*$/;
 
-/** Takes a text apart like a URL. It may be relative: then the scheme is empty. */
+/** Parses a URL. A relative URL has an empty scheme. */
 export function parseUrl(text: string): ParsedUrl {
   const hash = text.indexOf('#');
   const url = hash < 0 ? text : text.slice(0, hash);
@@ -29,7 +29,7 @@ export function parseUrl(text: string): ParsedUrl {
   return problem === undefined ? parsed : failed(`parse ${quote(text)}: ${problem}`);
 }
 
-/** The first value of a key of the query; undefined without one. Invalid pairs do not count. */
+/** The first value of a query key; undefined if there is none. Invalid pairs are ignored. */
 export function queryValue(query: string, key: string): string | undefined {
   const pairs = query.split('&');
   if (pairs.length > MOST_PARAMETERS) return undefined;
@@ -43,7 +43,7 @@ export function queryValue(query: string, key: string): string | undefined {
   return undefined;
 }
 
-/** A query with more than so many parameters counts as an empty one. */
+/** A query with more than this many parameters counts as empty. */
 const MOST_PARAMETERS = 10_000;
 
 function parseWithoutFragment(text: string): ParsedUrl {
@@ -59,7 +59,7 @@ function parseWithoutFragment(text: string): ParsedUrl {
 
   if (!rest.startsWith('/')) {
     if (scheme !== '') return { ...parsed, opaque: rest };
-    // `*` is a request for a whole server, and as such no path.
+    // `*` addresses the whole server, so it is not a path.
     if (text === '*') return parsed;
     const [segment = ''] = rest.split('/', 1);
     if (segment.includes(':')) return failed('first path segment in URL cannot contain colon');
@@ -117,7 +117,7 @@ function escapeProblem(text: string, part: Part): string | undefined {
     const char = text.charAt(i);
     if (char === '%') {
       if (!isEscape(text.slice(i, i + 3), part)) {
-        // Three bytes are shown, be they whole characters or not.
+        // Three bytes are shown, even if that splits a character.
         return `invalid URL escape ${quote(Buffer.from(text.slice(i, i + 4), 'utf8').subarray(0, 3))}`;
       }
       i += 2;
@@ -132,12 +132,12 @@ function isEscape(escape: string, part: Part): boolean {
   if (!/^%[0-9A-Fa-f]{2}$/.test(escape)) return false;
   if (part === 'text' || escape === '%25') return true;
   const code = parseInt(escape.slice(1), 16);
-  // A host may only hide bytes that are not ASCII, a zone only what it might show, and spaces.
+  // A host may escape only non-ASCII bytes. A zone may escape only spaces and characters that are also valid unescaped.
   if (part === 'host') return code >= 0x80;
   return code === 0x20 || (code < 0x80 && HOST_CHARACTER.test(String.fromCharCode(code)));
 }
 
-/** A text with one character a byte, in which escapes can be replaced by bytes. */
+/** Converts a string to one character per byte, so that escapes can be replaced by bytes. */
 function bytesAsText(text: string): string {
   return Buffer.from(text, 'utf8').toString('latin1');
 }

@@ -1,6 +1,6 @@
 import type { ButaneCex, ButaneTang } from './luks';
 
-/** The machine types with a known boot disk. The layouts of s390x since fcos 1.6.0. */
+/** The machine types with a known boot disk. The s390x layouts require fcos 1.6.0. */
 export type ButaneLayout = 'aarch64' | 'ppc64le' | 'x86_64' | 's390x-eckd' | 's390x-virt' | 's390x-zfcp';
 
 /** How the root filesystem is encrypted. */
@@ -71,7 +71,7 @@ export interface ButaneBootDevice {
   readonly mirror?: ButaneBootDeviceMirror;
 }
 
-/** A user of the boot loader. */
+/** A boot loader user. */
 export interface ButaneGrubUser {
   /** The user name. */
   readonly name: string;

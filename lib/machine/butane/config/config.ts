@@ -47,11 +47,7 @@ export interface ButaneBaseConfig {
    * @default - none
    */
   readonly storage?: ButaneStorage;
-  /**
-   * Units of systemd.
-   *
-   * @default - none
-   */
+  /** The systemd units. */
   readonly systemd?: ButaneSystemd;
   /**
    * Users and groups.
@@ -107,7 +103,7 @@ export interface FlatcarConfig extends ButaneBaseConfig {
   readonly grub?: undefined;
 }
 
-/** A Butane config for Fedora IoT, which has no disks, filesystems and kernel arguments. */
+/** A Butane config for Fedora IoT, which does not support disks, filesystems or kernel arguments. */
 export interface FiotConfig extends ButaneBaseConfig {
   /** Fedora IoT. */
   readonly variant: 'fiot';
@@ -127,5 +123,5 @@ export interface FiotConfig extends ButaneBaseConfig {
   readonly grub?: undefined;
 }
 
-/** A Butane config as data, with Butane's names. */
+/** A Butane config as data, with Butane's field names. */
 export type ButaneConfig = FcosConfig | FlatcarConfig | FiotConfig;

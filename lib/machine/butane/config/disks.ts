@@ -74,7 +74,7 @@ export interface ButaneDisk {
   readonly partitions?: readonly ButanePartition[];
 }
 
-/** The levels of RAID. */
+/** The RAID levels. */
 export type ButaneRaidLevel =
   | 'linear'
   | 'raid0'

@@ -16,10 +16,10 @@ export interface ButaneConfigReferences {
   readonly replace?: ButaneResource;
 }
 
-/** Time limits of Ignition. */
+/** Ignition's timeouts. */
 export interface ButaneTimeouts {
   /**
-   * Seconds until the headers of a response.
+   * Seconds to wait for the response headers.
    *
    * @default 10
    */
@@ -83,7 +83,7 @@ export interface ButaneIgnition {
    */
   readonly config?: ButaneConfigReferences;
   /**
-   * Time limits.
+   * Timeouts.
    *
    * @default - none
    */

@@ -1,6 +1,6 @@
 import type { ButaneResource } from './resource';
 
-/** The owner of a file, by name or by number. */
+/** The owner of a file by numeric ID. */
 export interface ButaneOwnerById {
   /** The numeric ID. */
   readonly id: number;
@@ -29,7 +29,7 @@ export type ButaneOwner = ButaneOwnerById | ButaneOwnerByName;
 
 /** Fields that files, directories and links share. */
 export interface ButaneNode {
-  /** The absolute path, without `.`, `..` and empty parts. */
+  /** The absolute path, without `.`, `..` or empty segments. */
   readonly path: string;
   /**
    * Whether it replaces an existing file.

@@ -15,7 +15,7 @@ export interface ButaneUser {
    */
   readonly ssh_authorized_keys?: readonly string[];
   /**
-   * Files next to the config with such lines. Since fcos 1.5.0.
+   * Files next to the config that contain authorized_keys lines. Since fcos 1.5.0.
    *
    * @default - none
    */
@@ -39,7 +39,7 @@ export interface ButaneUser {
    */
   readonly home_dir?: string;
   /**
-   * Whether to create no home directory.
+   * Whether to skip creating the home directory.
    *
    * @default false
    */
@@ -57,7 +57,7 @@ export interface ButaneUser {
    */
   readonly groups?: readonly string[];
   /**
-   * Whether to create no group with the name of the user.
+   * Whether to skip creating a group with the name of the user.
    *
    * @default false
    */

@@ -1,6 +1,6 @@
-/** A header of an HTTP request. */
+/** An HTTP request header. */
 export interface ButaneHttpHeader {
-  /** Name of the header. Case matters in comparisons. */
+  /** Name of the header. Comparisons are case-sensitive. */
   readonly name: string;
   /**
    * Value of the header.

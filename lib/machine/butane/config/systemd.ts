@@ -1,4 +1,4 @@
-/** A file that changes a unit. */
+/** A drop-in file that overrides settings of a unit. */
 export interface ButaneDropin {
   /** Name of the file, which ends in `.conf`. */
   readonly name: string;
@@ -60,7 +60,7 @@ export interface ButaneQuadlet {
    */
   readonly name: string;
   /**
-   * Whether root runs it. Otherwise every user does.
+   * Whether it runs as root. Otherwise it runs for every user.
    *
    * @default false
    */
@@ -85,7 +85,7 @@ export interface ButaneQuadlet {
   readonly dropins?: readonly ButaneDropin[];
 }
 
-/** Units of systemd. */
+/** The systemd units. */
 export interface ButaneSystemd {
   /**
    * Units, by `name`.

@@ -20,7 +20,7 @@ const LAYOUTS: Readonly<Record<string, Layout>> = {
   aarch64: { partitions: [RESERVED, EFI], hasEfi: true },
   ppc64le: { partitions: [PREP, RESERVED], hasEfi: false },
 };
-/** On IBM Z the root partition has no label and is found by its number after the disk's name. */
+/** On IBM Z the root partition has no label, so it is addressed by the disk name and the partition number. */
 const ROOT_PARTITION: Readonly<Record<string, string>> = { 's390x-eckd': '2', 's390x-zfcp': '4' };
 
 /** Adds the disks, arrays, volumes and filesystems of a mirrored or encrypted boot device. */

@@ -11,8 +11,8 @@ import { addAt } from '../translation';
 type At = readonly (string | number)[];
 
 /**
- * Converts all contents to the form that Ignition reads: inline texts and local files become data URLs, texts of
- * units and keys come from their files.
+ * Converts all contents to the form that Ignition reads: inline strings and local files become data URLs, and unit
+ * contents and keys are read from their files.
  */
 export function translateContents(root: ConfigObject, translation: Translation): void {
   const contents = (object: ConfigObject | undefined, path: At): void => {
@@ -43,7 +43,7 @@ export function translateContents(root: ConfigObject, translation: Translation):
   });
 }
 
-/** The bytes of a local file; undefined if it cannot be read, which is a finding. */
+/** Reads a local file. If it cannot be read, reports a finding and returns undefined. */
 export function read(local: string, path: At, translation: Translation): Buffer | undefined {
   try {
     return translation.files.read(local);
@@ -54,7 +54,7 @@ export function read(local: string, path: At, translation: Translation): Buffer 
   }
 }
 
-/** Another config. */
+/** Translates a reference to another config. */
 function child(object: ConfigObject | undefined, path: At, translation: Translation): void {
   if (object === undefined) return;
   // Contents that the user has compressed are not text.
@@ -70,7 +70,7 @@ function child(object: ConfigObject | undefined, path: At, translation: Translat
   });
 }
 
-/** Returns what is embedded of contents, at a place of the source. */
+/** Returns the contents to embed for a path in the source. */
 type Embedding = (contents: string | Uint8Array, at: At) => string | Uint8Array;
 
 function resource(object: ConfigObject, path: At, translation: Translation, embedded: Embedding = (its) => its): void {
@@ -84,7 +84,7 @@ function resource(object: ConfigObject, path: At, translation: Translation, embe
   if (inline !== undefined) encode(object, embedded(inline, [...path, 'inline']), translation);
 }
 
-/** Puts contents into a resource, as a data URL. Contents whose compression the user has set are compressed already. */
+/** Stores contents in a resource as a data URL. If the user has set `compression`, the contents are already compressed. */
 export function encode(object: ConfigObject, text: string | Uint8Array, { compress, dialect }: Translation): void {
   const contents = typeof text === 'string' ? bytesOfText(text) : text;
   const given = textOf(object, 'compression') ?? '';
@@ -128,7 +128,7 @@ function keys(user: ConfigObject, path: At, translation: Translation): void {
     });
   } catch (e) {
     if (!(e instanceof LocalFileError)) throw e;
-    // Without a files directory the list itself is at fault, once.
+    // Without a files directory, the error is reported once, on the list itself.
     addAt(translation, e.rule, from, e.message);
   }
   user.ssh_authorized_keys = list;

@@ -24,7 +24,7 @@ export function addMountUnits(root: ConfigObject, translation: Translation): Con
   return mergeShorthand(made, root, translation);
 }
 
-/** Whether a filesystem lies on a volume whose key comes from a server. */
+/** Whether a filesystem is on a volume whose key comes from a server. */
 function opensOverNetwork(filesystem: ConfigObject, volumes: readonly ConfigObject[]): boolean {
   const device = textOf(filesystem, 'device') ?? '';
   return volumes.some((luks) => {

@@ -11,7 +11,7 @@ export interface ConfigNode {
   readonly object: ConfigObject;
 }
 
-/** The files, directories and links of a config by their paths, while Butane's shorthands add more. */
+/** Indexes the files, directories and links of a config by path, while Butane's shorthands add more. */
 export class ConfigNodes {
   private readonly nodes = new Map<string, ConfigNode>();
 
@@ -30,9 +30,9 @@ export class ConfigNodes {
   }
 
   /**
-   * Adds one.
+   * Adds a node.
    *
-   * @param from The place in the source that it is made of.
+   * @param from The path in the source that the node is generated from.
    */
   public add(list: (typeof LISTS)[number], object: ConfigObject, from: Path): ConfigObject {
     (this.storage[list] as Value[]).push(object);
@@ -42,7 +42,7 @@ export class ConfigNodes {
   }
 }
 
-/** The config with the nodes that a shorthand adds to it. */
+/** Returns the config with the nodes that a shorthand adds to it. */
 export function withNodes(
   root: ConfigObject,
   translation: Translation,

@@ -7,7 +7,7 @@ import type { Translation } from '../translation';
 /**
  * Merges the entries that Butane generates from its shorthands with the user's own entries, which win field by field.
  *
- * @returns The config of both. Positions of everything in it still lead to the source.
+ * @returns The merged config. All its positions still map to the source.
  */
 export function mergeShorthand(made: ConfigObject, written: ConfigObject, translation: Translation): ConfigObject {
   const { dialect, origins } = translation;

@@ -132,7 +132,7 @@ class TreeWriter {
   }
 }
 
-/** The owner that a tree gives to its nodes, where it gives one. */
+/** The owner that a tree sets on its nodes, if any. */
 function ownerOf(tree: ConfigObject): ConfigObject {
   const owner: ConfigObject = {};
   for (const kind of ['group', 'user']) {

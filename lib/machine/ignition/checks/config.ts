@@ -6,7 +6,7 @@ import { BAD_VERSION, CONFLICTS_WITH_UNIT, UNKNOWN_VERSION } from '../rules';
 
 const UNITS = '/etc/systemd/system/';
 
-/** Contradictions between files and units. */
+/** Checks for conflicts between files and units. */
 export const config: Check<ConfigObject> = (root, context) => {
   const written = new Set<string>();
   for (const unit of objectsOf(objectOf(root, 'systemd'), 'units')) {
@@ -25,7 +25,7 @@ export const config: Check<ConfigObject> = (root, context) => {
   }
 };
 
-/** The version of a config. */
+/** Checks the version of a config. */
 export const ignition: Check<ConfigObject> = (object, context) => {
   const version = parseSemver(textOf(object, 'version') ?? '');
   if (version === undefined) context.add(BAD_VERSION, ['version']);

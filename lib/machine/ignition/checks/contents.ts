@@ -12,7 +12,7 @@ function addUrlProblem(context: CheckContext, at: Path, source: string): void {
   context.addProblem(problem, at, BAD_URL, BAD_SCHEME, BAD_S3_VERSION, BAD_S3_ARN, BAD_DATA_URL);
 }
 
-/** Contents of a file, a certificate, another config. */
+/** Checks a resource: file contents, a certificate or another config. */
 export const resource: Check<ConfigObject> = (object, context) => {
   const source = textOf(object, 'source');
   const compression = textOf(object, 'compression');
@@ -21,27 +21,27 @@ export const resource: Check<ConfigObject> = (object, context) => {
   }
   const hash = textOf(objectOf(object, 'verification'), 'hash');
   if (hash !== undefined && source === undefined) context.add(rules.HASH_WITHOUT_SOURCE, ['verification', 'hash']);
-  // What the library has encoded itself is a data URL.
+  // Contents that the library encoded itself are always a valid data URL.
   const isOwn = object.inline !== undefined || object.local !== undefined;
   if (source !== undefined && source !== '' && !isOwn) addUrlProblem(context, ['source'], source);
   if (objectsOf(object, 'http_headers').length === 0) return;
   context.addProblem(headersProblem(source ?? ''), ['http_headers'], rules.BAD_URL, rules.HEADERS_NEED_HTTP);
 };
 
-/** A config that must come from somewhere. */
+/** Reports a config reference without a source. */
 function requireSource(object: ConfigObject, context: CheckContext, at: Path): void {
   const source = textOf(object, 'source');
   if (source === undefined || source === '') context.add(rules.SOURCE_REQUIRED, at);
   else addUrlProblem(context, at, source);
 }
 
-/** Configs that are merged. */
+/** Checks the configs to merge. */
 export const ignitionConfig: Check<ConfigObject> = (object, context) => {
   if (context.spec < 1) return;
   objectsOf(object, 'merge').forEach((entry, i) => requireSource(entry, context, ['merge', i]));
 };
 
-/** Certificates that Ignition trusts. */
+/** Checks the certificates that Ignition trusts. */
 export const tls: Check<ConfigObject> = (object, context) => {
   if (context.spec < 1) return;
   objectsOf(object, 'certificate_authorities').forEach((entry, i) => {
@@ -49,24 +49,24 @@ export const tls: Check<ConfigObject> = (object, context) => {
   });
 };
 
-/** Another config, in spec 3.0. */
+/** Checks a config reference, in spec 3.0. */
 export const configReference: Check<ConfigObject> = (object, context) => {
   const source = textOf(object, 'source');
   if (source !== undefined && source !== '') addUrlProblem(context, ['source'], source);
 };
 
-/** A certificate, in spec 3.0. */
+/** Checks a certificate, in spec 3.0. */
 export const caReference: Check<ConfigObject> = (object, context) => {
   addUrlProblem(context, ['source'], textOf(object, 'source') ?? '');
 };
 
-/** A header of a request. */
+/** Checks a request header. */
 export const httpHeader: Check<ConfigObject> = (object, context) => {
   if ((textOf(object, 'name') ?? '') === '') context.add(rules.EMPTY_HEADER_NAME, ['name']);
   if (textOf(object, 'value') === '') context.add(rules.EMPTY_HEADER_VALUE, ['value']);
 };
 
-/** A checksum. */
+/** Checks a checksum. */
 export const verification: Check<ConfigObject> = (object, context) => {
   const hash = textOf(object, 'hash');
   if (hash === undefined) return;
@@ -74,7 +74,7 @@ export const verification: Check<ConfigObject> = (object, context) => {
   context.addProblem(hashProblem(hash, context.version), ['hash'], HASH_MALFORMED, HASH_UNRECOGNIZED, HASH_WRONG_SIZE);
 };
 
-/** Proxies. */
+/** Checks the proxy settings. */
 export const proxy: Check<ConfigObject> = (object, context) => {
   for (const name of ['http_proxy', 'https_proxy']) {
     const value = textOf(object, name);

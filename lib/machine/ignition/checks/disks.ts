@@ -18,7 +18,7 @@ const RAID_LEVELS = new Set(
 );
 const WITHOUT_SPARES = new Set(['linear', 'raid0', '0', 'stripe']);
 
-/** A disk, and contradictions between its partitions. */
+/** Checks a disk, including conflicts between its partitions. */
 export const disk: Check<ConfigObject> = (object, context) => {
   const device = textOf(object, 'device') ?? '';
   if (device === '') return context.add(rules.DEVICE_REQUIRED, ['device']);
@@ -37,7 +37,7 @@ export const disk: Check<ConfigObject> = (object, context) => {
     false,
   );
   if (labelled >= 0) context.add(rules.LABEL_TWICE, ['partitions', labelled]);
-  // Ignition 2.27 has dropped the rule. Hosts with an older release still have it, for the specs that they read.
+  // Ignition 2.27 dropped this rule. Hosts with an older release still apply it to the specs that they support.
   const isFloating = context.spec < 7 && partitions.some((p) => number(p) === 0);
   if (isFloating && partitions.some((p) => p.should_exist === false)) {
     context.add(rules.ABSENT_BESIDE_NEXT_FREE, ['partitions']);
@@ -45,9 +45,9 @@ export const disk: Check<ConfigObject> = (object, context) => {
 };
 
 /**
- * The index where a key occurs for the second time; -1 when none does.
+ * The index of the second occurrence of a key; -1 if there are no duplicates.
  *
- * @param byFirst Whether the key whose first place comes first counts, or the one whose second place does.
+ * @param byFirst If several keys repeat: true picks the key that occurs first, false the key that repeats first.
  */
 function secondOfTwo(keys: readonly (string | undefined)[], byFirst: boolean): number {
   const places = new Map<string, { readonly first: number; second: number }>();
@@ -59,12 +59,12 @@ function secondOfTwo(keys: readonly (string | undefined)[], byFirst: boolean): n
     else if (!byFirst) return i;
     else if (known.second < 0) known.second = i;
   }
-  // A map keeps the order in which its keys came.
+  // A Map iterates in insertion order.
   for (const { second } of places.values()) if (second >= 0) return second;
   return -1;
 }
 
-/** A partition. */
+/** Checks a partition. */
 export const partition: Check<ConfigObject> = (object, context) => {
   const label = textOf(object, 'label');
   const guids = [textOf(object, 'guid'), textOf(object, 'type_guid')] as const;
@@ -81,7 +81,7 @@ export const partition: Check<ConfigObject> = (object, context) => {
   context.addProblem(guidProblem(guids[1] ?? ''), ['type_guid'], rules.BAD_GUID);
 };
 
-/** A filesystem. */
+/** Checks a filesystem. */
 export const filesystem: Check<ConfigObject> = (object, context) => {
   const path = textOf(object, 'path') ?? '';
   if (path !== '') addPathProblem(context, ['path'], path);
@@ -106,7 +106,7 @@ export const filesystem: Check<ConfigObject> = (object, context) => {
   if (isShare) checkShare(object, context);
 };
 
-/** A folder that the hypervisor shares has nothing of what is set when a filesystem is made. */
+/** A folder shared by the hypervisor takes none of the options for creating a filesystem. */
 function checkShare(object: ConfigObject, context: CheckContext): void {
   const cannot = (field: string, what: string): void =>
     context.add(rules.SHARE_IS_NOT_MADE, [field], `${what} cannot be set for non-block-device filesystems`);
@@ -116,7 +116,7 @@ function checkShare(object: ConfigObject, context: CheckContext): void {
   if (textsOf(object, 'options').length > 0) cannot('options', 'filesystem options (mkfs)');
 }
 
-/** Contradictions between filesystems and disks. */
+/** Checks for conflicts between filesystems and disks. */
 export const filesystemsOfStorage: Check<ConfigObject> = (storage, context) => {
   const disks = new Map(objectsOf(storage, 'disks').map((entry) => [textOf(entry, 'device') ?? '', entry]));
   if (disks.size === 0) return;
@@ -129,7 +129,7 @@ export const filesystemsOfStorage: Check<ConfigObject> = (storage, context) => {
   });
 };
 
-/** A software RAID. */
+/** Checks a software RAID. */
 export const raid: Check<ConfigObject> = (object, context) => {
   const level = textOf(object, 'level') ?? '';
   const spares = numberOf(object, 'spares') ?? 0;
@@ -141,13 +141,13 @@ export const raid: Check<ConfigObject> = (object, context) => {
   devices.forEach((device, i) => addPathProblem(context, ['devices', i], device));
 };
 
-/** Whether clevis opens a volume. */
+/** Whether Clevis unlocks a volume. */
 export function hasClevis(luks: ConfigObject): boolean {
   const clevis = objectOf(luks, 'clevis');
   return (textOf(objectOf(clevis, 'custom'), 'pin') ?? '') !== '' || hasOtherClevis(clevis);
 }
 
-/** Whether clevis opens a volume by anything but a custom config. */
+/** Whether Clevis unlocks a volume with anything other than a custom config. */
 export function hasOtherClevis(clevis: ConfigObject | undefined): boolean {
   return objectsOf(clevis, 'tang').length > 0 || isTrue(clevis, 'tpm2') || (numberOf(clevis, 'threshold') ?? 0) !== 0;
 }

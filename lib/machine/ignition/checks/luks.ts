@@ -8,7 +8,7 @@ import * as rules from '../rules-of-disks';
 import { hasClevis, hasOtherClevis } from './disks';
 import { addPathProblem } from './paths';
 
-/** An encrypted volume. */
+/** Checks an encrypted volume. */
 export const luks: Check<ConfigObject> = (object, context) => {
   if ((textOf(object, 'name') ?? '').includes('/')) context.add(rules.LUKS_NAME_SLASH, ['name']);
   context.addProblem(luksLabelProblem(textOf(object, 'label') ?? ''), ['label'], rules.LUKS_LABEL_TOO_LONG);
@@ -20,7 +20,7 @@ export const luks: Check<ConfigObject> = (object, context) => {
   const hasCustom = context.spec <= 2 ? custom !== undefined : (textOf(custom, 'pin') ?? '') !== '';
   if (hasCustom && hasOtherClevis(clevis)) context.add(rules.CUSTOM_CLEVIS_WITH_OTHERS, ['clevis']);
   const key = textOf(objectOf(object, 'key_file'), 'source') ?? '';
-  // No field has this name: the position is that of the volume.
+  // No field has this name, so the finding gets the position of the volume.
   if (key !== '' && validateUrl(key, context.version) !== undefined) context.add(rules.BAD_KEY_FILE, ['keys']);
   if (!isTrue(objectOf(object, 'cex'), 'enabled')) return;
   if (hasClevis(object)) context.add(rules.CEX_WITH_CLEVIS, ['cex']);
@@ -29,7 +29,7 @@ export const luks: Check<ConfigObject> = (object, context) => {
 
 const PINS = new Set(['tpm2', 'tang', 'sss']);
 
-/** A custom config of clevis, in spec 3.2. */
+/** Checks a custom Clevis config, in spec 3.2. */
 export const custom: Check<ConfigObject> = (object, context) => {
   const [pin, config] = [textOf(object, 'pin') ?? '', textOf(object, 'config') ?? ''];
   if (pin === '' && config === '') return;
@@ -37,7 +37,7 @@ export const custom: Check<ConfigObject> = (object, context) => {
   if (config === '') context.add(rules.CLEVIS_CONFIG_REQUIRED, ['config']);
 };
 
-/** A custom config of clevis, since spec 3.3. */
+/** Checks a custom Clevis config, since spec 3.3. */
 export const clevisCustom: Check<ConfigObject> = (object, context) => {
   const pin = textOf(object, 'pin') ?? '';
   const config = textOf(object, 'config') ?? '';
@@ -47,7 +47,7 @@ export const clevisCustom: Check<ConfigObject> = (object, context) => {
   if (config === '') context.add(rules.CLEVIS_CONFIG_REQUIRED, ['config']);
 };
 
-/** A server of keys. */
+/** Checks a Tang key server. */
 export const tang: Check<ConfigObject> = (object, context) => {
   context.addProblem(tangUrlProblem(textOf(object, 'url') ?? ''), ['url'], BAD_URL, BAD_SCHEME);
   if ((textOf(object, 'thumbprint') ?? '') === '') context.add(rules.THUMBPRINT_REQUIRED, ['thumbprint']);

@@ -7,7 +7,7 @@ import type { Check, CheckContext } from '../check-context';
 import * as rules from '../rules';
 import { addPathProblem } from './paths';
 
-/** The owner of a file. */
+/** Checks the owner of a file. */
 export const owner: Check<ConfigObject> = (object, context) => {
   if (numberOf(object, 'id') !== undefined && (textOf(object, 'name') ?? '') !== '')
     context.add(rules.BOTH_ID_AND_NAME);
@@ -26,14 +26,14 @@ function specialBits(object: ConfigObject, context: CheckContext): void {
   context.addProblem(specialBitsWarning(bits), ['mode'], rules.SPECIAL_BITS);
 }
 
-/** A directory. */
+/** Checks a directory. */
 export const directory: Check<ConfigObject> = (object, context) => {
   addPathProblem(context, ['path'], textOf(object, 'path') ?? '');
   mode(object, context);
   specialBits(object, context);
 };
 
-/** A file. */
+/** Checks a file. */
 export const file: Check<ConfigObject> = (object, context) => {
   directory(object, context);
   if (isTrue(object, 'overwrite') && textOf(objectOf(object, 'contents'), 'source') === undefined) {
@@ -41,15 +41,16 @@ export const file: Check<ConfigObject> = (object, context) => {
   }
 };
 
-/** A link. */
+/** Checks a link. */
 export const link: Check<ConfigObject> = (object, context) => {
   addPathProblem(context, ['path'], textOf(object, 'path') ?? '');
 };
 
-// A node gets an entry for each of its links, which may all have one path: the rest would be noise.
+// A node gets one finding for each link above it, and the links may all have the same path. More repeats would be
+// noise.
 const MOST_REPEATS = 10_000;
 
-/** Contradictions between nodes. */
+/** Checks for conflicts between nodes. */
 export const nodesOfStorage: Check<ConfigObject> = (storage, context) => {
   const links = objectsOf(storage, 'links');
   if (links.length === 0) return;
@@ -89,7 +90,7 @@ export const nodesOfStorage: Check<ConfigObject> = (storage, context) => {
   });
 };
 
-/** How many of some paths another one lies under, by its text alone. */
+/** Counts how many of a set of paths are above a given path, by string comparison only. */
 class PathsAbove {
   private readonly paths = new Map<string, number>();
   private readonly lengths = new Set<number>();

@@ -1,15 +1,15 @@
 import type { ConfigObject } from '../../value';
 import { numberOf } from '../../value';
 
-/** The place of a partition, in MiB, both ends included. With a negative size the end is before the start. */
+/** The range of a partition in MiB, both ends included. With a negative size, the end is before the start. */
 interface Extent {
-  /** Of the partition in its list. */
+  /** The index of the partition in its list. */
   readonly index: number;
   readonly start: bigint;
   readonly end: bigint;
 }
 
-/** The index of a partition that overlaps another one; -1 when none does. Partitions without a place do not overlap. */
+/** The index of a partition that overlaps another one; -1 if none does. Partitions without a known range do not overlap. */
 export function overlap(partitions: readonly ConfigObject[]): number {
   const extents: Extent[] = [];
   partitions.forEach((partition, index) => {
@@ -19,13 +19,13 @@ export function overlap(partitions: readonly ConfigObject[]): number {
     extents.push({ index, start: from, end: BigInt(size) === 0n ? from : BigInt.asIntN(64, from + BigInt(size) - 1n) });
   });
   if (extents.length < 2) return -1;
-  // The real program checks every pair; for a disk with many partitions this is done only where needed.
+  // Upstream checks every pair. A disk may have many partitions, so pairs are compared only once an overlap is found.
   const sorted = new SortedExtents(extents);
   const first = extents.find((extent) => sorted.meets(extent));
   return first === undefined ? -1 : extents.find((other) => other !== first && lieOver(first, other))!.index;
 }
 
-/** Whether one overlaps the other, as the real program checks it. */
+/** Whether one extent overlaps the other, by upstream's test. */
 function lieOver(p: Extent, o: Extent): boolean {
   return (
     (p.start >= o.start && p.start <= o.end) ||
@@ -34,12 +34,12 @@ function lieOver(p: Extent, o: Extent): boolean {
   );
 }
 
-/** Finds whether an extent overlaps any other, without checking each. */
+/** Finds whether an extent overlaps any other, without checking every pair. */
 class SortedExtents {
   private readonly starts: readonly bigint[];
   private readonly ends: readonly bigint[];
   private readonly inverted: readonly Extent[];
-  /** The least end of those inverted that begin as far behind, or farther. */
+  /** For each index of `inverted`, the smallest end from that index on. */
   private readonly least: readonly bigint[];
 
   public constructor(extents: readonly Extent[]) {
@@ -59,12 +59,12 @@ class SortedExtents {
   public meets({ start, end }: Extent): boolean {
     const inside = firstAbove(this.inverted, (its) => its.start > start);
     if (inside < this.inverted.length && this.least[inside]! < end) return true;
-    // It is one of those that it meets itself.
+    // The count includes the extent itself.
     if (end >= start) return this.count(start, end) > 1;
     return this.count(start, start) > 0 || this.count(end, end) > 0;
   }
 
-  /** How many have something between two places. */
+  /** The number of extents that intersect a range. */
   private count(from: bigint, to: bigint): number {
     const begun = firstAbove(this.starts, (start) => start > to);
     return begun - firstAbove(this.ends, (end) => end >= from);
@@ -75,7 +75,7 @@ function compare(a: bigint, b: bigint): number {
   return a < b ? -1 : a > b ? 1 : 0;
 }
 
-/** Where a sorted list begins to be above something. */
+/** The index of the first item in a sorted list for which `isAbove` is true. */
 function firstAbove<T>(list: readonly T[], isAbove: (item: T) => boolean): number {
   let [low, high] = [0, list.length];
   while (low < high) {

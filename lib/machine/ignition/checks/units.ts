@@ -11,14 +11,14 @@ import { isTrue, objectsOf, textOf } from '../../value';
 import type { Check, CheckContext } from '../check-context';
 import * as rules from '../rules-of-units';
 
-/** Whether nothing more can be said of the install section: it is there, or the text cannot be read. */
+/** Whether the install section needs no further check: it exists, or the unit cannot be parsed. */
 function isDone(object: ConfigObject, context: CheckContext): boolean {
   const { problem, hasInstall } = readUnit(textOf(object, 'contents') ?? '');
   if (problem !== undefined) context.add(rules.BAD_UNIT_CONTENTS, ['contents'], problem);
   return problem !== undefined || hasInstall;
 }
 
-/** A unit. */
+/** Checks a unit. */
 export const unit: Check<ConfigObject> = (object, context) => {
   const name = textOf(object, 'name') ?? '';
   if (unitNameProblem(name) !== undefined) context.add(rules.BAD_UNIT_EXTENSION, ['name']);
@@ -27,13 +27,13 @@ export const unit: Check<ConfigObject> = (object, context) => {
   context.add(rules.NO_INSTALL_SECTION, ['contents'], noInstallWarning(name));
 };
 
-/** A drop-in of a unit. */
+/** Checks a drop-in. */
 export const dropin: Check<ConfigObject> = (object, context) => {
   isDone(object, context);
   if (dropinNameProblem(textOf(object, 'name') ?? '') !== undefined) context.add(rules.BAD_DROPIN_EXTENSION, ['name']);
 };
 
-/** Contradictions between units. */
+/** Checks for conflicts between units. */
 export const systemd: Check<ConfigObject> = (object, context) => {
   const units = objectsOf(object, 'units');
   let byName: Map<string, ConfigObject> | undefined;

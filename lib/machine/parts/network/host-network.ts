@@ -72,7 +72,8 @@ export class HostNetwork implements IMachinePart, IVlanParent {
     else addNetworkFiles(machine, this.network);
     const { mac, interfaceName = '' } = this._interface;
     const { device } = this.network;
-    // systemd-networkd reads what an interface carries only beside its own file. Added twice, it is the same.
+    // systemd-networkd reads an interface's VLANs only from drop-ins of the interface's own file, so add the parent
+    // too. Adding it twice changes nothing.
     for (const parent of device === undefined ? [] : vlanParents(device)) parent.bind(machine);
     const taken = device === undefined ? [] : takenInterfaces(device);
     for (const [port, as] of [[mac?.toLowerCase() ?? interfaceName, this.name] as const, ...taken]) {

@@ -6,9 +6,9 @@ export interface IVlanParent extends IMachinePart {
   readonly _interface: InterfaceMatch;
 }
 
-/** By what an interface is found: its hardware address or its name. */
+/** How an interface is matched: by MAC address or by name. */
 export interface InterfaceMatch {
-  /** The hardware address. @default - the name is given */
+  /** The MAC address. @default - the name is given */
   readonly mac?: string;
   /** The name. @default - the address is given */
   readonly interfaceName?: string;

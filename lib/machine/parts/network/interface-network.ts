@@ -102,9 +102,9 @@ export interface HostNetworkProps {
 
 /** The network of an interface, as the machine's own network service reads it. */
 export interface InterfaceNetwork extends HostNetworkProps {
-  /** Whether it asks DHCP for an address. */
+  /** Whether it requests an address with DHCP. */
   readonly dhcp: boolean;
-  /** Whether it listens to IPv6 routers. */
+  /** Whether it accepts IPv6 router advertisements. */
   readonly acceptRa: boolean;
   /** The name of the part and of its file. */
   readonly name: string;
@@ -118,7 +118,7 @@ export interface NetworkFile {
   readonly contents: string;
 }
 
-/** Those of IPv6 among addresses and networks. */
+/** Whether an address or network is IPv6. */
 export function isIpv6(text: string): boolean {
   return text.includes(':');
 }

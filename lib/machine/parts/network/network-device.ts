@@ -34,7 +34,7 @@ export interface BridgeProps {
   /** The interfaces to connect. They must not have addresses. */
   readonly ports: readonly NetworkPort[];
   /**
-   * Whether the bridge uses the spanning tree protocol. Ports are then silent for 30 s after a start.
+   * Whether the bridge uses the spanning tree protocol. Ports then forward no traffic for 30 s after a start.
    *
    * @default false
    */
@@ -71,7 +71,7 @@ export interface VlanProps {
 
 const DEVICE_MARK = Symbol.for('kvorum/NetworkDevice');
 
-/** A device among props. */
+/** The schema of a prop that holds a network device. */
 export const NETWORK_DEVICE: Schema<NetworkDevice> = instance(
   'a NetworkDevice, for example NetworkDevice.bridge(...)',
   (value) => NetworkDevice.isNetworkDevice(value),
@@ -148,7 +148,7 @@ export class NetworkDevice {
     return new NetworkDevice(name, [parent], { kind: 'vlan', id });
   }
 
-  /** Whether `x` is one, also from another copy of the library. */
+  /** Whether `x` is a NetworkDevice, including one from another copy of the library. */
   public static isNetworkDevice(x: unknown): x is NetworkDevice {
     return hasMark(x, DEVICE_MARK);
   }
@@ -175,13 +175,13 @@ function isVlanParent(value: unknown): boolean {
   return typeof match === 'object' && typeof bind === 'function';
 }
 
-/** An interface as it is found: by a port's text or name. */
+/** How a port's interface is matched: by MAC address or by name. */
 export function matchOf(port: NetworkPort): InterfaceMatch {
   if (typeof port !== 'string') return { interfaceName: port.name };
   return port.includes(':') ? { mac: port } : { interfaceName: port };
 }
 
-/** A port as a part of names of files. */
+/** The ID of a port in file names. */
 export function idOf(port: NetworkPort): string {
   return typeof port === 'string' ? port.toLowerCase().replace(/:/g, '') : port.name;
 }
@@ -194,7 +194,7 @@ export function vlanParents(device: NetworkDevice): readonly IVlanParent[] {
   });
 }
 
-/** The interfaces that a device takes for itself, with what they are then. */
+/** The interfaces that a device uses exclusively, each with its role. */
 export function takenInterfaces(device: NetworkDevice): readonly (readonly [port: string, as: string])[] {
   const as = device._kind.kind === 'vlan' ? 'VLANs only' : `a port of ${device.name}`;
   return device._ports.flatMap((port) => {

@@ -13,7 +13,7 @@ interface Controller {
   readonly kind: string;
 }
 
-/** The keyfiles of NetworkManager for a network, and for the devices that it is made of. */
+/** The NetworkManager keyfiles for a network and its underlying devices. */
 export function keyfiles(network: InterfaceNetwork): readonly NetworkFile[] {
   const { device, name } = network;
   if (device === undefined) return [keyfile(name, ethernet(name, network, network.mtu), addressing(network))];
@@ -120,13 +120,13 @@ const WITHOUT_ADDRESSES: readonly IniSection[] = ['ipv4', 'ipv6'].map((name) => 
   lines: [{ key: 'method', value: 'disabled' }],
 }));
 
-/** The connections of what a device is made of. */
+/** The connections for a device's ports. */
 function belowDevice({ name, _kind: { kind }, _ports: ports }: NetworkDevice): readonly NetworkFile[] {
   const controller = kind === 'vlan' ? undefined : { name, kind };
   // Several VLANs may share an interface.
   const addresses = kind === 'vlan' ? WITHOUT_ADDRESSES : [];
   return ports.flatMap((port) => {
-    // A network of its own has its own file.
+    // A parent that is a HostNetwork writes its own file.
     if (typeof port !== 'string' && !NetworkDevice.isNetworkDevice(port)) return [];
     const id = `${kind === 'vlan' ? '' : `${name}-`}${idOf(port)}`;
     if (typeof port === 'string') return [keyfile(id, ethernet(id, matchOf(port), undefined, controller), addresses)];

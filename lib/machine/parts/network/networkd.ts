@@ -7,7 +7,7 @@ import { idOf, matchOf, NetworkDevice } from './network-device';
 
 const FOLDER = '/etc/systemd/network';
 
-/** The files of systemd-networkd for a network, and for the devices that it is made of. */
+/** The systemd-networkd files for a network and its underlying devices. */
 export function networkdFiles(network: InterfaceNetwork): readonly NetworkFile[] {
   const { device, name } = network;
   const own = { path: `${FOLDER}/20-${name}.network`, contents: networkText(network) };
@@ -43,7 +43,7 @@ function networkText(network: InterfaceNetwork): string {
   ]);
 }
 
-/** @param address The key of a hardware address. */
+/** @param address The key that matches the MAC address. */
 function matchLines({ mac, interfaceName }: InterfaceMatch, address = 'MACAddress'): readonly IniLine[] {
   return [
     { key: address, value: mac?.toLowerCase() },
@@ -61,7 +61,7 @@ function deviceFiles(device: NetworkDevice): readonly NetworkFile[] {
       name: 'Bond',
       lines: [
         { key: 'Mode', value: kind.kind === 'bond' ? kind.mode : undefined },
-        // Without it a lost link is not seen.
+        // Without this setting, a lost link is not detected.
         { key: 'MIIMonitorSec', value: '100ms' },
       ],
     },
@@ -86,7 +86,7 @@ function deviceFiles(device: NetworkDevice): readonly NetworkFile[] {
 
 /** An interface that is a port of a bridge or bond. */
 function portFile(port: NetworkPort, { name, _kind: { kind } }: NetworkDevice): NetworkFile {
-  // A bond gives its own address to its ports.
+  // A bond assigns its own MAC address to its ports.
   const match = matchLines(matchOf(port), kind === 'bond' ? 'PermanentMACAddress' : 'MACAddress');
   const lines = [{ key: kind === 'bond' ? 'Bond' : 'Bridge', value: name }];
   const contents = iniText([
@@ -106,7 +106,7 @@ function carrierFiles(port: NetworkPort, vlan: string): readonly NetworkFile[] {
   return [{ path: `${FOLDER}/${file}.network`, contents }, vlanFile(file, vlan)];
 }
 
-/** Says in a file of its own that an interface carries a VLAN: the interface may belong to another part. */
+/** Attaches a VLAN to an interface in a separate file, because the interface may belong to another part. */
 function vlanFile(network: string, vlan: string): NetworkFile {
   return { path: `${FOLDER}/${network}.network.d/${vlan}.conf`, contents: `[Network]\nVLAN=${vlan}\n` };
 }
