@@ -46,8 +46,8 @@ export interface ApiServerBalancerProps {
    */
   readonly healthPort?: number;
   /**
-   * The CA file of the cluster on the host, for example /etc/kubernetes/pki/ca.crt. Health checks verify the API
-   * servers with it. It must exist when haproxy starts.
+   * The cluster's CA file on the host, for example /etc/kubernetes/pki/ca.crt. Health checks verify the API servers
+   * with it. It must exist when haproxy starts.
    *
    * @default - checks do not verify certificates, with a warning
    */
@@ -65,16 +65,16 @@ export interface ApiServerBalancerProps {
    */
   readonly maxConnections?: number;
   /**
-   * The log: standard output for the journal, or the socket of syslog.
+   * Where to log: standard output for the journal, or the syslog socket.
    *
    * @default stdout
    */
   readonly log?: 'stdout' | 'syslog';
 }
 
-/** The port of the API server, where none is given. */
+/** The default API server port. */
 export const API_SERVER_PORT = 6443;
-/** The port of the health page, where none is given. */
+/** The default port of the health page. */
 export const HEALTH_PORT = 8404;
 
 const PROPS = object<ApiServerBalancerProps>({
@@ -99,11 +99,11 @@ const PROPS = object<ApiServerBalancerProps>({
 });
 
 const FRONTEND = 'kube-apiserver';
-// Another name than that of the frontend: haproxy 3.3 and later starts with no configuration in which both have one.
+// Must differ from the frontend's name: haproxy 3.3 and later does not start if a frontend and a backend share a name.
 const BACKEND = 'api-servers';
 /** The path of the health page. */
 const HEALTH_PATH = '/healthz';
-// A share that the health page and the statistics can always have.
+// The share of connections reserved for the health page and the statistics.
 const RESERVED = 0.05;
 
 /**
@@ -113,20 +113,18 @@ const RESERVED = 0.05;
  * connections. A server that is shutting down, or has lost etcd, keeps its open connections and gets no new ones. If a
  * server is down, its connections are closed at once, so that clients reconnect to another one.
  *
- * API servers that refuse anonymous requests answer both with 401. They count as healthy as long as they answer, even
- * if they have lost etcd.
+ * API servers that reject anonymous requests answer both checks with 401. They count as healthy as long as they
+ * respond, even if they have lost etcd.
  */
 export class ApiServerBalancer {
-  /** The configuration of haproxy. */
+  /** The haproxy configuration. */
   public readonly haproxy: Haproxy;
   /** The port for clients. */
   public readonly port: number;
   /** The URL of the health page, on the host itself. */
   public readonly healthUrl: string;
 
-  /**
-   * @throws KV12xx for invalid props, KV6201 for a port that is taken, KV6207 without servers.
-   */
+  /** @throws KV12xx for invalid props, KV6201 for a port that is already in use, KV6207 without servers. */
   public constructor(props: ApiServerBalancerProps) {
     const given = checkedProps('', PROPS, props, validateBalancer);
     const { healthPort = HEALTH_PORT } = given;
@@ -144,7 +142,7 @@ function validateBalancer(props: ApiServerBalancerProps): readonly Diagnostic[] 
     const more = { given: String(port), fix: 'give another port, or another healthPort' };
     problems.push(problem(BALANCER.portTaken, 'port', 'clients and the health page have the same port', more));
   }
-  // A balancer that lists itself as a server goes round in circles.
+  // A balancer that lists itself as a server would forward connections in a loop.
   servers.forEach((server, i) => {
     const { address, port: own = API_SERVER_PORT } = server;
     if (own !== port || (address !== bind && !(address.startsWith('127.') && bind === '*'))) return;
@@ -196,7 +194,7 @@ function haproxyOf(props: ApiServerBalancerProps, healthPort: number): Haproxy {
         tunnel: '1h',
         'client-fin': '10s',
         'server-fin': '10s',
-        // A busy server answers late. If that counted as a failure, its clients would overload the others.
+        // A busy server responds late. If that counted as a failure, its clients would overload the other servers.
         check: '5s',
       },
     },
@@ -226,11 +224,11 @@ function haproxyOf(props: ApiServerBalancerProps, healthPort: number): Haproxy {
   return new Haproxy(ownProps(configuration));
 }
 
-// The name that the certificate of every API server holds.
+// A name that every API server certificate contains.
 const API_SERVER_NAME = 'kubernetes';
 
-// 401 is the answer of an API server that takes no anonymous requests (--anonymous-auth=false, as older releases of Deckhouse set
-// it). It is alive, and does not say more: without this, no server would ever be up.
+// An API server that rejects anonymous requests (--anonymous-auth=false, as in older Deckhouse releases) returns 401.
+// That only shows that it is alive, but without accepting 401 no such server would ever be up.
 const HEALTHY = [200, 401];
 
 function request(uri: string): HaproxyCheckRequest {
@@ -238,7 +236,7 @@ function request(uri: string): HaproxyCheckRequest {
   return { ssl: true, sni: API_SERVER_NAME, meth: 'GET', uri, hdr, status: HEALTHY };
 }
 
-// Three failures: the connection and TLS have half a second, which a busy server misses now and then.
+// Allow three failures: the connection and the TLS handshake get half a second, which a busy server sometimes exceeds.
 const CHECKED: HaproxyServerOptions = {
   check: true,
   inter: '1s',

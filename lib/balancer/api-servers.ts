@@ -15,7 +15,7 @@ export function mastersOf({ hosts }: HostPlan): readonly PlannedHost[] {
  * The API servers of a cluster: its masters, by their addresses.
  *
  * @param purpose The file that needs them, for the error.
- * @throws KV2201 for a master without a fixed address, KV6207 where the infrastructure names no masters.
+ * @throws KV2201 for a master without a fixed address, KV6207 if the infrastructure has no masters.
  */
 export function apiServersOf(context: ClusterContext, plan: HostPlan, purpose: string): readonly ApiServer[] {
   const masters = mastersOf(plan);
@@ -26,7 +26,7 @@ export function apiServersOf(context: ClusterContext, plan: HostPlan, purpose: s
   return masters.map((host) => ({ name: host.name, address: context.fixedAddressOf(host, purpose) }));
 }
 
-/** Runs a function, and gives its errors the path of the cluster. */
+/** Runs a function, and adds the cluster's path to its errors. */
 export function located<T>({ chart }: ClusterContext, make: () => T): T {
   try {
     return make();
@@ -36,7 +36,7 @@ export function located<T>({ chart }: ClusterContext, make: () => T): T {
   }
 }
 
-/** Says at the cluster what is to be said about a configuration that several hosts have. */
+/** Reports the advice about a configuration that several hosts share once, on the cluster. */
 export function reportOnce({ chart }: ClusterContext, haproxy: Haproxy): void {
   for (const { type, details } of haproxy._advice()) {
     const property = type === HAPROXY.unverifiedChecks ? 'endpoint.ca' : 'endpoint';

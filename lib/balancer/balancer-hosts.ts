@@ -8,7 +8,7 @@ import { Cidr, Ipv4 } from '../core/values/ip';
 import { INTERFACE_ADDRESS_PATTERN, INTERFACE_PATTERN } from '../machine/entries/patterns';
 import { BALANCER, KEEPALIVED } from './codes';
 
-/** A server with haproxy and keepalived that is not a host of the cluster, such as a hypervisor or a router. */
+/** A server with haproxy and keepalived that is not a cluster host, such as a hypervisor or a router. */
 export interface BalancerHost {
   /** Host name of the server. */
   readonly name: string;
@@ -25,7 +25,7 @@ export interface BalancerHost {
   /**
    * Its rack, room or hypervisor, named like the zones of the cluster's hosts.
    *
-   * @default - the zone that has its name, as a hypervisor does; otherwise unknown
+   * @default - the zone with the same name as the host, as for a hypervisor; otherwise unknown
    */
   readonly zone?: string;
 }
@@ -60,7 +60,7 @@ export class BalancerHosts {
     return new BalancerHosts(checkedProps('', PROPS, { hosts }, validateHost).hosts);
   }
 
-  /** Whether `x` is one, also when it comes from another copy of the library. */
+  /** Whether `x` is a BalancerHosts, including one from another copy of the library. */
   public static isBalancerHosts(x: unknown): x is BalancerHosts {
     return hasMark(x, MARK);
   }
@@ -77,7 +77,7 @@ export class BalancerHosts {
   }
 }
 
-/** The address of a host without the prefix of its subnet. */
+/** The address of a host without the prefix length. */
 export function bareAddress({ address }: BalancerHost): string {
   return address.slice(0, address.indexOf('/'));
 }

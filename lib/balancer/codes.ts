@@ -1,6 +1,6 @@
 import { defineFinding } from '../core/errors/finding-type';
 
-/** Codes of haproxy's configuration. */
+/** Codes for the haproxy configuration. */
 export const HAPROXY = {
   badLine: defineFinding('balancer', {
     code: 'KV6001',
@@ -158,7 +158,7 @@ export const HAPROXY = {
   }),
 } as const;
 
-/** Codes of keepalived's configuration. */
+/** Codes for the keepalived configuration. */
 export const KEEPALIVED = {
   addressOutside: defineFinding('balancer', {
     code: 'KV6101',
@@ -302,7 +302,7 @@ export const KEEPALIVED = {
   }),
 } as const;
 
-/** Codes of endpoints and of what installs balancers. */
+/** Codes for endpoints and for installing balancers. */
 export const BALANCER = {
   portTaken: defineFinding('balancer', {
     code: 'KV6201',

@@ -15,8 +15,8 @@ const USUAL = ['CHOWN', 'DAC_OVERRIDE', 'KILL', 'NET_BIND_SERVICE', 'SETGID', 'S
 const SAFE = ['nosuid', 'noexec', 'nodev'];
 
 /**
- * The OCI runtime spec of a container in the host's network. The spec that `ctr run` generates allows 1024 open files and has the
- * image's user. Flags for both exist only since containerd 2.3 and 1.7.
+ * The OCI runtime spec of a container in the host's network. The spec that `ctr run` generates allows 1024 open files
+ * and uses the image's user. The flags to change these exist only since containerd 2.3 and 1.7.
  */
 export function containerSpec({ name, command, folders, capabilities, openFiles }: ContainerSpecInput): object {
   const granted = [...USUAL, ...capabilities].map((capability) => `CAP_${capability}`);

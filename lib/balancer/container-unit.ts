@@ -9,16 +9,16 @@ import type { SystemdSections } from '../systemd/unit-props';
 import { containerSpec } from './container-spec';
 import prepareContainer from './prepare-container.sh';
 
-/** A program that runs in a container of the machine, in the network of the host. */
+/** A program that runs in a container on the machine, in the host network. */
 export interface HostContainer {
   /** The name of the unit and of the container. */
   readonly name: string;
   readonly image: string;
   /** The program and its arguments. */
   readonly command: readonly string[];
-  /** Files that it reads. It sees the folders that hold them. */
+  /** Files that it reads. Their folders are mounted into the container. */
   readonly files: readonly string[];
-  /** Capabilities of the kernel, beside the usual ones. */
+  /** Kernel capabilities in addition to the usual ones. */
   readonly capabilities: readonly string[];
   /** The number of open files that it needs. podman and Docker allow enough by default. */
   readonly openFiles: number;
@@ -44,7 +44,7 @@ function dockerLike(
   const [entry = '', ...args] = command;
   const run = [
     ...[program, 'run', '--rm', '--name', name, '--network', 'host', '--user', '0'],
-    // Folders of the host keep their labels of SELinux.
+    // Host folders keep their SELinux labels.
     ...['--security-opt', 'label=disable', '--log-driver', store === 'podman' ? 'passthrough' : 'none'],
     ...capabilities.flatMap((capability) => ['--cap-add', capability]),
     ...folders(container).flatMap((folder) => ['--volume', `${folder}:${folder}:ro`]),
@@ -64,7 +64,7 @@ function addCtrContainer(machine: IMachine, container: HostContainer): SystemdSe
   const spec = FileText.json(containerSpec({ ...container, folders: folders(container) }));
   machine.addFile({ path: specFile, contents: spec, mode: 0o644, overwrite: true });
   machine.addFile({ path: PREPARE_SCRIPT, contents: prepareContainer, mode: 0o644, overwrite: true });
-  // Without a directory, because a downloaded containerd is in /usr/local/bin.
+  // No absolute path, because a downloaded containerd is in /usr/local/bin.
   const ctr = ['ctr', '--namespace', 'balancer'];
   return {
     unit: { Wants: ['containerd.service'], After: ['containerd.service'] },
@@ -77,7 +77,7 @@ function addCtrContainer(machine: IMachine, container: HostContainer): SystemdSe
   };
 }
 
-/** The folders that hold the files: a file that is replaced is another file, which a mount of the old one does not show. */
+/** The folders that hold the files. A mount of a single file would keep showing the old file after it is replaced. */
 function folders({ files }: HostContainer): readonly string[] {
   return [...new Set(files.map((file) => dirname(file)))].sort();
 }

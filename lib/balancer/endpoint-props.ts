@@ -18,8 +18,8 @@ export interface EndpointProps {
 /** Settings of the load balancer of an endpoint. */
 export interface BalancerOptions {
   /**
-   * The CA file of the cluster on the hosts of the load balancer, for example /etc/kubernetes/pki/ca.crt. It must exist
-   * when haproxy starts, even if the cluster does not exist yet.
+   * The cluster's CA file on the load balancer hosts, for example /etc/kubernetes/pki/ca.crt. It must exist when
+   * haproxy starts, even if the cluster does not exist yet.
    *
    * @default - checks do not verify API servers, with a warning
    */
@@ -31,7 +31,7 @@ export interface BalancerOptions {
    */
   readonly healthPort?: number;
   /**
-   * The statistics page of haproxy.
+   * The haproxy statistics page.
    *
    * @default - none
    */
@@ -48,7 +48,7 @@ export const ENDPOINT = {
 export const OPTIONS = {
   ca: optional(text(PLAIN_PATH_PATTERN)),
   healthPort: optional(integer(PORT_RANGE)),
-  // haproxy's own table looks at it.
+  // The haproxy schema validates it.
   stats: OBJECT,
 };
 
@@ -61,7 +61,7 @@ export function givenOptions({ ca, healthPort, stats }: BalancerOptions): Balanc
   };
 }
 
-/** The fault of a name that is an address, or has the form of one. */
+/** Reports a name that is, or looks like, an IP address. */
 export function validateName({ name }: EndpointProps): readonly Diagnostic[] {
   const isNumber = /^\d+$/.test(name.split('.').at(-1) ?? '');
   return isNumber ? [problem(BALANCER.notAName, 'name', 'it is not a DNS name', { given: name })] : [];

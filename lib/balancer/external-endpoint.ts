@@ -20,15 +20,13 @@ export interface ExternalEndpointProps extends EndpointProps {
 
 const PROPS = object<ExternalEndpointProps>({ ...ENDPOINT, address: optional(text(IPV4_FORM)) });
 
-/** An existing endpoint: a cloud load balancer, an appliance, a haproxy that others manage. */
+/** An existing endpoint: a cloud load balancer, an appliance, or an haproxy that others manage. */
 export class ExternalEndpoint implements IApiEndpoint {
   /** `external`. */
   public readonly name = 'external';
   private readonly props: ExternalEndpointProps;
 
-  /**
-   * @throws KV12xx for invalid props, KV6202 for an address in place of a name.
-   */
+  /** @throws KV12xx for invalid props, KV6202 for an address instead of a name. */
   public constructor(props: ExternalEndpointProps) {
     this.props = checkedProps('', PROPS, props, validateName);
   }

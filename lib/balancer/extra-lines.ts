@@ -3,7 +3,7 @@ import { problem } from '../core/errors/diagnostic';
 import { show } from '../core/errors/format';
 import { HAPROXY } from './codes';
 
-/** Words at the beginning of a line that begin another section of haproxy. */
+/** Keywords that start a new haproxy section. */
 export const SECTIONS: readonly string[] = [
   ...['global', 'defaults', 'frontend', 'backend', 'listen', 'peers', 'resolvers', 'userlist', 'mailers', 'program'],
   ...['cache', 'ring', 'log-forward', 'http-errors', 'fcgi-app', 'crt-store', 'traces', 'acme'],
@@ -20,10 +20,10 @@ export function keywordOf(line: string): string {
 }
 
 /**
- * The faults of extra lines of a section of haproxy.
+ * Validates the extra lines of an haproxy section.
  *
- * @param fields The keywords that have a field of the model.
- * @param property The place of the lines.
+ * @param fields The keywords that have a field in the model.
+ * @param property The property that holds the lines.
  */
 export function validateExtraLine(
   extra: readonly string[] | undefined,
@@ -41,7 +41,7 @@ export function validateExtraLine(
       const more = { given: show(line), fix: 'remove the condition: use conditions in your program instead' };
       return [problem(HAPROXY.badLine, at, 'the line is a condition of the whole file', more)];
     }
-    // A quote that nobody closes takes in the lines that follow.
+    // An unclosed quote would swallow the following lines.
     if (hasOpenQuote(line)) {
       const more = { given: show(line), fix: 'close the quote' };
       return [problem(HAPROXY.badLine, at, 'the line has a quote that it does not close', more)];

@@ -13,7 +13,7 @@ import { HAPROXY_FILE, haproxyService } from './service-units';
 export interface HaproxyServiceProps {
   /** The configuration: `new ApiServerBalancer({ ... }).haproxy`, or your own. */
   readonly haproxy: Haproxy;
-  /** Where the haproxy program comes from. */
+  /** Where the haproxy binary comes from. */
   readonly programs: BalancerPrograms;
   /**
    * Units that reach the API through the load balancer. They start after it.
@@ -46,9 +46,7 @@ export class HaproxyService implements IMachinePart {
   private readonly props: HaproxyServiceProps;
   private isQuiet = false;
 
-  /**
-   * @throws KV12xx for invalid props, KV6203 when the programs have no image of haproxy.
-   */
+  /** @throws KV12xx for invalid props, KV6203 if `programs` has no haproxy image. */
   public constructor(props: HaproxyServiceProps) {
     this.props = checkedProps('', PROPS, props, ({ programs }) => validateImage(programs, 'haproxy'));
     this.name = this.props.name ?? 'haproxy';
@@ -59,7 +57,7 @@ export class HaproxyService implements IMachinePart {
     return this.props.haproxy.toString();
   }
 
-  /** The image of haproxy; undefined if the machine image contains the program. */
+  /** The haproxy image; undefined if the machine image contains the binary. */
   public get image(): string | undefined {
     return this.props.programs.images?.haproxy;
   }
@@ -89,7 +87,7 @@ export class HaproxyService implements IMachinePart {
   }
 
   /**
-   * The part without what is to be said about its configuration: an endpoint says it once for all hosts.
+   * The part without advice about its configuration: an endpoint reports that once for all hosts.
    *
    * @internal
    */

@@ -15,18 +15,18 @@ import {
 
 /** Props of `installScript`. */
 export interface InstallScriptProps {
-  /** The name of the cluster, for people. */
+  /** The name of the cluster, for display only. */
   readonly cluster: string;
   readonly host: BalancerHost;
-  /** Files that haproxy reads, and that must be there. */
+  /** Files that haproxy reads, which must exist. */
   readonly caFiles: readonly string[];
 }
 
 /**
- * The script that installs the balancer on a server.
+ * Renders the script that installs the balancer on a server.
  *
- * Every value in it has the form of a name, an address or a path without any character that a shell interprets; only the name of the
- * cluster may be any text, and is in a comment.
+ * Every value in it is a name, an address or a path without shell metacharacters. Only the cluster name can be any
+ * string, and it appears in a comment.
  */
 export function installScript({ cluster, host, caFiles }: InstallScriptProps): string {
   const dropIns = [

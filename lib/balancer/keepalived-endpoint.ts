@@ -33,8 +33,8 @@ import { claimRouterId } from './router-ids';
 /** Props of `KeepalivedEndpoint`. */
 export interface KeepalivedEndpointProps extends EndpointProps, BalancerOptions {
   /**
-   * The address that moves between the hosts: a free address in their subnet. DNS resolves the name of the endpoint to
-   * it for people.
+   * The address that moves between the hosts: a free address in their subnet. For external clients, DNS resolves the
+   * endpoint's name to it.
    */
   readonly virtualIp: string;
   /** The hosts that can hold the address: the masters, or servers outside the cluster. */
@@ -52,19 +52,20 @@ export interface KeepalivedEndpointProps extends EndpointProps, BalancerOptions 
    */
   readonly subnet?: string;
   /**
-   * Where the programs come from. Required on masters; `BalancerHosts` use their own packages.
+   * Where the binaries come from. Required on masters; `BalancerHosts` use their own packages.
    *
    * @default - as in the surrounding node-local endpoint
    */
   readonly programs?: BalancerPrograms;
   /**
-   * The id of the virtual router, 1 to 255 but not 51, unique in the subnet.
+   * The virtual router ID, 1 to 255 but not 51, unique in the subnet.
    *
    * @default - derived from the cluster's name and the address
    */
   readonly virtualRouterId?: number;
   /**
-   * The interval of announcements in seconds. Use 1 if the hosts are virtual machines that are paused for snapshots.
+   * The interval of VRRP advertisements in seconds. Use 1 if the hosts are virtual machines that are paused for
+   * snapshots.
    *
    * @default 0.3
    */
@@ -95,7 +96,7 @@ const MARK = Symbol.for('kvorum/KeepalivedEndpoint');
  * cluster.
  */
 export class KeepalivedEndpoint implements IApiEndpoint {
-  /** Whether `x` is one, also when it comes from another copy of the library. */
+  /** Whether `x` is a KeepalivedEndpoint, including one from another copy of the library. */
   public static isKeepalivedEndpoint(x: unknown): x is KeepalivedEndpoint {
     return hasMark(x, MARK);
   }
@@ -106,8 +107,8 @@ export class KeepalivedEndpoint implements IApiEndpoint {
   private holders: readonly AddressHolder[] = [];
 
   /**
-   * @throws KV12xx for invalid props, KV6103 for masters without an interface, KV6201 for a port that is taken, KV6202 for an
-   * address in place of a name.
+   * @throws KV12xx for invalid props, KV6103 for masters without an interface, KV6201 for a port that is already in
+   * use, KV6202 for an address instead of a name.
    */
   public constructor(props: KeepalivedEndpointProps) {
     this.props = checkedProps('', PROPS, props, validateEndpoint);
@@ -115,10 +116,10 @@ export class KeepalivedEndpoint implements IApiEndpoint {
   }
 
   /**
-   * The virtual address, parts for the masters, or files for the `BalancerHosts`.
+   * The virtual address, with parts for the masters or files for the `BalancerHosts`.
    *
-   * @throws KV2201 for a master without a fixed address, KV6101 to KV6107 for an address that its hosts cannot carry, KV6203
-   * where it is not said where the programs come from.
+   * @throws KV2201 for a master without a fixed address, KV6101 to KV6107 for an address that its hosts cannot hold,
+   * KV6203 if the source of the binaries is not set.
    */
   public bindEndpoint(context: ClusterContext, plan: HostPlan): EndpointPlan {
     return this._bind(context, plan, undefined);
@@ -135,7 +136,7 @@ export class KeepalivedEndpoint implements IApiEndpoint {
   }
 
   /**
-   * The same, as the endpoint for people of a node-local one.
+   * Like `bindEndpoint`, for use as the public endpoint of a node-local one.
    *
    * @internal
    */
@@ -183,7 +184,7 @@ export class KeepalivedEndpoint implements IApiEndpoint {
     return new VirtualAddress(props);
   }
 
-  /** Servers outside the cluster: the virtual address is no master's, and a master among them has its own port 6443. */
+  /** For `BalancerHosts`: rejects a virtual address that a master has, and port 6443 if one of the hosts is a master. */
   private refuseTakenAddress({ chart }: ClusterContext, servers: readonly ApiServer[], { hosts }: BalancerHosts): void {
     const { virtualIp, port } = this.props;
     const master = servers.find(({ address }) => address === virtualIp);
@@ -268,7 +269,7 @@ export class KeepalivedEndpoint implements IApiEndpoint {
   }
 }
 
-/** The fault of a virtual address as one of the endpoint's props. */
+/** Maps a diagnostic of the virtual address to the endpoint's props. */
 function ofEndpoint({ type, details }: Diagnostic): Diagnostic {
   const { property = '' } = details;
   const own = property === 'address' ? 'virtualIp' : property.startsWith('hosts') ? `on.${property}` : property;

@@ -20,7 +20,7 @@ import {
 export interface KeepalivedServiceProps {
   /** The configuration: `new VirtualAddress({ ... }).keepalived(host)`, or your own. */
   readonly keepalived: Keepalived;
-  /** Where the keepalived program comes from. */
+  /** Where the keepalived binary comes from. */
   readonly programs: BalancerPrograms;
   /**
    * The name of the part.
@@ -37,17 +37,15 @@ const PROPS = object<KeepalivedServiceProps>({
 });
 
 /**
- * keepalived as a service of a machine, together with `HaproxyService`: its configuration, its unit and the user of its
- * scripts.
+ * keepalived as a service of a machine, for use with `HaproxyService`: its configuration, its unit and the user that
+ * runs its scripts.
  */
 export class KeepalivedService implements IMachinePart {
   /** The name of the part. */
   public readonly name: string;
   private readonly props: KeepalivedServiceProps;
 
-  /**
-   * @throws KV12xx for invalid props, KV6203 when the programs have no image of keepalived.
-   */
+  /** @throws KV12xx for invalid props, KV6203 if `programs` has no keepalived image. */
   public constructor(props: KeepalivedServiceProps) {
     this.props = checkedProps('', PROPS, props, ({ programs }) => validateImage(programs, 'keepalived'));
     this.name = this.props.name ?? 'keepalived';
@@ -58,7 +56,7 @@ export class KeepalivedService implements IMachinePart {
     return this.props.keepalived.toString();
   }
 
-  /** The image of keepalived; undefined if the machine image contains the program. */
+  /** The keepalived image; undefined if the machine image contains the binary. */
   public get image(): string | undefined {
     return this.props.programs.images?.keepalived;
   }

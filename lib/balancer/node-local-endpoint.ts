@@ -22,8 +22,8 @@ export interface NodeLocalEndpointProps extends EndpointProps, BalancerOptions {
   /** Where haproxy comes from, on masters and workers. */
   readonly programs: BalancerPrograms;
   /**
-   * The address for people and for everything outside the cluster, with the same name and port. DNS resolves the name
-   * to the virtual address, the hosts file of the nodes to 127.0.0.1.
+   * The endpoint for clients outside the cluster, with the same name and port. DNS resolves the name to the virtual
+   * address, while the nodes' hosts file resolves it to 127.0.0.1.
    *
    * @default - none
    */
@@ -49,17 +49,17 @@ export class NodeLocalEndpoint implements IApiEndpoint {
   private readonly props: NodeLocalEndpointProps;
 
   /**
-   * @throws KV12xx for invalid props, KV6201 for a port that is taken, KV6202 for an address in place of a name, KV6205 for
-   * another name or port of the public endpoint.
+   * @throws KV12xx for invalid props, KV6201 for a port that is already in use, KV6202 for an address instead of a
+   * name, KV6205 for a public endpoint with a different name or port.
    */
   public constructor(props: NodeLocalEndpointProps) {
     this.props = checkedProps('', PROPS, props, validateEndpoint);
   }
 
   /**
-   * A haproxy part for every host, and the public endpoint.
+   * An haproxy part for every host, and the public endpoint.
    *
-   * @throws KV2201 for a master without a fixed address, and what the public endpoint refuses.
+   * @throws KV2201 for a master without a fixed address, and any error of the public endpoint.
    */
   public bindEndpoint(context: ClusterContext, plan: HostPlan): EndpointPlan {
     const { name, port, programs, public: open } = this.props;
@@ -71,7 +71,8 @@ export class NodeLocalEndpoint implements IApiEndpoint {
       () => new ApiServerBalancer({ servers, port, bind: LOOPBACK, ...givenOptions(this.props) }),
     );
     if (ofPeople.size === 0) reportOnce(context, haproxy);
-    // A host with the virtual address has a haproxy that listens on all of its addresses, loopback among them.
+    // A host that can hold the virtual address already has an haproxy that listens on all its addresses, including
+    // loopback.
     const own = [sameOnAllHosts(new HaproxyService({ haproxy, programs })._quiet())];
     const parts = plan.hosts.map((host): HostParts => ({
       host: host.name,
@@ -82,7 +83,7 @@ export class NodeLocalEndpoint implements IApiEndpoint {
     return { host: name, port, certSans: sans, address: LOOPBACK, parts, ...steps };
   }
 
-  /** Each node has its own way to the API servers. */
+  /** Each node has its own path to the API servers. */
   public describe(): ClusterDescription {
     return { route: { ...this.props.public?.describe().route, nodeLocal: true } };
   }

@@ -5,19 +5,17 @@ import type { Schema } from '../core/schema/schema';
 
 const own = new WeakSet();
 
-/**
- * Marks props that a class of this module has made of values that it has checked: a table does not look at them again.
- */
+/** Marks props that this module has built from validated values, so that they are not checked against the schema again. */
 export function ownProps<T extends object>(props: T): T {
   own.add(props);
   return props;
 }
 
 /**
- * Like `checkedProps`, but only `validate` looks at props that are the module's own. The tables would take longer than
- * all the rest.
+ * Like `checkedProps`, but for props marked by `ownProps` only `validate` runs. The schema check would take longer than
+ * everything else.
  *
- * @throws KV12xx, and the faults of `validate`.
+ * @throws KV12xx, and the problems that `validate` reports.
  */
 export function checkedOnce<T extends object>(
   table: Schema<T>,

@@ -1,8 +1,6 @@
 import type { TextPattern } from '../core/schema/patterns';
 
-/**
- * A word of a configuration of haproxy or keepalived that both read as it is: no space, quote, comment, variable or brace.
- */
+/** A word that both haproxy and keepalived read literally: no space, quote, comment, variable or brace. */
 export const WORD_PATTERN: TextPattern = {
   pattern: /^[A-Za-z0-9_./:@%+=,-]+$/,
   form: 'letters, digits and _ . / : @ % + = , -',
@@ -16,7 +14,7 @@ export const NAME_PATTERN: TextPattern = {
   maxLength: 63,
 };
 
-/** A span of time with its unit. */
+/** A duration with its unit. */
 export const TIME_PATTERN: TextPattern = {
   pattern: /^[1-9]\d{0,6}(?:ms|s|m|h|d)$/,
   form: 'a number and its unit: ms, s, m, h or d, for example 500ms or 1h',
@@ -24,7 +22,7 @@ export const TIME_PATTERN: TextPattern = {
 
 const MILLISECONDS = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 } as const;
 
-/** The milliseconds of a text that matches `TIME_PATTERN`. */
+/** Converts a string that matches `TIME_PATTERN` to milliseconds. */
 export function milliseconds(time: string): number {
   const unit = time.replace(/^\d+/, '') as keyof typeof MILLISECONDS;
   return Number.parseInt(time, 10) * MILLISECONDS[unit];

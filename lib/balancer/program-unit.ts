@@ -11,14 +11,14 @@ import { BALANCER } from './codes';
 import { addContainer } from './container-unit';
 import type { BalancerProgram, BalancerPrograms } from './programs';
 
-/** A program of a balancer as a unit of a machine. */
+/** The systemd unit of haproxy or keepalived on a machine. */
 export interface ProgramUnit {
   readonly program: BalancerProgram;
-  /** The description of the unit, where there is none in the image. */
+  /** The description of the unit, if the image has no unit. */
   readonly description: string;
-  /** The settings of its unit, wherever the program comes from. */
+  /** The unit settings that apply wherever the binary comes from. */
   readonly sections: SystemdSections;
-  /** The user that it needs beside root, where it does not bring its own. */
+  /** The user that it needs in addition to root, unless it comes with its own. */
   readonly user: string;
   /** The program and its arguments, in a container or from an extension. */
   readonly command: readonly string[];
@@ -30,7 +30,7 @@ export interface ProgramUnit {
   readonly openFiles: number;
 }
 
-/** Reports containers or extensions that lack a program. */
+/** Reports a binary that has no container image or extension. */
 export function validateImage(
   { images, _extensions }: BalancerPrograms,
   program: BalancerProgram,
@@ -44,7 +44,7 @@ export function validateImage(
   return [problem(BALANCER.noPrograms, 'programs', `there is no image of ${program}`, more)];
 }
 
-/** Adds the unit: the one of the image or package with a drop-in, or our own for a container or an extension. */
+/** Adds the unit: a drop-in for the image's or package's unit, or our own unit for a container or an extension. */
 export function addProgramUnit(machine: IMachine, programs: BalancerPrograms, unit: ProgramUnit): void {
   const { program, sections } = unit;
   const name = `${program}.service`;
@@ -57,7 +57,7 @@ export function addProgramUnit(machine: IMachine, programs: BalancerPrograms, un
   if (programs._source === 'packages') {
     requestPackages(machine, 'BalancerPrograms.packages()', [program]);
   } else if (!OF_EVERY_IMAGE.includes(unit.user) && machine.os.setup !== 'installer') {
-    // Packages create their users when they are installed, but builds of Ignition images do not run their scripts.
+    // Packages create their users on installation, but Ignition image builds do not run package scripts.
     machine.addUser({ name: unit.user, system: true, noCreateHome: true, shell: '/usr/sbin/nologin' });
   }
   if (extension !== undefined) {
@@ -68,13 +68,13 @@ export function addProgramUnit(machine: IMachine, programs: BalancerPrograms, un
   machine.addDropIn(new SystemdDropIn({ of: name, name: '10-always', ...sections }));
 }
 
-/** The extension's own unit is not used: it does not exist yet when the first boot begins, so nothing could wait for it. */
+/** The extension's own unit is not used: it does not exist yet when the first boot starts, so no unit could wait for it. */
 function addExtension(machine: IMachine, unit: ProgramUnit, release: ReleaseDownload): SystemdSections {
   const { program, user } = unit;
   const version = program === 'keepalived' ? `v${release.version}` : release.version;
   addBakeryExtension(machine, { name: program, version, source: release, before: [`${program}.service`] });
   if (program === 'keepalived') {
-    // One replaces the command. The other would undo `systemctl stop`.
+    // The first drop-in replaces the command. The second would undo `systemctl stop`.
     disableDropIn(machine, 'keepalived.service.d/10-keepalived.conf');
     disableDropIn(machine, 'multi-user.target.d/10-keepalived.conf');
   }

@@ -41,7 +41,7 @@ export interface BalancerExtensions {
   readonly keepalived?: ReleaseDownload;
 }
 
-/** A program of a balancer. */
+/** A balancer binary. */
 export type BalancerProgram = 'haproxy' | 'keepalived';
 
 const IMAGES = object<BalancerImages>({
@@ -80,15 +80,15 @@ export class BalancerPrograms {
   /**
    * They run in containers, with podman, docker or containerd, depending on the operating system.
    *
-   * @param image An image with both programs, or one for each; with a tag of one version, or a digest.
-   * @throws KV12xx for a name that is not one, KV6204 for an image that may be another one tomorrow.
+   * @param image An image with both binaries, or one image for each, pinned by a version tag or a digest.
+   * @throws KV12xx for an invalid image name, KV6204 for an image that is not pinned.
    */
   public static container(image: string | BalancerImages): BalancerPrograms {
     const given = typeof image === 'string' ? { haproxy: image, keepalived: image } : image;
     return new BalancerPrograms('container', checkedProps('', IMAGES, given, validateImage));
   }
 
-  /** Whether `x` is one, also when it comes from another copy of the library. */
+  /** Whether `x` is a BalancerPrograms, including one from another copy of the library. */
   public static isBalancerPrograms(x: unknown): x is BalancerPrograms {
     return hasMark(x, MARK);
   }
@@ -96,7 +96,7 @@ export class BalancerPrograms {
   private constructor(
     /** @internal */
     public readonly _source: 'image' | 'packages' | 'bakery' | 'container',
-    /** The images; undefined if the programs do not run in containers. */
+    /** The images; undefined if the binaries do not run in containers. */
     public readonly images: BalancerImages | undefined = undefined,
     /** @internal */
     public readonly _extensions?: BalancerExtensions,
@@ -105,7 +105,7 @@ export class BalancerPrograms {
   }
 }
 
-/** The shape of programs, for tables. */
+/** The schema of a `programs` prop. */
 export const PROGRAMS: Schema<BalancerPrograms> = instance(
   'BalancerPrograms, for example BalancerPrograms.inImage()',
   (value) => BalancerPrograms.isBalancerPrograms(value),

@@ -7,12 +7,12 @@ import { onceFor } from '../core/once-for';
 import { Cidr } from '../core/values/ip';
 import { KEEPALIVED } from './codes';
 
-/** The id of a virtual router, and where its announcements are heard. */
+/** A virtual router ID, and the subnet that receives its VRRP advertisements. */
 interface Claim {
   readonly scope: Construct;
   readonly id: number;
   readonly address: string;
-  /** The subnet; where it is not known, the /24 of the address stands for it. */
+  /** The subnet. If it is unknown, the /24 of the address is assumed. */
   readonly subnet: Cidr | undefined;
 }
 
@@ -23,7 +23,8 @@ const claims = onceFor((root: IConstruct) => {
 });
 
 /**
- * Says that a virtual address uses an id in a subnet. Two addresses of one program that share both are refused at synth.
+ * Records that a virtual address uses a router ID in a subnet. Two addresses in one program with the same ID and subnet
+ * are rejected at synth.
  *
  * @param scope The construct that the address belongs to.
  */

@@ -1,7 +1,7 @@
 import { SystemdCommand } from '../systemd/command';
 import type { SystemdSections } from '../systemd/unit-props';
 
-// What a unit of a balancer has, whether its program comes with the image, in a container, or as a package of a server.
+// Settings of the balancer units, whether the binary comes from the machine image, a container or a server's package.
 
 /** The path of haproxy's configuration. */
 export const HAPROXY_FILE = '/etc/haproxy/haproxy.cfg';
@@ -10,7 +10,7 @@ export const KEEPALIVED_FILE = '/etc/keepalived/keepalived.conf';
 
 const RESTART = { Restart: 'always', RestartSec: '500ms' } as const;
 
-/** haproxy starts again at once, whatever has ended it, and before the units that reach the API through it. */
+/** haproxy restarts at once, whatever made it exit, and starts before the units that reach the API through it. */
 export function haproxyService(before: readonly string[]): SystemdSections {
   return {
     unit: { ...(before.length === 0 ? {} : { Before: before }), StartLimitIntervalSec: 0 },
@@ -19,10 +19,10 @@ export function haproxyService(before: readonly string[]): SystemdSections {
 }
 
 /**
- * haproxy counts as started once its checks have seen every server: until then it takes them for healthy, and keepalived would take
- * the address for a host without any.
+ * haproxy counts as started only after it has checked every server. Until then it assumes that they are healthy, and
+ * keepalived would take the address on a host without any healthy server.
  *
- * @param seconds Time for the start of the program and the first checks: an interval of 1 s, and half a second for a connection.
+ * @param seconds Time for startup and the first checks: an interval of 1 s, and half a second for a connection.
  */
 export function afterFirstChecks(seconds: number): SystemdSections {
   return { service: { ExecStartPost: [SystemdCommand.of(['/bin/sleep', String(seconds)])] } };
@@ -31,8 +31,8 @@ export function afterFirstChecks(seconds: number): SystemdSections {
 const NEEDED = ['network-online.target', 'haproxy.service'];
 
 /**
- * keepalived starts after haproxy, and again when it dies: an address that a dead keepalived leaves on its interface is removed by
- * the next start.
+ * keepalived starts after haproxy, and restarts if it dies. The restart removes an address that the dead process left
+ * on its interface.
  */
 export function keepalivedService(): SystemdSections {
   return {
@@ -41,7 +41,7 @@ export function keepalivedService(): SystemdSections {
   };
 }
 
-/** Seconds until the first checks are over, when the program comes with the image. */
+/** Seconds until the first checks have finished, if the binary comes with the machine image. */
 export const CHECKED_AFTER = 3;
-/** The same for a container, which has to be made first. */
+/** The same for a container, which has to be created first. */
 export const CHECKED_AFTER_IN_CONTAINER = 5;

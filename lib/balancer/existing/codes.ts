@@ -1,6 +1,6 @@
 import { defineFinding } from '../../core/errors/finding-type';
 
-/** The codes of configurations that people have written. */
+/** Codes for hand-written configurations. */
 export const BALANCER_FILE = {
   haproxySyntax: defineFinding('balancer', {
     code: 'KV6050',

@@ -2,7 +2,7 @@ import type { Diagnostic } from '../../core/errors/diagnostic';
 import { closest, show } from '../../core/errors/format';
 import { BALANCER_FILE } from './codes';
 
-/** The place of a diagnostic in a configuration file. */
+/** The position of a diagnostic in a configuration file. */
 export interface LinePlace {
   readonly span: ConfigLine;
 }
@@ -15,7 +15,7 @@ export interface ConfigLine {
   readonly end: number;
 }
 
-/** The lines of a text that have words. A word that begins with one of `comments` ends its line. */
+/** Splits a file into its non-empty lines. A word that starts with one of `comments` ends its line. */
 export function configLines(text: string, word: RegExp, comments: string): readonly ConfigLine[] {
   return [...text.matchAll(/[^\r\n]+/g)].flatMap(({ 0: line, index }) => {
     const all = [...line.matchAll(word)];
@@ -34,24 +34,24 @@ export function configLines(text: string, word: RegExp, comments: string): reado
   });
 }
 
-/** What a reader notes beside the model that it builds. */
+/** What a parser records in addition to the model that it builds. */
 export class ConfigNotes {
   public readonly problems: Diagnostic<LinePlace>[] = [];
-  /** Lines that the model passes on without knowing them. */
+  /** Unrecognized lines that the model passes through. */
   public readonly unknown: ConfigLine[] = [];
-  /** Lines that the model cannot express: with any of them, it must not replace the file. */
+  /** Lines that the model cannot express. If there are any, the model must not replace the file. */
   public readonly unfit: ConfigLine[] = [];
   /** The line of each property of the model. */
   public readonly places = new Map<string, ConfigLine>();
 
-  /** A fault of the model at the line of its property, or of the nearest one around it. */
+  /** Locates a diagnostic of the model at the line of its property, or of the nearest enclosing property. */
   public placed({ type, details: { property = '', ...details } }: Diagnostic): Diagnostic<LinePlace> {
     let at = property;
     while (at !== '' && !this.places.has(at)) at = at.slice(0, Math.max(0, at.lastIndexOf('.'), at.lastIndexOf('[')));
     return { type, details, span: this.places.get(at) ?? { words: [], start: 0, end: 1 } };
   }
 
-  /** Notes a line whose keyword is none of `known`. */
+  /** Records a line whose keyword is not in `known`. */
   public addUnknown(line: ConfigLine, keyword: string, known: readonly string[]): void {
     this.unknown.push(line);
     const guess = closest(keyword, known);

@@ -10,13 +10,13 @@ import { validateConfiguration } from '../haproxy/validate';
 import { validateFatal, reportTolerated } from './tolerated';
 
 /**
- * A configuration of haproxy that is in use. It takes the props of `Haproxy`, but faults that haproxy runs with, such as
- * short timeouts, are warnings (KV6052). Once they are corrected, use `Haproxy`.
+ * An haproxy configuration that is already in use. It takes the props of `Haproxy`, but problems that do not stop
+ * haproxy, such as short timeouts, are warnings (KV6052). Once they are fixed, use `Haproxy`.
  */
 export class ExistingHaproxy {
   private readonly props: HaproxyProps;
 
-  /** @throws KV12xx for invalid props, KV60xx for what haproxy refuses. */
+  /** @throws KV12xx for invalid props, KV60xx for settings that haproxy rejects. */
   public constructor(props: HaproxyProps) {
     this.props = checkedProps('', PROPS, props, (given) => validateFatal(validateConfiguration(given)));
   }

@@ -13,8 +13,9 @@ import { validateFatal, reportTolerated } from './tolerated';
 import { validateHost } from './validate-keepalived';
 
 /**
- * A configuration of keepalived that is in use on one host, under keepalived's own keywords. Unlike `Keepalived`, it adds
- * nothing, and allows multicast, a password and the id 51: so a host with the new file still hears those with the old one.
+ * A keepalived configuration that is already in use on one host, with keepalived's own keywords. Unlike `Keepalived`,
+ * it adds nothing, and allows multicast, a password and router ID 51. A host with the new file therefore still receives
+ * VRRP advertisements from hosts with the old one.
  */
 export class ExistingKeepalived {
   // It may hold a password in plain text.
@@ -56,7 +57,7 @@ function passwordProblem(value: string): string | undefined {
   return /^(?:\S+|"[^"\r\n]+")$/.test(value) ? undefined : 'one word, as it stands after auth_pass';
 }
 
-/** @param passwords Those that are not written yet, in order. */
+/** @param passwords The passwords that have not been written yet, in order. */
 function linesOf(table: ObjectSchema['fields'], fields: Fields, passwords: string[]): readonly string[] {
   return Object.entries(table).flatMap(([keyword, { shape }]): readonly string[] => {
     const value = fields[keyword];

@@ -11,7 +11,7 @@ export type SectionType = 'global' | 'defaults' | 'frontends' | 'backends';
 
 type Draft = Record<string, unknown>;
 
-/** The shape at a path of fields. A list stands for its items. */
+/** The schema at a path of fields. For a list, the schema of its items. */
 export function shapeAt(...path: readonly string[]): AnySchema | undefined {
   return path.reduce<AnySchema | undefined>((at, key) => {
     const shape = at?.type === 'object' && Object.hasOwn(at.fields, key) ? at.fields[key]!.shape : undefined;
@@ -36,13 +36,13 @@ const KNOWN = [
   'backend',
   'defaults',
 ];
-// Fields of the model that are no keywords.
+// Model fields that are not haproxy keywords.
 const OWN_FIELDS = ['name', 'extra', 'httpchk', 'monitor-fail'];
 
 /** Turns the lines of one section of haproxy.cfg into the fields of the model. */
 export class SectionReader {
   public readonly fields: Draft = {};
-  /** The lines of servers, and of their defaults, with `check-ssl`. */
+  /** The `server` and `default-server` lines with `check-ssl`. */
   public readonly checkedByTls: ConfigLine[] = [];
 
   /** @param at The property of the section, such as `backends[0]`. */
@@ -68,7 +68,7 @@ export class SectionReader {
     }
   }
 
-  /** @returns Whether the model says all that the line does. */
+  /** @returns Whether the model fully represents the line. */
   private readLine(line: ConfigLine): boolean {
     const isOff = line.words[0] === 'no';
     const [keyword = '', ...rest] = line.words.slice(isOff ? 1 : 0);
@@ -102,7 +102,7 @@ export class SectionReader {
       case 'server':
         return this.readServer(rest, line);
       case 'default-server':
-        // It applies only to the servers below it, and the model writes it above all.
+        // It applies only to the servers below it, but the model writes it above all servers.
         return (
           this.set(path, { ...fieldsAt(this.fields, keyword), ...this.serverOptions(rest, line) }, line) &&
           this.fields.server === undefined
@@ -182,7 +182,7 @@ function syntaxProblem([keyword, first = '', second = '']: readonly string[]): s
   return Number(place.split(':').at(-1)) > PORT_RANGE.max ? `the port is above ${PORT_RANGE.max}` : undefined;
 }
 
-/** The requests of `option httpchk` and `http-check`; undefined when the model would not send and expect the same. */
+/** The requests of `option httpchk` and `http-check`; undefined if the model would not send and expect the same. */
 function checkRequests(lines: readonly ConfigLine[]): readonly Draft[] | undefined {
   const options = lines.filter(({ words }) => words[0] === 'option');
   const given = options[0]?.words.slice(2) ?? [];

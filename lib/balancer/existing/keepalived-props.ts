@@ -28,25 +28,25 @@ export interface ExistingVrrpScript {
    */
   readonly interval?: number;
   /**
-   * Seconds after which a run has failed.
+   * Seconds after which a run counts as failed.
    *
    * @default - the interval
    */
   readonly timeout?: number;
   /**
-   * Added to the priority: if negative while the script fails, if positive while it succeeds.
+   * Added to the priority: a negative weight while the script fails, a positive one while it succeeds.
    *
-   * @default - a failure gives up the address
+   * @default - the host gives up the address on a failure
    */
   readonly weight?: number;
   /**
-   * Failed runs in a row that count as a failure.
+   * Consecutive failed runs that count as a failure.
    *
    * @default 1
    */
   readonly fall?: number;
   /**
-   * Good runs in a row that end a failure.
+   * Consecutive successful runs that count as a recovery.
    *
    * @default 1
    */
@@ -83,7 +83,7 @@ export interface ExistingVrrpInstance {
    * @default - that of `unicast_src_ip`
    */
   readonly interface?: string;
-  /** The id of the virtual router, 1 to 255, the same on all its hosts. */
+  /** The virtual router ID, 1 to 255, the same on all its hosts. */
   readonly virtual_router_id: number;
   /**
    * The priority, 1 to 255.
@@ -92,25 +92,25 @@ export interface ExistingVrrpInstance {
    */
   readonly priority?: number;
   /**
-   * Seconds between two announcements.
+   * Seconds between VRRP advertisements.
    *
    * @default 1
    */
   readonly advert_int?: number;
   /**
-   * Whether the host leaves the address to one with a lower priority.
+   * Whether the host lets a host with a lower priority keep the address.
    *
    * @default false
    */
   readonly nopreempt?: boolean;
   /**
-   * The password of the announcements, the same on all hosts.
+   * The password for VRRP advertisements, the same on all hosts.
    *
    * @default - none
    */
   readonly authentication?: VrrpAuthentication;
   /**
-   * The address from which the host announces.
+   * The source address of the host's VRRP advertisements.
    *
    * @default - that of the interface
    */
@@ -159,7 +159,7 @@ const WORD = text(WORD_PATTERN);
 const LINE = text({ ...LINE_PATTERN, maxLength: 1024 });
 const LINES = list(LINE);
 
-/** The table of `ExistingVrrpScript`. */
+/** The schema of `ExistingVrrpScript`. */
 export const VRRP_SCRIPT: FieldsOf<ExistingVrrpScript> = {
   name: required(WORD),
   script: required(LINE),
@@ -171,13 +171,13 @@ export const VRRP_SCRIPT: FieldsOf<ExistingVrrpScript> = {
   extra: optional(LINES),
 };
 
-/** The table of `VrrpAuthentication`. */
+/** The schema of `VrrpAuthentication`. */
 export const VRRP_AUTHENTICATION: FieldsOf<VrrpAuthentication> = {
   auth_type: required(oneOf(['PASS', 'AH'])),
   auth_pass: required(secret()),
 };
 
-/** The table of `ExistingVrrpInstance`. */
+/** The schema of `ExistingVrrpInstance`. */
 export const VRRP_INSTANCE: FieldsOf<ExistingVrrpInstance> = {
   name: required(WORD),
   state: optional(oneOf(['MASTER', 'BACKUP'])),
@@ -194,7 +194,7 @@ export const VRRP_INSTANCE: FieldsOf<ExistingVrrpInstance> = {
   extra: optional(LINES),
 };
 
-/** The table of `ExistingKeepalivedProps`. */
+/** The schema of `ExistingKeepalivedProps`. */
 export const KEEPALIVED_FILE: FieldsOf<ExistingKeepalivedProps> = {
   global_defs: optional(LINES),
   vrrp_script: optional(list(object<ExistingVrrpScript>(VRRP_SCRIPT))),

@@ -16,10 +16,10 @@ import { asInUse } from './tolerated';
 
 /** haproxy.cfg as a model. */
 export interface HaproxyReading {
-  /** All of the file, unless `notes.unfit` has lines. */
+  /** The whole file, unless `notes.unfit` has lines. */
   readonly props: HaproxyProps;
   readonly notes: ConfigNotes;
-  /** Where the model says the same in other words. */
+  /** The settings that the model writes differently, with the same meaning. */
   readonly rewordings: readonly string[];
 }
 
@@ -30,9 +30,9 @@ interface Section {
 
 const WORD = /#|(?:"(?:[^"\\]|\\.){0,2048}"|'[^']{0,2048}'|\\.|[^\s#]){1,4096}/g;
 const OF_CHECKS = /^(?:(?:http|tcp)-check|option (?:httpchk|tcp-check|log-health-checks))$/;
-// They do not depend on lines that the model lacks.
+// These findings do not depend on lines that the model lacks.
 const ALWAYS_SOUND: readonly FindingType[] = [HAPROXY.repeatedName, HAPROXY.unknownBackend];
-// A line with this keyword that the model lacks may be what the finding misses.
+// If the model lacks a line with this keyword, that line may supply what the finding reports as missing.
 const DEPENDS_ON: ReadonlyMap<FindingType, RegExp> = new Map([
   [HAPROXY.noTimeout, /^timeout/],
   [HAPROXY.shortTunnel, /^timeout/],
@@ -41,7 +41,7 @@ const DEPENDS_ON: ReadonlyMap<FindingType, RegExp> = new Map([
   [BALANCER.noServers, /^(?:server|http-request|redirect|stats|stick-table)/],
 ]);
 
-// The fixes of these types name props of a program.
+// The default fixes of these findings refer to props, which a file does not have.
 const FIX_IN_FILE: ReadonlyMap<FindingType, string> = new Map([
   [HAPROXY.httpOptionInTcp, 'move it into the sections with mode http'],
   [HAPROXY.shortTunnel, 'add `timeout tunnel 1h`'],
@@ -51,7 +51,7 @@ const FIX_IN_FILE: ReadonlyMap<FindingType, string> = new Map([
   [HAPROXY.blindCheck, 'for API servers: add `option httpchk GET /readyz`, and `check check-ssl` to each server'],
 ]);
 
-/** Reads a configuration of haproxy, and finds its faults. */
+/** Parses and validates an haproxy configuration. */
 export function readHaproxy(text: string): HaproxyReading {
   const notes = new ConfigNotes();
   const rewordings = new Set<string>();
@@ -130,7 +130,7 @@ function belongsTo(type: SectionType, { words }: ConfigLine): boolean {
   return shapeAt(type, ...keywordOf(words.join(' ')).split(' ')) !== undefined;
 }
 
-/** The model has TLS in the requests of a check, and not in each server. Returns whether there was any. */
+/** Moves TLS from each server to the check requests, where the model has it. Returns whether any server used it. */
 function moveTlsToChecks(
   { fields, checkedByTls }: SectionReader,
   defaults: SectionReader | undefined,
@@ -152,7 +152,7 @@ function moveTlsToChecks(
 
 function validateNote(props: HaproxyProps, notes: ConfigNotes, isSimple: boolean): void {
   const unread = [...notes.unfit, ...notes.unknown].map(({ words }) => words.join(' '));
-  // With conditions, nobody knows which lines count.
+  // With conditional blocks, it is unknown which lines apply.
   if (unread.some((line) => line.startsWith('.'))) return;
   const doubtful = [...DEPENDS_ON]
     .filter(([, pattern]) => unread.some((line) => pattern.test(line)))

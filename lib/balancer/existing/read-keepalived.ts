@@ -14,9 +14,9 @@ import { validateHost } from './validate-keepalived';
 
 /** keepalived.conf as a model. */
 export interface KeepalivedReading {
-  /** All of the file, unless `notes.unfit` has lines. */
+  /** The whole file, unless `notes.unfit` has lines. */
   readonly props: ExistingKeepalivedProps;
-  /** Whether the props fit their table. */
+  /** Whether the props match their schema. */
   readonly isSound: boolean;
   readonly notes: ConfigNotes;
 }
@@ -27,11 +27,11 @@ interface Statement extends ConfigLine {
 }
 
 const WORD = /[{}]|(?:"(?:[^"\\]|\\.){0,1024}"|\$\{\w{1,99}\}|[^\s{}]){1,4096}/g;
-// Real keywords that are close to those of the table.
+// Valid keywords that look similar to those in the schema.
 const NEIGHBOURS = ['preempt', 'mcast_src_ip'];
 const DEEPEST = 20;
 
-/** Reads a configuration of keepalived, and finds its faults. */
+/** Parses and validates a keepalived configuration. */
 export function readKeepalived(text: string): KeepalivedReading {
   const notes = new ConfigNotes();
   const lines = configLines(text, WORD, '#!');

@@ -6,7 +6,7 @@ import { Findings } from '../../core/errors/findings';
 import { BALANCER, HAPROXY, KEEPALIVED } from '../codes';
 import { BALANCER_FILE } from './codes';
 
-// The models refuse these, but haproxy and keepalived run with them.
+// The models reject these, but haproxy and keepalived run with them.
 const TOLERATED: readonly FindingType[] = [
   ...[HAPROXY.httpOptionInTcp, HAPROXY.replacedCheck, HAPROXY.shortTunnel, HAPROXY.noTimeout, HAPROXY.noLog],
   ...[HAPROXY.fewConnections, HAPROXY.sharedBind, BALANCER.noServers],
@@ -19,17 +19,17 @@ const TOLERATED: readonly FindingType[] = [
   ],
 ];
 
-/** A fault as it counts in a configuration that is in use: a warning, if the program runs with it. */
+/** Adjusts a diagnostic for a configuration that is in use: it becomes a warning if the program still runs. */
 export function asInUse(found: Diagnostic): Diagnostic {
   return TOLERATED.includes(found.type) ? { ...found, type: { ...found.type, level: 'warning' } } : found;
 }
 
-/** The faults with which a configuration does not work. */
+/** Returns the problems that stop a configuration from working. */
 export function validateFatal(problems: readonly Diagnostic[]): readonly Diagnostic[] {
   return problems.filter((one) => asInUse(one).type.level === 'error');
 }
 
-/** Reports the other faults as warnings of the synth. */
+/** Reports the other problems as synth warnings. */
 export function reportTolerated(scope: IConstruct, problems: readonly Diagnostic[]): void {
   for (const { type, details } of problems) {
     if (type.level === 'warning') Findings.of(scope).report(type, details);

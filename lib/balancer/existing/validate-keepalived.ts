@@ -9,7 +9,7 @@ import { asInUse } from './tolerated';
 
 const USUAL_PRIORITY = 100;
 
-/** The faults of the configuration of one host. */
+/** Validates the configuration of one host. */
 export function validateHost(props: ExistingKeepalivedProps): readonly Diagnostic[] {
   const { vrrp_script: scripts = [], vrrp_instance: instances } = props;
   const slow = scripts.flatMap(({ interval = 1, timeout = interval }, i) =>
@@ -69,7 +69,7 @@ function validateInstance(props: ExistingKeepalivedProps, index: number): readon
   return problems;
 }
 
-/** The faults between the configurations of two hosts that share a virtual address, at the properties of the first. */
+/** Checks that the configurations of two hosts that share a virtual address match. Reports on the first host's properties. */
 export function validatePeer(
   own: ExistingKeepalivedProps,
   other: ExistingKeepalivedProps,
@@ -109,7 +109,7 @@ export function validatePeer(
   });
 }
 
-/** The priority that an instance loses when all its scripts fail; infinite if it gives up the address, or has none. */
+/** The priority that an instance loses when all its scripts fail; infinite if it gives up the address, or tracks no scripts. */
 function lossOnFailure(props: ExistingKeepalivedProps, { track_script: tracked = [] }: ExistingVrrpInstance): number {
   const weights = tracked.map((line) =>
     Number(/ weight (-?\d+)/.exec(line)?.[1] ?? scriptOf(props, line)?.weight ?? 0),

@@ -6,16 +6,16 @@ import { STATS_BIND, STATS_NAME } from './lines';
 import type { HaproxyBackend, HaproxyDefaults, HaproxyProps } from './sections';
 import { effective } from './validate-server';
 
-/** Something to be said about a configuration where it is used. */
+/** Advice about a configuration, reported where the configuration is used. */
 export interface BalancerAdvice {
   readonly type: FindingType;
   readonly details: FindingDetails;
 }
 
-// Checks of other protocols are somebody's own decision.
+// A check with another protocol is assumed to be deliberate.
 const HTTP_CHECKS = ['option httpchk', 'option tcp-check', 'option external-check'];
 
-/** What is to be said about a configuration that haproxy takes, or that some of its versions take. */
+/** Returns advice about a configuration that haproxy, or some of its versions, accepts. */
 export function configurationAdvice(props: HaproxyProps): readonly BalancerAdvice[] {
   const { defaults = {}, backends = [] } = props;
   return [
@@ -73,7 +73,7 @@ function plainCheckAdvice(
   return [{ type: HAPROXY.plainCheck, details: { message, property, given: plain } }];
 }
 
-/** The extra line that turns HTTP checks on, unless another gives them TLS or another port, or expects the refusal. */
+/** The extra line that enables HTTP checks, unless another line sets TLS or another port for them, or expects the rejection. */
 function plainExtraCheck(lines: readonly string[]): string | undefined {
   if (lines.some((line) => /^\s*http-check\s+(?:connect\s.*\b(?:ssl|port)|expect\s.*\b400)\b/.test(line)))
     return undefined;

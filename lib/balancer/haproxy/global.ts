@@ -5,10 +5,10 @@ export interface HaproxyLog {
   /**
    * The format of the lines.
    *
-   * @default - rfc3164, and with a file descriptor short
+   * @default - rfc3164, or short for a file descriptor
    */
   readonly format?: 'local' | 'rfc3164' | 'rfc5424' | 'priority' | 'short' | 'timed' | 'iso' | 'raw';
-  /** The facility of syslog, for example daemon or local0. */
+  /** The syslog facility, for example daemon or local0. */
   readonly facility: HaproxyFacility;
   /**
    * The lowest level to log.
@@ -18,7 +18,7 @@ export interface HaproxyLog {
   readonly level?: 'emerg' | 'alert' | 'crit' | 'err' | 'warning' | 'notice' | 'info' | 'debug';
 }
 
-/** A facility of syslog. */
+/** A syslog facility. */
 export type HaproxyFacility =
   | 'kern'
   | 'user'
@@ -36,7 +36,7 @@ export type HaproxyFacility =
   | 'local6'
   | 'local7';
 
-/** The section global. Its keys are haproxy's keywords. */
+/** The `global` section. Its keys are haproxy's keywords. */
 export interface HaproxyGlobal {
   /**
    * Log destinations. Containers have no /dev/log: logs sent there are lost silently.

@@ -15,11 +15,11 @@ import { effective } from './validate-server';
 const MARK = Symbol.for('kvorum/Haproxy');
 
 /**
- * A configuration for haproxy 2.6 and later, as data: its sections, with haproxy's keywords as keys. It refuses
- * settings that haproxy refuses or warns about, and settings that would prevent a failover.
+ * A configuration for haproxy 2.6 and later, as data: its sections, with haproxy's keywords as keys. It rejects
+ * settings that haproxy rejects or warns about, and settings that would prevent a failover.
  */
 export class Haproxy {
-  /** Whether `x` is one, also when it comes from another copy of the library. */
+  /** Whether `x` is a Haproxy, including one from another copy of the library. */
   public static isHaproxy(x: unknown): x is Haproxy {
     return hasMark(x, MARK);
   }
@@ -28,8 +28,8 @@ export class Haproxy {
   private readonly text: string;
 
   /**
-   * @throws KV12xx for values that haproxy would not read, KV6001 to KV6014 for a configuration that it refuses, or that does
-   * not fail over.
+   * @throws KV12xx for values that haproxy cannot parse, KV6001 to KV6014 for a configuration that it rejects, or that
+   * does not fail over.
    */
   public constructor(props: HaproxyProps) {
     this.props = checkedOnce(PROPS, props, validateConfiguration);

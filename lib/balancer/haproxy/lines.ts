@@ -111,7 +111,7 @@ export function configurationText(props: HaproxyProps): string {
 /** The name of the frontend of the statistics page. */
 export const STATS_NAME = 'stats';
 
-/** The address of the statistics page where none is given. */
+/** The default address of the statistics page. */
 export const STATS_BIND = '127.0.0.1:8405';
 
 function statsSection({ bind = STATS_BIND, uri = '/stats', refresh }: HaproxyStats): string {
@@ -144,7 +144,7 @@ function optionLine([name, set]: readonly [string, boolean | number | HaproxyFor
   return `option ${name}${except}`;
 }
 
-/** A second request needs its own connection, and the first one gets one where it needs TLS. */
+/** Every further request needs its own `connect` line. The first one gets one only if it uses TLS. */
 function checks(requests: readonly HaproxyCheckRequest[]): readonly string[] {
   const connects = requests.length > 1 || requests.some(({ ssl, sni }) => ssl === true || sni !== undefined);
   return [

@@ -1,13 +1,13 @@
 import type { HaproxyOptions } from './options';
 import type { HaproxyProps } from './sections';
 
-/** Where an option can are next to the defaults, and the keywords that take its place there. */
+/** The sections other than `defaults` that can have an option, and the keywords that replace it there. */
 interface Place {
   readonly sections: readonly ('frontends' | 'backends')[];
   readonly replacedBy: readonly string[];
 }
 
-// haproxy refuses `no option` for these.
+// haproxy rejects `no option` for these.
 const WITHOUT_NO: Readonly<Partial<Record<keyof HaproxyOptions, Place>>> = {
   tcplog: { sections: ['frontends'], replacedBy: ['httplog'] },
   httplog: { sections: ['frontends'], replacedBy: ['tcplog'] },
@@ -16,8 +16,8 @@ const WITHOUT_NO: Readonly<Partial<Record<keyof HaproxyOptions, Place>>> = {
 };
 
 /**
- * The same configuration without a false that haproxy has no line for: an option of the defaults that one section turns off moves into
- * all the others.
+ * Rewrites `false` options that haproxy has no line for. If one section turns off an option from `defaults`, the option
+ * moves into all the other sections.
  */
 export function withOptionsTurnedOff(props: HaproxyProps): HaproxyProps {
   return (Object.keys(WITHOUT_NO) as (keyof HaproxyOptions)[]).reduce(withOneTurnedOff, props);

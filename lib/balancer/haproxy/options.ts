@@ -70,7 +70,7 @@ export interface HaproxyServerTimeouts {
 /** All timeouts. */
 export interface HaproxyTimeouts extends HaproxyClientTimeouts, HaproxyServerTimeouts {}
 
-/** Whether X-Forwarded-For is added, and for which clients not. Requires HTTP mode. */
+/** Adds X-Forwarded-For, optionally except for some clients. Requires HTTP mode. */
 export interface HaproxyForwardFor {
   /**
    * The network whose clients get no header.
@@ -129,8 +129,8 @@ export interface HaproxyFrontendOptions {
 /** Options that a backend may have. */
 export interface HaproxyBackendOptions {
   /**
-   * Whether haproxy tries another server if one does not answer. A number sets the retry at which it does; 1 means
-   * each.
+   * Whether haproxy tries another server if one does not respond. A number sets the retry at which it does so; 1 means
+   * every retry.
    *
    * @default - the value in `defaults`
    */

@@ -212,21 +212,21 @@ export interface HaproxyStats {
 /** A complete configuration. */
 export interface HaproxyProps {
   /**
-   * The section global.
+   * The `global` section.
    *
    * @default - empty
    */
   readonly global?: HaproxyGlobal;
   /**
-   * The section defaults.
+   * The `defaults` section.
    *
    * @default - empty
    */
   readonly defaults?: HaproxyDefaults;
-  /** The sections frontend. */
+  /** The `frontend` sections. */
   readonly frontends: readonly HaproxyFrontend[];
   /**
-   * The sections backend.
+   * The `backend` sections.
    *
    * @default - none
    */

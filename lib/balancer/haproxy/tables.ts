@@ -25,7 +25,7 @@ import type { HaproxyCheckRequest, HaproxyServer, HaproxyServerOptions } from '.
 
 const TIME = text(TIME_PATTERN);
 const NAME = required(text(NAME_PATTERN));
-// A line of haproxy holds 2048 bytes.
+// An haproxy line is limited to 2048 bytes.
 const EXTRA = optional(list(text({ ...LINE_PATTERN, maxLength: 1024 })));
 const COUNT = { min: 1, max: 1_000_000 };
 
@@ -91,7 +91,7 @@ export const TIMEOUTS = { ...CLIENT_TIMEOUTS, ...SERVER_TIMEOUTS };
 /** The options of all sections. */
 export const OPTIONS = { ...FRONTEND_OPTIONS, ...BACKEND_OPTIONS };
 
-// A word with slashes, and no more: haproxy would read a space as the end of the word.
+// A single word: haproxy would read a space as the end of the path.
 const URI = text({
   pattern: /^\/[A-Za-z0-9_./:@%+=,?&-]*$/,
   form: 'a path that begins with a slash, without spaces and quotes, for example /livez',
@@ -193,10 +193,10 @@ const BACKEND = object<HaproxyBackend>({
   option: optional(object<HaproxyBackendOptions>(BACKEND_OPTIONS)),
 });
 
-/** The table of the statistics page. */
+/** The schema of the statistics page. */
 export const STATS = object<HaproxyStats>({ bind: optional(BIND), uri: optional(URI), refresh: optional(TIME) });
 
-/** The table of a whole configuration. */
+/** The schema of a whole configuration. */
 export const PROPS = object<HaproxyProps>({
   global: optional(GLOBAL),
   defaults: optional(DEFAULTS),

@@ -7,7 +7,7 @@ import { HAPROXY } from '../codes';
 import type { HaproxyBackend, HaproxyDefaults } from './sections';
 import type { HaproxyCheckRequest, HaproxyServerOptions } from './server';
 
-/** The faults of the servers of a backend and of what they are checked by. */
+/** Validates the servers of a backend and their health checks. */
 export function validateServer(backend: HaproxyBackend, at: string, defaults: HaproxyDefaults): readonly Diagnostic[] {
   const requests = backend.httpchk ?? defaults.httpchk ?? [];
   const byTls = requests.some(({ ssl }) => ssl === true);
@@ -33,7 +33,7 @@ export function effective(
 }
 
 function validateAddress(address: string, property: string): readonly Diagnostic[] {
-  // Four numbers that are not an address would be looked up as a name, and found nowhere.
+  // Four numbers that are not a valid address would be looked up as a name, which fails.
   const isName = DnsName.isSubdomain(address) && !/^\d+$/.test(address.split('.').at(-1) ?? '');
   return Ipv4.isValid(address) || isName
     ? []

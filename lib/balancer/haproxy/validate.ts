@@ -20,7 +20,7 @@ const CHECKS = ['httpchk', 'ssl-hello-chk', 'tcp-check', 'smtpchk', 'ldap-check'
 const OTHER_CHECKS = ['redis-check', 'spop-check', 'external-check'];
 const CHECK_OPTIONS = [...CHECKS, ...OTHER_CHECKS].map((name) => `option ${name}`);
 
-/** The faults of a configuration that no table can express. */
+/** Runs the checks of a configuration that a schema cannot express. */
 export function validateConfiguration(props: HaproxyProps): readonly Diagnostic[] {
   const { defaults = {}, frontends, backends = [] } = props;
   return [
@@ -36,7 +36,7 @@ export function validateConfiguration(props: HaproxyProps): readonly Diagnostic[
   ];
 }
 
-// What the model writes by itself, by section.
+// The keywords that the model itself writes, by section.
 const OF_EVERY_PROXY = [
   ...Object.keys(TIMEOUTS).map((name) => `timeout ${name}`),
   ...Object.keys(OPTIONS).map((name) => `option ${name}`),
@@ -93,7 +93,7 @@ function validateBind({ frontends, stats }: HaproxyProps): readonly Diagnostic[]
   });
 }
 
-/** A section has one check; the one in the defaults is for those that have none. */
+/** A section has one check. The check in `defaults` applies to sections without their own. */
 function validateCheckOption(section: HaproxyBackend | HaproxyDefaults, property: string): readonly Diagnostic[] {
   const extra = (section.extra ?? []).filter((line) => {
     const keyword = keywordOf(line);

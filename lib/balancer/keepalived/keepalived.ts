@@ -17,7 +17,7 @@ export interface KeepalivedGlobal {
   /** Name of the host in the log. */
   readonly routerId: string;
   /**
-   * The version of VRRP, the same on all hosts. Version 3 supports intervals below a second.
+   * The VRRP version, the same on all hosts. Version 3 supports intervals below a second.
    *
    * @default 3
    */
@@ -29,14 +29,14 @@ export interface KeepalivedGlobal {
    */
   readonly scriptUser?: string;
   /**
-   * Seconds between the gratuitous ARPs of the host with the address. Without them, clients may use a host that has
+   * Seconds between gratuitous ARPs from the host that holds the address. Without them, clients may use a host that has
    * lost the address for up to 50 s.
    *
    * @default 3
    */
   readonly garpMasterRefresh?: number;
   /**
-   * Seconds after which a host that takes the address announces it a second time.
+   * Seconds after which a host that takes the address repeats its gratuitous ARPs.
    *
    * @default 1
    */
@@ -126,14 +126,15 @@ const PROPS = object<KeepalivedProps>({
   ),
 });
 
-// Every system and every image has it. keepalived_script, which keepalived itself would take, has to be made.
+// This user exists on every system and in every image. keepalived's default, keepalived_script, would have to be
+// created.
 const SCRIPT_USER = 'nobody';
 
 const MARK = Symbol.for('kvorum/Keepalived');
 
 /** A configuration for keepalived 2.2.7 and later on one host, as data. */
 export class Keepalived {
-  /** Whether `x` is one, also when it comes from another copy of the library. */
+  /** Whether `x` is a Keepalived, including one from another copy of the library. */
   public static isKeepalived(x: unknown): x is Keepalived {
     return hasMark(x, MARK);
   }
@@ -147,7 +148,7 @@ export class Keepalived {
   private readonly text: string;
 
   /**
-   * @throws KV12xx for invalid props, KV6109 for a script that is not there, KV6112 for instances that share a name, an id or an
+   * @throws KV12xx for invalid props, KV6109 for an unknown script, KV6112 for instances that share a name, an ID or an
    * address, KV6113 for a script that is slower than its interval.
    */
   public constructor(props: KeepalivedProps) {
@@ -229,7 +230,7 @@ function configurationText({ global, scripts, instances }: KeepalivedProps, scri
       `script_user ${scriptUser}`,
       `vrrp_garp_master_refresh ${garpMasterRefresh}`,
       `vrrp_garp_master_delay ${garpMasterDelay}`,
-      // Where two hosts have the address for a moment, the last announcement must be that of the one that keeps it.
+      // If two hosts briefly hold the address, the last gratuitous ARP must come from the one that keeps it.
       `vrrp_garp_lower_prio_delay ${garpMasterDelay}`,
       'vrrp_garp_lower_prio_repeat 3',
       ...extra,
@@ -241,7 +242,7 @@ function configurationText({ global, scripts, instances }: KeepalivedProps, scri
         `timeout ${timeout}`,
         `fall ${fall}`,
         `rise ${rise}`,
-        // Until it has succeeded once, the host counts as failed.
+        // The host counts as failed until the script has succeeded once.
         'init_fail',
       ]),
     ),

@@ -36,7 +36,7 @@ export interface VirtualAddressHost {
 
 /** Props of `VirtualAddress`. */
 export interface VirtualAddressProps {
-  /** Name of the cluster. The id of the virtual router is derived from it and the address. */
+  /** Name of the cluster. The virtual router ID is derived from it and the address. */
   readonly cluster: string;
   /** The virtual address: a free address in the subnet of the hosts. */
   readonly address: string;
@@ -49,7 +49,7 @@ export interface VirtualAddressProps {
   /** The hosts, at most five. */
   readonly hosts: readonly VirtualAddressHost[];
   /**
-   * The id of the virtual router, 1 to 255 but not 51, unique in the subnet.
+   * The virtual router ID, 1 to 255 but not 51, unique in the subnet.
    *
    * @default - derived from the cluster's name and the address
    */
@@ -61,7 +61,8 @@ export interface VirtualAddressProps {
    */
   readonly healthPort?: number;
   /**
-   * The interval of announcements in seconds. Use 1 if the hosts are virtual machines that are paused for snapshots.
+   * The interval of VRRP advertisements in seconds. Use 1 if the hosts are virtual machines that are paused for
+   * snapshots.
    *
    * @default 0.3
    */
@@ -99,15 +100,15 @@ const IDS = 254;
 export class VirtualAddress {
   /** The address. */
   public readonly address: string;
-  /** The id of the virtual router. */
+  /** The virtual router ID. */
   public readonly virtualRouterId: number;
   /** The hosts. */
   public readonly hosts: readonly VirtualAddressHost[];
   private readonly props: VirtualAddressProps;
 
   /**
-   * @throws KV12xx for invalid props, KV6101 and KV6102 for an address that the hosts cannot carry, KV6104 for equal
-   * priorities, KV6105 for the id 51, KV6107 for more than five hosts.
+   * @throws KV12xx for invalid props, KV6101 and KV6102 for an address that the hosts cannot hold, KV6104 for equal
+   * priorities, KV6105 for router ID 51, KV6107 for more than five hosts.
    */
   public constructor(props: VirtualAddressProps) {
     this.props = checkedProps('', PROPS, props, validateAddress);
@@ -118,10 +119,10 @@ export class VirtualAddress {
   }
 
   /**
-   * The configuration of keepalived on a host.
+   * The keepalived configuration for a host.
    *
    * @param host The name of the host.
-   * @throws KV1203 for a host that does not carry the address.
+   * @throws KV1203 for a host that is not one of the address's hosts.
    */
   public keepalived(host: string): Keepalived {
     const { healthPort = HEALTH_PORT, advertInterval } = this.props;
@@ -148,7 +149,7 @@ export class VirtualAddress {
   }
 }
 
-/** 1 to 255 without 51, the same for the same cluster and address. */
+/** An ID from 1 to 255, excluding 51, that is stable for the same cluster and address. */
 function idOf(cluster: string, address: string): number {
   const digest = createHash('sha256').update(`${cluster}\n${address}`).digest();
   const id = 1 + (digest.readUIntBE(0, HASHED_BYTES) % IDS);
@@ -161,7 +162,7 @@ function noSuchHost(host: string, hosts: readonly VirtualAddressHost[]): never {
   return raise(new KvorumError(CORE.wrongType, undefined, { message, property: 'host', given: show(host), allowed }));
 }
 
-/** The faults of an address and its hosts that no table can express. */
+/** Runs the checks of an address and its hosts that a schema cannot express. */
 export function validateAddress({
   address,
   subnet,
@@ -205,7 +206,7 @@ export function validateAddress({
   return [...problems, ...validatePriority(hosts)];
 }
 
-/** Neither the address of the network itself nor its broadcast address. */
+/** Whether an address is neither the network address nor the broadcast address. */
 function isUsable(address: string, network: Cidr): boolean {
   const ip = Ipv4.parse(address);
   if (!network.contains(ip)) return false;
@@ -226,7 +227,7 @@ function validatePriority(hosts: readonly VirtualAddressHost[]): readonly Diagno
   });
 }
 
-/** The places of hosts that have the same value as one before. */
+/** The indexes of hosts that have the same value as an earlier host. */
 function pairs(
   hosts: readonly VirtualAddressHost[],
   key: keyof VirtualAddressHost,

@@ -16,24 +16,21 @@ export interface VrrpInstanceBase {
   readonly name: string;
   /** The interface for the address, for example eth0. */
   readonly interface: string;
-  /**
-   * The id of the virtual router, 1 to 255, the same on all its hosts and unique in the subnet. Avoid 51, which every
-   * tutorial uses.
-   */
+  /** The virtual router ID, 1 to 255, the same on all its hosts and unique in the subnet. Avoid 51, which every tutorial uses. */
   readonly virtualRouterId: number;
   /**
    * The priority, 1 to 254, different on each host. The healthy host with the highest priority takes the address first.
    */
   readonly priority: number;
-  /** The host's own address, from which it sends announcements. */
+  /** The host's own address, from which it sends VRRP advertisements. */
   readonly unicastSource: string;
   /** The addresses of all other hosts. */
   readonly unicastPeers: readonly string[];
   /** The virtual addresses. */
   readonly virtualAddresses: readonly string[];
   /**
-   * The interval of announcements in seconds, in steps of 0.01. A host loses the address if it is silent for three
-   * intervals.
+   * The interval of VRRP advertisements in seconds, in steps of 0.01. A host loses the address if it is silent for
+   * three intervals.
    *
    * @default 0.3
    */
@@ -116,7 +113,7 @@ const PREEMPTING = object<PreemptingInstanceProps>({
   preemptDelay: optional(integer({ min: 0, max: 1000, unit: 's' })),
 });
 
-/** The id in the examples of almost every guide. */
+/** The router ID in the examples of almost every guide. */
 export const EVERYBODYS_ID = 51;
 const ADVERT_INTERVAL = 0.3;
 const MARK = Symbol.for('kvorum/VrrpInstance');
@@ -127,11 +124,11 @@ const MARK = Symbol.for('kvorum/VrrpInstance');
  */
 export class VrrpInstance {
   /**
-   * Keeps the address until the host or a script fails. A host that comes back does not take the address back, because
+   * Keeps the address until the host or a script fails. A host that recovers does not take the address back, because
    * each move cuts all connections. Recommended.
    *
-   * @throws KV12xx for invalid props, KV6102 for an address that a host has, KV6105 for the id 51, KV6111 for peers
-   * that are not the other hosts.
+   * @throws KV12xx for invalid props, KV6102 for an address that a host already has, KV6105 for router ID 51, KV6111
+   * for peers that are not the other hosts.
    */
   public static nopreempt(props: StayingInstanceProps): VrrpInstance {
     return new VrrpInstance(checkedOnce(STAYING, props, validateInstance), true);
@@ -146,14 +143,14 @@ export class VrrpInstance {
     return new VrrpInstance(checkedOnce(PREEMPTING, props, validateInstance), false);
   }
 
-  /** Whether `x` is one, also when it comes from another copy of the library. */
+  /** Whether `x` is a VrrpInstance, including one from another copy of the library. */
   public static isVrrpInstance(x: unknown): x is VrrpInstance {
     return hasMark(x, MARK);
   }
 
   /** Name of the instance in the log. */
   public readonly name: string;
-  /** The id of the virtual router. */
+  /** The virtual router ID. */
   public readonly virtualRouterId: number;
   /** The priority. */
   public readonly priority: number;
@@ -185,7 +182,7 @@ export class VrrpInstance {
     const { preemptDelay, advertInterval = ADVERT_INTERVAL, track = [], weights = [] } = props;
     const scripts = [...track, ...weights.map(({ script, weight }) => `${script} weight ${weight}`)];
     return [
-      // The state at the start has no meaning in keepalived 2: the election decides.
+      // The initial state has no effect in keepalived 2: the election decides.
       'state BACKUP',
       ...(this.isStaying ? ['nopreempt'] : []),
       ...(preemptDelay === undefined ? [] : [`preempt_delay ${preemptDelay}`]),
@@ -251,7 +248,7 @@ const WRITTEN = [
   ...['unicast_src_ip', 'unicast_peer', 'virtual_ipaddress', 'track_script'],
 ];
 
-/** The faults of an extra line of keepalived, in an instance or among the globals. */
+/** Validates an extra keepalived line in an instance or in the global settings. */
 export function validateExtra(
   line: string,
   property: string,
