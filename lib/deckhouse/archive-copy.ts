@@ -33,19 +33,19 @@ import { CRON_JOB_NAME_PATTERN, SIZE_PATTERN, SPAN_PATTERN } from '../etcd/patte
 
 /** Props of `DeckhouseArchiveCopy`. */
 export interface DeckhouseArchiveCopyProps {
-  /** An image with `/bin/sh` and the tools of BusyBox, with a tag of one version or a digest. */
+  /** An image with `/bin/sh` and the BusyBox tools, pinned to a version tag or a digest. */
   readonly toolImage: string;
   /** The storage outside the cluster. */
   readonly offCluster: IOffClusterCopy;
   /**
    * Encrypts the archive before it is copied.
    *
-   * @default - none: only the storage may encrypt it; if it does not, there is a warning
+   * @default - none: encryption is left to the storage, with a warning if the storage does not encrypt
    */
   readonly encryption?: AgeEncryption;
   /**
-   * Also copies /etc/kubernetes, as `kubernetes.tar.age`. It has the keys of the CAs, and the key without which the encrypted
-   * Secrets of a snapshot cannot be read. It needs `encryption`.
+   * Also copies /etc/kubernetes, as `kubernetes.tar.age`. It contains the CA keys and the key that decrypts the Secrets
+   * in a snapshot. Requires `encryption`.
    *
    * @default false
    */
@@ -158,23 +158,24 @@ const DEFAULTS = {
 
 type Filled = DeckhouseArchiveCopyProps & Required<Pick<DeckhouseArchiveCopyProps, keyof typeof DEFAULTS | 'name'>>;
 
-/** A Pod keeps 58 characters of the name of its Job, which adds eight digits between hyphens. */
+/** A Pod name keeps 58 characters of its Job's name, and the Job name adds eight digits between hyphens. */
 const LONGEST_NAME = 48;
 const ARCHIVE = 'etcd-backup.tar.gz';
 const KEYS: VolumeMount = { name: 'keys', mountPath: '/host/etc/kubernetes', readOnly: true };
 const SOURCE: VolumeMount = { name: 'archive', mountPath: `/archive/${ARCHIVE}`, readOnly: true };
 
 /**
- * Copies the etcd archive that Deckhouse creates on every master to storage outside the cluster: a CronJob. Deckhouse
- * overwrites one archive on each master and does not verify it. A run first checks, by the hash that etcd appends, that
- * the archive is new and contains a complete snapshot.
+ * A CronJob that copies the etcd archive, which Deckhouse creates on every master, to storage outside the cluster.
+ * Deckhouse overwrites a single archive on each master and does not verify it. Each run first checks that the archive
+ * is recent and, using the hash that etcd appends, that it contains a complete snapshot.
  */
 export class DeckhouseArchiveCopy extends Construct {
   /** The CronJob, for patches. */
   public readonly resource: ApiObject;
 
   /**
-   * @throws KV12xx for invalid props and for `withKeys` without `encryption`, KV1306 for a schedule, KV4529 for a time zone, KV4502 for an image without a fixed tag.
+   * @throws KV12xx for invalid props and for `withKeys` without `encryption`, KV1306 for an invalid schedule, KV4529
+   * for an invalid time zone, KV4502 for an image without a fixed tag.
    */
   public constructor(scope: Construct, id: string, props: DeckhouseArchiveCopyProps) {
     const path = pathOf(scope, id);
@@ -208,10 +209,10 @@ function validateValue({
   ];
 }
 
-/** The containers that put the encrypted keys among the files to copy. */
+/** The containers that add the encrypted keys to the files to copy. */
 function keySteps(image: string, encryption: AgeEncryption): readonly ContainerSpec[] {
   const archive = `${WORK.mountPath}/kubernetes.tar`;
-  // With the name of the CA's key, tar fails if that is missing.
+  // Naming the CA key explicitly makes tar fail if it is missing.
   const command = ['tar', '-cf', archive, '-C', '/host', 'etc/kubernetes/pki/ca.key', 'etc/kubernetes'];
   return [
     { name: 'pack-keys', image, command, volumeMounts: [WORK, KEYS] },
@@ -267,7 +268,7 @@ function podSpec(props: Filled): Readonly<Record<string, unknown>> {
     containers: containers.slice(-1),
     volumes: [
       { name: WORK.name, emptyDir: { sizeLimit: workSize } },
-      // The file alone: its folder may be etcd's data directory.
+      // Mount only the file: its folder may be etcd's data directory.
       { name: SOURCE.name, hostPath: { path: `${hostPath}/${ARCHIVE}`, type: 'File' } },
       ...(withKeys ? [{ name: KEYS.name, hostPath: { path: '/etc/kubernetes', type: 'Directory' } }] : []),
     ],

@@ -28,8 +28,8 @@ import type { DeckhouseRunbooks } from './runbooks/deckhouse-runbooks';
 import { StaticDeckhouseRunbooks } from './runbooks/static/static-deckhouse-runbooks';
 
 /**
- * The runbooks of a cluster. Until a change is accepted, they are about the cluster as the lock has it. There are none where the program
- * does not know the hosts.
+ * The runbooks of a cluster. Until a change is accepted, they describe the cluster as recorded in the lock. There are
+ * none if the program does not define the hosts.
  */
 export function clusterRunbooks(
   context: ClusterContext,
@@ -41,7 +41,7 @@ export function clusterRunbooks(
   return [...runbooks.files(), ...(runbooks instanceof StaticDeckhouseRunbooks ? scriptRunbook(runbooks, input) : [])];
 }
 
-/** The runbook for hosts that join by script. It is about those of the program: the lock does not know new ones yet. */
+/** The runbook for hosts that join by script. It uses the program's hosts, because new hosts are not in the lock yet. */
 function scriptRunbook(runbooks: StaticDeckhouseRunbooks, { hosts: plan }: DistributionInput): readonly RunbookFile[] {
   const hosts = plan.hosts.filter((host) => joinsByScript(plan, host) && host.address.ifFixed !== undefined);
   const groups = [...new Set(hosts.map(groupOf))].map(
@@ -51,7 +51,10 @@ function scriptRunbook(runbooks: StaticDeckhouseRunbooks, { hosts: plan }: Distr
   return isRefusal(runbook) ? [] : runbook.files();
 }
 
-/** The runbooks that take a cluster to the release and the masters that the program names, where Deckhouse can do it by itself. */
+/**
+ * The runbooks that bring a cluster to the release and masters set in the program, if Deckhouse can make the change
+ * automatically.
+ */
 export function changePlans(
   context: ClusterContext,
   input: DistributionInput,
@@ -69,7 +72,7 @@ export function changePlans(
         ];
   return [
     ...releasePlans(runbooks, props.release, cluster),
-    // A change that no runbook can make is for a person.
+    // A change that no runbook supports must be made by hand.
     ...plans.filter((plan) => !isRefusal(plan) || plan.code !== OPERATIONS.notServed.code),
   ];
 }
@@ -94,11 +97,11 @@ function releasePlans(
     ...{ to: release.version, oldestKubernetes },
     ...(modules.some(isOnLts) ? { channel: 'LTS' as const } : {}),
   });
-  // The comparison with the lock has refused the same releases.
+  // The comparison with the lock has already rejected these releases.
   return isRefusal(plan) ? [] : [plan];
 }
 
-/** Whether it is the module `deckhouse`, with the channel that skips releases. */
+/** Whether this is the `deckhouse` module on the LTS channel, which skips releases. */
 function isOnLts({ resource }: ModuleSettings): boolean {
   const { spec } = resource._document() as {
     readonly spec?: { readonly settings?: { readonly releaseChannel?: string } };
@@ -114,7 +117,7 @@ function membersOf(masters: readonly RunbookHost[], arbiter: RunbookHost | undef
   };
 }
 
-/** The runbook that adds StaticInstances to the masters, or takes some away. */
+/** The runbook that adds or removes master StaticInstances. */
 function staticPlans(
   runbooks: StaticDeckhouseRunbooks,
   deployed: DeckhouseRunbooksProps,
@@ -130,12 +133,12 @@ function staticPlans(
   const coming = [...to, ...(arbiter === undefined ? [] : [arbiter])].filter(
     ({ name }) => !known.some((host) => host.name === name),
   );
-  // Hosts that Deckhouse does not set up by itself become masters by hand.
+  // Hosts that Deckhouse does not set up must be made masters by hand.
   if (coming.some(({ name }) => !managed.includes(name))) return [];
   return [runbooks.scaleMasters({ to, ...(arbiter === undefined ? {} : { arbiter }) })];
 }
 
-/** The runbooks by which dhctl changes the masters that it has made: their number, and their image. */
+/** The runbooks that change the number or the image of masters created by dhctl. */
 function cloudPlans(
   runbooks: CloudDeckhouseRunbooks,
   deployed: DeckhouseRunbooksProps,
@@ -143,20 +146,20 @@ function cloudPlans(
   rebuild: RebuildMastersProps | undefined,
 ): readonly (Plan | Refusal)[] {
   const from = deployed.masters.length;
-  // No runbook adds an arbiter in a cloud, or removes one.
+  // No runbook adds or removes an arbiter in a cloud.
   if (deployed.arbiter !== undefined || to.length % 2 === 0) return [];
   return [
     ...(to.length === from ? [] : [runbooks.scaleMasters({ to })]),
-    // A single master goes to three first.
+    // A single master must be scaled to three before it can be rebuilt.
     ...(from === 1 || rebuild === undefined ? [] : [runbooks.rebuildMasters(rebuild)]),
   ];
 }
 
 /**
- * The runbooks by which workers leave the cluster, masters become workers, and nodes are handed over to Deckhouse.
+ * The runbooks that remove workers, turn masters into workers, and hand nodes over to Deckhouse.
  *
- * @param hosts The hosts of the program.
- * @param staticNodes The hosts of the program that have a StaticInstance.
+ * @param hosts The program's hosts.
+ * @param staticNodes The program's hosts that have a StaticInstance.
  */
 function nodePlans(
   runbooks: StaticDeckhouseRunbooks,
@@ -191,7 +194,7 @@ function dismissals(
   return [runbooks.scaleMasters({ to, former: 'workers', group: groupOf(first) })];
 }
 
-/** Hosts that are nodes already, and get a StaticInstance. One run takes the SSHCredentials of one name. */
+/** Plans the adoption of existing nodes that get a StaticInstance. All nodes in one run must use the same SSHCredentials. */
 function adoptions(
   runbooks: StaticDeckhouseRunbooks,
   { hosts, objects }: ClusterRecord,
@@ -212,7 +215,7 @@ function credentialsOf({ resource }: StaticNode): string {
   return spec.credentialsRef.name;
 }
 
-/** The runbooks of the cluster as it is deployed, and what they know of it. */
+/** The runbooks of the deployed cluster, and the cluster data that they use. */
 interface DeployedRunbooks {
   readonly runbooks: StaticDeckhouseRunbooks | CloudDeckhouseRunbooks;
   readonly props: DeckhouseRunbooksProps;
@@ -223,11 +226,11 @@ function deployedRunbooks(
   input: DistributionInput,
   cluster: DeckhouseCluster,
 ): DeployedRunbooks | undefined {
-  // A cluster of another distribution stays what it is.
+  // A cluster deployed with another distribution is not converted.
   if (deployed !== undefined && deployed.platform !== 'Deckhouse') return undefined;
   const inCloud = mastersInCloud(cluster, deployed?.masters ?? replicas);
   const masters = inCloud ?? (deployed === undefined ? mastersOf(input) : recordedHosts(deployed, 'master'));
-  // Two masters always have one.
+  // A cluster with two masters always has an arbiter.
   const hasArbiter = deployed === undefined ? isPlanned : deployed.masters === 2;
   const arbiter = hasArbiter
     ? (arbiterInCloud(cluster) ?? (deployed === undefined ? arbiterOf(input) : recordedHosts(deployed, 'arbiter')[0]))
@@ -262,7 +265,7 @@ function arbiterOf({ hosts }: DistributionInput): RunbookHost | undefined {
   return plannedHosts(hosts.hosts.filter(({ role }) => role === 'arbiter'))[0];
 }
 
-/** The masters that dhctl makes, by the names that it gives them; undefined if people provide the machines. */
+/** The masters that dhctl creates, with the names it gives them; undefined if the user provides the machines. */
 function mastersInCloud(cluster: DeckhouseCluster, count: number): readonly RunbookHost[] | undefined {
   const prefix = prefixOf(cluster);
   if (prefix === undefined) return undefined;
@@ -270,7 +273,7 @@ function mastersInCloud(cluster: DeckhouseCluster, count: number): readonly Runb
   return names.map((name) => ({ name, address: name }));
 }
 
-/** The arbiter that dhctl makes. */
+/** The arbiter that dhctl creates. */
 function arbiterInCloud(cluster: DeckhouseCluster): RunbookHost | undefined {
   const prefix = prefixOf(cluster);
   if (prefix === undefined) return undefined;
@@ -284,8 +287,8 @@ function prefixOf({ dhctl }: DeckhouseCluster): string | undefined {
 }
 
 /**
- * What is new about the machines of the masters that dhctl makes: their image, or the zones of some. Undefined in other clouds than
- * Yandex Cloud, whose fields the library does not know.
+ * What changed in the master machines that dhctl creates: the image, or the zones of some. Undefined outside Yandex
+ * Cloud, because the library has no schemas for the other clouds' fields.
  */
 function rebuildOf(cluster: DeckhouseCluster, deployed: ClusterRecord | undefined): RebuildMastersProps | undefined {
   const yandex = [cluster.dhctl?.yandex, cluster.dhctl?.cloud].find(

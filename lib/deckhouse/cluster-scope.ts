@@ -5,17 +5,17 @@ import { clusterOfMember, isMarked, markedClusterOf, markedClusters, membersOf }
 
 /** A tree divided into its clusters. */
 export interface Clusters {
-  /** The clusters; the last one is the root, for constructs that belong to no other. */
+  /** The clusters. The last one is the root, for constructs that belong to no other cluster. */
   readonly all: readonly IConstruct[];
   /** The cluster, one of `all`, that a construct of the tree belongs to. */
   readonly of: (construct: IConstruct) => IConstruct;
 }
 
 /**
- * The clusters of a tree.
+ * Divides a construct tree into clusters.
  *
- * Besides those that are marked, plain charts that hold the same object are clusters of their own: a cluster has each
- * object only once.
+ * In addition to marked clusters, plain charts that contain the same object count as separate clusters, because a
+ * cluster has each object only once.
  *
  * @param constructs Everything in the tree, parents first.
  */
@@ -39,7 +39,7 @@ export function clustersOf(root: IConstruct, constructs: readonly IConstruct[] =
   return { all: [...roots, root], of: (construct) => homes.get(construct) ?? root };
 }
 
-/** Outermost charts, or marked clusters, that hold an object which another one holds too. */
+/** Outermost charts or marked clusters that contain the same object as another one. */
 function chartsApart(constructs: readonly IConstruct[]): readonly IConstruct[] {
   const homes = new Map<string, Set<IConstruct>>();
   for (const construct of constructs) {
@@ -57,7 +57,7 @@ function chartsApart(constructs: readonly IConstruct[]): readonly IConstruct[] {
 export function constructsBeside(scope: IConstruct): readonly IConstruct[] {
   const { root } = scope.node;
   const marked = markedClusterOf(scope);
-  // Without walking the whole tree: a program may have many clusters.
+  // Avoid walking the whole tree: a program may have many clusters.
   if (marked !== undefined && markedClusters(root).length > 1) {
     return [marked, ...membersOf(marked)].flatMap((c) => c.node.findAll());
   }
@@ -67,14 +67,14 @@ export function constructsBeside(scope: IConstruct): readonly IConstruct[] {
   return constructs.filter((c) => clusters.of(c) === cluster);
 }
 
-/** The name of the cluster of a construct: the id of the cluster, else of the chart, else its own. */
+/** The name of a construct's cluster: the id of the cluster, otherwise of the chart, otherwise of the construct. */
 export function clusterNameOf(scope: IConstruct): string {
   const scopes = scope.node.scopes.toReversed();
   const found = scopes.find(isMarked) ?? scopes.find((at) => Chart.isChart(at)) ?? scope;
   return found.node.id;
 }
 
-/** The identity of an object that a cluster has once: an object by kind and name, a document of dhctl by its kind. */
+/** The identity of an object that is unique in a cluster: kind and name for an object, kind for a dhctl document. */
 function identityOf(construct: IConstruct): string | undefined {
   if (ApiObject.isApiObject(construct)) {
     return construct.apiGroup === 'deckhouse.io' ? `${construct.kind}/${construct.name}` : undefined;
@@ -84,7 +84,7 @@ function identityOf(construct: IConstruct): string | undefined {
   return typeof _document === 'function' && kind !== 'SSHHost' ? String(kind) : undefined;
 }
 
-/** The marked cluster of a construct, else its outermost chart. */
+/** A construct's marked cluster, otherwise its outermost chart. */
 function homeOf(construct: IConstruct): IConstruct | undefined {
   return markedClusterOf(construct) ?? construct.node.scopes.find((at) => Chart.isChart(at));
 }

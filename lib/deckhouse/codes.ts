@@ -1,7 +1,7 @@
 import { defineFinding } from '../core/errors/finding-type';
 
 /**
- * Codes of this module that do not belong to a rule over platform objects. The codes of rules are defined next to their
+ * Codes of this module that do not belong to a rule for Deckhouse objects. The codes of rules are defined next to their
  * checks.
  */
 export const DECKHOUSE = {

@@ -42,16 +42,16 @@ export class DeckhouseCluster {
   public readonly nodeManager: NodeManager | undefined;
   /** Settings of other modules that the program sets: CNI, deckhouse, user-authn, cert-manager. */
   public readonly modules: readonly ModuleSettings[];
-  /** The extenders of the scheduler; undefined if there are none. */
+  /** The scheduler extenders; undefined if there are none. */
   public readonly schedulerExtenders: SchedulerExtenders | undefined;
   /** NodeGroup `master`. */
   public readonly masterNodeGroup: MasterNodeGroup;
-  /** The SSH credentials of hosts without separate access; undefined if there are none. */
+  /** The SSH credentials for hosts that have none of their own; undefined if there are none. */
   public readonly sshAccess: NodeSshAccess | undefined;
-  /** The files of dhctl; undefined if the infrastructure has neither hosts nor a cloud. */
+  /** The dhctl files; undefined if the infrastructure has neither hosts nor a cloud. */
   public readonly dhctl: DhctlConfiguration | undefined;
   private readonly groups = new Map<string, NodeGroupBase>();
-  /** Groups of hosts of which the program has said nothing yet. */
+  /** Host groups that the program has not described yet. */
   private readonly undescribed = new Set<NodeGroupBase>();
   private readonly nodes: StaticNode[] = [];
 
@@ -66,7 +66,7 @@ export class DeckhouseCluster {
     const chart: Construct = context.chart;
     const hosts = hostsAfterDhctl(input.hosts.hosts, context.firstMaster);
     const errors = new ErrorCollector();
-    // A refused part stays undefined, but is never used: the constructor throws at its end.
+    // A rejected part stays undefined but is never used, because the constructor throws at the end.
     const attempt = <T>(part: () => T): T => errors.attempt(part) as T;
     const { infrastructure } = input;
     const provider = isDhctlInfrastructure(infrastructure)
@@ -75,7 +75,7 @@ export class DeckhouseCluster {
     const settings = errors.attempt(() => withDefaults(context, release, props, input));
     const known = new ManagedHosts(context, { ...input.hosts, hosts }, props);
     known.checkGroups(errors);
-    // Whatever follows would be wrong without these.
+    // Everything below depends on these parts.
     errors.throwAll();
     const { global, controlPlaneManager } = settings!;
     this.globalSettings = attempt(
@@ -153,13 +153,13 @@ export class DeckhouseCluster {
   }
 
   /**
-   * Adds a node group, or describes one to which hosts of the program belong: it then gets the labels, taints and other
-   * options given here. A group can be described only once.
+   * Adds a node group, or describes an existing group of the program's hosts, which then gets the labels, taints and
+   * other options given here. A group can be described only once.
    *
-   * @param name Its name.
-   * @param options The type of its nodes, their labels, taints and settings.
-   * @throws KV3006 when the cluster has a group of this name, KV1204 for an unknown type of nodes, KV1201 for options
-   * that hosts cannot have, and the errors of the class of the group.
+   * @param name The group's name.
+   * @param options The node type, labels, taints and settings.
+   * @throws KV3006 if the cluster already has a group with this name, KV1204 for an unknown node type, KV1201 for
+   * options that hosts cannot have, and the errors of the group's class.
    */
   public addNodeGroup(name: string, options: AddNodeGroupOptions = {}): NodeGroupBase {
     const group = this.groups.get(name);
@@ -195,14 +195,14 @@ export class DeckhouseCluster {
     }
   }
 
-  /** Tells the rules how many nodes a group has, which the manifest does not always show. */
+  /** Records the group's node count for the rules, because the manifest does not always show it. */
   private addGroup(name: string, group: NodeGroupBase | undefined, size?: number): void {
     if (group === undefined) return;
     this.groups.set(name, group);
     if (size !== undefined) Object.defineProperty(group.resource, KNOWN_SIZE, { value: size });
   }
 
-  // Hosts get a scope of their own, because a host may have the name of a group.
+  // Hosts get their own scope, because a host may have the same name as a group.
   private hostScope(): Construct {
     return this.context.chart.node.tryFindChild('nodes') ?? new Construct(this.context.chart, 'nodes');
   }

@@ -27,9 +27,9 @@ export interface DeckhouseProps {
    */
   readonly cni?: Cni;
   /**
-   * Settings of the platform itself: release channel, module bundle, log level, updates.
+   * Settings of Deckhouse itself: release channel, module bundle, log level, updates.
    *
-   * @default - none: the platform does not update itself
+   * @default - none: Deckhouse does not update itself
    */
   readonly deckhouse?: DeckhouseModuleSettings;
   /**
@@ -90,8 +90,8 @@ export interface DeckhouseProps {
    */
   readonly init?: InitConfigurationProps;
   /**
-   * The label with which the groups of hosts select their StaticInstances. Its value is the name of the group. A
-   * selector cannot be changed later: for a running cluster, set the label that it uses.
+   * The label that host groups use to select their StaticInstances. Its value is the name of the group. A selector
+   * cannot be changed later: for a running cluster, set the label that it uses.
    *
    * @default 'node-group'
    */

@@ -72,8 +72,8 @@ export class Deckhouse implements IDistribution {
   private bound: DeckhouseCluster | undefined;
 
   /**
-   * @throws KV3001 when the release is not a DeckhouseRelease, KV1201 and KV1203 for props that are unknown or of another
-   * type, KV1206 for a label or a name that Kubernetes does not take.
+   * @throws KV3001 if the release is not a DeckhouseRelease, KV1201 and KV1203 for props that are unknown or of the
+   * wrong type, KV1206 for a label or name that is invalid in Kubernetes.
    */
   public constructor(props: DeckhouseProps = {}) {
     this.props = givenProps('', props, PROPS);
@@ -95,7 +95,7 @@ export class Deckhouse implements IDistribution {
   /**
    * The objects and files of the cluster.
    *
-   * @throws KV3005 before a cluster has taken it.
+   * @throws KV3005 if no cluster uses this distribution yet.
    */
   public get cluster(): DeckhouseCluster {
     if (this.bound !== undefined) return this.bound;
@@ -106,18 +106,18 @@ export class Deckhouse implements IDistribution {
     );
   }
 
-  /** Creates module settings, node groups, static nodes and the files of dhctl. */
+  /** Creates module settings, node groups, static nodes and the dhctl files. */
   public bindDistribution(context: ClusterContext, input: DistributionInput): DistributionPlan {
     placeSecrets(this.props, context.chart.node.path, 'distribution');
     rememberProps(context.chart, { distribution: this.props, etcd: input.etcd }, GIVEN_PROPS);
-    // DeckhouseRelease.for warns when nobody named a release.
+    // DeckhouseRelease.for warns if no release is set.
     const release = this.props.release ?? DeckhouseRelease.for(context.chart);
     release.setFor(context.chart);
     this.bound = new DeckhouseCluster(context, input, this.props, release);
     return { defaultChild: this.bound.masterNodeGroup, steps: installSteps(context, this.bound, input.hosts) };
   }
 
-  /** The runbooks of a cluster whose hosts the program knows, or whose machines dhctl creates. */
+  /** The runbooks of a cluster whose hosts the program defines, or whose machines dhctl creates. */
   public operations(context: ClusterContext, input: DistributionInput): readonly RunbookFile[] {
     const isKnown = context.deployed !== undefined || this.cluster.dhctl !== undefined || input.hosts.hosts.length > 0;
     return isKnown ? runbooksModule().clusterRunbooks(context, input, this.cluster) : [];
@@ -138,7 +138,7 @@ export class Deckhouse implements IDistribution {
   }
 }
 
-/** The runbooks of the platform. Many programs only check or preview a cluster, and do not load them. */
+/** Loads the Deckhouse runbooks on demand: many programs only check or preview a cluster. */
 function runbooksModule(): typeof Runbooks {
   // eslint-disable-next-line @typescript-eslint/no-require-imports -- loaded for the first cluster that writes runbooks
   return require('./cluster-runbooks') as typeof Runbooks;

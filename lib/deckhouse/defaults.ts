@@ -20,13 +20,13 @@ export interface ClusterSettings {
 }
 
 /**
- * The program's settings on top of the defaults that an operator of a highly available cluster would write down.
+ * Merges the program's settings over the defaults that an operator of a highly available cluster would set explicitly.
  *
- * - `highAvailability`: left out, the platform follows the number of masters that it sees, and scales its components down
- *   in the middle of a repair that leaves one master for a while. It is written with one master, too: growing to three is
- *   then a change of one line.
- * - `basicAuditPolicyEnabled` and `etcd.backup.enabled` are the platform's defaults. They are written so that
- *   switching one off shows in a review.
+ * - `highAvailability`: if it is unset, Deckhouse follows the current number of masters, and scales its components down
+ * during a repair that temporarily leaves one master. It is also written for a single master, so that growing to three
+ * changes one line.
+ * - `basicAuditPolicyEnabled` and `etcd.backup.enabled` match the Deckhouse defaults. They are written so that
+ * disabling one shows up in a review.
  */
 export function withDefaults(
   context: ClusterContext,
@@ -36,14 +36,14 @@ export function withDefaults(
 ): ClusterSettings {
   const builtInRules = (props.audit as AuditLogOptions | undefined)?.builtInRules ?? true;
   const { apiserver, etcd, ...rest } = props.controlPlaneManager ?? {};
-  // A value that is not a list is left to the table of the settings.
+  // The settings schema reports a value that is not a list.
   const given: unknown = apiserver?.certSANs ?? [];
   const sans = Array.isArray(given)
     ? [...new Set([...(given as readonly string[]), ...(endpoint?.certSans ?? [])])]
     : [];
   const { schedule: cronSchedule, hostPath } = ofCluster?.backup ?? {};
   const wanted = withoutAbsent({ cronSchedule, hostPath });
-  // Before 1.70 the backup cannot be set: the table of the settings refuses options that are given all the same.
+  // The backup cannot be configured before 1.70. Options that are set anyway are passed on for the schema to reject.
   const isSet = release.isAtLeast('1.70') || Object.keys(wanted).length > 0;
   const withEtcd = { ...etcd, ...(isSet ? { backup: { enabled: true, ...wanted, ...etcd?.backup } } : {}) };
   return {
@@ -63,7 +63,10 @@ export function withDefaults(
 
 const NETWORKS = { podSubnetCIDR: '10.111.0.0/16', serviceSubnetCIDR: '10.222.0.0/16' } as const;
 
-/** The fields of ClusterConfiguration. A program with `network` in control-plane-manager gets none that 1.78 has deprecated. */
+/**
+ * The ClusterConfiguration fields. If the program sets `network` in control-plane-manager, the fields deprecated in
+ * 1.78 are not added.
+ */
 export function installOptions({ install, controlPlaneManager }: DeckhouseProps): InstallOptions {
   if (controlPlaneManager?.network !== undefined) return install ?? {};
   return {
@@ -75,7 +78,7 @@ export function installOptions({ install, controlPlaneManager }: DeckhouseProps)
   };
 }
 
-/** `network` of control-plane-manager, with the defaults of the networks that the program sets in neither place. */
+/** `network` of control-plane-manager, with defaults for the networks that the program sets neither there nor in `install`. */
 function networkSettings({ install, controlPlaneManager }: DeckhouseProps): ControlPlaneManagerSettings {
   const network = controlPlaneManager?.network;
   if (!isPlain(network)) return {};
@@ -83,7 +86,7 @@ function networkSettings({ install, controlPlaneManager }: DeckhouseProps): Cont
   return { network: { ...Object.fromEntries(missing), ...withoutAbsent(network) } };
 }
 
-/** The InitConfiguration. It names no registry if the settings of the module deckhouse do: dhctl accepts only one. */
+/** The InitConfiguration. It omits the registry if the deckhouse module's settings have one, because dhctl accepts only one. */
 export function initConfiguration(
   { init, deckhouse }: DeckhouseProps,
   release: DeckhouseRelease,
@@ -103,10 +106,10 @@ const TWO_POLICIES = defineFinding('deckhouse', {
 });
 
 /**
- * The audit policy of a cluster: the one that Deckhouse was given, else that of the cluster, else the recommended one. A
- * program that sets `auditPolicyEnabled` by hand has a Secret of its own.
+ * The cluster's audit policy: the one passed to Deckhouse, otherwise the cluster's, otherwise the recommended one. A
+ * program that sets `auditPolicyEnabled` itself provides its own Secret.
  *
- * @throws KV3911 for two policies.
+ * @throws KV3911 if two policies are set.
  */
 export function auditOf(
   path: string,

@@ -9,7 +9,7 @@ export interface ExistingFacts {
   readonly objects: ReadonlySet<string>;
   /** Addresses of nodes that are already in the cluster. */
   readonly nodeAddresses: ReadonlySet<string>;
-  /** The hosts that the infrastructure of the cluster names, with addresses that are known now. */
+  /** The hosts of the cluster's infrastructure whose addresses are already known. */
   readonly hosts: readonly KnownHost[];
 }
 
@@ -43,7 +43,7 @@ export class ExistingObjects {
   private readonly hosts: KnownHost[] = [];
 
   private constructor() {
-    // Only `of` makes one: a scope has a single list.
+    // Only `of` creates an instance, so that a scope has a single list.
   }
 
   /** An instance class, for example `YandexInstanceClass` `worker`. */
@@ -61,7 +61,7 @@ export class ExistingObjects {
     this.objects.add(`NodeGroup/${name}`);
   }
 
-  /** A Secret, for example that of the audit policy. */
+  /** A Secret, for example the audit policy Secret. */
   public addSecret(namespace: string, name: string): void {
     this.objects.add(`Secret/${namespace}/${name}`);
   }

@@ -5,7 +5,7 @@ const settings = (construct: string, prop: string): readonly GivenProp[] => [
   { construct: `${construct}/Resource`, property: 'spec.settings', prop },
 ];
 
-/** The constructs of a Deckhouse cluster whose properties come from props of the program. */
+/** The constructs of a Deckhouse cluster whose properties come from the program's props. */
 export const GIVEN_PROPS: readonly GivenProp[] = [
   {
     construct: 'control-plane-manager/Resource',

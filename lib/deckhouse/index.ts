@@ -136,7 +136,7 @@ export type {
 } from './settings/global';
 export type { NodeBundle, NodeManagerSettings } from './settings/node-manager';
 
-// Layer 1: objects of the cluster, and documents of dhctl, one to one.
+// Layer 1: cluster objects and dhctl documents, one to one.
 export { DhctlDocument } from './dhctl/dhctl-document';
 export type { DhctlDocumentProps } from './dhctl/dhctl-document';
 export { PlatformObject } from './resources/platform-object';

@@ -24,7 +24,8 @@ const MINORS: readonly KubernetesMinor[] = [
 ];
 
 /**
- * One of the Kubernetes minors that the target release runs, or the keyword that leaves the choice to the release.
+ * The schema of a Kubernetes version: a minor version that the target release supports, or the keyword that leaves the
+ * choice to the release.
  *
  * @param word `Automatic` in ClusterConfiguration, `Default` in the settings of control-plane-manager.
  */

@@ -10,7 +10,7 @@ import { EtcdVersion } from '../etcd/version';
 import { clusterOfMember } from '../topology/cluster-mark';
 import { DECKHOUSE } from './codes';
 
-/** Modules whose settings the library types. */
+/** Modules for which the library has typed settings. */
 export type TypedModule =
   | 'cert-manager'
   | 'cni-cilium'
@@ -22,7 +22,7 @@ export type TypedModule =
   | 'node-manager'
   | 'user-authn';
 
-/** The versions of settings that are the same in every release. */
+/** Settings versions that are the same in every release. */
 const SETTLED = {
   'cert-manager': 1,
   'cni-cilium': 1,
@@ -115,7 +115,7 @@ export class DeckhouseRelease {
   public static readonly V1_76 = new DeckhouseRelease(76);
   /** 1.77, summer 2026. */
   public static readonly V1_77 = new DeckhouseRelease(77);
-  /** 1.78. Its tables come from its release notes and single schema files. */
+  /** 1.78. The library's schemas for it come from its release notes and individual schema files. */
   public static readonly V1_78 = new DeckhouseRelease(78);
 
   /** The release of constructs that set none: the newest one whose schemas were read from its own branch. */
@@ -179,12 +179,12 @@ export class DeckhouseRelease {
     return `Deckhouse ${this.version}`;
   }
 
-  /** Whether it came out after this version of the library, so that the facts of `knownVersion` apply. */
+  /** Whether the release is newer than this version of the library, in which case the data of `knownVersion` applies. */
   public get isNewerThanKnown(): boolean {
     return this.minor > NEWEST;
   }
 
-  /** The number of the release whose facts apply: its own, or the newest that the library knows. */
+  /** The release whose data applies: this one, or the newest that the library supports. */
   public get knownVersion(): string {
     return `1.${Math.min(this.minor, NEWEST)}`;
   }
@@ -207,8 +207,8 @@ export class DeckhouseRelease {
   /**
    * Whether this release is the given one or a later one.
    *
-   * @param release `1.71`. It may be one that the library does not know.
-   * @throws KV3001 when it is not the number of a release.
+   * @param release For example `1.71`. It may be unknown to the library.
+   * @throws KV3001 if it is not a release number.
    */
   public isAtLeast(release: string): boolean {
     return this.minor >= (minorOf(release) ?? raise(unknown(release)));
@@ -272,7 +272,7 @@ function unknown(version: unknown): KvorumError {
   });
 }
 
-// Programs that were warned, by their roots.
+// The root constructs of programs that were already warned.
 const warned = new WeakSet<IConstruct>();
 
 function warnOnce(scope: IConstruct): void {
@@ -285,7 +285,7 @@ function warnOnce(scope: IConstruct): void {
   });
 }
 
-/** A chart or stack next to a cluster has the release of the cluster. */
+/** A chart or stack that belongs to a cluster inherits the cluster's release. */
 function scopeOf(construct: IConstruct): IConstruct | undefined {
   return clusterOfMember(construct) ?? construct.node.scope;
 }

@@ -2,9 +2,9 @@ import type { AuditResources } from '../../audit/model';
 import { AuditRule } from '../../audit/rule';
 import type { DeckhouseRelease } from '../release';
 
-/** A built-in rule of Deckhouse, which comes before those of the user. */
+/** A built-in Deckhouse audit rule. Built-in rules come before the user's rules. */
 export interface BuiltInAuditRule {
-  /** Its subject, for messages. */
+  /** What the rule covers, for messages. */
   readonly about: string;
   /** First release that has it. */
   readonly since: string;
@@ -18,9 +18,9 @@ const WRITES = ['create', 'update', 'patch', 'delete'];
 const RBAC = 'rbac.authorization.k8s.io';
 const core = (...resources: readonly string[]): readonly AuditResources[] => [{ group: '', resources }];
 
-// The rules whose effect on others is known. Left out are those of single ConfigMaps and of the platform's own
-// service accounts, whose names change between releases: they do not take requests from a user's rule. Created on
-// first use: most programs have no policy of their own.
+// The built-in rules that are known to affect other rules. Rules for individual ConfigMaps and for Deckhouse's own
+// service accounts, whose names change between releases, are omitted: they do not shadow a user's rule. Created on
+// first use, because most programs have no custom policy.
 let known: readonly BuiltInAuditRule[] | undefined;
 
 const builtInRules = (): readonly BuiltInAuditRule[] => [
@@ -92,7 +92,7 @@ const builtInRules = (): readonly BuiltInAuditRule[] => [
   },
 ];
 
-/** The built-in rules of a release, in their order, as far as they are known. */
+/** The known built-in rules of a release, in order. */
 export function builtInAuditRules(release: DeckhouseRelease): readonly BuiltInAuditRule[] {
   known ??= builtInRules();
   return known.filter(({ since }) => release.isAtLeast(since));

@@ -7,24 +7,24 @@ import { lintPolicy } from '../../audit/lint';
 import { DeckhouseRelease } from '../release';
 import { validateDeckhouseAudit, validateDeckhouseFile } from './validate-audit';
 
-/** The target of a check of a policy. */
+/** The target and options of an audit policy check. */
 export interface DeckhouseAuditCheck {
   /** The name of the file, for findings. */
   readonly file: string;
   /** The release. */
   readonly release: string;
-  /** The version of Kubernetes. @default - the default of the release */
+  /** The Kubernetes version. @default - the default of the release */
   readonly kubernetes?: string;
   /** Whether the built-in rules are on. */
   readonly builtInRules: boolean;
-  /** Whether to find only faults that the API server itself refuses. */
+  /** Whether to report only problems that the API server itself rejects. */
   readonly asServer: boolean;
   /** Findings that are accepted, by code, each with the reason. @default - none */
   readonly acknowledge?: Readonly<Record<string, string>>;
 }
 
 /**
- * All faults of a policy for a release of Deckhouse.
+ * Checks an audit policy against a Deckhouse release and returns all problems.
  *
  * @throws KV3001 for an unknown release, KV4150 for a malformed version.
  */
@@ -39,7 +39,7 @@ export function checkForDeckhouse(content: Uint8Array, check: DeckhouseAuditChec
   const ofFile = validateDeckhouseFile(checked);
   const lints =
     refused.length > 0 ? [] : [...lintPolicy(spec), ...validateDeckhouseAudit(spec, release, check.builtInRules)];
-  // Faults that the hook refuses are not reported a second time as ignored.
+  // Fields that the hook rejects are not also reported as ignored.
   const said = new Set(ofFile.map(({ span }) => span));
   const problems = [...refused, ...ofFile, ...ignored.filter(({ span }) => !said.has(span)), ...lints];
   return locatedFindings(validateOpen(problems, acknowledged), file);

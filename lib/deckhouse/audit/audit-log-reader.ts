@@ -17,7 +17,7 @@ export interface AuditLogReader {
    */
   readonly loki?: string;
   /**
-   * Names of ClusterLogDestinations that the cluster has.
+   * Names of ClusterLogDestinations that exist in the cluster.
    *
    * @default - none
    */

@@ -18,7 +18,7 @@ export interface AuditLogOptions {
    */
   readonly policy?: AuditPolicy;
   /**
-   * Whether the platform's own rules come first.
+   * Whether Deckhouse's own rules come first.
    *
    * @default - `basicAuditPolicyEnabled` of the settings, otherwise true
    */
@@ -36,7 +36,7 @@ export interface AuditLogOptions {
    */
   readonly path?: string;
   /**
-   * Sends the log away from the masters, with the module log-shipper.
+   * Ships the log off the masters with the log-shipper module.
    *
    * @default - the log stays on each master, and is lost with it
    */
@@ -56,7 +56,7 @@ const CONTRADICTION = defineFinding('deckhouse', {
 });
 
 /**
- * The options, also when only a policy was given.
+ * Normalizes a policy or options to options.
  *
  * @throws KV1203 for a value that is neither a policy nor options.
  */
@@ -91,15 +91,15 @@ export function auditOptions(path: string, given: AuditPolicy | AuditLogOptions)
   return given;
 }
 
-/** Settings of the control plane with the audit log, and whether the built-in rules are on. */
+/** Control plane settings that include the audit log, and whether the built-in rules are enabled. */
 export interface AuditedSettings {
   readonly settings: ControlPlaneManagerSettings;
-  /** Whether the platform's own rules come first. */
+  /** Whether Deckhouse's own rules come first. */
   readonly builtInRules: boolean;
 }
 
 /**
- * Settings of the control plane with those of the audit log.
+ * Merges the audit log options into the control plane settings.
  *
  * @throws KV3905 when the settings contradict the options.
  */
@@ -136,7 +136,7 @@ export function withAudit(
       ),
     );
   }
-  // The platform's default is only written where something overrides it.
+  // `auditPolicyEnabled` is left at the Deckhouse default unless there is a policy or an explicit setting.
   const own = policy === undefined && given.auditPolicyEnabled === undefined ? without(audit) : audit;
   return { settings: { ...settings, apiserver: { ...given, ...own } }, builtInRules };
 }

@@ -22,7 +22,7 @@ export interface AuditPolicySecretProps {
   /** The policy. */
   readonly policy: AuditPolicy;
   /**
-   * Whether the platform's own rules come first. This determines which rules of the policy can never apply.
+   * Whether Deckhouse's own rules come first. This determines which rules of the policy can never apply.
    *
    * @default true
    */
@@ -45,9 +45,7 @@ export class AuditPolicySecret extends Construct {
   /** The policy. */
   public readonly policy: AuditPolicy;
 
-  /**
-   * @throws KV1203 for a value that is not a policy. Faults of the policy itself are found at synth: KV42xx, KV39xx.
-   */
+  /** @throws KV1203 for a value that is not a policy. Problems in the policy itself are reported at synth: KV42xx, KV39xx. */
   public constructor(scope: Construct, id: string, props: AuditPolicySecretProps) {
     const path = pathOf(scope, id);
     const { policy, builtInRules = true, release: named } = givenProps(path, props);
@@ -68,7 +66,7 @@ export class AuditPolicySecret extends Construct {
     policyWasWritten(this.resource, text, spec);
     watchTree(this);
     Findings.of(this).addCheck(() => {
-      // Tests run all checks on this one, for every release.
+      // The tests already run every check on the recommended policy, for every release.
       if (policy === AuditPolicy.recommended()) return [];
       const problems = [...lintPolicy(spec), ...validateDeckhouseAudit(spec, release, builtInRules)];
       return policy._findingsOf(problems).map((f) => ({ type: f.type, scope: this, details: placed(f) }));
@@ -76,7 +74,7 @@ export class AuditPolicySecret extends Construct {
   }
 }
 
-/** Adds the place in the file that the policy came from. */
+/** Adds the position in the policy's source file to a finding. */
 function placed({ details, position }: AuditFinding): FindingDetails {
   if (position === undefined) return details;
   const place = `${position.file}:${position.line}:${position.column}`;

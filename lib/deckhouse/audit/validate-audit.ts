@@ -51,7 +51,7 @@ const TAKEN = defineFinding('deckhouse', {
   source: "Deckhouse's documentation of its audit rules",
 });
 
-/** The effects of Deckhouse on a policy: fields that it drops, requests that its own rules take. */
+/** Reports fields of a policy that Deckhouse drops, and requests that its built-in rules match first. */
 export function validateDeckhouseAudit(
   spec: AuditPolicySpec,
   release: DeckhouseRelease,
@@ -78,7 +78,7 @@ export function validateDeckhouseAudit(
   return problems;
 }
 
-/** The faults that Deckhouse's hook finds in a file. */
+/** Reports the problems that Deckhouse's hook would find in a policy file. */
 export function validateDeckhouseFile({ source, spec, ignored }: CheckedSource): readonly Diagnostic<PolicyPlace>[] {
   const refused = ignored
     .filter(({ type }) => type === AUDIT.unknownField || type === AUDIT.repeatedKey)

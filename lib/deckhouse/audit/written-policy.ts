@@ -10,13 +10,13 @@ export interface WrittenPolicy {
   readonly spec: AuditPolicySpec;
 }
 
-/** The text and the data of a policy. Policies do not change, and all clusters of a fleet may share one. */
+/** The text and data of a policy. Cached, because policies are immutable and all clusters of a fleet may share one. */
 export const writtenForm = onceFor((policy: AuditPolicy): WrittenPolicy => ({
   text: policy.toYaml(),
   spec: policy.spec,
 }));
 
-// A Secret of cdk8s has no place for it.
+// A cdk8s Secret has no field to store the policy in.
 const written = new WeakMap<IConstruct, WrittenPolicy>();
 
 /** Remembers which policy the library wrote into a Secret. */
@@ -25,8 +25,8 @@ export function policyWasWritten(secret: IConstruct, text: string, spec: AuditPo
 }
 
 /**
- * The policy that the library wrote into a Secret, if the text is unchanged. This avoids loading the file reader,
- * which takes longer to start than the rest of a small program.
+ * The policy that the library wrote into a Secret, if the text is unchanged. This avoids loading the file reader, which
+ * takes longer to load than the rest of a small program.
  */
 export function writtenPolicy(secret: IConstruct, text: string): AuditPolicySpec | undefined {
   const found = written.get(secret);

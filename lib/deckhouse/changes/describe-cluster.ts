@@ -24,7 +24,7 @@ import { PlatformObject } from '../resources/platform-object';
 import { RAW_SETTINGS } from '../settings/raw';
 import { runtimeObstacle } from './runtime-obstacle';
 
-/** A field that the platform acts upon at once, and that only a runbook may therefore change. */
+/** A field that Deckhouse acts on immediately, so only a runbook may change it. */
 interface HeldField {
   readonly runbook: string;
   readonly object: string;
@@ -32,10 +32,10 @@ interface HeldField {
 }
 
 const HELD: readonly HeldField[] = [
-  // The platform cleans up nodes above the count by itself, without checking that the others are healthy.
+  // Deckhouse automatically cleans up nodes above the count, without checking that the others are healthy.
   { runbook: 'scale-masters', object: 'NodeGroup/master', property: 'spec.staticInstances' },
   { runbook: 'scale-masters', object: 'NodeGroup/master', property: 'spec.nodeTemplate.labels' },
-  // It must stay on while masters are removed.
+  // High availability must stay on while masters are removed.
   { runbook: 'scale-masters', object: 'ModuleConfig/global', property: 'spec.settings.highAvailability' },
   {
     runbook: 'upgrade-kubernetes',
@@ -45,9 +45,11 @@ const HELD: readonly HeldField[] = [
 ];
 
 /**
- * The release of a Deckhouse cluster, the values that cannot simply change once it runs, and those that only runbooks may change.
+ * Describes a Deckhouse cluster: its release, the values that cannot simply be changed once it runs, and the values
+ * that only runbooks may change.
  *
- * @param masters The names of the masters and of the arbiter. A StaticInstance belongs to them by its name, or by the labels of the group.
+ * @param masters The names of the masters and the arbiter. A StaticInstance is matched to them by its name or by the
+ * group's labels.
  */
 export function describeCluster(
   { chart }: ClusterContext,
@@ -70,7 +72,7 @@ export function describeCluster(
   }
   const [cluster, yandex] = [documents.get('ClusterConfiguration'), documents.get('YandexClusterConfiguration')];
   const manager = fieldsAt(documents.get('ModuleConfig/control-plane-manager'), 'spec', 'settings');
-  // A network keeps its key when it moves to control-plane-manager, so that the move is not a change of the network.
+  // A network keeps its key when it moves to control-plane-manager, so that the move does not show as a network change.
   for (const { property, value, change } of guardedFields(
     rootShape(CLUSTER_CONFIGURATION),
     manager.network,
@@ -86,13 +88,13 @@ export function describeCluster(
   for (const { runbook, object, property } of HELD) {
     hold(runbook, `${object} ${property}`, valueAt(documents.get(object), property));
   }
-  // Its label gives a node an etcd member, and a node stays a member when the group is deleted.
+  // The arbiter label gives a node an etcd member, which remains when the group is deleted.
   hold('scale-masters', `NodeGroup/${ARBITER}`, documents.get(`NodeGroup/${ARBITER}`));
   const labels = masterLabels(documents.get('NodeGroup/master'));
   for (const [identity, document] of documents) {
     const [kind, name = ''] = identity.split('/');
     if (isModuleSettings(identity, document)) hold('upgrade-deckhouse', identity, document);
-    // Deckhouse empties machines above the count of their group.
+    // Deckhouse cleans up machines that exceed their group's count.
     const type = valueAt(document, 'spec.nodeType');
     const isStatic = type === 'Static' || type === 'CloudStatic';
     if (isStatic && name !== 'master' && name !== ARBITER) hold('remove-nodes', identity, document);
@@ -102,7 +104,7 @@ export function describeCluster(
   }
   const chosen = manager.kubernetesVersion ?? valueAt(cluster, 'kubernetesVersion');
   const isNamed = typeof chosen === 'string' && chosen.startsWith('1.');
-  // The default of a release that the library does not know is not known either.
+  // The default version is unknown for a release that the library does not support.
   const kubernetes = isNamed
     ? chosen
     : release.isNewerThanKnown || cluster === undefined
@@ -122,9 +124,9 @@ const pathsOfKind = onceFor((table: KindTable) => guardedPaths(rootShape(table),
 const pathsOfModule = onceFor((shape: ObjectSchema) => guardedPaths(shape));
 
 /**
- * The fields whose change the tables name, whether a cluster has them or not.
+ * The fields for which the schemas define a change effect, whether or not the cluster sets them.
  *
- * @param kinds The cluster's documents. Of the other clouds, a lock lists only its own.
+ * @param kinds The kinds of the cluster's documents. Of the clouds with open schemas, a lock lists only the one in use.
  */
 function trackedFields(kinds: readonly string[]): NonNullable<ClusterDescription['tracked']> {
   const tables = ALL_KINDS.filter(({ kind, isOpen }) => isOpen !== true || kinds.includes(kind));
@@ -142,8 +144,9 @@ function trackedFields(kinds: readonly string[]): NonNullable<ClusterDescription
 }
 
 /**
- * Whether an object holds the settings of a module. Their form depends on the release, and an older one cannot read it. The module
- * `deckhouse` chooses the channel that brings the new release, so its settings cannot wait for it.
+ * Whether an object holds module settings. Their format depends on the release, and an older release cannot read it.
+ * The `deckhouse` module is excluded: it selects the channel that delivers the new release, so its settings cannot wait
+ * for that release.
  */
 function isModuleSettings(identity: string, document: unknown): boolean {
   const isMeant = identity.startsWith('ModuleConfig/') && identity !== 'ModuleConfig/deckhouse';
@@ -170,7 +173,7 @@ function valueAt(document: unknown, property: string): unknown {
   return property.split('.').reduce<unknown>((at, key) => (isPlain(at) ? at[key] : undefined), document);
 }
 
-/** The labels by which the group of masters finds its machines. */
+/** The labels by which the master group selects its machines. */
 function masterLabels(group: unknown): Readonly<Record<string, unknown>> {
   const labels = valueAt(group, 'spec.staticInstances.labelSelector.matchLabels');
   return isPlain(labels) ? labels : {};

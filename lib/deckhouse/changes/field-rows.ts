@@ -20,7 +20,7 @@ const ONLY_MASTER =
   'dhctl would delete the only master. Revert this change, scale to three masters, make the change, and scale back';
 const ANY_MACHINE = 'Deckhouse cleans up machines of its own choice';
 
-/** Adapts the rows of changed fields to how dhctl and Deckhouse manage machines and versions. */
+/** Adjusts the rows of changed fields to the way dhctl and Deckhouse manage machines and versions. */
 export function reviseFields(rows: readonly Row[], records: Records): readonly Row[] {
   const groups = listAddedOrRemovedGroups(records);
   const revised = rows.flatMap((row) => {
@@ -43,7 +43,7 @@ function reviseRow(row: Row, key: string, { before, after }: Records): Row | und
   const from = before.fields[key];
   const to = after.fields[key];
   const { change } = (to ?? from)!;
-  // A machine that is added or removed does not move.
+  // Adding or removing a machine is not a move.
   if ((change === 'moves masters' || change === 'moves nodes') && (from === undefined || to === undefined))
     return undefined;
   if (change === 'places machines' && isTracked(before, 'master', 'zone') === true) {
@@ -67,7 +67,7 @@ function reviseRow(row: Row, key: string, { before, after }: Records): Row | und
   return AUTOMATIC_EFFECTS.includes(row.effect) ? { ...row, note: CONVERGES } : row;
 }
 
-/** A release with another default version also upgrades Kubernetes, unless the program sets the version. */
+/** A release with a different default version also upgrades Kubernetes, unless the program sets the version. */
 function listImpliedUpgrade(rows: readonly Row[], { before, after }: Records): readonly Row[] {
   const isPinned = Object.values(after.fields).some(
     ({ change, value }) => change === 'upgrades Kubernetes' && value === after.kubernetes,
@@ -80,7 +80,10 @@ function listImpliedUpgrade(rows: readonly Row[], { before, after }: Records): r
   return [{ ...about('cluster', 'Kubernetes'), ...values, ...needsRunbook(UPGRADE_DECKHOUSE), note }];
 }
 
-/** The dhctl node groups that only one record has. Their other fields, such as the cores, affect no running machine. */
+/**
+ * The dhctl node groups that appear in only one of the records. Their other fields, such as the cores, affect no
+ * running machine.
+ */
 function listAddedOrRemovedGroups({ before, after }: Records): readonly string[] {
   const isInOneRecord = (key: string): boolean =>
     Object.hasOwn(before.fields, key) !== Object.hasOwn(after.fields, key);

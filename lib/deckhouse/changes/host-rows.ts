@@ -9,9 +9,9 @@ import { aboutHost } from '../../changes/target';
 export const REMOVE_NODES = 'remove-nodes';
 export const ADOPT_NODES = 'adopt-nodes';
 
-/** Workers that leave, and nodes that get or lose a StaticInstance. */
+/** Lists workers that are removed, and nodes that gain or lose a StaticInstance. */
 export function diffHosts(records: Records): readonly Row[] {
-  // As soon as the count of a group is lower, Deckhouse would clean up a machine of its own choice.
+  // As soon as a group's count drops, Deckhouse would pick a machine itself and clean it up.
   const leaving = records.before.platform === 'Deckhouse' ? listLeavingWorkers(records, REMOVE_NODES) : [];
   return [...leaving, ...listAdoptedNodes(records), ...listAbandonedNodes(records)];
 }
@@ -26,8 +26,8 @@ function listAdoptedNodes({ before, after }: Records): readonly Row[] {
 }
 
 /**
- * Nodes that should stay but lose their StaticInstance, through `bootstrapped: true` or without `ssh`. The count of their group
- * falls. For masters, that can cost the quorum, so the change is held back.
+ * Nodes that should stay but lose their StaticInstance, through `bootstrapped: true` or without `ssh`. Their group's
+ * count drops. For masters, that can cost the quorum, so the change is held back.
  */
 function listAbandonedNodes({ before, after }: Records): readonly Row[] {
   const note = 'the count of its group falls, and Deckhouse cleans up a machine: keep its StaticInstance';

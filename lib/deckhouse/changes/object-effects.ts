@@ -1,17 +1,17 @@
 import type { Verdict } from '../../changes/compare/field-effects';
 import { kindOf } from '../../changes/lock/object-keys';
 
-/** What Deckhouse does when an object comes, goes, or gets other content, whichever field it is. */
+/** What Deckhouse does when an object is added, removed or changed, regardless of the field. */
 export interface ObjectEffect extends Verdict {
-  /** What is left to say when it goes. */
+  /** The note to show instead when the object is removed. */
   readonly whenRemoved?: string;
-  /** Where that is known from. */
+  /** The source of this information. */
   readonly source: string;
 }
 
 /**
- * Effects by kind, or by object. They are not in the tables of fields, because the lock would then have to hold scripts and certificates
- * in full, and because they hold for objects that a program writes by hand, too.
+ * Effects by kind or by object. They are not in the field schemas, because the lock would then have to store scripts
+ * and certificates in full, and because they also apply to objects that a program writes by hand.
  */
 export const OBJECT_EFFECTS: Readonly<Record<string, ObjectEffect>> = {
   NodeGroupConfiguration: {
@@ -31,7 +31,7 @@ export const OBJECT_EFFECTS: Readonly<Record<string, ObjectEffect>> = {
   },
 };
 
-/** The effect of an object of Deckhouse as a whole; undefined if its fields have their own. */
+/** The effect of changing a Deckhouse object as a whole; undefined if its fields have individual effects. */
 export function objectVerdict(object: string, isRemoved: boolean): Verdict | undefined {
   const key = [object, kindOf(object)].find((one) => Object.hasOwn(OBJECT_EFFECTS, one));
   if (key === undefined) return undefined;

@@ -12,7 +12,7 @@ type Labels = Readonly<Record<string, unknown>>;
 interface Group {
   readonly name: string;
   readonly count: number;
-  /** The StaticInstances that it selects. */
+  /** The StaticInstances that the group selects. */
   readonly instances: ReadonlySet<string>;
 }
 
@@ -20,7 +20,7 @@ const WAY =
   'Deckhouse cannot move its node to another group. Remove the host from the program, run remove-nodes, and then add it to the other group';
 const IF_IN_USE = 'Deckhouse cannot move a node to another group: only apply it while the instance is Pending';
 
-/** StaticInstances of workers whose new labels take them from one group to another. */
+/** Lists worker StaticInstances whose new labels move them to another group. */
 export function listRegroupedNodes({ before, after }: Records): readonly Row[] {
   const relabelled = Object.keys(before.objects).filter(
     (key) => kindOf(key) === 'StaticInstance' && before.objects[key] !== (after.objects[key] ?? before.objects[key]),
@@ -34,13 +34,13 @@ export function listRegroupedNodes({ before, after }: Records): readonly Row[] {
     if (from.length === 0 || to.length === 0 || from.some(({ name }) => to.some((one) => one.name === name))) return [];
     const names = (groups: readonly Group[]): string => groups.map(({ name }) => name).join(', ');
     const what = { ...aboutObject(key), property: 'group', before: names(from), after: names(to) };
-    // Of a group with spare machines, only the cluster knows which ones are nodes.
+    // If a group has spare machines, only the live cluster shows which of them are nodes.
     const isNode = from.some(({ count, instances }) => count >= instances.size);
     return [isNode ? { ...what, effect: 'refused', note: WAY } : { ...what, effect: 'unknown', note: IF_IN_USE }];
   });
 }
 
-/** Static workers and their groups are in a record in full, because they are held back while one of them leaves. */
+/** A record stores static workers and their groups in full, because they are held back while a worker is removed. */
 function groupsOf({ held }: ClusterRecord): readonly Group[] {
   const objects = Object.entries(held[REMOVE_NODES] ?? {});
   const instances = objects.filter(([key]) => kindOf(key) === 'StaticInstance');

@@ -20,7 +20,7 @@ export const DECKHOUSE_RULES = {
   diffHosts,
   diffObjects: listRegroupedNodes,
   reviseFields,
-  // dhctl's file repeats the objects that have rows.
+  // dhctl's file duplicates objects that already have their own rows.
   hidesFile: (key, hasOtherRows) => hasOtherRows && key.endsWith('/dhctl/config.yml'),
   editEffect: (key, property, { after }) =>
     after.platform === 'Deckhouse' && !isWithin(property ?? '', 'metadata') ? objectVerdict(key, false) : undefined,

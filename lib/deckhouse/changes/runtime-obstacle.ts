@@ -2,15 +2,15 @@ import { storedRuntimeObstacle } from '../../changes/lock/stored-values';
 import { isPlain } from '../../core/schema/type-guards';
 import type { FieldValues } from '../kinds/kind';
 
-/** The folders from which containerd reads configuration of one's own: of version 1 and of version 2. */
+/** The folders from which containerd v1 and v2 read custom configuration. */
 const OWN_CONFIGURATION = /\/etc\/containerd\/conf2?\.d\b/;
 
 /**
- * Why the platform refuses another runtime for a group: a NodeGroupConfiguration writes files for the one that it has, and nodes with such
- * files keep their runtime. Undefined if nothing stands in the way.
+ * Why Deckhouse rejects a runtime change for a group: a NodeGroupConfiguration writes files for the current runtime,
+ * and nodes with such files keep their runtime. Undefined if nothing blocks the change.
  *
- * @param group The identity of the group: `NodeGroup/worker`.
- * @param documents The objects of the cluster, by their identities.
+ * @param group The group's identity, such as `NodeGroup/worker`.
+ * @param documents The cluster's objects by identity.
  */
 export function runtimeObstacle(group: string, documents: ReadonlyMap<string, FieldValues>): string | undefined {
   const name = group.slice(group.indexOf('/') + 1);

@@ -35,9 +35,9 @@ export interface DhctlCloudProps {
 const PROPS = object<Partial<DhctlCloudProps>>({ configuration: OBJECT, prefix: TEXT });
 
 /**
- * Machines that dhctl creates in any of its clouds. For Deckhouse only. The library manages what all clouds have in common: the
- * number of masters, their zones, the node network and the credentials. It passes the other fields on unchecked, and the plan
- * shows a change of one with an unknown effect.
+ * Machines that dhctl creates in any of its clouds. For Deckhouse only. The library manages what all clouds have in
+ * common: the number of masters, their zones, the node network and the credentials. It passes the other fields on
+ * unchecked, and the plan shows changes to them with an unknown effect.
  */
 export class DhctlCloud implements IDhctlInfrastructure {
   /** `a cloud by dhctl`. */
@@ -46,7 +46,8 @@ export class DhctlCloud implements IDhctlInfrastructure {
   private isTaken = false;
 
   /**
-   * @throws KV1201 and KV1203 for props that are unknown or of another type, KV1204 for a kind that is not the configuration of a cloud.
+   * @throws KV1201 and KV1203 for props that are unknown or of the wrong type, KV1204 for a kind that is not a cloud
+   * configuration.
    */
   public constructor(props: DhctlCloudProps) {
     this.props = givenProps('', props, PROPS);
@@ -62,7 +63,8 @@ export class DhctlCloud implements IDhctlInfrastructure {
   /**
    * The configuration of the machines for dhctl.
    *
-   * @throws KV1204 if the configuration has another number of masters than the cluster, KV3008 if only one of them has an arbiter.
+   * @throws KV1204 if the configuration and the cluster have different numbers of masters, KV3008 if only one of them
+   * has an arbiter.
    */
   public bindDhctl(context: ClusterContext): DhctlProviderPlan {
     this.isTaken = true;
@@ -126,7 +128,7 @@ function checkMembers(context: ClusterContext, configuration: CloudConfiguration
   ]);
 }
 
-/** Gives the arbiter's group its label and taint, unless it has them. */
+/** Adds the arbiter label and taint to the arbiter's group if they are missing. */
 function withArbiterTraits(group: unknown): unknown {
   if (!isArbiter(group)) return group;
   const template = fieldsAt(group, 'nodeTemplate');

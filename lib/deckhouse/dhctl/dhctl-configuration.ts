@@ -111,8 +111,8 @@ const PROPS = object<Partial<DhctlConfigurationProps>>(
  * (`--connection-config`). They are separate because dhctl creates an object in the cluster for every unknown document
  * in `config.yml`. Both have mode 0600, because they may contain keys and passwords.
  *
- * The ModuleConfigs of the cluster are also in `config.yml`: without that of a CNI, the first node of a static cluster
- * never becomes ready.
+ * The ModuleConfigs of the cluster are also in `config.yml`: without a CNI ModuleConfig, the first node of a static
+ * cluster never becomes ready.
  */
 export class DhctlConfiguration extends Construct {
   /** The cluster as a whole. */
@@ -131,8 +131,8 @@ export class DhctlConfiguration extends Construct {
   public readonly connectionFile: OutputFile | undefined;
 
   /**
-   * @throws KV12xx for fields that the release does not take, KV36xx and KV37xx for what dhctl refuses, KV1401 for a path
-   * that leaves the output folder.
+   * @throws KV12xx for fields that the release does not support, KV36xx and KV37xx for values that dhctl rejects,
+   * KV1401 for a path outside the output folder.
    */
   public constructor(scope: Construct, id: string, props: DhctlConfigurationProps) {
     const where = pathOf(scope, id);
@@ -156,7 +156,7 @@ export class DhctlConfiguration extends Construct {
     this.init = add('InitConfiguration', InitConfiguration, given.init);
     const ssh = add('SSHConfig', SSHConfig, given.sshConfig);
     const hosts = (given.sshHosts ?? []).map((host, i) => add(`SSHHost${i}`, SSHHost, host));
-    // A program that catches the error must not find half of it.
+    // A program that catches the error must not be left with a half-built construct.
     orRollback(this, () => errors.throwAll());
     const path = given.path ?? `${clusterNameOf(this)}/dhctl/config.yml`;
     this.configFile = this.addFile(
@@ -188,10 +188,10 @@ export class DhctlConfiguration extends Construct {
 type DocumentClass<P, D> = new (scope: Construct, id: string, props: P) => D;
 
 /**
- * The text of a file of dhctl: its documents with `---` between them, dhctl takes them apart by that line.
+ * Renders a dhctl file: its documents separated by `---`, the line on which dhctl splits them.
  *
- * @param documents The documents, in the order of the file.
- * @returns A secret when one of the documents holds one: the values are put in when the app resolves all secrets.
+ * @param documents The documents, in file order.
+ * @returns A secret if any document contains one. The values are filled in when the app resolves all secrets.
  */
 export function dhctlFile(documents: readonly WrittenDocument[]): string | SecretValue {
   const secrets = [...new Set(documents.flatMap((document) => document.secrets))];

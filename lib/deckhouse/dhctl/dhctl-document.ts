@@ -34,11 +34,11 @@ export interface DhctlDocumentProps {
 const DHCTL_DOCUMENT = Symbol.for('kvorum/DhctlDocument');
 
 /**
- * A document of a file that dhctl reads. It is not an object of the cluster, so it is in no manifest:
- * `DhctlConfiguration` writes several of them to one file. Fields that the target release does not know are refused.
+ * A document in a file that dhctl reads. It is not a cluster object, so it is in no manifest: `DhctlConfiguration`
+ * writes several documents to one file. Fields that the target release does not support are rejected.
  */
 export abstract class DhctlDocument extends Construct {
-  /** Whether `x` is a document of dhctl, also when it comes from another copy of the library. */
+  /** Whether `x` is a dhctl document, including one from another copy of the library. */
   public static isDhctlDocument(x: unknown): x is DhctlDocument {
     return hasMark(x, DHCTL_DOCUMENT);
   }
@@ -48,7 +48,8 @@ export abstract class DhctlDocument extends Construct {
   /** Kind of the document, for example `ClusterConfiguration`. */
   public readonly kind: string;
   private readonly table: KindTable;
-  // The fields, every secret wrapped. Not reachable by walking over the properties: it may hold lazy values.
+  // The fields, with every secret wrapped. Hidden from code that walks the properties, because they may contain lazy
+  // values.
   readonly #fields: FieldValues;
 
   /** @internal */
@@ -78,7 +79,7 @@ export abstract class DhctlDocument extends Construct {
   }
 
   /**
-   * The fields whose change does more than change the document.
+   * The fields whose changes have effects beyond the document.
    *
    * @internal
    */
@@ -87,7 +88,7 @@ export abstract class DhctlDocument extends Construct {
   }
 
   /**
-   * The document as it is now, lazy values in place.
+   * The current document, with lazy values in place.
    *
    * @internal
    */
@@ -98,7 +99,7 @@ export abstract class DhctlDocument extends Construct {
   }
 
   /**
-   * Holds the document against the table again: lazy values have changed it.
+   * Validates the document against its schema again, after lazy values are resolved.
    *
    * @internal
    */
@@ -108,7 +109,7 @@ export abstract class DhctlDocument extends Construct {
   }
 }
 
-/** A copy in the order of the table, with lazy values in place and without what counts as absent. */
+/** A copy in schema order, with lazy values in place and absent values removed. */
 function tidied(shape: AnySchema, value: unknown): unknown {
   if (isUnresolved(value)) return tidied(shape, lateValue(value));
   if (Array.isArray(value)) {

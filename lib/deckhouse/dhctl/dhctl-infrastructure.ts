@@ -48,7 +48,7 @@ export function isDhctlInfrastructure(x: IInfrastructure | undefined): x is IDhc
   return x !== undefined && typeof (x as Partial<IDhctlInfrastructure>).bindDhctl === 'function';
 }
 
-/** The NodeGroups for `nodeGroups` of a provider configuration. Invalid entries are left to the check of that document. */
+/** The NodeGroups for `nodeGroups` of a provider configuration. Invalid entries are reported when that document is validated. */
 export function nodeGroupsOfProvider(groups: unknown): readonly DhctlNodeGroup[] {
   return (Array.isArray(groups) ? (groups as readonly unknown[]) : [])
     .filter(isPlain)

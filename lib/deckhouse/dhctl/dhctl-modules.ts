@@ -15,9 +15,9 @@ interface Module {
 }
 
 /**
- * The ModuleConfigs of a cluster that dhctl creates before the platform starts, by name.
+ * The cluster's ModuleConfigs that dhctl creates before Deckhouse starts, by name.
  *
- * dhctl refuses those that do not say whether the module is on, `global` excepted: they wait for kubectl.
+ * dhctl rejects a ModuleConfig without `enabled`, except `global`, so those are applied later with kubectl.
  *
  * @param scope A construct of the cluster.
  */
@@ -32,12 +32,12 @@ export function modulesForDhctl(scope: IConstruct): readonly WrittenDocument[] {
 
 function moduleOf(object: ApiObject): Module | undefined {
   const manifest = withPlaceholders(() => renderedManifest(object));
-  // An object that cannot be rendered is an error of its own.
+  // An object that cannot be rendered is reported separately.
   if (!isPlain(manifest) || !isPlain(manifest.spec)) return undefined;
   const { name } = object;
   if (typeof manifest.spec.enabled !== 'boolean' && name !== 'global') return undefined;
   if (PlatformObject.isPlatformObject(object)) return { name, document: object._written(manifest) };
-  // Of an object of another library it is not known where its secrets come from.
+  // The source of the secrets is unknown for an object from another library.
   return holdsPlaceholder(JSON.stringify(manifest)) ? undefined : { name, document: plain(manifest) };
 }
 

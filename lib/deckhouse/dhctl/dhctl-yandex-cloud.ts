@@ -30,8 +30,8 @@ import { nodeGroupsOfProvider, rejectDistribution } from './dhctl-infrastructure
 /** The masters of a cluster in Yandex Cloud. */
 export interface YandexMasters {
   /**
-   * The machines of the masters. `diskType`, `diskSizeGB` and `etcdDiskSizeGb` are always written, because the
-   * platform's documentation and its schemas disagree about the defaults.
+   * The machines of the masters. `diskType`, `diskSizeGB` and `etcdDiskSizeGb` are always written, because Deckhouse's
+   * documentation and its schemas disagree about the defaults.
    */
   readonly instanceClass: YandexMasterInstanceClass;
   /**
@@ -88,7 +88,7 @@ export interface DhctlYandexCloudProps {
   /**
    * The zones of the cluster.
    *
-   * @default - all zones of the region that the release knows
+   * @default - all zones of the region that the release supports
    */
   readonly zones?: readonly YandexZone[];
   /**
@@ -155,7 +155,8 @@ export class DhctlYandexCloud implements IDhctlInfrastructure {
   /**
    * The configuration of the machines for dhctl.
    *
-   * @throws KV1201 for properties that masters or the arbiter do not have, KV3008 when the arbiter has no machine, or the cluster has no arbiter.
+   * @throws KV1201 for properties that masters or the arbiter do not have, KV3008 if the arbiter has no machine, or
+   * there is an arbiter machine but the cluster has no arbiter.
    */
   public bindDhctl(context: ClusterContext): DhctlProviderPlan {
     this.isTaken = true;
@@ -174,7 +175,7 @@ export class DhctlYandexCloud implements IDhctlInfrastructure {
     refuse(path, [...unknownFields(masters, 'masters'), ...unknownFields(arbiter, 'arbiter')]);
     checkArbiter(context, arbiter);
     const ownGroups = arbiter === undefined ? [] : [arbiterGroup(arbiter)];
-    // From plain JavaScript the groups may be anything. The table of YandexClusterConfiguration refuses them.
+    // In plain JavaScript the groups can be any value. The YandexClusterConfiguration schema rejects invalid ones.
     const permanent = Array.isArray(nodeGroups)
       ? [...ownGroups, ...(nodeGroups as readonly YandexPermanentNodeGroup[])]
       : nodeGroups;
@@ -209,7 +210,7 @@ export class DhctlYandexCloud implements IDhctlInfrastructure {
 
 const MACHINE = (YANDEX_MASTER_INSTANCE_CLASS as ObjectSchema).fields;
 
-/** In plain JavaScript masters and arbiter may have properties that are those of their machines. */
+/** Reports unknown fields of the masters or the arbiter. In plain JavaScript, `instanceClass` fields can end up there. */
 function unknownFields(given: unknown, name: string): readonly Diagnostic[] {
   if (!isPlain(given)) return [];
   const { instanceClass: _instanceClass, zones: _zones, ...unknown } = given;

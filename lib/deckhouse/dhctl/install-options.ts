@@ -20,7 +20,7 @@ export interface InstallOptions {
    */
   readonly serviceSubnetCIDR?: string;
   /**
-   * Length of the prefix of each node's Pod network, as text. It cannot be changed later.
+   * Prefix length of each node's Pod network, as a string. It cannot be changed later.
    *
    * @default '24'
    */
@@ -40,14 +40,14 @@ export interface InstallOptions {
   /**
    * The container runtime of node groups that do not set one.
    *
-   * @default - the platform's: Containerd
+   * @default - the Deckhouse default: Containerd
    */
   readonly defaultCRI?: 'Containerd' | 'ContainerdV2' | 'NotManaged';
   /**
    * Key algorithm of the control plane's certificates. Since 1.70; from 1.77 on use the settings of
    * control-plane-manager.
    *
-   * @default - the platform's: RSA-2048
+   * @default - the Deckhouse default: RSA-2048
    */
   readonly encryptionAlgorithm?: EncryptionAlgorithm;
   /**

@@ -5,14 +5,15 @@ import type { DeckhouseRelease } from '../release';
 import type { SSHConfigProps } from '../resources/dhctl-documents';
 
 /**
- * The document by which dhctl logs in to the first master.
+ * The SSHConfig that dhctl uses to log in to the first master.
  *
- * @returns Nothing when the release cannot do so with what is given: a person then passes dhctl the arguments.
+ * @returns Undefined if the release cannot log in with the given credentials. The operator then passes arguments to
+ * dhctl.
  */
 export function sshConfigOf(ssh: SshAccess | undefined, release: DeckhouseRelease): SSHConfigProps | undefined {
   if (ssh === undefined) return undefined;
   const { user, privateKey, port, extraArgs } = ssh;
-  // dhctl asks for the password where its file cannot hold it.
+  // dhctl prompts for the password in releases whose file has no field for it.
   const sudoPassword = release.isAtLeast('1.76') ? ssh.sudoPassword : undefined;
   if (privateKey === undefined && sudoPassword === undefined) return undefined;
   return withoutAbsent({

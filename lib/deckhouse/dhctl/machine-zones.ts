@@ -4,10 +4,10 @@ import { UNNAMED_ZONES, YANDEX_ZONES } from '../../yandex/facts/zones';
 import type { FieldValues } from '../kinds/kind';
 
 /**
- * The zone of each machine that dhctl makes in Yandex Cloud. dhctl deals them out again at each converge, in the alphabetical order of the
- * zones: a changed list moves machines that nobody has named.
+ * The zone of each machine that dhctl creates in Yandex Cloud. dhctl reassigns the zones in alphabetical order on every
+ * converge, so changing the list also moves machines that were not meant to change.
  *
- * @param prefix The prefix of the cluster, with which the names of its machines begin.
+ * @param prefix The cluster prefix, which starts every machine name.
  * @param document The YandexClusterConfiguration.
  */
 export function machineZones(prefix: string, document: FieldValues): Readonly<Record<string, RecordedField>> {

@@ -9,11 +9,11 @@ export function registryHost(imagesRepo: unknown): string {
 }
 
 /**
- * The required form of the credentials of a registry, or undefined when they have it: Docker's config.json in
- * base64, with an entry for the host.
+ * Validates registry credentials: Docker's config.json in base64, with an entry for the host. Returns the required
+ * format, or undefined if they are valid.
  *
  * @param value The credentials.
- * @param host The host of the images.
+ * @param host The registry host.
  */
 export function dockerConfigProblem(value: string, host: string): string | undefined {
   const form = "Docker's config.json, encoded in base64";

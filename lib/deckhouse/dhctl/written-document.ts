@@ -2,26 +2,26 @@ import { isPlain, isUnresolved } from '../../core/schema/check-schema';
 import { holdsPlaceholder, SecretValue } from '../../core/secrets/secret-value';
 import type { FieldValues } from '../kinds/kind';
 
-/** A document at the time of a synth. */
+/** A document at synth time. */
 export interface WrittenDocument {
   /** The secrets of the document, in the order of its fields. */
   readonly secrets: readonly SecretValue[];
-  /** The document with a text of the caller's choice for each secret. */
+  /** Renders the document, replacing each secret with a string chosen by the caller. */
   readonly render: (text: (secret: SecretValue) => string) => FieldValues;
 }
 
 /**
- * A manifest as a document of another file.
+ * Converts a manifest to a document for another file.
  *
- * @param manifest The manifest, with placeholders in place of secrets.
- * @param given What it was made of. Its secrets are put back where the manifest shows their placeholders.
+ * @param manifest The manifest, with placeholders for secrets.
+ * @param given The input that the manifest was built from. Its secrets replace their placeholders.
  */
 export function documentOf(manifest: FieldValues, given: unknown): WrittenDocument {
   if (!holdsPlaceholder(JSON.stringify(manifest))) return { secrets: [], render: () => manifest };
   return documentWithSecrets(withSecrets(manifest, given));
 }
 
-/** A document that has a SecretValue wherever a secret goes. */
+/** Wraps a document whose secrets are SecretValues. */
 export function documentWithSecrets(document: unknown): WrittenDocument {
   const secrets: SecretValue[] = [];
   replaceEach(document, (secret) => secrets.push(secret));

@@ -42,7 +42,7 @@ export interface AuthorizedNamespaces {
    */
   readonly labelSelector?: LabelSelector;
   /**
-   * All namespaces, including those of the platform.
+   * All namespaces, including Deckhouse's own.
    *
    * @default - none
    */
@@ -85,7 +85,7 @@ export interface ClusterAuthorizationRuleSpec {
    * The namespaces to which the permissions apply. It needs `enableMultiTenancy` of the module user-authz, which only
    * paid editions have.
    *
-   * @default - all except those of the platform
+   * @default - all except Deckhouse's own
    */
   readonly namespaceSelector?: AuthorizedNamespaces;
   /**
@@ -95,7 +95,7 @@ export interface ClusterAuthorizationRuleSpec {
    */
   readonly limitNamespaces?: readonly string[];
   /**
-   * Whether the permissions also apply to the namespaces of the platform. Outdated: use `namespaceSelector`.
+   * Whether the permissions also apply to Deckhouse's own namespaces. Outdated: use `namespaceSelector`.
    *
    * @default false
    */
@@ -113,7 +113,7 @@ const NAMESPACES = object<LabelSelector>({
   matchExpressions: optional(MATCH_EXPRESSIONS),
 });
 
-/** The table of the fields of a ClusterAuthorizationRule. */
+/** The schema of a ClusterAuthorizationRule. */
 export const CLUSTER_AUTHORIZATION_RULE_SPEC = object<ClusterAuthorizationRuleSpec>({
   subjects: required(
     list(

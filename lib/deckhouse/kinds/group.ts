@@ -22,7 +22,7 @@ export interface GroupSpec {
   readonly members: readonly GroupMember[];
 }
 
-/** The table of a Group's fields. */
+/** The schema of a Group. */
 export const GROUP_SPEC = object<GroupSpec>({
   name: required(text({ minLength: 1 })),
   members: required(

@@ -19,7 +19,7 @@ import { STATIC_INSTANCE } from './static-instance';
 import { USER } from './user';
 import { YANDEX_INSTANCE_CLASS } from './yandex-instance-class';
 
-/** Every kind whose fields the library knows, of the cluster's objects and of dhctl's documents. */
+/** Every kind for which the library has a full schema: cluster objects and dhctl documents. */
 export const KINDS: readonly KindTable[] = [
   CLUSTER_AUTHORIZATION_RULE,
   CLUSTER_CONFIGURATION,
@@ -42,15 +42,12 @@ export const KINDS: readonly KindTable[] = [
   YANDEX_INSTANCE_CLASS,
 ];
 
-/** These, and the kinds of which it knows only some fields. */
+/** `KINDS`, plus the kinds that have only a partial schema. */
 export const ALL_KINDS: readonly KindTable[] = [...KINDS, ...OPEN_CLOUD_TABLES];
 
 const NAMES: ReadonlySet<string> = new Set(ALL_KINDS.map(({ kind }) => kind));
 
-/**
- * Whether a kind has the name of one of Deckhouse's kinds. Other systems have kinds of the same name in their own API
- * groups.
- */
+/** Whether Deckhouse has a kind with this name. Other systems have kinds of the same name in their own API groups. */
 export function isDeckhouseKind(kind: string): boolean {
   return NAMES.has(kind);
 }

@@ -34,9 +34,9 @@ import { OBJECT_NAME } from './kind';
  */
 export interface IngressNginxControllerSpec {
   /**
-   * How external traffic reaches the controller: a Service of type LoadBalancer, or ports of the nodes, which static
-   * hosts have. `HostWithFailover` uses ports 80 and 443 of the nodes, with a second controller as a backup. It cannot
-   * be changed later.
+   * How external traffic reaches the controller: a Service of type LoadBalancer, or node host ports, which are
+   * available on static hosts. `HostWithFailover` uses ports 80 and 443 of the nodes, with a second controller as a
+   * backup. It cannot be changed later.
    */
   readonly inlet: IngressInlet;
   /**
@@ -198,7 +198,7 @@ export interface IngressNginxControllerSpec {
   /**
    * How long a terminating Pod still reports that it is healthy, in seconds.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly waitLoadBalancerOnTerminating?: number;
   /**
@@ -250,7 +250,7 @@ export interface IngressNginxControllerSpec {
 const OFF = { platformDefault: 'false' };
 const TEXTS = map(text());
 
-/** The table of the fields of an IngressNginxController. */
+/** The schema of an IngressNginxController. */
 export const INGRESS_NGINX_CONTROLLER_SPEC = object<IngressNginxControllerSpec>({
   inlet: required(
     oneOf<IngressInlet>([

@@ -140,7 +140,7 @@ const BALANCER = {
 };
 const PORTS = { httpPort: optional(PORT), httpsPort: optional(PORT) };
 
-/** The tables of the inlets' options. */
+/** The schemas of the inlet options. */
 export const INLETS = {
   loadBalancer: optional(object<IngressLoadBalancer>({ ...BALANCER, ...TRUSTED, ...FORWARDED })),
   loadBalancerWithProxyProtocol: optional(object<IngressProxyLoadBalancer>({ ...BALANCER, ...TRUSTED })),
@@ -158,7 +158,7 @@ const HOST_PORTS = {
 type HostPortField = (typeof HOST_PORTS)[keyof typeof HOST_PORTS];
 const API_SERVER = 6443;
 
-/** The fields that depend on each other by the inlet. */
+/** The fields whose validity depends on the inlet. */
 interface ByInlet {
   readonly inlet: IngressInlet;
   readonly controllerVersion?: string;
@@ -170,7 +170,7 @@ interface ByInlet {
   readonly hostPortWithSSLPassthrough?: IngressPassthroughHostPort;
 }
 
-/** Settings that do not fit the inlet of a controller. */
+/** Reports settings that do not match the controller's inlet. */
 export function validateInlet(spec: ByInlet, release: DeckhouseRelease): readonly Diagnostic[] {
   const { inlet, controllerVersion, enableHTTP3, enableIstioSidecar, nginxProfilingEnabled } = spec;
   const problems: Diagnostic[] = [];
@@ -195,7 +195,7 @@ export function validateInlet(spec: ByInlet, release: DeckhouseRelease): readonl
   ];
 }
 
-/** Faults of the ports of an inlet. Options of an inlet that is not used need a port, too. */
+/** Validates the ports of an inlet. The options of an unused inlet also need a port. */
 function validatePort(spec: ByInlet, key: HostPortField, isNeeded: boolean): readonly Diagnostic[] {
   const ports = spec[key] ?? undefined;
   if (isUnresolved(ports) || (ports === undefined && !isNeeded)) return [];

@@ -132,7 +132,7 @@ export interface IngressResourcesRequests {
   /**
    * Options of `VPA`.
    *
-   * @default - the platform's bounds
+   * @default - Deckhouse's bounds
    */
   readonly vpa?: IngressVpa;
   /**
@@ -197,7 +197,7 @@ const bounds = (min: string, max: string): Schema<IngressRequestBounds> =>
     min: optional(text(), { platformDefault: min }),
   });
 
-/** The table of HSTS. */
+/** The schema of the HSTS options. */
 export const HSTS = object<IngressHsts>({
   maxAge: optional(text({ pattern: /^[1-9][0-9]*$/, form: 'a number of seconds, as a string' }), {
     platformDefault: '31536000',
@@ -206,7 +206,7 @@ export const HSTS = object<IngressHsts>({
   includeSubDomains: optional(flag(), { platformDefault: 'false' }),
 });
 
-/** The table of the databases of addresses. */
+/** The schema of the GeoIP options. */
 export const GEO_IP2 = object<IngressGeoIP2>({
   maxmindLicenseKey: optional(secret()),
   // These two were seen in the schemas of 1.76; the release that introduced them is not known.
@@ -222,7 +222,7 @@ export const GEO_IP2 = object<IngressGeoIP2>({
   maxmindEditionIDs: optional(list(oneOf<string>(EDITIONS))),
 });
 
-/** The table of the requests. */
+/** The schema of the resource requests. */
 export const RESOURCES_REQUESTS = object<IngressResourcesRequests>({
   mode: required(oneOf(['VPA', 'Static'])),
   vpa: optional(
@@ -240,14 +240,14 @@ export const RESOURCES_REQUESTS = object<IngressResourcesRequests>({
   ),
 });
 
-/** The table of answers to errors. */
+/** The schema of the custom error options. */
 export const CUSTOM_ERRORS = object<IngressCustomErrors>({
   serviceName: required(text({ minLength: 1 })),
   namespace: required(text(LABEL_PATTERN)),
   codes: required(list(text({ pattern: /^[1-5][0-9][0-9]$/, form: 'a code from 100 to 599, as a string' }))),
 });
 
-/** The table of the certificate. */
+/** The schema of the default certificate. */
 export const DEFAULT_CERTIFICATE = object<IngressDefaultCertificate>({
   secretRef: optional(
     object<IngressCertificateReference>({

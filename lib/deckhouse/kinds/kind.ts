@@ -10,7 +10,7 @@ import type { DeckhouseRelease } from '../release';
 /** The fields other than apiVersion, kind and metadata. */
 export type FieldValues = Readonly<Record<string, unknown>>;
 
-/** A kind of the cluster's objects or of dhctl's documents, as the library knows it. */
+/** The library's definition of a kind of cluster object or dhctl document. */
 export interface KindTable {
   /** The kind, for example `NodeGroup`. */
   readonly kind: string;
@@ -25,33 +25,33 @@ export interface KindTable {
    */
   readonly isOpen?: boolean;
   /**
-   * The effect of a change of a field that does not name one itself, for documents of dhctl: nobody but dhctl looks at them.
+   * The change effect of fields that do not define their own. Used for dhctl documents, which only dhctl reads.
    *
-   * @default - it is changed in place
+   * @default - the field is changed in place
    */
   readonly change?: FieldChange;
   /**
-   * A table that knows more secrets than `fields`, where they depend on the name of the object.
+   * A schema that marks more secrets than `fields`, for kinds whose secrets depend on the object's name.
    *
-   * @default - `fields` know all of them
+   * @default - `fields` marks all secrets
    */
   readonly secrets?: (name: string) => ObjectSchema | undefined;
   /**
-   * Faults between fields that belong to the form of the kind and are not a separate rule.
-   * Only called with fields that fit the table.
+   * Cross-field validation that is part of the kind's format rather than a separate rule. Only called with fields that
+   * match the schema.
    *
    * @default - nothing
    */
   readonly validate?: (body: FieldValues, name: string, release: DeckhouseRelease) => readonly Diagnostic[];
 }
 
-/** A kind of objects of the cluster. */
+/** A kind of cluster object. */
 export interface PlatformKind extends KindTable {
-  /** The form of metadata.name. */
+  /** The format of metadata.name. */
   readonly name: StringSchema;
 }
 
-/** The usual form of names of cluster-scoped objects. */
+/** The usual name format of cluster-scoped objects. */
 export const OBJECT_NAME: StringSchema = {
   type: 'string',
   ...KUBERNETES_SUBDOMAIN_PATTERN,
@@ -64,19 +64,19 @@ export function apiVersionOf(table: KindTable, release: DeckhouseRelease): strin
   return known?.apiVersion ?? '';
 }
 
-/** The table of the fields other than apiVersion, kind and metadata. */
+/** The schema of the fields other than apiVersion, kind and metadata. */
 export const rootShape = onceFor(({ fields, isOpen = false }: KindTable): ObjectSchema => ({
   type: 'object',
   fields,
   isOpen,
 }));
 
-/** The table by which the secrets of an object are found. */
+/** The schema that locates an object's secrets. */
 export function secretSchema(table: KindTable, name: string): ObjectSchema {
   return table.secrets?.(name) ?? rootShape(table);
 }
 
-/** The faults of an object whose kind or API version differs from that of its class. */
+/** Reports an object whose kind or API version differs from that of its class. */
 export function validateIdentity(
   table: KindTable,
   given: FieldValues,
@@ -93,7 +93,7 @@ export function validateIdentity(
   return problems;
 }
 
-/** The faults of the fields of an object, checked against the table of its kind. */
+/** Validates an object's fields against the schema of its kind. */
 export function validateField(
   table: KindTable,
   body: FieldValues,

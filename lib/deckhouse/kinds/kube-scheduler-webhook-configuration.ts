@@ -26,7 +26,7 @@ export interface SchedulerWebhookClientConfig {
   readonly caBundle: string;
 }
 
-/** An extender of the scheduler. */
+/** A scheduler extender. */
 export interface SchedulerWebhook {
   /** Factor for the extender's scores, at least 1. */
   readonly weight: number;
@@ -78,7 +78,7 @@ const LABEL = text({
 
 const VERB = text({ pattern: /^[0-9A-Za-z._/-]*$/, form: 'a part of a path, or empty' });
 
-/** The table of one extender. */
+/** The schema of one extender. */
 export const SCHEDULER_WEBHOOK = object<SchedulerWebhook>({
   weight: required(integer({ min: 1 })),
   clientConfig: required(
@@ -88,7 +88,7 @@ export const SCHEDULER_WEBHOOK = object<SchedulerWebhook>({
           name: required(LABEL),
           namespace: required(LABEL),
           port: required(integer({ min: 1, max: 65535 })),
-          // The CRDs from 1.75 on also accept a path without the slash; before that the API server refuses it.
+          // The CRDs from 1.75 on also accept a path without the slash; before that the API server rejects it.
           path: required(
             text({
               pattern: /^\/[0-9A-Za-z._/-]*$/,

@@ -17,16 +17,16 @@ export interface LocalPathProvisionerSpec {
    */
   readonly nodeGroups?: readonly string[];
   /**
-   * Whether the data stays after the claim of a volume is deleted.
+   * Whether the data stays after a volume's claim is deleted.
    *
    * @default 'Retain'
    */
   readonly reclaimPolicy?: 'Retain' | 'Delete';
 }
 
-/** The table of a LocalPathProvisioner's fields. */
+/** The schema of a LocalPathProvisioner. */
 export const LOCAL_PATH_PROVISIONER_SPEC = object<LocalPathProvisionerSpec>({
-  // The CRD accepts any string, but Kubernetes refuses the volumes.
+  // The CRD accepts any string, but Kubernetes rejects the volumes if the path is not absolute.
   path: required(
     text({
       pattern: /^\/(?!.*(^|\/)\.\.(\/|$))[^\0\n\r]+$/,

@@ -13,11 +13,11 @@ export interface ModuleConfigSpec {
   /**
    * Whether the module is enabled.
    *
-   * @default - as in the module bundle of the platform
+   * @default - as in the Deckhouse module bundle
    */
   readonly enabled?: boolean;
   /**
-   * Version of the settings. Required with settings. The platform converts older versions.
+   * Version of the settings. Required with settings. Deckhouse converts older versions.
    *
    * @default - none
    */
@@ -30,8 +30,8 @@ export interface ModuleConfigSpec {
    */
   readonly settings?: Readonly<Record<string, unknown>>;
   /**
-   * `NoResourceReconciliation`: the platform does not restore the module's objects, even if they are changed or
-   * deleted. Since 1.70.
+   * `NoResourceReconciliation`: Deckhouse does not restore the module's objects, even if they are changed or deleted.
+   * Since 1.70.
    *
    * @default - none
    */
@@ -45,12 +45,12 @@ export interface ModuleConfigSpec {
   /**
    * Name of the ModuleUpdatePolicy.
    *
-   * @default - the platform's policy
+   * @default - Deckhouse's policy
    */
   readonly updatePolicy?: string;
 }
 
-/** The table of a ModuleConfig's fields. */
+/** The schema of a ModuleConfig. */
 export const MODULE_CONFIG_SPEC = object<ModuleConfigSpec>({
   enabled: optional(flag()),
   version: optional(integer({ min: 1 })),
@@ -60,7 +60,7 @@ export const MODULE_CONFIG_SPEC = object<ModuleConfigSpec>({
   updatePolicy: optional(text()),
 });
 
-/** The tables of ModuleConfigs whose settings are known, by the name of the module. */
+/** The ModuleConfig schemas of modules with known settings, by module name. */
 const WITH_SECRETS: ReadonlyMap<string, ObjectSchema> = new Map(
   Object.entries(RAW_SETTINGS).map(([name, settings]) => {
     const spec: ObjectSchema = { type: 'object', fields: { settings: { shape: settings, required: false } } };
@@ -92,7 +92,7 @@ function validateSettings(body: FieldValues, name: string, release: DeckhouseRel
     return [{ type: CORE.requiredField, details }];
   }
   const module = typedModule(name);
-  // Without settings the platform ignores the version.
+  // Without settings, Deckhouse ignores the version.
   if (module === undefined || empty || version === undefined || version === null) return [];
   return validateRawSettings(module, version, settings, release);
 }

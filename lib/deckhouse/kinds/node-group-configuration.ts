@@ -32,7 +32,7 @@ const BUNDLES = list(oneOf(['ubuntu-lts', 'centos', 'debian', 'redos', 'rosa', '
   minItems: 1,
 });
 
-/** The table of a NodeGroupConfiguration's fields. */
+/** The schema of a NodeGroupConfiguration. */
 export const NODE_GROUP_CONFIGURATION_SPEC = object<NodeGroupConfigurationSpec>({
   content: required(text()),
   nodeGroups: required(list(text({ minLength: 1, maxLength: 42 }), { minItems: 1, unique: true })),

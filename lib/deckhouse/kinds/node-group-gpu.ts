@@ -59,7 +59,7 @@ export interface NodeGroupGpu {
   /**
    * Options of `MIG`.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly mig?: GpuMig;
   /**

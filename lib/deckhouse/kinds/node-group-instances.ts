@@ -202,8 +202,8 @@ export interface NodeTemplate {
 
 const LABELS = map(text(LABEL_VALUE_FORM), LABEL_KEY_FORM);
 
-// The pattern of the CRDs is not anchored: `a b!` would pass there and match nothing. It does want one lower-case
-// letter or digit, which a label's value need not have.
+// The CRD pattern is not anchored: it accepts `a b!`, which matches nothing. It does require one lower-case letter or
+// digit, which a label value need not have.
 export const SELECTOR_VALUE = {
   ...LABEL_VALUE_FORM,
   pattern: /^(?=.*[a-z0-9])([A-Za-z0-9][-A-Za-z0-9_.]*)?[A-Za-z0-9]$/,
@@ -213,7 +213,7 @@ export const SELECTOR_VALUE = {
   minLength: 1,
 };
 
-/** The table of conditions on labels. */
+/** The schema of label conditions. */
 export const MATCH_EXPRESSIONS = list(
   object<LabelSelectorRequirement>({
     key: required(text(LABEL_KEY_FORM)),
@@ -222,7 +222,7 @@ export const MATCH_EXPRESSIONS = list(
   }),
 );
 
-/** The fault in the values of a condition, with the change to make; undefined when they fit its operator. */
+/** The problem with a condition's values, and its fix; undefined if they match the operator. */
 export function valuesProblem({
   operator,
   values,
@@ -249,7 +249,7 @@ const INT_QUANTITY = text({
 
 const SCALES = { change: 'adds or removes nodes' } as const;
 
-/** The table of `CloudInstancesOptions`. */
+/** The schema of `CloudInstancesOptions`. */
 export const CLOUD_OPTIONS: FieldsOf<CloudInstancesOptions> = {
   zones: optional(list(text({ minLength: 1 }), { unique: true }), SCALES),
   priority: optional(integer()),
@@ -305,7 +305,7 @@ export const CLOUD_INSTANCES = object<NodeGroupCloudInstances>({
   quickShutdown: optional(flag()),
 });
 
-/** The table of `NodeTemplate`. */
+/** The schema of `NodeTemplate`. */
 export const TEMPLATE_FIELDS: FieldsOf<NodeTemplate> = {
   labels: optional(LABELS),
   annotations: optional(map(text(), LABEL_KEY_FORM)),

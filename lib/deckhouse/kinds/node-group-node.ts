@@ -27,7 +27,7 @@ export interface NodeGroupCri {
   /**
    * Options of `Containerd`.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly containerd?: ContainerdOptions;
   /**
@@ -35,13 +35,13 @@ export interface NodeGroupCri {
    *
    * Since 1.71.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly containerdV2?: ContainerdOptions;
   /**
    * Options of `NotManaged`.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly notManaged?: NotManagedCriOptions;
 }
@@ -115,9 +115,9 @@ export interface LimitedSwap {
 /** Swap on the nodes. */
 export interface MemorySwap {
   /**
-   * `LimitedSwap` requires `limitedSwap`, `NoSwap` refuses it.
+   * `LimitedSwap` requires `limitedSwap`, `NoSwap` rejects it.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly swapBehavior?: 'NoSwap' | 'LimitedSwap';
   /**
@@ -184,7 +184,7 @@ export interface NodeGroupKubelet {
   /**
    * Whether containers without a seccomp profile get the default profile of the runtime. Since 1.77.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly seccompDefault?: boolean;
 }

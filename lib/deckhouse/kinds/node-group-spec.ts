@@ -137,7 +137,7 @@ export interface NodeGroupOperatingSystem {
   readonly manageKernel?: boolean;
 }
 
-/** The container runtime, the kubelet, and how nodes are updated and taken away. */
+/** The container runtime, the kubelet, and how nodes are updated and removed. */
 export interface CommonNodeGroupSpec {
   /**
    * How disruptive updates are approved.
@@ -154,7 +154,7 @@ export interface CommonNodeGroupSpec {
   /**
    * Options of the kubelet.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly kubelet?: NodeGroupKubelet;
   /**
@@ -178,7 +178,7 @@ export interface CommonNodeGroupSpec {
   /**
    * Time limit for draining a node, in seconds: 30 to 7200 from 1.78 on. Since 1.69.
    *
-   * @default - the platform's: eviction is attempted for 5 minutes, then Pods are deleted
+   * @default - the Deckhouse default: eviction is attempted for 5 minutes, then Pods are deleted
    */
   readonly nodeDrainTimeoutSecond?: number;
   /**
@@ -244,7 +244,7 @@ export interface NodeGroupSpec extends CommonNodeGroupSpec {
 const SINCE_1_78 = { since: '1.78' };
 const TIME = { pattern: /^(?:\d|[01]\d|2[0-3]):[0-5]\d$/, form: 'HH:MM from 0:00 to 23:59, UTC' };
 
-/** The table of daily spans of time. */
+/** The schema of daily time windows. */
 export const WINDOWS = list(
   object<DisruptionWindow>({
     from: required(text(TIME)),
@@ -253,7 +253,7 @@ export const WINDOWS = list(
   }),
 );
 
-/** The table of `CommonNodeGroupSpec`. */
+/** The schema of `CommonNodeGroupSpec`. */
 export const COMMON_FIELDS: FieldsOf<CommonNodeGroupSpec> = {
   disruptions: optional(
     object<NodeGroupDisruptions>({
@@ -315,7 +315,7 @@ export const COMMON_FIELDS: FieldsOf<CommonNodeGroupSpec> = {
   nodeDrainTimeoutSecond: optional(integer({ min: 0, unit: 's' }), { since: '1.69' }),
 };
 
-/** The table of a NodeGroup's fields. */
+/** The schema of a NodeGroup. */
 export const NODE_GROUP_SPEC = object<NodeGroupSpec>({
   nodeType: required(oneOf<NodeType>(['CloudEphemeral', 'CloudPermanent', 'CloudStatic', 'Static']), {
     change: 'refused',

@@ -57,7 +57,7 @@ export interface NodeUserSpec {
   readonly nodeGroups?: readonly string[];
 }
 
-/** The table of a NodeUser's fields. */
+/** The schema of a NodeUser. */
 export const NODE_USER_SPEC = object<NodeUserSpec>(
   {
     uid: required(integer({ min: 1001 })),

@@ -55,7 +55,7 @@ export interface SSHCredentialsSpec {
   readonly sshExtraArgs?: string;
 }
 
-/** The table of the fields of SSHCredentials. */
+/** The schema of SSHCredentials. */
 export const SSH_CREDENTIALS_SPEC = object<SSHCredentialsSpec>({
   user: required(text(USER_NAME_PATTERN)),
   privateSSHKey: optional(secret(encodedPrivateKeyProblem, tidyEncodedPrivateKey)),

@@ -53,7 +53,7 @@ export interface StaticInstanceSpec {
   readonly credentialsRef: CredentialsReference;
 }
 
-/** The table of a StaticInstance's fields. */
+/** The schema of a StaticInstance. */
 export const STATIC_INSTANCE_SPEC = object<StaticInstanceSpec>({
   // The CRD's own pattern would also accept 999.1.1.1.
   address: required(text(IPV4_FORM), { change: 'refused' }),

@@ -43,7 +43,7 @@ export interface UserSpec {
   readonly ttl?: string;
 }
 
-/** The table of a User's fields. */
+/** The schema of a User. */
 export const USER_SPEC = object<UserSpec>({
   email: required(text({ pattern: /^[^\s@]+@[^\s@]+$/, form: 'an e-mail address' })),
   password: required(secret(passwordHashProblem)),

@@ -98,7 +98,7 @@ export interface YandexInstanceClassSpec {
   readonly networkType?: YandexNetworkType;
 }
 
-/** The table of a YandexInstanceClass's fields. */
+/** The schema of a YandexInstanceClass. */
 export const YANDEX_INSTANCE_CLASS_SPEC = object<YandexInstanceClassSpec>({
   cores: required(integer({ min: 1 })),
   memory: required(integer({ min: 1, unit: 'MB' })),

@@ -5,8 +5,8 @@ import type { CniFlannelSettings } from '../settings/cni-flannel';
 const CNI = Symbol.for('kvorum/Cni');
 
 /**
- * The Pod network: the module of the platform that provides it, and its settings. In a cloud, dhctl chooses one. On
- * static hosts you have to: without one the nodes stay NotReady.
+ * The Pod network: the Deckhouse module that provides it, and its settings. In a cloud, dhctl chooses one. On static
+ * hosts you must choose one, or the nodes stay NotReady.
  */
 export class Cni {
   /**
@@ -33,7 +33,7 @@ export class Cni {
     return new Cni('cni-simple-bridge', {});
   }
 
-  /** Whether `x` is a choice of CNI, also one from another copy of the library. */
+  /** Whether `x` is a `Cni`, including one from another copy of the library. */
   public static isCni(x: unknown): x is Cni {
     return hasMark(x, CNI);
   }

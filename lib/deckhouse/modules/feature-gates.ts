@@ -1,11 +1,11 @@
 /** First and last Kubernetes minor (1.x) for which Deckhouse supports a feature gate. */
 type Minors = readonly [first: number, last: number];
 
-/** The oldest and the newest minor that the table was read for. */
+/** The oldest and newest minor versions that the table covers. */
 const READ: Minors = [31, 36];
 
-// Read from the maps of 1.76 and of the newest schemas. Gates that Kubernetes calls deprecated are left out, as the
-// platform does not pass them on either.
+// Taken from the maps of 1.76 and of the newest schemas. Gates deprecated in Kubernetes are omitted, because Deckhouse
+// does not pass them on either.
 const GATES: Readonly<Record<string, Minors>> = {
   AllowParsingUserUIDFromCertAuth: [33, 33],
   AllowUnsafeMalformedObjectDeletion: [32, 36],
@@ -67,16 +67,16 @@ const GATES: Readonly<Record<string, Minors>> = {
 };
 
 /**
- * Whether Deckhouse passes a feature gate on to a Kubernetes version. Versions outside the table get the gates that any
- * version gets.
+ * Whether Deckhouse passes a feature gate on to a Kubernetes version. For a version outside the table, any gate in the
+ * table is accepted.
  *
- * @param gate Its name.
- * @param version For example `1.33`; undefined asks whether any version does.
+ * @param gate The gate's name.
+ * @param version For example `1.33`; undefined means any version.
  */
 export function knowsFeatureGate(gate: string, version: string | undefined): boolean {
   const minors = Object.hasOwn(GATES, gate) ? GATES[gate] : undefined;
   const minor = Number(version?.slice(2) ?? NaN);
-  // The gates of versions outside of the table are not known, but a gate that no version gets is a mistake.
+  // The gates of versions outside the table are unknown, but a gate that no version supports is a mistake.
   if (version === undefined || minor < READ[0] || minor > READ[1]) return minors !== undefined;
   return minors !== undefined && minor >= minors[0] && minor <= minors[1];
 }

@@ -1,6 +1,6 @@
 /**
- * Modules of Deckhouse: those of the platform, and those of its catalogue. Others exist: the list only tells a typing mistake from
- * a module of one's own.
+ * Deckhouse's built-in and catalogue modules. The list is not complete: it is only used to distinguish a typo from a
+ * custom module.
  */
 export const MODULE_NAMES: readonly string[] = [
   'admission-policy-engine',

@@ -54,7 +54,7 @@ export interface ControlPlaneManagerProps extends ModuleSettingsOptions {
   /**
    * The settings, with the fields of the newest release.
    *
-   * @default - none: the platform's defaults
+   * @default - none: Deckhouse's defaults
    */
   readonly settings?: ControlPlaneManagerSettings;
   /**
@@ -77,7 +77,7 @@ export interface GlobalSettingsProps {
   /**
    * The settings, with the fields of the newest release.
    *
-   * @default - none: the platform's defaults
+   * @default - none: Deckhouse's defaults
    */
   readonly settings?: GlobalModuleSettings;
   /**
@@ -100,7 +100,7 @@ export interface NodeManagerProps extends ModuleSettingsOptions {
   /**
    * The settings, with the fields of the newest release.
    *
-   * @default - none: the platform's defaults
+   * @default - none: Deckhouse's defaults
    */
   readonly settings?: NodeManagerSettings;
 }
@@ -129,7 +129,7 @@ export abstract class ModuleSettings extends Construct {
     }
     super(scope, id);
     const isEmpty = (s: Settings): boolean => Object.keys(s).length === 0;
-    // Settings and version are written together: the platform refuses settings without a version, and warns about a
+    // Settings and version are written together: Deckhouse rejects settings without a version, and warns about a
     // version without settings.
     const produce = (): ModuleConfigSpec => {
       const written = late?.(converted.settings, this, release) ?? converted.settings;
@@ -145,7 +145,7 @@ export abstract class ModuleSettings extends Construct {
   }
 }
 
-/** The props of a module without more than settings. */
+/** The props of a module that has only settings. */
 export const MODULE = { settings: OBJECT, enabled: FLAG, newestVersion: FLAG, release: ANYTHING };
 const CONTROL_PLANE = object<ControlPlaneManagerProps>({ ...MODULE, audit: ANYTHING });
 const GLOBAL = object<GlobalSettingsProps>({
@@ -212,7 +212,7 @@ interface Placed {
   readonly modules?: { readonly placement?: { readonly customTolerationKeys?: readonly string[] } };
 }
 
-// Looking at everything else would render it needlessly.
+// Only these kinds are inspected, to avoid rendering all other objects.
 const HAVE_GROUPS: readonly unknown[] = ['NodeGroup', ...CLOUD_KINDS];
 
 function withTaintKeys(settings: Settings, construct: IConstruct, release: DeckhouseRelease): Settings {

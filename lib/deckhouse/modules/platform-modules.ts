@@ -24,7 +24,7 @@ export interface DeckhouseSettingsProps extends ModuleSettingsOptions {
   readonly settings?: DeckhouseModuleSettings;
 }
 
-/** Settings of the platform itself: release channel, module bundle, updates. */
+/** Settings of Deckhouse itself: release channel, module bundle, updates. */
 export class DeckhouseSettings extends ModuleSettings {
   /**
    * @throws KV12xx for settings that no release accepts, KV1207 and KV1208 for those that the target release does not
@@ -43,7 +43,7 @@ export interface UserAuthnProps extends ModuleSettingsOptions {
   /**
    * The settings, with the fields of the newest release.
    *
-   * @default - none: the platform's defaults
+   * @default - none: Deckhouse's defaults
    */
   readonly settings?: UserAuthnSettings;
 }
@@ -65,7 +65,7 @@ export interface CertManagerProps extends ModuleSettingsOptions {
   /**
    * The settings, with the fields of the newest release.
    *
-   * @default - none: the platform's defaults
+   * @default - none: Deckhouse's defaults
    */
   readonly settings?: CertManagerSettings;
 }
@@ -98,8 +98,8 @@ const CNI_MODULE = object<Partial<CniModuleProps>>({
 /** Enables the chosen CNI. A cluster has exactly one. */
 export class CniModule extends ModuleSettings {
   /**
-   * @throws KV1203 when `cni` is no Cni, KV12xx for settings that no release accepts, KV1207 and KV1208 for those that the
-   * target release does not have.
+   * @throws KV1203 when `cni` is not a Cni, KV12xx for settings that no release accepts, KV1207 and KV1208 for those
+   * that the target release does not have.
    */
   public constructor(scope: Construct, id: string, props: CniModuleProps) {
     const given = givenProps(pathOf(scope, id), props, CNI_MODULE);
@@ -115,11 +115,11 @@ function refuseCni(path: string, given: unknown): never {
 }
 
 /**
- * The modules that a program sets up beside those that every cluster has.
+ * Adds the modules that a program configures in addition to those that every cluster has.
  *
- * @param chart The chart of the cluster.
- * @param props What the program says of them. Those that it does not name are left to the platform.
- * @param attempt Makes one of them, and collects its faults.
+ * @param chart The cluster's chart.
+ * @param props The module settings. Modules that are not listed keep the Deckhouse defaults.
+ * @param attempt Creates one module and collects its errors.
  */
 export function addModules(
   chart: Construct,
@@ -138,7 +138,7 @@ export function addModules(
     makers.push((scope) => new CertManager(scope, 'cert-manager', { settings: certManager }));
   }
   if (makers.length === 0) return [];
-  // They have a scope of their own, because a node group may be called `deckhouse`.
+  // Modules get their own scope, because a node group may be called `deckhouse`.
   const scope = new Construct(chart, 'modules');
   return makers.flatMap((make) => attempt(() => make(scope)) ?? []);
 }

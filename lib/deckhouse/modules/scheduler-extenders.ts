@@ -34,7 +34,7 @@ export interface SchedulerExtendersProps {
 
 const PROPS = object<Partial<SchedulerExtendersProps>>({ extenders: LIST, name: TEXT, release: ANYTHING });
 
-/** The release from which the calls of an extender can be named and switched off. */
+/** The first release in which extender verbs can be renamed or disabled. */
 const VERBS = '1.75';
 
 /**
@@ -46,9 +46,7 @@ export class SchedulerExtenders extends Construct {
   /** The object, for patches. */
   public readonly resource: KubeSchedulerWebhookConfiguration;
 
-  /**
-   * @throws KV12xx for invalid extenders, KV1207 for calls that are named or switched off before 1.75.
-   */
+  /** @throws KV12xx for invalid extenders, KV1207 for verbs that are renamed or disabled before 1.75. */
   public constructor(scope: Construct, id: string, props: SchedulerExtendersProps) {
     const path = pathOf(scope, id);
     const given = givenProps(path, props, PROPS);
@@ -80,7 +78,7 @@ function validateList(extenders: unknown, release: DeckhouseRelease): readonly D
   });
 }
 
-/** Before 1.75 an extender is always called to filter and to score, by these two names. */
+/** Before 1.75 an extender is always called to filter and to score, with fixed verb names. */
 function validateVerb(extender: SchedulerExtender, at: string, release: DeckhouseRelease): readonly Diagnostic[] {
   if (release.isAtLeast(VERBS)) return [];
   const { filterVerb, prioritizeVerb, preemptVerb } = completeExtender(extender);

@@ -23,7 +23,7 @@ export class SchedulerProfile {
   private constructor(
     /** The value for `spec.schedulerName` of a Pod. */
     public readonly schedulerName: string,
-    /** The first release that has it; undefined when all have it. */
+    /** The first release that has the profile; undefined if all releases have it. */
     public readonly since: string | undefined,
   ) {}
 
@@ -33,7 +33,7 @@ export class SchedulerProfile {
    * @internal
    */
   public resolve(): never {
-    // cdk8s puts the text into an error that names the object.
+    // cdk8s wraps this message in an error that names the object.
     throw new Error('this is a SchedulerProfile, not its name: append `.schedulerName`');
   }
 

@@ -52,9 +52,9 @@ const ADDED = object<AddNodeGroupOptions>({
 });
 
 /**
- * Makes a node group of any type.
+ * Creates a node group of any type.
  *
- * @throws KV1204 for an unknown type of nodes, and the errors of the class of the group.
+ * @throws KV1204 for an unknown node type, and the errors of the group's class.
  */
 export function makeNodeGroup(scope: Construct, name: string, options: AddNodeGroupOptions): NodeGroupBase {
   const given = givenProps(pathOf(scope, name), options, ADDED);
@@ -76,9 +76,10 @@ export function makeNodeGroup(scope: Construct, name: string, options: AddNodeGr
 const OF_HOSTS = object<NodeGroupTraits & Pick<AddNodeGroupOptions, 'nodeType'>>({ ...TRAITS, nodeType: ANYTHING });
 
 /**
- * Gives the group of hosts its labels, taints and other options.
+ * Sets the labels, taints and other options of a host group.
  *
- * @throws KV1201 for options that hosts cannot have, KV1204 for another type than Static, and the errors of a NodeGroup.
+ * @throws KV1201 for options that hosts cannot have, KV1204 for a type other than Static, and the errors of a
+ * NodeGroup.
  */
 export function describeHosts(group: NodeGroupBase, options: AddNodeGroupOptions): void {
   const { nodeType = 'Static', ...traits } = givenProps(group.node.path, options, OF_HOSTS);
@@ -86,7 +87,7 @@ export function describeHosts(group: NodeGroupBase, options: AddNodeGroupOptions
   group.resource._addToSpec(commonSpec(traits));
 }
 
-/** Refuses a second group of one name. */
+/** Rejects a second group with the same name. */
 export function refuseTakenName(scope: IConstruct, name: string): never {
   const details = { message: 'the cluster has a node group of this name already', property: 'name', given: name };
   return raise(new KvorumError(DECKHOUSE.groupExists, scope, details));

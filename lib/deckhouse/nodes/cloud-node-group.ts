@@ -31,7 +31,10 @@ export interface CloudEphemeralNodeGroupProps extends NodeGroupOptions, CloudIns
   readonly maxPerZone: number;
 }
 
-/** The props of a group of machines that the cluster orders. @internal */
+/**
+ * The props of a group whose machines the cluster provisions.
+ * @internal
+ */
 export const EPHEMERAL = {
   ...OPTIONS,
   instanceClass: ANYTHING,
@@ -40,11 +43,11 @@ export const EPHEMERAL = {
   ...propsOf(CLOUD_OPTIONS),
 } satisfies FieldsOf<Partial<CloudEphemeralNodeGroupProps>>;
 
-/** A group of machines that the cluster creates in its cloud, and deletes again. */
+/** A group of machines that the cluster creates and deletes in its cloud. */
 export class CloudEphemeralNodeGroup extends NodeGroupBase {
   public constructor(scope: Construct, id: string, props: CloudEphemeralNodeGroupProps) {
     const given = givenProps(pathOf(scope, id), props, object<Partial<CloudEphemeralNodeGroupProps>>(EPHEMERAL));
-    // In plain JavaScript it may be missing: then the table of the kind reports it.
+    // In plain JavaScript the class may be missing, which the kind's schema reports.
     const instanceClass = (given.instanceClass as IInstanceClass | undefined) ?? ({} as IInstanceClass);
     const { minPerZone, maxPerZone } = given;
     super(scope, id, given, {
@@ -66,7 +69,7 @@ export class CloudEphemeralNodeGroup extends NodeGroupBase {
  */
 export class CloudPermanentNodeGroup extends NodeGroupBase {
   public constructor(scope: Construct, id: string, props: NodeGroupOptions = {}) {
-    // As dhctl writes it when it creates the group.
+    // Matches what dhctl writes when it creates the group.
     const given = givenProps(pathOf(scope, id), props, object<NodeGroupOptions>(OPTIONS));
     const disruptions = given.disruptions ?? { approvalMode: 'Manual' };
     super(scope, id, given, { nodeType: 'CloudPermanent', ...commonSpec({ ...given, disruptions }) });

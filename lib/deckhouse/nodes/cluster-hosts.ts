@@ -6,8 +6,8 @@ import type { Host } from '../../topology/host';
 import { groupOf } from '../../topology/host';
 
 /**
- * The hosts of a cluster as Deckhouse sees them: dhctl sets up the first master, so that it is a node before all others.
- * A program that says of any master whether it is a node is believed.
+ * The cluster's hosts after dhctl has run: dhctl sets up the first master, so it is a node before all others. If the
+ * program states for any master whether it is already a node, the program's values are used instead.
  */
 export function hostsAfterDhctl(hosts: readonly Host[], firstMaster: Host | undefined): readonly Host[] {
   const masters = hosts.filter(({ role }) => role === 'master');
@@ -23,7 +23,10 @@ export function dhctlHost(hosts: readonly Host[], firstMaster: Host | undefined)
   return masters.find(({ name }) => name === firstMaster?.name) ?? masters[0];
 }
 
-/** Refuses labels, taints and kubelet settings of single hosts: Deckhouse has them for groups of nodes, and they would be lost. */
+/**
+ * Rejects labels, taints and kubelet settings on individual hosts: Deckhouse supports them only on node groups, so they
+ * would be lost.
+ */
 export function refuseLabels({ chart }: ClusterContext, hosts: readonly Host[], errors: ErrorCollector): void {
   for (const host of hosts) {
     const { name, labels = {} } = host;

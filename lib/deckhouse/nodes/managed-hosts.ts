@@ -22,7 +22,7 @@ import type { ISshAccess } from './node-ssh-access';
 import { NodeSshAccess } from './node-ssh-access';
 import { GROUP_LABEL } from './static-node-group';
 
-/** How the objects of a cluster's hosts are named and found. */
+/** How the objects of a cluster's hosts are named and selected. */
 export interface HostNaming {
   readonly selectorLabel?: string;
   readonly credentialsName?: string;
@@ -39,19 +39,19 @@ const GROUP = object<HostGroup>({
 
 const CREDENTIALS = 'static-nodes';
 
-/** Whether a host becomes a node by the bootstrap script of its group. */
+/** Whether a host joins by running its group's bootstrap script. */
 export function joinsByScript({ groups }: HostPlan, host: Host): boolean {
   return groups?.[groupOf(host)]?.joinBy === 'script';
 }
 
-/** An access to hosts. The id tells it from the others of the cluster. */
+/** SSH access to hosts. The id is unique in the cluster. */
 interface Access {
   readonly id: string;
   readonly name: string;
   readonly ssh: SshAccess;
 }
 
-/** The hosts of a cluster as their groups see them: what they have in common, and how the cluster reaches them. */
+/** A cluster's hosts by group: what they have in common, and how the cluster reaches them. */
 export class ManagedHosts {
   private readonly credentials = new Map<string, NodeSshAccess>();
 
@@ -61,7 +61,7 @@ export class ManagedHosts {
     private readonly naming: HostNaming,
   ) {}
 
-  /** The workers by the names of their groups, in the order of the program. */
+  /** The workers by group name, in program order. */
   public get workers(): ReadonlyMap<string, readonly Host[]> {
     const groups = new Map<string, Host[]>();
     for (const host of this.plan.hosts.filter(({ role }) => role === 'worker')) {
@@ -72,12 +72,12 @@ export class ManagedHosts {
     return groups;
   }
 
-  /** The hosts of the etcd arbiter: one, or none. */
+  /** The etcd arbiter hosts: one or none. */
   public get arbiters(): readonly Host[] {
     return this.plan.hosts.filter(({ role }) => role === 'arbiter');
   }
 
-  /** Refuses options that a group of hosts does not have, by the names that the program used. */
+  /** Rejects options that a host group does not support, using the names from the program. */
   public checkGroups(errors: ErrorCollector): void {
     for (const name of Object.keys(this.plan.groups ?? {})) {
       const at = propertyPath('infrastructure.groups', name);
@@ -86,7 +86,7 @@ export class ManagedHosts {
     errors.attempt(() => refuse(this.context.chart, this.validateScript()));
   }
 
-  /** Hosts that must not join by script. */
+  /** Reports hosts that must not join by script. */
   private validateScript(): readonly Diagnostic[] {
     const { objects = {} } = this.context.deployed ?? {};
     return this.plan.hosts
@@ -113,25 +113,25 @@ export class ManagedHosts {
     return this.givenSelectorOf(group) ?? { matchLabels: { [selectorLabel]: group } };
   }
 
-  /** How many of some hosts the cluster sets up itself, as options of their group. */
+  /** The group options for how many of the given hosts the cluster sets up itself. */
   public countOf(
     group: string,
     hosts: readonly Host[],
   ): { readonly count?: number; readonly labelSelector?: LabelSelector } {
     const count = hosts.filter((host) => this.isManaged(host)).length;
-    // A selector that the program gives is that of a cluster that exists, where it cannot be taken away.
+    // A selector set by the program belongs to an existing cluster, where it cannot be removed.
     return count === 0 && this.givenSelectorOf(group) === undefined
       ? {}
       : { count, labelSelector: this.selectorOf(group) };
   }
 
-  /** Whether the cluster sets up a host: it is not a node yet, and the program says how to reach it. */
+  /** Whether the cluster sets up a host: it is not a node yet, and the program defines how to reach it. */
   public isManaged(host: Host): boolean {
     if (joinsByScript(this.plan, host)) return false;
     return host.bootstrapped !== true && (this.accessTo(host) ?? this.naming.existingCredentials) !== undefined;
   }
 
-  /** Makes the credentials for all hosts that the cluster sets up, and for those that are yet to be cleaned. */
+  /** Creates the credentials for all hosts that the cluster sets up or still has to clean up. */
   public makeCredentials(errors: ErrorCollector): void {
     const managed = this.plan.hosts.filter((host) => this.isManaged(host));
     const needed = [...managed, ...this.formerHosts()].flatMap((host) => this.accessTo(host) ?? []);
@@ -143,12 +143,12 @@ export class ManagedHosts {
     }
   }
 
-  /** The credentials for hosts without an access of their own. */
+  /** The credentials for hosts that have no SSH access of their own. */
   public get sharedCredentials(): NodeSshAccess | undefined {
     return this.credentials.get(CREDENTIALS);
   }
 
-  /** The credentials for a host; undefined when they were refused. */
+  /** The credentials for a host; undefined if they were rejected. */
   public credentialsFor(host: Host): ISshAccess | undefined {
     if (joinsByScript(this.plan, host)) return undefined;
     const access = this.accessTo(host);
@@ -157,7 +157,10 @@ export class ManagedHosts {
     return name === undefined ? undefined : NodeSshAccess.fromName(this.context.chart, name);
   }
 
-  /** Warns of workers for which nothing is written. Masters are listed in any case, and often joined by hand. */
+  /**
+   * Warns about workers for which no objects are written. Masters are exempt: they are always listed, and often joined
+   * by hand.
+   */
   public reportUnreached(): void {
     const hosts = this.plan.hosts.filter(
       (host) =>
@@ -177,7 +180,7 @@ export class ManagedHosts {
     return this.plan.installerSsh ?? (host && this.accessTo(host)?.ssh) ?? this.plan.ssh;
   }
 
-  /** Hosts that the program no longer has, and that are there until a runbook has taken them away. */
+  /** Hosts that were removed from the program but remain in the cluster until a runbook removes them. */
   private formerHosts(): readonly Host[] {
     const { hosts = {}, objects = {} } = this.context.deployed ?? {};
     const known = new Set(this.plan.hosts.map(({ name }) => name));

@@ -77,10 +77,10 @@ const MASTER = 'node-role.kubernetes.io/master';
 const TAINT: NodeTaint = { key: CONTROL_PLANE, effect: 'NoSchedule' };
 
 /**
- * The complete group of the masters: the platform creates it only when it is missing, and never corrects it.
+ * The complete master group: Deckhouse creates it only if it is missing, and never corrects it.
  *
- * - The labels `node-role.kubernetes.io/control-plane` and `/master`: by the first one the platform decides which nodes
- *   run a control plane.
+ * - The labels `node-role.kubernetes.io/control-plane` and `/master`: Deckhouse uses the first to decide which nodes
+ * run a control plane.
  * - The taint NoSchedule: etcd must not compete with ordinary Pods.
  * - Disruptions approved by hand: disrupting two masters at once loses the quorum.
  */
@@ -92,7 +92,7 @@ export class MasterNodeGroup extends NodeGroupBase {
     const selector = given.labelSelector ?? { matchLabels: { [GROUP_LABEL]: 'master' } };
     const options: NodeGroupOptions = {
       ...given,
-      // The platform knows the group by this name alone.
+      // Deckhouse identifies the group only by this name.
       name: 'master',
       ...templateWith({ labels: { [CONTROL_PLANE]: '', [MASTER]: '' }, taints: schedulable ? [] : [TAINT] }, given),
       disruptions: given.disruptions ?? { approvalMode: 'Manual' },
@@ -109,7 +109,7 @@ export class MasterNodeGroup extends NodeGroupBase {
   }
 }
 
-/** Checks the props that are not fields of the NodeGroup and not covered by its table. */
+/** Checks the props that are not fields of the NodeGroup and not covered by its schema. */
 function checkMasters(path: string, { bootstrapped = 0, schedulable = false }: MasterNodeGroupProps): void {
   const problem = (property: string, given: unknown, allowed: string): never =>
     raise(

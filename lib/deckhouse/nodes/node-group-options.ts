@@ -28,7 +28,7 @@ export interface NodeGroupOptions extends NodeGroupTraits {
   readonly release?: DeckhouseRelease;
 }
 
-/** The fields of a table as props of a group: the NodeGroup checks their values. */
+/** Turns the fields of a schema into group props. The NodeGroup validates their values. */
 export function propsOf<T>(table: FieldsOf<T>): Readonly<Record<keyof T, typeof ANYTHING>> {
   return Object.fromEntries(Object.keys(table).map((name) => [name, ANYTHING])) as Record<keyof T, typeof ANYTHING>;
 }
@@ -58,10 +58,7 @@ export abstract class NodeGroupBase extends Construct {
   }
 }
 
-/**
- * The labels and taints that a group always has, with those of the program. Values other than objects and lists are left to the
- * table of the kind.
- */
+/** Merges a group's fixed labels and taints with the program's. The kind's schema reports values that are not objects or lists. */
 export function templateWith(own: NodeTemplate, { labels = {}, taints = [] }: NodeGroupTraits): NodeTemplate {
   return {
     labels: isPlain(labels) ? { ...labels, ...own.labels } : labels,
@@ -76,7 +73,7 @@ export function commonSpec(options: NodeGroupTraits): Omit<NodeGroupSpec, 'nodeT
   return { ...(isEmpty ? {} : { nodeTemplate }), ...optionsIn<CommonNodeGroupSpec>(COMMON_FIELDS, options) };
 }
 
-/** The options that are fields of a table. */
+/** The options that are fields of the given schema. */
 export function optionsIn<T extends object>(table: FieldsOf<T>, options: T): T {
   return withoutAbsent(Object.fromEntries(Object.keys(table).map((name) => [name, options[name as keyof T]])) as T);
 }

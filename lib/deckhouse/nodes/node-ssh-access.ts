@@ -104,8 +104,8 @@ export class NodeSshAccess extends Construct implements ISshAccess {
   public readonly credentialsRef: CredentialsReference;
 
   /**
-   * @throws KV12xx for invalid props, KV1202 without a key where the release needs one. The key itself is only
-   * checked at synth: KV1103.
+   * @throws KV12xx for invalid props, KV1202 without a key if the release needs one. The key itself is only checked at
+   * synth: KV1103.
    */
   public constructor(scope: Construct, id: string, props: NodeSshAccessProps) {
     const path = pathOf(scope, id);
@@ -122,7 +122,7 @@ export class NodeSshAccess extends Construct implements ISshAccess {
   }
 }
 
-/** A lazy value would be known too late to be encoded. */
+/** Rejects a lazy value, which would resolve too late to be encoded. */
 function refuseLate(path: string, property: string, value: unknown): void {
   if (!isUnresolved(value)) return;
   raise(
@@ -148,20 +148,20 @@ function specOf(props: Omit<NodeSshAccessProps, 'release'>, release: DeckhouseRe
   };
 }
 
-/** A password without the line break that a file ends with. */
+/** Removes the trailing line break of a password read from a file. */
 export function withoutLineBreak(password: SecretValue): SecretValue {
   return password.transformed('line', (value) => withoutByteOrderMark(value).replace(/\r?\n$/, ''));
 }
 
 /**
- * Checks the key before encoding it: the layer below would report base64, which the user of this construct never
- * sees.
+ * Validates the key before encoding it: the layer below would report an error about base64, which the user of this
+ * construct never sees.
  */
 function encodedKey(key: SecretValue): SecretValue {
   return key._tidied(tidyPrivateKey).checked(privateKeyProblem).base64();
 }
 
-// In plain JavaScript it may be a string.
+// Wraps a plain string, which JavaScript callers may pass.
 function secretOf(value: SecretValue | string): SecretValue {
   return typeof value === 'string' ? SecretValue.unsafePlainText(value) : value;
 }

@@ -6,12 +6,12 @@ const PEM = /^-----BEGIN ([A-Z0-9 ]*PRIVATE KEY)-----\r?\n([\s\S]+?)\r?\n-----EN
 const BASE64 = /^[A-Za-z0-9+/]+={0,2}$/;
 const OPENSSH_MAGIC = 'openssh-key-v1\0';
 
-/** The text that Deckhouse 1.77 shows in place of a key that the reader may not see. */
+/** The placeholder that Deckhouse 1.77 shows for a key that the user may not read. */
 const OMITTED = '<omitted>';
 
 /**
- * The required form of a private key, or undefined when the text is a usable one: PEM, of a readable key type, and
- * without a passphrase, since it could not be entered.
+ * Validates a private key: PEM, of a supported key type, and without a passphrase, which could not be entered. Returns
+ * the required format, or undefined if the key is valid.
  */
 export function privateKeyProblem(value: string): string | undefined {
   if (value.trim() === OMITTED) return 'the private key itself: users without permission see <omitted> instead';
@@ -37,7 +37,7 @@ export function encodedPrivateKeyProblem(value: string): string | undefined {
   return problem === undefined ? undefined : `${problem}, encoded in base64`;
 }
 
-/** A private key as ssh can load it. It refuses its own format with the line ends of Windows. */
+/** Normalizes a private key so that ssh can load it: ssh rejects its own format with Windows line endings. */
 export function tidyPrivateKey(value: string): string {
   const key = tidyPem(value);
   return key.includes('OPENSSH PRIVATE KEY') ? key.replaceAll('\r\n', '\n') : key;
@@ -51,7 +51,7 @@ export function tidyEncodedPrivateKey(value: string): string {
   return tidy === key ? encoded : Buffer.from(tidy).toString('base64');
 }
 
-/** The decoded text, or undefined when the value is not base64. Line breaks are allowed, as encoders make them. */
+/** The decoded text, or undefined when the value is not base64. Line breaks are allowed, because encoders insert them. */
 export function decodeBase64(value: string): string | undefined {
   const compact = value.replace(/[\r\n]+/g, '');
   if (!BASE64.test(compact) || compact.length % 4 !== 0) return undefined;
@@ -70,9 +70,7 @@ function pemProblem(value: string): string | undefined {
   }
 }
 
-/**
- * The fault of a key in OpenSSH's own container, which node:crypto does not read: the name of the cipher comes first.
- */
+/** Validates a key in OpenSSH's own format, which node:crypto cannot read. The cipher name comes first. */
 function openSshProblem(body: string): string | undefined {
   const broken = 'an OpenSSH private key that can be parsed';
   const compact = body.replace(/\s+/g, '');

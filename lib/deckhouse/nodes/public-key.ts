@@ -3,7 +3,7 @@ export function isPublicKey(text: string): boolean {
   const [, type, encoded = ''] = /^([a-z0-9@.-]+) ([A-Za-z0-9+/]+={0,2})( [^\r\n]*)?\n?$/.exec(text) ?? [];
   if (type === undefined) return false;
   const bytes = Buffer.from(encoded, 'base64');
-  // The key itself starts with its type again.
+  // The encoded key repeats its type at the start.
   return (
     bytes.length > 4 + type.length &&
     bytes.readUInt32BE(0) === type.length &&

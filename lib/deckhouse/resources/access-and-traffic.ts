@@ -22,13 +22,11 @@ export interface UserProps extends PlatformObjectProps {
 }
 
 /**
- * A user who logs in with a password that the platform stores (`deckhouse.io/v1`, cluster-scoped). It contains a
- * secret: only ClusterApp writes it, with mode 0600.
+ * A user who logs in with a password that Deckhouse stores (`deckhouse.io/v1`, cluster-scoped). It contains a secret:
+ * only ClusterApp writes it, with mode 0600.
  */
 export class User extends PlatformObject {
-  /**
-   * @throws KV12xx for fields that the release does not accept, KV1103 for a text in the program that is no bcrypt hash.
-   */
+  /** @throws KV12xx for fields that the release does not accept, KV1103 for a string in the program that is not a bcrypt hash. */
   public constructor(scope: Construct, id: string, props: UserProps) {
     super(scope, id, USER, props);
   }
@@ -40,7 +38,7 @@ export interface GroupProps extends PlatformObjectProps {
   readonly spec: GroupSpec;
 }
 
-/** A group of users of the platform (`deckhouse.io/v1alpha1`, cluster-scoped). */
+/** A group of Deckhouse users (`deckhouse.io/v1alpha1`, cluster-scoped). */
 export class Group extends PlatformObject {
   /**
    * @throws KV12xx for fields that the release does not accept.
@@ -56,7 +54,7 @@ export interface ClusterAuthorizationRuleProps extends PlatformObjectProps {
   readonly spec: ClusterAuthorizationRuleSpec;
 }
 
-/** Permissions of people and programs in the whole cluster (`deckhouse.io/v1`, cluster-scoped). */
+/** Cluster-wide permissions of users, groups and service accounts (`deckhouse.io/v1`, cluster-scoped). */
 export class ClusterAuthorizationRule extends PlatformObject {
   /**
    * @throws KV12xx for fields that the release does not accept.

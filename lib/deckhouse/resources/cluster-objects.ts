@@ -24,14 +24,11 @@ export interface ModuleConfigProps extends PlatformObjectProps {
 }
 
 /**
- * Enables or disables a module of the platform, and contains its settings (`deckhouse.io/v1alpha1`, cluster-scoped).
- * The object has the name of the module.
+ * Enables or disables a Deckhouse module, and contains its settings (`deckhouse.io/v1alpha1`, cluster-scoped). The
+ * object has the name of the module.
  */
 export class ModuleConfig extends PlatformObject {
-  /**
-   * @throws KV12xx for fields and settings that the release does not accept, KV34xx for faults that the platform
-   * refuses.
-   */
+  /** @throws KV12xx for fields and settings that the release does not accept, KV34xx for values that Deckhouse rejects. */
   public constructor(scope: Construct, id: string, props: ModuleConfigProps) {
     super(scope, id, MODULE_CONFIG, props);
   }
@@ -49,9 +46,7 @@ export interface NodeGroupProps extends PlatformObjectProps {
  * This is the plain object. `MasterNodeGroup`, `StaticNodeGroup` and the like add safe defaults.
  */
 export class NodeGroup extends PlatformObject {
-  /**
-   * @throws KV12xx for fields that the release does not accept, KV33xx for faults that Deckhouse's webhooks refuse.
-   */
+  /** @throws KV12xx for fields that the release does not accept, KV33xx for values that Deckhouse's webhooks reject. */
   public constructor(scope: Construct, id: string, props: NodeGroupProps) {
     super(scope, id, NODE_GROUP, props);
   }
@@ -88,9 +83,7 @@ export interface StaticInstanceProps extends PlatformObjectProps {
  * you.
  */
 export class StaticInstance extends PlatformObject {
-  /**
-   * @throws KV12xx for fields that the release does not accept, KV35xx for faults that Deckhouse's webhooks refuse.
-   */
+  /** @throws KV12xx for fields that the release does not accept, KV35xx for values that Deckhouse's webhooks reject. */
   public constructor(scope: Construct, id: string, props: StaticInstanceProps) {
     super(scope, id, STATIC_INSTANCE, props);
   }
@@ -109,8 +102,8 @@ export interface SSHCredentialsProps extends PlatformObjectProps {
  */
 export class SSHCredentials extends PlatformObject {
   /**
-   * @throws KV12xx for fields that the release does not accept, KV1103 for a key in the program text that cannot
-   * work. Keys from elsewhere are checked at synth.
+   * @throws KV12xx for fields that the release does not accept, KV1103 for an unusable key in the program's source.
+   * Keys from elsewhere are checked at synth.
    */
   public constructor(scope: Construct, id: string, props: SSHCredentialsProps) {
     super(scope, id, SSH_CREDENTIALS, props);
@@ -128,9 +121,7 @@ export interface YandexInstanceClassProps extends PlatformObjectProps {
  * A CloudEphemeral node group refers to it.
  */
 export class YandexInstanceClass extends PlatformObject {
-  /**
-   * @throws KV12xx for fields that the release does not accept, KV36xx for faults that Yandex Cloud refuses.
-   */
+  /** @throws KV12xx for fields that the release does not accept, KV36xx for values that Yandex Cloud rejects. */
   public constructor(scope: Construct, id: string, props: YandexInstanceClassProps) {
     super(scope, id, YANDEX_INSTANCE_CLASS, props);
   }

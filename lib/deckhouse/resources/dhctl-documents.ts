@@ -27,9 +27,7 @@ export interface ClusterConfigurationProps extends ClusterConfigurationFields, D
  * with `dhctl config edit cluster-configuration`.
  */
 export class ClusterConfiguration extends DhctlDocument {
-  /**
-   * @throws KV12xx for fields that the release does not take, KV37xx for what dhctl refuses.
-   */
+  /** @throws KV12xx for fields that the release does not accept, KV37xx for values that dhctl rejects. */
   public constructor(scope: Construct, id: string, props: ClusterConfigurationProps) {
     super(scope, id, CLUSTER_CONFIGURATION, props);
   }
@@ -43,9 +41,7 @@ export interface InitConfigurationProps extends InitConfigurationFields, DhctlDo
  * settings of the module deckhouse.
  */
 export class InitConfiguration extends DhctlDocument {
-  /**
-   * @throws KV12xx for fields that the release does not take, KV37xx for what dhctl refuses.
-   */
+  /** @throws KV12xx for fields that the release does not accept, KV37xx for values that dhctl rejects. */
   public constructor(scope: Construct, id: string, props: InitConfigurationProps) {
     super(scope, id, INIT_CONFIGURATION, props);
   }
@@ -59,9 +55,7 @@ export interface StaticClusterConfigurationProps extends StaticClusterConfigurat
  * hosts have several networks.
  */
 export class StaticClusterConfiguration extends DhctlDocument {
-  /**
-   * @throws KV12xx for fields that the release does not take, KV37xx for what dhctl refuses.
-   */
+  /** @throws KV12xx for fields that the release does not accept, KV37xx for values that dhctl rejects. */
   public constructor(scope: Construct, id: string, props: StaticClusterConfigurationProps = {}) {
     super(scope, id, STATIC_CLUSTER_CONFIGURATION, props);
   }
@@ -73,8 +67,8 @@ export interface YandexClusterConfigurationProps extends YandexClusterConfigurat
 /** The masters and the network that dhctl creates in Yandex Cloud (`deckhouse.io/v1`). It contains a secret. */
 export class YandexClusterConfiguration extends DhctlDocument {
   /**
-   * @throws KV12xx for fields that the release does not take, KV36xx for what dhctl and the cloud refuse, KV1103 for a
-   * text in the program that is not a service account key.
+   * @throws KV12xx for fields that the release does not accept, KV36xx for values that dhctl or the cloud rejects,
+   * KV1103 for a string in the program that is not a service account key.
    */
   public constructor(scope: Construct, id: string, props: YandexClusterConfigurationProps) {
     super(scope, id, YANDEX_CLUSTER_CONFIGURATION, props);
@@ -97,9 +91,7 @@ export interface CloudConfigurationProps extends CloudConfigurationFields, Dhctl
  * and the node groups are checked, and credentials are treated as secrets. All other fields are written as they are.
  */
 export class CloudConfiguration extends DhctlDocument {
-  /**
-   * @throws KV1204 for a kind that is not the configuration of a cloud, KV12xx for invalid values of the checked fields.
-   */
+  /** @throws KV1204 for a kind that is not a cloud configuration, KV12xx for invalid values of the checked fields. */
   public constructor(scope: Construct, id: string, props: CloudConfigurationProps) {
     const path = pathOf(scope, id);
     const { kind } = givenProps(path, props);
@@ -116,9 +108,7 @@ export interface SSHHostProps extends SSHHostFields, DhctlDocumentProps {}
 
 /** How dhctl reaches the hosts (`dhctl.deckhouse.io/v1`), a document of the connection file. */
 export class SSHConfig extends DhctlDocument {
-  /**
-   * @throws KV12xx for fields that the release does not take.
-   */
+  /** @throws KV12xx for fields that the release does not accept. */
   public constructor(scope: Construct, id: string, props: SSHConfigProps) {
     super(scope, id, SSH_CONFIG, props);
   }
@@ -126,9 +116,7 @@ export class SSHConfig extends DhctlDocument {
 
 /** A host that dhctl reaches (`dhctl.deckhouse.io/v1`), a document of the connection file. */
 export class SSHHost extends DhctlDocument {
-  /**
-   * @throws KV12xx for fields that the release does not take.
-   */
+  /** @throws KV12xx for fields that the release does not accept. */
   public constructor(scope: Construct, id: string, props: SSHHostProps) {
     super(scope, id, SSH_HOST, props);
   }

@@ -15,7 +15,7 @@ export interface NewObject {
   /** The fields that the user gave, including `apiVersion` and `kind` if they were given. */
   readonly given: FieldValues;
   /**
-   * The faults of the metadata. Documents have no metadata, and are refused if metadata is given.
+   * The problems in the metadata. Documents have no metadata, and are rejected if it is given.
    *
    * @default - the kind has no metadata
    */
@@ -23,7 +23,7 @@ export interface NewObject {
 }
 
 /**
- * All faults of an object that can be found before it is constructed.
+ * Validates an object as far as possible before it is constructed.
  *
  * @returns The errors; empty when there are none.
  */

@@ -22,7 +22,7 @@ const metadataShape = onceFor((table: PlatformKind): AnySchema => ({
   fields: { ...METADATA, name: { shape: table.name, required: true } },
 }));
 
-/** The faults of the metadata of an object. */
+/** Validates an object's metadata. */
 export function validateMetadata(
   table: PlatformKind,
   metadata: unknown,

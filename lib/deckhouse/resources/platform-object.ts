@@ -39,7 +39,7 @@ const PLATFORM_OBJECT = Symbol.for('kvorum/PlatformObject');
 
 /**
  * A Deckhouse object, one to one: it has the fields of the kind, writes the API version of the target release, and
- * refuses fields and values that this release does not have.
+ * rejects fields and values that this release does not have.
  */
 export abstract class PlatformObject extends ApiObject {
   /** Whether `x` is an object of layer 1, also one from another copy of the library. */
@@ -68,13 +68,13 @@ export abstract class PlatformObject extends ApiObject {
     this.release = target;
     this.table = table;
     Object.defineProperty(this, PLATFORM_OBJECT, { value: true });
-    // A chart's namespace is set on every object, and the API server refuses it on cluster-scoped kinds.
+    // A chart's namespace is set on every object, and the API server rejects it on cluster-scoped kinds.
     if (chart.namespace !== undefined) this.addJsonPatch(JsonPatch.remove('/metadata/namespace'));
     watchTree(this);
   }
 
   /**
-   * Adds fields to the spec of an object that was made without them.
+   * Adds fields to the spec of an object that was created without them.
    *
    * @throws the errors that the constructor would have thrown for the whole object.
    * @internal
@@ -84,12 +84,12 @@ export abstract class PlatformObject extends ApiObject {
     const { release, table } = this;
     const errors = newObjectErrors({ path: this.node.path, table, release, given: whole, validateMetadata: [] });
     if (errors.length > 0) raise(joinErrors(errors));
-    // cdk8s renders the object that it was given.
+    // cdk8s renders the original props object, so it is updated in place.
     Object.assign(this.#given.spec as object, fields);
   }
 
   /**
-   * Under a plain cdk8s.App a secret is refused by the library's own error: cdk8s would put another one around it.
+   * Under a plain cdk8s.App, rejects a secret with the library's own error, which cdk8s would otherwise wrap.
    *
    * @internal
    */
@@ -104,8 +104,8 @@ export abstract class PlatformObject extends ApiObject {
   }
 
   /**
-   * The object for the rules. An app that cannot write secrets cannot render an object with secrets: then it is the
-   * given object, with placeholders for the secrets.
+   * The object for the rules. If the app cannot write secrets, an object with secrets cannot be rendered, so this
+   * returns the input object with placeholders for the secrets.
    *
    * @internal
    */
@@ -120,7 +120,7 @@ export abstract class PlatformObject extends ApiObject {
   }
 
   /**
-   * The fields whose change does more than change the object.
+   * The fields whose changes have effects beyond the object.
    *
    * @internal
    */
@@ -139,7 +139,7 @@ export abstract class PlatformObject extends ApiObject {
   }
 
   /**
-   * Checks the rendered object against the table again, because patches and lazy values may have changed it.
+   * Checks the rendered object against its schema again, because patches and lazy values may have changed it.
    *
    * @internal
    */

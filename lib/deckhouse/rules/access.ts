@@ -11,7 +11,7 @@ interface Body<T> {
   readonly spec: T;
 }
 
-/** Each object with the first earlier one that has the same key, and conflicts with it. */
+/** Pairs each object with the first earlier object that has the same key and conflicts with it. */
 function duplicates<T>(
   objects: readonly RenderedObject<Body<T>>[],
   keyOf: (spec: T) => unknown,

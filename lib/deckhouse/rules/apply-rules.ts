@@ -10,7 +10,7 @@ import type { Report, ReportAt } from './engine/rule';
 import { findingFor } from './engine/rule';
 import { OBJECT_RULES, TREE_RULES } from './index';
 
-/** What the rules over several objects find in one cluster. */
+/** Runs the rules that compare objects on one cluster, and returns their findings. */
 export function applyTreeRules(tree: RenderedTree): readonly Finding[] {
   const findings: Finding[] = [];
   const byScope = new Map(tree.all.map((o) => [o.scope, o]));
@@ -41,7 +41,7 @@ function crashOf(action: () => void, { code }: FindingType): FindingDetails | un
   }
 }
 
-/** What the rules about a single object find in one whose fields fit its table. */
+/** Runs the single-object rules on an object whose fields match its schema. */
 export function judge(view: ObjectView<unknown>): readonly [FindingType, FindingDetails][] {
   const found: [FindingType, FindingDetails][] = [];
   for (const rule of OBJECT_RULES) {

@@ -124,7 +124,7 @@ export const SECRET_HOLDS_A_POLICY = treeRule(
 
 const starting = onceFor<AuditPolicySpec, Map<number, boolean>>(() => new Map());
 
-/** Whether an API server of a version starts with a policy. All clusters of a fleet may share one. */
+/** Whether an API server of the given version starts with a policy. All clusters of a fleet may share one policy. */
 function startsServer(spec: AuditPolicySpec, minor: number): boolean {
   const known = starting(spec);
   const starts = known.get(minor) ?? validateServer(spec, minor).length === 0;

@@ -7,7 +7,7 @@ import type { ClusterNetworkSettings } from '../settings/control-plane-manager';
 import type { RenderedObject } from './engine/rendered-object';
 import type { RenderedTree } from './engine/rendered-tree';
 
-// Documents of dhctl are not objects of a cluster: hand-written ones do not count.
+// dhctl documents are not cluster objects, so hand-written ones are ignored.
 
 /** The ClusterConfiguration of a cluster, when the program has it. */
 export function clusterConfiguration(tree: RenderedTree): RenderedObject<ClusterConfigurationFields> | undefined {
@@ -19,7 +19,7 @@ export function yandexConfiguration(tree: RenderedTree): RenderedObject<YandexCl
   return tree.own<YandexClusterConfigurationFields>('YandexClusterConfiguration')[0];
 }
 
-/** The configuration of a cluster's cloud, whichever that is, when the program has it. */
+/** The cluster's cloud configuration, of any provider, if the program has one. */
 export function cloudConfiguration(tree: RenderedTree): RenderedObject<CommonCloudFields> | undefined {
   return tree.of<CommonCloudFields>(...CLOUD_KINDS).find(({ own }) => own);
 }
@@ -31,7 +31,10 @@ export interface Setting {
   readonly property: string;
 }
 
-/** The places that set a network field. The first one counts: from 1.78 that is control-plane-manager, if it has the field. */
+/**
+ * The places that set a network field. The first takes precedence: from 1.78 that is control-plane-manager, if it has
+ * the field.
+ */
 export function networkSettings(tree: RenderedTree, key: keyof ClusterNetworkSettings): readonly Setting[] {
   const places = [
     [tree.moduleConfig('control-plane-manager'), `spec.settings.network.${key}`],

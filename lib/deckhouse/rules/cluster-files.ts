@@ -148,7 +148,7 @@ export const NODES_HAVE_ADDRESSES_OF_THEIR_OWN = treeRule(
   },
 );
 
-/** Reports for each network the first earlier one with another name that it overlaps. */
+/** For each network, reports the first earlier network with a different name that overlaps it. */
 function reportOverlaps(tree: RenderedTree, isMeant: (names: readonly string[]) => boolean, report: ReportAt): void {
   const networks = networksOf(tree);
   networks.forEach((network, i) => {
@@ -167,7 +167,7 @@ const LONGEST_NODE_PREFIX = 28;
 
 const WITH_NETWORK = [...CLUSTER, 'ModuleConfig'];
 
-/** The Pod network that one object sets, and the place of its prefix length. */
+/** The Pod network that an object sets, and where its prefix length is set. */
 function podNetworkOf({ kind, name, fields }: ObjectView<unknown>): {
   readonly pods: Cidr | undefined;
   readonly prefix: number;
@@ -249,7 +249,7 @@ export const POD_NETWORK_HAS_ROOM_FOR_NODES = treeRule(
   },
 );
 
-/** The maximum number of nodes, as far as the program says so. */
+/** The maximum number of nodes, as far as the program defines it. */
 function plannedNodes(tree: RenderedTree): number {
   const others = tree.nodeGroups.filter((group) => group.name !== 'master');
   return others.reduce((sum, group) => sum + (sizeOf(tree, group) ?? 0), mastersOf(tree)?.count ?? 0);

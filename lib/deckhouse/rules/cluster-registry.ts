@@ -181,7 +181,7 @@ export const DECKHOUSE_HAS_SETTINGS = objectRule<ModuleConfigFields>(
   },
 );
 
-// The first schema at hand that names more editions.
+// The earliest available schema that lists more editions.
 const PROXY_FOR_MORE_EDITIONS = '1.76';
 
 export const PROXY_IS_OF_THE_EDITION = treeRule(
@@ -227,7 +227,7 @@ export const PROXY_SPARES_THE_NODES = treeRule(
       if (name.endsWith('Pods') || name.endsWith('Services') || spared.some((s) => s.contains(cidr))) continue;
       report(cluster.scope, 'proxy.noProxy', { message: `the ${name} is missing`, fix: `add ${cidr.toString()}` });
     }
-    // A host in one of those networks is spared, or was reported, with it.
+    // A host in one of these networks is already exempt, or was reported with its network.
     const covered = [...spared, ...networksOf(tree).map(({ cidr }) => cidr)];
     const named = new Set(cluster.fields.proxy.noProxy);
     const missing = hostAddresses(tree).filter(

@@ -7,10 +7,10 @@ import { treeRule } from './engine/rule';
 
 const MODULES = ['cni-cilium', 'cni-flannel', 'cni-simple-bridge'];
 
-/** The ClusterConfiguration of a static cluster whose nodes nobody gives a network. */
+/** The ClusterConfiguration of a static cluster that has no CNI. */
 function clusterWithoutCni(tree: RenderedTree): RenderedObject<ClusterConfigurationFields> | undefined {
   const cluster = clusterConfiguration(tree);
-  // Where several nodes work together, the network of their Pods is there.
+  // A cluster that already has several nodes must have a Pod network.
   if (cluster?.fields.clusterType !== 'Static' || tree.existingNodes > 1) return undefined;
   const isOn = (name: string): boolean =>
     tree.exists(`ModuleConfig/${name}`) || tree.moduleConfig(name)?.fields.spec?.enabled === true;

@@ -15,7 +15,7 @@ interface AddressedHost {
   readonly address: Ipv4;
 }
 
-/** Hosts that are reported at one place: all of the infrastructure together, each other StaticInstance by itself. */
+/** Hosts that are reported at one place: all infrastructure hosts together, and every other StaticInstance separately. */
 interface HostsAtPlace {
   readonly place: Place;
   readonly hosts: readonly AddressedHost[];
@@ -40,12 +40,12 @@ function hostsOf(tree: RenderedTree): readonly HostsAtPlace[] {
   ];
 }
 
-/** The addresses of all hosts that the program knows. */
+/** The addresses of all hosts in the program. */
 export function hostAddresses(tree: RenderedTree): readonly Ipv4[] {
   return hostsOf(tree).flatMap(({ hosts }) => hosts.map(({ address }) => address));
 }
 
-/** Reports the hosts of each place whose address has a fault. */
+/** Reports, for each place, the hosts whose address has a problem. */
 function reportHosts(
   tree: RenderedTree,
   report: ReportAt,
@@ -118,7 +118,7 @@ export const HOSTS_HAVE_ADDRESSES_OF_HOSTS = treeRule(
   },
   (tree, report) => {
     for (const cidr of internalNetworks(tree)) {
-      // Networks of one and two addresses have no others.
+      // A /31 or /32 has no network or broadcast address.
       if (cidr.prefix > 30) continue;
       const first = cidr.network.toNumber();
       const ends = [first, first + cidr.size - 1];

@@ -25,7 +25,7 @@ import * as yandex from './yandex/configuration';
 import * as yandexMachines from './yandex/machines';
 import * as yandexOffers from './yandex/offers';
 
-// Each exported rule of these files is included: a new rule needs no change here, a new file one line.
+// Every rule exported from these files is included: a new rule needs no change here, and a new file needs one line.
 const FILES = [
   access,
   audit,

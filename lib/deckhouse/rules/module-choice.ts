@@ -11,12 +11,12 @@ interface OwnModuleConfig {
 const KIND = ['ModuleConfig'];
 const ALLOW_DISABLE = 'modules.deckhouse.io/allow-disable';
 
-/** The losses with modules that the platform only switches off when somebody has confirmed it. */
+/** What is lost with each module that Deckhouse disables only after a confirmation. */
 const CONFIRMED: ReadonlyMap<string, string> = new Map([
   ['node-manager', 'it deletes all nodes of CloudEphemeral groups, and no group gets nodes any more'],
 ]);
 
-/** The loss with a module that is switched off and needs a confirmation; undefined for all others. */
+/** What is lost if a disabled module needs a confirmation; undefined for all other modules. */
 function lossOf({ name, fields: { spec } }: ObjectView<OwnModuleConfig>): string | undefined {
   return spec.enabled === false ? CONFIRMED.get(name) : undefined;
 }

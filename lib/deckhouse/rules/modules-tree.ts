@@ -82,7 +82,7 @@ export const FEATURE_GATES_ARE_KNOWN = treeRule(
   },
 );
 
-/** The version that the cluster runs; undefined when the program does not say it. */
+/** The cluster's Kubernetes version; undefined if the program does not set it. */
 export function kubernetesVersion(tree: RenderedTree): string | undefined {
   const cluster = clusterConfiguration(tree);
   const own = controlPlane(tree)?.settings.kubernetesVersion;
@@ -192,7 +192,7 @@ export const BACKUP_AND_DEFRAG_DIFFER = treeRule(
     const module = controlPlane(tree);
     const { backup, defrag } = module?.settings.etcd ?? {};
     if (module?.object.release.isAtLeast('1.77') !== true || backup?.enabled === false) return;
-    // By default, the platform defragments clusters with several etcd members.
+    // By default, Deckhouse defragments clusters with several etcd members.
     if (!(defrag?.enabled ?? mastersOf(tree)?.count !== 1)) return;
     const [copied, defragmented] = [backup?.cronSchedule ?? USUAL_BACKUP, defrag?.cronSchedule ?? USUAL_DEFRAG];
     if (!CronSchedule.areSame(copied, defragmented)) return;

@@ -47,7 +47,7 @@ export const SETTINGS_ARE_OF_THE_NEWEST_VERSION = objectRule<OwnModuleConfig>(
   },
   KIND,
   ({ name, fields: { spec }, release }, report) => {
-    // Without settings the version itself is to go: that is another finding.
+    // Without settings the version should be removed, which is a separate finding.
     const module = typedModule(name);
     if (module === undefined || typeof spec.version !== 'number' || hasNoSettings(spec)) return;
     const newest = release.settingsVersion(module);
@@ -272,7 +272,7 @@ export const SCHEDULES_ARE_VALID = controlPlaneRule(
     for (const key of ['backup', 'defrag'] as const) {
       const schedule = etcd?.[key]?.cronSchedule;
       if (schedule === undefined) continue;
-      // The backup is a CronJob of Kubernetes; the hook of the defragmentation accepts only the five fields.
+      // The backup is a Kubernetes CronJob; the defragmentation hook accepts only the five cron fields.
       const problem = key === 'backup' ? CronSchedule.faultInCronJob(schedule) : CronSchedule.fault(schedule);
       if (problem !== undefined)
         report(`etcd.${key}.cronSchedule`, { message: problem, given: schedule, allowed: 'for example 0 3 * * *' });

@@ -2,7 +2,7 @@ import { isPlain } from '../../core/schema/check-schema';
 import { groupOf } from './engine/rendered-object';
 import { treeRule } from './engine/rule';
 
-// Controllers of the platform write these; a second writer would break them.
+// Deckhouse controllers write these kinds; a second writer would break them.
 const CONTROLLER_OWNED: readonly string[] = ['Instance', 'ControlPlaneNode', 'ControlPlaneOperation'];
 
 export const CONTROLLERS_OWN_THEIR_OBJECTS = treeRule(
@@ -30,7 +30,7 @@ export const CONTROLLERS_OWN_THEIR_OBJECTS = treeRule(
   },
 );
 
-// Without a namespace, it depends on who applies the object.
+// An object without a namespace gets the namespace of whoever applies it.
 function mayBeInKubeSystem({ metadata }: Readonly<Record<string, unknown>>): boolean {
   return !isPlain(metadata) || metadata.namespace === undefined || metadata.namespace === 'kube-system';
 }

@@ -18,7 +18,7 @@ import { objectView } from './engine/object-view';
 import type { RenderedObject } from './engine/rendered-object';
 import { RenderedTree } from './engine/rendered-tree';
 
-/** An object whose fields have a table of their own. */
+/** An object whose fields have their own schema. */
 interface Checked {
   /** @internal */
   _check(manifest: Readonly<Record<string, unknown>>): readonly Diagnostic[];
@@ -33,7 +33,7 @@ export interface Candidate {
 }
 
 /**
- * The faults for which the platform would refuse an object, found before it is constructed.
+ * Finds the problems for which Deckhouse would reject an object, before it is constructed.
  *
  * Objects with values that are only known at synth are checked then.
  */
@@ -49,7 +49,7 @@ const watchRoot = onceFor((root: IConstruct) => {
   Findings.of(root).addCheck(() => judgeTree(root));
 });
 
-/** Makes sure that the rules run over the tree of a construct, once a synth. */
+/** Ensures that the rules run over a construct's tree once per synth. */
 export function watchTree(scope: IConstruct): void {
   watchRoot(scope.node.root);
 }
@@ -59,7 +59,7 @@ type AnyObject = RenderedObject<FieldValues>;
 /** The objects of one cluster. */
 interface ClusterObjects {
   readonly sound: AnyObject[];
-  /** Objects that have faults themselves. They count as existing for references, but tree rules do not see them. */
+  /** Objects that are invalid themselves. They count as existing for references, but tree rules do not see them. */
   readonly faulty: AnyObject[];
 }
 
@@ -82,7 +82,7 @@ function judgeTree(root: IConstruct): readonly Finding[] {
   const allNames = (): ReadonlySet<string> =>
     (everywhere ??= namesOf([...byCluster.values()].flatMap(({ sound, faulty }) => [...sound, ...faulty])));
   for (const [cluster, { sound, faulty }] of byCluster) {
-    // Where the extent of a cluster is only guessed, references may lead anywhere.
+    // If a cluster's boundaries are only guessed, references may point to any object in the tree.
     const isGuessed = clusters.all.length > 1 && !isMarked(cluster);
     const others = isGuessed ? allNames() : namesOf(faulty);
     findings.push(...applyTreeRules(new RenderedTree(cluster, sound, factsOf(cluster), others)));
@@ -94,7 +94,7 @@ function namesOf(objects: readonly AnyObject[]): ReadonlySet<string> {
   return new Set(objects.map(({ kind, name }) => `${kind}/${name}`));
 }
 
-// An object that cannot be rendered is an error of its own, raised by the renderer.
+// An object that cannot be rendered is reported separately, by the renderer.
 function renderedOrUndefined(scope: IConstruct): AnyObject | undefined {
   try {
     return renderedObjectOf(scope);

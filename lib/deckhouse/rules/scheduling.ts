@@ -22,7 +22,7 @@ interface PodPlace {
   readonly pod: PodSpec;
 }
 
-/** The paths of the Pod template in the kinds of Kubernetes. */
+/** The path of the Pod template in each Kubernetes kind. */
 const POD_PATHS: ReadonlyMap<string, string> = new Map(
   Object.entries({
     Pod: 'spec',
@@ -83,7 +83,7 @@ export const PROFILE_NEEDS_REQUESTS = treeRule(
       const containers: readonly unknown[] = Array.isArray(pod.containers) ? pod.containers : [];
       const bare = containers
         .filter(isPlain)
-        // Kubernetes uses a limit as the request where there is none.
+        // Kubernetes uses the limit as the request if no request is set.
         .filter((c: Container) => Object.keys({ ...c.resources?.requests, ...c.resources?.limits }).length === 0);
       if (bare.length === 0) continue;
       const given = bare.map((c: Container) => c.name ?? '?').join(', ');

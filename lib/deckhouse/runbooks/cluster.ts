@@ -18,19 +18,20 @@ import source from './status.sh';
 /** Props of `StaticDeckhouseRunbooks` and `CloudDeckhouseRunbooks`. */
 export interface DeckhouseRunbooksProps {
   /**
-   * The name of the cluster: that of the folder of its backups.
+   * The cluster's name, which is also the name of its backup folder.
    *
    * @default 'cluster'
    */
   readonly name?: string;
-  /** The release of Deckhouse, for example `1.76`. */
+  /** The Deckhouse release, for example `1.76`. */
   readonly release: string;
-  /** The version of etcd: 3.6 from Deckhouse 1.71, 3.5 before. */
+  /** The etcd version: 3.6 from Deckhouse 1.71, 3.5 before. */
   readonly etcd: EtcdVersion;
-  /** The masters. Each has an etcd member. In a cloud their addresses are not used: the API is asked for them when a script runs. */
+  /** The masters. Each has an etcd member. In a cloud their addresses are not used: scripts read them from the API at run time. */
   readonly masters: readonly RunbookHost[];
   /**
-   * The etcd arbiter beside two masters: a node with the third etcd member, and nothing else of the control plane. From release 1.75 on.
+   * The etcd arbiter of a cluster with two masters: a node with the third etcd member and no other control plane
+   * component. From release 1.75 on.
    *
    * @default - there is none
    */
@@ -38,11 +39,12 @@ export interface DeckhouseRunbooksProps {
   /**
    * The workers.
    *
-   * @default - none that runbooks name
+   * @default - the runbooks list no workers
    */
   readonly workers?: readonly RunbookHost[];
   /**
-   * The masters without a StaticInstance, and the arbiter if it has none: dhctl or a person has set them up. Runbooks do not remove them.
+   * The masters without a StaticInstance, and the arbiter if it has none: they were set up by dhctl or by hand.
+   * Runbooks do not remove them.
    *
    * @default - the first one
    */
@@ -59,7 +61,7 @@ const PROPS = object<DeckhouseRunbooksProps>({
   bootstrapped: optional(list(text(SUBDOMAIN_PATTERN))),
 });
 
-/** The notice for a release that is newer than the one that the runbooks were written for. */
+/** The notice for a release that is newer than the runbooks were written for. */
 export function noticeFor(release: string): RunbookText | undefined {
   return newerReleaseNotice('Deckhouse', release, 78);
 }
@@ -69,7 +71,7 @@ export function isAtLeast(release: string, minor: number): boolean {
   return Number(release.split('.')[1]) >= minor;
 }
 
-/** Whether a release of Deckhouse supports an etcd arbiter. */
+/** Whether a Deckhouse release supports an etcd arbiter. */
 export function knowsArbiter(release: string): boolean {
   return isAtLeast(release, 75);
 }
@@ -82,9 +84,9 @@ export class DeckhouseRunbookCluster extends RunbookCluster {
   public readonly bootstrapped: readonly string[];
 
   /**
-   * @param machines Where the machines come from. `cloud`: dhctl makes them.
-   * @throws KV12xx for invalid props, KV8001 for hosts that occur twice, KV8002 for a number of masters that etcd cannot have,
-   * KV8004 for an arbiter that the release does not know, KV8101 for a `bootstrapped` that is not a master.
+   * @param machines Where the machines come from. `cloud`: dhctl creates them.
+   * @throws KV12xx for invalid props, KV8001 for duplicate hosts, KV8002 for a number of masters that is invalid for
+   * etcd, KV8004 for an arbiter that the release does not support, KV8101 for a `bootstrapped` that is not a master.
    */
   public constructor(
     props: DeckhouseRunbooksProps,

@@ -23,12 +23,12 @@ import { upgradeDeckhouse } from './upgrade-deckhouse';
 
 /** Props of `upgradeDeckhouse`. */
 export interface UpgradeDeckhouseProps {
-  /** The release to come, for example `1.77`: the next one. */
+  /** The target release, for example `1.77`: the next one. */
   readonly to: string;
   /**
-   * The oldest Kubernetes that it runs, for example `1.32`.
+   * The oldest Kubernetes version that the target release supports, for example `1.32`.
    *
-   * @default - only Deckhouse itself looks at the versions of the nodes
+   * @default - only Deckhouse itself checks the node versions
    */
   readonly oldestKubernetes?: string;
   /**
@@ -38,16 +38,16 @@ export interface UpgradeDeckhouseProps {
    */
   readonly kubernetes?: string;
   /**
-   * `LTS` for a cluster on this release channel, which goes up to ten minor releases up at once.
+   * `LTS` for a cluster on that release channel, which upgrades by up to ten minor releases at once.
    *
-   * @default - another one: one minor release at a time
+   * @default - any other channel: one minor release at a time
    */
   readonly channel?: 'LTS';
 }
 
 const MINOR = { pattern: /^1\.\d{2,3}$/, form: 'a minor version, for example 1.77' };
 
-/** The table of `UpgradeDeckhouseProps`. */
+/** The schema of `UpgradeDeckhouseProps`. */
 export const UPGRADE_DECKHOUSE = object<UpgradeDeckhouseProps>({
   to: required(textField(MINOR)),
   oldestKubernetes: optional(textField(MINOR)),
@@ -65,13 +65,13 @@ export abstract class DeckhouseRunbooks extends Runbooks {
     super(cluster, observed);
   }
 
-  /** Takes the cluster to the next release of Deckhouse. */
+  /** Upgrades the cluster to the next Deckhouse release. */
   public upgradeDeckhouse(props: UpgradeDeckhouseProps): Plan | Refusal {
     const { to, oldestKubernetes, channel, kubernetes } = checkedProps('', UPGRADE_DECKHOUSE, props);
     return this._plan(upgradeDeckhouse(this._cluster, to, oldestKubernetes, channel, kubernetes));
   }
 
-  /** Boots the masters again, one by one. */
+  /** Reboots the masters one at a time. */
   public restartMasters(): Plan | Refusal {
     const notFor = text('While a master is lost: bring it back first.');
     const procedure = restartMasters(this._cluster, (host) => hostWorks(this._cluster, host), notFor);
@@ -81,32 +81,32 @@ export abstract class DeckhouseRunbooks extends Runbooks {
     return this._plan({ ...procedure, steps: [...steps, resumeFencing(only!)] });
   }
 
-  /** Renews certificates that have ended, which Deckhouse cannot do any more. */
+  /** Renews expired certificates, which Deckhouse can no longer renew. */
   public renewCertificates(): Plan | Refusal {
     return this._plan(renewCertificates(this._cluster));
   }
 
-  /** Starts an API server that refuses its audit policy or another flag. */
+  /** Repairs an API server that fails to start because of its audit policy or another flag. */
   public repairApiServer(): Plan | Refusal {
     return this._plan(repairApiServer(this._cluster));
   }
 
-  /** Lets an etcd take writes again that has run out of space. */
+  /** Makes etcd accept writes again after it has run out of space. */
   public freeSpace(): Plan | Refusal {
     return this._plan(freeSpace(this._cluster));
   }
 
-  /** Makes a snapshot now, proves it, and copies it to the machine of the operator. */
+  /** Takes a snapshot now, verifies it, and copies it to the operator's machine. */
   public backUp(): Plan | Refusal {
     return this._plan(backUpNow(this._cluster));
   }
 
-  /** Brings single objects back from a snapshot, while the cluster runs. */
+  /** Restores individual objects from a snapshot while the cluster runs. */
   public restoreObjects(): Plan | Refusal {
     return this._plan(restoreObjects(this._cluster));
   }
 
-  /** Brings the cluster back after the majority of its masters was lost. */
+  /** Recovers the cluster after it has lost the majority of its masters. */
   public recoverQuorum(): Plan | Refusal {
     const notWithIt = notArbiter(this._cluster);
     return this._plan(
@@ -118,7 +118,7 @@ export abstract class DeckhouseRunbooks extends Runbooks {
         startApi: startApi(['$survivor']),
         more: [
           ...letGoOfOthers(this._cluster, { name: '$survivor', address: '' }),
-          // In a cloud it would make the others again, before anybody has looked.
+          // In a cloud, the automatic converge would recreate the other masters before the operator has checked.
           ...(this._cluster.parts.itself === undefined ? [] : [pauseConverger()]),
           resumeFencing('$survivor'),
         ],

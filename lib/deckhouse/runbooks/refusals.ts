@@ -2,7 +2,7 @@ import { OPERATIONS } from '../../runbooks/codes';
 import type { Refusal } from '../../runbooks/refusal';
 import { refusal } from '../../runbooks/refusal';
 
-/** The refusal of an operation that such a cluster does not have. */
+/** The refusal for an operation that this type of cluster does not support. */
 export function notServedByDeckhouse(name: string, machines: 'static' | 'cloud', arbiter?: string): Refusal {
   const where = machines === 'cloud' ? 'machines of a cloud' : 'static hosts';
   return refusal(

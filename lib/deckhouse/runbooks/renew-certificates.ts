@@ -15,14 +15,14 @@ import { hostWorks } from './steps/checks';
 const BASH = new BashFile(source);
 const SIGN_KUBELET = BASH.lines('sign_kubelet');
 
-/** Lines for a master that define `sign_again FILE`. They need `certificate_in FILE`. */
+/** Script lines for a master that define `sign_again FILE`. They need `certificate_in FILE`. */
 export const SIGN_AGAIN = BASH.lines('sign_again');
-/** Lines that define it. */
+/** Script lines that define `certificate_in FILE`. */
 export const CERTIFICATE_IN = BASH.lines('certificate_in');
 
 /**
- * Renews certificates that have ended. Deckhouse renews all others, in a Pod that needs a kubelet and an API server: after months
- * without power it has neither.
+ * Renews expired certificates. Deckhouse renews certificates in a Pod, which needs a kubelet and an API server: after
+ * months without power, neither works.
  */
 export function renewCertificates(cluster: DeckhouseRunbookCluster): Procedure {
   const { arbiter, mastersWithApi, masters } = cluster;
@@ -34,9 +34,9 @@ export function renewCertificates(cluster: DeckhouseRunbookCluster): Procedure {
     steps: [
       renewOwnKubelets(SIGN_KUBELET, mastersWithApi),
       signEnded(cluster),
-      // It has no CA for kubelets. Two masters are a majority without it.
+      // The arbiter has no CA to sign kubelet certificates. The two masters have a quorum without it.
       ...(arbiter === undefined ? [] : [{ ...renewKubelet(SIGN_KUBELET), id: 'kubelet-arbiter', hosts: [arbiter] }]),
-      // Other runbooks need kubectl, such as that for a lost master, which would be the next one.
+      // Other runbooks need kubectl, such as the one for a lost master, which may have to run next.
       ownKubeconfig(),
       membersAnswer(cluster, { seconds: 300, back: LOST_MASTER }),
       ...masters.map((host) => hostWorks(cluster, host)),
@@ -48,12 +48,12 @@ export function renewCertificates(cluster: DeckhouseRunbookCluster): Procedure {
   };
 }
 
-/** Gives kubelets of static hosts new certificates that were off when they had to renew their own. */
+/** Issues new certificates to the kubelets of static hosts that were off when their certificates were due for renewal. */
 export function renewKubelets(cluster: DeckhouseRunbookCluster): Procedure {
   return renewBy(cluster, SIGN_KUBELET);
 }
 
-/** No certificate has ended. etcd members do not hear each other with one that has: so all masters get new ones at once. */
+/** Renews expired certificates on all masters at once, because etcd members cannot connect with an expired certificate. */
 function signEnded({ masterNames }: DeckhouseRunbookCluster): Step {
   const find_ended = BASH.lines('find_ended', { certificate_in: CERTIFICATE_IN });
   return {

@@ -11,8 +11,8 @@ const refused = BASH.lines('refused');
 const MASTER = ['$master'];
 
 /**
- * Starts an API server that refuses its audit policy or another flag. Deckhouse writes them from objects of the cluster: where another API
- * server answers, these are corrected, and nothing is done to the host.
+ * Repairs an API server that fails to start because of its audit policy or another flag. Deckhouse generates both from
+ * cluster objects, so if another API server is up, those objects are corrected and the host is not touched.
  */
 export function repairApiServer({ mastersWithApi, release }: DeckhouseRunbookCluster): Procedure {
   return {
@@ -37,14 +37,14 @@ function flagRefused(): Step {
     hosts: MASTER,
     expect: text('A line with `audit policy`, or with `flag`. For anything else this is the wrong runbook.'),
     look: 'tail -n 3 /var/log/pods/*_kube-apiserver-*/kube-apiserver/*.log',
-    // One that was started just now takes a moment to fail.
+    // An API server that has just started takes a moment to fail.
     seconds: 120,
     back: text('look at its last words: without etcd no API server starts'),
     effects: [],
   };
 }
 
-/** The API server runs without the flag. Somebody corrects the objects afterwards, with kubectl. */
+/** Starts the API server without the flag. The operator then corrects the objects with kubectl. */
 function takeOutFlag(release: string): Step {
   const restoreManifest = isAtLeast(release, 77)
     ? 'Put back the newest copy from /etc/kubernetes/deckhouse/backup on $host'

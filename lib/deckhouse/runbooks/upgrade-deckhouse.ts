@@ -15,16 +15,17 @@ import source from './upgrade-deckhouse.sh';
 
 const BASH = new BashFile(source);
 
-/** How many minor releases at once Deckhouse takes on the channel LTS. */
+/** The maximum number of minor releases in one upgrade on the LTS channel. */
 const MOST_ON_LTS = 10;
 
 /**
- * Lets Deckhouse install its next release, once everything is in order, and looks at the masters afterwards.
+ * Lets Deckhouse install its next release once the checks pass, and checks the masters afterwards.
  *
- * @param to The release: `1.77`.
- * @param oldestKubernetes The oldest Kubernetes that it runs. Undefined: only Deckhouse itself looks at the versions of the nodes.
+ * @param to The target release, such as `1.77`.
+ * @param oldestKubernetes The oldest Kubernetes version that it supports. If undefined, only Deckhouse itself checks
+ * the node versions.
  * @param channel The release channel. On LTS, Deckhouse skips releases.
- * @param kubernetes The Kubernetes version that the new release brings. Undefined: it stays.
+ * @param kubernetes The Kubernetes version that the new release brings. Undefined if the version stays the same.
  */
 export function upgradeDeckhouse(
   cluster: DeckhouseRunbookCluster,
@@ -57,7 +58,7 @@ export function upgradeDeckhouse(
       approveRelease(to),
       { ...queueEmpty('queue-after'), seconds: 3600 },
       ...(kubernetes === undefined ? [] : [upgradedKubernetes(kubernetes)]),
-      // Masters get new manifests of their control plane one at a time.
+      // Masters get new control plane manifests one at a time.
       membersAnswer(cluster, { id: 'members-after', seconds: 600 }),
       ...cluster.masters.map((host) => hostWorks(cluster, host, to)),
     ],
@@ -65,7 +66,7 @@ export function upgradeDeckhouse(
   };
 }
 
-/** Every node has a Kubernetes that the new release of Deckhouse still runs. */
+/** Checks that every node runs a Kubernetes version that the new Deckhouse release supports. */
 function knownKubernetes(release: string, oldest: string): Step {
   return {
     ...BASH.step('known_kubernetes', { oldest: oldest.split('.')[1]! }),
@@ -82,7 +83,7 @@ function knownKubernetes(release: string, oldest: string): Step {
   };
 }
 
-/** Deckhouse has upgraded every node to the default version of the new release. */
+/** Waits until Deckhouse has upgraded every node to the new release's default version. */
 function upgradedKubernetes(version: string): Step {
   return {
     ...knownKubernetes('', version),
@@ -96,7 +97,7 @@ function upgradedKubernetes(version: string): Step {
   };
 }
 
-/** Deckhouse installs a release that waits for an approval. In other modes it waits for its window, and needs none. */
+/** Approves a release that is waiting for approval. In other update modes Deckhouse waits for its window and needs no approval. */
 function approveRelease(release: string): Step {
   return {
     ...BASH.step('approve_release', { release }),

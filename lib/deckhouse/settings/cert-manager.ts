@@ -37,12 +37,12 @@ export interface SolverResources {
   readonly limits?: RequestedResources;
 }
 
-/** Options of one of the platform's issuers. */
+/** Options of one of Deckhouse's issuers. */
 export interface LetsencryptIssuer {
   /**
    * Requests and limits of the Pods that solve ACME challenges.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly resources?: SolverResources;
 }
@@ -70,7 +70,7 @@ export interface CertManagerSettings {
    *
    * Since 1.75.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly letsencrypt?: LetsencryptIssuer;
   /**
@@ -78,7 +78,7 @@ export interface CertManagerSettings {
    *
    * Since 1.75.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly letsencryptStaging?: LetsencryptIssuer;
   /**
@@ -96,7 +96,7 @@ export interface CertManagerSettings {
   /**
    * Maximum number of challenges at the same time.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly maxConcurrentChallenges?: number;
   /**
@@ -164,13 +164,13 @@ export interface CertManagerSettings {
   /**
    * Labels of the nodes for the module's Pods.
    *
-   * @default - chosen by the platform
+   * @default - chosen by Deckhouse
    */
   readonly nodeSelector?: Readonly<Record<string, string>>;
   /**
    * Taints that the module's Pods tolerate.
    *
-   * @default - chosen by the platform
+   * @default - chosen by Deckhouse
    */
   readonly tolerations?: readonly ModuleToleration[];
 }
@@ -186,7 +186,7 @@ const NAMESERVER = text({
   form: 'an IPv4 address with a port, for example 8.8.8.8:53, or a URL',
 });
 
-/** The table of the module's settings. */
+/** The schema of the module's settings. */
 export const CERT_MANAGER = object<CertManagerSettings>({
   email: optional(EMAIL),
   disableLetsencrypt: optional(flag()),

@@ -29,7 +29,7 @@ export interface CiliumRequestBounds {
 export interface CiliumVpa {
   /**
    * When requests change: `Initial`, when a Pod is created; `Auto`, also by restarting it; `InPlaceOrRecreate`, without
-   * a restart where that is possible, since 1.75.
+   * a restart if possible, since 1.75.
    *
    * @default 'Initial'
    */
@@ -75,7 +75,7 @@ export interface CiliumResourcesManagement {
   /**
    * Options of `VPA`.
    *
-   * @default - the platform's bounds
+   * @default - Deckhouse's bounds
    */
   readonly vpa?: CiliumVpa;
   /**
@@ -232,7 +232,7 @@ const MEMORY_BOUNDS = object<CiliumRequestBounds>({
   limitRatio: optional(decimal()),
 });
 
-/** The table of the module's settings. */
+/** The schema of the module's settings. */
 export const CNI_CILIUM = object<CniCiliumSettings>({
   tunnelMode: optional(oneOf(['Disabled', 'VXLAN']), { platformDefault: 'Disabled', change: 'needs reboots' }),
   createNodeRoutes: optional(flag()),

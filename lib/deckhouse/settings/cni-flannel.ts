@@ -15,7 +15,7 @@ export interface CniFlannelSettings {
   readonly podNetworkMode?: 'HostGW' | 'VXLAN';
 }
 
-/** The table of the module's settings. */
+/** The schema of the module's settings. */
 export const CNI_FLANNEL = object<CniFlannelSettings>({
   podNetworkMode: optional(oneOf(['HostGW', 'VXLAN']), { platformDefault: 'HostGW', change: 'needs reboots' }),
 });

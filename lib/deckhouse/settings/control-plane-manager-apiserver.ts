@@ -112,7 +112,7 @@ export interface ApiserverSettings {
   /**
    * Tokens of service accounts.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly serviceAccount?: ServiceAccountTokens;
   /**
@@ -130,7 +130,7 @@ export interface ApiserverSettings {
   /**
    * Additional names and IPv4 addresses in the API server's certificate. No wildcards, no IPv6.
    *
-   * @default - only the platform's list
+   * @default - only Deckhouse's list
    */
   readonly certSANs?: readonly string[];
   /**
@@ -158,7 +158,7 @@ export interface ApiserverSettings {
    */
   readonly auditPolicyEnabled?: boolean;
   /**
-   * Use the platform's own audit rules.
+   * Use Deckhouse's own audit rules.
    *
    * @default true
    */
@@ -177,7 +177,7 @@ export interface ApiserverSettings {
   readonly encryptionEnabled?: boolean;
 }
 
-/** The table of the API server's settings. */
+/** The schema of the API server's settings. */
 export const APISERVER = object<ApiserverSettings>({
   serviceAccount: optional(
     object<ServiceAccountTokens>({

@@ -117,7 +117,7 @@ const LOAD_BALANCER_FIELDS = {
 /** The load balancer in settings versions 1 and 2: the block alone switches it on. */
 export const BARE_LOAD_BALANCER = object<Omit<PublishedLoadBalancer, 'enabled'>>(LOAD_BALANCER_FIELDS);
 
-/** The table of the API behind an Ingress. */
+/** The schema of publishing the API through an Ingress. */
 export const PUBLISHED_INGRESS = object<PublishedIngress>({
   enabled: optional(flag(), { platformDefault: 'false' }),
   ingressClass: optional(INGRESS_CLASS),
@@ -131,7 +131,7 @@ export const PUBLISHED_INGRESS = object<PublishedIngress>({
   ),
 });
 
-/** The table of the ways to the API from outside. */
+/** The schema of `PublishApi`. */
 export const PUBLISH_API = object<PublishApi>({
   ingress: optional(PUBLISHED_INGRESS, {
     since: '1.77',

@@ -27,7 +27,7 @@ export interface EtcdBackupSettings {
   readonly hostPath?: string;
 }
 
-/** Defragmentation of etcd, one member after the other. */
+/** Defragmentation of etcd, one member at a time. */
 export interface EtcdDefragSettings {
   /**
    * Whether etcd is defragmented.
@@ -76,13 +76,13 @@ export interface ControlPlaneRequests {
   /**
    * CPU: a number of cores, or a string such as `500m`.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly cpu?: number | string;
   /**
    * Memory, for example `512Mi`.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly memory?: string;
 }
@@ -126,7 +126,7 @@ export type EncryptionAlgorithm = 'RSA-2048' | 'RSA-3072' | 'RSA-4096' | 'ECDSA-
 
 /**
  * Settings of the module control-plane-manager, with the fields of the newest release. For older releases they are
- * converted; settings that a release does not have are refused.
+ * converted; settings that a release does not have are rejected.
  *
  * @see https://deckhouse.io/modules/control-plane-manager/configuration.html
  */
@@ -134,13 +134,13 @@ export interface ControlPlaneManagerSettings {
   /**
    * Options of the API server.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly apiserver?: ApiserverSettings;
   /**
    * Options of etcd.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly etcd?: EtcdSettings;
   /**
@@ -157,8 +157,8 @@ export interface ControlPlaneManagerSettings {
    */
   readonly failedNodePodEvictionTimeoutSeconds?: number;
   /**
-   * Kubernetes feature gates to enable. The platform leaves out gates that the version does not have, with an alert.
-   * Since 1.74.
+   * Kubernetes feature gates to enable. Deckhouse leaves out gates that the version does not have, with an alert. Since
+   * 1.74.
    *
    * @default - none
    */
@@ -181,7 +181,7 @@ export interface ControlPlaneManagerSettings {
    * Resource requests of all control plane Pods on a node together. Since 1.77. Before, it is
    * `modules.resourcesRequests.controlPlane` of the module global.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly resourcesRequests?: ControlPlaneRequests;
   /**
@@ -201,7 +201,7 @@ export interface ControlPlaneManagerSettings {
 
 const PART = '(\\*(\\/\\d+)?|\\d+(-\\d+)?(\\/\\d+)?(,\\d+(-\\d+)?(\\/\\d+)?)*)';
 
-/** The table of the module's settings, in the shape of the newest release. */
+/** The schema of the module's settings, in the format of the newest release. */
 export const CONTROL_PLANE_MANAGER = object<ControlPlaneManagerSettings>({
   apiserver: optional(APISERVER, { change: 'restarts the control plane' }),
   etcd: optional(
@@ -279,7 +279,7 @@ export const CONTROL_PLANE_MANAGER = object<ControlPlaneManagerSettings>({
     since: '1.78',
     instead: 'before 1.78 use kubernetesVersion of ClusterConfiguration',
   }),
-  // The lock records these as fields of ClusterConfiguration, so that moving a value here is not a change of it.
+  // The lock records these as fields of ClusterConfiguration, so that moving a value here does not show as a change.
   network: optional(
     object<ClusterNetworkSettings>({
       podSubnetCIDR: optional(text(NETWORK_FORM)),

@@ -1,7 +1,7 @@
 import { atMostOneOf, object, oneOf, optional, secret, text } from '../../core/schema/schema';
 import type { SecretValue } from '../../core/secrets/secret-value';
 
-/** A registry with the platform's images. */
+/** A registry with Deckhouse's images. */
 export interface DeckhouseRegistrySource {
   /**
    * Address of the images: a host, an optional port, and a path. No scheme, no tag.
@@ -58,7 +58,7 @@ export interface DeckhouseRegistryProxy extends DeckhouseRegistrySource {
 }
 
 /**
- * Where the platform gets its images from. It replaces InitConfiguration.
+ * Where Deckhouse gets its images from. It replaces InitConfiguration.
  *
  * @see https://deckhouse.io/modules/deckhouse/configuration.html#parameters-registry
  */
@@ -115,7 +115,7 @@ const ON_MASTERS = {
 };
 const ONE_LOGIN = [atMostOneOf('license', 'username'), atMostOneOf('license', 'password')];
 
-/** The table of the registry. */
+/** The schema of the registry settings. */
 export const DECKHOUSE_REGISTRY = object<DeckhouseRegistry>(
   {
     mode: optional(oneOf(['Unmanaged', 'Direct', 'Proxy', 'Local'], { Proxy: ON_MASTERS, Local: ON_MASTERS }), {

@@ -27,7 +27,7 @@ export interface UpdateWebhookUser {
   readonly password: SecretValue | string;
 }
 
-/** How the platform authenticates to a webhook: one of the two. */
+/** How Deckhouse authenticates to a webhook: one of the two. */
 export interface UpdateWebhookAuth {
   /**
    * User and password.
@@ -68,11 +68,11 @@ export interface UpdateNotification {
    *
    * Since 1.76.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly retryMinTime?: string;
   /**
-   * How the platform authenticates to the webhook.
+   * How Deckhouse authenticates to the webhook.
    *
    * @default - not at all
    */
@@ -101,7 +101,7 @@ export interface UpdateBlockOnAlerts {
   readonly severity?: number;
 }
 
-/** How the platform updates itself. */
+/** How Deckhouse updates itself. */
 export interface DeckhouseUpdate {
   /**
    * `AutoPatch`: patches are installed automatically, minor releases after approval. `Auto`: everything automatically.
@@ -147,13 +147,13 @@ export interface DeckhouseLicense {
 }
 
 /**
- * Settings of the module deckhouse: the platform itself.
+ * Settings of the module deckhouse: Deckhouse itself.
  *
  * @see https://deckhouse.io/modules/deckhouse/configuration.html
  */
 export interface DeckhouseModuleSettings {
   /**
-   * The channel from which the platform updates itself, the least stable first. `LTS`: since 1.73.
+   * The channel from which Deckhouse updates itself, the least stable first. `LTS`: since 1.73.
    *
    * @default - none: no updates
    */
@@ -165,19 +165,19 @@ export interface DeckhouseModuleSettings {
    */
   readonly bundle?: 'Default' | 'Minimal' | 'Managed';
   /**
-   * Log level of the platform. `Trace`: since 1.76.
+   * Log level of Deckhouse. `Trace`: since 1.76.
    *
    * @default 'Info'
    */
   readonly logLevel?: 'Trace' | 'Debug' | 'Info' | 'Error';
   /**
-   * How the platform updates itself.
+   * How Deckhouse updates itself.
    *
    * @default - patches automatically, at any time
    */
   readonly update?: DeckhouseUpdate;
   /**
-   * Where the platform gets its images from. Since 1.72.
+   * Where Deckhouse gets its images from. Since 1.72.
    *
    * @default - as in InitConfiguration
    */
@@ -197,13 +197,13 @@ export interface DeckhouseModuleSettings {
   /**
    * Enables the experimental module runtime. Since 1.78.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly enableModuleV2?: boolean;
   /**
    * Host names that only Deckhouse may publish. Since 1.78. Its fields are not checked.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly reservedPublicHosts?: Readonly<Record<string, unknown>>;
   /**
@@ -215,28 +215,28 @@ export interface DeckhouseModuleSettings {
    */
   readonly license?: DeckhouseLicense;
   /**
-   * Run the platform's own Pods in several copies.
+   * Run several replicas of Deckhouse's own Pods.
    *
    * @default - as in the module global
    */
   readonly highAvailability?: boolean;
   /**
-   * Labels of the nodes for the platform's own Pod.
+   * Labels of the nodes for Deckhouse's own Pod.
    *
-   * @default - chosen by the platform
+   * @default - chosen by Deckhouse
    */
   readonly nodeSelector?: Readonly<Record<string, string>>;
   /**
-   * Taints that the platform's own Pod tolerates.
+   * Taints that Deckhouse's own Pod tolerates.
    *
-   * @default - chosen by the platform
+   * @default - chosen by Deckhouse
    */
   readonly tolerations?: readonly ModuleToleration[];
 }
 
 const HOURS = '[0-9]+h([0-9]+m)?|[0-9]+m';
 
-/** The table of the module's settings. */
+/** The schema of the module's settings. */
 export const DECKHOUSE_MODULE = object<DeckhouseModuleSettings>({
   releaseChannel: optional(
     oneOf(['Alpha', 'Beta', 'EarlyAccess', 'Stable', 'RockSolid', 'LTS'], { LTS: { since: '1.73' } }),

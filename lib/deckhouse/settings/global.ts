@@ -14,8 +14,8 @@ export interface GatewayReference {
 /** Placement of modules' Pods. */
 export interface ModulePlacement {
   /**
-   * Keys of taints that the platform's Pods tolerate, in addition to its own. Every other taint key of a node group
-   * must be listed here, otherwise its nodes never become ready.
+   * Keys of taints that Deckhouse's Pods tolerate, in addition to its own. Every other taint key of a node group must
+   * be listed here, otherwise its nodes never become ready.
    *
    * @default - none
    */
@@ -65,29 +65,29 @@ export interface ModulesHttps {
   readonly customCertificate?: CustomCertificateHttps;
 }
 
-/** Resource requests of the platform's Pods on one type of node. */
+/** Resource requests of Deckhouse's Pods on one type of node. */
 export interface NodeRequests {
   /**
    * CPU: a number of cores, or a string such as `300m`.
    *
-   * @default - the platform's: 300m for every node
+   * @default - the Deckhouse default: 300m for every node
    */
   readonly cpu?: number | string;
   /**
    * Memory, for example `512Mi`.
    *
-   * @default - the platform's: 512Mi for every node
+   * @default - the Deckhouse default: 512Mi for every node
    */
   readonly memory?: string;
 }
 
-/** Resource requests of the platform's Pods. */
+/** Resource requests of Deckhouse's Pods. */
 export interface ModulesResourcesRequests {
   /**
    * Requests for the control plane. Deprecated from 1.77 on, where `resourcesRequests` of the module
    * control-plane-manager takes precedence.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly controlPlane?: ControlPlaneRequests;
   /**
@@ -99,7 +99,7 @@ export interface ModulesResourcesRequests {
   /**
    * Requests on masters. Until 1.67.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly masterNode?: NodeRequests;
 }
@@ -147,7 +147,7 @@ export interface ModulesGatewayApi {
   /**
    * Whether modules create routes.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly enabled?: boolean;
   /**
@@ -169,7 +169,7 @@ export interface ModulesSettings {
   /**
    * Gateway API routes of web interfaces. Since 1.78.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly gatewayAPI?: ModulesGatewayApi;
   /**
@@ -198,9 +198,9 @@ export interface ModulesSettings {
    */
   readonly https?: ModulesHttps;
   /**
-   * Resource requests of the platform's Pods.
+   * Resource requests of Deckhouse's Pods.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly resourcesRequests?: ModulesResourcesRequests;
   /**
@@ -249,18 +249,18 @@ export interface ApplicationsSettings {
   /**
    * How applications are updated. Since 1.78. Its fields are not checked.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly update?: Readonly<Record<string, unknown>>;
 }
 
 /**
  * Settings of the module global, with the fields of the newest release. For older releases they are converted; settings
- * that a release does not have are refused.
+ * that a release does not have are rejected.
  */
 export interface GlobalModuleSettings {
   /**
-   * Run the platform's components in several copies, so that they survive the loss of a node.
+   * Run several replicas of Deckhouse's components, so that they survive the loss of a node.
    *
    * @default - true with more than one master
    */
@@ -281,7 +281,7 @@ export interface GlobalModuleSettings {
   /**
    * Settings that all modules share.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly modules?: ModulesSettings;
   /**
@@ -289,12 +289,12 @@ export interface GlobalModuleSettings {
    *
    * Since 1.77.
    *
-   * @default - the platform's
+   * @default - the Deckhouse default
    */
   readonly applications?: ApplicationsSettings;
 }
 
-/** The table of the certificates of web interfaces. */
+/** The schema of the certificate settings of web interfaces. */
 export const HTTPS = object<ModulesHttps>({
   mode: optional(oneOf(['Disabled', 'CertManager', 'CustomCertificate', 'OnlyInURI']), {
     platformDefault: 'CertManager',
@@ -313,7 +313,7 @@ const PROXY_URL = text({
   form: 'http:// or https://, a host and a port; no credentials',
 });
 const HOLE = '([a-z0-9][-a-z0-9]*)?%s([-a-z0-9]*[a-z0-9])?';
-/** The form of modules.publicDomainTemplate. */
+/** The format of modules.publicDomainTemplate. */
 const ONE_HOLE = text({
   pattern: new RegExp(`^${HOLE}(\\.${ANY_LABEL})*$`),
   form: 'a DNS name in lower case with %s once, in its first label, for example %s.example.com',
@@ -323,7 +323,7 @@ const TWO_HOLES = text({
   form: 'a DNS name in lower case with %s once in each of its first two labels, for example %s.%s.example.com',
 });
 
-/** The table of the module's settings, in the shape of the newest release. */
+/** The schema of the module's settings, in the format of the newest release. */
 export const GLOBAL = object<GlobalModuleSettings>({
   highAvailability: optional(flag()),
   defaultClusterStorageClass: optional(text()),

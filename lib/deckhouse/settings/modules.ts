@@ -10,7 +10,7 @@ import { GLOBAL } from './global';
 import { NODE_MANAGER } from './node-manager';
 import { USER_AUTHN } from './user-authn';
 
-/** The tables of the modules' settings, in the shape of the newest release. */
+/** The schemas of the modules' settings, in the format of the newest release. */
 export const MODULES: Readonly<Record<TypedModule, AnySchema>> = {
   'cert-manager': CERT_MANAGER,
   'cni-cilium': CNI_CILIUM,

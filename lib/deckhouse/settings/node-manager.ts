@@ -2,7 +2,7 @@ import { flag, jsonObject, list, object, oneOf, optional, text } from '../../cor
 
 /**
  * Settings of the module node-manager, with the fields of the newest release. Settings that the target release does not
- * have are refused.
+ * have are rejected.
  *
  * @see https://deckhouse.io/modules/node-manager/configuration.html
  */
@@ -57,7 +57,7 @@ export interface NodeManagerSettings {
 /** A family of operating systems. */
 export type NodeBundle = 'ubuntu-lts' | 'centos' | 'debian' | 'opensuse' | 'redos' | 'rosa' | 'astra' | 'altlinux';
 
-/** The table of the module's settings, in the shape of the newest release. */
+/** The schema of the module's settings, in the format of the newest release. */
 export const NODE_MANAGER = object<NodeManagerSettings>({
   instancePrefix: optional(text(), { change: 'replaces nodes' }),
   fencing: optional(jsonObject(), { since: '1.78' }),

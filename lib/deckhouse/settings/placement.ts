@@ -35,10 +35,10 @@ export interface ModuleToleration {
   readonly tolerationSeconds?: number;
 }
 
-/** The table of the labels of nodes on which Pods of a module run. */
+/** The schema of a module's node selector. */
 export const NODE_SELECTOR = map(text(), LABEL_KEY_FORM);
 
-/** The table of tolerations. */
+/** The schema of tolerations. */
 export const TOLERATIONS = list(
   object<ModuleToleration>({
     key: optional(text()),

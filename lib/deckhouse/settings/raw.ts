@@ -10,8 +10,8 @@ import { BARE_LOAD_BALANCER } from './control-plane-manager-publish';
 import { MODULES } from './modules';
 
 /**
- * The tables of the settings as a ModuleConfig holds them, all versions of a module's settings in one. They are those
- * of the newest shape, plus the fields that older versions have elsewhere.
+ * The schemas of the settings as stored in a ModuleConfig. Each covers all versions of a module's settings: the newest
+ * format, plus the fields that older versions have elsewhere.
  */
 export const RAW_SETTINGS: Readonly<Record<TypedModule, ObjectSchema>> = {
   'cert-manager': byVersion(MODULES['cert-manager']),
@@ -37,7 +37,7 @@ export const RAW_SETTINGS: Readonly<Record<TypedModule, ObjectSchema>> = {
     'modules.storageClass': { settings: [2], instead: 'in settings version 1 it is storageClass at the root' },
     'modules.ingress': { settings: [3], instead: 'before settings version 3 it is modules.ingressClass' },
     'modules.gatewayAPI': { settings: [3], instead: 'before settings version 3 it is modules.gatewayAPIGateway' },
-    // The only object of these settings in which the platform accepts unknown keys.
+    // The only object of these settings in which Deckhouse accepts unknown keys.
     'modules.gatewayAPIGateway': { shape: { type: 'map', value: { type: 'json' } } },
   }),
   'node-manager': byVersion(MODULES['node-manager']),
@@ -52,10 +52,10 @@ export function typedModule(name: string): TypedModule | undefined {
 }
 
 /**
- * The faults of the settings of a module, as a ModuleConfig holds them.
+ * Validates a module's settings as stored in a ModuleConfig.
  *
  * @param module The module.
- * @param version The version of the settings that the ModuleConfig names.
+ * @param version The settings version that the ModuleConfig declares.
  * @param settings The settings.
  * @param release The release that reads them.
  */
@@ -85,7 +85,7 @@ export function validateRawSettings(
   return [...problems, ...validateGateway(module, settings, target)];
 }
 
-/** The gateway needs both names, whatever else is given. */
+/** The gateway requires `name` and `namespace`, regardless of its other keys. */
 function validateGateway(module: TypedModule, settings: unknown, target: Target): readonly Diagnostic[] {
   const gateway = (settings as { modules?: { gatewayAPIGateway?: unknown } } | undefined)?.modules?.gatewayAPIGateway;
   if (module !== 'global' || gateway === undefined || gateway === null) return [];
@@ -103,8 +103,8 @@ function validateGateway(module: TypedModule, settings: unknown, target: Target)
 }
 
 /**
- * The table with fields bound to versions of the settings instead of releases: a later release accepts an older
- * version, and converts it.
+ * The schema with fields tied to settings versions instead of releases: a later release accepts an older version and
+ * converts it.
  */
 function byVersion(shape: AnySchema): ObjectSchema {
   const { fields, choices }: Pick<ObjectSchema, 'fields' | 'choices'> =
@@ -123,7 +123,7 @@ function byVersion(shape: AnySchema): ObjectSchema {
   };
 }
 
-/** The table with some fields added or changed, by their paths. */
+/** The schema with some fields added or changed, by path. */
 function change(shape: ObjectSchema, changes: Readonly<Record<string, Partial<AnyField>>>): ObjectSchema {
   return Object.entries(changes).reduce((changed, [path, field]) => changeOne(changed, path.split('.'), field), shape);
 }

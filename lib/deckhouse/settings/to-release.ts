@@ -5,27 +5,27 @@ import { wrapSecrets } from '../../core/secrets/secret-fields';
 import type { DeckhouseRelease, TypedModule } from '../release';
 import { MODULES } from './modules';
 
-/** The settings of a module as a ModuleConfig holds them. */
+/** A module's settings as stored in a ModuleConfig. */
 export interface VersionedSettings {
   /** The version of their schema. */
   readonly version: number;
-  /** The settings in the form of this version; empty when there are faults. */
+  /** The settings in the format of this version; empty if there are problems. */
   readonly settings: Readonly<Record<string, unknown>>;
-  /** Their faults, at the properties that the user wrote. */
+  /** Problems in the settings, at the properties that the user wrote. */
   readonly problems: readonly Diagnostic[];
 }
 
 type Settings = Readonly<Record<string, unknown>>;
 
 /**
- * Settings in the version and form that a release reads.
+ * Converts settings to the version and format that a release reads.
  *
- * A setting that the release does not have is a fault that names the first release that has it.
+ * A setting that the release does not have is reported with the first release that has it.
  *
  * @param module The module.
- * @param settings The settings in the shape of the newest release.
+ * @param settings The settings in the format of the newest release.
  * @param release The release.
- * @param isNewest Whether to write the newest version also where an older one is the default.
+ * @param isNewest Whether to write the newest version even if an older one is the default.
  */
 export function toRelease(
   module: TypedModule,

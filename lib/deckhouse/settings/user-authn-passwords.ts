@@ -27,7 +27,7 @@ export interface CustomPasswordRules {
    */
   readonly capitalized?: boolean;
   /**
-   * Refuse repeated characters.
+   * Reject repeated characters.
    *
    * @default false
    */
@@ -106,7 +106,7 @@ const SPAN = text({
   form: 'days, hours, minutes and seconds, for example 90d or 1h30m',
 });
 
-/** The table of the rules for passwords. */
+/** The schema of the password policy. */
 export const PASSWORD_POLICY = object<PasswordPolicy>({
   complexityLevel: optional(
     oneOf(['None', 'Low', 'Fair', 'Good', 'Excellent', 'Custom'], { Custom: { since: '1.77' } }),
@@ -133,7 +133,7 @@ export const PASSWORD_POLICY = object<PasswordPolicy>({
   ),
 });
 
-/** The table of the second factor. */
+/** The schema of the second factor settings. */
 export const STATIC_USERS_2FA = object<StaticUsers2FA>({
   enabled: required(flag()),
   issuerName: optional(text(), { platformDefault: 'Deckhouse' }),

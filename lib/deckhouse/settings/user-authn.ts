@@ -29,7 +29,7 @@ export interface KubeconfigGeneratorEntry {
   readonly masterCA?: string;
 }
 
-/** Whether and how the API server trusts the platform's logins. */
+/** Whether and how the API server trusts Deckhouse's logins. */
 export interface ControlPlaneConfigurator {
   /**
    * Whether the API server is configured to trust them.
@@ -104,7 +104,7 @@ export interface UserAuthnSettings {
    */
   readonly kubeconfigGenerator?: readonly KubeconfigGeneratorEntry[];
   /**
-   * Whether and how the API server trusts the platform's logins.
+   * Whether and how the API server trusts Deckhouse's logins.
    *
    * @default - it does
    */
@@ -156,7 +156,7 @@ export interface UserAuthnSettings {
    */
   readonly https?: ModulesHttps;
   /**
-   * Run the module's Pods in several copies.
+   * Run several replicas of the module's Pods.
    *
    * @default - as in the module global
    */
@@ -164,20 +164,20 @@ export interface UserAuthnSettings {
   /**
    * Labels of the nodes for the module's Pods.
    *
-   * @default - chosen by the platform
+   * @default - chosen by Deckhouse
    */
   readonly nodeSelector?: Readonly<Record<string, string>>;
   /**
    * Taints that the module's Pods tolerate.
    *
-   * @default - chosen by the platform
+   * @default - chosen by Deckhouse
    */
   readonly tolerations?: readonly ModuleToleration[];
 }
 
 const TIME = text({ pattern: /^(?=\d)([0-9]+h)?([0-9]+m)?([0-9]+s)?$/, form: 'for example 1h30m or 45s' });
 
-/** The table of the module's settings. */
+/** The schema of the module's settings. */
 export const USER_AUTHN = object<UserAuthnSettings>({
   publishAPI: optional(PUBLISHED_INGRESS),
   kubeconfigGenerator: optional(

@@ -6,7 +6,7 @@ import type { NodeTemplate } from '../node-group-instances';
 import { NODE_TEMPLATE } from '../node-group-instances';
 import type { CloudProvider } from './cluster-configuration';
 
-/** What the library knows about a provider's configuration. */
+/** Metadata about a provider's configuration. */
 export interface Cloud {
   /** Its name in the ClusterConfiguration. */
   readonly provider: CloudProvider;
@@ -85,7 +85,7 @@ export const CLOUDS: readonly Cloud[] = [
 /** The kinds of the providers' configurations. */
 export const CLOUD_KINDS: readonly string[] = CLOUDS.map(({ kind }) => kind);
 
-/** The cloud whose configuration has a kind. */
+/** The cloud whose configuration has the given kind. */
 export function cloudOfKind(kind: unknown): Cloud | undefined {
   return CLOUDS.find((one) => one.kind === kind);
 }
@@ -130,7 +130,7 @@ function tableOf({ kind, networks, secrets }: Cloud): KindTable {
   };
 }
 
-/** The tables of the clouds whose other fields the library passes on unchecked: all but Yandex Cloud. */
+/** The schemas of the clouds whose other fields the library passes on unchecked: all except Yandex Cloud. */
 export const OPEN_CLOUD_TABLES: readonly KindTable[] = CLOUDS.filter(({ provider }) => provider !== 'Yandex').map(
   tableOf,
 );

@@ -77,7 +77,7 @@ export interface ClusterConfigurationFields {
    */
   readonly serviceSubnetCIDR?: string;
   /**
-   * Length of the prefix of each node's Pod network, as text. It cannot be changed later.
+   * Prefix length of each node's Pod network, as a string. It cannot be changed later.
    *
    * @default '24'
    */
@@ -124,7 +124,7 @@ const proxyUrl = (url: string): string | undefined =>
     ? undefined
     : 'http:// or https://, perhaps user:password@, a host, perhaps a port, and no slash after it';
 
-/** The table of a ClusterConfiguration's fields. */
+/** The schema of a ClusterConfiguration. */
 export const CLUSTER_CONFIGURATION_FIELDS: FieldsOf<ClusterConfigurationFields> = {
   clusterType: required(oneOf(['Cloud', 'Static']), { change: 'refused' }),
   cloud: optional(

@@ -74,7 +74,7 @@ export interface InitConfigurationFields {
 
 const OF_MODULE = { until: '1.67', instead: 'use the settings of the module deckhouse, in a ModuleConfig' };
 
-/** The table of an InitConfiguration's fields. */
+/** The schema of an InitConfiguration. */
 export const INIT_CONFIGURATION_FIELDS: FieldsOf<InitConfigurationFields> = {
   deckhouse: required(
     object<InitDeckhouse>({

@@ -101,7 +101,7 @@ const PORT = integer({ min: 1, max: 65535 });
 const USER = text(USER_NAME_PATTERN);
 const HOST = text(SSH_HOST_PATTERN);
 
-/** The table of an SSHConfig's fields. */
+/** The schema of an SSHConfig. */
 export const SSH_CONFIG_FIELDS: FieldsOf<SSHConfigFields> = {
   sshUser: required(USER),
   sshAgentPrivateKeys: optional(
@@ -135,7 +135,7 @@ export const SSH_CONFIG: KindTable = {
   validate: missingKey,
 };
 
-/** The table of an SSHHost's fields. */
+/** The schema of an SSHHost. */
 export const SSH_HOST_FIELDS: FieldsOf<SSHHostFields> = { host: required(HOST) };
 
 /** The kind SSHHost. */
@@ -147,7 +147,7 @@ export const SSH_HOST: KindTable = {
 
 function agentKeyProblem(value: string, { passphrase }: Readonly<Record<string, unknown>>): string | undefined {
   const problem = privateKeyProblem(value);
-  // Whether a passphrase fits its key is only known to dhctl.
+  // Only dhctl can check whether a passphrase matches its key.
   return passphrase !== undefined && passphrase !== null && problem?.includes('encrypted') === true
     ? undefined
     : problem;

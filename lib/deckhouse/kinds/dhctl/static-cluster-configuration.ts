@@ -18,7 +18,7 @@ export interface StaticClusterConfigurationFields {
   readonly internalNetworkCIDRs?: readonly string[];
 }
 
-/** The table of a StaticClusterConfiguration's fields. */
+/** The schema of a StaticClusterConfiguration. */
 export const STATIC_CLUSTER_CONFIGURATION_FIELDS: FieldsOf<StaticClusterConfigurationFields> = {
   internalNetworkCIDRs: optional(list(text(NETWORK_FORM), { unique: true }), { change: 'restarts kubelet' }),
 };

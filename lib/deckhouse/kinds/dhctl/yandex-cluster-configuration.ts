@@ -211,7 +211,7 @@ const ID = text({ minLength: 1 });
 const ZONES = list(YANDEX_ZONE, { unique: true });
 const PLACES = { change: 'places machines' } as const;
 
-/** The table of a YandexClusterConfiguration's fields. */
+/** The schema of a YandexClusterConfiguration. */
 export const YANDEX_CLUSTER_CONFIGURATION_FIELDS: FieldsOf<YandexClusterConfigurationFields> = {
   layout: required(oneOf(['Standard', 'WithoutNAT', 'WithNATInstance'])),
   provider: required(

@@ -11,9 +11,9 @@ export type YandexDiskType = 'network-ssd' | 'network-ssd-io-m3' | 'network-ssd-
 
 /** Size, image and disks of a machine that dhctl creates. */
 export interface YandexMachineClass {
-  /** Number of cores. dhctl refuses fewer than 4 for a master (from 1.77 with the bundle Minimal: 2). */
+  /** Number of cores. dhctl rejects fewer than 4 for a master (from 1.77 with the bundle Minimal: 2). */
   readonly cores: number;
-  /** Memory, in MB. dhctl refuses less than 7680 for a master (from 1.77 with the bundle Minimal: 3584). */
+  /** Memory, in MB. dhctl rejects less than 7680 for a master (from 1.77 with the bundle Minimal: 3584). */
   readonly memory: number;
   /** Id of the image of the boot disk. */
   readonly imageID: string;
@@ -89,7 +89,7 @@ export interface YandexPermanentInstanceClass extends YandexMachineClass {
   readonly coreFraction?: YandexCoreFraction;
 }
 
-/** The shape of a zone. */
+/** The schema of a zone. */
 export const YANDEX_ZONE = oneOf<YandexZone>(YANDEX_ZONES, {
   'ru-central1-e': { since: '1.77' },
   // Newer than the schemas of 1.77.
@@ -101,8 +101,8 @@ const ID = text({ minLength: 1 });
 const GIGABYTES = integer({ min: 1, unit: 'GB' });
 
 /**
- * The effects are those of Deckhouse's Terraform modules `master-node` and `static-node`: `allow_stopping_for_update`, and `ignore_changes`
- * for the metadata and the disk of etcd.
+ * The effects come from Deckhouse's Terraform modules `master-node` and `static-node`: `allow_stopping_for_update`, and
+ * `ignore_changes` for the metadata and the etcd disk.
  */
 const fieldsOf = (replaces: FieldChange): FieldsOf<Pick<YandexMasterInstanceClass, keyof YandexMachineClass>> => ({
   cores: required(integer({ min: 1 }), { change: 'stops' }),
@@ -114,7 +114,7 @@ const fieldsOf = (replaces: FieldChange): FieldsOf<Pick<YandexMasterInstanceClas
     platformDefault: 'network-ssd',
     change: replaces,
   }),
-  // The platform's own pattern is not anchored: `1.2.3.4junk` and `fooAuto` would pass there.
+  // Deckhouse's own pattern is not anchored: it accepts `1.2.3.4junk` and `fooAuto`.
   externalIPAddresses: optional(
     list(text({ pattern: new RegExp(`^Auto$|${IPV4_FORM.pattern?.source ?? ''}`), form: 'an IPv4 address, or Auto' })),
     { change: 'changes public addresses' },
@@ -128,13 +128,13 @@ const fieldsOf = (replaces: FieldChange): FieldsOf<Pick<YandexMasterInstanceClas
   }),
 });
 
-/** The table of a master's size, image and disks. */
+/** The schema of a master's size, image and disks. */
 export const YANDEX_MASTER_INSTANCE_CLASS = object<YandexMasterInstanceClass>({
   ...fieldsOf('replaces masters'),
   etcdDiskSizeGb: optional(GIGABYTES, { platformDefault: '10', change: 'by hand' }),
 });
 
-/** The table of the size, image and disks of a node of an additional group. */
+/** The schema of the size, image and disks of a node in an additional group. */
 export const YANDEX_PERMANENT_INSTANCE_CLASS = object<YandexPermanentInstanceClass>({
   ...fieldsOf('replaces nodes'),
   coreFraction: optional(oneOf<YandexCoreFraction>([5, 20, 50, 100]), { platformDefault: '100', change: 'stops' }),

@@ -6,7 +6,7 @@ interface Labelled {
   readonly labels: Readonly<Record<string, string>>;
 }
 
-/** Objects by their labels: a selector is held against those that have one of its labels, and not against all. */
+/** Indexes objects by label, so that a selector is tested only against objects that have one of its labels. */
 export class LabelIndex<T extends Labelled> {
   private readonly byLabel = new Map<string, T[]>();
 
@@ -27,7 +27,7 @@ export class LabelIndex<T extends Labelled> {
     return this.candidates(selector).filter(({ labels }) => matches(selector, labels));
   }
 
-  /** The fewest objects among which are all that match. Only expressions without values leave all of them. */
+  /** The smallest indexed set that contains every match. Without `matchLabels` or an `In` expression, that is all objects. */
   private candidates({ matchLabels = {}, matchExpressions = [] }: LabelSelector): readonly T[] {
     const choices = [
       ...Object.entries(matchLabels).map(([key, value]) => this.withLabel(key, [value])),
@@ -43,7 +43,7 @@ export class LabelIndex<T extends Labelled> {
   }
 }
 
-// No key holds a `=`.
+// A label key cannot contain `=`.
 function labelOf(key: string, value: string): string {
   return `${key}=${value}`;
 }

@@ -1,7 +1,7 @@
 import type { LabelSelector } from '../../kinds/node-group-instances';
 
 /**
- * Whether a selector matches labels, as Kubernetes decides it.
+ * Whether a selector matches labels, with Kubernetes semantics.
  *
  * An empty selector matches everything.
  */

@@ -10,7 +10,7 @@ import { objectView } from './object-view';
 import type { RenderedObject } from './rendered-object';
 import { isOfDeckhouse } from './rendered-object';
 
-/** A construct that creates an object or a document of Deckhouse. */
+/** A construct that creates a Deckhouse object or document. */
 export interface Rendering {
   /** @internal */
   readonly _document: () => Readonly<Record<string, unknown>>;

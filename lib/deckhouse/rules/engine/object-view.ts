@@ -2,7 +2,7 @@ import { isPlain } from '../../../core/schema/type-guards';
 import type { FieldValues } from '../../kinds/kind';
 import type { DeckhouseRelease } from '../../release';
 
-/** One object of a kind, as it will be written. Its fields fit the table of the kind. */
+/** One object of a kind, as it will be written. Its fields match the kind's schema. */
 export interface ObjectView<T> {
   readonly kind: string;
   readonly name: string;

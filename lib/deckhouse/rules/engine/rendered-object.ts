@@ -11,21 +11,19 @@ export interface RenderedObject<T> extends ObjectView<T> {
   /** The whole object. */
   readonly manifest: Readonly<Record<string, unknown>>;
   /**
-   * The place of a property in what the program wrote, for a group that dhctl creates from its own document.
+   * Maps a property to its location in the program, for a group that dhctl creates from its own document.
    *
    * @default - the property itself
    */
   readonly at?: (property: string) => string;
 }
 
-/**
- * Whether an object is hand-written, of a kind that the library has a class for: it is not checked against the table.
- */
+/** Whether an object is hand-written although the library has a class for its kind. It is not checked against the schema. */
 export function isReadOnly({ own, kind }: RenderedObject<unknown>): boolean {
   return !own && isDeckhouseKind(kind);
 }
 
-/** Whether an object has the name of a kind of Deckhouse but another API group. */
+/** Whether an object has the same kind name as a Deckhouse kind but a different API group. */
 export function isNamesake({ own, kind, manifest }: RenderedObject<unknown>): boolean {
   return (isDeckhouseKind(kind) || kind.endsWith('InstanceClass')) && !isOfDeckhouse({ own, manifest });
 }
@@ -36,7 +34,7 @@ export function groupOf(manifest: Readonly<Record<string, unknown>>): string {
   return version === undefined ? '' : group;
 }
 
-/** The place of a property of an object in what the program wrote. */
+/** The location of an object's property in the program. */
 export function propertyAt({ at }: RenderedObject<unknown>, property: string): string {
   return at === undefined ? property : at(property);
 }

@@ -50,29 +50,29 @@ export class RenderedTree {
     return this.existing.objects.has(identity) || this.others.has(identity);
   }
 
-  /** Whether a node of the cluster has an address already. */
+  /** Whether an existing node already uses an address. */
   public hasNodeAddress(address: string): boolean {
     return this.existing.nodeAddresses.has(address);
   }
 
-  /** The hosts that the infrastructure names. */
+  /** The hosts that the infrastructure defines. */
   public get hosts(): readonly KnownHost[] {
     return this.existing.hosts;
   }
 
-  /** The number of nodes that the cluster has already, as far as the program says so. */
+  /** The number of existing nodes, as far as the program declares them. */
   public get existingNodes(): number {
     return this.existing.nodeAddresses.size;
   }
 
-  /** Objects of a kind, in the order of the tree; of several kinds, one kind after the other. */
+  /** Objects of the given kinds, grouped by kind and in tree order. */
   public of<T = FieldValues>(...kinds: readonly string[]): readonly RenderedObject<T>[] {
     const found =
       kinds.length === 1 ? (this.kinds.get(kinds[0]!) ?? []) : kinds.flatMap((kind) => this.kinds.get(kind) ?? []);
     return found as unknown as readonly RenderedObject<T>[];
   }
 
-  /** Objects of a kind that the library created: their fields fit the table of the kind. */
+  /** Objects of a kind that the library created: their fields match the kind's schema. */
   public own<T>(kind: string): readonly RenderedObject<T>[] {
     return this.of<T>(kind).filter((o) => o.own);
   }
@@ -82,18 +82,12 @@ export class RenderedTree {
     return this.objects;
   }
 
-  /**
-   * The node groups, including those that dhctl creates. Of hand-written ones, only fields that fit the table can be
-   * read.
-   */
+  /** The node groups, including those that dhctl creates. Of hand-written ones, only fields that match the schema can be read. */
   public get nodeGroups(): readonly RenderedObject<NodeGroupFields>[] {
     return this.groups;
   }
 
-  /**
-   * The release that an object is checked for. Objects of other libraries do not name one: for them it is that of the
-   * cluster.
-   */
+  /** The release that an object is checked against. Objects from other libraries have none, and use the cluster's. */
   public releaseOf(object: RenderedObject<unknown>): DeckhouseRelease {
     if (object.own) return object.release;
     return DeckhouseRelease.find(object.scope) ?? this.objects.find((o) => o.own)?.release ?? object.release;
@@ -125,10 +119,7 @@ export interface ModuleConfigFields {
   };
 }
 
-/**
- * The readable part of a node group: all fields of the library's own, and those of a hand-written one that fit the
- * table.
- */
+/** The readable part of a node group: all fields if the library created it, otherwise those that match the schema. */
 function nodeGroupOf(object: RenderedObject<FieldValues>): RenderedObject<NodeGroupFields> | undefined {
   const { spec } = object.fields;
   if (object.own) return object as unknown as RenderedObject<NodeGroupFields>;
@@ -141,7 +132,7 @@ function nodeGroupOf(object: RenderedObject<FieldValues>): RenderedObject<NodeGr
   return { ...object, fields: { spec: read as unknown as NodeGroupSpec } };
 }
 
-/** The names of the types in older API versions. `Hybrid` may also be CloudStatic, which the rules treat alike. */
+/** Node type names in older API versions. `Hybrid` may also be CloudStatic, which the rules treat the same. */
 const OLD_TYPES: Readonly<Record<string, NodeType | undefined>> = { Cloud: 'CloudEphemeral', Hybrid: 'CloudPermanent' };
 
 interface DhctlGroups {
@@ -159,7 +150,7 @@ function groupsOfDhctl(document: RenderedObject<FieldValues>): readonly Rendered
   }));
 }
 
-/** The node groups that an object is, or that dhctl creates from it. */
+/** The node groups that an object defines: itself, or those that dhctl creates from it. */
 export function nodeGroupsOf(object: RenderedObject<FieldValues>): readonly RenderedObject<NodeGroupFields>[] {
   if (object.kind === 'NodeGroup') return [nodeGroupOf(object) ?? []].flat();
   return object.own && CLOUD_KINDS.includes(object.kind) ? groupsOfDhctl(object) : [];

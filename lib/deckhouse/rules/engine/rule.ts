@@ -7,31 +7,31 @@ import type { DeckhouseRelease } from '../../release';
 import type { ObjectView } from './object-view';
 import type { RenderedTree } from './rendered-tree';
 
-/** Code and texts of a rule. They go into `docs/rules.md` and `docs/errors.md`. */
+/** A rule's code and descriptions. They go into `docs/rules.md` and `docs/errors.md`. */
 export interface RuleText {
   /** Its code, KV3100 to KV3999. */
   readonly code: string;
   readonly level: FindingLevel;
-  /** True when the platform accepts it and the rule is our advice: then it can be acknowledged. Warnings always can. */
+  /** True if Deckhouse accepts the input and the rule is only our advice. Advice can be acknowledged, as can all warnings. */
   readonly advice?: boolean;
-  /** The fault, one line, lower case. */
+  /** The problem, in one lower-case line. */
   readonly title: string;
   /** Why it matters, in a few sentences. */
   readonly explanation: string;
-  /** The change that repairs it, for findings that do not name one themselves. */
+  /** The fix, for findings that do not provide their own. */
   readonly fix?: string;
   /** The origin: a schema, a webhook, dhctl, a measured behaviour, or our own advice. */
   readonly source: string;
   /**
-   * The release from which the platform refuses it. Before, it is our advice, under a separate code that can be
+   * The first release that rejects the input. For earlier releases the rule is advice, with a separate code that can be
    * acknowledged.
    *
-   * @default - all releases refuse it
+   * @default - all releases reject it
    */
   readonly enforced?: Enforcement;
 }
 
-/** The release from which the platform refuses something that is harmful earlier, too. */
+/** The first release that rejects an input that is also harmful in earlier releases. */
 export interface Enforcement {
   readonly since: string;
   /** The code of the advice for earlier releases. */
@@ -44,14 +44,14 @@ export interface Place {
   readonly property: string;
 }
 
-/** Reports a fault at a property of the object. */
+/** Reports a problem at a property of the object. */
 export type Report = (property: string, details: Omit<FindingDetails, 'property'>) => void;
 
 /**
- * Reports a fault at a construct.
+ * Reports a problem at a construct.
  *
- * Hand-written objects are not checked. When one of the library's own objects conflicts with them, the fault is
- * reported there: `instead`.
+ * Hand-written objects are not checked. If one of the library's own objects conflicts with them, the problem is
+ * reported at that object, given as `instead`.
  */
 export type ReportAt = (
   scope: IConstruct,
@@ -63,7 +63,7 @@ export type ReportAt = (
 /** The codes of a rule. */
 export interface Rule {
   readonly finding: FindingType;
-  /** The finding for releases that do not refuse it yet. */
+  /** The finding for releases that do not reject the input yet. */
   readonly earlier?: { readonly since: string; readonly finding: FindingType };
 }
 
@@ -85,12 +85,12 @@ export interface TreeRule extends Rule {
 }
 
 /**
- * Defines a rule about a single object. Errors of the platform are raised by the constructor, and again at synth for
- * the object after patches and lazy values; advice and warnings are reported at synth.
+ * Defines a rule about a single object. Errors that Deckhouse would raise are thrown by the constructor, and checked
+ * again at synth after patches and lazy values; advice and warnings are reported at synth.
  *
- * @param text Code and texts of the rule.
+ * @param text The rule's code and descriptions.
  * @param kinds The kinds it checks.
- * @param check Calls `report` for every fault.
+ * @param check Calls `report` for every problem.
  */
 export function objectRule<T>(
   text: RuleText,
@@ -103,8 +103,8 @@ export function objectRule<T>(
 /**
  * Defines a rule over all objects of a cluster. It runs at synth.
  *
- * @param text Code and texts of the rule.
- * @param check Calls `report` for every fault.
+ * @param text The rule's code and descriptions.
+ * @param check Calls `report` for every problem.
  */
 export function treeRule(text: RuleText, check: TreeRule['check']): TreeRule {
   return { ...findings(text), check };
@@ -122,7 +122,7 @@ function findings({ enforced, ...text }: RuleText): Rule {
   };
 }
 
-/** Whether an export of a file of rules is a rule. */
+/** Whether an export of a rule file is a rule. */
 export function isRule(x: unknown): x is ObjectRule | TreeRule {
   return typeof x === 'object' && x !== null && 'finding' in x && 'check' in x;
 }

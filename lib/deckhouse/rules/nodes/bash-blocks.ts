@@ -5,15 +5,15 @@ const BEFORE_COMMAND = new Set(['if', 'then', 'elif', 'else', 'do', 'while', 'un
 const SPECIAL = ' \t\n;&|()';
 const HERE_DOCUMENT = /<<-?[ \t]*\\?['"]?([\w.-]+)['"]?/y;
 
-/** A word or a separator, without what is in quotes, comments, substitutions and here-documents. */
+/** A word or a separator, excluding the contents of quotes, comments, substitutions and here-documents. */
 interface Token {
   readonly text: string;
   readonly line: number;
 }
 
 /**
- * The first `if`, `do` or `case` of a script without its end, or the reverse, in words. This is not a parser: it finds only that
- * mistake, and reports nothing where it cannot follow the quoting.
+ * Describes the first `if`, `do` or `case` in a script that is not closed, or the first unmatched closing keyword. This
+ * is not a parser: it finds only that mistake, and reports nothing if it cannot follow the quoting.
  */
 export function findUnclosedBlock(script: string): string | undefined {
   const tokens = tokensOf(script);

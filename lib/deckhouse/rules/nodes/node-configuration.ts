@@ -25,7 +25,7 @@ export const GROUPS_OF_CONFIGURATION_EXIST = treeRule(
     source: 'our own; the platform accepts it',
   },
   (tree, report) => {
-    // The platform itself creates the group of the masters when it is missing.
+    // Deckhouse creates the master group if it is missing.
     const known = new Set(['master', ...tree.nodeGroups.map((group) => group.name)]);
     for (const { scope, fields } of tree.own<ConfigurationBody>('NodeGroupConfiguration')) {
       fields.spec.nodeGroups.forEach((name, i) => {
@@ -85,7 +85,7 @@ export const BLOCKS_ARE_CLOSED = objectRule<ConfigurationBody>(
   },
   KIND,
   ({ fields: { spec } }, report) => {
-    // The branches of a template need not be whole by themselves.
+    // The branches of a template need not be complete on their own.
     if (languageOf(spec.content) !== undefined || actionsOf(spec.content).actions.some((action) => OPENS.test(action)))
       return;
     const message = findUnclosedBlock(spec.content);
@@ -158,7 +158,7 @@ export const CONFIGURATION_IS_A_SCRIPT = objectRule<ConfigurationBody>(
   },
 );
 
-/** The first line that is neither empty nor a comment; the first of all when it names an interpreter. */
+/** The shebang line if there is one, otherwise the first line that is neither empty nor a comment. */
 function firstLine(content: string): string {
   const lines = content.split('\n').map((line) => line.trim());
   return lines.find((line) => line !== '' && (line.startsWith('#!') || !line.startsWith('#'))) ?? '';
@@ -166,7 +166,7 @@ function firstLine(content: string): string {
 
 const SHELL = /^#!\s*\S*\/(env\s+)?(ba|da|z|k)?sh\b/;
 
-/** First lines of other languages, none of which is a command. A test in bash has a blank after its bracket. */
+/** Typical first lines of other languages, none of which is a bash command. A bash test has a space after its bracket. */
 const LANGUAGES: readonly (readonly [language: string, first: RegExp])[] = [
   ['a JSON file', /^[{[]\s*"[^"]*"\s*[\]:,]/],
   ['a TOML file', /^(\[\[?["'\w][^\]]*\]\]?|[\w.-]+\s+=\s.*)$/],
@@ -176,7 +176,7 @@ const LANGUAGES: readonly (readonly [language: string, first: RegExp])[] = [
 function languageOf(content: string): string | undefined {
   const first = firstLine(content);
   if (first.startsWith('#!')) return SHELL.test(first) ? undefined : 'a script for another interpreter';
-  // A brace alone opens a group of commands, unless a text with a colon follows.
+  // In bash a brace opens a command group, so treat it as JSON only if a string and a colon follow.
   if (/^\s*\{\s*"[^"\n]*"\s*:/.test(content)) return 'a JSON file';
   return LANGUAGES.find(([, pattern]) => pattern.test(first))?.[0];
 }
@@ -218,7 +218,7 @@ function templateProblem(content: string): { readonly message: string; readonly 
     : { message: 'a block of the template has no `end`', given: show(`{{${last}}}`) };
 }
 
-/** The texts between `{{` and `}}`, and the text from the first `{{` on that has no `}}`. */
+/** The contents of each `{{ }}` action, and the rest of the text from the first unclosed `{{`. */
 function actionsOf(content: string): { readonly actions: readonly string[]; readonly rest: string | undefined } {
   const actions: string[] = [];
   for (let at = content.indexOf('{{'); at >= 0;) {
@@ -232,7 +232,7 @@ function actionsOf(content: string): { readonly actions: readonly string[]; read
 
 const COMMENT = /-?\s*\/\*/y;
 
-/** The position of the `}}` of an action: braces in its texts and comments do not count. */
+/** The position of an action's `}}`, ignoring braces in its strings and comments. */
 function endOfAction(content: string, from: number): number {
   COMMENT.lastIndex = from;
   if (COMMENT.test(content)) {
@@ -242,7 +242,7 @@ function endOfAction(content: string, from: number): number {
   for (let at = from; at < content.length; at++) {
     const char = content[at] ?? '';
     if (char === '}' && content[at + 1] === '}') return at;
-    // Actions do not contain braces: this is the next one.
+    // Actions contain no braces, so this brace starts the next action.
     if (char === '{') return -1;
     if (char === '"' || char === "'" || char === '`') at = endOfText(content, at, char);
   }

@@ -25,7 +25,7 @@ export const NAME_FITS_PREFIX = treeRule(
     if (prefix === undefined || clusterConfiguration(tree)?.fields.clusterType !== 'Cloud') return;
     for (const group of tree.nodeGroups) {
       const { scope, name } = group;
-      // The platform itself creates the group of the masters; the webhook checks new ones.
+      // Deckhouse creates the master group itself; the webhook checks only new groups.
       if (name === 'master' || prefix.length + name.length <= LONGEST_PREFIX_AND_NAME) continue;
       report(scope, propertyAt(group, 'metadata.name'), {
         message: `the name is too long for the prefix ${prefix}`,

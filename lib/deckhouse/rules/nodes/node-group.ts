@@ -130,7 +130,7 @@ export const CRI_BLOCK_MATCHES_TYPE = objectRule<NodeGroupFields>(
     explanation: 'Newer releases refuse them, older ones ignore them.',
     fix: 'keep the block that belongs to `type`',
     source: WEBHOOK,
-    // Read in the webhook of this release; which one introduced it is not known.
+    // Seen in the webhook of this release; the release that introduced it is not known.
     enforced: { since: '1.76', before: 'KV3315' },
   },
   KINDS,
@@ -255,7 +255,7 @@ export const TAINTS_ARE_UNIQUE = objectRule<NodeGroupFields>(
   },
 );
 
-// Keys of the domain that the platform documents for use by operators.
+// Keys of the domain that Deckhouse documents for use by operators.
 const OPEN_KEYS = /^(node-role\.deckhouse\.io\/|dedicated\.deckhouse\.io(\/|$)|node\.deckhouse\.io\/etcd-arbiter$)/;
 
 export const RESERVED_KEYS = objectRule<NodeGroupFields>(

@@ -6,14 +6,14 @@ import { treeRule } from '../engine/rule';
 
 const DEDICATED = 'dedicated.deckhouse.io';
 
-/** The values of that taint which the components of each role tolerate. */
+/** The values of that taint that each role's components tolerate. */
 const TOLERATED: Readonly<Record<string, readonly string[]>> = {
   system: ['system'],
   frontend: ['frontend'],
   monitoring: ['monitoring', 'system'],
 };
 
-/** The modules with components of each role. These prefer nodes with a label that is named after the module. */
+/** The modules with components in each role. The components prefer nodes with a label named after the module. */
 const MODULES: Readonly<Record<string, readonly string[]>> = {
   system: [
     ...['admission-policy-engine', 'cert-manager', 'deckhouse-tools', 'descheduler', 'documentation', 'istio', 'loki'],
@@ -51,7 +51,7 @@ export const ROLES_TOLERATE_THEIR_NODES = treeRule(
     for (const { what, name, values } of PLACED) {
       const label = `node-role.deckhouse.io/${name}`;
       const groups = tree.nodeGroups.filter(({ fields }) => fields.spec.nodeTemplate?.labels?.[label] !== undefined);
-      // One group that takes them is enough.
+      // One group that can run the components is enough.
       if (groups.some((group) => foreignTaints(group, values).length === 0)) continue;
       if (what === 'module' && !followsLabel(tree, name)) continue;
       for (const group of groups) {
@@ -65,7 +65,7 @@ export const ROLES_TOLERATE_THEIR_NODES = treeRule(
   },
 );
 
-/** Whether a module may run, and leaves it to the platform where. */
+/** Whether a module may be enabled and leaves its placement to Deckhouse. */
 function followsLabel(tree: RenderedTree, module: string): boolean {
   const isPlaced = (fields: unknown): boolean =>
     ['nodeSelector', 'tolerations'].some((key) => Object.keys(fieldAt(fields, key) ?? {}).length > 0);
@@ -75,7 +75,7 @@ function followsLabel(tree: RenderedTree, module: string): boolean {
   return spec?.enabled !== false && !isPlaced(spec?.settings);
 }
 
-/** The taints of a group that keep components away. Hand-written groups may hold anything. */
+/** A group's taints that the components do not tolerate. Hand-written groups may contain any value. */
 function foreignTaints({ own, fields }: RenderedObject<NodeGroupFields>, values: readonly string[]): readonly string[] {
   return (own ? (fields.spec.nodeTemplate?.taints ?? []) : [])
     .filter(

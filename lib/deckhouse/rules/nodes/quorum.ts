@@ -48,7 +48,7 @@ export function mastersOf(tree: RenderedTree): Masters | undefined {
   return { count: count + outside, from: group, property: 'spec.staticInstances.count', how };
 }
 
-/** The size of a group of a provider that has moved to a ModuleConfig. Despite its name, `minPerZone` is the total there. */
+/** The size of a group whose provider has migrated to a ModuleConfig. Despite its name, `minPerZone` is the total there. */
 function migratedSize(tree: RenderedTree, group: RenderedObject<NodeGroupFields>): number | undefined {
   const { nodeType, cloudInstances } = group.fields.spec;
   return nodeType === 'CloudPermanent' && tree.releaseOf(group).isAtLeast('1.78')
@@ -56,9 +56,9 @@ function migratedSize(tree: RenderedTree, group: RenderedObject<NodeGroupFields>
     : undefined;
 }
 
-/** @internal Set on the master group when the program says which masters exist. */
+/** @internal Set on the master group when the program declares which masters exist. */
 export const BOOTSTRAPPED_MASTERS = Symbol.for('kvorum/BootstrappedMasters');
-/** @internal Set on a group when the program gives its number of hosts, whoever sets them up. */
+/** @internal Set on a group when the program defines its number of hosts, regardless of who sets them up. */
 export const KNOWN_SIZE = Symbol.for('kvorum/KnownSize');
 
 function knownSize({ scope }: RenderedObject<NodeGroupFields>): number | undefined {
@@ -69,7 +69,7 @@ function bootstrappedMasters({ scope }: RenderedObject<NodeGroupFields>): number
   return (scope as { [BOOTSTRAPPED_MASTERS]?: number })[BOOTSTRAPPED_MASTERS];
 }
 
-// dhctl has set up one master by itself. Unless it was adopted, it has no StaticInstance and does not count.
+// dhctl sets up one master itself. Unless it was adopted, it has no StaticInstance and is not part of the count.
 function bootstrappedOutside(tree: RenderedTree, group: RenderedObject<NodeGroupFields>): number {
   const known = bootstrappedMasters(group);
   if (known !== undefined) return known;
@@ -84,7 +84,7 @@ function arbiterGroups(tree: RenderedTree): readonly RenderedObject<NodeGroupFie
   return handWrittenFirst(tree.nodeGroups.filter((g) => g.fields.spec.nodeTemplate?.labels?.[ARBITER] !== undefined));
 }
 
-/** The place where a fault of a hand-written arbiter is reported: the masters, when the program makes them. */
+/** Where a problem with a hand-written arbiter is reported: at the masters, if the program creates them. */
 function atMasters(tree: RenderedTree): Place | undefined {
   const masters = mastersOf(tree);
   const own = masters?.from.own === true ? masters : undefined;
@@ -99,7 +99,7 @@ export function cloudZones(tree: RenderedTree): readonly string[] | undefined {
   return zones === undefined || zones.length === 0 ? allZones(yandex.release) : zones;
 }
 
-/** The maximum number of nodes of a group, where the program sets it. */
+/** The maximum number of nodes of a group, if the program sets it. */
 export function sizeOf(tree: RenderedTree, group: RenderedObject<NodeGroupFields>): number | undefined {
   const { staticInstances: statics, cloudInstances } = group.fields.spec;
   const permanent = cloudConfiguration(tree)?.fields.nodeGroups?.find((g) => g.name === group.name);
@@ -109,7 +109,7 @@ export function sizeOf(tree: RenderedTree, group: RenderedObject<NodeGroupFields
     const zones = cloudInstances.zones ?? cloudZones(tree);
     return cloudInstances.maxPerZone * (zones?.length ?? 1);
   }
-  // A count of 0 is the platform's default: nodes are then added by hand.
+  // A count of 0 is Deckhouse's default: nodes are then added by hand.
   const count = statics?.count ?? 0;
   return knownSize(group) ?? (count === 0 ? undefined : count);
 }

@@ -30,7 +30,7 @@ function countOf({ fields: { spec } }: RenderedObject<NodeGroupFields>): number 
   return spec.staticInstances?.count ?? 0;
 }
 
-/** The StaticInstances of a cluster. Hand-written ones may hold anything. */
+/** The StaticInstances of a cluster. Hand-written ones may contain any value. */
 export function staticInstances(tree: RenderedTree): readonly RenderedObject<StaticInstanceBody>[] {
   return tree.of<StaticInstanceBody>('StaticInstance').map((o) => (isPlain(o.fields.spec) ? o : { ...o, fields: {} }));
 }
@@ -53,7 +53,7 @@ function selectorOf({ fields: { spec } }: RenderedObject<NodeGroupFields>): Labe
   return spec.staticInstances?.labelSelector ?? {};
 }
 
-/** Hand-written objects first: of two that conflict, the finding is about the library's own. */
+/** Sorts hand-written objects first, so that a conflict is reported at the library's own object. */
 export function handWrittenFirst<T extends RenderedObject<unknown>>(objects: readonly T[]): readonly T[] {
   return [...objects.filter((o) => !o.own), ...objects.filter((o) => o.own)];
 }
@@ -75,7 +75,7 @@ export const GROUPS_SELECT_THEIR_INSTANCES = treeRule(
     if (groups.length < 2) return;
     const hasSelector = (g: RenderedObject<NodeGroupFields>): boolean =>
       !isEmptySelector(g.fields.spec.staticInstances?.labelSelector);
-    // Hand-written groups without a selector are reported at one of the library's own, when those all have a selector.
+    // A hand-written group without a selector is reported at one of the library's own groups, if those all have one.
     const own = groups.every((g) => !g.own || hasSelector(g)) ? groups.find((g) => g.own) : undefined;
     const instead = own && { scope: own.scope, property: 'spec.staticInstances.labelSelector' };
     for (const group of groups) {
@@ -166,7 +166,7 @@ export const ENOUGH_INSTANCES = treeRule(
   },
   (tree, report) => {
     const instances = staticInstances(tree);
-    // Without any, they are managed elsewhere.
+    // If there are no instances, they are managed elsewhere.
     if (instances.length === 0) return;
     const index = new LabelIndex(instances);
     for (const group of staticGroups(tree)) {
@@ -192,7 +192,7 @@ export const EVERY_INSTANCE_HAS_A_GROUP = treeRule(
   },
   (tree, report) => {
     const groups = staticGroups(tree).filter((g) => g.fields.spec.staticInstances !== undefined);
-    // Without any, the groups are managed elsewhere. One that takes any instance leaves none alone.
+    // If there are no groups, they are managed elsewhere. A group with an empty selector selects every instance.
     if (groups.length === 0 || groups.some((group) => isEmptySelector(selectorOf(group)))) return;
     for (const [instance, taking] of groupsByInstance(tree, groups)) {
       if (taking.length > 0) continue;

@@ -27,7 +27,7 @@ export const SUBNET_FOR_EVERY_ZONE = objectRule<YandexClusterConfigurationFields
       const subnets = instanceClass.externalSubnetIDs ?? [];
       const all = usedZones(zones, fields.zones, release).toSorted();
       const used = all.slice(0, replicas);
-      // Subnets for zones without a machine yet are in place for more replicas.
+      // Subnets for zones that have no machine yet are allowed, for future replicas.
       if (subnets.length === 0 || (subnets.length >= used.length && subnets.length <= all.length)) continue;
       report(`${property}.instanceClass.externalSubnetIDs`, {
         message: `${used.length} zones are used`,

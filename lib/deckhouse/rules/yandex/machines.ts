@@ -108,7 +108,7 @@ export const ADDRESSES_DIFFER = objectRule<YandexClusterConfigurationFields>(
   },
 );
 
-/** The fault of the size of a disk, by its type. */
+/** Validates a disk's size for its type. */
 function diskProblem(type: string | undefined, size: number | undefined, usual: number): string | undefined {
   if (!hasSteps(type)) return undefined;
   if (size === undefined) return `${usual} GB, the default`;
@@ -238,7 +238,7 @@ export const CLASS_MEMORY_IN_GIGABYTES = objectRule<{ readonly spec: YandexInsta
 
 const GIB = 1024 ** 3;
 
-/** The quota of etcd in GiB that the platform chooses for masters with this memory, in MB. */
+/** The etcd quota in GiB that Deckhouse chooses for masters with the given memory in MB. */
 function defaultQuota(memory: number): number {
   return Math.min(8, 2 + Math.max(0, Math.floor((memory / 1024 - 16) / 8)));
 }

@@ -12,13 +12,13 @@ import { cloudZones } from '../nodes/quorum';
 import { yandexGroups } from './machines';
 import { newZones, usedZones } from './zones';
 
-// Whether Yandex Cloud can create the machines that dhctl and node groups ask for.
+// Whether Yandex Cloud can create the machines that dhctl and node groups request.
 
 /** Machines of one size. */
 interface Machines {
   /** The object that has their cores and memory. */
   readonly place: Place;
-  /** The name of its field for the platform. */
+  /** The name of the object's processor platform field. */
   readonly platformField: string;
   readonly platform: string;
   readonly size: Pick<YandexPermanentInstanceClass, 'cores' | 'memory' | 'coreFraction'>;
@@ -27,7 +27,7 @@ interface Machines {
 
 const CLASS = 'YandexInstanceClass';
 
-/** The groups that create machines in Yandex Cloud, with their zones as far as the program names them. */
+/** The groups that create machines in Yandex Cloud, with their zones if the program sets them. */
 function groupsOf(tree: RenderedTree): readonly (readonly [RenderedObject<NodeGroupFields>, readonly string[]])[] {
   return tree.nodeGroups.flatMap((group) => {
     const { cloudInstances } = group.fields.spec;

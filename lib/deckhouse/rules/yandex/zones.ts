@@ -1,13 +1,13 @@
 import { FULL_ZONE, NEW_ZONES, YANDEX_ZONES } from '../../../yandex/facts/zones';
 import type { DeckhouseRelease } from '../../release';
 
-/** The zones that a cluster has where none are named, in the order in which dhctl fills them. */
+/** A cluster's default zones, in the order in which dhctl fills them. */
 export function allZones(release: DeckhouseRelease): readonly string[] {
   const listedOnly = release.isAtLeast('1.77') ? ['ru-central1-f'] : ['ru-central1-e', 'ru-central1-f'];
   return YANDEX_ZONES.filter((zone) => !listedOnly.includes(zone));
 }
 
-/** Those of them that take new machines. */
+/** The default zones that accept new machines. */
 export function openZones(release: DeckhouseRelease): readonly string[] {
   return allZones(release).filter((zone) => zone !== FULL_ZONE);
 }

@@ -20,7 +20,7 @@ import { scaleCloudMasters } from './scale-cloud-masters';
 
 /** Props of `CloudDeckhouseRunbooks.scaleMasters`. */
 export interface CloudScaleMastersProps {
-  /** The masters at the end: names of hosts that the cluster has, and names with addresses of new ones. */
+  /** The final masters: names of existing hosts, and names with addresses of new ones. */
   readonly to: readonly (string | RunbookHost)[];
 }
 
@@ -29,7 +29,7 @@ export type { RebuildMastersProps };
 const SCALE = object<CloudScaleMastersProps>({ to: required(list(HOST_OR_NAME)) });
 const LOST = object<{ readonly dead?: string }>({ dead: optional(textField(SUBDOMAIN_PATTERN)) });
 
-/** The table of `RebuildMastersProps`. */
+/** The schema of `RebuildMastersProps`. */
 export const REBUILD = object<RebuildMastersProps>({
   image: optional(
     textField({ pattern: /^[\w./:@ -]+$/, form: 'the name of an image, for example fd80example0image000' }),
@@ -38,21 +38,21 @@ export const REBUILD = object<RebuildMastersProps>({
 });
 
 /**
- * The runbooks of a Deckhouse cluster in a cloud, where dhctl makes the machines. Each method gives a plan, or the reason why there is
- * none.
+ * The runbooks of a Deckhouse cluster in a cloud, where dhctl creates the machines. Each method returns a plan, or the
+ * reason why there is none.
  */
 export class CloudDeckhouseRunbooks extends DeckhouseRunbooks {
   /**
    * @param props The cluster.
-   * @param observed What is known of its state. Default: nothing, and the scripts find out.
-   * @throws KV12xx for invalid props, KV8001 for hosts that occur twice, KV8002 for a number of masters that etcd cannot have,
-   * KV8004 for an arbiter that the release does not know, KV8101 for a `bootstrapped` that is not a master.
+   * @param observed Its known state. Default: unknown, and the scripts detect it.
+   * @throws KV12xx for invalid props, KV8001 for duplicate hosts, KV8002 for a number of masters that is invalid for
+   * etcd, KV8004 for an arbiter that the release does not support, KV8101 for a `bootstrapped` that is not a master.
    */
   public constructor(props: DeckhouseRunbooksProps, observed: Observed = {}) {
     super(new DeckhouseRunbookCluster(props, 'cloud'), observed);
   }
 
-  /** Changes the number of masters: dhctl does it, and the runbook says when it may. */
+  /** Changes the number of masters. dhctl makes the change, and the runbook checks when it is safe. */
   public scaleMasters(props: CloudScaleMastersProps): Plan | Refusal {
     const { to } = checkedProps('', SCALE, props);
     return this.byDhctl('scale-masters', () => {
@@ -62,32 +62,32 @@ export class CloudDeckhouseRunbooks extends DeckhouseRunbooks {
   }
 
   /**
-   * Replaces a master that is lost permanently by a new machine, which dhctl makes.
+   * Replaces a permanently lost master with a new machine that dhctl creates.
    *
-   * @param dead Its name. Default: it is named when the script is run, `--dead prod-master-1`.
+   * @param dead The lost master's name. Default: given when the script is run, `--dead prod-master-1`.
    */
   public replaceMaster(dead?: string): Plan | Refusal {
     const { dead: lost } = checkedProps('', LOST, { dead });
     return this.byDhctl('replace-master', () => replaceCloudMaster(this._cluster, lost));
   }
 
-  /** Gives all masters new machines from a new image, one by one. */
+  /** Recreates all master machines from a new image, one at a time. */
   public rebuildMasters(props: RebuildMastersProps = {}): Plan | Refusal {
     const given = checkedProps('', REBUILD, props);
     return this.byDhctl('rebuild-masters', () => rebuildCloudMasters(this._cluster, given));
   }
 
-  /** Takes the whole cluster back to a snapshot. */
+  /** Restores the whole cluster from a snapshot. */
   public restoreCluster(): Plan | Refusal {
     return this.byDhctl('restore-cluster', () => restoreCloudCluster(this._cluster));
   }
 
-  /** Brings single objects back from a snapshot, while the cluster runs. */
+  /** Restores individual objects from a snapshot while the cluster runs. */
   public override restoreObjects(): Plan | Refusal {
     return this.refusalBesideArbiter('restore-objects') ?? super.restoreObjects();
   }
 
-  /** Brings the cluster back after the majority of its masters was lost. */
+  /** Recovers the cluster after it has lost the majority of its masters. */
   public override recoverQuorum(): Plan | Refusal {
     return this.refusalBesideArbiter('recover-quorum') ?? super.recoverQuorum();
   }
@@ -101,7 +101,7 @@ export class CloudDeckhouseRunbooks extends DeckhouseRunbooks {
     ];
   }
 
-  /** In which order dhctl would make or remove an arbiter was never measured. */
+  /** The order in which dhctl would create or remove an arbiter is untested. */
   private refusalBesideArbiter(name: string): Refusal | undefined {
     const { arbiter } = this._cluster;
     return arbiter === undefined ? undefined : notServedByDeckhouse(name, 'cloud', arbiter);

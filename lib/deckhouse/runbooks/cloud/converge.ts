@@ -14,17 +14,17 @@ import source from './converge.sh';
 
 const BASH = new BashFile(source);
 
-/** A command that shows how dhctl is told of the masters. Only this value: the cloud's keys are beside it. */
+/** A command that prints one master setting of dhctl. It prints only that value: the same document has the cloud keys. */
 export function configured(path: string, kubectl: 'kubectl' | 'kube' = 'kubectl'): string {
   return BASH.lines('configured', { kubectl, path });
 }
 
-/** Lines that answer for a provider that has moved to a ModuleConfig; none before 1.78. */
+/** Script lines that check a provider that has migrated to a ModuleConfig; empty before 1.78. */
 export function ifMigrated({ release }: DeckhouseRunbookCluster, name: string, values: BashValues = {}): string {
   return isAtLeast(release, 78) ? BASH.lines(name, { ...values, find_class: BASH.lines('find_class') }) : '';
 }
 
-/** A task for the old form of the provider's configuration, and from 1.78 on also for the new one. */
+/** A task for the old provider configuration format and, from 1.78 on, also for the new one. */
 export function inBothForms(
   { release }: DeckhouseRunbookCluster,
   old: RunbookText,
@@ -37,7 +37,7 @@ export function inBothForms(
   });
 }
 
-/** A person tells dhctl how many masters there are to be. Nobody leaves for it: only a converge with a yes takes machines away. */
+/** The operator sets the number of masters for dhctl. This removes nothing: only a confirmed converge removes machines. */
 export function setReplicas(cluster: DeckhouseRunbookCluster, count: number): Step {
   const path = '.masterNodeGroup.replicas';
   return {
@@ -67,7 +67,7 @@ export function setReplicas(cluster: DeckhouseRunbookCluster, count: number): St
   };
 }
 
-/** A person tells dhctl which image the masters are to have. */
+/** The operator sets the masters' image for dhctl. */
 export function setImage(cluster: DeckhouseRunbookCluster, image: string): Step {
   const path = '.masterNodeGroup.instanceClass';
   return {
@@ -92,7 +92,7 @@ export function setImage(cluster: DeckhouseRunbookCluster, image: string): Step 
   };
 }
 
-/** New masters of a converge. Deckhouse lets each of them copy the data before it votes. */
+/** Waits for a new master from a converge. Deckhouse lets each new member copy the data before it votes. */
 export function comeByConverge(machine: Machine, all: readonly RunbookHost[]): Step {
   return {
     ...{ kind: 'come_by_converge', question: IS_MASTER, commands: [] },
@@ -114,7 +114,7 @@ export function comeByConverge(machine: Machine, all: readonly RunbookHost[]): S
   };
 }
 
-/** Another member leads etcd before a master goes. */
+/** Moves etcd leadership to another member before a master is removed. */
 export function anotherLeads(cluster: DeckhouseRunbookCluster, machine: Machine): Step {
   return {
     ...BASH.step('hand_over', { hand_over: handOver(cluster) }),
@@ -129,7 +129,7 @@ export function anotherLeads(cluster: DeckhouseRunbookCluster, machine: Machine)
   };
 }
 
-/** The answers of the operator to the converge. It asks before each master, and not whether the others are well. */
+/** How the operator should answer the converge. It prompts before each master, but does not check that the others are healthy. */
 function answersAbout(name: string, then: readonly RunbookHost[]): RunbookText {
   const answers = text(
     'In the installer: `dhctl converge`, unless it is at work. Say yes to its questions about {name} and the number of masters, and no to those about other machines.',
@@ -142,7 +142,7 @@ function answersAbout(name: string, then: readonly RunbookHost[]): RunbookText {
   });
 }
 
-/** A converge takes a master away: its role, its member, its Pods, its node, its machine. */
+/** A converge removes a master: its role, etcd member, Pods, node and machine. */
 export function leaveByConverge(machine: Machine, then: readonly RunbookHost[]): Step {
   const { name } = machine;
   return {
@@ -163,7 +163,7 @@ export function leaveByConverge(machine: Machine, then: readonly RunbookHost[]):
   };
 }
 
-/** A converge takes the old machine of a master away, to make a new one of the same name. */
+/** A converge deletes a master's old machine, to create a new one with the same name. */
 export function giveUpByConverge(machine: Machine, then: readonly RunbookHost[]): Step {
   return whileOld({
     ...leaveByConverge(machine, then),
@@ -174,7 +174,7 @@ export function giveUpByConverge(machine: Machine, then: readonly RunbookHost[])
   });
 }
 
-/** The new machine of a master is a master, too. */
+/** Waits until a master's new machine has become a master. */
 export function comeBackByConverge(machine: Machine): Step {
   return {
     ...comeByConverge(machine, []),
@@ -186,7 +186,7 @@ export function comeBackByConverge(machine: Machine): Step {
   };
 }
 
-/** dhctl finds no machine for a master that it knows, and makes it again. */
+/** dhctl finds that a master in its state has no machine, and recreates it. */
 export function askForNewMachine(machine: Machine): Step {
   const { name } = machine;
   return {
@@ -200,8 +200,8 @@ export function askForNewMachine(machine: Machine): Step {
 }
 
 /**
- * Does a step only while the kubelet of the lost master is silent. One that reports belongs to a machine that is not lost, or to the new one
- * that is about to join: a run that goes on waits until it has.
+ * Runs a step only while the lost master's kubelet is not reporting. A kubelet that reports belongs either to a machine
+ * that is not lost, or to the new machine that is about to join, in which case a resumed run waits until it has joined.
  */
 export function refuseWhileKubeletReports(step: Step): Step {
   return {

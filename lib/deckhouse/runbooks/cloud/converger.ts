@@ -8,8 +8,8 @@ const BASH = new BashFile(source);
 const LOOK = "kubectl get moduleconfig terraform-manager -o 'jsonpath={.spec.settings.autoConvergerEnabled}'";
 
 /**
- * Deckhouse converges by itself each hour, and takes every change that destroys nothing for granted: it would make masters without the checks
- * of a runbook, and machines again that an operator has just deleted.
+ * Pauses Deckhouse's hourly automatic converge, which applies every non-destructive change without confirmation. It
+ * would create masters without the runbook's checks, and recreate machines that an operator has just deleted.
  */
 export function pauseConverger(): Step {
   return {
@@ -19,14 +19,14 @@ export function pauseConverger(): Step {
     hosts: ['workstation'],
     expect: text('`false`. A GitOps controller that applies the ModuleConfig `terraform-manager` is paused.'),
     look: LOOK,
-    // After a recovery, the Pods of the webhooks for ModuleConfigs have to start first.
+    // After a recovery, the ModuleConfig webhook Pods have to start first.
     seconds: 900,
     back: text('set `autoConvergerEnabled` as it was'),
     effects: [],
   };
 }
 
-/** It does so again, where it did before. */
+/** Resumes the automatic converge, if it was enabled before. */
 export function resumeConverger(): Step {
   return {
     ...pauseConverger(),
@@ -38,7 +38,7 @@ export function resumeConverger(): Step {
   };
 }
 
-/** Steps during which it rests. Once dhctl has done its part of them, another run leaves it alone. */
+/** Pauses the automatic converge around some steps. Once dhctl has done its part of them, a rerun does not pause it again. */
 export function withoutConverger(steps: readonly Step[]): readonly Step[] {
   const pause = pauseConverger();
   const tasks = steps.filter(({ isByHand }) => isByHand === true).map(({ kind, hosts }) => `${kind}:${hosts[0]}`);

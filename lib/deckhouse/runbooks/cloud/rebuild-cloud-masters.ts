@@ -15,9 +15,9 @@ import { setZones } from './set-zones';
 /** Props of `CloudDeckhouseRunbooks.rebuildMasters`. */
 export interface RebuildMastersProps {
   /**
-   * The new image, as dhctl's `masterNodeGroup.instanceClass` names it: the runbook waits until it is there.
+   * The new image, as set in dhctl's `masterNodeGroup.instanceClass`. The runbook waits until it is set.
    *
-   * @default - the operator sees to it
+   * @default - the operator is responsible for setting it
    */
   readonly image?: string;
   /**
@@ -29,9 +29,10 @@ export interface RebuildMastersProps {
 }
 
 /**
- * Gives the masters of a Deckhouse cluster in a cloud new machines, by one converge. The last one goes first.
+ * Recreates the master machines of a Deckhouse cloud cluster in one converge, the last master first.
  *
- * @param change The new image, as dhctl is told of it, and the masters that move to another zone. Without either, the operator sees to it.
+ * @param change The new image, as set for dhctl, and the masters that move to another zone. Without either, the
+ * operator is responsible for the change.
  */
 export function rebuildCloudMasters(
   cluster: DeckhouseRunbookCluster,

@@ -25,9 +25,9 @@ import source from './replace-cloud-master.sh';
 const BASH = new BashFile(source);
 
 /**
- * Replaces a lost Deckhouse master in a cloud by a new machine, which dhctl makes. Its address may be another one.
+ * Replaces a lost Deckhouse master in a cloud with a new machine that dhctl creates. Its address may change.
  *
- * @param dead Its name. Undefined: it is named when the script is run.
+ * @param dead The lost master's name. If undefined, it is given when the script is run.
  */
 export function replaceCloudMaster(cluster: DeckhouseRunbookCluster, dead?: string): Procedure | Refusal {
   const refused = refusalOfLostMaster(cluster, dead);

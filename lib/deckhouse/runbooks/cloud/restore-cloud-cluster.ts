@@ -11,7 +11,7 @@ import source from './restore-cloud-cluster.sh';
 
 const BASH = new BashFile(source);
 
-/** Lets a restore begin while the API does not answer, so that nobody can read the state of dhctl. */
+/** Lets a restore start while the API is down and dhctl's state therefore cannot be read. */
 const WHICH_STATE: ScriptOption = {
   name: 'state',
   variable: 'which_state',
@@ -21,8 +21,8 @@ const WHICH_STATE: ScriptOption = {
 };
 
 /**
- * Takes a Deckhouse cluster in a cloud back to a snapshot, on one master. The machines do not go back with it, so dhctl keeps the state
- * that it has.
+ * Restores a Deckhouse cloud cluster from a snapshot, on one master. The machines are not restored, so dhctl keeps its
+ * current state.
  */
 export function restoreCloudCluster(cluster: DeckhouseRunbookCluster): Procedure {
   const isSingle = cluster.masters.length === 1;
@@ -41,7 +41,8 @@ export function restoreCloudCluster(cluster: DeckhouseRunbookCluster): Procedure
 }
 
 /**
- * dhctl keeps a list of its machines in Secrets. That of a snapshot is old, and with it dhctl would replace the master that works.
+ * Saves dhctl's list of machines, which is stored in Secrets. The list in a snapshot is outdated, and would make dhctl
+ * replace the working master.
  */
 function keepDhctlState(): Step {
   return {
@@ -57,7 +58,7 @@ function keepDhctlState(): Step {
   };
 }
 
-/** dhctl knows the machines of today again. */
+/** Restores dhctl's current list of machines. */
 function putDhctlStateBack(): Step {
   return {
     ...BASH.step('put_dhctl_state_back'),

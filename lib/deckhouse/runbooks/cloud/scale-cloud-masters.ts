@@ -17,10 +17,11 @@ import { anotherLeads, comeByConverge, leaveByConverge, setReplicas } from './co
 import { withoutConverger } from './converger';
 
 /**
- * Adds masters to a Deckhouse cluster in a cloud, or takes some away. dhctl does it, and the runbook says when it may: Deckhouse rests, each
- * of the others works by itself, and one of them leads. A converge asks for none of this.
+ * Adds or removes masters of a Deckhouse cloud cluster. dhctl makes the change, and the runbook checks when it is safe:
+ * Deckhouse is idle, each of the other masters is healthy, and one of them is the etcd leader. A converge checks none
+ * of this.
  *
- * @param to The masters at the end.
+ * @param to The final masters.
  */
 export function scaleCloudMasters(cluster: DeckhouseRunbookCluster, to: readonly RunbookHost[]): Procedure | Refusal {
   const { masters } = cluster;
@@ -68,7 +69,7 @@ export function scaleCloudMasters(cluster: DeckhouseRunbookCluster, to: readonly
   };
 }
 
-/** dhctl numbers its masters. It adds the next ones, and takes away the last ones. */
+/** dhctl numbers its masters: it can only add the next numbers and remove the last ones. */
 function refusalOfDhctl(
   masters: readonly RunbookHost[],
   coming: readonly RunbookHost[],

@@ -7,7 +7,7 @@ import source from './set-zones.sh';
 
 const BASH = new BashFile(source);
 
-/** A person tells dhctl the zones to which masters move. */
+/** The operator sets the masters' new zones for dhctl. */
 export function setZones(cluster: DeckhouseRunbookCluster, zones: readonly string[]): Step {
   const [ofMasters, ofCluster] = ['.masterNodeGroup.zones', '.zones'];
   return {

@@ -17,16 +17,16 @@ const BASH = new BashFile(source);
 
 /** Props of `StaticDeckhouseRunbooks.addNodes`. */
 export interface AddNodesProps {
-  /** The workers that the script can add, by the names of their node groups. */
+  /** The workers that the script can add, by node group name. */
   readonly groups: Readonly<Record<string, readonly RunbookHost[]>>;
 }
 
-/** The table of `AddNodesProps`. */
+/** The schema of `AddNodesProps`. */
 export const ADD_NODES = object<AddNodesProps>({
   groups: required(map(list(HOST, { minItems: 1 }), SUBDOMAIN_PATTERN)),
 });
 
-/** Carries the bootstrap script of a group from the cluster to a host, through the machine of the operator. */
+/** Copies a group's bootstrap script from the cluster to a host, via the operator's machine. */
 export function addNodes({ workers }: DeckhouseRunbookCluster, { groups }: AddNodesProps): Procedure | Refusal {
   const hosts = Object.values(groups).flat();
   if (hosts.length === 0) return refusal(OPERATIONS.nothingToDo, 'no hosts are named', 'name a group with hosts');

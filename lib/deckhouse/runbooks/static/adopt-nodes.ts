@@ -15,14 +15,14 @@ import source from './adopt-nodes.sh';
 
 const BASH = new BashFile(source);
 
-/** Releases before this minor one lose track of the node of an adopted machine, and empty it after a while. */
+/** Releases before this minor version lose track of an adopted machine's node, and eventually clean the machine up. */
 const FIRST_SAFE = 70;
 
 /**
- * Hands static nodes over to Deckhouse as they are, one at a time.
+ * Hands existing static nodes over to Deckhouse unchanged, one at a time.
  *
- * @param nodes Their names. Undefined: one is named when the script is run.
- * @param credentials The name of the SSHCredentials with which Deckhouse reaches them.
+ * @param nodes The node names. If undefined, one is given when the script is run.
+ * @param credentials The name of the SSHCredentials that Deckhouse uses to reach them.
  */
 export function adoptNodes(
   cluster: DeckhouseRunbookCluster,
@@ -92,7 +92,7 @@ function refusalOf(
   return refusal(OPERATIONS.nothingToDo, reason, 'Deckhouse manages it already');
 }
 
-/** The node is one that Deckhouse can take as it is, and its group lacks no other machine. */
+/** Checks that Deckhouse can adopt the node as it is, and that its group is not missing another machine. */
 function canBeAdopted(machine: Machine): Step {
   return {
     ...BASH.step('can_be_adopted'),
@@ -109,7 +109,10 @@ function canBeAdopted(machine: Machine): Step {
   };
 }
 
-/** The group selects its machines by a label. A selector can be set only once, and never on a group that has machines without one. */
+/**
+ * Ensures that the group selects its machines by label. A selector can be set only once, and never on a group that
+ * already has machines without one.
+ */
 function groupHasSelector(machine: Machine): Step {
   return {
     ...BASH.step('group_has_selector'),
@@ -125,7 +128,8 @@ function groupHasSelector(machine: Machine): Step {
 }
 
 /**
- * Deckhouse knows the machine, and that it is a node. An annotation keeps the UID that the node has: one that was set up again has another.
+ * Registers the machine with Deckhouse as an existing node. An annotation records the node's UID, which would change if
+ * the node were set up again.
  */
 function announceNode(machine: Machine): Step {
   return {
@@ -141,7 +145,7 @@ function announceNode(machine: Machine): Step {
   };
 }
 
-/** The count of the group is one above the machines that it has. */
+/** Sets the group's count to one more than its current number of machines. */
 function makeRoom(machine: Machine): Step {
   return {
     ...BASH.step('make_room'),
@@ -158,7 +162,7 @@ function makeRoom(machine: Machine): Step {
   };
 }
 
-/** Deckhouse manages the machine, and has not set it up again. */
+/** Checks that Deckhouse manages the machine and has not set it up again. */
 function isAdopted(machine: Machine): Step {
   return {
     ...BASH.step('is_adopted'),

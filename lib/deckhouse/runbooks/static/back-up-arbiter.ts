@@ -26,7 +26,7 @@ export function backUpArbiter(cluster: DeckhouseRunbookCluster): Procedure | Ref
     needs: text('Room for a snapshot that nobody else can read: it holds every Secret.'),
     runsEtcd: true,
     steps: [
-      // Without etcdctl a member seems to have no majority.
+      // Without etcdctl, a member would appear to have no quorum.
       findTools([arbiter.name]),
       noMajority(arbiter),
       stopArbiter(cluster, arbiter),
@@ -40,7 +40,7 @@ export function backUpArbiter(cluster: DeckhouseRunbookCluster): Procedure | Ref
   };
 }
 
-/** etcd takes no writes. While it does, an ordinary snapshot is the better one. */
+/** Checks that etcd accepts no writes. If it does, an ordinary snapshot is better. */
 function noMajority({ name }: RunbookHost): Step {
   return {
     ...BASH.step('no_majority'),
@@ -70,7 +70,7 @@ function salvageArbiter(cluster: DeckhouseRunbookCluster, { name }: RunbookHost)
   };
 }
 
-/** Its folder has another name than those of other snapshots: they may be older than the last writes. */
+/** Saves the snapshot in a folder named differently from other snapshots, which may be older than the last writes. */
 function keepSnapshot({ name }: RunbookHost): Step {
   return {
     ...BASH.step('keep_snapshot'),

@@ -17,9 +17,9 @@ import source from './remove-nodes.sh';
 const BASH = new BashFile(source);
 
 /**
- * Takes workers out of a Deckhouse cluster on static hosts, one at a time, whether Deckhouse has set them up or a person.
+ * Removes workers from a static Deckhouse cluster, one at a time, whether they were set up by Deckhouse or by hand.
  *
- * @param nodes Their names. Undefined: one is named when the script is run.
+ * @param nodes The node names. If undefined, one is given when the script is run.
  */
 export function removeNodes(
   cluster: DeckhouseRunbookCluster,
@@ -53,7 +53,7 @@ export function removeNodes(
       ...machines.flatMap((machine) => [
         isWorker(machine),
         drain(machine),
-        // Without a StaticInstance nobody looks for another machine.
+        // If the node has no StaticInstance, Deckhouse does not look for a replacement.
         keepReserve(machine, BASH.lines('unless_managed')),
         noteGroup(machine),
         giveBackWorker(machine),
@@ -83,7 +83,7 @@ function unknownWorker({ masterNames, workers }: DeckhouseRunbookCluster, name: 
   );
 }
 
-/** The host is a worker. What follows empties it. */
+/** Checks that the host is a worker, because the following steps wipe it. */
 function isWorker(machine: Machine): Step {
   return {
     ...BASH.step('worker'),
@@ -100,7 +100,7 @@ function isWorker(machine: Machine): Step {
   };
 }
 
-/** Notes the group of the host: its node is gone when the count is lowered. */
+/** Records the host's group, because its node is already gone when the count is lowered. */
 function noteGroup(machine: Machine): Step {
   return {
     ...BASH.step('note_group'),
@@ -117,7 +117,7 @@ function noteGroup(machine: Machine): Step {
   };
 }
 
-/** Deckhouse empties this machine. The count is still the old one, so that it empties no other. */
+/** Has Deckhouse clean up this machine. The count is not lowered yet, so that no other machine is cleaned up. */
 function giveBackWorker(machine: Machine): Step {
   const step = giveBackInstance(machine);
   return {
@@ -129,7 +129,7 @@ function giveBackWorker(machine: Machine): Step {
   };
 }
 
-/** A machine that has no StaticInstance is emptied by the runbook. Once the API has no such node, it may have become something else. */
+/** Cleans up a machine that has no StaticInstance. Once its node is gone from the API, the machine may have been reused. */
 function cleanUpWorker(machine: Machine): Step {
   return {
     ...BASH.step('clean_up_worker'),
@@ -145,7 +145,7 @@ function cleanUpWorker(machine: Machine): Step {
   };
 }
 
-/** The count of the group no longer includes the machine, so Deckhouse does not look for another one. */
+/** Lowers the group's count, so that Deckhouse does not look for a replacement. */
 function lowerCount(machine: Machine): Step {
   return {
     ...BASH.step('lower_count'),
@@ -160,7 +160,7 @@ function lowerCount(machine: Machine): Step {
   };
 }
 
-/** The StaticInstance is gone. */
+/** Deletes the StaticInstance. */
 function forgetWorkerInstance(machine: Machine): Step {
   return {
     ...BASH.step('forget_worker_instance'),

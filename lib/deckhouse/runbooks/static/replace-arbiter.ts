@@ -8,7 +8,7 @@ import { arbiterWorks, queueEmpty } from '../steps/checks';
 import { removeBootstrapLabel } from '../steps/lost-machines';
 import { giveNewMachine } from './replace-static-master';
 
-/** Replaces a lost etcd arbiter by a machine with the same name and address. */
+/** Replaces a lost etcd arbiter with a machine that has the same name and address. */
 export function replaceArbiter(cluster: DeckhouseRunbookCluster): Procedure | Refusal {
   const arbiter = cluster.host(cluster.arbiter ?? '');
   if (arbiter === undefined) return withoutArbiter('for a lost master: replace-master');

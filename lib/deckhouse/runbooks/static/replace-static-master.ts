@@ -29,9 +29,10 @@ import {
 import { wipeHost, provideStaticHost } from '../steps/static-instances';
 
 /**
- * Replaces a lost Deckhouse master by a machine with the same name and address, which a StaticInstance cannot change.
+ * Replaces a lost Deckhouse master with a machine that has the same name and address, which a StaticInstance cannot
+ * change.
  *
- * @param dead Its name. Undefined: it is named when the script is run.
+ * @param dead The lost master's name. If undefined, it is given when the script is run.
  */
 export function replaceStaticMaster(cluster: DeckhouseRunbookCluster, dead?: string): Procedure | Refusal {
   const refused = refusalOfLostMaster(cluster, dead);
@@ -72,9 +73,9 @@ export function replaceStaticMaster(cluster: DeckhouseRunbookCluster, dead?: str
 }
 
 /**
- * The steps by which a lost host gets a new machine. Nobody has taken it in yet.
+ * The steps that give a lost host a new machine. The machine has not joined the cluster yet.
  *
- * @param instance The sight of its StaticInstance. Default: that of a master.
+ * @param instance The expected state of its StaticInstance. Default: that of a master.
  */
 export function giveNewMachine(
   cluster: DeckhouseRunbookCluster,

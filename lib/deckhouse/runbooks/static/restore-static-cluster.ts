@@ -29,18 +29,19 @@ import source from './restore-static-cluster.sh';
 
 const BASH = new BashFile(source);
 
-/** Steps that a cloud needs besides: dhctl keeps a list of its machines in the cluster. */
+/** Additional steps for a cloud, where dhctl stores its list of machines in the cluster. */
 export interface StateOfDhctl {
-  /** The state is kept before anything is stopped. */
+  /** The step that saves the state before anything is stopped. */
   readonly keep: Step;
-  /** The steps that bring it back once the API answers. */
+  /** The steps that restore the state once the API is up. */
   readonly putBack: readonly Step[];
 }
 
 /**
- * Takes a Deckhouse cluster back to a snapshot: on one master, as its documentation wants it. The others come back as new ones.
+ * Restores a Deckhouse cluster from a snapshot on one master, as the Deckhouse documentation requires. The other
+ * masters rejoin as new ones.
  *
- * @param dhctl Undefined if people provide the machines.
+ * @param dhctl Undefined if the user provides the machines.
  */
 export function restoreStaticCluster(cluster: DeckhouseRunbookCluster, dhctl?: StateOfDhctl): Procedure {
   const { masterNames: names, mastersWithApi, bootstrapped } = cluster;

@@ -26,20 +26,20 @@ import {
   takeInInstance,
 } from '../steps/static-instances';
 
-/** Warns of a change of masters while one is lost. */
+/** Warns against changing the masters while one is lost. */
 export const NOT_WHILE_LOST = text(
   'While a master is lost: bring it back first. None may leave beside one that is silent.',
 );
 
 /**
- * Adds masters to a Deckhouse cluster on static hosts, or takes some away, one StaticInstance at a time.
+ * Adds or removes masters of a static Deckhouse cluster, one StaticInstance at a time.
  *
- * @param to The masters at the end.
+ * @param to The final masters.
  */
 export function scaleStaticMasters(cluster: DeckhouseRunbookCluster, to: readonly RunbookHost[]): Procedure | Refusal {
   const { masters } = cluster;
   const coming = without(to, masters);
-  // The newest one goes first, as with machines of a cloud.
+  // The newest master is removed first, as in a cloud.
   const leaving = without(masters, to).reverse();
   const refused = refusalOfMasters(cluster, to, coming, leaving) ?? refusalOfInstances(cluster, coming, leaving);
   if (refused !== undefined) return refused;
@@ -68,7 +68,7 @@ export function scaleStaticMasters(cluster: DeckhouseRunbookCluster, to: readonl
   };
 }
 
-/** All machines are there before the first one joins. */
+/** All machines are prepared before the first one joins. */
 function arrivals(cluster: DeckhouseRunbookCluster, coming: readonly RunbookHost[]): readonly Step[] {
   return [
     ...coming.flatMap((host) => [provideStaticHost(host), wipeHost(host), announceInstance(host)]),
@@ -83,9 +83,9 @@ function arrivals(cluster: DeckhouseRunbookCluster, coming: readonly RunbookHost
 }
 
 /**
- * A master leaves, after each of those that stay has answered.
+ * Removes a master, after checking each remaining master.
  *
- * @param more More questions before it leaves.
+ * @param more Additional checks before the removal.
  */
 export function departure(
   cluster: Pick<DeckhouseRunbookCluster, 'arbiter' | 'hasEtcd' | 'release'>,
@@ -105,7 +105,7 @@ export function departure(
   ];
 }
 
-/** Why Deckhouse cannot make these masters of static hosts, or take those away; undefined when it can. */
+/** Why Deckhouse cannot add or remove these static masters; undefined if it can. */
 export function refusalOfInstances(
   { workers, bootstrapped }: DeckhouseRunbookCluster,
   coming: readonly RunbookHost[],

@@ -38,7 +38,7 @@ import {
 } from '../steps/static-instances';
 import { departure, refusalOfInstances } from './scale-static-masters';
 
-/** The hosts that come and go. */
+/** The hosts that are added and removed. */
 interface Moves {
   /** New masters. */
   readonly coming: readonly RunbookHost[];
@@ -49,11 +49,11 @@ interface Moves {
 }
 
 /**
- * Changes the masters of a Deckhouse cluster on static hosts that has an etcd arbiter, or gets one. On the way between one etcd member
- * and three there are two for a moment, and neither may fail. So everything slow happens before or after it.
+ * Changes the masters of a static Deckhouse cluster that has or gets an etcd arbiter. Between one etcd member and three
+ * there are briefly two, and neither may fail, so all slow steps run before or after that period.
  *
- * @param to The masters at the end.
- * @param arbiter The arbiter at the end; undefined for none.
+ * @param to The final masters.
+ * @param arbiter The final arbiter; undefined for none.
  */
 export function scaleBesideArbiter(
   cluster: DeckhouseRunbookCluster,
@@ -66,7 +66,7 @@ export function scaleBesideArbiter(
   const [coming, leaving] = [without(to, before), without(before, to).reverse()];
   const refused = refusalBesideArbiter(cluster, to, arbiter, { coming, leaving, newArbiter, oldArbiter });
   if (refused !== undefined) return refused;
-  // One that is yet to come is spared, too.
+  // This includes an arbiter that has not joined yet.
   const members = { hasEtcd: true, arbiter: cluster.arbiter ?? newArbiter?.name };
   const arrived = [...coming, ...listOf(newArbiter)];
   return {
@@ -111,7 +111,7 @@ function listOf(host: RunbookHost | undefined): readonly RunbookHost[] {
   return host === undefined ? [] : [host];
 }
 
-/** Masters come one by one. The arbiter is a node by then, and joins right after the last of them. */
+/** Adds the masters one at a time. The arbiter is already a node by then, and joins etcd right after the last master. */
 function arrivals(
   cluster: DeckhouseRunbookCluster,
   members: Pick<DeckhouseRunbookCluster, 'arbiter' | 'hasEtcd'>,
@@ -145,8 +145,8 @@ function arrivals(
 }
 
 /**
- * The arbiter leaves, and the second master too where only one stays. That one goes last: should a machine be lost while there are two
- * members, the other one has the data and an API server.
+ * Removes the arbiter, and also the second master if only one remains. That master is removed last: if a machine is
+ * lost while there are two members, the other one has the data and an API server.
  */
 function arbiterDeparture(
   cluster: DeckhouseRunbookCluster,
@@ -211,7 +211,7 @@ function refusalBesideArbiter(
   );
 }
 
-/** The refusal of an arbiter that a cluster cannot get. */
+/** The refusal for a cluster that cannot have an arbiter. */
 export function noArbiterHere(reason: string): Refusal {
   const instead = 'have 1, 3, 5 or 7 masters; Deckhouse on static hosts knows an arbiter from 1.75 on';
   return refusal(OPERATIONS.notServed, reason, instead);
@@ -221,7 +221,7 @@ type Form = readonly [masters: number, hasArbiter: boolean];
 
 function purposeOf(from: Form, to: Form): RunbookText {
   const form = ([count, hasArbiter]: Form): RunbookText => {
-    // Two masters always have one.
+    // A cluster with two masters always has an arbiter.
     if (hasArbiter) return text('2 masters and an arbiter');
     if (count === 1) return text('1 master');
     return count < 5 ? text('3 masters') : text('{count} masters', { count });

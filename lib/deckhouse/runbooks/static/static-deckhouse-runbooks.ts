@@ -26,16 +26,16 @@ import { scaleBesideArbiter } from './scale-with-arbiter';
 
 /** Props of `StaticDeckhouseRunbooks.scaleMasters`. */
 export interface StaticScaleMastersProps {
-  /** The masters at the end: names of hosts that the cluster has, and names with addresses of new ones. */
+  /** The final masters: names of existing hosts, and names with addresses of new ones. */
   readonly to: readonly (string | RunbookHost)[];
   /**
-   * The etcd arbiter at the end, beside two masters: the name of the one that the cluster has, or a new host.
+   * The final etcd arbiter of a cluster with two masters: the name of the existing arbiter, or a new host.
    *
    * @default - there is none
    */
   readonly arbiter?: string | RunbookHost;
   /**
-   * The fate of masters that are no longer needed: `removed` from the cluster, or `workers`.
+   * What happens to masters that are no longer needed: they are `removed` from the cluster, or become `workers`.
    *
    * @default 'removed'
    */
@@ -51,9 +51,9 @@ export interface StaticScaleMastersProps {
 /** Props of `StaticDeckhouseRunbooks.removeNodes`. */
 export interface RemoveNodesProps {
   /**
-   * The names of the workers that leave.
+   * The names of the workers to remove.
    *
-   * @default - one is named when the script is run: `--node worker-2`
+   * @default - one is given when the script is run: `--node worker-2`
    */
   readonly nodes?: readonly string[];
 }
@@ -61,20 +61,20 @@ export interface RemoveNodesProps {
 /** Props of `StaticDeckhouseRunbooks.adoptNodes`. */
 export interface AdoptNodesProps {
   /**
-   * The names of the nodes that Deckhouse is to manage.
+   * The names of the nodes to hand over to Deckhouse.
    *
-   * @default - one is named when the script is run: `--node worker-2`
+   * @default - one is given when the script is run: `--node worker-2`
    */
   readonly nodes?: readonly string[];
   /**
-   * The name of the SSHCredentials with which Deckhouse reaches them. `--credentials` of the script names others.
+   * The name of the SSHCredentials that Deckhouse uses to reach the nodes. The script's `--credentials` overrides it.
    *
    * @default 'static-nodes'
    */
   readonly credentials?: string;
 }
 
-/** The table of `StaticScaleMastersProps`. */
+/** The schema of `StaticScaleMastersProps`. */
 export const SCALE_STATIC = object<StaticScaleMastersProps>({
   to: required(list(HOST_OR_NAME)),
   arbiter: optional(HOST_OR_NAME),
@@ -84,10 +84,10 @@ export const SCALE_STATIC = object<StaticScaleMastersProps>({
 
 const NODES = optional(list(textField(SUBDOMAIN_PATTERN), { minItems: 1, unique: true }));
 
-/** The table of `RemoveNodesProps`. */
+/** The schema of `RemoveNodesProps`. */
 export const REMOVE_NODES = object<RemoveNodesProps>({ nodes: NODES });
 
-/** The table of `AdoptNodesProps`. */
+/** The schema of `AdoptNodesProps`. */
 export const ADOPT_NODES = object<AdoptNodesProps>({
   nodes: NODES,
   credentials: optional(textField(SUBDOMAIN_PATTERN)),
@@ -95,19 +95,19 @@ export const ADOPT_NODES = object<AdoptNodesProps>({
 
 const LOST = object<{ readonly dead?: string }>({ dead: optional(textField(SUBDOMAIN_PATTERN)) });
 
-/** The runbooks of a Deckhouse cluster on static hosts. Each method gives a plan, or the reason why there is none. */
+/** The runbooks of a Deckhouse cluster on static hosts. Each method returns a plan, or the reason why there is none. */
 export class StaticDeckhouseRunbooks extends DeckhouseRunbooks {
   /**
    * @param props The cluster.
-   * @param observed What is known of its state. Default: nothing, and the scripts find out.
-   * @throws KV12xx for invalid props, KV8001 for hosts that occur twice, KV8002 for a number of masters that etcd cannot have,
-   * KV8004 for an arbiter that the release does not know, KV8101 for a `bootstrapped` that is not a master.
+   * @param observed Its known state. Default: unknown, and the scripts detect it.
+   * @throws KV12xx for invalid props, KV8001 for duplicate hosts, KV8002 for a number of masters that is invalid for
+   * etcd, KV8004 for an arbiter that the release does not support, KV8101 for a `bootstrapped` that is not a master.
    */
   public constructor(props: DeckhouseRunbooksProps, observed: Observed = {}) {
     super(new DeckhouseRunbookCluster(props, 'static'), observed);
   }
 
-  /** Changes which hosts are masters, and which is the etcd arbiter: adds new ones first, then takes others away, one at a time. */
+  /** Changes the masters and the etcd arbiter, one host at a time: adds the new ones first, then removes the others. */
   public scaleMasters(props: StaticScaleMastersProps): Plan | Refusal {
     const { to, arbiter, former = 'removed', group = 'worker' } = checkedProps('', SCALE_STATIC, props);
     const hosts = hostsOf(this._cluster, arbiter === undefined ? to : [...to, arbiter]);
@@ -124,15 +124,15 @@ export class StaticDeckhouseRunbooks extends DeckhouseRunbooks {
   }
 
   /**
-   * Replaces a master that is lost permanently, also the first one, by a machine with the same name and address.
+   * Replaces a permanently lost master, including the first one, with a machine that has the same name and address.
    *
-   * @param dead Its name. Default: it is named when the script is run, `--dead master-2`.
+   * @param dead The lost master's name. Default: given when the script is run, `--dead master-2`.
    */
   public replaceMaster(dead?: string): Plan | Refusal {
     return this._plan(replaceStaticMaster(this._cluster, checkedProps('', LOST, { dead }).dead));
   }
 
-  /** Replaces a lost etcd arbiter by a machine with the same name and address. */
+  /** Replaces a lost etcd arbiter with a machine that has the same name and address. */
   public replaceArbiter(): Plan | Refusal {
     return this._plan(replaceArbiter(this._cluster));
   }
@@ -142,28 +142,29 @@ export class StaticDeckhouseRunbooks extends DeckhouseRunbooks {
     return this._plan(backUpArbiter(this._cluster));
   }
 
-  /** Takes the whole cluster back to a snapshot. */
+  /** Restores the whole cluster from a snapshot. */
   public restoreCluster(): Plan | Refusal {
     return this._plan(restoreStaticCluster(this._cluster));
   }
 
-  /** Gives kubelets new certificates that were off when they had to renew their own. */
+  /** Issues new certificates to kubelets that were off when their certificates were due for renewal. */
   public renewKubelets(): Plan | Refusal {
     return this._plan(renewKubelets(this._cluster));
   }
 
-  /** Makes nodes of hosts that the cluster cannot reach by SSH, with the bootstrap scripts of their groups. */
+  /** Joins hosts that the cluster cannot reach over SSH, using the bootstrap scripts of their groups. */
   public addNodes(props: AddNodesProps): Plan | Refusal {
     return this._plan(addNodes(this._cluster, checkedProps('', ADD_NODES, props)));
   }
 
-  /** Takes workers out of the cluster, and empties their machines. */
+  /** Removes workers from the cluster and cleans up their machines. */
   public removeNodes(props: RemoveNodesProps = {}): Plan | Refusal {
     return this._plan(removeNodes(this._cluster, checkedProps('', REMOVE_NODES, props).nodes));
   }
 
   /**
-   * Hands static nodes that a person or dhctl has set up over to Deckhouse. Each gets a StaticInstance, and stays the node that it is.
+   * Hands static nodes that were set up by hand or by dhctl over to Deckhouse. Each gets a StaticInstance and is not
+   * set up again.
    */
   public adoptNodes(props: AdoptNodesProps = {}): Plan | Refusal {
     const { nodes, credentials = 'static-nodes' } = checkedProps('', ADOPT_NODES, props);

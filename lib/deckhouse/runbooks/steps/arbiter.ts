@@ -14,14 +14,14 @@ import { dismissMaster, forgetInstance, takeInInstance } from './static-instance
 const BASH = new BashFile(source);
 const IS_IT = text('The host is the etcd arbiter');
 
-/** Refuses an operation on an arbiter that the cluster does not have. */
+/** The refusal for an arbiter operation on a cluster without an arbiter. */
 export function withoutArbiter(instead: string): Refusal {
   return refusal(OPERATIONS.notServed, 'the cluster has no etcd arbiter', instead);
 }
 
 /**
- * The host is a node, and its group does not have the label of an arbiter yet. Setting up a node takes most of the time, and must not happen
- * while etcd has only two voters.
+ * Makes the host a node before its group gets the arbiter label. Setting up a node takes most of the time, and must not
+ * happen while etcd has only two voting members.
  */
 export function becomeNode(machine: Machine): Step {
   return {
@@ -37,7 +37,7 @@ export function becomeNode(machine: Machine): Step {
   };
 }
 
-/** The group of the arbiter gets its label, and the node an etcd member. */
+/** Adds the arbiter label to the group, which gives the node an etcd member. */
 export function nameArbiter(machine: Machine): Step {
   return {
     ...takeInInstance(machine),
@@ -52,7 +52,7 @@ export function nameArbiter(machine: Machine): Step {
   };
 }
 
-/** The group of the arbiter has room for its new machine. */
+/** Ensures that the arbiter group's count allows for the new machine. */
 export function arbiterHasRoom(): Step {
   return {
     ...makeRoomInGroup(),
@@ -63,7 +63,7 @@ export function arbiterHasRoom(): Step {
   };
 }
 
-/** Deckhouse makes the arbiter of a new machine. Its group has the label already. */
+/** Has Deckhouse set up the new machine as the arbiter. Its group already has the label. */
 export function takeInArbiterAgain(machine: Machine): Step {
   return {
     ...allowBootstrap(machine),
@@ -73,7 +73,7 @@ export function takeInArbiterAgain(machine: Machine): Step {
   };
 }
 
-/** The arbiter is a node without a group, and Deckhouse takes its member out of etcd. */
+/** Takes the arbiter's node out of its group, so that Deckhouse removes its etcd member. */
 export function dismissArbiter(cluster: DeckhouseRunbookCluster, machine: Machine): Step {
   return {
     ...dismissMaster(cluster, machine),
@@ -83,7 +83,7 @@ export function dismissArbiter(cluster: DeckhouseRunbookCluster, machine: Machin
   };
 }
 
-/** Deckhouse knows neither the machine of the arbiter any more, nor its group. */
+/** Removes the arbiter's machine and group from Deckhouse. */
 export function forgetArbiter(machine: Machine): Step {
   return {
     ...forgetInstance(machine),

@@ -11,10 +11,10 @@ import source from './checks.sh';
 
 const BASH = new BashFile(source);
 const NOTHING_DONE = text('nothing was changed by this step');
-/** `d8 system queue list` does the same, and is newer than some releases. */
+/** `d8 system queue list` does the same, but older releases do not have it. */
 const QUEUE = 'kubectl -n d8-system exec svc/deckhouse-leader -c deckhouse -- deckhouse-controller queue list';
 
-/** Deckhouse has run everything that it was told. A change before that would meet one that is halfway done. */
+/** Waits until the Deckhouse queue is empty. An earlier change would collide with one that is still in progress. */
 export function queueEmpty(id = 'queue'): Step {
   return {
     ...BASH.step('queue_empty'),
@@ -30,10 +30,10 @@ export function queueEmpty(id = 'queue'): Step {
 }
 
 /**
- * A host is a master that works, or the arbiter: the gate before anything happens to the next one. It is asked in the way in which
- * Deckhouse answers: its API server knows nobody without a name.
+ * Checks that a master or the arbiter is healthy, before anything happens to the next host. The check is specific to
+ * Deckhouse, whose API server rejects anonymous requests.
  *
- * @param release The release that the cluster runs by then.
+ * @param release The release that the cluster runs at that point.
  */
 export function hostWorks(cluster: DeckhouseRunbookCluster, machine: Machine, release = cluster.release): Step {
   return cluster.arbiter === machine.name
@@ -45,7 +45,7 @@ function managerCheck(release: string): BashValues {
   return { manager_is_done: BASH.lines(isAtLeast(release, 77) ? 'control_plane_is_done' : 'manager_is_ready') };
 }
 
-/** The arbiter works. It has no API server, so a master is asked for its node. */
+/** Checks that the arbiter is healthy. It has no API server, so its node is queried through a master. */
 export function arbiterWorks(cluster: DeckhouseRunbookCluster, machine: Machine): Step {
   return {
     ...masterWorks(cluster, machine),
@@ -57,7 +57,7 @@ export function arbiterWorks(cluster: DeckhouseRunbookCluster, machine: Machine)
   };
 }
 
-/** The same question before a master leaves. */
+/** Checks that the arbiter is healthy before a master is removed. */
 export function arbiterStays(cluster: DeckhouseRunbookCluster, arbiter: Machine, leaving: Machine): Step {
   return {
     ...arbiterWorks(cluster, arbiter),
@@ -68,8 +68,8 @@ export function arbiterStays(cluster: DeckhouseRunbookCluster, arbiter: Machine,
 }
 
 /**
- * The other masters work, each asked by itself. Without this, healthy masters have been removed beside a broken one, and the cluster was
- * lost.
+ * Checks each remaining master individually. Otherwise healthy masters could be removed while another is broken, and
+ * the cluster would be lost.
  */
 export function remainingWork(
   { release }: Pick<DeckhouseRunbookCluster, 'release'>,
@@ -93,10 +93,10 @@ export function remainingWork(
 }
 
 /**
- * The modules of Deckhouse run in several copies before the first master comes, and until the last one has left: otherwise that would
- * follow the number of masters in the middle of the change.
+ * Keeps Deckhouse modules in high availability mode from before the first master is added until the last one is
+ * removed. Otherwise the mode would follow the number of masters in the middle of the change.
  *
- * @param isOver Lines that answer yes once it may be off. Default: when the nodes that leave are gone.
+ * @param isOver Script lines that answer yes once the mode may be off. Default: when the removed nodes are gone.
  */
 export function highAvailabilityOn(isOver = BASH.lines('nodes_are_gone')): Step {
   return {
@@ -112,7 +112,7 @@ export function highAvailabilityOn(isOver = BASH.lines('nodes_are_gone')): Step 
   };
 }
 
-/** A single master runs one copy of each. */
+/** Turns high availability off: a single master runs one replica of each module. */
 export function highAvailabilityOff(): Step {
   return {
     ...highAvailabilityOn(),

@@ -21,9 +21,9 @@ import { ACCEPT, dismissMaster } from './static-instances';
 const BASH = new BashFile(source);
 
 /**
- * Makes workers of masters, on the same machines and with the same nodes.
+ * Turns masters into workers, keeping their machines and nodes.
  *
- * @param group The group of nodes that they join.
+ * @param group The node group that they join.
  */
 export function dismissMasters(
   cluster: DeckhouseRunbookCluster,
@@ -89,7 +89,7 @@ function refusalOfWorkers(
   );
 }
 
-/** There is a group for the hosts, and Deckhouse leaves their machines alone. */
+/** Checks that a group exists for the hosts, and that Deckhouse will not touch their machines. */
 function groupTakesHosts(hosts: readonly string[], group: string): Step {
   return {
     ...BASH.step('group_takes_hosts', { group }),
@@ -104,7 +104,7 @@ function groupTakesHosts(hosts: readonly string[], group: string): Step {
   };
 }
 
-/** The control plane of the host has ended. An etcd member that still ran would write its data again. */
+/** Ensures that the host's control plane has stopped. A running etcd member would write its data again. */
 function endControlPlane(machine: Machine): Step {
   return {
     ...BASH.step('end_control_plane'),
@@ -121,8 +121,9 @@ function endControlPlane(machine: Machine): Step {
 }
 
 /**
- * Nothing of a control plane is on the host. Its data are not kept aside: they hold every Secret, and anybody's Pods may run there from now
- * on. Deckhouse keeps a backup of each night beside the data, and runbooks keep those that they have replaced.
+ * Removes the control plane's keys and data from the host. No copy is kept: the data contains every Secret, and
+ * anyone's Pods may now run there. This includes Deckhouse's nightly backup next to the data, and old data that
+ * runbooks have set aside.
  */
 function stripControlPlane(machine: Machine): Step {
   return {
@@ -138,7 +139,7 @@ function stripControlPlane(machine: Machine): Step {
   };
 }
 
-/** The node belongs to its new group, which gives it labels, taints and settings. */
+/** Adds the node to its new group, which gives it labels, taints and settings. */
 function joinGroup(machine: Machine, group: string): Step {
   return {
     ...BASH.step('join_group', { group }),

@@ -6,14 +6,14 @@ import source from './installer.sh';
 
 const BASH = new BashFile(source);
 
-/** The way in which the operator runs dhctl. It is the same for every change of masters in a cloud. */
+/** Instructions for running dhctl, shared by every change of masters in a cloud. */
 export const INSTALLER = text(
   'A second terminal, for the installer container of the release that the cluster has. The script prints the commands: fill in what is in capitals, and the address of your registry if you have one. `dhctl` counts a question that it cannot ask as a no.',
 );
 
-/** The commands of dhctl for the steps that a person does in the installer container. */
+/** The dhctl commands for the steps that the operator runs in the installer container. */
 export class Installer {
-  /** @param staying The masters that dhctl may talk to, in the order of their numbers. Those that are not Ready are left out. */
+  /** @param staying The masters that dhctl may connect to, in numeric order. Those that are not Ready are left out. */
   public constructor(private readonly staying: readonly RunbookHost[]) {}
 
   /** A step in which the configuration is changed. */
@@ -21,7 +21,7 @@ export class Installer {
     return this.with(step, ['terraform check', 'config edit provider-cluster-configuration']);
   }
 
-  /** A step in which machines come or go. */
+  /** A step in which machines are created or deleted. */
   public converges(step: Step): Step {
     return this.with(step, ['converge']);
   }

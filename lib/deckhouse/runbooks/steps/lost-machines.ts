@@ -12,8 +12,8 @@ const BASH = new BashFile(source);
 const ALLOW = 'kubectl get staticinstances -L node.deckhouse.io/allow-bootstrap';
 
 /**
- * Deckhouse lets go of the other machines, and does not take them in again by itself. One that answers, now or some day, is emptied: its
- * data are those of the old cluster.
+ * Has Deckhouse release the other machines, and not set them up again automatically. A machine that is reachable now or
+ * later is cleaned up, because it has the old cluster's data.
  */
 function releaseOthers(hosts: readonly string[]): Step {
   return {
@@ -25,14 +25,14 @@ function releaseOthers(hosts: readonly string[]): Step {
       'The label is there. Deckhouse empties the machine as soon as it answers. One without a StaticInstance is left alone.',
     ),
     look: ALLOW,
-    // The Pods of its webhooks may have to start first.
+    // Deckhouse's webhook Pods may have to start first.
     seconds: 900,
     back: text('remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master'),
     effects: [],
   };
 }
 
-/** The API has no Node of the other machines. Their managers, which cannot be Ready, keep the queue of Deckhouse waiting. */
+/** Deletes the Nodes of the other machines. Their manager Pods cannot become Ready, and block the Deckhouse queue. */
 function forgetOtherNodes(hosts: readonly string[]): Step {
   return {
     ...BASH.step('forget_lost_nodes'),
@@ -48,9 +48,10 @@ function forgetOtherNodes(hosts: readonly string[]): Step {
 }
 
 /**
- * After one master has got its data back: Deckhouse no longer waits for the others, and knows what to do when they answer.
+ * The steps after one master's data is restored: Deckhouse stops waiting for the other masters, and is prepared for
+ * their return.
  *
- * @param first Steps that come as soon as the API takes writes of Deckhouse's objects.
+ * @param first Steps to run as soon as the API accepts writes to Deckhouse objects.
  */
 export function letGoOfOthers(
   cluster: DeckhouseRunbookCluster,
@@ -69,14 +70,14 @@ export function letGoOfOthers(
     // Webhooks reject writes of Deckhouse's objects while their Pods are on lost masters, and those Pods move only once the nodes are gone.
     forgetOtherNodes(others),
     ...first,
-    // Machines of a cloud have no StaticInstance.
+    // Cloud machines have no StaticInstance.
     ...(cluster.parts.itself === undefined ? [releaseOthers(others)] : []),
     queueEmpty(),
     hostWorks(cluster, survivor),
   ];
 }
 
-/** The same for one machine, while the other masters work. */
+/** Releases one machine and deletes its Node, while the other masters are healthy. */
 export function releaseAndForget({ name }: Machine): readonly Step[] {
   const hosts = [name];
   return [
@@ -98,7 +99,7 @@ const MASTER_WAITS = text(
   'The phase is `Pending`. A master that dhctl has set up has no StaticInstance: apply one of its name, with the label node.deckhouse.io/allow-bootstrap=false.',
 );
 
-/** Deckhouse has let go of the old machine, and can take in the new one. */
+/** Ensures that Deckhouse has released the old machine and can set up the new one. */
 export function askForStaticInstance({ name }: Machine, expect = MASTER_WAITS): Step {
   return {
     ...BASH.step('instance_waits'),
@@ -114,7 +115,7 @@ export function askForStaticInstance({ name }: Machine, expect = MASTER_WAITS): 
   };
 }
 
-/** The group of masters has room for the machine. */
+/** Ensures that the master group's count allows for the machine. */
 export function makeRoomInGroup(): Step {
   return {
     ...BASH.step('group_has_room'),
@@ -129,13 +130,13 @@ export function makeRoomInGroup(): Step {
   };
 }
 
-/** Deckhouse makes a master of the new machine. The value of the label tells later runs that it is the new one. */
+/** Has Deckhouse set up the new machine as a master. The label value lets later runs recognize the new machine. */
 export function allowBootstrap(machine: Machine): Step {
   const step = takeInInstance(machine);
   return { ...step, kind: 'take_in_again', commands: BASH.commandsOf('do_take_in_again') };
 }
 
-/** The StaticInstance is as its manifest has it. */
+/** Removes the runbook's label, so that the StaticInstance matches its manifest. */
 export function removeBootstrapLabel(machine: Machine): Step {
   return {
     ...BASH.step('remove_mark'),

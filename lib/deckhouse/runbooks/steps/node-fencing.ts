@@ -6,14 +6,14 @@ import source from './node-fencing.sh';
 const BASH = new BashFile(source);
 const VALUES = { find_fenced: BASH.lines('find_fenced') };
 
-/** Lines for the master that stays in a restore, from 1.77 on. */
+/** Script lines for the master that remains in a restore, from 1.77 on. */
 export const SET_MAINTENANCE = BASH.lines('set_maintenance');
 
 /**
- * A step that stops the last API server, with a pause of node fencing before it. They are one step, so that fencing is not paused
- * unless the operator has confirmed the stop.
+ * A step that stops the last API server, with a pause of node fencing before it. They are one step, so that fencing is
+ * not paused unless the operator has confirmed the stop.
  *
- * @param more More lines for the hosts, before the stop.
+ * @param more Additional script lines to run on the hosts before the stop.
  */
 export function withFencingPaused(step: Step, ...more: readonly string[]): Step {
   return {
@@ -28,7 +28,7 @@ export function withFencingPaused(step: Step, ...more: readonly string[]): Step 
   };
 }
 
-/** Ends a pause of node fencing that a runbook has begun, and lists the nodes that fencing may have stopped. */
+/** Resumes node fencing that a runbook has paused, and lists the nodes that fencing may have stopped. */
 export function resumeFencing(master: string): Step {
   return {
     ...BASH.step('resume_fencing', VALUES),

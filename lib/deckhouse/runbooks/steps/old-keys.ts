@@ -7,7 +7,7 @@ import type { DeckhouseRunbookCluster } from '../cluster';
 import { CERTIFICATE_IN, SIGN_AGAIN } from '../renew-certificates';
 import source from './old-keys.sh';
 
-// A restore on new masters. They have a CA of their own, which neither the snapshot nor the old workers know.
+// Steps for a restore on new masters. They have their own CA, which neither the snapshot nor the old workers trust.
 
 const BASH = new BashFile(source);
 const SURVIVOR = ['$survivor'];
@@ -15,7 +15,7 @@ const SURVIVOR = ['$survivor'];
 /** Lines that set `old_archive`. */
 export const FIND_ARCHIVE = BASH.lines('find_archive', { missing_keys: MISSING_KEYS });
 
-/** Compares the master's CA with the snapshot's, and fetches the old keys if they differ. It fails if they are nowhere. */
+/** Compares the master's CA with the snapshot's, and fetches the old keys if they differ. Fails if they cannot be found. */
 export function findOldKeys({ etcd }: DeckhouseRunbookCluster): Step {
   return {
     ...BASH.step('find_old_keys', { tool: etcd.snapshotTool }),
@@ -55,7 +55,7 @@ export function putOldKeys(): Step {
   };
 }
 
-/** The operator gets a kubeconfig for the old CA, if the keys were replaced. */
+/** Gives the operator a kubeconfig for the old CA, if the keys were replaced. */
 export function takeOldCa(): Step {
   const step = ownKubeconfig();
   return {

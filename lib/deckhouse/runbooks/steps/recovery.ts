@@ -10,12 +10,12 @@ import source from './recovery.sh';
 
 const BASH = new BashFile(source);
 
-/** Lines that refuse to go on with the data of the etcd arbiter; undefined if there is none. */
+/** Script lines that refuse to continue with the etcd arbiter's data; undefined if there is no arbiter. */
 export function notArbiter({ arbiter }: DeckhouseRunbookCluster): string | undefined {
   return arbiter === undefined ? undefined : BASH.lines('not_arbiter', { arbiter });
 }
 
-/** The way from the one master that is left to all of them. */
+/** Instructions for bringing back the other masters when only one is left. */
 export function oneMasterNow({ parts, arbiter }: DeckhouseRunbookCluster): RunbookText {
   if (parts.itself !== undefined) {
     return text(
@@ -29,8 +29,9 @@ export function oneMasterNow({ parts, arbiter }: DeckhouseRunbookCluster): Runbo
 }
 
 /**
- * The other masters must not come back while a new cluster is made of one copy of the data. control-plane-manager would write their
- * manifests again as soon as an API server answers, and bashible would start the kubelet: so nothing runs there.
+ * Stops everything on the other masters, which must not come back while a new cluster is built from one copy of the
+ * data. Otherwise control-plane-manager would rewrite their manifests as soon as an API server is up, and bashible
+ * would start the kubelet.
  */
 export function fenceMasters(cluster: DeckhouseRunbookCluster): Step {
   return {
@@ -44,7 +45,7 @@ export function fenceMasters(cluster: DeckhouseRunbookCluster): Step {
   };
 }
 
-/** The API server of a master runs. It tells strangers nothing. */
+/** Starts a master's API server, which rejects anonymous requests. */
 export function startApi(hosts: readonly string[]): Step {
   const step = startControlPlane(hosts);
   return {

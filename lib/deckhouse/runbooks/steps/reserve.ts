@@ -7,9 +7,9 @@ import source from './reserve.sh';
 const BASH = new BashFile(source);
 
 /**
- * Holds back every other free machine. While a group lacks one, Deckhouse would take any of them.
+ * Holds back all other free machines: while a group is short of a machine, Deckhouse would take any of them.
  *
- * @param isOver Lines that answer yes once nothing has to be held back.
+ * @param isOver Script lines that answer yes once nothing has to be held back.
  */
 export function keepReserve(machine: Machine, isOver: string): Step {
   return {
@@ -25,7 +25,7 @@ export function keepReserve(machine: Machine, isOver: string): Step {
   };
 }
 
-/** Deckhouse may take in machines in reserve again. */
+/** Lets Deckhouse use the spare machines again. */
 export function freeReserve(): Step {
   return {
     ...BASH.step('free_reserve'),

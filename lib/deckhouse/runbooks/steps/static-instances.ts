@@ -12,17 +12,17 @@ import source from './static-instances.sh';
 
 const BASH = new BashFile(source);
 
-/** The other manifests of a change are there, and nobody takes the steps of a runbook back. */
+/** Prerequisite: the change's other manifests are applied, and no GitOps controller reverts the runbook's steps. */
 export const APPLIED_AND_PAUSED: RunbookText = text(
   'The other manifests of the change are applied. A GitOps controller that applies them is paused: it would take these steps back.',
 );
 
-/** The end of a change for which manifests were held back. */
+/** The closing instruction of a change for which manifests were held back. */
 export const ACCEPT = text(
   'Say `kvorum accept`, and apply the manifests of the next synth. Then the GitOps controller may go on.',
 );
 
-/** A person gives the host a machine that Deckhouse can reach. */
+/** The operator provides a machine for the host that Deckhouse can reach. */
 export function provideStaticHost(machine: Machine): Step {
   const task = text(
     'Install a machine with an operating system that Deckhouse supports, and with the user and the key of its SSHCredentials.',
@@ -31,8 +31,8 @@ export function provideStaticHost(machine: Machine): Step {
 }
 
 /**
- * The host has never been a node. Deckhouse does nothing on one that has, and a new etcd member does not start beside the data of an
- * old one.
+ * Ensures that the host has no traces of an earlier node. Deckhouse does not set up a host that has them, and a new
+ * etcd member does not start on an old member's data.
  */
 export function wipeHost(machine: Machine): Step {
   return {
@@ -49,7 +49,7 @@ export function wipeHost(machine: Machine): Step {
   };
 }
 
-/** Deckhouse knows the machine, and does not touch it yet. */
+/** Registers the machine with Deckhouse, without letting Deckhouse set it up yet. */
 export function announceInstance(machine: Machine): Step {
   return {
     ...BASH.step('announce_instance'),
@@ -64,7 +64,7 @@ export function announceInstance(machine: Machine): Step {
   };
 }
 
-/** The group of masters takes in machines. All of them wait, so that nothing happens yet. */
+/** Raises the master group's count. All new machines are still on hold, so nothing happens yet. */
 export function openMasterGroup(): Step {
   return {
     ...BASH.step('open_master_group'),
@@ -79,7 +79,7 @@ export function openMasterGroup(): Step {
   };
 }
 
-/** Deckhouse makes a master of the machine. */
+/** Has Deckhouse set up the machine as a master. */
 export function takeInInstance(machine: Machine): Step {
   return {
     ...BASH.step('take_in_instance', { is_master: IS_MASTER }),
@@ -97,9 +97,9 @@ export function takeInInstance(machine: Machine): Step {
 }
 
 /**
- * A master loses its role, and Deckhouse takes its member out of etcd.
+ * Removes a master's role, so that Deckhouse removes its etcd member.
  *
- * @param cluster The cluster, with the arbiter that it has by then.
+ * @param cluster The cluster, with the arbiter that it has at that point.
  */
 export function dismissMaster(cluster: Pick<DeckhouseRunbookCluster, 'arbiter' | 'hasEtcd'>, machine: Machine): Step {
   return {
@@ -118,7 +118,7 @@ export function dismissMaster(cluster: Pick<DeckhouseRunbookCluster, 'arbiter' |
   };
 }
 
-/** Deckhouse empties the machine, and its node is gone. */
+/** Has Deckhouse clean up the machine, which removes its node. */
 export function giveBackInstance(machine: Machine): Step {
   return {
     ...BASH.step('give_back_instance'),
@@ -136,7 +136,7 @@ export function giveBackInstance(machine: Machine): Step {
   };
 }
 
-/** Deckhouse neither knows the machine any more, nor looks for another one in its place. */
+/** Removes the machine from Deckhouse, without Deckhouse looking for a replacement. */
 export function forgetInstance(machine: Machine): Step {
   return {
     ...BASH.step('forget_instance'),
@@ -151,17 +151,20 @@ export function forgetInstance(machine: Machine): Step {
   };
 }
 
-/** The StaticInstances that a change is about. */
+/** The StaticInstances affected by a change. */
 interface InstanceChange {
   readonly coming: readonly RunbookHost[];
   readonly leaving: readonly RunbookHost[];
-  /** All masters before and after it. */
+  /** All masters before and after the change. */
   readonly masters: readonly RunbookHost[];
-  /** The groups of nodes that take in those that come. */
+  /** The node groups that the new hosts join. */
   readonly groups: readonly string[];
 }
 
-/** Lines that name the hosts of a change, and make sure that the manifests of new ones are next to the script for as long as it waits. */
+/**
+ * Script lines that list the hosts of a change, and ensure that the manifests of new hosts stay next to the script
+ * while it waits.
+ */
 export function instanceVariables({ coming, leaving, masters, groups }: InstanceChange): string {
   const names = (hosts: readonly RunbookHost[]): string => hosts.map(({ name }) => name).join(' ');
   const files = [...groups.map((group) => `NodeGroup-${group}`), ...coming.map(({ name }) => `StaticInstance-${name}`)];
@@ -172,7 +175,7 @@ export function instanceVariables({ coming, leaving, masters, groups }: Instance
   ].join('\n');
 }
 
-/** The needs of a change by which StaticInstances come and go. */
+/** The prerequisites of a change that adds or removes StaticInstances. */
 export function needsOf(coming: readonly RunbookHost[]): RunbookText {
   if (coming.length === 0) return APPLIED_AND_PAUSED;
   const names = coming.map(({ name }) => name).join(', ');
