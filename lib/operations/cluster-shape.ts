@@ -15,8 +15,8 @@ import type { Observed } from '../runbooks/observed';
 /** Props of `ClusterShape.deckhouse`. */
 export interface DeckhouseShapeProps extends DeckhouseRunbooksProps {
   /**
-   * Where the machines come from. `cloud`: dhctl makes them, and their addresses are asked of the API when a script runs; those of
-   * `masters` are not used.
+   * Where the machines come from. `cloud`: dhctl creates them, and scripts get their addresses from the API at run
+   * time. The addresses in `masters` are not used.
    *
    * @default 'static'
    */
@@ -45,14 +45,16 @@ export type RunbooksOfShape =
 const MACHINES = object<Pick<DeckhouseShapeProps, 'machines'>>({ machines: optional(oneOf(['static', 'cloud'])) });
 
 /**
- * A cluster as runbooks see it: its hosts, its versions, and where things are on them. Plain data without secrets. A class for each
- * platform, such as `KubeadmRunbooks`, has the same runbooks, and only those that the platform has.
+ * A cluster as runbooks see it: its hosts, versions and paths. Plain data without secrets. The platform classes, such
+ * as `KubeadmRunbooks`, provide the same runbooks, limited to those that the platform supports.
  */
 export class ClusterShape {
   /**
-   * A kubeadm cluster, made by the library or by hand. Each master has an etcd member, as a static Pod, or none of them has.
+   * A kubeadm cluster, created by the library or by hand. Either every master runs an etcd member as a static Pod, or
+   * none does.
    *
-   * @throws KV12xx for invalid props, KV8001 for hosts that occur twice, KV8002 for a number of masters that etcd cannot have.
+   * @throws KV12xx for invalid props, KV8001 for duplicate hosts, KV8002 for a number of masters that is invalid for
+   * etcd.
    */
   public static kubeadm(props: KubeadmRunbooksProps): ClusterShape {
     const given = readProps('', props);
@@ -63,10 +65,10 @@ export class ClusterShape {
   }
 
   /**
-   * A Deckhouse cluster. Each master has an etcd member, as a static Pod, and so has the arbiter.
+   * A Deckhouse cluster. Each master and the arbiter run an etcd member as a static Pod.
    *
-   * @throws KV12xx for invalid props, KV8001 for hosts that occur twice, KV8002 for a number of masters that etcd cannot have,
-   * KV8004 for an arbiter that the release does not know, KV8101 for a `bootstrapped` that is not a master.
+   * @throws KV12xx for invalid props, KV8001 for duplicate hosts, KV8002 for a number of masters that is invalid for
+   * etcd, KV8004 for an arbiter that the release does not support, KV8101 for a `bootstrapped` that is not a master.
    */
   public static deckhouse(props: DeckhouseShapeProps): ClusterShape {
     const { machines, ...cluster } = readProps('', props);
@@ -81,34 +83,34 @@ export class ClusterShape {
   /**
    * An etcd on separate machines, run by systemd.
    *
-   * @throws KV12xx for invalid props, KV8001 for hosts that occur twice, KV8002 for a number of members that etcd cannot have.
+   * @throws KV12xx for invalid props, KV8001 for duplicate hosts, KV8002 for an invalid number of members.
    */
   public static externalEtcd(props: EtcdRunbooksProps): ClusterShape {
     const given = readProps('', props);
     return new ClusterShape((observed) => ({ platform: 'etcd', runbooks: new EtcdRunbooks(given, observed) }));
   }
 
-  /** The Kubernetes of kubeadm; undefined for other clusters. */
+  /** The kubeadm settings. Undefined for other clusters. */
   public readonly kubeadm?: Required<Pick<KubeadmRunbooksProps, 'kubernetes' | 'endpoint' | 'joins'>> | undefined;
-  /** The Deckhouse; undefined for other clusters. */
+  /** The Deckhouse settings. Undefined for other clusters. */
   public readonly deckhouse?: DeckhousePlatform | undefined;
-  /** The unit of etcd; undefined if it is a static Pod. */
+  /** The systemd unit of etcd. Undefined if etcd is a static Pod. */
   public readonly unit?: string | undefined;
-  /** The URLs of an etcd that is not on the masters, for its API servers; undefined if each master has a member. */
+  /** The URLs of an external etcd, for the API servers. Undefined if each master runs a member. */
   public readonly etcdServers?: readonly string[] | undefined;
   /** The name of the cluster. */
   public readonly name: string;
-  /** The version of etcd. */
+  /** The etcd version. */
   public readonly etcd: EtcdVersion;
-  /** The masters, and the etcd arbiter as the last one where there is one; or the machines of an external etcd. */
+  /** The masters, followed by the etcd arbiter if there is one. For an external etcd, its machines. */
   public readonly masters: readonly RunbookHost[];
   /** The other hosts. */
   public readonly workers: readonly RunbookHost[];
-  /** Where etcd has its things on a host. */
+  /** The paths and ports of etcd on a host. */
   public readonly places: EtcdPlaces;
   private readonly cluster: RunbookCluster;
 
-  /** @param _runbooks Called for each plan: it must not read the props of the program again, which may have changed. */
+  /** @param _runbooks Called for each plan. It must not read the program's props again, because they may have changed. */
   private constructor(
     /** @internal */
     public readonly _runbooks: (observed?: Observed) => RunbooksOfShape,
@@ -132,7 +134,7 @@ export class ClusterShape {
     return this.cluster.hasKubernetes;
   }
 
-  /** Whether `masters` carry the etcd members. */
+  /** Whether `masters` run the etcd members. */
   public get hasEtcd(): boolean {
     return this.cluster.hasEtcd;
   }
@@ -142,7 +144,7 @@ export class ClusterShape {
     return this.cluster.host(name);
   }
 
-  /** The URL of a member for the other members. The address may be a variable of the shell. */
+  /** The peer URL of a member. The address may be a shell variable. */
   public peerUrl(address: string): string {
     return this.cluster.peerUrl(address);
   }

@@ -37,7 +37,7 @@ import { isRefusal, refusal } from '../runbooks/refusal';
 import { refusalOfMasters } from '../runbooks/steps/masters';
 import type { ClusterShape, RunbooksOfShape } from './cluster-shape';
 
-/** Props of `Operation.scaleMasters`. Each platform serves some of them. */
+/** Props of `Operation.scaleMasters`. Each platform supports some of them. */
 export type ScaleMastersProps = StaticScaleMastersProps;
 
 /** Props of `Operation.replaceMaster`. */
@@ -55,12 +55,13 @@ const REPLACE = object<ReplaceMasterProps>({ dead: optional(text(SUBDOMAIN_PATTE
 type Made = Plan | Refusal | undefined;
 
 /**
- * Something that is done with a cluster after its first day. It becomes a plan for one cluster, or a refusal where the cluster does not have
- * it. The class of a platform, such as `KubeadmRunbooks`, has only what there is for its clusters.
+ * A day-2 operation on a cluster. For a given cluster it produces a plan, or a refusal if the cluster does not support
+ * it. A platform class, such as `KubeadmRunbooks`, has only the operations that its clusters support.
  */
 export class Operation {
   /**
-   * Changes which hosts are masters, and which is the etcd arbiter: adds new ones first, then takes others away, one at a time.
+   * Changes which hosts are masters, and which is the etcd arbiter. Adds the new ones first, then removes the others,
+   * one at a time.
    *
    * @throws KV12xx for invalid props.
    */
@@ -70,7 +71,7 @@ export class Operation {
   }
 
   /**
-   * Replaces a master that is lost permanently, also the first one, by a machine with the same name.
+   * Replaces a permanently lost master, including the first one, with a machine of the same name.
    *
    * @throws KV12xx for invalid props.
    */
@@ -79,7 +80,7 @@ export class Operation {
     return new Operation('replace-master', ({ runbooks }) => runbooks.replaceMaster(dead));
   }
 
-  /** Replaces a lost etcd arbiter by a machine with the same name and address. For Deckhouse clusters that have one. */
+  /** Replaces a lost etcd arbiter with a machine of the same name and address. For Deckhouse clusters that have one. */
   public static replaceArbiter(): Operation {
     return new Operation('replace-arbiter', (of) =>
       of.platform === 'deckhouse' ? of.runbooks.replaceArbiter() : undefined,
@@ -87,7 +88,8 @@ export class Operation {
   }
 
   /**
-   * Takes workers out of a kubeadm cluster, or of Deckhouse on static hosts, which also empties their machines.
+   * Removes workers from a kubeadm cluster, or from a Deckhouse cluster on static hosts, which also wipes their
+   * machines.
    *
    * @throws KV12xx for invalid props.
    */
@@ -99,7 +101,7 @@ export class Operation {
   }
 
   /**
-   * Gives hosts of a kubeadm cluster new machines at other addresses, for example in another zone, one at a time.
+   * Moves hosts of a kubeadm cluster to new machines at other addresses, for example in another zone, one at a time.
    *
    * @throws KV12xx for invalid props.
    */
@@ -109,7 +111,8 @@ export class Operation {
   }
 
   /**
-   * Hands static nodes that a person or dhctl has set up over to Deckhouse. Each gets a StaticInstance, and stays the node that it is.
+   * Lets Deckhouse manage static nodes that were set up by hand or by dhctl. Each gets a StaticInstance, and remains
+   * the same node.
    *
    * @throws KV12xx for invalid props.
    */
@@ -121,7 +124,7 @@ export class Operation {
   }
 
   /**
-   * Gives all masters new machines, one by one: with another image of their operating system, or other hardware.
+   * Replaces the machines of all masters, one at a time, for a new operating system image or new hardware.
    *
    * @throws KV12xx for invalid props.
    */
@@ -134,7 +137,8 @@ export class Operation {
   }
 
   /**
-   * Takes a kubeadm cluster to the next version of Kubernetes: the control planes one at a time, then the kubelets.
+   * Upgrades a kubeadm cluster to the next Kubernetes version: the control plane nodes one at a time, then the
+   * kubelets.
    *
    * @throws KV12xx for invalid props.
    */
@@ -146,7 +150,7 @@ export class Operation {
   }
 
   /**
-   * Gives the control plane of a kubeadm cluster other settings: flags of its components, and the audit policy.
+   * Changes the control plane settings of a kubeadm cluster: component flags, and the audit policy.
    *
    * @throws KV12xx for invalid props.
    */
@@ -158,7 +162,7 @@ export class Operation {
   }
 
   /**
-   * Replaces the key that encrypts the Secrets of a cluster of the class `Kubeadm`.
+   * Rotates the key that encrypts the Secrets of a `Kubeadm` cluster.
    *
    * @throws KV12xx for invalid props.
    */
@@ -177,7 +181,7 @@ export class Operation {
   }
 
   /**
-   * Makes nodes of hosts that a Deckhouse cluster cannot reach by SSH.
+   * Joins hosts that a Deckhouse cluster cannot reach over SSH as nodes.
    *
    * @throws KV12xx for invalid props.
    */
@@ -187,7 +191,7 @@ export class Operation {
   }
 
   /**
-   * Takes a Deckhouse cluster to the next release.
+   * Upgrades a Deckhouse cluster to the next release.
    *
    * @throws KV12xx for invalid props.
    */
@@ -199,7 +203,7 @@ export class Operation {
   }
 
   /**
-   * Takes an etcd on separate machines to the next version, one member after the other, the leader last.
+   * Upgrades an external etcd to the next version, one member at a time, the leader last.
    *
    * @throws KV12xx for invalid props.
    */
@@ -215,8 +219,8 @@ export class Operation {
   }
 
   /**
-   * Tells the API servers of a kubeadm cluster that the external etcd has other members, one at a time. The new ones serve
-   * before, and the old ones leave after it.
+   * Updates the list of external etcd members on the API servers of a kubeadm cluster, one server at a time. New
+   * members must be serving beforehand, and old members are removed afterwards.
    *
    * @throws KV12xx for invalid props.
    */
@@ -227,24 +231,24 @@ export class Operation {
     );
   }
 
-  /** Boots the masters again, one by one. */
+  /** Reboots the masters, one at a time. */
   public static restartMasters(): Operation {
     return new Operation('restart-masters', ({ runbooks }) => runbooks.restartMasters());
   }
 
-  /** Renews the certificates of the control plane. Deckhouse does it by itself: there it is for those that have ended. */
+  /** Renews the control plane certificates. Deckhouse renews them automatically, so there it is only for expired ones. */
   public static renewCertificates(): Operation {
     return new Operation('renew-certificates', (of) =>
       of.platform === 'etcd' ? undefined : of.runbooks.renewCertificates(),
     );
   }
 
-  /** Lets an etcd take writes again that has run out of space. */
+  /** Frees space in a full etcd, so that it accepts writes again. */
   public static freeSpace(): Operation {
     return new Operation('free-space', ({ runbooks }) => runbooks.freeSpace());
   }
 
-  /** Makes a snapshot now, proves it, and copies it to the machine of the operator. */
+  /** Takes a snapshot now, verifies it, and copies it to the operator's machine. */
   public static backUp(): Operation {
     return new Operation('back-up', ({ runbooks }) => runbooks.backUp());
   }
@@ -256,24 +260,24 @@ export class Operation {
     );
   }
 
-  /** Takes the whole cluster back to a snapshot. */
+  /** Restores the whole cluster from a snapshot. */
   public static restoreCluster(): Operation {
     return new Operation('restore-cluster', ({ runbooks }) => runbooks.restoreCluster());
   }
 
-  /** Brings the cluster back after the majority of its masters was lost. */
+  /** Recovers the cluster after the majority of its masters was lost. */
   public static recoverQuorum(): Operation {
     return new Operation('recover-quorum', ({ runbooks }) => runbooks.recoverQuorum());
   }
 
-  /** Starts an API server that does not start since its audit policy was changed; on Deckhouse, also another flag. */
+  /** Repairs an API server that fails to start after a change to its audit policy or, on Deckhouse, to another flag. */
   public static repairApiServer(): Operation {
     return new Operation('repair-api-server', (of) =>
       of.platform === 'etcd' ? undefined : of.runbooks.repairApiServer(),
     );
   }
 
-  /** Brings single objects back from a snapshot, while the cluster runs. */
+  /** Restores individual objects from a snapshot, while the cluster is running. */
   public static restoreObjects(): Operation {
     return new Operation('restore-objects', (of) =>
       of.platform === 'etcd' ? undefined : of.runbooks.restoreObjects(),
@@ -281,15 +285,15 @@ export class Operation {
   }
 
   private constructor(
-    /** Its name, and that of its files: `replace-master`. */
+    /** Its name, which is also the name of its files: `replace-master`. */
     public readonly name: string,
     private readonly make: (of: RunbooksOfShape, shape: ClusterShape) => Made,
   ) {}
 
   /**
-   * The steps for a cluster, proven against a model of it, or the reason why there are none, with the safe way.
+   * Returns the steps for a cluster, proven against a model of it, or a refusal with the reason and a safe alternative.
    *
-   * @param observed What is known of its state. Default: nothing, and the script finds out.
+   * @param observed The known state of the cluster. Default: unknown, and the script checks it.
    */
   public plan(shape: ClusterShape, observed: Observed = {}): Plan | Refusal {
     return this.make(shape._runbooks(observed), shape) ?? this.notServed(shape);
@@ -301,7 +305,7 @@ export class Operation {
   }
 }
 
-/** Each platform changes its masters in its own way, and serves some of the props. */
+/** Each platform changes its masters differently, and supports only some of the props. */
 function scaled(of: RunbooksOfShape, props: ScaleMastersProps): Plan | Refusal {
   const { to, arbiter, former = 'removed' } = props;
   if (of.platform === 'deckhouse') return of.runbooks.scaleMasters(props);

@@ -4,10 +4,11 @@ import { FORMAT } from './script/format';
 import type { RunbookCommand, RunbookCopy, Step } from './step';
 
 /**
- * A file for bash, whose functions are taken into scripts.
+ * A bash file whose functions are copied into scripts.
  *
- * A kind of step has two: `is_KIND` asks whether it is done, and `do_KIND` does it. Both run on the machine of the operator, and the text
- * between `<< 'HOST'` and `HOST` on a host. `@name@` stands for a value that the program gives, and a comment `# @name@` for lines.
+ * Each kind of step has two functions: `is_KIND` checks whether it is done, and `do_KIND` performs it. Both run on the
+ * operator's machine, and the text between `<< 'HOST'` and `HOST` runs on a host. `@name@` is a placeholder for a
+ * value, and the comment `# @name@` is one for whole lines.
  */
 export class BashFile {
   private readonly source: BashSource;
@@ -18,17 +19,17 @@ export class BashFile {
     this.source = new BashSource(text);
   }
 
-  /** The question and the commands of a kind of step. */
+  /** The check and the commands of a kind of step. */
   public step(kind: string, values?: BashValues): Pick<Step, 'kind' | 'question' | 'commands'> {
     return { kind, question: this.lines(`is_${kind}`, values), commands: this.commandsOf(`do_${kind}`, values) };
   }
 
-  /** The lines of a function. */
+  /** The body of a function. */
   public lines(name: string, values?: BashValues): string {
     return this.source.body(name, { format: FORMAT, ...values });
   }
 
-  /** The commands of a function, each with the place in which it is typed; none where there is no such function. */
+  /** The commands of a function, each with where it runs. Empty if the function does not exist. */
   public commandsOf(name: string, values?: BashValues): readonly (RunbookCommand | RunbookCopy)[] {
     const known = this.commands.get(name) ?? split(this.source.has(name) ? this.source.body(name) : '');
     this.commands.set(name, known);
@@ -45,7 +46,7 @@ const ON = /^(?:(\w+)=\$\()?on ("\$1"|serving) << 'HOST'$/;
 const SEND = /^send (\S+) "\$1" (\S+)$/;
 const FETCH = /^fetch ("\$1"|serving) (\S+) (\S+)$/;
 
-/** The commands of a function, in order: what runs on hosts, copies, and the lines between them. */
+/** Splits a function into its commands, in order: blocks that run on hosts, file copies, and the lines between them. */
 function split(body: string): readonly (RunbookCommand | RunbookCopy)[] {
   const commands: (RunbookCommand | RunbookCopy)[] = [];
   const lines = body === '' ? [] : body.split('\n');
@@ -63,13 +64,13 @@ function split(body: string): readonly (RunbookCommand | RunbookCopy)[] {
       const end = lines.indexOf('HOST', i);
       const run = lines.slice(i + 1, end).join('\n');
       commands.push({ on: host === 'serving' ? host : 'host', ...(prints === undefined ? {} : { prints }), run });
-      // What is printed into a variable ends with a bracket.
+      // A block whose output is captured in a variable ends with a closing parenthesis.
       i = prints === undefined ? end : end + 1;
     } else if (copy !== undefined) {
       endOwn();
       commands.push(copy);
     } else if (/^(\w+=\$\()?on \S+ << /.test(line)) {
-      // It would be shown to people as a command to type, and there is no `on` in their shells.
+      // The document would show this as a command to type, but the operator's shell has no `on`.
       throw new Error(`a step runs lines on "$1" or on serving, not: ${line}`);
     } else {
       own.push(line);

@@ -3,15 +3,15 @@ import type { RunbookHost } from './host';
 import type { RunbookText } from './text';
 import { text } from './text';
 
-/** The places of etcd on a host. */
+/** The paths and ports of etcd on a host. */
 export interface EtcdPlaces {
   /** The data directory. */
   readonly dataDir: string;
-  /** Files of a client: the CA. */
+  /** The client's CA file. */
   readonly ca: string;
-  /** Its certificate. */
+  /** The client's certificate file. */
   readonly certificate: string;
-  /** Its key. */
+  /** The client's key file. */
   readonly key: string;
   /** TCP port for clients. */
   readonly clientPort: number;
@@ -21,7 +21,7 @@ export interface EtcdPlaces {
 
 const PKI = '/etc/kubernetes/pki/etcd';
 
-/** The places of an etcd that is a static Pod. */
+/** The paths and ports of an etcd that runs as a static Pod. */
 export const STATIC_POD: EtcdPlaces = {
   dataDir: '/var/lib/etcd',
   ca: `${PKI}/ca.crt`,
@@ -31,30 +31,30 @@ export const STATIC_POD: EtcdPlaces = {
   peerPort: 2380,
 };
 
-/** The questions of `status.sh` that only one platform asks. Lines for bash. */
+/** The platform-specific checks of `status.sh`, as bash code. */
 export interface StatusParts {
-  /** The columns of its table between those of etcd and the days that certificates last. */
+  /** The extra table columns, between the etcd columns and the days until certificates expire. */
   readonly columns: readonly string[];
-  /** Lines for a host. Each prints a word and its value. */
+  /** Code that runs on a host. Each line prints a key and its value. */
   readonly questions: string;
-  /** Lines for each host that judge its answers. */
+  /** Code that evaluates each host's results. */
   readonly verdict: string;
-  /** Lines that judge all answers together. */
+  /** Code that evaluates all results together. */
   readonly afterwards: string;
   /**
-   * Two functions. `renewal` says what to do about certificates of `$host` that have ended, or soon will; `put_back PROGRAM`, what starts
-   * a program there as it is planned.
+   * Two functions. `renewal` prints what to do about expired or expiring certificates on `$host`. `put_back PROGRAM`
+   * prints how to start a program there as planned.
    */
   readonly renewal: string;
 }
 
 /** The parts of scripts that depend on the platform. */
 export interface ScriptParts {
-  /** Folders on a host with more programs, as `PATH` has them; undefined for none. */
+  /** Additional binary folders on a host, in `PATH` format. Undefined for none. */
   readonly programs: string | undefined;
   /**
-   * Commands with which a host tells its own name and address, where only the API knows the addresses; undefined if the program
-   * does.
+   * Commands that print a host's own name and address, if only the API has the addresses. Undefined if the program
+   * specifies them.
    */
   readonly itself: { readonly name: string; readonly address: string } | undefined;
   /** A sentence at the top of each runbook; undefined for none. */
@@ -64,9 +64,9 @@ export interface ScriptParts {
 }
 
 /**
- * The notice for a cluster whose release is newer than the runbooks know; undefined for any other.
+ * The notice for a cluster whose release is newer than the runbooks know. Undefined for any other cluster.
  *
- * @param newest The newest minor version of the product that they know.
+ * @param newest The product's newest minor version that the runbooks know.
  */
 export function newerReleaseNotice(product: string, version: string, newest: number): RunbookText | undefined {
   if (Number(version.split('.')[1]) <= newest) return undefined;
@@ -76,16 +76,16 @@ export function newerReleaseNotice(product: string, version: string, newest: num
   );
 }
 
-/** Everything that runbooks know of a cluster. */
+/** The cluster data that runbooks use. */
 export interface ClusterData {
   readonly name: string;
   readonly etcd: EtcdVersion;
   readonly masters: readonly RunbookHost[];
   readonly workers: readonly RunbookHost[];
   readonly places: EtcdPlaces;
-  /** The unit of systemd that runs etcd; undefined if it is a static Pod of a master. */
+  /** The systemd unit that runs etcd. Undefined if etcd is a static Pod on the masters. */
   readonly unit?: string | undefined;
-  /** The URLs of an etcd that is not on the masters; undefined if each master has a member. */
+  /** The URLs of an external etcd. Undefined if each master runs a member. */
   readonly etcdServers?: readonly string[] | undefined;
   /** The name of a host that has an etcd member and no API server; undefined if there is none. */
   readonly arbiter?: string | undefined;
@@ -93,23 +93,23 @@ export interface ClusterData {
 }
 
 /**
- * A cluster as its runbooks see it: its hosts, its versions, and where things are on them. Plain data without secrets. Each platform
- * has its own class.
+ * A cluster as its runbooks see it: its hosts, versions and paths. Plain data without secrets. Each platform has its
+ * own subclass.
  */
 export abstract class RunbookCluster {
   /** The name of the cluster. */
   public readonly name: string;
-  /** The version of etcd. */
+  /** The etcd version. */
   public readonly etcd: EtcdVersion;
-  /** The masters, and the etcd arbiter as the last one where there is one; or the machines of an external etcd. */
+  /** The masters, followed by the etcd arbiter if there is one. For an external etcd, its machines. */
   public readonly masters: readonly RunbookHost[];
   /** The other hosts. */
   public readonly workers: readonly RunbookHost[];
-  /** Where etcd has its things on a host. */
+  /** The paths and ports of etcd on a host. */
   public readonly places: EtcdPlaces;
-  /** The unit of etcd; undefined if it is a static Pod. */
+  /** The systemd unit of etcd. Undefined if etcd is a static Pod. */
   public readonly unit: string | undefined;
-  /** The URLs of an etcd that is not on the masters, for its API servers; undefined if each master has a member. */
+  /** The URLs of an external etcd, for the API servers. Undefined if each master runs a member. */
   public readonly etcdServers: readonly string[] | undefined;
   /** The name of the etcd arbiter; undefined if there is none. */
   public readonly arbiter: string | undefined;
@@ -128,7 +128,7 @@ export abstract class RunbookCluster {
     this.parts = parts;
   }
 
-  /** What only the platform knows, as plain data. */
+  /** The platform-specific data, as plain data. */
   protected abstract platform(): Readonly<Record<string, unknown>>;
 
   /** Whether the hosts with etcd are masters of a Kubernetes cluster. */
@@ -136,7 +136,7 @@ export abstract class RunbookCluster {
     return this.unit === undefined;
   }
 
-  /** Whether `masters` carry the etcd members. */
+  /** Whether `masters` run the etcd members. */
   public get hasEtcd(): boolean {
     return this.etcdServers === undefined;
   }
@@ -156,7 +156,7 @@ export abstract class RunbookCluster {
     return [...this.masters, ...this.workers].find((host) => host.name === name);
   }
 
-  /** The URL of a member for the other members. The address may be a variable of the shell. */
+  /** The peer URL of a member. The address may be a shell variable. */
   public peerUrl(address: string): string {
     return `https://${address}:${this.places.peerPort}`;
   }

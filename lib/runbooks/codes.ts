@@ -1,6 +1,6 @@
 import { defineFinding } from '../core/errors/finding-type';
 
-/** Codes of runbooks: clusters that they cannot describe, and procedures that would cost the data or the quorum. */
+/** Runbook codes: clusters that runbooks cannot describe, and procedures that would lose data or the quorum. */
 export const OPERATIONS = {
   twice: defineFinding('operations', {
     code: 'KV8001',

@@ -1,7 +1,7 @@
-/** A file of the folder `runbooks` of a cluster. */
+/** A file in a cluster's `runbooks` folder. */
 export interface RunbookFile {
   /** Its name: `replace-master.sh`, `replace-master.md`, `replace-master.ru.md`. */
   readonly name: string;
-  /** Makes its text. */
+  /** Renders its text. */
   readonly text: () => string;
 }

@@ -5,22 +5,22 @@ import { list, object, required, text } from '../core/schema/schema';
 import { HOST_FORM } from '../core/values/host';
 import { OPERATIONS } from './codes';
 
-/** A host of a cluster, as runbooks know it. */
+/** A cluster host, as runbooks see it. */
 export interface RunbookHost {
-  /** Its name, which is also that of its Node and of its etcd member. */
+  /** Its name, which is also the name of its Node and its etcd member. */
   readonly name: string;
-  /** The address by which the other hosts and the operator reach it: IPv4, or a DNS name. */
+  /** The address at which the other hosts and the operator reach it: IPv4, or a DNS name. */
   readonly address: string;
 }
 
-/** The table of `RunbookHost`. */
+/** The schema of `RunbookHost`. */
 export const HOST = object<RunbookHost>({
   name: required(text(SUBDOMAIN_PATTERN)),
   address: required(text(HOST_FORM)),
 });
 /** Hosts of a cluster. */
 export const HOSTS = list(HOST);
-/** The name of a cluster. It is part of a path on the machine of the operator. */
+/** The name of a cluster. It is part of a path on the operator's machine. */
 export const NAME = text({
   pattern: /^[A-Za-z0-9][A-Za-z0-9._-]{0,99}$/,
   form: 'at most 100 letters, digits and . _ -, for example prod',
@@ -34,14 +34,14 @@ export function without(hosts: readonly RunbookHost[], others: readonly RunbookH
 
 const COUNTS = [1, 3, 5, 7];
 
-/** The fault of a number of members that etcd cannot have. */
+/** Checks that the number of members is valid for etcd. */
 export function validateCount(hosts: readonly RunbookHost[], property: string): readonly Diagnostic[] {
   if (COUNTS.includes(hosts.length)) return [];
   const message = hosts.length === 0 ? 'the cluster has no masters' : `${hosts.length} etcd members`;
   return [problem(OPERATIONS.count, property, message, { given: `${hosts.length}`, allowed: COUNTS.join(', ') })];
 }
 
-/** The faults of hosts that occur twice, or that runbooks cannot reach. */
+/** Reports duplicate hosts, and hosts that runbooks cannot reach. */
 export function validateHost(hosts: readonly RunbookHost[]): readonly Diagnostic[] {
   const twice = (['name', 'address'] as const).flatMap((key) => {
     const values = hosts.map((host) => host[key]);

@@ -6,10 +6,10 @@ import { HOST } from './host';
 import type { Refusal } from './refusal';
 import { unknownHost } from './steps/lost';
 
-/** A host by its name, or a new one. */
+/** The name of an existing host, or a new host. */
 export const HOST_OR_NAME = { type: 'either', options: [text(SUBDOMAIN_PATTERN), HOST] } as const;
 
-/** The hosts that are meant, or a refusal where the cluster does not know a name. */
+/** Resolves names to hosts. Returns a refusal if a name is not in the cluster. */
 export function hostsOf(
   cluster: RunbookCluster,
   given: readonly (string | RunbookHost)[],

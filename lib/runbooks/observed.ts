@@ -11,12 +11,12 @@ export interface Observed {
   /**
    * The masters that are lost.
    *
-   * @default - nothing is known: the script asks the cluster
+   * @default - unknown: the script checks the cluster
    */
   readonly dead?: readonly string[];
 }
 
-/** Why a procedure does not fit what is known of the cluster; undefined when it does. */
+/** Why a procedure does not fit the observed state of the cluster. Undefined if it does. */
 export function observedRefusal(
   cluster: RunbookCluster,
   { isForLostMajority = false, isForAnyLoss = false, cases = ONLY_CASE }: Procedure,
@@ -47,13 +47,13 @@ export function observedRefusal(
         );
   }
   if (isLost || isForAnyLoss) return undefined;
-  // The first is the one that the procedure is about, and the others stand for any.
+  // The first lost host is the procedure's target. The others stand for any host.
   const fits = ({ lost: [about, ...others] }: ProcedureCase): boolean =>
     about === undefined ? dead.length === 0 : dead.includes(about) && others.length === new Set(dead).size - 1;
   if (cases.some(fits)) return undefined;
   const usual = cases.filter(({ result }) => result === undefined);
   const expected = usual.flatMap(({ lost }) => lost);
-  // Masters without etcd are replaced one at a time, whichever comes first.
+  // With an external etcd, masters are replaced one at a time, in any order.
   if (!cluster.hasEtcd && dead.some((host) => expected.includes(host))) return undefined;
   const other = dead.find((host) => !expected.includes(host)) ?? (expected.length > 0 ? dead[1] : undefined);
   if (other !== undefined) {

@@ -15,9 +15,9 @@ import type { QuorumLine, Step } from './step';
 import type { RunbookLanguage, RunbookText } from './text';
 import { LANGUAGES } from './text';
 
-/** Steps for one cluster, proven against a model of it: a document for people, and a script that does the same. */
+/** Steps for one cluster, proven against a model of it. They are rendered as a document and as an equivalent script. */
 export class Plan {
-  /** Whether there is no plan, but a reason. */
+  /** Whether the result is a refusal rather than a plan. */
   public static isRefusal(x: Plan | Refusal): x is Refusal {
     return isRefusal(x);
   }
@@ -33,7 +33,7 @@ export class Plan {
     if (problem !== undefined) return notProven(`${name}: ${problem}`);
     if (cases.length === 0) return notProven(`${name}: there is no case in which it could be tried`);
     const worst: QuorumLine[] = [];
-    // Of a procedure for any worker there are as many cases as workers.
+    // Computed once, because a procedure for any worker has one case per worker.
     const whole = situationOf(cluster, []);
     for (const { binding, lost, ailing, result: atEnd = result } of cases) {
       const begin = lost.length === 0 && ailing === undefined ? whole : situationOf(cluster, lost, ailing);
@@ -42,7 +42,7 @@ export class Plan {
         const { step, reason } = proof.gap;
         return notProven(`${name}, step ${step}: ${reason}`);
       }
-      // The document is about the usual case.
+      // The document describes the usual case.
       if (ailing !== undefined || atEnd !== result) continue;
       proof.lines.forEach((line, i) => {
         const before = worst[i];
@@ -74,12 +74,12 @@ export class Plan {
     return this.procedure.purpose;
   }
 
-  /** The steps, in order, each with the etcd members at its worst moment. */
+  /** The steps, in order, each with its worst-case etcd member counts. */
   public get steps(): readonly Step[] {
     return this.procedure.steps;
   }
 
-  /** A digest of the plan and of the cluster that it is for. It is the last line of the journal of a run that was finished. */
+  /** A digest of the plan and its cluster. It is the last line in the journal of a completed run. */
   public get hash(): string {
     this.digest ??= digestOfPlan(this.cluster, this.procedure);
     return this.digest;
@@ -99,7 +99,7 @@ export class Plan {
     return markdownOf(this.cluster, this.procedure, language);
   }
 
-  /** The script, for bash on the machine of the operator. */
+  /** The bash script for the operator's machine. */
   public script(): string {
     const {
       name,
@@ -135,7 +135,7 @@ function notProven(reason: string): Refusal {
   return refusal(OPERATIONS.notProven, reason, 'report it, and do not do it by hand');
 }
 
-/** Texts for people do not count, and what steps of a kind do counts once. */
+/** Descriptive text is excluded, and the commands of each kind of step count once. */
 function digestOfPlan(cluster: RunbookCluster, { name, options = [], opening, newHosts, steps }: Procedure): string {
   const kinds = new Map(steps.map(({ kind, commands, question }) => [kind, [commands, question]]));
   const order = steps.map(({ id, kind, hosts }) => [id, kind, hosts]);

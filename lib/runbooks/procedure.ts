@@ -6,21 +6,21 @@ import type { Step } from './step';
 import type { RunbookText } from './text';
 import { text } from './text';
 
-/** A procedure for one cluster: what is done in which order, and what people must know of it. */
+/** A procedure for one cluster: its steps in order, and what the operator must know about it. */
 export interface Procedure {
-  /** Its name, and that of its files: `replace-master`. */
+  /** Its name, which is also the name of its files: `replace-master`. */
   readonly name: string;
   /** Its purpose, one sentence. */
   readonly purpose: RunbookText;
   /**
-   * A sentence at its top.
+   * A notice at the top.
    *
-   * @default - that of the cluster
+   * @default - the cluster's notice
    */
   readonly notice?: RunbookText | undefined;
-  /** When it is the wrong one, and which is right. */
+  /** When not to use it, and what to use instead. */
   readonly notFor: RunbookText;
-  /** The things that the operator needs. */
+  /** Its prerequisites. */
   readonly needs: RunbookText;
   /**
    * The options that the operator gives when the script is run.
@@ -29,19 +29,19 @@ export interface Procedure {
    */
   readonly options?: readonly ScriptOption[];
   /**
-   * Lines for bash that set variables of the options before the first step.
+   * Bash code that sets the option variables before the first step.
    *
    * @default - none
    */
   readonly opening?: string;
   /**
-   * Variables that hosts get, beside those of the options.
+   * Variables that are passed to hosts, in addition to the option variables.
    *
    * @default - none
    */
   readonly variables?: readonly string[];
   /**
-   * Whether a host has to run a second etcd for a moment, and needs the program outside of its container.
+   * Whether a host has to run a temporary second etcd, and therefore needs the binary outside its container.
    *
    * @default false
    */
@@ -55,15 +55,16 @@ export interface Procedure {
   /** The steps. */
   readonly steps: readonly Step[];
   /**
-   * All choices that the options leave, with the masters that are lost at the beginning. The plan is proven for each of them.
+   * All choices that the options allow, each with the masters that are lost at the start. The plan is proven for each
+   * of them.
    *
-   * @default - there is only one, and no master is lost
+   * @default - a single case, with no lost master
    */
   readonly cases?: readonly ProcedureCase[];
   /**
-   * The masters at the end: names, or variables of the shell.
+   * The masters at the end: names, or shell variables.
    *
-   * @default - those of the cluster
+   * @default - the cluster's masters
    */
   readonly result?: readonly string[];
   /**
@@ -73,13 +74,13 @@ export interface Procedure {
    */
   readonly afterwards?: RunbookText;
   /**
-   * Whether it is for a cluster whose etcd has lost its majority, and for no other.
+   * Whether it is only for a cluster whose etcd has lost its quorum.
    *
    * @default false
    */
   readonly isForLostMajority?: boolean;
   /**
-   * Whether it may be run while any number of members is lost, as long as there is a majority.
+   * Whether it may run with any number of lost members, as long as there is a quorum.
    *
    * @default false
    */
@@ -88,12 +89,13 @@ export interface Procedure {
 
 /** One choice of the options. */
 export interface ProcedureCase {
-  /** The hosts that variables of the shell stand for. */
+  /** The hosts that shell variables stand for. */
   readonly binding: Binding;
-  /** Masters that are lost at the beginning, the one that the procedure is about first. */
+  /** The masters that are lost at the start, with the procedure's target first. */
   readonly lost: readonly string[];
   /**
-   * What else is wrong with masters at the beginning. The lines about members in the document are those of the usual case, without any.
+   * Other problems on the masters at the start. The member counts in the document come from the usual case, which has
+   * none.
    *
    * @default - none
    */
@@ -106,18 +108,21 @@ export interface ProcedureCase {
   readonly result?: readonly string[];
 }
 
-/** The choices of a procedure without options for hosts. */
+/** The single case of a procedure that has no host options. */
 export const ONLY_CASE: readonly ProcedureCase[] = [{ binding: {}, lost: [] }];
 
-/** The needs of a procedure that brings everything else itself. */
+/** The prerequisites of a procedure that needs only access to the masters. */
 export const ONLY_ACCESS = text('Nothing more than access to the masters.');
 
-/** The needs of planned work that restarts masters: what fires an alert may be the spare that it counts on. */
+/**
+ * Adds a prerequisite for planned work that restarts masters: no alert may be firing, because the redundancy that the
+ * work relies on may be gone.
+ */
 export function whileCalm(needs: RunbookText): RunbookText {
   return text('{needs} Look at your alerts before you begin: while one fires, wait.', { needs });
 }
 
-/** The same where a cloud makes new machines. */
+/** Like `whileCalm`, and also requires cloud quota for a new machine. */
 export function withQuota(needs: RunbookText): RunbookText {
   return text('{needs} The quotas of your cloud have room for one master more.', { needs: whileCalm(needs) });
 }

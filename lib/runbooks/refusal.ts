@@ -2,15 +2,15 @@ import type { FindingType } from '../core/errors/finding-type';
 
 /** Why there is no plan, and what to do instead. */
 export interface Refusal {
-  /** A stable code, for example `KV8102`. `kvorum explain` says more. */
+  /** A stable code, for example `KV8102`. `kvorum explain` has the details. */
   readonly code: string;
   /** The reason, one sentence. */
   readonly reason: string;
-  /** The safe way. */
+  /** The safe alternative. */
   readonly instead: string;
 }
 
-/** A refusal of a type. */
+/** Creates a refusal with the code of a finding type. */
 export function refusal({ code }: FindingType, reason: string, instead: string): Refusal {
   return { code, reason, instead };
 }

@@ -11,8 +11,9 @@ import { statusScript } from './script/status';
 import { LANGUAGES } from './text';
 
 /**
- * The runbooks of one cluster. Each platform has a class with a method for every operation that there is for its clusters. A method
- * gives the plan, proven against a model of the cluster, or the reason why there is none, with the safe way.
+ * The runbooks of one cluster. Each platform has a subclass with a method for every operation that it supports. A
+ * method returns either a plan, proven against a model of the cluster, or a refusal with the reason and a safe
+ * alternative.
  */
 export abstract class Runbooks {
   /** @internal */
@@ -22,7 +23,7 @@ export abstract class Runbooks {
     private readonly observed: Observed,
   ) {}
 
-  /** The files that every cluster has: the script that looks at it, the page to begin with, a script and its documents for each common failure. */
+  /** The files that every cluster has: the status script, the start page, and a script and documents for each common failure. */
   public files(): readonly RunbookFile[] {
     const status = { name: 'status.sh', text: (): string => statusScript(this._cluster) };
     const plans = this._common().filter((plan): plan is Plan => !isRefusal(plan));
@@ -34,7 +35,7 @@ export abstract class Runbooks {
   }
 
   /**
-   * The operations that every cluster of the platform may need one day, in the order in which people look for them.
+   * The operations that any cluster of the platform may need, in the order in which operators look for them.
    *
    * @internal
    */

@@ -1,4 +1,4 @@
-/** Files for bash are read at build time: a module of one is its text. */
+/** Bash files are read at build time. Importing one gives its text. */
 declare module '*.sh' {
   const text: string;
   export default text;

@@ -2,35 +2,36 @@ import type { Effect } from './model/effects';
 import type { RunbookText } from './text';
 
 /**
- * The place in which a command is typed.
+ * Where a command runs.
  *
  * - `host`: on each host of the step.
- * - `serving`: on a master whose etcd takes part in the majority. The script looks for one.
- * - `workstation`: where the runbook is.
+ * - `serving`: on a master whose etcd member is part of the quorum. The script finds one.
+ * - `workstation`: on the machine that has the runbook.
  */
 export type CommandPlace = 'host' | 'serving' | 'workstation';
 
 /**
- * A command of a step. It is the same text in the document and in the script. Variables of the shell that both have: `host` and
- * `address` of the host on which it is typed, and the options of the runbook.
+ * A command of a step. The document and the script use the same text. Both provide these shell variables: `host` and
+ * `address` of the host on which it runs, and the runbook's options.
  */
 export interface RunbookCommand {
-  /** The place in which it is typed. */
+  /** Where it runs. */
   readonly on: CommandPlace;
-  /** The lines, for bash. */
+  /** The bash code. */
   readonly run: string;
   /**
-   * The name of a variable that takes what it prints, for the commands after it.
+   * The variable that captures its output for later commands.
    *
-   * @default - its output is for people
+   * @default - the output is shown to the operator
    */
   readonly prints?: string;
 }
 
-/** A file that a step copies between the workstation and a host. Values are texts of the shell. */
+/** A file that a step copies between the workstation and a host. The paths are shell expressions. */
 export interface RunbookCopy {
   /**
-   * `send`: to each host of the step. `fetch from host`: from it. `fetch`: from the serving master on which the command before it ran.
+   * `send`: to each host of the step. `fetch from host`: from the step's host. `fetch`: from the serving master on
+   * which the previous command ran.
    */
   readonly copy: 'send' | 'fetch' | 'fetch from host';
   /** Its path on the host. */
@@ -39,13 +40,13 @@ export interface RunbookCopy {
   readonly local: string;
 }
 
-/** etcd members at the worst moment of a step. */
+/** The etcd member counts at the worst moment of a step. */
 export interface QuorumLine {
   /** How many members vote. */
   readonly voters: number;
-  /** How many of them live. */
+  /** How many voting members are live. */
   readonly live: number;
-  /** How many must live for etcd to take writes. */
+  /** How many must be live for etcd to accept writes. */
   readonly needed: number;
 }
 
@@ -55,33 +56,34 @@ export interface Step {
   readonly id: string;
   /** The kind of step. Steps of one kind have the same commands, and differ in their hosts. */
   readonly kind: string;
-  /** One line. */
+  /** A one-line title. */
   readonly title: RunbookText;
-  /** The hosts on which it is done: names, variables of the shell (`$dead`), `serving` or `workstation`. */
+  /** The hosts on which it runs: names, shell variables (`$dead`), `serving` or `workstation`. */
   readonly hosts: readonly string[];
-  /** The commands, in order. Empty where the step only waits, or a person does it. */
+  /** The commands, in order. Empty if the step only waits, or is manual. */
   readonly commands: readonly (RunbookCommand | RunbookCopy)[];
   /**
-   * The question whether it is done: lines for bash on the workstation that print `yes`, `yes: REMARK`, `no`, or `no: REASON`. Everything else
-   * means that nobody knows, and never lets a step pass. `$1` is the host, `on HOST` runs its standard input there.
+   * The check for whether it is done: bash code for the workstation that prints `yes`, `yes: REMARK`, `no`, or `no:
+   * REASON`. Any other output means unknown, and never lets a step pass. `$1` is the host, and `on HOST` runs its
+   * standard input there.
    */
   readonly question: string;
-  /** The sight that tells people that it is done, or their task where `isByHand`. */
+  /** What the operator should see when it is done. With `isByHand`, the operator's task. */
   readonly expect: RunbookText;
   /**
-   * Whether a person does it, and the script only waits.
+   * Whether the step is manual, so that the script only waits.
    *
    * @default false
    */
   readonly isByHand?: boolean;
   /**
-   * Lines for bash on the workstation that print what a person has to type for it, where that depends on the running cluster.
+   * Bash code for the workstation that prints what the operator has to type, if that depends on the running cluster.
    *
-   * @default - `expect` says everything
+   * @default - `expect` has all the instructions
    */
   readonly toType?: string;
   /**
-   * A command with which people look, on the first host of the step.
+   * A command with which the operator can inspect the result, on the step's first host.
    *
    * @default - nothing to type
    */
@@ -94,24 +96,24 @@ export interface Step {
    * @default - it depends
    */
   readonly takes?: string;
-  /** How to go back from here, or that there is no way back. */
+  /** How to roll back from here, or a note that there is no rollback. */
   readonly back: RunbookText;
   /**
-   * The phrase that the operator has to type before it is done, a text of the shell. For what cannot be undone.
+   * The phrase that the operator must type to confirm an irreversible step, as a shell expression.
    *
-   * @default - nothing is asked
+   * @default - no confirmation
    */
   readonly confirm?: string;
-  /** Its effects on the cluster. The plan is proven by them. */
+  /** Its effects on the cluster, which the proof of the plan uses. */
   readonly effects: readonly Effect[];
   /**
-   * Whether it changes nothing in the cluster. A run that did no other has left everything as it was.
+   * Whether it changes nothing in the cluster. A run that did only such steps has left everything unchanged.
    *
    * @default false
    */
   readonly isHarmless?: boolean;
   /**
-   * Whether it is done on one host after the other.
+   * Whether it runs on one host at a time.
    *
    * @default - on all of its hosts at once
    */
@@ -123,14 +125,14 @@ export interface Step {
    */
   readonly isOfEtcd?: boolean;
   /**
-   * The etcd members at its worst moment. The proof fills it in.
+   * The etcd member counts at its worst moment. The proof fills this in.
    *
    * @default - not proven yet
    */
   readonly quorum?: QuorumLine;
 }
 
-/** A host in the text of a step: its name and address, or the variables of the shell that hold them. */
+/** A host in the text of a step: its name and address, or the shell variables that hold them. */
 export interface Machine {
   /** `master-2` or `$dead`. */
   readonly name: string;
@@ -138,7 +140,7 @@ export interface Machine {
   readonly address: string;
 }
 
-/** The id of a step that is about one host. Where the host is named when the script is run, there is only one such step. */
+/** The id of a step for one host. If the host is only named when the script runs, there is only one such step. */
 export function stepId(action: string, { name }: Machine): string {
   return name.startsWith('$') ? action : `${action}-${name}`;
 }

@@ -1,6 +1,6 @@
 import { RU } from '../i18n/ru/runbooks';
 
-/** The catalogues of the languages beside English. Another language is a file beside `ru.ts`, and a name here. */
+/** The catalogues for languages other than English. To add a language, add a file next to `ru.ts`, and its name here. */
 const CATALOGUES = { ru: RU } as const;
 
 /** The languages of runbooks. */
@@ -12,7 +12,7 @@ export const LANGUAGES: readonly RunbookLanguage[] = [
   ...(Object.keys(CATALOGUES) as (keyof typeof CATALOGUES)[]),
 ];
 
-/** A text for people, in each language. */
+/** A message in each language. */
 export interface RunbookText {
   /** English. */
   readonly en: string;
@@ -20,7 +20,7 @@ export interface RunbookText {
   readonly ru: string;
 }
 
-/** The texts that lines for bash say: each is the first word after `tell`, or after the host of `found`. */
+/** Extracts the messages from bash code. Each is the first argument of `tell`, or follows the host in `found`. */
 export function textsOfBash(lines: string): readonly RunbookText[] {
   const said = lines.matchAll(/\b(?:tell|found (?:\d+|"\$\w+") \S+ (?:"[^"]*"|''|\S+)) '([^']*)'/g);
   const texts = [...said].map(([, en = '']) => en).filter((en) => /[a-z]{2}/.test(en));
@@ -30,10 +30,11 @@ export function textsOfBash(lines: string): readonly RunbookText[] {
 type Value = string | number | boolean | RunbookText;
 
 /**
- * A text for people. The English stands where it is used, and the other languages in their catalogues, by the English.
+ * Creates a translatable message. The English text is written where it is used, and is the key in the other languages'
+ * catalogues.
  *
  * @param english A literal, so that a test can look for its translations.
- * @param values The values of `{name}` in it.
+ * @param values The values for its `{name}` placeholders.
  */
 export function text(english: string, values?: Readonly<Record<string, Value>>): RunbookText {
   const ru = CATALOGUES.ru[english] ?? english;
@@ -49,7 +50,7 @@ function filled(words: string, values: Readonly<Record<string, Value>>, language
   });
 }
 
-/** Names in a sentence. */
+/** Joins names into a list for a sentence. */
 export function listed(names: readonly (string | RunbookText)[]): RunbookText {
   const all = names.map((name) => (typeof name === 'string' ? { en: name, ru: name } : name));
   const [last, ...others] = all.reverse();

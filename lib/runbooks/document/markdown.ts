@@ -8,7 +8,7 @@ import type { RunbookLanguage, RunbookText } from '../text';
 import { listed, text } from '../text';
 import { VARIABLES } from './variables';
 
-/** The document of a procedure: the steps of the script, in words and with the commands to type. */
+/** Renders the document of a procedure: the script's steps, described and with the commands to type. */
 export function markdownOf(cluster: RunbookCluster, procedure: Procedure, language: RunbookLanguage): string {
   const { name, purpose, notFor, needs, steps, afterwards, notice = cluster.parts.notice } = procedure;
   const scriptDoesIt = text(
@@ -80,7 +80,7 @@ function shells(cluster: RunbookCluster, procedure: Procedure, language: Runbook
   ];
 }
 
-/** The masters, those that come, and the workers on which something is typed. */
+/** The masters, the new hosts, and the workers on which a command runs. */
 function hostsOf(
   { masters, workers }: RunbookCluster,
   { newHosts = [], options = [], steps }: Procedure,
@@ -108,7 +108,7 @@ function section(step: Step, number: number, language: RunbookLanguage, hasEtcd:
       ? []
       : [text('On your machine, this prints the commands to type:')[language], code(asBlock(withKubectl(toType)))]),
     `**${(step.isByHand === true ? text('Your task') : text('Expected result'))[language]}:** ${expect[language]}`,
-    // A host that comes or goes cannot tell who the members are.
+    // A host that is joining or leaving cannot list the members.
     ...(look?.includes('etcdctl member list') === true && !PLACE_NAMES.has(hosts[0]!)
       ? [PLACES.serving[language]]
       : []),
@@ -117,7 +117,7 @@ function section(step: Step, number: number, language: RunbookLanguage, hasEtcd:
   ];
 }
 
-/** A command as people type it: in a script, its host is the first argument. */
+/** Adapts a command for typing. In a script, its host is the first argument. */
 function withHost(text: string, hosts: readonly string[]): string {
   const [host = '', ...others] = hosts;
   const name = others.length > 0 ? '"$host"' : host.startsWith('$') ? `"${host}"` : host;
@@ -179,8 +179,8 @@ function quorumText(line: QuorumLine, language: RunbookLanguage, hasEtcd: boolea
 }
 
 /**
- * Lines as people type them. Those of a script end with the first that fails, and so must these: each block is a function with a shell of its
- * own, in which `return` and `exit` end the block, and not the session.
+ * Wraps lines for typing. Like a script, they must stop at the first failure. So each block is a function in a
+ * subshell, in which `return` and `exit` end the block rather than the session.
  */
 function asBlock(lines: string): string {
   return /\n|\b(?:return|exit)\b/.test(lines) ? `step() (\nset -euo pipefail\n${lines}\n)\nstep` : lines;
@@ -190,7 +190,7 @@ function code(lines: string): string {
   return `\`\`\`sh\n${lines}\n\`\`\``;
 }
 
-/** A time with its units as the language writes them. */
+/** Translates the units of a duration. */
 function inUnits(time: string, language: RunbookLanguage): string {
   if (language === 'en') return time;
   return time.replace(' to ', '–').replace(/ s\b/, ' с').replace(' for ', ' на ').replace(' MB', ' МБ');

@@ -11,7 +11,7 @@ const ELSEWHERE: Readonly<Record<RunbookLanguage, string>> = {
   ru: '[In English](README.md)',
 };
 
-/** The first page of the folder: an operator finds the runbook by what he sees, and not by the name of the cure. */
+/** The start page of the runbook folder, on which an operator finds the runbook by symptom rather than by name. */
 export function startPage(cluster: RunbookCluster, plans: readonly Plan[], language: RunbookLanguage): string {
   const names = new Set(plans.map(({ operation }) => operation));
   const master = cluster.mastersWithApi.at(-1)!;
@@ -49,7 +49,7 @@ export function startPage(cluster: RunbookCluster, plans: readonly Plan[], langu
   ].join('\n\n')}\n`;
 }
 
-/** What people see, the question that decides, and the way out, as a table. */
+/** Renders a table of symptoms, the check that confirms each one, and its remedy. */
 export function symptomTable(rows: readonly Symptom[], language: RunbookLanguage): string {
   return [
     `| ${text('what you see')[language]} | ${text('ask first')[language]} | ${text('if so')[language]} |`,

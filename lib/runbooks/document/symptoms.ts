@@ -1,23 +1,23 @@
 import type { RunbookText } from '../text';
 import { text } from '../text';
 
-/** Something that an operator sees, and the way out of it. */
+/** A symptom that an operator sees, and its remedy. */
 export interface Symptom {
   readonly sees: RunbookText;
-  /** The question that tells whether it is this. */
+  /** The check that confirms the cause. */
   readonly question: RunbookText;
-  /** The runbook that repairs it; undefined if there is none, and none is needed. */
+  /** The runbook that fixes it. Undefined if none is needed. */
   readonly runbook?: string;
-  /** What to do: the runbook with its options where there is one. */
+  /** What to do, including the runbook and its options if there is one. */
   readonly way: RunbookText;
 }
 
-/** The names of hosts that examples have. */
+/** The host names used in examples. */
 export interface ExampleHosts {
   readonly master: string;
 }
 
-/** What goes wrong, in the order in which it has to be ruled out: what comes back by itself is first. */
+/** The symptoms, in the order in which they must be ruled out. Failures that recover automatically come first. */
 export function symptoms({ master }: ExampleHosts): readonly Symptom[] {
   const run = (runbook: string, options = ''): Pick<Symptom, 'runbook' | 'way'> => {
     const command = `\`./${runbook}.sh${options === '' ? '' : ` ${options}`}\``;
@@ -108,13 +108,13 @@ export function symptoms({ master }: ExampleHosts): readonly Symptom[] {
   ];
 }
 
-/** Alerts of `kvorum/etcd` with the same way out. */
+/** Alerts from `kvorum/etcd` that share a remedy. */
 export interface AlertWay {
   readonly alerts: readonly string[];
   readonly way: RunbookText;
 }
 
-/** The way out of each alert that the library writes. */
+/** The remedy for each alert that the library writes. */
 export function alertWays(): readonly AlertWay[] {
   return [
     {

@@ -1,7 +1,7 @@
 import type { RunbookText } from '../text';
 import { text } from '../text';
 
-/** Variables of the commands that no option sets. A document explains those that it uses. */
+/** Command variables that no option sets. Each document explains the ones that it uses. */
 export const VARIABLES: Readonly<Record<string, RunbookText>> = {
   its_name: text('the name of the host that the step is about'),
   its_address: text('the address of the host that the step is about'),

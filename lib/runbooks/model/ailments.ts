@@ -1,4 +1,4 @@
-/** What can be wrong with a host that is not lost. */
+/** A failure on a host that is not lost. */
 export type Ailment =
   | 'full disk'
   | 'failed disk'
@@ -8,40 +8,43 @@ export type Ailment =
   | 'broken manifest'
   | 'copied manifest';
 
-/** What an ailment does to an etcd member. */
+/** How an ailment affects an etcd member. */
 interface AilmentFacts {
-  /** Whether the others still hear the member. */
+  /** Whether the other members can still reach it. */
   readonly isHeard: boolean;
-  /** Whether it is fixed on the host, and the member then comes back with its data. */
+  /** Whether it can be fixed on the host, after which the member returns with its data. */
   readonly isMended: boolean;
 }
 
 const FACTS: Readonly<Record<Ailment, AilmentFacts>> = {
   'full disk': { isHeard: false, isMended: true },
-  // The kernel only reads it any more.
+  // The kernel has made the disk read-only.
   'failed disk': { isHeard: false, isMended: false },
   'ended certificate': { isHeard: false, isMended: true },
   'wrong clock': { isHeard: false, isMended: true },
   'damaged log': { isHeard: false, isMended: false },
   'broken manifest': { isHeard: false, isMended: true },
-  // The kubelet starts what a runbook has stopped again.
+  // The kubelet restarts what a runbook has stopped.
   'copied manifest': { isHeard: true, isMended: true },
 };
 
-/** The ailments of hosts, by their names. */
+/** The ailments of hosts, by host name. */
 export type Ailing = Readonly<Record<string, readonly Ailment[]>>;
 
-/** Whether the others hear a member in spite of its ailments. */
+/** Whether a member is reachable despite its ailments. */
 export function isHeard(ailments: readonly Ailment[]): boolean {
   return ailments.every((one) => FACTS[one].isHeard);
 }
 
-/** Whether a member that is silent stays so, whatever is done on its host. */
+/** Whether a member stays unreachable, whatever is done on its host. */
 export function isBeyondRepair(ailments: readonly Ailment[]): boolean {
   return ailments.some((one) => !FACTS[one].isMended);
 }
 
-/** Why nobody may give up a member that is silent: it comes back when this is fixed. Undefined when it does not. */
+/**
+ * The fixable ailment that makes a member unreachable. Such a member will return, so it must not be given up. Undefined
+ * if there is none.
+ */
 export function mendedReason(ailments: readonly Ailment[]): Ailment | undefined {
   if (isBeyondRepair(ailments)) return undefined;
   return ailments.find((one) => !FACTS[one].isHeard);

@@ -8,35 +8,35 @@ import { hostOf, takesWrites, unchecked, withHosts, withMembers } from './situat
 const noSnapshot = 'no snapshot has been taken and checked';
 
 /**
- * The effect of a step on the cluster. Hosts are names, or the variables of the shell in the step (`$dead`).
+ * The effect of a step on the cluster. Hosts are names, or the step's shell variables (`$dead`).
  *
- * - `check`: every member has answered, but for `except` and the others that are `lost`; `host` is one of them.
- * - `ask`: each of the hosts has answered by itself. Those of an earlier `ask` still count.
- * - `look again`: the majority is lost still, just before it is given up, and for nothing that can be fixed.
- * - `fix`: the ailment of the hosts is gone. Where it was the only one, etcd and API server are heard again.
- * - `save`: a snapshot is proven by a restore, and outside of the cluster.
- * - `salvage`: the same, of the data of a host whose etcd is stopped.
- * - `hand over`: the host is not the leader of etcd; without etcd on the masters, another one answers.
- * - `silence`: nobody sends to the lost host any more.
- * - `dismiss`: the platform takes the control plane off the host, and its member out of etcd.
- * - `remove`, `join`: of the etcd members. Who joins copies before it votes.
+ * - `check`: every member has responded, apart from `except` and those in `lost`. `host` must be a member.
+ * - `ask`: each of the hosts has responded to a direct check. Hosts from an earlier `ask` still count.
+ * - `look again`: just before the quorum is given up, it is confirmed to be lost, and not for a fixable reason.
+ * - `mend`: the hosts' ailment is fixed. If it was the only one, etcd and the API server are reachable again.
+ * - `save`: a snapshot is verified by a restore, and stored outside the cluster.
+ * - `salvage`: the same, from the data of a host whose etcd is stopped.
+ * - `hand over`: the host is not the etcd leader. With an external etcd, another master responds.
+ * - `silence`: no member sends to the lost host any more.
+ * - `dismiss`: the platform removes the control plane from the host, and its member from etcd.
+ * - `remove`, `join`: an etcd member is removed or added. A new member is a learner before it votes.
  * - `join as arbiter`: the same for a host that gets no API server. It may be a node already.
  * - `provide`: the host has a machine.
- * - `give up machine`: it has none any more that counts, nor its data.
- * - `clear`: its old data are out of the way.
- * - `strip`: its data are removed from the host, which stays a node.
- * - `forget node`: the API has no Node of its name.
- * - `restart`: etcd and API server of the host are away for a moment.
- * - `drain`, `uncordon`: Pods leave the host, and may come again.
- * - `upgrade`: a part of the host restarts in a newer version, and may be away for a moment.
+ * - `give up machine`: its machine and its data no longer count.
+ * - `clear`: its old data is out of the way.
+ * - `strip`: the data is removed from the host, which stays a node.
+ * - `forget node`: its Node is deleted.
+ * - `restart`: the host's etcd and API server are briefly down.
+ * - `drain`, `uncordon`: the host is drained or uncordoned.
+ * - `upgrade`: a component on the host restarts in a newer version, and may be briefly down.
  * - `reach`: each master has reached these members of an external etcd.
- * - `use members`: the API server of the host restarts, and knows these members of an external etcd.
- * - `use keys`: the API server of the host reads Secrets with these keys, and writes with the first one.
- * - `rewrite Secrets`: all of them are written again.
- * - `unused`: no client uses the member of the host any more.
- * - `stop`, `start`: `api`, the API servers of the hosts; `etcd`, their members.
+ * - `use members`: the host's API server restarts with these members of an external etcd.
+ * - `use keys`: the host's API server reads Secrets with these keys, and writes with the first one.
+ * - `rewrite Secrets`: all Secrets are written again.
+ * - `unused`: no client uses the host's member any more.
+ * - `stop`, `start`: the hosts' API servers (`api`) or etcd members (`etcd`) are stopped or started.
  * - `fence`: the hosts cannot come back while the plan runs.
- * - `restore`: the hosts have the data of a snapshot, and are the only members, of a cluster with a new identity.
+ * - `restore`: the hosts have a snapshot's data, and are the only members of a cluster with a new identity.
  */
 export type Effect =
   | { readonly type: 'check'; readonly except?: string; readonly lost?: readonly string[]; readonly host?: string }
@@ -76,7 +76,7 @@ type Changes = {
   readonly [T in Effect['type']]: (now: Situation, effect: Extract<Effect, { readonly type: T }>) => Outcome;
 };
 
-/** For each effect, its conditions and its result. A text names the condition that is missing. */
+/** The preconditions and the result of each effect. A string result names the unmet precondition. */
 const CHANGES: Changes = {
   check: (now, { except, lost = [], host }) => {
     if (!takesWrites(now)) return now.hasEtcd ? 'etcd has no majority' : 'no API server answers';
@@ -117,7 +117,7 @@ const CHANGES: Changes = {
   },
   'hand over': (now, { host }) => {
     const others = [...now.members].filter(([name, { isLive }]) => name !== host && isLive);
-    // A single member stays what it is.
+    // A single member stays the leader.
     return needsCheck(now) ?? (others.length === 0 ? now : { ...now, follower: host });
   },
   silence: (now, { host }) =>
@@ -169,7 +169,7 @@ const CHANGES: Changes = {
     if (typeof learner === 'string') return `etcd refuses ${host}: ${learner}`;
     const joined = withAnswer(now, promoted(withLife(learner, host, true), host));
     if (typeof joined === 'string') return joined;
-    // A host of an external etcd has no API server, as the others have none.
+    // Hosts of an external etcd run no API server.
     const isMaster = now.serving > 0;
     return withHosts(joined, [host], { hasData: true, hasApi: isMaster, isNode: isMaster, isClear: false });
   },
@@ -240,7 +240,7 @@ const CHANGES: Changes = {
         const last = hosts.find((host) => now.follower !== host);
         return last === undefined ? (needsCheck(now) ?? withMembers(stopped, hosts, false)) : neededText(now, last);
       }
-      // One API server less is a matter of the others. When none is left, nobody can be asked for anything any more.
+      // Stopping some API servers is safe if the others work. Stopping the last one requires a way to roll back.
       const lacks = stopped.serving > 0 ? needsCheck(now) : needsWayBack(now);
       return lacks ?? stopped;
     }
@@ -270,20 +270,20 @@ const CHANGES: Changes = {
   },
 };
 
-/** The situation after an effect, or what is missing for it. */
+/** The situation after an effect, or its unmet precondition. */
 export function after(now: Situation, effect: Effect): Outcome {
-  // Each entry of the table takes the effect of its own name.
+  // Each entry of `CHANGES` takes the effect with the same name.
   return (CHANGES[effect.type] as (now: Situation, effect: Effect) => Outcome)(now, effect);
 }
 
-/** etcd and API server of a host were away for a moment, or may have been. */
+/** A host's etcd and API server were briefly down, or may have been. */
 function restarted(now: Situation, host: string): Outcome {
   if (!now.isSaved) return noSnapshot;
   if (now.members.size > 1 && now.follower !== host) return neededText(now, host);
   return needsCheck(now) ?? unchecked(now);
 }
 
-/** A master without etcd is one as soon as its API server runs. It has the list of members that the others have. */
+/** With an external etcd, a host is a master as soon as its API server runs. It gets the others' member list. */
 function joinedAlone(now: Situation, host: string): Situation {
   const [other = host] = now.members.keys();
   const { etcdServers } = hostOf(now, other);

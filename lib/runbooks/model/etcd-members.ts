@@ -1,19 +1,19 @@
 import { quorumOf } from '../../topology/quorum';
 
-/** An etcd member, as the others know it. */
+/** An etcd member, as the other members see it. */
 export interface Member {
-  /** Whether it only copies, and does not vote. */
+  /** Whether it is a learner, which replicates but does not vote. */
   readonly isLearner: boolean;
-  /** Whether it has started once. One that was added and never started has no name. */
+  /** Whether it has ever started. A member that was added but never started has no name. */
   readonly isStarted: boolean;
   /** Whether the others reach it. */
   readonly isLive: boolean;
 }
 
-/** The members by the names of their hosts. */
+/** The members, by host name. */
 export type Members = ReadonlyMap<string, Member>;
 
-/** The reasons for which etcd refuses to change its members, in its own words. */
+/** The errors with which etcd rejects a membership change, in etcd's wording. */
 export type EtcdRefusal =
   | 'context deadline exceeded'
   | 'unhealthy cluster'
@@ -28,17 +28,17 @@ export function votersOf(members: Members): readonly Member[] {
   return [...members.values()].filter(({ isLearner }) => !isLearner);
 }
 
-/** Whether etcd takes writes. */
+/** Whether etcd accepts writes. */
 export function hasMajority(members: Members): boolean {
   const voters = votersOf(members);
   return voters.length > 0 && voters.filter(({ isLive }) => isLive).length >= quorumOf(voters.length);
 }
 
-/** Adds a member that is yet to be started. */
+/** Adds a member that has not started yet. */
 export function added(members: Members, name: string, isLearner: boolean): Members | EtcdRefusal {
   const voters = votersOf(members);
   const started = voters.filter((voter) => voter.isStarted).length;
-  // etcd lets a single member become two, although both are needed from then on.
+  // etcd allows growing from one member to two, although the quorum then needs both.
   const isSecond = voters.length === 1 && started === 1;
   if (!isLearner && !isSecond && started < quorumOf(voters.length + 1)) return 'not enough started members';
   if (voters.some(({ isLive }) => !isLive)) return 'unhealthy cluster';
@@ -47,14 +47,14 @@ export function added(members: Members, name: string, isLearner: boolean): Membe
   return new Map(members).set(name, { isLearner, isStarted: false, isLive: false });
 }
 
-/** Starts a member, or loses it. */
+/** Marks a member as running or down. */
 export function withLife(members: Members, name: string, isLive: boolean): Members {
   const member = members.get(name);
   if (member === undefined) return members;
   return new Map(members).set(name, { ...member, isLive, isStarted: member.isStarted || isLive });
 }
 
-/** Makes a voter of a learner. */
+/** Promotes a learner to a voting member. */
 export function promoted(members: Members, name: string): Members | EtcdRefusal {
   if (!hasMajority(members)) return 'context deadline exceeded';
   const member = members.get(name);

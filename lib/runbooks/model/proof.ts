@@ -6,14 +6,14 @@ import { votersOf } from './etcd-members';
 import type { Situation } from './situation';
 import { hostOf, neededOf, takesWrites, withMembers } from './situation';
 
-/** The hosts that the variables of the shell in a plan stand for. */
+/** The hosts that a plan's shell variables stand for. */
 export type Binding = Readonly<Record<string, readonly string[]>>;
 
 /** Why a plan cannot be run. */
 export interface Gap {
   /** The step. */
   readonly step: string;
-  /** The condition that is missing for it, or the thing that it would lose. */
+  /** The step's unmet precondition, or what it would lose. */
   readonly reason: string;
 }
 
@@ -21,8 +21,11 @@ export interface Gap {
 export type Proof = { readonly gap: Gap } | { readonly gap?: undefined; readonly lines: readonly QuorumLine[] };
 
 /**
- * Runs a plan on the model of the cluster. A step must have what it needs from the steps before it. etcd keeps its majority, but for
- * plans that stop all API servers first. The data survive the loss of any host after any step. And at the end somebody has looked.
+ * Runs a plan on the cluster model, and checks these rules:
+ * - Earlier steps establish the preconditions of each step.
+ * - etcd keeps its quorum, unless the plan stops all API servers first.
+ * - The data survives the loss of any host after any step.
+ * - The plan ends with a health check.
  *
  * @param begin The situation before the first step.
  * @param result The members at the end.
@@ -57,12 +60,12 @@ export function prove(
   return { lines };
 }
 
-/** The thing that a plan has left undone; undefined when it is complete. */
+/** What a plan has left undone, or undefined if it is complete. */
 function missingAtEnd(begin: Situation, now: Situation, wanted: readonly string[]): string | undefined {
   const members = [...now.members.keys()];
   if ([...members].sort().join() !== [...wanted].sort().join()) return `the members are ${members.join(', ')}`;
   const hadApi = begin.serving > 0;
-  // A lost master beside the one that the plan is about stays lost.
+  // A lost master other than the plan's target stays lost.
   const idle = members.find((name) => {
     const { hasMachine, hasApi, isArbiter } = hostOf(now, name);
     return hadApi && hasMachine && !hasApi && !isArbiter;
@@ -73,7 +76,7 @@ function missingAtEnd(begin: Situation, now: Situation, wanted: readonly string[
       hasData && hasMachine && !isBeyondRepair(ailments) && !members.includes(name) && !now.fenced.includes(name),
   );
   if (left !== undefined) return `${left[0]} has left with its data`;
-  // On masters each API server uses the member beside it.
+  // On masters, each API server uses its local member.
   const gone = hadApi ? [] : [...begin.members].filter(([name, { isLive }]) => isLive && !members.includes(name));
   const used = gone.find(([name]) => !now.unused.includes(name) && !now.fenced.includes(name));
   if (used !== undefined) return `clients may still use the member of ${used[0]}`;
@@ -86,7 +89,7 @@ function missingAtEnd(begin: Situation, now: Situation, wanted: readonly string[
   return missingOnHosts(now) ?? (now.isChecked !== true ? 'nobody has looked whether all members answer' : undefined);
 }
 
-/** A host that an upgrade has left out, or out of service. */
+/** Reports a host that an upgrade has skipped or left cordoned. */
 function missingOnHosts(now: Situation): string | undefined {
   const { hosts, workers, members, drained } = now;
   const closed = drained.find((name) => hostOf(now, name).isNode);
@@ -102,7 +105,7 @@ function missingOnHosts(now: Situation): string | undefined {
   return undefined;
 }
 
-/** How many members may still be lost. */
+/** How many more members may fail. */
 export function spareOf({ live, needed }: QuorumLine): number {
   return live - needed;
 }
@@ -129,7 +132,7 @@ function lossOf(before: Situation, now: Situation): string | undefined {
   return now.copies < Math.min(before.copies, 2) ? 'the last copy of the data may be lost' : undefined;
 }
 
-/** An effect with the names of its hosts. One that is about several hosts by a variable is taken once for each. */
+/** Substitutes host names into an effect. If a variable stands for several hosts, the effect is repeated for each. */
 function boundEffects(effect: Effect, binding: Binding): readonly Effect[] {
   const hostsOf = (name: string): readonly string[] => binding[name] ?? [name];
   if (effect.type === 'check') {

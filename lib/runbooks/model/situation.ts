@@ -5,68 +5,65 @@ import { isHeard } from './ailments';
 import type { Members } from './etcd-members';
 import { votersOf, withLife } from './etcd-members';
 
-/** A host as the plan has left it. */
+/** The state of a host at some point in a plan. */
 export interface HostState {
-  /** Whether it has a copy of the data of etcd, of this cluster and up to date. Without etcd: the keys of a master. */
+  /** Whether it has a current copy of this cluster's etcd data. With an external etcd: whether it has a master's keys. */
   readonly hasData: boolean;
   /** Whether its API server runs. */
   readonly hasApi: boolean;
   /** Whether it is the etcd arbiter: it has a member, and runs no API server. */
   readonly isArbiter: boolean;
-  /** Whether the API has a Node of its name. */
+  /** Whether a Node with its name exists. */
   readonly isNode: boolean;
-  /** Whether there is a machine that answers. */
+  /** Whether it has a reachable machine. */
   readonly hasMachine: boolean;
   /** What is wrong with it. */
   readonly ailments: readonly Ailment[];
-  /** Whether it is certain that nothing of an earlier life is on it. */
+  /** Whether it is certain to have no leftovers from an earlier membership. */
   readonly isClear: boolean;
   /** The parts that have the new version. */
   readonly upgraded: readonly UpgradedPart[];
-  /** The members of an external etcd that its API server knows. */
+  /** The external etcd members that its API server is configured with. */
   readonly etcdServers: readonly string[];
   /** The keys with which its API server reads Secrets. It writes with the first one. */
   readonly keys: readonly ('old' | 'new')[];
 }
 
-/** A part of a host that has a version of its own. */
+/** A host component that has its own version. */
 export type UpgradedPart = 'control plane' | 'etcd' | 'kubelet';
 
-/** The cluster at one moment of a plan, and what the steps before have made sure of. */
+/** The cluster at one point in a plan, and what the earlier steps have established. */
 export interface Situation {
-  /**
-   * Whether the masters carry the etcd members. Where they do not, `members` are the masters themselves, and one that answers is
-   * enough.
-   */
+  /** Whether the masters run the etcd members. If not, `members` are the masters themselves, and one live master is enough. */
   readonly hasEtcd: boolean;
-  /** The etcd members, by the names of their hosts. */
+  /** The etcd members, by host name. */
   readonly members: Members;
   /**
-   * The masters, and the other hosts that the plan has changed. The map belongs to one proof, which changes it in place: an upgrade is about
-   * thousands of hosts, and a copy for each of them would take time by the square of their number.
+   * The masters, and the other hosts that the plan has changed. The map belongs to one proof, which mutates it. An
+   * upgrade can involve thousands of hosts, so copying the map for each would take quadratic time.
    */
   readonly hosts: Map<string, HostState>;
-  /** The workers at the beginning. Those that are not in `hosts` are as they were. */
+  /** The workers at the start. Those that are not in `hosts` are unchanged. */
   readonly workers: ReadonlySet<string>;
   /** How many hosts have a copy of the data. */
   readonly copies: number;
   /** How many API servers run. */
   readonly serving: number;
-  /** Hosts whose Pods were sent away, and no new ones come. */
+  /** Hosts that are drained and cordoned. */
   readonly drained: readonly string[];
-  /** Whether a snapshot has been proven by a restore, and is outside of the cluster. */
+  /** Whether a snapshot has been verified by a restore, and is stored outside the cluster. */
   readonly isSaved: boolean;
-  /** Whether somebody has looked twice, and the majority was lost both times. */
+  /** Whether two checks have both found the quorum lost. */
   readonly isLost: boolean;
-  /** Whether every member has answered since the last change, but for those that are known to be lost. */
+  /** Whether every member has responded since the last change, except those that are known to be lost. */
   readonly isChecked?: boolean;
-  /** Whether nothing has changed since then but that lost members were removed: more of them may go. */
+  /** Whether the only changes since that check were removals of lost members, so that more of them may be removed. */
   readonly isCheckedBesideLost?: boolean;
-  /** The hosts that have each answered by themselves since the last change. */
+  /** The hosts that have responded to a direct check since the last change. */
   readonly asked?: readonly string[];
-  /** The member that is certainly not the leader; without etcd on the masters, one beside which another answers. */
+  /** The member that is known not to be the leader. With an external etcd, a master that is not the only live one. */
   readonly follower?: string;
-  /** The lost members to which nobody sends any more. */
+  /** The lost members to which the others no longer send. */
   readonly silent?: readonly string[];
   /** Members of an external etcd that every master has reached. */
   readonly reached: readonly string[];
@@ -85,7 +82,7 @@ const NOTHING: HostState = {
 };
 const WORKER: HostState = { ...NOTHING, isNode: true, hasMachine: true };
 
-/** A cluster in which everything works, but for hosts that are lost, and those with which something else is wrong. */
+/** The initial situation: a healthy cluster, except for the lost and ailing hosts. */
 export function situationOf(
   { masters, workers, hasKubernetes: isNode, hasEtcd, arbiter, etcdServers = [] }: RunbookCluster,
   lost: readonly string[],
@@ -104,28 +101,28 @@ export function situationOf(
     members: new Map(masters.map(({ name }) => [name, { isLearner: false, isStarted: true, isLive: isLive(name) }])),
     ...{ hosts, workers: new Set(workers.map(({ name }) => name)), copies: hosts.size, drained: [] },
     serving: [...hosts.values()].filter(({ hasApi }) => hasApi).length,
-    // Nothing that is done to masters without etcd touches its data.
+    // With an external etcd, nothing that is done to the masters affects its data.
     isSaved: !hasEtcd,
     ...{ isLost: false, reached: etcdServers, unused: [], fenced: [] },
   };
 }
 
-/** How many of the members must live for the cluster to take writes. */
+/** How many members must be live for the cluster to accept writes. */
 export function neededOf({ hasEtcd, members }: Situation): number {
   return hasEtcd ? quorumOf(votersOf(members).length) : 1;
 }
 
-/** Whether the cluster takes writes. */
+/** Whether the cluster accepts writes. */
 export function takesWrites(now: Situation): boolean {
   return votersOf(now.members).filter(({ isLive }) => isLive).length >= neededOf(now);
 }
 
-/** The state of a host. One that the plan has not named before is a new machine. */
+/** The state of a host. A host that the plan has not mentioned yet is a new machine. */
 export function hostOf({ hosts, workers }: Situation, name: string): HostState {
   return hosts.get(name) ?? (workers.has(name) ? WORKER : NOTHING);
 }
 
-/** Changes some hosts in place. Of the situation before, only what is not about single hosts still holds. */
+/** Updates some hosts in place. This invalidates the per-host state of the previous situation. */
 export function withHosts(now: Situation, names: readonly string[], change: Partial<HostState>): Situation {
   let { copies, serving } = now;
   for (const name of names) {
@@ -138,13 +135,13 @@ export function withHosts(now: Situation, names: readonly string[], change: Part
   return { ...now, copies, serving };
 }
 
-/** The situation with some members stopped or started. What was known of the others is no longer known. */
+/** Stops or starts some members. This invalidates earlier checks of the others. */
 export function withMembers(now: Situation, names: readonly string[], isLive: boolean): Situation {
   const members = names.reduce((all, name) => withLife(all, name, isLive), now.members);
   return unchecked({ ...now, members });
 }
 
-/** After a change the members have to be asked again, and may have another leader. */
+/** Resets the checks after a change. The members must be checked again, and the leader may have changed. */
 export function unchecked({
   isChecked: _,
   isCheckedBesideLost: __,

@@ -3,7 +3,7 @@ import type { Procedure } from '../procedure';
 import { backUp, backupHasKeys, findTools } from '../steps/backup';
 import { text } from '../text';
 
-/** Makes a snapshot now. */
+/** Takes a snapshot now. */
 export function backUpNow(cluster: RunbookCluster): Procedure {
   return {
     name: 'back-up',

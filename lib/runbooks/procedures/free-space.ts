@@ -12,7 +12,7 @@ import source from './free-space.sh';
 
 const BASH = new BashFile(source);
 
-/** Makes room in an etcd that is full. */
+/** Frees space in a full etcd. */
 export function freeSpace(cluster: RunbookCluster): Procedure {
   return {
     name: 'free-space',
@@ -35,7 +35,7 @@ export function freeSpace(cluster: RunbookCluster): Procedure {
   };
 }
 
-/** etcd forgets the old versions of its keys. */
+/** Compacts etcd, which discards old versions of its keys. */
 function compact(): Step {
   return {
     ...BASH.step('compact'),
@@ -50,7 +50,7 @@ function compact(): Step {
   };
 }
 
-/** The file of a member shrinks to what is in it. The member answers nobody meanwhile. */
+/** Shrinks a member's database file to its contents. The member does not respond during that time. */
 function defragment(cluster: RunbookCluster, machine: Machine): Step {
   return {
     ...BASH.step('defragment', { hand_over: handOver(cluster) }),
@@ -69,7 +69,7 @@ function defragment(cluster: RunbookCluster, machine: Machine): Step {
   };
 }
 
-/** etcd takes writes again. After NOSPACE it refuses them until it is told not to. */
+/** Disarms the NOSPACE alarm. Until then, etcd rejects writes. */
 function disarm(): Step {
   return {
     ...BASH.step('disarm'),

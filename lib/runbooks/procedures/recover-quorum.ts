@@ -14,28 +14,28 @@ import { text } from '../text';
 
 /** The parts of a recovery that depend on the platform. */
 export interface Recovery {
-  /** The way to new certificates, for people who meet a silent etcd because of them. */
+  /** How to renew certificates, for when etcd is unreachable because they have expired. */
   readonly renewal: string;
   /** More lines before the first step; undefined for none. */
   readonly opening?: string;
-  /** Lines that refuse to go on with the data of some host; undefined if each of them will do. */
+  /** Code that stops the script if a host's data cannot be used. Undefined if any host's data will do. */
   readonly notWithIt?: string;
-  /** The other masters cannot come back. */
+  /** The step that prevents the other masters from coming back. */
   readonly fence: Step;
-  /** The API server of the survivor runs; undefined for an etcd without Kubernetes. */
+  /** The step that starts the survivor's API server. Undefined for an etcd without Kubernetes. */
   readonly startApi?: Step;
-  /** The steps after the survivor has answered; undefined for none. */
+  /** The steps after the survivor has responded. Undefined for none. */
   readonly more?: readonly Step[];
-  /** The way from the one master that is left to all of them. */
+  /** How to get from the one remaining master back to the full set. */
   readonly afterwards: RunbookText;
 }
 
-/** Two lost masters of three are a majority when they get power together. */
+/** Two lost masters out of three would form a quorum of their own if they were powered on together. */
 export const ONE_MASTER_NOW = text(
   'The cluster has one master now. Bring the others back one by one, each with replace-master. Never give two of them power while they have their old disks: they would be the old cluster.',
 );
 
-/** Makes a cluster of one master of the newest data that are left. */
+/** Builds a single-master cluster from the newest remaining data. */
 export function recoverQuorum(cluster: RunbookCluster, recovery: Recovery): Procedure | Refusal {
   const { masterNames: names, mastersWithApi, hasKubernetes } = cluster;
   if (names.length === 1) {

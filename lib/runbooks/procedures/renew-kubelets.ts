@@ -10,9 +10,10 @@ const VALID = text('The kubelet has a certificate that is valid');
 const OLD_ONE = text('the old certificate is next to it in /var/lib/kubelet/pki');
 
 /**
- * Gives kubelets new certificates that were off when they had to renew their own. They cannot ask for one with a certificate that has ended.
+ * Issues new certificates to kubelets that were off when their renewal was due. A kubelet cannot request one with an
+ * expired certificate.
  *
- * @param sign Lines for a master that set `credentials` to a certificate and its key for the kubelet that is called `$user`.
+ * @param sign Code for a master that sets `credentials` to a certificate and key for the kubelet named `$user`.
  */
 export function renewKubelets(cluster: RunbookCluster, sign: string): Procedure {
   const names = [...cluster.workers, ...cluster.masters].map(({ name }) => name);
@@ -38,7 +39,7 @@ export function renewKubelets(cluster: RunbookCluster, sign: string): Procedure 
   };
 }
 
-/** The kubelet of a host has a certificate of a master. `sign` is that of `renewKubelets`. */
+/** Gives a host's kubelet a certificate that a master has signed. `sign` is the same as for `renewKubelets`. */
 export function renewKubelet(sign: string): Step {
   return {
     ...BASH.step('renew_kubelet', linesOf(sign)),
@@ -70,8 +71,8 @@ function nodeReady(): Step {
 }
 
 /**
- * The kubelets of masters have valid certificates. Without one a kubelet does not start, and no control plane with it. Each master has
- * the CA, so that nobody else is asked.
+ * Gives the masters' kubelets valid certificates. Without one, neither the kubelet nor the control plane starts. Each
+ * master has the CA, so it needs no other host.
  */
 export function renewOwnKubelets(sign: string, hosts: readonly string[]): Step {
   return { ...renewKubelet(sign), ...BASH.step('renew_own_kubelet', linesOf(sign)), id: 'kubelets', hosts };

@@ -11,10 +11,10 @@ import type { RunbookText } from '../text';
 import { text } from '../text';
 
 /**
- * Boots the masters again, one by one. The next one waits until the one before works again.
+ * Reboots the masters one at a time, waiting until each one is healthy again.
  *
- * @param works The step that proves it, on this platform.
- * @param notFor When it is the wrong procedure, and which is right.
+ * @param works The platform's step that checks a master's health.
+ * @param notFor When not to use the procedure, and what to use instead.
  */
 export function restartMasters(
   cluster: RunbookCluster,
@@ -29,7 +29,7 @@ export function restartMasters(
     options: [SINCE],
     variables: ['age'],
     steps: [
-      // The run before may have been ended while a master boots.
+      // The previous run may have been interrupted while a master was booting.
       membersAnswer(cluster, { seconds: 300 }),
       findTools(['serving']),
       backUp(cluster, 24),

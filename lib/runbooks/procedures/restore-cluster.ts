@@ -17,7 +17,7 @@ import {
 import type { RunbookText } from '../text';
 import { text } from '../text';
 
-/** What becomes of the API servers of an external etcd, which this runbook does not know. */
+/** What happens to the API servers that use an external etcd. This runbook has no information about them. */
 function clientsOf({ etcd }: RunbookCluster): RunbookText {
   return etcd.bumpsRevision
     ? text(' API servers may run on: etcd ends their watches, and they read everything again.')
@@ -27,10 +27,10 @@ function clientsOf({ etcd }: RunbookCluster): RunbookText {
 }
 
 /**
- * Takes the whole cluster back to a snapshot: all masters at once, or the only one.
+ * Restores the whole cluster from a snapshot: all masters at once, or the only one.
  *
- * @param works The step that proves that a host works, on this platform.
- * @param beforeStop What must hold before anything is stopped.
+ * @param works The platform's step that checks a host's health.
+ * @param beforeStop What must be true before anything is stopped.
  */
 export function restoreCluster(
   cluster: RunbookCluster,

@@ -12,7 +12,7 @@ const BASH = new BashFile(source);
 const HELPER = ['$helper'];
 const AT_THE_END = text('the last step removes everything again');
 
-/** Brings single objects back from a snapshot: a separate etcd and a separate API server serve it on loopback of a master. */
+/** Restores individual objects from a snapshot, which a separate etcd and API server serve on a master's loopback address. */
 export function restoreObjects(cluster: RunbookCluster): Procedure {
   return {
     name: 'restore-objects',

@@ -6,7 +6,7 @@ import source from './addresses.sh';
 
 const BASH = new BashFile(source);
 
-/** Lines that set the hosts of the cluster and those that are yet to come, and a function that tells their addresses. */
+/** Code that lists the cluster's current and new hosts, and defines a function that prints their addresses. */
 export function addresses(cluster: RunbookCluster, newHosts: readonly RunbookHost[]): string {
   const { name, masterNames, masters, workers, parts } = cluster;
   const values = { cluster: bashWord(name), masters: masterNames.join(' ') };
@@ -24,14 +24,14 @@ export function addresses(cluster: RunbookCluster, newHosts: readonly RunbookHos
   });
 }
 
-/** A function that runs a command on a host. Where only the API knows the addresses, the host says its name first. */
+/** A shell function that runs a command on a host. If only the API has the addresses, the host reports its name first. */
 export function remote({ parts }: RunbookCluster): string {
   return parts.itself === undefined
     ? BASH.lines('remote')
     : BASH.lines('remote_by_name', { own_name: parts.itself.name });
 }
 
-/** Lines for a script that has to ask the API for the addresses; nothing for others. */
+/** Code for a script that has to get the addresses from the API. Empty for other scripts. */
 export function askedOnly({ parts }: RunbookCluster, name: 'ask' | 'give_address' | 'demand_addresses'): string {
   return parts.itself === undefined ? '' : BASH.lines(name);
 }

@@ -3,16 +3,16 @@ import source from './beginning.sh';
 
 const BASH = new BashFile(source);
 
-/** Lines that end a script with a code where bash is too old, and set its options. */
+/** Code that exits with the given status if bash is too old, and sets the shell options. */
 export function requirements(code: number): string {
   return BASH.lines('requirements', { code });
 }
 
-/** Lines that print the comment at the head of a script. */
+/** Code that prints the script's header comment. */
 export const HELP = BASH.lines('help');
 
-/** A function for hosts and for the operator's machine, which tells whether a format is known. */
+/** A shell function that checks whether a format is supported. It runs on hosts and on the operator's machine. */
 export const IS_KNOWN = BASH.lines('is_known');
 
-/** The kubectl of the operator's machine, for a script that only looks. */
+/** The kubectl on the operator's machine, for a read-only script. */
 export const KUBECTL = BASH.lines('kubectl');

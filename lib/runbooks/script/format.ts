@@ -1,8 +1,8 @@
 /**
- * The format of everything that runs of scripts leave for later ones. What has no number was written before there were any, and is of
- * format 1. Raise it when a step gives another meaning to what it finds, and let that step know both.
+ * The format version of the state that script runs leave for later runs. State without a version is format 1. Increase
+ * it when a step interprets existing state differently, and make that step support both formats.
  *
- * The number is a first line, `format 1`: of the journal beside a script, of `~/.kvorum/addresses/CLUSTER`, and of a file `format` in
- * `/var/lib/kvorum` of a host and in each folder of `~/.kvorum/backups/CLUSTER`.
+ * The version is stored as a first line, `format 1`: in the journal next to a script, in `~/.kvorum/addresses/CLUSTER`,
+ * and in a file named `format` in a host's `/var/lib/kvorum` and in each folder of `~/.kvorum/backups/CLUSTER`.
  */
 export const FORMAT = 1;

@@ -7,8 +7,8 @@ const BASH = new BashFile(source);
 const IS_STRANGE = BASH.lines('is_strange');
 
 /**
- * The lines with which a shell on a host begins, in documents and scripts: where programs are, and how they reach the member of
- * etcd on this host.
+ * The first lines of a shell on a host, in documents and scripts. They set where binaries are, and how to reach the
+ * local etcd member.
  */
 export function environment({ places, parts, hasKubernetes, hasEtcd }: RunbookCluster): string {
   const path = 'export PATH=/var/lib/kvorum/bin:/opt/bin:/usr/local/sbin:/usr/local/bin:/usr/sbin:/usr/bin:/sbin:/bin';
@@ -27,7 +27,7 @@ export function environment({ places, parts, hasKubernetes, hasEtcd }: RunbookCl
   ].join('\n');
 }
 
-/** Functions that answer questions on a host, in a variable: they are sent along with each question. */
+/** The helper functions for checks on a host. They are kept in a variable and sent along with each check. */
 export function hostFunctions(cluster: RunbookCluster): string {
   const { places, unit, hasEtcd } = cluster;
   const values = { peer_port: places.peerPort, client_port: places.clientPort, data_dir: places.dataDir };

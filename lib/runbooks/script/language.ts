@@ -4,7 +4,7 @@ import { text } from '../text';
 import language from './language.sh';
 import { expanded } from './quote';
 
-/** What every script says. `%s` is a value. */
+/** The messages that every script prints. `%s` is a value. */
 const ALWAYS: readonly RunbookText[] = [
   text('You are at: %s'),
   text('What the programs said: %s'),
@@ -21,9 +21,9 @@ const ALWAYS: readonly RunbookText[] = [
 ];
 
 /**
- * The functions by which a script speaks the language of its operator.
+ * The shell functions that print messages in the operator's language.
  *
- * @param texts What it says beside that. Variables of the shell in them have their values by then.
+ * @param texts The script's own messages. Shell variables in them have their values by the time they are printed.
  */
 export function languageOf(texts: readonly RunbookText[]): string {
   const lines = new Map(
@@ -34,7 +34,7 @@ export function languageOf(texts: readonly RunbookText[]): string {
   return withValues(language.trimEnd(), { russian: [...lines.values()].join('\n') });
 }
 
-/** A text as a script says it: without the marks of Markdown, as one word of the shell. */
+/** Formats a message for a script: without Markdown markup, as one shell word. */
 export function spoken(words: string): string {
   return expanded(words.replace(/`/g, ''));
 }

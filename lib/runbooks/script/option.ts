@@ -2,29 +2,29 @@ import type { RunbookCluster } from '../cluster';
 import type { RunbookText } from '../text';
 import { text } from '../text';
 
-/** An option of a script, beside those that all scripts have. */
+/** A script option, in addition to those that all scripts have. */
 export interface ScriptOption {
   /** Its name: `dead` is `--dead`. */
   readonly name: string;
   /**
-   * The variable of the shell that holds it.
+   * The shell variable that holds it.
    *
    * @default - its name
    */
   readonly variable?: string;
   /**
    * - `master`: the name of one of the masters.
-   * - `masters`: names of masters, with commas between them.
+   * - `masters`: comma-separated master names.
    * - `host`: one of `hosts`.
-   * - `address`: an address of a host.
-   * - `file`: a file that is there.
-   * - `folder`: a folder that is there.
-   * - `time`: what `date` reads, kept as seconds since 1970.
+   * - `address`: a host address.
+   * - `file`: an existing file.
+   * - `folder`: an existing folder.
+   * - `time`: anything that `date` parses, stored as seconds since 1970.
    * - `word`: letters, digits and . _ - only.
    */
   readonly type: 'master' | 'masters' | 'host' | 'address' | 'file' | 'folder' | 'time' | 'word';
   /**
-   * The names that an option of the type `host` takes.
+   * The names that a `host` option accepts.
    *
    * @default - none
    */
@@ -32,14 +32,14 @@ export interface ScriptOption {
   /** One line for the help. */
   readonly help: RunbookText;
   /**
-   * Its value where it is not given, a text of the shell.
+   * Its default value, as a shell expression.
    *
    * @default - it is required
    */
   readonly otherwise?: string;
 }
 
-/** Anything that was done after this time is not done again. So a run that was ended goes on, and a finished one changes nothing. */
+/** Work that was done after this time is not repeated. So an interrupted run resumes, and a completed one changes nothing. */
 export const SINCE: ScriptOption = {
   name: 'since',
   type: 'time',
@@ -47,14 +47,14 @@ export const SINCE: ScriptOption = {
   otherwise: '$(($(date +%s) - 43200))',
 };
 
-/** The variable of the shell that holds an option. */
+/** The shell variable that holds an option. */
 export function variableOf({ name, variable = name }: ScriptOption): string {
   return variable;
 }
 
-/** Lines that give an option its value where it has none, and refuse one that is not of its type. */
+/** Code that sets an option's default, and rejects a value of the wrong type. */
 export function checkOf(option: ScriptOption, { arbiter }: RunbookCluster): readonly string[] {
-  // The arbiter is the last one, and no master.
+  // The arbiter is last in the list, and is not a master.
   const masters = arbiter === undefined ? '$masters' : `\${masters% ${arbiter}}`;
   const { name, type, otherwise } = option;
   const variable = variableOf(option);
@@ -72,7 +72,7 @@ export function checkOf(option: ScriptOption, { arbiter }: RunbookCluster): read
       `is_known "$(dirname "$${variable}")/format" || refuse "--${name}: $${variable} is newer than this script knows. Use the runbooks of the newer kvorum"`,
     ].join('\n'),
     folder: `if [ ! -d "$${variable}" ]; then refuse "--${name}: $${variable} is not a folder"; fi`,
-    // Only GNU's date reads words, and the machine of the operator may have another one.
+    // Only GNU date parses free-form dates, and the operator's machine may have another implementation.
     time: `if [[ ! $${variable} =~ ^[0-9]+$ ]]; then ${variable}=$(date -d "$${variable}" +%s) || refuse "--${name}: date does not understand it"; fi`,
     word: `if [[ ! $${variable} =~ ^[A-Za-z0-9._-]${otherwise === "''" ? '*' : '+'}$ ]]; then refuse "--${name}: only letters, digits and . _ -"; fi`,
     host: `if [[ " ${known} " != *" $${variable} "* ]]; then refuse "--${name}: $${variable} is not one of ${known}"; fi`,

@@ -1,11 +1,11 @@
 import { bashWord } from '../../core/output/bash-word';
 
-/** A text in which variables of the shell are replaced by their values, as one word. */
+/** Quotes a string as one shell word in which variables are expanded. */
 export function expanded(text: string): string {
   return text.includes('$') ? `"${text}"` : bashWord(text);
 }
 
-/** Lines with a space in front, but for empty ones. Here-documents must not be moved. */
+/** Turns each line into a shell comment. */
 export function commented(text: string): string {
   return text
     .split('\n')

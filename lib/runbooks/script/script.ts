@@ -25,16 +25,16 @@ export interface ScriptInput {
   readonly cluster: RunbookCluster;
   /** The name of the operation: `replace-master`. */
   readonly operation: string;
-  /** One line about it. */
+  /** Its purpose, in one line. */
   readonly purpose: string;
-  /** A sentence after it. @default - that of the cluster */
+  /** A notice after the purpose. @default - the cluster's notice */
   readonly notice?: RunbookText | undefined;
   readonly options: readonly ScriptOption[];
   /** Lines that set more variables before the first step. */
   readonly opening: string;
-  /** Variables that hosts get, beside those of the options. */
+  /** Variables that are passed to hosts, in addition to the option variables. */
   readonly variables: readonly string[];
-  /** Whether hosts need the server of etcd as a program. */
+  /** Whether hosts need the etcd server binary. */
   readonly runsEtcd: boolean;
   /** Hosts that are not yet part of the cluster. */
   readonly newHosts: readonly RunbookHost[];
@@ -49,15 +49,15 @@ export interface ScriptInput {
   readonly afterwards?: RunbookText;
 }
 
-/** A part of a script, with its values. */
+/** A part of a script, with its placeholders filled in. */
 export function part(text: string, values?: Readonly<Record<string, string>>): string {
   return withValues(text.trimEnd(), { format: FORMAT, ...values });
 }
 
-/** A runbook as one file for bash. */
+/** Renders a runbook as a single bash file. */
 export function scriptOf(input: ScriptInput): string {
   const { cluster, steps, afterwards = text('Done.') } = input;
-  // Steps of one kind are the same, see stepsProblem.
+  // Steps of one kind have the same commands. See stepsProblem.
   const kinds = new Map(steps.map((step) => [step.kind, step]));
   const sections = [
     header(input),
@@ -65,7 +65,7 @@ export function scriptOf(input: ScriptInput): string {
     definitions(input),
     [
       part(transport, { remote: remote(cluster) }),
-      // The arbiter has an etcd member, and cannot be asked for anything else.
+      // The arbiter runs only an etcd member, so nothing else can be checked on it.
       part(hosts, { arbiter: cluster.arbiter === undefined ? '' : `${cluster.arbiter} ` }),
     ].join('\n'),
     ...(cluster.hasKubernetes ? [part(kubectl)] : []),
@@ -141,7 +141,7 @@ function definitions(input: ScriptInput): string {
   ].join('\n');
 }
 
-/** The functions of a kind of step: the question, and what is done. */
+/** The functions for a kind of step: its check and its action. */
 function functionsOf({ kind, title, question, commands, toType }: Step, { parts }: RunbookCluster): readonly string[] {
   const body = commands.map(commandLines).join('\n');
   const about = parts.itself === undefined ? 'about "$1"' : 'find_masters\nabout "$1"';
@@ -167,11 +167,11 @@ function commandLines(command: RunbookCommand | RunbookCopy): string {
   return prints === undefined ? call : `${prints}=$(${call}\n)`;
 }
 
-/** The kinds of the shared steps that change nothing in the cluster, and of those that are done on one host after the other. */
+/** The kinds of shared steps that change nothing in the cluster, and the kinds that run on one host at a time. */
 const HARMLESS = ['find_tools', 'back_up', 'prepare_restore'];
 const IN_TURN = ['stop_etcd', 'start_etcd'];
 
-/** Each script names the shared steps, also where it has none of them, and its own ones. */
+/** Each script lists all shared kinds, even those that it does not use, and its own kinds. */
 function namesOf(shared: readonly string[], steps: readonly Step[]): string {
   return bashWord([...new Set([...shared, ...steps.map(({ kind }) => kind)])].join(' '));
 }
@@ -207,7 +207,7 @@ function beginning({ cluster, options, opening, steps }: ScriptInput): string {
   });
 }
 
-/** What a step says to its operator. */
+/** The messages that a step prints for the operator. */
 function wordsOf({ title, back, isByHand, expect }: Step): readonly RunbookText[] {
   return [title, back, ...(isByHand === true ? [expect] : [])];
 }

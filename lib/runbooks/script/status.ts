@@ -19,12 +19,12 @@ import transport from './transport.sh';
 
 const BASH = new BashFile(questionsSource);
 
-/** The folder with the certificates of etcd. */
+/** The folder with the etcd certificates. */
 function pkiOf({ places }: RunbookCluster): string {
   return places.ca.slice(0, places.ca.lastIndexOf('/'));
 }
 
-/** The questions to a host of this cluster. */
+/** The checks that run on a host of this cluster. */
 function questionsFor(cluster: RunbookCluster): string {
   const { hasKubernetes, hasEtcd, places, parts, unit = '' } = cluster;
   const { ca, certificate, key, clientPort: port, dataDir } = places;
@@ -44,7 +44,7 @@ function questionsFor(cluster: RunbookCluster): string {
   ].join('\n');
 }
 
-/** The function that asks a worker why it is not Ready. */
+/** The shell function that checks why a worker is not Ready. */
 function askWorker({ unit = '' }: RunbookCluster): string {
   const questions = [
     BASH.lines('first'),
@@ -52,14 +52,14 @@ function askWorker({ unit = '' }: RunbookCluster): string {
     BASH.lines('disks', { places: '/var/lib', filled_by: '' }),
     BASH.lines('certificates', { files: '' }),
     'look_for kubelet',
-    // Its kubelet reaches the API through it, where the endpoint runs on each host.
+    // With a node-local endpoint, the kubelet reaches the API through haproxy.
     'if [ -n "$(failing_units haproxy.service)" ]; then echo "stopped-haproxy yes"; echo "words-haproxy $(last_words haproxy)"; fi',
     BASH.lines('last'),
   ];
   return `ask_worker() {\n  ask_host "$1" << 'HOST'\n${questions.join('\n')}\nHOST\n}`;
 }
 
-/** The script that looks at a cluster, and changes nothing. */
+/** The read-only script that reports the status of a cluster. */
 export function statusScript(cluster: RunbookCluster): string {
   const { name, hasEtcd, hasKubernetes, parts, arbiter = '' } = cluster;
   const header = [

@@ -1,10 +1,11 @@
 import type { Step } from '../step';
 
-/** A name that `--until` can take, and a line of a journal have. */
+/** A name that is valid for `--until` and in a journal line. */
 const ID = /^[a-z0-9][a-z0-9.-]*$/;
 
 /**
- * Why a script cannot hold these steps; undefined when it can. It has one function for each kind of step, and names steps by their ids.
+ * Why these steps cannot go into one script, or undefined if they can. A script has one function per kind of step, and
+ * identifies steps by id.
  */
 export function stepsProblem(steps: readonly Step[]): string | undefined {
   const kinds = new Map<string, Step>();

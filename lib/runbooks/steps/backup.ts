@@ -16,7 +16,7 @@ export function archiveTo(file: string): string {
   return BASH.lines('archive', { file });
 }
 
-/** The programs that read snapshots, where the host has them only inside of the container of etcd. */
+/** Finds the binaries that read snapshots, which a host may only have inside the etcd container. */
 export function findTools(hosts: readonly string[]): Step {
   return {
     ...BASH.step('find_tools'),
@@ -36,9 +36,9 @@ export function findTools(hosts: readonly string[]): Step {
 }
 
 /**
- * Saves a snapshot, proves it by a restore, and copies it to the workstation, with the files of the control plane.
+ * Saves a snapshot, verifies it with a restore, and copies it to the workstation, with the control plane files.
  *
- * @param hours The age up to which one that is there is good enough. 0: only one of this run.
+ * @param hours The maximum age of an existing snapshot that may be reused. With 0, only one from this run counts.
  */
 export function backUp(cluster: RunbookCluster, hours = 1): Step {
   const { etcd, hasKubernetes, masters, parts } = cluster;
@@ -72,7 +72,10 @@ export function backUp(cluster: RunbookCluster, hours = 1): Step {
   };
 }
 
-/** The newest backup has the keys that a restore on new masters needs. In other runbooks, missing keys are only a warning. */
+/**
+ * Checks that the newest backup has the keys needed to restore on new masters. In other runbooks, missing keys are only
+ * a warning.
+ */
 export function backupHasKeys(): Step {
   return {
     ...BASH.step('backup_has_keys', { find_missing: FIND_MISSING }),
@@ -89,7 +92,7 @@ export function backupHasKeys(): Step {
   };
 }
 
-/** The sight that proves the snapshot. An older one counts where it is young enough. */
+/** What the operator should see after the snapshot. An existing one counts if it is recent enough. */
 function expected(hours: number): RunbookText {
   const folder = text('A folder of today in `~/.kvorum/backups`. It holds every Secret of the cluster.');
   if (hours === 0) return folder;

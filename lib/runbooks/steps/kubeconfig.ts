@@ -8,7 +8,7 @@ const BASH = new BashFile(source);
 /** Lines that define `has_ended KUBECONFIG`. */
 export const HAS_ENDED = BASH.lines('has_ended');
 
-/** The operator can go on with kubectl. Their certificate is usually as old as those of the cluster. */
+/** Makes sure that the operator's kubectl keeps working. Its certificate is usually as old as the cluster's. */
 export function ownKubeconfig(): Step {
   return {
     ...BASH.step('own_kubeconfig', { has_ended: HAS_ENDED }),

@@ -11,14 +11,14 @@ import { mayLoseMore } from './members';
 /**
  * The option that names the lost master.
  *
- * @param dead The name that the program gives.
+ * @param dead The name that the program specifies.
  */
 export function deadMaster(dead: string | undefined): ScriptOption {
   const help = text('the master that is lost');
   return { name: 'dead', type: 'master', help, ...(dead === undefined ? {} : { otherwise: dead }) };
 }
 
-/** The option that names more lost masters; none where the others would have no majority then. */
+/** The option that names more lost masters. Empty if the remaining masters would then have no quorum. */
 export function otherLostMasters(cluster: RunbookCluster): readonly ScriptOption[] {
   if (!mayLoseMore(cluster)) return [];
   const help = text(
@@ -27,7 +27,7 @@ export function otherLostMasters(cluster: RunbookCluster): readonly ScriptOption
   return [{ name: 'lost', type: 'masters', help, otherwise: "''" }];
 }
 
-/** The option for another address of the new machine. */
+/** The option that gives the new machine a different address. */
 export const NEW_ADDRESS: ScriptOption = {
   name: 'address',
   variable: 'new_address',
@@ -37,8 +37,8 @@ export const NEW_ADDRESS: ScriptOption = {
 };
 
 /**
- * Each master that may be the lost one, alone and with as many others as may be lost beside it. Which ones they are makes no difference, and
- * a proof for each choice would take a third of a synth.
+ * The cases for each master that may be the lost one: alone, and with the maximum number of other lost masters. It does
+ * not matter which others are lost, and proving every combination would take a third of the synth time.
  */
 export function lostCases(cluster: RunbookCluster, dead: string | undefined): readonly ProcedureCase[] {
   const { masterNames: names } = cluster;
@@ -61,7 +61,7 @@ export function refusalOfLostMaster(cluster: RunbookCluster, dead: string | unde
   return refusal(OPERATIONS.onlyMaster, `${cluster.masterNames[0]} is the only master`, instead);
 }
 
-/** A procedure names a host that the cluster does not have. */
+/** The refusal for a procedure that names a host that is not in the cluster. */
 export function unknownHost({ masters, workers }: RunbookCluster, name: string): Refusal {
   const known = [...masters, ...workers].map((host) => host.name).join(', ');
   return refusal(OPERATIONS.unknownHost, `the cluster has no host ${name}`, `name one of ${known}`);

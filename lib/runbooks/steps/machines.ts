@@ -8,10 +8,10 @@ import source from './machines.sh';
 const BASH = new BashFile(source);
 
 /**
- * A person gives the host a machine: a new one, or the old one when it is repaired.
+ * The manual step that provides a machine for the host: a new one, or the old one after a repair.
  *
- * @param expect What the person does.
- * @param isReady A line for the host that answers once it is installed.
+ * @param expect What the operator does.
+ * @param isReady The check that runs on the host and prints yes once it is installed.
  */
 export function provideMachine(machine: Machine, expect: RunbookText, isReady = 'echo yes'): Step {
   return {
@@ -27,7 +27,7 @@ export function provideMachine(machine: Machine, expect: RunbookText, isReady = 
   };
 }
 
-/** The task of a person who gives a host a machine, with what ssh may say to it. */
+/** Adds a hint about the changed SSH host key to the task of providing a machine. */
 export function installed(task: RunbookText): RunbookText {
   return text('{task} If ssh refuses its new host key: `ssh-keygen -R` with its address.', { task });
 }

@@ -6,13 +6,13 @@ import { refusal } from '../refusal';
 import type { RunbookText } from '../text';
 import { text } from '../text';
 
-/** The purpose of a change from some masters to others. */
+/** The purpose line for changing the number of masters. */
 export function changeOfMasters(from: number, to: number): RunbookText {
   if (from === to) return text('Exchanges masters that work.');
   return text('Takes the cluster from {from} masters to {to}.', { from, to });
 }
 
-/** Why the masters cannot become these, on whatever platform; undefined when they can. */
+/** Why the masters cannot be changed to these on any platform. Undefined if they can. */
 export function refusalOfMasters(
   { masters, workers, hasEtcd }: RunbookCluster,
   to: readonly RunbookHost[],

@@ -10,12 +10,12 @@ import { oldData } from './restore';
 
 const BASH = new BashFile(source);
 
-/** What questions about members depend on. */
+/** The cluster properties that member checks depend on. */
 type Members = Pick<RunbookCluster, 'arbiter' | 'hasEtcd'>;
 
 const NOTHING_DONE = text('nothing was done yet');
 
-/** Every etcd member is one of the plan, votes and answers. */
+/** Checks that every etcd member is in the plan, votes and responds. */
 export function membersAnswer(cluster: Members, change: Partial<Step> = {}): Step {
   const step: Step = {
     ...BASH.step('members_answer'),
@@ -37,7 +37,7 @@ export function membersAnswer(cluster: Members, change: Partial<Step> = {}): Ste
   return cluster.hasEtcd ? step : apiServersAnswer(step);
 }
 
-/** The same for masters that carry no etcd member: each of them answers, but for those that are on their way out. */
+/** The member check for masters with an external etcd: each one responds, except those that are leaving. */
 function apiServersAnswer(step: Step): Step {
   return {
     ...step,
@@ -45,26 +45,26 @@ function apiServersAnswer(step: Step): Step {
     question: BASH.lines('is_members_answer'),
     expect: text('`ok` from each of them.'),
     look: 'curl --insecure "https://$address:6443/readyz"',
-    // The one whose turn it was when a run ended may still be on its way back.
+    // The master that an interrupted run was working on may still be starting.
     seconds: 120,
   };
 }
 
-/** Every member answers, but for those that come: they may be halfway in, when a run goes on. */
+/** Checks that every member responds, except new ones, which may be half-joined when a run resumes. */
 export function presentMembersAnswer(cluster: Members): Step {
   return membersAnswer(cluster, BASH.step('present_members_answer'));
 }
 
-/** Every member answers, but for one that is halfway in, when a run goes on that gives masters new machines. */
+/** Checks that every member responds, except one that may be half-joined when a rebuild of the masters resumes. */
 export function membersButOneAnswer(cluster: Members): Step {
   const question = BASH.lines('is_members_answer_but_one', { but_halfway: BUT_HALFWAY });
   return membersAnswer(cluster, { question });
 }
 
-/** Lines for a host that let `in_order` pass over a master that is on its way in. A run that goes on looks first at those before it. */
+/** Code for a host that makes `in_order` skip a master that is joining. A resumed run first checks the masters before that one. */
 export const BUT_HALFWAY = BASH.lines('but_halfway');
 
-/** The only member of a new cluster answers. */
+/** Checks that the only member of a new cluster responds. */
 export function survivorAnswers(cluster: RunbookCluster): Step {
   return membersAnswer(cluster, {
     ...BASH.step('survivor_answers'),
@@ -76,12 +76,12 @@ export function survivorAnswers(cluster: RunbookCluster): Step {
   });
 }
 
-/** Whether several masters can be lost while the others keep the majority. */
+/** Whether several masters can be lost while the others keep the quorum. */
 export function mayLoseMore({ hasEtcd, masterNames: { length } }: RunbookCluster): boolean {
   return hasEtcd && length - 2 >= quorumOf(length);
 }
 
-/** Every member answers, but for those that are lost. */
+/** Checks that every member responds, except the lost ones. */
 export function othersAnswer(cluster: RunbookCluster, { address, name }: Machine): Step {
   const more = mayLoseMore(cluster);
   return membersAnswer(cluster, {
@@ -95,7 +95,7 @@ export function othersAnswer(cluster: RunbookCluster, { address, name }: Machine
   });
 }
 
-/** Every member answers, just before a host joins: etcd takes in nobody while another member is silent. */
+/** Checks that every member responds just before a host joins. etcd accepts no new member while one is unreachable. */
 export function membersAnswerBeforeJoin(cluster: Members, machine: Machine): Step {
   return membersAnswer(cluster, {
     ...BASH.step('others_wait'),
@@ -109,8 +109,9 @@ export function membersAnswerBeforeJoin(cluster: Members, machine: Machine): Ste
 }
 
 /**
- * The lost host has been silent for a while. At first the others still write to it, and a removal in that time stops all writes for
- * seconds. etcd closes a connection that is stuck. Others stay open for a quarter of an hour, and do no harm.
+ * Waits until the lost host has been silent for a while. At first the others still write to it, and a removal during
+ * that time blocks all writes for seconds. etcd closes stuck connections. Other connections stay open for a quarter of
+ * an hour, and are harmless.
  */
 export function waitForSilence(cluster: RunbookCluster, { name, address }: Machine): Step {
   const { peerPort: port } = cluster.places;
@@ -133,7 +134,7 @@ export function waitForSilence(cluster: RunbookCluster, { name, address }: Machi
   };
 }
 
-/** The member of a lost host is removed. */
+/** Removes the member of a lost host. */
 export function removeLostMember({ places }: RunbookCluster, lost: Machine): Step {
   const { name, address } = lost;
   return {
@@ -154,7 +155,10 @@ export function removeLostMember({ places }: RunbookCluster, lost: Machine): Ste
   };
 }
 
-/** The members of the other lost masters are removed: etcd takes in nobody while one is silent. Most times there is none. */
+/**
+ * Removes the members of any other lost masters, because etcd accepts no new member while one is unreachable. Usually
+ * there are none.
+ */
 export function removeOthersLost(cluster: RunbookCluster): readonly Step[] {
   if (!mayLoseMore(cluster)) return [];
   return [
@@ -175,7 +179,7 @@ export function removeOthersLost(cluster: RunbookCluster): readonly Step[] {
   ];
 }
 
-/** The member of a host that works is removed. Its API server is stopped. */
+/** Removes the member of a healthy host, whose API server is stopped. */
 export function removeMember(cluster: RunbookCluster, machine: Machine): Step {
   return {
     ...BASH.step('remove_member', { hand_over: handOver(cluster), port: cluster.places.peerPort }),
@@ -195,17 +199,20 @@ export function removeMember(cluster: RunbookCluster, machine: Machine): Step {
   };
 }
 
-/** Asks whether a host is a master: its member votes, and its node has the role. */
+/** Checks whether a host is a master: its member votes, and its node has the role. */
 export const IS_MASTER = BASH.lines('is_master');
 
-/** A step for a master that leaves. Once it is no longer an etcd member, the step is done: the host may have become something else. */
+/**
+ * Wraps a step for a leaving master. It counts as done once the host is no longer an etcd member, because the host may
+ * have another role by then.
+ */
 export function whileMember(step: Step): Step {
   return { ...step, kind: `${step.kind}_of_member`, question: `${BASH.lines('unless_absent')}\n${step.question}` };
 }
 
 /**
- * Lines that find the masters that work, beside a lost one. After a recovery others may be gone, too. Where the masters carry no member of
- * etcd, `avoid` gets those that do not answer.
+ * Code that finds the healthy masters other than the lost one. After a recovery, more masters may be gone. With an
+ * external etcd, `avoid` is set to the masters that do not respond.
  */
 export function findOthers(cluster: RunbookCluster): string {
   return [
@@ -214,5 +221,5 @@ export function findOthers(cluster: RunbookCluster): string {
   ].join('\n');
 }
 
-/** Lines that end the script when the master that is called lost works. */
+/** Code that ends the script if the supposedly lost master is healthy. */
 export const END_IF_IT_WORKS = BASH.lines('end_if_it_works');

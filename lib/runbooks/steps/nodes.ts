@@ -7,7 +7,7 @@ import source from './nodes.sh';
 const BASH = new BashFile(source);
 const UID = "kubectl get namespace kube-system -o 'jsonpath={.metadata.uid}'";
 
-/** The kubectl of the workstation talks to this cluster, and not to the one of yesterday. */
+/** Checks that the workstation's kubectl points to this cluster, not to one that was used earlier. */
 export function rightKubectl(): Step {
   return {
     ...BASH.step('right_kubectl'),
@@ -22,7 +22,7 @@ export function rightKubectl(): Step {
   };
 }
 
-/** Pods have left the node. */
+/** Drains the node. */
 export function drain(machine: Machine): Step {
   return {
     ...BASH.step('drain'),
@@ -38,7 +38,7 @@ export function drain(machine: Machine): Step {
   };
 }
 
-/** The API forgets the node of a master that has left. Until then no host of this name can join. */
+/** Deletes the Node of a master that has left. Until then, no host with this name can join. */
 export function forgetNode(machine: Machine): Step {
   const { name } = machine;
   return {
@@ -55,7 +55,7 @@ export function forgetNode(machine: Machine): Step {
   };
 }
 
-/** The API has no node of a worker's name. */
+/** Deletes the Node of a worker. */
 export function forgetWorker(machine: Machine): Step {
   return {
     ...BASH.step('forget_worker'),
@@ -71,9 +71,9 @@ export function forgetWorker(machine: Machine): Step {
 }
 
 /**
- * Pods have left a node that is about to restart.
+ * Drains a node that is about to restart.
  *
- * @param unlessDone Lines that end the question with yes once the restart is over.
+ * @param unlessDone Code that ends the check with yes once the restart is over.
  */
 export function drainForRestart(machine: Machine, kind: string, unlessDone: string): Step {
   const step = drain(machine);
@@ -86,7 +86,7 @@ export function drainForRestart(machine: Machine, kind: string, unlessDone: stri
   };
 }
 
-/** Pods may run on a host again. */
+/** Uncordons a host. */
 export function uncordon({ name }: Machine): Step {
   return {
     ...BASH.step('uncordon'),

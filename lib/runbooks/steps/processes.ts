@@ -8,14 +8,17 @@ import source from './processes.sh';
 
 const BASH = new BashFile(source);
 
-/** Lines for a host that set `copies`: files among the manifests that the kubelet starts beside the real ones. */
+/**
+ * Code for a host that sets `copies`: stray files in the manifests folder that the kubelet starts in addition to the
+ * real ones.
+ */
 export const COPIES = BASH.lines('copies');
-/** Lines for a host, after which a component that is stopped does not start again from a copy of its manifest. */
+/** Code for a host that prevents a stopped component from starting again from a copy of its manifest. */
 export const MOVE_COPIES = BASH.lines('move_copies', { copies: COPIES });
 
 /**
- * The API servers of some masters, and what works with them, are stopped. The kubelet takes every file in the folder of manifests for a
- * Pod: what is stopped is next to it.
+ * Stops the API servers of some masters, and the components that use them. The kubelet treats every file in the
+ * manifests folder as a Pod, so the manifests of stopped components are kept next to that folder.
  */
 export function stopControlPlane(hosts: readonly string[], id = 'stop-api'): Step {
   return {
@@ -37,7 +40,7 @@ export function stopControlPlane(hosts: readonly string[], id = 'stop-api'): Ste
   };
 }
 
-/** The API servers of some masters run. */
+/** Starts the API servers of some masters. */
 export function startControlPlane(hosts: readonly string[]): Step {
   return {
     ...BASH.step('start_api'),
@@ -53,9 +56,7 @@ export function startControlPlane(hosts: readonly string[]): Step {
   };
 }
 
-/**
- * etcd is stopped on some hosts, on one at a time: a leader that stops with all others waits 7 seconds for somebody to take over.
- */
+/** Stops etcd on some hosts, one at a time. A leader that stops together with all others waits 7 seconds for a successor. */
 export function stopEtcd({ unit }: RunbookCluster, hosts: readonly string[]): Step {
   return {
     ...BASH.step('stop_etcd', { move_copies: MOVE_COPIES }),
@@ -80,8 +81,8 @@ export function stopEtcd({ unit }: RunbookCluster, hosts: readonly string[]): St
 }
 
 /**
- * etcd runs on some hosts, and takes writes. They start one at a time: members that start at the same moment wait 14 seconds for
- * each other's checksums.
+ * Starts etcd on some hosts, and waits until it accepts writes. They start one at a time, because members that start
+ * simultaneously wait 14 seconds for each other's checksums.
  */
 export function startEtcd({ unit }: RunbookCluster, hosts: readonly string[]): Step {
   return {
@@ -100,7 +101,7 @@ export function startEtcd({ unit }: RunbookCluster, hosts: readonly string[]): S
   };
 }
 
-/** A host is booted again. */
+/** Reboots a host. */
 export function reboot(cluster: RunbookCluster, machine: Machine): Step {
   return {
     ...BASH.step('reboot', { hand_over: handOver(cluster) }),

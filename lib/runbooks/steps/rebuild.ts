@@ -11,7 +11,7 @@ import source from './rebuild.sh';
 
 const BASH = new BashFile(source);
 
-/** It tells masters that are done from the others, also after days. So there is no value that fits all. */
+/** This time identifies the masters that are already rebuilt, even days later, so no default would fit every case. */
 export const SINCE_NEW_IMAGE: ScriptOption = {
   name: 'since',
   type: 'time',
@@ -20,33 +20,33 @@ export const SINCE_NEW_IMAGE: ScriptOption = {
   ),
 };
 
-/** Refuses a time at which no master can have been installed yet. */
+/** Rejects a time after which no master can have been installed yet. */
 export const SINCE_IS_PAST = BASH.lines('since_is_past');
 
-/** A single master cannot go and come back: it has the only copy of the data. */
+/** A single master cannot be removed and added again, because it has the only copy of the data. */
 export function refusalOfOnlyMaster({ masters }: RunbookCluster): Refusal {
   const instead = 'take it to three masters first, with scale-masters; or make a new cluster, and restore a snapshot';
   return refusal(OPERATIONS.onlyMaster, `${masters[0]?.name} is the only master`, instead);
 }
 
-/** A step for a master that has its old machine. One that has left, or was recreated, has this behind it. */
+/** Wraps a step for a master that still has its old machine. It counts as done if the master has left or was recreated. */
 export function whileOld(step: Step): Step {
   return whileMember({ ...step, question: `${BASH.lines('unless_new')}\n${step.question}` });
 }
 
-/** Lines that answer no while a master has its old machine. */
+/** Code that prints no while a master still has its old machine. */
 export const UNLESS_OLD = BASH.lines('unless_old');
 
-/** Removes the member of a master whose machine is recreated. From here on the old machine and its data count for nothing. */
+/** Removes the member of a master whose machine is recreated. From here on, the old machine and its data are abandoned. */
 export function giveUpMember(cluster: RunbookCluster, machine: Machine): Step {
   const removal = removeMember(cluster, machine);
   return whileOld({ ...removal, effects: [...removal.effects, { type: 'give up machine', host: machine.name }] });
 }
 
 /**
- * A person makes the machine of a host again.
+ * The manual step that recreates a host's machine.
  *
- * @param provided The step in which a person gives the host a machine.
+ * @param provided The step in which the operator provides a machine for the host.
  */
 export function rebuildMachine(provided: Step): Step {
   return {

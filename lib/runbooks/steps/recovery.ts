@@ -8,31 +8,37 @@ import source from './recovery.sh';
 const BASH = new BashFile(source);
 
 /**
- * Lines that find the master with the newest data. Each master says how far it is; one that is in the middle of a recovery goes on with
- * it. An etcd that nobody hears because its certificates have ended has lost nothing.
+ * Code that finds the master with the newest data. Each master reports its progress, and a master that is in the middle
+ * of a recovery continues it. An etcd that is unreachable because its certificates have expired has lost nothing.
  *
- * @param renewal The way to new certificates.
- * @param notWithIt Lines that refuse to go on with the data of some host.
+ * @param renewal How to renew the certificates.
+ * @param notWithIt Code that stops the script if a host's data cannot be used.
  */
 export function findSurvivor({ places }: RunbookCluster, renewal: string, notWithIt = ''): string {
   const folder = places.ca.slice(0, places.ca.lastIndexOf('/'));
-  // Without these, members do not hear each other, and nobody hears them.
+  // Without these, neither peers nor clients can connect to the members.
   const certificates = new Set([places.ca, `${folder}/server.crt`, `${folder}/peer.crt`, places.certificate]);
   const values = { certificates: [...certificates].join(' '), renewal, not_with_it: notWithIt };
   return BASH.lines('find_survivor', values);
 }
 
-/** Lines that set `gone` and `leaving` to every master but the survivor. Bash wants a word for a list of hosts that may be empty. */
+/**
+ * Code that sets `gone` and `leaving` to every master except the survivor. Bash needs a word for a host list that may
+ * be empty.
+ */
 export const OTHERS_ARE_GONE = BASH.lines('others_are_gone');
 
-/** The first step that stops something on the survivor: from then on a run that was ended can be known, and goes on. */
+/** Wraps the first step that stops something on the survivor. From then on, an interrupted run is detected and resumed. */
 export function beginRecovery(step: Step): Step {
   const [first, ...others] = step.commands as readonly RunbookCommand[];
   const run = `${BASH.lines('begin_recovery')}\n${first!.run}`;
   return { ...step, kind: `${step.kind}_to_recover`, commands: [{ on: 'host', run }, ...others], confirm: '$cluster' };
 }
 
-/** The masters that were silent at the beginning are silent still. They may have got power while the operator was asked. */
+/**
+ * Checks that the masters that were unreachable at the start still are. They may have been powered on while the script
+ * waited for the operator.
+ */
 export function stillSilent({ masterNames }: RunbookCluster): Step {
   return {
     ...BASH.step('still_silent'),
@@ -48,7 +54,7 @@ export function stillSilent({ masterNames }: RunbookCluster): Step {
   };
 }
 
-/** The majority is lost still. Where it has come back, a recovery would make a second cluster beside it. */
+/** Checks that the quorum is still lost. If it has returned, a recovery would create a second cluster next to the first. */
 export function stillLost(cluster: RunbookCluster): Step {
   return {
     ...stillSilent(cluster),
@@ -61,7 +67,7 @@ export function stillLost(cluster: RunbookCluster): Step {
   };
 }
 
-/** etcd on some hosts must not come back while a new cluster is made of one copy of the data. */
+/** Prevents etcd on some hosts from coming back while a new cluster is built from one copy of the data. */
 export function fence({ unit, places }: RunbookCluster): Step {
   return {
     ...BASH.step('fence', { move_copies: MOVE_COPIES }),
@@ -81,8 +87,8 @@ export function fence({ unit, places }: RunbookCluster): Step {
 }
 
 /**
- * Takes a snapshot of the data of a host whose etcd is stopped. A copy of the data is started as a separate cluster, on loopback: so
- * the last writes are in it that this member knew and had not applied yet.
+ * Takes a snapshot of the data on a host whose etcd is stopped. A copy of the data is started as a separate cluster on
+ * loopback, so the snapshot includes the last writes that this member had received but not yet applied.
  */
 export function salvage({ places, etcd }: RunbookCluster): Step {
   const pki = places.ca.slice(0, places.ca.lastIndexOf('/'));
@@ -103,7 +109,7 @@ export function salvage({ places, etcd }: RunbookCluster): Step {
   };
 }
 
-/** The mark of the recovery is gone: the next one begins again. */
+/** Removes the recovery marker, so that the next recovery starts from the beginning. */
 export function endRecovery(): Step {
   return {
     ...BASH.step('end_recovery'),

@@ -8,16 +8,16 @@ import source from './restore.sh';
 
 const BASH = new BashFile(source);
 
-/** The options of a restore: the snapshot, and what tells one restore from another. */
+/** The option that names the snapshot to restore. */
 export const SNAPSHOT: ScriptOption = { name: 'snapshot', type: 'file', help: text('the snapshot, on this machine') };
-/** Tells restores of one snapshot apart. */
+/** The option that distinguishes several restores of the same snapshot. */
 export const ROUND: ScriptOption = {
   name: 'round',
   type: 'word',
   help: text('another number each time that the same snapshot is restored again (1)'),
   otherwise: '1',
 };
-/** Lets a snapshot in that names other machines. */
+/** The option that allows a snapshot whose members are other machines. */
 export const FOREIGN: ScriptOption = {
   name: 'foreign',
   type: 'word',
@@ -25,16 +25,16 @@ export const FOREIGN: ScriptOption = {
   otherwise: 'no',
 };
 
-/** Variables that hosts get during a restore. */
+/** Variables that are passed to hosts during a restore. */
 export const RESTORE_VARIABLES = ['identity', 'restored', 'members_after'];
 
 /**
- * Lines that set `identity`: the token of the new cluster, and the name of its folders. The same snapshot has the same one, so that a run
- * that was ended goes on.
+ * Code that sets `identity`: the token of the new cluster, and the name of its folders. The same snapshot gives the
+ * same identity, so that an interrupted run can resume.
  */
 export const IDENTITY = BASH.lines('name_restore');
 
-/** Lines that set `restored`: the folder of the old data. It is there once the new ones are in place. */
+/** Code that sets `restored`: the folder for the old data. It exists once the new data is in place. */
 export function restoredFolder({ places }: RunbookCluster): string {
   return BASH.lines('name_folder', { data_dir: places.dataDir });
 }
@@ -45,16 +45,16 @@ export function survivorAlone(cluster: RunbookCluster): string {
   return BASH.lines(name, { port: cluster.places.peerPort });
 }
 
-/** Lines for a host that make a snapshot of a file that may be a backup of Deckhouse, or a copy of the store of etcd. */
+/** Code for a host that converts a file to a snapshot. The file may be a Deckhouse backup, or a copy of the etcd database. */
 export function toSnapshot({ etcd }: RunbookCluster, file: string): string {
   return BASH.lines('to_snapshot', { file, tool: etcd.snapshotTool });
 }
 
 /**
- * Restores the snapshot into a folder beside the data, on every host, while the cluster still runs. That proves the snapshot, and later
- * only folders have to be renamed.
+ * Restores the snapshot into a folder next to the data, on every host, while the cluster is still running. That
+ * verifies the snapshot, and later only folders have to be renamed.
  *
- * @param isThere Whether the snapshot was made on the host itself.
+ * @param isThere Whether the snapshot was taken on the host itself.
  */
 export function prepareRestore(cluster: RunbookCluster, hosts: readonly string[], isThere = false): Step {
   const { dataDir, peerPort } = cluster.places;
@@ -86,12 +86,12 @@ export function prepareRestore(cluster: RunbookCluster, hosts: readonly string[]
   };
 }
 
-/** Rollback once the restored data are in place. */
+/** The rollback once the restored data is in place. */
 export function oldData({ places: { dataDir } }: RunbookCluster): RunbookText {
   return text('on every host: stop etcd, and exchange `member` for the one in {dataDir}/replaced-*', { dataDir });
 }
 
-/** The restored data take the place of the old ones, which are kept beside them. */
+/** Swaps in the restored data. The old data is kept next to it. */
 export function swapData(cluster: RunbookCluster, hosts: readonly string[]): Step {
   const { dataDir } = cluster.places;
   return {
@@ -108,7 +108,7 @@ export function swapData(cluster: RunbookCluster, hosts: readonly string[]): Ste
   };
 }
 
-/** The restore is over: another run with the same snapshot leaves the masters alone that have come since. */
+/** Marks the restore as complete, so that another run with the same snapshot does not touch masters that joined since. */
 export function endRestore(): Step {
   return {
     ...BASH.step('end_restore'),

@@ -15,9 +15,9 @@ import source from './upgrade.sh';
 const BASH = new BashFile(source);
 
 /**
- * Why a cluster cannot go from one version to another; undefined when it can.
+ * Why a cluster cannot be upgraded from one version to another. Undefined if it can.
  *
- * @param most How many minor versions it may go up at once.
+ * @param most How many minor versions one upgrade may advance.
  */
 export function versionRefusal(program: string, from: string, to: string, most = 1): Refusal | undefined {
   const [major = 0, minor = 0, patch] = from.split('.').map(Number);
@@ -36,27 +36,27 @@ export function versionRefusal(program: string, from: string, to: string, most =
 }
 
 /**
- * Lines that set `etcd` to the version of the programs that are there. Half of the members may be new already when a run goes on.
- * Snapshots are made and read by these programs: one version later they still can.
+ * Code that sets `etcd` to the version of the installed binaries, because some members may already be upgraded when a
+ * run resumes. These binaries take and read snapshots, which still works one version later.
  */
 export const EITHER_VERSION = BASH.lines('either_version');
 
-/** The steps before anything gets a new version. */
+/** The steps before anything is upgraded. */
 export function beforeUpgrade(cluster: RunbookCluster): readonly Step[] {
   const tools = findTools(['serving']);
   return [
-    // The member whose turn it was when a run ended may still be on its way back.
+    // The member that an interrupted run was working on may still be starting.
     membersAnswer(cluster, { seconds: 120 }),
-    // A host that is new already may have other programs. They are no longer needed once there is a snapshot.
+    // An upgraded host may have different binaries. They are not needed once there is a snapshot.
     { ...tools, question: `${BASH.lines('unless_backed_up')}\n${tools.question}` },
     backUp(cluster),
   ];
 }
 
-/** The oldest patch level of 3.5 from which 3.6 takes over the list of members as it is. */
+/** The oldest 3.5 patch release whose member list 3.6 takes over unchanged. */
 const OLDEST_3_5 = 26;
 
-/** Every member can become one of the next version. */
+/** Checks that every member can be upgraded to the next version. */
 export function readyForEtcd({ masterNames, etcd }: RunbookCluster, to: EtcdVersion): Step {
   const next = to.version;
   const isNew = etcd.compare(to) < 0;
@@ -84,36 +84,36 @@ export function readyForEtcd({ masterNames, etcd }: RunbookCluster, to: EtcdVers
   };
 }
 
-/** Programs of a new version that hosts need. */
+/** The binaries of a new version that hosts need. */
 interface NewPrograms {
   readonly id: string;
   readonly kind: string;
   readonly hosts: readonly string[];
   /** Their names. */
   readonly names: readonly string[];
-  /** Lines for a host that set `found` to the version that is there. */
+  /** Code for a host that sets `found` to the installed version. */
   readonly find: string;
-  /** The version that it must be, a pattern of the shell. */
+  /** The required version, as a shell pattern. */
   readonly version: string;
-  /** The folder on the hosts to which they are copied; undefined if a person installs them. */
+  /** The folder on the hosts to which they are copied. Undefined if they are installed manually. */
   readonly folder: string | undefined;
-  /** More for the person who installs them. */
+  /** A hint for installing them manually. */
   readonly hint: RunbookText;
 }
 
-/** The option that names the new programs, where a runbook copies them. */
+/** The option that names the new binaries, if the runbook copies them. */
 export function programsOption(folder: string | undefined, names: readonly string[]): readonly ScriptOption[] {
   if (folder === undefined) return [];
   const help = text('a folder on this machine with the new {names}', { names: listed(names) });
   return [{ name: 'programs', type: 'folder', help }];
 }
 
-/** New programs are on hosts. Those that run are still the old ones. */
+/** Puts the new binaries on hosts. The running processes are still the old version. */
 export function newPrograms({ id, kind, hosts, names, find, version, folder, hint }: NewPrograms): Step {
   const [first = ''] = names;
   const shown = version.replace('.*', '');
   const copies = names.flatMap((name) => BASH.commandsOf('send_program', { name, folder: folder ?? '' }));
-  // The first one tells the version, so it comes last.
+  // The version is read from the first binary, so it is copied last.
   const files = [...names].reverse().map((name) => `${folder}/${name}`);
   return {
     ...{ id, kind, hosts },

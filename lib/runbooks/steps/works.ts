@@ -8,9 +8,9 @@ import source from './works.sh';
 const BASH = new BashFile(source);
 
 /**
- * A host is a master that works: the gate before anything happens to the next one.
+ * Checks that a host is a healthy master, before the next master is touched.
  *
- * @param mayBeHalfway Whether another master may be on its way in, when a run goes on.
+ * @param mayBeHalfway Whether another master may be half-joined when a run resumes.
  */
 export function masterWorks(cluster: RunbookCluster, machine: Machine, mayBeHalfway = false): Step {
   const { name } = machine;
@@ -32,7 +32,7 @@ export function masterWorks(cluster: RunbookCluster, machine: Machine, mayBeHalf
   return cluster.hasEtcd ? step : withoutMember(step);
 }
 
-/** The same for a master that carries no etcd member. */
+/** Adapts the health check to a master that runs no etcd member. */
 function withoutMember(step: Step): Step {
   return {
     ...step,
@@ -43,7 +43,7 @@ function withoutMember(step: Step): Step {
   };
 }
 
-/** The same for a member of an etcd on separate machines. */
+/** Checks that a member of an external etcd is healthy. */
 export function memberWorks(cluster: RunbookCluster, machine: Machine, mayBeHalfway = false): Step {
   return {
     ...masterWorks(cluster, machine),
