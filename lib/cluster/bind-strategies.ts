@@ -22,26 +22,26 @@ import type { OwnedContext } from './owned-context';
 import { validateDistribution } from './remaining-errors';
 import { orderedSteps } from './steps';
 
-/** Everything that the strategies of a cluster have planned and made. */
+/** Everything that the strategies of a cluster have planned and created. */
 export interface BoundCluster {
   readonly hosts: HostPlan;
   readonly endpoint: EndpointPlan | undefined;
   readonly distribution: DistributionPlan;
   readonly machines: readonly ConfiguredHost[];
   readonly steps: readonly ClusterStep[];
-  /** Asks the distribution for the runbooks of the cluster as it is deployed. */
+  /** Gets the distribution's runbooks for the deployed cluster. */
   readonly runbooks: () => readonly RunbookFile[];
-  /** Asks it for those of a change. */
+  /** Gets the distribution's runbooks for a change. */
   readonly changePlans: () => readonly (Plan | Refusal)[];
-  /** Asks the strategies for what they tell the lock. */
+  /** Gets what the strategies record in the lock. */
   readonly describe: () => readonly ClusterDescription[];
 }
 
 /**
  * Binds the strategies of a cluster, one at a time.
  *
- * @param firstMaster The name of the first master, where the program has chosen it.
- * @param errors What was found before. It is thrown together with the faults of the strategies.
+ * @param firstMaster The name of the first master, if the program specifies it.
+ * @param errors Earlier errors. They are thrown together with the errors of the strategies.
  */
 export function bindStrategies(
   context: OwnedContext,
@@ -73,7 +73,7 @@ export function bindStrategies(
   const machines = makeMachineConfigs(context, hosts, endpoint, distribution);
   const ofMachines = machineInputOf(named, { hosts, endpoint, distribution, machines });
   const plan = infrastructure?.bindMachines(context, ofMachines);
-  // Infrastructures of the former roles return nothing.
+  // Infrastructures that implement the deprecated roles return nothing.
   const { steps: toMachines } = plan === undefined ? {} : checkedMachinePlan(context, plan);
   const inOrder = [hosts.steps, toMachines, endpoint?.steps, distribution.steps];
   const { distribution: platform } = choice;

@@ -9,7 +9,7 @@ import { servedBy } from '../roles/former-strategies';
 import type { ClusterChoice } from '../roles/roles';
 
 /**
- * Refuses options that the distribution does not serve, and strategies that cannot work together, before anything is made.
+ * Rejects options that the distribution does not support, and incompatible strategies, before anything is created.
  *
  * @throws KV2204, KV2205
  */

@@ -32,7 +32,7 @@ export interface MultiMasterClusterProps extends ChartProps {
    * Number of masters. An even number does not compile, because it tolerates no more losses than the next lower odd
    * one.
    */
-  // Not an alias: the compiler's errors would show its name, and not the values.
+  // Not a type alias, because compiler errors would show its name instead of the values.
   readonly replicas: 1 | 3 | 5 | 7 | '2+arbiter';
   /**
    * The Kubernetes distribution.
@@ -65,7 +65,7 @@ export interface MultiMasterClusterProps extends ChartProps {
    */
   readonly etcd?: EtcdOptions;
   /**
-   * Extenders of the scheduler, called in this order.
+   * Scheduler extenders, called in this order.
    *
    * @default - none
    */
@@ -91,7 +91,7 @@ export interface MultiMasterClusterProps extends ChartProps {
   readonly moved?: Readonly<Record<string, string>>;
 }
 
-/** Checked props. What strategies of the former roles do otherwise is known to `roles/former-strategies.ts` alone. */
+/** Validated props. Only `roles/former-strategies.ts` handles the differences of strategies with the deprecated roles. */
 export type CheckedClusterProps = MultiMasterClusterProps & {
   readonly distribution?: IDistribution;
   readonly infrastructure?: IInfrastructure;
@@ -123,11 +123,12 @@ const ETCD = object<EtcdOptions>({
 const BACKUP = object<EtcdBackupOptions>({ schedule: TEXT, hostPath: TEXT });
 
 /**
- * The props of a cluster, read once and checked.
+ * Reads the props of a cluster once and validates them.
  *
- * @param errors Takes KV2001 for a number of masters that is not one of `Replicas`, and KV1201 for props that are unknown.
- * The cluster goes on without them, so that one run shows the faults of its strategies, too.
- * @throws KV1203 for props of another type, KV2503 for strategies without the methods of their role, and what `errors` has.
+ * @param errors Receives KV2001 for a number of masters that is not one of `Replicas`, and KV1201 for unknown props.
+ * Construction continues without those props, so that the same run also shows the problems of the strategies.
+ * @throws KV1203 for props of the wrong type, KV2503 for strategies without the methods of their role, and the contents
+ * of `errors`.
  */
 export function checkedClusterProps(
   path: string,

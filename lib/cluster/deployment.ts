@@ -21,11 +21,11 @@ import type { RecordedCluster } from './record';
 import { recordOf } from './record';
 
 /**
- * Writes what the lock takes of a cluster, and compares it with the lock, where there is one: what the cluster would refuse is an
- * error, and what needs a runbook is written as the cluster has it now.
+ * Writes a cluster's record, and compares it with the lock if there is one. A change that the cluster would reject is
+ * an error, and values that need a runbook keep their deployed form.
  *
- * @param plans The runbooks that the distribution has made for the change.
- * @param earlier Runs of runbooks that were begun.
+ * @param plans The runbooks that the distribution has generated for the change.
+ * @param earlier Runbook runs that were started.
  */
 export function watchChanges(cluster: RecordedCluster, plans: readonly (Plan | Refusal)[], earlier: EarlierRuns): void {
   const { chart, folder, deployed } = cluster.context;
@@ -38,7 +38,7 @@ export function watchChanges(cluster: RecordedCluster, plans: readonly (Plan | R
     new OutputFile(files, 'topology', { path: `${folder}/topology.svg`, content });
   };
   if (deployed === undefined) {
-    // Files are produced in their order, so each synth makes the record once.
+    // Files are produced in order, so each synth builds the record once.
     let record: ClusterRecord | undefined;
     write('shape', () => lockText({ [folder]: (record = recordOf(cluster)) }));
     draw(() => record ?? recordOf(cluster));
@@ -47,7 +47,7 @@ export function watchChanges(cluster: RecordedCluster, plans: readonly (Plan | R
   }
   const { ClusterChanges } = planModule();
   let changes = new ClusterChanges(folder, deployed, deployed, plans);
-  // It comes before the files and the checks of a synth.
+  // This runs before the files are produced and the checks run.
   reviseManifests(chart, () => {
     changes = new ClusterChanges(folder, deployed, recordOf(cluster), plans);
     return takesOver(chart)
@@ -62,7 +62,7 @@ export function watchChanges(cluster: RecordedCluster, plans: readonly (Plan | R
   );
 }
 
-/** A cluster that no lock knows can be compared with its last synth alone. */
+/** A cluster that is not in a lock can only be compared with its last synth. */
 function watchUnguarded(cluster: RecordedCluster): void {
   const { chart, folder, masters } = cluster.context;
   const { root } = chart.node;
@@ -71,7 +71,7 @@ function watchUnguarded(cluster: RecordedCluster): void {
     cluster.hosts.hosts.map(({ name, role, address }) => [name, { role, address: address.ifFixed }]),
   );
   locks.get(root)?.unknown.set(folder, hosts);
-  // Tests, and programs with `lock: false`, want no comparison.
+  // Tests, and programs with `lock: false`, skip the comparison.
   if (typeof kvorumOutdir !== 'string' || typeof lockFile !== 'string') return;
   const before = mastersAt(join(kvorumOutdir, folder, 'shape.json'), folder);
   if (before <= masters) return;
@@ -79,7 +79,7 @@ function watchUnguarded(cluster: RecordedCluster): void {
   Findings.of(chart).report(planModule().CHANGES.fewerMasters, details);
 }
 
-/** The number of masters in the record of an earlier synth; 0 without one. The next synth writes it again, whatever it is. */
+/** The number of masters in an earlier synth's record, or 0 if there is none. The next synth overwrites the record regardless. */
 function mastersAt(path: string, name: string): number {
   if (!existsSync(path)) return 0;
   try {
@@ -92,7 +92,7 @@ function mastersAt(path: string, name: string): number {
   }
 }
 
-/** Whether the program wants changes to be written at once: it has acknowledged that they wait. */
+/** Whether the program has acknowledged the pending-runbook finding, so that changes are written immediately. */
 function takesOver(chart: IConstruct): boolean {
   const { code } = planModule().CHANGES.pending;
   return chart.node.scopes.some((scope) =>
@@ -102,21 +102,21 @@ function takesOver(chart: IConstruct): boolean {
   );
 }
 
-/** The lock of an app, and the names of its clusters that the program has. */
+/** The lock of an app, and the names of its clusters that are in the program. */
 interface KnownLock {
   readonly lock: Lock;
   readonly known: Set<string>;
-  /** The hosts of the clusters that it does not know. */
+  /** The hosts of the clusters that are not in the lock. */
   readonly unknown: Map<string, ClusterRecord['hosts']>;
 }
 
-// The clusters of an app share it, and are made without knowing of each other.
+// Shared by the clusters of an app, which are constructed independently of each other.
 const locks = new WeakMap<IConstruct, KnownLock>();
 
 /**
- * A cluster as the lock has it; undefined when it does not know the cluster.
+ * A cluster as recorded in the lock, or undefined if it is not there.
  *
- * @param moved The new names of clusters and hosts, by their names in the lock.
+ * @param moved Maps the cluster and host names in the lock to their new names.
  */
 export function deployedCluster(
   cluster: IConstruct,
@@ -135,7 +135,7 @@ function lockOf({ node: { root } }: IConstruct): KnownLock | undefined {
   const read = locks.get(root);
   if (read !== undefined) return read;
   const { lockFile } = root as { readonly lockFile?: unknown };
-  // Most programs have none, and need not load the module for it.
+  // Most programs have no lock, and do not need to load the module.
   if (typeof lockFile !== 'string' || !existsSync(lockFile)) return undefined;
   const lock = planModule().Lock.read(lockFile);
   if (lock === undefined) return undefined;

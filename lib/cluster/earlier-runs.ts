@@ -9,13 +9,13 @@ import { planOf } from '../changes/written-plan';
 const JOURNAL = '.journal';
 
 /**
- * Runs of runbooks that were begun with what an earlier synth has written. Only their journals can tell of them, so the output depends on what
- * lies there for as long as somebody works with it.
+ * Runbook runs that were started from an earlier synth's output. Their journals are the only record of them, so the new
+ * output depends on the existing files while a run is in progress.
  */
 export class EarlierRuns {
-  /** The runbooks that have changed something in the cluster and have not ended. */
+  /** The runbooks that have changed something in the cluster and have not finished. */
   public readonly open: readonly string[];
-  /** The folder of the runbooks, as messages name it: reports hold no absolute path. */
+  /** The runbook folder as shown in messages, because reports contain no absolute paths. */
   public readonly shownFolder: string;
   private readonly journals: readonly string[];
   private readonly folder: string | undefined;
@@ -30,18 +30,18 @@ export class EarlierRuns {
     this.open = this.journals.filter((name) => isOpenRun(this.read(`${name}${JOURNAL}`)));
   }
 
-  /** The script and the documents of the runs that are open. */
+  /** The scripts and documents of the unfinished runs. */
   public get openFiles(): readonly string[] {
     if (this.open.length === 0) return [];
     return this.files().filter((name) => /\.(?:sh|md)$/.test(name) && this.open.includes(name.split('.', 1)[0]!));
   }
 
-  /** The text of a file in the folder of the runbooks. */
+  /** The text of a file in the runbook folder. */
   public read(name: string): string {
     return readFileSync(join(this.folder!, 'runbooks', name), 'utf8');
   }
 
-  /** The plan that lies there, when a runbook was begun with it. */
+  /** The plan on disk, if a runbook was started with it. */
   public get plan(): WrittenPlan | undefined {
     const path = this.journals.length > 0 && join(this.folder!, 'plan.json');
     return path !== false && existsSync(path) ? planOf(readFileSync(path, 'utf8')) : undefined;

@@ -17,22 +17,22 @@ const clustersOf = onceFor((root: IConstruct) => {
   const clusters: KnownCluster[] = [];
   Findings.of(root).addCheck(() => [
     ...sharedBy(clusters, CLUSTER.sharedAddress, 'address', addressOf, () => true),
-    // A machine that is in two clusters has been reported by its address.
+    // A machine that is in two clusters has already been reported by its address.
     ...sharedBy(clusters, CLUSTER.sharedName, 'name', nameOf, (one, other) => addressOf(one) !== addressOf(other)),
   ]);
   return clusters;
 });
 
-/** Compares the hosts of a cluster with those of all others in its app, at each synth. */
+/** Compares the hosts of a cluster with those of all other clusters in its app, at each synth. */
 export function compareHosts(cluster: IConstruct, hosts: readonly Host[]): void {
   clustersOf(cluster.node.root).push({ cluster, hosts });
 }
 
 const addressOf = ({ address }: Host): string | undefined => address.ifFixed;
-// Short names are those of a role, such as master-0, and repeat from cluster to cluster.
+// Short names are role names, such as master-0, and repeat across clusters.
 const nameOf = ({ name }: Host): string | undefined => (name.includes('.') ? name : undefined);
 
-/** For each two clusters that have a value in common one finding, at the later one. */
+/** One finding for each pair of clusters that share a value, reported at the later cluster. */
 function sharedBy(
   clusters: readonly KnownCluster[],
   type: FindingType,

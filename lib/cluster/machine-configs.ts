@@ -12,21 +12,21 @@ import { ROLES } from '../roles/codes';
 import type { ConfiguredHost, DistributionPlan, EndpointPlan, HostParts, HostPlan, PlannedHost } from '../roles/plans';
 import { TOPOLOGY } from '../topology/codes';
 
-/** The parts of one host, by the strategy that gives them. */
+/** The parts of one host, by the strategy that provides them. */
 interface PartsOfHost {
   readonly host: PlannedHost;
   readonly infrastructure: readonly IMachinePart[];
   readonly endpoint: readonly IMachinePart[];
-  /** Undefined when the distribution wants no machine config for the host. */
+  /** Undefined if the distribution needs no machine config for the host. */
   readonly distribution: readonly IMachinePart[] | undefined;
 }
 
 /**
- * Makes one machine config for each host whose distribution wants one, of the parts of infrastructure, endpoint and
- * distribution in this order.
+ * Creates a machine config for each host that the distribution needs one for, from the parts of the infrastructure, the
+ * endpoint and the distribution, in this order.
  *
- * @throws KV2206 for parts that no machine config takes, KV2207 for a host whose operating system is not known, KV2008
- * for parts of hosts that are not there, KV56xx for parts that contradict each other, all hosts in one error.
+ * @throws KV2206 for parts that no machine config uses, KV2207 for a host with an unknown operating system, KV2008 for
+ * parts of unknown hosts, KV56xx for conflicting parts. All hosts are reported in one error.
  */
 export function makeMachineConfigs(
   context: ClusterContext,
@@ -109,7 +109,7 @@ function scopeOf({ chart }: ClusterContext): Construct {
   return chart.node.tryFindChild('machines') ?? new Construct(chart, 'machines');
 }
 
-/** The name of the endpoint in the hosts file of every machine, where it has an address. */
+/** Adds the endpoint's name to the hosts file of every machine, if the endpoint has an address. */
 function nameOfEndpoint(endpoint: EndpointPlan | undefined, hosts: readonly PartsOfHost[]): readonly IMachinePart[] {
   if (endpoint?.address === undefined || hosts.every(({ distribution }) => distribution === undefined)) return [];
   const entries = [{ address: endpoint.address, names: [endpoint.host] }];
@@ -121,7 +121,7 @@ interface MachineRoom {
   readonly MachineConfig: typeof MachineConfig;
 }
 
-/** Clusters whose distribution prepares its hosts by itself do not read the module `machine`. */
+/** Loaded on demand, because a distribution that prepares its own hosts does not need the `machine` module. */
 function machineRoom(): MachineRoom {
   // eslint-disable-next-line @typescript-eslint/no-require-imports -- loaded at the first machine
   return require('../machine') as MachineRoom;

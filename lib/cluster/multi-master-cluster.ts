@@ -36,7 +36,7 @@ import { watchPlainApp } from './plain-app';
 import { validateParts, validateSecrets } from './remaining-errors';
 import { writeRunbooks } from './runbooks';
 
-// Strategies are objects of the program, which may give one of them to two clusters.
+// Detects a strategy object that the program passes to two clusters.
 const bound = new WeakMap<object, string>();
 
 /**
@@ -70,16 +70,16 @@ export class MultiMasterCluster extends Chart {
   public readonly hosts: HostPlan;
   /** Name and port of the API; undefined if the distribution provides its own endpoint. */
   public readonly endpoint: EndpointPlan | undefined;
-  /** What is done with the output, in order. The report contains these steps. */
+  /** What to do with the output, in order. The report contains these steps. */
   public readonly steps: readonly ClusterStep[];
   private readonly context: OwnedContext;
   private readonly configured: readonly ConfiguredHost[];
 
   /**
-   * @throws KV1201 and KV1203 for props that are unknown or of another type, KV2001 for a number of masters that is not
-   * one of `Replicas`, KV2005 for a strategy that serves another cluster, KV2202 for a first master that is not a master,
-   * KV2204 for an option that the distribution does not serve, KV2205 for strategies that cannot work together, KV2504 for
-   * an exception of a strategy, and what the strategies refuse.
+   * @throws KV1201 and KV1203 for props that are unknown or have the wrong type, KV2001 for a number of masters that is
+   * not one of `Replicas`, KV2005 for a strategy that belongs to another cluster, KV2202 for a first master that is not
+   * a master, KV2204 for an option that the distribution does not support, KV2205 for incompatible strategies, KV2504
+   * for an exception in a strategy, and the strategies' own errors.
    */
   public constructor(scope: Construct, id: string, props: MultiMasterClusterProps) {
     const path = pathOf(scope, id);
@@ -118,7 +118,7 @@ export class MultiMasterCluster extends Chart {
       if (wantsRunbooks) writeRunbooks(this.context, cluster.runbooks(), plans, earlier);
       const recorded = { ...cluster, context: this.context, platform: distribution.name, moved: given.moved };
       watchChanges(recorded, plans, earlier);
-      // A cloud makes a network for each cluster, in which the same addresses are those of other machines.
+      // Cloud clusters each have their own network, so equal addresses there are different machines.
       if (infrastructure instanceof ExistingHosts) compareHosts(this, this.hosts.hosts);
     } catch (e) {
       const isOwn = KvorumError.isKvorumError(e);
@@ -150,7 +150,7 @@ export class MultiMasterCluster extends Chart {
    * Adds a node group to a Deckhouse cluster.
    *
    * @param name Its name.
-   * @param options What it is made of.
+   * @param options Its options.
    * @throws KV2502 for a cluster of another distribution, and what `DeckhouseCluster.addNodeGroup` throws.
    * @deprecated Use `deckhouse.addNodeGroup`.
    */
@@ -166,11 +166,11 @@ export class MultiMasterCluster extends Chart {
   }
 
   /**
-   * The machine config of a host. You can add parts to it until the synth. Parts that contradict the infrastructure,
-   * the endpoint or the distribution are refused.
+   * The machine config of a host. You can add parts to it until the synth. Parts that conflict with the infrastructure,
+   * the endpoint or the distribution are rejected.
    *
    * @param host The name of the host.
-   * @throws KV2208 when the host has none.
+   * @throws KV2208 if the host has none.
    */
   public machine(host: string): MachineConfig {
     const found = this.configured.find((machine) => machine.host.name === host);
@@ -186,7 +186,7 @@ export class MultiMasterCluster extends Chart {
     return this.context.secretsChart();
   }
 
-  /** The hosts as programs know them: of hosts that exist, the first Deckhouse master is a node before all others. */
+  /** The hosts as they are exposed to programs. With existing hosts and Deckhouse, the first master is already a node. */
   private hostsOf(plan: HostPlan): HostPlan {
     if (!(this.infrastructure instanceof ExistingHosts && Deckhouse.isDeckhouse(this.distribution))) return plan;
     return { ...plan, hosts: hostsAfterDhctl(plan.hosts, this.context.firstMaster) };
@@ -212,7 +212,7 @@ export class MultiMasterCluster extends Chart {
   }
 }
 
-/** An exception that is not the library's own: it is kept as the cause, with its stack. */
+/** Wraps an exception from outside the library, and keeps it as the cause, with its stack. */
 function strategyFailed(path: string, cause: unknown): KvorumError {
   const message = `a strategy failed: ${cause instanceof Error ? cause.message : typeName(cause)}`;
   const error = new KvorumError(CLUSTER.strategyFailed, path, { message });

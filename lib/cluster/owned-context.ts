@@ -12,7 +12,7 @@ import type { Replicas } from '../topology/quorum';
 import { mastersOf } from '../topology/quorum';
 import { CLUSTER } from './codes';
 
-/** The context of a cluster. It knows everything that was made for the cluster, and removes it when the cluster is refused. */
+/** The context of a cluster. It tracks everything that was created for the cluster, and removes it if the cluster is rejected. */
 export class OwnedContext implements ClusterContext {
   public readonly name: string;
   public readonly folder: string;
@@ -22,8 +22,8 @@ export class OwnedContext implements ClusterContext {
   public deployed: ClusterRecord | undefined;
   private secrets: Chart | undefined;
   /**
-   * The constructs that were below the app before. Undefined when the cluster is the newest of the app's own children: these come in the
-   * order of their creation, except that those with a number as id come first.
+   * The constructs that were below the app before this cluster. Undefined if the cluster is the app's newest direct
+   * child. Children are listed in creation order, except that those with a numeric id come first.
    */
   private readonly before: ReadonlySet<IConstruct> | undefined;
 
@@ -36,7 +36,7 @@ export class OwnedContext implements ClusterContext {
     this.folder = chart.node.path;
     this.masters = mastersOf(replicas);
     this.arbiter = replicas === '2+arbiter';
-    // If each cluster of a fleet kept a list of all children, the time would grow with the square of their number.
+    // Keeping a list of all children for each cluster of a fleet would take quadratic time.
     const isNewest = chart.node.scope === this.root && !NUMBER.test(chart.node.id);
     this.before = isNewest ? undefined : new Set(this.root.node.children);
     markCluster(chart);
@@ -83,8 +83,8 @@ export class OwnedContext implements ClusterContext {
   }
 
   /**
-   * Removes the cluster and everything that was made for it, so that a program that catches the error can try again. A
-   * strategy may have put constructs below the app without telling the context: these go, too.
+   * Removes the cluster and everything that was created for it, so that a program that catches the error can retry.
+   * Constructs that a strategy added to the app without registering them are removed too.
    */
   public rollBack(): void {
     unmarkCluster(this.chart);
@@ -113,7 +113,7 @@ interface Cdktf {
   readonly TerraformStack: new (scope: Construct, id: string) => Construct;
 }
 
-/** cdktf takes half a second to load, and most programs make no stack. */
+/** cdktf takes half a second to load, and most programs create no stack. */
 function cdktf(scope: IConstruct): Cdktf {
   try {
     // eslint-disable-next-line @typescript-eslint/no-require-imports -- loaded at the first stack

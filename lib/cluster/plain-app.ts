@@ -9,11 +9,11 @@ import { CLUSTER } from './codes';
 const rendered = new Set<IConstruct>();
 
 /**
- * Has the end of the process say what a plain cdk8s.App has not written of a cluster. Only then it is known whether the program writes
- * the files itself.
+ * Prints at process exit which of a cluster's files a plain cdk8s.App has not written. Only then is it known whether
+ * the program writes them itself.
  */
 export function watchPlainApp(cluster: IConstruct): void {
-  // Tests want objects, and no files. Their runners have this function.
+  // Tests need objects, not files. Test runners define the global `it`.
   if ('it' in globalThis || 'kvorumOutdir' in cluster.node.root) return;
   cluster.node.addValidation({
     validate: () => {

@@ -6,7 +6,7 @@ import type { ClusterDescription } from '../roles/cluster-description';
 import type { ConfiguredHost, HostPlan } from '../roles/plans';
 import { digest, digestsOfFiles, recordedMachines, recordedObjects, recordedStacks, sortsOf } from './recorded-output';
 
-/** A cluster whose strategies are bound, as its record is made of it. */
+/** The input for a cluster's record: a cluster whose strategies are bound. */
 export interface RecordedCluster {
   /** The owner of its charts, stacks and files. */
   readonly context: ClusterContext;
@@ -14,15 +14,15 @@ export interface RecordedCluster {
   readonly platform: string;
   /** Its hosts. */
   readonly hosts: HostPlan;
-  /** New names, by those that the lock has. */
+  /** Maps the names in the lock to their new names. */
   readonly moved: Readonly<Record<string, string>> | undefined;
   /** Its machine configs. */
   readonly machines: readonly ConfiguredHost[];
-  /** Asks its strategies for what they tell the lock. */
+  /** Gets what its strategies record in the lock. */
   readonly describe: () => readonly ClusterDescription[];
 }
 
-/** A cluster as the program has it, for the lock. During a synth it counts patches in. */
+/** Builds the lock record of a cluster as the program describes it. During a synth, it includes patches. */
 export function recordOf({ context, platform, hosts, machines, moved, describe }: RecordedCluster): ClusterRecord {
   const descriptions = describe();
   const { version, kubernetes } = descriptions.find((one) => one.version !== undefined) ?? {};
@@ -73,7 +73,7 @@ function heldBy(descriptions: readonly ClusterDescription[]): ClusterRecord['hel
   return all;
 }
 
-/** Contents without the places whose values stand among the fields. */
+/** Removes from the contents the paths whose values are already in the fields. */
 function withoutFields(contents: Readonly<Record<string, Contents>>, fields: object): ClusterRecord['contents'] {
   return Object.fromEntries(
     Object.entries(contents).map(([object, places]) => [

@@ -18,13 +18,13 @@ import type { ClusterContext } from '../roles/cluster-context';
 import type { ConfiguredHost } from '../roles/plans';
 import { membersOf } from '../topology/cluster-mark';
 
-/** The digests of a sort of things, and what is in each of them. */
+/** The digests and the contents of one kind of output. */
 export interface Recorded {
   readonly objects: Record<string, string>;
   readonly contents: Record<string, Contents>;
 }
 
-/** Objects hold placeholders in place of secrets here. */
+/** At this point, objects contain placeholders instead of secrets. */
 export function recordedObjects({ chart }: ClusterContext, held: ClusterRecord['held']): Recorded {
   const recorded: Recorded = { objects: {}, contents: {} };
   const known = new Set(Object.values(held).flatMap((values) => Object.keys(values)));
@@ -39,13 +39,13 @@ export function recordedObjects({ chart }: ClusterContext, held: ClusterRecord['
   return recorded;
 }
 
-/** The sorts of things of which digests are recorded, beside objects and machines. */
+/** The kinds of output whose digests are recorded, in addition to objects and machines. */
 export function sortsOf(stacks: Recorded): NonNullable<ClusterRecord['tracked']> {
   const hasStacks = Object.keys(stacks.objects).length > 0;
   return { [STACK]: ['*'], [RESOURCE]: ['*'], [FILE]: ['*'], ...(hasStacks && { [SETTINGS]: ['*'] }) };
 }
 
-/** cdktf resolves the values. What it says about itself in a stack is not part of the cluster. */
+/** cdktf resolves the values. Its own metadata in a stack is not part of the cluster. */
 export function recordedStacks({ chart }: ClusterContext): Recorded {
   const recorded: Recorded = { objects: {}, contents: {} };
   for (const stack of membersOf(chart)) {
@@ -66,18 +66,18 @@ export function recordedStacks({ chart }: ClusterContext): Recorded {
   return recorded;
 }
 
-/** cdktf begins the path of a local state with the working folder, which differs from one machine to the next. */
+/** cdktf prefixes a local state path with the working folder, which differs between machines. */
 function withoutWorkingFolder(settings: unknown = {}): unknown {
   const start = JSON.stringify(join(process.cwd(), sep)).slice(0, -1);
   return JSON.parse(JSON.stringify(settings).replaceAll(start, '"'));
 }
 
-/** cdktf passes values from stack to stack by data and outputs, which follow the resources. */
+/** cdktf passes values between stacks through data sources and outputs, which are derived from the resources. */
 function withoutReferences(contents: Contents): Contents {
   return Object.fromEntries(Object.entries(contents).filter(([place]) => !place.includes('cross-stack-')));
 }
 
-/** Without the remarks of cdktf, and without the guard of a resource. */
+/** Removes cdktf's comments and the resource's guard. */
 function withoutRemarks(resource: object): object {
   return Object.fromEntries(Object.entries(resource).filter(([key]) => !['//', 'lifecycle'].includes(key)));
 }
@@ -94,7 +94,7 @@ function add({ objects, contents }: Recorded, key: string, value: unknown, read?
   else if (read !== undefined) contents[key] = read(value);
 }
 
-/** The entries of machine configs: one digest where all hosts that have an entry have the same. */
+/** The digests of machine config entries. An entry that is the same on all hosts that have it gets a single digest. */
 export function recordedMachines(machines: readonly ConfiguredHost[]): NonNullable<ClusterRecord['machines']> {
   const entries = new Map<string, Record<string, string>>();
   for (const { host, config } of machines) {
@@ -125,8 +125,8 @@ function entriesOf(value: unknown, at = ''): readonly (readonly [name: string, e
 }
 
 /**
- * Files that are neither manifests nor part of a machine: those of the endpoint, of dhctl, and of the program itself. Runbooks follow the
- * cluster, and change nothing.
+ * The digests of files that are neither manifests nor part of a machine: those of the endpoint, of dhctl, and of the
+ * program itself. Runbooks are excluded, because they are derived from the cluster and change nothing.
  */
 export function digestsOfFiles(
   { chart, folder }: ClusterContext,
@@ -146,7 +146,8 @@ export function digestsOfFiles(
   return Object.fromEntries(
     files
       .filter(({ path, place }) => place === 'output' && !left.some((start) => path.startsWith(`${folder}/${start}`)))
-      // The domains are recorded as fields, which know their effects. Only the scripts have more: hypervisors and images.
+      // Domains are recorded as fields, with their own effects. Only the scripts add information: hypervisors and
+      // images.
       .filter(({ path }) => !path.startsWith(`${folder}/libvirt/`) || LIBVIRT_SCRIPT.test(path))
       .flatMap((file) => {
         const content = contentOf(file);
@@ -155,7 +156,7 @@ export function digestsOfFiles(
   );
 }
 
-/** The content of a file without its secrets; undefined if it cannot be produced, which is an error of the synth in any case. */
+/** The content of a file without its secrets. Undefined if it cannot be produced, which the synth reports anyway. */
 function contentOf(file: OutputFile): string | undefined {
   try {
     const content = file._produce();
@@ -166,7 +167,7 @@ function contentOf(file: OutputFile): string | undefined {
   }
 }
 
-/** A digest of whatever JSON can hold. */
+/** A digest of any JSON value. */
 export function digest(value: unknown): string {
   return digestOf(JSON.stringify(value) ?? '', 12);
 }

@@ -12,13 +12,13 @@ import type { ClusterChoice } from '../roles/roles';
 import { HostAddress } from '../topology/host-address';
 import type { OwnedContext } from './owned-context';
 
-// A refused cluster reports all of its errors in one run, including those that would only appear later.
+// A rejected cluster reports all of its errors in one run, including those that would only appear later.
 
 /**
- * Finds the faults of a distribution whose hosts have been refused.
+ * Finds the problems of a distribution whose hosts were rejected.
  *
- * It is bound to masters of which nothing is known. What it says of them and of the endpoint follows from that, and is
- * left out.
+ * It is bound to placeholder masters. Its errors about them and about the endpoint are side effects of that, and are
+ * omitted.
  */
 export function validateDistribution(context: OwnedContext, choice: ClusterChoice, errors: ErrorCollector): void {
   const { distribution, audit, etcd, scheduler } = choice;
@@ -30,7 +30,7 @@ export function validateDistribution(context: OwnedContext, choice: ClusterChoic
     const input = { audit, etcd, scheduler, hosts: { hosts }, endpoint: undefined, infrastructure: undefined };
     distribution.bindDistribution(context, inputOf(distribution, input));
   } catch (e) {
-    // A distribution from elsewhere may stumble over such hosts.
+    // A distribution from another package may crash on such hosts.
     if (!KvorumError.isKvorumError(e)) return;
     for (const problem of e.all) {
       if (!/^(infrastructure|endpoint)\b/.test(problem.property)) errors.add(problem);
@@ -39,8 +39,8 @@ export function validateDistribution(context: OwnedContext, choice: ClusterChoic
 }
 
 /**
- * Faults that the synth would find in the parts of a refused cluster that have been made. Advice is left out: the program may
- * accept it later on.
+ * Errors that the synth would find in the already created parts of a rejected cluster. Advice is omitted, because the
+ * program may acknowledge it later.
  */
 export function validateParts(cluster: IConstruct): readonly KvorumError[] {
   const { root, path } = cluster.node;
@@ -52,7 +52,7 @@ export function validateParts(cluster: IConstruct): readonly KvorumError[] {
   });
 }
 
-/** Faults that the synth would find in the secrets of a cluster: no value, or one of another form. */
+/** Errors that the synth would find in the secrets of a cluster: a missing value, or a wrong format. */
 export function validateSecrets(scope: IConstruct, secrets: ReadonlySet<SecretValue>): readonly KvorumError[] {
   const { root } = scope.node;
   // Neither tests nor a plain cdk8s.App read secrets.

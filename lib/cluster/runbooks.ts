@@ -14,11 +14,13 @@ const EXECUTABLE = 0o755;
 const READABLE = 0o644;
 
 /**
- * Writes the runbooks of a cluster beside its other files. Their texts are made when they are written.
+ * Writes the runbooks of a cluster next to its other files. Their text is rendered when they are written.
  *
- * @param runbooks Those of the cluster as it is.
- * @param plans Those of a change. They take the place of others of the same name: `kvorum accept` asks for them.
- * @param earlier Runs that were begun. Their files stay as they are: a script of another library may do the rest in another way.
+ * @param runbooks The runbooks for the current cluster.
+ * @param plans The runbooks for a change. They replace others with the same name, because `kvorum accept` requires
+ * them.
+ * @param earlier Runs that were started. Their files are not changed, because a script from another library version may
+ * finish the work differently.
  */
 export function writeRunbooks(
   { chart, folder }: ClusterContext,

@@ -9,7 +9,7 @@ import type { HostPlan } from '../roles/plans';
 import type { ClusterStep } from '../topology/cluster-step';
 
 /**
- * The steps of all plans in one order, each with the steps that come before it.
+ * Orders the steps of all plans, each with the steps that come before it.
  *
  * @param plans The steps of the plans, in the order in which the plans are run.
  * @throws KV2209 for invalid steps.
@@ -47,7 +47,7 @@ export function orderedSteps(
   }));
 }
 
-/** A line break in the word of a command or in a title would tear reports and runbooks apart. */
+/** A line break in a command argument or a title would break the layout of reports and runbooks. */
 function checkWords(step: ClusterStep, i: number, report: (i: number, details: FindingDetails) => void): void {
   const { title, where, run = [], files = [], until } = step;
   const words = [...run, ...(until?.run ?? [])];

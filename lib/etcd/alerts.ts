@@ -50,8 +50,8 @@ const PROPS = object<EtcdAlertsProps>({
 });
 
 /**
- * Alerts for the members of an etcd: a missing member, a database near its quota, a slow disk. It is a PrometheusRule,
- * so it requires the Prometheus operator, and a Prometheus that scrapes every member.
+ * Alerts for etcd members: a missing member, a database near its quota, a slow disk. It is a PrometheusRule, so it
+ * requires the Prometheus operator, and a Prometheus that scrapes every member.
  */
 export class EtcdAlerts extends Construct {
   /** The PrometheusRule, for patches. */
@@ -72,14 +72,14 @@ export class EtcdAlerts extends Construct {
 }
 
 function membersMissing(members: EtcdAlertsProps['members'], job: string): readonly Alert[] {
-  // Without a result there would be no alert when all are gone.
+  // Without the fallback, the query would have no result, and so no alert, when all members are gone.
   const present = `(count(etcd_server_has_leader{job=~"${job}"} == 1) or vector(0))`;
   const quorum = quorumOf(members);
   const description =
     'Look at the hosts, and at the Pods of etcd in kube-system. A member that is lost permanently has to be replaced.';
   const atRisk: Alert = {
     name: 'EtcdQuorumAtRisk',
-    // A single member is all that there ever is.
+    // A single member never has a spare, so only its loss is reported.
     expression: members === 1 ? `${present} < 1` : `${present} <= ${quorum}`,
     lasting: '3m',
     severity: 'critical',
@@ -115,7 +115,7 @@ function diskSlow(job: string): Alert {
   const buckets = `rate(etcd_disk_wal_fsync_duration_seconds_bucket{job=~"${job}"}[5m])`;
   return {
     name: 'EtcdDiskSlow',
-    // A heartbeat is sent every 100 ms: a disk that takes longer costs elections.
+    // Heartbeats are sent every 100 ms, so a slower disk causes elections.
     expression: `histogram_quantile(0.99, sum by (instance, le) (${buckets})) > 0.1`,
     lasting: '10m',
     severity: 'warning',

@@ -1,6 +1,6 @@
 import { defineFinding } from '../core/errors/finding-type';
 
-/** Codes of etcd: versions, the restore Pod, backups, external clusters. */
+/** etcd codes: versions, the restore Pod, backups, external clusters. */
 export const ETCD = {
   unknownVersion: defineFinding('etcd', {
     code: 'KV4501',

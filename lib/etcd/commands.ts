@@ -23,10 +23,7 @@ export interface RestoredMember {
 export interface SnapshotRestoreOptions {
   /** The snapshot file. */
   readonly snapshot: string;
-  /**
-   * The data directory. It must not exist yet: 3.4 refuses even an empty one, and a failed attempt leaves a partial
-   * one.
-   */
+  /** The data directory. It must not exist yet: 3.4 rejects even an empty one, and a failed attempt leaves a partial one. */
   readonly dataDir: string;
   /** The member to create. */
   readonly member: RestoredMember;
@@ -108,7 +105,8 @@ export function serveCommand({ dataDir, member, clientPort, serverFiles }: Serve
     `--listen-peer-urls=${member.peerUrl}`,
     `--initial-advertise-peer-urls=${member.peerUrl}`,
     `--initial-cluster=${member.initialCluster}`,
-    // Ignored when there is data. Otherwise the member looks for others and gives up: it never serves an empty store.
+    // Ignored if there is data. Without data, the member looks for peers and gives up, so it never serves an empty
+    // store.
     '--initial-cluster-state=existing',
     ...(serverFiles === undefined
       ? []
@@ -121,7 +119,7 @@ export function serveCommand({ dataDir, member, clientPort, serverFiles }: Serve
   ];
 }
 
-/** The files of one side of a connection. */
+/** The TLS files of one side of a connection. */
 export interface ClientFiles {
   /** The CA of the other side, PEM. */
   readonly caFile: string;
@@ -131,7 +129,7 @@ export interface ClientFiles {
   readonly keyFile: string;
 }
 
-/** The command that saves a snapshot of one member. etcd refuses more than one endpoint. */
+/** The command that saves a snapshot of one member. etcd rejects more than one endpoint. */
 export function saveCommand(endpoint: string, files: ClientFiles, snapshot: string): readonly string[] {
   return [
     'etcdctl',

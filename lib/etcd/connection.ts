@@ -10,14 +10,14 @@ import type { ClientFiles } from './commands';
 import type { EtcdVersion } from './version';
 import { VERSION } from './version';
 
-/** The files with which kubeadm lets the API server connect. */
+/** The files that the API server uses to connect to etcd under kubeadm. */
 export const KUBEADM_CLIENT_FILES: ClientFiles = {
   caFile: '/etc/kubernetes/pki/etcd/ca.crt',
   certFile: '/etc/kubernetes/pki/apiserver-etcd-client.crt',
   keyFile: '/etc/kubernetes/pki/apiserver-etcd-client.key',
 };
 
-/** The table of `ClientFiles`. */
+/** The schema of `ClientFiles`. */
 export const CLIENT_FILES = object<ClientFiles>({
   caFile: required(text(PLAIN_PATH_PATTERN)),
   certFile: required(text(PLAIN_PATH_PATTERN)),
@@ -35,7 +35,7 @@ export interface EtcdConnectionProps {
    */
   readonly clientFiles?: ClientFiles;
   /**
-   * The version of the servers. kubeadm refuses old ones.
+   * The version of the servers. kubeadm rejects old versions.
    *
    * @default - unknown
    */
@@ -75,7 +75,7 @@ export class EtcdConnection {
   public readonly clientFiles: ClientFiles;
   /** The version of the servers; undefined if it is unknown. */
   public readonly version: EtcdVersion | undefined;
-  /** The members; undefined if the endpoints are all that is known of them. */
+  /** The members; undefined if only the endpoints are known. */
   public readonly members?: readonly EtcdMemberPlace[] | undefined;
 
   /** @throws KV12xx for invalid props, KV4546 for an endpoint that the API server could not use. */

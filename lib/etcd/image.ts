@@ -7,7 +7,7 @@ import { tagOf, whyFloating } from '../core/values/image-name';
 import { ETCD } from './codes';
 import { EtcdVersion, minorOf } from './version';
 
-/** The fault of an image that was named by the user, apart from its form. */
+/** Validates an image that the user has named, beyond its format. */
 export function validateImage(image: string, property: string): readonly Diagnostic[] {
   const message = whyFloating(image);
   if (message === undefined) return [];
@@ -19,7 +19,7 @@ export function validateImage(image: string, property: string): readonly Diagnos
   ];
 }
 
-/** The fault of an image of etcd, apart from its form. Tags that do not name a version of etcd are ignored. */
+/** Validates an etcd image, beyond its format. Tags that do not name an etcd version are ignored. */
 export function validateEtcdImage(image: string, property: string, version: EtcdVersion): readonly Diagnostic[] {
   const tag = tagOf(image);
   const minor = minorOf(tag);
@@ -34,9 +34,9 @@ export function validateEtcdImage(image: string, property: string, version: Etcd
 }
 
 /**
- * Warns of a patch level with known faults.
+ * Warns about a patch release with known bugs.
  *
- * @param image The image that runs, whose tag may name the patch level where the version does not.
+ * @param image The image that runs. Its tag may name the patch release if the version does not.
  * @returns The version that runs.
  */
 export function warnOfPatch(scope: Construct, version: EtcdVersion, image = ''): EtcdVersion {

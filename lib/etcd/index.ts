@@ -18,13 +18,13 @@ export { ResticRepository } from './backup/restic-repository';
 export type { ResticRepositoryProps } from './backup/restic-repository';
 export type { ContainerSpec, VolumeMount } from './jobs/pod';
 
-// Care of a running etcd.
+// Maintenance of a running etcd.
 export { EtcdAlerts } from './alerts';
 export type { EtcdAlertsProps } from './alerts';
 export { EtcdDefragmentation } from './jobs/defragmentation';
 export type { EtcdDefragmentationProps } from './jobs/defragmentation';
 
-// An etcd on machines of its own.
+// External etcd.
 export { EtcdConnection } from './connection';
 export type { EtcdConnectionProps, KubeadmExternalEtcd } from './connection';
 export { ExternalEtcd } from './external/external';

@@ -1,6 +1,6 @@
 import { EtcdVersion } from './version';
 
-/** Tags by the first patch that has them. */
+/** Image tags, by the first patch release that uses them. */
 export type TagsByPatch = Readonly<Record<number, string>>;
 
 /**
@@ -20,15 +20,15 @@ export const ETCD_OF_KUBERNETES: Readonly<Record<number, TagsByPatch>> = {
 /** The newest Kubernetes minor version that the library knows. */
 export const NEWEST_KUBERNETES = Math.max(...Object.keys(ETCD_OF_KUBERNETES).map(Number));
 
-/** The tag that a patch has. */
+/** The tag that a patch release uses. */
 export function tagOfPatch(tags: TagsByPatch, patch: number): string {
   const since = Object.keys(tags).map(Number);
   return tags[Math.max(...since.filter((first) => first <= patch))] ?? '';
 }
 
 /**
- * The etcd that an upgrade to a release of Kubernetes brings; undefined before the oldest release that the library knows. A
- * release after the newest is assumed to keep that one's etcd.
+ * The etcd version that an upgrade to a Kubernetes release installs. Undefined before the oldest known release. A
+ * release after the newest known one is assumed to keep the same etcd.
  *
  * @param version `1.36.3`.
  */

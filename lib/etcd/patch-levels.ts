@@ -1,9 +1,9 @@
-/** A fault of some patch levels of a minor version. */
+/** A bug in some patch releases of a minor version. */
 interface PatchProblem {
   readonly minor: number;
   readonly first: number;
   readonly last: number;
-  /** The fault, as a clause. */
+  /** The bug, described as a clause. */
   readonly problem: string;
 }
 
@@ -27,7 +27,7 @@ const FAULTS: readonly PatchProblem[] = [
   },
 ];
 
-/** The known faults of a patch level. */
+/** The known bugs of a patch release. */
 export function validatePatch(minor: number, patch: number | undefined): readonly string[] {
   if (patch === undefined) return [];
   return FAULTS.filter((row) => row.minor === minor && row.first <= patch && patch <= row.last).map(

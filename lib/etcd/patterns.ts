@@ -21,7 +21,7 @@ export const SIZE_PATTERN: TextPattern = {
   form: 'a size in Mi or Gi, for example 512Mi',
 };
 
-/** A span of time that is not empty. */
+/** A non-zero duration. */
 export const SPAN_PATTERN: TextPattern = {
   pattern: /^(?=.*[1-9])(?=\d)(?:\d{1,4}h)?(?:\d{1,5}m)?(?:\d{1,6}s)?$/,
   form: 'hours, minutes and seconds, for example 1h30m or 45s',

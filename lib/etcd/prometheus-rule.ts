@@ -1,26 +1,26 @@
 import { ApiObject } from 'cdk8s';
 import type { Construct } from 'constructs';
 
-/** An alert of Prometheus. */
+/** A Prometheus alert. */
 export interface Alert {
   /** Its name, in upper camel case. */
   readonly name: string;
-  /** The expression in PromQL that has a result when something is wrong. */
+  /** The PromQL expression, which has a result when something is wrong. */
   readonly expression: string;
-  /** The time for which that lasts before the alert fires, for example `5m`. */
+  /** How long the condition must last before the alert fires, for example `5m`. */
   readonly lasting: string;
-  /** `critical` is for what somebody gets up for at night. */
+  /** `critical` is for alerts that should wake someone at night. */
   readonly severity: 'warning' | 'critical';
-  /** The fault, in one line. */
+  /** The problem, in one line. */
   readonly summary: string;
   /** The next step. */
   readonly description: string;
 }
 
-// Not `runbook_url`: the runbooks are a folder, and have no address.
+// Not `runbook_url`, because the runbooks are a folder and have no URL.
 const PAGE = 'See "By alert" in runbooks/README.md of the cluster.';
 
-/** A PrometheusRule of the Prometheus operator with one group of alerts. */
+/** A PrometheusRule for the Prometheus operator, with one group of alerts. */
 export function prometheusRule(
   scope: Construct,
   id: string,

@@ -26,7 +26,7 @@ interface EtcdFacts {
 const EXPERIMENTAL = ['--experimental-initial-corrupt-check=true', '--experimental-watch-progress-notify-interval=5s'];
 const FINAL = ['--feature-gates=InitialCorruptCheck=true', '--watch-progress-notify-interval=5s'];
 
-// Seen on 3.4.23, 3.5.16 to 3.5.35, 3.6.14 to 3.6.16 and 3.7.3. The conformance suite runs what follows from it.
+// Observed on 3.4.23, 3.5.16 to 3.5.35, 3.6.14 to 3.6.16 and 3.7.3. The conformance suite runs the resulting commands.
 const FACTS: Readonly<Record<number, EtcdFacts>> = {
   4: { snapshotTool: 'etcdctl', bumpsSince: 27, takesEmptyDirectory: false, serverFlags: EXPERIMENTAL },
   5: { snapshotTool: 'etcdutl', bumpsSince: 10, takesEmptyDirectory: true, serverFlags: EXPERIMENTAL },
@@ -153,12 +153,12 @@ export class EtcdVersion {
   }
 }
 
-/** An EtcdVersion among props. */
+/** The schema of an EtcdVersion prop. */
 export const VERSION: Schema<EtcdVersion> = instance("EtcdVersion.V3_6, or EtcdVersion.of('3.6')", (value) =>
   EtcdVersion.isEtcdVersion(value),
 );
 
-/** The minor number of a text that looks like a version of etcd 3, known or not. */
+/** The minor number of a string that looks like an etcd 3 version, whether or not the version is known. */
 export function minorOf(version: unknown): number | undefined {
   return partsOf(version)?.minor;
 }

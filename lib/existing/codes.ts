@@ -1,6 +1,6 @@
 import { defineFinding } from '../core/errors/finding-type';
 
-/** The codes of files that exist already. */
+/** Codes for existing files. */
 export const EXISTING = {
   unreadable: defineFinding('existing', {
     code: 'KV9001',

@@ -16,8 +16,8 @@ import { secretsOfObject } from './object-secrets';
 import type { SourceObject } from './source-object';
 
 /**
- * The release whose table describes an object: that of the cluster, or the last one that stored the object's older API
- * version, which later ones still serve. Undefined when no table describes it.
+ * The release whose schema describes an object. This is the cluster's release or, for an older API version that is
+ * still served, the last release that stored it. Undefined if no schema describes the object.
  */
 export function describingRelease(
   { table, apiVersion }: SourceObject,
@@ -29,7 +29,7 @@ export function describingRelease(
   return isOlder ? DeckhouseRelease.all().findLast((earlier) => apiVersionOf(table, earlier) === apiVersion) : release;
 }
 
-/** The faults of an object by the table of its kind. */
+/** Validates an object against the schema of its kind. */
 export function validateTable(object: SourceObject, ofCluster: DeckhouseRelease): readonly Diagnostic[] {
   const { table, name, value } = object;
   if (table === undefined) return validateKind(object);
@@ -50,7 +50,7 @@ export function validateTable(object: SourceObject, ofCluster: DeckhouseRelease)
   ].filter(({ details }) => !references.includes(details.property ?? ''));
 }
 
-/** Deckhouse has many more kinds than the library, so only one that is spelled almost as a known one is reported. */
+/** Deckhouse has many more kinds than the library, so only near misses of known kinds are reported. */
 function validateKind({ group, kind }: SourceObject): readonly Diagnostic[] {
   const meant =
     group === 'deckhouse.io'
@@ -64,7 +64,7 @@ function validateKind({ group, kind }: SourceObject): readonly Diagnostic[] {
     : [problem(CORE.notInSet, 'kind', 'Deckhouse has no such kind', { given: kind, fix: `write ${meant}` })];
 }
 
-/** The identities of the objects that some objects need, and that are not among them. */
+/** The identities of objects that the given objects need but do not include. */
 export function missingObjects(objects: readonly SourceObject[]): readonly string[] {
   const present = new Set(objects.map(({ identity }) => identity));
   return [...new Set(objects.flatMap(referencesOf))].filter((identity) => !present.has(identity));

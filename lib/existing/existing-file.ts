@@ -9,8 +9,8 @@ import { withReferences } from './secret-text';
 import { SourceText } from './source-text';
 
 /**
- * The text of a file, as the content of an `OutputFile`. If it has references such as `<secret:env:NAME>`, it is a secret
- * with the values of these environment variables in their place.
+ * Reads a file as the content of an `OutputFile`. If it has references such as `<secret:env:NAME>`, the result is a
+ * secret in which they are replaced by those environment variables.
  *
  * @param path The file, relative to the working folder.
  * @throws KV9001 if it cannot be read.

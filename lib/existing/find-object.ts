@@ -8,7 +8,7 @@ import { listed } from '../deckhouse/rules/engine/listed';
 import { EXISTING } from './codes';
 
 /**
- * An object below a construct, such as a cluster, to patch it or to depend on it.
+ * Finds an object below a construct, such as a cluster, so that you can patch it or depend on it.
  *
  * @param scope Where to look.
  * @param kind Its kind, for example `NodeGroup`.

@@ -10,9 +10,9 @@ export interface InputFile {
   /** Its name in messages. */
   readonly name: string;
   readonly content: Uint8Array | string;
-  /** Whether it was found in a folder, where files of other tools lie, too. */
+  /** Whether it was found in a folder, which may also contain files of other tools. */
   readonly isFound?: boolean;
-  /** Why a file of a folder cannot be read. It is one fault among those of the others. */
+  /** Why a file in a folder cannot be read. It is reported together with the problems of the other files. */
   readonly failure?: string;
 }
 
@@ -32,7 +32,7 @@ export function readFiles(paths: readonly string[]): readonly InputFile[] {
     try {
       const stat = statSync(name);
       if (isFound && !stat.isDirectory() && !(stat.isFile() && READ.test(name))) return;
-      // Numbers of files may be too long for a number, on Windows above all.
+      // Inode numbers may be too large for a JavaScript number, especially on Windows.
       const number = Number.isSafeInteger(stat.ino) ? stat.ino : statSync(name, { bigint: true }).ino;
       const identity = number === 0 ? name : `${stat.dev}:${number}`;
       if (seen.has(identity)) return;

@@ -32,18 +32,18 @@ export const EMBEDDED: Readonly<Record<string, string>> = {
   'ConfigMap/kube-system/kube-proxy': 'config.conf',
 };
 
-// The limit of the library's copies of props.
+// The depth limit for the library's copies of props.
 const DEEPEST = 90;
-// In these, a key without a value looks like one with an empty value.
+// In these maps, a key without a value is easily mistaken for an empty value.
 const LABELS = new Set(['labels', 'matchLabels', 'nodeSelector']);
 
-/** What a set of files holds, told by their content. */
+/** What a set of files contains, detected from their content. */
 export class Inventory {
   /** All documents with an apiVersion and a kind, also those in lists and in the objects of `EMBEDDED`. */
   public objects: SourceObject[] = [];
   /** The other files. */
   public readonly others = new Map<SourceText, FileFormat>();
-  /** The faults that were found while reading. */
+  /** The problems that were found while reading. */
   public readonly problems: Diagnostic<ObjectPlace>[] = [];
 
   public constructor(files: readonly InputFile[]) {
@@ -55,12 +55,12 @@ export class Inventory {
     return [...this.others].filter(([, its]) => its === format).map(([file]) => file);
   }
 
-  /** The first object of a group with an identity, such as `NodeGroup/master`. */
+  /** The first object in an API group with the given identity, such as `NodeGroup/master`. */
   public find(group: string, identity: string): SourceObject | undefined {
     return this.objects.find((object) => object.group === group && object.identity === identity);
   }
 
-  /** Forgets all other objects, so that they have no say in the versions and the checks. */
+  /** Drops all other objects, so that they affect neither version detection nor the checks. */
   public keepOnly(objects: readonly SourceObject[]): void {
     const kept = new Set(objects);
     this.objects = this.objects.filter((object) => kept.has(object));
@@ -84,7 +84,7 @@ export class Inventory {
       action();
     } catch (e) {
       if (!(e instanceof YamlError)) throw e;
-      // Nobody knows where the secrets of a broken document are.
+      // The secrets in a broken document cannot be located.
       if (mayHoldSecret(file.text.slice(document.start, document.end))) file.hide(document);
       this.report(file, document.start, { start: e.offset, end: e.end }, EXISTING.syntax, { message: e.message });
     }
@@ -108,7 +108,7 @@ export class Inventory {
   private add(file: SourceText, offset: number, node: SourceNode, value: unknown): void {
     const missing = ['apiVersion', 'kind'].filter((key) => !stringAt(value, key));
     if (node.type !== 'map' || !isPlain(value) || missing.length > 0) {
-      // Files of other tools, such as Chart.yaml of Helm, have an apiVersion, too.
+      // Files of other tools, such as Helm's Chart.yaml, also have an apiVersion.
       const hasBody = ['spec', 'data', 'stringData', 'rules', 'Kind'].some((key) => fieldAt(value, key) !== undefined);
       if (missing.length > 1 || !hasBody) return void this.others.set(file, 'unknown');
       return this.report(file, offset, { start: node.start, end: node.start + 1 }, EXISTING.noIdentity, {
@@ -241,7 +241,7 @@ function formatOf({ name, text, input }: SourceText): FileFormat | undefined {
   return isKeepalived ? 'keepalived' : 'haproxy';
 }
 
-/** Scripts in manifests have braces, too: they count only where they have broken the document. */
+/** Scripts in manifests also contain braces, so braces count only if they broke the document. */
 function isTemplate({ name, text }: SourceText, { start, end, problem }: StreamDocument): boolean {
   if (problem === undefined) return false;
   const document = text.slice(start, end);

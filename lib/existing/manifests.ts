@@ -36,7 +36,7 @@ import type { FilePlace } from './source-text';
 /** Options of `Manifests`. */
 export interface ManifestsOptions {
   /**
-   * The release for which objects of Deckhouse are checked.
+   * The release that Deckhouse objects are checked against.
    *
    * @default - the release of the nearest scope that has one, otherwise `DeckhouseRelease.DEFAULT` with a warning
    */
@@ -55,10 +55,11 @@ type PlatformClass = new (scope: Construct, id: string, props: never) => ApiObje
 const CLASSES: Readonly<Record<string, PlatformClass>> = { ...accessAndTraffic, ...clusterObjects };
 
 /**
- * Existing manifests as constructs. An object becomes its checked class of layer 1 if there is one, and an `ApiObject`
- * otherwise. Its id is made of its group, kind, namespace and name, so it stays when files move.
+ * Existing manifests as constructs. An object becomes an instance of its checked layer 1 class if there is one, and an
+ * `ApiObject` otherwise. Its id is made of its group, kind, namespace and name, so it does not change when files move.
  *
- * `<secret:env:NAME>` in a string stands for an environment variable. Secrets, also those in plain text, need `ClusterApp`.
+ * `<secret:env:NAME>` in a string stands for an environment variable. Secrets, including those in plain text, need
+ * `ClusterApp`.
  */
 export class Manifests extends Construct {
   /**
@@ -68,8 +69,9 @@ export class Manifests extends Construct {
    * @param id The id of the construct.
    * @param paths Files and folders, relative to the working folder. Folders are read with their subfolders.
    * @param options The release, and objects that are not checked.
-   * @throws KV9001 for a path that cannot be read, KV9002 and KV9003 for what kubectl refuses, KV9005 for an object that
-   * is defined twice, KV9008 for a template, KV9009 if there is no object, and the errors of the classes with file and line.
+   * @throws KV9001 for a path that cannot be read, KV9002 and KV9003 for what kubectl rejects, KV9005 for an object
+   * that is defined twice, KV9008 for a template, KV9009 if there is no object, and the errors of the classes with file
+   * and line.
    */
   public static fromFiles(
     scope: Construct,
@@ -82,7 +84,7 @@ export class Manifests extends Construct {
   }
 
   /**
-   * Reads manifests from a text, such as the output of `helm template`.
+   * Reads manifests from a string, such as the output of `helm template`.
    *
    * @throws Like `fromFiles`.
    */
@@ -101,7 +103,7 @@ export class Manifests extends Construct {
   }
 
   /**
-   * An object, to patch it or to depend on it.
+   * Finds an object, so that you can patch it or depend on it.
    *
    * @throws KV9009 if there is none, or if there are several and the namespace is missing.
    */
@@ -169,11 +171,11 @@ export class Manifests extends Construct {
 function secretValueOf({ text: given, isDeclared }: ObjectSecret): unknown {
   const value = withReferences(given);
   const secret = typeof value === 'string' ? SecretValue.unsafePlainText(value) : value;
-  // A field for ordinary text takes a lazy value, but not a secret.
+  // An ordinary string field accepts a lazy value, but not a secret.
   return isDeclared ? secret : Lazy.any({ produce: () => secret });
 }
 
-/** Throws the errors among some faults, and leaves the warnings to the synth. */
+/** Throws the problems that are errors, and leaves the warnings to the synth. */
 function report(scope: Construct, problems: readonly Diagnostic<FilePlace>[]): void {
   const placed = problems.map(withPlace);
   refuse(

@@ -3,7 +3,7 @@ import type { Diagnostic } from '../core/errors/diagnostic';
 import { problem } from '../core/errors/diagnostic';
 import type { SourceObject } from './source-object';
 
-/** The kinds outside Deckhouse that are checked, by their groups. Under another spelling they would pass unchecked. */
+/** The checked kinds outside Deckhouse, by group. If misspelled, they would pass unchecked. */
 const CHECKED_KINDS: ReadonlyMap<string, readonly string[]> = new Map([
   ['', ['Secret', 'ConfigMap', 'Pod']],
   ['audit.k8s.io', ['Policy']],
@@ -11,7 +11,7 @@ const CHECKED_KINDS: ReadonlyMap<string, readonly string[]> = new Map([
   ['kubelet.config.k8s.io', ['KubeletConfiguration']],
 ]);
 
-/** The known kind from which another differs only in case, width of letters, punctuation or a plural. */
+/** The known kind from which a kind differs only in case, character width, punctuation or a plural. */
 export function meantKind(kind: string, known: readonly string[]): string | undefined {
   if (known.includes(kind)) return undefined;
   const stem = (name: string): string =>
@@ -23,7 +23,7 @@ export function meantKind(kind: string, known: readonly string[]): string | unde
   return known.find((one) => stem(one) === stem(kind));
 }
 
-/** A fault for a kind of Kubernetes that is misspelled. */
+/** Reports a misspelled Kubernetes kind. */
 export function validateMisspelledKind({ group, kind, apiVersion }: SourceObject): readonly Diagnostic[] {
   // Other tools write versions without a group, too.
   const meant = group === '' && apiVersion !== 'v1' ? undefined : meantKind(kind, CHECKED_KINDS.get(group) ?? []);

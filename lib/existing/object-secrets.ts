@@ -17,24 +17,24 @@ import { EXISTING } from './codes';
 import { referenceTo, SECRET_HINT, secretsInText, variableName, variablesIn } from './secret-text';
 import type { ObjectPlace, SourceObject } from './source-object';
 
-/** A string of an object that is a secret, or holds some. */
+/** A string in an object that is a secret, or contains secrets. */
 export interface ObjectSecret {
   readonly property: string;
   /** The key of its field. */
   readonly key: string;
   readonly text: string;
-  /** The parts that are secrets in plain text; none when the text only has references. */
+  /** The parts that are secrets in plain text. Empty if the string only has references. */
   readonly plain: readonly Span[];
-  /** Whether the table of the kind takes a SecretValue here. */
+  /** Whether the kind's schema accepts a SecretValue here. */
   readonly isDeclared: boolean;
 }
 
-// The tables take a secret here because the URL may have a password.
+// The schemas accept a secret here because the URL may contain a password.
 const PROXIES = ['httpProxy', 'httpsProxy'];
 
 /**
- * An object with each of its secrets replaced. Secrets are the fields that the table of the kind declares, the data of a
- * Secret, and elsewhere whatever looks like one by its key or its text.
+ * Replaces each secret in an object. Secrets are the fields that the kind's schema declares, the data of a Secret, and
+ * anything else whose key or value looks like one.
  */
 export function mapSecrets(object: SourceObject, replace: (secret: ObjectSecret) => unknown): Fields {
   const path: PathStep[] = [];
@@ -71,7 +71,7 @@ export function mapSecrets(object: SourceObject, replace: (secret: ObjectSecret)
     if (!isPlain(value)) return value;
     const copy = { ...value };
     for (const name of Object.keys(value)) {
-      // Variables of containers and flags of kubeadm are pairs of a name and a value.
+      // Container variables and kubeadm flags are name-value pairs.
       const meaning = name === 'value' && typeof value.name === 'string' ? value.name : name;
       copy[name] = inside(name, value[name], meaning, fieldShape(shape, name));
     }
@@ -81,12 +81,12 @@ export function mapSecrets(object: SourceObject, replace: (secret: ObjectSecret)
   return visit(object.value, '', object.table && secretSchema(object.table, object.name)) as Fields;
 }
 
-// They describe, name or encrypt secrets.
+// These kinds describe, name or encrypt secrets, but contain none in plain text.
 const WITHOUT_SECRETS = ['CustomResourceDefinition', 'SealedSecret', 'ExternalSecret', 'ClusterExternalSecret'];
 // In other kinds, a field with the name `secret` refers to a Secret.
 const HAVE_SECRET = ['EncryptionConfiguration', 'OAuth2Client'];
 
-/** The shape of a field, or of the field that a misspelled name means: a secret stays one under a wrong name. */
+/** The schema of a field, or of the field that a misspelled name refers to, so that a misspelled secret stays secret. */
 function fieldShape(shape: AnySchema | undefined, name: string): AnySchema | undefined {
   if (shape?.type !== 'object' || ['apiVersion', 'kind', 'metadata'].includes(name)) return undefined;
   const meant = Object.hasOwn(shape.fields, name) ? name : closest(name, Object.keys(shape.fields));
@@ -100,15 +100,15 @@ export const secretsOfObject = onceFor((object: SourceObject): readonly ObjectSe
   return found;
 });
 
-// Whatever `mapSecrets` takes for a secret outside of a table has one of these in its key, its text or its kind.
+// Anything that `mapSecrets` treats as a secret without a schema has one of these in its key, value or kind.
 const SIGNS = new RegExp(`${SECRET_HINT.source}|"annotations"`, 'i');
 
-/** Most objects have none, which one search tells much faster than a look at each field. */
+/** Most objects have no secrets, and a single search detects that much faster than checking each field. */
 function mayHaveSecrets({ table, name, value }: SourceObject): boolean {
   return (table !== undefined && canHoldSecret(secretSchema(table, name))) || SIGNS.test(JSON.stringify(value));
 }
 
-/** Whether a secret is a placeholder of a preview, which names no value that could be read. */
+/** Whether a secret is a preview placeholder, which refers to no readable value. */
 export function isFromPreview({ text }: ObjectSecret): boolean {
   return holdsPlaceholder(text) && variablesIn(text).length === 0;
 }

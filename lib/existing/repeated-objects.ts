@@ -4,13 +4,13 @@ import type { Diagnostic } from '../core/errors/diagnostic';
 import { EXISTING } from './codes';
 import type { ObjectPlace, SourceObject } from './source-object';
 
-/** The fault of an object that differs from the first one of its identity. */
+/** The problem for an object that differs from the first one with the same identity. */
 export interface Repeat extends Diagnostic<ObjectPlace> {
   readonly object: SourceObject;
   readonly first: SourceObject;
 }
 
-/** The first object of each identity, and a fault for each later one that differs from it. */
+/** The first object with each identity, and a problem for each later one that differs from it. */
 export function withoutRepeats(objects: readonly SourceObject[]): {
   readonly unique: readonly SourceObject[];
   readonly problems: readonly Repeat[];

@@ -6,7 +6,8 @@ const REFERENCE = /<secret:env:([A-Za-z_]\w{0,200})>/;
 
 const ASSIGNED_VALUE = /["']?[ \t]{0,9}[=:][ \t]{0,9}["']?(?!true|false|__)([^\s"'$<{/|>[][^\s"']{3,16384})/;
 
-// The first group of each is the secret. Values that begin with $, {, < or / are variables, references or paths.
+// The first group of each pattern is the secret. Values that begin with $, {, < or / are variables, references or
+// paths.
 const IN_TEXT = [
   /(-----BEGIN [A-Z ]{0,20}PRIVATE KEY-----[^]{0,16384}?-----END [A-Z ]{0,20}PRIVATE KEY-----)/dg,
   /:\/\/[^\s/:@]{0,200}:([^\s/@$<{][^\s/@]{0,500})@/dg,
@@ -14,7 +15,7 @@ const IN_TEXT = [
   /\b(?:auth_pass|insecure-password|stats[ \t]{1,40}auth|user[ \t]{1,40}\S{1,99}[ \t]{1,40}password)[ \t]{1,40}(?!<secret:)("[^"\n]{1,999}"|\S{1,999})/dg,
   /\bAuthorization\W{1,4}(?:Bearer|Basic)\\? ([\w+/=.-]{8,16384})/dgi,
 ];
-/** Every text with a secret, or a reference to one, matches it. */
+/** Matches every string that contains a secret, or a reference to one. */
 export const SECRET_HINT = new RegExp(`${SECRET_NAMES}|@|pass|token|secret|key|auth`, 'i');
 
 /** The parts of a script or a configuration that look like secrets, in order and without overlaps. */
@@ -29,17 +30,17 @@ export function secretsInText(text: string): readonly Span[] {
   return spans;
 }
 
-/** What is in a file for the value of an environment variable. */
+/** The reference that stands for an environment variable in a file. */
 export function referenceTo(variable: string): string {
   return SecretValue.fromEnv(variable).placeholder;
 }
 
-/** The environment variables that a text refers to. */
+/** The environment variables that a string refers to. */
 export function variablesIn(text: string): readonly string[] {
   return text.includes('<secret:') ? text.split(REFERENCE).filter((_, i) => i % 2 === 1) : [];
 }
 
-/** A text with references as a secret that has the values in their place; any other text as it is. */
+/** Converts a string with references to a secret with their values filled in. Other strings are unchanged. */
 export function withReferences(text: string): string | SecretValue {
   const secrets = variablesIn(text).map((name) => SecretValue.fromEnv(name));
   if (secrets.length === 0) return text;

@@ -11,7 +11,7 @@ import type { Entry, MapNode, SourceNode } from '../yaml/kubernetes/node';
 import type { Span } from '../yaml/node';
 import type { FilePlace, SourceText } from './source-text';
 
-/** The place of a diagnostic in a file, and the object there. */
+/** The position of a diagnostic in a file, and the object there. */
 export interface ObjectPlace extends FilePlace {
   readonly object?: SourceObject;
 }
@@ -44,12 +44,12 @@ export class SourceObject {
   public readonly identity: string;
   /** The document without what an API server fills in. */
   public readonly value: Fields;
-  /** The table of its kind, if it is one of Deckhouse that the library knows. */
+  /** The schema of its kind, if it is a Deckhouse kind that the library knows. */
   public readonly table: KindTable | undefined;
 
   /**
    * @param whole The document as it was read.
-   * @param offset The start of the document in the file, from which the spans of its nodes count.
+   * @param offset The start of the document in the file. The spans of its nodes are relative to it.
    */
   public constructor(
     public readonly file: SourceText,
@@ -89,12 +89,12 @@ export class SourceObject {
     return this.inFile(this.node);
   }
 
-  /** The value of a property, such as `spec.taints[0].key`. */
+  /** The span of a property's value, such as `spec.taints[0].key`. */
   public spanOf(property: string): Span {
     return this.inFile(this.follow(property).node);
   }
 
-  /** A fault at the place of its property; of a missing one, at the nearest field around it. */
+  /** Positions a problem at its property or, if the property is missing, at its nearest parent. */
   public placed({ type, details, isAboutKey = false }: Diagnostic): Diagnostic<ObjectPlace> {
     const { node, key } = this.follow(details.property ?? 'kind');
     const span = isAboutKey || node.type !== 'scalar' ? (key ?? node) : node;
@@ -131,7 +131,7 @@ function asApplied(whole: Fields): Fields {
   const wasApplied = fieldAt(metadata, 'annotations', LAST_APPLIED) !== undefined;
   if (!wasApplied && whole.status === undefined && !OF_SERVER.some((key) => key in metadata)) return whole;
   const annotations = omitting(fieldsAt(metadata, 'annotations'), LAST_APPLIED);
-  // In an object that comes from a server, finalizers are those of its controllers.
+  // In an object from a server, the finalizers belong to its controllers.
   const own = omitting(metadata, ...OF_SERVER, 'annotations', ...('uid' in metadata ? ['finalizers'] : []));
   return {
     ...omitting(whole, 'status'),

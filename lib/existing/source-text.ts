@@ -6,13 +6,13 @@ import type { Span } from '../yaml/node';
 import type { InputFile } from './input-files';
 import { secretsInText } from './secret-text';
 
-/** A place in a file. */
+/** A position in a file. */
 export interface FilePlace {
   readonly file: SourceText;
   readonly span: Span;
 }
 
-/** The text of a file. It knows where its secrets are, and shows faults without them. */
+/** The text of a file. It tracks where its secrets are, and shows problems without them. */
 export class SourceText {
   public readonly name: string;
   public readonly text: string;
@@ -46,7 +46,7 @@ export class SourceText {
     return { start, end: start + (/^[^\s,\]}]+/.exec(this.text.slice(start))?.[0].length ?? 1) };
   }
 
-  /** A fault with its position and its line. One of an embedded file is shown in the file around it. */
+  /** Adds the position and source line to a problem. A problem in an embedded file is shown in the outer file. */
   public finding({ type, details: all }: Diagnostic, span: Span): AuditFinding {
     const { given, ...others } = all;
     const isSecret =

@@ -1,4 +1,4 @@
-// kvorum/etcd, with the names that programs of former releases take from it.
+// kvorum/etcd, plus the names that programs for earlier releases import from it.
 export * from '../etcd';
 export {
   /** @deprecated Import it from `kvorum/deckhouse`. */

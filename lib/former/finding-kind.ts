@@ -16,7 +16,7 @@ export type FindingKind = FindingType;
 export const findingKind: (code: string) => FindingType | undefined = findingType;
 
 /**
- * Every type of the modules that are loaded, in the order of their codes.
+ * All types of the loaded modules, in the order of their codes.
  *
  * @deprecated Use `findingTypes`.
  */

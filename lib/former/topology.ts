@@ -1,4 +1,4 @@
-// kvorum/topology, with the names that programs of former releases take from it. The roles have the form of their time.
+// kvorum/topology, plus the names that programs for earlier releases import from it. The roles are the deprecated ones.
 export * from '../topology';
 export type { IAuditPolicy } from './audit-policy';
 export type {

@@ -23,15 +23,15 @@ export interface ClusterMap {
   readonly masters: readonly MappedHost[];
   /** The hosts with an etcd member. */
   readonly members: readonly MappedHost[];
-  /** The members of an external etcd whose URLs the API servers have. */
+  /** The external etcd members whose URLs the API servers are configured with. */
   readonly askedMembers: readonly MappedHost[];
   /** The load balancers in front of an external etcd. */
   readonly etcdBalancers: readonly string[];
-  /** The hosts that can hold the virtual address, the preferred one first. */
+  /** The hosts that can hold the virtual IP, the preferred one first. */
   readonly holders: readonly MappedHost[];
 }
 
-/** The map of a cluster as a program or the lock has it. */
+/** Builds the map of a cluster from its record in the program or the lock. */
 export function mapOf(name: string, record: ClusterRecord): ClusterMap {
   const { platform, version = '', route = {} } = record;
   const nodes = nodesOf(record);
@@ -43,7 +43,7 @@ export function mapOf(name: string, record: ClusterRecord): ClusterMap {
   const members =
     places?.map(({ address, zone }): MappedHost => nodeAt(address) ?? { name: address, role: 'etcd', zone }) ??
     nodes.filter(({ role }) => role !== 'worker');
-  // A balancer with the name of a zone runs on the hypervisor of its hosts.
+  // A balancer that is named after a zone runs on the hypervisor of that zone's hosts.
   const holders = (route.holders ?? []).map(
     (holder): MappedHost =>
       nodeAt(holder.address) ?? {
@@ -52,7 +52,7 @@ export function mapOf(name: string, record: ClusterRecord): ClusterMap {
         zone: holder.zone ?? nodes.find(({ zone }) => zone === holder.name)?.zone,
       },
   );
-  // Each node's own name for the API leads nowhere else, and neither does the address of a master.
+  // Neither a node-local endpoint nor a master's address implies a load balancer.
   const isBalanced = route.endpoint !== undefined && route.nodeLocal !== true && holders.length === 0;
   const direct = isBalanced ? nodeAt(route.endpoint.replace(/:\d+$/, '')) : undefined;
   const balancer = route.balancer ?? (isBalanced && direct === undefined ? STORED.externalBalancer : undefined);
@@ -77,7 +77,7 @@ export function zonesOf(hosts: readonly MappedHost[]): readonly string[] {
 /** Sorted, because the lock sorts them: a program and its record give the same picture. */
 function nodesOf({ hosts, fields, masters, route }: ClusterRecord): readonly MappedHost[] {
   const named = Object.entries(hosts).map(([name, host]): MappedHost => ({ name, ...host }));
-  // Of the machines that an installer makes, a record only has the zones.
+  // For machines that an installer creates, a record has only the zones.
   const installed = Object.entries(fields).flatMap(([key, { value }]): readonly MappedHost[] => {
     const [, kind, name] = /^(master|node)\/(\S+) zone$/.exec(key) ?? [];
     if (name === undefined || Object.hasOwn(hosts, name)) return [];

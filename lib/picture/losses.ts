@@ -2,7 +2,7 @@ import { quorumOf, tolerated } from '../topology/quorum';
 import type { ClusterMap, MappedHost } from './cluster-map';
 import { zonesOf } from './cluster-map';
 
-/** The states of a cluster, from the best to the worst. Without a quorum it is not read-only: etcd refuses reads, too. */
+/** The states of a cluster, from best to worst. Losing the quorum does not make it read-only: etcd rejects reads too. */
 const OUTCOMES = [
   'serves',
   'serves without a spare',
@@ -17,12 +17,12 @@ export type Outcome = (typeof OUTCOMES)[number];
 
 const SORTS = ['master', 'arbiter', 'etcd member', 'balancer', 'etcd balancer', 'zone', 'worker', 'majority'] as const;
 
-/** Something that can be lost, and the cluster without it. */
+/** Something that can be lost, and the state of the cluster without it. */
 export interface Loss {
   readonly sort: (typeof SORTS)[number];
   readonly name: string;
   readonly outcome: Outcome;
-  /** The reason for the outcome, or the way out. */
+  /** The reason for the outcome, or the remedy. */
   readonly note: string;
 }
 
@@ -30,15 +30,15 @@ type Verdict = Pick<Loss, 'outcome' | 'note'>;
 
 const NO_WAY_TO_ETCD: Verdict = { outcome: 'unreachable', note: 'no way from the API servers to etcd' };
 
-/** The loss of each host, zone and balancer, and of the fewest members that cost the quorum. */
+/** The loss of each host, zone and balancer, and of the smallest set of members that breaks the quorum. */
 export function lossesOf(map: ClusterMap): readonly Loss[] {
   const { hosts, members, route } = map;
   const ofHosts = hosts.map((host): Loss => {
-    // The loss of a whole hypervisor, with its guests, is that of its zone.
+    // Losing a whole hypervisor with its guests counts as losing its zone.
     const name = host.role === 'balancer' && host.zone === host.name ? `balancer on ${host.name}` : host.name;
     return { sort: host.role === 'etcd' ? 'etcd member' : host.role, name, ...without(map, (other) => other === host) };
   });
-  // A host of an unknown zone may be in any, so that nobody can promise that the loss of a zone is harmless.
+  // A host with an unknown zone could be in any zone, so no zone loss is guaranteed to be harmless.
   const isPlaced = unplacedHosts(map).length === 0;
   const ofZones = zonesOf(hosts)
     .map((name): Loss => ({ sort: 'zone', name, ...without(map, ({ zone }) => zone === name) }))
@@ -73,21 +73,21 @@ export function unplacedHosts({ hosts }: ClusterMap): readonly MappedHost[] {
   return hosts.filter(({ role, zone }) => role !== 'worker' && zone === undefined);
 }
 
-/** Whether people and nodes can still use the API. */
+/** Whether clients and nodes can still use the API. */
 export function serves({ outcome }: Verdict): boolean {
   return OUTCOMES.indexOf(outcome) <= OUTCOMES.indexOf('serves without a spare');
 }
 
-/** The loss of a sort that does the most harm; undefined if the cluster has nothing of that sort. */
+/** The most harmful loss of a kind. Undefined if the cluster has nothing of that kind. */
 export function worstOf(losses: readonly Loss[], sort: Loss['sort']): Loss | undefined {
   return losses
     .filter((loss) => loss.sort === sort)
     .sort((a, b) => OUTCOMES.indexOf(b.outcome) - OUTCOMES.indexOf(a.outcome))[0];
 }
 
-/** A line for each sort of loss that a change makes better or worse. */
+/** One line for each kind of loss that a change makes better or worse. */
 export function changedOutcomes(before: ClusterMap, after: ClusterMap): readonly string[] {
-  // Older locks do not know the way of a request, and would be judged as another cluster.
+  // Older locks do not record the request route, and would be evaluated as a different cluster.
   if (Object.keys(before.route).length === 0) return [];
   const [were, are] = [lossesOf(before), lossesOf(after)];
   return (['master', 'etcd member', 'balancer', 'etcd balancer', 'zone'] as const).flatMap((sort) => {

@@ -11,7 +11,7 @@ export interface Box {
 /** The colour of a label, by its meaning. */
 export type Tone = 'blue' | 'grey' | 'good' | 'warn' | 'bad';
 
-/** The light and the dark colour of each style. Plain rules, because not every viewer knows CSS variables. */
+/** The light and the dark colour of each style. Plain rules, because not every viewer supports CSS variables. */
 const COLOURS: readonly (readonly [selector: string, property: string, light: string, dark: string])[] = [
   ['text', 'fill', '#1b2330', '#e6ebf3'],
   ['text.grey', 'fill', '#545f70', '#a3aebf'],
@@ -38,7 +38,7 @@ const STYLE = [
   `@media (prefers-color-scheme:dark){${COLOURS.map(([selector, property, , dark]) => `${selector}{${property}:${dark}}`).join('')}}`,
 ].join('\n');
 
-/** No font is measured, so that every machine writes the same bytes: this is a generous width of a letter. */
+/** A generous letter width. Fonts are not measured, so that every machine writes the same bytes. */
 const LETTER = 0.56;
 
 /** Fits short bold words in DejaVu Sans too, the wide font that Linux falls back to. */
@@ -56,7 +56,7 @@ export class Svg {
     this.elements.push(`<path d="${steps}" class="${style}"/>`);
   }
 
-  /** @param room The width that it may take. A longer text loses its middle, because names differ at either end. */
+  /** @param room The maximum width. A longer string is shortened in the middle, because names differ at either end. */
   public text(x: number, y: number, size: number, text: string, style: string, room = Infinity): void {
     const letters = [...text];
     const most = Math.floor(room / (size * LETTER));
@@ -68,20 +68,23 @@ export class Svg {
     this.elements.push(`<text x="${x}" y="${y}" font-size="${size}" class="${style}">${shown}</text>`);
   }
 
-  /** A text in the middle of a coloured box. */
+  /** Draws text centred in a coloured box. */
   public bar(box: Box, text: string, tone: Tone): void {
     this.rect(box, tone);
     this.text(box.x + box.width / 2, box.y + box.height / 2 + 4, 12, text, `${tone} bold mid`, box.width);
   }
 
-  /** A bar that is as wide as its text. @returns Where the next one can begin. */
+  /**
+   * Draws a bar that is as wide as its text.
+   * @returns Where the next one can begin.
+   */
   public badge(x: number, y: number, text: string, tone: Tone): number {
     const width = Math.ceil(text.length * 12 * LETTER) + BADGE_PADDING;
     this.bar({ x, y, width, height: 20 }, text, tone);
     return x + width + 4;
   }
 
-  /** @param title The picture in words, for screen readers. */
+  /** @param title A description of the picture, for screen readers. */
   public toString(width: number, height: number, title: string): string {
     return [
       `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img">`,

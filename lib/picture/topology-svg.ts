@@ -16,7 +16,7 @@ const CARD_WITH_BADGES = 82;
 const BAR = 24;
 const ROW = 30;
 
-/** The picture of a cluster: the way of a request from top to bottom, zones side by side, and what it survives. */
+/** Draws a cluster: the request route from top to bottom, zones side by side, and the failures that it survives. */
 export function topologySvg(map: ClusterMap): string {
   return new TopologyPicture(map).toString();
 }
@@ -64,7 +64,7 @@ class TopologyPicture {
       ...(workers === 0 ? [] : [counted(workers, 'worker')]),
     ].join(' · ');
     const worst = (['master', 'etcd member', 'zone'] as const).flatMap((sort) => worstOf(this.losses, sort) ?? []);
-    // A load balancer that others run may be redundant in itself, but a single host with haproxy is not.
+    // An externally managed load balancer may be redundant itself, but a single haproxy host is not.
     const ownBalancer = this.map.route.balancer === undefined ? worstOf(this.losses, 'balancer') : undefined;
     const fatal =
       worst.find((loss) => !serves(loss)) ?? (ownBalancer?.outcome === 'unreachable' ? ownBalancer : undefined);
@@ -215,7 +215,7 @@ class TopologyPicture {
     }
   }
 
-  /** One of several places of equal width in a row, or some of them together. */
+  /** One or more of the equally wide slots in a row. */
   private slot(index: number, count: number, y: number, height: number, span = 1): Box {
     const step = (this.width + GAP) / count;
     return { x: MARGIN + Math.round(index * step), y, width: Math.round(span * step) - GAP, height };
@@ -237,7 +237,7 @@ class TopologyPicture {
   }
 }
 
-/** Zones with workers alone share the last column: there may be hundreds of racks. */
+/** Zones that have only workers share the last column, because there may be hundreds of racks. */
 function columnsOf({ hosts }: ClusterMap): readonly Column[] {
   const controlPlane = hosts.filter(({ role }) => role === 'master' || role === 'arbiter');
   const workers = hosts.filter(({ role }) => role === 'worker');
@@ -257,7 +257,7 @@ function columnsOf({ hosts }: ClusterMap): readonly Column[] {
     : [...columns, { title: more.length === 0 ? title : 'other zones', controlPlane: [], workers: others }];
 }
 
-/** One row for the losses of a sort that end alike. */
+/** Merges losses of the same kind and outcome into one row. */
 function summaryOf(losses: readonly Loss[]): readonly Loss[] {
   const groups = new Map<string, Loss[]>();
   for (const loss of losses) {

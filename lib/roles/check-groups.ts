@@ -7,8 +7,8 @@ import type { HostProblems } from './check-hosts';
 import { checkAccess } from './check-ssh-access';
 
 /**
- * Checks what the program says of groups of hosts: that each has hosts, and how they are reached. Their other options are
- * those of the distribution, which checks them.
+ * Checks the program's host groups: that each has hosts, and how they are reached. The distribution checks their other
+ * options.
  */
 export function checkGroups(groups: unknown, hosts: readonly Host[], problems: HostProblems): void {
   const property = 'infrastructure.groups';

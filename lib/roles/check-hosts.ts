@@ -15,7 +15,7 @@ import type { HostTaint } from '../topology/taints';
 import { TAINTS } from '../topology/taints';
 import type { ClusterContext } from './cluster-context';
 
-/** Collects the faults of a cluster's hosts and plans, to report them all at once. */
+/** Collects the problems of a cluster's hosts and plans, to report them all at once. */
 export class HostProblems {
   private readonly errors: KvorumError[] = [];
 
@@ -30,7 +30,7 @@ export class HostProblems {
   }
 }
 
-/** The fields that a host has wherever it is described, beside its address. */
+/** The fields that every host description has, in addition to the address. */
 export interface HostFields {
   readonly name?: unknown;
   readonly zone?: unknown;
@@ -44,7 +44,7 @@ export interface HostFields {
 /**
  * Checks the fields that hosts have in every infrastructure.
  *
- * @param at The place of the host in the props or the plan.
+ * @param at The path of the host in the props or the plan.
  */
 export function checkHostFields(fields: HostFields, at: string, problems: HostProblems): void {
   const report = (key: string, message: string, value: unknown, allowed: string): void =>
@@ -53,7 +53,7 @@ export function checkHostFields(fields: HostFields, at: string, problems: HostPr
   if (!DnsName.isSubdomain(name)) {
     report('name', 'the host has no usable name', name, 'lower-case letters, digits, hyphens and dots (DNS-1123)');
   }
-  // Not every distribution makes a label of the zone: one that does checks it.
+  // Not every distribution turns the zone into a label. Those that do check its format.
   if (zone !== undefined && (typeof zone !== 'string' || zone === '')) {
     report('zone', 'the zone is not a string', zone, 'a string such as rack-a');
   }
@@ -80,7 +80,7 @@ function checkTaints(taints: unknown, property: string, problems: HostProblems):
     problems.add(TOPOLOGY.badHost, { message: 'two taints have the same key and effect', property, given });
 }
 
-/** Whether a value can be that of a label of a node. */
+/** Whether a value is a valid node label value. */
 export function isLabelValue(value: unknown): boolean {
   const { pattern, maxLength = Infinity } = LABEL_VALUE_FORM;
   return typeof value === 'string' && value.length <= maxLength && pattern?.test(value) === true;
@@ -109,7 +109,7 @@ export function checkAddress(address: string, property: string, problems: HostPr
   problems.add(TOPOLOGY.badHost, { ...details, allowed: 'the address through which the other hosts reach it' });
 }
 
-/** Reports names and addresses that two hosts have. */
+/** Reports duplicate host names and addresses. */
 export function checkUnique(hosts: readonly Host[], problems: HostProblems): void {
   const report = (message: string, given: string): void =>
     problems.add(TOPOLOGY.duplicateHost, { message, property: 'infrastructure', given });
@@ -123,7 +123,7 @@ export function checkUnique(hosts: readonly Host[], problems: HostProblems): voi
     else if (typeof name === 'string') {
       report(`the hosts at ${namesake.address.toString()} and ${address.toString()} have the same name`, name);
     }
-    // Tokens of several addresses may look alike before apply.
+    // Tokens for different addresses may look the same before apply.
     const fixed = address.ifFixed;
     if (fixed === undefined) continue;
     const neighbour = byAddress.get(fixed);

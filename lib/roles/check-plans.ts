@@ -15,16 +15,16 @@ import { ROLES } from './codes';
 import type { DistributionPlan, EndpointPlan, HostPlan, MachinePlan } from './plans';
 import type { IDistribution } from './roles';
 
-// A strategy may come from anywhere. Its plans are checked before others build on them.
+// A strategy may come from any package, so its plans are checked before they are used.
 
 const HOST_ROLES: readonly HostRole[] = ['master', 'worker', 'arbiter'];
 
 /**
- * The hosts that an infrastructure has named.
+ * Validates the hosts that an infrastructure returned.
  *
- * @throws KV2008 for a plan of another form, KV2002 when it names masters and not as many as there are to be, KV2003 for
- * names and addresses that two hosts have, KV2004 for hosts without a usable name or address, KV2210 for names that the
- * distribution does not take, KV2211 for groups where it has none.
+ * @throws KV2008 for a malformed plan, KV2002 if it names masters but not the required number, KV2003 for duplicate
+ * names and addresses, KV2004 for hosts without a usable name or address, KV2210 for names that the distribution does
+ * not accept, KV2211 for groups if the distribution has none.
  */
 export function checkedHostPlan(context: ClusterContext, given: unknown, distribution: IDistribution): HostPlan {
   const by = 'infrastructure.bindHosts';
@@ -35,7 +35,7 @@ export function checkedHostPlan(context: ClusterContext, given: unknown, distrib
   problems.throwAll();
   const found = hosts as readonly Host[];
   const masters = found.filter((h) => h.role === 'master').length;
-  // A cloud that makes its own machines may name none.
+  // A cloud that creates its own machines may name no masters.
   if (masters > 0) checkMasterCount(context, masters, problems);
   checkUnique(found, problems);
   if (distribution.hostNames !== 'subdomain') checkLabelNames(found, distribution.name, problems);
@@ -79,9 +79,9 @@ function checkLabelNames(hosts: readonly Host[], distribution: string, problems:
 }
 
 /**
- * The address that an endpoint has given.
+ * Validates the plan that an endpoint returned.
  *
- * @throws KV2008 for a plan of another form.
+ * @throws KV2008 for a malformed plan.
  */
 export function checkedEndpointPlan(context: ClusterContext, given: unknown): EndpointPlan {
   const by = 'endpoint.bindEndpoint';
@@ -102,9 +102,9 @@ export function checkedEndpointPlan(context: ClusterContext, given: unknown): En
 }
 
 /**
- * The plan of a distribution.
+ * Validates the plan that a distribution returned.
  *
- * @throws KV2008 for a plan of another form.
+ * @throws KV2008 for a malformed plan.
  */
 export function checkedDistributionPlan(context: ClusterContext, given: unknown): DistributionPlan {
   const by = 'distribution.bindDistribution';
@@ -118,9 +118,9 @@ export function checkedDistributionPlan(context: ClusterContext, given: unknown)
 }
 
 /**
- * The plan of an infrastructure for its machines.
+ * Validates the machine plan that an infrastructure returned.
  *
- * @throws KV2008 for a plan of another form.
+ * @throws KV2008 for a malformed plan.
  */
 export function checkedMachinePlan(context: ClusterContext, given: unknown): MachinePlan {
   const by = 'infrastructure.bindMachines';

@@ -9,7 +9,7 @@ import type { HostProblems } from './check-hosts';
 /**
  * Checks how hosts are reached over SSH.
  *
- * @param at The place of the access in the props.
+ * @param at The path of the SSH access in the props.
  */
 export function checkAccess(ssh: SshAccess | undefined, at: string, problems: HostProblems): void {
   if (ssh === undefined) return;

@@ -7,7 +7,7 @@ import type { Replicas } from '../topology/quorum';
 
 /**
  * The cluster as its strategies see it, and the owner of everything that they create: charts, stacks, files, machine
- * configs. If the cluster is refused, all of it is removed, so that a program that catches the error can try again with
+ * configs. If the cluster is rejected, all of it is removed, so that a program that catches the error can retry with
  * the same ids.
  */
 export interface ClusterContext {
@@ -42,18 +42,18 @@ export interface ClusterContext {
   /** The second chart of the cluster, for objects with secrets. It is created at the first call. */
   secretsChart(): Chart;
   /**
-   * Creates a Terraform stack: a child of the app, as cdktf requires, that belongs to the cluster.
+   * Creates a Terraform stack that belongs to the cluster. It is a child of the app, as cdktf requires.
    *
-   * @param id Its id below the name of the cluster: `network` makes `prod-network`.
-   * @returns A TerraformStack of cdktf, which is loaded at the first call.
-   * @throws KV2203 when cdktf is not installed, KV1008 when the id is taken.
+   * @param id Its id, which is prefixed with the cluster's name: `network` becomes `prod-network`.
+   * @returns A cdktf TerraformStack. cdktf is loaded on the first call.
+   * @throws KV2203 if cdktf is not installed, KV1008 if the id is already used.
    */
   stack(id: string): Construct;
   /**
-   * Adds a construct outside the chart to the cluster: a stack of your own class, another chart. It is then included in
-   * the checks of the cluster, and removed if the cluster is refused.
+   * Adds a construct outside the chart to the cluster, such as a stack of your own class or another chart. It is then
+   * included in the cluster's checks, and removed if the cluster is rejected.
    *
-   * @param construct The construct, made while a method of a role runs.
+   * @param construct The construct, created while one of the strategy's methods runs.
    */
   adopt(construct: Construct): void;
   /**

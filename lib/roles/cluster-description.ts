@@ -13,13 +13,13 @@ export interface ClusterDescription {
    */
   readonly version?: string;
   /**
-   * The Kubernetes minor version that results from the program, where the platform can choose it: `1.34`.
+   * The Kubernetes minor version that results from the program, if the platform can choose it: `1.34`.
    *
    * @default - it is one of the fields, or unknown
    */
   readonly kubernetes?: string;
   /**
-   * Its part of the way of a request, for the picture of the cluster and the table of what survives a loss.
+   * Its part of the API request route, for the cluster diagram and the table of survivable failures.
    *
    * @default - none
    */
@@ -31,8 +31,8 @@ export interface ClusterDescription {
    */
   readonly fields?: Readonly<Record<string, RecordedField>>;
   /**
-   * The fields that the strategy compares, by kind, whether the cluster sets them or not:
-   * `{ NodeGroup: ['spec.kubelet'] }`. A later release that compares more fields does not mistake them for changes.
+   * The fields that the strategy compares, by kind, whether or not the cluster sets them: `{ NodeGroup:
+   * ['spec.kubelet'] }`. With this, a later release that compares more fields does not mistake them for changes.
    *
    * @default - a field that is missing in the lock counts as not set
    */

@@ -41,17 +41,17 @@ export interface ClusterOptions {
   readonly audit?: AuditPolicy | undefined;
   /** The etcd options; undefined if the program does not set them. */
   readonly etcd?: EtcdOptions | undefined;
-  /** Extenders of the scheduler; undefined if there are none. */
+  /** Scheduler extenders; undefined if there are none. */
   readonly scheduler?: readonly SchedulerExtender[] | undefined;
 }
 
 /**
- * An option of a cluster that not every distribution supports. If the program sets one that is not supported, it is
- * refused, so that it is not missed on the day when it is needed.
+ * A cluster option that not every distribution supports. An unsupported option is rejected, so that its absence is not
+ * first noticed on the day that it is needed.
  */
 export type ClusterOption = 'audit' | 'endpoint' | 'etcd.backup' | 'etcd.external' | 'scheduler';
 
-/** Every option, and the distributions of this library that serve it, by their names. */
+/** Every option, with the names of this library's distributions that support it. */
 export const OPTION_SERVED_BY: Readonly<Record<ClusterOption, readonly string[]>> = {
   audit: ['Deckhouse', 'kubeadm'],
   endpoint: ['Deckhouse', 'kubeadm'],

@@ -1,6 +1,6 @@
 import { defineFinding } from '../core/errors/finding-type';
 
-/** Codes of faults between the strategies of a cluster. */
+/** Codes for problems between the strategies of a cluster. */
 export const ROLES = {
   needsFixedAddress: defineFinding('roles', {
     code: 'KV2201',

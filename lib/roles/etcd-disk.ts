@@ -4,9 +4,9 @@ import { ROLES } from './codes';
 import type { DistributionPlan } from './plans';
 
 /**
- * A disk on which etcd could run out of space before it reaches its quota.
+ * Advice for a disk on which etcd could run out of space before it reaches its quota.
  *
- * @param size Of the disk, in GiB.
+ * @param size The disk size, in GiB.
  */
 export function etcdDiskAdvice({ etcdQuota }: DistributionPlan, size: number): readonly Diagnostic[] {
   if (etcdQuota === undefined) return [];

@@ -8,7 +8,7 @@ import type { HostGroup } from './host-group';
 export interface ExistingHost extends NodeOptions {
   /** Host name: a DNS-1123 label, or a subdomain if the distribution accepts one (Deckhouse does). */
   readonly name: string;
-  /** IPv4 address in the network of the cluster. */
+  /** IPv4 address in the cluster network. */
   readonly address: string;
   /**
    * The failure domain of the host: a zone, a rack, a room. kubeadm makes it a label of the node, so it must be a valid
@@ -31,7 +31,7 @@ export interface ExistingHost extends NodeOptions {
    */
   readonly bootstrapped?: boolean;
   /**
-   * SSH access of the cluster to this host.
+   * The cluster's SSH access to this host.
    *
    * @default - `ssh` of its group, otherwise `ssh` of all hosts
    */
@@ -83,10 +83,10 @@ export interface ExistingHostsProps {
    */
   readonly ssh?: SshAccess;
   /**
-   * SSH access of the installer to the first master, if it differs from that of the cluster: for example with the
-   * account of an administrator.
+   * The installer's SSH access to the first master, if it differs from the cluster's, for example to use an
+   * administrator's account.
    *
-   * @default - the access of the cluster to that master
+   * @default - the cluster's access to that master
    */
   readonly installerSsh?: SshAccess;
   /**

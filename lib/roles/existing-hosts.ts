@@ -30,8 +30,8 @@ export class ExistingHosts implements IInfrastructure {
   /**
    * Returns the hosts of the program.
    *
-   * @throws KV2002 when they are not as many as the masters, KV2003 for a name or address that two hosts have, KV2004
-   * for a host without a usable name or address, KV2006 for access without credentials.
+   * @throws KV2002 for the wrong number of masters, KV2003 for a duplicate name or address, KV2004 for a host without a
+   * usable name or address, KV2006 for access without credentials.
    */
   public bindHosts(context: ClusterContext): HostPlan {
     const problems = new HostProblems(context.chart);
@@ -69,7 +69,7 @@ export class ExistingHosts implements IInfrastructure {
   private propsFor(context: ClusterContext): ExistingHostsProps {
     const props = snapshot(this.props ?? {}, context.chart.node.path, 'infrastructure');
     if (isPlain(props)) return props as unknown as ExistingHostsProps;
-    // A text might be a misplaced secret: it is not shown.
+    // A string might be a misplaced secret, so it is not shown.
     const details = {
       message: 'the description of the hosts is not an object',
       property: 'infrastructure',
@@ -78,13 +78,13 @@ export class ExistingHosts implements IInfrastructure {
     return raise(new KvorumError(TOPOLOGY.badHost, context.chart, details));
   }
 
-  /** Does nothing, because the machines exist. If the distribution writes machine configs, they are files. */
+  /** Does nothing, because the machines exist. Any machine configs from the distribution are written as files. */
   public bindMachines(): MachinePlan {
     return {};
   }
 }
 
-/** The machine of all hosts, as far as it is the same. */
+/** The machine settings that all hosts share. */
 interface MachineOfAll {
   readonly os: MachineOs | undefined;
   readonly platform: MachinePlatform | undefined;
@@ -108,7 +108,7 @@ function hostsOf(
 // Only workers have groups of their own.
 const FIELDS = ['name', 'address', 'zone', 'labels', 'taints', 'kubelet', 'bootstrapped', 'ssh', 'os', 'parts'];
 const WORKER_FIELDS = [...FIELDS, 'group'];
-// The plan of a host has these in another form.
+// A planned host has these fields in a different form.
 const OWN_FIELDS = ['address', 'os', 'parts'];
 
 function hostOf(given: unknown, role: HostRole, at: string, all: MachineOfAll, problems: HostProblems): PlannedHost {
@@ -150,7 +150,7 @@ function machineOf(
   return { machine: { ...(os === undefined ? {} : { os }), platform, parts: all } };
 }
 
-// The class itself would load the module of machines, which most programs do not need.
+// Importing the class would load the machine module, which most programs do not need.
 const MACHINE_OS = Symbol.for('kvorum/MachineOs');
 
 function checkMachine({ os, parts, platform }: Partial<MachineOfAll>, at: string, problems: HostProblems): void {

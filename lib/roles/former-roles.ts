@@ -5,8 +5,8 @@ import type { HostRole, SshAccess } from '../topology/host';
 import type { Replicas } from '../topology/quorum';
 import type { ClusterOptions } from './cluster-options';
 
-// The roles of a cluster as they were before machine configs were made of parts. Strategies that were written against them go
-// on working: former-strategies.ts adapts them.
+// The deprecated cluster roles, in which machine configs are not built from parts. Strategies that implement them keep
+// working, because former-strategies.ts adapts them.
 
 /**
  * The cluster as its strategies see it.
@@ -34,7 +34,7 @@ export interface ClusterSite {
 }
 
 /**
- * A host whose address is a text.
+ * A host whose address is a string.
  *
  * @deprecated Use `Host` of `kvorum/topology`.
  */
@@ -44,9 +44,9 @@ export interface HostOfText {
   /** Its role in the cluster. */
   readonly role: HostRole;
   /**
-   * Its IPv4 address in the network of the cluster.
+   * Its IPv4 address in the cluster network.
    *
-   * @default - known only once the machine is made
+   * @default - known only once the machine is created
    */
   readonly address?: string;
   /**
@@ -56,15 +56,15 @@ export interface HostOfText {
    */
   readonly zone?: string;
   /**
-   * The group of nodes that it belongs to.
+   * The node group that it belongs to.
    *
    * @default - `master` for masters, `arbiter` for the arbiter, `worker` for workers
    */
   readonly group?: string;
   /**
-   * Whether it is a node of the cluster already.
+   * Whether it is already a node of the cluster.
    *
-   * @default - the program does not say
+   * @default - not specified
    */
   readonly bootstrapped?: boolean;
 }
@@ -88,7 +88,7 @@ export interface HostPlan {
 /**
  * A machine config that belongs to a host.
  *
- * @deprecated Return `HostParts`: the cluster makes the config of them.
+ * @deprecated Return `HostParts`, from which the cluster builds the config.
  */
 export interface HostMachineConfig {
   /** The host. */
@@ -107,7 +107,7 @@ export interface EndpointPlan {
   readonly host: string;
   /** TCP port. */
   readonly port: number;
-  /** Names and addresses that the API server's certificate must hold. */
+  /** Names and addresses that the API server's certificate must contain. */
   readonly certSans: readonly string[];
   /** What each host must run for it. */
   readonly machineConfigs: readonly HostMachineConfig[];
@@ -133,7 +133,7 @@ export interface DistributionInput extends ClusterOptions {
  * @deprecated Use `DistributionPlan` of `kvorum/roles`.
  */
 export interface DistributionPlan {
-  /** What each host runs. Empty where the distribution prepares hosts by itself. */
+  /** What each host runs. Empty if the distribution prepares its hosts itself. */
   readonly machineConfigs: readonly HostMachineConfig[];
   /** The construct that represents the cluster as a whole: `cluster.node.defaultChild`. */
   readonly defaultChild: IConstruct | undefined;
@@ -159,7 +159,7 @@ export interface MachinePlan {
  * @deprecated Use `IInfrastructure` of `kvorum/roles`.
  */
 export interface IInfrastructure {
-  /** Its name for people and errors. */
+  /** Its display name, also used in errors. */
   readonly name: string;
   /** Step 1: the hosts. */
   bindHosts(site: ClusterSite): HostPlan;
@@ -168,12 +168,12 @@ export interface IInfrastructure {
 }
 
 /**
- * By which address the API is reached.
+ * The address at which the API is reached.
  *
  * @deprecated Use `IApiEndpoint` of `kvorum/roles`.
  */
 export interface IApiEndpoint {
-  /** Its name for people and errors. */
+  /** Its display name, also used in errors. */
   readonly name: string;
   /** Step 2. */
   bindEndpoint(site: ClusterSite, hosts: HostPlan, infrastructure: IInfrastructure | undefined): EndpointPlan;
@@ -185,8 +185,8 @@ export interface IApiEndpoint {
  * @deprecated Use `IDistribution` of `kvorum/roles`.
  */
 export interface IDistribution {
-  /** Its name for people and errors. */
+  /** Its display name, also used in errors. */
   readonly name: string;
-  /** Step 3: makes the objects, the installer's files and the machine configs. */
+  /** Step 3: creates the objects, the installer's files and the machine configs. */
   bindDistribution(site: ClusterSite, input: DistributionInput): DistributionPlan;
 }

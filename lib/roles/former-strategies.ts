@@ -6,22 +6,20 @@ import type { HostOfText } from './former-roles';
 import type { HostPlan, MachineInput } from './plans';
 import type { DistributionInput, IDistribution } from './roles';
 
-// Strategies that were written against the roles of former-roles.ts give and take texts where there are addresses today, and
-// machine configs where there are parts. What passes between them and the cluster is turned into the form of the other side.
+// Adapters for strategies that implement the roles in former-roles.ts. Those use strings instead of `HostAddress`, and
+// machine configs instead of parts, so values are converted in both directions.
 
-/** Every option that a cluster had when distributions did not say which ones they serve. */
+/** The options assumed for a distribution that does not declare which ones it supports. */
 const FORMER_OPTIONS: readonly ClusterOption[] = ['audit', 'endpoint', 'etcd.backup', 'scheduler'];
 
 const isFormer = ({ serves }: Partial<IDistribution>): boolean => serves === undefined;
 
-/** The options that a distribution runs. */
+/** The options that a distribution supports. */
 export function servedBy(distribution: IDistribution): readonly ClusterOption[] {
   return isFormer(distribution) ? FORMER_OPTIONS : distribution.serves;
 }
 
-/**
- * What an infrastructure has named, with an address in place of each text. What has neither form is left for the check.
- */
+/** Converts the string addresses in an infrastructure's plan to `HostAddress`. Invalid values are left for validation. */
 export function withHostAddresses(plan: unknown): unknown {
   if (!isPlain(plan) || !Array.isArray(plan.hosts)) return plan;
   const hosts = plan.hosts.map((host: unknown) => {
@@ -31,7 +29,7 @@ export function withHostAddresses(plan: unknown): unknown {
   return hosts.every((host, i) => host === (plan.hosts as readonly unknown[])[i]) ? plan : { ...plan, hosts };
 }
 
-/** What an endpoint has given, with texts where it took the address of a host for one. */
+/** Converts a `HostAddress` in an endpoint's plan to a string, if the endpoint used one as a string. */
 export function withTexts(plan: unknown): unknown {
   if (!isPlain(plan)) return plan;
   const { host, certSans } = plan;
@@ -44,7 +42,7 @@ function textOf(name: unknown): unknown {
   return HostAddress.isHostAddress(name) ? name.value : name;
 }
 
-/** The input of a distribution in the form that it was written for. */
+/** Converts a distribution's input to the form that the distribution expects. */
 export function inputOf(distribution: IDistribution, input: DistributionInput): DistributionInput {
   if (!isFormer(distribution)) return input;
   const hosts = input.hosts.hosts.map((host): HostOfText => {
@@ -56,9 +54,9 @@ export function inputOf(distribution: IDistribution, input: DistributionInput): 
 }
 
 /**
- * The input for the machines of an infrastructure in the form that it was written for.
+ * Converts an infrastructure's machine input to the form that the infrastructure expects.
  *
- * @param named The hosts as the infrastructure itself has named them.
+ * @param named The hosts as the infrastructure itself returned them.
  */
 export function machineInputOf(named: unknown, input: MachineInput): MachineInput {
   const { endpoint, distribution } = input;

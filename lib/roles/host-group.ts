@@ -18,10 +18,10 @@ export interface HostGroup extends NodeGroupTraits {
    */
   readonly joinBy?: 'ssh' | 'script';
   /**
-   * Selects the StaticInstances of the group, which get the labels in its `matchLabels`. It cannot be changed later:
-   * set it if an existing group already has one.
+   * Selects the group's StaticInstances, which get the labels in its `matchLabels`. It cannot be changed later, so set
+   * it if an existing group already has one.
    *
-   * @default - the label `node-group`, or the `selectorLabel` of Deckhouse, with the name of the group
+   * @default - the label `node-group`, or Deckhouse's `selectorLabel`, with the group's name as the value
    */
   readonly labelSelector?: LabelSelector;
 }

@@ -62,7 +62,8 @@ export interface HostPlan {
   /**
    * SSH access to the hosts.
    *
-   * @default - people prepare the hosts. Deckhouse then writes no StaticInstances, which would join them to the cluster
+   * @default - hosts are prepared by hand. Deckhouse then writes no StaticInstances, which would join them to the
+   * cluster
    */
   readonly ssh?: SshAccess;
   /**
@@ -117,13 +118,13 @@ export interface EndpointPlan {
 /** Step 3: the parts of the distribution for the hosts, and its steps. */
 export interface DistributionPlan {
   /**
-   * Whether the program says that the cluster already runs, so that advice for its creation is not needed.
+   * Whether the program declares that the cluster is already running, so that advice for its creation is not needed.
    *
    * @default false
    */
   readonly isRunning?: boolean;
   /**
-   * The size in bytes up to which the database of etcd can grow on each master. An infrastructure checks its disks by it.
+   * The etcd database quota on each master, in bytes. An infrastructure checks its disk sizes against it.
    *
    * @default - unknown, or the masters have no etcd
    */
@@ -160,8 +161,8 @@ export interface ConfiguredHost {
   /** The host. */
   readonly host: PlannedHost;
   /**
-   * The config, with the parts of infrastructure, endpoint and distribution. The program can add more until the synth:
-   * read it with `config.ignition()` in a value that is produced then.
+   * The config, with the parts from the infrastructure, the endpoint and the distribution. The program can add more
+   * until the synth, so call `config.ignition()` in a lazy value.
    */
   readonly config: MachineConfig;
 }

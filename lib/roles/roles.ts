@@ -33,7 +33,7 @@ export interface ClusterChoice extends ClusterOptions {
 
 /** Where the machines come from. */
 export interface IInfrastructure {
-  /** Name for people and error messages, for example `existing hosts`. */
+  /** Display name, also used in errors, for example `existing hosts`. */
   readonly name: string;
   /**
    * The reasons why it cannot work with the other strategies and options of a cluster; without this method it works
@@ -58,7 +58,7 @@ export interface IInfrastructure {
    */
   _machineChanges?(context: ClusterContext): MachineChanges;
   /**
-   * Lines of Markdown for the guide to the first boot: how its machines are started and watched.
+   * Markdown lines for the first-boot guide: how to start and monitor its machines.
    *
    * @internal
    */
@@ -67,7 +67,7 @@ export interface IInfrastructure {
 
 /** The address of the API, and the load balancer behind it. */
 export interface IApiEndpoint {
-  /** Name for people and error messages, for example `keepalived`. */
+  /** Display name, also used in errors, for example `keepalived`. */
   readonly name: string;
   /** Same as `conflicts` of the infrastructure. */
   conflicts?(choice: ClusterChoice): readonly FindingDetails[];
@@ -83,15 +83,15 @@ export interface DistributionInput extends ClusterOptions {
   readonly hosts: HostPlan;
   /** Step 2; undefined if the cluster has no endpoint of its own. */
   readonly endpoint: EndpointPlan | undefined;
-  /** The infrastructure. A distribution whose installer creates machines asks it for what the installer needs. */
+  /** The infrastructure. A distribution whose installer creates machines gets the installer's settings from it. */
   readonly infrastructure: IInfrastructure | undefined;
 }
 
 /** The Kubernetes distribution of a cluster, and how it is set up. */
 export interface IDistribution {
-  /** Name for people and error messages, for example `Deckhouse`. */
+  /** Display name, also used in errors, for example `Deckhouse`. */
   readonly name: string;
-  /** The options of a cluster that the distribution supports. If the program sets any other, it is refused. */
+  /** The cluster options that the distribution supports. Any other option that the program sets is rejected. */
   readonly serves: readonly ClusterOption[];
   /**
    * The host names that it accepts: DNS-1123 labels, or also subdomains with dots.

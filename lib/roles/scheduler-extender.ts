@@ -25,9 +25,7 @@ export interface ExtenderService {
   readonly path?: string;
 }
 
-/**
- * An extender of the scheduler: a service that filters and scores nodes. Each distribution writes it in its own format.
- */
+/** A scheduler extender: a service that filters and scores nodes. Each distribution writes it in its own format. */
 export interface SchedulerExtender {
   /** The Service, called over https. */
   readonly service: ExtenderService;
@@ -73,7 +71,7 @@ export interface SchedulerExtender {
   readonly preemptVerb?: string;
 }
 
-/** An extender with every default in place. */
+/** An extender with all defaults filled in. */
 export interface CompleteExtender {
   readonly service: Readonly<Required<ExtenderService>>;
   readonly ca: string;
@@ -88,7 +86,7 @@ export interface CompleteExtender {
 const LABEL = text(LABEL_PATTERN);
 const VERB = text({ pattern: /^[0-9A-Za-z._/-]*$/, form: 'a part of a path, or empty' });
 
-/** The table of an extender. */
+/** The schema of an extender. */
 export const SCHEDULER_EXTENDER = object<SchedulerExtender>({
   service: required(
     object<ExtenderService>({
@@ -114,9 +112,9 @@ export const SCHEDULER_EXTENDER = object<SchedulerExtender>({
 });
 
 /**
- * The faults of an extender: fields of another form, and a CA without a certificate.
+ * Validates an extender: the format of its fields, and that its CA contains a certificate.
  *
- * @param at Its place in the props.
+ * @param at Its path in the props.
  */
 export function validateExtender(given: unknown, at: string): readonly Diagnostic[] {
   const problems = checkSchema(SCHEDULER_EXTENDER, given, at, ANY_TARGET);
@@ -127,7 +125,7 @@ export function validateExtender(given: unknown, at: string): readonly Diagnosti
   return [{ type: CORE.wrongFormat, details: { message: problem, property: `${at}.ca`, allowed } }];
 }
 
-/** An extender with the defaults of the fields that it leaves out. */
+/** Fills in the defaults of an extender. */
 export function completeExtender(extender: SchedulerExtender): CompleteExtender {
   const { service, weight = 1, failurePolicy = 'Ignore', timeoutSeconds = 10 } = extender;
   const { filterVerb = 'filter', prioritizeVerb = 'prioritize', preemptVerb = '' } = extender;

@@ -1,6 +1,6 @@
 import { flag, list, object, optional, required, text } from '../core/schema/schema';
 
-/** A host that can hold the virtual address of the API. */
+/** A host that can hold the API's virtual IP. */
 export interface AddressHolder {
   /** Its host name. */
   readonly name: string;
@@ -14,7 +14,7 @@ export interface AddressHolder {
   readonly zone?: string;
 }
 
-/** The place of a member of an external etcd. */
+/** The location of an external etcd member. */
 export interface EtcdMemberPlace {
   /** Its IP address or DNS name, as in its client URL. */
   readonly address: string;
@@ -26,7 +26,7 @@ export interface EtcdMemberPlace {
   readonly zone?: string;
 }
 
-/** The way of a request to the API servers, and on to etcd. Each strategy describes its part. */
+/** The route of a request to the API servers, and on to etcd. Each strategy describes its part. */
 export interface ApiRoute {
   /**
    * Host and port of the API.
@@ -47,7 +47,7 @@ export interface ApiRoute {
    */
   readonly holders?: readonly AddressHolder[];
   /**
-   * A load balancer that others run, in words: `cloud load balancer`.
+   * A description of an externally managed load balancer: `cloud load balancer`.
    *
    * @default - none
    */
@@ -71,17 +71,17 @@ export interface ApiRoute {
    */
   readonly etcdMembers?: readonly EtcdMemberPlace[];
   /**
-   * Whether etcd has a member beside those of the masters.
+   * Whether etcd has a member in addition to those on the masters.
    *
    * @default false
    */
   readonly arbiter?: boolean;
 }
 
-/** The table of `EtcdMemberPlace`. */
+/** The schema of `EtcdMemberPlace`. */
 export const ETCD_MEMBER_PLACE = object<EtcdMemberPlace>({ address: required(text()), zone: optional(text()) });
 
-/** The table of `ApiRoute`. */
+/** The schema of `ApiRoute`. */
 export const API_ROUTE = object<ApiRoute>({
   endpoint: optional(text()),
   virtualIp: optional(text()),

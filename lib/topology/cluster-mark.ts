@@ -4,18 +4,18 @@ import { onceFor } from '../core/once-for';
 const CLUSTER = Symbol.for('kvorum/Cluster');
 const MEMBER_OF = Symbol.for('kvorum/ClusterMember');
 
-/** The marked clusters of a program. The list grows in place: many copies would take a time that is the square of their number. */
+/** The marked clusters of a program. The list is mutated, because copying it each time would take quadratic time. */
 const marks = onceFor<IConstruct, IConstruct[]>(() => []);
-/** What belongs to a cluster, and is not below it. */
+/** The constructs that belong to a cluster but are outside its subtree. */
 const members = onceFor<IConstruct, IConstruct[]>(() => []);
 
-/** Marks a construct as one cluster. Rules over several objects judge one cluster at a time. */
+/** Marks a construct as a cluster. Rules that span several objects check one cluster at a time. */
 export function markCluster(scope: IConstruct): void {
   Object.defineProperty(scope, CLUSTER, { value: true });
   marks(scope.node.root).push(scope);
 }
 
-/** Removes the mark from a construct whose constructor throws after all. */
+/** Removes the mark from a construct whose constructor has thrown. */
 export function unmarkCluster(scope: IConstruct): void {
   const clusters = marks(scope.node.root);
   const at = clusters.indexOf(scope);

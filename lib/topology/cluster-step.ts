@@ -18,7 +18,7 @@ export type StepWord = string | StepFile;
 
 /** A condition, checked by a command: exit code 0 means that it is true. */
 export interface StepCondition {
-  /** The state to wait for, one line for people, for example `master-0 is Ready`. */
+  /** A one-line description of the state to wait for, for example `master-0 is Ready`. */
   readonly title: string;
   /**
    * The program and its arguments.
@@ -35,7 +35,7 @@ export interface StepCondition {
 export interface ClusterStep {
   /** ID of the step, unique in the cluster: lower-case letters, digits and hyphens. */
   readonly id: string;
-  /** One line for people, in the imperative. */
+  /** A one-line description, in the imperative. */
   readonly title: string;
   /** Where the step is run. */
   readonly where: StepPlace;
@@ -85,12 +85,12 @@ export interface ClusterStep {
 
 const STEPS = Symbol.for('kvorum/ClusterSteps');
 
-/** Keeps the steps of a cluster where the report finds them. */
+/** Stores the steps of a cluster for the report. */
 export function recordSteps(cluster: IConstruct, steps: readonly ClusterStep[]): void {
   Object.defineProperty(cluster, STEPS, { value: steps, configurable: true });
 }
 
-/** The steps of a cluster, in order; none for everything else. */
+/** The steps of a cluster, in order. Empty for other constructs. */
 export function stepsOf(construct: IConstruct): readonly ClusterStep[] {
   return (construct as { [STEPS]?: readonly ClusterStep[] })[STEPS] ?? [];
 }

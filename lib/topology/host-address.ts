@@ -15,17 +15,17 @@ export type HostAddressState = 'fixed' | 'after-apply' | 'none';
 const HOST_ADDRESS = Symbol.for('kvorum/HostAddress');
 
 /**
- * The address of a host in the network of the cluster.
+ * The address of a host in the cluster network.
  *
  * Most files need a fixed address: an address that is known only after apply cannot be in a certificate, or in the
  * config of another machine. So infrastructures return one of the three states, and code that needs a fixed address
- * calls `ClusterContext.fixedAddressOf`, which refuses the others with an error that names the host.
+ * calls `ClusterContext.fixedAddressOf`, which rejects the other two with an error that names the host.
  */
 export class HostAddress {
   /** The infrastructure does not know the address: the cloud or a person assigns it later. */
   public static readonly NONE = new HostAddress('none', undefined);
 
-  /** Whether `x` is an address of a host, also when it comes from another copy of the library. */
+  /** Whether `x` is a `HostAddress`, also one from another copy of the library. */
   public static isHostAddress(x: unknown): x is HostAddress {
     return hasMark(x, HOST_ADDRESS);
   }
@@ -34,7 +34,7 @@ export class HostAddress {
    * An address that is known at synth.
    *
    * @param address IPv4, for example 10.0.0.10.
-   * @throws KV1301 for a text that is not an IPv4 address.
+   * @throws KV1301 for a string that is not an IPv4 address.
    */
   public static fixed(address: string): HostAddress {
     Ipv4.parse(address);
@@ -42,10 +42,10 @@ export class HostAddress {
   }
 
   /**
-   * An address that is known after the machine was created.
+   * An address that is known after the machine is created.
    *
-   * @param token The text that the tool replaces with the address, for example a token of cdktf.
-   * @throws KV1203 for an empty string, or another value.
+   * @param token The string that the tool replaces with the address, for example a cdktf token.
+   * @throws KV1203 for anything but a non-empty string.
    */
   public static afterApply(token: string): HostAddress {
     if (typeof token === 'string' && token !== '') return new HostAddress('after-apply', token);
@@ -76,7 +76,7 @@ export class HostAddress {
     return this.text;
   }
 
-  /** For people: the address, `known after apply`, or `none`. */
+  /** For display: the address, `known after apply`, or `none`. */
   public toString(): string {
     return this.state === 'after-apply' ? 'known after apply' : (this.text ?? 'none');
   }

@@ -5,10 +5,10 @@ import type { HostTaint } from './taints';
 /** The role of a host in the cluster. */
 export type HostRole = 'master' | 'worker' | 'arbiter';
 
-/** What the node of a host gets when it joins a cluster of `Kubeadm`. A change applies only to new machines. */
+/** The settings that a host's node gets when it joins a `Kubeadm` cluster. A change applies only to new machines. */
 export interface NodeOptions {
   /**
-   * Taints of the node. A master keeps that of the control plane, too.
+   * Taints of the node. A master also keeps the control plane taint.
    *
    * @default - none
    */
@@ -28,7 +28,7 @@ export interface Host extends NodeOptions {
   readonly name: string;
   /** Role in the cluster. */
   readonly role: HostRole;
-  /** Address in the network of the cluster. */
+  /** Address in the cluster network. */
   readonly address: HostAddress;
   /**
    * The failure domain of the host: a zone, a rack, a room.

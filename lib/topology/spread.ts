@@ -1,6 +1,6 @@
 /**
- * Spreads hosts with the same role over zones. A host that has one of the zones keeps it. Each of the others gets the
- * zone with the fewest hosts, which is one zone at a time in a new cluster.
+ * Spreads hosts with the same role over zones. A host that is already in one of the zones stays there. Each other host
+ * gets the zone with the fewest hosts, which is round-robin in a new cluster.
  *
  * @param names The hosts, in order.
  * @param zones At least one.

@@ -15,7 +15,7 @@ export interface HostTaint {
   readonly effect: 'NoSchedule' | 'PreferNoSchedule' | 'NoExecute';
 }
 
-/** The table of the taints of a host. */
+/** The schema of a host's taints. */
 export const TAINTS = list(
   object<HostTaint>({
     key: required(text(LABEL_KEY_FORM)),

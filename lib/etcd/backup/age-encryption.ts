@@ -13,7 +13,7 @@ import type { ContainerSpec, VolumeMount } from '../jobs/pod';
 
 /** Props of `AgeEncryption`. */
 export interface AgeEncryptionProps {
-  /** The image with `age`, with a tag of one version or a digest. */
+  /** The image with `age`, pinned to a version tag or a digest. */
   readonly image: string;
   /**
    * Public keys, `age1...`. The owners of the private keys can decrypt the backups. Store the private keys outside the
@@ -52,9 +52,9 @@ const AGE = object<AgeEncryptionProps>({
   identityKey: optional(text(LABEL_PATTERN)),
 });
 
-/** Encrypts snapshots with age, for public keys: the cluster itself cannot read its backups. */
+/** Encrypts snapshots to age public keys, so that the cluster itself cannot read its backups. */
 export class AgeEncryption {
-  /** Secret and key of the private key for drills; undefined if there is none. */
+  /** The Secret and key that hold the private key for drills; undefined if there is none. */
   public readonly identity: { readonly secretName: string; readonly key: string } | undefined;
   private readonly props: AgeEncryptionProps;
 
@@ -90,14 +90,14 @@ export class AgeEncryption {
   }
 }
 
-/** age refuses the mix, because the weaker key would open the file. */
+/** age rejects the mix, because the weaker key would open the file. */
 function validateMixedKey(recipients: readonly string[]): readonly Diagnostic[] {
   if (new Set(recipients.map((key) => key.startsWith('age1pq1'))).size === 1) return [];
   const more = { allowed: 'keys of one kind', fix: 'use only post-quantum keys, or none' };
   return [problem(CORE.wrongFormat, 'recipients', 'age does not mix post-quantum keys with others', more)];
 }
 
-/** Runs before the table, whose errors show the given value. */
+/** Runs before the schema check, whose errors show the given value. */
 function refusePrivateKeys({ recipients }: { readonly recipients: unknown }): void {
   if (!Array.isArray(recipients)) return;
   recipients.forEach((recipient, i) => {
@@ -107,7 +107,7 @@ function refusePrivateKeys({ recipients }: { readonly recipients: unknown }): vo
   });
 }
 
-/** An AgeEncryption among props. */
+/** The schema of an AgeEncryption prop. */
 export const AGE_ENCRYPTION: Schema<AgeEncryption> = instance('an AgeEncryption', (value) => {
   return typeof (value as Partial<AgeEncryption>).encrypt === 'function';
 });

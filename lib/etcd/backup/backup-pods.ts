@@ -23,7 +23,7 @@ const ENCRYPTED = `${WORK.mountPath}/out/snapshot.db.age`;
 
 type Spec = Readonly<Record<string, unknown>>;
 
-/** The Pod that saves, verifies, stores and prunes. If a container fails, the Pod ends: the later ones do not run. */
+/** The Pod that saves, verifies, stores and prunes. If a container fails, the later ones do not run. */
 export function backupPod(props: FilledBackupProps): Spec {
   const { endpoint, encryption, offCluster, image, hostNetwork } = props;
   const store = hostNetwork ? ON_HOST : IN_POD;
@@ -54,8 +54,8 @@ export function backupPod(props: FilledBackupProps): Spec {
       script(props, 'verify', [WORK, { ...BACKUPS, readOnly: true }, PKI], store),
       ...(encryption === undefined ? [] : [encryption.encrypt(SNAPSHOT, ENCRYPTED, [WORK]), ...collected(props)]),
       script(props, 'store', [WORK, BACKUPS]),
-      // After the store step, so that an unreachable remote does not cost the backup; before the prune, so that
-      // nothing is removed then.
+      // Runs after the store step, so that an unreachable remote does not lose the backup, and before the prune, so
+      // that nothing is removed in that case.
       ...(offCluster?.copyTo(transport) ?? []),
     ],
     script(props, 'prune', [WORK, BACKUPS]),
@@ -68,7 +68,7 @@ export function backupPod(props: FilledBackupProps): Spec {
   return hostNetwork ? { ...pod, hostNetwork } : pod;
 }
 
-/** Archives the files of the control plane, and encrypts them. */
+/** Archives and encrypts the control plane files. */
 function collected(props: FilledBackupProps): readonly ContainerSpec[] {
   const { encryption, controlPlaneFiles } = props;
   if (encryption === undefined || controlPlaneFiles === undefined) return [];
@@ -89,7 +89,7 @@ function controlPlaneVolumes({ controlPlaneFiles }: FilledBackupProps): readonly
 
 /**
  * The Pod that restores the newest backup and compares it with its manifest. It also runs on a control-plane node,
- * which knows the unpacked Secrets already.
+ * which already has access to the unpacked Secrets.
  */
 export function drillPod(props: FilledBackupProps): Spec {
   const { encryption, offCluster } = props;

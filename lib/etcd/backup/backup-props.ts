@@ -48,7 +48,7 @@ export interface ControlPlaneFiles {
 export interface EtcdBackupProps extends EtcdCronJobProps {
   /** The etcd version, which must match the image. */
   readonly version: EtcdVersion;
-  /** The image with `etcd` and `etcdctl`, with a tag of one version or a digest. It needs no shell. */
+  /** The image with `etcd` and `etcdctl`, pinned to a version tag or a digest. It needs no shell. */
   readonly image: string;
   /**
    * The image with the restore program, if `image` does not contain it: `etcdctl` for 3.4, `etcdutl` since 3.5.
@@ -130,7 +130,7 @@ export interface EtcdBackupProps extends EtcdCronJobProps {
   readonly name?: string;
 }
 
-/** The table of the props. */
+/** The schema of the props. */
 export const BACKUP_PROPS = object<EtcdBackupProps>({
   ...CRON_JOB_FIELDS,
   version: required(VERSION),

@@ -69,7 +69,7 @@ export class EtcdBackup extends Construct {
   }
 }
 
-// Folders of etcd, the kubelet and the control plane.
+// Folders used by etcd, the kubelet and the control plane.
 const TAKEN = ['/var/lib/etcd', '/etc/kubernetes', '/var/lib/kubelet', '/var/lib/containerd'];
 
 const VOLATILE = /^\/(?:run|tmp|dev|var\/run|var\/tmp)(?:\/|$)/;

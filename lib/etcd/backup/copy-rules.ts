@@ -5,14 +5,14 @@ import type { AgeEncryption } from './age-encryption';
 import type { IOffClusterCopy } from './off-cluster';
 import { ResticRepository } from './restic-repository';
 
-/** Warns of copies off the cluster that are not encrypted, or may not be made. */
+/** Warns about off-cluster copies that are not encrypted, or might not be made. */
 export function warnOfCopy(scope: Construct, copy: IOffClusterCopy, encryption: AgeEncryption | undefined): void {
   warnOfShell(scope, copy);
   if (copy.encrypts || encryption !== undefined) return;
   Findings.of(scope).report(ETCD.plainCopy, { message: 'the copies are not encrypted', property: 'encryption' });
 }
 
-/** Warns of an image of restic in which its script may find no shell. */
+/** Warns about a restic image that may have no shell for the script. */
 export function warnOfShell(scope: Construct, copy: IOffClusterCopy): void {
   if (!(copy instanceof ResticRepository) || OFFICIAL_RESTIC.test(copy._image)) return;
   const message = 'scripts run restic, and this image may have no /bin/sh';

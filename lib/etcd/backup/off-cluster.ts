@@ -28,7 +28,7 @@ export interface IOffClusterCopy {
   fetchNewest(transport: Transport): readonly ContainerSpec[];
 }
 
-/** A place off the cluster among props. */
+/** The schema of an off-cluster storage prop. */
 export const OFF_CLUSTER_COPY: Schema<IOffClusterCopy> = instance('a ResticRepository or an RcloneRemote', (value) => {
   const { copyTo, fetchNewest } = value as Partial<IOffClusterCopy>;
   return typeof copyTo === 'function' && typeof fetchNewest === 'function';
@@ -49,7 +49,7 @@ export interface CopyRetention {
   readonly keepDays?: number;
 }
 
-/** The table of `CopyRetention`. */
+/** The schema of `CopyRetention`. */
 export const RETENTION = object<CopyRetention>({
   keep: required(integer({ min: 1, max: 100_000 })),
   keepDays: optional(integer({ min: 1, max: 36_500, unit: 'days' })),
@@ -58,12 +58,12 @@ export const RETENTION = object<CopyRetention>({
 /** Environment variables of a script. */
 export type Variables = Readonly<Record<string, string>>;
 
-/** The variables by which a script knows what stays. */
+/** The variables that pass the retention rules to a script. */
 export function retentionVariables({ keep, keepDays = 0 }: CopyRetention): Variables {
   return { KEEP: String(keep), KEEP_DAYS: String(keepDays) };
 }
 
-/** The fault of the image of a tool. */
+/** Validates the image of a tool. */
 export function validateToolImage({ image }: { readonly image: string }): readonly Diagnostic[] {
   return validateImage(image, 'image');
 }

@@ -11,7 +11,7 @@ import source from './rclone.sh';
 
 /** Props of `RcloneRemote`. */
 export interface RcloneRemoteProps {
-  /** The image with `rclone`, with a tag of one version or a digest. */
+  /** The image with `rclone`, pinned to a version tag or a digest. */
   readonly image: string;
   /**
    * A Secret in the namespace of the CronJob with environment variables for rclone: RCLONE_CONFIG_NAME_TYPE and so on,
@@ -66,7 +66,7 @@ export class RcloneRemote implements IOffClusterCopy {
     const { container, folder } = transport;
     const place = this.placeOf(transport);
     return [
-      // A plain argument cannot hold the time. The name of a Job's Pod does.
+      // A plain argument cannot contain the time, but the name of a Job's Pod does.
       this.container(transport, ['copy', '--immutable', folder, `${place}/$(POD_NAME)`]),
       this.container({ ...transport, container: `${container}-latest` }, ['sync', folder, `${place}/latest`]),
       ...this.removal({ ...transport, container: 'remove-old-copies' }),

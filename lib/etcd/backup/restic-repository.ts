@@ -11,7 +11,7 @@ import source from './restic.sh';
 
 /** Props of `ResticRepository`. */
 export interface ResticRepositoryProps {
-  /** The image with `restic` and `/bin/sh`, such as the official one, with a tag of one version or a digest. */
+  /** The image with `restic` and `/bin/sh`, such as the official one, pinned to a version tag or a digest. */
   readonly image: string;
   /**
    * A Secret in the namespace of the CronJob with environment variables for restic: RESTIC_REPOSITORY, RESTIC_PASSWORD,

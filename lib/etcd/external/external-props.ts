@@ -141,7 +141,7 @@ export interface ExternalEtcdProps {
 const STATES = ['new', 'existing'] as const;
 const PORT = { min: 1, max: 65535 };
 
-/** The table of the props. */
+/** The schema of the props. */
 export const EXTERNAL_PROPS = object<ExternalEtcdProps>({
   version: required(VERSION),
   members: required(

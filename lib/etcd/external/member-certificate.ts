@@ -5,10 +5,10 @@ import { isIpAddress, isSameHost } from '../../core/values/host';
 import { ETCD } from '../codes';
 
 /**
- * The fault of the certificate of a member.
+ * Validates a member's certificate.
  *
  * @param pem The certificate, PEM.
- * @param reachedAs Names and addresses under which the member is reached.
+ * @param reachedAs The names and addresses at which the member is reached.
  * @param property The property that it was given as.
  */
 export function validateCertificate(
@@ -33,7 +33,7 @@ export function validateCertificate(
   ];
 }
 
-/** The fault of SANs that were declared. */
+/** Validates the declared SANs. */
 export function validateDeclaredSan(
   sans: readonly string[],
   reachedAs: readonly string[],

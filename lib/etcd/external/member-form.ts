@@ -7,13 +7,13 @@ import { validateImage } from '../image';
 
 /** Props of `MemberForm.systemd`. */
 export interface SystemdFormProps {
-  /** The program on the host, for example `/usr/local/bin/etcd`. */
+  /** The binary on the host, for example `/usr/local/bin/etcd`. */
   readonly program: string;
 }
 
 /** Props of `MemberForm.staticPod`. */
 export interface StaticPodFormProps {
-  /** The image with `etcd`, with a tag of one version or a digest. */
+  /** The image with `etcd`, pinned to a version tag or a digest. */
   readonly image: string;
 }
 
@@ -35,14 +35,14 @@ export class MemberForm {
   }
 
   private constructor(
-    /** The program of a unit; undefined for static Pods. */
+    /** The binary that the unit runs; undefined for static Pods. */
     public readonly program: string | undefined,
     /** The image of a static Pod; undefined for units. */
     public readonly image: string | undefined,
   ) {}
 }
 
-/** A MemberForm among props. */
+/** The schema of a MemberForm prop. */
 export const MEMBER_FORM: Schema<MemberForm> = instance(
   'MemberForm.systemd(...) or MemberForm.staticPod(...)',
   (value) => {

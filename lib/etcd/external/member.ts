@@ -76,7 +76,7 @@ export class EtcdMember {
       `--initial-cluster=${initialCluster}`,
       `--initial-cluster-state=${state}`,
       `--initial-cluster-token=${token}`,
-      // Without this CA a server would trust those of the system.
+      // Without this CA, the server would trust the system CAs.
       `--trusted-ca-file=${pkiPath}/ca.crt`,
       '--client-cert-auth=true',
       `--cert-file=${pkiPath}/server.crt`,
@@ -92,10 +92,10 @@ export class EtcdMember {
   }
 
   /**
-   * The text of a systemd unit.
+   * Renders a systemd unit.
    *
-   * @param program The program on the host, an absolute path without spaces and quotes.
-   * @throws KV5661 for a program that systemd cannot run.
+   * @param program The binary on the host, an absolute path without spaces or quotes.
+   * @throws KV5661 for a path that systemd cannot run.
    */
   public systemdUnit(program: string): string {
     return unitTextInOrder({
@@ -106,7 +106,7 @@ export class EtcdMember {
         After: ['network-online.target'],
       },
       service: {
-        // It reports ready only with a majority: the first member of a new cluster waits for the others.
+        // etcd reports ready only with a quorum, so the first member of a new cluster waits for the others.
         Type: 'notify',
         TimeoutStartSec: 'infinity',
         ExecStart: [SystemdCommand.of([program, ...this.arguments])],

@@ -12,11 +12,11 @@ export interface CronJobAlertsOptions extends CronJobAlerts {
   readonly deadline: string;
   /** The maximum delay of the start of a run. */
   readonly startingDeadline: string;
-  /** Whether somebody has to get up when no run of the first CronJob has succeeded for a day. */
+  /** Whether the alert is critical when the first CronJob has had no successful run for a day. */
   readonly urgent: boolean;
 }
 
-/** Creates a PrometheusRule for CronJobs. The first of them gives it its name. */
+/** Creates a PrometheusRule for CronJobs. It is named after the first one. */
 export function cronJobAlerts(
   scope: Construct,
   cronJobs: readonly [ApiObject, ...ApiObject[]],
@@ -36,7 +36,7 @@ function alertsOf({ metadata }: ApiObject, options: CronJobAlertsOptions, urgent
   const [matcher, kubectl] =
     namespace === undefined ? ['', 'kubectl'] : [`namespace="${namespace}",`, `kubectl -n ${namespace}`];
   const metric = (of: string): string => `kube_cronjob_${of}{${matcher}cronjob="${name}"}`;
-  // A run that takes long has not failed yet.
+  // A long run has not failed yet.
   const longest = Duration.parse(options.deadline).seconds + 300;
   const failed: Alert = {
     name: 'EtcdCronJobFailed',

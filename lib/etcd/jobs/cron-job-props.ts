@@ -23,7 +23,7 @@ export interface CronJobAlerts {
 
 /** Props that all CronJobs for an etcd on control-plane nodes share. */
 export interface EtcdCronJobProps {
-  /** An image with `/bin/sh`, curl and the tools of BusyBox, with a tag of one version or a digest. */
+  /** An image with `/bin/sh`, curl and the BusyBox tools, pinned to a version tag or a digest. */
   readonly toolImage: string;
   /**
    * The time zone of the schedule. Without one, that of kube-controller-manager would apply.
@@ -96,7 +96,7 @@ export interface EtcdCronJobProps {
   readonly suspend?: boolean;
 }
 
-/** The rows of the props, for the tables of those that have more. */
+/** The schema fields of these props, for schemas that extend them. */
 export const CRON_JOB_FIELDS: FieldsOf<EtcdCronJobProps> = {
   toolImage: required(text(IMAGE_PATTERN)),
   timeZone: optional(text(TIME_ZONE_PATTERN)),
@@ -127,14 +127,14 @@ export const CRON_JOB_DEFAULTS = {
   hostNetwork: false,
 } as const;
 
-/** The member of the node on which the Pod runs. */
+/** The endpoint of the member on the Pod's node. */
 export function endpointOfNode(ipFamily: 'IPv4' | 'IPv6' = 'IPv4'): string {
   return ipFamily === 'IPv4' ? 'https://$(HOST_IP):2379' : 'https://[$(HOST_IP)]:2379';
 }
 
 const LOOPBACK = /^https:\/\/(?:localhost|127\.|\[(?:::1|[0:]*:0*1)\])/i;
 
-/** The faults of the props that their table cannot see. */
+/** Finds the problems in the props that their schema cannot detect. */
 export function validateCronJob(props: EtcdCronJobProps & { readonly schedule?: string }): readonly Diagnostic[] {
   const { toolImage, schedule, timeZone, endpoint = '', hostNetwork = false } = props;
   const loopback = { message: 'the endpoint is loopback of the Pod', property: 'endpoint', given: show(endpoint) };

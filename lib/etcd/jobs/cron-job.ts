@@ -10,14 +10,14 @@ import { Duration } from '../../core/values/duration';
 import { ETCD } from '../codes';
 import { QUIET_POD } from './pod';
 
-/** The form of a time zone, for tables. */
+/** The time zone format, for schemas. */
 export const TIME_ZONE_PATTERN: Omit<StringSchema, 'type'> = {
-  // The API server refuses Local.
+  // The API server rejects Local.
   pattern: /^(?!Local$)[A-Z][A-Za-z0-9_+-]*(\/[A-Za-z0-9_+-]+){0,2}$/,
   form: 'the name of a time zone, for example Etc/UTC',
 };
 
-/** The fault of the schedule of a CronJob, which may also be `@daily` or `@every 90m`. */
+/** Validates a CronJob schedule, which may also be `@daily` or `@every 90m`. */
 export function validateSchedule(schedule: unknown, property: string): readonly Diagnostic[] {
   const problem = schedule === undefined ? undefined : CronSchedule.faultInCronJob(schedule);
   if (problem === undefined) return [];
@@ -27,11 +27,11 @@ export function validateSchedule(schedule: unknown, property: string): readonly 
   ];
 }
 
-/** The fault of a time zone that has the form of one. The API server refuses those that its database does not have. */
+/** Validates a well-formed time zone. The API server rejects zones that are not in its database. */
 export function validateTimeZone(timeZone: string | undefined): readonly Diagnostic[] {
   if (timeZone === undefined || !TIME_ZONE_PATTERN.pattern?.test(timeZone)) return [];
   const zones = Intl.supportedValuesOf('timeZone');
-  // Node finds zones in any case, and has more names than it lists.
+  // Node matches zones case-insensitively, and accepts more names than it lists.
   const inOtherCase = zones.find((zone) => zone.toLowerCase() === timeZone.toLowerCase());
   if (inOtherCase === undefined ? isTimeZone(timeZone) : inOtherCase === timeZone) return [];
   const guess = inOtherCase ?? closest(timeZone, zones);

@@ -47,10 +47,10 @@ const DEFAULTS = { ...CRON_JOB_DEFAULTS, schedule: '30 1 * * *', minimumUnused: 
 const PKI: VolumeMount = { name: 'pki', mountPath: '/pki', readOnly: true };
 
 /**
- * Defragments an etcd on control-plane nodes, as kubeadm sets it up: a CronJob. The file of an etcd database never
- * shrinks by itself, and etcd refuses writes when it reaches the quota.
+ * A CronJob that defragments an etcd on control-plane nodes, as kubeadm sets it up. An etcd database file never shrinks
+ * automatically, and etcd rejects writes when it reaches the quota.
  *
- * A member does not answer while it is defragmented. So members are defragmented one at a time, the leader last, after
+ * A member does not respond while it is defragmented. So members are defragmented one at a time, the leader last, after
  * leadership has moved, and only while all members are healthy. Otherwise nothing is done, and the run fails with the
  * reason. A cluster with fewer than three members would stop, so it is not defragmented. Deckhouse defragments etcd
  * itself.

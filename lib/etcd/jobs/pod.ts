@@ -29,18 +29,18 @@ export const WORK: VolumeMount = { name: 'work', mountPath: '/scratch' };
 
 /** Requests and limits of a container. */
 export interface ContainerResources {
-  /** CPU that is reserved, a quantity. */
+  /** The CPU request, a quantity. */
   readonly cpu: string;
-  /** Memory that is reserved, a quantity. */
+  /** The memory request, a quantity. */
   readonly memory: string;
-  /** Memory above which it is killed, a quantity. */
+  /** The memory limit, a quantity. */
   readonly memoryLimit: string;
 }
 
 /**
- * A container with minimal rights.
+ * A container with minimal privileges.
  *
- * It runs as root, because snapshots, data directories and keys belong to root with mode 600, and should. Root
+ * It runs as root, because snapshots, data directories and keys belong to root with mode 600, as they should. Root
  * without capabilities can still read its own files.
  */
 export function container(spec: ContainerSpec, resources: ContainerResources): Readonly<Record<string, unknown>> {
@@ -70,7 +70,7 @@ export const QUIET_POD = {
   securityContext: { runAsUser: 0, runAsGroup: 0, seccompProfile: { type: 'RuntimeDefault' } },
 } as const;
 
-/** References to secrets with which images are pulled. */
+/** References to image pull secrets. */
 export function pullSecrets(names: readonly string[] | undefined): Readonly<Record<string, unknown>> {
   return names === undefined || names.length === 0 ? {} : { imagePullSecrets: names.map((name) => ({ name })) };
 }
@@ -82,9 +82,9 @@ export const HOST_IP = { name: 'HOST_IP', valueFrom: { fieldRef: { fieldPath: 's
  * A container that runs a script.
  *
  * @param spec Everything but the command.
- * @param script The script. It reads the values of the user from environment variables.
- * @param values The variables. A container gets only those that its script reads, so that a changed value shows where it
- * matters.
+ * @param script The script. It reads the user's values from environment variables.
+ * @param values The variables. A container gets only those that its script reads, so that changing a value changes only
+ * the affected containers.
  */
 export function scriptContainer(
   spec: Omit<ContainerSpec, 'command' | 'more'>,
@@ -97,7 +97,7 @@ export function scriptContainer(
   return { ...spec, command: ['/bin/sh', '-c', script], more };
 }
 
-/** A volume that is a file or folder of the node. */
+/** A hostPath volume: a file or folder on the node. */
 export function hostPath({ name }: VolumeMount, path: string, type: string): Readonly<Record<string, unknown>> {
   return { name, hostPath: { path, type } };
 }

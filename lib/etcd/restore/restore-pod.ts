@@ -46,8 +46,8 @@ export class EtcdRestorePod extends Construct {
   public readonly resource: ApiObject;
 
   /**
-   * @throws KV12xx for invalid props, KV4502 for an image without a fixed tag, KV4503 for one of another version,
-   * KV4512 for a path that no snapshot can come from, KV4513 for a snapshot that cannot be decrypted.
+   * @throws KV12xx for invalid props, KV4502 for an image without a fixed tag, KV4503 for an image of another version,
+   * KV4512 for a path that cannot provide a snapshot, KV4513 for a snapshot that cannot be decrypted.
    */
   public constructor(scope: Construct, id: string, props: EtcdRestorePodProps) {
     const path = pathOf(scope, id);
@@ -134,7 +134,7 @@ function podSpec(props: EtcdRestorePodProps): Readonly<Record<string, unknown>> 
 }
 
 function placement(nodeName: string | undefined): Readonly<Record<string, unknown>> {
-  // The scheduler keeps away from unhealthy nodes. Masters will do: a cluster may have no others.
+  // The scheduler avoids unhealthy nodes. Masters are tolerated, because a cluster may have no other nodes.
   if (nodeName === undefined) return { tolerations: controlPlaneNode(undefined).tolerations };
   // The node may be a master, cordoned, or unhealthy.
   return { nodeName, tolerations: [{ operator: 'Exists' }] };

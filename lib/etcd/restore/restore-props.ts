@@ -14,8 +14,8 @@ export interface EtcdRestorePodProps {
   /** The version of etcd that wrote the snapshot, which must match the image. */
   readonly version: EtcdVersion;
   /**
-   * The image with `etcd` and `etcdctl`, with a tag of one version or a digest. Usually the image of the cluster's
-   * etcd, which the node already has.
+   * The image with `etcd` and `etcdctl`, pinned to a version tag or a digest. Usually the image of the cluster's etcd,
+   * which the node already has.
    */
   readonly image: string;
   /**
@@ -52,8 +52,8 @@ export interface EtcdRestorePodProps {
    */
   readonly backupName?: string;
   /**
-   * An image with `/bin/sh` and the tools of BusyBox, with a tag of one version or a digest. It checks and unpacks
-   * files that are not plain snapshots.
+   * An image with `/bin/sh` and the BusyBox tools, pinned to a version tag or a digest. It checks and unpacks files
+   * that are not plain snapshots.
    *
    * @default - none: only plain snapshots, and `.age` files with `encryption`
    */
@@ -110,7 +110,7 @@ export interface EtcdRestorePodProps {
   readonly imagePullSecrets?: readonly string[];
 }
 
-/** The table of the props. */
+/** The schema of the props. */
 export const RESTORE_PROPS = object<EtcdRestorePodProps>(
   {
     version: required(VERSION),

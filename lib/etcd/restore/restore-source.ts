@@ -8,7 +8,7 @@ import type { RestoreStep } from './restore-script';
 import { restoreScript } from './restore-script';
 import { formOf, validateSnapshotPath } from './snapshot-path';
 
-/** The volume of the restored store. What is fetched, decrypted and unpacked is there, too. */
+/** The volume of the restored store. Fetched, decrypted and unpacked files are also stored there. */
 export const STORE: VolumeMount = { name: 'store', mountPath: '/restore' };
 
 const SNAPSHOT: VolumeMount = { name: 'snapshot', mountPath: '/snapshot/snapshot.db', readOnly: true };
@@ -23,13 +23,13 @@ export interface RestoreSource {
   readonly snapshot: string;
   /** The containers before the restore. */
   readonly steps: readonly ContainerSpec[];
-  /** The mounts of the restore, beside that of the store. */
+  /** The restore container's mounts, in addition to the store. */
   readonly volumeMounts: readonly VolumeMount[];
-  /** The volumes of all of them, without the store. */
+  /** The volumes of all these containers, except the store. */
   readonly volumes: readonly Volume[];
 }
 
-/** The source of a restore Pod, for props without `validateSource`. */
+/** The source of a restore Pod, for props that pass `validateSource`. */
 export function restoreSource(props: EtcdRestorePodProps): RestoreSource {
   const { snapshotPath, offCluster } = props;
   if (snapshotPath === undefined) {
@@ -51,7 +51,7 @@ function prepared(props: EtcdRestorePodProps, source: RestoreSource, isFolder: b
   const { snapshotPath, backupName, toolImage, encryption, copiedDatabase = false } = props;
   const steps = [...source.steps];
   const volumes = [...source.volumes];
-  // Files that need no change are linked: they are still where they were given.
+  // Files that need no conversion are only linked, so their original location must stay mounted.
   const volumeMounts = [STORE, ...source.volumeMounts];
   let { snapshot } = source;
 
@@ -79,7 +79,7 @@ function prepared(props: EtcdRestorePodProps, source: RestoreSource, isFolder: b
   return { ...source, snapshot, steps, volumes };
 }
 
-/** The faults of a source: what it needs is missing, or no snapshot can come from its path. */
+/** Validates a source: reports missing prerequisites, and a path that cannot provide a snapshot. */
 export function validateSource(props: EtcdRestorePodProps): readonly Diagnostic[] {
   const { snapshotPath, encryption } = props;
   const needed = snapshotPath === undefined ? (['backupName', 'toolImage'] as const) : (['nodeName'] as const);

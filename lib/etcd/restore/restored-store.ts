@@ -17,7 +17,7 @@ export interface RestoredStore {
   readonly member: RestoredMember;
   /** TCP port on loopback. */
   readonly clientPort: number;
-  /** By which it is served with TLS. @default - plain http */
+  /** The TLS files that it is served with. @default - plain http */
   readonly serverFiles?: ClientFiles;
 }
 
@@ -28,11 +28,11 @@ function storeAt(clientPort: number, serverFiles?: ClientFiles): RestoredStore {
 }
 
 /**
- * In the Pod's own network: nothing else reaches it, and it does not get in the way. That is why the member is reached by the
- * node's address and not by loopback of the node.
+ * The store in the Pod's own network, where nothing else can reach it and no ports conflict. That is why the real
+ * member is reached at the node's address rather than on the node's loopback.
  */
 export const IN_POD = storeAt(2379);
-/** In the network of the node: the ports of etcd are taken, and other processes of the node must not read it. */
+/** The store in the node's network, where etcd's ports are in use and other processes must not be able to read it. */
 export const ON_HOST = storeAt(12379, {
   caFile: `${PKI.mountPath}/ca.crt`,
   certFile: `${PKI.mountPath}/server.crt`,

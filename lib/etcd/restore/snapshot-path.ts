@@ -3,7 +3,7 @@ import { show } from '../../core/errors/format';
 import { ETCD } from '../codes';
 import type { EtcdRestorePodProps } from './restore-props';
 
-/** A kind of packed file. */
+/** An archive or compression format. */
 interface Packing {
   readonly ending: RegExp;
   /** The command that unpacks it on the node. */
@@ -29,20 +29,20 @@ const LIVE_DATA = /^\/var\/lib\/etcd(?:\/|$)/;
 export interface SnapshotForm {
   /** A folder that `EtcdBackup` has written. */
   readonly isFolder: boolean;
-  /** A file that is encrypted by age. */
+  /** A file that is encrypted with age. */
   readonly isEncrypted: boolean;
-  /** How the file is packed, below the encryption. */
+  /** How the file is packed, inside the encryption. */
   readonly packing: Packing | undefined;
 }
 
-/** The form of a path. */
+/** Detects the type of file from its path. */
 export function formOf(path: string): SnapshotForm {
   const inner = path.replace(ENCRYPTED, '');
   const packing = PACKINGS.find(({ ending }) => ending.test(inner));
   return { isFolder: FOLDER.test(path), isEncrypted: inner !== path, packing };
 }
 
-/** The fault of a path that no snapshot can come from, with the other props. */
+/** Reports a path that cannot provide a snapshot with the other props. */
 export function validateSnapshotPath(path: string, props: EtcdRestorePodProps): readonly Diagnostic[] {
   const problem = (message: string, fix: string): readonly Diagnostic[] => [
     { type: ETCD.notASnapshot, details: { message, property: 'snapshotPath', given: show(path), fix } },
@@ -68,12 +68,12 @@ export function validateSnapshotPath(path: string, props: EtcdRestorePodProps): 
   return [];
 }
 
-/** Whether the file is the database of the member on the node, which the program knows to be a copy without a hash. */
+/** Whether the file is the database of the node's member, and the program declares it as a copy without a hash. */
 export function isDatabaseOfMember({ snapshotPath, copiedDatabase }: EtcdRestorePodProps): boolean {
   return copiedDatabase === true && snapshotPath === '/var/lib/etcd/member/snap/db';
 }
 
-/** How the outer layer of a file is taken away on the node. */
+/** How to remove the outer layer of a file on the node. */
 function onNode(path: string): string {
   const { isEncrypted, packing } = formOf(path);
   const inner = path.replace(ENCRYPTED, '');

@@ -10,17 +10,17 @@ import { VERSION } from '../version';
 /** Props of `EtcdRunbooks`. */
 export interface EtcdRunbooksProps {
   /**
-   * The name of the cluster: that of the folder of its backups.
+   * The name of the cluster, which is also the name of its backup folder.
    *
    * @default 'etcd'
    */
   readonly name?: string;
-  /** The version of etcd. */
+  /** The etcd version. */
   readonly etcd: EtcdVersion;
   /** The hosts of the members. */
   readonly members: readonly RunbookHost[];
   /**
-   * The unit of systemd that runs etcd on each of them.
+   * The systemd unit that runs etcd on each host.
    *
    * @default etcd.service
    */
@@ -67,7 +67,7 @@ const PROPS = object<EtcdRunbooksProps>({
 export class EtcdRunbookCluster extends RunbookCluster {
   declare public readonly unit: string;
 
-  /** @throws KV12xx for invalid props, KV8001 for hosts that occur twice, KV8002 for a number of members that etcd cannot have. */
+  /** @throws KV12xx for invalid props, KV8001 for duplicate hosts, KV8002 for an invalid number of members. */
   public constructor(props: EtcdRunbooksProps) {
     const given = checkedProps('', PROPS, props, ({ members }) => [
       ...validateCount(members, 'members'),

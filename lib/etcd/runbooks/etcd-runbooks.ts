@@ -27,19 +27,19 @@ import { upgradeEtcd } from './upgrade-etcd';
 
 /** Props of `EtcdRunbooks.scaleMasters`. */
 export interface EtcdScaleMastersProps {
-  /** The hosts of the members at the end: names of those that the cluster has, and names with addresses of new ones. */
+  /** The member hosts after the change: the names of existing hosts, and the names and addresses of new ones. */
   readonly to: readonly (string | RunbookHost)[];
 }
 
 /** Props of `EtcdRunbooks.upgradeEtcd`. */
 export interface UpgradeEtcdProps {
-  /** The version to come: the next minor version, or a later patch level of the same one. */
+  /** The target version: the next minor version, or a later patch release of the same one. */
   readonly to: EtcdVersion;
   /**
-   * The folder on the hosts that holds etcd, etcdctl and etcdutl, for example `/opt/bin`. The runbook copies the new ones there, from a
-   * folder that the operator names: `--programs DIR`.
+   * The folder on the hosts that holds etcd, etcdctl and etcdutl, for example `/opt/bin`. The runbook copies the new
+   * binaries there, from a folder that the operator names: `--programs DIR`.
    *
-   * @default - the operator installs them, by packages or an image, and the runbook waits for it
+   * @default - the operator installs them from packages or an image, and the runbook waits for that
    */
   readonly programs?: string;
 }
@@ -47,15 +47,15 @@ export interface UpgradeEtcdProps {
 const SCALE = object<EtcdScaleMastersProps>({ to: required(list(HOST_OR_NAME)) });
 const LOST = object<{ readonly dead?: string }>({ dead: optional(textField(SUBDOMAIN_PATTERN)) });
 
-/** The table of `UpgradeEtcdProps`. */
+/** The schema of `UpgradeEtcdProps`. */
 export const UPGRADE_ETCD = object<UpgradeEtcdProps>({
   to: required(VERSION),
   programs: optional(textField(PLAIN_PATH_PATTERN)),
 });
 
 /**
- * The runbooks of an etcd on separate machines, run by systemd. Each method gives a plan, or the reason why there is none. The machines
- * are called masters, as in the runbooks of other clusters.
+ * The runbooks of an etcd on separate machines, run by systemd. Each method returns a plan, or the reason why there is
+ * none. The machines are called masters, as in the runbooks of other clusters.
  */
 export class EtcdRunbooks extends Runbooks {
   /** @internal */
@@ -63,21 +63,21 @@ export class EtcdRunbooks extends Runbooks {
 
   /**
    * @param props The cluster.
-   * @param observed What is known of its state. Default: nothing, and the scripts find out.
-   * @throws KV12xx for invalid props, KV8001 for hosts that occur twice, KV8002 for a number of members that etcd cannot have.
+   * @param observed Its known state. Default: unknown, and the scripts check it.
+   * @throws KV12xx for invalid props, KV8001 for duplicate hosts, KV8002 for an invalid number of members.
    */
   public constructor(props: EtcdRunbooksProps, observed: Observed = {}) {
     super(new EtcdRunbookCluster(props), observed);
   }
 
-  /** Changes which hosts have members: adds new ones first, then takes others away, one at a time. */
+  /** Changes which hosts run members. Adds the new ones first, then removes the others, one at a time. */
   public scaleMasters(props: EtcdScaleMastersProps): Plan | Refusal {
     const members = hostsOf(this._cluster, checkedProps('', SCALE, props).to);
     return this._plan(isRefusal(members) ? members : scaleMasters(this._cluster, members));
   }
 
   /**
-   * Replaces a member that is lost permanently by a machine with the same name.
+   * Replaces a permanently lost member with a machine of the same name.
    *
    * @param dead The name of its host. Default: it is named when the script is run, `--dead etcd-2`.
    */
@@ -85,34 +85,34 @@ export class EtcdRunbooks extends Runbooks {
     return this._plan(replaceMaster(this._cluster, checkedProps('', LOST, { dead }).dead));
   }
 
-  /** Gives all members new machines, one by one: with another image of their operating system, or other hardware. */
+  /** Replaces the machines of all members, one at a time, for a new operating system image or new hardware. */
   public rebuildMasters(): Plan | Refusal {
     return this._plan(rebuildMasters(this._cluster));
   }
 
-  /** Takes etcd to the next version, one member after the other, the leader last. */
+  /** Upgrades etcd to the next version, one member at a time, the leader last. */
   public upgradeEtcd(props: UpgradeEtcdProps): Plan | Refusal {
     const { to, programs } = checkedProps('', UPGRADE_ETCD, props);
     return this._plan(upgradeEtcd(this._cluster, to, programs));
   }
 
-  /** Boots the machines again, one by one. */
+  /** Reboots the machines, one at a time. */
   public restartMasters(): Plan | Refusal {
     const notFor = text('While a master is lost: `replace-master`.');
     return this._plan(restartMasters(this._cluster, (host) => memberWorks(this._cluster, host), notFor));
   }
 
-  /** Lets an etcd take writes again that has run out of space. */
+  /** Frees space in a full etcd, so that it accepts writes again. */
   public freeSpace(): Plan | Refusal {
     return this._plan(freeSpace(this._cluster));
   }
 
-  /** Makes a snapshot now, proves it, and copies it to the machine of the operator. */
+  /** Takes a snapshot now, verifies it, and copies it to the operator's machine. */
   public backUp(): Plan | Refusal {
     return this._plan(backUpNow(this._cluster));
   }
 
-  /** Takes the whole etcd back to a snapshot. */
+  /** Restores the whole etcd cluster from a snapshot. */
   public restoreCluster(): Plan | Refusal {
     const cluster = this._cluster;
     const beforeStop = cluster.etcd.bumpsRevision ? [] : [apiServersStopped(cluster)];
@@ -121,7 +121,7 @@ export class EtcdRunbooks extends Runbooks {
     return this._plan(beforeStop.length === 0 ? procedure : { ...procedure, afterwards });
   }
 
-  /** Brings etcd back after the majority of its members was lost. */
+  /** Recovers etcd after the majority of its members was lost. */
   public recoverQuorum(): Plan | Refusal {
     return this._plan(
       recoverQuorum(this._cluster, {

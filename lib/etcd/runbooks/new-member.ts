@@ -13,9 +13,9 @@ const BACK = text(
 );
 
 /**
- * The steps by which a machine becomes a member: it is added, starts, copies the data, and only then votes.
+ * The steps that make a machine a member: it is added, starts, replicates the data, and only then votes.
  *
- * @param machineStep The step in which a person gives it a machine.
+ * @param machineStep The manual step that provides the machine.
  */
 export function newMember(
   cluster: EtcdRunbookCluster,
@@ -32,7 +32,7 @@ export function newMember(
   ];
 }
 
-/** A person gives the host a machine. */
+/** The manual step that provides a machine for the host. */
 export function newMachine({ unit }: EtcdRunbookCluster, machine: Machine): Step {
   const task = text(
     'Install a machine as you have installed the others, with {unit} and its certificates. Do not start etcd.',
@@ -41,7 +41,7 @@ export function newMachine({ unit }: EtcdRunbookCluster, machine: Machine): Step
   return provideMachine(machine, installed(task), `answer test -e /etc/systemd/system/${unit}`);
 }
 
-/** The data of an earlier member are put aside, never deleted. */
+/** Moves the data of an earlier member aside. It is never deleted. */
 export function clearHost({ unit, places: { dataDir } }: EtcdRunbookCluster, machine: Machine): Step {
   return {
     ...BASH.step('clear_host', { unit, data_dir: dataDir }),

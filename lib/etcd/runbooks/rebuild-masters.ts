@@ -14,7 +14,7 @@ import { text } from '../../runbooks/text';
 import type { EtcdRunbookCluster } from './cluster';
 import { newMachine, newMember } from './new-member';
 
-/** Makes the machines of all members again, one by one: with another image of their operating system, or on other hardware. */
+/** Replaces the machines of all members, one at a time, for a new operating system image or new hardware. */
 export function rebuildMasters(cluster: EtcdRunbookCluster): Procedure | Refusal {
   const { masters } = cluster;
   if (masters.length === 1) return refusalOfOnlyMaster(cluster);

@@ -16,15 +16,15 @@ import { text } from '../../runbooks/text';
 import type { EtcdRunbookCluster } from './cluster';
 import { newMember } from './new-member';
 
-/** The next thing to do when a member may have another address: the API servers have a list of them. */
+/** The follow-up if a member's address may have changed, because the API servers have a list of the addresses. */
 export const NEW_LIST_OF_MEMBERS = text(
   'Where an address has come or gone, the API servers need the new list of members: `change-etcd-servers` of each cluster that uses this etcd.',
 );
 
 /**
- * Replaces a member that is lost permanently: with the same name, and with the same or a new address.
+ * Replaces a permanently lost member, with the same name and the same or a new address.
  *
- * @param dead The name of its host. Undefined: it is named when the script is run.
+ * @param dead The name of its host. If undefined, it is named when the script is run.
  */
 export function replaceMaster(cluster: EtcdRunbookCluster, dead?: string): Procedure | Refusal {
   const refused = refusalOfLostMaster(cluster, dead);

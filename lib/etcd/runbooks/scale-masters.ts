@@ -19,9 +19,9 @@ import source from './scale-masters.sh';
 const BASH = new BashFile(source);
 
 /**
- * Adds members, then takes others away, one at a time.
+ * Adds members, then removes others, one at a time.
  *
- * @param to The hosts of the members at the end.
+ * @param to The member hosts after the change.
  */
 export function scaleMasters(cluster: EtcdRunbookCluster, to: readonly RunbookHost[]): Procedure | Refusal {
   const { masters } = cluster;
@@ -61,7 +61,7 @@ export function scaleMasters(cluster: EtcdRunbookCluster, to: readonly RunbookHo
   };
 }
 
-/** No API server uses a member that leaves. An API server is connected to each member that it knows. */
+/** Checks that no API server uses a leaving member. An API server stays connected to every member in its list. */
 function clientsGone({ places }: EtcdRunbookCluster, machine: Machine): Step {
   return whileMember({
     ...BASH.step('clients_gone', { port: places.clientPort, unless_done: '' }),
@@ -79,7 +79,7 @@ function clientsGone({ places }: EtcdRunbookCluster, machine: Machine): Step {
   });
 }
 
-/** No API server runs during a restore that cannot raise the revision: it would keep serving its cache. */
+/** Checks that no API server runs during a restore that cannot raise the revision, because it would keep serving its cache. */
 export function apiServersStopped({ places, masterNames }: EtcdRunbookCluster): Step {
   return {
     ...BASH.step('clients_gone', { port: places.clientPort, unless_done: BASH.lines('unless_restored') }),

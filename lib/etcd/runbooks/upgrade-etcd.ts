@@ -23,9 +23,9 @@ const BASH = new BashFile(source);
 const PROGRAMS = ['etcd', 'etcdctl', 'etcdutl'];
 
 /**
- * Takes etcd to the next version, one member after the other.
+ * Upgrades etcd to the next version, one member at a time.
  *
- * @param folder The folder of its programs on the hosts. Undefined: people install them.
+ * @param folder The folder with its binaries on the hosts. If undefined, they are installed manually.
  */
 export function upgradeEtcd(cluster: EtcdRunbookCluster, to: EtcdVersion, folder?: string): Procedure | Refusal {
   const { masters, etcd } = cluster;
@@ -62,12 +62,12 @@ function numberOf({ version, patch }: EtcdVersion): string {
   return patch === undefined ? version : `${version}.${patch}`;
 }
 
-/** A version as a pattern of the shell. */
+/** A version as a shell pattern. */
 function patternOf({ version, patch }: EtcdVersion): string {
   return patch === undefined ? `${version}.*` : `${version}.${patch}`;
 }
 
-/** The new programs of etcd are on a host. Its member still runs the old ones. */
+/** Puts the new etcd binaries on a host. Its member still runs the old ones. */
 function newEtcd({ name }: RunbookHost, to: EtcdVersion, folder: string | undefined): Step {
   return newPrograms({
     ...{ id: `programs-${name}`, kind: 'etcd_programs', hosts: [name], folder, version: patternOf(to) },
@@ -77,7 +77,7 @@ function newEtcd({ name }: RunbookHost, to: EtcdVersion, folder: string | undefi
   });
 }
 
-/** The member runs the new programs. The last one leads until it is its own turn. */
+/** Restarts the member with the new binaries. The last member stays the leader until its own turn. */
 function upgradeMember(cluster: EtcdRunbookCluster, { name }: RunbookHost, to: EtcdVersion): Step {
   const leader = handOverTo(cluster, cluster.masterNames.at(-1)!);
   return {
@@ -96,7 +96,7 @@ function upgradeMember(cluster: EtcdRunbookCluster, { name }: RunbookHost, to: E
   };
 }
 
-/** All members work as the new version: they follow the oldest of them some seconds later. */
+/** Checks that all members run as the new version. The cluster version follows the oldest member after a few seconds. */
 function worksAsNew({ version }: EtcdVersion): Step {
   return {
     ...BASH.step('works_as_new', { version }),

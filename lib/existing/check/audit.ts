@@ -9,13 +9,13 @@ import { embeddedFile } from '../inventory';
 import type { ObjectPlace, SourceObject } from '../source-object';
 import { SourceText } from '../source-text';
 
-/** The audit policy that an object is, or that it holds as the Secret of Deckhouse. */
+/** The audit policy in an object: either the object itself, or the content of Deckhouse's audit Secret. */
 export function policyFileOf(object: SourceObject): SourceText | undefined {
   if (object.identity === AUDIT_IDENTITY) return embeddedFile(object, AUDIT_SECRET.key);
   return object.group === 'audit.k8s.io' && object.kind === 'Policy' ? object.file : undefined;
 }
 
-/** The policy of an object that has one, with its lines in place, but without other objects of the same stream. */
+/** The policy in an object, with its line numbers preserved but without the other objects of the same stream. */
 export function policyContent(object: SourceObject, { objects }: Inventory): SourceText {
   const file = policyFileOf(object)!;
   if (!objects.some((other) => other.file === file && other.kind !== 'Policy')) return file;
@@ -29,7 +29,7 @@ export function policyContent(object: SourceObject, { objects }: Inventory): Sou
 // Policies cannot be checked for earlier versions.
 const OLDEST = 24;
 
-/** What `kvorum audit check` finds in the policies among the files. */
+/** Runs the `kvorum audit check` rules on the policies among the files. */
 export function validatePolicy(
   inventory: Inventory,
   version: string,

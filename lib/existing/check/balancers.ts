@@ -7,7 +7,7 @@ import type { Inventory } from '../inventory';
 import { secretsInText } from '../secret-text';
 import type { FilePlace, SourceText } from '../source-text';
 
-/** The faults of the configurations of haproxy and keepalived, and the lines that the library cannot judge. */
+/** The problems in the haproxy and keepalived configurations, and the lines that the library cannot check. */
 export function balancerVerdict(inventory: Inventory): {
   readonly problems: readonly Diagnostic<FilePlace>[];
   readonly leftAlone: readonly string[];

@@ -17,7 +17,7 @@ import type * as MachineConfigs from './machine-configs';
 import type { KnownVersion } from './versions';
 import { deckhouseOf, kubernetesOf } from './versions';
 
-/** What the files cannot tell. */
+/** Information that is not in the files. */
 export interface CheckOptions {
   readonly deckhouse?: string | undefined;
   readonly kubernetes?: string | undefined;
@@ -25,20 +25,20 @@ export interface CheckOptions {
   readonly exists?: readonly string[] | undefined;
 }
 
-/** The result of a check of files. */
+/** The result of checking files. */
 export interface FilesVerdict {
   readonly deckhouse: KnownVersion | undefined;
   readonly kubernetes: KnownVersion;
   readonly problems: readonly Diagnostic<ObjectPlace>[];
   /** The number of objects and configurations that were checked. */
   readonly checked: number;
-  /** The objects that the files refer to, and that are taken to exist. */
+  /** The objects that the files refer to, and that are assumed to exist. */
   readonly assumed: readonly string[];
-  /** What was not checked, a line for each reason. */
+  /** What was not checked, one line per reason. */
   readonly leftAlone: readonly string[];
 }
 
-// Most folders have none of these, and a hook should not wait for their tables.
+// Most folders have none of these, and a hook should not wait for their schemas to load.
 /* eslint-disable @typescript-eslint/no-require-imports */
 const kubeadm = (): typeof Kubeadm => require('../../kubeadm/existing/validate-document') as typeof Kubeadm;
 const balancers = (): typeof Balancers => require('./balancers') as typeof Balancers;
@@ -52,7 +52,7 @@ export const UNREAD_FORMATS = [
   ['unknown', 'files with other content'],
 ] as const;
 
-/** Runs every check that the library has over the files of one cluster. */
+/** Runs all of the library's checks on the files of one cluster. */
 export function checkFiles(inventory: Inventory, options: CheckOptions = {}): FilesVerdict {
   const { objects } = inventory;
   const deckhouse = deckhouseOf(inventory, options.deckhouse);
@@ -151,7 +151,7 @@ function named(what: string, names: readonly string[]): readonly string[] {
   return names.length === 0 ? [] : [`${what}: ${[...new Set(names)].sort().join(', ')}`];
 }
 
-/** The versions of a check and where they come from, a line each. */
+/** The versions used for a check and where they come from, one per line. */
 export function versionLines({ deckhouse, kubernetes }: FilesVerdict): readonly string[] {
   return Object.entries({ Deckhouse: deckhouse, Kubernetes: kubernetes }).flatMap(([name, known]) =>
     known === undefined ? [] : [`${name} ${known.version}: ${known.origin}`],

@@ -35,7 +35,7 @@ const REFERENCE_RULES = [
   CREDENTIALS_EXIST,
 ];
 
-/** The faults of one object: by its table, or else by the rules about single objects. */
+/** Validates one object against its schema, or otherwise with the single-object rules. */
 export function validateObject(
   object: SourceObject,
   release: DeckhouseRelease,
@@ -55,14 +55,14 @@ export function validateObject(
   return verdict;
 }
 
-// The search for the release has checked every object already.
+// Cached, because detecting the release has already checked every object.
 const verdicts = onceFor<SourceObject, Map<string, ReturnType<typeof validateObject>>>(() => new Map());
 
-// The policy is checked as a file, which gives the place of each fault.
+// The policy is checked as a file instead, which gives the position of each problem.
 const OF_POLICY = [POLICY_STARTS_THE_SERVER.finding, POLICY_IS_READ_STRICTLY.finding];
 
 /**
- * What the rules over several objects find.
+ * Runs the rules that span several objects.
  *
  * @param existing The identities of objects that are only in the cluster.
  */
@@ -97,7 +97,7 @@ export function validateTree(
     });
 }
 
-/** Missing objects of kinds that the files do not have at all, and Secrets: teams keep these elsewhere. */
+/** Missing objects that teams usually keep elsewhere: the audit policy Secret, and kinds that the files do not have at all. */
 export function assumedObjects(objects: readonly SourceObject[]): readonly string[] {
   const kinds = new Set(objects.map(({ kind }) => kind));
   return missingObjects(objects).filter(

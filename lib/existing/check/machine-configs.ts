@@ -6,7 +6,7 @@ import { checkInput, verdictOn } from '../../machine/ignition/checked-input';
 import { EXISTING } from '../codes';
 import type { FilePlace, SourceText } from '../source-text';
 
-/** What Butane and Ignition find in a config. Local files of Butane are looked for beside it. */
+/** Runs the Butane and Ignition checks on a config. Butane's local files are looked up next to it. */
 export function validateMachineConfig(
   file: SourceText,
   format: 'butane' | 'ignition',

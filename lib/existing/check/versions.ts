@@ -7,10 +7,10 @@ import type { Inventory } from '../inventory';
 import type { SourceObject } from '../source-object';
 import { validateObject } from './deckhouse';
 
-/** A version, and how it is known. */
+/** A version, and where it comes from. */
 export interface KnownVersion {
   readonly version: string;
-  /** Words that follow the version in a report. */
+  /** The note that follows the version in a report. */
   readonly origin: string;
   /** Whether neither the user nor the files name it. */
   readonly isGuess?: boolean;
@@ -18,7 +18,7 @@ export interface KnownVersion {
 
 const GIVEN = 'as given';
 
-/** The release for which files are checked; undefined when they have nothing of Deckhouse. */
+/** The release that files are checked against. Undefined if they have no Deckhouse objects. */
 export function deckhouseOf({ objects }: Inventory, given: string | undefined): KnownVersion | undefined {
   if (given !== undefined) return { version: DeckhouseRelease.of(given).version, origin: GIVEN };
   const all = DeckhouseRelease.all();
@@ -44,7 +44,7 @@ export function deckhouseOf({ objects }: Inventory, given: string | undefined): 
     some.flatMap((object) => validateObject(object, release).problems).filter(({ type }) => type.level === 'error')
       .length;
   const refused = objects.filter((object) => refusals([object], usual) > 0);
-  // Only a release that accepts a refused object whole is a better guess: one fault may hide another.
+  // Another release is a better guess only if it fully accepts a rejected object, because one problem may hide another.
   const [best = usual] = [
     usual,
     ...all.filter((release) => refused.some((object) => refusals([object], release) === 0)),
@@ -64,7 +64,7 @@ function namedRelease({ identity, kind, whole }: SourceObject): string | undefin
     : undefined;
 }
 
-/** The version of Kubernetes for which files are checked. */
+/** The Kubernetes version that files are checked against. */
 export function kubernetesOf(
   { objects }: Inventory,
   given: string | undefined,
