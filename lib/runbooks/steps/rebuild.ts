@@ -20,7 +20,7 @@ export const SINCE_NEW_IMAGE: ScriptOption = {
   ),
 };
 
-/** Rejects a time after which no master can have been installed yet. */
+/** Rejects a `--since` time in the future. */
 export const SINCE_IS_PAST = BASH.lines('since_is_past');
 
 /** A single master cannot be removed and added again, because it has the only copy of the data. */
