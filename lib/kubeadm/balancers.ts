@@ -6,14 +6,14 @@ import { CA_FILE } from './hosts/paths';
 import type { ClusterSecrets } from './secrets/cluster-secrets';
 import { chainForm } from './secrets/forms';
 
-/** The configuration of a balancer on a host, as a file for people. */
+/** A host's load balancer configuration, as a file for operators to read. */
 export interface BalancerFile {
   readonly host: string;
   readonly name: 'haproxy.cfg' | 'keepalived.conf';
   readonly text: string;
 }
 
-/** The configurations of the balancers that the endpoint puts on the hosts. */
+/** The load balancer configurations that the endpoint puts on the hosts. */
 export function balancerFiles({ input }: ClusterLayout): readonly BalancerFile[] {
   return (input.endpoint?.parts ?? []).flatMap(({ host, parts }) =>
     parts.flatMap((part): readonly BalancerFile[] => {
@@ -40,12 +40,12 @@ export function balancerServices({ input }: ClusterLayout): readonly BalancerSer
   );
 }
 
-/** The images of the balancers, where they run in containers. */
+/** The load balancer images, if the balancers run in containers. */
 export function balancerImages(layout: ClusterLayout): readonly string[] {
   return balancerServices(layout).flatMap(({ program, programs }) => programs.images?.[program] ?? []);
 }
 
-/** The secrets, with a check that the CA has its whole chain, if a haproxy on the hosts verifies API servers by it. */
+/** Adds a check that the CA includes its whole chain, if haproxy on the hosts uses it to verify the API servers. */
 export function withVerifiableCa(secrets: ClusterSecrets, layout: ClusterLayout): ClusterSecrets {
   if (!balancerFiles(layout).some(({ text }) => text.includes(`ca-file ${CA_FILE}`))) return secrets;
   const { certificate, key } = secrets.kubernetesCa;

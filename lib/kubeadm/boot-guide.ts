@@ -8,9 +8,9 @@ import { imageNeeds } from './hosts/image-needs';
 import { ADMIN_CONFIG, MEMBER_MARK, NETWORK_MARK, STATE } from './hosts/paths';
 
 /**
- * `BOOT.md`: what happens when the hosts are booted, and where to look when it does not.
+ * Renders `BOOT.md`: what happens when the hosts boot, and where to look if it fails.
  *
- * @param notes A section of the infrastructure.
+ * @param notes The infrastructure's section.
  */
 export function bootGuide(plan: ClusterPlan, notes?: readonly string[]): string {
   const sections = [
@@ -56,7 +56,7 @@ function describeNeed({ item, name, version, directories = [] }: ImageNeed): str
   return item === 'podman' ? name : `${[name, version].join(' ').trim()}, with \`${item}.service\``;
 }
 
-/** Flatcar and Fedora CoreOS are known to have all of this. */
+/** What the host image must contain. Flatcar and Fedora CoreOS are known to have all of it. */
 function systemNeeds({ name }: MachineOs): readonly string[] {
   const tools = 'bash, curl, tar, iptables, and the mkfs tools for the filesystems of the data disks';
   if (name !== 'ALT Container OS') return [tools];

@@ -20,7 +20,7 @@ import { possiblyNewNames } from './validate-cluster';
 
 const CLOCKS = ['systemd-timesyncd.service', 'chronyd.service', 'ntpd.service'];
 
-/** Says what can only be known when the program is complete, and what is right for a while only. */
+/** Reports findings that need the complete program, and settings that are only correct temporarily. */
 export function reportCluster(chart: Construct, plan: ClusterPlan, { apiServer }: ControlPlane): void {
   if (plan.props.phase === 'bootstrap') {
     Findings.of(chart).report(CLUSTER.bootstrap, {
@@ -45,7 +45,7 @@ export function reportCluster(chart: Construct, plan: ClusterPlan, { apiServer }
   claimSecrets(chart, plan.props.secrets.source);
 }
 
-/** Parts can be added to the machines until the synth. */
+/** Runs at synth, because parts can be added to the machines until then. */
 function machineFindings(chart: Construct, { props, hosts }: ClusterPlan): readonly Finding[] {
   const machines = chart.node.findAll().filter((one): one is MachineConfig => one instanceof MachineConfig);
   const byName = new Map(hosts.map((host) => [host.name, host]));
@@ -73,7 +73,7 @@ function unsetClocks(machines: readonly MachineConfig[]): readonly Diagnostic[] 
   return [{ type: CLUSTER.noTimeSync, details: { message: 'no part sets the clock', given } }];
 }
 
-/** The GB of audit log that any system disk is taken to have room for. */
+/** The audit log size in GB that is assumed to fit on any system disk. */
 const SMALL_LOG = 5;
 const LOG_FOLDERS = ['/var/log', '/var/log/kubernetes', '/var/log/kubernetes/audit'];
 
@@ -92,10 +92,10 @@ function auditDiskAdvice(
   ];
 }
 
-/** The clusters of a program, by the place of their secrets. */
+/** A program's clusters, by the source of their secrets. */
 const claims = onceFor<IConstruct, Map<string, IConstruct>>(() => new Map());
 
-/** Two clusters of a program must not have the same secrets. One that was refused does not count. */
+/** Reports two clusters of a program that share their secrets. A cluster that was rejected does not count. */
 function claimSecrets(chart: Construct, source: string): void {
   const { root } = chart.node;
   const known = claims(root);

@@ -43,7 +43,7 @@ export function layoutOf(
   return { name: context.name, hosts, masters: inOrder, firstMaster, endpoint, input };
 }
 
-/** A single master is its own endpoint. */
+/** A single master serves as the endpoint. */
 function endpointOf(masters: readonly Master[]): ApiAddress | undefined {
   const [only, ...others] = masters;
   if (only === undefined || others.length > 0) return undefined;

@@ -3,20 +3,20 @@ import type { HostPlan, PlannedHost } from '../roles/plans';
 import type { DistributionInput } from '../roles/roles';
 import type { KubeadmProps } from './kubeadm-props';
 
-/** A master with its address in the network of the cluster. */
+/** A master with its address in the cluster network. */
 export interface Master {
   readonly name: string;
   readonly address: string;
 }
 
-/** The address of the API, as every kubeconfig has it. */
+/** The API address, as written in every kubeconfig. */
 export interface ApiAddress {
   readonly host: string;
   readonly port: number;
   readonly certSans: readonly string[];
 }
 
-/** The hosts and the endpoint of a cluster, as its other strategies have planned them. */
+/** A cluster's hosts and endpoint, as planned by its other strategies. */
 export interface ClusterLayout {
   readonly name: string;
   readonly hosts: readonly PlannedHost[];
@@ -26,10 +26,10 @@ export interface ClusterLayout {
   readonly input: DistributionInput;
 }
 
-/** The cluster as its configuration files see it: what the program says, and what infrastructure and endpoint have planned. */
+/** The input of the cluster's configuration files: the program's props, and the plans of the infrastructure and the endpoint. */
 export interface ClusterPlan extends ClusterLayout {
   readonly props: KubeadmProps;
-  /** The key that encrypts the Secrets of the running cluster, while the program names another one. */
+  /** The key that still encrypts the running cluster's Secrets, while the program specifies a new one. */
   readonly formerKey?: { readonly number: number; readonly key: SecretValue };
 }
 

@@ -31,22 +31,23 @@ import { KubeadmRunbooks } from './runbooks/kubeadm-runbooks';
 import type { ReconfigureControlPlaneProps } from './runbooks/reconfigure-control-plane';
 
 /**
- * The runbooks of a cluster. Those of an etcd outside of it are the ones of that etcd.
+ * The runbooks of a cluster. An external etcd has its own runbooks.
  *
- * @param deployed The cluster as the lock has it: until a change is accepted, runbooks are about that one.
+ * @param deployed The cluster as recorded in the lock, which the runbooks describe until a change is accepted.
  */
 export function clusterRunbooks(plan: ClusterPlan, deployed: ClusterRecord | undefined): readonly RunbookFile[] {
   return runbooksOf(plan, 'boot', deployed).files();
 }
 
-/** The same for a cluster whose hosts people set up. */
+/** The runbooks of a cluster whose hosts the user sets up. */
 export function existingRunbooks(plan: ExistingPlan, deployed: ClusterRecord | undefined): readonly RunbookFile[] {
   return runbooksOf(plan, 'kubeadm', deployed).files();
 }
 
 /**
- * The runbooks that take a cluster from what it has to what the program says: first its version, because new machines bring the new one,
- * then its settings, its masters, the members of an external etcd, the hosts that move, and the workers that leave.
+ * The runbooks that bring the deployed cluster to the state in the program: first the version, because new machines
+ * come with the new one, then the settings, the masters, the external etcd members, the hosts that move, and the
+ * workers to remove.
  */
 export function changePlans(
   plan: ClusterPlan,
@@ -66,7 +67,7 @@ export function changePlans(
   ];
 }
 
-/** The same for a cluster whose hosts people set up: they also install the programs of a new version. */
+/** The change runbooks of a cluster whose hosts the user sets up. The user also installs the binaries of a new version. */
 export function existingChangePlans(plan: ExistingPlan, deployed: ClusterRecord): readonly (Plan | Refusal)[] {
   const runbooks = runbooksOf(plan, 'kubeadm', deployed);
   const { kubernetesVersion, patches, dns } = plan.props;
@@ -115,7 +116,7 @@ function etcdPlans(
 ): readonly (Plan | Refusal)[] {
   const to = input.etcd?.external?.endpoints ?? [];
   const had = recordedServers(deployed);
-  // The comparison with the lock refuses another place of etcd.
+  // The comparison with the lock rejects a switch between local and external etcd.
   if (to.length === 0 || had.length === 0) return [];
   if (to.length === had.length && to.every((server) => had.includes(server))) return [];
   return [runbooks.changeEtcdServers({ to })];
@@ -133,7 +134,7 @@ function versionPlans(
   return upgradePlans({ to: kubernetesVersion.version, patches: PATCHES, ...folder, ...checks }, deployed, runbooks);
 }
 
-/** kubeadm wants to know the version of CoreDNS also where it has installed none. */
+/** kubeadm checks the CoreDNS version even if it has not installed CoreDNS. */
 const WITHOUT_COREDNS = { ignorePreflightErrors: ['CoreDNSUnsupportedPlugins', 'CoreDNSMigration'] };
 
 function upgradePlans(
@@ -143,11 +144,14 @@ function upgradePlans(
 ): readonly Plan[] {
   if (props.to === deployed.version) return [];
   const upgrade = runbooks.upgradeKubernetes(props);
-  // The comparison with the lock has refused the same versions.
+  // The comparison with the lock has already rejected these versions.
   return isRefusal(upgrade) ? [] : [upgrade];
 }
 
-/** Settings that reach masters which run by their manifests, certificates and audit policy. Others need files with secrets, or new machines. */
+/**
+ * Settings that reach running masters through manifests, certificates and the audit policy. Others need files with
+ * secrets, or new machines.
+ */
 const IN_MANIFESTS =
   /^kubeadm (audit|auditLog|certSANs|folders|nodeFailure|featureGates|(extraArgs\.)?(apiServer|controllerManager|scheduler))\b/;
 
@@ -165,7 +169,7 @@ function settingsPlans(
   return reconfigurePlans(plan, describeCluster(plan), settings, deployed, runbooks);
 }
 
-/** The runbook for changed settings, if it can bring all of them to the masters. */
+/** The runbook for changed settings, if it can apply all of them to the masters. */
 function reconfigurePlans(
   plan: ClusterLayout,
   { fields = {}, tracked }: ClusterDescription,
@@ -177,7 +181,7 @@ function reconfigurePlans(
     (key) => (fields[key] ?? deployed.fields[key])?.change === 'is set when the cluster is made',
   );
   if (changed.length === 0 || !changed.every((key) => IN_MANIFESTS.test(key))) return [];
-  // The settings have the members of an external etcd in them, and those come in an order of their own.
+  // The settings include the external etcd members, which must be changed in their own order.
   if (etcdPlans(plan, deployed, runbooks).length > 0) return [];
   return [
     runbooks.reconfigureControlPlane({ ...settings, newCertificates: changed.some((key) => key.endsWith('certSANs')) }),
@@ -208,7 +212,7 @@ function movePlans(
   return to.length === 0 ? [] : [runbooks.moveHosts({ to: to.map(({ name, address }) => ({ name, address })) })];
 }
 
-/** The hosts that leave their zone, with their new addresses. */
+/** The hosts that move to another zone, with their new addresses. */
 function hostsThatMove({ hosts }: ClusterLayout, deployed: ClusterRecord): readonly RunbookHost[] {
   const wanted = hosts.map(
     ({ name, role, zone, address }) => [name, { role, zone, address: address.ifFixed }] as const,
@@ -216,7 +220,7 @@ function hostsThatMove({ hosts }: ClusterLayout, deployed: ClusterRecord): reado
   return hostsInOtherZones(deployed.hosts, Object.fromEntries(wanted));
 }
 
-/** What the endpoint has put on the masters. */
+/** The load balancers that the endpoint puts on the masters. */
 function balancersOf(plan: ClusterLayout): Pick<KubeadmRunbooksProps, 'balancers' | 'virtualIp'> {
   const files = balancerFiles(plan).filter(({ host }) => host === plan.firstMaster.name);
   const balancers = files.map(({ name }) => (name === 'haproxy.cfg' ? 'haproxy' : 'keepalived'));

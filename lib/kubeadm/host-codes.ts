@@ -1,6 +1,6 @@
 import { defineFinding } from '../core/errors/finding-type';
 
-/** Codes of what runs on the hosts of a kubeadm cluster: Kubernetes itself, its programs, the container runtime. */
+/** Codes of what runs on the hosts of a kubeadm cluster: Kubernetes itself, its binaries, the container runtime. */
 export const HOST = {
   unfinishedVersion: defineFinding('kubeadm', {
     code: 'KV6510',

@@ -8,7 +8,7 @@ import { usesInstaller } from './installer/installed-hosts';
 
 const READY = ['kubectl', 'wait', '--for=condition=Ready', '--timeout=30m'];
 
-/** The steps that make the cluster: the hosts boot or are installed, and join. Then its objects are applied, if it has any. */
+/** The steps that create the cluster: the hosts boot or are installed, and join. Then its objects are applied, if it has any. */
 export function joinSteps(context: ClusterContext, plan: ClusterPlan): readonly ClusterStep[] {
   const { hosts, props } = plan;
   const folder = `files/${context.folder}`;

@@ -36,7 +36,7 @@ export interface ApiServerFile {
   /**
    * The flag that gets the path, without hyphens, for example `admission-control-config-file`.
    *
-   * @default - none: another file names this one, such as the kubeconfig of a webhook
+   * @default - none: another file refers to this one, such as the kubeconfig of a webhook
    */
   readonly flag?: string;
   /** Path on the masters, for example /etc/kubernetes/admission/config.yaml. */
@@ -54,7 +54,7 @@ export interface AuditLogRetention {
    */
   readonly maxAge?: number;
   /**
-   * Number of rotated files to keep, however young they are.
+   * Number of rotated files to keep, regardless of their age.
    *
    * @default 10
    */
@@ -101,7 +101,7 @@ export interface KubeadmExtraArgs {
   readonly kubelet?: Readonly<Record<string, string>>;
 }
 
-/** When a node that does not answer counts as lost, and when its Pods move. */
+/** When an unreachable node counts as lost, and when its Pods move. */
 export interface NodeFailure {
   /**
    * Time after which the node counts as lost.
@@ -202,7 +202,7 @@ export interface KubeadmProps {
    */
   readonly encryptionKeyNumber?: number;
   /**
-   * When a node that does not answer counts as lost, and when its Pods move.
+   * When an unreachable node counts as lost, and when its Pods move.
    *
    * @default - the defaults of Kubernetes
    */
@@ -248,7 +248,7 @@ export interface KubeadmProps {
    */
   readonly masterReboots?: 'runbook' | RebootWindow;
   /**
-   * Additional flags of the components. Flags that the library sets itself are refused.
+   * Additional flags of the components. Flags that the library sets itself are rejected.
    *
    * @default - none
    */
@@ -268,7 +268,7 @@ export interface KubeadmProps {
    */
   readonly imageArchives?: readonly string[];
   /**
-   * An image with a shell and curl, with a tag of one version or a digest. Required with `etcd.backup`.
+   * An image with a shell and curl, pinned to a version tag or a digest. Required with `etcd.backup`.
    *
    * @default - none
    */
@@ -281,12 +281,12 @@ export interface KubeadmProps {
   readonly etcdClient?: EtcdClientSecrets;
 }
 
-/** The form of the name of a flag. */
+/** The format of a flag name. */
 export const FLAG_NAME = {
   pattern: /^[a-z][a-z0-9-]*$/,
   form: 'a name without hyphens in front, for example event-ttl',
 };
-/** A flag is in a manifest and in an environment file of systemd. */
+/** A flag value ends up in a manifest and in a systemd environment file. */
 const FLAG_VALUE = {
   // eslint-disable-next-line no-control-regex -- control characters are what is left out
   pattern: /^[^\u0000-\u001f\u007f"'\\\s]*$/,
@@ -305,10 +305,10 @@ const CERTIFICATE_NAME = {
 const FLAGS = optional(map(text(FLAG_VALUE), FLAG_NAME));
 const SECRET = required(instance<SecretValue>('a SecretValue', (value) => Secret.isSecretValue(value)));
 
-/** kubeadm reads it when it makes the cluster, and keeps it there. */
+/** kubeadm reads this value when it creates the cluster, and stores it there. */
 const SET_ONCE = { change: 'is set when the cluster is made' } as const;
 
-/** The table of `KubeadmProps`. */
+/** The schema of `KubeadmProps`. */
 export const KUBEADM_PROPS = object<KubeadmProps>({
   kubernetesVersion: required(KUBERNETES_VERSION, { change: 'upgrades Kubernetes' }),
   phase: required(oneOf(['bootstrap', 'steady'])),

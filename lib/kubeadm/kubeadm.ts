@@ -38,10 +38,11 @@ import { heldAgainst, keyDigests } from './secrets/known-keys';
 import { validateCluster } from './validate-cluster';
 
 /**
- * Kubernetes with kubeadm, on hosts that boot from Ignition, or on running Debian and Ubuntu hosts, which `apply.sh` sets up.
+ * Kubernetes with kubeadm, on hosts that boot from Ignition, or on running Debian and Ubuntu hosts, which `apply.sh`
+ * sets up.
  *
- * Each host gets everything that it needs to join by itself: the first master creates the control plane, then the other
- * masters join one at a time, then the workers. Nobody has to log in, and a power cut at any time only causes a
+ * Each host gets everything that it needs to join automatically: the first master creates the control plane, then the
+ * other masters join one at a time, then the workers. No login is needed, and a power cut at any time only causes a
  * delay.
  */
 export class Kubeadm implements IDistribution {
@@ -55,7 +56,7 @@ export class Kubeadm implements IDistribution {
   public readonly name = 'kubeadm';
   /** All options are supported. */
   public readonly serves: readonly ClusterOption[] = ['audit', 'endpoint', 'etcd.backup', 'etcd.external', 'scheduler'];
-  /** Nodes may be named by the full names of their hosts. */
+  /** Nodes may be named after their hosts' fully qualified names. */
   public readonly hostNames = 'subdomain' as const;
   private readonly props: KubeadmProps;
 
@@ -69,7 +70,7 @@ export class Kubeadm implements IDistribution {
   /**
    * Files and units for each host, the etcd backup, and a guide to the first boot.
    *
-   * @throws KV66xx for a cluster that kubeadm could not make, KV2201 for a master without a fixed address.
+   * @throws KV66xx for a cluster that kubeadm could not create, KV2201 for a master without a fixed address.
    */
   public bindDistribution(context: ClusterContext, input: DistributionInput): DistributionPlan {
     const secrets = { ...this.props.secrets };
@@ -119,17 +120,17 @@ export class Kubeadm implements IDistribution {
     return { ...plan, formerKey: { number, key: heldAgainst(given, deployed?.keys, number).encryptionKey } };
   }
 
-  /** The parts of all hosts, and the files that people read beside them. */
+  /** Builds the parts of all hosts, and the accompanying files for operators. */
   private machines(context: ClusterContext, plan: ClusterPlan, controlPlane: ControlPlane): readonly HostParts[] {
     const files = new Construct(context.chart, 'kubeadm');
     const { secrets, encryptionKeyNumber } = plan.props;
-    // `kvorum accept` takes it into the lock.
+    // `kvorum accept` copies this file into the lock.
     new OutputFile(files, 'keys', {
       path: `${context.folder}/keys.json`,
       content: keyDigests(secrets, encryptionKeyNumber),
     });
     if (plan.formerKey !== undefined) {
-      // The runbook takes it from here, so that running masters get the same key as new ones.
+      // The runbook reads the key from this file, so that running masters get the same key as new ones.
       new OutputFile(files, 'new-key', { path: `${context.folder}/encryption-key`, content: secrets.encryptionKey });
     }
     if (usesInstaller(plan)) {

@@ -23,7 +23,7 @@ import type { KubeadmProps } from './kubeadm-props';
 import { OLDEST_EXTERNAL_ETCD } from './kubernetes/kubernetes-facts';
 import { validateNodeMask, validateSubnetSize } from './network/subnet-sizes';
 
-/** Everything about a cluster that kubeadm would refuse too late, or accept and not survive. */
+/** Reports everything that kubeadm would reject too late, or would accept although it breaks the cluster. */
 export function validateCluster(plan: ClusterPlan, controlPlane: ControlPlane): readonly Diagnostic[] {
   const { props, input, hosts } = plan;
   return [
@@ -55,7 +55,7 @@ function isNewerThanKnown({ kubernetesVersion }: KubeadmProps): boolean {
   return kubernetesVersion.minor > kubernetesVersion.knownMinor;
 }
 
-/** Flags, admission plugins and feature gates that the version does not have. */
+/** Reports flags, admission plugins and feature gates that the version does not have. */
 function unknownNames({ props, input }: ClusterPlan): readonly Diagnostic[] {
   const { extraArgs = {}, kubernetesVersion } = props;
   return [
@@ -67,7 +67,7 @@ function unknownNames({ props, input }: ClusterPlan): readonly Diagnostic[] {
   ];
 }
 
-/** The same as warnings, for a version that is newer than the library. */
+/** Reports unknown names as warnings, for a version that is newer than the library. */
 export function possiblyNewNames(plan: ClusterPlan): readonly Diagnostic[] {
   if (!isNewerThanKnown(plan.props)) return [];
   const message = `the name is not checked, because it may be new in Kubernetes 1.${plan.props.kubernetesVersion.minor}`;
@@ -83,7 +83,7 @@ function idleOptions({ props, input }: ClusterPlan): readonly Diagnostic[] {
   ];
 }
 
-/** A backup that has no image to run in. */
+/** Reports a backup that has no image to run in. */
 export function validateBackup({ etcd }: ClusterOptions, toolImage: string | undefined): readonly Diagnostic[] {
   if (etcd?.backup === undefined || toolImage !== undefined) return [];
   return [problem(CLUSTER.noToolImage, 'distribution.toolImage', 'etcd is to be backed up, and there is no toolImage')];
@@ -96,7 +96,7 @@ function validateEtcd(version: EtcdVersion | undefined): readonly Diagnostic[] {
   return [problem(CLUSTER.oldEtcd, 'etcd.external', 'current releases of kubeadm refuse it', { given, allowed })];
 }
 
-/** Feature gates that this version of kubeadm refuses. */
+/** Reports feature gates that this kubeadm version rejects. */
 export function validateGate({
   featureGates = {},
   kubernetesVersion,
@@ -145,7 +145,7 @@ function validateSubnet({ props, masters, hosts }: ClusterPlan): readonly Diagno
   ];
 }
 
-/** Two files with one flag or path: the second would replace the first. */
+/** Reports two files with the same flag or path: the second would replace the first. */
 function validateFile({ apiServer }: ControlPlane): readonly Diagnostic[] {
   const seen = new Set<string>();
   return [...apiServer.flags.map(({ name }) => name), ...apiServer.mounts.map(({ mountPath }) => mountPath)].flatMap(

@@ -9,10 +9,13 @@ import { usesInstaller } from '../installer/installed-hosts';
 import { KUBEADM_PROPS } from '../kubeadm-props';
 import { INSTALLER_FIELD } from './installer-effects';
 
-/** The record has a property for each member of an external etcd, so that a plan names those that change. This is before its URL. */
+/**
+ * The prefix of an external etcd member's property, followed by its URL. Each member has one, so a plan lists those
+ * that change.
+ */
 const ETCD_MEMBER = 'etcd.external ';
 
-/** The URLs of the external etcd that a deployed cluster uses; none where etcd is on the masters. */
+/** The URLs of the external etcd that a deployed cluster uses; empty if etcd is on the masters. */
 export function recordedServers({ fields }: ClusterRecord): readonly string[] {
   const before = `kubeadm ${ETCD_MEMBER}`;
   return Object.keys(fields).flatMap((key) => (key.startsWith(before) ? [key.slice(before.length)] : []));
@@ -24,7 +27,7 @@ export function recordedKeyNumber({ fields }: ClusterRecord): number | undefined
   return Number(fields['kubeadm encryptionKeyNumber']?.value ?? 1);
 }
 
-/** The version of a kubeadm cluster, and the values that cannot simply change once it runs. */
+/** Describes a kubeadm cluster: its version, and the values that cannot simply be changed once it runs. */
 export function describeCluster(plan: ClusterPlan): ClusterDescription {
   const { kubernetesVersion, network, certSANs = [] } = plan.props;
   const given = {
@@ -42,7 +45,7 @@ export function describeCluster(plan: ClusterPlan): ClusterDescription {
   };
 }
 
-/** The description of a cluster whose settings have a table. */
+/** Describes a cluster from the schema of its settings. */
 export function describeByTable(
   { endpoint, input }: ClusterLayout,
   table: AnySchema,

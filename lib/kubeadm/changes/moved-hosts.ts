@@ -1,11 +1,11 @@
-/** The place of a host, as far as it is known. */
+/** A host's location, as far as it is known. */
 interface Place {
   readonly role: string;
   readonly address?: string | undefined;
   readonly zone?: string | undefined;
 }
 
-/** A host that the program wants in another zone. */
+/** A host that the program places in another zone. */
 export interface HostInOtherZone {
   readonly name: string;
   readonly role: string;
@@ -13,15 +13,15 @@ export interface HostInOtherZone {
   readonly from: string;
   /** Its zone in the program. */
   readonly to: string;
-  /** Its address there. */
+  /** Its address in the new zone. */
   readonly address: string;
 }
 
 /**
- * The hosts that stay what they are, and have to leave their zone.
+ * The hosts that keep their role but must move to another zone.
  *
  * @param deployed The hosts in the lock.
- * @param wanted Those of the program.
+ * @param wanted The hosts in the program.
  */
 export function hostsInOtherZones(
   deployed: Readonly<Record<string, Place>>,
@@ -31,7 +31,7 @@ export function hostsInOtherZones(
     const place = Object.hasOwn(wanted, name) ? wanted[name]! : { role: 'none' };
     const { zone, address } = place;
     if (place.role !== role || old.zone === undefined || zone === undefined || old.zone === zone) return [];
-    // With the same address it is only called otherwise.
+    // If the address is the same, the zone was only renamed.
     if (old.address === undefined || address === undefined || old.address === address) return [];
     return [{ name, role, from: old.zone, to: zone, address }];
   });

@@ -21,7 +21,7 @@ export const KUBEADM_RULES = {
   machineEffect: (entries, { after }) => installerEffect(after, entries),
 } satisfies PlatformRules;
 
-/** Hosts that move to another zone, where their disks cannot follow, and workers that leave. */
+/** Lists hosts that move to another zone, where their disks cannot follow, and workers that are removed. */
 function diffHosts(records: Records): readonly Row[] {
   const { before, after } = records;
   if (before.platform !== 'kubeadm') return [];

@@ -12,11 +12,11 @@ import { validateLateFormat, STABLE_SINCE } from './late-formats';
 import { validateMissingFlag } from './missing-flags';
 
 const AUTHENTICATION = 'authentication-config';
-/** The pages that the kubelet and joining hosts ask for without credentials. */
+/** The paths that the kubelet and joining hosts request without credentials. */
 const PROBED = ['/livez', '/readyz'];
 const OPEN_PROBES = 'anonymous: { enabled: true, conditions: [{ path: /livez }, { path: /readyz }] }';
 
-/** The folders that kubeadm mounts by itself. */
+/** The folders that kubeadm mounts automatically. */
 const MOUNTED = [
   '/etc/kubernetes/pki',
   '/etc/ssl/certs',
@@ -26,7 +26,7 @@ const MOUNTED = [
   '/usr/local/share/ca-certificates',
 ];
 
-/** Where a configuration names other files, by its kind. */
+/** The fields in which a configuration refers to other files, by kind. */
 const REFERENCES: ReadonlyMap<unknown, readonly string[]> = new Map([
   [
     'AdmissionConfiguration',
@@ -48,7 +48,7 @@ const REFERENCES: ReadonlyMap<unknown, readonly string[]> = new Map([
   [undefined, ['imagePolicy.kubeConfigFile']],
 ]);
 
-/** Files and flags with which no API server would become ready. */
+/** Reports files and flags that would keep the API server from becoming ready. */
 export function validateApiServerFile(
   { files = [], extraArgs, kubernetesVersion }: KubeadmProps,
   { flags }: ComponentSettings,
@@ -91,7 +91,7 @@ function validateVersion(
   return validateLateFormat(flag, valuesAt(readSource(content).root, 'apiVersion')[0], property, minor);
 }
 
-/** The content of a file. That of a secret can only be checked when it is read. */
+/** A file's content. Secret content can only be checked when it is read. */
 export function checkedContent({ flag, content }: ApiServerFile): string | SecretValue {
   if (flag !== AUTHENTICATION || typeof content === 'string') return content;
   return content.checked((text) =>
@@ -101,7 +101,7 @@ export function checkedContent({ flag, content }: ApiServerFile): string | Secre
   );
 }
 
-/** Paths that flags and files name, and that the Pod of the API server does not have. */
+/** Reports paths that flags and files refer to but that are not mounted in the API server's Pod. */
 export function unmountedFiles(
   { files = [], extraArgs }: KubeadmProps,
   { mounts }: ComponentSettings,
@@ -142,7 +142,7 @@ function valuesAt(root: SourceNode | undefined, place: string): readonly unknown
   return nodesAt(root, place.split('.')).flatMap((node) => (node.type === 'scalar' ? [node.value] : []));
 }
 
-/** The nodes below some keys, through all lists on the way. */
+/** The nodes at a key path, descending into every list on the way. */
 function nodesAt(node: SourceNode | undefined, keys: readonly string[]): readonly SourceNode[] {
   if (node === undefined) return [];
   if (node.type === 'list') return node.items.flatMap((item) => nodesAt(item, keys));

@@ -7,15 +7,15 @@ import type { ComponentSettings, HostPathMount } from './component';
 import { fileFlag, joined, plainFlags } from './component';
 import { ENCRYPTION_FILE, encryptionConfiguration } from './encryption';
 
-/** The first release in which anonymous requests can be limited to some paths by a configuration of version 1. */
+/** The first release in which a v1 configuration can limit anonymous requests to certain paths. */
 export const LIMITED_ANONYMOUS = 34;
 const ANONYMOUS_FILE = '/etc/kubernetes/authentication/config.yaml';
 const HEALTH_PAGES = ['/livez', '/readyz', '/healthz'];
-/** Longer than two checks of a balancer, so that it has stopped sending requests when the server closes its port. */
+/** Longer than two load balancer checks, so that the balancer stops sending requests before the server closes its port. */
 const DRAIN = '10s';
 const DEFAULT_EVICTION = '5m';
 
-/** The API server: flags, volumes, and the files that they name. */
+/** The API server's flags and volumes, and the files that they refer to. */
 export function apiServerSettings(plan: ClusterPlan): ComponentSettings {
   const { props, input } = plan;
   const { encryption = 'secretbox', nodeFailure, auditLog } = props;
@@ -35,12 +35,12 @@ function limitsAnonymous({ files = [], kubernetesVersion }: KubeadmProps): boole
   return kubernetesVersion.isAtLeast(LIMITED_ANONYMOUS) && !files.some(({ flag }) => flag === 'authentication-config');
 }
 
-/** The files of the API server that a cluster lacks if it was created with an earlier version of Kubernetes. */
+/** The API server files that a cluster lacks if it was created with an earlier Kubernetes version. */
 export function filesOfLaterVersions(props: KubeadmProps): readonly string[] {
   return limitsAnonymous(props) ? [ANONYMOUS_FILE] : [];
 }
 
-/** How long a Pod stays bound to a node that does not answer. */
+/** How long a Pod stays bound to an unreachable node. */
 function tolerations(evictAfter: string | undefined): Readonly<Record<string, string>> {
   if (evictAfter === undefined || evictAfter === DEFAULT_EVICTION) return {};
   const value = String(secondsOf(evictAfter));
@@ -58,7 +58,7 @@ function auditSettings({ path, content, extraArgs, extraVolumes }: ApiServerAudi
   return { flags: extraArgs, mounts: extraVolumes, files: [{ path, content }] };
 }
 
-/** The program's own files and folders. The names of their volumes do not depend on their order. */
+/** The program's own files and folders. Their volume names do not depend on their order. */
 function ownSettings({ files = [], folders = [] }: KubeadmProps): ComponentSettings {
   const nameOf = (path: string): string => `own-${digestOf(path, 8)}`;
   const mounts = folders.map((path): HostPathMount => ({
@@ -74,7 +74,7 @@ function ownSettings({ files = [], folders = [] }: KubeadmProps): ComponentSetti
   ]);
 }
 
-/** Balancers and hosts that join ask for the health without credentials; nothing else is answered to them. */
+/** Load balancers and joining hosts check health without credentials. All other anonymous requests are rejected. */
 function anonymousSettings(): ComponentSettings {
   const text = toYaml({
     apiVersion: 'apiserver.config.k8s.io/v1',

@@ -7,15 +7,15 @@ import { KubeSchedulerConfiguration } from './kube-scheduler-configuration';
 /** A document of kubeadm's configuration. */
 export type Document = Readonly<Record<string, unknown>>;
 
-/** The API of kubeadm that 1.31 and all later releases read. */
+/** The kubeadm API version that 1.31 and all later releases read. */
 export const KUBEADM_API = 'kubeadm.k8s.io/v1beta4';
-/** The registry of Kubernetes. */
+/** The Kubernetes image registry. */
 export const REGISTRY = 'registry.k8s.io';
-/** The network of the Services, where the program names none. */
+/** The default Service network. */
 export const SERVICE_SUBNET = '10.96.0.0/12';
-/** The DNS domain of the cluster, where the program names none. */
+/** The default cluster DNS domain. */
 export const DNS_DOMAIN = 'cluster.local';
-/** A place for FlexVolume plugins that can be written to: /usr cannot, on hosts that boot from Ignition. */
+/** A writable folder for FlexVolume plugins: /usr is read-only on hosts that boot from Ignition. */
 const VOLUME_PLUGINS = '/var/lib/kubelet/volumeplugins';
 
 /** The components of the control plane. */
@@ -25,7 +25,7 @@ export interface ControlPlane {
   readonly scheduler: ComponentSettings;
 }
 
-/** The settings of the components that the library makes, without the program's own flags. */
+/** The component settings that the library generates, without the program's own flags. */
 export function controlPlaneOf(plan: ClusterPlan): ControlPlane {
   const { kubernetesVersion, nodeFailure } = plan.props;
   return {
@@ -50,7 +50,10 @@ export function componentFiles({ apiServer, controllerManager, scheduler }: Cont
   return joined([apiServer, controllerManager, scheduler]).files;
 }
 
-/** The settings with which the first master makes the cluster. kubeadm keeps them there, and every other host reads them. */
+/**
+ * The settings with which the first master creates the cluster. kubeadm stores them in the cluster, where every other
+ * host reads them.
+ */
 export function clusterConfiguration(plan: ClusterPlan, controlPlane: ControlPlane): Document {
   const { name, props, endpoint, masters } = plan;
   const { kubernetesVersion, serviceSubnet = SERVICE_SUBNET, dnsDomain = DNS_DOMAIN, extraArgs = {} } = props;
@@ -94,7 +97,7 @@ function component({ flags, mounts }: ComponentSettings, own: Readonly<Record<st
   };
 }
 
-/** Flags of the program, as kubeadm has them. */
+/** Converts the program's flags to kubeadm's format. */
 export function flagsOf(flags: Readonly<Record<string, string>> = {}): readonly Flag[] {
   return Object.entries(flags).map(([name, value]) => ({ name, value }));
 }
@@ -103,7 +106,7 @@ function named(name: string, document: Document): Document {
   return Object.keys(document).length === 0 ? {} : { [name]: document };
 }
 
-/** The configuration of every kubelet; that of a host with swap space is changed where it joins. */
+/** The configuration of every kubelet. A host with swap patches it when it joins. */
 export const KUBELET_CONFIGURATION: Document = {
   apiVersion: 'kubelet.config.k8s.io/v1beta1',
   kind: 'KubeletConfiguration',

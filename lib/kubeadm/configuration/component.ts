@@ -1,12 +1,12 @@
 import type { SecretValue } from '../../core/secrets/secret-value';
 
-/** A flag of a component, without its hyphens, in the form of kubeadm's v1beta4. */
+/** A component flag, without its hyphens, in kubeadm's v1beta4 format. */
 export interface Flag {
   readonly name: string;
   readonly value: string;
 }
 
-/** A path of the host in the Pod of a component, in the form of kubeadm's v1beta4. */
+/** A host path mounted in a component's Pod, in kubeadm's v1beta4 format. */
 export interface HostPathMount {
   readonly name: string;
   readonly hostPath: string;
@@ -21,14 +21,14 @@ export interface ComponentFile {
   readonly content: string | SecretValue;
 }
 
-/** A component of the control plane: its flags, and what they need on the masters. */
+/** A control plane component's flags, and what they need on the masters. */
 export interface ComponentSettings {
   readonly flags: readonly Flag[];
   readonly mounts: readonly HostPathMount[];
   readonly files: readonly ComponentFile[];
 }
 
-/** Settings that a file needs, and the flag that names it, if one does. */
+/** The settings that a file needs, including the flag that points to it, if any. */
 export function fileFlag(
   flag: string | undefined,
   name: string,
@@ -42,7 +42,7 @@ export function fileFlag(
   };
 }
 
-/** Several settings as one, in their order. */
+/** Merges several settings, in order. */
 export function joined(settings: readonly ComponentSettings[]): ComponentSettings {
   return {
     flags: settings.flatMap(({ flags }) => flags),

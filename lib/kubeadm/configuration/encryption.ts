@@ -6,10 +6,10 @@ import type { ClusterPlan } from '../cluster-plan';
 export const ENCRYPTION_FILE = '/etc/kubernetes/encryption/config.yaml';
 
 /**
- * Secrets are encrypted with the key; what was written before stays readable.
+ * Encrypts Secrets with the key, and keeps data that was written earlier readable.
  *
- * Until a rotation is accepted, a master that is rebuilt reads with both keys, and writes with the former one. The placeholder
- * has only the new key: the lock records it, and must describe the cluster after the rotation.
+ * Until a rotation is accepted, a rebuilt master reads with both keys and writes with the former one. The placeholder
+ * has only the new key, because the lock records it and must describe the cluster after the rotation.
  */
 export function encryptionConfiguration({ props, formerKey }: ClusterPlan): SecretValue {
   const all = [

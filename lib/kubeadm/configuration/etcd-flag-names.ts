@@ -1,11 +1,11 @@
-/** A flag of etcd, with the first and the last minor version of etcd 3 that have it, of those that kubeadm installs. */
+/** An etcd flag, with the first and last etcd 3 minor version that has it, among the versions that kubeadm installs. */
 export interface EtcdFlag {
   readonly since: number;
   readonly until: number;
   readonly isSwitch: boolean;
 }
 
-// With those that `etcd --help` does not show. A conformance test holds them against the programs.
+// Includes flags that `etcd --help` hides. A conformance test checks them against the binaries.
 const NAMES: readonly (readonly [since: number, until: number, isSwitch: boolean, names: string])[] = [
   [
     5,
@@ -83,7 +83,7 @@ const NAMES: readonly (readonly [since: number, until: number, isSwitch: boolean
   ],
 ];
 
-/** The flags of etcd, by their names. */
+/** The etcd flags by name. */
 export const ETCD_FLAG_NAMES: ReadonlyMap<string, EtcdFlag> = new Map(
   NAMES.flatMap(([since, until, isSwitch, names]) =>
     names.split(/\s+/).map((name) => [name, { since, until, isSwitch }] as const),

@@ -15,7 +15,7 @@ const LONGEST_ELECTION = 50_000;
 const SWITCH = { pattern: /^(?:[01tTfF]|true|True|TRUE|false|False|FALSE)$/, form: 'true or false' };
 const LISTENER = String.raw`(?:https?://(?:localhost|[\d.]*|\[[\da-fA-F:.]+\]):\d+|unixs?://[^,]+)`;
 
-/** The forms of values, by the names of their flags. */
+/** The value formats, by flag name. */
 const FORMS: readonly (readonly [flags: RegExp, TextPattern])[] = [
   [
     /^(?:heartbeat-interval|election-timeout)$/,
@@ -56,9 +56,9 @@ const FORMS: readonly (readonly [flags: RegExp, TextPattern])[] = [
 ];
 
 /**
- * Values of flags with which etcd would exit at once.
+ * Reports flag values that would make etcd exit immediately.
  *
- * @param at The place of the flags in the props.
+ * @param at The path of the flags in the props.
  */
 export function validateEtcdFlag(flags: Flags, at: string): readonly Diagnostic[] {
   const unread = Object.entries(flags).flatMap(([name, given]) => {
@@ -69,7 +69,7 @@ export function validateEtcdFlag(flags: Flags, at: string): readonly Diagnostic[
   return [...unread, ...validateElection(flags, at), ...validateTls(flags, at)];
 }
 
-/** The bytes up to which the database can grow; undefined if it has no limit. */
+/** The database size limit in bytes; undefined if there is no limit. */
 export function etcdQuota(flags: Flags): number | undefined {
   const bytes = Number((flags['quota-backend-bytes'] ?? '0').replaceAll('_', ''));
   if (bytes === 0) return 2 * 2 ** 30;
@@ -101,16 +101,16 @@ function validateTls(flags: Flags, at: string): readonly Diagnostic[] {
     );
 }
 
-/** Flags that the etcd of a Kubernetes version does not have. An upgrade of Kubernetes upgrades etcd, too. */
+/** Reports flags that the etcd of a Kubernetes version does not have. Upgrading Kubernetes also upgrades etcd. */
 export function unknownEtcdFlags(flags: Flags, at: string, { version }: KubernetesVersion): readonly Diagnostic[] {
   const { name: etcd } = etcdOfKubernetes(version)!;
   return flagsUnknownTo(etcd, flags, at, `Kubernetes ${version} comes with etcd ${etcd}`);
 }
 
 /**
- * Flags that a version of etcd does not have; none if the library does not know its flags.
+ * Reports flags that an etcd version does not have; nothing if the library has no flag list for it.
  *
- * @param origin The start of the messages, which says why it is this version.
+ * @param origin The message prefix, which explains why this version applies.
  */
 export function flagsUnknownTo(etcd: string, flags: Flags, at: string, origin: string): readonly Diagnostic[] {
   const minor = Number(etcd.split('.')[1]);
@@ -121,7 +121,7 @@ export function flagsUnknownTo(etcd: string, flags: Flags, at: string, origin: s
   return Object.keys(flags)
     .filter((name) => !known.includes(name))
     .map((name) => {
-      // 3.6 has dropped the prefix of many flags, and 3.7 their old names.
+      // 3.6 dropped the `experimental-` prefix of many flags, and 3.7 removed their old names.
       const renamed = [name.replace(/^experimental-/, ''), `experimental-${name}`].find((one) => known.includes(one));
       const guess = renamed ?? (ETCD_FLAG_NAMES.has(name) ? undefined : closest(name, known));
       const message = `${origin}, which has no flag --${name}`;

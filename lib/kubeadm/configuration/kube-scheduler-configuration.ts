@@ -110,9 +110,7 @@ export class KubeSchedulerConfiguration {
   public readonly hostPath: string;
   private readonly extenders: readonly KubeadmSchedulerExtender[];
 
-  /**
-   * @throws KV12xx for invalid extenders, KV6501 and KV6502 for combinations that kube-scheduler refuses.
-   */
+  /** @throws KV12xx for invalid extenders, KV6501 and KV6502 for combinations that kube-scheduler rejects. */
   public constructor(props: KubeSchedulerConfigurationProps) {
     const { extenders, hostPath = '/etc/kubernetes/scheduler-configuration.yaml' } = givenProps('', props, PROPS);
     const problems = [...validateList(extenders), ...validatePath(hostPath)];
@@ -227,7 +225,7 @@ function extenderOf(given: KubeadmSchedulerExtender): Readonly<Record<string, un
     ['bindVerb', bindVerb],
     ['weight', prioritizeVerb === '' ? undefined : weight],
     ['enableHTTPS', true],
-    // Whatever the address, the certificate is that of the Service.
+    // The certificate is issued for the Service's name, whichever address is used.
     ['tlsConfig', { serverName: name, caData: Buffer.from(ca, 'utf8').toString('base64') }],
     ['httpTimeout', `${timeoutSeconds}s`],
     ['nodeCacheCapable', nodeCacheCapable],

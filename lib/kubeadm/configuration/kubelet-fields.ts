@@ -7,7 +7,7 @@ const QUANTITY = text({
   form: 'a quantity, for example 500m or 1Gi',
 });
 
-/** The fields of kubelet.config.k8s.io/v1beta1, by their types. The kubelet only logs one that it does not know. */
+/** The fields of kubelet.config.k8s.io/v1beta1, by type. The kubelet only logs unknown fields. */
 const FIELDS: readonly (readonly [AnySchema, names: string])[] = [
   [QUANTITY, `containerLogMaxSize`],
   [decimal(), `memoryThrottlingFactor`],
@@ -63,7 +63,7 @@ const FIELDS: readonly (readonly [AnySchema, names: string])[] = [
   ],
 ];
 
-/** The table of a KubeletConfiguration. */
+/** The schema of a KubeletConfiguration. */
 export const KUBELET_FIELDS: ObjectSchema = {
   type: 'object',
   fields: Object.fromEntries(
@@ -71,7 +71,7 @@ export const KUBELET_FIELDS: ObjectSchema = {
   ),
 };
 
-/** The first minor version of the fields that 1.31 does not have. */
+/** The first minor version of each field that was added after 1.31. */
 export const KUBELET_FIELDS_SINCE: Readonly<Record<string, number>> = {
   crashLoopBackOff: 32,
   singleProcessOOMKill: 32,

@@ -12,7 +12,7 @@ import { unreadValues } from './kubelet-values';
 
 type Pairs = Readonly<Record<string, string>>;
 
-/** The settings of a kubelet that depend on each other, or on its machine. */
+/** Kubelet settings that depend on each other or on the machine. */
 export interface KubeletSettings extends KubeletValues {
   readonly protectKernelDefaults?: boolean;
   readonly cgroupsPerQOS?: boolean;
@@ -39,7 +39,7 @@ const isTrue = (value: string): boolean => /^(?:1|t|true)$/i.test(value);
 const items = (value: string): readonly string[] => value.split(',').filter(Boolean);
 const pairs = (value: string): unknown => Object.fromEntries(items(value).map((item) => item.split(/[=<]/, 2)));
 
-/** The flags for these settings, which win over the file. */
+/** The flags for these settings, which override the file. */
 const FLAGS: readonly (readonly [flag: string, keyof KubeletSettings, read: (value: string) => unknown])[] = [
   ['protect-kernel-defaults', 'protectKernelDefaults', isTrue],
   ['cgroups-per-qos', 'cgroupsPerQOS', isTrue],
@@ -68,7 +68,7 @@ const FLAGS: readonly (readonly [flag: string, keyof KubeletSettings, read: (val
   ['reserved-memory', 'reservedMemory', items],
 ];
 
-/** Fields that the library or kubeadm needs as they are, with the reason. */
+/** Fields that must keep the value set by the library or kubeadm, with the reason. */
 const OWNED: Pairs = {
   cgroupDriver: 'it is systemd, as in the runtime',
   clusterDomain: 'it follows from dnsDomain',
@@ -88,7 +88,7 @@ export function kubeletSettings({ kubelet, extraArgs }: KubeadmProps, host: Node
   return { ...kubelet, ...host.kubelet, ...Object.fromEntries(ofFlags) };
 }
 
-/** The fields that must name a cgroup, because the kubelet is to enforce their reservations. */
+/** The fields that must name a cgroup, because the kubelet enforces their reservations. */
 export function enforcedCgroups({
   enforceNodeAllocatable = [],
 }: KubeletSettings): readonly ('systemReservedCgroup' | 'kubeReservedCgroup')[] {
@@ -97,7 +97,7 @@ export function enforcedCgroups({
     .map((kind) => `${kind}ReservedCgroup` as const);
 }
 
-/** Settings that a kubelet would ignore, or exit with. What several hosts have in common is said once. */
+/** Reports settings that a kubelet would ignore or exit with. A problem that several hosts share is reported once. */
 export function validateKubelet({ props, hosts }: ClusterPlan): readonly Diagnostic[] {
   const { minor } = props.kubernetesVersion;
   const ofAll = props.kubelet === undefined ? 'distribution.extraArgs.kubelet' : 'distribution.kubelet';
@@ -115,7 +115,7 @@ export function validateKubelet({ props, hosts }: ClusterPlan): readonly Diagnos
   return [...common, ...own, ...validateTaint(props, hosts)];
 }
 
-/** kubeadm passes the taints of a worker in this flag, and the flag of the program would take its place. */
+/** kubeadm passes a worker's taints in a flag, and the program's own flag would override it. */
 function validateTaint({ extraArgs }: KubeadmProps, hosts: ClusterPlan['hosts']): readonly Diagnostic[] {
   const given = extraArgs?.kubelet?.['register-with-taints'];
   const tainted = hosts.find(({ role, taints = [] }) => role === 'worker' && taints.length > 0);
@@ -146,7 +146,7 @@ function validateField(fields: object, at: string, minor: number): readonly Diag
   return [...checkSchema(KUBELET_FIELDS, fields, at, ANY_TARGET), ...refused];
 }
 
-/** What a kubelet exits with although each field is valid; false for each rule that holds. */
+/** Combinations of individually valid fields that make a kubelet exit; false for each rule that is satisfied. */
 export function kubeletConflicts(given: KubeletSettings): readonly (string | false)[] {
   // In YAML, a key without a value is null.
   const settings = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== null));

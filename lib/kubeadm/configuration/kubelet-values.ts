@@ -1,6 +1,6 @@
 type Pairs = Readonly<Record<string, string>>;
 
-/** The settings of a kubelet that take only certain words. */
+/** Kubelet settings that accept only certain values. */
 export interface KubeletValues {
   readonly enforceNodeAllocatable?: readonly string[];
   readonly systemReserved?: Pairs;
@@ -26,10 +26,10 @@ const SIGNALS = [
   ...['nodefs', 'imagefs', 'containerfs'].flatMap((what) => [`${what}.available`, `${what}.inodesFree`]),
 ];
 const THRESHOLD = /^\+?[\d.]+(?:%|[numkMGTPE]|[KMGTPE]i|[eE][-+]?\d+)?$/;
-/** The kernel parameters of which each Pod has its own. */
+/** The kernel parameters that are namespaced per Pod. */
 const NAMESPACED = /^(?:net[./]|fs[./]mqueue[./]|kernel[./](?:sem|shm|msg))/;
 
-/** Values that a kubelet exits with, although they have the right type. */
+/** Values that have the right type but make a kubelet exit. */
 export function unreadValues(settings: KubeletValues): readonly string[] {
   const { evictionHard = {}, evictionSoft = {}, allowedUnsafeSysctls = [] } = settings;
   const choices: readonly (readonly [

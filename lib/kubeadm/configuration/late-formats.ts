@@ -9,7 +9,7 @@ export const STABLE_SINCE: ReadonlyMap<string, number> = new Map([
   ['authorization-config', 32],
 ]);
 
-/** A fault if the API server of a minor version cannot read the file of a flag with this apiVersion. */
+/** Reports a flag's file whose apiVersion the API server of a minor version cannot read. */
 export function validateLateFormat(
   flag: string,
   given: unknown,

@@ -14,7 +14,7 @@ const MODE_FILES = [
 const CONFIGURED_PLUGINS = ['EventRateLimit', 'ImagePolicyWebhook'];
 
 /**
- * Flags of the API server that it does not start with unless it has another one.
+ * Reports API server flags that prevent startup unless another flag is also set.
  *
  * @param placeOf The property that sets a flag.
  * @param fixOf How to add a flag.
@@ -29,7 +29,7 @@ export function validateMissingFlag(
     const value = flags[flag] ?? '';
     return item === undefined ? value !== '' : value.split(',').includes(item);
   };
-  // Beside these files the flags are refused anyway.
+  // Together with these files, the flags are rejected anyway.
   const oidc = has('authentication-config') ? undefined : Object.keys(flags).find((flag) => flag.startsWith('oidc-'));
   const modes = has('authorization-config') ? [] : MODE_FILES;
   const needs: readonly (readonly [Setting, needed: Setting])[] = [

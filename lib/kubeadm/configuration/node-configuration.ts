@@ -16,7 +16,7 @@ import {
 /** The time for which a bootstrap token is valid. */
 const TOKEN_TTL = '24h0m0s';
 
-/** The configuration with which the first master makes the cluster. */
+/** The configuration with which the first master creates the cluster. */
 export function initConfiguration(plan: ClusterPlan, host: PlannedHost, controlPlane: ControlPlane): SecretValue {
   return withToken(plan, (token) => [
     {
@@ -47,20 +47,20 @@ export function joinConfiguration(plan: ClusterPlan, host: PlannedHost): string 
   });
 }
 
-/** The configuration with which a master makes the token valid again. */
+/** The configuration with which a master renews the token. */
 export function tokenConfiguration(plan: ClusterPlan): SecretValue {
   return withToken(plan, (token) => [
     { apiVersion: KUBEADM_API, kind: 'InitConfiguration', bootstrapTokens: [tokenOf(token)] },
-    // Without the version, kubeadm would ask the Internet for the newest one.
+    // Without the version, kubeadm would look up the newest one on the Internet.
     { apiVersion: KUBEADM_API, kind: 'ClusterConfiguration', kubernetesVersion: plan.props.kubernetesVersion.tag },
   ]);
 }
 
 /**
- * The kubeconfig by which a host finds the API, knows that it is the right one, and asks for its certificate.
+ * The kubeconfig with which a host finds the API, verifies it, and requests its own certificate.
  *
- * The token stands here, and not in `tlsBootstrapToken`: kubeadm first asks with what the file holds, and does not go on when an
- * anonymous request is refused with 401.
+ * The token is here and not in `tlsBootstrapToken`: kubeadm's first request uses the credentials in this file, and
+ * kubeadm stops if an anonymous request is rejected with 401.
  */
 export function discoveryFile({ name, endpoint, props }: ClusterPlan): SecretValue {
   const { kubernetesCa, bootstrapToken } = props.secrets;
@@ -111,7 +111,7 @@ function nodeRegistration({ props }: ClusterPlan, host: PlannedHost): Document {
 
 const MASTER_TAINT = { key: 'node-role.kubernetes.io/control-plane', effect: 'NoSchedule' };
 
-/** kubeadm taints a master only if there is no list at all. */
+/** kubeadm adds its default master taint only if there is no taint list at all. */
 function taintsOf({ role, taints = [] }: PlannedHost, mastersSchedulable: boolean): Document {
   if (role === 'master' && mastersSchedulable) return { taints };
   if (taints.length === 0) return {};

@@ -4,7 +4,7 @@ import { CLUSTER } from '../cluster-codes';
 import type { KubeadmExtraArgs } from '../kubeadm-props';
 import type { ControlPlane } from './cluster-configuration';
 
-/** Flags that follow from options of the cluster, with the option to set in their place. */
+/** Flags that are derived from cluster options, with the option to set instead. */
 const FLAGS_OF_OPTIONS: Readonly<Record<keyof KubeadmExtraArgs, Readonly<Record<string, string>>>> = {
   apiServer: {
     'advertise-address': 'the address of the host',
@@ -51,7 +51,7 @@ const FLAGS_OF_OPTIONS: Readonly<Record<keyof KubeadmExtraArgs, Readonly<Record<
   },
 };
 
-/** The flags of the program that would be written twice, or that keep health checks out. */
+/** Reports the program's flags that would be written twice, or that block health checks. */
 export function validateFlag(extraArgs: KubeadmExtraArgs, controlPlane: ControlPlane): readonly Diagnostic[] {
   const limitsAnonymous = controlPlane.apiServer.flags.some(({ name }) => name === 'authentication-config');
   return (Object.keys(FLAGS_OF_OPTIONS) as (keyof KubeadmExtraArgs)[]).flatMap((component) => {
@@ -59,7 +59,7 @@ export function validateFlag(extraArgs: KubeadmExtraArgs, controlPlane: ControlP
     const written = component in controlPlane ? controlPlane[component as keyof ControlPlane].flags : [];
     return Object.entries(extraArgs[component] ?? {}).flatMap(([name, value]) => {
       const property = `extraArgs.${component}.${name}`;
-      // The kubelet has a flag of this name, too, and its health page does not depend on it.
+      // The kubelet also has a flag with this name, but its health endpoint does not depend on it.
       if (component === 'apiServer' && name === 'anonymous-auth' && !/^(?:1|t|true)$/i.test(value)) {
         return [problem(CLUSTER.anonymous, property, 'nobody could ask for its health', { given: value })];
       }

@@ -15,7 +15,7 @@ const PROGRAMS: Readonly<Partial<Record<keyof KubeadmExtraArgs, string>>> = {
 
 const PLUGINS = ['admission-control', 'disable-admission-plugins', 'enable-admission-plugins'];
 
-/** The flags and admission plugins that a component does not have in the version of the cluster: it would end at once. */
+/** Reports flags and admission plugins that a component does not have in the cluster's version: it would exit immediately. */
 export function validateUnknownFlag(
   extraArgs: KubeadmExtraArgs,
   { knownMinor: minor }: KubernetesVersion,
@@ -45,13 +45,13 @@ export function validateUnknownFlag(
 }
 
 interface WrongName {
-  /** Since when it is gone, or there. */
+  /** The version that removed or added the name. */
   readonly why: string;
-  /** The name that may be meant. */
+  /** The name that was probably intended. */
   readonly guess: string | undefined;
 }
 
-/** The fault of a name; undefined when the version has it. */
+/** The problem with a name; undefined if the version has it. */
 function wrongName(component: string, name: string, minor: number): WrongName | undefined {
   const ranges = Object.entries(COMPONENT_FLAGS[component]!).map(([range, names]) => {
     const [since = 0, until = 0] = range.split('-').map(Number);

@@ -1,6 +1,6 @@
 import { defineFinding } from '../../core/errors/finding-type';
 
-/** The codes of configurations of kubeadm that people have written. */
+/** The codes for hand-written kubeadm configurations. */
 export const KUBEADM_FILE = {
   ignoredField: defineFinding('kubeadm', {
     code: 'KV6950',

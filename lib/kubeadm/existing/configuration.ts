@@ -5,17 +5,17 @@ import type { Document } from '../configuration/cluster-configuration';
 import { KUBEADM_API } from '../configuration/cluster-configuration';
 import type { ExistingKubeadmProps, KubeadmApiServer, KubeadmProcess } from './props';
 
-/** A cluster whose hosts people have set up. */
+/** A cluster whose hosts the user has set up. */
 export interface ExistingPlan extends ClusterLayout {
   readonly props: ExistingKubeadmProps;
 }
 
-/** The folder of certificates, where the program names none. */
+/** The default certificate folder. */
 export const CERTIFICATES = '/etc/kubernetes/pki';
 
 const POLICY_FLAG = 'audit-policy-file';
 
-/** The ClusterConfiguration. It gets none of the library's defaults: each would change a cluster that works. */
+/** The ClusterConfiguration. It gets none of the library's defaults: they would change a working cluster. */
 export function existingConfiguration(plan: ExistingPlan): Document {
   const { props, input, endpoint } = plan;
   const { kubernetesVersion, controllerManager, scheduler, localEtcd, patches: _, toolImage: __, ...same } = props;
@@ -35,13 +35,13 @@ export function existingConfiguration(plan: ExistingPlan): Document {
   };
 }
 
-/** The audit policy, with its path on the masters; undefined without a policy, or if no mount leads to it. */
+/** The audit policy, with its path on the masters; undefined without a policy, or if no mount covers its path. */
 export function auditFile(plan: ExistingPlan): { readonly path: string; readonly content: string } | undefined {
   const { audit } = plan.input;
   if (audit === undefined) return undefined;
   const { extraArgs = {}, extraVolumes = [] } = apiServerOf(plan) ?? {};
   const inPod = [extraArgs[POLICY_FLAG]].flat().at(-1) ?? '';
-  // kubeadm mounts the folder of certificates by itself, and people use that.
+  // kubeadm always mounts the certificate folder, and some clusters keep their policy there.
   const { certificatesDir = CERTIFICATES } = plan.props;
   const [mount] = [...extraVolumes, { hostPath: certificatesDir, mountPath: certificatesDir }]
     .filter(({ mountPath }) => `${inPod}/`.startsWith(posix.join(mountPath, '/')))

@@ -8,7 +8,7 @@ import { EXISTING_FIELDS } from './props';
 
 const FIXED = optional(text(), { change: 'refused' });
 
-/** The networks have the same keys as in the records of `Kubeadm`, by which `kvorum accept` reads and corrects them. */
+/** The networks have the same keys as in `Kubeadm` records, because `kvorum accept` reads and corrects them by these keys. */
 const RECORDED: ObjectSchema = {
   type: 'object',
   fields: { ...EXISTING_FIELDS, network: FIXED, serviceSubnet: FIXED, dnsDomain: FIXED },

@@ -9,7 +9,7 @@ import type { Flag } from '../configuration/component';
 import { KUBELET_FIELDS } from '../configuration/kubelet-fields';
 import { EXISTING_FIELDS } from './props';
 
-/** The components that have a static Pod, by the names of their programs. */
+/** The components that have a static Pod, by binary name. */
 export const COMPONENT_OF: Readonly<Record<string, 'apiServer' | 'controllerManager' | 'scheduler'>> = {
   'kube-apiserver': 'apiServer',
   'kube-controller-manager': 'controllerManager',
@@ -47,7 +47,7 @@ export function componentOfPod(
     : undefined;
 }
 
-/** The name of the program that the first container of a Pod runs. */
+/** The name of the binary that a Pod's first container runs. */
 export function programOfPod(pod: Fields): string {
   return scalarText(itemsAt(itemsAt(pod, 'spec', 'containers')[0], 'command')[0])
     .split('/')
@@ -61,7 +61,7 @@ export function flagsOfPod(pod: Fields): readonly WrittenFlag[] {
     itemsAt(container, key)
       .map(scalarText)
       .flatMap((word, i, words) => {
-        // These programs take no other arguments, so a word after a flag is its value.
+        // These binaries take no positional arguments, so a word after a flag is its value.
         const next = words[i + 1]?.startsWith('-') === false ? words[i + 1]! : 'true';
         const [, name, value = next] = /^--([^=]+)(?:=(.*))?$/s.exec(word) ?? [];
         return name === undefined ? [] : [{ name, value, property: `spec.containers[0].${key}[${i}]` }];
@@ -69,7 +69,7 @@ export function flagsOfPod(pod: Fields): readonly WrittenFlag[] {
   );
 }
 
-/** The values of flags by their names. Of a repeated flag, the last one counts. */
+/** Flag values by name. If a flag is repeated, the last value wins. */
 export function lastValues(flags: readonly WrittenFlag[]): Readonly<Record<string, string>> {
   return Object.fromEntries(flags.map(({ name, value }) => [name, value]));
 }
@@ -80,7 +80,7 @@ const nested = (fields: Table): AnyField => ({ required: false, shape: { type: '
 const unchecked = (...names: readonly string[]): Table => Object.fromEntries(names.map((name) => [name, ANYTHING]));
 const extended = ({ shape }: AnyField, more: Table): AnyField => nested({ ...(shape as ObjectSchema).fields, ...more });
 
-/** The table of a document of kubeadm; undefined for other kinds, and for versions before v1beta3. */
+/** The schema of a kubeadm document; undefined for other kinds, and for versions before v1beta3. */
 export function documentShape({ apiVersion, kind }: Fields): AnySchema | undefined {
   if (kind === 'KubeletConfiguration')
     return nested({ ...KUBELET_FIELDS.fields, ...unchecked('apiVersion', 'kind') }).shape;

@@ -11,7 +11,8 @@ type Component = (typeof COMPONENT_OF)[string];
 const KUBECONFIGS = ['kubeconfig', 'authentication-kubeconfig', 'authorization-kubeconfig'];
 const ON_LOOPBACK = ['bind-address=127.0.0.1', 'leader-elect=true'];
 
-// What kubeadm writes by itself. A name without a value stands for one that follows from the host or the configuration.
+// The flags that kubeadm writes itself. A name without a value means that the value depends on the host or the
+// configuration.
 const OF_KUBEADM: Readonly<Record<Component, readonly string[]>> = {
   apiServer: [
     ...['advertise-address', 'secure-port', 'service-cluster-ip-range', 'client-ca-file', 'tls-cert-file'],
@@ -42,7 +43,7 @@ export function flagMap(flags: readonly Flag[]): Readonly<Record<string, string 
   return Object.fromEntries(values);
 }
 
-/** What somebody has added to a static Pod by hand: the next `kubeadm upgrade` would drop it. */
+/** The manual edits to a static Pod, which the next `kubeadm upgrade` would drop. */
 export function editsOf(
   pod: Fields,
   configuration: Fields,

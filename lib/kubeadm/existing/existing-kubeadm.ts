@@ -34,14 +34,14 @@ const PROPS = object<ExistingKubeadmProps>(EXISTING_FIELDS);
 
 /**
  * A kubeadm cluster on hosts that you set up yourself: Ubuntu, Debian, RHEL. It gets no machine configs and needs no
- * keys. Its settings stay as you give them, and it gets the rest: audit policy, backups, lock, plan and runbooks.
+ * keys. Its settings stay as you give them, and the library adds the audit policy, backups, lock, plan and runbooks.
  */
 export class ExistingKubeadm implements IDistribution {
   /** `kubeadm`. */
   public readonly name = 'kubeadm';
-  /** All options but `scheduler`: no runbook would bring its file to the masters. */
+  /** All options except `scheduler`: no runbook would copy its file to the masters. */
   public readonly serves: readonly ClusterOption[] = ['audit', 'endpoint', 'etcd.backup', 'etcd.external'];
-  /** Nodes are often named by the full names of their hosts. */
+  /** Nodes are often named after their hosts' fully qualified names. */
   public readonly hostNames = 'subdomain' as const;
   private readonly props: ExistingKubeadmProps;
 
@@ -61,10 +61,10 @@ export class ExistingKubeadm implements IDistribution {
   }
 
   /**
-   * The configuration of kubeadm, the audit policy, and the etcd backup.
+   * Adds the kubeadm configuration, the audit policy, and the etcd backup.
    *
-   * @throws KV6616 and KV6618 for gates and flags that the version does not have, KV6691 for an audit policy that the API
-   * server could not read.
+   * @throws KV6616 and KV6618 for gates and flags that the version does not have, KV6691 for an audit policy that the
+   * API server could not read.
    */
   public bindDistribution(context: ClusterContext, input: DistributionInput): DistributionPlan {
     const { chart, folder } = context;

@@ -8,10 +8,10 @@ import { nodeMask, podRoom, USUAL_PODS } from '../network/subnet-sizes';
 import type { WrittenFlag } from './documents';
 import { componentOfPod, flagsAt, lastValues } from './documents';
 
-/** A fault, and the document that has it. */
+/** A problem, and the document that has it. */
 export type DocumentProblem = readonly [Fields, Diagnostic];
 
-/** The places in the documents of one cluster that let a node accept more Pods than it has addresses. */
+/** Reports settings in a cluster's documents that let a node accept more Pods than it has addresses. */
 export function validatePodAddress(documents: readonly Fields[]): readonly DocumentProblem[] {
   const [network] = documents.flatMap(nodeNetworkOf);
   if (network === undefined) return [];
@@ -33,7 +33,7 @@ export function validatePodAddress(documents: readonly Fields[]): readonly Docum
     ]);
 }
 
-/** The flags of the controller manager, if a document has it give IPv4 networks to the nodes. */
+/** The controller manager's flags, if a document makes it allocate IPv4 networks to the nodes. */
 function nodeNetworkOf(
   document: Fields,
 ): readonly { readonly document: Fields; readonly flags: readonly WrittenFlag[] }[] {

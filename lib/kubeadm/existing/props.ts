@@ -6,7 +6,7 @@ import { FLAG_NAME } from '../kubeadm-props';
 import type { KubernetesVersion } from '../kubernetes/kubernetes-version';
 import { KUBERNETES_VERSION } from '../kubernetes/kubernetes-version';
 
-/** A path of the masters that is mounted into the Pod of a component. */
+/** A path on the masters that is mounted into a component's Pod. */
 export interface KubeadmVolume {
   /** Name of the volume. */
   readonly name: string;
@@ -246,7 +246,7 @@ export interface ExistingKubeadmProps {
    */
   readonly patches?: string;
   /**
-   * An image with a shell and curl, with a tag of one version or a digest. Required with `etcd.backup`.
+   * An image with a shell and curl, pinned to a version tag or a digest. Required with `etcd.backup`.
    *
    * @default - none
    */
@@ -275,7 +275,7 @@ const COMPONENT: FieldsOf<KubeadmComponent> = { ...PROCESS, extraVolumes: option
 const IMAGE: FieldsOf<KubeadmImage> = { imageRepository: optional(WORD), imageTag: optional(WORD) };
 const NAMES = optional(list(WORD));
 
-/** kubeadm keeps it in the cluster: a changed file does nothing by itself. */
+/** kubeadm stores this value in the cluster, so changing the file alone has no effect. */
 const STORED = { change: 'is set when the cluster is made' } as const;
 
 /** The fields of `ExistingKubeadmProps`. */

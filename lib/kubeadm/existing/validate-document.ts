@@ -32,18 +32,18 @@ import {
 
 export { validatePodAddress } from './pod-addresses';
 
-/** Whether a document is a configuration of kubeadm, or a static Pod, that the library can check. */
+/** Whether a document is a kubeadm configuration or a static Pod that the library can check. */
 export function isKnownDocument(document: Fields): boolean {
   return (documentShape(document) ?? componentOfPod(document)) !== undefined || programOfPod(document) === 'etcd';
 }
 
-/** A version such as 1.31 or 1.31.4, if the library knows its flags. */
+/** A version such as 1.31 or 1.31.4, if the library has its flag list. */
 export function knownVersion(version: string): KubernetesVersion | undefined {
   const [, minor = 0, patch = 0] = version.split('.').map(Number);
   return minor in KUBERNETES ? KubernetesVersion.of(`1.${minor}.${patch}`) : undefined;
 }
 
-/** The faults of a document for which `isKnownDocument` holds. */
+/** Validates a document for which `isKnownDocument` is true. */
 export function validateDocument(document: Fields, kubernetes: string): readonly Diagnostic[] {
   const version = knownVersion(kubernetes);
   if (programOfPod(document) === 'etcd') {
@@ -98,12 +98,12 @@ const FLAG_OF_KIND: ReadonlyMap<unknown, string> = new Map([
   ['AuthorizationConfiguration', 'authorization-config'],
 ]);
 
-/** The faults of a file that the API server reads. Only its version is checked. */
+/** Validates a file that the API server reads. Only its version is checked. */
 export function validateServerFile({ kind, apiVersion }: Fields, kubernetes: string): readonly Diagnostic[] {
   return validateLateFormat(FLAG_OF_KIND.get(kind) ?? '', apiVersion, 'apiVersion', Number(kubernetes.split('.')[1]));
 }
 
-// kubeadm mounts them by itself.
+// kubeadm mounts these folders automatically.
 const CA_FOLDERS = [
   '/etc/ssl/certs',
   '/etc/pki',
@@ -147,7 +147,7 @@ function wrongFlags(
 }
 
 function missingFlags(flags: readonly WrittenFlag[]): readonly Diagnostic[] {
-  // The items of a repeated flag add up.
+  // The values of a repeated flag accumulate.
   const values = new Map<string, string>();
   for (const { name, value } of flags) values.set(name, [values.get(name), value].filter(Boolean).join());
   return validateMissingFlag(
@@ -205,7 +205,7 @@ function validateEtcd(
     ...(tag === '' && version !== undefined ? unknownEtcdFlags(values, '', version) : []),
     ...validateEtcdFlag(literal, ''),
   ].map((found) =>
-    // A default may be at fault: the election timeout, beside a long heartbeat.
+    // The problem may be in a default: the election timeout, combined with a long heartbeat interval.
     at(
       (flags.findLast(({ name }) => `.${name}` === found.details.property) ??
         flags.findLast(({ name }) => name === 'heartbeat-interval'))!.property,

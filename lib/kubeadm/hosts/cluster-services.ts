@@ -9,19 +9,19 @@ import awaitJoins from './await-joins.sh';
 import { ADMIN_CONFIG, FOLDER, NETWORK_FILE, NETWORK_MARK, TOKEN_FILE } from './paths';
 import renewToken from './renew-token.sh';
 
-/** The unit that applies the manifest of the Pod network, once, on the master that makes the cluster. */
+/** The unit that applies the Pod network manifest once, on the master that creates the cluster. */
 export class NetworkManifest implements IMachinePart {
   /** `pod-network`. */
   public readonly name = 'pod-network';
 
   public constructor(private readonly plan: ClusterPlan) {}
 
-  /** Adds the unit, and the manifest where the program holds it. */
+  /** Adds the unit, and the manifest if the program provides its text. */
   public bind(machine: IMachine): void {
     const { network, programs } = this.plan.props;
     const { text, path = NETWORK_FILE } = network;
     if (text !== undefined) machine.addFile({ path, contents: text, mode: 0o644, overwrite: true });
-    // The CRDs of some Pod networks are too large for the annotation of a client-side apply.
+    // The CRDs of some Pod networks are too large for the annotation that client-side apply writes.
     const words = ['apply', '--server-side', '--force-conflicts', `--filename=${path}`];
     const apply = [`${programs.directory}/kubectl`, `--kubeconfig=${ADMIN_CONFIG}`, ...words];
     machine.addUnit(
@@ -78,7 +78,7 @@ export class BootstrapToken implements IMachinePart {
       }),
     );
     if (acceptJoins === true) machine.addUnit(tokenTimer('kvorum-token.timer'));
-    // apply.sh creates its own tokens. Hosts that boot from Ignition may come at any time, and have only this one.
+    // apply.sh creates its own tokens. Hosts that boot from Ignition may join at any time, and have only this one.
     if (acceptJoins === undefined && phase === 'bootstrap' && !usesInstaller(this.plan)) this.renewUntilJoined(machine);
   }
 

@@ -18,7 +18,7 @@ import { rebootParts } from './master-reboots';
 import { NodeFiles } from './node-files';
 import { ADMIN_CONFIG } from './paths';
 
-/** The parts of a host beside the unit that makes it a member: runtime, programs, kernel, names, files. */
+/** A host's parts other than the unit that joins it to the cluster: runtime, binaries, kernel, names, files. */
 export function hostParts(plan: ClusterPlan, host: PlannedHost, shared: SharedHostParts): readonly IMachinePart[] {
   const { network, imageArchives, phase, runtime } = plan.props;
   const isMaster = host.role === 'master';
@@ -41,7 +41,7 @@ export function hostParts(plan: ClusterPlan, host: PlannedHost, shared: SharedHo
   ];
 }
 
-/** Pods are reached over bridges, whose packets iptables must see, and over hosts that forward. */
+/** Pod traffic crosses bridges, whose packets iptables must see, and requires hosts to forward packets. */
 const KERNEL: readonly IMachinePart[] = [
   new KernelModules({ name: 'kubernetes-modules', modules: ['overlay', 'br_netfilter'] }),
   new KernelParameters({
@@ -56,14 +56,14 @@ const ADMINISTRATOR = new LoginEnvironment({
   variables: { KUBECONFIG: ADMIN_CONFIG },
 });
 
-/** The parts that hosts share: thousands of workers cost little more than one. */
+/** The parts that hosts share, so that thousands of workers cost little more than one. */
 export interface SharedHostParts {
   readonly ofAll: readonly IMachinePart[];
   readonly ofMasters: readonly IMachinePart[];
   readonly ofWorkers: readonly IMachinePart[];
 }
 
-/** Makes the parts that hosts share. */
+/** Creates the parts that hosts share. */
 export function sharedHostParts(plan: ClusterPlan, controlPlane: ControlPlane): SharedHostParts {
   const { kubernetesVersion, runtime, programs, imageRepository } = plan.props;
   const entries = plan.hosts.flatMap(({ name, address }) =>
@@ -103,7 +103,7 @@ function proxyClients(plan: ClusterPlan): readonly string[] {
   return [...new Set([...(plan.props.programs._source === 'image' ? [] : [DOWNLOAD_UNIT]), ...ofBalancers])];
 }
 
-/** Where connections go without a proxy: everything inside of the cluster. */
+/** The destinations that bypass the proxy: everything inside the cluster. */
 function addressesWithoutProxy({ props, hosts, endpoint }: ClusterPlan): readonly string[] {
   const { serviceSubnet = SERVICE_SUBNET, dnsDomain = DNS_DOMAIN, network } = props;
   const own = hosts.flatMap(({ name, address }) => [name, ...(address.ifFixed === undefined ? [] : [address.ifFixed])]);

@@ -13,7 +13,7 @@ import { imageNeeds } from './image-needs';
 /** Warnings about software that the program expects in the host images, but that they do not contain. */
 export function imageAdvice(plan: ClusterPlan): readonly Diagnostic[] {
   const all = [...imageNeeds(plan)].flatMap(([os, needs]) => needs.flatMap((need) => validateNeed(need, os)));
-  // Hosts can have equal MachineOs objects.
+  // Deduplicate: hosts can have separate but equal MachineOs objects.
   return [...new Map(all.map((problem) => [problem.details.message, problem])).values()];
 }
 

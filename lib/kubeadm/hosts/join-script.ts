@@ -5,7 +5,7 @@ import { API_SERVER_PORT, apiUrl } from '../cluster-plan';
 import source from './join.sh';
 import { CA_FILE, DISCOVERY_FILE, FOLDER, JOIN_FILE, KUBEADM_FILE, MEMBER_MARK, PATCHES, SEEDS, STATE } from './paths';
 
-/** Input of the scripts. Every text but the name of the cluster is a name, an address or a path of plain characters. */
+/** The scripts' input. Every string except the cluster name is a name, address or path without special characters. */
 export interface ScriptInput {
   readonly plan: ClusterPlan;
   readonly host: string;
@@ -17,8 +17,8 @@ export interface ScriptInput {
 const MANIFESTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'etcd'];
 
 /**
- * Things that kubeadm would stumble over in another try: its own files, and components that still run. It uses them again
- * when it is told to. Not among these is what a first try must not find.
+ * The preflight checks that would fail on a retry because of kubeadm's own files and components that still run. If the
+ * checks are ignored, kubeadm reuses them. Checks for things that a first attempt must not find are not included.
  */
 function knownFrom({ isMaster }: ScriptInput): readonly string[] {
   const ports = isMaster ? [API_SERVER_PORT, 10257, 10259, 2379, 2380, 10250] : [10250];
@@ -29,7 +29,7 @@ function knownFrom({ isMaster }: ScriptInput): readonly string[] {
   ];
 }
 
-/** The preflight checks that every try ignores. */
+/** The preflight checks that every attempt ignores. */
 function ignoredChecks({ plan }: ScriptInput): readonly string[] {
   // kubeadm 1.31 requires conntrack, which Fedora CoreOS lacks. Only kube-proxy calls it, and its image has one.
   const conntrack = plan.props.kubernetesVersion.isAtLeast(32) ? [] : ['FileExisting-conntrack'];

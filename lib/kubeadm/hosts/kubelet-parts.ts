@@ -12,9 +12,12 @@ import { enforcedCgroups, kubeletSettings } from '../configuration/kubelet-setti
 import type { KubeadmProps } from '../kubeadm-props';
 import { PATCHES } from './paths';
 
-/** What the kubelet sets at its start, or insists on with `protectKernelDefaults`, and kernels have otherwise. */
+/**
+ * Parameters that the kubelet sets on startup, or requires with `protectKernelDefaults`, and that differ from the
+ * kernel defaults.
+ */
 const CHANGED = { 'vm.overcommit_memory': 1, 'kernel.panic': 10, 'kernel.panic_on_oops': 1 };
-/** The same, where it is the default of the kernel. */
+/** The kubelet's other required parameters, which match the kernel defaults. */
 const USUAL = { 'vm.panic_on_oom': 0, 'kernel.keys.root_maxkeys': 1_000_000, 'kernel.keys.root_maxbytes': 25_000_000 };
 const KERNEL = new KernelParameters({ name: 'kubelet-parameters', parameters: { ...CHANGED, ...USUAL } });
 
@@ -31,8 +34,8 @@ const ALLOW_SWAP: IMachinePart = sameOnAllHosts({
 });
 
 /**
- * The parts for the settings of a host's kubelet. Also those of all hosts are a patch: the configuration that kubeadm keeps in
- * the cluster is written only once, and new machines would never see a change.
+ * The parts for a host's kubelet settings. Settings for all hosts are also a patch: the configuration that kubeadm
+ * stores in the cluster is written only once, so new machines would never see a change.
  */
 export function kubeletParts({ kubelet }: KubeadmProps, host: PlannedHost): readonly IMachinePart[] {
   const ofSystem = host.machine?.os?.name === 'Fedora CoreOS' ? [ALLOW_SWAP] : [];
@@ -51,7 +54,7 @@ export function kubeletParts({ kubelet }: KubeadmProps, host: PlannedHost): read
   ];
 }
 
-/** What the kubelet of a host needs, and its machine does not have. */
+/** What a host's kubelet needs but its machine lacks. */
 export function kubeletNeeds(props: KubeadmProps, host: NodeOptions, machine: MachineConfig): readonly Diagnostic[] {
   const settings = kubeletSettings(props, host);
   const slices = enforcedCgroups(settings)

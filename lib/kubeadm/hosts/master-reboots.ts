@@ -12,7 +12,7 @@ const WEEK = 7 * DAY;
 /** The minutes that a master may need to come back from a reboot at the end of its window. */
 const RETURN = 15;
 
-/** The part that says when a master reboots for updates. A day between two masters leaves time to notice a bad release. */
+/** The part that sets when a master reboots for updates. A day between two masters leaves time to notice a bad release. */
 export function rebootParts(
   { props: { masterReboots }, masters }: ClusterPlan,
   master: string,
@@ -30,7 +30,7 @@ export function isUpdatedByRunbook({ props, hosts }: ClusterPlan): boolean {
   return props.masterReboots === 'runbook' && systems.every((os) => os !== undefined && rebootUnitOf(os) !== undefined);
 }
 
-/** Masters that can be away for an update at the same time. */
+/** Warns about masters that can reboot for an update at the same time. */
 export function rebootAdvice(masters: readonly MachineConfig[]): readonly Diagnostic[] {
   const windows = masters.flatMap((machine) => windowOf(machine) ?? []);
   const beginsIn = (one: Window, other: Window): boolean =>
@@ -54,7 +54,7 @@ interface Window {
   readonly minutes: number;
 }
 
-/** Undefined for a machine that does not reboot by itself, or whose program has seen to it in its own way. */
+/** A machine's reboot window. Undefined if it does not reboot automatically, or if the program sets its own strategy. */
 function windowOf(machine: MachineConfig): Window | undefined {
   const { host, os } = machine;
   const setting = machine._setting(REBOOT_SETTING);

@@ -22,11 +22,11 @@ export interface MembershipProps {
   readonly controlPlane: ControlPlane;
 }
 
-/** The unit that makes a host a member of the cluster: `kvorum-init` on the first master in bootstrap, else `kvorum-join`. */
+/** The unit that makes a host a cluster member: `kvorum-init` on the first master during bootstrap, otherwise `kvorum-join`. */
 export class Membership implements IMachinePart {
   /** `cluster-membership`. */
   public readonly name = 'cluster-membership';
-  /** The configuration of kubeadm, `kubeadm.yaml` of the host. */
+  /** The kubeadm configuration: the host's `kubeadm.yaml`. */
   public readonly configuration: string | SecretValue;
   /** The unit. */
   public readonly unit: string;
@@ -39,7 +39,7 @@ export class Membership implements IMachinePart {
     this.unit = this.isInit ? 'kvorum-init.service' : 'kvorum-join.service';
   }
 
-  /** Adds the unit, its script and the configuration of kubeadm. */
+  /** Adds the unit, its script and the kubeadm configuration. */
   public bind(machine: IMachine): void {
     const { plan, host } = this.props;
     const input: ScriptInput = {
@@ -84,8 +84,8 @@ export class Membership implements IMachinePart {
 }
 
 /**
- * The API server that must be ready before a host joins. While the cluster is made, masters join one at a time: etcd takes in one
- * member at a time.
+ * The API server that must be ready before a host joins. During bootstrap, masters join one at a time, because etcd
+ * adds one member at a time.
  */
 function waitsFor({ props, masters, endpoint }: ClusterPlan, host: PlannedHost): string {
   const before = masters[masters.findIndex(({ name }) => name === host.name) - 1];

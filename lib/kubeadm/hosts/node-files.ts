@@ -13,7 +13,7 @@ const READABLE = 0o644;
 export interface NodeFilesProps {
   readonly plan: ClusterPlan;
   readonly isMaster: boolean;
-  /** Files of the components of the control plane; none for workers. */
+  /** The files of the control plane components; none for workers. */
   readonly files: readonly ComponentFile[];
 }
 
@@ -45,7 +45,7 @@ export class NodeFiles implements IMachinePart {
 /** The folder in which kubeadm keeps certificates. */
 const CERTIFICATES = '/etc/kubernetes/pki';
 
-/** CAs and keys of the masters, by their paths. Those of kubeadm's folder of certificates lie among the seeds. */
+/** The masters' CAs and keys, by path. Files of kubeadm's certificate folder are placed under `SEEDS`. */
 function masterSecrets({ props, input }: ClusterPlan): readonly (readonly [path: string, secret: SecretValue])[] {
   const { kubernetesCa, frontProxyCa, etcdCa, serviceAccount } = props.secrets;
   const shared = [

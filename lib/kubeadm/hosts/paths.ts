@@ -1,24 +1,24 @@
-// What kvorum puts on the hosts of a kubeadm cluster, beside the files of Kubernetes itself.
+// What kvorum puts on the hosts of a kubeadm cluster, in addition to Kubernetes' own files.
 
-/** The folder of the files that a host is given once, by its machine config. */
+/** The folder for the files that a host gets once, from its machine config. */
 export const FOLDER = '/etc/kvorum';
-/** The folder of what a host remembers. */
+/** The folder for a host's state. */
 export const STATE = '/var/lib/kvorum';
-/** The CA of the API, where kubeadm and balancers look for it. */
+/** The API's CA, at the path where kubeadm and load balancers look for it. */
 export const CA_FILE = '/etc/kubernetes/pki/ca.crt';
-/** CAs and keys as they were given: kubeadm's own folder is rebuilt from them when a try to join is repeated. */
+/** The original CAs and keys. kubeadm's own folder is rebuilt from them when a join is retried. */
 export const SEEDS = `${FOLDER}/pki`;
-/** The kubeconfig that names the API and its CA to a host that joins. */
+/** The kubeconfig that gives a joining host the API address and its CA. */
 export const DISCOVERY_FILE = `${FOLDER}/discovery.conf`;
-/** Changes of a host to the configuration of its kubelet. */
+/** A host's patches to its kubelet configuration. */
 export const PATCHES = `${FOLDER}/patches`;
-/** The configuration of kubeadm on the host: to make the cluster, or to join it. */
+/** The host's kubeadm configuration, for creating or joining the cluster. */
 export const KUBEADM_FILE = `${FOLDER}/kubeadm.yaml`;
-/** The configuration with which the first master joins a cluster that is there already. */
+/** The configuration with which the first master joins an existing cluster. */
 export const JOIN_FILE = `${FOLDER}/join.yaml`;
-/** The configuration that makes the bootstrap token valid again. */
+/** The configuration that renews the bootstrap token. */
 export const TOKEN_FILE = `${FOLDER}/token.yaml`;
-/** The manifest of the Pod network, where the program holds its text. */
+/** The Pod network manifest, if the program provides its text. */
 export const NETWORK_FILE = `${FOLDER}/network.yaml`;
 /** The kubeconfig of the administrator on each master. */
 export const ADMIN_CONFIG = '/etc/kubernetes/admin.conf';

@@ -1,7 +1,7 @@
 import { balancerImages } from '../balancers';
 import type { ClusterPlan } from '../cluster-plan';
 
-/** The images that the hosts of a cluster need, as far as the program knows them: sorted, each once. */
+/** The images that a cluster's hosts need, as far as the program defines them, sorted and without duplicates. */
 export function clusterImages(plan: ClusterPlan): readonly string[] {
   const { props, input } = plan;
   const { kubernetesVersion, imageRepository, kubeProxy, coreDns, network, toolImage } = props;

@@ -10,12 +10,15 @@ export interface KubeadmFeatureGate {
   readonly locked: boolean;
 }
 
-/** The versions that the kubeadm of a minor version puts into a cluster, but for etcd (`etcd/of-kubernetes.ts`), and the conditions of its kubelet. */
+/**
+ * The component versions that the kubeadm of a minor version installs, except etcd (`etcd/of-kubernetes.ts`), and the
+ * requirements of its kubelet.
+ */
 export interface KubernetesFacts {
   readonly coreDns: TagsByPatch;
   readonly pause: TagsByPatch;
   readonly featureGates: readonly KubeadmFeatureGate[];
-  /** Whether the kubelet does not start on a host with cgroup v1, unless it is told to. */
+  /** Whether the kubelet, by default, does not start on a host with cgroup v1. */
   readonly refusesCgroupV1: boolean;
   /** Whether kubeadm mounts the directory of FlexVolume plugins into the controller manager. */
   readonly mountsFlexVolumes: boolean;

@@ -18,9 +18,7 @@ import { SystemdUnit } from '../../systemd/unit';
 import { HOST } from '../host-codes';
 import type { KubernetesVersion } from './kubernetes-version';
 
-/**
- * The SHA-256 of each program, 64 hexadecimal digits. Kubernetes publishes them next to the programs: `kubeadm.sha256`.
- */
+/** The SHA-256 of each binary, 64 hexadecimal digits. Kubernetes publishes them next to the binaries: `kubeadm.sha256`. */
 export interface KubernetesProgramHashes {
   /** Hash of kubeadm. */
   readonly kubeadm: string;
@@ -32,20 +30,15 @@ export interface KubernetesProgramHashes {
 
 /** Props of `KubernetesPrograms.download`. */
 export interface KubernetesDownloadProps {
-  /**
-   * The URL of the folder with the three programs, for example `https://mirror.lab.internal/v1.36.3/bin/linux/amd64`.
-   */
+  /** The URL of the folder with the three binaries, for example `https://mirror.lab.internal/v1.36.3/bin/linux/amd64`. */
   readonly baseUrl: string;
-  /** The hashes of the programs. */
+  /** The hashes of the binaries. */
   readonly sha256: KubernetesProgramHashes;
 }
 
 /** Props of `KubernetesPrograms.sysext`. */
 export interface KubernetesSysextProps {
-  /**
-   * The URL of the extension image. It contains the programs in /usr/bin, and its release file has the name
-   * `kubernetes`.
-   */
+  /** The URL of the extension image. It contains the binaries in /usr/bin, and its release file has the name `kubernetes`. */
   readonly url: string;
   /** The SHA-256 of the image, 64 hexadecimal digits. */
   readonly sha256: string;
@@ -163,7 +156,7 @@ export class KubernetesPrograms {
     return new KubernetesPrograms(IN_USR, { type: 'sysext', files: [file] });
   }
 
-  /** Whether `x` are programs, also from another copy of the library. */
+  /** Whether `x` is a `KubernetesPrograms`, including one from another copy of the library. */
   public static isKubernetesPrograms(x: unknown): x is KubernetesPrograms {
     return typeof x === 'object' && x !== null && MARK in x;
   }
@@ -184,7 +177,7 @@ export class KubernetesPrograms {
   /**
    * The parts that they add to a machine.
    *
-   * @throws KV6531 when the URL names another version.
+   * @throws KV6531 when the URL contains a different version.
    * @internal
    */
   public _parts(version: KubernetesVersion): readonly IMachinePart[] {
@@ -233,7 +226,7 @@ function addFetched(machine: IMachine, files: readonly Fetched[]): void {
     addDownloads(machine, 'kubernetes', files, isExtension ? [...NEEDED_BY, 'containerd.service'] : NEEDED_BY);
     return;
   }
-  // An installer runs when the host has its address. The other schemes, such as s3, are known only to Ignition.
+  // An installer runs after the host has its address. Only Ignition supports the other schemes, such as s3.
   const entries = files.map(({ kind, target, url, checksum }) => ({
     path: target,
     mode: kind === 'binary' ? 0o755 : 0o644,
@@ -244,7 +237,7 @@ function addFetched(machine: IMachine, files: readonly Fetched[]): void {
   if (isExtension) machine.addLink({ path: '/etc/extensions/kubernetes.raw', target: SYSEXT_IMAGE, overwrite: true });
 }
 
-/** KubernetesPrograms among props. */
+/** The schema of a KubernetesPrograms prop. */
 export const KUBERNETES_PROGRAMS: Schema<KubernetesPrograms> = instance(
   'KubernetesPrograms, for example KubernetesPrograms.inImage()',
   (value) => KubernetesPrograms.isKubernetesPrograms(value),
@@ -266,7 +259,7 @@ function releaseDownloads(options: KubernetesReleaseOptions, { tag }: Kubernetes
   );
 }
 
-/** The kubelet as kubeadm wants it: it writes these files, and starts the unit when they are there. */
+/** The kubelet unit that kubeadm expects: kubeadm writes the files that it refers to, and then starts it. */
 function kubeletUnit(directory: string, os: MachineOs): SystemdUnit {
   const program = `${directory}/kubelet`;
   // Before late 2025, the SELinux policy of Fedora CoreOS did not let systemd run files in /opt. An upgrade replaces the files.
@@ -306,7 +299,7 @@ function kubeletUnit(directory: string, os: MachineOs): SystemdUnit {
   });
 }
 
-/** The folders of releases are named after them. */
+/** Checks the version in the URL, because release folders are named after their version. */
 function validateVersion(url: string, version: KubernetesVersion): readonly Diagnostic[] {
   const [named] = /(?<![\d.])v?1\.\d{1,3}\.\d{1,3}(?![\d.])/.exec(url) ?? [];
   if (named === undefined || named.replace('v', '') === version.version) return [];

@@ -46,9 +46,9 @@ export class KubernetesVersion {
   }
 
   private constructor(
-    /** The minor version: 36 of 1.36.3. */
+    /** The minor version: 36 in 1.36.3. */
     public readonly minor: number,
-    /** The patch level: 3 of 1.36.3. */
+    /** The patch level: 3 in 1.36.3. */
     public readonly patch: number,
   ) {
     Object.defineProperty(this, MARK, { value: true });
@@ -69,7 +69,7 @@ export class KubernetesVersion {
     return this.minor >= minor;
   }
 
-  /** The minor version whose facts apply: its own, or the newest that the library knows. */
+  /** The minor version whose data applies: this one, or the newest that the library supports. */
   public get knownMinor(): number {
     return Math.min(this.minor, NEWEST);
   }
@@ -90,7 +90,7 @@ export class KubernetesVersion {
    * @param repository Where they come from, the `imageRepository` of kubeadm's configuration.
    */
   public images(repository: string = REGISTRY): readonly string[] {
-    // Only the registry of the project keeps CoreDNS in a separate folder.
+    // Only the official Kubernetes registry keeps CoreDNS in a separate folder.
     const coreDns = repository === REGISTRY ? 'coredns/coredns' : 'coredns';
     return [
       ...['kube-apiserver', 'kube-controller-manager', 'kube-scheduler', 'kube-proxy'].map(
@@ -108,7 +108,7 @@ export class KubernetesVersion {
   }
 
   /**
-   * Whether the kubelet refuses to start on hosts with cgroup v1 unless `failCgroupV1` is false, and kubeadm refuses
+   * Whether the kubelet refuses to start on hosts with cgroup v1 unless `failCgroupV1` is false, and kubeadm rejects
    * such hosts. Since 1.35.
    */
   public get refusesCgroupV1(): boolean {
@@ -138,7 +138,7 @@ export class KubernetesVersion {
   }
 }
 
-/** A KubernetesVersion among props. */
+/** The schema of a KubernetesVersion prop. */
 export const KUBERNETES_VERSION: Schema<KubernetesVersion> = instance("KubernetesVersion.of('1.36.3')", (value) =>
   KubernetesVersion.isKubernetesVersion(value),
 );

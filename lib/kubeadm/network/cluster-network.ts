@@ -55,7 +55,8 @@ export class ClusterNetwork {
    *
    * @param manifest Its text, or its absolute path in the image of the first master, for example
    * /usr/share/k8s/flannel/kube-flannel.yml.
-   * @throws KV12xx for invalid options, KV6610 for a text that is not a manifest, KV6611 for one with another network.
+   * @throws KV12xx for invalid options, KV6610 for a string that is not a manifest, KV6611 for a manifest with a
+   * different network.
    */
   public static manifest(manifest: string, options: ClusterNetworkOptions): ClusterNetwork {
     const { podSubnet } = checkedProps('', OPTIONS, options);
@@ -99,13 +100,13 @@ export class ClusterNetwork {
     return new ClusterNetwork(checkedProps('', NO_OPTIONS, options).podSubnet, undefined, undefined);
   }
 
-  /** Whether `x` is one, also when it comes from another copy of the library. */
+  /** Whether `x` is a `ClusterNetwork`, including one from another copy of the library. */
   public static isClusterNetwork(x: unknown): x is ClusterNetwork {
     return hasMark(x, MARK);
   }
 
   private constructor(
-    /** The network of the Pods; undefined when the cluster does not hand it out. */
+    /** The Pod subnet; undefined if the cluster does not allocate it to nodes. */
     public readonly podSubnet: string | undefined,
     /** The path of the manifest in the image of the first master. */
     public readonly path: string | undefined,
@@ -125,7 +126,7 @@ export class ClusterNetwork {
   }
 }
 
-/** A ClusterNetwork among props. */
+/** The schema of a ClusterNetwork prop. */
 export const CLUSTER_NETWORK: Schema<ClusterNetwork> = instance(
   "ClusterNetwork.flannel(), ClusterNetwork.manifest('...', { podSubnet: '10.244.0.0/16' }), ClusterNetwork.chart(...), or ClusterNetwork.none()",
   (value) => ClusterNetwork.isClusterNetwork(value),

@@ -7,7 +7,7 @@ import { parseYaml } from '../../yaml/parser';
  * name.
  */
 export function manifestProblem(text: string): string | undefined {
-  // kubectl splits before it reads, at every line that begins with three dashes.
+  // kubectl splits the text before parsing it, at every line that begins with three dashes.
   const documents = text.split(/^---.*$/m).filter((document) => /^[^#\s]/m.test(document));
   if (documents.length === 0) return 'it has no object';
   for (const [i, document] of documents.entries()) {

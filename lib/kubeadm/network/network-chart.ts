@@ -16,7 +16,7 @@ interface ChartObject {
   readonly stringData?: object;
 }
 
-// Where Pod networks have a subnet of their own, in the JSON of an object.
+// Where each Pod network sets its own subnet, in the JSON of an object.
 const SUBNET_SETTINGS: Readonly<Record<string, RegExp>> = {
   "flannel's Network": /\\"Network\\"\s*:\s*\\"([\d./]+)/,
   "Calico's CALICO_IPV4POOL_CIDR": /"name":"CALICO_IPV4POOL_CIDR","value":"([\d./]+)/,
@@ -26,7 +26,8 @@ const SUBNET_SETTINGS: Readonly<Record<string, RegExp>> = {
 /**
  * Renders the chart of a Pod network as one manifest.
  *
- * @throws KV1203 for another value, KV6610 for an empty chart, KV6611 for another subnet, KV6705 for a secret.
+ * @throws KV1203 for a value that is not a chart, KV6610 for an empty chart, KV6611 for a different subnet, KV6705 for
+ * a secret.
  */
 export function renderNetworkChart(chart: Chart, podSubnet: string): string {
   if (!Chart.isChart(chart)) {

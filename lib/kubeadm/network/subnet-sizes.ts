@@ -9,7 +9,7 @@ import type { KubeadmProps } from '../kubeadm-props';
 const PODS = 'distribution.network.podSubnet';
 const NARROWEST = 28;
 const MASK = 'node-cidr-mask-size';
-/** About as many Pods of a node use the network of their host: kube-proxy, the Pod network, exporters. */
+/** The approximate number of host-network Pods on a node: kube-proxy, the Pod network, exporters. */
 const HOST_PODS = 3;
 /** The kubelet's default for maxPods. */
 export const USUAL_PODS = 110;
@@ -18,7 +18,7 @@ type Networks = Pick<KubeadmProps, 'serviceSubnet' | 'extraArgs'> & {
   readonly network: { readonly podSubnet?: string };
 };
 
-/** Networks that kubeadm refuses for their size. */
+/** Reports networks that kubeadm rejects because of their size. */
 export function validateSubnetSize(props: Networks): readonly Diagnostic[] {
   const mask = nodeMask(props);
   const limits = [
@@ -33,7 +33,7 @@ export function validateSubnetSize(props: Networks): readonly Diagnostic[] {
   });
 }
 
-/** A network of Pods that is too small for the hosts, or for one more. */
+/** Reports a Pod network that is too small for the hosts, or for one more host. */
 export function podSubnetAdvice({ props, hosts }: ClusterPlan): readonly Diagnostic[] {
   const { podSubnet, path = '', text = '' } = props.network;
   const pods = Cidr.lenient(podSubnet);
@@ -48,7 +48,7 @@ export function podSubnetAdvice({ props, hosts }: ClusterPlan): readonly Diagnos
   return [problem(isFatal ? CLUSTER.noPodNetwork : CLUSTER.fewPodNetworks, PODS, message, more)];
 }
 
-/** Masks with which the controller manager exits. */
+/** Reports masks that make the controller manager exit. */
 export function validateNodeMask({ extraArgs }: Networks): readonly Diagnostic[] {
   const flags = extraArgs?.controllerManager ?? {};
   const masks = Object.entries(flags).filter(([name]) => name.startsWith(MASK));
@@ -62,7 +62,7 @@ export function validateNodeMask({ extraArgs }: Networks): readonly Diagnostic[]
   });
 }
 
-/** The hosts that accept more Pods than their part of the network holds. */
+/** Reports hosts that accept more Pods than their part of the network has addresses for. */
 export function podAddressAdvice({ props, hosts }: ClusterPlan): readonly Diagnostic[] {
   if (props.network.podSubnet === undefined) return [];
   const mask = nodeMask(props);
@@ -75,13 +75,13 @@ export function podAddressAdvice({ props, hosts }: ClusterPlan): readonly Diagno
 
 /** The highest maxPods for a node with a network of this size, and the message for a higher one. */
 export function podRoom(mask: number): { readonly mostPods: number; readonly message: string } {
-  // Without the addresses of the network, its gateway and its broadcast.
+  // Excludes the network, gateway and broadcast addresses.
   const room = 2 ** (32 - mask) - 3;
-  // Pods in the network of the host need none.
+  // Host-network Pods need no address.
   return { mostPods: room + HOST_PODS, message: `a /${mask} has addresses for ${room} Pods` };
 }
 
-/** The length of the prefix of each node's IPv4 network. */
+/** The prefix length of each node's IPv4 network. */
 export function nodeMask({ extraArgs }: Pick<Networks, 'extraArgs'>): number {
   const flags = extraArgs?.controllerManager ?? {};
   return Number(flags[`${MASK}-ipv4`] ?? flags[MASK] ?? 24);

@@ -14,10 +14,10 @@ import source from './change-etcd-servers.sh';
 const BASH = new BashFile(source);
 
 /**
- * Gives the API servers another list of the members of their external etcd, one at a time. Where some come and others go, each of
- * them knows all before the first one forgets any.
+ * Changes the API servers' list of external etcd members, one API server at a time. If members are both added and
+ * removed, every API server gets the combined list before any of them drops a member.
  *
- * @param to The URLs of the members at the end.
+ * @param to The URLs of the final members.
  */
 export function changeEtcdServers(cluster: KubeadmRunbookCluster, to: readonly string[]): Procedure | Refusal {
   const { masters, etcdServers } = cluster;
@@ -56,8 +56,8 @@ export function changeEtcdServers(cluster: KubeadmRunbookCluster, to: readonly s
 }
 
 /**
- * Every master reaches the members of the new list, with the certificate of its API server. They belong to the etcd that it uses:
- * with another one the cluster would lose all its objects.
+ * Checks that every master can reach the members of the new list with its API server's certificate, and that they
+ * belong to the etcd in use. With a different etcd, the cluster would lose all its objects.
  */
 function reachServers({ masterNames }: KubeadmRunbookCluster, servers: readonly string[]): Step {
   return {
@@ -75,7 +75,7 @@ function reachServers({ masterNames }: KubeadmRunbookCluster, servers: readonly 
   };
 }
 
-/** Masters that join later, and upgrades, take the list from kubeadm's own configuration. */
+/** Records the list in kubeadm's configuration, which upgrades and masters that join later read. */
 function recordServers(servers: readonly string[]): Step {
   return {
     ...BASH.step('record_servers', { servers: servers.join(' ') }),
@@ -91,7 +91,7 @@ function recordServers(servers: readonly string[]): Step {
   };
 }
 
-/** The API server knows the new members beside the old ones. */
+/** Gives the API server the new members in addition to the old ones. */
 function learnServers({ name }: RunbookHost, all: readonly string[], coming: readonly string[]): Step {
   return {
     ...listWritten(name, all),
@@ -101,7 +101,7 @@ function learnServers({ name }: RunbookHost, all: readonly string[], coming: rea
   };
 }
 
-/** The API server knows the members of the new list, and no others. */
+/** Gives the API server only the members of the new list. */
 function useServers({ name }: RunbookHost, servers: readonly string[]): Step {
   return {
     ...listWritten(name, servers),
@@ -111,7 +111,7 @@ function useServers({ name }: RunbookHost, servers: readonly string[]): Step {
   };
 }
 
-/** The old process lives on for up to a minute after its manifest has changed: its own flags are asked. */
+/** Checks the flags of the running process, because the old process can run for up to a minute after its manifest changes. */
 function listWritten(
   name: string,
   servers: readonly string[],

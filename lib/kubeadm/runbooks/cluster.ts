@@ -15,14 +15,14 @@ import source from './status.sh';
 /** Props of `KubeadmRunbooks`. */
 export interface KubeadmRunbooksProps {
   /**
-   * The name of the cluster: that of the folder of its backups.
+   * The cluster's name, which is also the name of its backup folder.
    *
    * @default 'cluster'
    */
   readonly name?: string;
-  /** The release of Kubernetes, for example `1.34`. */
+  /** The Kubernetes release, for example `1.34`. */
   readonly kubernetes: string;
-  /** The version of etcd. */
+  /** The etcd version. */
   readonly etcd: EtcdVersion;
   /** Host and port by which kubectl and the nodes reach the API, for example `api.example.org:8443`. */
   readonly endpoint: string;
@@ -37,12 +37,12 @@ export interface KubeadmRunbooksProps {
   /**
    * The workers.
    *
-   * @default - none that runbooks name
+   * @default - the runbooks list no workers
    */
   readonly workers?: readonly RunbookHost[];
   /**
-   * How a new host becomes a member. `kubeadm`: the runbook runs `kubeadm join` on it. `boot`: it joins by itself when it boots, as
-   * hosts of the class `Kubeadm` do.
+   * How a new host becomes a member. `kubeadm`: the runbook runs `kubeadm join` on it. `boot`: it joins automatically
+   * when it boots, as hosts of the class `Kubeadm` do.
    *
    * @default 'kubeadm'
    */
@@ -60,13 +60,13 @@ export interface KubeadmRunbooksProps {
    */
   readonly tokenExpires?: boolean;
   /**
-   * The load balancers that run on every master. `status.sh` looks at them.
+   * The load balancers that run on every master. `status.sh` checks them.
    *
    * @default - none
    */
   readonly balancers?: readonly ('haproxy' | 'keepalived')[];
   /**
-   * The address that moves between the masters. `status.sh` looks who has it.
+   * The address that moves between the masters. `status.sh` shows which master has it.
    *
    * @default - there is none
    */
@@ -112,9 +112,9 @@ const PROPS = object<KubeadmRunbooksProps>({
 
 const BASH = new BashFile(source);
 
-/** A kubeadm cluster, made by the library or by hand. Each master has an etcd member, as a static Pod, or none of them has. */
+/** A kubeadm cluster, created by the library or by hand. Either every master has an etcd member, as a static Pod, or none does. */
 export class KubeadmRunbookCluster extends RunbookCluster {
-  /** The release of its Kubernetes. */
+  /** Its Kubernetes release. */
   public readonly kubernetes: string;
   /** Host and port of its API. */
   public readonly endpoint: string;
@@ -127,7 +127,7 @@ export class KubeadmRunbookCluster extends RunbookCluster {
   /** Whether a runbook updates the operating system of its masters. */
   public readonly updatesByRunbook: boolean;
 
-  /** @throws KV12xx for invalid props, KV8001 for hosts that occur twice, KV8002 for a number of masters that etcd cannot have. */
+  /** @throws KV12xx for invalid props, KV8001 for duplicate hosts, KV8002 for a number of masters that is invalid for etcd. */
   public constructor(props: KubeadmRunbooksProps) {
     const given = checkedProps('', PROPS, props, ({ masters, externalEtcd, workers = [] }) => [
       ...(externalEtcd === undefined || masters.length === 0 ? validateCount(masters, 'masters') : []),
@@ -150,7 +150,7 @@ export class KubeadmRunbookCluster extends RunbookCluster {
   }
 }
 
-/** What bash says of a node that is missing. */
+/** The script lines that report a missing node, by join method. */
 const MISSING = { boot: 'joins_at_boot', kubeadm: 'joins_by_kubeadm' } as const;
 
 function partsOf(props: KubeadmRunbooksProps): ScriptParts {

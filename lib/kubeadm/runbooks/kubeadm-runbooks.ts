@@ -44,10 +44,10 @@ import { upgradeKubernetes } from './upgrade-kubernetes';
 
 /** Props of `KubeadmRunbooks.scaleMasters`. */
 export interface KubeadmScaleMastersProps {
-  /** The masters at the end: names of hosts that the cluster has, and names with addresses of new ones. */
+  /** The final masters: names of existing hosts, and names with addresses of new ones. */
   readonly to: readonly (string | RunbookHost)[];
   /**
-   * The fate of masters that are no longer needed: `removed` from the cluster, or `workers`.
+   * What happens to masters that are no longer needed: they are `removed` from the cluster, or become `workers`.
    *
    * @default 'removed'
    */
@@ -63,22 +63,22 @@ export interface MoveHostsProps {
 /** Props of `KubeadmRunbooks.removeNodes`. */
 export interface KubeadmRemoveNodesProps {
   /**
-   * The names of the workers that leave.
+   * The names of the workers to remove.
    *
-   * @default - one is named when the script is run: `--node worker-2`
+   * @default - one is given when the script is run: `--node worker-2`
    */
   readonly nodes?: readonly string[];
 }
 
 /** Props of `KubeadmRunbooks.upgradeKubernetes`. */
 export interface UpgradeKubernetesProps {
-  /** The version to come, for example `1.35.1`: the next minor version, or a later patch level of the same one. */
+  /** The target version, for example `1.35.1`: the next minor version, or a later patch level of the same one. */
   readonly to: string;
   /**
-   * The folder on the hosts that holds kubeadm and the kubelet, for example `/opt/bin`. The runbook copies the new ones there, from a
-   * folder that the operator names: `--programs DIR`.
+   * The folder on the hosts that holds kubeadm and the kubelet, for example `/opt/bin`. The runbook copies the new ones
+   * there, from a folder that the operator passes: `--programs DIR`.
    *
-   * @default - the operator installs them, by packages or an image, and the runbook waits for it
+   * @default - the operator installs them, from packages or an image, and the runbook waits for it
    */
   readonly programs?: string;
   /**
@@ -88,16 +88,16 @@ export interface UpgradeKubernetesProps {
    */
   readonly patches?: string;
   /**
-   * Checks of kubeadm whose errors do not count, for example `SystemVerification` on hosts with cgroup v1.
+   * kubeadm preflight checks whose errors are ignored, for example `SystemVerification` on hosts with cgroup v1.
    *
-   * @default - every error counts
+   * @default - no error is ignored
    */
   readonly ignorePreflightErrors?: readonly string[];
 }
 
 /** Props of `KubeadmRunbooks.changeEtcdServers`. */
 export interface ChangeEtcdServersProps {
-  /** The URLs of the members at the end, as `--etcd-servers` of the API servers is to have them. */
+  /** The URLs of the final members, for the API servers' `--etcd-servers`. */
   readonly to: readonly string[];
 }
 
@@ -106,14 +106,14 @@ const SCALE = object<KubeadmScaleMastersProps>({
   former: optional(oneOf(['removed', 'workers'])),
 });
 
-/** The table of `MoveHostsProps`. */
+/** The schema of `MoveHostsProps`. */
 export const MOVE = object<MoveHostsProps>({ to: required(list(HOST, { minItems: 1 })) });
 
 const REMOVE = object<KubeadmRemoveNodesProps>({
   nodes: optional(list(textField(SUBDOMAIN_PATTERN), { minItems: 1, unique: true })),
 });
 
-/** The table of `UpgradeKubernetesProps`. */
+/** The schema of `UpgradeKubernetesProps`. */
 export const UPGRADE_KUBERNETES = object<UpgradeKubernetesProps>({
   to: required(
     textField({ pattern: /^1\.\d{2}\.\d{1,3}$/, form: 'a version with its patch level, for example 1.35.1' }),
@@ -125,15 +125,16 @@ export const UPGRADE_KUBERNETES = object<UpgradeKubernetesProps>({
   ),
 });
 
-/** The table of `ChangeEtcdServersProps`. */
+/** The schema of `ChangeEtcdServersProps`. */
 export const CHANGE_SERVERS = object<ChangeEtcdServersProps>({ to: required(ETCD_SERVERS) });
 
 const LOST = object<{ readonly dead?: string }>({ dead: optional(textField(SUBDOMAIN_PATTERN)) });
 
 /**
- * The runbooks of a kubeadm cluster, made by the library or by hand. Each method gives a plan, or the reason why there is none.
+ * The runbooks of a kubeadm cluster, created by the library or by hand. Each method returns a plan, or the reason why
+ * there is none.
  *
- * @throws KV12xx for invalid props, also of the methods.
+ * @throws KV12xx for invalid props, including those of the methods.
  */
 export class KubeadmRunbooks extends Runbooks {
   /** @internal */
@@ -141,14 +142,15 @@ export class KubeadmRunbooks extends Runbooks {
 
   /**
    * @param props The cluster.
-   * @param observed What is known of its state. Default: nothing, and the scripts find out.
-   * @throws KV12xx for invalid props, KV8001 for hosts that occur twice, KV8002 for a number of masters that etcd cannot have.
+   * @param observed Its known state. Default: unknown, and the scripts detect it.
+   * @throws KV12xx for invalid props, KV8001 for duplicate hosts, KV8002 for a number of masters that is invalid for
+   * etcd.
    */
   public constructor(props: KubeadmRunbooksProps, observed: Observed = {}) {
     super(new KubeadmRunbookCluster(props), observed);
   }
 
-  /** Changes which hosts are masters: adds new ones first, then takes others away, one at a time. */
+  /** Changes the masters, one at a time: adds the new ones first, then removes the others. */
   public scaleMasters(props: KubeadmScaleMastersProps): Plan | Refusal {
     const { to, former = 'removed' } = checkedProps('', SCALE, props);
     const masters = hostsOf(this._cluster, to);
@@ -156,30 +158,30 @@ export class KubeadmRunbooks extends Runbooks {
   }
 
   /**
-   * Replaces a master that is lost permanently, also the first one, by a machine with the same name.
+   * Replaces a permanently lost master, including the first one, with a machine that has the same name.
    *
-   * @param dead Its name. Default: it is named when the script is run, `--dead master-2`.
+   * @param dead The lost master's name. Default: given when the script is run, `--dead master-2`.
    */
   public replaceMaster(dead?: string): Plan | Refusal {
     return this._plan(replaceMaster(this._cluster, checkedProps('', LOST, { dead }).dead));
   }
 
-  /** Gives all masters new machines, one by one: with another image of their operating system, or other hardware. */
+  /** Recreates all master machines, one at a time, with a different OS image or hardware. */
   public rebuildMasters(): Plan | Refusal {
     return this._plan(rebuildMasters(this._cluster));
   }
 
-  /** Gives hosts that work new machines at other addresses, for example in another zone, one at a time. */
+  /** Moves healthy hosts to new machines at other addresses, for example in another zone, one at a time. */
   public moveHosts(props: MoveHostsProps): Plan | Refusal {
     return this._plan(moveHosts(this._cluster, checkedProps('', MOVE, props).to));
   }
 
-  /** Takes workers out of the cluster, one at a time. Their machines stay. */
+  /** Removes workers from the cluster, one at a time. Their machines are kept. */
   public removeNodes(props: KubeadmRemoveNodesProps = {}): Plan | Refusal {
     return this._plan(removeNodes(this._cluster, checkedProps('', REMOVE, props).nodes));
   }
 
-  /** Takes the cluster to the next version of Kubernetes: the control planes one at a time, then the kubelets. */
+  /** Upgrades the cluster to the next Kubernetes version: the control planes one at a time, then the kubelets. */
   public upgradeKubernetes(props: UpgradeKubernetesProps): Plan | Refusal {
     const { to, programs, patches, ignorePreflightErrors = [] } = checkedProps('', UPGRADE_KUBERNETES, props);
     const ignored =
@@ -188,14 +190,14 @@ export class KubeadmRunbooks extends Runbooks {
     return this._plan(upgradeKubernetes(this._cluster, { version: to, folder: programs, flags }));
   }
 
-  /** Gives the control plane other settings: flags of its components, and the audit policy. */
+  /** Changes the control plane's settings: component flags and the audit policy. */
   public reconfigureControlPlane(props: ReconfigureControlPlaneProps): Plan | Refusal {
     return this._plan(reconfigureControlPlane(this._cluster, checkedProps('', RECONFIGURE, props)));
   }
 
   /**
-   * Tells the API servers that their external etcd has other members, one at a time. The new ones serve before, and the old ones
-   * leave after it.
+   * Updates the external etcd members in the API servers, one at a time. New members must be serving before it runs,
+   * and old ones are removed afterwards.
    */
   public changeEtcdServers(props: ChangeEtcdServersProps): Plan | Refusal {
     return this._plan(changeEtcdServers(this._cluster, checkedProps('', CHANGE_SERVERS, props).to));
@@ -206,12 +208,12 @@ export class KubeadmRunbooks extends Runbooks {
     return this._plan(rotateEncryptionKey(this._cluster, checkedProps('', ROTATE, props).to));
   }
 
-  /** Updates Flatcar or Fedora CoreOS on the masters, one by one, and keeps them from rebooting by themselves. */
+  /** Updates Flatcar or Fedora CoreOS on the masters, one at a time, and disables their automatic reboots. */
   public updateMasters(): Plan | Refusal {
     return this._plan(updateMasters(this._cluster));
   }
 
-  /** Boots the masters again, one by one. */
+  /** Reboots the masters one at a time. */
   public restartMasters(): Plan | Refusal {
     const notFor = text('While a master is lost: `replace-master`.');
     return this._plan(restartMasters(this._cluster, (host) => masterWorks(this._cluster, host), notFor));
@@ -222,39 +224,39 @@ export class KubeadmRunbooks extends Runbooks {
     return this._plan(renewCertificates(this._cluster));
   }
 
-  /** Gives kubelets a new certificate after theirs has ended. */
+  /** Issues new certificates to kubelets whose certificates have expired. */
   public renewKubelets(): Plan | Refusal {
     return this._plan(renewKubelets(this._cluster));
   }
 
-  /** Starts an API server that does not start since its audit policy was changed. */
+  /** Repairs an API server that fails to start after its audit policy was changed. */
   public repairApiServer(): Plan | Refusal {
     return this._plan(repairApiServer(this._cluster));
   }
 
-  /** Puts broken files of a host back as planned. */
+  /** Restores a host's broken files to their planned content. */
   public repairHost(): Plan | Refusal {
     return this._plan(repairHost(this._cluster));
   }
 
-  /** Brings single objects back from a snapshot, while the cluster runs. */
+  /** Restores individual objects from a snapshot while the cluster runs. */
   public restoreObjects(): Plan | Refusal {
     if (this._cluster.hasEtcd) return this._plan(restoreObjects(this._cluster));
     const instead = 'read them out of a snapshot with EtcdRestorePod';
     return refusal(OPERATIONS.notServed, 'the masters have no programs of etcd that could serve a snapshot', instead);
   }
 
-  /** Lets an etcd take writes again that has run out of space. */
+  /** Makes etcd accept writes again after it has run out of space. */
   public freeSpace(): Plan | Refusal {
     return this.ofEtcd('free-space', () => freeSpace(this._cluster));
   }
 
-  /** Makes a snapshot now, proves it, and copies it to the machine of the operator. */
+  /** Takes a snapshot now, verifies it, and copies it to the operator's machine. */
   public backUp(): Plan | Refusal {
     return this.ofEtcd('back-up', () => backUpNow(this._cluster));
   }
 
-  /** Takes the whole cluster back to a snapshot. */
+  /** Restores the whole cluster from a snapshot. */
   public restoreCluster(): Plan | Refusal {
     return this.ofEtcd('restore-cluster', () =>
       withKeyOfSnapshot(
@@ -264,7 +266,7 @@ export class KubeadmRunbooks extends Runbooks {
     );
   }
 
-  /** Brings the cluster back after the majority of its masters was lost. */
+  /** Recovers the cluster after it has lost the majority of its masters. */
   public recoverQuorum(): Plan | Refusal {
     return this.ofEtcd('recover-quorum', () =>
       recoverQuorum(this._cluster, {
@@ -293,13 +295,13 @@ export class KubeadmRunbooks extends Runbooks {
     return super._plan(withInstaller(this._cluster, { ...procedure, steps }));
   }
 
-  /** An operation on the etcd members. Masters whose etcd runs elsewhere leave it to the runbooks of that etcd. */
+  /** Plans an operation on the etcd members. With an external etcd, that etcd's own runbooks do this instead. */
   private ofEtcd(name: string, procedure: () => Procedure | Refusal): Plan | Refusal {
     return this._cluster.hasEtcd ? this._plan(procedure()) : notOnMasters(name);
   }
 }
 
-/** The refusal of an operation on members that the masters do not have. */
+/** The refusal for an etcd operation on masters that have no etcd members. */
 export function notOnMasters(name: string): Refusal {
   const instead = `${name} of the etcd itself, whose shape is ClusterShape.externalEtcd`;
   return refusal(OPERATIONS.notServed, 'the masters carry no etcd members', instead);

@@ -25,15 +25,15 @@ import { newMaster, startWorker } from './steps/new-master';
 
 const BASH = new BashFile(source);
 
-/** A host, and the address that it is to have. */
+/** A host and its new address. */
 interface Move {
   readonly host: RunbookHost;
   readonly to: string;
 }
 
 /**
- * Gives hosts that work new machines at other addresses, for example in another zone: first the masters, then the workers, one after the
- * other.
+ * Moves healthy hosts to new machines at other addresses, for example in another zone: first the masters, then the
+ * workers, one at a time.
  *
  * @param to The hosts with their new addresses.
  */
@@ -105,7 +105,7 @@ function refusalOfSingle(cluster: KubeadmRunbookCluster): Refusal | undefined {
   return cluster.masters.length === 1 ? refusalOfOnlyMaster(cluster) : undefined;
 }
 
-/** A master leaves etcd and the cluster, and joins from its new machine. */
+/** Removes a master from etcd and the cluster, and rejoins it from its new machine. */
 function moveMaster(cluster: KubeadmRunbookCluster, move: Move): readonly Step[] {
   const { host } = move;
   const removal = removeMember(cluster, host);
@@ -119,12 +119,12 @@ function moveMaster(cluster: KubeadmRunbookCluster, move: Move): readonly Step[]
   ];
 }
 
-/** A step for the old machine of a host. Once that has left the cluster, the step is done. */
+/** Wraps a step for a host's old machine. The step counts as done once that machine has left the cluster. */
 function whileThere(step: Step, left: 'until_no_member' | 'until_no_node'): Step {
   return { ...step, kind: `${step.kind}_${left}`, question: `${BASH.lines(left)}\n${step.question}` };
 }
 
-/** A person gives the host its new machine. */
+/** The operator provides the host's new machine. */
 function newPlace({ host, to }: Move): Step {
   const task = text(
     'Its old machine and disk are no longer needed. Type `../apply.sh --replace {name}` in the folder of this runbook, or run that in the pipeline that applies. The new machine has the address {address}. Without Terraform, boot one there with the Ignition config of this host.',
@@ -133,7 +133,7 @@ function newPlace({ host, to }: Move): Step {
   return provideMachine(host, installed(task));
 }
 
-/** Hosts that stay find the others at their new places. Their balancers would have one master less with each that moves. */
+/** Gives the hosts that stay the new addresses. Otherwise their load balancers would lose a master with each move. */
 function knowPlaces(hosts: readonly Machine[], moves: readonly Move[]): readonly Step[] {
   const pattern = (address: string): string => address.replaceAll('.', '\\.');
   const former = moves.map(({ host: { address } }) => `-e ${address}`).join(' ');

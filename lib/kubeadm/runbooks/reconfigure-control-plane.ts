@@ -27,7 +27,7 @@ export interface PolicyOnMasters {
 
 /** Props of `KubeadmRunbooks.reconfigureControlPlane`. */
 export interface ReconfigureControlPlaneProps {
-  /** The new `ClusterConfiguration` of kubeadm, as YAML. The cluster keeps the version of Kubernetes that it has. */
+  /** The new kubeadm `ClusterConfiguration`, as YAML. The cluster keeps its current Kubernetes version. */
   readonly configuration: string;
   /**
    * The new audit policy.
@@ -50,7 +50,7 @@ export interface ReconfigureControlPlaneProps {
   readonly newCertificates?: boolean;
 }
 
-/** The table of `ReconfigureControlPlaneProps`. */
+/** The schema of `ReconfigureControlPlaneProps`. */
 export const RECONFIGURE = object<ReconfigureControlPlaneProps>({
   configuration: required(textField({ pattern: /^kubernetesVersion: ./m, form: 'a ClusterConfiguration as YAML' })),
   auditPolicy: optional(
@@ -60,7 +60,7 @@ export const RECONFIGURE = object<ReconfigureControlPlaneProps>({
   newCertificates: optional(flag()),
 });
 
-/** Gives the control plane of a kubeadm cluster other settings, master by master. */
+/** Changes the control plane settings of a kubeadm cluster, one master at a time. */
 export function reconfigureControlPlane(
   cluster: KubeadmRunbookCluster,
   { configuration, auditPolicy, patches, newCertificates = false }: ReconfigureControlPlaneProps,
@@ -91,7 +91,7 @@ export function reconfigureControlPlane(
   };
 }
 
-/** The cluster has the new settings. They change nothing until manifests are made of them. */
+/** Stores the new settings in the cluster. They have no effect until manifests are generated from them. */
 function keepConfiguration(): Step {
   return {
     ...BASH.step('keep_configuration'),
@@ -110,8 +110,8 @@ function keepConfiguration(): Step {
 }
 
 /**
- * The components of a master run with the new settings, one at a time. Its etcd is left alone. Old manifests do not go to the
- * folder of stopped ones: a recovery would start the API server with what it finds there.
+ * Restarts a master's components with the new settings, one at a time. Its etcd is not touched. Old manifests are not
+ * moved to the folder for stopped manifests, because a recovery would start the API server from what it finds there.
  */
 function applySettings(
   cluster: KubeadmRunbookCluster,

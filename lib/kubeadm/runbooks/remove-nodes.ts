@@ -16,9 +16,9 @@ const BASH = new BashFile(source);
 const UNLESS_GONE = { unless_gone: BASH.lines('unless_gone') };
 
 /**
- * Takes workers out of a cluster, one at a time. Their machines stay.
+ * Removes workers from a cluster, one at a time. Their machines are kept.
  *
- * @param nodes Their names. Undefined: one is named when the script is run.
+ * @param nodes The node names. If undefined, one is given when the script is run.
  */
 export function removeNodes(cluster: KubeadmRunbookCluster, nodes: readonly string[] | undefined): Procedure | Refusal {
   const known = cluster.workers.map(({ name }) => name);
@@ -62,12 +62,12 @@ function refusalOfWorkers(
   return refusal(OPERATIONS.unknownHost, 'the cluster has no workers with addresses', 'name them in `workers`');
 }
 
-/** Pods leave a worker, then the worker leaves the cluster. */
+/** Drains a worker, then removes it from the cluster. */
 export function takeOutNode(machine: Machine): readonly Step[] {
   return [isWorker(machine), drain(machine), leave(machine), forgetWorker(machine)];
 }
 
-/** The host is a worker, and the machine that the API knows. What follows empties it. */
+/** Checks that the host is a worker and the same machine as its Node, because the following steps wipe it. */
 function isWorker(machine: Machine): Step {
   return {
     ...BASH.step('worker', UNLESS_GONE),
@@ -84,7 +84,7 @@ function isWorker(machine: Machine): Step {
   };
 }
 
-/** Its kubelet is off, and would come back with a node otherwise. */
+/** Takes the host out of the cluster and stops its kubelet, which would otherwise register the node again. */
 function leave(machine: Machine): Step {
   return {
     ...BASH.step('leave', UNLESS_GONE),

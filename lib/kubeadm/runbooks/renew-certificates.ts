@@ -29,10 +29,11 @@ export function renewCertificates(cluster: KubeadmRunbookCluster): Procedure {
     needs: ONLY_ACCESS,
     options: [SINCE],
     steps: [
-      // Nothing before the members answer needs etcd or an API server: both are silent once their certificates have ended.
+      // The steps before the member check need neither etcd nor an API server: both are unreachable once their
+      // certificates expire.
       renewOwnKubelets(signKubelet(cluster), cluster.masterNames),
       renewEnded(cluster),
-      // Other runbooks need kubectl, such as that for a lost master, which would be the next one.
+      // Other runbooks need kubectl, such as the one for a lost master, which may have to run next.
       ownKubeconfig(),
       // Members that have new certificates need a moment to find each other.
       membersAnswer(cluster, { seconds: 120, back: LOST_MASTER }),
@@ -52,8 +53,8 @@ export function renewCertificates(cluster: KubeadmRunbookCluster): Procedure {
 }
 
 /**
- * No certificate has ended. With one that has, etcd members do not hear each other, and nobody can be asked for anything: so all masters
- * get new ones at once. etcd reads them by itself.
+ * Renews expired certificates on all masters at once: with an expired certificate, etcd members cannot connect and
+ * nothing can be queried. etcd reloads its certificates automatically.
  */
 function renewEnded({ hasEtcd, masterNames }: KubeadmRunbookCluster): Step {
   const pki = '/etc/kubernetes/pki';
@@ -74,9 +75,9 @@ function renewEnded({ hasEtcd, masterNames }: KubeadmRunbookCluster): Step {
   };
 }
 
-/** The certificates of a master are renewed. The kubelet renews its own, and no CA is renewed here. */
+/** Renews a master's certificates. The kubelet renews its own, and no CA is renewed here. */
 function renewOf({ hasEtcd }: KubeadmRunbookCluster, machine: Machine): Step {
-  // Those for an etcd elsewhere come from its own CA.
+  // Certificates for an external etcd come from its own CA.
   const others = hasEtcd ? '' : ' | */apiserver-etcd-client.crt | */etcd/*.crt';
   return {
     ...BASH.step('renew_certificates', { others }),
@@ -97,8 +98,8 @@ function renewOf({ hasEtcd }: KubeadmRunbookCluster, machine: Machine): Step {
 }
 
 /**
- * The static Pods of a master are started again. API server and etcd read new certificates by themselves; those with which the others
- * connect are read when they start.
+ * Restarts a master's static Pods. The API server and etcd reload certificates automatically, but the other components
+ * read their client certificates only at startup.
  */
 function restartPods(cluster: KubeadmRunbookCluster, machine: Machine): Step {
   const { hasEtcd } = cluster;

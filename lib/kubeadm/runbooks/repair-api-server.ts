@@ -8,7 +8,7 @@ import source from './repair-api-server.sh';
 
 const BASH = new BashFile(source);
 
-/** Starts an API server that an audit policy keeps from starting. */
+/** Repairs an API server that fails to start because of its audit policy. */
 export function repairApiServer(cluster: KubeadmRunbookCluster): Procedure {
   return {
     name: 'repair-api-server',
@@ -29,7 +29,7 @@ export function repairApiServer(cluster: KubeadmRunbookCluster): Procedure {
   };
 }
 
-/** The API server has said that it is the policy. A plain one in the place of a good one would log less, and repair nothing. */
+/** Checks that the API server's log blames the policy. Replacing a good policy with a plain one would log less and fix nothing. */
 function policyRefused(): Step {
   return {
     ...BASH.step('policy_refused'),
@@ -38,14 +38,14 @@ function policyRefused(): Step {
     hosts: ['$master'],
     expect: text('A line with `loading audit policy file`. For anything else this is the wrong runbook.'),
     look: 'tail -n 3 /var/log/pods/*_kube-apiserver-*/kube-apiserver/*.log',
-    // One that was started just now takes a moment to fail.
+    // An API server that has just started takes a moment to fail.
     seconds: 120,
     back: text('a broken manifest or a copy beside it: `repair-host`. Without etcd no API server starts'),
     effects: [],
   };
 }
 
-/** The API server gets a policy that every release takes. */
+/** Gives the API server a policy that every release accepts. */
 function replaceAuditPolicy(): Step {
   return {
     ...BASH.step('replace_audit_policy'),

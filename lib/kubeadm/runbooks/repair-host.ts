@@ -24,8 +24,8 @@ const BALANCERS: readonly Balancer[] = [
 ];
 
 /**
- * Puts the files of one host back as they were planned: manifests of the control plane, and the configurations of its balancers. A component
- * that answers keeps its manifest, whatever somebody has written into it.
+ * Restores one host's files to their planned content: the control plane manifests and the load balancer configurations.
+ * A component that responds keeps its manifest, even if it was edited.
  */
 export function repairHost(cluster: KubeadmRunbookCluster): Procedure {
   const { hasEtcd, masters, workers } = cluster;
@@ -47,7 +47,7 @@ export function repairHost(cluster: KubeadmRunbookCluster): Procedure {
     opening: BASH.lines('show_differences', { copies: COPIES, works, planned_manifests, pods: lines.pods }),
     steps: [
       putCopiesAway(),
-      // The others reach the API through them.
+      // Load balancers come first: the other components reach the API through them.
       ...(cluster.installer === undefined ? BALANCERS.map(putConfigurationBack) : [reinstall()]),
       ...(hasEtcd ? [putManifestsBack(lines, 'etcd', ['etcd'])] : []),
       putManifestsBack(lines, 'api-server', ['kube-apiserver'], hasEtcd ? 'etcd' : undefined),
@@ -71,7 +71,10 @@ function linesOf(cluster: KubeadmRunbookCluster): Lines {
   };
 }
 
-/** Two manifests of one component: the kubelet takes either of them, and starts again from the copy what a runbook has stopped. */
+/**
+ * Moves duplicate manifests away. With two manifests for one component, the kubelet uses either, and would use the copy
+ * to restart what a runbook has stopped.
+ */
 function putCopiesAway(): Step {
   return {
     ...BASH.step('put_copies_away', { copies: COPIES, move_copies: MOVE_COPIES }),
@@ -87,9 +90,9 @@ function putCopiesAway(): Step {
 }
 
 /**
- * Components that do not answer have their planned manifests.
+ * Restores the planned manifests of components that do not respond.
  *
- * @param needs The component without which these do not answer either.
+ * @param needs The component that these depend on to respond.
  */
 function putManifestsBack(lines: Lines, id: string, pods: readonly string[], needs?: string): Step {
   const isEtcd = id === 'etcd';
@@ -112,7 +115,7 @@ function putManifestsBack(lines: Lines, id: string, pods: readonly string[], nee
   };
 }
 
-/** A balancer has the file that the program has written for this host. */
+/** Restores the load balancer file that the program generated for this host. */
 function putConfigurationBack({ program, name, path }: Balancer): Step {
   return {
     ...BASH.step('put_configuration_back', { program, name, path }),

@@ -26,7 +26,7 @@ export interface RotateEncryptionKeyProps {
   readonly to: number;
 }
 
-/** The table of `RotateEncryptionKeyProps`. */
+/** The schema of `RotateEncryptionKeyProps`. */
 export const ROTATE = object<RotateEncryptionKeyProps>({ to: required(integer({ min: 1, max: 9999 })) });
 
 /** The names of the two keys. */
@@ -38,14 +38,14 @@ interface Stage {
   readonly keys: readonly (keyof Keys)[];
 }
 
-/** All masters finish a stage before one begins the next, so that each can always read what the others write. */
+/** All masters finish a stage before any begins the next, so that each can always read what the others write. */
 const STAGES = [
   { id: 'read', title: text('The API server can read with the new key'), keys: ['old', 'new'] },
   { id: 'write', title: text('The API server writes with the new key'), keys: ['new', 'old'] },
   { id: 'drop', title: text('The API server has only the new key'), keys: ['new'] },
 ] as const satisfies readonly Stage[];
 
-/** Replaces the key that encrypts Secrets, while the cluster works. */
+/** Replaces the key that encrypts Secrets, while the cluster runs. */
 export function rotateEncryptionKey(cluster: KubeadmRunbookCluster, to: number): Procedure | Refusal {
   if (to === cluster.encryptionKeyNumber) {
     return refusal(OPERATIONS.nothingToDo, 'the cluster has this key already', 'name another number');
@@ -69,7 +69,7 @@ export function rotateEncryptionKey(cluster: KubeadmRunbookCluster, to: number):
     opening: BASH.lines('opening'),
     variables: ['key'],
     steps: [
-      // The run before may have been ended while an API server restarts.
+      // The previous run may have been interrupted while an API server was restarting.
       membersAnswer(cluster, { seconds: 120 }),
       knownKeys(cluster, keys),
       findTools(['serving']),

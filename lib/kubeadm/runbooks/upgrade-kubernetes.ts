@@ -24,17 +24,20 @@ import source from './upgrade-kubernetes.sh';
 
 const BASH = new BashFile(source);
 
-/** The Kubernetes that a cluster is to have. */
+/** The target Kubernetes version of an upgrade. */
 export interface NewKubernetes {
   /** `1.35.1`. */
   readonly version: string;
-  /** The folder of its programs on the hosts; undefined if people install them. */
+  /** The folder of its binaries on the hosts; undefined if the operator installs them. */
   readonly folder: string | undefined;
   /** Flags of `kubeadm upgrade`, each with a space before it. */
   readonly flags: string;
 }
 
-/** Takes a kubeadm cluster to the next version: first the control plane, master by master, then the kubelets, node by node. */
+/**
+ * Upgrades a kubeadm cluster to the next version: first the control plane, one master at a time, then the kubelets, one
+ * node at a time.
+ */
 export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: NewKubernetes): Procedure | Refusal {
   const { masters, workers, etcd, hasEtcd, kubernetes: from } = cluster;
   const { version, folder } = kubernetes;
@@ -88,7 +91,7 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
   };
 }
 
-/** The new kubeadm is on all hosts. It changes nothing before it is run. */
+/** Puts the new kubeadm on all hosts. This changes nothing until it is run. */
 function newKubeadm(cluster: KubeadmRunbookCluster, { version, folder }: NewKubernetes): Step {
   const { masters, workers } = cluster;
   const step = newPrograms({
@@ -106,14 +109,14 @@ function withDownload({ installer }: KubeadmRunbookCluster, step: Step, name: 'k
   return installer === undefined || step.isByHand === true ? step : { ...step, commands: downloadCommands(name) };
 }
 
-/** The last master leads etcd until it is its own turn. */
+/** Keeps etcd leadership on the last master until its own turn. */
 function keepLeader(cluster: KubeadmRunbookCluster): string {
   return handOverTo(cluster, cluster.masterNames.at(-1)!);
 }
 
 /**
- * The control plane of a master is new. What runs is asked, and not what kubeadm has said: it takes everything back when one part does not
- * start in time.
+ * Upgrades a master's control plane. It checks what is running rather than kubeadm's output, because kubeadm rolls
+ * everything back if one component does not start in time.
  */
 function upgradeControlPlane(
   cluster: KubeadmRunbookCluster,
@@ -142,7 +145,7 @@ function upgradeControlPlane(
   };
 }
 
-/** Pods leave a host before its kubelet is new. The gate before they come back stands after that. */
+/** Drains a host before its kubelet is upgraded. The health check before uncordoning comes after the upgrade. */
 function drainForUpgrade(host: RunbookHost, { version }: NewKubernetes): Step {
   return drainForRestart(host, 'drain_for_upgrade', BASH.lines('unless_upgraded', { version }));
 }
@@ -156,7 +159,7 @@ function newKubelet({ name }: RunbookHost, { version, folder }: NewKubernetes): 
   });
 }
 
-/** The kubelet of a master is new. It may start all containers again, that of etcd, too. */
+/** Restarts a master's kubelet with the new version. This may restart all containers, including etcd. */
 function restartKubelet(cluster: KubeadmRunbookCluster, host: RunbookHost, { version }: NewKubernetes): Step {
   const { name } = host;
   return {
@@ -169,7 +172,7 @@ function restartKubelet(cluster: KubeadmRunbookCluster, host: RunbookHost, { ver
   };
 }
 
-/** The kubelet of a worker is new, and has the settings of the new version. */
+/** Upgrades a worker's kubelet and its settings. */
 function upgradeWorker(host: RunbookHost, { version, flags }: NewKubernetes): Step {
   return {
     ...kubeletOf(host, version),

@@ -25,7 +25,7 @@ import type {
 } from './runtime-options';
 import { CONTAINERD_OPTIONS, CONTAINERD_RELEASE_OPTIONS, CRIO_OPTIONS, RUNTIME_OPTIONS } from './runtime-options';
 
-/** The facts of its cluster that a runtime needs. */
+/** The cluster information that a runtime needs. */
 export interface RuntimeInput {
   readonly version: KubernetesVersion;
   /** Hosts and networks that are reached without a proxy. */
@@ -44,7 +44,7 @@ export interface RuntimeInput {
   readonly proxyClients?: readonly string[];
 }
 
-// What is sent there does not leave the host.
+// Traffic to these addresses does not leave the host.
 const LOOPBACK = /^(?:localhost|127(?:\.\d+){3})(?:[:/]|$)/;
 
 const MARK = Symbol.for('kvorum/ContainerRuntime');
@@ -62,7 +62,7 @@ export class ContainerRuntime {
   }
 
   /**
-   * containerd, 1.6 or later. Use 2.x for new clusters: the kubelet of 1.38 will refuse 1.x.
+   * containerd, 1.6 or later. Use 2.x for new clusters: the kubelet of 1.38 will reject 1.x.
    *
    * @throws KV6521 for an older one.
    */
@@ -222,20 +222,20 @@ export class ContainerRuntime {
   }
 }
 
-/** A ContainerRuntime among props. */
+/** The schema of a ContainerRuntime prop. */
 export const CONTAINER_RUNTIME: Schema<ContainerRuntime> = instance(
   'a ContainerRuntime, for example ContainerRuntime.crio()',
   (value) => ContainerRuntime.isContainerRuntime(value),
 );
 
-// Of the packages of CRI-O, podman and containerd. Some images have a few of them.
+// Default networks from the CRI-O, podman and containerd packages. Some images have several of them.
 const IMAGE_NETWORKS = [
   ...['10-containerd-net.conflist', '10-crio-bridge.conf', '10-crio-bridge.conflist', '11-crio-ipv4-bridge.conflist'],
   ...['87-podman-bridge.conflist', '100-crio-bridge.conf', '100-crio-bridge.conflist'],
 ];
 const REMOVE_NETWORKS = SystemdCommand.of(['rm', '-f', ...IMAGE_NETWORKS.map((name) => `/etc/cni/net.d/${name}`)]);
 
-/** The unit of Flatcar names a file in /usr. Its documentation replaces the command so. */
+/** Flatcar's unit refers to a config file in /usr. This is the override from Flatcar's documentation. */
 const FLATCAR_CONFIG: MachineFile = {
   path: '/etc/systemd/system/containerd.service.d/10-use-custom-config.conf',
   overwrite: true,
@@ -243,7 +243,7 @@ const FLATCAR_CONFIG: MachineFile = {
   mode: 0o644,
 };
 
-/** containerd rejects the config format of a later version, and reads that of an earlier one. */
+/** containerd rejects the config format of a later version, but reads that of an earlier one. */
 function oldestVersion(version: string, { contains: { containerd } }: MachineOs): string {
   return typeof containerd === 'string' && isAtLeast(version, containerd) ? containerd : version;
 }

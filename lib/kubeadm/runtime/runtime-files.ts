@@ -124,7 +124,7 @@ function containerdConfig(version: string, pauseImage: string): Readonly<Record<
   };
 }
 
-/** containerd asks `/v2/` of a host, unless its URL has a path of its own. */
+/** containerd requests `/v2/` on a host, unless the URL has its own path. */
 function hostEntry(
   { mirror, plainHttp, ca }: RegistryMirror,
   basic: string | undefined,
@@ -134,7 +134,7 @@ function hostEntry(
   const settings = {
     capabilities: ['pull', 'resolve'],
     ...(ca !== undefined && { ca: isCertificates(ca) ? containerdCa(mirror) : ca }),
-    // Logins in config.toml are deprecated, and hosts.toml has no other word for one.
+    // Logins in config.toml are deprecated, and a header is the only way to set one in hosts.toml.
     ...(basic !== undefined && { header: { Authorization: `Basic ${basic}` } }),
   };
   return path.length === 0
@@ -146,7 +146,7 @@ function hostOf(mirror: string): string {
   return mirror.split('/')[0]!;
 }
 
-/** There it also counts for images that name the mirror itself. */
+/** At this path, the CA also applies to images that refer to the mirror directly. */
 function containerdCa(mirror: string): string {
   return `${REGISTRIES}/${hostOf(mirror)}/ca.crt`;
 }
@@ -158,7 +158,7 @@ function caFile(path: string, pem: string): MachineFile {
 /**
  * A file that is a secret if one of its mirrors has a login.
  *
- * @param render Its argument gives the login of a mirror in the form of HTTP's basic authentication.
+ * @param render Its argument returns a mirror's login in HTTP basic authentication format.
  */
 function fileWithLogins(
   path: string,
@@ -173,7 +173,7 @@ function fileWithLogins(
 }
 
 function basicLogin({ username, password }: RegistryLogin): SecretValue {
-  // The placeholder names the user, so that a plan shows another one.
+  // The placeholder includes the user name, so that a plan shows a change of user.
   const step = `login:${encodeURIComponent(username)}`;
   return password
     .transformed(step, (value) => `${username}:${withoutByteOrderMark(value).replace(/\r?\n$/, '')}`)

@@ -137,7 +137,7 @@ const MIRROR: TextPattern = {
   form: 'a host, with port and path if it has them, for example mirror.lab.internal:5000/k8s',
   maxLength: 512,
 };
-// No password: the unit can be read by everybody on the host.
+// No password allowed: everybody on the host can read the unit.
 const PROXY: TextPattern = {
   pattern: new RegExp(`^https?://${HOST}/?$`),
   form: 'a URL with http or https, a host and a port, without a user, for example http://proxy.lab.internal:3128',

@@ -52,7 +52,7 @@ export class ClusterSecrets {
       const more = { given: typeName(path), allowed: 'the path of the folder, for example ~/.kvorum/lab' };
       refuse('', [problem(CORE.secretName, 'path', 'the path of the folder of secrets is not usable', more)]);
     }
-    // One folder has one name, so that two clusters that share it are found out.
+    // Normalize the path, so that two clusters that share a folder are detected.
     const folder = normalize(`${path}/.`);
     const newer = newerFormat(folder);
     if (newer !== undefined) refuse('', [problem(CORE.secretUnreadable, 'path', newer, { fix: 'update the library' })]);
@@ -78,7 +78,7 @@ export class ClusterSecrets {
     return new ClusterSecrets(`env:${prefix}`, (file) => SecretValue.fromEnv(variableOf(prefix, file)));
   }
 
-  /** Whether `x` are such secrets, also from another copy of the library. */
+  /** Whether `x` is a `ClusterSecrets`, including one from another copy of the library. */
   public static isClusterSecrets(x: unknown): x is ClusterSecrets {
     return typeof x === 'object' && x !== null && MARK in x;
   }
@@ -120,7 +120,7 @@ export class ClusterSecrets {
   }
 }
 
-/** ClusterSecrets among props. */
+/** The schema of a ClusterSecrets prop. */
 export const CLUSTER_SECRETS: Schema<ClusterSecrets> = instance(
   "ClusterSecrets, for example ClusterSecrets.fromDirectory('~/.kvorum/lab')",
   (value) => ClusterSecrets.isClusterSecrets(value),
@@ -131,7 +131,7 @@ function authority(files: AuthorityFiles, read: (file: string) => SecretValue): 
   return { certificate, key: pairedWith(certificate, read(files.key), keyOfCertificateForm) };
 }
 
-/** A key that is only written when it belongs to what is next to it. */
+/** Wraps a key so that it is only written if it matches its certificate or public key. */
 function pairedWith(
   owner: SecretValue,
   key: SecretValue,
@@ -143,7 +143,7 @@ function pairedWith(
   });
 }
 
-/** Files of one line end with a line break, and editors add one. */
+/** Strips the trailing line break of a one-line file, which editors add. */
 function line(secret: SecretValue): SecretValue {
   return secret.transformed('line', (value) => value.trim());
 }

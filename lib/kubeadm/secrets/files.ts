@@ -2,13 +2,13 @@ import { existsSync } from 'node:fs';
 import { homedir } from 'node:os';
 import { join } from 'node:path';
 
-/** The files of a CA below the folder of a cluster's secrets. */
+/** A CA's files in the cluster's secrets folder. */
 export interface AuthorityFiles {
   readonly certificate: string;
   readonly key: string;
 }
 
-/** The CAs of a cluster: their names, as kubeadm gives them, and their files, where it has them in /etc/kubernetes. */
+/** A cluster's CAs: their kubeadm names, and their files as kubeadm lays them out in /etc/kubernetes. */
 export const AUTHORITIES = {
   kubernetesCa: { commonName: 'kubernetes', certificate: 'pki/ca.crt', key: 'pki/ca.key' },
   frontProxyCa: { commonName: 'front-proxy-ca', certificate: 'pki/front-proxy-ca.crt', key: 'pki/front-proxy-ca.key' },
@@ -24,19 +24,20 @@ export const BOOTSTRAP_TOKEN = 'bootstrap-token';
 /** The key that encrypts Secrets in etcd. */
 export const ENCRYPTION_KEY = 'encryption-key';
 
-/** The file of the first such key, or of one that replaces it. */
+/** The file of the first encryption key, or of a later one that replaces it. */
 export function encryptionKeyFile(number: number): string {
   return number === 1 ? ENCRYPTION_KEY : `${ENCRYPTION_KEY}-${number}`;
 }
 
 /**
- * Says which form the folder has, when it is not the first one. The first form has no such file, so that folders of every release are
- * whole.
+ * The file with the folder's format version. The first format has no such file, so that folders from every release are
+ * complete.
  */
 const FORMAT = 'format';
 
 /**
- * The reason why this release must leave a folder of secrets alone: a later one has made it, and may mean something else by its files.
+ * Why this release must not use a secrets folder: a later release created it, and its files may have a different
+ * meaning.
  *
  * @param path The folder; `~/` means the home folder.
  */

@@ -9,17 +9,17 @@ const TOKEN = /^[a-z0-9]{6}\.[a-z0-9]{16}$/;
 const KEY_TYPES = ['ec', 'rsa'];
 const KEY_BYTES = 32;
 
-/** The certificate of a CA. Those of its parents may follow. */
+/** A CA certificate, optionally followed by its parent certificates. */
 export function authorityForm(pem: string): string | undefined {
   const certificate = certificateOf(pem);
   if (certificate === undefined || certificateProblem(pem) !== undefined) return 'a certificate in PEM form';
-  // Every worker gets the file.
+  // Every worker gets this file, so it must not contain the key.
   if (pem.includes('PRIVATE KEY')) return 'a certificate without its private key, which has a separate file';
   if (!certificate.ca) return 'the certificate of a CA (basicConstraints CA:TRUE)';
   return Date.parse(certificate.validTo) > Date.now() ? undefined : 'a certificate that has not expired';
 }
 
-/** A CA by which haproxy can verify API servers. */
+/** A CA with which haproxy can verify API servers. */
 export function chainForm(pem: string): string | undefined {
   return certificateProblem(pem) !== undefined || reachesRoot(pem)
     ? undefined
@@ -34,7 +34,7 @@ export function keyOfCertificateForm(key: string, certificate: string): string |
   return owner?.checkPrivateKey(privateKey) === true ? undefined : 'the private key of the certificate next to it';
 }
 
-/** The private key of a public one. */
+/** The private key that matches a public key. */
 export function keyOfPublicKeyForm(key: string, publicKey: string): string | undefined {
   const [privateKey, owner] = [privateKeyOf(key), publicKeyOf(publicKey)];
   if (privateKey === undefined) return PRIVATE_KEY;
@@ -55,7 +55,7 @@ export function tokenForm(token: string): string | undefined {
     : 'a bootstrap token: 6 and 16 lower-case letters and digits, with a dot between';
 }
 
-/** A key of secretbox or AES-256. */
+/** A secretbox or AES-256 key. */
 export function encryptionKeyForm(key: string): string | undefined {
   const bytes = Buffer.from(key, 'base64');
   return bytes.length === KEY_BYTES && bytes.toString('base64') === key
@@ -65,7 +65,7 @@ export function encryptionKeyForm(key: string): string | undefined {
 
 const PRIVATE_KEY = 'a private key in PEM form without a passphrase, RSA or ECDSA';
 
-/** The certificate of a text, the first one if there are several. */
+/** Parses the first certificate in a PEM string. */
 export function certificateOf(pem: string): X509Certificate | undefined {
   return parsed(() => new X509Certificate(pem));
 }
@@ -75,7 +75,7 @@ function privateKeyOf(pem: string): KeyObject | undefined {
 }
 
 function publicKeyOf(pem: string): KeyObject | undefined {
-  // Node would take the public half of a private key, too.
+  // Node would also accept a private key and derive its public key.
   return pem.includes('PRIVATE') ? undefined : usable(parsed(() => createPublicKey({ key: pem, format: 'pem' })));
 }
 

@@ -13,10 +13,11 @@ export type KeyDigests = Readonly<Record<string, string>>;
 const DIGITS = 12;
 
 /**
- * The digests of the keys of a cluster, for its lock: JSON, which is only known once the secrets are read.
+ * The digests of a cluster's keys, for its lock: JSON that is only known once the secrets are read.
  *
- * Of the CAs and the keys of service accounts it has the public halves. The key that encrypts Secrets has none, and a person may have made
- * it from a password: its digest is keyed with the private key of the service accounts, so that nobody who reads the lock can try passwords.
+ * For the CAs and the service account keys, the public keys are hashed. The key that encrypts Secrets has no public
+ * part and may have been derived from a password, so its digest is keyed with the service account private key. This
+ * prevents password guessing by anyone who can read the lock.
  */
 export function keyDigests(
   { kubernetesCa, etcdCa, serviceAccount, encryptionKey }: ClusterSecrets,
@@ -36,10 +37,10 @@ export function keyDigests(
 }
 
 /**
- * The secrets of a cluster that runs: a key is refused when it is another one than the cluster has.
+ * Wraps a running cluster's secrets so that a key is rejected if it differs from the cluster's.
  *
- * @param known The digests in the lock; undefined for one of an earlier release.
- * @param keyNumber Which key `encryptionKey` of the result is.
+ * @param known The digests in the lock; undefined for a lock from an earlier release.
+ * @param keyNumber The number of the result's `encryptionKey`.
  */
 export function heldAgainst(secrets: ClusterSecrets, known: KeyDigests | undefined, keyNumber = 1): ClusterSecrets {
   const encryptionKey = keyNumber === 1 ? secrets.encryptionKey : secrets._encryptionKey(keyNumber);
@@ -66,7 +67,8 @@ export function heldAgainst(secrets: ClusterSecrets, known: KeyDigests | undefin
     });
   const pair = (secret: SecretValue, file: string, digest: (value: string) => string): SecretValue =>
     held(secret, file, digest, `restore it and its private key ${FROM} /etc/kubernetes/${file} of a master`);
-  // Under another key of service accounts, which has its own error, the right encryption key has another digest, too.
+  // A wrong service account key, which is reported separately, would also change the digest of a correct encryption
+  // key.
   const ofEncryptionKey = (value: string): string | undefined =>
     ofPublicKey(serviceAccount.publicKey._resolve()) === known[SERVICE_ACCOUNT.publicKey]
       ? keyed(value, serviceAccount.privateKey._resolve())

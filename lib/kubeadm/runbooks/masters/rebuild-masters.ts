@@ -19,7 +19,7 @@ import { updateBalancers } from '../steps/installer-steps';
 import { newMachine, newMaster } from '../steps/new-master';
 import { withdraw } from './scale-masters';
 
-/** Makes the machines of all masters again, one by one: with another image of their operating system, or on other hardware. */
+/** Recreates all master machines, one at a time, with a different OS image or hardware. */
 export function rebuildMasters(cluster: KubeadmRunbookCluster): Procedure | Refusal {
   const { masters } = cluster;
   if (masters.length === 1) return refusalOfOnlyMaster(cluster);

@@ -25,9 +25,9 @@ import { CHECK_NEW_ADDRESS, updateBalancers } from '../steps/installer-steps';
 import { newMaster } from '../steps/new-master';
 
 /**
- * Replaces a master that is lost permanently: with the same name, and with the same or a new address.
+ * Replaces a permanently lost master, keeping its name, with the same or a new address.
  *
- * @param dead Its name. Undefined: it is named when the script is run.
+ * @param dead The lost master's name. If undefined, it is given when the script is run.
  */
 export function replaceMaster(cluster: KubeadmRunbookCluster, dead?: string): Procedure | Refusal {
   const refused = refusalOfLostMaster(cluster, dead);
@@ -43,7 +43,7 @@ export function replaceMaster(cluster: KubeadmRunbookCluster, dead?: string): Pr
       'A machine for it. The old one has no power, or comes back without its disk. One whose disk has failed needs another disk.',
     ),
     options: [deadMaster(dead), ...otherLostMasters(cluster), NEW_ADDRESS],
-    // `address_of` gives the new address of the lost master once there is one: here it is the old one that counts.
+    // `address_of` returns the lost master's new address once it has one, but the old address is needed here.
     opening: [
       'dead_address=$(new_address= && address_of "$dead")',
       ...(cluster.installer === undefined ? [] : [CHECK_NEW_ADDRESS]),

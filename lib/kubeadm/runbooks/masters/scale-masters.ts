@@ -21,10 +21,10 @@ import source from './scale-masters.sh';
 const BASH = new BashFile(source);
 
 /**
- * Adds masters, then takes others away, one at a time.
+ * Adds masters, then removes others, one at a time.
  *
- * @param to The masters at the end.
- * @param former The fate of masters that are no longer needed.
+ * @param to The final masters.
+ * @param former What happens to masters that are no longer needed.
  */
 export function scaleMasters(
   cluster: KubeadmRunbookCluster,
@@ -62,7 +62,7 @@ export function scaleMasters(
         masterWorks(cluster, host),
       ]),
       ...(coming.length === 0 ? [] : [membersAnswer(cluster, { id: 'members-after', seconds: 60 })]),
-      // The keepalived of a leaving master would no longer hear the others, and take the virtual address, too.
+      // keepalived on a leaving master would stop receiving the others' advertisements, and also claim the virtual IP.
       ...(cluster.installer === undefined
         ? []
         : leaving.map((host) => ({ ...stopBalancer(host), id: stepId('address', host) }))),
@@ -80,7 +80,7 @@ export function scaleMasters(
   };
 }
 
-/** A worker leaves the cluster, to come back as a master. */
+/** Removes a worker from the cluster, so that it can rejoin as a master. */
 function takeOutWorker(machine: Machine): readonly Step[] {
   const unlessMaster = BASH.lines('unless_master');
   const forgotten = forgetWorker(machine);
@@ -101,12 +101,15 @@ function takeOutWorker(machine: Machine): readonly Step[] {
   ];
 }
 
-/** A master that works is taken out of service, and only its etcd is left. */
+/** Takes a healthy master out of service, leaving only its etcd. */
 export function withdraw(host: Machine): readonly Step[] {
   return [drain(host), stopBalancer(host), stopControlPlane([host.name], stepId('stop-api', host))];
 }
 
-/** keepalived of a host that leaves is off before it is reset. It would keep the address of the API, because others still answer there. */
+/**
+ * Stops keepalived on a leaving host before it is reset. It would otherwise keep the API address, because other masters
+ * still answer there.
+ */
 function stopBalancer(machine: Machine): Step {
   return {
     ...BASH.step('stop_balancer'),

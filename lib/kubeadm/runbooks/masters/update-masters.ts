@@ -17,7 +17,7 @@ const BASH = new BashFile(source);
 const pending = BASH.lines('pending');
 const STATUS = 'update_engine_client -status || rpm-ostree status';
 
-/** Updates Flatcar or Fedora CoreOS on the masters. A release that does not work stops at the first one. */
+/** Updates Flatcar or Fedora CoreOS on the masters. A broken release stops the run at the first master. */
 export function updateMasters(cluster: KubeadmRunbookCluster): Procedure {
   return {
     name: 'update-masters',
@@ -26,7 +26,7 @@ export function updateMasters(cluster: KubeadmRunbookCluster): Procedure {
     needs: whileCalm(ONLY_ACCESS),
     options: [SINCE],
     steps: [
-      // The run before may have been ended while a master boots.
+      // The previous run may have been interrupted while a master was booting.
       membersAnswer(cluster, { seconds: 300 }),
       noOwnReboots(cluster),
       findTools(['serving']),
@@ -43,7 +43,7 @@ export function updateMasters(cluster: KubeadmRunbookCluster): Procedure {
   };
 }
 
-/** Machines that are older than `masterReboots` of the program do not have it in their configs. */
+/** Disables automatic reboots. Machines created before `masterReboots` was set do not have it in their configs. */
 function noOwnReboots({ masterNames }: KubeadmRunbookCluster): Step {
   return {
     ...BASH.step('no_own_reboots'),

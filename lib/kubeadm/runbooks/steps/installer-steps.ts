@@ -7,7 +7,7 @@ import source from './installer-steps.sh';
 
 const BASH = new BashFile(source);
 
-/** Lines that reject a new address of a lost master which the program does not have. */
+/** Script lines that reject a lost master's new address if it is not in the program. */
 export const CHECK_NEW_ADDRESS = BASH.lines('check_new_address');
 
 /** Sets the variable `installer` in a procedure whose steps call the installer. */
@@ -30,7 +30,7 @@ export function downloadCommands(name: 'kubeadm' | 'kubelet'): Step['commands'] 
   return BASH.commandsOf('do_download', { name });
 }
 
-/** After the masters have changed, haproxy and keepalived get their new configs. There is no step without an installer. */
+/** Updates the haproxy and keepalived configs after the masters have changed. There is no step without an installer. */
 export function updateBalancers({ installer }: KubeadmRunbookCluster, id = 'balancers'): readonly Step[] {
   if (installer === undefined) return [];
   return [

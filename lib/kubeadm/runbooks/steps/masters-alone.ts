@@ -8,8 +8,8 @@ import source from './masters-alone.sh';
 const BASH = new BashFile(source);
 
 /**
- * The steps of a procedure that are left for masters whose etcd runs on separate machines: there is no leader among them, and one that
- * answers is enough. So another one answers before each step that takes an API server away.
+ * Adapts a procedure's steps to masters with an external etcd: they have no leader, and one responding master is
+ * enough. So each step that takes down an API server is preceded by a check that another one responds.
  */
 export function withoutMembers({ masters }: KubeadmRunbookCluster, steps: readonly Step[]): readonly Step[] {
   return steps
@@ -24,7 +24,7 @@ export function withoutMembers({ masters }: KubeadmRunbookCluster, steps: readon
     });
 }
 
-/** Another master serves the API while one does not. */
+/** Checks that another master serves the API before this one stops. */
 function anotherAnswers({ name }: RunbookHost, before: Step): Step {
   return {
     ...BASH.step('another_answers'),

@@ -11,9 +11,9 @@ import source from './new-master.sh';
 const BASH = new BashFile(source);
 
 /**
- * The steps by which a host becomes a master, new or after it has left.
+ * The steps that make a host a master, whether it is new or has left the cluster.
  *
- * @param machineStep The step in which a person gives it a machine.
+ * @param machineStep The step in which the operator provides its machine.
  */
 export function newMaster(
   cluster: KubeadmRunbookCluster,
@@ -28,7 +28,7 @@ export function newMaster(
   ];
 }
 
-/** A person gives the host a machine. */
+/** The operator provides a machine for the host. */
 export function newMachine({ joins, installer }: KubeadmRunbookCluster, machine: Machine): Step {
   if (installer !== undefined) {
     const task = text('Install the operating system, and log in once with ssh to confirm its host key.');
@@ -41,13 +41,13 @@ export function newMachine({ joins, installer }: KubeadmRunbookCluster, machine:
   return provideMachine(machine, installed(task));
 }
 
-/** The remains of an earlier life of the host are put aside. Data of etcd are moved, never deleted. */
+/** Sets aside what is left from the host's earlier membership. etcd data is moved, never deleted. */
 export function clearHost({ joins, hasEtcd }: KubeadmRunbookCluster, machine: Machine): Step {
   const isBoot = joins === 'boot';
   const step: Step = {
     ...BASH.step('clear_host', {
       stop_joining: isBoot ? BASH.lines('stop_joining') : '',
-      // A host that joins when it boots has the mark once it is a member. The manifests are there as soon as it tries.
+      // A host that joins at boot gets the marker file once it is a member. The manifests exist from its first attempt.
       marks: isBoot ? '/var/lib/kvorum/member' : '/etc/kubernetes/{manifests,stopped}/kube-apiserver.yaml',
     }),
     id: stepId('clear', machine),
@@ -70,8 +70,8 @@ export function clearHost({ joins, hasEtcd }: KubeadmRunbookCluster, machine: Ma
 }
 
 /**
- * Leftovers that kubeadm would stumble over when a try is repeated: its own files, and components that still run. It uses them again when
- * it is told to.
+ * The preflight checks that would fail on a retry because of kubeadm's own files and components that still run. If the
+ * checks are ignored, kubeadm reuses them.
  */
 const LEFTOVERS = [
   ...['6443', '10257', '10259', '2379', '2380', '10250'].map((port) => `Port-${port}`),
@@ -82,10 +82,10 @@ const LEFTOVERS = [
   'DirAvailable--var-lib-etcd',
 ].join(', ');
 
-/** The first minor version of Kubernetes whose kubeadm knows v1beta4. */
+/** The first Kubernetes minor version whose kubeadm supports v1beta4. */
 const FIRST_WITH_V1BETA4 = 31;
 
-/** The version in which kubeadm of this cluster reads its configuration. */
+/** The API version in which this cluster's kubeadm reads its configuration. */
 export function kubeadmApi({ kubernetes }: KubeadmRunbookCluster): string {
   return Number(kubernetes.split('.')[1]) >= FIRST_WITH_V1BETA4 ? 'v1beta4' : 'v1beta3';
 }
@@ -100,7 +100,7 @@ function startJoin(cluster: KubeadmRunbookCluster): Step['commands'] {
   return BASH.commandsOf('do_start_join', { ...joinValues(cluster), stop_joining: BASH.lines('stop_joining') });
 }
 
-/** A host becomes a master. kubeadm lets its etcd copy the data before it votes, so that the others never wait for it. */
+/** Joins a host as a master. kubeadm lets its etcd member copy the data before it votes, so that the others never wait for it. */
 export function joinMaster(cluster: KubeadmRunbookCluster, machine: Machine): Step {
   const step: Step = {
     ...(cluster.joins === 'boot'
@@ -129,14 +129,14 @@ export function joinMaster(cluster: KubeadmRunbookCluster, machine: Machine): St
   };
 }
 
-/** A host with a new machine becomes the worker that it was. */
+/** Rejoins a worker from its new machine. */
 export function startWorker(cluster: KubeadmRunbookCluster, machine: Machine): Step {
   const step = joinWorker(cluster, machine);
   if (cluster.joins === 'kubeadm') return step;
   return { ...step, kind: 'start_worker', commands: startJoin(cluster) };
 }
 
-/** A host that was a master becomes a worker. */
+/** Joins a former master as a worker. */
 export function joinWorker(cluster: KubeadmRunbookCluster, machine: Machine): Step {
   return {
     ...BASH.step('join_worker', joinValues(cluster)),

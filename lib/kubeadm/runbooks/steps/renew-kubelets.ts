@@ -7,12 +7,12 @@ import source from './renew-kubelets.sh';
 
 const BASH = new BashFile(source);
 
-/** Lines for a master with which kubeadm signs for a kubelet. */
+/** Script lines for a master that use kubeadm to sign a kubelet certificate. */
 export function signKubelet(cluster: KubeadmRunbookCluster): string {
   return BASH.lines('sign_kubelet', { api: kubeadmApi(cluster) });
 }
 
-/** Gives kubelets new certificates that were off when they had to renew their own. */
+/** Issues new certificates to kubelets that were off when their certificates were due for renewal. */
 export function renewKubelets(cluster: KubeadmRunbookCluster): Procedure {
   return renewBy(cluster, signKubelet(cluster));
 }
