@@ -9,10 +9,10 @@ import { isPlain } from '../core/schema/check-schema';
 import type { PolicyPlace } from './policy-place';
 
 /**
- * Faults that are not accepted, and acknowledgements that match none.
+ * Returns the problems that are not acknowledged, and the acknowledgements that match no problem.
  *
- * @param accepted Codes with the reasons for which they are accepted.
- * @param others Faults that were accepted before.
+ * @param accepted The acknowledged codes, with their reasons.
+ * @param others Problems that were acknowledged earlier.
  */
 export function validateOpen(
   problems: readonly Diagnostic<PolicyPlace>[],
@@ -25,7 +25,6 @@ export function validateOpen(
   return [...open, ...unused.map(unusedAcknowledgement)];
 }
 
-/** An acknowledgement that matches no finding. */
 /** The warning about an acknowledgement that matches nothing. */
 export function unusedAcknowledgement(code: string): Diagnostic<PolicyPlace> {
   const details = { message: `the acknowledgement of ${code} matches no finding`, given: code };
@@ -33,7 +32,7 @@ export function unusedAcknowledgement(code: string): Diagnostic<PolicyPlace> {
 }
 
 /**
- * Codes and the reasons for which they are accepted.
+ * Validates the acknowledged codes and their reasons.
  *
  * @throws KV1001 to KV1003, as `Findings.acknowledge`, and KV1203 for a value that is not an object.
  */

@@ -44,7 +44,7 @@ export interface ApiServerArgument {
   readonly value: string;
 }
 
-/** A path of the host in the container of the API server. */
+/** A host path mounted in the API server's container. */
 export interface ApiServerVolume {
   /** Name of the volume. */
   readonly name: string;
@@ -116,7 +116,7 @@ function logVolume(folder: string): ApiServerVolume {
 }
 
 function checkPath(property: string, path: unknown): void {
-  // The folder of the log is mounted: it must not be the root of the host.
+  // The log folder is mounted, so it must not be the host's root folder.
   const isNested = typeof path === 'string' && path.indexOf('/', 1) > 0;
   if (!isNested || !PATH.test(path)) refuse(property, path, 'an absolute path of a file, below a folder');
 }

@@ -9,14 +9,14 @@ import type { Source } from './reader/source';
 import { readSource } from './reader/source';
 import { validateServer } from './validate-server';
 
-/** A policy that was read, with all of its faults. */
+/** A parsed policy, with all its problems. */
 export interface CheckedSource {
   readonly source: Source;
   /** The policy as far as it could be read. */
   readonly spec: AuditPolicySpec;
-  /** The faults that the API server refuses. */
+  /** The problems that the API server rejects. */
   readonly refused: readonly Diagnostic<PolicyPlace>[];
-  /** The faults that the API server ignores. */
+  /** The problems that the API server ignores. */
   readonly ignored: readonly Diagnostic<PolicyPlace>[];
 }
 
@@ -24,7 +24,7 @@ export interface CheckedSource {
  * Reads a policy as the API server of a version does.
  *
  * @param content The text or the bytes of the file.
- * @param minor The minor of the server's version.
+ * @param minor The server's minor version.
  */
 export function checkSource(content: string | Uint8Array, minor: number): CheckedSource {
   const source = readSource(content);
@@ -62,7 +62,7 @@ function validateField(
   );
 }
 
-/** A path and those of everything that it is in. */
+/** A path and all its ancestors. */
 function waysTo(path: readonly PathStep[]): readonly string[] {
   return path.map((_, i) => path.slice(0, i + 1).join('/'));
 }
@@ -70,7 +70,7 @@ function waysTo(path: readonly PathStep[]): readonly string[] {
 const API_VERSION = 'audit.k8s.io/v1';
 const KIND = 'Policy';
 
-// The server finds these two with a case-insensitive reader.
+// The server reads `apiVersion` and `kind` case-insensitively.
 function validateKind(
   root: SourceNode,
   validateType: readonly Diagnostic<PolicyPlace>[],
@@ -112,7 +112,7 @@ function validateRest({ rest, text }: Source): readonly Diagnostic<PolicyPlace>[
   return [{ type: AUDIT.secondDocument, path: [], span: rest, details }];
 }
 
-/** Nothing but white space, a comment, or the marks of a document. */
+/** Whether a line has only white space, a comment or a document marker. */
 function isEmptyLine(line: string): boolean {
   const rest = line.replace(/^\s*(?:---|\.\.\.)?/, '').trim();
   return rest === '' || rest.startsWith('#');

@@ -3,17 +3,17 @@ import { defineFinding } from '../core/errors/finding-type';
 
 const SERVER = "kube-apiserver's loader of audit policies";
 
-/** Faults that the API server refuses: it does not start with such a policy. */
+/** Problems that the API server rejects: it does not start with such a policy. */
 function refused(code: string, title: string, explanation: string, fix: string): FindingType {
   return defineFinding('audit', { code, level: 'error', title, explanation, fix, source: SERVER });
 }
 
-/** Faults that the API server ignores silently. */
+/** Problems that the API server silently ignores. */
 function ignored(code: string, title: string, explanation: string, fix: string): FindingType {
   return defineFinding('audit', { code, level: 'error', advice: true, title, explanation, fix, source: SERVER });
 }
 
-/** Codes of audit policies: faults that the file's reader finds. */
+/** The codes of problems found while reading an audit policy file. */
 export const AUDIT = {
   unreadable: refused(
     'KV4001',

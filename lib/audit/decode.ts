@@ -7,7 +7,7 @@ import type { FieldType } from './fields';
 import { POLICY_FIELDS } from './fields';
 import type { PolicyPlace, PathStep } from './policy-place';
 
-/** The content of a file, and the faults of its form. */
+/** A file's content, and its structural problems. */
 export interface Decoded {
   readonly value: Readonly<Record<string, unknown>>;
   readonly problems: readonly Diagnostic<PolicyPlace>[];
@@ -16,7 +16,7 @@ export interface Decoded {
 /**
  * Decodes the file into the types of the API server.
  *
- * All faults are kept: the server itself names only the first one.
+ * All problems are kept, although the server itself reports only the first.
  */
 export function decodePolicy(root: SourceNode): Decoded {
   const decoder = new Decoder();
@@ -39,9 +39,9 @@ const TIME = /^\d{4}-(\d{2})-(\d{2})T(\d{2}):(\d{2}):(\d{2})([.,]\d+)?(Z|[-+]\d{
 
 class Decoder {
   public readonly problems: Diagnostic<PolicyPlace>[] = [];
-  // The way to where the decoder is: copied for a fault only.
+  // The decoder's current path. It is copied only when a problem is reported.
   private readonly path: PathStep[] = [];
-  // Longer lists that the same field had before: the server's reader puts new values into the old ones.
+  // Longer lists that the same field had earlier: the server's decoder writes new values into the old lists.
   private readonly former = new WeakMap<readonly unknown[], readonly unknown[]>();
 
   /**

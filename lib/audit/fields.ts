@@ -1,4 +1,4 @@
-/** The type of a field of the file, by the API server's own types. */
+/** The type of a field in the file, following the API server's own types. */
 export type FieldType =
   | { readonly type: 'text' | 'flag' | 'integer' | 'time' | 'any' }
   | { readonly type: 'list'; readonly item: FieldType }
@@ -10,7 +10,7 @@ const flag: FieldType = { type: 'flag' };
 const integer: FieldType = { type: 'integer' };
 const time: FieldType = { type: 'time' };
 const any: FieldType = { type: 'any' };
-/** Names chosen by the user, each with a text. */
+/** A map from user-chosen names to strings. */
 const texts: FieldType = { type: 'texts' };
 const list = (item: FieldType): FieldType => ({ type: 'list', item });
 const map = (name: string, fields: Readonly<Record<string, FieldType>>): FieldType => ({ type: 'map', name, fields });

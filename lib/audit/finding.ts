@@ -19,10 +19,10 @@ export interface SourcePosition {
   readonly column: number;
 }
 
-/** A file of a policy, for the places of findings. */
+/** A policy file, used to locate findings. */
 export class SourceFile {
   private lines: readonly Span[] | undefined;
-  /** The values of objects by their keys: one may have as many keys as there are faults in it. */
+  /** Object values indexed by key, because an object may have as many problems as keys. */
   private readonly values = new Map<MapNode, ReadonlyMap<string, SourceNode>>();
 
   /**
@@ -34,12 +34,12 @@ export class SourceFile {
     private readonly source: Source,
   ) {}
 
-  /** The place of a fault. */
+  /** The location of a problem. */
   public spanOf(problem: Diagnostic<PolicyPlace>): Span {
     return problem.span ?? this.spanAt(problem.path);
   }
 
-  /** The place of a value: the value itself, or the nearest value around it that is written in the file. */
+  /** The location of a value, or of the nearest enclosing value that is written in the file. */
   public spanAt(path: readonly PathStep[]): Span {
     let node = this.source.root;
     if (node === undefined) return { start: 0, end: 1 };
@@ -64,7 +64,7 @@ export class SourceFile {
     return { file: this.file, line: low + 1, column: offset - lines[low]!.start + 1 };
   }
 
-  /** The text of a line, without its end. */
+  /** The text of a line, without its line ending. */
   public lineText(line: number): string {
     const { start, end } = (this.lines ??= linesOf(this.source.text))[line - 1]!;
     return this.source.text.slice(start, end);
@@ -74,7 +74,7 @@ export class SourceFile {
     if (typeof step === 'number') return node.type === 'list' ? node.items[step] : undefined;
     if (node.type !== 'map') return undefined;
     let values = this.values.get(node);
-    // Of a repeated key the last value counts.
+    // If a key is repeated, the last value wins.
     if (values === undefined) this.values.set(node, (values = new Map(node.entries.map((e) => [e.key, e.value]))));
     return values.get(step);
   }
@@ -91,14 +91,14 @@ function linesOf(text: string): readonly Span[] {
   return lines;
 }
 
-// Of a list or an object only its first line is worth showing.
+// For a list or an object, only the first line is worth showing.
 function headOf(node: SourceNode): Span {
   if (node.type === 'scalar') return node;
   const first = node.type === 'list' ? undefined : node.entries[0]?.keySpan;
   return first === undefined || first.start < node.start ? { start: node.start, end: node.start + 1 } : first;
 }
 
-/** A fault of a policy: its code, details and place. */
+/** A problem in a policy: its code, details and location. */
 export class AuditFinding {
   /** The code and its meaning. */
   public readonly type: FindingType;
@@ -137,7 +137,7 @@ export class AuditFinding {
     return this.type.level;
   }
 
-  /** Whether it can be acknowledged with a reason: what the API server refuses cannot. */
+  /** Whether it can be acknowledged with a reason. Problems that the API server rejects cannot. */
   public get isAcknowledgeable(): boolean {
     return isAcknowledgeable(this.type);
   }
@@ -165,12 +165,12 @@ export class AuditFinding {
   }
 }
 
-/** The file of findings. */
+/** Creates the file that findings refer to. */
 export function sourceFile(name: string, source: Source): SourceFile {
   return new SourceFile(name, source);
 }
 
-/** Faults as findings, in the order of their places. */
+/** Converts problems to findings, sorted by position. */
 export function locatedFindings(
   problems: readonly Diagnostic<PolicyPlace>[],
   file: SourceFile | undefined,
@@ -186,7 +186,7 @@ const WIDEST = 160;
 function excerpt(file: SourceFile, span: Span): string {
   const { line, column } = file.position(span.start);
   const text = file.lineText(line);
-  // A long line is shown around the place.
+  // A long line is cropped around the position.
   const from = column > WIDEST ? column - WIDEST / 2 : 0;
   const shown = text.slice(from, from + WIDEST).replaceAll('\t', ' ');
   if (shown.trim() === '') return '';

@@ -3,14 +3,14 @@ import { show } from '../core/errors/format';
 import { AUDIT } from './codes';
 
 const VERSION = /^v?1\.(\d{1,3})(\.\d+)?$/;
-// Before, the server read other versions of the kind as well.
+// Earlier servers also read other versions of the kind.
 const OLDEST = 24;
 
 /** The version that a policy is checked for by default. */
 export const USUAL_KUBERNETES = '1.34';
 
 /**
- * The minor of a version of Kubernetes.
+ * The minor number of a Kubernetes version.
  *
  * @param version `1.34`, `v1.34` or `1.34.4`.
  * @throws KV4150 for a malformed or unsupported version.

@@ -14,7 +14,7 @@ export interface PlainRequest {
   readonly path: string | undefined;
 }
 
-/** Whether a rule is about a request, by the semantics of the API server. */
+/** Whether a rule matches a request, with the API server's semantics. */
 export function ruleMatches(rule: AuditRuleProps, request: PlainRequest): boolean {
   const { users = [], userGroups = [], verbs = [], namespaces = [], resources = [], nonResourceURLs = [] } = rule;
   if (users.length > 0 && !users.includes(request.user)) return false;
@@ -22,7 +22,7 @@ export function ruleMatches(rule: AuditRuleProps, request: PlainRequest): boolea
   if (verbs.length > 0 && !verbs.includes(request.verb)) return false;
   if (namespaces.length > 0 || resources.length > 0) {
     if (request.path !== undefined) return false;
-    // The empty namespace is that of cluster-scoped resources.
+    // Cluster-scoped resources have the empty namespace.
     if (namespaces.length > 0 && !namespaces.includes(request.namespace)) return false;
     return resources.length === 0 || resources.some((entry) => entryMatches(entry, request));
   }
@@ -39,7 +39,7 @@ function entryMatches(entry: AuditResources, request: PlainRequest): boolean {
   return resources.some((pattern) => resourceMatches(pattern, request.resource, request.subresource));
 }
 
-/** Whether `pods`, `pods/log`, `pods/*`, `*` + `/log` or `*` is about a resource. */
+/** Whether `pods`, `pods/log`, `pods/*`, `*` + `/log` or `*` matches a resource. */
 export function resourceMatches(pattern: string, resource: string, subresource: string): boolean {
   if (pattern === '*') return true;
   if (pattern === (subresource === '' ? resource : `${resource}/${subresource}`)) return true;
@@ -48,7 +48,7 @@ export function resourceMatches(pattern: string, resource: string, subresource: 
   return pattern === `${resource}/*`;
 }
 
-/** Whether a path of a rule is about a path. */
+/** Whether a rule's path pattern matches a path. */
 export function pathMatches(pattern: string, path: string): boolean {
   return pattern === '*' || pattern === path || (pattern.endsWith('*') && path.startsWith(pattern.slice(0, -1)));
 }

@@ -29,7 +29,7 @@ export interface AuditResources {
    * Names such as `pods`, `pods/log`, `pods/*` (pods and all their subresources) and `*` (everything in the group).
    * `pods` alone does not match subresources.
    *
-   * @default - everything of the group
+   * @default - everything in the group
    */
   readonly resources?: readonly string[];
   /**
@@ -88,7 +88,7 @@ export interface AuditRuleProps {
   /**
    * Whether managed fields are left out of the logged objects.
    *
-   * @default - what the policy says
+   * @default - the policy's setting
    */
   readonly omitManagedFields?: boolean;
 }

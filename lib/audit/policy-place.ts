@@ -1,7 +1,7 @@
 import { propertyPath } from '../core/errors/format';
 import type { Span } from '../yaml/node';
 
-/** A key, or the number of an item. */
+/** A key or a list index. */
 export type PathStep = string | number;
 
 /** The place of a diagnostic in an audit policy. */

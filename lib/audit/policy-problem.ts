@@ -4,7 +4,7 @@ import { show } from '../core/errors/format';
 import { AuditPolicy } from './policy';
 
 /**
- * The error of a prop that must be an audit policy.
+ * Validates a prop that must be an audit policy.
  *
  * @param path The construct.
  * @param property The prop.

@@ -93,7 +93,7 @@ export class AuditPolicy {
    *
    * @param text The text, YAML 1.1 or JSON.
    * @param options How it is read.
-   * @throws KV40xx for faults that the API server refuses, KV41xx for those that it ignores and that are not
+   * @throws KV40xx for problems that the API server rejects, KV41xx for those that it ignores and that are not
    * acknowledged, each with its position.
    */
   public static fromYaml(text: string, options: AuditReadOptions = {}): AuditPolicy {
@@ -120,12 +120,12 @@ export class AuditPolicy {
   }
 
   /**
-   * All findings of a policy: errors that the API server raises, faults that it ignores, and lints. Lints run only if
+   * All findings of a policy: errors that the API server raises, problems that it ignores, and lints. Lints run only if
    * there are no errors. Acknowledged findings are left out.
    *
    * @param content The text or the bytes of a file.
    * @param options How it is read.
-   * @throws KV1001 to KV1003 for an acknowledgement that cannot be.
+   * @throws KV1001 to KV1003 for an invalid acknowledgement.
    */
   public static check(content: string | Uint8Array, options: AuditReadOptions = {}): readonly AuditFinding[] {
     const acknowledged = acknowledgements(options.acknowledge);
@@ -136,7 +136,7 @@ export class AuditPolicy {
   }
 
   /**
-   * The errors for which the API server of a version refuses this policy; empty if it accepts it.
+   * The errors for which the API server of a version rejects this policy; empty if it accepts it.
    *
    * @param content The text or the bytes of a file.
    * @param options How it is read.
@@ -152,7 +152,8 @@ export class AuditPolicy {
   }
 
   /**
-   * A policy that the API server accepts, with the places of its rules; faults that the server ignores are skipped.
+   * Reads a policy that the API server accepts, with the positions of its rules. Problems that the server ignores are
+   * skipped.
    *
    * @internal
    */
@@ -237,7 +238,7 @@ export class AuditPolicy {
   }
 
   /**
-   * The errors for which the API server of a version refuses this policy, and lints.
+   * The errors for which the API server of a version rejects this policy, and lints.
    *
    * @param options The version. `file` and `acknowledge` are those with which the policy was read.
    */
@@ -255,8 +256,8 @@ export class AuditPolicy {
   }
 
   /**
-   * The file, the arguments and the volumes that an API server needs for this policy, in the format of kubeadm. On
-   * Deckhouse the platform does this.
+   * The file, the arguments and the volumes that an API server needs for this policy, in kubeadm's format. Deckhouse
+   * sets these up itself.
    *
    * @throws KV4154 for invalid paths and numbers.
    */
@@ -321,7 +322,7 @@ function minorOf({ kubernetes = USUAL_KUBERNETES }: AuditReadOptions): number {
   return kubernetesMinor(kubernetes);
 }
 
-/** A policy as a file. Texts that YAML 1.1 would read as something else are quoted. */
+/** Renders a policy as a file. Strings that YAML 1.1 would read as another type are quoted. */
 export function policyYaml({ rules, omitStages, omitManagedFields }: AuditPolicySpec): string {
   return toYaml({
     apiVersion: 'audit.k8s.io/v1',

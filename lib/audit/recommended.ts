@@ -1,7 +1,7 @@
 import type { AuditLevel, AuditRuleProps } from './model';
 import { AuditRule } from './rule';
 
-// The tests run all checks on these rules, so that a program need not do it at each start.
+// The tests run all checks on these rules, so that programs need not repeat them on every run.
 const none = (props: AuditRuleProps): AuditRule => known('None', props);
 const metadata = (props: AuditRuleProps): AuditRule => known('Metadata', props);
 const request = (props: AuditRuleProps): AuditRule => known('Request', props);
@@ -54,7 +54,7 @@ export const recommendedRules = (): readonly AuditRule[] => [
     verbs: ['get', 'list', 'watch'],
   }),
 
-  // Ways into a container or past the API: a user who takes one acts with the rights of another identity.
+  // Requests that enter a container or bypass the API: the user then acts with another identity's permissions.
   request({
     resources: [
       {
@@ -72,7 +72,7 @@ export const recommendedRules = (): readonly AuditRule[] => [
     ],
   }),
 
-  // Rights and admission: an investigation needs the new state.
+  // Permissions and admission: an investigation needs the new state.
   request({
     verbs: WRITES,
     resources: [
@@ -83,11 +83,11 @@ export const recommendedRules = (): readonly AuditRule[] => [
     ],
   }),
 
-  // Anonymous requests have no place in most clusters, reads included.
+  // Anonymous requests, including reads, are unexpected in most clusters.
   metadata({ userGroups: ['system:unauthenticated'] }),
 
-  // Every other change: who, what and when. Bodies of workloads and ConfigMaps may hold passwords, so none.
+  // Every other change: who, what and when. No bodies, because workloads and ConfigMaps may contain passwords.
   metadata({ verbs: WRITES }),
 
-  // Other reads are most of the load, and are not logged: no rule is about them.
+  // Other reads are most of the load. No rule matches them, so they are not logged.
 ];

@@ -1,16 +1,16 @@
-/** The parts of the path of a request for resources. */
+/** The parts of a resource request's path. */
 export interface ResourcePath {
   /** The API group; the empty one is the core group. */
   readonly group: string;
-  /** The resource with its subresource, such as `pods/log`; undefined for all those of a group or a namespace. */
+  /** The resource with its subresource, such as `pods/log`; undefined for all resources of a group or a namespace. */
   readonly resource: string | undefined;
 }
 
 /**
- * The resources that a path names, by the way in which the API server takes requests apart. Undefined for a path that is none of a
- * resource, such as `/healthz`, or `/apis/apps/v1`, which lists what there is.
+ * The resources that a path refers to, parsed as the API server parses requests. Undefined for a non-resource path,
+ * such as `/healthz` or the discovery path `/apis/apps/v1`.
  *
- * @param pattern A path of a rule. A `*` stands for any name.
+ * @param pattern A rule's path. A `*` stands for any name.
  */
 export function resourcePath(pattern: string): ResourcePath | undefined {
   const [, root, ...rest] = pattern.split('?', 1)[0]!.split('/');
@@ -20,7 +20,7 @@ export function resourcePath(pattern: string): ResourcePath | undefined {
   if (version === undefined || version === '' || group.includes('*') || version.includes('*')) return undefined;
   const words = names.map((name) => name.replaceAll('*', ''));
   if (names.every((name) => name === '')) return undefined;
-  // A namespace comes before its resources; on its own it is one itself.
+  // A namespace precedes its resources; on its own, the namespace is the resource.
   const [first, , ...inside] = words;
   const [resource = '', , subresource = ''] = first === 'namespaces' && inside.length > 0 ? inside : words;
   const isNamed = resource !== '' && !(first === 'namespaces' && inside.length === 0);

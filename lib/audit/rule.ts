@@ -79,7 +79,7 @@ export class AuditRule {
    *
    * @param level How much is logged.
    * @param props The requests.
-   * @throws KV12xx for invalid props, KV4005 to KV4011 for what the API server refuses.
+   * @throws KV12xx for invalid props, KV4005 to KV4011 for values that the API server rejects.
    */
   public static of(level: AuditLevel, props: AuditRuleProps = {}): AuditRule {
     const given = snapshot(props, '');
@@ -143,7 +143,7 @@ const ORDER = [
   'omitManagedFields',
 ] as const;
 
-/** The fields in the order of the platform's documentation; empty lists are left out. */
+/** The fields in the order of the Deckhouse documentation; empty lists are left out. */
 function inOrder(spec: AuditRuleSpec): AuditRuleSpec {
   const isEmpty = (value: unknown): boolean => value === undefined || (Array.isArray(value) && value.length === 0);
   const entries = ORDER.flatMap((key) => (isEmpty(spec[key]) ? [] : [[key, spec[key]] as const]));

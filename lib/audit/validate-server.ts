@@ -13,10 +13,10 @@ const ANY_GROUP_SINCE = 36;
 const { pattern: SUBDOMAIN, maxLength: LONGEST_GROUP } = KUBERNETES_SUBDOMAIN_PATTERN;
 
 /**
- * The faults for which the API server refuses a well-formed policy.
+ * Reports the problems for which the API server rejects a well-formed policy.
  *
  * @param policy The policy.
- * @param minor The minor of the server's version.
+ * @param minor The server's minor version.
  */
 export function validateServer(policy: AuditPolicySpec, minor: number): readonly Diagnostic<PolicyPlace>[] {
   const { rules = [], omitStages } = policy;
@@ -28,7 +28,7 @@ export function validateServer(policy: AuditPolicySpec, minor: number): readonly
   return [...problems, { type: AUDIT.noRules, path: ['rules'], details: { message: 'the policy has no rules' } }];
 }
 
-/** The faults for which the API server refuses a rule. */
+/** Reports the problems for which the API server rejects a rule. */
 export function validateRule(rule: AuditRuleSpec, minor: number, path: Path): readonly Diagnostic<PolicyPlace>[] {
   return [
     ...validateLevel(rule, path),
@@ -80,7 +80,7 @@ function validateUrl(url: string, path: Path): readonly Diagnostic<PolicyPlace>[
       ? [
           problem(
             'a * is not at the end of the path',
-            // The shorter path would be accepted, and never asked for.
+            // For a resource path, the shorter path would be accepted but never match a request.
             resources !== undefined ? asResources(resources) : `write ${show(`${url.slice(0, url.indexOf('*'))}*`)}`,
           ),
         ]

@@ -13,7 +13,7 @@ const STEPS = {
   ],
 } as const;
 
-/** The section of `BOOT.md` about libvirt. A host whose first boot has failed cannot be reached by SSH. */
+/** The libvirt section of `BOOT.md`. A host whose first boot has failed cannot be reached over SSH. */
 export function bootNotes({ hypervisors, os }: Settings, domains: readonly Domain[]): readonly string[] {
   const uris = new Map(hypervisors.map(({ name, uri }) => [name, uri.replaceAll("'", "'\\''")]));
   const isSerial = hasSerialConsole(os);

@@ -6,13 +6,13 @@ import type { Settings } from './libvirt-hosts-props';
 
 const CPU_MODES = ['host-passthrough', 'host-model', 'maximum'];
 
-/** A screen, without which the boot loader of Debian's cloud images may not start. Only `virsh screenshot` shows it. */
+/** A video device, without which the boot loader of Debian's cloud images may not start. Only `virsh screenshot` shows it. */
 const VIDEO = `    <video>
       <model type='vga'/>
     </video>`;
 
 /**
- * A domain in libvirt's XML. The table of the props admits no character that XML would interpret. `apply.sh` fills in
+ * Renders a domain's libvirt XML. The props schema allows no character that XML would interpret. `apply.sh` fills in
  * the metadata. The console has no log file, because Ignition prints the whole config there when it fails.
  */
 export function domainXml({ name, memory, cores, mac, disks }: Domain, settings: Settings): string {
@@ -72,7 +72,7 @@ export function hasSerialConsole(os: MachineOs): boolean {
 
 /** Disks are files, because AppArmor's helper does not follow references to volumes. */
 function diskXml({ serial }: Disk, index: number, files: string): string {
-  // Discarding would give back the space that was allocated for etcd.
+  // Discarding would release the space that was allocated for etcd.
   const discard = serial === SERIALS.etcd ? 'ignore' : 'unmap';
   return `    <disk type='file' device='disk'>
       <driver name='qemu' type='qcow2' cache='none' discard='${discard}'/>

@@ -9,7 +9,7 @@ import type { LibvirtMasters, Settings } from './libvirt-hosts-props';
 /** The serial numbers of the disks that the library manages. The XML and the machine config both take them from here. */
 export const SERIALS = { root: 'root', etcd: 'etcd', containers: 'containers' } as const;
 
-/** The size of the disk of etcd in GiB, where none is given. */
+/** The default size of the etcd disk in GiB. */
 export const ETCD_DISK_SIZE = 10;
 
 /** The size in GiB of the system disk of Debian and Ubuntu, if none is given. Their images have almost no free space. */
@@ -85,7 +85,7 @@ function hostNames(
   return addresses.map((address) => known.get(address) ?? nextFree());
 }
 
-/** The address is part of it, because two programs may have clusters with the same name in one network. */
+/** The address is part of the input, because two programs may have clusters with the same name in one network. */
 function derivedMac(domain: string, address: string): string {
   return `52:54:00${digestOf(`${domain} ${address}`, 6).replace(/../g, ':$&')}`;
 }

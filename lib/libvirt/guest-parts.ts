@@ -56,7 +56,7 @@ const GROW_DISKS: IMachinePart = {
   },
 };
 
-/** The parts that follow from the domain of a host, and then those of the program. */
+/** The parts derived from a host's domain, followed by the program's parts. */
 export function guestParts({ role, address, mac, parts }: Domain, settings: Settings): readonly IMachinePart[] {
   const { subnet, gateway, dns } = settings;
   const network = { mac, addresses: [`${address}/${Cidr.parse(subnet).prefix}`], gateway, dns };

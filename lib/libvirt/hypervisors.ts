@@ -1,7 +1,7 @@
 import { Cidr, Ipv4 } from '../core/values/ip';
 import type { Hypervisor, LibvirtHostsProps } from './libvirt-hosts-props';
 
-/** The names of the hypervisors that can take hosts. */
+/** The names of the hypervisors that can run new hosts. */
 export function activeHypervisors({ hypervisors }: LibvirtHostsProps): readonly string[] {
   return hypervisors.filter(({ state = 'active' }) => state === 'active').map(({ name }) => name);
 }
@@ -11,14 +11,15 @@ export function reachableHypervisors({ hypervisors }: LibvirtHostsProps): readon
   return hypervisors.filter(({ state }) => state !== 'lost');
 }
 
-/** The address of a hypervisor on the bridge; undefined if it has none that the program knows. */
+/** A hypervisor's address on the bridge; undefined if the program does not define one. */
 export function bridgeAddress({ address, uri }: Hypervisor, subnet: string): string | undefined {
   const host = /\/\/(?:[^@/]*@)?([\d.]+)[:/]/.exec(uri)?.[1];
   return address ?? (Ipv4.isValid(host) && Cidr.parse(subnet).contains(Ipv4.parse(host)) ? host : undefined);
 }
 
 /**
- * Where a URI leads, whoever logs in and by which transport. Another port or socket may be a tunnel to another server.
+ * The server that a URI points to, regardless of user and transport. A different port or socket may be a tunnel to
+ * another server.
  */
 export function serverOf(uri: string): string {
   const [, host = '', parameters = ''] = /\/\/(?:[^@/]*@)?([^/]*)\/system\??(.*)/.exec(uri) ?? [];

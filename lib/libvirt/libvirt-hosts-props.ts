@@ -147,7 +147,7 @@ export interface LibvirtHostOptions extends LibvirtNodeOptions {
   /**
    * The name of its hypervisor.
    *
-   * @default - the one in the lock, otherwise the first of those with the fewest hosts of its role
+   * @default - the one in the lock, otherwise the first hypervisor with the fewest hosts of the same role
    */
   readonly hypervisor?: string;
   /**
@@ -318,7 +318,7 @@ const HYPERVISOR = object<Hypervisor>({
   state: optional(oneOf(['active', 'leaving', 'lost'])),
 });
 
-/** The table of `LibvirtHostsProps`. */
+/** The schema of `LibvirtHostsProps`. */
 export const LIBVIRT_HOSTS = object<LibvirtHostsProps>({
   os: required(MACHINE_OS),
   image: required(IMAGE),

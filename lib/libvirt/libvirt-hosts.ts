@@ -54,7 +54,7 @@ export class LibvirtHosts implements IInfrastructure {
     this.props = checkedProps('', LIBVIRT_HOSTS, props, (given) => [...validateProps(given)]);
   }
 
-  /** Refuses Deckhouse, which writes no machine configs. */
+  /** Rejects Deckhouse, which writes no machine configs. */
   public conflicts({ distribution }: ClusterChoice): readonly FindingDetails[] {
     if (distribution.name !== 'Deckhouse') return [];
     const message = 'the machines are set up from machine configs, and Deckhouse writes none';
@@ -122,7 +122,7 @@ export class LibvirtHosts implements IInfrastructure {
     return { steps: steps(`files/${folder}/libvirt`, settings) };
   }
 
-  /** What a change of the machines, their disks and their hypervisors does. */
+  /** Describes the effect of changes to the machines, their disks and their hypervisors. */
   public describe(context: ClusterContext): ClusterDescription {
     const { settings, domains } = this.planOf(context);
     return describeDomains(settings, domains, context.deployed, this.seeded);
@@ -157,7 +157,7 @@ export class LibvirtHosts implements IInfrastructure {
   }
 }
 
-/** The options of a node. Those that nobody has set are left out, so that the lock does not record them. */
+/** A node's options. Unset options are left out, so that the lock does not record them. */
 function nodeOptions(ofRole: LibvirtNodeOptions, own: LibvirtNodeOptions): LibvirtNodeOptions {
   const taints = own.taints ?? ofRole.taints;
   return {

@@ -19,7 +19,7 @@ const SMALLEST_MASTER = [
   ['cores', 2],
 ] as const;
 
-/** Faults that the props have by themselves. */
+/** Validates the props on their own. */
 export function* validateProps(props: LibvirtHostsProps): Iterable<Diagnostic> {
   for (const [key, least] of SMALLEST_MASTER) {
     if (props.masters[key] >= least) continue;
@@ -103,7 +103,7 @@ function* validateAddress(props: LibvirtHostsProps, others: readonly Claim[] = [
   }
 }
 
-/** Faults that show once the hosts have names, and by comparison with the lock. */
+/** Reports problems that appear once the hosts have names, or in comparison with the lock. */
 export function* validateDomain(
   { hosts = {}, replacing, retired = [], hypervisors }: LibvirtHostsProps,
   domains: readonly Domain[],
@@ -135,7 +135,7 @@ export function* validateDomain(
   }
 }
 
-/** What the loss of each hypervisor with several masters would cost. */
+/** Reports what would be lost with each hypervisor that runs several masters. */
 export function* validatePlacement(
   { hypervisors }: LibvirtHostsProps,
   domains: readonly Domain[],
@@ -159,7 +159,7 @@ function costOfLoss(left: number, spare: number): string {
   return spare === 0 ? 'no other could fail' : `only ${spare} more could fail`;
 }
 
-/** Faults of a virtual address on the masters. */
+/** Validates the masters' virtual IP. */
 export function* validateEndpoint(props: LibvirtHostsProps, endpoint: EndpointPlan | undefined): Iterable<Diagnostic> {
   const keepalived = endpoint?.parts?.flatMap(({ parts }) => parts).find((part) => part instanceof KeepalivedService);
   if (keepalived === undefined) return;
@@ -173,13 +173,13 @@ export function* validateEndpoint(props: LibvirtHostsProps, endpoint: EndpointPl
   }
 }
 
-/** Disks that a machine config names by ID, and that its domain lacks. */
+/** Reports disks that a machine config refers to by ID but that its domain lacks. */
 export function* validateDisk({ host, role, disks }: Domain, config: MachineConfig): Iterable<Diagnostic> {
   const { disks: tables = [], filesystems = [], luks = [], raid = [] } = config.toButane().storage ?? {};
   const used = [...[...tables, ...filesystems, ...luks].map(({ device }) => device), ...raid.map((r) => r.devices)];
   const present = disks.map(({ serial }) => deviceOf(serial).path);
   for (const given of new Set(used.flat())) {
-    // Other IDs are made at boot: dm-name-*, md-name-*, coreos-boot-disk.
+    // Other IDs are created at boot: dm-name-*, md-name-*, coreos-boot-disk.
     if (given === undefined || !/^\/dev\/disk\/by-id\/(?:virtio|scsi|ata|nvme|wwn|usb)-/.test(given)) continue;
     if (present.includes(given.replace(/-part\d+$/, ''))) continue;
     const more = { given, allowed: present.join(', ') };

@@ -23,8 +23,8 @@ function clusterScoped(subresources: Subresources = {}, verbs: readonly string[]
 }
 
 /**
- * The resources that kube-apiserver itself serves, by group, as Kubernetes 1.34 answers. A conformance suite compares
- * them with the server's own list. Other groups are those of custom resources, which are not known here.
+ * The resources that kube-apiserver itself serves, by group, as reported by Kubernetes 1.34. A conformance suite
+ * compares them with the server's own list. Other groups belong to custom resources, which are not known here.
  */
 export const API_RESOURCES: Readonly<Record<string, Readonly<Record<string, ApiResource>>>> = {
   '': {
@@ -158,7 +158,7 @@ export const API_RESOURCES: Readonly<Record<string, Readonly<Record<string, ApiR
 /** Verbs of requests for resources. */
 export const RESOURCE_VERBS: readonly string[] = FULL;
 
-/** Verbs of requests for other paths: the methods of HTTP. */
+/** Verbs of non-resource requests: the HTTP methods. */
 export const PATH_VERBS: readonly string[] = [
   'get',
   'head',

@@ -9,9 +9,9 @@ interface Sensitive {
   readonly resource: string;
   readonly subresource: string;
   readonly namespaced: boolean;
-  /** The secrets that its bodies hold. */
+  /** The secrets that its bodies contain. */
   readonly holds: string;
-  /** The verbs that come with such a body, and those that are answered with one. */
+  /** The verbs whose request contains such a body, and those whose response does. */
   readonly sent: readonly string[];
   readonly answered: readonly string[];
 }
@@ -78,7 +78,7 @@ const CONFIGURATION = bodiesOf(({ resource }) => resource === 'configmaps', {
   fix: 'name those that matter in resourceNames, or put a rule of level Metadata for configmaps before this one',
 });
 
-/** A lint of rules that log bodies of some of the sensitive resources. */
+/** A lint for rules that log the bodies of some of the sensitive resources. */
 function bodiesOf(isMeant: (kind: Sensitive) => boolean, text: LintText): Lint {
   const kinds = SENSITIVE.filter(isMeant);
   return ruleLint(text, (rule, report, index, policy) => {
@@ -115,7 +115,7 @@ function leaks(rule: AuditRuleSpec, kind: Sensitive, index: number, policy: Audi
   const names = matching.some((e) => (e.resourceNames ?? []).length === 0)
     ? []
     : matching.flatMap((e) => e.resourceNames ?? []);
-  // Whoever names single ConfigMaps knows what is in them.
+  // A rule that names individual ConfigMaps was written with their content in mind.
   if (kind.resource === 'configmaps' && names.length > 0) return false;
   const question = {
     ...rule,
@@ -167,7 +167,7 @@ const SUBRESOURCES = policyLint(
   },
 );
 
-// A rule logs it for some users: leaving out the others is a decision.
+// Logging it for some users is enough: omitting the others is deliberate.
 function isLogged({ rules }: AuditPolicySpec, resource: string, subresource: string): boolean {
   return rules.some(({ level, resources = [], nonResourceURLs = [] }) => {
     if (level === 'None' || nonResourceURLs.length > 0) return false;
@@ -181,5 +181,5 @@ function isLogged({ rules }: AuditPolicySpec, resource: string, subresource: str
   });
 }
 
-/** Lints of what goes into the log. */
+/** Lints for what goes into the log. */
 export const BODY_LINTS: readonly Lint[] = [LEAK, CONFIGURATION, SUBRESOURCES];

@@ -4,9 +4,7 @@ import { Prefixes } from './prefixes';
 /** The lists of a rule that hold plain names. */
 export const NAME_LISTS = ['users', 'userGroups', 'verbs', 'namespaces'] as const;
 
-/**
- * A rule that may take all requests of others before they are reached. Its names are in sets: a single list can be as long as a file.
- */
+/** A rule that may shadow later rules. Its names are kept in sets, because a single list can be as long as a file. */
 export class WideRule {
   private readonly names: readonly (readonly [(typeof NAME_LISTS)[number], ReadonlySet<string>])[];
   private readonly isOfResources: boolean;
@@ -24,7 +22,7 @@ export class WideRule {
     this.paths = this.isOfResources || nonResourceURLs.length === 0 ? undefined : new WidePaths(nonResourceURLs);
   }
 
-  /** Whether it is about every request that another rule is about. */
+  /** Whether it matches every request that another rule matches. */
   public covers(narrow: AuditRuleProps): boolean {
     const { namespaces = [], resources = [], nonResourceURLs = [] } = narrow;
     if (this.isOfResources && namespaces.length + resources.length === 0) return false;
@@ -59,7 +57,7 @@ class WidePaths {
 class WideResources {
   /** Groups with an entry for all of their resources. */
   private readonly whole = new Set<string>();
-  /** For each group and pattern, the names of objects in its entries. */
+  /** The object names in the entries for each group and pattern. */
   private readonly objects = new Map<string, ReadonlySet<string>[]>();
 
   public constructor(entries: readonly AuditResources[]) {
@@ -89,12 +87,12 @@ class WideResources {
   }
 }
 
-/** A pattern of a group as a key. The name of a group has no slash. */
+/** The key for a group and a pattern. A group name contains no slash. */
 export function resourceKey(group: string, pattern: string): string {
   return `${group}/${pattern}`;
 }
 
-/** The keys of all patterns that are about everything that a given one is about. */
+/** The keys of all patterns that match everything that the given pattern matches. */
 export function widerResources(group: string, pattern: string): readonly string[] {
   const patterns = [...new Set(widerPatterns(pattern))];
   return [...new Set([group, '*'])].flatMap((one) => patterns.map((wider) => resourceKey(one, wider)));
@@ -102,7 +100,7 @@ export function widerResources(group: string, pattern: string): readonly string[
 
 function widerPatterns(pattern: string): readonly string[] {
   const [resource = '', subresource = ''] = pattern.split('/');
-  // `pods/*` is about pods and all their subresources, `*` + `/log` about those of all resources.
+  // `pods/*` matches pods and all their subresources; `*` + `/log` matches that subresource of all resources.
   if (resource === '*' || subresource === '*') return ['*', pattern];
   const whole = `${resource}/*`;
   if (subresource === '') return ['*', pattern, resource, whole];

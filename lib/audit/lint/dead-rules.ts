@@ -17,10 +17,11 @@ const NO_REQUEST = defineFinding('audit', {
 const LISTS = ['users', 'userGroups', 'verbs', 'namespaces', 'nonResourceURLs'] as const;
 
 /**
- * Rules that no request matches.
+ * Reports rules that no request matches.
  *
  * @param policy The policy.
- * @param entries What the lints of single entries found: an entry among others costs nothing, a whole list of them the rule.
+ * @param entries The findings of the entry lints. One dead entry among others is harmless, but a list of only dead
+ * entries disables the rule.
  */
 export function deadRules(
   policy: AuditPolicySpec,

@@ -3,14 +3,14 @@ import { NAME_LISTS, resourceKey, WideRule, widerResources } from './covers';
 import { Prefixes } from './prefixes';
 import { onceFor } from '../../core/once-for';
 
-/** Places of rules in a policy, in their order. */
+/** Indexes of rules in a policy, in order. */
 type Places = readonly number[];
-/** The same with a bit for each rule of the policy: one step of the processor is about 32 of them. */
+/** A set of rules with one bit per rule, so that one CPU operation handles 32 rules. */
 type RuleSet = Uint32Array;
-/** The rules with a name in one of their lists, by these names. Under no name: those that the list does not limit. */
+/** Maps each name in one kind of list to the rules that have it. `undefined` maps to the rules that the list does not limit. */
 type Index = ReadonlyMap<string | undefined, Places>;
 
-/** Rules are compared one by one when they are at most so many, or one in so many of the policy. */
+/** Rules are compared individually if there are at most `FEW`, or at most one in `RARE` of the policy's rules. */
 const FEW = 8;
 const RARE = 256;
 
@@ -34,8 +34,9 @@ const LIMITS = {
 type List = keyof typeof LIMITS;
 
 /**
- * The rules of a policy by the names in their lists. One that covers another rule has, in each list that limits it, all names that the other
- * one has there. Only rules for which this holds are compared: to compare all with all takes minutes for thousands of them.
+ * Indexes a policy's rules by the names in their lists. To cover another rule, a rule must have all of that rule's
+ * names in each list that limits it. Only such rules are compared, because comparing all pairs takes minutes for
+ * thousands of rules.
  */
 class EarlierRules {
   private readonly indices = new Map<List, Index>();
@@ -45,7 +46,7 @@ class EarlierRules {
 
   public constructor(private readonly rules: readonly AuditRuleProps[]) {}
 
-  /** The first rule before a place that covers a given one; -1 when none does. */
+  /** The first rule before an index that covers the given rule; -1 if there is none. */
   public firstCovering(rule: AuditRuleProps, before: number): number {
     for (const place of this.candidates(rule, before)) {
       if (place >= before) return -1;
@@ -54,7 +55,7 @@ class EarlierRules {
     return -1;
   }
 
-  /** The places of rules that may cover a given one, in their order. */
+  /** The indexes of the rules that may cover the given rule, in order. */
   private candidates(rule: AuditRuleProps, before: number): Iterable<number> {
     const conditions: (readonly Places[])[] = [];
     for (const condition of this.conditionsFor(rule)) {
@@ -64,7 +65,7 @@ class EarlierRules {
     return this.meeting(conditions, before);
   }
 
-  /** For each name of a rule, the rules that have it, or a wider one, or no such limit. */
+  /** For each name in a rule, the rules that have that name, a wider one, or no such limit. */
   private *conditionsFor(rule: AuditRuleProps): Generator<readonly Places[]> {
     const { resources = [], nonResourceURLs = [] } = rule;
     for (const list of NAME_LISTS) yield* this.having(list, rule[list] ?? [], (name) => [name]);
@@ -108,7 +109,7 @@ class EarlierRules {
     return this.prefixes.of(path);
   }
 
-  /** The places of rules that meet all conditions. */
+  /** The indexes of the rules that meet all conditions. */
   private *meeting(conditions: readonly (readonly Places[])[], before: number): Generator<number> {
     const found = ruleSet(before).fill(~0);
     for (const condition of conditions) {
@@ -142,7 +143,7 @@ function namesIn(list: (typeof NAME_LISTS)[number]) {
   return (rule: AuditRuleProps): readonly string[] => rule[list] ?? [];
 }
 
-/** The key of a path that is not the beginning of others. Those begin with a slash. */
+/** The key of an exact path. Keys of path prefixes begin with a slash instead. */
 function exactly(path: string): string {
   return `=${path}`;
 }
@@ -158,10 +159,10 @@ function mark(places: Places, rules: RuleSet): void {
   }
 }
 
-/** One index for each policy: its lints share it, and know nothing of each other. */
+/** One index per policy, shared by its otherwise independent lints. */
 const earlierRules = onceFor((policy: AuditPolicySpec) => new EarlierRules(policy.rules));
 
-/** The first rule of a policy, before an index, that decides all requests of a given one; -1 when none does. */
+/** The first rule before an index that matches all requests of the given rule; -1 if there is none. */
 export function firstCovering(policy: AuditPolicySpec, rule: AuditRuleProps, before: number): number {
   return earlierRules(policy).firstCovering(rule, before);
 }

@@ -40,7 +40,7 @@ const HIDDEN_SECRETS = policyLint(
   },
 );
 
-/** The kinds of requests of which all verbs are among these; empty if there is none. */
+/** The kinds of requests (reads, changes) whose verbs are all in this list; empty if there are none. */
 function kindsOf(verbs: readonly string[]): string {
   return Object.entries({ reads: READS, changes: WRITES })
     .filter(([, all]) => all.every((verb) => verbs.includes(verb)))
@@ -48,7 +48,7 @@ function kindsOf(verbs: readonly string[]): string {
     .join(' and ');
 }
 
-/** Whether a rule is about some users or objects, or not about Secrets: leaving those out is a decision. */
+/** Whether a rule matches only some users or objects, or no Secrets. Omitting those from the log is deliberate. */
 function isOfSome(rule: AuditRuleSpec): boolean {
   const { users = [], userGroups = [], nonResourceURLs = [], resources = [] } = rule;
   if (users.length + nonResourceURLs.length > 0) return true;
@@ -83,5 +83,5 @@ const TWICE = policyLint(
   },
 );
 
-/** Lints of what is missing in the log, or in it twice. */
+/** Lints for requests that are missing from the log or logged twice. */
 export const GAP_LINTS: readonly Lint[] = [HIDDEN_SECRETS, TWICE];

@@ -8,7 +8,7 @@ const GROUP =
 /** Users of the control plane, of nodes and of Pods. */
 const USER =
   /^system:(?:anonymous|apiserver|kube-controller-manager|kube-scheduler|kube-proxy|node:[^:]+|serviceaccount:[^:]+:[^:]+)$/;
-/** Names that are neither, and what they are the beginning of. */
+/** Incomplete names that are neither a user nor a group, with the fix. */
 const INCOMPLETE: readonly (readonly [RegExp, string])[] = [
   [/^system:node$/, 'write system:node:NAME for one node, or the group system:nodes for all'],
   [

@@ -10,11 +10,11 @@ import { runLints } from './lint';
 import { PATH_LINTS } from './paths';
 import { REACH_LINTS, WILDCARD } from './reach';
 
-/** Lints of single entries of a rule that no request matches. */
+/** Lints for individual rule entries that no request matches. */
 const ENTRY_LINTS = [WILDCARD, ...KNOWN_LINTS, ...PATH_LINTS, ...IDENTITY_LINTS];
 const OTHER_LINTS = [...BODY_LINTS, ...GAP_LINTS];
 
-/** The lints: policies that the API server accepts, and that are hardly ever intended. */
+/** Runs the lints, which find things that the API server accepts but that are hardly ever intended. */
 export function lintPolicy(policy: AuditPolicySpec): readonly Diagnostic<PolicyPlace>[] {
   const entries = runLints(ENTRY_LINTS, policy);
   return [

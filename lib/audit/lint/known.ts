@@ -8,7 +8,7 @@ import { MEANT_GROUPS, MEANT_RESOURCES, MEANT_VERBS } from './meant';
 
 interface Named {
   readonly group: string;
-  /** As it is written. */
+  /** The pattern as written in the rule. */
   readonly pattern: string;
   readonly resource: string;
   readonly subresource: string;
@@ -184,5 +184,5 @@ const CLUSTER_SCOPED = ruleLint(
   },
 );
 
-/** Lints of names that the API server knows: of single entries. */
+/** Lints that check individual entries against the API server's known names. */
 export const KNOWN_LINTS: readonly Lint[] = [VERB, RESOURCE, GROUP, VERB_OF_RESOURCE, CLUSTER_SCOPED];

@@ -16,7 +16,7 @@ export interface Lint {
   readonly check: (policy: AuditPolicySpec, report: Report) => void;
 }
 
-/** The words of a lint. */
+/** A lint's code and descriptions. */
 export type LintText = Omit<FindingType, 'source' | 'advice'> & { readonly source?: string };
 
 /** A lint over the whole policy. Its errors are advice: all of them can be acknowledged. */
@@ -37,7 +37,7 @@ export function ruleLint(
   });
 }
 
-/** The findings of a list of lints in a policy. */
+/** Runs lints on a policy and returns their findings. */
 export function runLints(lints: readonly Lint[], policy: AuditPolicySpec): readonly Diagnostic<PolicyPlace>[] {
   return lints.flatMap(({ finding: type, check }) => {
     const problems: Diagnostic<PolicyPlace>[] = [];

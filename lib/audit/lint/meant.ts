@@ -1,4 +1,4 @@
-/** Words for verbs, and what requests have in their place. */
+/** Common wrong verbs, and the verbs that requests actually have. */
 export const MEANT_VERBS: Readonly<Record<string, string>> = {
   read: 'write get, list and watch',
   view: 'write get, list and watch',
@@ -16,14 +16,14 @@ export const MEANT_VERBS: Readonly<Record<string, string>> = {
   logs: 'name pods/log among the resources, with the verb get',
 };
 
-/** Names of kinds without a resource of their own, and where their requests go. */
+/** Kinds that have no resource of their own, and where their requests go. */
 export const MEANT_RESOURCES: Readonly<Record<string, string>> = {
   tokenrequests: 'name serviceaccounts/token of the core group: that is where a TokenRequest goes',
   scales: 'name the subresource scale, such as deployments/scale',
   evictions: 'name pods/eviction of the core group',
 };
 
-/** Words for groups, and groups that are gone. */
+/** Common wrong group names, and groups that were removed. */
 export const MEANT_GROUPS: Readonly<Record<string, string>> = {
   core: "the core group is ''",
   v1: "the core group is ''",

@@ -1,7 +1,7 @@
-/** Texts among which those are found with which another text begins, in the time of a binary search. */
+/** A set of strings that finds the prefixes of a given string by binary search. */
 export class Prefixes {
   private readonly sorted: readonly string[];
-  /** For each text, the place of the longest other one with which it begins; -1 for none. */
+  /** For each string, the index of its longest proper prefix in the set; -1 for none. */
   private readonly within: readonly number[];
 
   public constructor(texts: Iterable<string>) {
@@ -11,7 +11,7 @@ export class Prefixes {
     this.within = within;
   }
 
-  /** Those with which a text begins, the longest first. */
+  /** The strings in the set that are prefixes of the given string, longest first. */
   public of(text: string): readonly string[] {
     let low = 0;
     let high = this.sorted.length;
@@ -25,7 +25,7 @@ export class Prefixes {
     return found;
   }
 
-  /** What a text begins with is the text that sorts just before it, or what that one begins with. */
+  /** A string's longest prefix is either the string that sorts just before it, or one of that string's prefixes. */
   private longest(text: string, before: number, within = this.within): number {
     let at = before;
     while (at >= 0 && !text.startsWith(this.sorted[at]!)) at = within[at]!;

@@ -62,7 +62,7 @@ const NOTHING = policyLint(
 
 const WILDCARDS = ['users', 'userGroups', 'namespaces', 'verbs'] as const;
 
-/** A lint of single entries. */
+/** A lint for individual entries. */
 export const WILDCARD: Lint = ruleLint(
   {
     code: 'KV4204',
@@ -82,7 +82,7 @@ export const WILDCARD: Lint = ruleLint(
   },
 );
 
-/** Lints about the reach of rules. */
+/** Lints for which requests reach a rule. */
 export const REACH_LINTS: readonly Lint[] = [DEAD, ALL_STAGES, NOTHING];
 
 /** Whether a rule of a policy decides the requests of a given rule. */

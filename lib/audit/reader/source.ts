@@ -47,7 +47,7 @@ const BRACE_FIRST = /^[\t-\r \u0085\u00a0\u1680\u2000-\u200a\u2028\u2029\u202f\u
 function jsonText(content: string | Uint8Array): string | undefined {
   if (typeof content === 'string') return BRACE_FIRST.test(content) ? content : undefined;
   if (content.find((b) => b > 0x20) !== BRACE) return undefined;
-  // The JSON reader replaces invalid UTF-8; the YAML reader refuses it.
+  // The JSON reader replaces invalid UTF-8; the YAML reader rejects it.
   const text = new TextDecoder('utf-8', { ignoreBOM: true }).decode(content);
   return BRACE_FIRST.test(text) ? text : undefined;
 }

@@ -27,7 +27,8 @@ const TRACKED = {
 /**
  * What the lock records about the domains, and what a change of each value does.
  *
- * @param seeded The configs of the machines that get their network from cloud-init. It is not among their files.
+ * @param seeded The configs of the machines that get their network from cloud-init. The network config is not among
+ * their files.
  */
 export function describeDomains(
   settings: Settings,
@@ -84,14 +85,14 @@ function domainFields(settings: Settings, domain: Domain, deployed: ClusterRecor
   const { name, host, role, address, hypervisor, mac, memory, cores, disks } = domain;
   const before = deployed?.hosts[host];
   const isLost = settings.hypervisors.some((one) => one.name === before?.zone && one.state === 'lost');
-  // Another address takes another machine. The comparison of the hosts reports that.
+  // A different address means a new machine, which the host comparison reports.
   const isRebuilt = before !== undefined && before.address !== address;
   const ifKept = (change: FieldChange): FieldChange => (isLost || isRebuilt ? 'new machines only' : change);
   const afterLoss = role === 'master' ? 'replaces lost masters' : 'replaces nodes';
   return fieldsOf(`machine/${host}`, [
     ['domain', name, 'refused'],
     ['hypervisor', hypervisor, isLost && !isRebuilt ? afterLoss : ifKept('restarts machines')],
-    // The machine finds its network by it.
+    // The machine identifies its network interface by the MAC address.
     ['mac', mac, ifKept('refused')],
     ['memory', memory, ifKept('restarts machines')],
     ['cores', cores, ifKept('restarts machines')],

@@ -21,14 +21,14 @@ const UNLESS_CHANGED = BASH.lines('unless_changed');
 export interface ChangedMachines {
   /** The names of their hosts. */
   readonly hosts: readonly string[];
-  /** The new hypervisors of those that move, by host. */
+  /** The new hypervisor of each machine that moves, by host. */
   readonly moves: ReadonlyMap<string, string>;
   /** The lines of `apply.sh` that describe them. */
   readonly table: string;
 }
 
 /**
- * Restarts machines with other memory, cores or disks, or on another hypervisor: first the masters, then the workers,
+ * Restarts machines with changed memory, cores or disks, or on another hypervisor: first the masters, then the workers,
  * one at a time. They keep their disks and addresses, so the etcd members stay the same.
  */
 export function changeMachines(cluster: RunbookCluster, { hosts, moves, table }: ChangedMachines): Procedure {
@@ -50,7 +50,7 @@ export function changeMachines(cluster: RunbookCluster, { hosts, moves, table }:
     opening: BASH.lines('opening', { machines: bashWord(table) }),
     steps: [
       resumeChange(),
-      // The master that an interrupted run has left may still be booting.
+      // A master may still be booting after an interrupted run.
       membersAnswer(cluster, { seconds: 300 }),
       findTools(['serving']),
       backUp(cluster, 24),
@@ -70,7 +70,7 @@ export function changeMachines(cluster: RunbookCluster, { hosts, moves, table }:
   };
 }
 
-/** It comes before the check of the members, which cannot pass while an interrupted run has a master switched off. */
+/** Runs before the etcd member check, which cannot pass while an interrupted run has left a master switched off. */
 function resumeChange(): Step {
   return {
     ...BASH.step('resume_change'),
@@ -109,7 +109,7 @@ function changeMaster(cluster: RunbookCluster, host: RunbookHost): Step {
   return { ...step, kind: 'change_master', commands };
 }
 
-/** A node stays Ready for 40 seconds after its host has stopped, so the boot is compared, too. */
+/** Waits for a worker to come back. A node stays Ready for 40 seconds after its host stops, so the boot is also compared. */
 function workerIsBack(host: RunbookHost): Step {
   return {
     ...BASH.step('worker_back'),
@@ -124,7 +124,7 @@ function workerIsBack(host: RunbookHost): Step {
   };
 }
 
-/** Pods are spread by this label. */
+/** Updates the node's zone label, by which Pods are spread. */
 function labelZone(host: RunbookHost, zone: string): Step {
   return {
     ...BASH.step('label_zone', { zone }),

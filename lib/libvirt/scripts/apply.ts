@@ -11,7 +11,7 @@ import imageFunctions from './image.sh';
 import seedFunctions from './seed.sh';
 import volumeFunctions from './volumes.sh';
 
-/** `apply.sh`: creates the machines that are missing, and changes or destroys one when it is told to. */
+/** Renders `apply.sh`, which creates missing machines, and changes or destroys a machine on request. */
 export function applyScript(settings: Settings, domains: readonly Domain[]): string {
   const { prefix, pool, image, autostart, os, replacing = '', retired = [] } = settings;
   const variables = {
@@ -40,7 +40,7 @@ export function applyScript(settings: Settings, domains: readonly Domain[]): str
   });
 }
 
-/** The lines of the script that say what the machines are to be. */
+/** The script lines that describe the desired machines. */
 export function machineTable(settings: Settings, domains: readonly Domain[]): string {
   const rows = domains.map(({ host, role, address, mac, hypervisor, memory, cores, disks }) => {
     const sizes = disks.map(({ serial, size = 0 }) => `${serial}:${size}`);

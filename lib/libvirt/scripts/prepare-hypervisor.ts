@@ -15,7 +15,7 @@ const SERVICES = [
   { service: 'NetworkManager', filesOf: keyfiles, mode: '600' },
 ] as const;
 
-/** `prepare-hypervisor.sh`: the daemon, the pool and the bridge of a hypervisor. */
+/** Renders `prepare-hypervisor.sh`, which sets up a hypervisor's daemon, pool and bridge. */
 export function hypervisorScript(settings: Settings): string {
   const { prefix, pool, bridge, gateway, domainType } = settings;
   const hypervisors = reachableHypervisors(settings);
