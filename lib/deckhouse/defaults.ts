@@ -23,10 +23,10 @@ export interface ClusterSettings {
  * Merges the program's settings over the defaults that an operator of a highly available cluster would set explicitly.
  *
  * - `highAvailability`: if it is unset, Deckhouse follows the current number of masters, and scales its components down
- * during a repair that temporarily leaves one master. It is also written for a single master, so that growing to three
- * changes one line.
+ *   during a repair that temporarily leaves one master. It is also written for a single master, so that growing to three
+ *   changes one line.
  * - `basicAuditPolicyEnabled` and `etcd.backup.enabled` match the Deckhouse defaults. They are written so that
- * disabling one shows up in a review.
+ *   disabling one shows up in a review.
  */
 export function withDefaults(
   context: ClusterContext,

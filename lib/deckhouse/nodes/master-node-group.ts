@@ -80,7 +80,7 @@ const TAINT: NodeTaint = { key: CONTROL_PLANE, effect: 'NoSchedule' };
  * The complete master group: Deckhouse creates it only if it is missing, and never corrects it.
  *
  * - The labels `node-role.kubernetes.io/control-plane` and `/master`: Deckhouse uses the first to decide which nodes
- * run a control plane.
+ *   run a control plane.
  * - The taint NoSchedule: etcd must not compete with ordinary Pods.
  * - Disruptions approved by hand: disrupting two masters at once loses the quorum.
  */
