@@ -1,6 +1,6 @@
 import { defineFinding } from '../core/errors/finding-type';
 
-/** Codes of single resources of Yandex Cloud. */
+/** Codes for individual Yandex Cloud resources. */
 export const RESOURCE = {
   size: defineFinding('yandex', {
     code: 'KV7002',
@@ -100,7 +100,7 @@ export const RESOURCE = {
   }),
 } as const;
 
-/** Codes of networks, machines and balancers of clusters. */
+/** Codes for a cluster's networks, machines and balancers. */
 export const CLOUD = {
   hostAddress: defineFinding('yandex', {
     code: 'KV7102',

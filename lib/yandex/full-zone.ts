@@ -10,10 +10,10 @@ import { FULL_ZONE, NEW_ZONES, zonesFix } from './facts/zones';
 
 // The constructs of each program in a closed zone.
 const residents = onceFor<IConstruct, Construct[]>(() => []);
-// Stacks of clusters, which report their contents themselves.
+// Stacks that belong to a cluster, which reports on their contents itself.
 const spokenFor = new WeakSet<IConstruct>();
 
-/** Says once in a program that something is made in a zone that takes no machines. */
+/** Reports, once per program, that something is created in a zone that accepts no new machines. */
 export function checkZone(construct: Construct, zone: YandexZone, property: string): void {
   if (zone !== FULL_ZONE) return;
   const all = residents(construct.node.root);
@@ -27,16 +27,16 @@ export function checkZone(construct: Construct, zone: YandexZone, property: stri
   });
 }
 
-/** Lets the cluster of a stack speak for all that is in it. */
+/** Excludes a stack from `checkZone`, because its cluster reports on its contents. */
 export function speakFor(stack: IConstruct): void {
   spokenFor.add(stack);
 }
 
 /**
- * What is to be said about the zones of a cluster; undefined when all of them take machines.
+ * Returns advice about a cluster's zones; undefined if all of them accept new machines.
  *
  * @param used The zones of its machines.
- * @param named Those that the program names.
+ * @param named The zones that the program sets.
  */
 export function zoneAdvice(
   used: readonly (string | undefined)[],

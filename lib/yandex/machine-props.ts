@@ -12,7 +12,7 @@ import { sizeProblem, YANDEX_PLATFORMS } from './facts/platforms';
 import type { YandexSubnet } from './network/yandex-subnet';
 import { SUBNET } from './network/yandex-subnet';
 
-/** A disk type that is fast enough for machines of a cluster. */
+/** A disk type that is fast enough for cluster machines. */
 export type MachineDisk = 'network-ssd' | 'network-ssd-nonreplicated' | 'network-ssd-io-m3';
 
 /** Props that masters and workers share. */
@@ -102,15 +102,15 @@ export interface YandexMachineProps {
    */
   readonly replacing?: boolean;
   /**
-   * Whether an existing machine stays where it is, although `subnet` and `address` name another place. Only a machine
-   * that is recreated goes there.
+   * Whether an existing machine stays where it is, even if `subnet` and `address` point elsewhere. It moves there only
+   * when it is recreated.
    *
-   * @default false: the plan for another zone is refused, because it would destroy the machine
+   * @default false: a plan for another zone is rejected, because it would destroy the machine
    */
   readonly keepsPlace?: boolean;
 }
 
-/** Cheaper machines, for workers only: etcd can neither share its cores nor be stopped at any time. */
+/** Cheaper machines, for workers only: etcd tolerates neither shared cores nor being stopped at any time. */
 export interface YandexSavings {
   /**
    * The guaranteed share of each core, in percent. A change stops the machine.
@@ -119,37 +119,37 @@ export interface YandexSavings {
    */
   readonly coreFraction?: YandexCoreFraction;
   /**
-   * Whether the cloud may stop the machine at any time, and does so after 24 hours. Nothing starts it again. A change
-   * stops the machine. To take it back, write `false`: Terraform keeps a value that is left out.
+   * Whether the cloud may stop the machine at any time. It always does after 24 hours, and nothing starts it again. A
+   * change stops the machine. To turn it off, set `false` explicitly: Terraform keeps the old value if it is omitted.
    *
    * @default false
    */
   readonly preemptible?: boolean;
 }
 
-/** The table of `YandexSavings`. */
+/** The schema of `YandexSavings`. */
 export const SAVINGS_FIELDS: FieldsOf<YandexSavings> = {
   coreFraction: optional(oneOf<YandexCoreFraction>([5, 20, 50, 100])),
   preemptible: optional(flag()),
 };
 
-/** In place of a public address: the cloud chooses one. */
+/** Used instead of a public address to let the cloud choose one. */
 export const ANY_ADDRESS = 'auto';
 
 const GIVEN = text({ minLength: 1 });
-/** An id of this cloud, or one that only Terraform knows. */
+/** A Yandex Cloud ID, or a token that Terraform resolves. */
 export const CLOUD_ID: Schema<string> = text({
   pattern: /^(?:[A-Za-z0-9][-\w]{0,49}|\$\{TfToken\[[^\]]+\]\})$/,
   form: 'an id: up to 50 letters, digits, hyphens and underscores',
 });
 
-// Errors never show it: it may hold secrets.
+// Errors never show the value, because it may contain secrets.
 const USER_DATA: Schema<string> = instance(
   'a string without values that only Terraform knows',
   (value) => typeof value === 'string' && value !== '' && !value.includes('${TfToken['),
 );
 
-/** The table of the props that masters and workers have in common. */
+/** The schema of the props that masters and workers have in common. */
 export const MACHINE_FIELDS: FieldsOf<YandexMachineProps> = {
   cluster: required(text({ pattern: /^[a-z][-a-z0-9]*$/, form: 'lower-case letters, digits and hyphens' })),
   host: required(
@@ -176,7 +176,7 @@ export const MACHINE_FIELDS: FieldsOf<YandexMachineProps> = {
   keepsPlace: optional(flag()),
 };
 
-/** Faults of a machine that concern more than one of its props. */
+/** Runs the checks of a machine that involve more than one prop. */
 export function validateMachine(props: YandexMachineProps & YandexSavings): readonly Diagnostic[] {
   const { cluster, host, subnet, address, platform = 'standard-v3', cores, memory } = props;
   const name = `${cluster}-${host}`;
@@ -207,13 +207,13 @@ export function validateMachine(props: YandexMachineProps & YandexSavings): read
   ];
 }
 
-/** Size of a boot disk in GB, where none is given. */
+/** The default boot disk size, in GB. */
 export const BOOT_DISK_SIZE = 50;
 
-/** The end of the name of etcd's disk. */
+/** The suffix of the etcd disk's name. */
 export const ETCD = '-etcd';
 
-/** The fault of a disk whose size is no multiple of 93 GB, and has to be. */
+/** Reports a disk whose size must be a multiple of 93 GB and is not. */
 export function validateStep(type: MachineDisk | undefined, size: number, property: string): readonly Diagnostic[] {
   if (!hasSteps(type) || size % DISK_STEP === 0) return [];
   const { message, allowed } = DISK_SIZES;
@@ -224,7 +224,7 @@ function rangeOf({ cidr }: YandexSubnet): string {
   return `an address of ${cidr.toString()}, but not its first two and its last`;
 }
 
-/** The fault of a text that the cloud does not take as the user data of a machine. */
+/** Reports a string that the cloud does not accept as a machine's user data. */
 export function validateUserData(text: string | undefined): readonly Diagnostic[] {
   const { bytes: most } = PLATFORM_LIMITS.yandex;
   const bytes = Buffer.byteLength(text ?? '');

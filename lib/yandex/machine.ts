@@ -9,19 +9,20 @@ import { checkZone } from './full-zone';
 import type { YandexMachineProps, YandexSavings } from './machine-props';
 import { ANY_ADDRESS, BOOT_DISK_SIZE } from './machine-props';
 
-/** The service of the cloud's metadata gives out no token. */
+/** The metadata service issues no token. */
 const CLOSED = 2;
 const OPEN = 1;
 
 const METADATA = { 'serial-port-enable': '1' };
 
 /**
- * Makes the machine of a host.
+ * Creates the machine of a host.
  *
- * Nothing but `replacing` destroys it: not a newer image, not other user data. A change that would is refused by the plan.
+ * Only `replacing` destroys it; a newer image or different user data does not. The plan fails for any other change that
+ * would destroy it.
  *
  * @param scope The construct of the host. The machine is its child `Resource`.
- * @param secondaryDisk Disks that are not made with it.
+ * @param secondaryDisk Disks that are created separately.
  */
 export function makeMachine(
   scope: Construct,

@@ -48,7 +48,7 @@ export class MasterInstance extends Construct {
   public readonly zone: YandexZone;
   private readonly instance: ComputeInstance;
 
-  /** @throws KV12xx, KV7002, KV7003, KV7102, KV7110, KV7111 with all faults in one error. */
+  /** @throws KV12xx, KV7002, KV7003, KV7102, KV7110, KV7111 with all problems in one error. */
   public constructor(scope: Construct, id: string, props: MasterInstanceProps) {
     const given = checkedProps(pathOf(scope, id), PROPS, props, validateMaster);
     super(scope, id);

@@ -14,12 +14,12 @@ interface Master {
   readonly props: MasterInstanceProps;
 }
 
-// The masters of all clusters of a program. They are in separate stacks, which do not know each other.
+// The masters of all clusters in a program. They are in separate stacks, which have no references to each other.
 const clustersOf = onceFor<IConstruct, Map<string, Master[]>>(() => new Map());
 
 const MOST_IN_GROUP = 5;
 
-/** Has a master looked at together with the others of its cluster, when the whole program is known. */
+/** Registers a master to be checked together with the other masters of its cluster, once the whole program is known. */
 export function checkMasters(construct: Construct, props: MasterInstanceProps): void {
   const clusters = clustersOf(construct.node.root);
   const masters = clusters.get(props.cluster) ?? [];

@@ -10,7 +10,7 @@ import { BOOT_DISK_SIZE } from './machine-props';
 import { etcdDiskSizeOf } from './master-instance';
 import type { YandexCloudProps } from './yandex-cloud-props';
 
-/** Warns of quotas that are too low. A cluster that runs is only held against those that its program states. */
+/** Warns about quotas that are too low. A running cluster is checked only if its program sets `quotas`. */
 export function reportQuotas(
   { chart, deployed, masters }: ClusterContext,
   props: YandexCloudProps,

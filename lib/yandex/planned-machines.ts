@@ -12,31 +12,34 @@ import type { YandexSubnet } from './network/yandex-subnet';
 import type { YandexCloudProps, YandexMachines } from './yandex-cloud-props';
 import { dealtZones, zonesOfHosts, zonesOfNetwork } from './zones-of-hosts';
 
-/** A place in the network. */
+/** A location in the network. */
 export interface MachinePlace {
   readonly subnet: YandexSubnet;
   readonly address: string;
 }
 
-/** A host and its place in the network. */
+/** A host and its location in the network. */
 export interface PlannedMachine extends MachinePlace {
   readonly host: PlannedHost;
-  /** Its place in the lock, which it leaves by a runbook; undefined for one that stays. A network that exists may lack the subnet. */
+  /**
+   * Its location in the lock, from which a runbook will move it; undefined if it stays. An existing network may lack
+   * that subnet.
+   */
   readonly formerly: { readonly subnet: YandexSubnet | undefined; readonly address: string } | undefined;
 }
 
-/** A worker that the program no longer has, and the lock still does. */
+/** A worker that has been removed from the program but is still in the lock. */
 export interface LeavingMachine extends MachinePlace {
   readonly name: string;
 }
 
-// Places in the range of a subnet. There are at most seven masters.
+// Indexes in a subnet's range. There are at most seven masters.
 const FIRST_MASTER = 10;
 const FIRST_WORKER = 20;
 
 /**
- * The disk of etcd. It is not wiped: a machine that is replaced finds the data of the one before, and a person decides about
- * them.
+ * The etcd disk. It is not wiped: a replacement machine finds its predecessor's data, and an operator decides what to
+ * do with it.
  */
 const ETCD_DISK = new DataDisk({
   name: 'etcd',
@@ -47,7 +50,8 @@ const ETCD_DISK = new DataDisk({
 });
 
 /**
- * The machines of a cluster, with fixed addresses: certificates and balancers hold them before the first machine is made.
+ * The machines of a cluster. Their addresses are fixed, because certificates and balancers contain them before the
+ * first machine is created.
  *
  * @param masters The number of masters.
  * @param deployed The cluster in the lock, whose hosts keep their zones.
@@ -95,7 +99,7 @@ export function plannedMachines(
   ];
 }
 
-/** The place of a host that has to leave its zone. */
+/** The current location of a host that has to leave its zone. */
 function placeBefore(
   name: string,
   { zone }: YandexSubnet,
@@ -108,10 +112,10 @@ function placeBefore(
 }
 
 /**
- * The machines of workers that leave: each where it is.
+ * The machines of the workers that are leaving, each at its current location.
  *
- * @param workers The names of those that stay.
- * @throws KV7103 for a network that exists and has no subnet where one of them is.
+ * @param workers The names of the workers that stay.
+ * @throws KV7103 if an existing network has no subnet in the zone of one of them.
  */
 export function leavingMachines(
   { zones }: YandexCloudProps,
@@ -121,7 +125,7 @@ export function leavingMachines(
 ): readonly LeavingMachine[] {
   const { deployed } = context;
   const leaving = leavingHosts(context, 'worker', workers);
-  // A lock without zones has the workers of a program that has dealt them out one at a time.
+  // If the lock has no zones, its workers were assigned to zones round-robin.
   const names = Array.from({ length: workers.length + leaving.length }, (_, i) => `worker-${i}`);
   const dealt = dealtZones(names, zonesOfNetwork(zones, deployed), deployed);
   return leaving.map(({ name, address }) => ({
@@ -131,7 +135,7 @@ export function leavingMachines(
   }));
 }
 
-/** What is to be said about hosts that would move only because the lock does not know their zones; undefined when there are none. */
+/** Returns advice about hosts that would move only because the lock does not record their zones; undefined if there are none. */
 export function movedForNoReason(
   machines: readonly PlannedMachine[],
   deployed: ClusterContext['deployed'],

@@ -17,13 +17,13 @@ const PROPS = object<RetiredMasterInstanceProps>({ host: required(MACHINE_FIELDS
 
 /**
  * Retires a master: it replaces the `MasterInstance` in the same stack. The next apply destroys the machine. The etcd
- * disk stays in the cloud, but is no longer managed by Terraform: delete it by hand when nobody needs it any more. (An
+ * disk stays in the cloud, but is no longer managed by Terraform: delete it by hand when it is no longer needed. (An
  * empty stack would destroy both.)
  *
  * Remove the member from etcd first, and retire one master at a time.
  */
 export class RetiredMasterInstance extends Construct {
-  /** @throws KV12xx with all faults in one error. */
+  /** @throws KV12xx with all problems in one error. */
   public constructor(scope: Construct, id: string, props: RetiredMasterInstanceProps) {
     const { host } = checkedProps(pathOf(scope, id), PROPS, props);
     super(scope, id);
@@ -31,7 +31,7 @@ export class RetiredMasterInstance extends Construct {
   }
 }
 
-/** A resource that Terraform takes out of its state and leaves in the cloud. */
+/** A resource that Terraform removes from its state but leaves in the cloud. */
 class Forgotten extends TerraformElement {
   public constructor(
     scope: Construct,

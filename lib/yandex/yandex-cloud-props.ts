@@ -100,8 +100,8 @@ export interface YandexMasters extends YandexMachines {
 /** The workers. */
 export interface YandexWorkers extends YandexMachines, YandexSavings {
   /**
-   * Number of workers. If it is lowered, the last ones leave: the runbook `remove-nodes` takes them out of the cluster,
-   * and the apply after it destroys their machines.
+   * Number of workers. If it is lowered, the last ones are removed: the runbook `remove-nodes` takes them out of the
+   * cluster, and the next apply destroys their machines.
    */
   readonly count: number;
   /**
@@ -117,7 +117,7 @@ export interface YandexClusterNetwork {
   /** The private network to split among the zones, from /14 to /26. */
   readonly cidr: string;
   /**
-   * Address ranges for single zones, in place of their quarters: see `YandexNetwork`.
+   * Address ranges for individual zones, instead of their quarters: see `YandexNetwork`.
    *
    * @default - none
    */
@@ -159,13 +159,13 @@ export interface YandexCloudProps {
    */
   readonly workers?: YandexWorkers;
   /**
-   * The zones, over which machines are distributed, whatever the order of the list. With a lock, a machine keeps its
-   * zone as long as the list has it. Otherwise the runbook `move-hosts` moves it.
+   * The zones over which machines are distributed. The order does not matter. With a lock, a machine keeps its zone as
+   * long as that zone is in the list. Otherwise the runbook `move-hosts` moves it.
    *
    * @default - ru-central1-a, -b and -d, with a warning, because -b accepts no new machines
    */
   readonly zones?: readonly YandexZone[];
-  /** Networks from which people and programs reach the API, for example `10.0.0.0/8`. */
+  /** Networks from which clients reach the API, for example `10.0.0.0/8`. */
   readonly apiClients: readonly string[];
   /**
    * Networks from which the machines can be reached with SSH. The runbooks need it, and so does the installer of Debian
@@ -189,7 +189,7 @@ export interface YandexCloudProps {
    */
   readonly podNetworkPorts?: readonly number[];
   /**
-   * The quotas that are free for the cluster. If it needs more, the synth warns (KV7121).
+   * The quotas that are available to the cluster. If it needs more, the synth warns (KV7121).
    *
    * @default - those of a new cloud; not checked once the cluster runs
    */
@@ -246,7 +246,7 @@ const MACHINES: FieldsOf<YandexMachines> = {
   kubelet: optional(jsonObject()),
 };
 
-/** Whether the network is one that exists. */
+/** Whether the network is an existing one. */
 export function isExisting(network: YandexCloudProps['network']): network is IYandexNetwork {
   return 'networkId' in network;
 }
@@ -254,7 +254,7 @@ export function isExisting(network: YandexCloudProps['network']): network is IYa
 const isNetwork = (value: unknown): boolean =>
   typeof value === 'object' && value !== null && ('cidr' in value || 'networkId' in value);
 
-/** The table of `YandexCloudProps`. */
+/** The schema of `YandexCloudProps`. */
 export const YANDEX_CLOUD = object<YandexCloudProps>(
   {
     folderId: required(CLOUD_ID),

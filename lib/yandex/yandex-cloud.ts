@@ -49,13 +49,13 @@ interface Planned {
   readonly stacks: ClusterStacks;
   readonly masters: readonly PlannedMachine[];
   readonly workers: readonly PlannedMachine[];
-  /** Workers that leave. Their machines stay until they have left the cluster. */
+  /** Workers that are being removed. Their machines stay until they have left the cluster. */
   readonly leaving: readonly LeavingMachine[];
   readonly groups: SecurityGroups;
   readonly placementGroupId: string | undefined;
 }
 
-/** Machines for `apply.sh`. Every plan has the values that only a machine at rest can change. */
+/** Describes the machines for `apply.sh`. The values that can change only on a stopped machine appear in every plan. */
 const MACHINE = {
   type: ComputeInstance.tfResourceType,
   disk: ComputeDisk.tfResourceType,
@@ -65,7 +65,7 @@ const MACHINE = {
 } as const;
 
 const API_PORT = 6443;
-// A group that gives each machine a server of its own takes five.
+// A placement group that puts each machine on its own server holds at most five.
 const MOST_IN_GROUP = 5;
 
 /**
@@ -79,17 +79,17 @@ export class YandexCloud implements IInfrastructure {
   private readonly props: YandexCloudProps;
   private planned: Planned | undefined;
 
-  /** @throws KV12xx with all faults in one error. */
+  /** @throws KV12xx with all problems in one error. */
   public constructor(props: YandexCloudProps) {
     this.props = checkedProps('', YANDEX_CLOUD, props, ({ workers }) => validateBalancer(workers?.balancer));
   }
 
-  /** The security groups, whose IDs rules of other resources can name. Undefined until the cluster is created. */
+  /** The security groups, whose IDs can be used in the rules of other resources. Undefined until the cluster is created. */
   public get securityGroups(): SecurityGroups | undefined {
     return this.planned?.groups;
   }
 
-  /** Refuses Deckhouse, whose installer creates the machines. */
+  /** Rejects Deckhouse, whose installer creates the machines. */
   public conflicts({ distribution }: ClusterChoice): readonly FindingDetails[] {
     if (distribution.name !== 'Deckhouse') return [];
     const message = 'the installer of Deckhouse creates the machines itself';
@@ -133,7 +133,7 @@ export class YandexCloud implements IInfrastructure {
     return { hosts: all.map(({ host }) => host) };
   }
 
-  /** What a change of the machines, disks and networks does. */
+  /** Describes the effects of changing the machines, disks and networks. */
   public describe(context: ClusterContext): ClusterDescription {
     return {
       ...describeStacks(context),
@@ -207,12 +207,12 @@ export class YandexCloud implements IInfrastructure {
     return bootNotes(this.props);
   }
 
-  /** Has Terraform print an address that the operator needs to install the machines. */
+  /** Adds a Terraform output for an address that the operator needs to install the machines. */
   private addOutput(stack: TerraformStack, name: string, value: string): void {
     if (this.props.os.setup === 'installer') new TerraformOutput(stack, name, { value }).overrideLogicalId(name);
   }
 
-  /** The security groups and the load balancers. */
+  /** Adds the security groups and the load balancers. */
   private addAccess(
     stack: TerraformStack,
     cluster: string,
@@ -238,7 +238,7 @@ export class YandexCloud implements IInfrastructure {
     return groups;
   }
 
-  /** The stack of the workers. */
+  /** Adds the workers' stack. */
   private addWorkers(
     { stacks, workers, leaving, groups }: Planned,
     shared: Omit<YandexMachineProps, 'host' | 'subnet' | 'address' | 'imageId'>,
@@ -264,7 +264,7 @@ export class YandexCloud implements IInfrastructure {
   }
 }
 
-/** A machine that moves is behind its balancer before and after it. */
+/** The balancer's targets. A machine that moves is listed with both its old and its new address. */
 function targetsOf(machines: readonly PlannedMachine[]): readonly MachinePlace[] {
   return machines.flatMap(({ subnet, address, formerly }) => [
     { subnet, address },
@@ -272,7 +272,7 @@ function targetsOf(machines: readonly PlannedMachine[]): readonly MachinePlace[]
   ]);
 }
 
-/** The name of a host ends with its position. */
+/** A host's name ends with its index. */
 function publicAddressOf({ publicAddresses = false }: YandexMachines, host: string): string | undefined {
   if (typeof publicAddresses === 'boolean') return publicAddresses ? ANY_ADDRESS : undefined;
   return publicAddresses[Number(host.split('-').at(-1))];

@@ -4,9 +4,9 @@ import type { YandexZone } from './facts/zones';
 import { UNNAMED_ZONES, YANDEX_ZONES } from './facts/zones';
 
 /**
- * The zones in which a cluster has subnets. A host that leaves its zone needs the one there until it is gone.
+ * The zones in which a cluster has subnets. A host that leaves its zone needs the subnet there until it has moved.
  *
- * @param named Those that the program names.
+ * @param named The zones that the program sets.
  */
 export function zonesOfNetwork(
   named: readonly YandexZone[] | undefined,
@@ -16,7 +16,7 @@ export function zonesOfNetwork(
   return inOrder([...(named ?? UNNAMED_ZONES), ...taken]);
 }
 
-/** The zones for the hosts of a cluster. Where the program names none, no host has to leave its zone. */
+/** The zones for the hosts of a cluster. If the program sets none, no host has to leave its zone. */
 export function zonesOfHosts(
   named: readonly YandexZone[] | undefined,
   deployed: ClusterContext['deployed'],
@@ -24,17 +24,17 @@ export function zonesOfHosts(
   return named === undefined ? zonesOfNetwork(named, deployed) : inOrder(named);
 }
 
-/** If the order of a list counted, masters would move away from their disks when somebody changes it. */
+/** Sorts zones. Otherwise reordering the list would move masters away from their disks. */
 function inOrder(zones: readonly string[]): readonly YandexZone[] {
   return YANDEX_ZONES.filter((zone) => zones.includes(zone));
 }
 
 /**
- * Deals zones out to hosts with the same role. A host that has one of them keeps it. Each of the others gets the zone with the fewest hosts,
- * which is one zone at a time in a new cluster.
+ * Assigns zones to hosts with the same role. A host that is already in one of the zones keeps it. Each other host gets
+ * the zone with the fewest hosts, which is round-robin in a new cluster.
  *
  * @param names The hosts, in order.
- * @param deployed The cluster in the lock. One that an earlier version has written knows no zones.
+ * @param deployed The cluster in the lock. A lock written by an earlier version has no zones.
  */
 export function dealtZones(
   names: readonly string[],

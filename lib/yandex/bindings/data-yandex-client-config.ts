@@ -9,7 +9,7 @@ import { YandexDataSource } from './resource';
 /** The config of the data source. It has no properties. */
 export type DataYandexClientConfigConfig = TerraformMetaArguments;
 
-/** The table of the settings of the provider. */
+/** The schema of the client config data source. */
 export const DATA_CLIENT_CONFIG = resourceTable(
   'yandex_client_config',
   object<OwnProperties<DataYandexClientConfigConfig>>({}),
@@ -20,7 +20,7 @@ export class DataYandexClientConfig extends YandexDataSource {
   /** Its type in Terraform. */
   public static readonly tfResourceType = DATA_CLIENT_CONFIG.type;
 
-  /** @throws KV12xx with all faults in one error. */
+  /** @throws KV12xx with all problems in one error. */
   public constructor(scope: Construct, id: string, config?: DataYandexClientConfigConfig) {
     super(scope, id, DATA_CLIENT_CONFIG, config);
   }

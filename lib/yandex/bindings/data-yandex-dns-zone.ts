@@ -26,7 +26,7 @@ export interface DataYandexDnsZoneConfig extends ExistingConfig {
   readonly timeouts?: Timeouts;
 }
 
-/** The table of a DNS zone that exists. */
+/** The schema of the DNS zone data source. */
 export const DATA_DNS_ZONE = resourceTable(
   'yandex_dns_zone',
   object<OwnProperties<DataYandexDnsZoneConfig>>(
@@ -44,7 +44,7 @@ export class DataYandexDnsZone extends YandexDataSource {
   /** Its type in Terraform. */
   public static readonly tfResourceType = DATA_DNS_ZONE.type;
 
-  /** @throws KV12xx with all faults in one error. */
+  /** @throws KV12xx with all problems in one error. */
   public constructor(scope: Construct, id: string, config?: DataYandexDnsZoneConfig) {
     super(scope, id, DATA_DNS_ZONE, config);
   }
@@ -74,7 +74,7 @@ export class DataYandexDnsZone extends YandexDataSource {
     return this.getListAttribute('private_networks');
   }
 
-  /** Whether the cloud refuses to delete the zone. */
+  /** Whether the zone is protected from deletion. */
   public get deletionProtection(): IResolvable {
     return this.getBooleanAttribute('deletion_protection');
   }

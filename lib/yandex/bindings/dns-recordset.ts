@@ -31,7 +31,7 @@ export interface DnsRecordsetConfig extends TerraformMetaArguments {
 
 const REPLACES = { change: 'replaces' } as const;
 
-/** The table of the records of a name. */
+/** The schema of a DNS record set. */
 export const DNS_RECORDSET = resourceTable(
   'yandex_dns_recordset',
   object<OwnProperties<DnsRecordsetConfig>>({
@@ -49,7 +49,7 @@ export class DnsRecordset extends YandexResource {
   /** Its type in Terraform. */
   public static readonly tfResourceType = DNS_RECORDSET.type;
 
-  /** @throws KV12xx with all faults in one error. */
+  /** @throws KV12xx with all problems in one error. */
   public constructor(scope: Construct, id: string, config: DnsRecordsetConfig) {
     super(scope, id, DNS_RECORDSET, config);
   }

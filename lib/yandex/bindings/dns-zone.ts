@@ -26,14 +26,14 @@ export interface DnsZoneConfig extends CommonConfig {
    */
   readonly privateNetworks?: readonly string[];
   /**
-   * Whether the cloud refuses to delete the zone.
+   * Whether the zone is protected from deletion.
    *
    * @default false
    */
   readonly deletionProtection?: boolean | IResolvable;
 }
 
-/** The table of a DNS zone. */
+/** The schema of a DNS zone. */
 export const DNS_ZONE = resourceTable(
   'yandex_dns_zone',
   object<OwnProperties<DnsZoneConfig>>({
@@ -58,7 +58,7 @@ export class DnsZone extends YandexResource {
   /** Its type in Terraform. */
   public static readonly tfResourceType = DNS_ZONE.type;
 
-  /** @throws KV12xx with all faults in one error. */
+  /** @throws KV12xx with all problems in one error. */
   public constructor(scope: Construct, id: string, config: DnsZoneConfig) {
     super(scope, id, DNS_ZONE, config);
   }

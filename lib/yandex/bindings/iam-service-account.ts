@@ -33,7 +33,7 @@ export interface IamServiceAccountConfig extends TerraformMetaArguments {
   readonly timeouts?: Timeouts;
 }
 
-/** The table of a service account. */
+/** The schema of a service account. */
 export const IAM_SERVICE_ACCOUNT = resourceTable(
   'yandex_iam_service_account',
   object<OwnProperties<IamServiceAccountConfig>>({
@@ -54,7 +54,7 @@ export class IamServiceAccount extends YandexResource {
   /** Its type in Terraform. */
   public static readonly tfResourceType = IAM_SERVICE_ACCOUNT.type;
 
-  /** @throws KV12xx with all faults in one error. */
+  /** @throws KV12xx with all problems in one error. */
   public constructor(scope: Construct, id: string, config: IamServiceAccountConfig) {
     super(scope, id, IAM_SERVICE_ACCOUNT, config);
   }

@@ -24,14 +24,14 @@ export interface KmsSymmetricKeyConfig extends CommonConfig {
    */
   readonly rotationPeriod?: string;
   /**
-   * Whether the cloud refuses to delete the key. Without the key, disks that it encrypts are lost.
+   * Whether the key is protected from deletion. Without the key, disks that it encrypts are lost.
    *
    * @default false
    */
   readonly deletionProtection?: boolean | IResolvable;
 }
 
-/** The table of a key. */
+/** The schema of a key. */
 export const KMS_SYMMETRIC_KEY = resourceTable(
   'yandex_kms_symmetric_key',
   object<OwnProperties<KmsSymmetricKeyConfig>>({
@@ -43,12 +43,12 @@ export const KMS_SYMMETRIC_KEY = resourceTable(
   }),
 );
 
-/** A key for the encryption of disks: `yandex_kms_symmetric_key`. */
+/** A disk encryption key: `yandex_kms_symmetric_key`. */
 export class KmsSymmetricKey extends YandexResource {
   /** Its type in Terraform. */
   public static readonly tfResourceType = KMS_SYMMETRIC_KEY.type;
 
-  /** @throws KV12xx with all faults in one error. */
+  /** @throws KV12xx with all problems in one error. */
   public constructor(scope: Construct, id: string, config?: KmsSymmetricKeyConfig) {
     super(scope, id, KMS_SYMMETRIC_KEY, config);
   }

@@ -61,7 +61,7 @@ export interface LbNetworkLoadBalancerListener {
    */
   readonly targetPort?: number;
   /**
-   * The protocol, in lower case. UDP has to be enabled by the support of the cloud.
+   * The protocol, in lower case. UDP has to be enabled by Yandex Cloud support.
    *
    * @default - `tcp`
    */
@@ -69,11 +69,11 @@ export interface LbNetworkLoadBalancerListener {
   /**
    * A public address. Cannot be combined with `internalAddressSpec`.
    *
-   * @default - an address of the network
+   * @default - an internal address
    */
   readonly externalAddressSpec?: LbNetworkLoadBalancerListenerExternalAddressSpec;
   /**
-   * An address of the network. Cannot be combined with `externalAddressSpec`.
+   * An internal address. Cannot be combined with `externalAddressSpec`.
    *
    * @default - a public address
    */
@@ -105,13 +105,13 @@ export interface LbNetworkLoadBalancerAttachedTargetGroupHealthcheck {
   /**
    * A check that only connects. Cannot be combined with `httpOptions`.
    *
-   * @default - by HTTP
+   * @default - an HTTP check
    */
   readonly tcpOptions?: LbNetworkLoadBalancerAttachedTargetGroupHealthcheckTcpOptions;
   /**
    * A check with plain HTTP. Cannot be combined with `tcpOptions`.
    *
-   * @default - by a connection
+   * @default - a TCP check
    */
   readonly httpOptions?: LbNetworkLoadBalancerAttachedTargetGroupHealthcheckHttpOptions;
   /**
@@ -133,7 +133,7 @@ export interface LbNetworkLoadBalancerAttachedTargetGroupHealthcheck {
    */
   readonly healthyThreshold?: number;
   /**
-   * Number of failed checks after which it gets none, 2 to 10.
+   * Number of failed checks after which a target gets no connections, 2 to 10.
    *
    * @default 2
    */
@@ -151,7 +151,7 @@ export interface LbNetworkLoadBalancerAttachedTargetGroup {
 /** The config of a load balancer. */
 export interface LbNetworkLoadBalancerConfig extends CommonConfig {
   /**
-   * Whether it has public addresses or addresses of the network. The cloud refuses a change.
+   * Whether it has public or internal addresses. The cloud rejects a change of the type.
    *
    * @default 'external'
    */
@@ -169,7 +169,7 @@ export interface LbNetworkLoadBalancerConfig extends CommonConfig {
    */
   readonly attachedTargetGroup?: readonly LbNetworkLoadBalancerAttachedTargetGroup[] | IResolvable;
   /**
-   * Whether the cloud refuses to delete the load balancer.
+   * Whether the load balancer is protected from deletion.
    *
    * @default false
    */
@@ -237,7 +237,7 @@ const HEALTHCHECK = object<LbNetworkLoadBalancerAttachedTargetGroupHealthcheck>(
   [exactlyOneOf('tcpOptions', 'httpOptions')],
 );
 
-/** The table of a load balancer. */
+/** The schema of a load balancer. */
 export const LB_NETWORK_LOAD_BALANCER = resourceTable(
   'yandex_lb_network_load_balancer',
   object<OwnProperties<LbNetworkLoadBalancerConfig>>({
@@ -263,7 +263,7 @@ export class LbNetworkLoadBalancer extends YandexResource {
   /** Its type in Terraform. */
   public static readonly tfResourceType = LB_NETWORK_LOAD_BALANCER.type;
 
-  /** @throws KV12xx with all faults in one error. */
+  /** @throws KV12xx with all problems in one error. */
   public constructor(scope: Construct, id: string, config?: LbNetworkLoadBalancerConfig) {
     super(scope, id, LB_NETWORK_LOAD_BALANCER, config);
     checkBalancer(this, this.synthesizeAttributes());

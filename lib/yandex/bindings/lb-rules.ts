@@ -16,9 +16,9 @@ const TLS_PORTS: readonly unknown[] = [443, 6443, 8443];
 const users = onceFor<IConstruct, Map<string, Construct>>(() => new Map());
 
 /**
- * Reports what the provider accepts of a load balancer, and what then fails in the cloud. Lazy values are passed over.
+ * Reports load balancer settings that the provider accepts but that fail in the cloud. Lazy values are skipped.
  *
- * @param attributes As they are written, with names in snake case.
+ * @param attributes The rendered attributes, with names in snake case.
  */
 export function checkBalancer(balancer: Construct, attributes: Block): void {
   const problems = [...validateType(attributes), ...validateCheck(attributes), ...validatePort(balancer, attributes)];

@@ -34,7 +34,7 @@ export interface LbTargetGroupConfig extends CommonConfig {
   readonly regionId?: string;
 }
 
-/** The table of a target group. */
+/** The schema of a target group. */
 export const LB_TARGET_GROUP = resourceTable(
   'yandex_lb_target_group',
   object<OwnProperties<LbTargetGroupConfig>>({
@@ -54,14 +54,14 @@ export class LbTargetGroup extends YandexResource {
   public static readonly tfResourceType = LB_TARGET_GROUP.type;
   private reference: string | undefined;
 
-  /** @throws KV12xx with all faults in one error. */
+  /** @throws KV12xx with all problems in one error. */
   public constructor(scope: Construct, id: string, config?: LbTargetGroupConfig) {
     super(scope, id, LB_TARGET_GROUP, config);
   }
 
   /** The ID that the provider assigns. */
   public override get id(): string {
-    // Always the same token, by which two load balancers see that they share the group.
+    // Always return the same token, so that two load balancers can be recognized as sharing the group.
     return (this.reference ??= super.id);
   }
 

@@ -5,7 +5,7 @@ import type { ResourceTable } from '../../terraform/check-config';
 import { CheckedDataSource, CheckedResource } from '../../terraform/resource';
 import { PROVIDER } from './provider-version';
 
-/** A resource of Yandex Cloud. Its table defines which properties can be set, and how they are written. */
+/** A Yandex Cloud resource. Its schema defines which properties can be set, and how they are written. */
 export abstract class YandexResource extends CheckedResource {
   /** @internal */
   protected constructor(scope: Construct, id: string, table: ResourceTable, config?: TerraformMetaArguments) {

@@ -25,7 +25,7 @@ export interface ResourcemanagerFolderIamMemberConfig extends TerraformMetaArgum
 
 const REPLACES = { change: 'replaces' } as const;
 
-/** The table of a role in a folder. */
+/** The schema of a role in a folder. */
 export const RESOURCEMANAGER_FOLDER_IAM_MEMBER = resourceTable(
   'yandex_resourcemanager_folder_iam_member',
   object<OwnProperties<ResourcemanagerFolderIamMemberConfig>>({
@@ -44,7 +44,7 @@ export class ResourcemanagerFolderIamMember extends YandexResource {
   /** Its type in Terraform. */
   public static readonly tfResourceType = RESOURCEMANAGER_FOLDER_IAM_MEMBER.type;
 
-  /** @throws KV12xx with all faults in one error. */
+  /** @throws KV12xx with all problems in one error. */
   public constructor(scope: Construct, id: string, config: ResourcemanagerFolderIamMemberConfig) {
     super(scope, id, RESOURCEMANAGER_FOLDER_IAM_MEMBER, config);
   }

@@ -1,4 +1,4 @@
-// What all resources of Yandex Cloud have in common: names, labels, descriptions, ids.
+// What all Yandex Cloud resources have in common: names, labels, descriptions, IDs.
 import type { TerraformMetaArguments } from 'cdktf';
 
 import type { FieldsOf, Schema } from '../../core/schema/schema';
@@ -35,7 +35,7 @@ export interface CommonConfig extends TerraformMetaArguments {
    */
   readonly folderId?: string;
   /**
-   * Time limits of Terraform.
+   * Terraform's timeouts.
    *
    * @default - some minutes
    */
@@ -58,7 +58,7 @@ export interface ExistingConfig extends TerraformMetaArguments {
   readonly folderId?: string;
 }
 
-/** The id of something in the cloud. */
+/** The ID of a cloud resource. */
 export const ID = text({ minLength: 1 });
 
 /** A description of the usual length. */
@@ -120,7 +120,7 @@ export const PLAIN_LABELS = map(
   64,
 );
 
-/** The fields of `CommonConfig`. A change of the folder replaces most resources. */
+/** The fields of `CommonConfig`. Changing the folder replaces most resources. */
 export function commonFields(
   name: Schema<string>,
   labels: Schema<Readonly<Record<string, string>>>,

@@ -144,7 +144,7 @@ export interface YandexProviderConfig {
   readonly alias?: string;
 }
 
-// Neither is shown in errors: the first is a secret, the second may be the key itself in the place of its path.
+// Neither is shown in errors: the first is a secret, and the second may be the key itself instead of its path.
 const SECRET: Schema<string> = {
   type: 'opaque',
   allowed: 'an expression, for example that of a sensitive variable; a text would be written to cdk.tf.json',
@@ -156,7 +156,7 @@ const KEY_FILE: Schema<string> = {
   fits: (value) => isUnresolved(value) || (typeof value === 'string' && /^[^{}\r\n]+$/.test(value)),
 };
 
-/** The table of the provider. */
+/** The schema of the provider. */
 export const YANDEX_PROVIDER = resourceTable(
   'yandex',
   object<YandexProviderConfig>(
@@ -191,15 +191,15 @@ export const YANDEX_PROVIDER = resourceTable(
 );
 
 /**
- * The provider `yandex-cloud/yandex`. Each stack with resources of Yandex Cloud needs one. It sets the range of
- * provider versions that this package supports.
+ * The provider `yandex-cloud/yandex`. Each stack with Yandex Cloud resources needs one. It sets the range of provider
+ * versions that this package supports.
  */
 export class YandexProvider extends TerraformProvider {
   /** Its name in Terraform. */
   public static readonly tfResourceType = 'yandex';
   private readonly config: YandexProviderConfig;
 
-  /** @throws KV12xx with all faults in one error. */
+  /** @throws KV12xx with all problems in one error. */
   public constructor(scope: Construct, id: string, config?: YandexProviderConfig) {
     const given = checkedConfig(scope, id, YANDEX_PROVIDER, config, new Set());
     super(scope, id, {
@@ -210,9 +210,9 @@ export class YandexProvider extends TerraformProvider {
     this.config = given;
   }
 
-  /** Name among several providers; undefined for the only one. */
+  /** The name that distinguishes it from other providers; undefined if it is the only one. */
   public override get alias(): string | undefined {
-    // cdktf asks before the constructor is done.
+    // cdktf reads this before the constructor has finished.
     return (this.config as YandexProviderConfig | undefined)?.alias;
   }
 

@@ -13,7 +13,10 @@ export const YANDEX_RULES = {
   },
 } satisfies PlatformRules;
 
-/** What a rule of a security group allows: `TCP 22 from 10.0.0.0/8`. Undefined for other objects, and where a record has only digests. */
+/**
+ * Describes what a security group rule allows: `TCP 22 from 10.0.0.0/8`. Undefined for other objects, and if a record
+ * has only digests.
+ */
 function describeRule(record: ClusterRecord, object: string): string | undefined {
   if (!SECURITY_RULES.test(object)) return undefined;
   const rule = recordedContents(record, object) ?? {};
@@ -27,7 +30,7 @@ function describeRule(record: ClusterRecord, object: string): string | undefined
   return [protocol, ...ports, direction === 'egress' ? 'to' : 'from', targets.join(', ')].join(' ');
 }
 
-/** `prod_workers` of `${yandex_vpc_security_group.prod_workers.id}`. */
+/** Extracts `prod_workers` from `${yandex_vpc_security_group.prod_workers.id}`. */
 function withoutReference(target: string): string {
   return /^\$\{yandex_vpc_security_group\.([^.]+)\.id\}$/.exec(target)?.[1] ?? target;
 }

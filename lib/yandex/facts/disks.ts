@@ -1,7 +1,7 @@
 /** A type of network disk. `network-ssd-nonreplicated` has one copy of the data, the others have several. */
 export type YandexDisk = 'network-hdd' | 'network-ssd' | 'network-ssd-nonreplicated' | 'network-ssd-io-m3';
 
-/** All types of disks. */
+/** All disk types. */
 export const YANDEX_DISKS: readonly YandexDisk[] = [
   'network-ssd',
   'network-hdd',
@@ -9,15 +9,15 @@ export const YANDEX_DISKS: readonly YandexDisk[] = [
   'network-ssd-io-m3',
 ];
 
-/** The size of disks of some types is a multiple of this many gigabytes. */
+/** For some disk types, the size must be a multiple of this many gigabytes. */
 export const DISK_STEP = 93;
 
-/** Whether the size of a disk of this type is a multiple of `DISK_STEP`. */
+/** Whether the size of a disk of this type must be a multiple of `DISK_STEP`. */
 export function hasSteps(type: unknown): boolean {
   return type === 'network-ssd-nonreplicated' || type === 'network-ssd-io-m3';
 }
 
-/** The words of an error about the size of such a disk. */
+/** The wording of an error about the size of such a disk. */
 export const DISK_SIZES = {
   message: 'the size of a disk of this type is a multiple of 93 GB',
   allowed: '93, 186, 279, ... GB',

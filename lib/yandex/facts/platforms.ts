@@ -5,15 +5,15 @@ export type YandexPlatform =
 /** Guaranteed share of each core, in percent. */
 export type YandexCoreFraction = 5 | 20 | 50 | 100;
 
-/** Machines that are sold: any of the cores with any of the memory. */
+/** Available machine sizes: any of the core counts with any of the memory sizes. */
 interface Size {
   readonly fractions: readonly YandexCoreFraction[];
   readonly cores: readonly number[];
-  /** GB for each core. */
+  /** GB per core. */
   readonly memory: readonly number[];
 }
 
-/** From a number to another one, in steps. */
+/** The numbers in a range, in steps. */
 function steps(from: number, to: number, by = 1): readonly number[] {
   return Array.from({ length: Math.round((to - from) / by) + 1 }, (_, i) => from + i * by);
 }
@@ -26,7 +26,7 @@ const part = (fractions: readonly YandexCoreFraction[], memory: readonly number[
 });
 const SMALL = steps(2, 16, 2);
 
-/** The sizes of each platform, as the documentation of Compute Cloud lists them. */
+/** The sizes of each platform, as listed in the Compute Cloud documentation. */
 const SIZES: Readonly<Record<YandexPlatform, readonly Size[]>> = {
   'standard-v1': [
     part([5], steps(0.5, 2, 0.5)),
@@ -77,7 +77,7 @@ export function hasPlatform(zone: unknown, platform: unknown): boolean {
   return platform !== 'standard-v1' || zone !== 'ru-central1-d';
 }
 
-/** The reason why a machine is not sold, in words of its properties. */
+/** Why a machine size is not available, in terms of the machine's properties. */
 export interface SizeProblem {
   readonly property: 'coreFraction' | 'cores' | 'memory';
   readonly given: string;
@@ -85,13 +85,13 @@ export interface SizeProblem {
 }
 
 /**
- * Why a platform has no machine of this size.
+ * Explains why a platform has no machine of this size.
  *
- * @param platform Its platform.
+ * @param platform The platform.
  * @param cores Number of cores.
  * @param memory Memory, in GB.
  * @param fraction How much of each core is guaranteed, in percent.
- * @returns The first reason; undefined when it has one.
+ * @returns The first reason; undefined if the size is available.
  */
 export function sizeProblem(
   platform: YandexPlatform,

@@ -1,4 +1,4 @@
-/** The part of the quotas of a cloud that is free for a cluster. The defaults are the quotas of a new cloud. */
+/** The share of a cloud's quotas that is available to a cluster. The defaults are the quotas of a new cloud. */
 export interface YandexQuotas {
   /**
    * Number of machines.

@@ -1,4 +1,4 @@
-/** A zone of Yandex Cloud. */
+/** A Yandex Cloud zone. */
 export type YandexZone = 'ru-central1-a' | 'ru-central1-b' | 'ru-central1-d' | 'ru-central1-e' | 'ru-central1-f';
 
 /** All zones, in alphabetical order. `ru-central1-c` is closed. */
@@ -10,12 +10,12 @@ export const YANDEX_ZONES: readonly YandexZone[] = [
   'ru-central1-f',
 ];
 
-/** The zone in which the cloud makes and changes no machines since 16 December 2026. Those that are there run on. */
+/** The zone in which machines cannot be created or changed since 16 December 2026. Existing machines keep running. */
 export const FULL_ZONE: YandexZone = 'ru-central1-b';
 
 /**
- * The zones of a program that names none. They stay as they are although one of them takes no machines: with others the masters of a
- * cluster that runs would move, and lose their disks.
+ * The default zones. They must not change, although one of them accepts no new machines: with other zones, the masters
+ * of a running cluster would move and lose their disks.
  */
 export const UNNAMED_ZONES: readonly YandexZone[] = ['ru-central1-a', 'ru-central1-b', 'ru-central1-d'];
 
@@ -23,7 +23,7 @@ export const UNNAMED_ZONES: readonly YandexZone[] = ['ru-central1-a', 'ru-centra
 export const NEW_ZONES: readonly YandexZone[] = ['ru-central1-a', 'ru-central1-d', 'ru-central1-e'];
 
 /**
- * What to change where machines are in the full zone, or would be.
+ * The suggested fix if machines are, or would be, in the full zone.
  *
  * @param fresh The zones to set.
  */

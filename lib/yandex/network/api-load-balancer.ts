@@ -33,8 +33,8 @@ export interface InternalAddress {
   /** The address. */
   readonly address: string;
   /**
-   * The port on the masters to which connections are forwarded. It then accepts no other connections, so it cannot be
-   * 6443: forward another port to 6443 on the masters.
+   * The port on the masters to which connections are forwarded. That port then accepts no other connections, so it
+   * cannot be 6443: forward another port to 6443 on the masters.
    */
   readonly targetPort: number;
 }
@@ -52,7 +52,7 @@ export interface ApiLoadBalancerProps {
    */
   readonly port?: number;
   /**
-   * Makes the load balancer internal, with an address of the network.
+   * Makes the load balancer internal, with an address in the network.
    *
    * @default - a public address
    */
@@ -97,17 +97,17 @@ const PROPS = object<ApiLoadBalancerProps>(
 );
 
 /**
- * A load balancer in front of the API servers, for people and programs outside the cluster. It creates an
- * LbNetworkLoadBalancer and an LbTargetGroup.
+ * A load balancer in front of the API servers, for clients outside the cluster. It creates an LbNetworkLoadBalancer and
+ * an LbTargetGroup.
  *
- * Machines of the cluster need a different way to the API, such as `NodeLocalEndpoint`, because a master cannot reach
- * itself through a load balancer of this cloud.
+ * The cluster's machines need a different path to the API, such as `NodeLocalEndpoint`, because a master cannot reach
+ * itself through a Yandex Cloud load balancer.
  */
 export class ApiLoadBalancer extends Construct {
   /** The address for clients. A public address is only known after the apply. */
   public readonly address: string;
 
-  /** @throws KV12xx, KV7109 with all faults in one error. */
+  /** @throws KV12xx, KV7109 with all problems in one error. */
   public constructor(scope: Construct, id: string, props: ApiLoadBalancerProps) {
     const given = checkedProps(pathOf(scope, id), PROPS, props, validateTarget);
     super(scope, id);

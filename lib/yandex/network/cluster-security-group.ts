@@ -18,7 +18,7 @@ const PORTS: Schema<Ports> = instance('a port from 1 to 65535, or the first and 
   Array.isArray(value) ? value.length === 2 && value.every(isPort) : isPort(value),
 );
 
-/** The table of a rule. */
+/** The schema of a rule. */
 export const RULE = object<SecurityRule>({
   name: required(text({ pattern: /^[a-z][-a-z0-9]{0,40}$/, form: 'lower-case letters, digits and hyphens' })),
   from: required(TARGET),
@@ -27,7 +27,7 @@ export const RULE = object<SecurityRule>({
 });
 
 /**
- * A security group for machines of a cluster. It allows all outbound traffic; rules define the inbound traffic.
+ * A security group for a cluster's machines. It allows all outbound traffic; rules define the inbound traffic.
  *
  * It creates a VpcSecurityGroup, and a VpcSecurityGroupRule for each rule, so that a plan shows only the rules that
  * change.
@@ -55,7 +55,7 @@ export class ClusterSecurityGroup extends Construct {
   /**
    * Adds a rule for inbound traffic.
    *
-   * @throws KV12xx, KV7007 with all faults in one error, KV7101 when the group has a rule of this name.
+   * @throws KV12xx, KV7007 with all problems in one error, KV7101 if the group already has a rule with this name.
    */
   public allow(rule: SecurityRule): void {
     const checked = checkedProps(this.node.path, RULE, rule);
@@ -86,7 +86,7 @@ export class ClusterSecurityGroup extends Construct {
   }
 }
 
-/** A range of one port is written as a port: the provider reads it back as one. */
+/** A range of one port is written as a single port, because the provider reads it back that way. */
 function portsOf(ports: Ports | undefined): Partial<VpcSecurityRule> {
   if (ports === undefined) return {};
   if (typeof ports === 'number') return { port: ports };

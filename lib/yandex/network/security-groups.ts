@@ -14,7 +14,7 @@ export interface SecurityGroupsProps {
   readonly cluster: string;
   /** ID of the network. */
   readonly networkId: string;
-  /** Networks from which people and programs outside the cluster reach the API, for example `10.0.0.0/8`. */
+  /** Networks from which clients outside the cluster reach the API, for example `10.0.0.0/8`. */
   readonly apiClients: readonly string[];
   /**
    * Networks from which the machines can be reached with SSH.
@@ -75,7 +75,7 @@ export class SecurityGroups extends Construct {
   /** The group of the workers. */
   public readonly workers: ClusterSecurityGroup;
 
-  /** @throws KV12xx with all faults in one error. */
+  /** @throws KV12xx with all problems in one error. */
   public constructor(scope: Construct, id: string, props: SecurityGroupsProps) {
     const given = checkedProps(pathOf(scope, id), PROPS, props);
     super(scope, id);
@@ -104,7 +104,7 @@ function allowAll(masters: ClusterSecurityGroup, workers: ClusterSecurityGroup, 
   for (const port of podNetworkPorts) {
     masters.allow({ name: `workers-pods-${port}`, from: fromWorkers, protocol: 'UDP', ports: port });
   }
-  // The balancer does not change where connections come from: its port is open to the same clients.
+  // The balancer preserves source addresses, so its port is opened to the same clients.
   for (const port of new Set([API_PORT, balancedPort ?? API_PORT])) {
     if (apiClients.length === 0) break;
     const from = SecurityRuleTarget.networks(...apiClients);

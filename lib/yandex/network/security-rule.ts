@@ -37,7 +37,7 @@ export class SecurityRuleTarget {
   }
 }
 
-/** The shape of a target, also one from another copy of the library. */
+/** The schema of a target. It also accepts one from another copy of the library. */
 export const TARGET: Schema<SecurityRuleTarget> = instance('a SecurityRuleTarget', (value) => hasMark(value, MARK));
 
 /** A rule of a security group. */

@@ -24,7 +24,7 @@ export interface YandexBalancedPort {
 export interface YandexWorkersBalancer {
   /** The ports. A worker gets connections as long as it accepts them on the first `targetPort`. */
   readonly ports: readonly YandexBalancedPort[];
-  /** Networks from which clients come; `0.0.0.0/0` means everybody. The target ports are opened to them. */
+  /** The clients' networks; `0.0.0.0/0` means everybody. The target ports are opened to them. */
   readonly clients: readonly string[];
   /**
    * The public address, a reserved one.
@@ -36,14 +36,14 @@ export interface YandexWorkersBalancer {
 
 const PORT = required(integer({ min: 1, max: 32767 }));
 
-/** The table of `YandexWorkersBalancer`. */
+/** The schema of `YandexWorkersBalancer`. */
 export const WORKERS_BALANCER = object<YandexWorkersBalancer>({
   ports: required(list(object<YandexBalancedPort>({ port: PORT, targetPort: PORT }), { minItems: 1, maxItems: 10 })),
   clients: required(list(text(NETWORK_FORM), { minItems: 1 })),
   publicAddress: optional(text(IPV4_FORM)),
 });
 
-/** Ports that two listeners have. */
+/** Reports ports that two listeners use. */
 export function validateBalancer(balancer: YandexWorkersBalancer | undefined): readonly Diagnostic[] {
   return (balancer?.ports ?? []).flatMap((one, i, all) =>
     (['port', 'targetPort'] as const)
@@ -57,7 +57,7 @@ export function validateBalancer(balancer: YandexWorkersBalancer | undefined): r
   );
 }
 
-/** Makes the load balancer, and lets its clients and its health checks through the group of the workers. */
+/** Creates the load balancer, and allows its clients and health checks in the workers' security group. */
 export function balanceWorkers(
   stack: Construct,
   cluster: string,
@@ -85,7 +85,7 @@ export function balanceWorkers(
   });
   setStateAddress(balancer, name);
   group.allow({ name: 'health-checks', from: SecurityRuleTarget.healthChecks(), protocol: 'TCP', ports: checked });
-  // The load balancer does not change where connections come from.
+  // The load balancer preserves source addresses.
   const from = SecurityRuleTarget.networks(...clients);
   for (const { targetPort } of ports)
     group.allow({ name: `balanced-${targetPort}`, from, protocol: 'TCP', ports: targetPort });

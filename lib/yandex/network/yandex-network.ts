@@ -49,7 +49,7 @@ export interface YandexNetworkProps {
    */
   readonly zones?: readonly YandexZone[];
   /**
-   * Address ranges for single zones, in place of their quarters, for example `{ 'ru-central1-f': '10.10.64.0/18' }`.
+   * Address ranges for individual zones, instead of their quarters, for example `{ 'ru-central1-f': '10.10.64.0/18' }`.
    * ru-central1-f shares its quarter with ru-central1-e: to use both, set a range for the one that you add later. Do
    * not change the range of an existing subnet.
    *
@@ -117,7 +117,7 @@ export class YandexNetwork extends Construct implements IYandexNetwork {
   /**
    * Refers to an existing network. Nothing is created.
    *
-   * @throws KV12xx, KV7104 with all faults in one error.
+   * @throws KV12xx, KV7104 with all problems in one error.
    */
   public static fromIds(network: ExistingNetwork): IYandexNetwork {
     const { networkId, subnets } = checkedProps('', EXISTING, network, validateExisting);
@@ -130,7 +130,7 @@ export class YandexNetwork extends Construct implements IYandexNetwork {
   /** The subnets, in the order of their zones. */
   public readonly subnets: readonly YandexSubnet[];
 
-  /** @throws KV12xx, KV7005 with all faults in one error. */
+  /** @throws KV12xx, KV7005 with all problems in one error. */
   public constructor(scope: Construct, id: string, props: YandexNetworkProps) {
     const given = checkedProps(pathOf(scope, id), PROPS, props, validateRange);
     super(scope, id);
@@ -188,7 +188,7 @@ function inOrder(subnets: readonly YandexSubnet[]): readonly YandexSubnet[] {
   return YANDEX_ZONES.flatMap((zone) => subnets.filter((subnet) => subnet.zone === zone));
 }
 
-// A network has four quarters. Those of the first four zones are as old as the networks of clusters that run.
+// A network has four quarters. Those of the first four zones must not change, because running clusters use them.
 const QUARTERS: Readonly<Record<YandexZone, number>> = {
   'ru-central1-a': 0,
   'ru-central1-b': 1,

@@ -7,7 +7,7 @@ import { Cidr, Ipv4 } from '../../core/values/ip';
 import { CLOUD } from '../codes';
 import type { YandexZone } from '../facts/zones';
 
-/** Addresses that the cloud keeps for itself at the beginning: the network, the gateway, DNS. */
+/** The addresses that the cloud reserves at the start of a subnet: the network, the gateway, DNS. */
 const FIRST = 3;
 
 const MARK = Symbol.for('kvorum/YandexSubnet');
@@ -33,8 +33,8 @@ export class YandexSubnet {
   /**
    * An address in the subnet.
    *
-   * @param number Its place in the range, from 3: `10` is 10.0.0.10 in 10.0.0.0/24.
-   * @throws KV7102 when the subnet has no such address, or the cloud needs it.
+   * @param number Its index in the range, from 3: `10` is 10.0.0.10 in 10.0.0.0/24.
+   * @throws KV7102 if the subnet has no such address, or the cloud reserves it.
    */
   public address(number: number): string {
     if (Number.isInteger(number) && number >= FIRST && number < this.cidr.size - 1) {
@@ -53,5 +53,5 @@ export class YandexSubnet {
   }
 }
 
-/** The shape of a subnet, also one from another copy of the library. */
+/** The schema of a subnet. It also accepts one from another copy of the library. */
 export const SUBNET: Schema<YandexSubnet> = instance('a subnet of a YandexNetwork', (value) => hasMark(value, MARK));

@@ -3,7 +3,7 @@ import type { IConstruct } from 'constructs';
 import { Findings } from '../../../core/errors/findings';
 import { RESOURCE } from '../../codes';
 
-/** Reports that the provider may make a machine or disk again behind a plan that does not say so. */
+/** Reports that the provider may recreate a machine or disk even though the plan does not show it. */
 export function reportRecreation(scope: IConstruct, allowRecreate: unknown): void {
   if (allowRecreate !== true) return;
   const details = { message: 'a change may destroy it although the plan shows an in-place change' };

@@ -30,7 +30,7 @@ export interface ComputeDiskHardwareGenerationLegacyFeatures {
   readonly pciTopology?: 'PCI_TOPOLOGY_V1' | 'PCI_TOPOLOGY_V2';
 }
 
-/** The machines on which the system of a boot disk can run. One of the two. */
+/** The hardware generation that the system on a boot disk can run on. Set one of the two fields. */
 export interface ComputeDiskHardwareGeneration {
   /**
    * Older machines.
@@ -98,14 +98,13 @@ export interface ComputeDiskConfig extends CommonConfig {
    */
   readonly diskPlacementPolicy?: ComputeDiskDiskPlacementPolicy;
   /**
-   * The machines on which the system of the disk can run.
+   * The hardware generation that the system on the disk can run on.
    *
    * @default - as in its image
    */
   readonly hardwareGeneration?: ComputeDiskHardwareGeneration;
   /**
-   * Whether the provider can destroy the disk and create it again for a change that the plan shows as an in-place
-   * change.
+   * Whether the provider can recreate the disk for a change that the plan shows as an in-place change.
    *
    * @default false
    */
@@ -125,7 +124,7 @@ const GENERATION = object<ComputeDiskHardwareGeneration>(
   [atMostOneOf('legacyFeatures', 'generation2Features')],
 );
 
-/** The table of a disk. */
+/** The schema of a disk. */
 export const COMPUTE_DISK = resourceTable(
   'yandex_compute_disk',
   object<OwnProperties<ComputeDiskConfig>>(
@@ -155,7 +154,7 @@ export class ComputeDisk extends YandexResource {
   /** Its type in Terraform. */
   public static readonly tfResourceType = COMPUTE_DISK.type;
 
-  /** @throws KV12xx, KV7003 with all faults in one error. */
+  /** @throws KV12xx, KV7003 with all problems in one error. */
   public constructor(scope: Construct, id: string, config?: ComputeDiskConfig) {
     super(scope, id, COMPUTE_DISK, config);
     reportRecreation(this, config?.allowRecreate);

@@ -98,7 +98,7 @@ export interface ComputeInstanceBootDisk {
 
 /** An additional disk of a machine. */
 export interface ComputeInstanceSecondaryDisk {
-  /** Id of the disk. */
+  /** ID of the disk. */
   readonly diskId: string;
   /**
    * Name of the disk in the machine: `/dev/disk/by-id/virtio-NAME`.
@@ -128,7 +128,7 @@ export interface ComputeInstanceLocalDisk {
 
 /** A file system that several machines share. */
 export interface ComputeInstanceFilesystem {
-  /** Id of the file system. */
+  /** ID of the file system. */
   readonly filesystemId: string;
   /**
    * Name with which the machine mounts it.
@@ -151,7 +151,7 @@ const DEVICE = text({
 });
 const REPLACES = { change: 'replaces' } as const;
 
-/** The table of the boot disk. */
+/** The schema of the boot disk. */
 export const BOOT_DISK = object<ComputeInstanceBootDisk>(
   {
     initializeParams: optional(
@@ -178,7 +178,7 @@ export const BOOT_DISK = object<ComputeInstanceBootDisk>(
   [exactlyOneOf('diskId', 'initializeParams')],
 );
 
-/** The table of a further disk. */
+/** The schema of an additional disk. */
 export const SECONDARY_DISK = object<ComputeInstanceSecondaryDisk>({
   diskId: required(ID),
   deviceName: optional(DEVICE),
@@ -186,12 +186,12 @@ export const SECONDARY_DISK = object<ComputeInstanceSecondaryDisk>({
   mode: optional(MODE, { platformDefault: 'READ_WRITE' }),
 });
 
-/** The table of a disk in the server. */
+/** The schema of a local disk. */
 export const LOCAL_DISK = object<ComputeInstanceLocalDisk>({
   sizeBytes: required(integer({ min: 1, unit: 'bytes' }), REPLACES),
 });
 
-/** The table of a shared file system. */
+/** The schema of a shared file system. */
 export const FILESYSTEM = object<ComputeInstanceFilesystem>({
   filesystemId: required(ID),
   deviceName: optional(DEVICE),

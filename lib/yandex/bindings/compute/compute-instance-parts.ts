@@ -98,7 +98,7 @@ export interface ComputeInstanceSchedulingPolicy {
 const STOPS = { change: 'stops' } as const;
 const ACCESS = oneOf<0 | 1 | 2>([0, 1, 2]);
 
-/** The table of processor and memory. */
+/** The schema of CPU and memory. */
 export const RESOURCES = object<ComputeInstanceResources>({
   cores: required(integer({ min: 1 }), STOPS),
   memory: required(decimal({ min: 0.5, unit: 'GB' }), STOPS),
@@ -106,7 +106,7 @@ export const RESOURCES = object<ComputeInstanceResources>({
   gpus: optional(integer({ min: 0 }), STOPS),
 });
 
-/** The table of the access to metadata. */
+/** The schema of the metadata options. */
 export const METADATA_OPTIONS = object<ComputeInstanceMetadataOptions>({
   gceHttpEndpoint: optional(ACCESS),
   gceHttpToken: optional(ACCESS),
@@ -114,7 +114,7 @@ export const METADATA_OPTIONS = object<ComputeInstanceMetadataOptions>({
   awsV1HttpToken: optional(ACCESS),
 });
 
-/** The table of the place among the servers. */
+/** The schema of the placement policy. */
 export const PLACEMENT_POLICY = object<ComputeInstancePlacementPolicy>({
   placementGroupId: optional(ID, STOPS),
   placementGroupPartition: optional(integer({ min: 0 }), STOPS),
@@ -130,7 +130,7 @@ export const PLACEMENT_POLICY = object<ComputeInstancePlacementPolicy>({
   ),
 });
 
-/** The table of what the cloud may do. */
+/** The schema of the scheduling policy. */
 export const SCHEDULING_POLICY = object<ComputeInstanceSchedulingPolicy>({
   preemptible: optional(FLAG, { ...STOPS, platformDefault: 'false' }),
 });

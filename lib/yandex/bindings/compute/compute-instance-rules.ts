@@ -11,7 +11,7 @@ import { hasPlatform, sizeProblem } from '../../facts/platforms';
 const MOST_BYTES_OF_A_VALUE = PLATFORM_LIMITS.yandex.bytes;
 const MOST_BYTES = 524288;
 
-/** Faults of a machine that concern more than one of its properties. Lazy values are passed over. */
+/** Runs the checks of a machine that involve more than one property. Lazy values are skipped. */
 export function validateInstance(config: Judged): readonly Diagnostic[] {
   const { resources, platformId = 'standard-v1', zone, bootDisk, metadata } = config;
   const disk = isPlain(bootDisk) && isPlain(bootDisk.initializeParams) ? bootDisk.initializeParams : {};
@@ -23,7 +23,7 @@ export function validateInstance(config: Judged): readonly Diagnostic[] {
   ];
 }
 
-/** The fault of a platform that a zone does not have. */
+/** Reports a platform that is not available in a zone. */
 export function validatePlatform(platform: unknown, zone: unknown, property: string): readonly Diagnostic[] {
   if (hasPlatform(zone, platform)) return [];
   const more = {
@@ -34,7 +34,7 @@ export function validatePlatform(platform: unknown, zone: unknown, property: str
   return [problem(RESOURCE.size, property, 'the zone does not have this platform', more)];
 }
 
-/** The fault of a disk whose size is no multiple of 93 GB, and has to be. */
+/** Reports a disk whose size must be a multiple of 93 GB and is not. */
 export function validateDisk({ type, size }: Judged, property: string): readonly Diagnostic[] {
   if (!hasSteps(type) || typeof size !== 'number' || size % DISK_STEP === 0) return [];
   const { message, allowed } = DISK_SIZES;
@@ -45,7 +45,7 @@ function validateMachine(
   platform: unknown,
   { cores, memory, coreFraction = 100, gpus }: Judged,
 ): readonly Diagnostic[] {
-  // The sizes of machines with GPUs are others.
+  // Machines with GPUs come in different sizes.
   if (typeof platform !== 'string' || gpus !== undefined) return [];
   if (typeof cores !== 'number' || typeof memory !== 'number' || typeof coreFraction !== 'number') return [];
   const found = sizeProblem(platform as YandexPlatform, cores, memory, coreFraction);

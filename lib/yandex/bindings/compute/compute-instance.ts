@@ -39,7 +39,8 @@ export interface ComputeInstanceConfig extends CommonConfig {
   /** The network interfaces. */
   readonly networkInterface: readonly ComputeInstanceNetworkInterface[] | IResolvable;
   /**
-   * Host name. With a dot in it or at its end, it is the full name; otherwise that is `HOSTNAME.REGION.internal`.
+   * Host name. If it contains or ends with a dot, it is the full name; otherwise the full name is
+   * `HOSTNAME.REGION.internal`.
    *
    * @default - the ID of the machine
    */
@@ -94,8 +95,7 @@ export interface ComputeInstanceConfig extends CommonConfig {
    */
   readonly allowStoppingForUpdate?: boolean | IResolvable;
   /**
-   * Whether the provider can destroy the machine and create it again for a change that the plan shows as an in-place
-   * change.
+   * Whether the provider can recreate the machine for a change that the plan shows as an in-place change.
    *
    * @default false
    */
@@ -125,7 +125,7 @@ export interface ComputeInstanceConfig extends CommonConfig {
    */
   readonly maintenancePolicy?: 'unspecified' | 'migrate' | 'restart';
   /**
-   * Time between the announcement and the start of a maintenance.
+   * Time between a maintenance notice and the start of the maintenance.
    *
    * @default - the cloud's
    */
@@ -146,7 +146,7 @@ export interface ComputeInstanceConfig extends CommonConfig {
 
 const STOPS = { change: 'stops' } as const;
 const REPLACES = { change: 'replaces' } as const;
-/** The table of a machine. */
+/** The schema of a machine. */
 export const COMPUTE_INSTANCE = resourceTable(
   'yandex_compute_instance',
   object<OwnProperties<ComputeInstanceConfig>>({
@@ -184,7 +184,7 @@ export class ComputeInstance extends YandexResource {
   /** Its type in Terraform. */
   public static readonly tfResourceType = COMPUTE_INSTANCE.type;
 
-  /** @throws KV12xx, KV7001 to KV7004 with all faults in one error. */
+  /** @throws KV12xx, KV7001 to KV7004 with all problems in one error. */
   public constructor(scope: Construct, id: string, config: ComputeInstanceConfig) {
     super(scope, id, COMPUTE_INSTANCE, config);
     reportRecreation(this, config.allowRecreate);

@@ -28,7 +28,7 @@ export interface ComputePlacementGroupConfig extends CommonConfig {
 const TRUE: AnySchema = { type: 'opaque', allowed: 'true, or partitions', fits: (value) => value === true };
 const SPREAD: Schema<true> = TRUE;
 
-/** The table of a placement group. */
+/** The schema of a placement group. */
 export const COMPUTE_PLACEMENT_GROUP = resourceTable(
   'yandex_compute_placement_group',
   object<OwnProperties<ComputePlacementGroupConfig>>(
@@ -46,7 +46,7 @@ export class ComputePlacementGroup extends YandexResource {
   /** Its type in Terraform. */
   public static readonly tfResourceType = COMPUTE_PLACEMENT_GROUP.type;
 
-  /** @throws KV12xx with all faults in one error. */
+  /** @throws KV12xx with all problems in one error. */
   public constructor(scope: Construct, id: string, config?: ComputePlacementGroupConfig) {
     super(scope, id, COMPUTE_PLACEMENT_GROUP, config);
   }

@@ -40,7 +40,7 @@ export interface ComputeSnapshotScheduleSnapshotSpec {
   readonly labels?: Readonly<Record<string, string>>;
 }
 
-/** The config of a schedule of snapshots. */
+/** The config of a snapshot schedule. */
 export interface ComputeSnapshotScheduleConfig extends CommonConfig {
   /**
    * When snapshots are created.
@@ -74,7 +74,7 @@ export interface ComputeSnapshotScheduleConfig extends CommonConfig {
   readonly snapshotSpec?: ComputeSnapshotScheduleSnapshotSpec;
 }
 
-/** The table of a schedule of snapshots. */
+/** The schema of a snapshot schedule. */
 export const COMPUTE_SNAPSHOT_SCHEDULE = resourceTable(
   'yandex_compute_snapshot_schedule',
   object<OwnProperties<ComputeSnapshotScheduleConfig>>(
@@ -102,7 +102,7 @@ export class ComputeSnapshotSchedule extends YandexResource {
   /** Its type in Terraform. */
   public static readonly tfResourceType = COMPUTE_SNAPSHOT_SCHEDULE.type;
 
-  /** @throws KV12xx with all faults in one error. */
+  /** @throws KV12xx with all problems in one error. */
   public constructor(scope: Construct, id: string, config?: ComputeSnapshotScheduleConfig) {
     super(scope, id, COMPUTE_SNAPSHOT_SCHEDULE, config);
   }

@@ -35,7 +35,7 @@ export interface DataYandexComputeImageConfig extends TerraformMetaArguments {
   readonly folderId?: string;
 }
 
-/** The table of an image that exists. */
+/** The schema of the image data source. */
 export const DATA_COMPUTE_IMAGE = resourceTable(
   'yandex_compute_image',
   object<OwnProperties<DataYandexComputeImageConfig>>(
@@ -54,7 +54,7 @@ export class DataYandexComputeImage extends YandexDataSource {
   /** Its type in Terraform. */
   public static readonly tfResourceType = DATA_COMPUTE_IMAGE.type;
 
-  /** @throws KV12xx with all faults in one error. */
+  /** @throws KV12xx with all problems in one error. */
   public constructor(scope: Construct, id: string, config?: DataYandexComputeImageConfig) {
     super(scope, id, DATA_COMPUTE_IMAGE, config);
   }

@@ -17,7 +17,7 @@ export interface DataYandexVpcNetworkConfig extends ExistingConfig {
   readonly networkId?: string;
 }
 
-/** The table of a network that exists. */
+/** The schema of the network data source. */
 export const DATA_VPC_NETWORK = resourceTable(
   'yandex_vpc_network',
   object<OwnProperties<DataYandexVpcNetworkConfig>>(
@@ -34,7 +34,7 @@ export class DataYandexVpcNetwork extends YandexDataSource {
   /** Its type in Terraform. */
   public static readonly tfResourceType = DATA_VPC_NETWORK.type;
 
-  /** @throws KV12xx with all faults in one error. */
+  /** @throws KV12xx with all problems in one error. */
   public constructor(scope: Construct, id: string, config?: DataYandexVpcNetworkConfig) {
     super(scope, id, DATA_VPC_NETWORK, config);
   }

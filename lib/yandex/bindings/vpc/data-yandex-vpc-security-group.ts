@@ -17,7 +17,7 @@ export interface DataYandexVpcSecurityGroupConfig extends ExistingConfig {
   readonly securityGroupId?: string;
 }
 
-/** The table of a security group that exists. */
+/** The schema of the security group data source. */
 export const DATA_VPC_SECURITY_GROUP = resourceTable(
   'yandex_vpc_security_group',
   object<OwnProperties<DataYandexVpcSecurityGroupConfig>>(
@@ -34,7 +34,7 @@ export class DataYandexVpcSecurityGroup extends YandexDataSource {
   /** Its type in Terraform. */
   public static readonly tfResourceType = DATA_VPC_SECURITY_GROUP.type;
 
-  /** @throws KV12xx with all faults in one error. */
+  /** @throws KV12xx with all problems in one error. */
   public constructor(scope: Construct, id: string, config?: DataYandexVpcSecurityGroupConfig) {
     super(scope, id, DATA_VPC_SECURITY_GROUP, config);
   }

@@ -17,7 +17,7 @@ export interface DataYandexVpcSubnetConfig extends ExistingConfig {
   readonly subnetId?: string;
 }
 
-/** The table of a subnet that exists. */
+/** The schema of the subnet data source. */
 export const DATA_VPC_SUBNET = resourceTable(
   'yandex_vpc_subnet',
   object<OwnProperties<DataYandexVpcSubnetConfig>>(
@@ -34,7 +34,7 @@ export class DataYandexVpcSubnet extends YandexDataSource {
   /** Its type in Terraform. */
   public static readonly tfResourceType = DATA_VPC_SUBNET.type;
 
-  /** @throws KV12xx with all faults in one error. */
+  /** @throws KV12xx with all problems in one error. */
   public constructor(scope: Construct, id: string, config?: DataYandexVpcSubnetConfig) {
     super(scope, id, DATA_VPC_SUBNET, config);
   }

@@ -4,7 +4,7 @@ import { Findings } from '../../../core/errors/findings';
 import { isPlain } from '../../../core/schema/type-guards';
 import { CLOUD } from '../../codes';
 
-/** The most rules of a group, and the most networks of a rule. */
+/** The maximum number of rules in a group, and of networks in a rule. */
 const MOST = 50;
 
 /** Reports at synth if a group has too many rules. */
@@ -15,7 +15,7 @@ export function checkRuleCount(group: Construct, count: () => number): void {
 /**
  * Reports at synth if a rule has too many networks.
  *
- * @param rule As it is written, with names in snake case.
+ * @param rule The rendered rule, with names in snake case.
  */
 export function checkNetworkCount(scope: Construct, rule: unknown): void {
   if (!isPlain(rule)) return;

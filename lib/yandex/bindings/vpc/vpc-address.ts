@@ -67,7 +67,7 @@ export interface VpcAddressConfig extends CommonConfig {
    */
   readonly dnsRecord?: readonly VpcAddressDnsRecord[] | IResolvable;
   /**
-   * Whether the cloud refuses to delete the address.
+   * Whether the address is protected from deletion.
    *
    * @default false
    */
@@ -82,7 +82,7 @@ export interface VpcAddressExternalIpv4AddressOutputReference {
 
 const REPLACES = { change: 'replaces' } as const;
 
-/** The table of an address. */
+/** The schema of an address. */
 export const VPC_ADDRESS = resourceTable(
   'yandex_vpc_address',
   object<OwnProperties<VpcAddressConfig>>({
@@ -114,7 +114,7 @@ export class VpcAddress extends YandexResource {
   /** Its type in Terraform. */
   public static readonly tfResourceType = VPC_ADDRESS.type;
 
-  /** @throws KV12xx with all faults in one error. */
+  /** @throws KV12xx with all problems in one error. */
   public constructor(scope: Construct, id: string, config?: VpcAddressConfig) {
     super(scope, id, VPC_ADDRESS, config);
   }
@@ -124,7 +124,7 @@ export class VpcAddress extends YandexResource {
     return this.getStringAttribute('created_at');
   }
 
-  /** Whether the address is reserved, so that it is kept while nobody uses it. */
+  /** Whether the address is reserved, so that it is kept while it is unused. */
   public get reserved(): IResolvable {
     return this.getBooleanAttribute('reserved');
   }

@@ -22,7 +22,7 @@ export interface VpcGatewayConfig extends CommonConfig {
 
 const REPLACES = { change: 'replaces' } as const;
 
-/** The table of a gateway. */
+/** The schema of a gateway. */
 export const VPC_GATEWAY = resourceTable(
   'yandex_vpc_gateway',
   object<OwnProperties<VpcGatewayConfig>>({
@@ -36,7 +36,7 @@ export class VpcGateway extends YandexResource {
   /** Its type in Terraform. */
   public static readonly tfResourceType = VPC_GATEWAY.type;
 
-  /** @throws KV12xx with all faults in one error. */
+  /** @throws KV12xx with all problems in one error. */
   public constructor(scope: Construct, id: string, config?: VpcGatewayConfig) {
     super(scope, id, VPC_GATEWAY, config);
   }

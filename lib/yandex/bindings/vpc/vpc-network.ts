@@ -10,7 +10,7 @@ import { commonFields, PLAIN_LABELS, VPC_NAME } from '../terms';
 /** The config of a network. */
 export type VpcNetworkConfig = CommonConfig;
 
-/** The table of a network. */
+/** The schema of a network. */
 export const VPC_NETWORK = resourceTable(
   'yandex_vpc_network',
   object<OwnProperties<VpcNetworkConfig>>({
@@ -23,7 +23,7 @@ export class VpcNetwork extends YandexResource {
   /** Its type in Terraform. */
   public static readonly tfResourceType = VPC_NETWORK.type;
 
-  /** @throws KV12xx with all faults in one error. */
+  /** @throws KV12xx with all problems in one error. */
   public constructor(scope: Construct, id: string, config?: VpcNetworkConfig) {
     super(scope, id, VPC_NETWORK, config);
   }

@@ -50,7 +50,7 @@ export interface VpcRouteTableConfig extends CommonConfig {
 
 const REPLACES = { change: 'replaces' } as const;
 
-/** The table of a route table. */
+/** The schema of a route table. */
 export const VPC_ROUTE_TABLE = resourceTable(
   'yandex_vpc_route_table',
   object<OwnProperties<VpcRouteTableConfig>>({
@@ -77,7 +77,7 @@ export class VpcRouteTable extends YandexResource {
   /** Its type in Terraform. */
   public static readonly tfResourceType = VPC_ROUTE_TABLE.type;
 
-  /** @throws KV12xx, KV7006 with all faults in one error. */
+  /** @throws KV12xx, KV7006 with all problems in one error. */
   public constructor(scope: Construct, id: string, config: VpcRouteTableConfig) {
     super(scope, id, VPC_ROUTE_TABLE, config);
   }

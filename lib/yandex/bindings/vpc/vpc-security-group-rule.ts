@@ -34,7 +34,7 @@ export interface VpcSecurityGroupRuleConfig extends TerraformMetaArguments, VpcS
 
 const REPLACES = { change: 'replaces' } as const;
 
-/** The table of a rule. */
+/** The schema of a rule. */
 export const VPC_SECURITY_GROUP_RULE = resourceTable(
   'yandex_vpc_security_group_rule',
   object<OwnProperties<VpcSecurityGroupRuleConfig>>(
@@ -55,7 +55,7 @@ export class VpcSecurityGroupRule extends YandexResource {
   /** Its type in Terraform. */
   public static readonly tfResourceType = VPC_SECURITY_GROUP_RULE.type;
 
-  /** @throws KV12xx, KV7007 with all faults in one error. */
+  /** @throws KV12xx, KV7007 with all problems in one error. */
   public constructor(scope: Construct, id: string, config: VpcSecurityGroupRuleConfig) {
     super(scope, id, VPC_SECURITY_GROUP_RULE, config);
     checkNetworkCount(this, this.synthesizeAttributes());

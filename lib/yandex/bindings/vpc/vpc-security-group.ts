@@ -40,7 +40,7 @@ export interface VpcSecurityGroupConfig extends CommonConfig {
 
 const RULES = blocks(object<VpcSecurityGroupIngress>({ ...RULE_FIELDS, protocol: required(PROTOCOL) }, RULE_CHOICES));
 
-/** The table of a security group. */
+/** The schema of a security group. */
 export const VPC_SECURITY_GROUP = resourceTable(
   'yandex_vpc_security_group',
   object<OwnProperties<VpcSecurityGroupConfig>>({
@@ -58,7 +58,7 @@ export class VpcSecurityGroup extends YandexResource {
   /** Its type in Terraform. */
   public static readonly tfResourceType = VPC_SECURITY_GROUP.type;
 
-  /** @throws KV12xx, KV7007 with all faults in one error. */
+  /** @throws KV12xx, KV7007 with all problems in one error. */
   public constructor(scope: Construct, id: string, config: VpcSecurityGroupConfig) {
     super(scope, id, VPC_SECURITY_GROUP, config);
     const { ingress = [], egress = [] } = this.synthesizeAttributes();

@@ -74,13 +74,13 @@ export interface VpcSecurityRule {
   readonly labels?: Readonly<Record<string, string>>;
 }
 
-/** The shape of a protocol. */
+/** The schema of a protocol. */
 export const PROTOCOL = oneOf<SecurityRuleProtocol>(['ANY', 'TCP', 'UDP', 'ICMP', 'IPV6_ICMP']);
 
 const PORT = integer({ min: -1, max: 65535 });
 const NETWORKS = list(text(NETWORK_FORM), { minItems: 1 });
 
-/** The fields of a rule, wherever it stands. */
+/** The fields of a rule, whether it is inline or a separate resource. */
 export const RULE_FIELDS = {
   port: optional(PORT),
   fromPort: optional(PORT),
@@ -93,7 +93,7 @@ export const RULE_FIELDS = {
   labels: optional(LABELS),
 };
 
-/** With two targets the provider keeps one of them without a word. */
+/** With two targets, the provider silently keeps only one of them. */
 export const RULE_CHOICES: readonly FieldChoice<keyof VpcSecurityRule>[] = [
   exactlyOneOf('v4CidrBlocks', 'securityGroupId', 'predefinedTarget'),
   atMostOneOf('v6CidrBlocks', 'securityGroupId', 'predefinedTarget'),
@@ -101,7 +101,7 @@ export const RULE_CHOICES: readonly FieldChoice<keyof VpcSecurityRule>[] = [
   atMostOneOf('port', 'toPort'),
 ];
 
-/** Faults of the ports of a rule. */
+/** Validates the ports of a rule. */
 export function validatePort({ protocol, port, fromPort, toPort }: Judged, at: string): readonly Diagnostic[] {
   const property = (name: string): string => (at === '' ? name : `${at}.${name}`);
   const given = [port, fromPort, toPort].filter((each) => each !== undefined);

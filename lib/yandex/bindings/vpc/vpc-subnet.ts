@@ -63,7 +63,7 @@ export interface VpcSubnetConfig extends CommonConfig {
 const ADDRESSES = list(text(IPV4_FORM));
 const REPLACES = { change: 'replaces' } as const;
 
-/** The table of a subnet. */
+/** The schema of a subnet. */
 export const VPC_SUBNET = resourceTable(
   'yandex_vpc_subnet',
   object<OwnProperties<VpcSubnetConfig>>({
@@ -88,7 +88,7 @@ export class VpcSubnet extends YandexResource {
   /** Its type in Terraform. */
   public static readonly tfResourceType = VPC_SUBNET.type;
 
-  /** @throws KV12xx, KV7005 with all faults in one error. */
+  /** @throws KV12xx, KV7005 with all problems in one error. */
   public constructor(scope: Construct, id: string, config: VpcSubnetConfig) {
     super(scope, id, VPC_SUBNET, config);
   }
@@ -118,7 +118,7 @@ function validateRange({ v4CidrBlocks }: Judged): readonly Diagnostic[] {
   );
 }
 
-/** The ranges of subnets in words. */
+/** A description of the allowed subnet ranges, for messages. */
 export const RANGES = 'private networks without host bits, /16 to /28, for example 10.0.0.0/24';
 
 /** Whether a string is a range that a subnet can have. */
@@ -128,7 +128,7 @@ export function isRangeOfSubnet(text: string): boolean {
   return range.prefix >= 16 && range.prefix <= 28 && isPrivate(range);
 }
 
-/** Whether all of a network is private by RFC 1918. */
+/** Whether a network is entirely within the private ranges of RFC 1918. */
 export function isPrivate(network: Cidr): boolean {
   return ['10.0.0.0/8', '172.16.0.0/12', '192.168.0.0/16'].some((range) => Cidr.parse(range).contains(network));
 }
