@@ -3,7 +3,7 @@ const DAYS = ['monday', 'tuesday', 'wednesday', 'thursday', 'friday', 'saturday'
 const ZONE = /^(?:utc|[a-z_]+(?:\/[a-z0-9_+-]+)+)$/i;
 const ANY_DAY = 31;
 
-/** The smallest and the largest number of each part of a date or a time. */
+/** The minimum and maximum of each part of a date or a time. */
 const YEAR = [1970, 2199] as const;
 const MONTH = [1, 12] as const;
 const DAY = [1, ANY_DAY] as const;
@@ -13,8 +13,8 @@ const SECOND = [0, 59.999999] as const;
 const EPOCH = /^@\d{1,15}$/;
 
 /**
- * Whether a string is a calendar expression of systemd, such as `Mon..Fri *-*-* 03:00:00 Europe/Moscow`. Not checked:
- * whether the time zone exists, and whether the time ever comes.
+ * Whether a string is a systemd calendar expression, such as `Mon..Fri *-*-* 03:00:00 Europe/Moscow`. It does not check
+ * whether the time zone exists, or whether the time ever occurs.
  */
 export function isCalendar(text: string): boolean {
   const words = text.split(' ');
@@ -51,7 +51,7 @@ function isTime(word: string): boolean {
   return isPart(hour, HOUR) && isPart(minute, SIXTIETH) && isPart(second, SECOND, '(?:\\.\\d{1,6})?');
 }
 
-/** A list of numbers, ranges and steps, or all of them. */
+/** Whether a part is `*` or a list of numbers, ranges and steps. */
 function isPart(part: string, [least, most]: readonly [number, number], fraction = ''): boolean {
   const form = new RegExp(`^(\\d{1,4}${fraction})(?:\\.\\.(\\d{1,4}${fraction}))?(?:/(\\d{1,4}${fraction}))?$`);
   if (part === '*') return true;

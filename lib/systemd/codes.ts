@@ -1,6 +1,6 @@
 import { defineFinding } from '../core/errors/finding-type';
 
-/** Codes of systemd units. */
+/** Codes for systemd units. */
 export const UNITS = {
   badCommand: defineFinding('systemd', {
     code: 'KV5661',

@@ -50,7 +50,7 @@ export class SystemdCommand {
     return new SystemdCommand(checkedProps('', PROPS, { args, ...options }, validateCommand));
   }
 
-  /** Whether `x` is a SystemdCommand, also one from another copy of the library. */
+  /** Whether `x` is a SystemdCommand, including one from another copy of the library. */
   public static isSystemdCommand(x: unknown): x is SystemdCommand {
     return hasMark(x, COMMAND);
   }
@@ -71,7 +71,7 @@ export class SystemdCommand {
     Object.defineProperty(this, COMMAND, { value: true });
   }
 
-  /** The value of `ExecStart` and the like, one line, or one argument per line where it is long. */
+  /** The value of `ExecStart` and similar directives: one line, or one argument per line if it is long. */
   public toString(): string {
     return this.text.length <= LONGEST_LINE ? this.text : this.lines();
   }

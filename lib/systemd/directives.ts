@@ -158,7 +158,7 @@ export const LINE_PATTERN: TextPattern = {
   form: 'one line that is not empty, without control characters, surrounding spaces and a backslash at its end',
 };
 
-/** A span of time. */
+/** A time span. */
 export const SPAN_PATTERN: TextPattern = {
   pattern:
     /^(?:infinity|\d+(?:\.\d+)?(?:us|ms|s|sec|min|m|h|hr|d|w)?(?:(?: |(?<=[a-z]))\d+(?:us|ms|s|sec|min|m|h|hr|d|w))*)$/,
@@ -173,7 +173,7 @@ const FOLDER_PART = '(?!\\.{1,2}(?:[/:]|$))[A-Za-z0-9._@+=-]+';
 const FOLDER = `${FOLDER_PART}(?:/${FOLDER_PART})*`;
 const PATH_WORDS = 'an absolute path on one line, without `.`, `..` and empty parts';
 
-/** The forms of the items of each type that consists of strings. */
+/** The item formats for each type that consists of strings. */
 export const ITEM_PATTERNS: Readonly<Record<string, TextPattern>> = {
   text: LINE_PATTERN,
   documentation: {

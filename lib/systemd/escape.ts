@@ -1,6 +1,6 @@
 /**
- * The name that systemd gives to the unit of a path, without its extension: `/var/lib/etcd` gives `var-lib-etcd`, and
- * characters that a name cannot contain are written like `\x2d`.
+ * The systemd unit name for a path, without its extension: `/var/lib/etcd` becomes `var-lib-etcd`, and characters that
+ * a name cannot contain are written like `\x2d`.
  */
 export function escapePath(path: string): string {
   const parts = path.split('/').filter((part) => part !== '');

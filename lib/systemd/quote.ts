@@ -1,4 +1,4 @@
-/** The replacements that systemd itself may make in a word. */
+/** The expansions that systemd may perform in a word. */
 export interface Expansions {
   /** Whether `%` starts a specifier. */
   readonly specifiers: boolean;
@@ -6,7 +6,7 @@ export interface Expansions {
   readonly variables: boolean;
 }
 
-/** A word as systemd splits lines into words: quoted if needed, with `%` and `$` escaped. */
+/** Formats one word for systemd's word splitting: quoted if needed, with `%` and `$` escaped. */
 export function quoted(word: string, { specifiers, variables }: Expansions): string {
   const plain = (specifiers ? word : word.replace(/%/g, '%%')).replace(/\$/g, variables ? '$' : '$$$$');
   if (plain !== '' && /^[^\s"'\\;#]+$/.test(plain)) return plain;
@@ -14,7 +14,7 @@ export function quoted(word: string, { specifiers, variables }: Expansions): str
   return `"${escaped}"`;
 }
 
-/** A literal text up to the end of the line. */
+/** Escapes a literal value that runs to the end of the line. */
 export function literal(text: string): string {
   return text.replace(/%/g, '%%');
 }

@@ -12,11 +12,11 @@ import { CONDITIONS, DIRECTIVES, ITEM_PATTERNS, LINE_PATTERN, SPAN_PATTERN } fro
 import { literal, quoted } from './quote';
 import type { SystemdCondition, SystemdDirective } from './sections';
 
-/** A section as text, with its faults. */
+/** A rendered section, with its problems. */
 export interface SectionText {
-  /** Its lines, the one with its name first. */
+  /** Its lines, starting with the header. */
   readonly lines: readonly string[];
-  /** Its faults. */
+  /** Its problems. */
   readonly problems: readonly Diagnostic[];
 }
 
@@ -25,10 +25,10 @@ type Given = Readonly<Record<string, unknown>>;
 // Fields of sections that are not directives.
 const OWN_FIELDS = ['more', 'clear', 'conditions'];
 
-/** The order of directives: that of the table of the section, or that of the given props. */
+/** The order of directives: as in the section's schema, or as in the given props. */
 export type DirectiveOrder = 'table' | 'given';
 
-/** Writes a section, and checks every value on the way. */
+/** Renders a section and validates every value. */
 export function sectionText(name: string, given: Given, at: string, order: DirectiveOrder = 'table'): SectionText {
   const writer = new SectionWriter(name, at);
   writer.write(given, order);
@@ -238,7 +238,7 @@ class SectionWriter {
   }
 }
 
-/** systemd does not read larger numbers of this type. */
+/** systemd does not accept larger numbers of this type. */
 const LARGEST_COUNT = 2 ** 31 - 1;
 
 function isCount(value: unknown): boolean {
@@ -253,7 +253,7 @@ const NAME_PATTERN: TextPattern = {
   pattern: /^[A-Z][A-Za-z0-9]{0,63}$/,
   form: 'the name of a directive, for example MemoryMax',
 };
-// What turns a condition round, or makes it one of several, in front of a value.
+// A value must not start with the prefixes that negate a condition or make it one of several alternatives.
 const OPERAND_PATTERN: TextPattern = {
   pattern: new RegExp(`(?!^[!|])${LINE_PATTERN.pattern.source ?? ''}`, 'u'),
   form: `${LINE_PATTERN.form}, without ! and | in front; \`not\` negates the condition`,

@@ -66,7 +66,7 @@ export interface SystemdSection {
   readonly clear?: readonly string[];
 }
 
-/** The section Unit. See systemd.unit(5). Lists are written into one line. */
+/** The [Unit] section. See systemd.unit(5). Lists are written on one line. */
 export interface SystemdUnitSection extends SystemdSection {
   /**
    * A one-line description.
@@ -135,7 +135,7 @@ export interface SystemdUnitSection extends SystemdSection {
    */
   readonly RequiresMountsFor?: readonly string[];
   /**
-   * Whether systemd adds the usual order at boot and shutdown.
+   * Whether systemd adds the usual ordering dependencies for boot and shutdown.
    *
    * @default true
    */
@@ -160,7 +160,7 @@ export interface SystemdUnitSection extends SystemdSection {
   readonly conditions?: readonly SystemdCondition[];
 }
 
-/** The section Install. See systemd.unit(5). */
+/** The [Install] section. See systemd.unit(5). */
 export interface SystemdInstallSection extends SystemdSection {
   /**
    * Units that get a `Wants` dependency on it once it is enabled.
@@ -194,7 +194,7 @@ export interface SystemdInstallSection extends SystemdSection {
   readonly DefaultInstance?: string;
 }
 
-/** The section Mount. See systemd.mount(5). */
+/** The [Mount] section. See systemd.mount(5). */
 export interface SystemdMountSection extends SystemdSection {
   /** The mounted device: a block device, or a directory for a bind mount. */
   readonly What: string;
@@ -214,7 +214,7 @@ export interface SystemdMountSection extends SystemdSection {
   readonly Options?: readonly string[];
 }
 
-/** The section Swap. See systemd.swap(5). */
+/** The [Swap] section. See systemd.swap(5). */
 export interface SystemdSwapSection extends SystemdSection {
   /** The device, which determines the name of the unit. */
   readonly What: string;

@@ -1,7 +1,7 @@
 import type { SystemdCommand } from './command';
 import type { SystemdSection } from './sections';
 
-/** The section Service. See systemd.service(5) and systemd.exec(5). */
+/** The [Service] section. See systemd.service(5) and systemd.exec(5). */
 export interface SystemdServiceSection extends SystemdSection {
   /**
    * When the service counts as started.
@@ -10,7 +10,7 @@ export interface SystemdServiceSection extends SystemdSection {
    */
   readonly Type?: 'simple' | 'exec' | 'forking' | 'oneshot' | 'dbus' | 'notify' | 'notify-reload' | 'idle';
   /**
-   * Whether it stays active after its process has ended.
+   * Whether it stays active after its process has exited.
    *
    * @default - systemd's default
    */

@@ -1,6 +1,6 @@
 import type { SystemdSection } from './sections';
 
-/** The section Timer. See systemd.timer(5). */
+/** The [Timer] section. See systemd.timer(5). */
 export interface SystemdTimerSection extends SystemdSection {
   /**
    * Calendar times, for example `*-*-* 03:00:00`.
@@ -52,7 +52,7 @@ export interface SystemdTimerSection extends SystemdSection {
   readonly Unit?: string;
 }
 
-/** The section Path. See systemd.path(5). */
+/** The [Path] section. See systemd.path(5). */
 export interface SystemdPathSection extends SystemdSection {
   /**
    * Paths that start the unit when they exist.
@@ -92,7 +92,7 @@ export interface SystemdPathSection extends SystemdSection {
   readonly Unit?: string;
 }
 
-/** The section Socket. See systemd.socket(5). */
+/** The [Socket] section. See systemd.socket(5). */
 export interface SystemdSocketSection extends SystemdSection {
   /**
    * Ports, addresses with ports, or paths for stream sockets.

@@ -59,7 +59,7 @@ export interface SystemdUnitProps extends SystemdSections {
   /** Name of the unit with its type, for example `k8s-init.service`. */
   readonly name: string;
   /**
-   * Whether it is started at boot, according to `install`. Without any section, the unit of the image is meant.
+   * Whether it is started at boot, according to `install`. Without any section, this applies to the image's unit.
    *
    * @default - unchanged from the image; false if the image has no such unit
    */

@@ -7,10 +7,10 @@ import type { SystemdUnitProps } from './unit-props';
 
 // The types of units that have a section of their own.
 const TYPED = ['service', 'mount', 'swap', 'timer', 'path', 'socket'] as const;
-// The directives that systemd requires.
+// The unit types whose own section systemd requires.
 const NEEDED: readonly string[] = ['service', 'mount', 'swap', 'timer', 'path', 'socket'];
 
-/** Faults of a unit as a whole: what systemd or Ignition would refuse, or silently ignore. */
+/** Validates a unit as a whole: reports what systemd or Ignition would reject or silently ignore. */
 export function validateUnit(props: SystemdUnitProps, contents: string | undefined): readonly Diagnostic[] {
   return [
     ...validateMask(props, contents),

@@ -31,7 +31,7 @@ const SECTIONS = {
   install: 'Install',
 } as const;
 
-// Their contents are checked by their own writer.
+// The contents of the sections are validated when they are rendered.
 const SECTION_FIELDS = {
   unit: OBJECT,
   service: OBJECT,
@@ -61,7 +61,7 @@ const DROP_IN_MARK = Symbol.for('kvorum/SystemdDropIn');
 
 /** A systemd unit: sections and directives as data, checked and quoted as systemd reads them. */
 export class SystemdUnit {
-  /** Whether `x` is one, also when it comes from another copy of the library. */
+  /** Whether `x` is a SystemdUnit, including one from another copy of the library. */
   public static isSystemdUnit(x: unknown): x is SystemdUnit {
     return hasMark(x, UNIT_MARK);
   }
@@ -72,12 +72,10 @@ export class SystemdUnit {
   public readonly enabled: boolean | undefined;
   /** Whether the unit is masked. */
   public readonly masked: boolean;
-  /** The text of the unit; undefined if the unit of the image is meant. */
+  /** The text of the unit; undefined if this refers to the image's unit. */
   public readonly contents: string | undefined;
 
-  /**
-   * @throws KV5662 for values that systemd would not read, KV5663 to KV5669 for units that it would not start.
-   */
+  /** @throws KV5662 for values that systemd cannot parse, KV5663 to KV5669 for units that it would not start. */
   public constructor(props: SystemdUnitProps) {
     const { given, contents } = checkedUnit(props, 'table');
     this.name = given.name;
@@ -89,9 +87,9 @@ export class SystemdUnit {
 }
 
 /**
- * The text of a unit, its directives in the order in which they are given.
+ * Renders a unit with its directives in the given order.
  *
- * @param props The unit, with one section at least.
+ * @param props The unit, with at least one section.
  * @throws KV5662 to KV5669 as `SystemdUnit` does.
  */
 export function unitTextInOrder(props: SystemdUnitProps): string {
@@ -108,9 +106,9 @@ function checkedUnit(
   return { given, contents };
 }
 
-/** A drop-in for a unit, of the image or of another part. */
+/** A drop-in for a unit from the image or from another part. */
 export class SystemdDropIn {
-  /** Whether `x` is one, also when it comes from another copy of the library. */
+  /** Whether `x` is a SystemdDropIn, including one from another copy of the library. */
   public static isSystemdDropIn(x: unknown): x is SystemdDropIn {
     return hasMark(x, DROP_IN_MARK);
   }
@@ -122,9 +120,7 @@ export class SystemdDropIn {
   /** The text of the file. */
   public readonly contents: string;
 
-  /**
-   * @throws KV5662 for values that systemd would not read.
-   */
+  /** @throws KV5662 for values that systemd cannot parse. */
   public constructor(props: SystemdDropInProps) {
     const given = checkedProps('', DROP_IN, props);
     const { contents, problems } = textOf(given);

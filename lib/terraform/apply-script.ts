@@ -5,15 +5,15 @@ import source from './apply.sh';
 import type { ClusterStack } from './cluster-stacks';
 import eraseConfigs from './erase-configs.sh';
 
-/** The resources that are machines, in the words of a provider. */
+/** Describes a provider's resources for machines. */
 export interface MachineResource {
   /** Their type, for example `yandex_compute_instance`. */
   readonly type: string;
-  /** The type of the disk of a master, which is called `HOST_etcd` in the state. */
+  /** The type of a master's disk, which is called `HOST_etcd` in the state. */
   readonly disk: string;
-  /** Matches the values in a plan that cannot change while a machine runs, for awk: each of them occurs in every plan. */
+  /** awk patterns for the values in a plan that cannot change while a machine runs. Each occurs in every plan. */
   readonly stops: readonly string[];
-  /** Matches a value that a machine may lack, and gets or loses only while it is stopped. */
+  /** Matches an optional value that can be added or removed only while the machine is stopped. */
   readonly stopsToSwitch?: string;
   /** How they are set up. With an installer, a new machine has no API server until another script has run. */
   readonly setup: MachineSetup;
@@ -22,11 +22,11 @@ export interface MachineResource {
 }
 
 /**
- * The script that applies the stacks of a cluster, one at a time.
+ * Renders the script that applies the stacks of a cluster, one at a time.
  *
  * @param folder The folder of the cluster in the output.
  * @param stacks The stacks, in order.
- * @param leaving The addresses of masters that no longer have a stack, and are still etcd members.
+ * @param leaving The addresses of masters that no longer have a stack but are still etcd members.
  */
 export function applyScript(
   machine: MachineResource,

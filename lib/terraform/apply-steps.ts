@@ -7,7 +7,7 @@ import type { MachineResource } from './apply-script';
 import { applyScript } from './apply-script';
 import type { ClusterStack } from './cluster-stacks';
 
-/** Hosts that the program no longer has. They belong to the cluster until their runbook is done and accepted. */
+/** Hosts that have been removed from the program. They belong to the cluster until their runbook is done and accepted. */
 export function leavingHosts(
   { deployed }: ClusterContext,
   role: 'master' | 'worker',
@@ -18,13 +18,13 @@ export function leavingHosts(
 }
 
 /**
- * Writes the script that applies the stacks, and the certificate by which it knows the API servers.
+ * Writes the script that applies the stacks, and the certificate with which it verifies the API servers.
  *
- * @param machine The resources that are machines.
+ * @param machine The resources for machines.
  * @param stacks The stacks, in order.
- * @param leaving Masters that no longer have a stack, and are still etcd members.
- * @param ca The certificate of the cluster's CA; undefined if the distribution has none.
- * @returns The steps of the cluster that run it.
+ * @param leaving Masters that no longer have a stack but are still etcd members.
+ * @param ca The cluster's CA certificate; undefined if the distribution has none.
+ * @returns The cluster's steps that run the script.
  */
 export function writeApplyScript(
   { chart, folder }: ClusterContext,
@@ -50,7 +50,7 @@ export function writeApplyScript(
   return [...applySteps(folder, stacks, ca !== undefined), erase];
 }
 
-/** The steps that make or change the machines: a stack each, and after a master the wait for its API server. */
+/** The steps that create or change the machines: one per stack, and after each master a wait for its API server. */
 function applySteps(folder: string, stacks: readonly ClusterStack[], hasCa: boolean): readonly ClusterStep[] {
   const script = { file: `files/${folder}/apply.sh` };
   return stacks.map(({ id, path, hosts, master, formerly = master }): ClusterStep => {

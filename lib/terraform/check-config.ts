@@ -11,22 +11,22 @@ import type { AnyField, ObjectSchema, Schema } from '../core/schema/schema';
 import { isPlain, isUnresolved, passes } from '../core/schema/type-guards';
 import { TERRAFORM } from './codes';
 
-/** A config in which lazy values are unknown: rules look at the type of a value before they judge it. */
+/** A config in which lazy values are unknown: rules must check a value's type before they validate it. */
 export type Judged = Readonly<Record<string, unknown>>;
 
-/** A resource or data source: everything that is known of it. */
+/** The definition of a resource or data source. */
 export interface ResourceTable {
   /** Its type in Terraform, for example `yandex_vpc_network`. */
   readonly type: string;
   /** The properties that can be set. */
   readonly shape: ObjectSchema;
-  /** Faults that no shape can express. Only called when the shape finds none. */
+  /** Checks that the schema cannot express. Called only if the config matches the schema. */
   readonly rules: (config: Judged) => readonly Diagnostic[];
-  /** The same with the arguments that Terraform itself takes beside them. */
+  /** The same schema plus Terraform's meta-arguments. */
   readonly config: ObjectSchema;
 }
 
-/** The properties of a config that are the resource's own, and not arguments of Terraform such as `dependsOn`. */
+/** The resource's own properties in a config, without Terraform meta-arguments such as `dependsOn`. */
 export type OwnProperties<C> = Omit<C, keyof TerraformMetaArguments>;
 
 const META: Readonly<Record<keyof TerraformMetaArguments, AnyField>> = {
@@ -40,12 +40,13 @@ const META: Readonly<Record<keyof TerraformMetaArguments, AnyField>> = {
 };
 
 /**
- * The table of a resource.
+ * Defines a resource.
  *
  * @param type Its type in Terraform.
- * @param shape What can be set: `object<OwnProperties<VpcNetworkConfig>>(...)`. The compiler compares it with the interface.
- * @param rules Faults that no shape can express.
- * @param meta The arguments that Terraform itself takes beside them.
+ * @param shape What can be set: `object<OwnProperties<VpcNetworkConfig>>(...)`. The compiler compares it with the
+ * interface.
+ * @param rules Checks that the schema cannot express.
+ * @param meta The Terraform meta-arguments that it also accepts.
  */
 export function resourceTable<C>(
   type: string,
@@ -58,11 +59,12 @@ export function resourceTable<C>(
 }
 
 /**
- * The config of a resource, read once and checked before the resource is made: a refused one is not in the tree.
+ * Reads a resource's config once and checks it before the resource is created, so that a rejected resource is never
+ * added to the tree.
  *
- * @param table Its table.
- * @param readOnly Names of the properties that can only be read.
- * @throws KV1007, KV1008 for a scope or id that cannot be used, KV12xx and KV70xx with all faults in one error.
+ * @param table The definition of the resource.
+ * @param readOnly Names of the read-only properties.
+ * @throws KV1007, KV1008 for a scope or id that cannot be used, KV12xx and KV70xx with all problems in one error.
  */
 export function checkedConfig<C extends object>(
   scope: IConstruct,
@@ -87,21 +89,21 @@ export function checkedConfig<C extends object>(
   return given;
 }
 
-/** Stands for a value that only Terraform knows. Checks pass over everything that can be resolved. */
+/** A placeholder for a value that Terraform resolves. Checks skip everything that is resolvable. */
 class Late {
   public resolve(): void {
-    // It is never called: checks only look whether the method exists.
+    // Never called: checks only test whether the method exists.
   }
 }
 
 const LATE = new Late();
 
-/** Stands for a lazy value of another library, which cdktf would take apart. No shape takes it. */
+/** A placeholder for a lazy value from another library, which cdktf would take apart. No schema accepts it. */
 class Lazy {}
 
-/** A copy in which everything that holds a token of cdktf is unknown. Tokens look like texts, numbers, lists and maps. */
+/** Returns a copy in which every value with a cdktf token is unknown. Tokens look like strings, numbers, lists and maps. */
 function withoutTokens(value: unknown): unknown {
-  // Token.isUnresolved is slow, and nearly all values are plain. Tokens that are numbers are negative.
+  // Token.isUnresolved is slow, and nearly all values are plain. Number tokens are negative.
   if (typeof value === 'string' ? !value.includes('TfToken[') : typeof value === 'number' && value >= 0) return value;
   if (passes(() => Token.isUnresolved(value))) return LATE;
   if (isUnresolved(value)) return new Lazy();

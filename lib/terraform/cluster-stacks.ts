@@ -12,31 +12,28 @@ export interface ClusterStack {
   readonly hosts: readonly string[];
   /** The address of its master; undefined for all other stacks. */
   readonly master?: string;
-  /** The address that its master has until a runbook has moved it; undefined for masters that stay. */
+  /** The master's address until a runbook has moved it; undefined if the master stays. */
   readonly formerly?: string | undefined;
   /** The host whose machine its apply may destroy, because the program names it; undefined if there is none. */
   readonly destroys?: string | undefined;
 }
 
-/**
- * The stacks of a cluster. Each waits for the one before: otherwise `cdktf deploy '*'` would start the changes of all masters
- * at once.
- */
+/** The stacks of a cluster. Each depends on the previous one: otherwise `cdktf deploy '*'` would change all masters at once. */
 export class ClusterStacks {
-  /** Those that were made, in the order in which they are applied. */
+  /** The stacks created so far, in the order in which they are applied. */
   public readonly made: ClusterStack[] = [];
   private last: TerraformStack | undefined;
 
-  /** @param prepare Gives a new stack its provider and its backend. */
+  /** @param prepare Adds the provider and the backend to a new stack. */
   public constructor(
     private readonly context: ClusterContext,
     private readonly prepare: (stack: TerraformStack) => void,
   ) {}
 
   /**
-   * Makes a stack.
+   * Creates a stack.
    *
-   * @param name Its name below that of the cluster, for example `master-0`.
+   * @param name Its name without the cluster prefix, for example `master-0`.
    */
   public add(name: string, contents: Omit<ClusterStack, 'id' | 'path'> = { hosts: [] }): TerraformStack {
     const stack = this.context.stack(name) as TerraformStack;

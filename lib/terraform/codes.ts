@@ -1,6 +1,6 @@
 import { defineFinding } from '../core/errors/finding-type';
 
-/** Codes of resources, expressions and stacks. Their numbers are in the range of `yandex`, which was the first to have them. */
+/** Codes for resources, expressions and stacks. Their numbers are in the range of `yandex`. */
 export const TERRAFORM = {
   readOnly: defineFinding('yandex', {
     code: 'KV7001',

@@ -3,7 +3,7 @@ import type { ClusterDescription } from '../roles/cluster-description';
 import { membersOf } from '../topology/cluster-mark';
 import { CheckedResource } from './resource';
 
-/** What a change of the resources of a cluster does to them, by their tables. Values that only Terraform knows are left out. */
+/** Describes the effects of changing a cluster's resources, based on their schemas. Values that Terraform resolves are omitted. */
 export function describeStacks({ chart }: ClusterContext): ClusterDescription {
   const fields: Record<string, NonNullable<ClusterDescription['fields']>[string]> = {};
   for (const resource of membersOf(chart).flatMap((member) => member.node.findAll())) {

@@ -1,10 +1,10 @@
-// What tables of resources have in common, whichever provider they are for.
+// Fields that the resource schemas of all providers share.
 import type { IResolvable } from 'cdktf';
 
 import type { AnySchema, FieldsOf, ListSchema, Schema } from '../core/schema/schema';
 import { list, object, optional, text } from '../core/schema/schema';
 
-/** Time limits of Terraform for operations in the cloud: a number with a unit, for example `10m`. */
+/** Terraform's timeouts for cloud operations: a number with a unit, for example `10m`. */
 export interface Timeouts {
   /**
    * Time limit for creating the resource.
@@ -26,10 +26,10 @@ export interface Timeouts {
   readonly update?: string;
 }
 
-/** True or false, also one that only Terraform knows. */
+/** A boolean, or a token that Terraform resolves to one. */
 export const FLAG: Schema<boolean | IResolvable> = { type: 'boolean' };
 
-/** A length of time. */
+/** A duration. */
 export const DURATION = text({
   pattern: /^(\d+(\.\d+)?(h|m|s))+$/,
   form: 'numbers with units, for example 10m or 1h30m',
@@ -45,7 +45,7 @@ const TIMEOUTS: FieldsOf<Timeouts> = {
 /** The field `timeouts`. */
 export const TIMEOUTS_FIELD = optional(object<Timeouts>(TIMEOUTS));
 
-/** Blocks that may be repeated, or come from an iterator of cdktf. */
+/** Blocks that may be repeated, or come from a cdktf iterator. */
 export function blocks<T>(
   item: Schema<T>,
   options: Omit<ListSchema, 'type' | 'item'> = {},

@@ -6,16 +6,16 @@ import { guardedFields } from '../core/schema/guarded-fields';
 import type { AnyField, AnySchema, FieldChange, ObjectSchema } from '../core/schema/schema';
 import { snakeCase } from './render';
 
-/** A guarded resource is not destroyed: the plan of Terraform fails instead. */
+/** A guarded resource is not destroyed: the Terraform plan fails instead. */
 const WHERE_GUARDED: Partial<Readonly<Record<FieldChange, FieldChange>>> = {
   replaces: 'refused by Terraform',
   'replaces when smaller': 'grows while it is off',
 };
 
 /**
- * The attributes of a resource whose change stops or replaces it. Those that only Terraform knows are left out.
+ * The attributes of a resource whose change stops or replaces it. Values that Terraform resolves are omitted.
  *
- * @param attributes As they are written, with names in snake case.
+ * @param attributes The rendered attributes, with names in snake case.
  */
 export function guardedAttributes(
   shape: ObjectSchema,
@@ -33,7 +33,7 @@ export function guardedAttributes(
     });
 }
 
-/** A table with the names that Terraform has for its fields. */
+/** The same schema with Terraform's field names. */
 const written = onceFor((shape: ObjectSchema): ObjectSchema => {
   const fields = Object.entries(shape.fields).map(([key, field]): [string, AnyField] => [
     snakeCase(key),

@@ -4,9 +4,9 @@ import type { AnySchema } from '../core/schema/schema';
 import { isPlain } from '../core/schema/type-guards';
 
 /**
- * A checked value in the form of Terraform's JSON: names in snake case, texts as texts.
+ * Renders a checked value as Terraform JSON: names in snake case, and strings escaped so that they stay literal.
  *
- * @param shape Its table. Only the names of tables are changed: those of labels and metadata are the user's.
+ * @param shape Its schema. Only schema field names are converted: label and metadata keys belong to the user.
  */
 export function render(shape: AnySchema, value: unknown): unknown {
   if (typeof value === 'string') return escaped(value);
@@ -20,7 +20,7 @@ export function render(shape: AnySchema, value: unknown): unknown {
   const written: Record<string, unknown> = {};
   for (const name of Object.keys(value)) {
     const field = shape.fields[name];
-    // Arguments of Terraform, such as `dependsOn`, are written by cdktf.
+    // cdktf writes the Terraform meta-arguments, such as `dependsOn`.
     if (field !== undefined) written[snakeCase(name)] = render(field.shape, value[name]);
   }
   return written;
@@ -35,7 +35,7 @@ export function snakeCase(name: string): string {
   return known;
 }
 
-/** A text that Terraform reads as it is. Tokens of cdktf, which look like expressions, are left alone. */
+/** Escapes a string so that Terraform reads it literally. cdktf tokens, which look like expressions, are left alone. */
 function escaped(text: string): string {
   if (!text.includes('{')) return text;
   return text.replace(/\$\{(?!TfToken\[)|%\{/g, (start) => `${start[0]}${start}`);

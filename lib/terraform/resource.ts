@@ -11,7 +11,7 @@ import { TERRAFORM } from './codes';
 import { guardedAttributes } from './guarded-attributes';
 import { render } from './render';
 
-/** A resource that is checked when it is created. Its table defines which properties can be set, and how they are written. */
+/** A resource that is checked when it is created. Its schema defines which properties can be set, and how they are written. */
 export abstract class CheckedResource extends TerraformResource {
   private readonly attributes: Record<string, unknown>;
   private readonly shape: ObjectSchema;
@@ -36,7 +36,7 @@ export abstract class CheckedResource extends TerraformResource {
   }
 
   /**
-   * The fields whose change stops or replaces the resource, as its lifecycle lets it.
+   * The fields whose change stops or replaces the resource, taking its lifecycle into account.
    *
    * @internal
    */
@@ -111,7 +111,7 @@ function terraformConfig(
 
 const known = new WeakMap<object, ReadonlySet<string>>();
 
-/** The names of what can be read from objects of a class, without what every element of cdktf has. */
+/** The names of a class's getters, except those that every cdktf element has. */
 function getters(type: { readonly prototype: object }, base: { readonly prototype: object }): ReadonlySet<string> {
   const found = known.get(type);
   if (found !== undefined) return found;

@@ -10,12 +10,12 @@ import { TERRAFORM } from './codes';
 const taken = onceFor<IConstruct, Map<string, IConstruct>>(() => new Map());
 
 /**
- * Gives a resource an address in the state that follows its name, and not its place in the program: moving its construct
- * changes nothing in the cloud.
+ * Derives a resource's state address from its name instead of its construct path, so that moving the construct changes
+ * nothing in the cloud.
  *
  * @param resource A resource that nothing refers to yet.
  * @param name For example `master-0`, which becomes `yandex_compute_instance.master_0`.
- * @throws KV7101 when a resource of the stack has the address.
+ * @throws KV7101 if another resource in the stack has the address.
  */
 export function setStateAddress(
   resource: TerraformElement & { readonly terraformResourceType: string },
@@ -34,7 +34,7 @@ export function setStateAddress(
   resource.overrideLogicalId(id);
 }
 
-/** A name as a part of addresses in the state: `master-0` is `master_0`. */
+/** Converts a name for use in state addresses: `master-0` becomes `master_0`. */
 export function stateId(name: string): string {
   return name.replace(/[^A-Za-z0-9]+/g, '_').replace(/^(?=\d)/, '_');
 }

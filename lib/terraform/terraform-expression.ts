@@ -16,7 +16,7 @@ export class TerraformExpression {
    * A string that Terraform evaluates. It can be part of a longer string.
    *
    * @param expression Without braces, for example `var.image_id` or `file("${path.module}/keys")`.
-   * @throws KV7010 when it is empty, or has the braces around it.
+   * @throws KV7010 if it is empty or enclosed in braces.
    */
   public static of(expression: string): string {
     if (typeof expression !== 'string' || expression.trim() === '' || /^\s*[$%]\{/.test(expression)) {

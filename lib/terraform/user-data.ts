@@ -12,9 +12,9 @@ import type { ConfiguredHost } from '../roles/plans';
 import { TerraformExpression } from './terraform-expression';
 
 /**
- * The attribute that reads user data from a file beside the stack.
+ * The attribute that reads user data from a file next to the stack.
  *
- * So there is nothing to escape, no secret is in cdk.tf.json, and a plan does not print it.
+ * This way nothing has to be escaped, cdk.tf.json contains no secret, and a plan does not print the data.
  *
  * @param path Path of the file in the folder of the stack.
  */
@@ -22,7 +22,7 @@ export function readFromFile(path: string): string {
   return TerraformExpression.of(`sensitive(file("\${path.module}/${path}"))`);
 }
 
-/** The way in which constructs of cdktf write files of their own, such as assets. */
+/** The hook through which cdktf constructs write their own files, such as assets. */
 const SYNTHESIS = Symbol.for('cdktf/customSynthesis');
 
 interface Session {
@@ -30,13 +30,13 @@ interface Session {
   readonly manifest: { forStack(stack: TerraformStack): { readonly workingDirectory: string } };
 }
 
-/** A file beside a stack that only its owner can read. */
+/** A file next to a stack that only its owner can read. */
 export class UserDataFile extends Construct {
   public constructor(scope: Construct, id: string, path: string, text: string) {
     super(scope, id);
     const onSynthesize = ({ outdir, manifest }: Session): void => {
       const file = join(outdir, manifest.forStack(TerraformStack.of(this)).workingDirectory, path);
-      // The mode counts for new files only.
+      // The mode applies only to new files.
       rmSync(file, { force: true });
       writeFileSync(file, text, { mode: 0o600 });
     };
@@ -45,17 +45,18 @@ export class UserDataFile extends Construct {
   }
 }
 
-/** The extension of a config file, and a config in which nothing is set. */
+/** The extension of a config file, and an empty config. */
 const FORMATS = {
   ignition: { extension: 'ign', empty: '{"ignition":{"version":"3.4.0"}}\n' },
   installer: { extension: 'user-data', empty: '#cloud-config\n{}\n' },
 } as const;
 
 /**
- * Writes a config for a host that leaves the cluster, so that its stack stays as it is. Its machine has long read the real one.
+ * Writes an empty config for a host that is leaving the cluster, so that its stack does not change. Its machine has
+ * already read the real config.
  *
  * @param setup How the machines of the cluster are set up.
- * @returns Its path in the folder of the stack.
+ * @returns The path of the file in the folder of the stack.
  */
 export function writeEmptyConfig(stack: TerraformStack, host: string, setup: MachineSetup): string {
   const path = `${host}.${FORMATS[setup].extension}`;
@@ -64,10 +65,10 @@ export function writeEmptyConfig(stack: TerraformStack, host: string, setup: Mac
 }
 
 /**
- * Writes the config of a host beside its stack. It is read there when Terraform runs, and so can hold secrets. The user data
- * of a system with an installer holds none.
+ * Writes a host's config next to its stack. Terraform reads it from there when it runs, so it can contain secrets. The
+ * user data of a system with an installer contains none.
  *
- * @returns Its path in the folder of the stack; undefined when the host has no config.
+ * @returns The path of the file in the folder of the stack; undefined if the host has no config.
  */
 export function writeConfigOf(
   stack: TerraformStack,

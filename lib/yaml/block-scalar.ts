@@ -3,9 +3,9 @@ import type { Cursor } from './cursor';
 import { refuse } from './error';
 
 /**
- * Reads a block scalar, from its `|` or `>`.
+ * Reads a block scalar, starting at its `|` or `>`.
  *
- * @param parentIndent The column of the collection around it; -1 at the top.
+ * @param parentIndent The column of the enclosing collection; -1 at the top level.
  */
 export function blockScalar(cursor: Cursor, parentIndent: number): string {
   const { text } = cursor;

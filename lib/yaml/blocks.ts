@@ -3,7 +3,7 @@ import type { TokenQueue } from './token';
 
 const DEEPEST = 10_000;
 
-/** The lists and objects that are open and have no brackets: their columns say where they end. */
+/** The open block-style lists and objects. Their columns determine where they end. */
 export class Blocks {
   /** The column of the innermost one; -1 when none is open. */
   public indent = -1;
@@ -11,7 +11,7 @@ export class Blocks {
 
   public constructor(private readonly queue: TokenQueue) {}
 
-  /** Begins a list or an object, if one begins at this column. */
+  /** Opens a list or an object, if one starts at this column. */
   public roll(column: number, type: 'block-sequence' | 'block-mapping', at: number, place = this.queue.length): void {
     if (this.indent >= column) return;
     this.outer.push(this.indent);
@@ -20,7 +20,7 @@ export class Blocks {
     this.queue.add(type, at, at, place);
   }
 
-  /** Ends those that a column ends. */
+  /** Closes the collections that are indented further than a column. */
   public unroll(column: number, at: number): void {
     while (this.indent > column) {
       this.queue.add('block-end', at, at);

@@ -4,9 +4,9 @@ const MARK = '\ufeff';
 const UTF_8 = new TextDecoder();
 
 /**
- * The text of a YAML file, without the mark of its byte order: UTF-8, or UTF-16 when the mark says so.
+ * Decodes a YAML file and strips its byte order mark: UTF-8, or UTF-16 if the mark indicates it.
  *
- * @throws a `YamlError` for bytes that are not text in that encoding.
+ * @throws a `YamlError` for bytes that are invalid in that encoding.
  */
 export function decodeText(content: string | Uint8Array): string {
   if (typeof content === 'string') return content.startsWith(MARK) ? content.slice(1) : content;
@@ -19,12 +19,12 @@ export function decodeText(content: string | Uint8Array): string {
   }
 }
 
-/** The bytes of a file as programs without regard to encodings show them, including a byte order mark. */
+/** Decodes a file as programs that ignore encodings show it, including a byte order mark. */
 export function decodeAsItIs(content: string | Uint8Array): string {
   return typeof content === 'string' ? content : new TextDecoder('utf-8', { ignoreBOM: true }).decode(content);
 }
 
-/** The text of invalid bytes: they are replaced, so that a place can be shown. */
+/** Decodes bytes and replaces the invalid ones, so that a position can be shown. */
 export function decodeLoosely(bytes: Uint8Array): string {
   const encoding = encodingOf(bytes);
   return (encoding === 'utf-8' ? UTF_8 : new TextDecoder(encoding)).decode(bytes);
@@ -37,7 +37,7 @@ function encodingOf(bytes: Uint8Array): 'utf-8' | 'utf-16le' | 'utf-16be' {
 
 /** The offset of the first replaced character. */
 function firstReplaced(text: string, bytes: Uint8Array, encoding: string): number {
-  // A replacement character may also be the file's own. Up to the first one that is not, text and bytes agree.
+  // The file may contain real replacement characters. Text and bytes match up to the first one that decoding inserted.
   for (let at = text.indexOf('\ufffd'); at >= 0; at = text.indexOf('\ufffd', at + 1)) {
     if (encoding !== 'utf-8') return at;
     const before = Buffer.byteLength(text.slice(0, at)) + (startsWithMark(bytes) ? 3 : 0);
@@ -50,15 +50,15 @@ export function startsWithMark(bytes: Uint8Array): boolean {
   return bytes[0] === 0xef && bytes[1] === 0xbb && bytes[2] === 0xbf;
 }
 
-// Go's readers take a file by pieces of so many bytes, and check the characters of a piece before they cut tokens
-// from it. Pieces after the end of the first document are not checked.
+// Go's parsers read a file in chunks of this many bytes, and check a chunk's characters before they tokenize it. Chunks
+// after the end of the first document are not checked.
 const PIECE = 512;
 
 /**
- * Whether a character is in a piece that is not read.
+ * Whether a character is in a chunk that is not read.
  *
  * @param text The text.
- * @param readTo Up to where it was read.
+ * @param readTo The offset up to which it was read.
  * @param at The offset of the character.
  */
 export function isUnread(text: string, readTo: number, at: number): boolean {
@@ -68,7 +68,7 @@ export function isUnread(text: string, readTo: number, at: number): boolean {
   while (end < needed) {
     end += PIECE;
     if (end > bytes.length) return false;
-    // A character that a piece does not hold whole goes into the next one.
+    // A character that does not fit in a chunk goes into the next one.
     while (((bytes[end] ?? 0) & 0xc0) === 0x80) end -= 1;
   }
   return true;

@@ -13,7 +13,7 @@ export function isBlank(c: number): boolean {
   return c === SPACE || c === TAB;
 }
 
-/** A line break. YAML 1.1 has three in addition to those of ASCII. */
+/** A line break. YAML 1.1 has three in addition to the ASCII ones. */
 export function isBreak(c: number): boolean {
   return c === LF || c === CR || c === 0x85 || c === 0x2028 || c === 0x2029;
 }
@@ -38,11 +38,11 @@ export function isDigit(c: number): boolean {
   return c >= 0x30 && c <= 0x39;
 }
 
-/** The tokens that an ASCII character may end: see the constants next to it. */
+/** For each ASCII character, which tokens it may end: see the constants below. */
 export const CLASS_OF = new Uint8Array(128);
 /** A space, a tab or a line break. */
 export const SEPARATES = 1;
-/** A colon, which ends a plain scalar when something that separates follows. */
+/** A colon, which ends a plain scalar if a separator follows. */
 export const COLON = 2;
 /** The characters that end a plain scalar between brackets. */
 export const FLOW_INDICATOR = 3;
@@ -51,12 +51,12 @@ CLASS_OF[0x3a] = COLON;
 for (const c of ',?[]{}') CLASS_OF[c.charCodeAt(0)] = FLOW_INDICATOR;
 
 const BEYOND_ASCII = /[^\t\n\r\x20-\x7e]/;
-// Everything that YAML 1.1 does not print, lone surrogates included.
+// All characters that are not printable in YAML 1.1, including lone surrogates.
 const CONTROL = /[^\t\n\r\x20-\x7e\x85\xa0-\ud7ff\ue000-\ufffd\u{10000}-\u{10ffff}]/u;
 
 /** The offset of the first character that YAML does not allow; -1 when there is none. */
 export function controlCharacter(text: string): number {
-  // Nearly all files are plain ASCII, which is told much faster.
+  // Nearly all files are plain ASCII, which is much faster to check.
   if (!BEYOND_ASCII.test(text)) return -1;
   return text.search(CONTROL);
 }

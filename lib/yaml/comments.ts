@@ -5,18 +5,18 @@ import type { Cursor } from './cursor';
 const FAR = 512;
 
 /**
- * Passes a comment, and as yaml.v3 does it: the comments on the lines below as well.
+ * Skips a comment and, as yaml.v3 does, the comments on the following lines.
  *
- * That reader collects comments. It finds the next one after white space of any kind, so that a tab before it is no
- * fault there.
+ * That parser collects comments. It finds the next one after any kind of white space, so a tab before a comment is not
+ * an error there.
  *
- * @returns up to where it looked.
+ * @returns The offset up to which it looked ahead.
  */
 export function passComments(cursor: Cursor): number {
   for (;;) {
     cursor.passLine();
     let ahead = 1;
-    // The line break that ends the comment is not checked, and the second half of a DOS one is a line break too.
+    // The line break that ends the comment is not checked, and the LF of a CRLF counts as a line break too.
     let c = cursor.ahead(ahead);
     while (ahead < FAR && (isBlank(c) || c === 0x0a || c === 0x0d)) {
       ahead += 1;
@@ -28,9 +28,9 @@ export function passComments(cursor: Cursor): number {
 }
 
 /**
- * Passes a comment behind a token on its line, over blanks of any kind.
+ * Skips a comment that follows a token on its line, after any spaces or tabs.
  *
- * @returns up to where it looked.
+ * @returns The offset up to which it looked ahead.
  */
 export function passLineComment(cursor: Cursor): number {
   let ahead = 0;

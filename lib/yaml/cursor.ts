@@ -1,12 +1,12 @@
 import { END, isBlank, isBreak, isBreakOrEnd, isSeparator } from './characters';
 
-/** A place in a text, and its line. */
+/** A position in the text, and its line. */
 export class Cursor {
   /** The offset of the next character. */
   public at = 0;
-  /** The number of the line, from 0. */
+  /** The 0-based line number. */
   public line = 0;
-  /** How long the text is. */
+  /** The length of the text. */
   public readonly length: number;
   private lineStart = 0;
 
@@ -27,37 +27,37 @@ export class Cursor {
     return this.at < this.length ? this.text.charCodeAt(this.at) : END;
   }
 
-  /** The code of one of the characters behind the next one. */
+  /** The code of the character `count` positions after the next one. */
   public ahead(count: number): number {
     const at = this.at + count;
     return at < this.length ? this.text.charCodeAt(at) : END;
   }
 
-  /** Passes one line break; the two characters of DOS are one. */
+  /** Skips one line break. CRLF counts as one. */
   public passBreak(): void {
     this.at += this.peek() === 0x0d && this.ahead(1) === 0x0a ? 2 : 1;
     this.line += 1;
     this.lineStart = this.at;
   }
 
-  /** Passes one line break, and says what it is for the text of a scalar. */
+  /** Skips one line break, and returns what it becomes in a scalar's value. */
   public readBreak(): string {
     const c = this.peek();
     this.passBreak();
     return c === 0x2028 ? '\u2028' : c === 0x2029 ? '\u2029' : '\n';
   }
 
-  /** Passes spaces and tabs. */
+  /** Skips spaces and tabs. */
   public passBlanks(): void {
     while (isBlank(this.peek())) this.at += 1;
   }
 
-  /** Passes a comment, if one begins here. */
+  /** Skips a comment, if one starts here. */
   public passComment(): void {
     if (this.peek() === 0x23) this.passLine();
   }
 
-  /** Passes everything before the next line break. */
+  /** Skips to the next line break. */
   public passLine(): void {
     const { text, length } = this;
     let { at } = this;
@@ -65,7 +65,7 @@ export class Cursor {
     this.at = at;
   }
 
-  /** Passes what may follow a directive or the header of a block: blanks, a comment, a line break. */
+  /** Skips what may follow a directive or a block header: blanks, a comment, a line break. */
   public passRestOfLine(): boolean {
     this.passBlanks();
     this.passComment();
@@ -74,7 +74,7 @@ export class Cursor {
     return true;
   }
 
-  /** Whether a marker of documents, three hyphens or three dots, is at the beginning of this line. */
+  /** Whether this line starts with a document marker: three hyphens or three dots. */
   public atMarker(): boolean {
     if (this.at !== this.lineStart) return false;
     const c = this.peek();

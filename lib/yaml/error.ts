@@ -1,8 +1,8 @@
-/** A text that its reader refuses. Modules turn it into errors or findings. */
+/** Input that the parser rejects. Modules turn it into errors or findings. */
 export class YamlError {
   /**
-   * @param message The fault, in a few words.
-   * @param offset Where it begins, in characters of the text.
+   * @param message A short description of the problem.
+   * @param offset Where it starts, in characters.
    * @param end Where it ends.
    */
   public constructor(
@@ -12,14 +12,17 @@ export class YamlError {
   ) {}
 }
 
-/** Ends the reading of a text. */
+/** Aborts parsing with a `YamlError`. */
 export function refuse(message: string, offset: number, end?: number): never {
   // Not an Error: a stack is useless for a fault in a file, and slow to capture.
   // eslint-disable-next-line @typescript-eslint/only-throw-error
   throw new YamlError(message, offset, end);
 }
 
-/** Names a no-break space after a colon as the reason of a fault at an offset: it looks like a space, and ends no key. */
+/**
+ * If a no-break space follows the colon, reports it as the cause of the error at an offset: it looks like a space, but
+ * does not end a key.
+ */
 export function refuseNoBreakSpace(text: string, colon: number, offset: number): void {
   if (text.startsWith(':\u00a0', colon))
     refuse('a : is followed by a no-break space (U+00A0): replace it with a space', offset);

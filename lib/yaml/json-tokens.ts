@@ -1,30 +1,30 @@
 /**
- * The maximum nesting of a JSON text. Nothing that this library reads is nested deeper than some twenty levels; Go's
- * reader allows 10,000, which would overflow the stack of the readers built on these tokens.
+ * The maximum nesting depth of JSON. Nothing that this library reads is nested deeper than about twenty levels. Go's
+ * parser allows 10,000, which would overflow the stack of the parsers built on these tokens.
  */
 export const DEEPEST_JSON = 1_000;
 
-/** A token of JSON. Colons and commas are read, and are not tokens of their own. */
+/** A JSON token. Colons and commas are consumed, but are not tokens. */
 export type JsonToken = '{' | '}' | '[' | ']' | 'key' | 'text' | 'number' | 'word' | 'end';
 
 /** The tokens that may come next. */
 export type JsonExpected = 'value' | 'value or ]' | 'key' | 'key or }' | ':' | ', or }' | ', or ]' | 'end';
 
-/** Why a text is not JSON. */
+/** A JSON syntax error. */
 export interface JsonProblem {
-  /** A character is wrong, the text ends too early, or it is too deep. */
+  /** An invalid character, an unexpected end of the input, or nesting that is too deep. */
   readonly problem: 'character' | 'end' | 'depth';
-  /** The token that the reader expected. */
+  /** The token that the parser expected. */
   readonly expected: JsonExpected;
-  /** The context of the wrong character, in the words of Go's reader; empty for the depth. */
+  /** The context of the invalid character, as Go's parser words it; empty for a depth error. */
   readonly context: string;
-  /** Where the token starts in which it is. */
+  /** The start of the token that contains the error. */
   readonly start: number;
-  /** Where it is. */
+  /** The offset of the error. */
   readonly at: number;
 }
 
-/** Thrown where a text is not JSON. Not an Error: a stack is useless for a fault in a file. */
+/** Thrown for invalid JSON. Not an Error, because a stack trace is useless for a problem in a file. */
 export class NotJson {
   public constructor(public readonly problem: JsonProblem) {}
 }
@@ -37,15 +37,15 @@ const DIGITS = /\d*/y;
 const WORDS = ['true', 'false', 'null'];
 
 /**
- * The tokens of a JSON text, as Go's reader accepts them (RFC 8259). Each byte of a text can also be a character of
- * its own (`latin1`): JSON's own syntax is ASCII.
+ * Tokenizes JSON as Go's parser accepts it (RFC 8259). The input may also have one character per byte (`latin1`),
+ * because JSON's own syntax is ASCII.
  */
 export class JsonTokens {
   /** Where the token starts. */
   public start = 0;
   /** Where it ends. */
   public end = 0;
-  /** Whether a text holds escapes. */
+  /** Whether the current string contains escapes. */
   public hasEscapes = false;
   private expected: JsonExpected = 'value';
   private readonly open: ('{' | '[')[] = [];
@@ -99,7 +99,7 @@ export class JsonTokens {
     }
   }
 
-  /** The value of a text or a key. */
+  /** The value of a string or a key. */
   public get textValue(): string {
     const { text, start, end } = this;
     return this.hasEscapes ? (JSON.parse(text.slice(start, end)) as string) : text.slice(start + 1, end - 1);

@@ -6,10 +6,10 @@ const HALF = /[\ud800-\udfff]/;
 export type LineBreaks = 'yaml' | 'json';
 
 /**
- * Lines and columns of a text, both from 1. Lines end where those of YAML 1.1 do, or at line feeds alone, and columns
- * count characters, not their units in memory.
+ * Maps offsets to 1-based lines and columns. Lines end at YAML 1.1 line breaks, or only at line feeds. Columns count
+ * characters, not UTF-16 code units.
  *
- * It is built at its first use.
+ * The index is built on first use.
  */
 export class LineMap {
   private starts: readonly number[] | undefined;
@@ -18,7 +18,7 @@ export class LineMap {
 
   /**
    * @param text The text.
-   * @param breaks Where its lines end: in YAML at more characters than in JSON.
+   * @param breaks Which characters end a line: YAML has more than JSON.
    */
   public constructor(
     private readonly text: string,
@@ -30,7 +30,7 @@ export class LineMap {
     return this.indexOf(offset) + 1;
   }
 
-  /** The offset at which a line begins; the end of the text for a line that it does not have. */
+  /** The offset at which a line starts; the end of the text if there is no such line. */
   public startOf(line: number): number {
     return this.lineStarts()[line - 1] ?? this.text.length;
   }

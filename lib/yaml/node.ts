@@ -2,23 +2,23 @@ import type { Tape } from './tape';
 import { ANCHORED, FLOW, LIST, MAP, SCALAR } from './tape';
 import type { ScalarStyle } from './token';
 
-/** A place in a text: offsets, the second one behind the last character. */
+/** A range of offsets in the text. The end is exclusive. */
 export interface Span {
   readonly start: number;
   readonly end: number;
 }
 
-// Of a document that is read, nodes lie on a tape of numbers, and are made when they are asked for. Their type is not
-// a field: there may be a million of them.
+// The nodes of a parsed document are stored on a tape of numbers, and objects are created on demand. Their type is not
+// a field, because there may be a million of them.
 /* eslint-disable @typescript-eslint/class-literal-property-style */
 
-/** A scalar as it is written. It begins with its anchor or tag. */
+/** A scalar as it is written. Its span includes its anchor or tag. */
 export class RawScalar implements Span {
   /**
-   * @param value Its text: quotes, escapes and folded lines are gone.
+   * @param value Its text, with quotes, escapes and line folding resolved.
    * @param style How it is written.
-   * @param tag The tag as it is meant, without abbreviation. Empty when there is none.
-   * @param start Where it begins. Behind the end of the text when YAML puts an empty scalar on a separate line there.
+   * @param tag The full tag, with its handle expanded. Empty if there is none.
+   * @param start Where it starts. Past the end of the text if YAML puts an empty scalar on a separate line there.
    * @param end Where it ends.
    */
   public constructor(
@@ -40,12 +40,12 @@ abstract class RawParent implements Span {
 
   /**
    * @param flow Whether it is in brackets, or is a single pair in a list in brackets.
-   * @param tag As of a scalar.
-   * @param anchored Whether an alias may bring it again.
-   * @param start Where it begins: its anchor, its tag, its bracket, its first `-` or its first key.
+   * @param tag As for a scalar.
+   * @param anchored Whether an alias may refer to it.
+   * @param start Where it starts: its anchor, its tag, its bracket, its first `-` or its first key.
    * @param end Where it ends.
-   * @param nodes What its children are made of; when it is not given, they are set.
-   * @param at Its number there.
+   * @param nodes The source of its children. If omitted, the children are set directly.
+   * @param at Its index in `nodes`.
    */
   public constructor(
     public readonly flow: boolean,
@@ -57,9 +57,7 @@ abstract class RawParent implements Span {
     private readonly at = 0,
   ) {}
 
-  /**
-   * Items of a list; keys and values of an object alternate. They are created at their first use, and stay the same.
-   */
+  /** The items of a list, or the alternating keys and values of an object. They are created on first use and then cached. */
   public get children(): readonly RawNode[] {
     return (this.made ??= this.nodes?.childrenOf(this.at) ?? []);
   }
@@ -86,9 +84,9 @@ export class RawMap extends RawParent {
 /** A reference to another node, which may contain this alias. */
 export class RawAlias implements Span {
   /**
-   * @param target What the anchor names.
+   * @param target The anchored node.
    * @param name The anchor's name.
-   * @param start Where it begins.
+   * @param start Where it starts.
    * @param end Where it ends.
    */
   public constructor(
@@ -106,14 +104,14 @@ export class RawAlias implements Span {
 /** A list or an object. */
 export type RawCollection = RawList | RawMap;
 
-/** The parts of a document. */
+/** Any node of a document. */
 export type RawNode = RawScalar | RawCollection | RawAlias;
 
-/** The first document of a text. */
+/** The first document of the input. */
 export interface RawDocument {
-  /** Undefined for a text without any. */
+  /** Undefined if the input has no document. */
   readonly root: RawNode | undefined;
-  /** The start of the rest that is not read, such as a second document; undefined when there is none. */
+  /** The start of the unread rest, such as a second document; undefined if there is none. */
   readonly rest: number | undefined;
 }
 
@@ -126,7 +124,7 @@ class RawNodes {
   public node(at: number): RawNode {
     const { tape } = this;
     if (!tape.has(at, ANCHORED)) return this.make(at);
-    // An alias leads to the same object.
+    // An alias resolves to the same object.
     const known = this.anchored.get(at);
     if (known !== undefined) return known;
     const node = this.make(at);

@@ -9,34 +9,33 @@ import { TagNames } from './tag-names';
 import { ANCHORED, FLOW, LIST, MAP, Tape } from './tape';
 import type { Token, TokenType } from './token';
 
-/** Options of reading a text. */
+/** Options for parsing. */
 export interface YamlOptions {
-  /** The reader whose rules apply. */
+  /** The parser whose rules apply. */
   readonly dialect: YamlDialect;
 }
 
-// The limit of Go's readers is 10000; here it would end the stack of this program, or of one that walks through the
-// nodes.
+// Go's parsers allow 10000, but that depth would overflow the stack of this parser, or of code that walks the nodes.
 const DEEPEST = 500;
 
 /**
- * Reads the first document of a YAML text, as readers written in Go do.
+ * Parses the first document of a YAML string, as Go's parsers do.
  *
- * Aliases are not followed, so that they cost nothing here, and keys may occur in an object twice.
+ * Aliases are not followed, so they cost nothing here, and an object may have duplicate keys.
  *
  * @param text The text, without a byte order mark.
- * @throws a `YamlError` for what these readers refuse.
+ * @throws a `YamlError` for input that those parsers reject.
  */
 export function parseYaml(text: string, { dialect }: YamlOptions): RawDocument {
   const control = controlCharacter(text);
   if (control < 0) return new Parser(text, dialect).document();
-  // A control character counts if it is in the part that is read.
+  // A control character is an error only if it is in the part that is read.
   const parser = new Parser(text.slice(0, control), dialect);
   let document: RawDocument | undefined;
   try {
     document = parser.document();
   } catch {
-    // The cut itself may be the reason.
+    // The truncation itself may have caused the error.
   }
   return document?.root !== undefined && isUnread(text, parser.readTo, control)
     ? document
@@ -51,7 +50,7 @@ class Parser {
   private readonly anchors = new Map<string, number>();
   private readonly tags = new TagNames();
   private depth = 0;
-  // Where the last node ended: a block ends with what is in it.
+  // The end of the last node: a block ends where its contents end.
   private lastEnd = 0;
 
   public constructor(text: string, dialect: YamlDialect) {
@@ -72,7 +71,7 @@ class Parser {
     const { type, start, end } = this.scanner.peek();
     this.readTo = this.scanner.readTo;
     if (type === 'stream-end') return { root, rest: undefined };
-    // A key that is recognised late begins before the end of what was read.
+    // A key that is recognised late starts before the end of the text that was read.
     return { root, rest: type === 'document-end' ? this.unread(end) : Math.max(start, this.lastEnd) };
   }
 
@@ -80,7 +79,7 @@ class Parser {
     return this.isNext('version', 'tag-directive', 'document-start', 'document-end') || this.isNext('stream-end');
   }
 
-  // The rest is never read, so nothing in it can be a fault.
+  // The rest is never read, so nothing in it can be an error.
   private unread(end: number): number | undefined {
     try {
       this.scanner.skip();
@@ -116,7 +115,7 @@ class Parser {
       refuse('a value is expected here', start, token.end);
   }
 
-  /** A node behind an anchor, a tag, or both. */
+  /** Parses a node that follows an anchor, a tag, or both. */
   private nodeWithProperties(start: number, inBlock: boolean, indentless: boolean): void {
     let anchor = '';
     let tag = '';
@@ -129,7 +128,7 @@ class Parser {
       token = this.scanner.peek();
     }
     const node = this.tape.length;
-    // The contents of the node may refer to it already.
+    // Register the anchor now, because the node's contents may refer to it.
     if (anchor !== '') this.anchors.set(anchor, node);
     if (tag !== '') this.tape.setTag(node, tag);
     const flags = anchor === '' ? 0 : ANCHORED;
@@ -158,7 +157,7 @@ class Parser {
     this.lastEnd = end;
   }
 
-  /** The collection that begins with a token, as a number; -1 when none does. */
+  /** Parses the collection that starts with a token, and returns its index; -1 if none starts there. */
   private collection(type: TokenType, flags: number, start: number, inBlock: boolean, indentless: boolean): number {
     if (inBlock && type === 'block-mapping') return this.blockMap(this.enter(MAP, flags, start));
     if (inBlock && type === 'block-sequence') return this.blockList(this.enter(LIST, flags, start));
@@ -213,7 +212,7 @@ class Parser {
     return this.endOfBlock(node, 'a key is expected here');
   }
 
-  /** The node after the token of a key or a value. */
+  /** Parses the node after a key or value token. */
   private inBlockMap(): void {
     const { end } = this.scanner.peek();
     this.scanner.skip();
@@ -242,13 +241,13 @@ class Parser {
     return this.endOfFlow(node);
   }
 
-  /** An object of one key, between the brackets of a list. */
+  /** Parses a single-pair object inside a list in brackets. */
   private pair(): void {
     const { scanner } = this;
     const node = this.enter(MAP, FLOW, scanner.peek().start);
     scanner.skip();
     if (this.isNext('value', ',', ']')) {
-      // Go's readers pass over the token that ends an empty key.
+      // Go's parsers skip the token that ends an empty key.
       const { end } = scanner.peek();
       scanner.skip();
       this.empty(end);

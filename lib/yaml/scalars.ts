@@ -15,11 +15,11 @@ export function beginsPlain(cursor: Cursor, inFlow: boolean): boolean {
 }
 
 /**
- * Reads a scalar without quotes into its token.
+ * Reads a plain scalar into its token.
  *
- * @param indent The columns that its further lines need.
+ * @param indent The minimum indentation of its continuation lines.
  * @param inFlow Whether it is in brackets.
- * @returns whether it ended behind a line break.
+ * @returns Whether it ended after a line break.
  */
 export function plainScalar(cursor: Cursor, token: Token, indent: number, inFlow: boolean): boolean {
   const { text } = cursor;
@@ -46,7 +46,7 @@ export function plainScalar(cursor: Cursor, token: Token, indent: number, inFlow
   return broken;
 }
 
-/** Passes what belongs to a plain scalar on one line, and the blanks behind it, and returns where it ends. */
+/** Skips one line of a plain scalar and the blanks after it, and returns where the scalar's text ends. */
 function plainLine(cursor: Cursor, inFlow: boolean): number {
   const { text, length } = cursor;
   let { at } = cursor;
@@ -110,7 +110,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
 };
 const CODE_LENGTHS: Readonly<Record<string, number>> = { x: 2, u: 4, U: 8 };
 
-/** Reads a scalar in quotes into its token, from its first quote to behind its last. */
+/** Reads a quoted scalar into its token, from its opening quote through its closing quote. */
 export function quotedScalar(cursor: Cursor, token: Token): void {
   const { text, length } = cursor;
   const start = cursor.at;
@@ -157,7 +157,7 @@ export function quotedScalar(cursor: Cursor, token: Token): void {
   }
 }
 
-/** Passes blanks and further line breaks inside of quotes. */
+/** Skips blanks and further line breaks inside quotes. */
 function furtherBreaks(cursor: Cursor, start: number): string {
   let breaks = '';
   for (;;) {

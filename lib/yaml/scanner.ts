@@ -11,9 +11,9 @@ import type { Token, TokenType } from './token';
 import { TokenQueue } from './token';
 
 /**
- * The reader whose rules apply: yaml.v2, which Kubernetes uses, or yaml.v3, which Butane uses.
+ * The parser whose rules apply: yaml.v2, which Kubernetes uses, or yaml.v3, which Butane uses.
  *
- * - v3 looks two tokens further: a fault that near behind the first document counts.
+ * - v3 looks two tokens further ahead, so it reports an error that close after the first document.
  * - v3 accepts a tab before a comment where v2 does not.
  */
 export type YamlDialect = 'v2' | 'v3';
@@ -21,11 +21,11 @@ export type YamlDialect = 'v2' | 'v3';
 const DEEPEST = 10_000;
 
 /**
- * The tokens of YAML 1.1, as readers written in Go cut them.
+ * Tokenizes YAML 1.1 as Go's parsers do.
  *
- * These readers follow libyaml, whose rules differ from those of YAML 1.2 where people meet them: where a bracket may
- * be closed, where a quoted text may continue, where a tab is allowed. A reader of 1.2 refuses files that they
- * accept, and vice versa.
+ * These parsers follow libyaml, whose rules differ from YAML 1.2 in ways that users run into: where a bracket may be
+ * closed, where a quoted string may continue, and where a tab is allowed. A 1.2 parser rejects files that they accept,
+ * and vice versa.
  *
  * Tokens are created on demand: text far after the first document is not read.
  */
@@ -34,7 +34,7 @@ export class Scanner {
   private readonly queue = new TokenQueue();
   private readonly keys: SimpleKeys;
   private readonly commentsAhead: boolean;
-  // How many tokens must wait behind the next one.
+  // How many tokens must be queued after the next one.
   private readonly lookahead: number;
   private isReady = false;
   private readonly blocks = new Blocks(this.queue);
@@ -44,7 +44,7 @@ export class Scanner {
 
   /**
    * @param text The text, without a byte order mark.
-   * @param dialect Whose rules hold.
+   * @param dialect The parser whose rules apply.
    */
   public constructor(text: string, dialect: YamlDialect) {
     this.cursor = new Cursor(text);
@@ -63,7 +63,7 @@ export class Scanner {
     return this.queue.head;
   }
 
-  /** Passes the next token. */
+  /** Skips the next token. */
   public skip(): void {
     this.peek();
     this.isReady = false;
@@ -97,7 +97,7 @@ export class Scanner {
     if (this.commentsAhead && mayHaveComment) this.furthest = Math.max(this.furthest, passLineComment(cursor));
   }
 
-  /** Cuts the token that begins here, and says whether a comment on its line would be its own. */
+  /** Scans the token that starts here, and returns whether a comment on the same line would belong to it. */
   private token(c: number): boolean {
     const { cursor } = this;
     const followed = isSeparator(cursor.ahead(1));
@@ -145,7 +145,7 @@ export class Scanner {
         return true;
     }
     if (!beginsPlain(cursor, this.flowLevel > 0)) {
-      // Nobody sees a tab, so the character alone would not show the cause.
+      // A tab is invisible, so the character alone would not show the cause.
       const cause = c === 0x09 ? ': it is a tab, and YAML is indented with spaces' : '';
       refuse(`no token can begin with this character${cause}`, cursor.at);
     }
@@ -155,7 +155,7 @@ export class Scanner {
   private passToToken(): void {
     const { cursor } = this;
     for (;;) {
-      // A tab is not indentation, but it is allowed where there cannot be any.
+      // A tab is not valid indentation, but is allowed where it cannot be indentation.
       const tabs = this.flowLevel > 0 || !this.keyAllowed;
       let c = cursor.peek();
       while (c === 0x20 || (tabs && c === 0x09)) {
@@ -172,7 +172,7 @@ export class Scanner {
     }
   }
 
-  /** Adds a token of so many characters, and passes them. */
+  /** Adds a token of the given length, and skips its characters. */
   private add(type: TokenType, length: number): Token {
     const { at } = this.cursor;
     this.cursor.at += length;
@@ -193,7 +193,7 @@ export class Scanner {
 
   private endOfStream(): void {
     const { cursor } = this;
-    // The end is on a separate line, so that nothing before it can become a key any more.
+    // The end is on a separate line, so that nothing before it can still become a key.
     const at = cursor.column === 0 ? cursor.at : cursor.length + 1;
     cursor.line += 1;
     this.endOfBlocks(at);
@@ -263,7 +263,7 @@ export class Scanner {
     this.add('value', 1);
   }
 
-  /** Adds a token that may be a key, or begin one. None can begin behind it. */
+  /** Adds a token that may be a key or start one. No key can start right after it. */
   private addKey(type: TokenType): Token {
     this.saveKey();
     this.keyAllowed = false;

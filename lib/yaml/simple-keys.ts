@@ -1,10 +1,10 @@
 import type { Cursor } from './cursor';
 import { refuse, refuseNoBreakSpace } from './error';
 
-/** A place where a key without `?` may have begun. Its `:` has not come yet. */
+/** A position where a key without `?` may have started. Its `:` has not been seen yet. */
 export class SimpleKey {
   public isPossible = false;
-  /** Whether its token waits for the `:`. */
+  /** Whether its token is held back until the `:` is seen. */
   public isAwaited = false;
   public isRequired = false;
   public tokenNumber = 0;
@@ -15,13 +15,13 @@ export class SimpleKey {
 
 const LONGEST_KEY = 1024;
 
-/** The keys that may have begun: one in the block, and one in each bracket that is open. */
+/** The possible keys: one for the block context, and one for each open bracket. */
 export class SimpleKeys {
   private readonly keys: SimpleKey[] = [];
 
   public constructor(private readonly cursor: Cursor) {}
 
-  /** Begins with a level of brackets, whose own token has a number. */
+  /** Opens a bracket level. `tokenNumber` is the number of the bracket's own token. */
   public open(level: number, tokenNumber: number): void {
     if (this.keys.length === level) this.keys.push(new SimpleKey());
     const key = this.keys[level]!;
@@ -30,15 +30,15 @@ export class SimpleKeys {
   }
 
   /**
-   * Ends a level of brackets. Go's readers forget then for which token they wait: behind `[]`, in which no key began,
-   * for that of the brackets.
+   * Closes a bracket level. Go's parsers then stop holding back that level's token. After `[]`, in which no key
+   * started, that is the token of the brackets themselves.
    */
   public close(level: number): void {
     const outer = this.keys[level - 1]!;
     if (outer.tokenNumber === this.keys[level]!.tokenNumber) outer.isAwaited = false;
   }
 
-  /** Notes that a key may begin at the cursor. */
+  /** Records that a key may start at the cursor. */
   public save(level: number, tokenNumber: number, isRequired: boolean): void {
     this.drop(level);
     const { at, line, column } = this.cursor;
@@ -52,7 +52,7 @@ export class SimpleKeys {
     key.column = column;
   }
 
-  /** Gives up the key of a level: something else came. */
+  /** Discards the possible key of a level, because something other than its `:` followed. */
   public drop(level: number): void {
     const key = this.keys[level]!;
     if (key.isPossible && key.isRequired) this.refuseKey(key, 'a key needs a : after it');
@@ -71,7 +71,7 @@ export class SimpleKeys {
       const key = this.keys[i]!;
       if (!key.isPossible || !key.isAwaited) continue;
       if (key.tokenNumber === tokenNumber) return this.isValid(key);
-      // Outer ones come before this one.
+      // Keys of outer levels start even earlier.
       if (key.tokenNumber < tokenNumber) return false;
     }
     return false;
@@ -92,7 +92,7 @@ export class SimpleKeys {
   private isNear(at: number): boolean {
     const units = this.cursor.at - at;
     if (units <= LONGEST_KEY) return true;
-    // Characters count, and some of them have two units.
+    // The limit is in characters, and some characters take two code units.
     return units <= 2 * LONGEST_KEY && [...this.cursor.text.slice(at, this.cursor.at)].length <= LONGEST_KEY;
   }
 }

@@ -8,7 +8,7 @@ const STANDARD_TAGS = 'tag:yaml.org,2002:';
 export class TagNames {
   private readonly prefixes = new Map<string, string>();
 
-  /** Passes the directives before a document; its marker must follow. */
+  /** Reads the directives before a document. The document marker must follow. */
   public readDirectives(scanner: Scanner): void {
     let hasVersion = false;
     for (;;) {
@@ -28,7 +28,7 @@ export class TagNames {
     }
   }
 
-  /** The whole name of a tag. */
+  /** The full name of a tag. */
   public nameOf({ value: handle, suffix, start, end }: Token): string {
     if (handle === '') return suffix;
     const prefix = this.prefixes.get(handle) ?? (handle === '!' ? '!' : handle === '!!' ? STANDARD_TAGS : undefined);

@@ -11,14 +11,14 @@ const STYLE_SHIFT = 2;
 const STYLE = 7 << STYLE_SHIFT;
 /** A collection in brackets (flow style). */
 export const FLOW = 1 << 5;
-/** A node that an alias may bring again. */
+/** A node that an alias may refer to. */
 export const ANCHORED = 1 << 6;
 const KEPT = 1 << 7;
 
 const STYLES: readonly ScalarStyle[] = ['plain', 'single', 'double', 'literal', 'folded'];
 
-// The cells of a node: its kind and flags, two offsets, and a value that depends on its kind: where the text of a
-// scalar begins (or which of the kept ones it is), the node after a collection, the target of an alias.
+// The cells of a node: its kind and flags, two offsets, and a value that depends on its kind. For a scalar, that is the
+// start of its text (or its index in `kept`); for a collection, the node after it; for an alias, its target.
 const CELLS = 4;
 const START = 1;
 const END = 2;
@@ -28,13 +28,13 @@ const REFERENCE = 3;
  * The nodes of a document as numbers, parents before their children.
  *
  * Objects would take seven times the memory, and for a document of 10 MB the garbage collector would take more time
- * than the reader.
+ * than the parser.
  */
 export class Tape {
-  /** The number of the next node. */
+  /** The index of the next node. */
   public length = 0;
   private cells = new Int32Array(CELLS * 128);
-  // Texts of scalars that differ from the document.
+  // Scalar values that differ from their source text.
   private readonly kept: string[] = [];
   private readonly tags = new Map<number, string>();
 
@@ -43,12 +43,12 @@ export class Tape {
    */
   public constructor(private readonly text: string) {}
 
-  /** Adds a scalar whose text is in the document, from an offset on, and returns its number. */
+  /** Adds a scalar whose value appears verbatim in the document at an offset, and returns its index. */
   public addScalar(flags: number, style: ScalarStyle, start: number, end: number, textAt: number): number {
     return this.add(SCALAR | flags | (STYLES.indexOf(style) << STYLE_SHIFT), start, end, textAt);
   }
 
-  /** Adds a scalar whose text differs from the document. */
+  /** Adds a scalar whose value differs from its source text. */
   public addKeptScalar(flags: number, style: ScalarStyle, start: number, end: number, text: string): number {
     const at = this.kept.push(text) - 1;
     return this.add(SCALAR | KEPT | flags | (STYLES.indexOf(style) << STYLE_SHIFT), start, end, at);
@@ -59,18 +59,18 @@ export class Tape {
     this.add(ALIAS, start, end, target);
   }
 
-  /** Begins a collection: nodes that are added until it is closed are its children. */
+  /** Opens a collection: nodes that are added until it is closed are its children. */
   public open(kind: typeof LIST | typeof MAP, flags: number, start: number): number {
     return this.add(kind | flags, start, start, 0);
   }
 
-  /** Ends a collection. */
+  /** Closes a collection. */
   public close(node: number, end: number): void {
     this.cells[node + END] = end;
     this.cells[node + REFERENCE] = this.length;
   }
 
-  /** Gives a node its tag. */
+  /** Sets the tag of a node. */
   public setTag(node: number, tag: string): void {
     this.tags.set(node, tag);
   }

@@ -1,7 +1,7 @@
-/** How a scalar is written. It decides whether its text can be anything but text. */
+/** How a scalar is written. It determines whether the value can be anything other than a string. */
 export type ScalarStyle = 'plain' | 'single' | 'double' | 'literal' | 'folded';
 
-/** The kinds of tokens of YAML. */
+/** The kinds of YAML tokens. */
 export type TokenType =
   | 'stream-end'
   | 'version'
@@ -24,29 +24,29 @@ export type TokenType =
   | 'tag'
   | 'scalar';
 
-/** A piece of YAML. Offsets are those of the text. One token is used again and again: nothing of it may be kept. */
+/** A YAML token, with offsets into the text. Token objects are reused, so do not keep a reference to one. */
 export class Token {
   public type: TokenType = 'stream-end';
   public start = 0;
   public end = 0;
-  /** The text of a scalar that is kept, the name of an anchor, the handle of a tag or of a directive. */
+  /** The value of a kept scalar, the name of an anchor, or the handle of a tag or directive. */
   public value = '';
-  /** Whether the text of a scalar is in its token, and not in the document as it is meant. */
+  /** Whether a scalar's value is stored in its token, because it differs from the source text. */
   public isKept = false;
   /** The text that follows the handle of a tag; the prefix of a directive. */
   public suffix = '';
   public style: ScalarStyle = 'plain';
 }
 
-/** The tokens that are cut and not taken yet. */
+/** The tokens that have been scanned but not consumed yet. */
 export class TokenQueue {
-  /** How many were taken. */
+  /** The number of consumed tokens. */
   public taken = 0;
   private readonly slots: Token[] = [];
   private first = 0;
   private behind = 0;
 
-  /** How many wait. */
+  /** The number of queued tokens. */
   public get length(): number {
     return this.behind - this.first;
   }
@@ -56,13 +56,13 @@ export class TokenQueue {
     return this.slots[this.first]!;
   }
 
-  /** Takes the next token, whose fields hold until another one is added. */
+  /** Consumes the next token. Its fields stay valid until another token is added. */
   public take(): void {
     this.first += 1;
     this.taken += 1;
   }
 
-  /** Adds a token, in front of those that wait behind a place; at the end when what waited there is taken. */
+  /** Inserts a token at the queue position `before`, or at the end if the token at that position was already consumed. */
   public add(type: TokenType, start: number, end: number, before = this.length): Token {
     const { slots } = this;
     const place = before < 0 ? this.length : before;

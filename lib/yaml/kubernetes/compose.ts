@@ -7,8 +7,8 @@ import { resolveScalar } from './resolve';
 /**
  * The value of a document: scalars resolved, aliases followed, merge keys applied.
  *
- * @throws a `YamlError` for faults that the API server's reader finds only here: an alias that contains itself, a key
- * that is not a string, aliases that multiply.
+ * @throws a `YamlError` for problems that the API server's parser finds only at this stage: an alias that contains
+ * itself, a key that is not a string, or excessive aliasing.
  */
 export function compose(root: RawNode): SourceNode {
   const composer = new Composer();
@@ -32,7 +32,7 @@ class Composer {
     if (raw.type === 'alias') return this.alias(raw, raw.target);
     if (raw.type === 'scalar') return this.scalar(raw);
     if (!raw.anchored) return this.collection(raw);
-    // A node that an alias brings again is the same object: it costs the server time, not us.
+    // An aliased node is reused as the same object: expanding it costs the server time, but not this parser.
     const known = this.made.get(raw);
     if (known !== undefined) {
       this.count((this.sizes.get(raw) ?? 1) - 1);

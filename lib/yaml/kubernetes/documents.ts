@@ -6,7 +6,7 @@ import { leadingJson } from './json';
 import type { SourceNode } from './node';
 import { simpleDocument } from './simple-document';
 
-/** A document of a file of manifests. Its span is in the file; all other offsets count from its start. */
+/** One document in a manifest file. Its span is relative to the file; all other offsets are relative to its start. */
 export interface StreamDocument extends Span {
   /** Undefined when the document is empty, or cannot be read. */
   readonly root?: SourceNode | undefined;
@@ -19,7 +19,7 @@ export interface StreamDocument extends Span {
 const SEPARATOR = /(?<![^\n])---([^\n]*)\n?/g;
 const OPENS_JSON = /^\s*\{/;
 
-/** The documents of a text as kubectl reads them: it splits at lines of `---` first, so a fault spoils only one. */
+/** Reads the documents of a file as kubectl does: it first splits at `---` lines, so an error affects only one document. */
 export function readDocuments(text: string): readonly StreamDocument[] {
   const documents: StreamDocument[] = [];
   let start = 0;
@@ -35,7 +35,7 @@ export function readDocuments(text: string): readonly StreamDocument[] {
 }
 
 function readPart(text: string, start: number, end: number, documents: StreamDocument[]): void {
-  // Objects in JSON may follow each other without a separator, as jq prints them.
+  // JSON objects may follow each other without a separator, as jq prints them.
   while (OPENS_JSON.test(text.slice(start, end))) {
     const root = leadingJson(text.slice(start, end));
     if (root === undefined) break;

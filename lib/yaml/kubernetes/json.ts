@@ -7,9 +7,9 @@ const WHOLE = /^-?\d+$/;
 const WORDS: Readonly<Record<string, boolean | null>> = { true: true, false: false, null: null };
 
 /**
- * Reads JSON with the places of everything.
+ * Parses JSON, with the positions of all values.
  *
- * A file whose first character is `{` is JSON for the API server: it does not fall back to YAML.
+ * The API server treats a file whose first character is `{` as JSON, and does not fall back to YAML.
  */
 export function parseJson(text: string): SourceNode {
   const tokens = new JsonTokens(text);
@@ -72,7 +72,7 @@ function refuseJson({ problem, expected, start, at }: JsonProblem, text: string)
   return refuse(`this is not JSON: ${what} is expected here`, start);
 }
 
-/** The JSON value with which a text begins; undefined when it begins with something else. */
+/** The JSON value at the start of a string; undefined if the string starts with something else. */
 export function leadingJson(text: string): SourceNode | undefined {
   const tokens = new JsonTokens(text);
   try {

@@ -1,10 +1,10 @@
 import type { Span } from '../node';
 
-/** Text, a number, true or false, or nothing. */
+/** A string, a number, a boolean or null. */
 export interface ScalarNode extends Span {
   readonly type: 'scalar';
   readonly value: string | number | boolean | null;
-  /** Whether a number goes into a field for whole numbers. */
+  /** Whether a number is accepted in an integer field. */
   readonly isInteger: boolean;
 }
 
@@ -24,7 +24,10 @@ export interface Entry {
 /** An object. */
 export interface MapNode extends Span {
   readonly type: 'map';
-  /** The entries as its reader sees them, in order. JSON keeps repeated keys: its reader merges one value into the other. */
+  /**
+   * The entries as the parser sees them, in order. JSON keeps repeated keys, because its parser merges one value into
+   * the other.
+   */
   readonly entries: readonly Entry[];
   /** Duplicate keys, and keys that a merged map replaces. */
   readonly repeated: readonly Entry[];
@@ -32,5 +35,5 @@ export interface MapNode extends Span {
   readonly isMerged?: boolean;
 }
 
-/** The content of a file as the API server's reader understands it. */
+/** The content of a file as the API server's parser understands it. */
 export type SourceNode = ScalarNode | ListNode | MapNode;

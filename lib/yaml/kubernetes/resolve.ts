@@ -1,15 +1,15 @@
 import { refuse } from '../error';
 import type { RawScalar } from '../node';
 
-/** The value of the text of a scalar. */
+/** The resolved value of a scalar. */
 export interface Resolved {
   readonly value: string | number | boolean | null;
-  /** Whether a number goes into a field for whole numbers. */
+  /** Whether a number is accepted in an integer field. */
   readonly isInteger: boolean;
 }
 
 const TAGS = 'tag:yaml.org,2002:';
-// Any letter case of the whole word, its first letter, or none.
+// Each word can be in upper case, capitalized, or in lower case.
 const WORDS = new Map<string, string | number | boolean | null>(
   (
     [
@@ -39,9 +39,7 @@ const TIMESTAMP =
 
 const TEXT = (value: string): Resolved => ({ value, isInteger: false });
 
-/**
- * The value of a scalar, by the rules of YAML 1.1: `No` is false, `0777` is a number, a date is text.
- */
+/** The value of a scalar, by the rules of YAML 1.1: `No` is false, `0777` is a number, a date is a string. */
 export function resolveScalar(scalar: RawScalar): Resolved {
   const { value, style, tag } = scalar;
   if (tag === '') return style === 'plain' ? resolvePlain(value) : TEXT(value);
@@ -76,7 +74,7 @@ export function resolvePlain(text: string): Resolved {
   const plain = isNumeric ? text.replaceAll('_', '') : text;
   if (isNumeric && INTEGER.test(plain)) {
     const whole = integerOf(plain);
-    // A number that needs the 64th bit is a whole number that no field accepts.
+    // A number that needs the 64th bit is an integer that no field accepts.
     if (whole !== undefined) return { value: Number(whole), isInteger: BigInt.asIntN(64, whole) === whole };
   }
   if (FLOAT.test(plain) && Number.isFinite(Number(plain))) {

@@ -3,9 +3,9 @@ import { resolvePlain } from './resolve';
 
 const LONGEST = 65_536;
 const DEEPEST = 50;
-// Each key is compared with all before it.
+// Each key is compared with all earlier keys.
 const MOST_KEYS = 200;
-// Tabs, other line breaks, and whatever YAML does not print.
+// Tabs, other line breaks, and characters that are not printable in YAML.
 const UNUSUAL = /[^\n -~\xa1-\u2027\u202a-\ud7ff]/;
 
 const TO_CONTENT = /(?: *(?:#.*)?\n)* *(?:#.*$)?/y;
@@ -17,14 +17,14 @@ const PLAIN_IN_FLOW = /[\w/][\w./-]*/y;
 const LITERAL = /\|-?\n +(?=[^ \n])/y;
 const NONE: readonly Entry[] = [];
 
-// One object for all: nobody sees it, and a stack trace would cost more than reading the document.
+// A single shared instance: it never reaches the caller, and a stack trace would cost more than reading the document.
 const NOT_SIMPLE = new Error('the document is not simple');
 
 /**
- * The value of a document in the forms that most manifests keep to: indented objects and lists, scalars and brackets on one
- * line, and literal blocks. It is the same as that of the parser, in a fraction of the time.
+ * A fast path for the syntax that most manifests use: indented objects and lists, single-line scalars and brackets, and
+ * literal blocks. It returns the same value as the parser, in a fraction of the time.
  *
- * @returns Undefined for any other text, and so for every text with a fault.
+ * @returns Undefined for any other input, which includes all invalid input.
  */
 export function simpleDocument(text: string): MapNode | undefined {
   if (text.length > LONGEST || UNUSUAL.test(text)) return undefined;
@@ -149,7 +149,7 @@ class SimpleReader {
     this.at = line;
     this.passSpaces();
     const end = this.at;
-    // A line of too few spaces does not end the block.
+    // A blank line with too few spaces does not end the block.
     if (text[end] === '\n') giveUp();
     this.at = line;
     this.toContent();
@@ -165,7 +165,7 @@ class SimpleReader {
     return this.text.startsWith('- ', this.at);
   }
 
-  /** From the start of a line, passes empty lines, comments and the indentation. */
+  /** From the start of a line, skips empty lines, comments and the indentation. */
   private toContent(): void {
     this.pass(TO_CONTENT);
     const { text, at } = this;
