@@ -13,7 +13,7 @@ const noSnapshot = 'no snapshot has been taken and checked';
  * - `check`: every member has responded, apart from `except` and those in `lost`. `host` must be a member.
  * - `ask`: each of the hosts has responded to a direct check. Hosts from an earlier `ask` still count.
  * - `look again`: just before the quorum is given up, it is confirmed to be lost, and not for a fixable reason.
- * - `mend`: the hosts' ailment is fixed. If it was the only one, etcd and the API server are reachable again.
+ * - `repair`: the hosts' ailment is fixed. If it was the only one, etcd and the API server are reachable again.
  * - `save`: a snapshot is verified by a restore, and stored outside the cluster.
  * - `salvage`: the same, from the data of a host whose etcd is stopped.
  * - `hand over`: the host is not the etcd leader. With an external etcd, another master responds.
