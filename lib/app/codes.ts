@@ -53,7 +53,7 @@ export const APP = {
     title: 'two files of the app have the same path',
     explanation:
       'One would overwrite the other. Paths that differ only by case (one file on macOS and Windows), ' +
-      'and a file where another one needs a folder, are refused too.',
+      'and a file where another one needs a folder, are rejected too.',
     fix: 'give one of the two another path',
     source: 'kvorum',
   }),

@@ -16,13 +16,13 @@ export interface ChangedCluster {
 }
 
 const EFFECTS: Readonly<Record<ChangeEffect, string>> = {
-  refused: 'refused: it cannot change in a cluster that runs',
+  refused: 'refused: it cannot change in a running cluster',
   'needs a runbook': 'needs a runbook',
   'held back': 'held back until the runbook is done',
-  'new machines only': 'machines that exist keep what they have',
+  'new machines only': 'existing machines are not changed',
   'needs apply.sh': 'apply.sh delivers it, to one host at a time',
-  unknown: 'effect unknown: look before you apply',
-  'not compared': 'not compared yet: `kvorum accept` takes it into the lock',
+  unknown: 'effect unknown: review before you apply',
+  'not compared': 'not compared yet: `kvorum accept` adds it to the lock',
   'stops machines': 'stops the machine, and starts it again',
   'replaces resources': 'Terraform destroys it and creates it again',
   'refused by Terraform': 'refused by Terraform, which would have to destroy it',
@@ -32,8 +32,8 @@ const EFFECTS: Readonly<Record<ChangeEffect, string>> = {
   'replaces nodes': 'replaces nodes, one at a time',
   'disrupts nodes': 'drains nodes, one at a time',
   'runs on nodes': 'bashible runs on every node of its groups',
-  'restarts kubelet': 'restarts kubelet, on one node after the other',
-  'restarts the control plane': 'restarts the control plane, on one master after the other',
+  'restarts kubelet': 'restarts kubelet, one node at a time',
+  'restarts the control plane': 'restarts the control plane, one master at a time',
 };
 
 /** Formats the changes for a terminal. */
@@ -84,7 +84,7 @@ export function summaryOf(clusters: readonly ChangedCluster[]): string {
     ...(ordinary === 0 ? [] : [`${ordinary} ordinary ${ordinary === 1 ? 'change' : 'changes'}`]),
     ...(notCompared === 0 ? [] : [`${notCompared} not compared`]),
   ];
-  return parts.length === 0 ? 'The clusters are as the program has them.' : `${parts.join(', ')}.`;
+  return parts.length === 0 ? 'The clusters match the program.' : `${parts.join(', ')}.`;
 }
 
 /** A change in one line: `masters 3 -> 1`. */

@@ -7,15 +7,15 @@ export const CHANGES = {
     level: 'error',
     title: 'the lock cannot be read',
     explanation:
-      'kvorum.lock.json says how the clusters are deployed. Without it nobody could tell what a change of the program does to them.',
-    fix: 'restore the file from the last commit that was deployed; `kvorum accept` writes it, and nobody else should',
+      'kvorum.lock.json records how the clusters are deployed. Without it, the effect of a change to the program cannot be determined.',
+    fix: 'restore the file from the last commit that was deployed; only `kvorum accept` should write it',
     source: 'kvorum',
   }),
   newerLock: defineFinding('operations', {
     code: 'KV8502',
     level: 'error',
     title: 'the lock was written by a newer version of the library',
-    explanation: 'It may hold what this version does not know, and would lose.',
+    explanation: 'It may contain data that this version does not support and would lose.',
     fix: 'update the library to the version that your colleagues use',
     source: 'kvorum',
   }),
@@ -30,9 +30,9 @@ export const CHANGES = {
   refused: defineFinding('operations', {
     code: 'KV8511',
     level: 'error',
-    title: 'a cluster that runs does not take the change',
+    title: 'the change is not possible in a running cluster',
     explanation:
-      'Some fields are read once, when a cluster or an object is made. A later change is refused by the platform, or leaves the cluster without its network or its data.',
+      'Some fields are read only when a cluster or an object is created. A later change is rejected by the platform, or leaves the cluster without its network or its data.',
     // The lock may be wrong: a test cluster is re-created every week.
     advice: true,
     fix: 'revert the change',
@@ -43,17 +43,17 @@ export const CHANGES = {
     level: 'warning',
     title: 'a change waits for its runbook',
     explanation:
-      'What would apply it by itself is written as the cluster has it now. So it can be merged and applied at any time. The new form is written once `kvorum accept` has seen that the runbook is done. Acknowledge it only to carry the change out by other means: then the new form is written at once.',
+      'Objects that would trigger the change keep their current values, so the output can be merged and applied at any time. The new values are written after `kvorum accept` has recorded the finished runbook. Acknowledge this only to make the change by other means: the new values are then written immediately.',
     fix: 'run the runbook, then run `kvorum accept`',
     source: 'kvorum',
   }),
   openRun: defineFinding('operations', {
     code: 'KV8514',
     level: 'warning',
-    title: 'a runbook has begun and has not ended',
+    title: 'a runbook was started but not finished',
     explanation:
-      'Its script stays as it was when the run began, whatever the program says since: another script may do the rest in another way.',
-    fix: 'go on with the script of that run until it ends',
+      'Its script is kept as it was when the run started, even if the program has changed: a new script might do the remaining steps differently.',
+    fix: 'run the same script again until it finishes',
     source: 'kvorum',
   }),
   unknownCluster: defineFinding('operations', {
@@ -61,8 +61,8 @@ export const CHANGES = {
     level: 'warning',
     title: 'the lock has a cluster that the program does not have',
     explanation:
-      'A cluster of the program has the same masters, so it probably has a new name. Until the program says so, its changes are not compared with the lock.',
-    fix: 'say its new name in `moved` of the cluster',
+      'A cluster in the program has the same masters, so it was probably renamed. Until the program declares the rename, its changes are not compared with the lock.',
+    fix: "declare the new name in the cluster's `moved`",
     source: 'kvorum',
   }),
   fewerMasters: defineFinding('operations', {
@@ -70,14 +70,14 @@ export const CHANGES = {
     level: 'warning',
     title: 'a cluster without a lock has fewer masters than at the last synth',
     explanation:
-      'Whoever applies the output may remove the masters at once, without a look at whether the others are healthy. With a lock, they stay until a runbook has removed them one at a time.',
+      'Applying the output may remove the masters immediately, without checking that the others are healthy. With a lock, they stay until a runbook has removed them one at a time.',
     fix: 'revert the change, run `kvorum accept --adopt`, and make the change again',
     source: 'kvorum',
   }),
   otherKey: defineFinding('operations', {
     code: 'KV8516',
     level: 'error',
-    title: 'a key is not the one that the running cluster has',
+    title: "a key differs from the running cluster's key",
     explanation:
       'The lock has digests of the CAs, of the key of service accounts, and of the key that encrypts Secrets. A host with other keys could not join the cluster, or read its data.',
     fix: 'restore the key from where the cluster was made, or from /etc/kubernetes of a master; if the cluster was re-created, run `kvorum accept --forget` with its name',

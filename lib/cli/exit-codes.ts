@@ -16,6 +16,6 @@ export const EXIT_CODES: Readonly<Record<keyof typeof EXIT, string>> = {
   differences: '`plan`: there are changes, but none needs a runbook; `diff`: an apply would change objects',
   runbookNeeded: '`plan`: a change needs a runbook',
   notAsPlanned: '`verify`: a cluster differs from the program',
-  unknown: '`verify`: a cluster did not answer; `diff`: some objects may not be read',
+  unknown: '`verify`: a cluster did not respond; `diff`: no permission to read some objects',
   wrongUsage: 'invalid arguments: nothing was done',
 };

@@ -176,7 +176,7 @@ export class MultiMasterCluster extends Chart {
     const found = this.configured.find((machine) => machine.host.name === host);
     if (found !== undefined) return found.config;
     const names = this.configured.map((machine) => machine.host.name).join(', ');
-    const allowed = names === '' ? `none: ${this.distribution.name} prepares its hosts by itself` : names;
+    const allowed = names === '' ? `none: ${this.distribution.name} prepares its hosts itself` : names;
     const details = { message: 'the cluster has no machine config of this name', given: show(host), allowed };
     return raise(new KvorumError(ROLES.noMachine, this, details));
   }

@@ -35,8 +35,8 @@ export function writeRunbooks(
   for (const name of earlier.open) {
     const [script, journal] = ['sh', 'journal'].map((kind) => `${earlier.shownFolder}/${name}.${kind}`);
     Findings.of(chart).report(planModule().CHANGES.openRun, {
-      message: `${name} has begun and has not ended: its script stays as it was`,
-      fix: `run ${script} again, and it goes on. To give the run up, remove ${journal}`,
+      message: `${name} was started but not finished: its script is kept unchanged`,
+      fix: `run ${script} again to continue. To abandon the run, remove ${journal}`,
     });
   }
   const scope = new Construct(chart, 'runbooks');

@@ -213,7 +213,7 @@ export class Operation {
       if (of.platform === 'etcd') return of.runbooks.upgradeEtcd(given);
       if (of.platform !== 'kubeadm') return undefined;
       return of.runbooks._cluster.hasEtcd
-        ? refusal(OPERATIONS.notServed, 'kubeadm brings etcd together with Kubernetes', 'upgrade-kubernetes')
+        ? refusal(OPERATIONS.notServed, 'kubeadm upgrades etcd together with Kubernetes', 'upgrade-kubernetes')
         : notOnMasters('upgrade-etcd');
     });
   }
@@ -315,19 +315,19 @@ function scaled(of: RunbooksOfShape, props: ScaleMastersProps): Plan | Refusal {
   if (isRefusal(hosts)) return hosts;
   if (arbiter !== undefined) {
     if (former === 'workers') {
-      return refusal(OPERATIONS.notServed, 'beside an arbiter no master becomes a worker', 'let them be removed');
+      return refusal(OPERATIONS.notServed, 'a master cannot become a worker in a cluster with an arbiter', 'let them be removed');
     }
     return noArbiterHere(
-      of.platform === 'cloud' ? 'this cluster gets no arbiter by a runbook' : 'only Deckhouse has an arbiter',
+      of.platform === 'cloud' ? 'no runbook can add an arbiter to this cluster' : 'only Deckhouse has an arbiter',
     );
   }
   if (of.platform === 'kubeadm') return of.runbooks.scaleMasters({ to, former });
   if (former === 'removed') return of.runbooks.scaleMasters({ to });
   if (of.platform === 'cloud') {
     const instead = 'let them be removed, and add nodes to another group';
-    return refusal(OPERATIONS.notServed, 'dhctl makes no worker of a master', instead);
+    return refusal(OPERATIONS.notServed, 'dhctl cannot turn a master into a worker', instead);
   }
   const wrong = refusalOfMasters(cluster, hosts, without(hosts, cluster.masters), without(cluster.masters, hosts));
-  const instead = 'take the members away: former is removed';
+  const instead = 'remove the members: set former to removed';
   return wrong ?? refusal(OPERATIONS.notServed, 'an external etcd has no workers', instead);
 }

@@ -59,9 +59,9 @@ export function settle(outputs: readonly Output[], lock: OutputLock): string[] {
       const journal = main === undefined || !isFolder(main.folder) ? undefined : journalOf(main);
       return main === undefined || journal === undefined ? [] : [finish(main, folders, journal)];
     });
-    if (parts.length > 0) notes.push(`${CUT} while its files got their names: ${parts.join('; ')}`);
+    if (parts.length > 0) notes.push(`${CUT} while it was moving its files into place: ${parts.join('; ')}`);
     else if (run.some(holdsFiles))
-      notes.push(`${CUT} before its first file got its name: what it had written so far is removed`);
+      notes.push(`${CUT} before it moved any file into place: its temporary files were removed`);
     for (const { folder } of run) {
       attempt(() => rmSync(folder, { recursive: true, force: true }));
       // It may belong to another user.

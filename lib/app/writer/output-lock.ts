@@ -150,7 +150,7 @@ function lockedError(root: string, folder: string, run: RunName): KvorumError {
   const message = `another synth writes to ${root}: ${run.describe()}`;
   const fix =
     run.hasEnded() === undefined
-      ? `let it end; it runs elsewhere, so that nobody here can see whether it still does: if it does not, remove ${folder}`
-      : 'let it end, and run the program again';
+      ? `wait until it finishes; it is on another host or in another container, so its state is unknown: if it is no longer running, remove ${folder}`
+      : 'wait until it finishes, and run the program again';
   return new KvorumError(APP.locked, undefined, { message, fix });
 }

@@ -313,6 +313,6 @@ export function writeError(e: unknown, { written, missing, removed } = NO_PROGRE
 }
 
 function newerOutput(home: string): KvorumError {
-  const message = `${join(home, LIST_NAME)} is of a newer version of the library`;
+  const message = `${join(home, LIST_NAME)} was written by a newer version of the library`;
   return new KvorumError(APP.newerOutput, undefined, { message });
 }

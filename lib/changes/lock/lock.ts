@@ -50,7 +50,7 @@ export class Lock {
     const conflict = text.split('\n').findIndex((line) => /^(?:<{7}|={7}|>{7})/.test(line));
     if (conflict >= 0) {
       const fix = `take the lock of the branch that is deployed, and run \`kvorum plan\``;
-      refuse(CHANGES.badLock, { message: `line ${conflict + 1} is a mark of a merge conflict`, fix });
+      refuse(CHANGES.badLock, { message: `line ${conflict + 1} is a merge conflict marker`, fix });
     }
     const json = jsonOf(text, refuse);
     const version: unknown = isPlain(json) ? json.version : undefined;
@@ -147,7 +147,7 @@ export class Lock {
       const former = masters === '' ? undefined : missing.get(masters);
       if (former === undefined) return [];
       const message = `${name} has the masters of ${former}, which the program does not have`;
-      const fix = `if ${former} was renamed, say \`moved: { '${former}': '${name}' }\` at ${name}; if these are two clusters, run \`kvorum accept --adopt ${name}\``;
+      const fix = `if ${former} was renamed, set \`moved: { '${former}': '${name}' }\` on ${name}; if these are two clusters, run \`kvorum accept --adopt ${name}\``;
       return [{ type: CHANGES.unknownCluster, details: { message, fix } }];
     });
   }
@@ -195,7 +195,7 @@ function validateNull(file: unknown): readonly Diagnostic[] {
 function jsonOf(text: string, refuse: (type: FindingType, details: FindingDetails) => never): unknown {
   try {
     linesOfJson(text, (property, line) =>
-      refuse(CHANGES.badLock, { message: `line ${line}: the key is there twice`, property }),
+      refuse(CHANGES.badLock, { message: `line ${line}: duplicate key`, property }),
     );
     return JSON.parse(text) as unknown;
   } catch (e) {

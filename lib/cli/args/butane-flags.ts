@@ -38,7 +38,7 @@ export const BUTANE_FLAGS = {
     type: 'string',
     value: 'string',
     description:
-      'refuse what the Ignition in the image cannot read: its version, such as 2.14, or its newest spec, such as 3.3.0',
+      'reject what the Ignition in the image cannot read; give its version, such as 2.14, or its newest spec, such as 3.3.0',
   },
   output: {
     type: 'string',

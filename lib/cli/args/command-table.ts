@@ -95,9 +95,9 @@ export const COMMANDS = {
   check: {
     words: '[FILE | DIR | -]...',
     completes: 'files',
-    summary: 'find the faults in the files of an existing cluster, without a program',
+    summary: 'find problems in the files of an existing cluster, without a program',
     details:
-      'It reads manifests, files of dhctl, audit policies, configurations of kubeadm, haproxy and keepalived, Butane and Ignition. ' +
+      'It reads manifests, dhctl files, audit policies, and kubeadm, haproxy, keepalived, Butane and Ignition configs. ' +
       'All files together are one cluster. The default is the working folder; - reads standard input.',
     options: {
       ...versions,
@@ -176,14 +176,14 @@ export const COMMANDS = {
     words: '[CLUSTER...]',
     summary: 'show what the program would change in the running clusters',
     details:
-      'CLUSTER is the name of a cluster in the program; the default is all. The command compiles the program and runs it, by ' +
+      'CLUSTER is the name of a cluster in the program; the default is all. The command compiles and runs the program named in ' +
       'cdk8s.yaml: nothing is written, and no secret is read. Without cdk8s.yaml, or with --output, it reads the last output.',
     options: {
       since: {
         type: 'string',
         value: 'REF',
         description:
-          'show first what has changed since the program left this branch or commit; or since another output folder',
+          'first show what has changed since the program diverged from this branch or commit, or since another output folder',
       },
       timeout: { type: 'string', value: 'SECONDS', description: 'the time that the program may take (default 600)' },
       markdown: { type: 'boolean', description: 'print a table, for a merge request' },
@@ -215,21 +215,21 @@ export const COMMANDS = {
       ordinary: {
         type: 'boolean',
         description:
-          'after an apply: accept what it did by itself, and leave changes that need a runbook; runs the program, as plan does',
+          'after an apply: accept the changes that need no runbook, and skip the others; runs the program, as plan does',
       },
       adopt: { type: 'boolean', description: 'add running clusters that are not in the lock yet' },
       context: {
         type: 'string',
         value: 'NAME',
         description:
-          'with --adopt: read by kubectl, in this context, what only the cluster knows, such as its networks',
+          'with --adopt: use kubectl with this context to read values from the cluster, such as its networks',
       },
       correct: {
         type: 'string',
         value: 'FIELD=VALUE',
         multiple: true,
         description:
-          'correct a value that the lock has wrong, and the cluster has always had: podSubnetCIDR=10.244.0.0/16',
+          'correct a value that was recorded wrongly in the lock: podSubnetCIDR=10.244.0.0/16',
       },
       journal: {
         type: 'string',
@@ -294,7 +294,7 @@ export const COMMANDS = {
       deckhouse: { type: 'string', value: 'RELEASE', description: 'check it for this release of Deckhouse' },
       'as-server': {
         type: 'boolean',
-        description: 'report only what the API server refuses: 0 if it would start with the policy',
+        description: 'report only what the API server rejects: exit code 0 if it would start with the policy',
       },
       'no-built-in-rules': { type: 'boolean', description: 'without the built-in rules of Deckhouse' },
       acknowledge: {

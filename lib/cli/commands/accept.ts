@@ -23,7 +23,7 @@ export function accept(given: Args<'accept'>, out: TextSink, err: TextSink): num
   const isOld = values.forget !== true && values.correct === undefined && isOutdated(outputPath(values));
   if (isOld) {
     err.write(
-      'The program has changed since its last synth that succeeded. The lock gets what that synth has written.\n',
+      'The program has changed since its last successful synth. The lock records the output of that synth.\n',
     );
   }
   const journals: string[] = [];

@@ -31,7 +31,7 @@ interface Report extends Differences {
 
 /** Prints what an apply of the program's manifests would change in the running cluster. */
 export function diff({ words, values }: Args<'diff'>, out: TextSink, err: TextSink): Promise<number> {
-  if (words.length > 1) throw new UsageError('only one cluster can be given: a context leads to one');
+  if (words.length > 1) throw new UsageError('only one cluster can be compared at a time');
   const seconds = secondsOf(values.timeout);
   const program = programOf('.');
   if (program === undefined)

@@ -40,7 +40,7 @@ function isValid(input: CheckedInput, file: string, isRaw: boolean, err: TextSin
 
 /** Merges several configs into one. Fails if an input or the result is rejected. */
 export function merge({ words: files, values }: Args<'ignition merge'>, out: TextSink, err: TextSink): number {
-  if (files.length < 2) throw new UsageError('a parent and a child are needed');
+  if (files.length < 2) throw new UsageError('at least two files are required: a parent and a child');
   if (files.filter((file) => file === '-').length > 1) throw new UsageError('the standard input can be read only once');
   const { output, pretty = false, 'raw-errors': isRaw = false } = values;
   const inputs = files.map((file) => {

@@ -65,7 +65,7 @@ function choicesOf(values: Args<'init'>['values'], name: string, ask: Ask | unde
     );
   }
   if (values.os !== undefined && values.distribution === 'deckhouse') {
-    throw new UsageError('a Deckhouse program does not name its system: use --distribution kubeadm, or leave out --os');
+    throw new UsageError('--os does not apply to Deckhouse: use --distribution kubeadm, or leave out --os');
   }
   const givenKey = values['ssh-key'] === undefined ? undefined : readSshKey(values['ssh-key']);
   const distribution = isLibvirt || values.os !== undefined ? 'kubeadm' : choose('distribution');

@@ -48,7 +48,7 @@ export function plan({ words, values }: Args<'plan'>, out: TextSink, err: TextSi
   const earlier = values.since === undefined ? undefined : clustersOfOutput(values.since);
   if (values.since !== undefined && earlier === undefined) {
     throw new CommandError(
-      '--since requires an output folder where the program is not run: nobody could run the earlier one',
+      '--since requires an output folder, not a branch or commit, when the command does not run the program',
     );
   }
   const places = { lock: lockPath(values), output: outputPath(values) };
@@ -57,7 +57,7 @@ export function plan({ words, values }: Args<'plan'>, out: TextSink, err: TextSi
   const clusters = synthesizedClusters(values, words);
   if (isOutdated(places.output)) {
     err.write(
-      'The program has changed since its last synth that succeeded: run it again. This is the plan of that synth.\n',
+      'The program has changed since its last successful synth: run it again. This is the plan of that synth.\n',
     );
   }
   const compared = compare([{ places, lock, clusters, isOfLock: true }], words, places.output);
@@ -154,7 +154,7 @@ function show(
   const json = known.map((one, i) => asJson(one, parts?.[i]));
   out.write(values.json === true ? `${JSON.stringify(json, undefined, 2)}\n` : planPage(known, parts, values));
   for (const { name, places } of unknown) {
-    err.write(`the lock does not know ${name}: once it runs, run ${acceptCommand(places, '--adopt', name)}\n`);
+    err.write(`${name} is not in the lock: once it is running, run ${acceptCommand(places, '--adopt', name)}\n`);
   }
   if (missing.length > 0) {
     err.write(

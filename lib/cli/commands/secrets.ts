@@ -24,7 +24,7 @@ export function init({ words, values }: Args<'secrets init'>, out: TextSink, err
     return EXIT.ok;
   }
   out.write(
-    'Whoever has them is an administrator of the cluster. Keep a copy: a machine that is rebuilt needs them.\n',
+    'Anyone with these files is a cluster administrator. Keep a copy: you need them to rebuild a machine.\n',
   );
   if (isOpenToGit(folder)) err.write(`kvorum: git does not ignore ${folder}: add it to .gitignore\n`);
   return EXIT.ok;

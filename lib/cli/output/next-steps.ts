@@ -19,13 +19,13 @@ export function acceptCommand({ lock, output }: ProgramPlaces, ...words: readonl
 }
 
 const ON_TRUST =
-  'Make sure that the program has the values of the cluster for what is not compared: the lock will trust it.';
+  'Make sure that the values that are not compared match the cluster: the lock records them unchecked.';
 
 /** What to do after a plan, one step per line. Empty if nothing changes. */
 export function nextSteps(clusters: readonly PlacedCluster[]): readonly string[] {
   const changed = clusters.filter(({ changes }) => changes.length > 0);
   const refusing = changed.filter(({ changes }) => changes.some(({ effect }) => effect === 'refused'));
-  if (refusing.length > 0) return [`Take back what ${refusing.map(({ name }) => name).join(' and ')} refuses.`];
+  if (refusing.length > 0) return [`Revert the refused changes to ${refusing.map(({ name }) => name).join(' and ')}.`];
   const waiting = changed.flatMap(runbookSteps);
   const ordinary = changed.filter(({ changes }) => runbooksIn(changes).length === 0);
   const commands = [...new Set(ordinary.map(({ places }) => acceptCommand(places)))];

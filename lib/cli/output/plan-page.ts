@@ -91,7 +91,7 @@ function updateNote(known: readonly PlacedCluster[]): string {
   const changed = known.filter(({ changes }) => changes.some(({ madeBy }) => madeBy === undefined));
   const update = changed.map(({ deployed, wanted }) => updateOf(deployed, wanted)).find((one) => one !== undefined);
   if (update === undefined) return '';
-  return `Some changes may come from the update ${update}. \`--since\` with a branch or commit shows yours apart.\n`;
+  return `Some changes may come from the update ${update}. \`--since\` with a branch or commit shows yours separately.\n`;
 }
 
 /** Fields that the update starts to track are not changes, but nothing guards them until the lock has them. */

@@ -9,7 +9,7 @@ const MOST_BYTES = 64 * 1024 * 1024;
 
 const FAILURES: Readonly<Record<string, string>> = {
   ENOENT: 'it is not installed',
-  ETIMEDOUT: `it did not end within ${LIMIT_SECONDS} seconds`,
+  ETIMEDOUT: `it did not finish within ${LIMIT_SECONDS} seconds`,
   ENOBUFS: 'it printed more than 64 MiB',
 };
 

@@ -180,7 +180,7 @@ function library(): typeof IpAddr.IPv4 {
 export function notOfHosts(address: string): string | undefined {
   if (!Ipv4.isValid(address)) return undefined;
   const [first = 0, second = 0] = address.split('.').map(Number);
-  if (first === 0) return 'an address of no host (0.0.0.0/8)';
+  if (first === 0) return 'a reserved address (0.0.0.0/8)';
   if (first === 127) return 'a loopback address';
   if (first === 169 && second === 254) return 'a link-local address';
   if (address === '255.255.255.255') return 'the broadcast address';

@@ -71,13 +71,13 @@ export function acceptChanges(
   const clusters = synthesizedClusters(values, names);
   const { context } = values;
   if (context !== undefined && clusters.length > 1) {
-    throw new UsageError(`--context is that of one cluster: name it, ${clusters.map(({ name }) => name).join(' or ')}`);
+    throw new UsageError(`--context applies to a single cluster: name ${clusters.map(({ name }) => name).join(' or ')}`);
   }
   const known = clusters.map((cluster) => [cluster, changedCluster(lock ?? Lock.EMPTY, cluster)] as const);
   const fresh = known.find(([, change]) => change === undefined)?.[0];
   if (fresh !== undefined && values.adopt !== true) {
     throw new CommandError(
-      `the lock does not know ${fresh.name}: once it runs, run \`kvorum accept --adopt ${fresh.name}\``,
+      `${fresh.name} is not in the lock: once it is running, run \`kvorum accept --adopt ${fresh.name}\``,
     );
   }
   const program = digestOfProgram(outputPath(values));
@@ -109,7 +109,7 @@ function recorded({ changes }: ChangedCluster): string {
   const sentences = changes.filter(({ effect }) => effect !== 'held back').map(describeChange);
   if (sentences.length === 0) return 'nothing has changed';
   const isHeld = runbooksIn(changes).length > 0;
-  const next = isHeld ? '\nRun the program again, and apply its output: what was held back is in it.' : '';
+  const next = isHeld ? '\nRun the program again, and apply its output, which now includes the held-back changes.' : '';
   return `recorded ${sentences.join('; ')}${next}`;
 }
 

@@ -23,10 +23,10 @@ export function adoptedRecord(
   const read = readFacts(record, context);
   const wrong = read.filter(({ key, value }) => String(value) !== String(record.fields[key]!.value));
   if (wrong.length === 0) {
-    out.write(`${name} has what the program says: ${read.map((fact) => fact.name).join(', ')}.\n`);
+    out.write(`${name} matches the program in: ${read.map((fact) => fact.name).join(', ')}.\n`);
     return record;
   }
-  out.write(`${name} has other values than the program. Correct the program:\n${wrong.map(lineOf).join('')}`);
+  out.write(`${name} differs from the program. Correct the program:\n${wrong.map(lineOf).join('')}`);
   return withFacts(record, wrong);
 }
 
@@ -43,7 +43,7 @@ export function withUnread(deployed: ClusterRecord, wanted: ClusterRecord): Clus
 export function reportAssumed(name: string, record: ClusterRecord, out: TextSink): void {
   const assumed = assumedFacts(record);
   if (assumed.length === 0) return;
-  out.write(`Taken on trust from the program, because only ${name} knows it:\n${assumed.map(lineOf).join('')}`);
+  out.write(`Recorded from the program, without checking ${name}:\n${assumed.map(lineOf).join('')}`);
   out.write(`If one is wrong: kvorum accept ${name} --correct FIELD=VALUE\n`);
 }
 

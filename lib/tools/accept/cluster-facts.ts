@@ -62,7 +62,7 @@ export function assumedFacts({ platform, fields }: ClusterRecord): readonly Clus
  */
 export function readFacts(record: ClusterRecord, context: string): readonly ClusterFact[] {
   const source = SOURCES[record.platform];
-  if (source === undefined) throw new CommandError(`--context does not know where ${record.platform} keeps its values`);
+  if (source === undefined) throw new CommandError(`--context is not supported for ${record.platform}`);
   const [kind = '', name = ''] = source.object;
   const text = source.text(dataOf(context, kind, name));
   if (text === undefined) throw new CommandError(`the ${kind} ${name} of ${context} has no configuration`);

@@ -51,7 +51,7 @@ function keyOf({ fields }: ClusterRecord, cluster: string, given: string): strin
   if (key !== undefined) return key;
   const names = [...new Set(known.map((one) => split(one).at(-1)!))];
   const guess = closest(given, names) ?? names.join(', ');
-  throw new CommandError(`the lock has no field ${given} of ${cluster} that cannot change; it has ${guess}`);
+  throw new CommandError(`the lock has no immutable field ${given} for ${cluster}; it has ${guess}`);
 }
 
 /** Parses a value as the type that the field has in the lock. */
@@ -63,5 +63,5 @@ function valueLike(before: unknown, text: string, field: string): unknown {
   } catch {
     // The error below states what is expected.
   }
-  throw new CommandError(`${field} is a value like ${JSON.stringify(before)}, not ${text}`);
+  throw new CommandError(`${field} requires a value like ${JSON.stringify(before)}, not ${text}`);
 }

@@ -43,7 +43,7 @@ function alone<T>(lock: string, action: () => T): T {
     if ((e as NodeJS.ErrnoException).code !== 'EEXIST')
       throw new CommandError(`${lock} cannot be changed: ${(e as Error).message}`);
     const owner = Number(readFileSync(mark, 'utf8'));
-    if (isRunning(owner)) throw new CommandError(`another \`kvorum accept\` is at work, process ${owner}`);
+    if (isRunning(owner)) throw new CommandError(`another \`kvorum accept\` is running, process ${owner}`);
     rmSync(mark, { force: true });
     take();
   }

@@ -38,7 +38,7 @@ const ADDED: readonly (readonly [RegExp, string])[] = [
   [/^ModuleConfig\/\S+ spec\.version$/, 'settings need a version'],
   [
     /^ModuleConfig\/global spec\.settings\.modules\.placement\.customTolerationKeys$/,
-    'Deckhouse refuses taints of node groups whose keys are not listed here',
+    'Deckhouse rejects node group taints whose keys are not listed here',
   ],
   [
     /^StaticInstance\/\S+ spec\.credentialsRef\.apiVersion$/,

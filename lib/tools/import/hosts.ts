@@ -67,6 +67,6 @@ export function mastersOf(draft: Draft): readonly ExistingHost[] {
     return api.server.map(({ name, address }) => ({ name, address }));
   }
   throw new IncompleteClusterError(
-    'nothing names the masters: import again with --context, or with --master NAME=ADDRESS for each',
+    'the input does not list the masters: import again with --context, or with --master NAME=ADDRESS for each',
   );
 }

@@ -60,7 +60,7 @@ function wholeCluster(draft: Draft): ImportedProgram {
       : deckhouseCluster(draft, DeckhouseRelease.of(deckhouse.version));
   if (props === undefined)
     throw new IncompleteClusterError(
-      'the input has neither objects of Deckhouse nor a ClusterConfiguration of kubeadm',
+      'the input has neither Deckhouse objects nor a kubeadm ClusterConfiguration',
     );
   addParts(draft, [newOf('MultiMasterCluster', APP, name, props).declare('scope')]);
   let trial = acknowledgedTrial(draft);

@@ -73,7 +73,7 @@ export function reportText(program: ImportedProgram): string {
       draft.notes.flatMap((note) => wrapped(note).map((line, i) => `${i === 0 ? '-' : ' '} ${line}`)),
     ),
     section(
-      'Environment variables for `npm run synth`, each with the value exactly as it stands today',
+      'Environment variables for `npm run synth`; set each to exactly its current value',
       [...draft.variables].map(([name, place]) => `${name}: ${place}`),
     ),
   ]

@@ -28,7 +28,7 @@ export function readCluster(context: string): { readonly file: InputFile; readon
     const { objects, refusal, reason } = kubectl.get(query);
     const what = [query.resource, ...(query.names ?? [])].join(' ');
     if (refusal === undefined || refusal === 'unknown kind') return objects;
-    if (isNeeded) throw new CommandError(`${context} does not show its ${what}: ${reason}`);
+    if (isNeeded) throw new CommandError(`cannot read the ${what} of ${context}: ${reason}`);
     notes.push(`${context} does not let you read ${what}: the program lacks what is there.`);
     return [];
   };

@@ -49,7 +49,7 @@ export function checkSecrets(folder: string): readonly SecretFileReport[] {
     const text = read(certificate) ?? '';
     const { says, faults } = describe(text);
     const twin = ownerOf(owners, text, certificate);
-    const shared = twin === undefined ? [] : [`it has the key of ${twin}: who is trusted by one would be by the other`];
+    const shared = twin === undefined ? [] : [`it has the same key as ${twin}: a certificate signed by one would be trusted by both`];
     const first = report(certificate, authorityForm, says);
     const chain = certificate === AUTHORITIES.kubernetesCa.certificate ? chainForm(text) : undefined;
     return [

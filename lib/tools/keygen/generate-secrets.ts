@@ -135,15 +135,15 @@ function refuseForeign(folder: string, steps: readonly Step[]): void {
 
 function lostKey(folder: string, { file, owner = '' }: Step): string {
   return (
-    `${join(folder, owner)} is there, and its key ${file} is not: put the key back. ` +
-    `A new one would be of no use to a cluster that exists; for a new cluster, remove ${owner}`
+    `${join(folder, owner)} exists, but its key ${file} is missing: restore the key. ` +
+    `A new key would not work for an existing cluster; for a new cluster, remove ${owner}`
   );
 }
 
 function lostEncryptionKey(folder: string): string {
   const file = singleQuoted(join(folder, ENCRYPTION_KEY));
   return (
-    `the keys of a cluster are in ${folder}, and its ${ENCRYPTION_KEY} is not: put it back. With a new one nobody could read the ` +
+    `${folder} has the keys of a cluster, but ${ENCRYPTION_KEY} is missing: restore it. A new key could not decrypt the ` +
     `Secrets of the cluster. For a new cluster, name another folder; for one that has never encrypted Secrets, make the key ` +
     `yourself: (umask 077; head -c 32 /dev/urandom | base64 > ${file})`
   );

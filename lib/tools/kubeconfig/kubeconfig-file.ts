@@ -19,7 +19,7 @@ export function validateCredentials(
   const withoutSpaces = (pem: Buffer): string => pem.toString().replace(/\s/g, '');
   const own = join(folder, 'ca.crt');
   if (existsSync(own) && withoutSpaces(readFileSync(own)) !== withoutSpaces(Buffer.from(ca, 'base64'))) {
-    throw new CommandError(`the master has another CA than ${own}: check that its address is that of ${name}`);
+    throw new CommandError(`the master's CA differs from ${own}: check that its address belongs to ${name}`);
   }
   let expiry: Date;
   try {

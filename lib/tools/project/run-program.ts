@@ -75,7 +75,7 @@ async function run(command: string, options: ProgramOptions & Pick<Program, 'env
   if (printed !== '') err.write(printed.endsWith('\n') ? printed : `${printed}\n`);
   throw new ProgramFailed(
     isLate
-      ? `\`${command}\` has not ended within ${options.seconds} seconds: say how long it may take with --timeout`
+      ? `\`${command}\` did not finish within ${options.seconds} seconds: raise the limit with --timeout`
       : `\`${command}\` failed${status === null ? '' : ` with exit code ${status}`}, so there is no plan`,
   );
 }

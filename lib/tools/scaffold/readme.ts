@@ -49,7 +49,7 @@ ${choices.distribution === 'kubeadm' ? kubeadmSteps(choices) : deckhouseSteps(ch
 
 ## Once the cluster runs
 
-${choices.distribution === 'kubeadm' ? "Set `phase: 'steady'` in `cluster.ts`. " : ''}Record the cluster, and commit the file. Until then nothing compares a change with it,
+${choices.distribution === 'kubeadm' ? "Set `phase: 'steady'` in `cluster.ts`. " : ''}Record the cluster, and commit the file. Until then changes are not checked,
 and a program with fewer masters removes them at once:
 
 \`\`\`sh
@@ -57,12 +57,12 @@ ${choices.distribution === 'kubeadm' ? 'npm run synth\n' : ''}npx kvorum accept 
 git add kvorum.lock.json
 \`\`\`
 
-1. Before a merge, \`npx kvorum plan\` shows what the change does. What could cost the majority of the masters is held back
-   until its runbook is done.
+1. Before a merge, \`npx kvorum plan\` shows what the change does. Changes that could cost the masters their quorum are held back
+   until their runbook is done.
 2. Merge, run the program, and apply its output${choices.distribution === 'kubeadm' ? ` with the commands above` : ''}.
 3. \`npx kvorum accept\` records the change.${ACCEPTED_BY[choices.ci]}
 
-The runbooks for those who are on call are in \`kvorum.out/prod/runbooks/\`.
+The on-call runbooks are in \`kvorum.out/prod/runbooks/\`.
 
 \`npx kvorum explain CODE\` explains an error. The documentation is in \`node_modules/kvorum/docs/\`.
 `;
