@@ -20,7 +20,7 @@ export const DECKHOUSE = {
     level: 'warning',
     title: 'no Deckhouse release was set',
     explanation:
-      'Objects are written for the default release. Another release may refuse some fields, or interpret them ' +
+      'Objects are written for the default release. Another release may reject some fields, or interpret them ' +
       'differently.',
     fix: 'set the release that the cluster runs',
     source: 'kvorum',
@@ -29,7 +29,7 @@ export const DECKHOUSE = {
     code: 'KV3003',
     level: 'error',
     title: 'an object has the wrong apiVersion or kind',
-    explanation: 'The release decides which apiVersion an object has. Any other one is refused or ignored.',
+    explanation: 'The release decides which apiVersion an object has. Any other one is rejected or ignored.',
     fix: 'leave out apiVersion and kind: the construct writes those of the target release',
     source: 'the CRDs of the releases',
   }),
@@ -65,7 +65,7 @@ export const DECKHOUSE = {
   dhctlNeedsDeckhouse: defineFinding('deckhouse', {
     code: 'KV3007',
     level: 'error',
-    title: 'an infrastructure of dhctl is used with another distribution',
+    title: 'a dhctl infrastructure is used with a distribution other than Deckhouse',
     explanation: 'dhctl is the installer of Deckhouse.',
     fix: 'use an infrastructure that creates machines itself',
     source: 'kvorum',
@@ -73,7 +73,7 @@ export const DECKHOUSE = {
   arbiterMachine: defineFinding('deckhouse', {
     code: 'KV3008',
     level: 'error',
-    title: 'the arbiter and its machine do not go together',
+    title: 'replicas and the infrastructure disagree about the arbiter',
     explanation:
       "With replicas: '2+arbiter' the infrastructure describes the arbiter's machine, otherwise it does not.",
     fix: "describe the arbiter's machine with replicas: '2+arbiter', and only then",

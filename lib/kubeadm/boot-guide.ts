@@ -141,7 +141,7 @@ function trouble(plan: ClusterPlan): readonly string[] {
     ],
     [
       '`waiting until the cluster has no node`',
-      'The master was rebuilt, and its old machine is still in the cluster. The runbook `replace-master` removes it; then the host continues by itself.',
+      'The master was rebuilt, and its old machine is still in the cluster. The runbook `replace-master` removes it; then the host continues automatically.',
     ],
     [
       'a host keeps trying to join',
@@ -151,7 +151,7 @@ function trouble(plan: ClusterPlan): readonly string[] {
   return [
     '## Where to look',
     '',
-    'Ask each API server directly, because a load balancer hides which one has the problem:',
+    'Check each API server directly, because a load balancer hides which one has the problem:',
     '',
     '```sh',
     ...masters.map(
@@ -210,7 +210,7 @@ function byHand({ hosts, masters }: ClusterPlan): readonly string[] {
     ['set up `kubectl`', 'done for root'],
   ];
   return [
-    '## If you know the steps by hand',
+    '## Compared with a manual kubeadm setup',
     '',
     '| by hand | here |',
     '|---|---|',

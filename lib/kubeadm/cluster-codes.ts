@@ -41,7 +41,7 @@ export const CLUSTER = {
   ownedFlag: defineFinding('kubeadm', {
     code: 'KV6605',
     level: 'error',
-    title: 'a flag of a component is set by the library',
+    title: 'a component flag is already set by kvorum',
     explanation:
       'The flag is derived from another option of the cluster. If it was written twice, one of the values would ' +
       'silently win.',
@@ -51,7 +51,7 @@ export const CLUSTER = {
   anonymous: defineFinding('kubeadm', {
     code: 'KV6606',
     level: 'error',
-    title: 'the API server would refuse anonymous health checks',
+    title: 'the API server would reject anonymous health checks',
     explanation:
       'Load balancers, and hosts that wait for a master before they join, request /livez and /readyz without ' +
       'credentials. With --anonymous-auth=false the status is 401, and no API server counts as healthy.',
@@ -82,7 +82,7 @@ export const CLUSTER = {
   noTimeSync: defineFinding('kubeadm', {
     code: 'KV6609',
     level: 'warning',
-    title: 'no part sets the clock of a host',
+    title: 'time synchronization is not configured on a host',
     explanation:
       'Certificates from a host with a wrong clock are not valid on other hosts, and etcd warns about differing ' +
       'clocks.',
@@ -128,7 +128,7 @@ export const CLUSTER = {
     level: 'error',
     title: 'a kubelet cannot set this label on its own node',
     explanation:
-      'The API server refuses labels below kubernetes.io and k8s.io that decide what runs on a node, and the ' +
+      'The API server rejects labels below kubernetes.io and k8s.io that decide what runs on a node, and the ' +
       'kubelet does not start with them.',
     fix: 'set the label with kubectl when the node exists, or use your own prefix',
     source: 'kubelet, NodeRestriction',
@@ -136,7 +136,7 @@ export const CLUSTER = {
   otherFolders: defineFinding('kubeadm', {
     code: 'KV6690',
     level: 'warning',
-    title: 'the cluster gets no runbooks, because its folders are not those of kubeadm',
+    title: 'no runbooks are generated, because the cluster does not use the default kubeadm directories',
     explanation:
       'Runbooks expect the data of etcd in /var/lib/etcd, and certificates in /etc/kubernetes/pki. With other ' +
       'folders, they could mistake a master with data for an empty one.',
@@ -162,7 +162,7 @@ export const CLUSTER = {
   badGate: defineFinding('kubeadm', {
     code: 'KV6616',
     level: 'error',
-    title: 'this version of kubeadm refuses a feature gate',
+    title: 'this version of kubeadm rejects a feature gate',
     explanation:
       'A gate exists only in some versions. Once it is generally available, only its default is supported, and a later version removes it.',
     fix: 'leave the gate out',
@@ -183,14 +183,14 @@ export const CLUSTER = {
     level: 'error',
     title: 'a component does not have this flag or admission plugin',
     explanation:
-      'The component ends at once, on each master that is built or upgraded. Flags come and go with minor versions of Kubernetes.',
-    fix: 'leave it out. Before an upgrade, carry that change out first',
+      'The component exits at startup on each master that is built or upgraded. Kubernetes minor versions add and remove flags.',
+    fix: 'remove it. If you are upgrading, apply the removal first',
     source: 'Kubernetes',
   }),
   subnetSize: defineFinding('kubeadm', {
     code: 'KV6620',
     level: 'error',
-    title: 'kubeadm refuses the size of a network',
+    title: 'kubeadm rejects the size of a network',
     explanation:
       'The network of the Services must be a /12 to /28. The network of the Pods must hold at least one network ' +
       'of a node, by default a /24, and at most 65536 of them.',
@@ -221,7 +221,7 @@ export const CLUSTER = {
   etcdFlag: defineFinding('kubeadm', {
     code: 'KV6623',
     level: 'error',
-    title: 'etcd refuses the value of a flag',
+    title: 'etcd rejects the value of a flag',
     explanation: 'etcd exits at once, on every master that gets the value.',
     fix: 'give the flag an allowed value',
     source: 'etcd',
@@ -239,7 +239,7 @@ export const CLUSTER = {
   kubeletSettings: defineFinding('kubeadm', {
     code: 'KV6625',
     level: 'error',
-    title: 'the kubelet refuses a combination of its settings',
+    title: 'the kubelet rejects a combination of its settings',
     explanation: 'kubeadm does not check them. The kubelet exits at once, and the host never joins.',
     fix: 'add or change the setting that the message names',
     source: 'kubelet',
@@ -260,7 +260,7 @@ export const CLUSTER = {
     title: 'masters can reboot for updates at the same time',
     explanation:
       'Flatcar and Fedora CoreOS install each new release and reboot without asking. Two masters can then be ' +
-      'away at once, and a release that does not work takes all of them.',
+      'down at once, and a broken release takes down all of them.',
     fix: "set masterReboots: 'runbook', or give it a window",
     source: 'the documentation of Flatcar and of Fedora CoreOS',
   }),

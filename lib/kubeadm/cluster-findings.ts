@@ -70,7 +70,7 @@ function unsetClocks(machines: readonly MachineConfig[]): readonly Diagnostic[] 
   );
   if (open.length === 0) return [];
   const given = open.map(({ host }) => host).join(', ');
-  return [{ type: CLUSTER.noTimeSync, details: { message: 'no part sets the clock', given } }];
+  return [{ type: CLUSTER.noTimeSync, details: { message: 'no part configures time synchronization', given } }];
 }
 
 /** The audit log size in GB that is assumed to fit on any system disk. */

@@ -7,7 +7,7 @@ export const HOST = {
     level: 'error',
     title: 'the version of Kubernetes is invalid, or has no patch version',
     explanation:
-      "The images of the control plane, the programs on the hosts and kubeadm's configuration must have the same " +
+      "The images of the control plane, the binaries on the hosts and kubeadm's configuration must have the same " +
       'version. Without the patch version, kubeadm looks up the newest one on the Internet, and hosts may get ' +
       'different versions.',
     fix: "set the full version, for example KubernetesVersion.of('1.36.3')",
@@ -54,7 +54,7 @@ export const HOST = {
   programsOfOtherVersion: defineFinding('kubeadm', {
     code: 'KV6531',
     level: 'error',
-    title: 'the programs are downloaded from the folder of another version',
+    title: 'the binaries are downloaded from the folder of another version',
     explanation:
       'kubeadm supports its own minor version and the one before, and a kubelet must not be newer than the API ' +
       'server. The hashes do not reveal the mistake, because they match the files of any version.',

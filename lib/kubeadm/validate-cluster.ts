@@ -44,7 +44,7 @@ export function validateCluster(plan: ClusterPlan, controlPlane: ControlPlane): 
     ...validateEtcd(input.etcd?.external?.version),
     ...validateBackup(input, props.toolImage),
     ...(input.etcd?.external !== undefined && props.etcdClient === undefined
-      ? [problem(CLUSTER.noEtcdClient, 'distribution.etcdClient', 'the etcd is outside the cluster')]
+      ? [problem(CLUSTER.noEtcdClient, 'distribution.etcdClient', 'the cluster uses an external etcd, but etcdClient is not set')]
       : []),
   ];
 }
@@ -86,14 +86,14 @@ function idleOptions({ props, input }: ClusterPlan): readonly Diagnostic[] {
 /** Reports a backup that has no image to run in. */
 export function validateBackup({ etcd }: ClusterOptions, toolImage: string | undefined): readonly Diagnostic[] {
   if (etcd?.backup === undefined || toolImage !== undefined) return [];
-  return [problem(CLUSTER.noToolImage, 'distribution.toolImage', 'etcd is to be backed up, and there is no toolImage')];
+  return [problem(CLUSTER.noToolImage, 'distribution.toolImage', 'the etcd backup is enabled, but toolImage is not set')];
 }
 
 function validateEtcd(version: EtcdVersion | undefined): readonly Diagnostic[] {
   if (version?.isAtLeast(OLDEST_EXTERNAL_ETCD) !== false) return [];
   const given = version.patch === undefined ? version.name : `${version.name}.${version.patch}`;
   const allowed = `${OLDEST_EXTERNAL_ETCD} or later`;
-  return [problem(CLUSTER.oldEtcd, 'etcd.external', 'current releases of kubeadm refuse it', { given, allowed })];
+  return [problem(CLUSTER.oldEtcd, 'etcd.external', 'current kubeadm releases reject this etcd version', { given, allowed })];
 }
 
 /** Reports feature gates that this kubeadm version rejects. */
@@ -113,7 +113,7 @@ export function validateGate({
     }
     if (!gate.locked || gate.enabledByDefault === value) return [];
     return [
-      problem(CLUSTER.badGate, property, `kubeadm ${kubernetesVersion.version} has locked it`, {
+      problem(CLUSTER.badGate, property, `kubeadm ${kubernetesVersion.version} has locked this gate to its default`, {
         given: String(value),
       }),
     ];
@@ -134,14 +134,14 @@ function validateSubnet({ props, masters, hosts }: ClusterPlan): readonly Diagno
       ({ address }) => address !== undefined && subnet?.contains(Ipv4.parse(address)) === true,
     );
     if (inside === undefined) return [];
-    const message = `the host ${inside.name} has an address of it`;
+    const message = `the address of the host ${inside.name} is inside this network`;
     return [problem(CLUSTER.subnets, `distribution.${property}`, message, { given: inside.address ?? '' })];
   });
   if (services === undefined || pods?.overlaps(services) !== true) return problems;
   const more = { given: pods.toString(), allowed: `a network outside ${services.toString()}` };
   return [
     ...problems,
-    problem(CLUSTER.subnets, 'distribution.network.podSubnet', 'Pods and Services share addresses', more),
+    problem(CLUSTER.subnets, 'distribution.network.podSubnet', 'the Pod and Service networks overlap', more),
   ];
 }
 
@@ -152,7 +152,7 @@ function validateFile({ apiServer }: ControlPlane): readonly Diagnostic[] {
     (value) => {
       const isKnown = seen.has(value);
       seen.add(value);
-      const message = value.startsWith('/') ? 'two files have this path' : 'the flag names a file already';
+      const message = value.startsWith('/') ? 'two files have this path' : 'two files have this flag';
       return isKnown ? [problem(CLUSTER.badFile, 'distribution.files', message, { given: value })] : [];
     },
   );
@@ -167,7 +167,7 @@ function validateLabel({ name, labels = {} }: PlannedHost): readonly Diagnostic[
   return Object.keys(labels)
     .filter((key) => RESERVED.test(key) && !OPEN.test(key))
     .map((key) =>
-      problem(CLUSTER.badLabel, 'infrastructure', `the label ${key} of ${name} is refused`, { given: key }),
+      problem(CLUSTER.badLabel, 'infrastructure', `the kubelet of ${name} is not allowed to set the label ${key}`, { given: key }),
     );
 }
 

@@ -13,7 +13,7 @@ const HOOK = "Deckhouse's hook of the audit policy";
 const NOT_READ = defineFinding('deckhouse', {
   code: 'KV3901',
   level: 'error',
-  title: 'Deckhouse refuses the file of an audit policy',
+  title: 'Deckhouse rejects the audit policy file',
   explanation:
     'Its hook reads the file strictly: an unknown field or a duplicate key fails it, the queue stops, and the ' +
     'previous policy stays in force.',
@@ -33,7 +33,7 @@ const DROPPED = defineFinding('deckhouse', {
 const NO_OUTCOME = defineFinding('deckhouse', {
   code: 'KV3903',
   level: 'warning',
-  title: 'the built-in rules of Deckhouse lose a stage, too',
+  title: 'omitStages also affects the built-in rules of Deckhouse',
   explanation:
     'omitStages of the policy applies to the built-in rules, too: without ResponseComplete the log does ' +
     'not show how a request ended. ' +

@@ -46,6 +46,6 @@ function publicAddressEffect(before?: RecordedField, after?: RecordedField): Ver
   const replaced = itemsAt(before?.value).filter((address, i) => address !== wanted[i]);
   if (replaced.length === 0) return { effect: 'in place', note: 'machines that exist keep their addresses' };
   return replaced.includes('Auto')
-    ? { effect: 'unknown', note: 'before Deckhouse 1.77.3, dhctl cannot take an address `Auto` back' }
+    ? { effect: 'unknown', note: 'before Deckhouse 1.77.3, dhctl cannot revert an `Auto` address' }
     : { effect: 'in place' };
 }

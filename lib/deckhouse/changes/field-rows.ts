@@ -14,11 +14,11 @@ const MACHINE_DOCUMENT = /^\w+ClusterConfiguration$/;
 /** What Deckhouse does to machines without confirmation. */
 const AUTOMATIC_EFFECTS: readonly ChangeEffect[] = ['stops machines', 'adds or removes nodes'];
 
-const CONVERGES = 'Deckhouse does it by itself within an hour, once `dhctl config edit` has told it';
+const CONVERGES = 'Deckhouse applies it automatically within an hour after `dhctl config edit`';
 const PAUSES = 'it pauses the hourly converge of Deckhouse first: do not run `dhctl config edit` before it';
 const ONLY_MASTER =
   'dhctl would delete the only master. Revert this change, scale to three masters, make the change, and scale back';
-const ANY_MACHINE = 'Deckhouse cleans up machines of its own choice';
+const ANY_MACHINE = 'Deckhouse chooses which machines to clean up';
 
 /** Adjusts the rows of changed fields to the way dhctl and Deckhouse manage machines and versions. */
 export function reviseFields(rows: readonly Row[], records: Records): readonly Row[] {

@@ -30,7 +30,7 @@ function listAdoptedNodes({ before, after }: Records): readonly Row[] {
  * count drops. For masters, that can cost the quorum, so the change is held back.
  */
 function listAbandonedNodes({ before, after }: Records): readonly Row[] {
-  const note = 'the count of its group falls, and Deckhouse cleans up a machine: keep its StaticInstance';
+  const note = 'the count of its group decreases, and Deckhouse cleans up a machine: keep its StaticInstance';
   return hostsThatGainInstance(after, before).map((name): Row => {
     const row = { ...aboutHost(name, 'node'), property: 'set up by', before: 'a StaticInstance', note };
     return after.hosts[name]!.role === 'worker'

@@ -16,7 +16,7 @@ export interface ObjectEffect extends Verdict {
 export const OBJECT_EFFECTS: Readonly<Record<string, ObjectEffect>> = {
   NodeGroupConfiguration: {
     effect: 'runs on nodes',
-    whenRemoved: 'the other steps run again, and what this one has done stays',
+    whenRemoved: 'the other steps run again, and the changes made by this step are not reverted',
     source: "the platform's schema, by which the script is a step of bashible",
   },
   KubeSchedulerWebhookConfiguration: {

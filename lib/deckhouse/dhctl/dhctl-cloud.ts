@@ -106,7 +106,7 @@ function checkMembers(context: ClusterContext, configuration: CloudConfiguration
   const otherCount = problem(
     CORE.notInSet,
     `${at}.masterNodeGroup.replicas`,
-    'the cluster has another number of masters',
+    'the number of masters differs from replicas of the cluster',
     {
       given: show(replicas),
       allowed: String(context.masters),

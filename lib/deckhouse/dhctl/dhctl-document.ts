@@ -132,7 +132,7 @@ function lateValue(token: unknown): unknown {
   if (typeof produce === 'function') return produce.call(token);
   return raise(
     new KvorumError(CORE.wrongType, undefined, {
-      message: 'a document of dhctl holds a value that only Terraform knows',
+      message: 'a dhctl document contains a value that is not known until Terraform runs',
       given: show(token),
       allowed: 'a value that is known at synth',
     }),

@@ -185,7 +185,7 @@ export function validateInlet(spec: ByInlet, release: DeckhouseRelease): readonl
   // Later controllers all have HTTP/3.
   const needsVersion = (enableHTTP3 === true && !release.isAtLeast('1.70')) || nginxProfilingEnabled === true;
   if (needsVersion && controllerVersion !== '1.10') {
-    const message = `${enableHTTP3 === true ? 'HTTP/3' : 'profiling'} needs the controller 1.10 by name`;
+    const message = `${enableHTTP3 === true ? 'HTTP/3' : 'profiling'} needs the controller version to be set explicitly to 1.10`;
     const details = { message, property: 'spec.controllerVersion', fix: "write controllerVersion: '1.10'" };
     problems.push({ type: CORE.requiredField, details });
   }
@@ -206,6 +206,6 @@ function validatePort(spec: ByInlet, key: HostPortField, isNeeded: boolean): rea
     return [{ type: CORE.requiredField, details }];
   }
   if (httpsPort !== API_SERVER) return [];
-  const details = { message: 'the API server has this port', property: `spec.${key}.httpsPort`, given: '6443' };
+  const details = { message: 'port 6443 is already used by the API server', property: `spec.${key}.httpsPort`, given: '6443' };
   return [{ type: CORE.outOfRange, details }];
 }

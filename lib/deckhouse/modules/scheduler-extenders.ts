@@ -92,7 +92,7 @@ function validateVerb(extender: SchedulerExtender, at: string, release: Deckhous
     .map(([key, [, fixed]]) => ({
       type: CORE.notYetKnown,
       details: {
-        message: `the calls of an extender can be chosen from release ${VERBS}`,
+        message: `extender verbs can be set only in release ${VERBS} or later`,
         property: `${at}.${key}`,
         given: release.name,
         allowed: fixed === '' ? 'no such call' : `${fixed}, which it must answer`,

@@ -89,7 +89,7 @@ export function describeHosts(group: NodeGroupBase, options: AddNodeGroupOptions
 
 /** Rejects a second group with the same name. */
 export function refuseTakenName(scope: IConstruct, name: string): never {
-  const details = { message: 'the cluster has a node group of this name already', property: 'name', given: name };
+  const details = { message: `a node group named ${name} already exists in the cluster`, property: 'name', given: name };
   return raise(new KvorumError(DECKHOUSE.groupExists, scope, details));
 }
 

@@ -120,7 +120,7 @@ function noCredentials(path: string, given: unknown): KvorumError {
 
 function adoptionTooEarly(path: string, release: DeckhouseRelease): KvorumError {
   return new KvorumError(CORE.notYetKnown, path, {
-    message: `a node can be adopted from release ${ADOPTION}`,
+    message: `adopting a node needs release ${ADOPTION} or later`,
     property: 'adopt',
     given: release.name,
     allowed: `${ADOPTION} and later`,

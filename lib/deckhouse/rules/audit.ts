@@ -108,7 +108,7 @@ export const SECRET_HOLDS_A_POLICY = treeRule(
     code: 'KV3908',
     level: 'error',
     advice: true,
-    title: 'the Secret of the audit policy does not contain one',
+    title: 'the audit policy Secret contains no policy',
     explanation:
       'Deckhouse reads the key audit-policy.yaml. Values of `data` are base64, those of `stringData` are text.',
     fix: 'put the policy under the key audit-policy.yaml: base64 in `data`, text in `stringData`',
@@ -140,7 +140,7 @@ export const POLICY_STARTS_THE_SERVER = treeRule(
     explanation:
       'Deckhouse passes levels, stages, paths and groups on without checking them; the API server then ' +
       'exits at startup, ' +
-      'on one master after the other. `kvorum audit check` gives the same messages for a file.',
+      'on each master in turn. `kvorum audit check` gives the same messages for a file.',
     fix: 'correct the policy as the message says; `kvorum audit check` gives the same messages for a file',
     source: "kube-apiserver's loader of audit policies",
   },
@@ -168,7 +168,7 @@ export const POLICY_IS_READ_STRICTLY = treeRule(
   {
     code: 'KV3910',
     level: 'error',
-    title: 'Deckhouse refuses the audit policy of a Secret',
+    title: 'Deckhouse rejects the audit policy in a Secret',
     explanation:
       'Its hook reads the policy strictly: an unknown field or a duplicate key fails it, the queue stops, and the ' +
       'previous policy stays in force.',

@@ -54,7 +54,7 @@ export const PROVIDER_IS_IN_THE_FILE = treeRule(
     level: 'error',
     advice: true,
     title: 'the configuration of the cloud is not part of the program',
-    explanation: 'dhctl refuses the file of a cluster of type Cloud without the configuration of its provider.',
+    explanation: 'dhctl rejects the file of a cluster of type Cloud without the configuration of its provider.',
     fix: 'add it with DhctlCloud, or give dhctl a second file with it and acknowledge this',
     source: 'dhctl; the library cannot see whether it is in another file',
   },
@@ -90,7 +90,7 @@ export const PROVIDER_FITS_THE_CLUSTER = treeRule(
     if (clusterType === 'Cloud' && cloud?.provider === provider) return;
     const given = clusterType === 'Cloud' ? `provider ${cloud?.provider}` : 'type Static';
     report(document.scope, '', {
-      message: `the cluster is not one of ${provider === 'Yandex' ? 'Yandex Cloud' : provider}`,
+      message: `the provider of the cluster is not ${provider === 'Yandex' ? 'Yandex Cloud' : provider}`,
       given,
       fix: 'remove it, or change the ClusterConfiguration',
     });
@@ -101,7 +101,7 @@ export const STATIC_HAS_NO_CLOUD = objectRule<ClusterConfigurationFields>(
   {
     code: 'KV3703',
     level: 'warning',
-    title: 'a static cluster has a block cloud',
+    title: 'a static cluster has a `cloud` block',
     explanation: 'The block has no effect with clusterType Static.',
     fix: 'remove the block, or set clusterType: Cloud',
     source: 'ClusterConfiguration schema, which accepts it',
@@ -184,7 +184,7 @@ export const NODES_FIT_INTO_POD_NETWORK = objectRule(
   {
     code: 'KV3705',
     level: 'error',
-    title: 'the Pod network of a node is not smaller than the one of the cluster',
+    title: 'the per-node Pod subnet is not smaller than the Pod network of the cluster',
     explanation: 'Each node gets a part of podSubnetCIDR: podSubnetNodeCIDRPrefix must be longer than its prefix.',
     fix: 'choose a podSubnetNodeCIDRPrefix longer than the prefix of podSubnetCIDR',
     source: 'kube-controller-manager, which does not start',
@@ -194,7 +194,7 @@ export const NODES_FIT_INTO_POD_NETWORK = objectRule(
     const { pods, prefix, property } = podNetworkOf(view);
     if (pods === undefined || prefix > pods.prefix) return;
     report(property, {
-      message: 'the network of the Pods is too small for a single node',
+      message: 'the Pod network is too small for a single node',
       given: `/${prefix} in ${pods.toString()}`,
       allowed: `longer than ${pods.prefix}`,
     });
@@ -207,7 +207,7 @@ export const NODES_HAVE_ROOM_FOR_PODS = objectRule(
     level: 'error',
     advice: true,
     title: 'the Pod network of a node is very small',
-    explanation: 'A /28 has room for 16 addresses, and the platform itself runs about as many Pods on a node.',
+    explanation: 'A /28 has room for 16 addresses, and Deckhouse itself runs about as many Pods on a node.',
     fix: 'choose a shorter podSubnetNodeCIDRPrefix, for example 24',
     source: 'our own',
   },
@@ -227,7 +227,7 @@ export const POD_NETWORK_HAS_ROOM_FOR_NODES = treeRule(
   {
     code: 'KV3707',
     level: 'warning',
-    title: 'the program plans more nodes than the network of the Pods has room for',
+    title: 'the Pod network is too small for the planned number of nodes',
     explanation:
       'Each node takes a network of length podSubnetNodeCIDRPrefix out of podSubnetCIDR. Nodes beyond ' +
       'that never become ' +

@@ -19,7 +19,7 @@ export const HTTP_HAS_NO_CA = objectRule<InitConfigurationFields>(
     code: 'KV3708',
     level: 'error',
     title: 'a registry with scheme HTTP has a CA certificate',
-    explanation: 'dhctl refuses it: choose HTTPS, or remove registryCA.',
+    explanation: 'dhctl rejects it: choose HTTPS, or remove registryCA.',
     fix: 'choose HTTPS, or remove registryCA',
     source: 'dhctl',
     enforced: { since: '1.71', before: 'KV3715' },
@@ -124,7 +124,7 @@ export const REGISTRY_SETTINGS_AGREE = objectRule<ModuleConfigFields>(
       }
       if (source.ttl !== undefined && secondsOf(source.ttl) < SHORTEST_TTL_SECONDS) {
         report(`${at}.ttl`, {
-          message: 'the time is too short',
+          message: 'the ttl is shorter than five minutes',
           given: source.ttl,
           allowed: 'at least 5m',
           fix: 'set 5m or more',
@@ -235,7 +235,7 @@ export const PROXY_SPARES_THE_NODES = treeRule(
     );
     if (missing.length === 0) return;
     report(cluster.scope, 'proxy.noProxy', {
-      message: 'addresses of hosts are missing',
+      message: 'noProxy does not cover the addresses of some hosts',
       given: listed(new Set(missing.map(String))),
       fix: 'add the network of the hosts to noProxy',
     });

@@ -64,7 +64,7 @@ export const HOSTS_ARE_OUTSIDE_OF_PODS = treeRule(
   {
     code: 'KV3510',
     level: 'warning',
-    title: 'a host has an address of the Pods or the Services',
+    title: 'a host address is inside the Pod or Service network',
     explanation:
       'Traffic to such a host ends at a Pod or a Service. Before it installs, dhctl checks only the networks of ' +
       'the first master. The two networks cannot be changed later.',

@@ -29,9 +29,9 @@ export const SWITCHING_OFF_IS_CONFIRMED = objectRule<OwnModuleConfig>(
   {
     code: 'KV3414',
     level: 'error',
-    title: 'a module is disabled without the confirmation that the platform requires',
+    title: 'a module is disabled without the confirmation that Deckhouse requires',
     explanation:
-      'Without the annotation modules.deckhouse.io/allow-disable: "true" the platform refuses to disable a module ' +
+      'Without the annotation modules.deckhouse.io/allow-disable: "true" Deckhouse refuses to disable a module ' +
       'if that destroys something.',
     fix: `leave the module on; only if you intend this, add the annotation ${ALLOW_DISABLE}: "true"`,
     source: "Deckhouse's ModuleConfig webhook",
@@ -52,8 +52,8 @@ export const LOSS_IS_MEANT = objectRule<OwnModuleConfig>(
     code: 'KV3415',
     level: 'warning',
     title: 'disabling this module destroys something',
-    explanation: 'The annotation confirms it to the platform, which then destroys what belongs to the module.',
-    fix: 'leave the module on; only if you intend this, acknowledge this',
+    explanation: 'With the annotation, Deckhouse disables the module and destroys what belongs to it.',
+    fix: 'leave the module enabled, or acknowledge this warning if it is intended',
     source: "Deckhouse's module.yaml of node-manager",
   },
   KIND,
@@ -70,8 +70,8 @@ export const CONTROL_PLANE_IS_MANAGED = objectRule<OwnModuleConfig>(
     level: 'warning',
     title: 'the control plane is no longer managed',
     explanation:
-      'Without control-plane-manager nobody renews certificates, updates the components of the control plane, adds masters ' +
-      'to etcd or backs it up. The platform counts it among its critical modules.',
+      'Without control-plane-manager nothing renews certificates, updates the components of the control plane, adds masters ' +
+      'to etcd or backs it up. Deckhouse counts it among its critical modules.',
     fix: 'leave the module on',
     source: "Deckhouse's module.yaml of control-plane-manager",
   },
@@ -86,9 +86,9 @@ export const MODULE_NAME_IS_MEANT = objectRule<OwnModuleConfig>(
   {
     code: 'KV3417',
     level: 'warning',
-    title: 'the name of a module is nearly that of a known one',
+    title: 'a module name looks misspelled',
     explanation:
-      'Settings of a module that does not exist have no effect. From 1.77 the platform refuses to switch on an unknown ' +
+      'Settings of a module that does not exist have no effect. From 1.77 Deckhouse refuses to switch on an unknown ' +
       'module. Modules of your own are fine: acknowledge it, or name their `source`.',
     fix: 'correct the name; for a module of your own, name its source',
     source: "our own; Deckhouse's ModuleConfig webhook",

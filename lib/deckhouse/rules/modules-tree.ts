@@ -56,11 +56,11 @@ export const FEATURE_GATES_ARE_KNOWN = treeRule(
     code: 'KV3422',
     level: 'error',
     advice: true,
-    title: 'a feature gate is not passed on for the Kubernetes version',
+    title: 'Deckhouse ignores a feature gate for this Kubernetes version',
     explanation:
-      'The platform passes on the gates of its own list, by Kubernetes version. Others are left out, with an alert: ' +
+      'Deckhouse applies only the gates on its own list for each Kubernetes version. Others are ignored, with an alert: ' +
       'the feature stays off although the settings say that it is on.',
-    fix: 'remove the gate, or use a Kubernetes version for which the platform passes it on',
+    fix: 'remove the gate, or use a Kubernetes version for which Deckhouse supports it',
     source: "Deckhouse's map of feature gates",
   },
   (tree, report) => {
@@ -73,8 +73,8 @@ export const FEATURE_GATES_ARE_KNOWN = treeRule(
       report(module.object.scope, `spec.settings.enabledFeatureGates[${i}]`, {
         message:
           version === undefined
-            ? 'no version of Kubernetes gets this gate'
-            : `Kubernetes ${version} does not get this gate`,
+            ? 'Deckhouse does not support this gate for any Kubernetes version'
+            : `Deckhouse does not support this gate for Kubernetes ${version}`,
         given: gate,
         ...(guess === undefined ? {} : { fix: `did you mean ${guess}?` }),
       });
@@ -168,7 +168,7 @@ export const ONE_PLACE_FOR_THE_VERSION = treeRule(
     )
       return;
     report(module.object.scope, 'spec.settings.kubernetesVersion', {
-      message: `ClusterConfiguration says ${fallback}`,
+      message: `ClusterConfiguration sets ${fallback}`,
       given,
     });
   },

@@ -39,7 +39,7 @@ export const SETTINGS_ARE_OF_THE_NEWEST_VERSION = objectRule<OwnModuleConfig>(
     level: 'warning',
     title: 'settings have an older version than the newest of the release',
     explanation:
-      'The platform converts them, and raises an alert. `ControlPlaneManager`, `GlobalSettings` and `NodeManager` ' +
+      'Deckhouse converts them, and raises an alert. `ControlPlaneManager`, `GlobalSettings` and `NodeManager` ' +
       'write the newest version of the release. For 1.78, `global` and `user-authn` need `newestVersion`, which a cluster sets if ' +
       'it has `controlPlaneManager.network`.',
     fix: 'use `ControlPlaneManager`, `GlobalSettings` or `NodeManager`, or write the newest version of the release',
@@ -66,7 +66,7 @@ export const VERSION_HAS_SETTINGS = objectRule<OwnModuleConfig>(
     code: 'KV3412',
     level: 'warning',
     title: 'a version of settings is set without settings',
-    explanation: 'The platform warns about it: the version has no effect. Remove it.',
+    explanation: 'Deckhouse warns about it: the version has no effect. Remove it.',
     fix: 'remove the version',
     source: "Deckhouse's ModuleConfig webhook",
   },
@@ -154,7 +154,7 @@ export const GRACE_PERIOD_WORKS = controlPlaneRule(
   ({ nodeMonitorGracePeriodSeconds: grace, failedNodePodEvictionTimeoutSeconds: eviction }, report) => {
     if (grace !== undefined && grace < LEAST_GRACE) {
       report('nodeMonitorGracePeriodSeconds', {
-        message: 'the derived periods would be 0',
+        message: 'the grace period is so short that the periods derived from it would be 0',
         given: `${grace} s`,
         allowed: `at least ${LEAST_GRACE} s`,
       });
@@ -173,7 +173,7 @@ export const GRACE_PERIOD_IS_SENSIBLE = controlPlaneRule(
   {
     code: 'KV3406',
     level: 'warning',
-    title: 'nodes count as lost very quickly',
+    title: 'nodes are marked as unreachable very quickly',
     explanation: 'A brief interruption of the network or of etcd then evicts the Pods of healthy nodes.',
     fix: 'raise the limit',
     source: 'our own',
@@ -181,7 +181,7 @@ export const GRACE_PERIOD_IS_SENSIBLE = controlPlaneRule(
   ({ nodeMonitorGracePeriodSeconds: grace }, report) => {
     if (grace === undefined || grace < LEAST_GRACE || grace >= SENSIBLE_GRACE) return;
     report('nodeMonitorGracePeriodSeconds', {
-      message: 'the time is short',
+      message: 'the grace period is so short that a brief outage evicts Pods',
       given: `${grace} s`,
       allowed: `at least ${SENSIBLE_GRACE} s`,
     });
@@ -192,7 +192,7 @@ export const EVICTION_FOLLOWS_LOSS = controlPlaneRule(
   {
     code: 'KV3407',
     level: 'warning',
-    title: 'Pods are evicted sooner than their node counts as lost',
+    title: 'the Pod eviction timeout is shorter than the node grace period',
     explanation:
       'failedNodePodEvictionTimeoutSeconds starts after nodeMonitorGracePeriodSeconds; a shorter one is ' +
       'usually a mix-up of the two.',
@@ -206,7 +206,7 @@ export const EVICTION_FOLLOWS_LOSS = controlPlaneRule(
     } = settings;
     if (eviction < 1 || eviction >= grace) return;
     report('failedNodePodEvictionTimeoutSeconds', {
-      message: `a node counts as lost after ${grace} s`,
+      message: `the eviction timeout is shorter than the node grace period of ${grace} s`,
       given: `${eviction} s`,
       allowed: `at least ${grace} s`,
     });
@@ -260,11 +260,11 @@ export const SCHEDULES_ARE_VALID = controlPlaneRule(
     code: 'KV3410',
     level: 'error',
     advice: true,
-    title: 'a schedule of etcd is not a cron schedule',
+    title: 'an etcd schedule is not a valid cron schedule',
     explanation:
       'The schemas accept any text for backups, and impossible numbers for defragmentation. The CronJob ' +
       'of the backup would ' +
-      'be refused; an impossible schedule of the defragmentation is replaced by the default, silently.',
+      'be rejected; an impossible schedule of the defragmentation is replaced by the default, silently.',
     fix: 'write a cron schedule of five fields, for example 0 2 * * *',
     source: 'our own; CronJob, and the hook of the defragmentation',
   },
@@ -286,7 +286,7 @@ export const BACKUP_LIES_ELSEWHERE = controlPlaneRule(
   {
     code: 'KV3413',
     level: 'warning',
-    title: 'the backup of etcd is in its data directory',
+    title: 'the etcd backup is in the etcd data directory',
     explanation: 'A restore needs that directory to be empty, and a full disk stops etcd and its backup together.',
     fix: 'name a folder on another disk',
     source: "our own; the platform's default is there as well",
@@ -297,7 +297,7 @@ export const BACKUP_LIES_ELSEWHERE = controlPlaneRule(
     const folder = hostPath.replace(/(?<!\/)\/+$/, '');
     if (folder !== ETCD_DATA && !folder.startsWith(`${ETCD_DATA}/`)) return;
     report('etcd.backup.hostPath', {
-      message: 'etcd keeps its data there',
+      message: 'the backup folder is in the etcd data directory',
       given: hostPath,
       allowed: `a folder outside ${ETCD_DATA}`,
     });

@@ -9,10 +9,10 @@ export const CONTROLLERS_OWN_THEIR_OBJECTS = treeRule(
   {
     code: 'KV3391',
     level: 'error',
-    title: 'an object is owned by a controller of the platform',
+    title: 'an object is owned by a Deckhouse controller',
     explanation:
-      'Instance, ControlPlaneNode, ControlPlaneOperation and the Secret d8-secret-encryption-key are written by the ' +
-      'platform alone. Applying one of them can remove etcd members or make every Secret unreadable.',
+      'Instance, ControlPlaneNode, ControlPlaneOperation and the Secret d8-secret-encryption-key are written by ' +
+      'Deckhouse alone. Applying one of them can remove etcd members or make every Secret unreadable.',
     fix: 'remove the object from the program',
     source: "Deckhouse's controllers",
   },
@@ -22,7 +22,7 @@ export const CONTROLLERS_OWN_THEIR_OBJECTS = treeRule(
       const key = kind === 'Secret' && name === 'd8-secret-encryption-key' && mayBeInKubeSystem(manifest);
       if (owned || key)
         report(scope, '', {
-          message: 'a controller of the platform owns it',
+          message: 'the object is owned by a Deckhouse controller',
           given: `${kind} ${name}`,
           fix: 'remove it',
         });

@@ -95,7 +95,7 @@ export const NETWORKS_ARE_SET = treeRule(
   {
     code: 'KV3735',
     level: 'error',
-    title: 'the Pod or Service network is set nowhere',
+    title: 'the Pod or Service network is not set',
     explanation:
       'From 1.78 on ClusterConfiguration does not require them, but dhctl needs each in one of the two places.',
     fix: 'set podSubnetCIDR and serviceSubnetCIDR in `network` of control-plane-manager',
@@ -124,7 +124,7 @@ export const YANDEX_HAS_MOVED = objectRule(
   },
   ['YandexClusterConfiguration'],
   ({ release }, report) => {
-    if (release.isAtLeast('1.78')) report('', { message: `${release.name} asks for a migration of this document` });
+    if (release.isAtLeast('1.78')) report('', { message: `${release.name} requires a migration of this document` });
   },
 );
 

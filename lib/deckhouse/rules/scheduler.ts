@@ -46,7 +46,7 @@ export const SCHEDULING_SURVIVES_THE_EXTENDER = objectRule<SchedulerBody>(
       if (failurePolicy === 'Ignore') return;
       const given = failurePolicy ?? 'nothing, which means Fail';
       report(`webhooks[${i}].failurePolicy`, {
-        message: 'the scheduler stops with the extender',
+        message: 'no Pod can be scheduled while this extender is down',
         given,
         allowed: 'Ignore',
       });

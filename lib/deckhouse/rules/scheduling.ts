@@ -61,7 +61,7 @@ export const PROFILE_IS_KNOWN = treeRule(
       const release = tree.releaseOf(object);
       if (PROFILE.isKnownIn(release)) continue;
       report(object.scope, `${property}.schedulerName`, {
-        message: `the scheduler profile exists from release ${PROFILE.since}`,
+        message: `the scheduler profile needs release ${PROFILE.since} or later`,
         given: release.name,
         allowed: `${PROFILE.since} and later`,
       });
@@ -88,7 +88,7 @@ export const PROFILE_NEEDS_REQUESTS = treeRule(
       if (bare.length === 0) continue;
       const given = bare.map((c: Container) => c.name ?? '?').join(', ');
       report(object.scope, `${property}.containers`, {
-        message: 'containers without requests',
+        message: 'some containers have no resource requests',
         given,
         fix: 'add resources.requests',
       });

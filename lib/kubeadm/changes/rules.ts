@@ -32,6 +32,6 @@ function diffHosts(records: Records): readonly Row[] {
     after: to,
     ...needsRunbook('move-hosts'),
   }));
-  const note = 'its machine stays until that is accepted';
+  const note = 'its machine is kept until the change is accepted';
   return [...moved, ...listLeavingWorkers(records, 'remove-nodes').map((row) => ({ ...row, note }))];
 }

@@ -56,7 +56,7 @@ export function validateApiServerFile(
   const all = { ...Object.fromEntries(flags.map(({ name, value }) => [name, value])), ...extraArgs?.apiServer };
   const has = (flag: string): boolean => Object.hasOwn(all, flag);
   const excluded = (property: string, by: string, fix: string): Diagnostic =>
-    problem(CLUSTER.ownedFlag, `distribution.${property}`, `the API server does not start with it and ${by}`, { fix });
+    problem(CLUSTER.ownedFlag, `distribution.${property}`, `the API server does not start if this is combined with ${by}`, { fix });
   const ofAuthorization = (flag: string, property: string): readonly Diagnostic[] =>
     has('authorization-config') && /^authorization-(?:mode$|webhook-)/.test(flag)
       ? [excluded(property, 'authorization-config', 'leave the flag out, and list the authorizers in that file')]
@@ -97,7 +97,7 @@ export function checkedContent({ flag, content }: ApiServerFile): string | Secre
   return content.checked((text) =>
     closedProbes(text).length === 0
       ? undefined
-      : 'a file that lets probes ask for the health without credentials (KV6606)',
+      : 'a file that allows anonymous health probes (KV6606)',
   );
 }
 

@@ -84,7 +84,7 @@ function validateElection(flags: Flags, at: string): readonly Diagnostic[] {
     given: `${election} ms`,
     allowed: `at least five heartbeats (${5 * heartbeat} ms), at most ${LONGEST_ELECTION} ms`,
   };
-  return [problem(CLUSTER.etcdFlag, `${at}.election-timeout`, 'etcd refuses this timeout', more)];
+  return [problem(CLUSTER.etcdFlag, `${at}.election-timeout`, 'etcd rejects this election timeout', more)];
 }
 
 function validateTls(flags: Flags, at: string): readonly Diagnostic[] {
@@ -94,7 +94,7 @@ function validateTls(flags: Flags, at: string): readonly Diagnostic[] {
       name === 'cipher-suites' ? given !== '' : `${name}=${given}` === 'tls-max-version=TLS1.2',
     )
     .map(([name, given]) =>
-      problem(CLUSTER.etcdFlag, `${at}.${name}`, 'etcd refuses it if tls-min-version is TLS1.3', {
+      problem(CLUSTER.etcdFlag, `${at}.${name}`, 'etcd rejects this flag if tls-min-version is TLS1.3', {
         given,
         fix: 'leave one of the two flags out',
       }),

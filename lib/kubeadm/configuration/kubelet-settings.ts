@@ -76,7 +76,7 @@ const OWNED: Pairs = {
   registerWithTaints: 'it follows from taints of the host',
   staticPodPath: 'kubeadm and the runbooks use /etc/kubernetes/manifests',
   volumePluginDir: 'it is /var/lib/kubelet/volumeplugins',
-  healthzPort: 'kubeadm asks port 10248 whether the kubelet runs',
+  healthzPort: 'kubeadm checks the health of the kubelet on port 10248',
 };
 
 /** The settings with which the kubelet of a host runs. */
@@ -138,7 +138,7 @@ function validateField(fields: object, at: string, minor: number): readonly Diag
           problem(
             CLUSTER.unknownFlag,
             `${at}.${name}`,
-            `kubelet 1.${minor} has no such field: it comes with 1.${since}`,
+            `kubelet 1.${minor} has no such field: it was added in 1.${since}`,
           ),
         ]
       : [];
@@ -164,14 +164,14 @@ function cgroupConflicts(settings: KubeletSettings): readonly (string | false)[]
       'without cgroupsPerQOS, enforceNodeAllocatable must be empty',
     enforceNodeAllocatable.includes('none') &&
       enforceNodeAllocatable.length > 1 &&
-      'none excludes all other values of enforceNodeAllocatable',
+      'none cannot be combined with other values of enforceNodeAllocatable',
     settings.memoryManagerPolicy === 'Static' &&
       (settings.reservedMemory ?? []).length === 0 &&
       'the Static memoryManagerPolicy needs reservedMemory',
     has('systemCgroups') && !has('cgroupRoot') && 'systemCgroups needs cgroupRoot',
     has('reservedSystemCPUs') &&
       (has('systemReservedCgroup') || has('kubeReservedCgroup')) &&
-      'reservedSystemCPUs excludes systemReservedCgroup and kubeReservedCgroup',
+      'reservedSystemCPUs cannot be combined with systemReservedCgroup or kubeReservedCgroup',
     settings.cpuManagerPolicy === 'static' &&
       !reservesCpu &&
       'the static cpuManagerPolicy needs cpu in systemReserved or kubeReserved, or reservedSystemCPUs',
@@ -194,12 +194,12 @@ function limitConflicts(settings: KubeletSettings): readonly (string | false)[] 
     low >= high && `imageGCLowThresholdPercent (${low}) must be below imageGCHighThresholdPercent (${high})`,
     settings.serializeImagePulls === true &&
       maxParallelImagePulls > 1 &&
-      'maxParallelImagePulls excludes serializeImagePulls',
+      'maxParallelImagePulls cannot be combined with serializeImagePulls',
     seconds(settings.shutdownGracePeriodCriticalPods) > seconds(settings.shutdownGracePeriod) &&
-      'shutdownGracePeriodCriticalPods must fit into shutdownGracePeriod',
+      'shutdownGracePeriodCriticalPods must not exceed shutdownGracePeriod',
     (settings.shutdownGracePeriodByPodPriority ?? []).length > 0 &&
       seconds(settings.shutdownGracePeriod) > 0 &&
-      'shutdownGracePeriodByPodPriority excludes shutdownGracePeriod',
+      'shutdownGracePeriodByPodPriority cannot be combined with shutdownGracePeriod',
     (settings.containerLogMaxFiles ?? 2) < 2 && 'containerLogMaxFiles must be at least 2',
   ];
 }

@@ -19,5 +19,5 @@ export function validateLateFormat(
   const since = STABLE_SINCE.get(flag) ?? 0;
   if (given !== STABLE || !(minor < since)) return [];
   const more = { given, allowed: `${STABLE}beta1`, fix: `write ${STABLE}beta1` };
-  return [problem(CLUSTER.lateFormat, property, `this format comes with Kubernetes 1.${since}`, more)];
+  return [problem(CLUSTER.lateFormat, property, `this format needs Kubernetes 1.${since} or later`, more)];
 }

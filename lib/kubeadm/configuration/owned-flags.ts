@@ -61,12 +61,12 @@ export function validateFlag(extraArgs: KubeadmExtraArgs, controlPlane: ControlP
       const property = `extraArgs.${component}.${name}`;
       // The kubelet also has a flag with this name, but its health endpoint does not depend on it.
       if (component === 'apiServer' && name === 'anonymous-auth' && !/^(?:1|t|true)$/i.test(value)) {
-        return [problem(CLUSTER.anonymous, property, 'nobody could ask for its health', { given: value })];
+        return [problem(CLUSTER.anonymous, property, 'the API server would reject anonymous health checks', { given: value })];
       }
       if (component === 'apiServer' && limitsAnonymous && /^(?:anonymous-auth$|oidc-)/.test(name)) {
         const fix = 'leave the flag out, and add your own file for authentication-config in files';
         return [
-          problem(CLUSTER.ownedFlag, property, 'the API server does not start with it and authentication-config', {
+          problem(CLUSTER.ownedFlag, property, 'the API server does not start if this flag is combined with authentication-config', {
             fix,
           }),
         ];
@@ -76,7 +76,7 @@ export function validateFlag(extraArgs: KubeadmExtraArgs, controlPlane: ControlP
       const retention = name.startsWith('audit-log-max') ? ', and set auditLog: { maxAge, maxBackups, maxSize }' : '';
       const fix =
         option === undefined ? `leave the flag out${retention}` : `leave the flag out; it follows from ${option}`;
-      return [problem(CLUSTER.ownedFlag, property, `--${name} is written by the library`, { given: value, fix })];
+      return [problem(CLUSTER.ownedFlag, property, `--${name} is already set by kvorum`, { given: value, fix })];
     });
   });
 }

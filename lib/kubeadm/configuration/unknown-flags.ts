@@ -60,7 +60,7 @@ function wrongName(component: string, name: string, minor: number): WrongName | 
   const own = ranges.find(({ names }) => names.includes(name));
   if (own?.isIn === true) return undefined;
   if (own !== undefined) {
-    const why = own.until < minor ? `: it is gone since 1.${own.until + 1}` : `: it comes with 1.${own.since}`;
+    const why = own.until < minor ? `: it was removed in 1.${own.until + 1}` : `: it was added in 1.${own.since}`;
     return { why, guess: undefined };
   }
   const known = ranges.flatMap(({ isIn, names }) => (isIn ? names : []));

@@ -128,13 +128,13 @@ function wrongFlags(
         problem(
           { ...CLUSTER.anonymous, level: 'warning' },
           property,
-          'the probes of the kubelet are refused, unless a patch replaces them',
+          'the probes of the kubelet are rejected, unless a patch replaces them',
         ),
       ];
     }
     if (hasOwnAuthentication && name.startsWith('oidc-')) {
       return [
-        problem(CLUSTER.ownedFlag, property, 'the API server does not start with this flag and authentication-config', {
+        problem(CLUSTER.ownedFlag, property, 'the API server does not start if this flag is combined with authentication-config', {
           fix: 'move it into that file',
         }),
       ];
@@ -176,7 +176,7 @@ function validateNetwork(document: Fields): readonly Diagnostic[] {
   const services = Cidr.lenient(stringAt(document, 'networking', 'serviceSubnet') ?? SERVICE_SUBNET);
   if (services === undefined || pods?.overlaps(services) !== true) return [];
   return [
-    problem(CLUSTER.subnets, 'networking.podSubnet', 'Pods and Services share addresses', {
+    problem(CLUSTER.subnets, 'networking.podSubnet', 'the Pod and Service networks overlap', {
       allowed: `a network outside ${services.toString()}`,
     }),
   ];

@@ -35,7 +35,7 @@ prepare() {
   mkdir -p @state@
   known=@ignored_checks@
   if [ -e @state@/begun-@command@ ]; then
-    echo 'an earlier try was not finished: this one goes on with what it left'
+    echo 'an earlier attempt did not finish: resuming it'
     systemctl stop kubelet.service
     # A power cut may have left any of them empty. kubeadm makes them again, from the cluster's CAs.
     find /etc/kubernetes -maxdepth 1 -name '*.conf' -delete

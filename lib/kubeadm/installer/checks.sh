@@ -98,7 +98,7 @@ check_cluster() {
       esac
     done
   elif [ -z "$control" ]; then
-    problems+=("no master that answers is a member of a cluster. For a new cluster, set phase: 'bootstrap'; otherwise see runbooks/README.md")
+    problems+=("no reachable master is a member of a cluster. For a new cluster, set phase: 'bootstrap'; otherwise see runbooks/README.md")
   elif [ "$phase" = steady ]; then
     for host in "${masters[@]}"; do
       if is_selected "$host" && [[ ${state[$host]} = empty || ${state[$host]} = joining ]]; then

@@ -35,7 +35,7 @@ step_join() {
   for host in "${selected[@]}"; do
     [ "${state[$host]}" = member ] || { check_host "$host" && new+=("$host"); }
   done
-  [ -n "$control" ] || problems+=('no master that answers is a member of the cluster')
+  [ -n "$control" ] || problems+=('no reachable master is a member of the cluster')
   check_version_for_join
   stop_on_problems
   if [ ${#new[@]} = 0 ] || $only_check; then return; fi

@@ -81,6 +81,6 @@ verify_host_keys() {
     # A failed login is reported with the other problems.
     answer=$(connect "$host" accept-new 2>&1 < /dev/null | fingerprint || true)
     [ "$answer" = "$(fingerprint < "$work/$host.connect")" ] ||
-      fail "$host: it now offers another key than the one shown. Run: ssh-keygen -R ${address[$host]}"
+      fail "$host: it now offers a different key from the one shown. Run: ssh-keygen -R ${address[$host]}"
   done
 }

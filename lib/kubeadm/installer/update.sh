@@ -153,7 +153,7 @@ update() {
   if is_master "$1"; then
     for host in "${masters[@]}"; do others+=("${address[$host]}"); done
     call "$1" check_other_masters "${address[$1]}" "${others[@]}" ||
-      fail 'Changing this master could cost the quorum. Run runbooks/status.sh.'
+      fail 'Changing this master could break etcd quorum. Run runbooks/status.sh.'
   fi
   mapfile -t items < "$work/$1.items"
   call "$1" begin_update "${items[@]}"

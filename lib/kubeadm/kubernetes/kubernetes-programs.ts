@@ -303,6 +303,6 @@ function kubeletUnit(directory: string, os: MachineOs): SystemdUnit {
 function validateVersion(url: string, version: KubernetesVersion): readonly Diagnostic[] {
   const [named] = /(?<![\d.])v?1\.\d{1,3}\.\d{1,3}(?![\d.])/.exec(url) ?? [];
   if (named === undefined || named.replace('v', '') === version.version) return [];
-  const message = `the programs are version ${named}, but the cluster is ${version.version}`;
+  const message = `the binaries are version ${named}, but the cluster is ${version.version}`;
   return [problem(HOST.programsOfOtherVersion, 'programs', message, { given: url })];
 }

@@ -57,7 +57,7 @@ export function validateNodeMask({ extraArgs }: Networks): readonly Diagnostic[]
     if (!/^\d+$/.test(given)) return [patternProblem(property, given, 'the length of a prefix, for example 24')];
     const isSecond = name !== MASK && flags[MASK] !== undefined && Number(flags[MASK]) !== 0 && Number(given) !== 0;
     if (!isSecond) return [];
-    const message = `the controller manager does not start with it and ${MASK}`;
+    const message = `the controller manager does not start if this flag is combined with ${MASK}`;
     return [problem(CLUSTER.ownedFlag, property, message, { given, fix: 'leave the flag out' })];
   });
 }

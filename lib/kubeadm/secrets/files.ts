@@ -44,7 +44,7 @@ const FORMAT = 'format';
 export function newerFormat(path: string): string | undefined {
   const file = join(path.startsWith('~/') ? join(homedir(), path.slice(2)) : path, FORMAT);
   if (!existsSync(file)) return undefined;
-  return `a newer version of the library has made the folder of secrets ${path}`;
+  return `the secrets folder ${path} was created by a newer version of kvorum`;
 }
 
 /** The environment variable that holds a file: `pki/etcd/ca.crt` is `LAB_ETCD_CA_CRT` with the prefix `LAB`. */

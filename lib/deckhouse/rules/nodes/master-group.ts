@@ -22,7 +22,7 @@ export const MASTERS_ARE_DISRUPTED_BY_HAND = objectRule<NodeGroupFields>(
     title: 'disruptions of the masters are not approved manually',
     explanation:
       'An update that disrupts two masters at once loses the quorum of etcd. With Manual, an operator ' +
-      'approves them one by one. Without `disruptions` the platform approves them automatically.',
+      'approves them one by one. Without `disruptions` Deckhouse approves them automatically.',
     fix: 'set disruptions.approvalMode: Manual',
     source: "Deckhouse's documentation of NodeGroup; no webhook checks it",
   },
@@ -45,7 +45,7 @@ export const MASTERS_HAVE_THEIR_LABELS = objectRule<NodeGroupFields>(
     advice: true,
     title: 'the master group lacks the label of the control plane',
     explanation:
-      'The platform creates the group once and never corrects it. Without ' +
+      'Deckhouse creates the group once and never corrects it. Without ' +
       'node-role.kubernetes.io/control-plane a new node does not get a control plane.',
     fix: 'add the label to nodeTemplate.labels',
     source: "Deckhouse's hook that creates the group",
@@ -62,7 +62,7 @@ export const MASTERS_HAVE_THEIR_OLD_LABEL = objectRule<NodeGroupFields>(
     level: 'warning',
     title: 'the master group lacks the old label of the control plane',
     explanation:
-      'Software that looks for masters by node-role.kubernetes.io/master does not find new ones. The platform ' +
+      'Software that looks for masters by node-role.kubernetes.io/master does not find new ones. Deckhouse ' +
       'itself does not need the label, but writes it for such software.',
     fix: 'add the label to nodeTemplate.labels, or acknowledge this if nothing in the cluster looks for it',
     source: "Deckhouse's hook that creates the group",

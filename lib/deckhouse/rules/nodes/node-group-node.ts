@@ -13,7 +13,7 @@ export const STATIC_RESERVATION_HAS_VALUES = objectRule<NodeGroupFields>(
     title: 'a static reservation reserves nothing',
     explanation:
       'Mode Static needs `static` with at least one of cpu, memory and ephemeralStorage; an empty ' +
-      '`static` is refused in every mode.',
+      '`static` is rejected in every mode.',
     fix: 'give `static` at least one of cpu, memory and ephemeralStorage, or leave it out',
     source: CRD,
   },
@@ -65,7 +65,7 @@ export const TOPOLOGY_MANAGER_NEEDS_RESERVATION = objectRule<NodeGroupFields>(
     const { mode, static: values } = spec.kubelet.resourceReservation ?? {};
     if (mode === 'Off') {
       report('spec.kubelet.resourceReservation.mode', {
-        message: 'the topology manager is on',
+        message: 'the topology manager is on, but resource reservation is off',
         given: 'Off',
         allowed: 'Auto, Static',
       });
@@ -84,7 +84,7 @@ export const SWAP_PAIRS = objectRule<NodeGroupFields>(
     code: 'KV3323',
     level: 'error',
     title: 'swapBehavior and limitedSwap do not match',
-    explanation: 'LimitedSwap needs limitedSwap.size; NoSwap refuses it.',
+    explanation: 'LimitedSwap needs limitedSwap.size; NoSwap rejects it.',
     fix: 'give limitedSwap.size with LimitedSwap, and leave limitedSwap out with NoSwap',
     source: CRD,
   },
@@ -207,7 +207,7 @@ export const SELECTOR_VALUES_ARE_THERE = objectRule<NodeGroupFields>(
     advice: true,
     title: 'a label condition has an empty list of values',
     explanation:
-      'With an empty list In matches nothing and NotIn matches everything. The Kubernetes API refuses such a selector.',
+      'With an empty list In matches nothing and NotIn matches everything. The Kubernetes API rejects such a selector.',
     fix: 'list at least one value, or remove the condition',
     source: 'our own; the CRD accepts it',
   },

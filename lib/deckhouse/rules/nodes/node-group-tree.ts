@@ -42,7 +42,7 @@ export const INSTANCE_CLASS_EXISTS = treeRule(
     level: 'error',
     advice: true,
     title: 'a node group names an instance class that does not exist',
-    explanation: 'The platform accepts the group, but never creates a machine.',
+    explanation: 'Deckhouse accepts the group, but never creates a machine.',
     fix: 'create the class, or declare it: ExistingObjects.of(scope).addInstanceClass(kind, name)',
     source: "Deckhouse's node-manager",
   },
@@ -168,7 +168,7 @@ export const TAINTS_ARE_TOLERATED = treeRule(
   {
     code: 'KV3334',
     level: 'error',
-    title: 'a taint key of a node group is not tolerated by the platform',
+    title: 'a taint key of a node group is not tolerated by Deckhouse',
     explanation: 'Pods of Deckhouse itself cannot run on such nodes, and the nodes never become ready.',
     fix:
       'list the key in modules.placement.customTolerationKeys of the module global; GlobalSettings does ' +
@@ -196,10 +196,10 @@ export const TAINTS_NEED_GLOBAL = treeRule(
   {
     code: 'KV3335',
     level: 'warning',
-    title: 'a taint key of a node group may not be tolerated by the platform',
+    title: 'a taint key of a node group may not be tolerated by Deckhouse',
     explanation:
       'The settings of the module global are not part of this program. Make sure that their ' +
-      'modules.placement.customTolerationKeys lists the key; otherwise the webhook refuses the group.',
+      'modules.placement.customTolerationKeys lists the key; otherwise the webhook rejects the group.',
     fix: 'make sure that modules.placement.customTolerationKeys of the module global lists the key',
     source: WEBHOOK,
   },

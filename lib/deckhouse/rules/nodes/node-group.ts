@@ -18,7 +18,7 @@ export const CLOUD_INSTANCES_MATCH_TYPE = objectRule<NodeGroupFields>(
     explanation:
       'CloudEphemeral creates machines and needs cloudInstances. Machines of Static and CloudStatic ' +
       'groups have another ' +
-      'origin: there cloudInstances is refused.',
+      'origin: there cloudInstances is rejected.',
     fix: 'add cloudInstances to a CloudEphemeral group, or remove it from one of another nodeType',
     source: CRD,
   },
@@ -127,7 +127,7 @@ export const CRI_BLOCK_MATCHES_TYPE = objectRule<NodeGroupFields>(
     code: 'KV3305',
     level: 'error',
     title: 'the options do not belong to the container runtime in `type`',
-    explanation: 'Newer releases refuse them, older ones ignore them.',
+    explanation: 'Newer releases reject them, older ones ignore them.',
     fix: 'keep the block that belongs to `type`',
     source: WEBHOOK,
     // Seen in the webhook of this release; the release that introduced it is not known.
@@ -197,7 +197,7 @@ export const WINDOW_ENDS_AFTER_START = objectRule<NodeGroupFields>(
     level: 'warning',
     title: 'a disruption window ends before it starts',
     explanation:
-      'How the platform treats a window across midnight is not documented. Write two windows, one for each day.',
+      'How Deckhouse treats a window across midnight is not documented. Write two windows, one for each day.',
     fix: 'write two windows, one for each day',
     source: 'our own; the CRD accepts it',
   },
@@ -263,7 +263,7 @@ export const RESERVED_KEYS = objectRule<NodeGroupFields>(
     code: 'KV3310',
     level: 'warning',
     title: 'a label or taint key is in the domain of Deckhouse',
-    explanation: 'Keys under deckhouse.io are reserved for the platform.',
+    explanation: 'Keys under deckhouse.io are reserved for Deckhouse.',
     fix: 'use your own domain',
     source: "Deckhouse's documentation of NodeGroup",
   },

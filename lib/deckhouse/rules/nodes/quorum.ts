@@ -154,7 +154,7 @@ export const MANY = treeRule(
     const masters = mastersOf(tree);
     if (masters === undefined || masters.count <= MANY_MASTERS) return;
     report(masters.from.scope, masters.property, {
-      message: 'etcd gets slower with every member',
+      message: 'there are so many etcd members that writes slow down',
       given: masters.how,
       allowed: 'at most 7',
     });
@@ -166,7 +166,7 @@ export const ONE_ARBITER = treeRule(
     code: 'KV3103',
     level: 'error',
     title: 'more than one etcd arbiter',
-    explanation: 'Exactly one node of the cluster is the arbiter. With a second one the platform stops with an error.',
+    explanation: 'Exactly one node of the cluster is the arbiter. With a second one Deckhouse stops with an error.',
     fix: 'keep one arbiter',
     source: "Deckhouse's hook of the etcd arbiter",
   },
@@ -241,7 +241,7 @@ export const HIGH_AVAILABILITY_IS_ON = treeRule(
     level: 'warning',
     title: 'several masters, but high availability is switched off',
     explanation:
-      'With highAvailability: false the components of the platform run once each, whatever the number of ' +
+      'With highAvailability: false Deckhouse components run with one replica each, whatever the number of ' +
       'masters. Leave ' +
       'it out, or set it to true.',
     fix: 'leave highAvailability out, or set it to true',
@@ -269,7 +269,7 @@ export const MASTERS_SURVIVE_A_ZONE = treeRule(
     level: 'warning',
     title: 'most masters are in one zone of the cloud',
     explanation:
-      'dhctl distributes the masters over the zones. With fewer than three zones, the loss of one takes the quorum.',
+      'dhctl distributes the masters over the zones. With fewer than three zones, losing one zone can break etcd quorum.',
     fix: 'name three zones; if the cloud has fewer, acknowledge this',
     source: 'our own',
   },

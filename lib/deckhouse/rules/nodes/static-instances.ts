@@ -264,7 +264,7 @@ export const CREDENTIALS_EXIST = treeRule(
     level: 'error',
     advice: true,
     title: 'a StaticInstance names credentials that do not exist',
-    explanation: 'Without them the platform cannot log in, and the machine never becomes a node.',
+    explanation: 'Without them Deckhouse cannot log in, and the machine never becomes a node.',
     fix: 'create them (NodeSshAccess), or declare them: ExistingObjects.of(scope).addSshCredentials(name)',
     source: "Deckhouse's StaticInstance controller",
   },
@@ -287,9 +287,9 @@ export const ADOPTION_IS_SAFE = treeRule(
   {
     code: 'KV3515',
     level: 'warning',
-    title: 'this release empties a machine that it has adopted',
+    title: 'this release wipes a machine that it has adopted',
     explanation:
-      'Before 1.70 the platform cleans an adopted machine after a while, with everything that runs there. If it ' +
+      'Before 1.70 Deckhouse wipes an adopted machine after a while, with everything that runs there. If it ' +
       'is the only master, the cluster is lost.',
     fix: 'remove the StaticInstance, and adopt the node after an upgrade to 1.74',
     source: 'Deckhouse issue 10557',
@@ -297,7 +297,7 @@ export const ADOPTION_IS_SAFE = treeRule(
   (tree, report) => {
     for (const instance of staticInstances(tree)) {
       if (instance.annotations[SKIP_BOOTSTRAP] === undefined || tree.releaseOf(instance).isAtLeast('1.70')) continue;
-      const message = 'the platform would adopt the node, and empty it after a while';
+      const message = 'Deckhouse would adopt the node, and wipe it after a while';
       report(instance.scope, 'metadata.annotations', { message, given: SKIP_BOOTSTRAP });
     }
   },

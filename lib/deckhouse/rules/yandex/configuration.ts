@@ -14,7 +14,7 @@ export const SUBNET_FOR_EVERY_ZONE = objectRule<YandexClusterConfigurationFields
   {
     code: 'KV3621',
     level: 'warning',
-    title: 'there are not as many external subnets as zones',
+    title: 'the number of external subnets differs from the number of zones',
     explanation:
       'Subnets are assigned round-robin to the zones in alphabetical order: a machine would get a subnet ' +
       'of another zone. List one for each zone that is used, in that order.',
@@ -30,7 +30,7 @@ export const SUBNET_FOR_EVERY_ZONE = objectRule<YandexClusterConfigurationFields
       // Subnets for zones that have no machine yet are allowed, for future replicas.
       if (subnets.length === 0 || (subnets.length >= used.length && subnets.length <= all.length)) continue;
       report(`${property}.instanceClass.externalSubnetIDs`, {
-        message: `${used.length} zones are used`,
+        message: `the number of subnets does not match the ${used.length} zones in use`,
         given: `${subnets.length} subnets`,
         allowed: `one for each of ${all.join(', ')}`,
       });
@@ -70,7 +70,7 @@ export const MASTERS_IN_DIFFERENT_ZONES = objectRule<YandexClusterConfigurationF
     title: 'several masters share a zone',
     explanation:
       'The loss of a zone takes down all masters in it. With three masters in fewer than three zones it ' +
-      'can take the quorum.',
+      'can break etcd quorum.',
     fix: 'use as many zones as there are masters',
     source: 'our own',
   },
@@ -99,7 +99,7 @@ export const ZONES_TAKE_MACHINES = objectRule<YandexClusterConfigurationFields>(
   {
     code: 'KV3632',
     level: 'warning',
-    title: 'machines would be created in a zone that accepts none',
+    title: 'machines would be created in a zone that accepts no new machines',
     explanation:
       'Since 16 December 2026 the cloud neither creates nor changes machines in ru-central1-b. Existing ones keep ' +
       'running. Without zones in the document, dhctl puts the second master there, and the bootstrap fails.',
@@ -148,7 +148,7 @@ export const NAT_INSTANCE_HAS_A_NETWORK = objectRule<YandexClusterConfigurationF
     code: 'KV3630',
     level: 'error',
     advice: true,
-    title: 'the NAT machine lacks an inner network',
+    title: 'the NAT instance has no internal subnet',
     explanation:
       'dhctl needs internalSubnetCIDR (from 1.69) or internalSubnetID when it creates the cluster. For an existing ' +
       'cluster it needs neither.',
@@ -160,7 +160,7 @@ export const NAT_INSTANCE_HAS_A_NETWORK = objectRule<YandexClusterConfigurationF
     if (layout !== 'WithNATInstance' || withNATInstance === undefined || withNATInstance === null) return;
     if (withNATInstance.internalSubnetCIDR !== undefined || withNATInstance.internalSubnetID !== undefined) return;
     report('withNATInstance', {
-      message: 'the NAT machine lacks an inner network',
+      message: 'the NAT instance has no internal subnet',
       allowed: release.isAtLeast('1.69') ? 'internalSubnetCIDR or internalSubnetID' : 'internalSubnetID',
     });
   },
@@ -215,7 +215,7 @@ export const NODE_NETWORK_CAN_BE_QUARTERED = objectRule<YandexClusterConfigurati
     ) {
       const allowed = `a prefix of /${WIDEST_NETWORK} to /${NARROWEST_NETWORK}`;
       report('nodeNetworkCIDR', {
-        message: `a quarter of it would be a /${network.prefix + 2}`,
+        message: `the subnet of each zone, a quarter of the network, would be a /${network.prefix + 2}`,
         given: nodeNetworkCIDR,
         allowed,
       });
@@ -273,7 +273,7 @@ export const PREFIX_FITS_THE_CLOUD = objectRule<ClusterConfigurationFields>(
   {
     code: 'KV3629',
     level: 'error',
-    title: 'the prefix leads to names that the cloud refuses',
+    title: 'the prefix leads to names that the cloud rejects',
     explanation:
       'Machines and disks are named after it (PREFIX-kubernetes-data-0 has at most 63 characters): at ' +
       'most 45 lower-case ' +
@@ -291,7 +291,7 @@ export const PREFIX_FITS_THE_CLOUD = objectRule<ClusterConfigurationFields>(
     } else if (yandex && !YANDEX_PREFIX.test(prefix)) {
       const isLong = prefix.length > LONGEST_NAME;
       report('cloud.prefix', {
-        message: isLong ? 'names of machines would be too long' : 'Yandex Cloud refuses names that start like this',
+        message: isLong ? 'names of machines would be too long' : 'Yandex Cloud rejects names that start like this',
         given: isLong ? `${prefix.length} characters` : prefix,
         allowed: isLong ? `at most ${LONGEST_PREFIX}` : 'a prefix that starts with a letter',
       });

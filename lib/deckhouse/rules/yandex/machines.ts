@@ -50,7 +50,7 @@ export const ADDRESS_FOR_EVERY_MACHINE = objectRule<YandexClusterConfigurationFi
       const addresses = instanceClass.externalIPAddresses ?? [];
       if (addresses.length === 0 || addresses.length >= replicas) continue;
       report(`${property}.instanceClass.externalIPAddresses`, {
-        message: `${what} are ${replicas} machines with ${addresses.length} addresses`,
+        message: `${replicas} machines but ${addresses.length} addresses are set for ${what}`,
         given: `${addresses.length} addresses`,
         allowed: `${replicas} addresses`,
       });
@@ -74,7 +74,7 @@ export const MACHINE_FOR_EVERY_ADDRESS = objectRule<YandexClusterConfigurationFi
       const addresses = instanceClass.externalIPAddresses ?? [];
       if (addresses.length <= replicas) continue;
       report(`${property}.instanceClass.externalIPAddresses`, {
-        message: `${what} are ${replicas} machines with ${addresses.length} addresses`,
+        message: `${replicas} machines but ${addresses.length} addresses are set for ${what}`,
         given: `${addresses.length} addresses`,
         allowed: `${replicas} addresses`,
       });
@@ -172,7 +172,7 @@ export const MASTERS_ARE_LARGE_ENOUGH = treeRule(
     level: 'error',
     title: 'a master is too small',
     explanation:
-      'dhctl refuses masters below 4 cores, 7680 MB and 50 GB of root disk. From 1.77, with the bundle ' +
+      'dhctl rejects masters below 4 cores, 7680 MB and 50 GB of root disk. From 1.77, with the bundle ' +
       'Minimal in the ' +
       'settings of the module deckhouse, below 2 cores, 3584 MB and 50 GB.',
     fix: 'give the master at least the stated cores, memory and root disk',

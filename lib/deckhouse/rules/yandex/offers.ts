@@ -86,7 +86,7 @@ export const MACHINES_ARE_OFFERED = treeRule(
       const zone = zones.find((one) => !hasPlatform(one, platform));
       if (zone !== undefined) {
         report(place.scope, `${place.property}.${platformField}`, {
-          message: 'the zone does not have this platform',
+          message: 'this CPU platform is not available in the zone',
           given: `${platform} in ${zone}`,
           allowed: 'standard-v2 and later',
         });
@@ -97,7 +97,7 @@ export const MACHINES_ARE_OFFERED = treeRule(
       if (found === undefined) continue;
       const { property, given, allowed } = found;
       report(place.scope, `${place.property}.${property}`, {
-        message: 'the platform does not have this size',
+        message: 'this size is not available on the CPU platform',
         given,
         allowed,
       });
@@ -109,7 +109,7 @@ export const GROUPS_CAN_GROW = treeRule(
   {
     code: 'KV3633',
     level: 'warning',
-    title: 'a node group would create machines in a zone that accepts none',
+    title: 'a node group would create machines in a zone that accepts no new machines',
     explanation: `The cloud creates no machines in ${FULL_ZONE}, so the group can neither grow nor replace a node there.`,
     fix: 'set cloudInstances.zones to zones that accept machines',
     source: 'the status page of Yandex Cloud',
