@@ -140,7 +140,7 @@ function validateBalancer(props: ApiServerBalancerProps): readonly Diagnostic[] 
   if (servers.length === 0) problems.push(problem(BALANCER.noServers, 'servers', 'the list of servers is empty'));
   if (port === healthPort) {
     const more = { given: String(port), fix: 'give another port, or another healthPort' };
-    problems.push(problem(BALANCER.portTaken, 'port', 'clients and the health page have the same port', more));
+    problems.push(problem(BALANCER.portTaken, 'port', `port and healthPort are both ${port}`, more));
   }
   // A balancer that lists itself as a server would forward connections in a loop.
   servers.forEach((server, i) => {

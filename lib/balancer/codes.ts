@@ -16,7 +16,7 @@ export const HAPROXY = {
     code: 'KV6002',
     level: 'error',
     title: 'two sections of one type, or two servers of a backend, have the same name',
-    explanation: 'haproxy refuses the configuration.',
+    explanation: 'haproxy rejects the configuration.',
     fix: 'give each a unique name',
     source: 'haproxy -c',
   }),
@@ -24,7 +24,7 @@ export const HAPROXY = {
     code: 'KV6003',
     level: 'error',
     title: 'a frontend refers to a missing backend',
-    explanation: 'haproxy refuses the configuration.',
+    explanation: 'haproxy rejects the configuration.',
     fix: 'name one of the backends, or add it',
     source: 'haproxy -c',
   }),
@@ -78,7 +78,7 @@ export const HAPROXY = {
     code: 'KV6009',
     level: 'error',
     title: "a TLS check sets neither a CA nor `verify: 'none'`",
-    explanation: 'haproxy refuses the configuration.',
+    explanation: 'haproxy rejects the configuration.',
     fix: "set verify: 'required' and ca-file, or verify: 'none', in default-server",
     source: 'haproxy -c',
   }),
@@ -88,7 +88,7 @@ export const HAPROXY = {
     title: 'health checks do not verify the certificate of the API server',
     explanation:
       'Anything that answers on the address of a master counts as a healthy API server. Clients verify it ' +
-      'themselves, and are then refused.',
+      'themselves, and then fail to connect.',
     fix: "set the CA of the cluster, for example ca: '/etc/kubernetes/pki/ca.crt'",
     source: 'kvorum',
   }),
@@ -114,7 +114,7 @@ export const HAPROXY = {
     code: 'KV6013',
     level: 'error',
     title: 'a frontend and its backend have different modes',
-    explanation: 'haproxy refuses the configuration.',
+    explanation: 'haproxy rejects the configuration.',
     fix: 'give both the same mode',
     source: 'haproxy -c',
   }),
@@ -149,10 +149,10 @@ export const HAPROXY = {
   plainCheck: defineFinding('balancer', {
     code: 'KV6030',
     level: 'warning',
-    title: 'health checks ask an API server without TLS',
+    title: 'health checks connect to an API server without TLS',
     explanation:
       'An API server speaks only TLS, and answers a plain request with 400. Every server is then marked as down, ' +
-      'and nobody reaches the API.',
+      'and the API is unreachable.',
     fix: "set ssl: true in each request of httpchk, and 'ca-file' for the servers",
     source: 'measured with haproxy 2.6 and kube-apiserver 1.34',
   }),
@@ -191,7 +191,7 @@ export const KEEPALIVED = {
     level: 'error',
     title: 'two hosts have the same priority',
     explanation:
-      'Both take the address within the same millisecond, and the announcement of the one that yields may be the ' +
+      'Both take the address within the same millisecond, and the VRRP advertisement of the one that yields may be the ' +
       'last. Clients then use the wrong host for 5 s.',
     fix: 'leave the priorities out, or keep 50 between them',
     source: 'measured with keepalived 2.2.7: both took it in 28 of 47 takeovers, the wrong one stayed in 7',
@@ -209,7 +209,7 @@ export const KEEPALIVED = {
     code: 'KV6106',
     level: 'error',
     title: 'two virtual addresses in one subnet have the same virtual router id',
-    explanation: "Their hosts receive each other's announcements, and take the address from each other.",
+    explanation: "Their hosts receive each other's VRRP advertisements, and take the address from each other.",
     fix: 'set the virtualRouterId of one of the two',
     source: 'RFC 5798, 5.2.3',
   }),
@@ -254,7 +254,7 @@ export const KEEPALIVED = {
     level: 'error',
     title: 'the peers of an instance are not the other hosts',
     explanation:
-      'Without its peers, a host receives no announcements, takes the address and keeps it: two hosts answer.',
+      'Without its peers, a host receives no VRRP advertisements, takes the address and keeps it: two hosts answer.',
     fix: 'list the addresses of all other hosts, but not its own',
     source: 'keepalived.conf(5), unicast_peer',
   }),
@@ -262,7 +262,7 @@ export const KEEPALIVED = {
     code: 'KV6112',
     level: 'error',
     title: 'two instances of one configuration have the same name, id or address',
-    explanation: 'keepalived refuses the configuration, or one of the two has no effect.',
+    explanation: 'keepalived rejects the configuration, or one of the two has no effect.',
     fix: 'give each instance a unique name, id and address',
     source: 'keepalived -t',
   }),
@@ -285,7 +285,7 @@ export const KEEPALIVED = {
   badInterval: defineFinding('balancer', {
     code: 'KV6115',
     level: 'error',
-    title: 'the interval of announcements is not a multiple of 0.01 s',
+    title: 'the VRRP advertisement interval is not a multiple of 0.01 s',
     explanation: 'VRRP 3 counts in hundredths of a second, and keepalived rounds other values.',
     fix: 'round it to 0.01 s',
     source: 'RFC 5798, 5.2.7',
@@ -344,8 +344,8 @@ export const BALANCER = {
   otherEndpoint: defineFinding('balancer', {
     code: 'KV6205',
     level: 'error',
-    title: 'the endpoint of the nodes and the one for people differ in name or port',
-    explanation: 'Nodes and people use the same kubeconfig entry, and only resolve the name differently.',
+    title: 'the node-local and public endpoints differ in name or port',
+    explanation: 'Nodes and external clients use the same kubeconfig entry, and only resolve the name differently.',
     fix: 'use the same name and port for both',
     source: 'kvorum',
   }),

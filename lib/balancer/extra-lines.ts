@@ -39,16 +39,16 @@ export function validateExtraLine(
     }
     if (keyword.startsWith('.')) {
       const more = { given: show(line), fix: 'remove the condition: use conditions in your program instead' };
-      return [problem(HAPROXY.badLine, at, 'the line is a condition of the whole file', more)];
+      return [problem(HAPROXY.badLine, at, 'the line is a conditional directive, which affects the whole file', more)];
     }
     // An unclosed quote would swallow the following lines.
     if (hasOpenQuote(line)) {
       const more = { given: show(line), fix: 'close the quote' };
-      return [problem(HAPROXY.badLine, at, 'the line has a quote that it does not close', more)];
+      return [problem(HAPROXY.badLine, at, 'the line has an unclosed quote', more)];
     }
     if (!fields.includes(keyword)) return [];
     const fix = `use the field ${keyword.includes(' ') ? keyword.replace(' ', '.') : keyword}`;
-    return [problem(HAPROXY.badLine, at, `the model writes ${keyword} by itself`, { given: show(line), fix })];
+    return [problem(HAPROXY.badLine, at, `kvorum already generates ${keyword}`, { given: show(line), fix })];
   });
 }
 

@@ -189,14 +189,14 @@ export class KeepalivedEndpoint implements IApiEndpoint {
     const { virtualIp, port } = this.props;
     const master = servers.find(({ address }) => address === virtualIp);
     if (master !== undefined) {
-      const message = `the master ${master.name} has the address`;
+      const message = `the virtual address is already used by the master ${master.name}`;
       raise(
         new KvorumError(KEEPALIVED.addressTaken, chart, { message, property: 'endpoint.virtualIp', given: virtualIp }),
       );
     }
     const both = hosts.find((host) => servers.some(({ address }) => address === bareAddress(host)));
     if (both === undefined || port !== API_SERVER_PORT) return;
-    const message = `${both.name} is a master, whose API server has the port`;
+    const message = `the port is already used by the API server on the master ${both.name}`;
     raise(new KvorumError(BALANCER.portTaken, chart, { message, property: 'endpoint.port', given: String(port) }));
   }
 
@@ -224,7 +224,7 @@ export class KeepalivedEndpoint implements IApiEndpoint {
     programs: BalancerPrograms | undefined,
   ): readonly HostParts[] {
     if (programs === undefined) {
-      const message = 'the masters need haproxy and keepalived';
+      const message = 'the masters need haproxy and keepalived, but `programs` is not set';
       return raise(new KvorumError(BALANCER.noPrograms, context.chart, { message, property: 'endpoint.programs' }));
     }
     reportOnce(context, haproxy);
@@ -284,11 +284,11 @@ function validateEndpoint(props: KeepalivedEndpointProps): readonly Diagnostic[]
   }
   if (on === 'masters' && port === API_SERVER_PORT) {
     const more = { given: String(port) };
-    problems.push(problem(BALANCER.portTaken, 'port', 'the API server of each master has the port', more));
+    problems.push(problem(BALANCER.portTaken, 'port', 'the port is already used by the API server on each master', more));
   }
   if (on !== 'masters' && props.interface !== undefined) {
     const more = { fix: 'set the interface in each of the BalancerHosts' };
-    problems.push(problem(KEEPALIVED.noInterface, 'interface', 'it is for masters only', more));
+    problems.push(problem(KEEPALIVED.noInterface, 'interface', 'interface applies only if the load balancer runs on the masters', more));
   }
   return problems;
 }

@@ -8,7 +8,7 @@ export const RESOURCE = {
     title: 'the cloud does not offer machines of this size',
     explanation:
       'Each platform has a list of valid cores, memory per core, and core fractions. Terraform plans any number, ' +
-      'but the cloud refuses the machine in the middle of the apply.',
+      'but the cloud rejects the machine in the middle of the apply.',
     fix: 'choose one of the sizes in the message',
     source: 'the documentation of Compute Cloud: levels of core performance',
   }),
@@ -42,7 +42,7 @@ export const RESOURCE = {
     code: 'KV7006',
     level: 'error',
     title: 'a route to a gateway is not the default route',
-    explanation: 'A NAT gateway only forwards traffic to the Internet. The cloud refuses other destinations at apply.',
+    explanation: 'A NAT gateway only forwards traffic to the Internet. The cloud rejects other destinations at apply.',
     fix: 'write 0.0.0.0/0, or set the address of a machine as the next hop',
     source: 'the documentation of Virtual Private Cloud: gateways',
   }),
@@ -74,7 +74,7 @@ export const RESOURCE = {
     title: 'two load balancers use one port of a target group',
     explanation:
       'A target group can be behind several load balancers, but each needs a different target port. The cloud ' +
-      'refuses the second one in the middle of the apply.',
+      'rejects the second one in the middle of the apply.',
     fix: 'give one of the listeners another targetPort',
     source: 'the documentation of Network Load Balancer',
   }),
@@ -91,11 +91,11 @@ export const RESOURCE = {
   plainCheck: defineFinding('yandex', {
     code: 'KV7022',
     level: 'warning',
-    title: 'a health check asks a TLS port in plain HTTP',
+    title: 'a health check sends plain HTTP to a TLS port',
     explanation:
       'The cloud cannot check with TLS. An API server answers a plain request with 400, so no target is ever ' +
       'healthy.',
-    fix: 'use tcpOptions, or ask a port that speaks plain HTTP',
+    fix: 'use tcpOptions, or check a port that serves plain HTTP',
     source: 'the documentation of Network Load Balancer; kube-apiserver',
   }),
 } as const;
@@ -108,7 +108,7 @@ export const CLOUD = {
     title: 'the address of a machine is not available in its subnet',
     explanation:
       'The first address of a subnet is the gateway, the second the DNS server, and the last one the broadcast ' +
-      'address. The cloud refuses a machine with one of these, or with an address outside the subnet, at apply.',
+      'address. The cloud rejects a machine with one of these, or with an address outside the subnet, at apply.',
     fix: 'choose another address of the subnet, for example subnet.address(10)',
     source: 'the documentation of Virtual Private Cloud: subnets',
   }),
@@ -125,7 +125,7 @@ export const CLOUD = {
     level: 'error',
     title: 'subnets of a network overlap',
     explanation:
-      'The cloud refuses the second one. If the subnets are in different networks, one of them cannot be reached.',
+      'The cloud rejects the second one. If the subnets are in different networks, one of them cannot be reached.',
     fix: 'give each subnet a separate range',
     source: 'the API of Virtual Private Cloud',
   }),
@@ -154,7 +154,7 @@ export const CLOUD = {
     code: 'KV7107',
     level: 'error',
     title: 'more than five machines are in a placement group',
-    explanation: 'A group that puts each machine on a separate server is limited to five. The cloud refuses the sixth.',
+    explanation: 'A group that puts each machine on a separate server is limited to five. The cloud rejects the sixth.',
     fix: 'use a second placement group for the others',
     source: 'the documentation of Compute Cloud: placement groups',
   }),
@@ -264,7 +264,7 @@ export const CLOUD = {
     level: 'error',
     title: 'two masters of a cluster have the same name or the same address',
     explanation:
-      'Their stacks do not know each other, so Terraform plans both. The cloud refuses the second one in the ' +
+      'Their stacks are independent, so Terraform plans both. The cloud rejects the second one in the ' +
       'middle of the apply.',
     fix: 'give each master a unique host name and address',
     source: 'the APIs of Compute Cloud and Virtual Private Cloud',
@@ -274,7 +274,7 @@ export const CLOUD = {
     level: 'warning',
     title: 'the cluster needs more than the quotas of the cloud allow',
     explanation:
-      'The cloud refuses the first resource beyond a quota, and the apply stops with half a cluster. Unless ' +
+      'The cloud rejects the first resource beyond a quota, and the apply stops with half a cluster. Unless ' +
       '`quotas` says otherwise, the library assumes those of a new cloud, until the cluster runs.',
     fix: 'have the quotas raised in the console before the first apply, and state them in `quotas`',
     source: 'the quotas of Compute Cloud and Virtual Private Cloud',
@@ -284,7 +284,7 @@ export const CLOUD = {
     level: 'warning',
     title: 'a security group exceeds a limit of the cloud',
     explanation:
-      'A group can have 50 rules, and a rule 50 networks. The cloud refuses more in the middle of the apply.',
+      'A group can have 50 rules, and a rule 50 networks. The cloud rejects more in the middle of the apply.',
     fix: 'combine ports into ranges and networks into larger ones, or use a second group',
     source: 'the limits of Virtual Private Cloud',
   }),

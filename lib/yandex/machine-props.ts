@@ -230,5 +230,5 @@ export function validateUserData(text: string | undefined): readonly Diagnostic[
   const bytes = Buffer.byteLength(text ?? '');
   if (bytes <= most) return [];
   const details = { given: `${bytes} bytes`, allowed: `at most ${most}` };
-  return [problem(CLOUD.userData, 'userData', 'it is too large', details)];
+  return [problem(CLOUD.userData, 'userData', 'the user data is too large', details)];
 }

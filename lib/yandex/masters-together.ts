@@ -61,7 +61,7 @@ function zoneFindings(masters: readonly Master[]): readonly Finding[] {
   return [...zones].flatMap(([zone, count]) => {
     const left = masters.length - count;
     if (left >= quorumOf(masters.length)) return [];
-    const message = `without ${zone}, ${left} of ${masters.length} masters are left`;
+    const message = `if ${zone} fails, only ${left} of ${masters.length} masters are left`;
     const allowed = `at least ${quorumOf(masters.length)} are needed`;
     const scope = masters.find(({ props }) => props.subnet.zone === zone)!.construct;
     return [{ type: CLOUD.quorumInZone, scope, details: { message, allowed, property: 'subnet' } }];

@@ -181,7 +181,7 @@ export class YandexCloud implements IInfrastructure {
     if (props.workers !== undefined) this.addWorkers(planned, { ...shared, ...sizeOf(props.workers) }, machines);
     else if (planned.leaving.length > 0) {
       const given = planned.leaving.map(({ name }) => name).join(', ');
-      const details = { message: 'the lock has workers', property: 'infrastructure.workers', given };
+      const details = { message: '`workers` was removed, but the lock still has workers', property: 'infrastructure.workers', given };
       Findings.of(context.chart).report(CLOUD.abandonedWorkers, details);
     }
     const leaving = leavingHosts(
@@ -192,7 +192,7 @@ export class YandexCloud implements IInfrastructure {
     for (const host of props.retired ?? []) {
       new RetiredMasterInstance(stacks.add(host, { hosts: [], destroys: host }), host, { host });
       if (!leaving.some(({ name }) => name === host)) continue;
-      const details = { message: 'it is still a master in the lock', property: 'infrastructure.retired', given: host };
+      const details = { message: 'the host is still a master in the lock', property: 'infrastructure.retired', given: host };
       Findings.of(context.chart).report(CLOUD.stillMaster, details);
     }
     Findings.of(context.chart).addCheck(() =>
@@ -285,7 +285,7 @@ function validateAddress(props: YandexCloudProps, masters: number): readonly Dia
     if (typeof addresses !== 'object' || addresses.length >= counts[role]) return [];
     const property = `infrastructure.${role}.publicAddresses`;
     return [
-      problem(CLOUD.fewAddresses, property, `there are ${counts[role]} ${role}`, { given: addresses.join(', ') }),
+      problem(CLOUD.fewAddresses, property, `there are fewer public addresses than the ${counts[role]} ${role}`, { given: addresses.join(', ') }),
     ];
   });
 }

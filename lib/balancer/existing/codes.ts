@@ -21,9 +21,9 @@ export const BALANCER_FILE = {
   tolerated: defineFinding('balancer', {
     code: 'KV6052',
     level: 'warning',
-    title: 'an existing configuration has a fault that a new one may not have',
+    title: 'an existing configuration has a problem that would be an error in a new one',
     explanation:
-      'haproxy and keepalived run with it, so it is written as it is. The message names the code of the fault.',
+      'haproxy and keepalived run with it, so it is written as it is. The message names the code of the problem.',
     fix: 'correct it in a change of its own, after the program has taken over the file',
     source: 'kvorum',
   }),
@@ -38,8 +38,8 @@ export const BALANCER_FILE = {
   deafPeers: defineFinding('balancer', {
     code: 'KV6151',
     level: 'error',
-    title: 'two hosts of a virtual address do not hear each other',
-    explanation: 'keepalived drops announcements with another router id or password. Both hosts then hold the address.',
+    title: "two hosts of a virtual address ignore each other's VRRP advertisements",
+    explanation: 'keepalived drops VRRP advertisements with another router id or password. Both hosts then hold the address.',
     fix: 'use the same router id and password on all hosts of the address',
     source: 'keepalived',
   }),

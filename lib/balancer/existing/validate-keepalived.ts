@@ -36,14 +36,14 @@ function validateInstance(props: ExistingKeepalivedProps, index: number): readon
     add(
       KEEPALIVED.everybodysId,
       'virtual_router_id',
-      'the id is 51, as in most tutorials',
+      'the virtual router id is 51, as in most tutorials, and may collide with another cluster',
       'make sure that nobody else in the subnet uses it, or change it on all hosts at once',
     );
   if (vrrp.interface === undefined && own === '')
     add(KEEPALIVED.noInterface, 'interface', 'the instance has no interface', 'add interface');
   if (peers.includes(own)) add(KEEPALIVED.badPeers, 'unicast_peer', 'the host is among its own peers');
   if (addressesOf(vrrp).some((address) => address === own || peers.includes(address)))
-    add(KEEPALIVED.addressTaken, 'virtual_ipaddress', 'a host has the virtual address');
+    add(KEEPALIVED.addressTaken, 'virtual_ipaddress', 'the virtual address is already used by a host');
   const isSameRouter = (other: ExistingVrrpInstance): boolean =>
     other.virtual_router_id === id && other.interface === vrrp.interface && isIpv6(other) === isIpv6(vrrp);
   if (props.vrrp_instance.slice(0, index).some((other) => other.name === vrrp.name || isSameRouter(other)))

@@ -30,7 +30,7 @@ function nameAdvice({ frontends, backends = [], stats }: HaproxyProps): readonly
   const names = new Set([...frontends.map(({ name }) => name), ...(stats === undefined ? [] : [STATS_NAME])]);
   return backends.flatMap(({ name }, i) => {
     if (!names.has(name)) return [];
-    const details = { message: `a frontend is called ${name}, too`, property: `backends[${i}].name`, given: name };
+    const details = { message: `the name ${name} is also used by a frontend`, property: `backends[${i}].name`, given: name };
     return [{ type: HAPROXY.sharedName, details }];
   });
 }
@@ -69,7 +69,7 @@ function plainCheckAdvice(
     (one) => TLS_PORTS.includes(one.port) && effective(one, backend, defaults).check === true,
   );
   if (plain === undefined || server === undefined) return [];
-  const message = `checks of ${backend.name} ask port ${server.port} without TLS`;
+  const message = `checks of ${backend.name} connect to port ${server.port} without TLS`;
   return [{ type: HAPROXY.plainCheck, details: { message, property, given: plain } }];
 }
 
@@ -83,6 +83,6 @@ function plainExtraCheck(lines: readonly string[]): string | undefined {
 function statsAdvice({ stats }: HaproxyProps): readonly BalancerAdvice[] {
   const bind = stats?.bind ?? STATS_BIND;
   if (bind.startsWith('127.')) return [];
-  const details = { message: 'it listens beyond loopback', property: 'stats.bind', given: bind };
+  const details = { message: 'the statistics page listens on a non-loopback address', property: 'stats.bind', given: bind };
   return [{ type: HAPROXY.statsExposed, details }];
 }

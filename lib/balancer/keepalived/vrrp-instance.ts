@@ -211,7 +211,7 @@ function validateInstance(props: PreemptingInstanceProps): readonly Diagnostic[]
   const { virtualRouterId, unicastSource, unicastPeers, virtualAddresses, advertInterval, weights = [] } = props;
   const problems: Diagnostic[] = [];
   if (virtualRouterId === EVERYBODYS_ID) {
-    problems.push(problem(KEEPALIVED.everybodysId, 'virtualRouterId', 'the id is 51', { given: '51' }));
+    problems.push(problem(KEEPALIVED.everybodysId, 'virtualRouterId', 'the id is 51, as in most tutorials, and may collide with another cluster', { given: '51' }));
   }
   if (unicastPeers.includes(unicastSource)) {
     const more = { given: unicastSource };
@@ -228,7 +228,7 @@ function validateInstance(props: PreemptingInstanceProps): readonly Diagnostic[]
   virtualAddresses.forEach((address, i) => {
     if (address !== unicastSource && !unicastPeers.includes(address)) return;
     const more = { given: address };
-    problems.push(problem(KEEPALIVED.addressTaken, `virtualAddresses[${i}]`, 'a host has the address', more));
+    problems.push(problem(KEEPALIVED.addressTaken, `virtualAddresses[${i}]`, 'the virtual address is already used by a host', more));
   });
   const hundredths = (advertInterval ?? ADVERT_INTERVAL) * 100;
   if (Math.abs(hundredths - Math.round(hundredths)) > 1e-6) {
@@ -237,7 +237,7 @@ function validateInstance(props: PreemptingInstanceProps): readonly Diagnostic[]
       allowed: 'steps of 0.01 s',
       fix: `write ${Math.round(hundredths) / 100}`,
     };
-    problems.push(problem(KEEPALIVED.badInterval, 'advertInterval', 'VRRP counts hundredths of seconds', more));
+    problems.push(problem(KEEPALIVED.badInterval, 'advertInterval', 'the interval is not a multiple of 0.01 s', more));
   }
   for (const [i, line] of (props.extra ?? []).entries()) problems.push(...validateExtra(line, `extra[${i}]`));
   return problems;
@@ -261,5 +261,5 @@ export function validateExtra(
     return [problem(KEEPALIVED.badLine, property, 'the line is a directive of the whole file', more)];
   }
   if (!written.includes(keyword)) return [];
-  return [problem(KEEPALIVED.badLine, property, `the model writes ${keyword} by itself`, more)];
+  return [problem(KEEPALIVED.badLine, property, `kvorum already generates ${keyword}`, more)];
 }

@@ -5,7 +5,7 @@ export const MACHINE = {
   unknownOs: defineFinding('machine', {
     code: 'KV5601',
     level: 'error',
-    title: 'the specification that an image reads is not known',
+    title: 'the config specification version of the image is unknown',
     explanation:
       'An image whose Ignition is older than the config does not boot, so the specification is never guessed: it ' +
       'follows from the version of Ignition in the image, or is named.',
@@ -89,7 +89,7 @@ export const MACHINE = {
     level: 'error',
     title: 'a path is below a file or a link',
     explanation:
-      'A file cannot contain a path: the boot fails. Ignition refuses a config with a path that goes through a link.',
+      'If a parent of the path is a file, the boot fails. Ignition rejects a config with a path that goes through a link.',
     fix: 'move one of the two, or write to where the link points',
     source: 'Ignition, its files stage; path includes link in config',
   }),
@@ -97,7 +97,7 @@ export const MACHINE = {
     code: 'KV5641',
     level: 'error',
     title: 'a config is larger than the platform accepts',
-    explanation: 'The platform refuses or truncates it, and the machine does not boot.',
+    explanation: 'The platform rejects or truncates it, and the machine does not boot.',
     fix: 'set `pointer`, the URL of the config: the machine then gets a small config that refers to it',
     source: 'the limits of the platforms for user data',
   }),

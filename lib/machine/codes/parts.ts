@@ -13,7 +13,7 @@ export const PARTS = {
   badInterfaceAddress: defineFinding('machine', {
     code: 'KV5732',
     level: 'error',
-    title: 'a machine cannot have an address',
+    title: 'the address of a machine is a network or broadcast address',
     explanation: 'The first address of a network identifies the network, the last one is its broadcast address.',
     fix: 'give an address between the two',
     source: 'RFC 1122',

@@ -16,7 +16,7 @@ export const STORAGE = {
   badPartition: defineFinding('machine', {
     code: 'KV5702',
     level: 'error',
-    title: 'a partition cannot be found again',
+    title: 'a partition has no unique label or number',
     explanation: 'Ignition identifies partitions by number or label, which are unique on a disk.',
     fix: 'give each partition a unique label or number',
     source: 'Ignition: a partition number >= 1 or a label must be specified',
@@ -32,7 +32,7 @@ export const STORAGE = {
   mountUnitPlace: defineFinding('machine', {
     code: 'KV5704',
     level: 'error',
-    title: 'a data disk is mounted where images do not keep mounts',
+    title: 'a data disk is mounted outside the writable directories of the image',
     explanation:
       'Images of this kind keep local data below /var and /etc; the rest is read-only, or recreated at each boot.',
     fix: 'mount it below /var',
@@ -54,7 +54,7 @@ export const STORAGE = {
   badRaid: defineFinding('machine', {
     code: 'KV5706',
     level: 'error',
-    title: 'an array of disks has too few of them',
+    title: 'a RAID array has too few devices',
     explanation: 'mdadm does not make the array, and the machine does not boot.',
     fix: 'name more devices, or choose another level',
     source: 'mdadm(8)',

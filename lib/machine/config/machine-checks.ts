@@ -115,7 +115,7 @@ function sizeFindings(text: string, platform: MachinePlatform | undefined): read
   if (size <= limit.bytes) return [];
   const form = limit.base64 ? ' of base64' : '';
   const details = {
-    message: limit.hard ? `${platform} accepts less` : `${platform} reads it slowly`,
+    message: limit.hard ? `the config is too large for ${platform}` : `${platform} reads a config of this size slowly`,
     given: `${size} bytes${form}`,
     allowed: `${limit.bytes} bytes${form}`,
   };

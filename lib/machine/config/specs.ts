@@ -11,7 +11,7 @@ import { DIALECTS } from '../schema/versions';
 export function whyTooNew(dialect: Dialect, path: Path): string | undefined {
   if (hasField(dialect, path)) return undefined;
   const newer = newerDialectWith(path, dialect);
-  if (newer !== undefined) return `it came with ${newer.variant} ${newer.version} (Ignition ${ignitionFor(newer)})`;
+  if (newer !== undefined) return `it was added in ${newer.variant} ${newer.version} (Ignition ${ignitionFor(newer)})`;
   const others = DIALECTS.filter((other) => other.variant !== dialect.variant);
   return others.some((other) => hasField(other, path)) ? `no version of ${dialect.variant} has it` : undefined;
 }

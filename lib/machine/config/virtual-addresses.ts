@@ -30,6 +30,6 @@ export function virtualAddressFindings(scope: IConstruct, entries: MachineEntrie
     .map((given) => ({
       type: PARTS.listensOnVirtual,
       scope,
-      details: { message: 'haproxy listens on the address of keepalived', given },
+      details: { message: 'haproxy binds to the virtual address, which this host may not hold', given },
     }));
 }

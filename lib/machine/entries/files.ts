@@ -135,7 +135,7 @@ function validateFile({ contents, append, overwrite }: MachineFile): readonly Di
   }
   if (overwrite !== true || contents !== undefined) return [];
   const given = append === undefined ? typeName(contents) : 'append alone';
-  return [problem(CORE.requiredField, 'contents', 'a file that replaces another needs contents', { given })];
+  return [problem(CORE.requiredField, 'contents', 'overwrite is set, but the file has no contents', { given })];
 }
 
 /** The entries of a directory and its parents. */

@@ -215,5 +215,5 @@ function devicesOf({ device, devices }: Readonly<Record<string, unknown>>): read
 
 function validateLoopback({ names }: MachineHostsEntry): readonly Diagnostic[] {
   if (!names.includes('localhost')) return [];
-  return [problem(CORE.wrongFormat, 'names', 'localhost is the machine itself', { fix: 'leave localhost out' })];
+  return [problem(CORE.wrongFormat, 'names', 'localhost cannot be mapped to another address', { fix: 'leave localhost out' })];
 }

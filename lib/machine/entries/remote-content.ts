@@ -138,12 +138,12 @@ function validateHeader({ url, headers = {} }: RemoteContentProps): readonly Dia
   const problems: Diagnostic[] = [];
   if (names.length > 0 && !/^https?:/.test(url)) {
     const more = { given: show(url), fix: 'leave the headers out, or fetch by https' };
-    problems.push(problem(FETCHING.badHeader, 'headers', 'only requests by http and https have headers', more));
+    problems.push(problem(FETCHING.badHeader, 'headers', 'headers are set, but the URL is not http or https', more));
   }
   const lower = names.map((name) => name.toLowerCase());
   names.forEach((name, i) => {
     const at = `headers.${name}`;
-    if (lower.indexOf(lower[i]!) < i) problems.push(problem(CORE.duplicateItem, at, 'the header is there twice'));
+    if (lower.indexOf(lower[i]!) < i) problems.push(problem(CORE.duplicateItem, at, 'the header is listed twice'));
     if (typeof headers[name] !== 'string' || !PROOFS.includes(lower[i]!)) return;
     // The value is not shown.
     const fix = 'give a SecretValue, for example SecretValue.fromEnv';

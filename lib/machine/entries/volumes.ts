@@ -182,5 +182,5 @@ export function validateUnlocking({ tpm2 = false, tang = [], threshold = 1 }: Vo
   const keys = tang.length + (tpm2 ? 1 : 0);
   if (threshold <= keys || threshold === 1) return [];
   const more = { given: show(threshold), allowed: `at most ${keys}, the number of keys` };
-  return [problem(STORAGE.neverUnlocked, 'threshold', 'more keys are needed than there are', more)];
+  return [problem(STORAGE.neverUnlocked, 'threshold', 'the threshold exceeds the number of keys', more)];
 }

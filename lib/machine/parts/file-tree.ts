@@ -119,5 +119,5 @@ function contentsOf(path: string): string | FileContent {
 function whyNot(error: unknown): string {
   const { code } = error as NodeJS.ErrnoException;
   if (code === 'ENOENT') return 'there is no such folder';
-  return code === 'EACCES' ? 'it may not be read' : `it cannot be read (${code ?? 'unknown'})`;
+  return code === 'EACCES' ? 'permission to read it is denied' : `it cannot be read (${code ?? 'unknown'})`;
 }

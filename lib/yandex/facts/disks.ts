@@ -19,6 +19,6 @@ export function hasSteps(type: unknown): boolean {
 
 /** The wording of an error about the size of such a disk. */
 export const DISK_SIZES = {
-  message: 'the size of a disk of this type is a multiple of 93 GB',
+  message: 'the size is not a multiple of 93 GB, which this disk type requires',
   allowed: '93, 186, 279, ... GB',
 };

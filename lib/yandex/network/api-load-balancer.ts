@@ -141,6 +141,6 @@ export class ApiLoadBalancer extends Construct {
 
 function validateTarget({ internal }: ApiLoadBalancerProps): readonly Diagnostic[] {
   if (internal?.targetPort !== API_PORT) return [];
-  const message = 'the masters could no longer reach each other on 6443';
+  const message = 'the internal load balancer would block direct connections between the masters on port 6443';
   return [problem(CLOUD.balancedPort, 'internal.targetPort', message, { given: '6443', allowed: 'another port' })];
 }

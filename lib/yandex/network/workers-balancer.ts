@@ -49,7 +49,7 @@ export function validateBalancer(balancer: YandexWorkersBalancer | undefined): r
     (['port', 'targetPort'] as const)
       .filter((key) => all.findIndex((other) => other[key] === one[key]) < i)
       .map((key) =>
-        problem(CORE.wrongFormat, `workers.balancer.ports[${i}].${key}`, 'the port is there twice', {
+        problem(CORE.wrongFormat, `workers.balancer.ports[${i}].${key}`, 'the port is listed twice', {
           given: `${one[key]}`,
           fix: 'choose another port',
         }),

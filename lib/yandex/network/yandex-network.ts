@@ -179,7 +179,7 @@ export class YandexNetwork extends Construct implements IYandexNetwork {
 function subnetIn(subnets: readonly YandexSubnet[], zone: YandexZone): YandexSubnet {
   const found = subnets.find((subnet) => subnet.zone === zone);
   if (found !== undefined) return found;
-  const message = 'the network has no subnet there';
+  const message = 'the network has no subnet in this zone';
   const allowed = subnets.map((subnet) => subnet.zone).join(', ');
   return raise(new KvorumError(CLOUD.zone, undefined, { message, given: zone, allowed }));
 }

@@ -95,7 +95,7 @@ function validateNetwork(props: HostNetworkProps): readonly Diagnostic[] {
   const matches = [mac, interfaceName, device].filter((match) => match !== undefined).length;
   if (matches !== 1) {
     const more = { given: matches === 0 ? 'none of them' : 'several', allowed: 'mac, interfaceName or device' };
-    problems.push(problem(CORE.requiredField, 'mac', 'the interface is matched by one of the three', more));
+    problems.push(problem(CORE.requiredField, 'mac', 'exactly one of mac, interfaceName and device must be set', more));
   }
   const all = props.addresses?.map((address, i) => ({ address, at: `addresses[${i}]` }));
   const ipv4 = all?.filter(({ address }) => !isIpv6(address)) ?? [];
@@ -126,7 +126,7 @@ function validateIpv6({ addresses = [], ipv6Gateway, routes = [] }: HostNetworkP
   const problems = routes.flatMap(({ to, via }, i) => {
     if (via === undefined || isIpv6(via) === isIpv6(to)) return [];
     const more = { given: via, allowed: `an address of the same family as ${to}` };
-    return [problem(PARTS.badGateway, `routes[${i}].via`, 'the router is of the other family', more)];
+    return [problem(PARTS.badGateway, `routes[${i}].via`, 'the next hop and the destination have different IP families', more)];
   });
   if (ipv6Gateway === undefined) return problems;
   const networks = addresses.filter(isIpv6);

@@ -31,7 +31,7 @@ export function validatePlatform(platform: unknown, zone: unknown, property: str
     allowed: 'standard-v2 and later',
     fix: `set ${property}: 'standard-v3'`,
   };
-  return [problem(RESOURCE.size, property, 'the zone does not have this platform', more)];
+  return [problem(RESOURCE.size, property, 'this CPU platform is not available in the zone', more)];
 }
 
 /** Reports a disk whose size must be a multiple of 93 GB and is not. */
@@ -61,7 +61,7 @@ function validateMetadata(metadata: Judged): readonly Diagnostic[] {
   const large = sizes.filter(({ bytes }) => bytes > MOST_BYTES_OF_A_VALUE);
   const total = sizes.reduce((sum, { key, bytes }) => sum + bytes + Buffer.byteLength(key), 0);
   const tooMuch = (property: string, bytes: number, most: number): Diagnostic =>
-    problem(RESOURCE.metadataSize, property, 'it is too large', {
+    problem(RESOURCE.metadataSize, property, 'the metadata is too large', {
       given: `${bytes} bytes`,
       allowed: `at most ${most}`,
     });
