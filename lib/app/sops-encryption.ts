@@ -35,7 +35,7 @@ const PROPS = object<SopsEncryptionProps>({
   recipients: required(
     list(
       instance<string>(
-        'a public key of age, age1...',
+        'an age public key, age1...',
         (key) => typeof key === 'string' && /^age1[a-z0-9]{58,}$/.test(key),
       ),
       { minItems: 1 },

@@ -85,7 +85,7 @@ function validateKind(
     const { given, entry } = found(root, name);
     // Without a kind the server assumes the expected one.
     if (given === allowed || (name === 'kind' && given === '')) continue;
-    const message = given === '' ? `the file has no ${name}` : `the ${name} is not the one of an audit policy`;
+    const message = given === '' ? `the file has no ${name}` : `the ${name} is wrong for an audit policy`;
     const details = { message, ...(given !== '' && { given: JSON.stringify(given) }), allowed };
     problems.push({ type: AUDIT.wrongKind, path: [name], details, ...(entry !== undefined && { span: entry.value }) });
   }
@@ -108,7 +108,7 @@ function found(root: MapNode, name: string): { readonly given: string; readonly 
 
 function validateRest({ rest, text }: Source): readonly Diagnostic<PolicyPlace>[] {
   if (rest === undefined || text.slice(rest.start).split('\n').every(isEmptyLine)) return [];
-  const details = { message: 'the API server does not read the file from here on' };
+  const details = { message: 'the API server ignores the rest of the file' };
   return [{ type: AUDIT.secondDocument, path: [], span: rest, details }];
 }
 

@@ -55,7 +55,7 @@ export const AUDIT = {
   ),
   mixedRule: refused(
     'KV4007',
-    'a rule is about paths and about resources',
+    'a rule selects both paths and resources',
     'A rule with nonResourceURLs has neither resources nor namespaces.',
     'split it into two rules',
   ),

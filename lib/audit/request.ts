@@ -85,7 +85,7 @@ export function plainRequest(request: AuditRequest): PlainRequest {
   }
   if ((given.verb ?? '') === '') problems.push({ message: 'the request lacks a verb', property: 'verb' });
   if ((given.resource === undefined) === (given.path === undefined)) {
-    problems.push({ message: 'a request is for a resource or for a path', allowed: 'resource, or path' });
+    problems.push({ message: 'the request must have either a resource or a path', allowed: 'resource, or path' });
   }
   for (const property of OF_RESOURCES) {
     if (given.path === undefined || given[property] === undefined) continue;

@@ -100,7 +100,7 @@ function validateGroup(group: string, minor: number, path: Path): readonly Diagn
   if (group === '' || (SUBDOMAIN.test(group) && group.length <= LONGEST_GROUP)) return [];
   if (group === '*') {
     if (minor >= ANY_GROUP_SINCE) return [];
-    const details = { message: `Kubernetes 1.${minor} does not know the group *`, allowed: '1.36 and later' };
+    const details = { message: `Kubernetes 1.${minor} does not support the group *`, allowed: '1.36 and later' };
     return [{ type: AUDIT.anyGroup, path, details }];
   }
   const bare = group.split('/')[0]?.toLowerCase() ?? '';

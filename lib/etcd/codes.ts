@@ -24,17 +24,17 @@ export const ETCD = {
   otherImageVersion: defineFinding('etcd', {
     code: 'KV4503',
     level: 'error',
-    title: 'the tag of an image names another version of etcd',
+    title: 'the image tag names a different etcd version',
     explanation:
       'The version decides the commands that the image runs. With the wrong ones a restore can ' +
       'succeed and restore nothing.',
-    fix: 'make the two agree',
+    fix: 'use an image tag and a version that match',
     source: 'etcd 3.6: `etcdctl snapshot restore` prints help and exits 0',
   }),
   notSupported: defineFinding('etcd', {
     code: 'KV4504',
     level: 'error',
-    title: 'this version of etcd cannot do that',
+    title: 'this etcd version does not support the option',
     explanation: 'The flag exists only in later versions, which the message names.',
     fix: 'use the version that the message names or a later one, or leave the option out',
     source: 'etcdctl and etcdutl',
@@ -46,7 +46,7 @@ export const ETCD = {
     explanation:
       'Kubernetes recommends at least 3.4.22. Members of 3.5.0 to 3.5.2 can end up with different data. Up to 3.5.25, an upgrade to 3.6 can bring back ' +
       'removed members, and up to 3.5.19 it can turn members into learners.',
-    fix: 'upgrade to the newest patch version, one member after the other',
+    fix: 'upgrade to the newest patch version, one member at a time',
     source: 'etcd, issues 13766, 19557 and 20793',
   }),
   unknownPatch: defineFinding('etcd', {
@@ -74,7 +74,7 @@ export const ETCD = {
     level: 'error',
     title: 'the backup folder belongs to the cluster itself',
     explanation:
-      'A restore refuses a data directory that is not empty, clearing it would remove the backups, and ' +
+      'A restore rejects a data directory that is not empty, clearing it would remove the backups, and ' +
       'the kubelet reads every file in its manifests folder as a Pod.',
     fix: 'name a separate folder, preferably on another disk',
     source: 'etcd, kubelet',
@@ -126,7 +126,7 @@ export const ETCD = {
   loopbackEndpoint: defineFinding('etcd', {
     code: 'KV4527',
     level: 'error',
-    title: 'the endpoint of etcd is on loopback of the Pod',
+    title: "the etcd endpoint is the Pod's loopback address",
     explanation:
       'The Pod has its own network, so only the restored store is on its loopback interface. CronJobs for an ' +
       'endpoint on loopback must run in the host network.',
@@ -147,14 +147,14 @@ export const ETCD = {
     code: 'KV4529',
     level: 'error',
     title: 'a time zone does not exist',
-    explanation: 'The API server refuses a CronJob with it. Zones are named after places: Europe/Moscow, not MSK.',
+    explanation: 'The API server rejects a CronJob with it. Zones are named after places: Europe/Moscow, not MSK.',
     fix: 'write a name of the IANA database, for example Europe/Moscow or Etc/UTC',
     source: 'kube-apiserver; the IANA time zone database',
   }),
   plainKeys: defineFinding('etcd', {
     code: 'KV4530',
     level: 'error',
-    title: 'keys of the control plane would be in a backup that is not encrypted',
+    title: 'control plane keys would be in an unencrypted backup',
     explanation:
       'Anybody with the key of the CA can become an administrator of the cluster. So it is only stored encrypted, ' +
       'both on the node and outside the cluster.',
@@ -164,7 +164,7 @@ export const ETCD = {
   maybeNoShell: defineFinding('etcd', {
     code: 'KV4531',
     level: 'warning',
-    title: 'the image of restic may have no shell',
+    title: 'the restic image may have no shell',
     explanation:
       'Scripts run restic to copy and fetch backups. If the image contains nothing but restic, they cannot start, ' +
       'and no backup leaves the cluster. The official image has /bin/sh.',
@@ -220,7 +220,7 @@ export const ETCD = {
   sharedToken: defineFinding('etcd', {
     code: 'KV4543',
     level: 'error',
-    title: 'the token of the cluster is the default of all clusters',
+    title: "the cluster token is etcd's default token",
     explanation:
       'The token keeps out members of other clusters, and members from before a restore. etcd-cluster is the ' +
       'default. Choose a unique one, and a new one at each restore.',
@@ -250,7 +250,7 @@ export const ETCD = {
   badEndpoint: defineFinding('etcd', {
     code: 'KV4546',
     level: 'error',
-    title: 'the API server cannot use an endpoint of etcd',
+    title: 'the API server cannot use an etcd endpoint',
     explanation:
       'Endpoints are URLs with https, a host and a port. Without a scheme, or with http, certificates ' +
       'are not used: the connection is unprotected, or fails.',
@@ -270,7 +270,7 @@ export const ETCD = {
     level: 'warning',
     title: 'the name of a CronJob is too long for the retention of its copies',
     explanation:
-      'Copies by rclone are named after their Pods, whose names end with the time of the run. The API server ' +
+      'rclone copies are named after their Pods, whose names end with the time of the run. The API server ' +
       'cuts that time off a long name, and such copies are never removed.',
     fix: 'choose a name of at most 48 characters',
     source: 'kube-apiserver, generated names',

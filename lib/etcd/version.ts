@@ -172,7 +172,7 @@ function partsOf(version: unknown): { readonly minor: number; readonly patch?: n
 function unknown(version: unknown): KvorumError {
   const known = Object.keys(FACTS).map((minor) => `3.${minor}`);
   return new KvorumError(ETCD.unknownVersion, undefined, {
-    message: 'the library does not know this version of etcd',
+    message: 'this etcd version is not supported',
     given: show(version),
     allowed: known.join(', '),
   });

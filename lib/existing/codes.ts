@@ -40,7 +40,7 @@ export const EXISTING = {
     level: 'warning',
     title: 'the files define an object twice',
     explanation:
-      'The one that is applied last wins. The files may belong to several clusters, or be patches of Kustomize.',
+      'The one that is applied last wins. The files may belong to several clusters, or be Kustomize patches.',
     fix: 'remove one, or give the files of one cluster; for Kustomize, use the output of `kubectl kustomize`',
     source: 'kvorum',
   }),
@@ -65,7 +65,7 @@ export const EXISTING = {
   notRendered: defineFinding('existing', {
     code: 'KV9008',
     level: 'error',
-    title: 'a file of manifests is a template, or is encrypted',
+    title: 'a manifest file is a template, or is encrypted',
     explanation: 'Its objects would be missing from the output, and a tool that prunes would delete them.',
     fix: 'render or decrypt the file first, or name only the other files',
     source: 'kvorum',
@@ -81,9 +81,9 @@ export const EXISTING = {
   notManifest: defineFinding('existing', {
     code: 'KV9010',
     level: 'warning',
-    title: 'a document among the manifests is not an object of a cluster',
+    title: 'a document among the manifests is not a Kubernetes object',
     explanation:
-      'Files of dhctl, kubeadm and Kustomize and audit policies cannot be applied, so `Manifests` leaves them out.',
+      'Audit policies and dhctl, kubeadm and Kustomize files cannot be applied, so `Manifests` leaves them out.',
     fix: 'move it out of the folder; `kvorum import` converts such files',
     source: 'kvorum',
   }),

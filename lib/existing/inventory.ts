@@ -147,7 +147,7 @@ export class Inventory {
       /^(?:v1$|[^/]*\.io\/)/i.test(object.apiVersion.normalize('NFKC'))
     ) {
       const details = {
-        message: 'no API has this version',
+        message: 'the apiVersion is not valid',
         property: 'apiVersion',
         fix: 'write GROUP/VERSION in lower case',
       };

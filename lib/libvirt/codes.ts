@@ -9,7 +9,7 @@ export const LIBVIRT = {
     title: 'the loss of one hypervisor would stop the cluster',
     explanation:
       'etcd needs a majority of its members. If a hypervisor runs more masters than the cluster can spare, every ' +
-      'reboot of it stops the API, and the loss of its disks takes a recovery or a restore.',
+      'reboot of it stops the API, and the loss of its disks requires a recovery or a restore.',
     fix: 'add hypervisors until each master has its own',
     source: 'etcd',
   }),
@@ -28,7 +28,7 @@ export const LIBVIRT = {
     level: 'error',
     title: 'a master is too small',
     explanation:
-      'kubeadm refuses a master with fewer than 2 CPUs or less than 1700 MB of memory, and the kernel keeps part of' +
+      'kubeadm rejects a master with fewer than 2 CPUs or less than 1700 MB of memory, and the kernel keeps part of' +
       ' the memory for itself.',
     fix: 'give masters at least 2 cores and 2048 MiB',
     source: "kubeadm's preflight checks",

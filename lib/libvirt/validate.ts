@@ -24,7 +24,7 @@ export function* validateProps(props: LibvirtHostsProps): Iterable<Diagnostic> {
   for (const [key, least] of SMALLEST_MASTER) {
     if (props.masters[key] >= least) continue;
     const more = { given: `${props.masters[key]}`, allowed: `at least ${least}` };
-    yield problem(LIBVIRT.smallMaster, `masters.${key}`, 'kubeadm would refuse the masters', more);
+    yield problem(LIBVIRT.smallMaster, `masters.${key}`, 'kubeadm would reject the masters as too small', more);
   }
   if (props.os.setup === 'installer' && props.fwCfgName !== undefined) {
     const message = `${props.os.toString()} has no Ignition config`;
@@ -58,7 +58,7 @@ function* validateHypervisor(props: LibvirtHostsProps): Iterable<Diagnostic> {
     }
     if (hypervisor.nat === true && (hypervisors.length > 1 || hypervisor.uplink !== undefined)) {
       const more = { allowed: 'a single hypervisor without `uplink`', fix: 'remove `nat`' };
-      yield problem(LIBVIRT.badHypervisors, `${at}.nat`, 'a network behind NAT ends at its hypervisor', more);
+      yield problem(LIBVIRT.badHypervisors, `${at}.nat`, 'a NAT network cannot reach beyond its hypervisor', more);
     }
     if (hypervisor.uplink === bridge) {
       const more = { given: bridge, fix: 'name the physical interface, or remove `uplink` if the bridge exists' };

@@ -28,7 +28,7 @@ export interface Loss {
 
 type Verdict = Pick<Loss, 'outcome' | 'note'>;
 
-const NO_WAY_TO_ETCD: Verdict = { outcome: 'unreachable', note: 'no way from the API servers to etcd' };
+const NO_WAY_TO_ETCD: Verdict = { outcome: 'unreachable', note: 'the API servers cannot reach etcd' };
 
 /** The loss of each host, zone and balancer, and of the smallest set of members that breaks the quorum. */
 export function lossesOf(map: ClusterMap): readonly Loss[] {
@@ -50,7 +50,7 @@ export function lossesOf(map: ClusterMap): readonly Loss[] {
     name,
     ...(route.etcd?.length === 1
       ? NO_WAY_TO_ETCD
-      : { outcome: 'serves', note: 'the API servers have other ways to etcd' }),
+      : { outcome: 'serves', note: 'the API servers have other routes to etcd' }),
   }));
   const most = members.slice(-1 - tolerated(members.length));
   const ofMost: readonly Loss[] =
@@ -106,7 +106,7 @@ function without(map: ClusterMap, isLost: (host: MappedHost) => boolean): Verdic
   const spare = members - quorumOf(map.members.length);
   const ofEtcd = `${members} of ${map.members.length} etcd members left`;
   if (members === 0) return { outcome: 'gone', note: 'no etcd member left; if permanently, only a backup helps' };
-  if (spare < 0) return { outcome: 'no quorum', note: `${ofEtcd}: kubectl fails, running Pods go on` };
+  if (spare < 0) return { outcome: 'no quorum', note: `${ofEtcd}: kubectl fails, Pods keep running` };
   if (masters === 0) return { outcome: 'unreachable', note: 'no API server left; etcd keeps the data' };
   if (map.askedMembers.length > 0 && left(map.askedMembers) + map.etcdBalancers.length === 0) return NO_WAY_TO_ETCD;
   if (map.holders.length > 0 && holders === 0) return withoutEndpoint(map);
@@ -123,6 +123,6 @@ function without(map: ClusterMap, isLost: (host: MappedHost) => boolean): Verdic
 
 function withoutEndpoint({ route }: ClusterMap): Verdict {
   return route.nodeLocal === true
-    ? { outcome: 'serves its nodes only', note: 'people and CI have to ask a master directly' }
-    : { outcome: 'unreachable', note: 'no way to the API servers; running Pods go on' };
+    ? { outcome: 'serves its nodes only', note: 'users and CI must connect to a master directly' }
+    : { outcome: 'unreachable', note: 'no route to the API servers; Pods keep running' };
 }

@@ -99,7 +99,7 @@ class TopologyPicture {
     const { endpoint, virtualIp, balancer, nodeLocal = false } = route;
     if (virtualIp === undefined && balancer === undefined) {
       const direct =
-        holders[0] === undefined ? 'people and CI ask a master directly' : `every request goes to ${endpoint}`;
+        holders[0] === undefined ? 'users and CI connect to a master' : `every request goes to ${endpoint}`;
       this.bar(nodeLocal ? `each node has a proxy to all API servers; ${direct}` : direct);
       return;
     }

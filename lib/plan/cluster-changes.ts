@@ -58,7 +58,7 @@ export class ClusterChanges {
     return [
       ...refused.map((change) => {
         const { subject, property, after, note } = change;
-        const correct = `\`kvorum accept ${this.name} --correct ${bashWord(`${property}=${String(after)}`)}\` when it has always been so`;
+        const correct = `\`kvorum accept ${this.name} --correct ${bashWord(`${property}=${String(after)}`)}\` if the cluster has always had this value`;
         const fix =
           note === undefined
             ? `revert the change, or run \`kvorum accept --forget ${this.name}\` when the cluster was re-created${typeof after === 'string' && property !== undefined ? `, or ${correct}` : ''}`

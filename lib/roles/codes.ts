@@ -34,7 +34,7 @@ export const ROLES = {
     level: 'error',
     title: 'the distribution does not support an option of the cluster',
     explanation:
-      'An option that the distribution does not support would have no effect, and would be missed on the day when ' +
+      'An option that the distribution does not support would have no effect, and you would not notice until ' +
       'it is needed.',
     fix: 'leave the option out, or use a distribution that supports it',
     source: 'kvorum',

@@ -54,7 +54,7 @@ export function resourceTable<C>(
   rules: ResourceTable['rules'] = () => [],
   meta: ObjectSchema['fields'] = META,
 ): ResourceTable {
-  if (shape.type !== 'object') throw new Error(`the table of ${type} is not that of an object`);
+  if (shape.type !== 'object') throw new Error(`the schema of ${type} is not an object schema`);
   return { type, shape, rules, config: { ...shape, fields: { ...shape.fields, ...meta } } };
 }
 

@@ -6,7 +6,7 @@ export const TERRAFORM = {
     code: 'KV7001',
     level: 'error',
     title: 'a property that the cloud sets is set in the program',
-    explanation: 'It is known only after the resource exists. Terraform refuses a configuration that sets it.',
+    explanation: 'It is known only after the resource exists. Terraform rejects a configuration that sets it.',
     fix: 'leave it out, and read it from the resource if you need it',
     source: "the provider's schema",
   }),

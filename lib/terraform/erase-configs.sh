@@ -29,7 +29,7 @@ erase_configs() {
       if [ "$address" != - ]; then
         wait_for "$address" "the config of ${hosts[*]} is erased only after it has joined"
       else
-        same_cluster || fail 'kubectl has to tell whether the workers have joined, but does not talk to this cluster. Set KVORUM_KUBECTL'
+        same_cluster || fail 'kubectl is not connected to this cluster, so it cannot check that the workers have joined. Set KVORUM_KUBECTL'
         for host in "${hosts[@]}"; do wait_for_join "$host"; done
       fi
       apply_plan "$id" 1 > /dev/null

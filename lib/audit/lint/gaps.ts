@@ -12,7 +12,7 @@ const HIDDEN_SECRETS = policyLint(
   {
     code: 'KV4216',
     level: 'warning',
-    title: 'requests for Secrets leave no trace',
+    title: 'requests for Secrets are not logged',
     explanation:
       'A rule of level None excludes them before another rule can log them. After an incident, the first question ' +
       'is who has read a Secret. `namespaces` of a rule says where a request goes, not where it comes from.',

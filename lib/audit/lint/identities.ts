@@ -36,7 +36,7 @@ const OTHER_LIST = ruleLint(
       (rule[property] ?? []).forEach((name, i) => {
         const [, incomplete] = INCOMPLETE.find(([pattern]) => pattern.test(name)) ?? [];
         if (incomplete !== undefined) {
-          report([property, i], { message: 'nobody has this name', given: show(name), fix: incomplete });
+          report([property, i], { message: 'no user or group has this name', given: show(name), fix: incomplete });
         } else if (wrong.test(name)) {
           report([property, i], { message, given: show(name), fix });
         }

@@ -156,7 +156,7 @@ const VERB_OF_RESOURCE = ruleLint(
       const taken = named.subresource === '' ? known.verbs : known.subresources[named.subresource];
       if (taken === undefined || verbs.some((verb) => taken.includes(verb))) continue;
       report(named.path, {
-        message: `${named.pattern} never come with the verbs of this rule`,
+        message: `${named.pattern} support none of the verbs of this rule`,
         given: verbs.join(', '),
         allowed: taken.join(', '),
       });

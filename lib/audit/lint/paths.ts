@@ -7,7 +7,7 @@ const NEVER_A_PATH = ruleLint(
   {
     code: 'KV4214',
     level: 'warning',
-    title: 'nobody requests a path of nonResourceURLs',
+    title: 'a path in nonResourceURLs never matches a request',
     explanation:
       'Paths below /api/VERSION/ and /apis/GROUP/VERSION/ belong to resources: only `resources` and `namespaces` ' +
       'of a rule match them. The server compares paths without their query, so a path with a question mark never ' +

@@ -76,7 +76,7 @@ export const WILDCARD: Lint = ruleLint(
   (rule, report) => {
     for (const property of WILDCARDS) {
       (rule[property] ?? []).forEach((name, i) => {
-        if (name.includes('*')) report([property, i], { message: 'no name contains a *', given: show(name) });
+        if (name.includes('*')) report([property, i], { message: '* is not a wildcard here', given: show(name) });
       });
     }
   },

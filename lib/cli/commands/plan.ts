@@ -158,7 +158,7 @@ function show(
   }
   if (missing.length > 0) {
     err.write(
-      `The lock also has ${missing.join(', ')}: clusters of other programs, or gone (\`kvorum accept --forget\`).\n`,
+      `The lock also has ${missing.join(', ')}: these belong to other programs, or no longer exist (\`kvorum accept --forget\`).\n`,
     );
   }
   return exitCode([...known, ...(parts ?? []).map(({ since }) => since)].flatMap(({ changes }) => changes));

@@ -37,7 +37,7 @@ export interface AgeEncryptionProps {
 
 const RECIPIENT = text({
   pattern: /^age1(?:[02-9ac-hj-np-z]{58}|pq1[02-9ac-hj-np-z]{1952})$/,
-  form: 'a public key of age: age1 and 58 characters, or age1pq1 and 1952',
+  form: 'an age public key: age1 and 58 characters, or age1pq1 and 1952',
 });
 
 const AGE = object<AgeEncryptionProps>({

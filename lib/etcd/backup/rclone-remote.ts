@@ -38,7 +38,7 @@ const PROPS = object<RcloneRemoteProps>({
   destination: required(
     text({
       pattern: /^[A-Za-z0-9_][A-Za-z0-9_-]*:\/?[A-Za-z0-9._=-]+(\/[A-Za-z0-9._=-]+)*$/,
-      form: 'a remote of rclone and a path, for example backups:etcd/prod',
+      form: 'an rclone remote and a path, for example backups:etcd/prod',
       maxLength: 512,
     }),
   ),

@@ -131,7 +131,7 @@ function validateValue(props: ExternalEtcdProps): readonly Diagnostic[] {
     });
   }
   if (/^etcd-cluster(-1)?$/.test(token)) {
-    const message = 'the token is the default of clusters that do not set one';
+    const message = "the token is etcd's default token";
     problems.push({ type: ETCD.sharedToken, details: { message, property: 'token', given: show(token) } });
   }
   if (form.image !== undefined) problems.push(...validateEtcdImage(form.image, 'form.image', version));

@@ -52,7 +52,7 @@ export function deckhouseOf({ objects }: Inventory, given: string | undefined): 
     (a, b) => refusals(objects, a) - refusals(objects, b) || Math.abs(a.compare(usual)) - Math.abs(b.compare(usual)),
   );
   const witness = refused.find((object) => refusals([object], best) === 0);
-  const why = witness === undefined ? 'the default' : `a guess, because ${usual.version} refuses ${witness.identity}`;
+  const why = witness === undefined ? 'the default' : `a guess, because ${usual.version} rejects ${witness.identity}`;
   return { version: best.version, origin: `${why}; --deckhouse sets yours`, isGuess: true };
 }
 

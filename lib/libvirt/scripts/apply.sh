@@ -362,6 +362,6 @@ if [ -z "$check" ]; then
   done
   if [ -n "$is_starting" ] && [ "$setup" = ignition ]; then has_keys=yes; fi
   if [ -n "$is_starting" ] && [ "$setup" = installer ]; then echo "Next, once the machines answer on SSH: $here/../hosts/apply.sh"; fi
-  if [ -n "$has_keys" ]; then echo "The Ignition configs on the hypervisors contain keys of the cluster. Next: $0 --erase-configs"; fi
+  if [ -n "$has_keys" ]; then echo "The Ignition configs on the hypervisors contain cluster keys. Next: $0 --erase-configs"; fi
 fi
 exit_code=0

@@ -3,7 +3,7 @@
 # The three programs take the same options.
 find_iso_tool() {
   iso_tool=$(type -P xorrisofs genisoimage mkisofs | sed -n 1p || true)
-  if [ -z "$iso_tool" ]; then obstacle 'xorrisofs is needed for the seed of cloud-init. Install the package xorriso'; fi
+  if [ -z "$iso_tool" ]; then obstacle 'xorrisofs is needed for the cloud-init seed. Install the package xorriso'; fi
 }
 # build_seed HOST: prints an ISO image. cloud-init finds it by its label.
 build_seed() {

@@ -139,7 +139,7 @@ function acceptanceOf(
   const journal = values.journal ?? join(folder, 'runbooks', `${runbook}.journal`);
   if (!existsSync(journal)) {
     throw new CommandError(
-      `${name} needs ${runbook}, and there is no ${journal}: apply it first, or use --by-hand with a reason if you have typed its steps`,
+      `${name} needs ${runbook}, and there is no ${journal}: run the runbook first, or use --by-hand with a reason if you ran its steps manually`,
     );
   }
   const last = readFileSync(journal, 'utf8').trimEnd().split('\n').at(-1) ?? '';

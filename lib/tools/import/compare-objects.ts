@@ -99,7 +99,7 @@ function meaningOf(object: SourceObject, value: Fields): Fields {
 }
 
 /** Describes a difference. */
-export function differenceText({ path, read, written, reason = 'cdk8s writes it so' }: Difference): string {
+export function differenceText({ path, read, written, reason = 'cdk8s writes it this way' }: Difference): string {
   const change =
     read === undefined
       ? `${show(written)} is added`

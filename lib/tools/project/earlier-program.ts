@@ -58,7 +58,7 @@ export async function clustersSince(reference: string, program: Program, seconds
       );
     } catch (e) {
       if (!(e instanceof CommandError)) throw e;
-      throw new CommandError(`the program of ${commit.slice(0, 10)} has no plan: ${e.message}\n${said.join('')}`);
+      throw new CommandError(`cannot plan the program at ${commit.slice(0, 10)}: ${e.message}\n${said.join('')}`);
     }
   } finally {
     rmSync(place, { recursive: true, force: true });

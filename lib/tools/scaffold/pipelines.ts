@@ -34,7 +34,7 @@ const push = (permission: string): readonly string[] => [
   "git -c user.name=kvorum -c user.email=kvorum@example.com commit -m 'Accept what was applied' -- '*.lock.json'",
   'if git push origin "HEAD:refs/heads/$BRANCH"; then exit 0; fi',
   'if git push --force origin HEAD:refs/heads/kvorum-accept; then',
-  '  echo "$BRANCH takes no push from here: merge the branch kvorum-accept"',
+  '  echo "Cannot push to $BRANCH from here: merge the branch kvorum-accept"',
   'else',
   `  echo 'The pipeline may not push: ${permission}'`,
   '  exit 1',
