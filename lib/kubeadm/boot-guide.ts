@@ -136,7 +136,7 @@ function trouble(plan: ClusterPlan): readonly string[] {
       'The Pod network is not running: `journalctl -u kvorum-network` on the first master, and `kubectl get pods -A`.',
     ],
     [
-      '`there are data of etcd`',
+      '`there is etcd data`',
       'The host was a master before, and its disk was kept. Check with `etcdctl member list` on another master whether it is still a member. If so, remove the member; then delete `/var/lib/etcd/member` on the host. Never do this on the last host that has the data.',
     ],
     [

@@ -138,7 +138,7 @@ export const CLUSTER = {
     level: 'warning',
     title: 'no runbooks are generated, because the cluster does not use the default kubeadm directories',
     explanation:
-      'Runbooks expect the data of etcd in /var/lib/etcd, and certificates in /etc/kubernetes/pki. With other ' +
+      'Runbooks expect etcd data in /var/lib/etcd, and certificates in /etc/kubernetes/pki. With other ' +
       'folders, they could mistake a master with data for an empty one.',
     fix: 'move the folder on each master and leave the setting out, or acknowledge that there are no runbooks',
     source: 'kvorum',

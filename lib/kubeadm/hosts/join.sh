@@ -58,7 +58,7 @@ prepare() {
 }
 
 reject_old_data() {
-  echo 'there are data of etcd in /var/lib/etcd, from an earlier life of this host. BOOT.md says what to do with them' >&2
+  echo 'there is etcd data in /var/lib/etcd from an earlier installation of this host. See BOOT.md' >&2
   exit 1
 }
 
@@ -76,7 +76,7 @@ wait_for_old_node() {
     kubectl --kubeconfig=@discovery_file@ --request-timeout=10s get node @host@ --ignore-not-found --output=jsonpath='{.metadata.labels}' | grep -q node-role.kubernetes.io/control-plane
   }
 
-  ! has_earlier_node || echo 'waiting until the cluster has no node @host@ any more: replace-master removes that of the machine before'
+  ! has_earlier_node || echo 'waiting until the cluster has no node @host@ any more: replace-master removes the node of the previous machine'
   while has_earlier_node; do sleep 5; done
 }
 

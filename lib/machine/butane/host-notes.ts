@@ -12,19 +12,19 @@ import { note } from './notes';
 const MOUNT_NAME = note(
   'KV5257',
   'systemd refuses a mount whose unit is not named after its path',
-  'The name of a mount unit is its path, escaped as systemd-escape --path does it. Under another name the unit is not loaded.',
+  'The name of a mount unit must be its path, escaped with systemd-escape --path. With any other name the unit is not loaded.',
   'name the unit after Where=',
 );
 const NOTHING_ENCRYPTED = note(
   'KV5258',
-  'this encrypts nothing: there is no method by which the key would be found',
+  'nothing is encrypted, because no unlock method is set',
   'Butane makes a LUKS device only when tang, tpm2 or cex is set. Since fcos 1.7.0 it is an error.',
   'set tpm2, tang or cex',
 );
 const OLD_OEM_PATH = note(
   'KV5259',
   'nothing can be written here: the path is in the read-only /usr',
-  'The OEM partition of Flatcar is mounted at /oem. The first boot stops at a file below the old path.',
+  'The OEM partition of Flatcar is mounted at /oem. The first boot fails if a file is written below the old path.',
   'write /oem in place of /usr/share/oem',
 );
 
@@ -32,8 +32,8 @@ const EXPERIMENTAL = note(
   'KV5260',
   'this version is experimental: it may change with any release of butane',
   'Ignition reads an experimental spec only until the spec is finished. An image with an older or a newer Ignition than ' +
-    'the one meant here does not boot with the config.',
-  'use a finished version as soon as it has what you need, and keep the image and its config together until then',
+    'the matching one does not boot with the config.',
+  'use a stable version as soon as it has what you need, and keep the image and its config together until then',
 );
 
 const OEM = /^\/usr\/share\/oem(?:\/|$)/;

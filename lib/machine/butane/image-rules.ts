@@ -11,7 +11,7 @@ export const UNREAD_BY_IMAGE = rulesOf('Ignition: an unsupported spec version fa
   'KV5190',
   'error',
   'the Ignition of the image does not read the config',
-  'A host stops its first boot at a config of a spec that its Ignition does not know.',
+  'The first boot fails if the Ignition of the host does not support the spec version of the config.',
   'use the version that the message names, or an image with a newer Ignition',
 );
 

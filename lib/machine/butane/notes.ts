@@ -13,7 +13,7 @@ export const note = (code: string, message: string, explanation: string, fix: st
 
 const LATER_DOCUMENT = note(
   'KV5250',
-  'nothing from here on is read: a config is a single document',
+  'everything from here on is ignored: a config must be a single YAML document',
   'Butane reads the first document of a file, and silently drops the others.',
   'move the document to its own file, or remove the ---',
 );
@@ -42,18 +42,18 @@ export const IN_BUTANE_CHILD = note(
   'KV5254',
   'a merged Butane file has findings',
   'The file is transpiled before it is embedded, and checked like every other config. Butane itself does neither.',
-  'correct the named place',
+  'correct the reported location',
 );
 export const IN_IGNITION_CHILD = note(
   'KV5255',
   'a merged Ignition file has findings',
   'Ignition reports this at boot. Butane embeds the file unchecked.',
-  'correct the named place',
+  'correct the reported location',
 );
 export const CHILD_AT_ITSELF = note(
   'KV5256',
   'the file merges itself, or too many files merge one another; it is embedded as it is',
-  'A config that merges itself never ends.',
+  'A config that merges itself causes an endless loop.',
   'remove the file from the configs that it merges',
 );
 

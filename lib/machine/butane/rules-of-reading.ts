@@ -7,7 +7,7 @@ export const BAD_YAML = rule(
   'error',
   'the text is not YAML',
   "Butane uses Go's YAML reader: indent with spaces, no tabs before keys, anchors before aliases.",
-  'correct the named place',
+  'correct the reported location',
 );
 export const BAD_DOCUMENT = rule(
   'KV5181',

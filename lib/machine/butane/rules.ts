@@ -8,7 +8,7 @@ export const TOO_MANY_SOURCES = rule(
   'KV5205',
   'error',
   'only one of the following can be set: inline, local, source',
-  'Contents come from one place.',
+  'Contents can have only one source.',
   'keep one of inline, local and source',
 );
 export const BAD_CHILD = rule(
@@ -29,7 +29,7 @@ export const CHILD_VERSION = rule(
   'KV5208',
   'warning',
   'skipping validation for the merge/replace ignition config due to an unkown version',
-  'Only a config of the same spec is checked closely.',
+  'Only a config of the same spec is checked fully.',
   'give both configs the same spec',
 );
 export const NO_FILES_DIR = rule(
@@ -43,7 +43,7 @@ export const ESCAPES = rule(
   'KV5211',
   'error',
   'local file path traverses outside the files directory',
-  'A config reads nothing beyond its files directory.',
+  'A config cannot read files outside its files directory.',
   'move the file into the files directory',
 );
 export const CANNOT_READ = rule(
@@ -57,7 +57,7 @@ export const TREE_WITHOUT_LOCAL = rule(
   'KV5213',
   'error',
   'local is required',
-  'A tree is a folder of this machine.',
+  'A tree is copied from a local folder.',
   'set local to a folder of the files directory',
 );
 export const TREE_NOT_DIRECTORY = rule(
@@ -86,7 +86,7 @@ export const LINK_ESCAPES = rulesOf('the library: Butane follows such links')(
   'KV5217',
   'error',
   'a link leads outside the files directory',
-  'A config reads nothing beyond its files directory, not even through a link. Butane follows such links.',
+  'A config cannot read files outside its files directory, not even through a link. Butane follows such links.',
   'put the file itself into the files directory',
 );
 
@@ -280,13 +280,13 @@ export const CEX_UNSUPPORTED = rule(
   'KV5243',
   'error',
   'cex is not currently supported on the target platform',
-  'Flatcar does not run on IBM Z, whose crypto cards this is about.',
+  'cex uses the crypto cards of IBM Z, and Flatcar does not run on IBM Z.',
   'use clevis or key_file',
 );
 export const SECTION_UNSUPPORTED = rule(
   'KV5244',
   'error',
   'the section is not supported in this spec version',
-  'Fedora IoT is installed by other programs, which decide about disks, filesystems and arguments of the kernel.',
+  'Fedora IoT is installed by other programs, which set up disks, filesystems and kernel arguments.',
   'leave the section out, or use the variant fcos if the host runs Fedora CoreOS',
 );

@@ -150,7 +150,7 @@ export const RAID_DEVICES_REQUIRED = rule(
   'KV5363',
   'error',
   'raid devices required',
-  'An array consists of devices.',
+  'A RAID array needs member devices.',
   'list the devices',
 );
 export const LUKS_NAME_SLASH = rule(
@@ -213,7 +213,7 @@ export const BAD_ADVERTISEMENT = rule(
   'KV5372',
   'error',
   'advertisement is not valid JSON',
-  'The advertisement is used without the network, and an unreadable one does not help.',
+  'The advertisement is used offline, so it must be valid JSON.',
   'copy the whole JSON of the advertisement',
 );
 export const CEX_WITH_CLEVIS = rule(

@@ -14,6 +14,6 @@ export const TREE_MISMATCH = rule(
   'KV5201',
   'warning',
   'context tree does not match content tree',
-  'Where an object is empty, or comes from an alias, positions and unused keys are not known.',
+  'If an object is empty, or comes from an alias, positions and unused keys are not known.',
   'write the object out, or remove the empty key',
 );

@@ -13,14 +13,14 @@ export const BAD_UNIT_CONTENTS = rule(
   'KV5381',
   'error',
   'the contents of the unit cannot be read',
-  'systemd reads sections in brackets, and options with a = below them.',
+  'A unit file consists of [Section] headers, each followed by Key=value lines.',
   'correct the line of the unit',
 );
 export const NO_INSTALL_SECTION = rule(
   'KV5382',
   'warning',
   'the unit is enabled, but has no install section',
-  'Enabling a unit means following its [Install] section; without one it is never started by itself.',
+  'Enabling a unit means following its [Install] section; without one it is never started automatically.',
   'add [Install] with WantedBy=multi-user.target, or remove enabled',
 );
 export const TEMPLATE_NO_INSTALL = rule(

@@ -9,14 +9,14 @@ export const BAD_JSON = rule(
   'error',
   'the config cannot be read',
   'A config is one JSON document with the types of its spec. If it cannot be read, the boot stops.',
-  'correct the JSON at the named place',
+  'correct the JSON at the reported location',
 );
 
 export const BAD_VERSION = rule(
   'KV5300',
   'error',
   "invalid config version (couldn't parse)",
-  'Ignition chooses how to read a config by its version, and refuses an invalid one.',
+  'Ignition chooses how to read a config by its version, and rejects an invalid one.',
   'write a version of three numbers, such as 3.4.0, into ignition.version',
 );
 export const UNKNOWN_VERSION = rule(
@@ -31,7 +31,7 @@ export const DUPLICATE = rule(
   'error',
   'duplicate entry defined',
   'Entries of a list are identified by a key: the path of a file, the name of a unit, the device of a ' +
-    'filesystem. With two of one key it is unclear which one is meant.',
+    'filesystem. If two entries have the same key, it is unclear which one is meant.',
   'combine the two entries',
 );
 
