@@ -112,17 +112,17 @@ export interface ProcedureCase {
 export const ONLY_CASE: readonly ProcedureCase[] = [{ binding: {}, lost: [] }];
 
 /** The prerequisites of a procedure that needs only access to the masters. */
-export const ONLY_ACCESS = text('Nothing more than access to the masters.');
+export const ONLY_ACCESS = text('Only access to the masters.');
 
 /**
  * Adds a prerequisite for planned work that restarts masters: no alert may be firing, because the redundancy that the
  * work relies on may be gone.
  */
 export function whileCalm(needs: RunbookText): RunbookText {
-  return text('{needs} Look at your alerts before you begin: while one fires, wait.', { needs });
+  return text('{needs} Check your alerts first: do not start while one is firing.', { needs });
 }
 
 /** Like `whileCalm`, and also requires cloud quota for a new machine. */
 export function withQuota(needs: RunbookText): RunbookText {
-  return text('{needs} The quotas of your cloud have room for one master more.', { needs: whileCalm(needs) });
+  return text('{needs} Cloud quota for one more master.', { needs: whileCalm(needs) });
 }

@@ -28,8 +28,8 @@ export function renewCertificates(cluster: DeckhouseRunbookCluster): Procedure {
   const { arbiter, mastersWithApi, masters } = cluster;
   return {
     name: 'renew-certificates',
-    purpose: text('Renews certificates that have expired: of masters that were off for months.'),
-    notFor: text('While they are valid: Deckhouse renews them by itself, 30 days before they end.'),
+    purpose: text('Renews expired certificates on masters that were off for months.'),
+    notFor: text('While they are valid: Deckhouse renews them automatically 30 days before they expire.'),
     needs: ONLY_ACCESS,
     steps: [
       renewOwnKubelets(SIGN_KUBELET, mastersWithApi),

@@ -17,7 +17,7 @@ const MASTER = ['$master'];
 export function repairApiServer({ mastersWithApi, release }: DeckhouseRunbookCluster): Procedure {
   return {
     name: 'repair-api-server',
-    purpose: text('Starts an API server that refuses its audit policy or another flag.'),
+    purpose: text('Repairs an API server that rejects its audit policy or another flag.'),
     notFor: text('When etcd does not answer: an API server cannot start without it.'),
     needs: text('Access to the master.'),
     options: [{ name: 'master', type: 'master', help: text('the master whose API server does not start') }],
@@ -33,13 +33,13 @@ function flagRefused(): Step {
   return {
     ...BASH.step('flag_refused', { refused }),
     id: 'reason',
-    title: text('The API server refuses one of its flags'),
+    title: text('The API server rejects one of its flags'),
     hosts: MASTER,
     expect: text('A line with `audit policy`, or with `flag`. For anything else this is the wrong runbook.'),
     look: 'tail -n 3 /var/log/pods/*_kube-apiserver-*/kube-apiserver/*.log',
     // An API server that has just started takes a moment to fail.
     seconds: 120,
-    back: text('look at its last words: without etcd no API server starts'),
+    back: text('check the end of its log: an API server cannot start without etcd'),
     effects: [],
   };
 }
@@ -52,9 +52,9 @@ function takeOutFlag(release: string): Step {
   return {
     ...BASH.step('take_out_flag', { refused, restore_manifest: restoreManifest }),
     id: 'flag',
-    title: text('The API server of the master answers'),
+    title: text('The API server on the master responds'),
     hosts: MASTER,
-    expect: text('`ok`. The manifest of before is in /var/lib/kvorum/before-repair.'),
+    expect: text('`ok`. The previous manifest is in /var/lib/kvorum/before-repair.'),
     look: 'kubectl --server="https://$address:6443" --request-timeout=5s get --raw /readyz',
     seconds: 1800,
     back: text('move the manifest back from /var/lib/kvorum/before-repair'),

@@ -71,7 +71,7 @@ judge_queue() {
     queue='-n d8-system exec svc/deckhouse-leader -c deckhouse -- deckhouse-controller queue list'
     case ${said[$host api]-}/${said[$host queue]-} in
       ready/empty | silent/* | /*) ;;
-      ready/busy) found 75 4 '' 'Deckhouse has tasks in its queue. Was something changed? They end by themselves: wait, then %s. If they do not: %s' ./status.sh "kubectl $queue" ;;
-      *) found 10 5 '' 'the queue of Deckhouse could not be asked. See why: %s' "kubectl $queue" ;;
+      ready/busy) found 75 4 '' 'Deckhouse has tasks in its queue. This is normal after a change: wait, then %s. If the queue does not empty: %s' ./status.sh "kubectl $queue" ;;
+      *) found 10 5 '' 'cannot read the Deckhouse queue. See why: %s' "kubectl $queue" ;;
     esac
 }

@@ -40,11 +40,11 @@ export function upgradeDeckhouse(
   return {
     name: 'upgrade-deckhouse',
     notice: noticeFor(to),
-    purpose: text('Takes Deckhouse from {from} to {to}.', { from, to }),
+    purpose: text('Upgrades Deckhouse from {from} to {to}.', { from, to }),
     notFor: text('While a master is lost, or a node does not get its changes: fix that first.'),
     needs: whileCalm(
       text(
-        'A release channel that brings {to}. New fields of other objects than ModuleConfigs come afterwards: Deckhouse {from} may not know them.',
+        'A release channel that has {to}. Apply new fields of objects other than ModuleConfigs afterwards: Deckhouse {from} may not support them.',
         { to, from },
       ),
     ),
@@ -105,7 +105,7 @@ function approveRelease(release: string): Step {
     title: text('Deckhouse {release} is installed', { release }),
     hosts: ['workstation'],
     expect: text(
-      '`Deployed`. The message beside `Pending` says what it waits for: an update window, or a requirement that the cluster does not meet.',
+      '`Deployed`. The message next to `Pending` gives the reason: an update window, or a requirement that the cluster does not meet.',
     ),
     look: 'kubectl get deckhousereleases',
     seconds: 7200,

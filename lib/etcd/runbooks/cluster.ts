@@ -88,7 +88,7 @@ export class EtcdRunbookCluster extends RunbookCluster {
           verdict: '',
           afterwards: '',
           renewal: [
-            "renewal() { tell 'Put new ones there, and etcd reads them by itself'; }",
+            "renewal() { tell 'Install new ones: etcd reloads them automatically'; }",
             `put_back() { at "$host" 'systemctl cat ${unit}'; }`,
           ].join('\n'),
         },

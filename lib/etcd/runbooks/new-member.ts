@@ -9,7 +9,7 @@ import source from './new-member.sh';
 
 const BASH = new BashFile(source);
 const BACK = text(
-  'what a failed try leaves is used by the next one; to give up, remove its member from etcd and reset the host',
+  'a retry continues from the failed attempt; to give up, remove the etcd member and reset the host',
 );
 
 /**
@@ -46,7 +46,7 @@ export function clearHost({ unit, places: { dataDir } }: EtcdRunbookCluster, mac
   return {
     ...BASH.step('clear_host', { unit, data_dir: dataDir }),
     id: stepId('clear', machine),
-    title: text('Nothing of an earlier life is on the host'),
+    title: text('The host has no leftovers from a previous installation'),
     hosts: [machine.name],
     expect: text('No {dataDir}/member. The old data are in {dataDir}-old, until you remove them.', { dataDir }),
     look: `ls ${dataDir} ${dataDir}-old`,
@@ -61,7 +61,7 @@ function addLearner({ places }: EtcdRunbookCluster, machine: Machine): Step {
   return {
     ...BASH.step('add_learner', { port: places.peerPort }),
     id: stepId('add', machine),
-    title: text('etcd expects the new member'),
+    title: text('The new member is added to etcd'),
     hosts: [machine.name],
     expect: text('One line more, `unstarted`.'),
     look: 'etcdctl member list',
@@ -89,7 +89,7 @@ function promoteLearner({ places }: EtcdRunbookCluster, machine: Machine): Step 
   return {
     ...BASH.step('promote_learner', { port: places.peerPort }),
     id: stepId('promote', machine),
-    title: text('The new member votes'),
+    title: text('The new member is promoted to a voting member'),
     hosts: [machine.name],
     expect: text('Its line ends with `false`: it is no longer a learner.'),
     look: 'etcdctl member list',

@@ -20,10 +20,10 @@ export function rebuildMasters(cluster: EtcdRunbookCluster): Procedure | Refusal
   if (masters.length === 1) return refusalOfOnlyMaster(cluster);
   return {
     name: 'rebuild-masters',
-    purpose: text('Gives all masters a new image of their operating system, one by one.'),
+    purpose: text('Rebuilds all masters from a new OS image, one at a time.'),
     notFor: text('While a master is lost: `replace-master`. For a new kernel of the same system: `restart-masters`.'),
     needs: text(
-      'The new image, tried on another machine. Where there are three masters, none of the other two may fail while one is rebuilt: have everything ready before you begin.',
+      'The new image, tested on another machine. With three masters, both others must stay up while one is rebuilt: have everything ready before you begin.',
     ),
     options: [SINCE_NEW_IMAGE],
     opening: SINCE_IS_PAST,

@@ -18,7 +18,7 @@ import { newMember } from './new-member';
 
 /** The follow-up if a member's address may have changed, because the API servers have a list of the addresses. */
 export const NEW_LIST_OF_MEMBERS = text(
-  'Where an address has come or gone, the API servers need the new list of members: `change-etcd-servers` of each cluster that uses this etcd.',
+  'If an address was added or removed, the API servers need the new member list: run `change-etcd-servers` for each cluster that uses this etcd.',
 );
 
 /**
@@ -34,10 +34,10 @@ export function replaceMaster(cluster: EtcdRunbookCluster, dead?: string): Proce
     name: 'replace-master',
     purpose: text('Replaces a master that is lost permanently.'),
     notFor: text(
-      'For a master that works: `restart-masters` restarts it, `rebuild-masters` makes it again. When the majority is lost: `recover-quorum`.',
+      'For a healthy master: `restart-masters` reboots it, `rebuild-masters` recreates it. If quorum is lost: `recover-quorum`.',
     ),
     needs: text(
-      'A machine for it. The old one has no power, or comes back without its disk. One whose disk has failed needs another disk.',
+      'A replacement machine. The old one must be powered off or have its disk wiped. A failed disk must be replaced.',
     ),
     options: [deadMaster(dead), ...otherLostMasters(cluster), NEW_ADDRESS],
     opening: ['dead_address=$(new_address= && address_of "$dead")', findOthers(cluster), END_IF_IT_WORKS].join('\n'),

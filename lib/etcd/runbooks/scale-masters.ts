@@ -69,7 +69,7 @@ function clientsGone({ places }: EtcdRunbookCluster, machine: Machine): Step {
     title: text('No client uses the member that leaves'),
     hosts: [machine.name],
     expect: text(
-      'Run `change-etcd-servers` of each cluster that uses this etcd, with a list without this member. This runbook goes on by itself when nobody is connected any more.',
+      'Run `change-etcd-servers` for each cluster that uses this etcd, with a list that omits this member. This runbook continues when no client is connected.',
     ),
     isByHand: true,
     look: `ss -Htn state established '( sport = :${places.clientPort} )'`,

@@ -33,13 +33,13 @@ export function upgradeEtcd(cluster: EtcdRunbookCluster, to: EtcdVersion, folder
   if (refused !== undefined) return refused;
   return {
     name: 'upgrade-etcd',
-    purpose: text('Takes etcd from {from} to {to}, one member after the other.', {
+    purpose: text('Upgrades etcd from {from} to {to}, one member at a time.', {
       from: etcd.version,
       to: to.version,
     }),
-    notFor: text('For kubeadm clusters with etcd on the masters: `upgrade-kubernetes` brings it.'),
+    notFor: text('For kubeadm clusters with etcd on the masters: `upgrade-kubernetes` upgrades it.'),
     needs: whileCalm(
-      text('The programs of etcd {version}. After the last member there is no way back but a snapshot.', {
+      text('The etcd {version} binaries. Once the last member is upgraded, you can roll back only from a snapshot.', {
         version: to.version,
       }),
     ),
@@ -88,7 +88,7 @@ function upgradeMember(cluster: EtcdRunbookCluster, { name }: RunbookHost, to: E
     expect: text('The new version.'),
     look: 'etcdctl endpoint status -w table',
     seconds: 180,
-    back: text('until the last member is new, the old programs still read the data: install them, and restart etcd'),
+    back: text('until the last member is upgraded, the old binaries can still read the data: reinstall them and restart etcd'),
     effects: [
       { type: 'hand over', host: name },
       { type: 'upgrade', part: 'etcd', host: name },
@@ -101,7 +101,7 @@ function worksAsNew({ version }: EtcdVersion): Step {
   return {
     ...BASH.step('works_as_new', { version }),
     id: 'agreed',
-    title: text('The members work as etcd {version}', { version }),
+    title: text('The etcd cluster version is {version}', { version }),
     hosts: ['serving'],
     expect: text('The old version cannot read the data any more.'),
     look: 'curl --cacert "$ETCDCTL_CACERT" --cert "$ETCDCTL_CERT" --key "$ETCDCTL_KEY" "$ETCDCTL_ENDPOINTS/version"',

@@ -34,7 +34,7 @@ export function changeEtcdServers(cluster: KubeadmRunbookCluster, to: readonly s
   const isExchange = coming.length > 0 && leaving.length > 0;
   return {
     name: 'change-etcd-servers',
-    purpose: text('Tells the API servers which members their etcd has now, one at a time.'),
+    purpose: text('Updates the etcd member list on the API servers, one at a time.'),
     notFor: text('For the members themselves: `scale-masters` or `replace-master` of the etcd.'),
     needs: text('The new members serve already, and the old ones still do.'),
     steps: [
@@ -50,7 +50,7 @@ export function changeEtcdServers(cluster: KubeadmRunbookCluster, to: readonly s
       ...masters.flatMap((host) => [useServers(host, to), masterWorks(cluster, host)]),
     ],
     afterwards: text(
-      'Members that are not in the list may leave now. `scale-masters` of the etcd, if it waits, goes on by itself.',
+      'You can now remove members that are not in the list. If the etcd `scale-masters` runbook is waiting, it continues automatically.',
     ),
   };
 }
@@ -63,7 +63,7 @@ function reachServers({ masterNames }: KubeadmRunbookCluster, servers: readonly 
   return {
     ...BASH.step('reach_servers', { servers: servers.join(' ') }),
     id: 'reach',
-    title: text('Every master reaches the members of the new list, and they belong to its etcd'),
+    title: text('Every master can reach the members in the new list, and they belong to the same etcd cluster'),
     hosts: masterNames,
     expect: text(
       'Let the new members join first, and keep the old ones: `scale-masters` of the etcd does it, and then waits for this runbook.',
@@ -80,7 +80,7 @@ function recordServers(servers: readonly string[]): Step {
   return {
     ...BASH.step('record_servers', { servers: servers.join(' ') }),
     id: 'config',
-    title: text('kubeadm knows the new list'),
+    title: text('The kubeadm configuration has the new list'),
     hosts: ['serving'],
     expect: text('The new list in `etcd.external.endpoints`.'),
     look: 'kubectl -n kube-system get configmap kubeadm-config -o yaml',
@@ -97,7 +97,7 @@ function learnServers({ name }: RunbookHost, all: readonly string[], coming: rea
     ...listWritten(name, all),
     ...BASH.step('learn_servers', { coming: coming.join(' '), list: all.join() }),
     id: `learn-${name}`,
-    title: text('The API server knows the new members, too'),
+    title: text('The API server lists both the old and the new members'),
   };
 }
 

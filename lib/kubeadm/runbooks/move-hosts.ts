@@ -57,7 +57,7 @@ export function moveHosts(cluster: KubeadmRunbookCluster, to: readonly RunbookHo
     notFor: text('While a master is lost: `replace-master` comes first, with `--address` and its new address.'),
     needs: whileCalm(
       text(
-        'The subnets of the new machines: `apply.sh` makes them. Where there are three masters, none of the other two may fail while one moves. What Pods keep on the disks of workers is lost.',
+        'Subnets for the new machines: `apply.sh` creates them. With three masters, both others must stay up while one moves. Pod data on worker disks is lost.',
       ),
     ),
     opening: BASH.lines('places', {
@@ -127,7 +127,7 @@ function whileThere(step: Step, left: 'until_no_member' | 'until_no_node'): Step
 /** The operator provides the host's new machine. */
 function newPlace({ host, to }: Move): Step {
   const task = text(
-    'Its old machine and disk are no longer needed. Type `../apply.sh --replace {name}` in the folder of this runbook, or run that in the pipeline that applies. The new machine has the address {address}. Without Terraform, boot one there with the Ignition config of this host.',
+    'Its old machine and disk are no longer needed. Run `../apply.sh --replace {name}` from the directory of this runbook, or in your deployment pipeline. The new machine has the address {address}. Without Terraform, boot a machine at that address with the Ignition config of this host.',
     { name: host.name, address: to },
   );
   return provideMachine(host, installed(task));
@@ -148,7 +148,7 @@ function knowPlaces(hosts: readonly Machine[], moves: readonly Move[]): readonly
     look: `grep -swF ${former} /etc/hosts /etc/haproxy/haproxy.cfg /etc/keepalived/keepalived.conf`,
     seconds: 120,
     takes: '1 s',
-    back: text('an old address does no harm: the balancer passes over it'),
+    back: text('an old address is harmless: the load balancer skips it'),
     effects: [],
   }));
 }

@@ -67,7 +67,7 @@ export function reconfigureControlPlane(
 ): Procedure {
   return {
     name: 'reconfigure-control-plane',
-    purpose: text('Gives API server, scheduler and controller manager their new settings, master by master.'),
+    purpose: text('Applies new settings to the API server, scheduler and controller manager, one master at a time.'),
     notFor: text('For a new version: `upgrade-kubernetes`. While a master is lost: `replace-master`.'),
     needs: whileCalm(ONLY_ACCESS),
     opening: [
@@ -96,7 +96,7 @@ function keepConfiguration(): Step {
   return {
     ...BASH.step('keep_configuration'),
     id: 'configuration',
-    title: text('The cluster has the new settings of kubeadm'),
+    title: text('The cluster has the new kubeadm settings'),
     hosts: ['workstation'],
     expect: text('The settings of the program, with the version of Kubernetes that the cluster has.'),
     look: "kubectl -n kube-system get configmap kubeadm-config -o 'jsonpath={.data.ClusterConfiguration}'",
@@ -136,7 +136,7 @@ function applySettings(
     id: `settings-${name}`,
     title: text('The control plane of the host has the new settings'),
     hosts: [name],
-    expect: text('All three were started since, with the flags of the new manifests.'),
+    expect: text('All three have restarted with the flags from the new manifests.'),
     look: 'ps -o lstart=,args= -p "$(pgrep -d, -f \'^kube-(apiserver|scheduler|controller-manager) \')"',
     seconds: 300,
     back: text(

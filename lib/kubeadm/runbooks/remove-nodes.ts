@@ -35,10 +35,10 @@ export function removeNodes(cluster: KubeadmRunbookCluster, nodes: readonly stri
       'For masters: `scale-masters`. For a machine that never comes back: `kubectl delete node` first, and then this.',
     ),
     needs: text(
-      'Room for the Pods on the other workers. What Pods keep on the disks of the host is lost: move replicated volumes first.',
+      'Capacity for the Pods on the other workers. Pod data on local disks is lost: move replicated volumes first.',
     ),
     options:
-      nodes === undefined ? [{ name: 'node', type: 'host', hosts: known, help: text('the worker that leaves') }] : [],
+      nodes === undefined ? [{ name: 'node', type: 'host', hosts: known, help: text('the worker to remove') }] : [],
     steps: [membersAnswer(cluster), rightKubectl(), ...machines.flatMap(takeOutNode)],
     ...(nodes === undefined ? { cases: known.map((name) => ({ binding: { $node: [name] }, lost: [] })) } : {}),
     afterwards: text(

@@ -87,7 +87,7 @@ function renewOf({ hasEtcd }: KubeadmRunbookCluster, machine: Machine): Step {
     expect: hasEtcd
       ? text('A year is left for each of them. The old ones are in /var/lib/kvorum.')
       : text(
-          'A year is left for each of them, but for the one with which the API server connects to etcd: the CA of etcd signs that one.',
+          'Each is valid for a year, except the etcd client certificate of the API server, which the etcd CA signs.',
         ),
     look: 'kubeadm certs check-expiration',
     seconds: 60,

@@ -12,7 +12,7 @@ const BASH = new BashFile(source);
 export function repairApiServer(cluster: KubeadmRunbookCluster): Procedure {
   return {
     name: 'repair-api-server',
-    purpose: text('Starts an API server that does not start since its audit policy was changed.'),
+    purpose: text('Repairs an API server that fails to start after an audit policy change.'),
     notFor: text('When etcd does not answer: an API server cannot start without it.'),
     needs: text('Access to the master.'),
     options: [{ name: 'master', type: 'master', help: text('the master whose API server does not start') }],
@@ -40,7 +40,7 @@ function policyRefused(): Step {
     look: 'tail -n 3 /var/log/pods/*_kube-apiserver-*/kube-apiserver/*.log',
     // An API server that has just started takes a moment to fail.
     seconds: 120,
-    back: text('a broken manifest or a copy beside it: `repair-host`. Without etcd no API server starts'),
+    back: text('for a broken manifest or a stray copy: `repair-host`. An API server cannot start without etcd'),
     effects: [],
   };
 }
@@ -50,9 +50,9 @@ function replaceAuditPolicy(): Step {
   return {
     ...BASH.step('replace_audit_policy'),
     id: 'policy',
-    title: text('The API server of the master answers'),
+    title: text('The API server on the master responds'),
     hosts: ['$master'],
-    expect: text('`ok`. The refused policy is in /var/lib/kvorum. `kvorum audit check` says what is wrong with it.'),
+    expect: text('`ok`. The rejected policy is in /var/lib/kvorum. `kvorum audit check` shows what is wrong with it.'),
     look: 'curl --insecure "https://$address:6443/readyz"',
     seconds: 180,
     takes: '15 s',

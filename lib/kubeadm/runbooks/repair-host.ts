@@ -33,8 +33,8 @@ export function repairHost(cluster: KubeadmRunbookCluster): Procedure {
   const { planned_manifests, works } = lines;
   return {
     name: 'repair-host',
-    purpose: text('Puts broken files of a host back as planned: manifests, haproxy.cfg, keepalived.conf.'),
-    notFor: text('For an audit policy: `repair-api-server`. For data of etcd that are lost: `replace-master`.'),
+    purpose: text('Restores broken files on a host to their planned contents: manifests, haproxy.cfg, keepalived.conf.'),
+    notFor: text('For an audit policy: `repair-api-server`. For lost etcd data: `replace-master`.'),
     needs: text('Access to the host. For manifests also one API server that answers, or the first master.'),
     options: [
       {
@@ -79,7 +79,7 @@ function putCopiesAway(): Step {
   return {
     ...BASH.step('put_copies_away', { copies: COPIES, move_copies: MOVE_COPIES }),
     id: 'copies',
-    title: text('No copy of a manifest lies among the real ones'),
+    title: text('The manifests directory has no stray copies'),
     hosts: ['$node'],
     expect: text('One file for each component. The kubelet also runs files that end with `.bak` or `.old`.'),
     look: 'ls -A /etc/kubernetes/manifests',
@@ -107,7 +107,7 @@ function putManifestsBack(lines: Lines, id: string, pods: readonly string[], nee
     kind: `put_manifests_back_${id.replace('-', '_')}`,
     title: text('No manifest is broken: {pods}', { pods: pods.join(', ') }),
     hosts: ['$node'],
-    expect: text('Processes that stay, and do not begin again every few seconds.'),
+    expect: text('The processes keep running and do not restart every few seconds.'),
     look: 'ps -o lstart=,args= -p "$(pgrep -d, -f \'^(etcd|kube-[a-z-]+) \')"',
     seconds: 180,
     back: KEPT,
@@ -137,7 +137,7 @@ function hostAnswers({ works, pods }: Lines): Step {
     id: 'works',
     title: text('Everything on the host answers'),
     hosts: ['$node'],
-    expect: text('`Ready`, and no Pod of the control plane that starts again and again.'),
+    expect: text('`Ready`, and no control plane Pod is in a crash loop.'),
     look: 'kubectl get nodes && kubectl -n kube-system get pods -o wide',
     seconds: 180,
     back: text('the reason is in `journalctl -u kubelet`, or at the end of a log below /var/log/pods'),

@@ -54,7 +54,7 @@ export function rotateEncryptionKey(cluster: KubeadmRunbookCluster, to: number):
   const [read, write, drop] = STAGES;
   return {
     name: 'rotate-encryption-key',
-    purpose: text('Encrypts all Secrets with a new key, and takes the old one from the masters.'),
+    purpose: text('Re-encrypts all Secrets with a new key and removes the old key from the masters.'),
     notFor: text('While a master is lost: `replace-master`.'),
     needs: whileCalm(text('A backup of the new key. Each API server restarts three times.')),
     options: [

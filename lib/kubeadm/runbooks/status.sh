@@ -29,7 +29,7 @@ judge_servers() {
     servers=${servers% }
     case $servers in
       '' | '@planned@') ;;
-      *) found 75 4 "$host" 'the API server uses %s, and other etcd members are planned. %s' "$servers" "$(runbook change-etcd-servers '' "$(tell 'Look which are right, and correct the program or the cluster')")" ;;
+      *) found 75 4 "$host" 'the API server uses %s, and other etcd members are planned. %s' "$servers" "$(runbook change-etcd-servers '' "$(tell 'Check which are correct, and fix the program or the cluster')")" ;;
     esac
 }
 
@@ -88,8 +88,8 @@ judge_address() {
     if [ -n "${said[$host holds]-}" ]; then holders+=("$host"); fi
   done
   if [ "${#holders[@]}" -gt 1 ]; then
-    found 70 4 '' '%s have the address %s at once. Is VRRP cut between them? Try %s' "${holders[*]}" @address@ "$(at "${holders[0]}" "ping -c 3 $(address_of "${holders[1]}")")"
+    found 70 4 '' '%s hold the address %s at the same time. Is VRRP blocked between them? Try %s' "${holders[*]}" @address@ "$(at "${holders[0]}" "ping -c 3 $(address_of "${holders[1]}")")"
   elif [ "${#holders[@]}" = 0 ] && [ -n "$runs" ] && [ -z "$silent" ]; then
-    found 71 4 '' 'no master has the address %s. keepalived takes it where haproxy and an API server work. Do they? Then %s' @address@ "$(at "$runs" 'systemctl restart keepalived')"
+    found 71 4 '' 'no master has the address %s. keepalived assigns it only where haproxy and an API server are healthy. If they are, run %s' @address@ "$(at "$runs" 'systemctl restart keepalived')"
   fi
 }

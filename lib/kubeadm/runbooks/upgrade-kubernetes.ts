@@ -48,13 +48,13 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
   return {
     name: 'upgrade-kubernetes',
     notice: newerReleaseNotice('Kubernetes', version, NEWEST_KUBERNETES),
-    purpose: text('Takes the cluster from Kubernetes {from} to {version}: master by master, then node by node.', {
+    purpose: text('Upgrades Kubernetes from {from} to {version}: first the masters, then the nodes, one at a time.', {
       ...{ from, version },
     }),
     notFor: text('While a master is lost: `replace-master`. For two minor versions: one at a time.'),
     needs: whileCalm(
       text(
-        'kubeadm and kubelet {version}, and its images where hosts can get them. Every node that the cluster has is open for Pods afterwards, also one that you had closed.',
+        'kubeadm and kubelet {version}, and its images in a registry that the hosts can reach. Afterwards every node is uncordoned, including any that you had cordoned.',
         { version },
       ),
     ),

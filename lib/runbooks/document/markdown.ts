@@ -12,11 +12,11 @@ import { VARIABLES } from './variables';
 export function markdownOf(cluster: RunbookCluster, procedure: Procedure, language: RunbookLanguage): string {
   const { name, purpose, notFor, needs, steps, afterwards, notice = cluster.parts.notice } = procedure;
   const scriptDoesIt = text(
-    '`{script}` does all of it, asks the cluster before each step, and can be ended and started again at any moment. `--check` says which steps are done, and changes nothing.',
+    '`{script}` runs all of these steps and checks the cluster before each one. You can interrupt and rerun it at any time. `--check` shows which steps are done and changes nothing.',
     { script: `${name}.sh` },
   );
   const access = text(
-    'It logs in with `ssh ADDRESS`, as root or as a user whose sudo asks for no password. With another user: `KVORUM_SSH="ssh -l ubuntu" ./{script}`.',
+    'It logs in with `ssh ADDRESS`, as root or as a user with passwordless sudo. To use another user: `KVORUM_SSH="ssh -l ubuntu" ./{script}`.',
     { script: `${name}.sh` },
   );
   return `${[
@@ -25,7 +25,7 @@ export function markdownOf(cluster: RunbookCluster, procedure: Procedure, langua
     ...(notice === undefined ? [] : [`**${notice[language]}**`]),
     `- **${text('When not to use it')[language]}:** ${notFor[language]}`,
     `- **${text('You need')[language]}:** ${needs[language]}`,
-    `## ${text('If you do it by hand')[language]}`,
+    `## ${text('Manual procedure')[language]}`,
     ...shells(cluster, procedure, language),
     `## ${text('Steps')[language]}`,
     ...steps.flatMap((step, i) => section(step, i + 1, language, cluster.hasEtcd)),
@@ -60,12 +60,12 @@ function shells(cluster: RunbookCluster, procedure: Procedure, language: Runbook
   const isSet = (variable: string): boolean => new RegExp(`^ *${variable}=`, 'm').test(typed);
   const used = [...given, ...others].filter(([variable]) => named.has(variable) && !isSet(variable));
   return [
-    text('Become root on each host that a step names, and begin with the line of the host, then this:')[language],
+    text('On each host that a step names, become root, set the variables for that host, then run:')[language],
     code(`${environment(cluster)}\n${variables}`),
     [`| ${text('on')[language]} | |`, '|---|---|', ...rows].join('\n'),
     ...(isOnWorkstation
       ? [
-          text('On your machine begin with the line of the host with which a step exchanges files, then this:')[
+          text('On your machine, set the variables for the host that the step copies files to or from, then run:')[
             language
           ],
           code(`umask 077\n${variables}`),
@@ -130,7 +130,7 @@ function withKubectl(lines: string): string {
 
 const PLACES: Readonly<Record<CommandPlace, RunbookText>> = {
   host: text('On the host:'),
-  serving: text('On any master that works:'),
+  serving: text('On any healthy master:'),
   workstation: text('On your machine:'),
 };
 
@@ -153,13 +153,13 @@ function commandText(
   }
   const { on, run, prints } = command;
   const shown = withKubectl(withHost(run, hosts));
-  const printed = text('What it prints is `${variable}` below.', { variable: prints ?? '' });
+  const printed = text('Save the output as `${variable}`: later steps use it.', { variable: prints ?? '' });
   return [PLACES[on][language], code(asBlock(shown)), ...(prints === undefined ? [] : [printed[language]])];
 }
 
 const PLACE_NAMES = new Map<string, RunbookText>([
   ['host', text('the host')],
-  ['serving', text('any master that works')],
+  ['serving', text('any healthy master')],
   ['workstation', text('your machine')],
 ]);
 
@@ -169,13 +169,13 @@ function placeName(host: string): string | RunbookText {
 
 function quorumText(line: QuorumLine, language: RunbookLanguage, hasEtcd: boolean): string {
   const { voters, live, needed } = line;
-  if (live < needed) return `**${text('The cluster stands still.')[language]}**`;
+  if (live < needed) return `**${text('The cluster is unavailable.')[language]}**`;
   const spare = spareOf(line);
   const values = { voters, live, needed, spare };
   const counts = hasEtcd
     ? text('members {voters}, alive {live}, needed {needed}, spare {spare}', values)
     : text('masters {voters}, answering {live}, needed {needed}, spare {spare}', values);
-  return counts[language] + (spare === 0 ? ` **${text('Nothing else may fail or restart now.')[language]}**` : '');
+  return counts[language] + (spare === 0 ? ` **${text('No failure can be tolerated now: do not restart any other master.')[language]}**` : '');
 }
 
 /**

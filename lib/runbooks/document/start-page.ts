@@ -20,24 +20,24 @@ export function startPage(cluster: RunbookCluster, plans: readonly Plan[], langu
   return `${[
     `# ${text('Runbooks of {cluster}', { cluster: cluster.name })[language]}`,
     ELSEWHERE[language],
-    text('Is something wrong? Type this here:')[language],
+    text('If something is wrong, run this from this directory:')[language],
     '```sh\n./status.sh\n```',
     text(
-      'It changes nothing. Each line that begins with `!` ends with what to do. Do what the first one says, then type it again.',
+      'It changes nothing. Each line that starts with `!` is a problem and ends with what to do. Fix the first one, then run it again.',
     )[language],
-    `## ${text('By what you see')[language]}`,
+    `## ${text('By symptom')[language]}`,
     symptomTable(known, language),
     ...(names.has('recover-quorum')
       ? [
           text(
-            'Once `recover-quorum.sh` or `restore-cluster.sh` has begun, leave lost machines off until `replace-master.sh` asks for each of them. With their old disks they would form the old cluster again.',
+            'Once `recover-quorum.sh` or `restore-cluster.sh` has started, keep lost machines powered off until `replace-master.sh` prompts for each one. With their old disks they would form the old cluster again.',
           )[language],
         ]
       : []),
     ...(cluster.hasEtcd ? [`## ${text('By alert')[language]}`, alertTable(language)] : []),
     `## ${text('All runbooks')[language]}`,
     text(
-      'Each script can be ended and started again at any moment. `--check` says what is done, and changes nothing. The page beside it has the same steps by hand.',
+      'You can interrupt and rerun any script at any time. `--check` shows what is done and changes nothing. The linked page has the same steps for running by hand.',
     )[language],
     [
       `| ${text('script')[language]} | ${text('what it does')[language]} |`,

@@ -27,12 +27,12 @@ export function symptoms({ master }: ExampleHosts): readonly Symptom[] {
     {
       sees: text('a master does not answer'),
       question: text('Is it only off?'),
-      way: text('Switch it on: it comes back by itself'),
+      way: text('Power it on: it recovers automatically'),
     },
     {
       sees: text('`no space left on device`'),
       question: text('Is the disk of a master full?'),
-      way: text('Remove what `./status.sh` names: etcd comes back by itself'),
+      way: text('Remove what `./status.sh` lists: etcd recovers automatically'),
     },
     {
       sees: text('`certificate has expired`, or `Unauthorized`'),
@@ -45,7 +45,7 @@ export function symptoms({ master }: ExampleHosts): readonly Symptom[] {
       ...run('renew-kubelets'),
     },
     {
-      sees: text('haproxy, keepalived or a program of the control plane does not start'),
+      sees: text('haproxy, keepalived or a control plane component does not start'),
       question: text('Was its file changed by hand?'),
       ...run('repair-host', `--node ${master}`),
     },
@@ -56,12 +56,12 @@ export function symptoms({ master }: ExampleHosts): readonly Symptom[] {
     },
     {
       sees: text('most masters are lost, and `kubectl` gets no answer'),
-      question: text('Can none of them be switched on again?'),
+      question: text('Is it impossible to power any of them on?'),
       ...run('recover-quorum'),
     },
     {
       sees: text('the same, and the log of etcd on the last one says `crc mismatch`'),
-      question: text('May the last writes be missing?'),
+      question: text('Can you accept losing the last writes?'),
       ...run('recover-quorum', `--survivor ${master}`),
     },
     {
@@ -82,7 +82,7 @@ export function symptoms({ master }: ExampleHosts): readonly Symptom[] {
     },
     {
       sees: text('`database space exceeded`: etcd refuses writes'),
-      question: text('Has somebody stopped what writes so much?'),
+      question: text('Has the source of the excess writes been stopped?'),
       ...run('free-space'),
     },
     {
@@ -102,7 +102,7 @@ export function symptoms({ master }: ExampleHosts): readonly Symptom[] {
     },
     {
       sees: text('the whole cluster has to go back to a snapshot'),
-      question: text('May everything be lost that is newer?'),
+      question: text('Can you accept losing everything written since?'),
       ...run('restore-cluster', '--snapshot FILE'),
     },
   ];
@@ -120,10 +120,10 @@ export function alertWays(): readonly AlertWay[] {
     {
       alerts: ['EtcdQuorumAtRisk', 'EtcdMemberMissing'],
       way: text(
-        '`./status.sh` names the master, and says whether it comes back by itself. Restart no other master meanwhile',
+        '`./status.sh` names the master and shows whether it will recover automatically. Do not restart other masters meanwhile',
       ),
     },
-    { alerts: ['EtcdDatabaseNearQuota'], way: text('Stop what writes so much, then `./free-space.sh`') },
+    { alerts: ['EtcdDatabaseNearQuota'], way: text('Stop the source of the excess writes, then run `./free-space.sh`') },
     {
       alerts: ['EtcdDiskSlow'],
       way: text(

@@ -79,7 +79,7 @@ type Changes = {
 /** The preconditions and the result of each effect. A string result names the unmet precondition. */
 const CHANGES: Changes = {
   check: (now, { except, lost = [], host }) => {
-    if (!takesWrites(now)) return now.hasEtcd ? 'etcd has no majority' : 'no API server answers';
+    if (!takesWrites(now)) return now.hasEtcd ? 'etcd has no quorum' : 'no API server answers';
     if (host !== undefined && !now.members.has(host)) return `${host} is not an etcd member`;
     const silent = [...now.members].find(([name, { isLive, isLearner }]) => {
       // Masters without etcd do not need each other.
@@ -108,7 +108,7 @@ const CHANGES: Changes = {
       if (isHeard(ailments) || !isHeard(left)) return withHosts(all, [host], { ailments: left });
       return withHosts(withMembers(all, [host], true), [host], { ailments: left, hasApi: !isArbiter });
     }, now),
-  save: (now) => (hasMajority(now.members) ? { ...now, isSaved: true } : 'etcd has no majority'),
+  save: (now) => (hasMajority(now.members) ? { ...now, isSaved: true } : 'etcd has no quorum'),
   salvage: (now, { hosts }) => {
     const running = [...now.members].find(([, { isLive }]) => isLive);
     if (running !== undefined) return `the etcd of ${running[0]} still runs`;
@@ -252,7 +252,7 @@ const CHANGES: Changes = {
     if (part === 'etcd') return withMembers(now, hosts, true);
     const arbiter = hosts.find((host) => hostOf(now, host).isArbiter);
     if (arbiter !== undefined) return `${arbiter} is the arbiter, and has no API server`;
-    return hasMajority(now.members) ? withHosts(now, hosts, { hasApi: true }) : 'etcd has no majority';
+    return hasMajority(now.members) ? withHosts(now, hosts, { hasApi: true }) : 'etcd has no quorum';
   },
   fence: (now, { hosts }) => {
     if (!now.isSaved && !now.isLost) return 'nobody has looked again whether the majority is lost';

@@ -7,9 +7,9 @@ import { text } from '../text';
 export function backUpNow(cluster: RunbookCluster): Procedure {
   return {
     name: 'back-up',
-    purpose: text('Makes a snapshot now, proves it, and copies it to your machine, with the keys of the cluster.'),
-    notFor: text('For a backup each night: `EtcdBackup`.'),
-    needs: text('A place for it that nobody else reads: it holds every Secret.'),
+    purpose: text('Takes a snapshot, verifies it, and copies it to your machine with the cluster keys.'),
+    notFor: text('For nightly backups: `EtcdBackup`.'),
+    needs: text('Private storage for the snapshot: it contains every Secret.'),
     opening: 'touch "$work/begun"',
     steps: [findTools(['serving']), backUp(cluster, 0), ...(cluster.hasKubernetes ? [backupHasKeys()] : [])],
     isForAnyLoss: true,

@@ -6,7 +6,7 @@ import { text } from '../text';
 
 /** The rollback if a master stops responding while certificates are renewed. */
 export const LOST_MASTER = text(
-  'the certificates of the masters that answer are good again. One that is lost permanently: `replace-master`, then this once more',
+  'the certificates on the reachable masters are valid again. If a master is permanently lost, run `replace-master`, then this runbook again',
 );
 
 /** Marks hosts as having expired certificates. */

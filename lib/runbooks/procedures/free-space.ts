@@ -16,9 +16,9 @@ const BASH = new BashFile(source);
 export function freeSpace(cluster: RunbookCluster): Procedure {
   return {
     name: 'free-space',
-    purpose: text('Lets an etcd take writes again that has run out of space.'),
+    purpose: text('Makes etcd accept writes again after it has run out of space.'),
     notFor: text(
-      'For a full disk: `./status.sh` says what may be removed there. When etcd fills up again within days, look for what writes so much.',
+      'For a full disk: `./status.sh` shows what can be removed. If etcd fills up again within days, find the client that writes so much.',
     ),
     needs: ONLY_ACCESS,
     steps: [
@@ -40,12 +40,12 @@ function compact(): Step {
   return {
     ...BASH.step('compact'),
     id: 'compact',
-    title: text('Old versions of keys are forgotten'),
+    title: text('The etcd history is compacted'),
     hosts: ['serving'],
     expect: text('`compacted revision` and a number.'),
     seconds: 60,
     takes: '1 s',
-    back: text('old versions cannot come back, and nobody needs them'),
+    back: text('none: compacted revisions cannot be restored and are not needed'),
     effects: [],
   };
 }
@@ -55,7 +55,7 @@ function defragment(cluster: RunbookCluster, machine: Machine): Step {
   return {
     ...BASH.step('defragment', { hand_over: handOver(cluster) }),
     id: stepId('defragment', machine),
-    title: text('The database of the host has no empty space'),
+    title: text('The etcd database on the host is defragmented'),
     hosts: [machine.name],
     expect: text('`DB SIZE` is smaller than before.'),
     look: 'etcdctl endpoint status -w table',
@@ -74,10 +74,10 @@ function disarm(): Step {
   return {
     ...BASH.step('disarm'),
     id: 'disarm',
-    title: text('etcd takes writes'),
+    title: text('etcd accepts writes'),
     hosts: ['serving'],
     expect: text(
-      'The list of alarms is empty, and a write succeeds. The API server says that it is well even without space.',
+      'The alarm list is empty, and a write succeeds. The API server reports healthy even when etcd is out of space.',
     ),
     look: 'etcdctl alarm list && etcdctl put kvorum/write-test ok && etcdctl del kvorum/write-test',
     seconds: 60,

@@ -32,7 +32,7 @@ export interface Recovery {
 
 /** Two lost masters out of three would form a quorum of their own if they were powered on together. */
 export const ONE_MASTER_NOW = text(
-  'The cluster has one master now. Bring the others back one by one, each with replace-master. Never give two of them power while they have their old disks: they would be the old cluster.',
+  'The cluster now has one master. Bring the others back one at a time with replace-master. Never power on two of them with their old disks: they would form the old cluster again (split brain).',
 );
 
 /** Builds a single-master cluster from the newest remaining data. */
@@ -48,16 +48,16 @@ export function recoverQuorum(cluster: RunbookCluster, recovery: Recovery): Proc
   const stopEtcdOfIt = stopEtcd(cluster, survivor);
   return {
     name: 'recover-quorum',
-    purpose: text('Brings the cluster back after the majority of its masters was lost.'),
-    notFor: text('While lost masters can be switched on again: then the cluster comes back by itself.'),
+    purpose: text('Recovers the cluster after etcd has lost quorum.'),
+    notFor: text('If the lost masters can be powered on again: the cluster then recovers automatically.'),
     needs: text(
-      'One master with its data. Those that do not answer stay off, also afterwards, until `replace-master` asks for each.',
+      'One master with its data intact. Keep the unreachable masters powered off, even afterwards, until `replace-master` prompts for each one.',
     ),
     options: [
       {
         name: 'survivor',
         type: 'master',
-        help: text('the master whose data are kept (the one with the newest)'),
+        help: text('the master whose data is kept (the one with the newest data)'),
         otherwise: "''",
       },
     ],

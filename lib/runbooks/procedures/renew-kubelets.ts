@@ -19,7 +19,7 @@ export function renewKubelets(cluster: RunbookCluster, sign: string): Procedure 
   const names = [...cluster.workers, ...cluster.masters].map(({ name }) => name);
   return {
     name: 'renew-kubelets',
-    purpose: text('Gives kubelets a new certificate after theirs has expired: on hosts that were off for months.'),
+    purpose: text('Renews expired kubelet certificates on hosts that were off for months.'),
     notFor: text('While no API server answers: `renew-certificates` first.'),
     needs: text('Access to the hosts, and a master that works.'),
     options: [
@@ -46,7 +46,7 @@ export function renewKubelet(sign: string): Step {
     id: 'kubelet',
     title: VALID,
     hosts: ['$node'],
-    expect: text('An end date in the future.'),
+    expect: text('An expiry date in the future.'),
     look: 'openssl x509 -noout -enddate -in /var/lib/kubelet/pki/kubelet-client-current.pem',
     seconds: 60,
     takes: '1 s',

@@ -23,7 +23,7 @@ export function restartMasters(
 ): Procedure {
   return {
     name: 'restart-masters',
-    purpose: text('Boots the masters again, one by one.'),
+    purpose: text('Reboots the masters one at a time.'),
     notFor,
     needs: whileCalm(ONLY_ACCESS),
     options: [SINCE],

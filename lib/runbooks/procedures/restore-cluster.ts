@@ -41,12 +41,12 @@ export function restoreCluster(
   const members = cluster.masters.map(({ name, address }) => `${name}=${cluster.peerUrl(address)}`).join(',');
   return {
     name: 'restore-cluster',
-    purpose: text('Takes the whole cluster back to a snapshot.'),
+    purpose: text('Restores the whole cluster from a snapshot.'),
     notFor: text(
       'For single objects: `restore-objects`. When masters are lost: `recover-quorum` keeps what is newer than the snapshot.',
     ),
     needs: text(
-      'The snapshot, and every master with power. Everything that was written after the snapshot is lost.{clients}',
+      'The snapshot, and all masters powered on. Everything written after the snapshot is lost.{clients}',
       {
         clients: hasKubernetes ? '' : clientsOf(cluster),
       },
@@ -66,7 +66,7 @@ export function restoreCluster(
       ...cluster.masters.map(works),
     ],
     afterwards: text(
-      'To go back to the same snapshot once more, another day, add `--round 2`. Without it this counts as done.',
+      'To restore the same snapshot again later, add `--round 2`. Otherwise the restore counts as already done.',
     ),
   };
 }

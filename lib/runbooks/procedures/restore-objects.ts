@@ -16,7 +16,7 @@ const AT_THE_END = text('the last step removes everything again');
 export function restoreObjects(cluster: RunbookCluster): Procedure {
   return {
     name: 'restore-objects',
-    purpose: text('Brings single objects back from a snapshot, while the cluster runs.'),
+    purpose: text('Restores individual objects from a snapshot while the cluster is running.'),
     notFor: text(
       'For Pods of a Deployment or another controller: bring the controller back. For everything: `restore-cluster`.',
     ),
@@ -27,7 +27,7 @@ export function restoreObjects(cluster: RunbookCluster): Procedure {
         name: 'kind',
         variable: 'object_kind',
         type: 'word',
-        help: text('as kubectl takes it: configmaps, deployments.apps; all: the whole --namespace'),
+        help: text('the kind, as in kubectl: configmaps, deployments.apps; all: the whole --namespace'),
       },
       {
         name: 'namespace',
@@ -55,7 +55,7 @@ function serveSnapshot(cluster: RunbookCluster): Step {
   return {
     ...BASH.step('serve_snapshot', values),
     id: 'serve',
-    title: text('An API server of its own serves the snapshot, on loopback of a master'),
+    title: text('A temporary API server serves the snapshot on localhost of a master'),
     hosts: HELPER,
     expect: text('`ok`.'),
     look: 'kubectl --server=https://127.0.0.1:16443 --tls-server-name=kubernetes get --raw=/readyz',
@@ -91,7 +91,7 @@ function createObjects(): Step {
     seconds: 60,
     takes: '1 s',
     back: text(
-      'what this runbook has created is named in `$found.created`, and nothing where there is no such file: kubectl delete, with these names',
+      'run kubectl delete on the objects listed in `$found.created`; if that file does not exist, nothing was created',
     ),
     effects: [],
   };
@@ -103,7 +103,7 @@ function stopServing(): Step {
     id: 'end',
     title: text('Nothing of the snapshot is left on the master'),
     hosts: HELPER,
-    expect: text('The folder is gone.'),
+    expect: text('The directory is gone.'),
     look: 'ls /var/lib/kvorum/objects',
     seconds: 60,
     takes: '1 s',

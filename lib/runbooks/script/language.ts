@@ -7,16 +7,16 @@ import { expanded } from './quote';
 /** The messages that every script prints. `%s` is a value. */
 const ALWAYS: readonly RunbookText[] = [
   text('You are at: %s'),
-  text('What the programs said: %s'),
+  text('Command output: %s'),
   text('Nothing was changed.'),
-  text('Nothing further is started. What was done stays done: the same command goes on from here.'),
+  text('Stopped. Completed steps are kept: run the same command to resume.'),
   text('Rollback: %s'),
   text('      This cannot be undone. Type %s to go on:'),
   text('It was not confirmed.'),
   text('      it failed, and is tried again: %s'),
   text('      waits: %s'),
-  text('After %s seconds it has not come true%s'),
-  text('This is the step at which the run was to end.'),
+  text('Timed out after %s seconds%s'),
+  text('Stopped at the requested step.'),
   text('Nothing in the cluster had to be changed.'),
 ];
 

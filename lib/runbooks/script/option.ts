@@ -43,7 +43,7 @@ export interface ScriptOption {
 export const SINCE: ScriptOption = {
   name: 'since',
   type: 'time',
-  help: text('leave alone what was done after this time (12 hours ago)'),
+  help: text('skip work done after this time (12 hours ago)'),
   otherwise: '$(($(date +%s) - 43200))',
 };
 

@@ -30,11 +30,11 @@ give_up() {
     say ''
     say "$*"
     tell 'You are at: %s' "$current"
-    if [ -s "$log" ]; then tell 'What the programs said: %s' "$log"; fi
+    if [ -s "$log" ]; then tell 'Command output: %s' "$log"; fi
     if [ -z "$changed" ]; then
       tell 'Nothing was changed.'
     else
-      tell 'Nothing further is started. What was done stays done: the same command goes on from here.'
+      tell 'Stopped. Completed steps are kept: run the same command to resume.'
       tell 'Rollback: %s' "$way_back"
     fi
   } >&2
@@ -195,14 +195,14 @@ step() {
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
       look "$kind" "${hosts[@]}"
       if [ -z "$undone$unclear" ]; then break; fi
-      give_up 20 "$(tell 'After %s seconds it has not come true%s' "$limit" "${reason:+: $reason}")"
+      give_up 20 "$(tell 'Timed out after %s seconds%s' "$limit" "${reason:+: $reason}")"
     fi
   done
   case " $passed " in *" $id "*) ;; *) say "ok    $id: $title${remark:+ ($remark)}" ;; esac
   passed="$passed $id"
   if [ -n "$told" ]; then note "$(date -u +%FT%TZ) done $id"; fi
   if [ "$last_step" = "$id" ]; then
-    tell 'This is the step at which the run was to end.'
+    tell 'Stopped at the requested step.'
     exit 0
   fi
 }

@@ -14,7 +14,7 @@ judge_nodes() {
     while IFS='|' read -r name node; do nodes[${name#node }]=$node; done < <(grep '^node .*|' "$work/$host")
   done
   if [ "${#nodes[@]}" = 0 ] && [ -n "$answers" ]; then
-    found 10 5 '' 'the nodes could not be asked: kubectl fails on each master. See why: %s' "$(at "$answers" 'kubectl --kubeconfig=/etc/kubernetes/admin.conf get nodes')"
+    found 10 5 '' 'cannot list the nodes: kubectl fails on every master. See why: %s' "$(at "$answers" 'kubectl --kubeconfig=/etc/kubernetes/admin.conf get nodes')"
   fi
   # A worker that is not Ready is asked for the reason.
   for name in @workers@; do
@@ -32,7 +32,7 @@ judge_nodes() {
       host=$name
       judge_unready
     elif [ "$pressure" = True ]; then
-      found 72 4 '' '%s has little space, and loses its Pods. Look with %s' "$name" "$(at "$name" 'du -xh --max-depth=3 /var') | sort -h | tail"
+      found 72 4 '' '%s is low on disk space and is evicting Pods. Check with %s' "$name" "$(at "$name" 'du -xh --max-depth=3 /var') | sort -h | tail"
     fi
   done
 }
@@ -52,24 +52,24 @@ unready() {
     if [ -n "${said[$host kubelet-ended]-}" ]; then
       found 72 4 '' '%s is not Ready: the certificate of its kubelet expired on %s. %s' "$host" "${said[$host kubelet-ended]}" "$(runbook renew-kubelets "--node $host" "$(by_hand)")"
     elif [ -n "${said[$host full]-}" ]; then
-      found 72 4 '' '%s is not Ready: its disk is full. Old journals may go at once. Then remove what does not belong there: %s' "$host" "$(at "$host" 'journalctl --vacuum-size=100M; du -xh --max-depth=3 /var') | sort -h | tail"
+      found 72 4 '' '%s is not Ready: its disk is full. Old journals are safe to delete. Then remove other unneeded files: %s' "$host" "$(at "$host" 'journalctl --vacuum-size=100M; du -xh --max-depth=3 /var') | sort -h | tail"
     elif [ -n "${said[$host stopped-haproxy]-}" ]; then
-      found 72 4 '' '%s is not Ready: haproxy does not run there%s. Is its file broken? Put back the planned one: %s' "$host" "$(words haproxy)" "$(repair 'systemctl status haproxy')"
+      found 72 4 '' '%s is not Ready: haproxy is not running%s. If its config is broken, restore the planned one: %s' "$host" "$(words haproxy)" "$(repair 'systemctl status haproxy')"
     elif [ -n "${said[$host stopped-kubelet]-}" ]; then
       found 72 4 '' '%s is not Ready: the kubelet does not run%s. Start it: %s' "$host" "$(words kubelet)" "$(at "$host" 'systemctl restart kubelet')"
     elif [ -n "${said[$host reached]-}" ] || [ ! -e "$work/ssh-$host" ]; then
       # A kubelet that says False has reported, and its reason is its own.
       if [ "$ready" = Unknown ] && etcd_ails; then
-        found 74 4 "$host" 'not Ready. A kubelet cannot report while etcd is slow or refuses writes. Look again when etcd is well: %s' ./status.sh
+        found 74 4 "$host" 'not Ready. A kubelet cannot report status while etcd is slow or rejects writes. Check again when etcd is healthy: %s' ./status.sh
       else
-        found 72 4 '' '%s is not Ready: %s. Look with %s' "$host" "${reason:+${reason%.}}" "$(at "$host" 'journalctl -u kubelet -n 20')"
+        found 72 4 '' '%s is not Ready: %s. Check with %s' "$host" "${reason:+${reason%.}}" "$(at "$host" 'journalctl -u kubelet -n 20')"
       fi
     elif ! address_of "$host" > /dev/null; then
-      found 72 4 '' '%s is not Ready: %s. Is it off? Switch it on, and it comes back by itself. Lost permanently? %s' "$host" "${reason%.}" "$(lost_worker)"
+      found 72 4 '' '%s is not Ready: %s. If it is off, power it on and it will recover. Lost permanently? %s' "$host" "${reason%.}" "$(lost_worker)"
     elif is_refused "$last"; then
-      found 72 4 '' '%s is not Ready, and could not be asked: %s. Try %s' "$host" "$last" "$(at "$host" true)"
+      found 72 4 '' '%s is not Ready and could not be checked: %s. Try %s' "$host" "$last" "$(at "$host" true)"
     else
-      found 72 4 '' '%s is not Ready, and does not answer: %s. Is it off? Switch it on, and it comes back by itself. Lost permanently? %s' "$host" "$last" "$(lost_worker)"
+      found 72 4 '' '%s is not Ready and does not answer: %s. If it is off, power it on and it will recover. Lost permanently? %s' "$host" "$last" "$(lost_worker)"
     fi
   }
 }
@@ -80,7 +80,7 @@ judge_kubeconfig() {
   read -ra kubectl <<< "${KVORUM_KUBECTL:-kubectl}"
   "${in_time[@]}" "${kubectl[@]}" config view --raw --flatten --minify > "$work/own.conf" 2> /dev/null || true
   if [ -n "$answers" ] && [ -z "${said[$answers ended]-}" ] && has_ended "$work/own.conf" 2> /dev/null; then
-    found 88 0 '' 'the certificate in your own kubeconfig has expired. Take that of a master, which may do everything: %s' \
+    found 88 0 '' 'the certificate in your kubeconfig has expired. Copy the admin kubeconfig (full access) from a master: %s' \
       "(umask 077 && mkdir -p ~/.kvorum && $(at "$answers" 'cat /etc/kubernetes/admin.conf') | sed 's#server: .*#server: https://$(address_of "$answers"):6443#' > ~/.kvorum/@cluster@.conf) && export KUBECONFIG=~/.kvorum/@cluster@.conf"
   fi
 }

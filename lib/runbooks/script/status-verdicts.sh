@@ -43,7 +43,7 @@ starts() {
 }
 # wait_for PROGRAM
 wait_for() {
-  found 62 4 "$host" '%s has been starting for %s s. Do nothing, and look again in a minute: %s' "$1" "${said[$host starting-$1]}" ./status.sh
+  found 62 4 "$host" '%s has been starting for %s s. Wait a minute and check again: %s' "$1" "${said[$host starting-$1]}" ./status.sh
 }
 
 # What has its reason on the host itself is `explained`: it comes back when that is fixed.
@@ -53,18 +53,18 @@ judge_host() {
   last=$(last_of_ssh "$host")
   state[$host]=unknown
   if ! address_of "$host" > /dev/null; then
-    found 10 5 "$host" 'no address is known. Is kubectl that of this cluster, and does it answer? Look with %s' "${KVORUM_KUBECTL:-kubectl} get nodes"
+    found 10 5 "$host" 'no address is known. Check that kubectl points to this cluster and works: %s' "${KVORUM_KUBECTL:-kubectl} get nodes"
   elif [ -z "${said[$host reached]-}" ]; then
-    why[$host]=${last:-$(tell 'ssh says nothing')}
+    why[$host]=${last:-$(tell 'no output from ssh')}
     if is_refused "$last"; then
-      found 10 5 '' '%s could not be asked: %s. The machine may well work. Is it your key, your network or KVORUM_SSH? Try %s' "$host" "$last" "$(at "$host" true)"
+      found 10 5 '' '%s could not be checked: %s. The machine may be fine. Check your SSH key, your network and KVORUM_SSH. Try %s' "$host" "$last" "$(at "$host" true)"
     else
       state[$host]=gone
     fi
   elif [ -n "${said[$host stranger]-}" ]; then
     found 10 5 "$host" '%s' "${said[$host stranger]}"
   elif [ -z "${said[$host end]-}" ]; then
-    found 10 5 '' '%s did not answer to the end%s. Ask again: %s' "$host" "${last:+: $last}" ./status.sh
+    found 10 5 '' 'the response from %s was cut off%s. Run again: %s' "$host" "${last:+: $last}" ./status.sh
   else
     state[$host]=answers
     judge_reasons
@@ -81,9 +81,9 @@ judge_reasons() {
   if [ -n "${off[$host]-}" ]; then
     state[$host]=explained
     if [ "${off[$host]}" -gt 0 ]; then
-      found 30 4 "$host" 'its clock is %s s ahead of the others. Set it, and see that its time service runs: %s' "${off[$host]}" "$(at "$host" "date -s @\$($right_time)" '"')"
+      found 30 4 "$host" 'its clock is %s s ahead of the others. Correct it and check that time synchronization is running: %s' "${off[$host]}" "$(at "$host" "date -s @\$($right_time)" '"')"
     else
-      found 30 4 "$host" 'its clock is %s s behind the others. Set it, and see that its time service runs: %s' "${off[$host]#-}" "$(at "$host" "date -s @\$($right_time)" '"')"
+      found 30 4 "$host" 'its clock is %s s behind the others. Correct it and check that time synchronization is running: %s' "${off[$host]#-}" "$(at "$host" "date -s @\$($right_time)" '"')"
     fi
     # By such a clock nobody can tell which certificates have expired.
     return
@@ -93,12 +93,12 @@ judge_reasons() {
     read -r file day <<< "${said[$host ended]}"
     found 40 4 "$host" '%s expired on %s. %s' "$file" "$day" "$(renewal)"
   elif [ -z "$days" ]; then
-    found 10 5 '' '%s does not say how long its certificates last. Is openssl there? Look with %s' "$host" "$(at "$host" 'ls -l @pki@')"
+    found 10 5 '' 'cannot read certificate expiry dates on %s. Is openssl installed? Check with %s' "$host" "$(at "$host" 'ls -l @pki@')"
   elif [ "$days" -lt 30 ]; then
-    found 80 4 "$host" 'a certificate ends in %s days. %s' "$days" "$(renewal)"
+    found 80 4 "$host" 'a certificate expires in %s days. %s' "$days" "$(renewal)"
   fi
   if [ -n "$copies" ]; then
-    found 50 4 "$host" 'the kubelet also starts what is in %s. Is it a copy that somebody has left there? Move it away: %s' "$copies" "$(repair "mv $copies /root/")"
+    found 50 4 "$host" 'the kubelet also runs the manifest %s. If it is a stray copy, move it away: %s' "$copies" "$(repair "mv $copies /root/")"
   fi
 }
 
@@ -108,19 +108,19 @@ judge_space() {
     state[$host]=explained
     if [ -n "${said[$host beside]-}" ]; then
       read -r size file <<< "${said[$host beside]}"
-      found 20 4 "$host" 'the disk of %s is full. %s MB of it are not data of etcd, but %s. Copy that elsewhere if you need it, then remove it, and etcd comes back by itself: %s' "$place" "$size" "$file" "$(at "$host" "rm -r $file")"
+      found 20 4 "$host" 'the disk of %s is full. %s MB is not etcd data but %s. Copy it elsewhere if you need it, then remove it, and etcd will recover: %s' "$place" "$size" "$file" "$(at "$host" "rm -r $file")"
     elif [ -n "${said[$host alone]-}" ] && [ -n "${said[$host unused]-}" ]; then
-      found 20 4 "$host" 'the disk of %s is full, and only etcd has files there. Remove none of them. More than half of its database is empty: %s' "$place" "$(runbook free-space '' "$(tell 'Free its space')")"
+      found 20 4 "$host" 'the disk of %s is full and has only etcd files. Do not remove them. More than half of the database is unused space: %s' "$place" "$(runbook free-space '' "$(tell 'Free its space')")"
     elif [ -n "${said[$host alone]-}" ]; then
-      found 20 4 "$host" 'the disk of %s is full, and only etcd has files there. Remove none of them: only a larger disk helps. It needs as much as the quota of etcd (--quota-backend-bytes, or 2 GB), and 1 GB more. Then etcd comes back by itself. Look with %s' "$place" "$(at "$host" "df -h $place")"
+      found 20 4 "$host" 'the disk of %s is full and has only etcd files. Do not remove them: only a larger disk helps. It needs the etcd quota (--quota-backend-bytes, default 2 GB) plus 1 GB. etcd then recovers automatically. Check with %s' "$place" "$(at "$host" "df -h $place")"
     else
-      found 20 4 "$host" 'the disk of %s is full. Old journals may go at once. Then remove what does not belong there, and the rest comes back by itself: %s' "$place" "$(at "$host" "journalctl --vacuum-size=100M; du -xah $place") | sort -h | tail"
+      found 20 4 "$host" 'the disk of %s is full. Old journals are safe to delete. Then remove other unneeded files, and the host will recover: %s' "$place" "$(at "$host" "journalctl --vacuum-size=100M; du -xah $place") | sort -h | tail"
     fi
   elif [ -n "${said[$host little]-}" ]; then
     read -r size place <<< "${said[$host little]}"
-    found 80 4 "$host" 'only %s MB are left for %s. Look with %s' "$size" "$place" "$(at "$host" 'du -xh --max-depth=3 /var') | sort -h | tail"
+    found 80 4 "$host" 'only %s MB are left for %s. Check with %s' "$size" "$place" "$(at "$host" 'du -xh --max-depth=3 /var') | sort -h | tail"
   elif [ -z "${said[$host space]-}" ]; then
-    found 10 5 '' '%s does not say how much space is left. Look with %s' "$host" "$(at "$host" df)"
+    found 10 5 '' 'cannot read the free disk space on %s. Check with %s' "$host" "$(at "$host" df)"
   fi
 }
 
@@ -136,7 +136,7 @@ judge_manifest() {
 # The programs that serve nobody else, and those that do not depend on etcd.
 judge_programs() {
   local program
-  if [ -n "${said[$host programs]-}" ]; then found 10 5 '' '%s does not say which programs run. Look with %s' "$host" "$(at "$host" 'ps aux')"; fi
+  if [ -n "${said[$host programs]-}" ]; then found 10 5 '' 'cannot list the processes on %s. Check with %s' "$host" "$(at "$host" 'ps aux')"; fi
   if [ -n "${said[$host kubelet-ended]-}" ]; then
     if [ -n "${said[$host stopped-kubelet]-}" ]; then state[$host]=explained; fi
     found 45 4 "$host" 'the certificate of its kubelet expired on %s. %s' "${said[$host kubelet-ended]}" "$(renewal)"
@@ -146,7 +146,7 @@ judge_programs() {
   fi
   for program in haproxy keepalived; do
     if [ -n "${said[$host stopped-$program]-}" ]; then
-      found 70 4 "$host" '%s does not run%s. Is its file broken? Put back the planned one: %s' "$program" "$(words "$program")" "$(repair "systemctl status $program")"
+      found 70 4 "$host" '%s does not run%s. If its config is broken, restore the planned one: %s' "$program" "$(words "$program")" "$(repair "systemctl status $program")"
     fi
   done
   # Without an API server on their own host they end, too.
@@ -155,10 +155,10 @@ judge_programs() {
     if [ -z "${said[$host stopped-$program]-}" ]; then continue; fi
     if starts "$program"; then wait_for "$program" && continue; fi
     if [[ ${said[$host words-$program]-} = *[Ll]eaderelection' lost'* ]]; then
-      found 85 4 "$host" '%s exited because it could not write to etcd. It comes back by itself, within five minutes: %s' "$program" ./status.sh
+      found 85 4 "$host" '%s exited because it could not write to etcd. It restarts automatically within five minutes: %s' "$program" ./status.sh
       continue
     fi
-    found 70 4 "$host" '%s does not run%s. Is its manifest broken or gone? Put back the planned one: %s' "$program" "$(words "$program")" "$(put_back "$program")"
+    found 70 4 "$host" '%s does not run%s. If its manifest is broken or missing, restore the planned one: %s' "$program" "$(words "$program")" "$(put_back "$program")"
   done
 }
 # repair COMMAND: what puts the files of the host back as they are planned, or else what shows the broken one.
@@ -170,13 +170,13 @@ judge_api() {
   if [ "${state[$host]}" != answers ] || [ "${said[$host api]-}" != silent ] || [ "${said[$host etcd]-}" = silent ]; then return; fi
   if starts kube-apiserver; then wait_for kube-apiserver && return; fi
   if [[ ${said[$host words-kube-apiserver]-} = *'audit policy'* ]]; then
-    found 65 4 "$host" 'the API server refuses its audit policy%s. %s' "$(words kube-apiserver)" "$(runbook repair-api-server "--master $host" "$(at "$host" 'grep audit-policy-file /etc/kubernetes/manifests/kube-apiserver.yaml')")"
+    found 65 4 "$host" 'the API server rejects its audit policy%s. %s' "$(words kube-apiserver)" "$(runbook repair-api-server "--master $host" "$(at "$host" 'grep audit-policy-file /etc/kubernetes/manifests/kube-apiserver.yaml')")"
   elif [ -n "${said[$host stopped-kube-apiserver]-}" ]; then
-    found 65 4 "$host" 'the API server does not run%s. Is its manifest broken or gone? Put back the planned one: %s' "$(words kube-apiserver)" "$(put_back kube-apiserver)"
+    found 65 4 "$host" 'the API server does not run%s. If its manifest is broken or missing, restore the planned one: %s' "$(words kube-apiserver)" "$(put_back kube-apiserver)"
   elif [ -n "$slowest" ]; then
-    found 74 4 "$host" 'the API server is not ready%s. It may be waiting for etcd. Look again when etcd is well: %s' "$(words kube-apiserver)" ./status.sh
+    found 74 4 "$host" 'the API server is not ready%s. It may be waiting for etcd. Check again when etcd is healthy: %s' "$(words kube-apiserver)" ./status.sh
   else
-    found 65 4 "$host" 'the API server is not ready%s. It comes back by itself: wait a minute, then %s' "$(words kube-apiserver)" ./status.sh
+    found 65 4 "$host" 'the API server is not ready%s. It recovers automatically: wait a minute, then %s' "$(words kube-apiserver)" ./status.sh
   fi
 }
 
@@ -194,9 +194,9 @@ judge_speed() {
   if [ -z "$slowest" ]; then return; fi
   printf -v seconds '%d.%02d' $((most / 1000)) $((most % 1000 / 10))
   if [ "${#slow[@]}" = 1 ]; then
-    found "$rank" 4 "$slowest" 'etcd needs %s s for an answer or a write. Is its disk slow, or the host busy? Look with %s' "$seconds" "$(at "$slowest" 'vmstat 1 5')"
+    found "$rank" 4 "$slowest" 'etcd takes %s s to respond or write. Is the disk slow or the host overloaded? Check with %s' "$seconds" "$(at "$slowest" 'vmstat 1 5')"
   else
-    found "$rank" 4 '' 'etcd is slow on %s: it needs up to %s s for an answer or a write. Are their disks on the same storage? Is a host busy? Look with %s' "${slow[*]}" "$seconds" "$(at "$slowest" 'vmstat 1 5')"
+    found "$rank" 4 '' 'etcd is slow on %s: it takes up to %s s to respond or write. Do their disks share storage? Is a host overloaded? Check with %s' "${slow[*]}" "$seconds" "$(at "$slowest" 'vmstat 1 5')"
   fi
 }
 
@@ -230,17 +230,17 @@ judge_etcd() {
     return
   fi
   for host in "${given_up[@]}"; do
-    found 60 4 "$host" 'etcd has gone on without it. With its old disk it could begin the old cluster again: keep it off until this asks for it: %s' "$(for_good)"
+    found 60 4 "$host" 'etcd has continued without this master. With its old disk it could form the old cluster again: keep it powered off until prompted by %s' "$(for_good)"
   done
   for host in "${gone[@]}"; do
-    found 60 5 '' '%s does not answer: %s. Is it off? Switch it on, and it comes back by itself. %s' "$host" "${why[$host]}" "$(for_good "$(tell 'Lost permanently?') ")"
+    found 60 5 '' '%s does not answer: %s. If it is off, power it on and it will recover. %s' "$host" "${why[$host]}" "$(for_good "$(tell 'Lost permanently?') ")"
   done
   for host in "${broken[@]}"; do found 60 4 "$host" '%s %s' "$(why_broken)" "$(for_good)"; done
   # Without a majority the others wait for those that are lost.
   if [ -z "$serving" ] && { [ -n "$others" ] || [ "$lost" != 0 ]; }; then return; fi
   for host in "${waits[@]}"; do
     if [ -n "${said[$host stopped-etcd]-}" ]; then wait_for etcd && continue; fi
-    found 62 4 "$host" 'etcd runs and does not answer%s. It comes back by itself: wait a minute, then %s' "$(words etcd)" ./status.sh
+    found 62 4 "$host" 'etcd is running but does not answer%s. It recovers automatically: wait a minute, then %s' "$(words etcd)" ./status.sh
   done
 }
 # knows MASTER OTHER: whether the etcd of a master has the other one among its members.
@@ -263,7 +263,7 @@ two_clusters() {
     for other in $masters; do
       if [ "${said[$one members]-}" = "${said[$other members]-}" ]; then continue; fi
       if knows "$one" "$one" && knows "$other" "$other" && ! knows "$one" "$other" && ! knows "$other" "$one"; then
-        found 20 4 '' 'there are two clusters: %s and %s are not members of the same etcd, and both take writes. Switch off every master but the one that recover-quorum has kept, then %s' "$one" "$other" ./status.sh
+        found 20 4 '' 'split brain: %s and %s belong to different etcd clusters, and both accept writes. Power off every master except the one that recover-quorum kept, then %s' "$one" "$other" ./status.sh
         return
       fi
     done
@@ -274,11 +274,11 @@ two_clusters() {
 why_broken() {
   local last=${said[$host words-etcd]-}
   if [ -n "${said[$host read-only]-}" ]; then
-    tell 'etcd does not run, because %s can only be read. The kernel does that to a disk that fails. Reboot the host once. Is it still so? Then it needs another disk, or another machine, and this:' "${said[$host read-only]}"
+    tell 'etcd does not run because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine and run:' "${said[$host read-only]}"
   elif [ "$last" = 'a runbook has stopped it' ]; then
-    tell 'etcd does not run: %s. Has that one not ended? Type the same command again. Was it recover-quorum, and has it ended?' "$last"
+    tell 'etcd does not run: %s. If that runbook did not finish, run the same command again. If it was recover-quorum and it finished:' "$last"
   else
-    tell 'etcd does not run%s. Are its data or its disk broken?' "$(words etcd)"
+    tell 'etcd does not run%s. Is its data or disk damaged?' "$(words etcd)"
   fi
 }
 # for_good [QUESTION]: what to do about a host that does not come back. Nobody gives one up before etcd works without it.
@@ -292,7 +292,7 @@ for_good() {
   fi
   if [ -n "$also" ]; then question="$(tell 'Lost permanently, and %s, too?' "${also#,}") "; fi
   if [ -z "$serving" ]; then
-    tell 'Look again when the others work: %s' ./status.sh
+    tell 'Check again when the others are healthy: %s' ./status.sh
   elif [ "$host" = '@arbiter@' ]; then
     echo "$question$(runbook replace-arbiter '' "$(by_hand)")"
   else
@@ -306,7 +306,7 @@ judge_lost_majority() {
   if [ "${#gone[@]}" != 0 ]; then all=5; fi
   if [ "${#gone[@]}" = "$whole" ]; then
     host=${gone[0]}
-    found 60 5 '' 'no master answers: %s. Is it your own network? Are they off? Switch them on, and the cluster comes back by itself. Lost permanently? Set up new ones, then %s' "${why[$host]}" "./restore-cluster.sh --snapshot ${last:-FILE}"
+    found 60 5 '' 'no master answers: %s. Check your own network. If they are off, power them on and the cluster will recover. If they are lost permanently, set up new ones, then %s' "${why[$host]}" "./restore-cluster.sh --snapshot ${last:-FILE}"
     return
   fi
   # The data of a running member with the newest ones are kept, before those of one that does not run. Nothing can be restored to a failed disk.
@@ -331,13 +331,13 @@ judge_lost_majority() {
   if [ -n "$left" ] && [ "${#broken[@]}" = 0 ]; then
     cure="$(tell 'All lost permanently?') $(runbook recover-quorum '' "$(by_hand)")"
   elif [ -n "$left" ]; then
-    cure="$(tell 'All lost permanently, and may the last writes be missing?') $(runbook recover-quorum "--survivor $left" "$(by_hand)")"
+    cure="$(tell 'All lost permanently, and can you accept losing the last writes?') $(runbook recover-quorum "--survivor $left" "$(by_hand)")"
   elif [ "${#waits[@]}" != 0 ]; then
     cure="$(tell 'All lost permanently?') $(runbook back-up-arbiter '' "$(by_hand)")"
   else
     cure=$(tell 'All lost permanently? The disk of %s can still be read. Save its data: %s. Then set up new masters, and %s' "$readable" "$(at "$readable" "cat ${said[$readable read-only]}/member/snap/db") > etcd.db" './restore-cluster.sh --snapshot etcd.db')
   fi
-  found 60 "$all" '' 'etcd has no majority: %s. Can you switch on or repair one of them? Do that, and the cluster comes back by itself. %s' "${what#, }" "$cure"
+  found 60 "$all" '' 'etcd has no quorum: %s. If you can, power on or repair one of them, and the cluster will recover. %s' "${what#, }" "$cure"
 }
 last_backup() {
   find "$backups" -name etcd.db 2> /dev/null | sort | tail -n 1 || true
@@ -362,22 +362,22 @@ judge_members() {
       other=${other%% *}
       if [ "${state[$other]-}" = answers ] && [ "${said[$other api]-}" = ready ]; then cut_off "$(tell 'API server')"; fi
       ;;
-    'no: '*) found 75 4 '' '%s. Does a runbook work now? Wait for its end. Was one ended before? Run the same one again' "${order#no: }" ;;
-    *) found 10 5 '' '%s does not say whether the masters are in order. Ask again: %s' "$host" ./status.sh ;;
+    'no: '*) found 75 4 '' '%s. If a runbook is running, wait for it to finish. If one was interrupted, run it again' "${order#no: }" ;;
+    *) found 10 5 '' '%s did not report the state of the masters. Run again: %s' "$host" ./status.sh ;;
   esac
   case $alarms in
-    *NOSPACE*) found 55 4 '' 'etcd has no space left, and refuses writes. %s' "$(runbook free-space '' "$(tell 'Free its space')")" ;;
-    *[a-zA-Z]*) found 55 4 '' 'etcd: %s. The data of one member differ. Find its name with %s' "$alarms" "$(at "$host" 'journalctl -b | grep -i corrupt')" ;;
+    *NOSPACE*) found 55 4 '' 'etcd has no space left and rejects writes. %s' "$(runbook free-space '' "$(tell 'Free its space')")" ;;
+    *[a-zA-Z]*) found 55 4 '' 'etcd: %s. One member has inconsistent data. Find its name with %s' "$alarms" "$(at "$host" 'journalctl -b | grep -i corrupt')" ;;
   esac
   read -r size quota <<< "${said[$host size]-}" || true
   if [ -n "$quota" ] && [ $((size * 5)) -gt $((quota * 4)) ] && [[ $alarms != *NOSPACE* ]]; then
-    found 80 4 "$host" 'etcd has %s MB of the %s MB that it may have. %s' "$size" "$quota" "$(runbook free-space '' "$(tell 'Free its space')")"
+    found 80 4 "$host" 'etcd uses %s MB of its %s MB quota. %s' "$size" "$quota" "$(runbook free-space '' "$(tell 'Free its space')")"
   fi
 }
 # cut_off WHAT: the host does not reach something on another one that works.
 cut_off() {
   if [ -z "$slowest" ]; then
-    found 66 4 '' '%s does not reach the %s of %s, which works. Is the network between them cut? Try %s' "$host" "$1" "$other" "$(at "$host" "ping -c 3 $(address_of "$other")")"
+    found 66 4 '' '%s cannot reach the %s on %s, which is running. Check the network between them: %s' "$host" "$1" "$other" "$(at "$host" "ping -c 3 $(address_of "$other")")"
   fi
 }
 
@@ -445,7 +445,7 @@ judge_runs() {
     if awk '/^END / { open = 0 } $2 == "begins" && $3 !~ /^(tools|backup|prepare|keys)$/ { open = 1 } END { exit !open }' "$journal"; then
       # Journals of earlier releases do not have the options.
       given=$(awk -v name="$name" '$2 == name { $1 = $2 = $3 = ""; given = $0 } END { sub(/^ +/, "", given); print given }' "$journal")
-      found 5 0 '' '%s was begun and has not ended. Does it run in another terminal? Let it. If not, go on with the same command as before: %s' "$name" "./$name.sh${given:+ $given}"
+      found 5 0 '' '%s was started and has not finished. If it is running in another terminal, let it finish. Otherwise resume with the same command: %s' "$name" "./$name.sh${given:+ $given}"
     fi
   done
 }

@@ -67,11 +67,11 @@ for host in $masters; do
 done
 # @afterwards@
 judge_backup
-if [ "$code" = 0 ] && [ -s "$work/findings" ]; then tell 'No fault was found. Still to do:'
-elif [ "$code" = 0 ]; then tell 'No fault was found.'; fi
+if [ "$code" = 0 ] && [ -s "$work/findings" ]; then tell 'No problems found. Still to do:'
+elif [ "$code" = 0 ]; then tell 'No problems found.'; fi
 if [ -s "$work/findings" ]; then
   # What is true of several hosts is one line.
-  sort -s -n -k 1,1 "$work/findings" | cut -d ' ' -f 2- | awk -v more="$(tell 'Begin with the first line, and look again: %s' ./status.sh)" '
+  sort -s -n -k 1,1 "$work/findings" | cut -d ' ' -f 2- | awk -v more="$(tell 'Fix the first problem, then check again: %s' ./status.sh)" '
     { whole = $0; host = "" }
     $2 ~ /:$/ { host = substr($2, 1, length($2) - 1); whole = substr($0, length($2) + 3) }
     !(whole in hosts) { order[++count] = whole; hosts[whole] = host; next }

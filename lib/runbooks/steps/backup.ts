@@ -21,10 +21,10 @@ export function findTools(hosts: readonly string[]): Step {
   return {
     ...BASH.step('find_tools'),
     id: 'tools',
-    title: text('The programs of etcd are on the hosts'),
+    title: text('The etcd binaries are on the hosts'),
     hosts,
     expect: text(
-      'The version of etcd that runs. Images of etcd do not always have `etcdutl`: put that of the release of etcd into /opt/bin then.',
+      'The running etcd version. If the etcd image has no `etcdutl`, copy it from the etcd release to /opt/bin.',
     ),
     look: 'for tool in $tools; do "$tool" version; done',
     seconds: 20,
@@ -59,7 +59,7 @@ export function backUp(cluster: RunbookCluster, hours = 1): Step {
     }),
     ...(hasKubernetes ? {} : { commands: BASH.commandsOf('do_back_up_etcd', { tool }) }),
     id: 'backup',
-    title: text('A snapshot is proven by a restore, and on your machine'),
+    title: text('A snapshot is verified by a test restore and copied to your machine'),
     hosts: ['workstation'],
     expect: expected(hours),
     look: 'ls -l "$backups"',
@@ -94,7 +94,7 @@ export function backupHasKeys(): Step {
 
 /** What the operator should see after the snapshot. An existing one counts if it is recent enough. */
 function expected(hours: number): RunbookText {
-  const folder = text('A folder of today in `~/.kvorum/backups`. It holds every Secret of the cluster.');
+  const folder = text('A directory dated today in `~/.kvorum/backups`. It contains every Secret in the cluster.');
   if (hours === 0) return folder;
   return hours === 1
     ? text('{folder} One that is younger than an hour is good enough.', { folder })

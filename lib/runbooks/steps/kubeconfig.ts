@@ -16,7 +16,7 @@ export function ownKubeconfig(): Step {
     title: text('You have a valid kubeconfig'),
     hosts: ['workstation'],
     expect: text(
-      'The nodes. The new kubeconfig is /etc/kubernetes/admin.conf of any master, with a server that your machine reaches. It may do everything.',
+      'The list of nodes. The new kubeconfig is /etc/kubernetes/admin.conf from any master, with a server address that your machine can reach. It grants full access.',
     ),
     look: 'kubectl get nodes',
     seconds: 120,

@@ -22,7 +22,7 @@ export function deadMaster(dead: string | undefined): ScriptOption {
 export function otherLostMasters(cluster: RunbookCluster): readonly ScriptOption[] {
   if (!mayLoseMore(cluster)) return [];
   const help = text(
-    'more masters that are lost permanently, with commas between them: each is replaced afterwards (none)',
+    'other permanently lost masters, comma-separated; replace each one afterwards (none)',
   );
   return [{ name: 'lost', type: 'masters', help, otherwise: "''" }];
 }
@@ -32,7 +32,7 @@ export const NEW_ADDRESS: ScriptOption = {
   name: 'address',
   variable: 'new_address',
   type: 'address',
-  help: text('the address of the new machine, where it is another one'),
+  help: text('the new machine address, if it differs'),
   otherwise: '$(address_of "$dead")',
 };
 

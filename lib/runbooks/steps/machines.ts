@@ -17,7 +17,7 @@ export function provideMachine(machine: Machine, expect: RunbookText, isReady = 
   return {
     ...BASH.step('provide_machine', { is_ready: isReady }),
     id: stepId('machine', machine),
-    title: text('The host has a machine that answers'),
+    title: text('The machine is up and reachable'),
     hosts: [machine.name],
     expect,
     isByHand: true,

@@ -8,8 +8,8 @@ import { text } from '../text';
 
 /** The purpose line for changing the number of masters. */
 export function changeOfMasters(from: number, to: number): RunbookText {
-  if (from === to) return text('Exchanges masters that work.');
-  return text('Takes the cluster from {from} masters to {to}.', { from, to });
+  if (from === to) return text('Replaces healthy masters with new ones.');
+  return text('Scales the cluster from {from} masters to {to}.', { from, to });
 }
 
 /** Why the masters cannot be changed to these on any platform. Undefined if they can. */

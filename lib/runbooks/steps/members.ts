@@ -89,8 +89,8 @@ export function othersAnswer(cluster: RunbookCluster, { address, name }: Machine
     id: 'others',
     title: text('Every other etcd member answers'),
     expect: more
-      ? text('Only members that are lost do not answer. Name each of them: one in `--dead`, the others in `--lost`.')
-      : text('Only the member that is being replaced does not answer. If another one is silent, too, stop here.'),
+      ? text('Only the lost members are unreachable. Name all of them: one in `--dead`, the others in `--lost`.')
+      : text('Only the member being replaced is unreachable. If another one is unreachable too, stop here.'),
     effects: [{ type: 'check', except: name, ...(more && { lost: ['$lost'] }) }],
   });
 }
@@ -100,11 +100,11 @@ export function membersAnswerBeforeJoin(cluster: Members, machine: Machine): Ste
   return membersAnswer(cluster, {
     ...BASH.step('others_wait'),
     id: stepId('others-wait', machine),
-    title: text('The members that it joins answer'),
+    title: text('The existing etcd members respond'),
     expect: text('Each member in the list is `started` and `false`, and answers. A lost master is not in it.'),
     hosts: [machine.name],
     seconds: 60,
-    back: text('look at the member that is silent first'),
+    back: text('fix the unreachable member first'),
   });
 }
 
@@ -120,10 +120,10 @@ export function waitForSilence(cluster: RunbookCluster, { name, address }: Machi
   return {
     ...BASH.step('wait_for_silence', { lost: more ? `${address} $lost_addresses` : address, connections }),
     id: 'silence',
-    title: text('The others have heard nothing from the lost member for 15 s'),
+    title: text('The lost member has sent no traffic for 15 s'),
     hosts: ['$others'],
     expect: text(
-      'Nothing: every connection to it has been silent for 15 s, and has little left to send. A removal before that may stop all writes.',
+      'No output: every connection to it has been idle for 15 s and has little unsent data. Removing the member earlier may block all writes.',
     ),
     look: BASH.lines('early_connections', { address, port }),
     seconds: 180,
@@ -168,7 +168,7 @@ export function removeOthersLost(cluster: RunbookCluster): readonly Step[] {
       id: 'remove-others',
       title: text('The members of the other lost masters are removed from etcd'),
       hosts: ['$lost'],
-      expect: text('Only masters that work are in the list, and the one that is replaced now.'),
+      expect: text('The list has only the healthy masters and the one being replaced.'),
       look: 'etcdctl member list',
       seconds: 120,
       back: text('none is needed: replace each of them afterwards, too, with `--dead` and its name'),

@@ -17,7 +17,7 @@ export function rightKubectl(): Step {
     expect: text('The same text on your machine and on a master.'),
     look: UID,
     seconds: 120,
-    back: text('choose the right context of kubectl, and start again'),
+    back: text('switch to the right kubectl context and start again'),
     effects: [],
   };
 }
@@ -27,9 +27,9 @@ export function drain(machine: Machine): Step {
   return {
     ...BASH.step('drain'),
     id: stepId('drain', machine),
-    title: text('Pods have left the host'),
+    title: text('The node is drained'),
     hosts: [machine.name],
-    expect: text('Only Pods of DaemonSets and the static ones of the master are left.'),
+    expect: text('Only DaemonSet Pods and static Pods are left.'),
     look: 'kubectl get pods --all-namespaces -o wide',
     seconds: 600,
     takes: '1 s',
@@ -44,7 +44,7 @@ export function forgetNode(machine: Machine): Step {
   return {
     ...BASH.step('forget_node'),
     id: stepId('node', machine),
-    title: text('The API has no node of its name'),
+    title: text('The Node object is deleted'),
     hosts: [name],
     expect: text('The node is not listed.'),
     look: 'kubectl get nodes',
@@ -60,7 +60,7 @@ export function forgetWorker(machine: Machine): Step {
   return {
     ...BASH.step('forget_worker'),
     id: stepId('worker-node', machine),
-    title: text('The API has no worker of its name'),
+    title: text('The Node object of the worker is deleted'),
     hosts: [machine.name],
     expect: text('The node is not listed.'),
     look: 'kubectl get nodes',
@@ -91,7 +91,7 @@ export function uncordon({ name }: Machine): Step {
   return {
     ...BASH.step('uncordon'),
     id: `uncordon-${name}`,
-    title: text('The host takes Pods again'),
+    title: text('The node is uncordoned'),
     hosts: [name],
     expect: text('No `SchedulingDisabled` is left.'),
     look: 'kubectl get nodes',

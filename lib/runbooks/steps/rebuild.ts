@@ -16,7 +16,7 @@ export const SINCE_NEW_IMAGE: ScriptOption = {
   name: 'since',
   type: 'time',
   help: text(
-    'masters that were installed after this time have the new image already: the day on which it came, 2026-03-01',
+    'the release date of the new image, such as 2026-03-01; masters installed after it are skipped',
   ),
 };
 
@@ -52,10 +52,10 @@ export function rebuildMachine(provided: Step): Step {
   return {
     ...provided,
     kind: 'rebuild_machine',
-    title: text('The host has a new machine that answers'),
+    title: text('The new machine is up and reachable'),
     question: `${UNLESS_OLD}\n${provided.question}`,
     expect: text(
-      'The old machine and its disk are no longer needed. Make it again from the new image, with the same name and address. {task}',
+      'The old machine and its disk are no longer needed. Recreate it from the new image with the same name and address. {task}',
       { task: provided.expect },
     ),
     look: 'ls -l /etc/machine-id',

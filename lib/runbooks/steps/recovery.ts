@@ -43,10 +43,10 @@ export function stillSilent({ masterNames }: RunbookCluster): Step {
   return {
     ...BASH.step('still_silent'),
     id: 'silent',
-    title: text('The masters that did not answer still do not'),
+    title: text('The lost masters are still unreachable'),
     hosts: masterNames,
     expect: text(
-      'ssh does not reach them. They must have no power: two of them with their old disks would be the old cluster.',
+      'ssh cannot reach them. Keep them powered off: two of them with their old disks would form the old cluster again.',
     ),
     seconds: 5,
     back: text('nothing was stopped yet'),
@@ -60,8 +60,8 @@ export function stillLost(cluster: RunbookCluster): Step {
     ...stillSilent(cluster),
     ...BASH.step('still_lost'),
     id: 'lost',
-    title: text('The majority is still lost'),
-    expect: text('An error on each master that answers: etcd finds no leader. Those that did not answer still do not.'),
+    title: text('Quorum is still lost'),
+    expect: text('An error on each reachable master: etcd has no leader. The lost masters are still unreachable.'),
     look: 'etcdctl endpoint health',
     effects: [{ type: 'look again' }],
   };
@@ -73,13 +73,13 @@ export function fence({ unit, places }: RunbookCluster): Step {
     ...BASH.step('fence', { move_copies: MOVE_COPIES }),
     ...(unit === undefined ? {} : { commands: BASH.commandsOf('do_fence_unit', { unit }) }),
     id: 'fence',
-    title: text('The other masters that answer are out of the way'),
+    title: text('The other reachable masters are stopped'),
     hosts: ['$others'],
-    expect: text('No process of etcd is left on them. Those that do not answer must have no power.'),
+    expect: text('No etcd process is left on them. Unreachable masters must be powered off.'),
     look: 'pgrep -af etcd',
     seconds: 120,
     takes: '10 s',
-    back: text('their data are untouched in {dataDir}: start their etcd again, and nothing has happened', {
+    back: text('their data in {dataDir} is untouched: start etcd on them again', {
       dataDir: places.dataDir,
     }),
     effects: [{ type: 'fence', hosts: ['$others'] }],
@@ -95,10 +95,10 @@ export function salvage({ places, etcd }: RunbookCluster): Step {
   return {
     ...BASH.step('salvage', { data_dir: places.dataDir, pki }),
     id: 'salvage',
-    title: text('The data of the survivor are in a snapshot'),
+    title: text('The data of the surviving master is saved in a snapshot'),
     hosts: ['$survivor'],
     expect: text(
-      'A snapshot of etcd {version}. The data themselves stay as they are. Where etcd cannot read its own log, it is made of `member/snap/db`.',
+      'An etcd {version} snapshot. The data itself is unchanged. If etcd cannot read its WAL, the snapshot is made from `member/snap/db`.',
       { version: etcd.version },
     ),
     look: 'ls -l /var/lib/kvorum/snapshot.db',
@@ -114,7 +114,7 @@ export function endRecovery(): Step {
   return {
     ...BASH.step('end_recovery'),
     id: 'end',
-    title: text('The recovery is over'),
+    title: text('The recovery is complete'),
     hosts: ['$survivor'],
     expect: text('The file is gone.'),
     look: 'ls /var/lib/kvorum/recovery',

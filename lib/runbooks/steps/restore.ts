@@ -14,14 +14,14 @@ export const SNAPSHOT: ScriptOption = { name: 'snapshot', type: 'file', help: te
 export const ROUND: ScriptOption = {
   name: 'round',
   type: 'word',
-  help: text('another number each time that the same snapshot is restored again (1)'),
+  help: text('a new number each time you restore the same snapshot again (1)'),
   otherwise: '1',
 };
 /** The option that allows a snapshot whose members are other machines. */
 export const FOREIGN: ScriptOption = {
   name: 'foreign',
   type: 'word',
-  help: text('yes, where the snapshot is of a cluster on other machines (no)'),
+  help: text('yes if the snapshot comes from a cluster on other machines (no)'),
   otherwise: 'no',
 };
 
@@ -70,12 +70,12 @@ export function prepareRestore(cluster: RunbookCluster, hosts: readonly string[]
     ...BASH.step('prepare_restore', values),
     commands: isThere ? others : [send!, ...others],
     id: 'prepare',
-    title: text('The snapshot is restored beside the data of etcd'),
+    title: text('The snapshot is restored next to the current etcd data'),
     hosts,
     expect: isThere
-      ? text('The folder is there.')
+      ? text('The directory exists.')
       : text(
-          'The folder is there. A snapshot that is cut off, damaged or empty fails here, before anything is stopped.',
+          'The directory exists. A truncated, corrupt or empty snapshot fails here, before anything is stopped.',
         ),
     look: `ls ${dataDir}`,
     seconds: 600,
@@ -97,9 +97,9 @@ export function swapData(cluster: RunbookCluster, hosts: readonly string[]): Ste
   return {
     ...BASH.step('swap_data', { data_dir: dataDir }),
     id: 'swap',
-    title: text('The restored data are in place'),
+    title: text('The restored data is in place'),
     hosts,
-    expect: text('The old data are in {dataDir}/replaced-*. Remove them when you no longer need them.', { dataDir }),
+    expect: text('The old data is in {dataDir}/replaced-*. Remove it when you no longer need it.', { dataDir }),
     look: `ls ${dataDir}`,
     seconds: 60,
     takes: '0.1 s',
@@ -113,7 +113,7 @@ export function endRestore(): Step {
   return {
     ...BASH.step('end_restore'),
     id: 'end',
-    title: text('The restore is over'),
+    title: text('The restore is complete'),
     hosts: ['$survivor'],
     expect: text('The file is there.'),
     look: 'ls "$restored"',

@@ -68,12 +68,12 @@ export function readyForEtcd({ masterNames, etcd }: RunbookCluster, to: EtcdVers
       more: name === undefined ? '' : BASH.lines(name, { next, oldest: OLDEST_3_5 }),
     }),
     id: 'ready',
-    title: text('Every member can become etcd {next}', { next }),
+    title: text('Every member can be upgraded to etcd {next}', { next }),
     hosts: masterNames,
     expect:
       isNew && next === '3.6'
         ? text(
-            'etcd 3.5.{patch} or later on each host. Older ones bring members back that were removed. Take them to the newest patch level of 3.5 first, one at a time.',
+            'etcd 3.5.{patch} or later on each host. With older versions, removed members reappear. Upgrade them to the latest 3.5 patch release first, one at a time.',
             { patch: OLDEST_3_5 },
           )
         : text('The version that runs, on each host.'),
@@ -104,7 +104,7 @@ interface NewPrograms {
 /** The option that names the new binaries, if the runbook copies them. */
 export function programsOption(folder: string | undefined, names: readonly string[]): readonly ScriptOption[] {
   if (folder === undefined) return [];
-  const help = text('a folder on this machine with the new {names}', { names: listed(names) });
+  const help = text('a local directory with the new {names}', { names: listed(names) });
   return [{ name: 'programs', type: 'folder', help }];
 }
 
@@ -117,12 +117,12 @@ export function newPrograms({ id, kind, hosts, names, find, version, folder, hin
   const files = [...names].reverse().map((name) => `${folder}/${name}`);
   return {
     ...{ id, kind, hosts },
-    title: text('The new {first} is there', { first }),
+    title: text('The new {first} is installed', { first }),
     question: BASH.lines('is_new_program', { find, version, name: first }),
     commands: folder === undefined ? [] : [...copies, ...BASH.commandsOf('take_programs', { files: files.join(' ') })],
     expect:
       folder === undefined
-        ? text('Install {names} {version}, by packages or as you do it elsewhere. {hint}', {
+        ? text('Install {names} {version} from packages or by your usual method. {hint}', {
             ...{ names: names.join(', '), version: shown, hint },
           })
         : text('Version {shown}.', { shown }),

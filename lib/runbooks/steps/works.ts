@@ -20,7 +20,7 @@ export function masterWorks(cluster: RunbookCluster, machine: Machine, mayBeHalf
     title: text('The master works: etcd, API server, controllers, node'),
     hosts: [name],
     expect: text(
-      'Every endpoint of etcd is healthy, and {master} itself says `ok`. That a node is Ready proves nothing yet: it stays so for 40 seconds after its death.',
+      'Every etcd endpoint is healthy, and {master} returns `ok`. Ready alone proves nothing: a node stays Ready for 40 seconds after it fails.',
       { master: name.startsWith('$') ? text('the master') : name },
     ),
     look: 'etcdctl endpoint health --cluster && kubectl get --raw /readyz && kubectl get node "$host"',
@@ -38,7 +38,7 @@ function withoutMember(step: Step): Step {
     ...step,
     title: text('The master works: API server, controllers, node'),
     question: BASH.lines('is_master_without_member_works'),
-    expect: text('The master itself says `ok`, which it does only while it reaches etcd, and its node is Ready.'),
+    expect: text('The master returns `ok`, which means that it reaches etcd, and its node is Ready.'),
     look: 'curl --insecure "https://$address:6443/readyz" && kubectl get node "$host"',
   };
 }

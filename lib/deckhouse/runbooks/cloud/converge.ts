@@ -52,7 +52,7 @@ export function setReplicas(cluster: DeckhouseRunbookCluster, count: number): St
     expect: inBothForms(
       cluster,
       text(
-        'In the installer: `dhctl terraform check` finds no changes. Then `dhctl config edit provider-cluster-configuration`: set `masterNodeGroup.replicas` to {count}. Where there are `externalIPAddresses`, they are as many.',
+        'In the installer: check that `dhctl terraform check` finds no changes. Then `dhctl config edit provider-cluster-configuration`: set `masterNodeGroup.replicas` to {count}. If `externalIPAddresses` is set, it needs the same number of entries.',
         { count },
       ),
       text('set its `minPerZone` and `maxPerZone` to {count}, and edit the old configuration too if it still exists.', {
@@ -99,7 +99,7 @@ export function comeByConverge(machine: Machine, all: readonly RunbookHost[]): S
     id: stepId('join', machine),
     title: text('The host is a master'),
     hosts: [machine.name],
-    expect: text('In the installer: `dhctl converge`. {names} come. Answer no to a question about any other machine.', {
+    expect: text('In the installer: `dhctl converge`. It creates {names}. Answer no to prompts about any other machine.', {
       names: listed(all.map(({ name }) => name)),
     }),
     isByHand: true,
@@ -119,7 +119,7 @@ export function anotherLeads(cluster: DeckhouseRunbookCluster, machine: Machine)
   return {
     ...BASH.step('hand_over', { hand_over: handOver(cluster) }),
     id: stepId('hand-over', machine),
-    title: text('Another member leads etcd'),
+    title: text('Another member is the etcd leader'),
     hosts: [machine.name],
     expect: text('`IS LEADER` is false on this host.'),
     look: 'etcdctl endpoint status -w table',
@@ -132,11 +132,11 @@ export function anotherLeads(cluster: DeckhouseRunbookCluster, machine: Machine)
 /** How the operator should answer the converge. It prompts before each master, but does not check that the others are healthy. */
 function answersAbout(name: string, then: readonly RunbookHost[]): RunbookText {
   const answers = text(
-    'In the installer: `dhctl converge`, unless it is at work. Say yes to its questions about {name} and the number of masters, and no to those about other machines.',
+    'In the installer: `dhctl converge`, unless it is already running. Answer yes to prompts about {name} and the number of masters, and no to those about other machines.',
     { name },
   );
   if (then.length === 0) return answers;
-  return text('{answers} Next: {next}, each once this script names it. Leave its question open until then.', {
+  return text('{answers} Next: {next}. Do not answer the prompt for a machine until this script names it.', {
     answers,
     next: listed(then.map((host) => host.name)),
   });
@@ -181,7 +181,7 @@ export function comeBackByConverge(machine: Machine): Step {
     kind: 'come_back_by_converge',
     title: text('The new machine is a master'),
     question: `${UNLESS_OLD}\n${IS_MASTER}`,
-    expect: text('The converge goes on by itself. If ssh refuses the new host key: `ssh-keygen -R` with the address.'),
+    expect: text('The converge continues automatically. If ssh rejects the new host key: `ssh-keygen -R` with the address.'),
     back: text('start the converge again: it goes on where it was'),
   };
 }

@@ -15,7 +15,7 @@ export function pauseConverger(): Step {
   return {
     ...BASH.step('pause_converger'),
     id: 'converger-off',
-    title: text('Deckhouse makes no machines by itself'),
+    title: text('Automatic converge is disabled'),
     hosts: ['workstation'],
     expect: text('`false`. A GitOps controller that applies the ModuleConfig `terraform-manager` is paused.'),
     look: LOOK,
@@ -32,7 +32,7 @@ export function resumeConverger(): Step {
     ...pauseConverger(),
     ...BASH.step('resume_converger'),
     id: 'converger-on',
-    title: text('Deckhouse looks after its machines again'),
+    title: text('Automatic converge is enabled again'),
     expect: text('`true`, or nothing. Where you had switched it off yourself, it stays `false`.'),
     back: text('switch it off again, until `dhctl terraform check` finds no changes'),
   };

@@ -50,7 +50,7 @@ export function rebuildCloudMasters(
       ? text('Moves masters to other zones: {names}. Each gets a new machine and a new disk, one by one.', {
           names: listed(moving.map(({ name }) => name)),
         })
-      : text('Gives all masters new machines from a new image, one by one.'),
+      : text('Recreates all master machines from a new image, one at a time.'),
     notFor: text(
       'While a master is lost or broken: fix it first. For a new kernel of the same system: `restart-masters`.',
     ),

@@ -37,9 +37,9 @@ export function replaceCloudMaster(cluster: DeckhouseRunbookCluster, dead?: stri
     name: 'replace-master',
     purpose: text('Replaces a master that is lost permanently.'),
     notFor: text(
-      'For a master that works: `restart-masters` restarts it, `rebuild-masters` makes it again. When the majority is lost: `recover-quorum`.',
+      'For a healthy master: `restart-masters` reboots it, `rebuild-masters` recreates it. If quorum is lost: `recover-quorum`.',
     ),
-    needs: text('The lost machine has no power, or is deleted. {installer}', { installer: INSTALLER }),
+    needs: text('The lost machine is powered off or deleted. {installer}', { installer: INSTALLER }),
     options: [deadMaster(dead), ...otherLostMasters(cluster)],
     opening: [findOthers(cluster), END_IF_IT_WORKS, BASH.lines('find_lost')].join('\n'),
     variables: ['dead_address', 'new_address', 'lost_addresses'],

@@ -16,7 +16,7 @@ const WHICH_STATE: ScriptOption = {
   name: 'state',
   variable: 'which_state',
   type: 'word',
-  help: text('old: dhctl goes on with the machines of the snapshot, where kubectl does not answer (new)'),
+  help: text('old: if kubectl does not answer, dhctl continues with the machines in the snapshot (new)'),
   otherwise: 'new',
 };
 
@@ -33,7 +33,7 @@ export function restoreCloudCluster(cluster: DeckhouseRunbookCluster): Procedure
     needs: isSingle
       ? text('The snapshot. Everything that was written after it is lost.')
       : text(
-          'The snapshot. Everything that was written after it is lost. One master stays, and dhctl makes the others again.',
+          'The snapshot. Everything written after it is lost. One master stays, and dhctl recreates the others.',
         ),
     options: [...options, WHICH_STATE],
     opening: `${opening}\n${BASH.lines('find_state')}`,
@@ -50,7 +50,7 @@ function keepDhctlState(): Step {
     id: 'state',
     title: text('The state of dhctl is in a file on your machine'),
     hosts: ['workstation'],
-    expect: text('The file is there. It holds the keys of the cloud.'),
+    expect: text('The file exists. It contains the cloud credentials.'),
     look: 'ls -l "$dhctl_state"',
     seconds: 60,
     back: text('remove the file'),
@@ -63,7 +63,7 @@ function putDhctlStateBack(): Step {
   return {
     ...BASH.step('put_dhctl_state_back'),
     id: 'state-back',
-    title: text('dhctl knows the machines of today'),
+    title: text('The dhctl state lists the current machines'),
     hosts: ['workstation'],
     expect: text('The file has another name: it ends with `.done`.'),
     look: 'ls -l "$dhctl_state"*',

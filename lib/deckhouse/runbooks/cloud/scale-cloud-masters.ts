@@ -34,7 +34,7 @@ export function scaleCloudMasters(cluster: DeckhouseRunbookCluster, to: readonly
   return {
     name: 'scale-masters',
     purpose: changeOfMasters(masters.length, to.length),
-    notFor: text('While a master is lost or broken: fix it first. A converge would take those away that work.'),
+    notFor: text('While a master is lost or broken: fix it first. A converge would remove the healthy ones.'),
     needs: withQuota(
       text(
         '{installer} The other manifests of the change are applied, and a GitOps controller that applies them is paused.',

@@ -38,7 +38,7 @@ export function addNodes({ workers }: DeckhouseRunbookCluster, { groups }: AddNo
   );
   return {
     name: 'add-nodes',
-    purpose: text('Makes a node of a host that the cluster cannot reach by SSH.'),
+    purpose: text('Joins a host that the cluster cannot reach by SSH.'),
     notFor: text('For a host with a StaticInstance: Deckhouse sets it up.'),
     needs: text(
       'The host reaches the masters, and your machine reaches the host. If nobody can log in to it by SSH, take the script there in another way, and run it as root.',
@@ -71,9 +71,9 @@ function checks(): readonly Step[] {
       ...BASH.step('free_host'),
       ...common,
       id: 'host',
-      title: text('The host is free, or on its way into this cluster'),
+      title: text('The host is unused or already joining this cluster'),
       hosts: ['$node'],
-      expect: text('The name that the program has for it, and no kubelet.conf.'),
+      expect: text('The host name from the program, and no kubelet.conf.'),
       look: 'uname -n; ls /etc/kubernetes',
       seconds: 5,
     },

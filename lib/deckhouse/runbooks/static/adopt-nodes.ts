@@ -37,10 +37,10 @@ export function adoptNodes(
   const machines = (nodes ?? ['$node']).map((name) => ({ name, address: '' }));
   return {
     name: 'adopt-nodes',
-    purpose: text('Hands static nodes that a person or dhctl has set up over to Deckhouse.'),
+    purpose: text('Puts static nodes that were set up by hand or by dhctl under Deckhouse management.'),
     notFor: text('For a machine that is not a node yet: a StaticInstance is enough, and Deckhouse sets it up.'),
     needs: text(
-      'In the cluster, the SSHCredentials with which Deckhouse reaches the host. A GitOps controller that applies the manifests is paused: it would lower the count of the group again, and Deckhouse would empty a machine.',
+      'SSHCredentials for the host in the cluster. Pause any GitOps controller that applies the manifests: it would lower the group count again, and Deckhouse would wipe a machine.',
     ),
     options: [
       ...(nodes === undefined
@@ -69,7 +69,7 @@ export function adoptNodes(
     ],
     ...(nodes === undefined ? { cases: known.map((name) => ({ binding: { $node: [name] }, lost: [] })) } : {}),
     afterwards: text(
-      'Set `bootstrapped: false` for the host in the program, and run `kvorum accept`, before you apply its manifests again. Then the GitOps controller may go on.',
+      'Set `bootstrapped: false` for the host in the program and run `kvorum accept` before you apply its manifests again. Then resume the GitOps controller.',
     ),
   };
 }
@@ -100,7 +100,7 @@ function canBeAdopted(machine: Machine): Step {
     title: text('The node can be adopted'),
     hosts: [machine.name],
     expect: text(
-      'The node is Ready, with a group. The SSHCredentials are there, and the count of the group is not above the number of its StaticInstances that run.',
+      'The node is Ready and has a group. The SSHCredentials exist, and the group count does not exceed its number of running StaticInstances.',
     ),
     look: 'kubectl get nodes -L node.deckhouse.io/group && kubectl get nodegroups,staticinstances,sshcredentials',
     seconds: 30,
@@ -150,9 +150,9 @@ function makeRoom(machine: Machine): Step {
   return {
     ...BASH.step('make_room'),
     id: stepId('count', machine),
-    title: text('The group has room for it'),
+    title: text('The group count includes the node'),
     hosts: [machine.name],
-    expect: text('The count is one above the number of its StaticInstances that run.'),
+    expect: text('The count is one more than the number of running StaticInstances in the group.'),
     look: "kubectl get nodegroups -o 'custom-columns=NAME:.metadata.name,COUNT:.spec.staticInstances.count'",
     seconds: 60,
     back: text(

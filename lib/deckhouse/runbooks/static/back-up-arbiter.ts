@@ -21,7 +21,7 @@ export function backUpArbiter(cluster: DeckhouseRunbookCluster): Procedure | Ref
     name: 'back-up-arbiter',
     purpose: text('Saves the data of the arbiter on your machine, after both masters were lost permanently.'),
     notFor: text(
-      'While a master can be switched on again: then the cluster comes back by itself. While etcd takes writes: `back-up`.',
+      'If a master can be powered on again: the cluster then recovers automatically. If etcd accepts writes: `back-up`.',
     ),
     needs: text('Room for a snapshot that nobody else can read: it holds every Secret.'),
     runsEtcd: true,
@@ -45,9 +45,9 @@ function noMajority({ name }: RunbookHost): Step {
   return {
     ...BASH.step('no_majority'),
     id: 'majority',
-    title: text('etcd has no majority'),
+    title: text('etcd has no quorum'),
     hosts: [name],
-    expect: text('An error: etcd finds no leader. Ask the masters, too. If one of them is healthy, use `back-up`.'),
+    expect: text('An error: etcd has no leader. Check the masters too. If one of them is healthy, use `back-up`.'),
     look: 'etcdctl endpoint health',
     seconds: 10,
     back: text('nothing was done yet'),
@@ -64,7 +64,7 @@ function salvageArbiter(cluster: DeckhouseRunbookCluster, { name }: RunbookHost)
     ...salvage(cluster),
     kind: 'salvage_arbiter',
     question: BASH.lines('is_salvage_arbiter'),
-    title: text('The data of the arbiter are in a snapshot'),
+    title: text('The arbiter data is saved in a snapshot'),
     hosts: [name],
     effects: [],
   };
@@ -77,7 +77,7 @@ function keepSnapshot({ name }: RunbookHost): Step {
     id: 'keep',
     title: text('The snapshot is on your machine'),
     hosts: [name],
-    expect: text('A folder `arbiter-*` in `~/.kvorum/backups`. It holds every Secret of the cluster.'),
+    expect: text('A directory `arbiter-*` in `~/.kvorum/backups`. It contains every Secret in the cluster.'),
     look: 'ls -l "$backups"',
     seconds: 600,
     back: text('the data on the arbiter are untouched'),
@@ -93,7 +93,7 @@ function startArbiter(cluster: DeckhouseRunbookCluster, { name }: RunbookHost): 
     title: text('Its etcd runs again'),
     expect: text('A process of etcd. It waits for a master.'),
     look: 'pgrep -af etcd',
-    back: text('look why it does not start: `crictl logs`'),
+    back: text('find out why it does not start: `crictl logs`'),
     effects: [],
   };
 }

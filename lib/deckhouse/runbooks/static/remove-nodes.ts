@@ -34,18 +34,18 @@ export function removeNodes(
     name: 'remove-nodes',
     purpose:
       names === undefined
-        ? text('Takes a worker out of the cluster, and empties its machine.')
+        ? text('Removes a worker from the cluster and wipes its machine.')
         : machines.length === 1
-          ? text('Takes {names} out of the cluster, and empties the machine.', { names })
-          : text('Takes {names} out of the cluster, and empties the machines.', { names }),
+          ? text('Removes {names} from the cluster and wipes the machine.', { names })
+          : text('Removes {names} from the cluster and wipes the machines.', { names }),
     notFor: text(
       'For masters: `scale-masters`. For a machine that never comes back: `kubectl delete node` first, and then this.',
     ),
     needs: text(
-      'Room for the Pods on the other workers. What Pods keep on the disks of the host is lost: move replicated volumes first. A GitOps controller that applies the manifests is paused: it would take these steps back.',
+      'Capacity for the Pods on the other workers. Pod data on local disks is lost: move replicated volumes first. Pause any GitOps controller that applies the manifests: it would revert these steps.',
     ),
     options:
-      nodes === undefined ? [{ name: 'node', type: 'host', hosts: known, help: text('the worker that leaves') }] : [],
+      nodes === undefined ? [{ name: 'node', type: 'host', hosts: known, help: text('the worker to remove') }] : [],
     steps: [
       membersAnswer(cluster),
       rightKubectl(),
@@ -123,7 +123,7 @@ function giveBackWorker(machine: Machine): Step {
   return {
     ...step,
     ...BASH.step('give_back_worker'),
-    expect: text('{expected} A host without a StaticInstance is emptied by the next step.', { expected: step.expect }),
+    expect: text('{expected} A host without a StaticInstance is wiped in the next step.', { expected: step.expect }),
     confirm: machine.name,
     effects: [],
   };
@@ -165,7 +165,7 @@ function forgetWorkerInstance(machine: Machine): Step {
   return {
     ...BASH.step('forget_worker_instance'),
     id: stepId('forget', machine),
-    title: text('Deckhouse does not know the machine any more'),
+    title: text('The machine is no longer registered in Deckhouse'),
     hosts: [machine.name],
     expect: text('Its StaticInstance is not listed.'),
     look: 'kubectl get staticinstances -L node.deckhouse.io/allow-bootstrap',

@@ -20,7 +20,7 @@ export function replaceArbiter(cluster: DeckhouseRunbookCluster): Procedure | Re
     purpose: text('Replaces an etcd arbiter that is lost permanently.'),
     notFor: text('For a lost master: `replace-master`. When a master is lost, too: `recover-quorum`.'),
     needs: text(
-      'A machine with the same address. The old one has no power, or comes back without its disk. Until it is replaced, both masters are needed.',
+      'A machine with the same address. The old one must be powered off or have its disk wiped. Both masters must stay up until the arbiter is replaced.',
     ),
     opening: [`dead=${arbiter.name}`, `new_address=${arbiter.address}`, findOthers(cluster), END_IF_IT_WORKS].join(
       '\n',

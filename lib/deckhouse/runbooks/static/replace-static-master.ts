@@ -46,10 +46,10 @@ export function replaceStaticMaster(cluster: DeckhouseRunbookCluster, dead?: str
     name: 'replace-master',
     purpose: text('Replaces a master that is lost permanently.'),
     notFor: text(
-      'For a master that works: `restart-masters` restarts it. When the majority is lost: `recover-quorum`.',
+      'For a healthy master: `restart-masters` reboots it. If quorum is lost: `recover-quorum`.',
     ),
     needs: text(
-      'A machine with the same address. The old one has no power, or comes back without its disk. One whose disk has failed needs another disk.',
+      'A machine with the same address. The old one must be powered off or have its disk wiped. A failed disk must be replaced.',
     ),
     options: [deadMaster(dead), ...otherLostMasters(cluster)],
     opening: [

@@ -52,14 +52,14 @@ export function restoreStaticCluster(cluster: DeckhouseRunbookCluster, dhctl?: S
   const whenApiAnswers = dhctl?.putBack ?? [];
   return {
     name: 'restore-cluster',
-    purpose: text('Takes the whole cluster back to a snapshot.'),
+    purpose: text('Restores the whole cluster from a snapshot.'),
     notFor: text(
       'For single objects: `restore-objects`. When masters are lost: `recover-quorum` keeps what is newer than the snapshot.',
     ),
     needs: isSingle
       ? text('The snapshot. Everything that was written after it is lost.')
       : text(
-          'The snapshot. Everything that was written after it is lost. One master stays, and Deckhouse empties the others.',
+          'The snapshot. Everything written after it is lost. One master stays, and Deckhouse wipes the others.',
         ),
     options: [
       SNAPSHOT,

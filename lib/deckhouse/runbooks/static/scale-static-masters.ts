@@ -28,7 +28,7 @@ import {
 
 /** Warns against changing the masters while one is lost. */
 export const NOT_WHILE_LOST = text(
-  'While a master is lost: bring it back first. None may leave beside one that is silent.',
+  'While a master is lost: bring it back first. Do not remove a master while another is unreachable.',
 );
 
 /**

@@ -73,7 +73,7 @@ export function scaleBesideArbiter(
     name: 'scale-masters',
     purpose: purposeOf([before.length, known !== undefined], [to.length, arbiter !== undefined]),
     notFor: text(
-      'While a master or the arbiter is lost: `replace-master`, `replace-arbiter`. None may leave beside one that is silent.',
+      'While a master or the arbiter is lost: `replace-master`, `replace-arbiter`. Do not remove a member while another is unreachable.',
     ),
     needs: needsOf(arrived),
     newHosts: arrived,
@@ -226,5 +226,5 @@ function purposeOf(from: Form, to: Form): RunbookText {
     if (count === 1) return text('1 master');
     return count < 5 ? text('3 masters') : text('{count} masters', { count });
   };
-  return text('Takes the cluster from {from} to {to}.', { from: form(from), to: form(to) });
+  return text('Scales the cluster from {from} to {to}.', { from: form(from), to: form(to) });
 }

@@ -44,7 +44,7 @@ export function nameArbiter(machine: Machine): Step {
     ...BASH.step('name_arbiter'),
     title: IS_IT,
     expect: text(
-      'Its member is in the list, `started` and `false` at the end. While it only learns, it does not count.',
+      'Its member is listed as `started`, with `false` at the end. A learner does not count toward quorum.',
     ),
     look: 'etcdctl member list',
     seconds: 900,
@@ -57,7 +57,7 @@ export function arbiterHasRoom(): Step {
   return {
     ...makeRoomInGroup(),
     ...BASH.step('arbiter_has_room'),
-    title: text('The group of the arbiter has room for it'),
+    title: text('The arbiter group count includes the node'),
     expect: text('`1`.'),
     look: "kubectl get nodegroup arbiter -o 'jsonpath={.spec.staticInstances.count}'",
   };

@@ -19,7 +19,7 @@ export function queueEmpty(id = 'queue'): Step {
   return {
     ...BASH.step('queue_empty'),
     id,
-    title: text('The queue of Deckhouse is empty'),
+    title: text('The Deckhouse queue is empty'),
     hosts: ['workstation'],
     expect: text('The last line is `no tasks to handle`. A task that fails again and again has to be fixed first.'),
     look: QUEUE,
@@ -80,10 +80,10 @@ export function remainingWork(
   return {
     ...BASH.step('remaining_work', managerCheck(release)),
     id: `remaining-${leaving.name}`,
-    title: text('The other masters work, each asked by itself'),
+    title: text('Each of the other masters is healthy'),
     hosts,
     expect: text(
-      'On each of them its own etcd and its own API server answer. If one does not, no other master may leave.',
+      'The local etcd and API server respond on each of them. If one does not, do not remove any other master.',
     ),
     look: 'etcdctl endpoint health && kubectl --server="https://$address:6443" get --raw /readyz',
     seconds: 60,

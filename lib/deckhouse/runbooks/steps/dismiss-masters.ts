@@ -41,7 +41,7 @@ export function dismissMasters(
     purpose: changeOfMasters(masters.length, to.length),
     notFor: NOT_WHILE_LOST,
     needs: text(
-      'The group {group}, for static nodes. A GitOps controller that applies the manifests is paused: it would take these steps back.',
+      'The static node group {group}. Pause any GitOps controller that applies the manifests: it would revert these steps.',
       { group },
     ),
     opening: `avoid='${names.join(' ')}' leaving=(${names.join(' ')}) coming=''`,

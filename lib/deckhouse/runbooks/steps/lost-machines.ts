@@ -19,10 +19,10 @@ function releaseOthers(hosts: readonly string[]): Step {
   return {
     ...BASH.step('release_instance'),
     id: 'release',
-    title: text('Deckhouse lets go of the other machines'),
+    title: text('Deckhouse releases the other machines'),
     hosts,
     expect: text(
-      'The label is there. Deckhouse empties the machine as soon as it answers. One without a StaticInstance is left alone.',
+      'The label is set. Deckhouse wipes the machine as soon as it is reachable. A machine without a StaticInstance is left alone.',
     ),
     look: ALLOW,
     // Deckhouse's webhook Pods may have to start first.
@@ -84,7 +84,7 @@ export function releaseAndForget({ name }: Machine): readonly Step[] {
     {
       ...releaseOthers(hosts),
       ...BASH.step('release_lost_instance'),
-      title: text('Deckhouse lets go of the lost machine'),
+      title: text('Deckhouse releases the lost machine'),
     },
     {
       ...forgetOtherNodes(hosts),
@@ -104,7 +104,7 @@ export function askForStaticInstance({ name }: Machine, expect = MASTER_WAITS): 
   return {
     ...BASH.step('instance_waits'),
     id: 'instance',
-    title: text('The machine has a StaticInstance that waits'),
+    title: text('The machine has a pending StaticInstance'),
     hosts: [name],
     expect,
     isByHand: true,
@@ -120,9 +120,9 @@ export function makeRoomInGroup(): Step {
   return {
     ...BASH.step('group_has_room'),
     id: 'group',
-    title: text('The group of masters has room for it'),
+    title: text('The master group count includes the machine'),
     hosts: ['workstation'],
-    expect: text('The count is that of the StaticInstances of masters.'),
+    expect: text('The count equals the number of master StaticInstances.'),
     look: "kubectl get nodegroup master -o 'jsonpath={.spec.staticInstances.count}'",
     seconds: 60,
     back: text('lower the count again while the machine waits'),

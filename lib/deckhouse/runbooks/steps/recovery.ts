@@ -19,12 +19,12 @@ export function notArbiter({ arbiter }: DeckhouseRunbookCluster): string | undef
 export function oneMasterNow({ parts, arbiter }: DeckhouseRunbookCluster): RunbookText {
   if (parts.itself !== undefined) {
     return text(
-      'The cluster has one master now. In the cloud, delete the machines of the others and their disks kubernetes-data-N: two of them with power would be the old cluster. Then start replace-master for each. One dhctl converge makes all of them again.',
+      'The cluster now has one master. In the cloud, delete the other master machines and their kubernetes-data-N disks: two of them running would form the old cluster again. Then run replace-master for each. One dhctl converge recreates all of them.',
     );
   }
   if (arbiter === undefined) return ONE_MASTER_NOW;
   return text(
-    'The cluster has one master now. Bring the other one back with replace-master, then the arbiter with replace-arbiter. Never give both of them power while they have their old disks: they would be the old cluster.',
+    'The cluster now has one master. Bring the other one back with replace-master, then the arbiter with replace-arbiter. Never power on both with their old disks: they would form the old cluster again.',
   );
 }
 
@@ -37,7 +37,7 @@ export function fenceMasters(cluster: DeckhouseRunbookCluster): Step {
   return {
     ...fence(cluster),
     ...BASH.step('fence_static_masters'),
-    expect: text('No process of etcd, no kubelet, and no container. Those that do not answer must have no power.'),
+    expect: text('No etcd process, kubelet or container is running. Unreachable masters must be powered off.'),
     look: 'pgrep -af etcd; systemctl is-active kubelet; crictl ps',
     back: text(
       'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests, remove the empty folder, and run `systemctl enable --now kubelet bashible.timer`',

@@ -15,7 +15,7 @@ export function keepReserve(machine: Machine, isOver: string): Step {
   return {
     ...BASH.step('keep_reserve', { is_over: isOver }),
     id: stepId('reserve', machine),
-    title: text('Machines in reserve stay out'),
+    title: text('Spare machines are blocked from joining'),
     hosts: [machine.name],
     expect: text('Every other StaticInstance in the phase `Pending` has the label, with the value `false`.'),
     look: 'kubectl get staticinstances -L node.deckhouse.io/allow-bootstrap',
@@ -30,7 +30,7 @@ export function freeReserve(): Step {
   return {
     ...BASH.step('free_reserve'),
     id: 'reserve-after',
-    title: text('Machines in reserve are free again'),
+    title: text('Spare machines are available again'),
     hosts: ['workstation'],
     expect: text('None is listed.'),
     look: 'kubectl get staticinstances --selector=kvorum/in-reserve -o name',

@@ -14,12 +14,12 @@ const BASH = new BashFile(source);
 
 /** Prerequisite: the change's other manifests are applied, and no GitOps controller reverts the runbook's steps. */
 export const APPLIED_AND_PAUSED: RunbookText = text(
-  'The other manifests of the change are applied. A GitOps controller that applies them is paused: it would take these steps back.',
+  'Apply the other manifests of the change first. Pause any GitOps controller that applies them: it would revert these steps.',
 );
 
 /** The closing instruction of a change for which manifests were held back. */
 export const ACCEPT = text(
-  'Run `kvorum accept`, and apply the manifests of the next synth. Then the GitOps controller may go on.',
+  'Run `kvorum accept` and apply the manifests from the next synth. Then resume the GitOps controller.',
 );
 
 /** The operator provides a machine for the host that Deckhouse can reach. */
@@ -38,7 +38,7 @@ export function wipeHost(machine: Machine): Step {
   return {
     ...BASH.step('empty_host'),
     id: stepId('clear', machine),
-    title: text('Nothing of an earlier life is on the host'),
+    title: text('The host has no leftovers from a previous installation'),
     hosts: [machine.name],
     expect: text('Neither /var/lib/etcd/member nor /var/lib/bashible. Data of etcd are in /var/lib/etcd-old.'),
     look: 'ls /var/lib/etcd /var/lib/bashible',
@@ -54,7 +54,7 @@ export function announceInstance(machine: Machine): Step {
   return {
     ...BASH.step('announce_instance'),
     id: stepId('instance', machine),
-    title: text('The machine has a StaticInstance that waits'),
+    title: text('The machine has a pending StaticInstance'),
     hosts: [machine.name],
     expect: text('It is listed, and so are its SSHCredentials.'),
     look: 'kubectl get staticinstances,sshcredentials',
@@ -69,9 +69,9 @@ export function openMasterGroup(): Step {
   return {
     ...BASH.step('open_master_group'),
     id: 'group',
-    title: text('The group of masters has room for all of them'),
+    title: text('The master group count includes all of them'),
     hosts: ['workstation'],
-    expect: text('The count is that of the StaticInstances of masters.'),
+    expect: text('The count equals the number of master StaticInstances.'),
     look: "kubectl get nodegroup master -o 'jsonpath={.spec.staticInstances}'",
     seconds: 60,
     back: text('lower the count again while the machines wait'),
@@ -87,7 +87,7 @@ export function takeInInstance(machine: Machine): Step {
     title: text('The host is a master'),
     hosts: [machine.name],
     expect: text(
-      'The phase is `Running`, and its member is in the list, `started` and `false` at the end. While it only learns, it does not count.',
+      'The phase is `Running`, and its member is listed as `started`, with `false` at the end. A learner does not count toward quorum.',
     ),
     look: 'kubectl get staticinstances && etcdctl member list',
     seconds: 2400,
@@ -107,7 +107,7 @@ export function dismissMaster(cluster: Pick<DeckhouseRunbookCluster, 'arbiter' |
     id: stepId('dismiss', machine),
     title: text('The host has left etcd'),
     hosts: [machine.name],
-    expect: text('The list has one line less. An empty list, or an error, is not an answer: ask again.'),
+    expect: text('The list has one line less. If the list is empty or the command fails, run it again.'),
     look: 'etcdctl member list',
     seconds: 900,
     back: text('give the node its three labels again: it joins again'),
@@ -141,7 +141,7 @@ export function forgetInstance(machine: Machine): Step {
   return {
     ...BASH.step('forget_instance'),
     id: stepId('forget', machine),
-    title: text('Nothing is to take its place'),
+    title: text('Deckhouse will not replace the host'),
     hosts: [machine.name],
     expect: text('Its StaticInstance is not listed, and the count of the group is one less.'),
     look: "kubectl get staticinstances && kubectl get nodegroup master -o 'jsonpath={.spec.staticInstances.count}'",

@@ -37,10 +37,10 @@ export function replaceMaster(cluster: KubeadmRunbookCluster, dead?: string): Pr
     name: 'replace-master',
     purpose: text('Replaces a master that is lost permanently.'),
     notFor: text(
-      'For a master that works: `restart-masters` restarts it, `rebuild-masters` makes it again. When the majority is lost: `recover-quorum`.',
+      'For a healthy master: `restart-masters` reboots it, `rebuild-masters` recreates it. If quorum is lost: `recover-quorum`.',
     ),
     needs: text(
-      'A machine for it. The old one has no power, or comes back without its disk. One whose disk has failed needs another disk.',
+      'A replacement machine. The old one must be powered off or have its disk wiped. A failed disk must be replaced.',
     ),
     options: [deadMaster(dead), ...otherLostMasters(cluster), NEW_ADDRESS],
     // `address_of` returns the lost master's new address once it has one, but the old address is needed here.

@@ -114,7 +114,7 @@ function stopBalancer(machine: Machine): Step {
   return {
     ...BASH.step('stop_balancer'),
     id: stepId('balancer', machine),
-    title: text('The host does not hold the address of the API'),
+    title: text('The host does not hold the API virtual IP'),
     hosts: [machine.name],
     expect: text('keepalived is inactive.'),
     look: 'systemctl is-active keepalived',

@@ -21,7 +21,7 @@ const STATUS = 'update_engine_client -status || rpm-ostree status';
 export function updateMasters(cluster: KubeadmRunbookCluster): Procedure {
   return {
     name: 'update-masters',
-    purpose: text('Updates the operating system of the masters, one by one.'),
+    purpose: text('Updates the operating system of the masters, one at a time.'),
     notFor: text('While a master is lost: `replace-master`.'),
     needs: whileCalm(ONLY_ACCESS),
     options: [SINCE],
@@ -48,7 +48,7 @@ function noOwnReboots({ masterNames }: KubeadmRunbookCluster): Step {
   return {
     ...BASH.step('no_own_reboots'),
     id: 'reboots',
-    title: text('The masters do not reboot by themselves'),
+    title: text('Automatic reboots are disabled on the masters'),
     hosts: masterNames,
     expect: text('Flatcar: `masked`. Fedora CoreOS: `enabled = false`.'),
     look: 'cat /etc/zincati/config.d/90-reboots.toml || systemctl is-enabled locksmithd.service',

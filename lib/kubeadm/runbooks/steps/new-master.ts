@@ -36,7 +36,7 @@ export function newMachine({ joins, installer }: KubeadmRunbookCluster, machine:
   }
   const task =
     joins === 'boot'
-      ? text('Boot a machine with the Ignition config of this host. It joins by itself.')
+      ? text('Boot a machine with the Ignition config of this host. It joins automatically.')
       : text('Install a machine as you have installed the other masters, up to `kubeadm join`.');
   return provideMachine(machine, installed(task));
 }
@@ -51,7 +51,7 @@ export function clearHost({ joins, hasEtcd }: KubeadmRunbookCluster, machine: Ma
       marks: isBoot ? '/var/lib/kvorum/member' : '/etc/kubernetes/{manifests,stopped}/kube-apiserver.yaml',
     }),
     id: stepId('clear', machine),
-    title: text('Nothing of an earlier life is on the host'),
+    title: text('The host has no leftovers from a previous installation'),
     hosts: [machine.name],
     expect: text('No /var/lib/etcd/member. The old data are in /var/lib/etcd-old, until you remove them.'),
     look: 'ls /var/lib/etcd /var/lib/etcd-old',
@@ -115,7 +115,7 @@ export function joinMaster(cluster: KubeadmRunbookCluster, machine: Machine): St
     seconds: 900,
     takes: '25 s',
     back: text(
-      'what a failed try leaves is used by the next one; to give up, remove its member from etcd and reset the host',
+      'a retry continues from the failed attempt; to give up, remove the etcd member and reset the host',
     ),
     effects: [{ type: 'join', host: machine.name }],
   };
@@ -125,7 +125,7 @@ export function joinMaster(cluster: KubeadmRunbookCluster, machine: Machine): St
     question: BASH.lines('is_master_without_member'),
     expect: text('The node has the role `control-plane`.'),
     look: 'kubectl get --raw /readyz && kubectl get nodes -l node-role.kubernetes.io/control-plane',
-    back: text('what a failed try leaves is used by the next one; to give up, run `kubeadm reset` on the host'),
+    back: text('a retry continues from the failed attempt; to give up, run `kubeadm reset` on the host'),
   };
 }
 
