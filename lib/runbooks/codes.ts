@@ -13,7 +13,7 @@ export const OPERATIONS = {
   count: defineFinding('operations', {
     code: 'KV8002',
     level: 'error',
-    title: 'the number of etcd members makes no sense',
+    title: 'the number of etcd members is not supported',
     explanation:
       'An even number tolerates no more losses than the odd one below it, and more than seven make each write slower.',
     fix: 'have 1, 3, 5 or 7',
@@ -22,15 +22,15 @@ export const OPERATIONS = {
   ipv6: defineFinding('operations', {
     code: 'KV8003',
     level: 'error',
-    title: 'runbooks do not reach hosts by IPv6 addresses',
-    explanation: 'Their commands put the address into URLs, where one of IPv6 needs brackets.',
+    title: 'runbooks do not support IPv6 host addresses',
+    explanation: 'Their commands put the address into URLs, where an IPv6 address needs brackets.',
     fix: 'name the host by its DNS name',
     source: 'kvorum',
   }),
   noArbiter: defineFinding('operations', {
     code: 'KV8004',
     level: 'error',
-    title: 'the release of Deckhouse does not support an etcd arbiter',
+    title: 'this Deckhouse release does not support an etcd arbiter',
     explanation:
       'Before 1.75 the label of an arbiter means nothing, and the two masters would have no third etcd member.',
     fix: 'go to release 1.75 first, or have 1, 3, 5 or 7 masters',
@@ -49,14 +49,14 @@ export const OPERATIONS = {
     level: 'error',
     title: 'the cluster would end with an even number of masters, or with none',
     explanation:
-      'Two masters need both of them for each write: one more than a single master can lose. On the way an even number is allowed.',
+      'With two masters every write needs both, so losing either stops the cluster. An even number is allowed only as an intermediate step.',
     fix: 'end with 1, 3, 5 or 7 masters, or with two and an arbiter',
     source: 'etcd',
   }),
   nothingToDo: defineFinding('operations', {
     code: 'KV8103',
     level: 'error',
-    title: 'the cluster already has what it is to have',
+    title: 'the cluster is already in the requested state',
     explanation: 'There is nothing to do.',
     fix: 'name what the cluster does not have yet, or do nothing',
     source: 'kvorum',
@@ -72,9 +72,9 @@ export const OPERATIONS = {
   noMajority: defineFinding('operations', {
     code: 'KV8105',
     level: 'error',
-    title: 'the majority of the masters is lost',
+    title: 'etcd has lost quorum',
     explanation:
-      'Without it etcd takes no writes, and no member can be added or removed. What is meant to help destroys the last copy then: ' +
+      'Without quorum etcd accepts no writes, and no member can be added or removed. The usual repair would destroy the last copy of the data: ' +
       '`kubeadm reset` empties the data directory and exits 0.',
     fix: 'switch one of the lost masters on again, or run recover-quorum',
     source: 'etcd, kubeadm',
@@ -82,17 +82,17 @@ export const OPERATIONS = {
   hasMajority: defineFinding('operations', {
     code: 'KV8106',
     level: 'error',
-    title: 'the majority of the masters is there',
+    title: 'etcd still has quorum',
     explanation:
-      'A recovery makes a new cluster of one copy of the data. While others write to the old one, there would be two clusters.',
-    fix: 'run replace-master, for one lost master after the other',
+      'A recovery creates a new cluster from one copy of the data. If the old one still accepts writes, the result is a split brain.',
+    fix: 'run replace-master, for one lost master at a time',
     source: 'etcd',
   }),
   otherIsDead: defineFinding('operations', {
     code: 'KV8107',
     level: 'error',
     title: 'another master is lost, too',
-    explanation: 'A procedure that takes a member away for a while needs all others.',
+    explanation: 'A procedure that temporarily removes a member needs all other members to be healthy.',
     fix: 'bring the other master back first',
     source: 'etcd',
   }),
@@ -100,8 +100,8 @@ export const OPERATIONS = {
     code: 'KV8108',
     level: 'error',
     title: 'the master that is to be replaced is alive',
-    explanation: 'A master that works leaves in another order than one that is lost: first its work, then its member.',
-    fix: 'run rebuild-masters, which makes masters again that work',
+    explanation: 'A healthy master is removed in a different order than a lost one: first its workloads, then its etcd member.',
+    fix: 'run rebuild-masters, which recreates healthy masters',
     source: 'kvorum',
   }),
   onlyMaster: defineFinding('operations', {
@@ -115,9 +115,9 @@ export const OPERATIONS = {
   notServed: defineFinding('operations', {
     code: 'KV8110',
     level: 'error',
-    title: 'the procedure is not there for this kind of cluster',
+    title: 'the procedure is not available for this kind of cluster',
     explanation: 'Some procedures are about parts that only kubeadm clusters have.',
-    fix: 'take the procedure that the refusal names',
+    fix: 'use the runbook that the message names',
     source: 'kvorum',
   }),
   skippedVersion: defineFinding('operations', {
@@ -125,7 +125,7 @@ export const OPERATIONS = {
     level: 'error',
     title: 'an upgrade skips a minor version',
     explanation: 'Kubernetes and etcd read the data of the version before, and not of older ones.',
-    fix: 'upgrade by one minor version after the other',
+    fix: 'upgrade one minor version at a time',
     source: 'Kubernetes, etcd',
   }),
   notNewer: defineFinding('operations', {
@@ -133,16 +133,16 @@ export const OPERATIONS = {
     level: 'error',
     title: 'the version of an upgrade is not newer than the one that runs',
     explanation: 'An older version cannot read the data that a newer one has written.',
-    fix: 'name a newer version; older data are in the snapshots of their time',
+    fix: 'name a newer version; to go back, restore a snapshot taken with the older version',
     source: 'Kubernetes, etcd',
   }),
   notProven: defineFinding('operations', {
     code: 'KV8111',
     level: 'error',
-    title: 'the plan could not be proven',
+    title: 'the plan could not be verified',
     explanation:
-      'Each plan is run on a model of the cluster before it is written. A step that lacks what it needs would cost data or the quorum.',
-    fix: 'report it, and do not carry the procedure out by hand',
+      'Each plan is run on a model of the cluster before it is written. A step with an unmet precondition could lose data or quorum.',
+    fix: 'report it, and do not run the procedure by hand',
     source: 'kvorum',
   }),
 } as const;

@@ -29,7 +29,7 @@ export function observedRefusal(
     return refusal(OPERATIONS.unknownHost, `no master is called ${unknown}`, `name one of ${names.join(', ')}`);
   }
   if (!isForLostMajority && dead.length > 0 && names.every((name) => dead.includes(name))) {
-    const instead = 'switch them on again. Where they are lost permanently: make a new cluster, then restore-cluster';
+    const instead = 'power them on again. If they are lost permanently, create a new cluster, then restore-cluster';
     return refusal(OPERATIONS.noMajority, 'no master is left', instead);
   }
   const isLost = names.length - new Set(dead).size < (cluster.hasEtcd ? quorumOf(names.length) : 1);
@@ -43,7 +43,7 @@ export function observedRefusal(
       : refusal(
           OPERATIONS.hasMajority,
           'etcd still takes writes',
-          'replace-master, for one lost master after the other',
+          'replace-master, for one lost master at a time',
         );
   }
   if (isLost || isForAnyLoss) return undefined;
@@ -61,7 +61,7 @@ export function observedRefusal(
     return refusal(OPERATIONS.otherIsDead, `${other} is lost, too`, instead);
   }
   if (usual.length === 1 && expected[0] !== undefined && dead.length === 0) {
-    const instead = 'rebuild-masters makes masters again that work; restart-masters boots them';
+    const instead = 'rebuild-masters recreates healthy masters; restart-masters reboots them';
     return refusal(OPERATIONS.isAlive, `${expected[0]} is alive`, instead);
   }
   return undefined;

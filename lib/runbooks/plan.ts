@@ -132,7 +132,7 @@ export class Plan {
 }
 
 function notProven(reason: string): Refusal {
-  return refusal(OPERATIONS.notProven, reason, 'report it, and do not do it by hand');
+  return refusal(OPERATIONS.notProven, reason, 'report it, and do not run the steps by hand');
 }
 
 /** Descriptive text is excluded, and the commands of each kind of step count once. */

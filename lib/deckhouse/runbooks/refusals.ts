@@ -8,6 +8,6 @@ export function notServedByDeckhouse(name: string, machines: 'static' | 'cloud',
   return refusal(
     OPERATIONS.notServed,
     `a Deckhouse cluster on ${where}${arbiter === undefined ? '' : ', with an arbiter,'} has no ${name}`,
-    'follow the documentation of your release, and look with status.sh after each step',
+    'follow the documentation of your release, and run status.sh after each step',
   );
 }

@@ -17,9 +17,9 @@ sign_kubelet() {
 is_sign_ended() {
   status=0
   on "$1" << 'HOST' || status=$?
-if ! command -v openssl > /dev/null; then echo "no: there is no openssl on the host, which signs the new ones" && return; fi
+if ! command -v openssl > /dev/null; then echo "no: openssl is needed to sign the new certificates and is not installed on the host" && return; fi
 # @find_ended@
-if [ -z "$ended" ]; then echo yes; else echo "no:$ended has ended"; fi
+if [ -z "$ended" ]; then echo yes; else echo "no:$ended has expired"; fi
 HOST
   if [ "$status" = 255 ]; then echo "yes: $1 does not answer"; else return "$status"; fi
 }

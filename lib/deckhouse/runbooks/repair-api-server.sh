@@ -6,7 +6,7 @@ if [ "$said" = ok ]; then echo yes && return; fi
 # A run that goes on has taken it out already.
 if [ -n "$(find /var/lib/kvorum/before-repair -name 'kube-apiserver.yaml-*' -mmin -60 2> /dev/null)" ]; then echo yes && return; fi
 # @refused@
-if [ -n "$flag" ]; then echo yes; else echo "no: it complains about none of its flags. It says: $last"; fi
+if [ -n "$flag" ]; then echo yes; else echo "no: its log shows no flag error. Last line: $last"; fi
 HOST
 }
 
@@ -33,7 +33,7 @@ do_take_out_flag() {
 for one in $addresses; do
   said=$(kubectl --server="https://$one:6443" --request-timeout=5s get --raw /readyz 2>&1 || true)
   if [ "$said" = ok ]; then
-    echo "another API server answers, so correct the reason with kubectl: the Secret kube-system/audit-policy, or the ModuleConfig control-plane-manager. Was the manifest changed by hand? @restore_manifest@" >&2
+    echo "another API server answers, so fix the cause with kubectl: the Secret kube-system/audit-policy, or the ModuleConfig control-plane-manager. Was the manifest changed by hand? @restore_manifest@" >&2
     exit 1
   fi
 done

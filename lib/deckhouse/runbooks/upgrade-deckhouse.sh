@@ -11,7 +11,7 @@ is_approve_release() {
   rows=$(kube get deckhousereleases -o 'jsonpath={range .items[*]}{.metadata.name} {.status.phase} {.status.message}{"\n"}{end}')
   rows=$(grep '^v@release@\.' <<< "$rows" || true)
   if grep -q "^[^ ]* Deployed" <<< "$rows"; then echo yes && return; fi
-  if [ -z "$rows" ]; then echo 'no: the release channel has not brought @release@ yet' && return; fi
+  if [ -z "$rows" ]; then echo 'no: the release channel does not have @release@ yet' && return; fi
   row=$(tail -n 1 <<< "$rows")
   echo "no: $row"
 }
@@ -19,7 +19,7 @@ do_approve_release() {
   rows=$(kube get deckhousereleases -o 'jsonpath={range .items[*]}{.metadata.name} {.status.phase} {.status.message}{"\n"}{end}')
   rows=$(grep '^v@release@\.' <<< "$rows" || true)
   name=$(awk '$2 == "Pending" { name = $1 } END { print name }' <<< "$rows")
-  if [ -z "$name" ]; then echo 'the release channel has not brought @release@ yet' && return 1; fi
+  if [ -z "$name" ]; then echo 'the release channel does not have @release@ yet' && return 1; fi
   # Some patch levels of 1.67 and 1.68 let only the platform itself change the object.
   kube patch deckhouserelease "$name" --type=merge --patch='{"approved": true}' ||
     kube patch deckhouserelease "$name" --type=merge --patch='{"approved": true}' \

@@ -22,6 +22,6 @@ is_works_as_new() {
   on serving << 'HOST'
 answer=$(curl --silent --fail --max-time 5 --cacert "$ETCDCTL_CACERT" --cert "$ETCDCTL_CERT" --key "$ETCDCTL_KEY" "$ETCDCTL_ENDPOINTS/version")
 agreed=$(sed 's/.*"etcdcluster":"\([0-9]*\.[0-9]*\).*/\1/' <<< "$answer")
-if [ "$agreed" = @version@ ]; then echo yes; else echo "no: they still work as $agreed"; fi
+if [ "$agreed" = @version@ ]; then echo yes; else echo "no: the etcd cluster version is still $agreed"; fi
 HOST
 }

@@ -23,7 +23,7 @@ export function changeEtcdServers(cluster: KubeadmRunbookCluster, to: readonly s
   const { masters, etcdServers } = cluster;
   if (etcdServers === undefined) {
     const instead = 'change the masters: scale-masters';
-    return refusal(OPERATIONS.notServed, 'each API server uses the etcd member beside it', instead);
+    return refusal(OPERATIONS.notServed, 'each API server uses its local etcd member', instead);
   }
   const coming = to.filter((server) => !etcdServers.includes(server));
   const leaving = etcdServers.filter((server) => !to.includes(server));

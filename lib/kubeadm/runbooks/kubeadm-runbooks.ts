@@ -243,7 +243,7 @@ export class KubeadmRunbooks extends Runbooks {
   public restoreObjects(): Plan | Refusal {
     if (this._cluster.hasEtcd) return this._plan(restoreObjects(this._cluster));
     const instead = 'read them out of a snapshot with EtcdRestorePod';
-    return refusal(OPERATIONS.notServed, 'the masters have no programs of etcd that could serve a snapshot', instead);
+    return refusal(OPERATIONS.notServed, 'the masters have no etcd binaries to serve a snapshot', instead);
   }
 
   /** Makes etcd accept writes again after it has run out of space. */
@@ -304,5 +304,5 @@ export class KubeadmRunbooks extends Runbooks {
 /** The refusal for an etcd operation on masters that have no etcd members. */
 export function notOnMasters(name: string): Refusal {
   const instead = `${name} of the etcd itself, whose shape is ClusterShape.externalEtcd`;
-  return refusal(OPERATIONS.notServed, 'the masters carry no etcd members', instead);
+  return refusal(OPERATIONS.notServed, 'etcd does not run on the masters', instead);
 }

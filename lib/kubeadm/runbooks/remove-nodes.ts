@@ -55,7 +55,7 @@ function refusalOfWorkers(
   const other = nodes?.find((name) => !known.includes(name));
   if (other !== undefined) {
     return cluster.masterNames.includes(other)
-      ? refusal(OPERATIONS.unknownHost, `${other} is a master, not a worker`, 'take it away with scale-masters')
+      ? refusal(OPERATIONS.unknownHost, `${other} is a master, not a worker`, 'remove it with scale-masters')
       : unknownHost(cluster, other);
   }
   if (known.length > 0) return undefined;

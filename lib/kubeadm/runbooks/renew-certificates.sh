@@ -6,7 +6,7 @@ is_renew_ended() {
 if ! command -v openssl > /dev/null; then echo yes && return; fi
 for file in @files@; do
   case $file in */ca.crt | */front-proxy-ca.crt) continue ;; esac
-  if ! openssl x509 -noout -checkend 0 -in "$file" > /dev/null; then echo "no: $file has ended" && return; fi
+  if ! openssl x509 -noout -checkend 0 -in "$file" > /dev/null; then echo "no: $file has expired" && return; fi
 done
 # @of_etcd_elsewhere@
 echo yes
@@ -29,7 +29,7 @@ HOST
 of_etcd_elsewhere() {
   client=/etc/kubernetes/pki/apiserver-etcd-client.crt
   if [ -e "$client" ] && ! openssl x509 -noout -checkend 0 -in "$client" > /dev/null; then
-    echo "no: $client has ended. Put a new one there with its key, signed by the CA of the external etcd" && return
+    echo "no: $client has expired. Install a new certificate and key, signed by the external etcd CA" && return
   fi
 }
 
@@ -59,7 +59,7 @@ renewed=$(($(date +%s) - $(stat -c %Y /etc/kubernetes/pki/apiserver.crt)))
 for pod in @pods@; do
   pid=$(pgrep -o -f "^$pod ") || { echo "no: $pod does not run" && return; }
   running=$(ps -o etimes= -p "$pid")
-  if [ "$running" -gt "$renewed" ]; then echo "no: $pod was started before" && return; fi
+  if [ "$running" -gt "$renewed" ]; then echo "no: $pod has not restarted since the renewal" && return; fi
 done
 echo yes
 HOST

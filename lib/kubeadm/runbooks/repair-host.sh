@@ -54,7 +54,7 @@ planned_manifests() {
       -o 'jsonpath={.data.ClusterConfiguration}' 2> /dev/null || true)
   done
   if [ -z "$settings" ]; then settings=$(awk -v RS='(^|\n)---\n' '/kind: ClusterConfiguration/' /etc/kvorum/kubeadm.yaml || true); fi
-  if [ -z "$settings" ]; then echo 'no API server answers, and the settings of kubeadm are not on this host' >&2 && exit 1; fi
+  if [ -z "$settings" ]; then echo 'no API server answers, and the kubeadm settings are not on this host' >&2 && exit 1; fi
   {
     printf '%s\n---\napiVersion: kubeadm.k8s.io/@api@\nkind: InitConfiguration\n' "$settings"
     echo "localAPIEndpoint: {advertiseAddress: $address}"
@@ -136,7 +136,7 @@ unless_needed() {
 }
 # An etcd without data would begin a cluster of its own.
 only_with_data() {
-  if [ -z "$(ls /var/lib/etcd/member/wal 2> /dev/null)" ]; then echo 'there are no data of etcd: use replace-master' >&2 && exit 1; fi
+  if [ -z "$(ls /var/lib/etcd/member/wal 2> /dev/null)" ]; then echo 'there is no etcd data: use replace-master' >&2 && exit 1; fi
 }
 
 # The program of a balancer runs with its planned configuration.

@@ -2,7 +2,7 @@ opening() {
   apply=$(dirname "$0")/../libvirt/apply.sh
   # A run that was begun keeps its script, but every synth writes apply.sh again.
   while read -r line; do
-    grep -qxF -- "$line" "$apply" || refuse "$apply is for another change. Take the later change of the program back, or remove $journal and run the program"
+    grep -qxF -- "$line" "$apply" || refuse "$apply is for another change. Revert the later change to the program, or remove $journal and run the program"
   done <<< @machines@
 }
 

@@ -24,7 +24,7 @@ export function markdownOf(cluster: RunbookCluster, procedure: Procedure, langua
     `${text('Cluster')[language]}: **${cluster.name}**. ${scriptDoesIt[language]} ${access[language]}`,
     ...(notice === undefined ? [] : [`**${notice[language]}**`]),
     `- **${text('When not to use it')[language]}:** ${notFor[language]}`,
-    `- **${text('You need')[language]}:** ${needs[language]}`,
+    `- **${text('Prerequisites')[language]}:** ${needs[language]}`,
     `## ${text('Manual procedure')[language]}`,
     ...shells(cluster, procedure, language),
     `## ${text('Steps')[language]}`,

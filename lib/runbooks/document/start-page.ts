@@ -52,7 +52,7 @@ export function startPage(cluster: RunbookCluster, plans: readonly Plan[], langu
 /** Renders a table of symptoms, the check that confirms each one, and its remedy. */
 export function symptomTable(rows: readonly Symptom[], language: RunbookLanguage): string {
   return [
-    `| ${text('what you see')[language]} | ${text('ask first')[language]} | ${text('if so')[language]} |`,
+    `| ${text('symptom')[language]} | ${text('check first')[language]} | ${text('if so')[language]} |`,
     '|---|---|---|',
     ...rows.map(({ sees, question, way }) => `| ${sees[language]} | ${question[language]} | ${way[language]} |`),
   ].join('\n');

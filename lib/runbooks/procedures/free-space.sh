@@ -55,7 +55,7 @@ do_disarm() {
   on serving << 'HOST'
 # This would disarm every alarm, and a member with other data would serve them again.
 alarms=$(etcdctl alarm list)
-case $alarms in *CORRUPT*) echo 'the alarm CORRUPT is on: replace that master' >&2 && exit 1 ;; esac
+case $alarms in *CORRUPT*) echo 'the etcd CORRUPT alarm is active: replace that master' >&2 && exit 1 ;; esac
 etcdctl alarm disarm
 HOST
 }

@@ -41,7 +41,7 @@ export function recoverQuorum(cluster: RunbookCluster, recovery: Recovery): Proc
   if (names.length === 1) {
     const instead =
       'start its etcd again. When it cannot read its data: restore-cluster, with a snapshot or a copy of member/snap/db';
-    return refusal(OPERATIONS.onlyMaster, 'a single master has no majority to lose', instead);
+    return refusal(OPERATIONS.onlyMaster, 'quorum recovery does not apply to a single master', instead);
   }
   const { renewal, notWithIt, fence, startApi, more = [], afterwards } = recovery;
   const survivor = ['$survivor'];

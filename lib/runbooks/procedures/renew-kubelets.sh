@@ -20,7 +20,7 @@ unless_kubelet() {
   pem=/var/lib/kubelet/pki/kubelet-client-current.pem
   # Without openssl nobody can tell, and without the file the kubelet has another one.
   if [ ! -e "$pem" ] || ! command -v openssl > /dev/null; then echo yes && return; fi
-  if openssl x509 -noout -checkend 0 -in "$pem" > /dev/null; then echo yes; else echo "no: $pem has ended"; fi
+  if openssl x509 -noout -checkend 0 -in "$pem" > /dev/null; then echo yes; else echo "no: $pem has expired"; fi
 }
 
 # Lines for a host: its node may have another name than the plan knows.
@@ -31,7 +31,7 @@ name_of_kubelet() {
 # Lines for a host: kubelet.conf names this file, and the kubelet renews it by itself from now on.
 take_credentials() {
   umask 077
-  case $credentials in *'PRIVATE KEY'*) ;; *) echo 'kubeadm has made no certificate' >&2 && exit 1 ;; esac
+  case $credentials in *'PRIVATE KEY'*) ;; *) echo 'kubeadm did not create a certificate' >&2 && exit 1 ;; esac
   folder=/var/lib/kubelet/pki
   new=$folder/kubelet-client-$(date +%Y-%m-%d-%H-%M-%S).pem
   echo "$credentials" > "$new"
@@ -78,7 +78,7 @@ find_kubelets() {
     waiting=$(on serving << 'HOST'
 kubectl get nodes -o 'jsonpath={range .items[*]}{.metadata.name} {.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}'
 HOST
-    ) || refuse 'no API server answers. renew-certificates.sh first'
+    ) || refuse 'no API server answers. Run renew-certificates.sh first'
     while read -r one ready; do
       if [ "$ready" = True ]; then continue; fi
       state=$(on "$one" 2> /dev/null << 'HOST' || true

@@ -1,7 +1,7 @@
 # Chooses the master that serves the snapshot, and the file for the objects.
 choose_helper() {
   helper=$(serving 2> /dev/null || true)
-  if [ -z "$helper" ]; then refuse "no master takes part in a majority"; fi
+  if [ -z "$helper" ]; then refuse "no master is part of an etcd quorum"; fi
   if [ "$object_kind" = all ] && [ -z "$object_namespace" ]; then refuse '--kind all needs a --namespace'; fi
   # Nothing of the snapshot goes on being served.
   clean_up() { do_stop_serving "$helper"; }

@@ -49,7 +49,7 @@ coming() {
 }
 ask() {
   find_masters
-  if [ -z "$api" ]; then echo "kubectl does not answer${known:+. Masters are looked for where it saw them last: $kept}" >&2; fi
+  if [ -z "$api" ]; then echo "kubectl does not answer${known:+. Using the last known master addresses: $kept}" >&2; fi
 }
 
 # Takes addresses from the operator. They count for as long as the API does not answer.
@@ -65,8 +65,8 @@ give_address() {
 demand_addresses() {
   if [ -z "$api" ]; then touch "$work/silent" && find_masters; fi
   if [ -z "${addresses// /}" ]; then
-    if [ -n "$api" ]; then refuse "kubectl knows none of $masters. Choose its context"; fi
-    refuse "the addresses of the masters are unknown. Say it with --address NAME=IP, once for each"
+    if [ -n "$api" ]; then refuse "kubectl finds none of $masters. Switch to the right context"; fi
+    refuse "the addresses of the masters are unknown. Pass --address NAME=IP, once for each"
   fi
 }
 

@@ -14,7 +14,7 @@ opening() {
   # @is_known@
   # newer_state: says so where a newer script has left its state: it may mean something else.
   newer_state() {
-    if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum is newer than this script knows. Use the runbooks of the newer kvorum"; fi
+    if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum has a newer format than this script supports. Use the runbooks of the newer kvorum"; fi
   }
 }
 

@@ -69,11 +69,11 @@ export function checkOf(option: ScriptOption, { arbiter }: RunbookCluster): read
     address: `if [[ ! $${variable} =~ ^[a-z0-9][a-z0-9.-]*$ ]]; then refuse "--${name}: $${variable} is not an address"; fi`,
     file: [
       `if [ ! -r "$${variable}" ]; then refuse "--${name}: $${variable} cannot be read"; fi`,
-      `is_known "$(dirname "$${variable}")/format" || refuse "--${name}: $${variable} is newer than this script knows. Use the runbooks of the newer kvorum"`,
+      `is_known "$(dirname "$${variable}")/format" || refuse "--${name}: $${variable} has a newer format than this script supports. Use the runbooks of the newer kvorum"`,
     ].join('\n'),
-    folder: `if [ ! -d "$${variable}" ]; then refuse "--${name}: $${variable} is not a folder"; fi`,
+    folder: `if [ ! -d "$${variable}" ]; then refuse "--${name}: $${variable} is not a directory"; fi`,
     // Only GNU date parses free-form dates, and the operator's machine may have another implementation.
-    time: `if [[ ! $${variable} =~ ^[0-9]+$ ]]; then ${variable}=$(date -d "$${variable}" +%s) || refuse "--${name}: date does not understand it"; fi`,
+    time: `if [[ ! $${variable} =~ ^[0-9]+$ ]]; then ${variable}=$(date -d "$${variable}" +%s) || refuse "--${name}: not a valid date or time"; fi`,
     word: `if [[ ! $${variable} =~ ^[A-Za-z0-9._-]${otherwise === "''" ? '*' : '+'}$ ]]; then refuse "--${name}: only letters, digits and . _ -"; fi`,
     host: `if [[ " ${known} " != *" $${variable} "* ]]; then refuse "--${name}: $${variable} is not one of ${known}"; fi`,
   };

@@ -92,7 +92,7 @@ function header({ cluster, operation, purpose, options, notice = cluster.parts.n
     ...options.map(({ name, help: line }) => `  --${name.padEnd(10)} ${line.en}`),
     ...(cluster.parts.itself === undefined
       ? []
-      : ['  --address NAME=IP  where a master is, while kubectl does not answer; once for each']),
+      : ['  --address NAME=IP  the address of a master, if kubectl does not answer; repeat for each']),
   ];
   const lines = [
     `${purpose} Cluster: ${cluster.name}.`,
@@ -101,14 +101,14 @@ function header({ cluster, operation, purpose, options, notice = cluster.parts.n
     `  ${operation}.sh ${usage.join(' ')}`.trimEnd(),
     '',
     ...help,
-    '  --check      say which steps are done, and change nothing',
-    '  --until STEP end after this step',
-    '  --lang ru    speak Russian, as in a shell whose LANG is Russian',
+    '  --check      show which steps are done, and change nothing',
+    '  --until STEP stop after this step',
+    '  --lang ru    print messages in Russian (the default if LANG is Russian)',
     '',
-    `${operation}.md says the same in words. This may be ended at any moment and started again: the cluster is asked what is done.`,
+    `${operation}.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.`,
     'Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.',
     ...(cluster.hasKubernetes ? ['kubectl is that of this machine, or the command in KVORUM_KUBECTL.'] : []),
-    'Exit codes: 0 done, 10 nothing was changed, 20 a wait ran out, 30 given up by you.',
+    'Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.',
   ];
   return `#!/usr/bin/env bash\n${commented(lines.join('\n'))}`;
 }
@@ -195,7 +195,7 @@ function beginning({ cluster, options, opening, steps }: ScriptInput): string {
       ...(isAsked ? ['    --address) value "$@" && given+=("$2") && shift ;;'] : []),
     ]),
     choose_cluster: cluster.hasKubernetes
-      ? 'command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} is not there"\nkeep_cluster'
+      ? 'command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} was not found"\nkeep_cluster'
       : '',
     check: lines([
       ...(isAsked ? [askedOnly(cluster, 'ask'), 'for one in "${given[@]}"; do give_address "$one"; done'] : []),

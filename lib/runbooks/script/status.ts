@@ -63,13 +63,13 @@ function askWorker({ unit = '' }: RunbookCluster): string {
 export function statusScript(cluster: RunbookCluster): string {
   const { name, hasEtcd, hasKubernetes, parts, arbiter = '' } = cluster;
   const header = [
-    `Looks at the masters of ${name}, and changes nothing.`,
+    `Checks the masters of ${name} and changes nothing.`,
     ...(parts.notice === undefined ? [] : [parts.notice.en]),
     '',
-    'A line that begins with ! is something that is not as it is planned, and ends with what to do about it.',
+    'A line that begins with ! reports a problem and ends with what to do about it.',
     'Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.',
-    'It speaks Russian in a shell whose LANG is Russian, or with --lang ru.',
-    'Exit codes: 0 everything is as it is planned, 4 something is not, 5 a master could not be asked.',
+    'Messages are in Russian if LANG is Russian, or with --lang ru.',
+    'Exit codes: 0 no problems, 4 problems found, 5 a master could not be checked.',
   ];
   const isAsked = parts.itself !== undefined;
   const { columns, verdict, afterwards, renewal } = parts.status;

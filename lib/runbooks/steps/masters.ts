@@ -21,7 +21,7 @@ export function refusalOfMasters(
 ): Refusal | undefined {
   const { length } = to;
   if (length === 0 || (hasEtcd && (length % 2 === 0 || length > 7))) {
-    const instead = hasEtcd ? 'end with 1, 3, 5 or 7 masters; an even number is fine on the way' : 'keep at least one';
+    const instead = hasEtcd ? 'end with 1, 3, 5 or 7 masters; an even number is fine as an intermediate step' : 'keep at least one';
     return refusal(OPERATIONS.evenResult, `the cluster would have ${length} masters`, instead);
   }
   if (coming.length === 0 && leaving.length === 0) {
@@ -29,7 +29,7 @@ export function refusalOfMasters(
   }
   if (leaving.length === masters.length) {
     const instead = 'keep one of them, and exchange it in a second run';
-    return refusal(OPERATIONS.onlyMaster, 'no master would stay', instead);
+    return refusal(OPERATIONS.onlyMaster, 'none of the current masters would remain', instead);
   }
   const others = [...masters, ...workers];
   const clash = coming.find(({ name, address }) =>

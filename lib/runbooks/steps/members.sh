@@ -85,7 +85,7 @@ for one in @lost@; do
   state=$(standing "$one")
   if [ "$state" = absent ] || serves "$one"; then continue; fi
   recent=$(@connections@)
-  if [ -n "$recent" ]; then echo "no: it was heard just now, or much waits to be sent to it" && return; fi
+  if [ -n "$recent" ]; then echo "no: it sent traffic recently, or a lot of data is still queued for it" && return; fi
 done
 echo yes
 HOST
@@ -112,7 +112,7 @@ is_remove_others_lost() {
   on serving << 'HOST'
 state=$(standing "$its_address")
 if [ "$state" = absent ]; then echo yes && return; fi
-if serves "$its_address"; then echo "$its_name works. Start this once more without it in --lost" >&2 && exit 1; fi
+if serves "$its_address"; then echo "$its_name is healthy. Rerun this script without it in --lost" >&2 && exit 1; fi
 echo "no: it is $state"
 HOST
 }

@@ -59,7 +59,7 @@ HOST
 is_start_etcd() {
   on "$1" << 'HOST'
 if ! runs_etcd; then echo "no: it does not run" && return; fi
-if serves "$address"; then echo yes; else echo "no: it takes no writes yet"; fi
+if serves "$address"; then echo yes; else echo "no: it does not accept writes yet"; fi
 HOST
 }
 do_start_etcd() {

@@ -1,5 +1,5 @@
 since_is_past() {
-  if [ "$since" -gt "$(date +%s)" ]; then refuse "--since: that time is yet to come"; fi
+  if [ "$since" -gt "$(date +%s)" ]; then refuse "--since: that time is in the future"; fi
 }
 
 # Ends a question with yes for a master that has its new machine. A system gets its machine-id when it is installed or boots for the first time,

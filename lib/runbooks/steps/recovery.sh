@@ -23,19 +23,19 @@ HOST
     status=$?
     set -e
     # ssh ends with 255 where nobody answers. A host that answers, and cannot be asked, might go on beside the new cluster.
-    case $status in 0 | 255) ;; *) refuse "$host answers, and cannot be asked: exit code $status" ;; esac
+    case $status in 0 | 255) ;; *) refuse "$host is reachable, but the check failed: exit code $status" ;; esac
     case $progress in
       '') silent="$silent $host" ;;
-      serves) refuse "etcd has its majority: $host takes writes. Nothing has to be recovered" ;;
+      serves) refuse "etcd has quorum: $host accepts writes. There is nothing to recover" ;;
       recovering*) found=$host newest=999999999999999999 identity=${progress#recovering } ;;
-      ended*) refuse "a certificate of $host has ended, so its etcd is unreachable: ${progress#ended }. @renewal@" ;;
+      ended*) refuse "a certificate on $host has expired, so its etcd is unreachable: ${progress#ended }. @renewal@" ;;
       unknown) stopped=$host ;;
       *) if [ "$progress" -gt "$newest" ]; then newest=$progress found=$host; fi ;;
     esac
   done
   # A run that goes on has stopped the others itself.
   if [ -n "$stopped" ] && [ -z "$survivor" ] && [ "$newest" != 999999999999999999 ]; then
-    refuse "the etcd of $stopped does not run, and may have the newest data. Start it, or name --survivor"
+    refuse "etcd on $stopped is not running and may have the newest data. Start it, or name --survivor"
   fi
   survivor=${survivor:-$found}
 # @not_with_it@
@@ -64,15 +64,15 @@ is_still_silent() {
   case " $silent " in *" $1 "*) ;; *) echo yes && return ;; esac
   status=0
   on "$1" <<< true > /dev/null 2>&1 || status=$?
-  if [ "$status" = 255 ]; then echo yes; else echo "no: it answers again. Start this once more, and it counts"; fi
+  if [ "$status" = 255 ]; then echo yes; else echo "no: it is reachable again. Rerun this script to include it"; fi
 }
 
 # The majority is still lost
 is_still_lost() {
   status=0
   progress=$(progress_of "$1" 2> /dev/null) || status=$?
-  if [ "$progress" = serves ]; then echo "no: etcd has its majority again: $1 takes writes" && return; fi
-  case " $silent " in *" $1 "*) if [ "$status" != 255 ]; then echo "no: it answers again. Start this once more, and it counts" && return; fi ;; esac
+  if [ "$progress" = serves ]; then echo "no: etcd has quorum again: $1 accepts writes" && return; fi
+  case " $silent " in *" $1 "*) if [ "$status" != 255 ]; then echo "no: it is reachable again. Rerun this script to include it" && return; fi ;; esac
   echo yes
 }
 

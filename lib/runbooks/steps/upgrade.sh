@@ -19,7 +19,7 @@ running=$(etcdctl endpoint status -w json | sed 's/.*"version":"\([0-9.]*\)".*/\
 case $running in @next@.*) echo yes && return ;; esac
 answer=$(curl --silent --fail --max-time 5 --cacert "$ETCDCTL_CACERT" --cert "$ETCDCTL_CERT" --key "$ETCDCTL_KEY" "$ETCDCTL_ENDPOINTS/version")
 agreed=$(sed 's/.*"etcdcluster":"\([0-9]*\.[0-9]*\).*/\1/' <<< "$answer")
-if [ "$agreed" != @version@ ]; then echo "no: the members still work as $agreed" && return; fi
+if [ "$agreed" != @version@ ]; then echo "no: the etcd cluster version is still $agreed" && return; fi
 # @more@
 echo yes
 HOST
@@ -28,7 +28,7 @@ ready_for_etcd_3_6() {
   if [ "${running##*.}" -lt @oldest@ ]; then echo "no: its etcd is $running" && return; fi
 }
 ready_for_etcd_3_7() {
-  if runs '(^|/)etcd .*--experimental-'; then echo "no: it has flags that @next@ does not know" && return; fi
+  if runs '(^|/)etcd .*--experimental-'; then echo "no: it has --experimental-* flags that @next@ does not support" && return; fi
 }
 
 # The new {first} is there

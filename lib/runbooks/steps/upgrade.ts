@@ -29,7 +29,7 @@ export function versionRefusal(program: string, from: string, to: string, most =
   }
   const isSame = from === to || (patch !== undefined && nextPatch <= patch);
   if (nextMinor < minor || (nextMinor === minor && isSame)) {
-    const instead = `stay at ${from}; the data of an older version are in its snapshots: restore-cluster`;
+    const instead = `stay at ${from}; to go back, restore a snapshot from the older version: restore-cluster`;
     return refusal(OPERATIONS.notNewer, `the cluster has ${program} ${from}, and ${to} is not newer`, instead);
   }
   return undefined;

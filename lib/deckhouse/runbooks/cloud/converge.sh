@@ -24,7 +24,7 @@ migrated_image() {
   # @find_class@
   if [ "$class" != / ]; then
     spec=$(kube get "$class" -o 'jsonpath={.spec}')
-    case $spec in *'"@image@"'*) echo yes ;; *) echo "no: $class names another one" ;; esac
+    case $spec in *'"@image@"'*) echo yes ;; *) echo "no: $class has a different image" ;; esac
     return
   fi
 }
@@ -42,7 +42,7 @@ is_set_replicas() {
   # @migrated@
   replicas=$(@configured@)
   if [ -z "$replicas" ]; then return 1; fi
-  if [ "$replicas" = @count@ ]; then echo yes; else echo "no: it says $replicas"; fi
+  if [ "$replicas" = @count@ ]; then echo yes; else echo "no: replicas is $replicas"; fi
 }
 
 # The new image is set
@@ -50,7 +50,7 @@ is_set_image() {
   # @migrated@
   class=$(@configured@)
   if [ -z "$class" ]; then return 1; fi
-  case $class in *'"@image@"'*) echo yes ;; *) echo "no: it names another one" ;; esac
+  case $class in *'"@image@"'*) echo yes ;; *) echo "no: a different image is set" ;; esac
 }
 
 # Another member leads etcd

@@ -1,7 +1,7 @@
 # Deckhouse makes no machines by itself
 is_pause_converger() {
   value=$(kube get moduleconfig terraform-manager --ignore-not-found -o 'jsonpath={.spec.settings.autoConvergerEnabled}')
-  if [ "$value" = false ]; then echo yes; else echo 'no: it converges each hour'; fi
+  if [ "$value" = false ]; then echo yes; else echo 'no: the hourly automatic converge is enabled'; fi
 }
 do_pause_converger() {
   known=$(kube get moduleconfig terraform-manager --ignore-not-found -o name)

@@ -2,7 +2,7 @@
 find_state() {
   dhctl_state=$backups/dhctl-$identity.yaml
   if [ -z "$api" ] && [ "$which_state" = new ] && ! compgen -G "$dhctl_state*" > /dev/null; then
-    refuse "kubectl does not answer, and only it knows the machines of today. --state old takes those of the snapshot"
+    refuse "kubectl does not answer, so the current machines are unknown. Use --state old to take them from the snapshot"
   fi
 }
 
@@ -41,7 +41,7 @@ answer test -e "$restored/over"
 HOST
   )
   if [ "$over" = yes ]; then echo yes && return; fi
-  echo "$dhctl_state is on the machine on which this was begun" >&2
+  echo "$dhctl_state is on the machine where this runbook was started" >&2
   return 1
 }
 do_put_dhctl_state_back() {

@@ -82,5 +82,5 @@ function refusalOfDhctl(
   if (wrong === undefined && (coming.length === 0 || leaving.length === 0)) return undefined;
   const instead = 'keep the masters with the lowest numbers, and add or remove those after them';
   const { name } = wrong ?? coming[0]!;
-  return refusal(OPERATIONS.notServed, `dhctl does not choose its masters, and ${name} is not the next one`, instead);
+  return refusal(OPERATIONS.notServed, `dhctl adds and removes masters in index order, and ${name} is not next`, instead);
 }

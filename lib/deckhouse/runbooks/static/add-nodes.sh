@@ -10,7 +10,7 @@ is_free_host() {
   if [ -n "$known" ]; then echo yes && return; fi
   on "$1" << 'HOST'
 own=$(uname -n)
-if [ "${own%%.*}" != "${host%%.*}" ]; then echo "no: the host calls itself $own, and its node would get that name" && return; fi
+if [ "${own%%.*}" != "${host%%.*}" ]; then echo "no: the hostname is $own, and its node would get that name" && return; fi
 if [ -e /etc/kubernetes/kubelet.conf ] && [ ! -e /var/lib/kvorum/bootstrap.sh ]; then echo "no: it is, or was, a node of a cluster"; else echo yes; fi
 HOST
 }

@@ -9,7 +9,7 @@ is_can_be_adopted() {
   phase=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.status.currentStatus.phase}')
   if [ "$phase" = Running ]; then echo yes && return; fi
   instance=$(kube get staticinstances -o "jsonpath={.items[?(@.status.nodeRef.name==\"$1\")].metadata.name}")
-  if [ "${instance:-$1}" != "$1" ]; then echo "no: its StaticInstance is called $instance, and not as the node" && return; fi
+  if [ "${instance:-$1}" != "$1" ]; then echo "no: its StaticInstance is named $instance, which differs from the node name" && return; fi
   known=$(kube get node "$1" -o 'jsonpath={.status.nodeInfo.machineID}')
   here=$(on "$1" << 'HOST'
 cat /etc/machine-id
@@ -35,7 +35,7 @@ HOST
     -o 'jsonpath={range .items[*]}{.metadata.name} {.status.currentStatus.phase}{"\n"}{end}')
   used=$(awk -v own="$1" '$1 != own && /Running|Bootstrapping|Cleaning/ { n++ } END { print n + 0 }' <<< "$phases")
   rules=$(kube get nodegroup "$group" -o 'jsonpath={.spec.staticInstances.labelSelector.matchExpressions}')
-  if [ -n "$rules" ]; then echo "no: the group $group finds its machines by expressions, and not by labels" && return; fi
+  if [ -n "$rules" ]; then echo "no: the group $group selects its machines by expressions, not by labels" && return; fi
   if [ "${count:-0}" -gt "$used" ]; then echo "no: the group $group waits for another machine: its count is $count, and it has $used" && return; fi
   echo yes
 }
@@ -105,7 +105,7 @@ is_is_adopted() {
   if [ "$phase" != Running ]; then echo "no: its StaticInstance is ${phase:-new}" && return; fi
   kept=$(kube get staticinstance "$1" -o 'jsonpath={.metadata.annotations.kvorum/node-uid}')
   uid=$(kube get node "$1" -o 'jsonpath={.metadata.uid}')
-  if [ "$uid" != "${kept:-$uid}" ]; then echo "no: it is another node than before" && return; fi
+  if [ "$uid" != "${kept:-$uid}" ]; then echo "no: the Node object was recreated" && return; fi
   labels=$(kube get node "$1" -o 'jsonpath={.metadata.labels}')
   case " $masters " in
     *" $1 "*) if [[ $labels != *node-role.kubernetes.io/control-plane* ]]; then echo "no: it has lost the role of a master" && return; fi ;;

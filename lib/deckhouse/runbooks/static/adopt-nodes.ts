@@ -80,7 +80,7 @@ function refusalOf(
   known: readonly string[],
 ): Refusal | undefined {
   if (Number(release.split('.')[1]) < FIRST_SAFE) {
-    const reason = `Deckhouse ${release} empties a machine some time after it was adopted`;
+    const reason = `Deckhouse ${release} wipes a machine some time after adopting it`;
     return refusal(OPERATIONS.notServed, reason, `upgrade to 1.${FIRST_SAFE} or later first`);
   }
   const other = nodes?.find((name) => !known.includes(name));

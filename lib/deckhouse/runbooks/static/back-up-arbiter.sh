@@ -1,7 +1,7 @@
 # etcd has no majority
 is_no_majority() {
   # An arbiter that is cut off has no majority either, and old data.
-  if serving > /dev/null; then echo "no: etcd takes writes, so that back-up.sh works" && return; fi
+  if serving > /dev/null; then echo "no: etcd accepts writes, so use back-up.sh" && return; fi
   on "$1" << 'HOST'
 if serves "$address"; then echo "no: etcd takes writes"; else echo yes; fi
 HOST

@@ -11,7 +11,7 @@ is_worker() {
   labels=$(kube get node "$1" -o 'jsonpath={.metadata.labels}')
   case $labels in *node-role.kubernetes.io/control-plane*) echo "no: it is a master" && return ;; esac
   instance=$(kube get staticinstances -o "jsonpath={.items[?(@.status.nodeRef.name==\"$1\")].metadata.name}")
-  if [ "${instance:-$1}" != "$1" ]; then echo "no: its StaticInstance is called $instance, and not as the node" && return; fi
+  if [ "${instance:-$1}" != "$1" ]; then echo "no: its StaticInstance is named $instance, which differs from the node name" && return; fi
   # One that is being emptied does not answer.
   phase=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.status.currentStatus.phase}')
   if [ "$phase" = Cleaning ]; then echo yes && return; fi

@@ -72,7 +72,7 @@ export function removeNodes(
 
 function unknownWorker({ masterNames, workers }: DeckhouseRunbookCluster, name: string | undefined): Refusal {
   if (name !== undefined && masterNames.includes(name)) {
-    return refusal(OPERATIONS.unknownHost, `${name} is a master, not a worker`, 'take it away with scale-masters');
+    return refusal(OPERATIONS.unknownHost, `${name} is a master, not a worker`, 'remove it with scale-masters');
   }
   const reason = name === undefined ? 'the cluster has no workers with addresses' : `the cluster has no worker ${name}`;
   const known = workers.map((host) => host.name).join(', ');

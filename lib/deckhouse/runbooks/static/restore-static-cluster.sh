@@ -4,7 +4,7 @@ find_others() {
   over=$(on "$survivor" << 'HOST'
 answer test -e "$restored/over"
 HOST
-  ) || refuse "$survivor cannot be asked. Another master may stay: --survivor"
+  ) || refuse "cannot query $survivor. Choose another master to keep with --survivor"
   for host in $masters; do
     if [ "$over" = yes ] || [ "$host" = "$survivor" ]; then continue; fi
     status=0
@@ -13,7 +13,7 @@ HOST
     case $status in
       0) others="$others $host" ;;
       255) silent="$silent $host" ;;
-      *) refuse "$host answers, and cannot be asked: exit code $status" ;;
+      *) refuse "$host is reachable, but the check failed: exit code $status" ;;
     esac
   done
   if [ -n "$silent" ]; then say "These do not answer, and must stay off until replace-master asks for each:$silent"; fi

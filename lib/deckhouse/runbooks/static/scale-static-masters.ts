@@ -112,8 +112,8 @@ export function refusalOfInstances(
   leaving: readonly RunbookHost[],
 ): Refusal | undefined {
   if (coming.length > 0 && leaving.length > 0) {
-    const instead = 'add the new masters first, and take the others away in a second change';
-    return refusal(OPERATIONS.notServed, 'Deckhouse exchanges no masters in one go', instead);
+    const instead = 'add the new masters first, and remove the others in a second change';
+    return refusal(OPERATIONS.notServed, 'Deckhouse cannot add and remove masters in one operation', instead);
   }
   const worker = coming.find(({ name }) => workers.some((host) => host.name === name));
   if (worker !== undefined) {
@@ -124,7 +124,7 @@ export function refusalOfInstances(
   if (first === undefined) return undefined;
   return refusal(
     OPERATIONS.notServed,
-    `${first.name} has no StaticInstance, so that Deckhouse cannot clean it`,
-    'keep it, and take another one away',
+    `${first.name} has no StaticInstance, so Deckhouse cannot clean it`,
+    'keep it, and remove another one',
   );
 }

@@ -196,12 +196,12 @@ function refusalBesideArbiter(
   }
   if (newArbiter !== undefined && oldArbiter !== undefined) {
     const instead = 'go to three masters first, and to the new arbiter in a second change';
-    return refusal(OPERATIONS.notServed, 'with two arbiters Deckhouse stops', instead);
+    return refusal(OPERATIONS.notServed, 'Deckhouse stops working with two arbiters', instead);
   }
   if (oldArbiter !== undefined && bootstrapped.includes(oldArbiter.name)) {
     return refusal(
       OPERATIONS.notServed,
-      `${oldArbiter.name} has no StaticInstance, so that Deckhouse cannot clean it`,
+      `${oldArbiter.name} has no StaticInstance, so Deckhouse cannot clean it`,
       'follow the documentation of your release, with status.sh after each step',
     );
   }
@@ -213,7 +213,7 @@ function refusalBesideArbiter(
 
 /** The refusal for a cluster that cannot have an arbiter. */
 export function noArbiterHere(reason: string): Refusal {
-  const instead = 'have 1, 3, 5 or 7 masters; Deckhouse on static hosts knows an arbiter from 1.75 on';
+  const instead = 'have 1, 3, 5 or 7 masters; Deckhouse supports an arbiter on static hosts from 1.75';
   return refusal(OPERATIONS.notServed, reason, instead);
 }
 

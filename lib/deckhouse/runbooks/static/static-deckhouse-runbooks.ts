@@ -116,7 +116,7 @@ export class StaticDeckhouseRunbooks extends DeckhouseRunbooks {
     if (arbiter !== undefined || this._cluster.arbiter !== undefined) {
       return former === 'removed'
         ? this._plan(scaleBesideArbiter(this._cluster, masters, hosts[to.length]))
-        : refusal(OPERATIONS.notServed, 'beside an arbiter no master becomes a worker', 'let them be removed');
+        : refusal(OPERATIONS.notServed, 'a master cannot become a worker in a cluster with an arbiter', 'let them be removed');
     }
     return this._plan(
       former === 'removed' ? scaleStaticMasters(this._cluster, masters) : dismissMasters(this._cluster, masters, group),

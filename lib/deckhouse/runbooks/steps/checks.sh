@@ -2,7 +2,7 @@
 is_queue_empty() {
   queue=$(kube -n d8-system exec svc/deckhouse-leader -c deckhouse -- deckhouse-controller queue list)
   if [ -z "$queue" ]; then return 1; fi
-  case $queue in *"no tasks to handle"*) echo yes ;; *) echo "no: Deckhouse is at work" ;; esac
+  case $queue in *"no tasks to handle"*) echo yes ;; *) echo "no: the Deckhouse queue is not empty" ;; esac
 }
 
 # The master works: etcd, API server, controllers, node
@@ -39,7 +39,7 @@ control_plane_is_done() {
   operations=$(kubectl -n kube-system get controlplaneoperations \
     -o 'jsonpath={range .items[*]}{.spec.nodeName}|{.metadata.name}|{.spec.steps[*]}|{.status.conditions[?(@.type=="Completed")].reason}{"\n"}{end}')
   pending=$(awk -F '|' -v host="$host" '$1 == host && $3 != "CertObserve" && $4 !~ /^Operation(Completed|Abandoned)$/ { print $2; exit }' <<< "$operations")
-  if [ -n "$pending" ]; then echo "no: the ControlPlaneOperation $pending has not ended" && return; fi
+  if [ -n "$pending" ]; then echo "no: the ControlPlaneOperation $pending has not finished" && return; fi
 }
 
 # The arbiter works: etcd, node

@@ -78,7 +78,7 @@ function refusalOfWorkers(
 ): Refusal | undefined {
   if (coming.length > 0) {
     const instead = 'add the new masters first, and make workers of the others in a second change';
-    return refusal(OPERATIONS.notServed, 'Deckhouse exchanges no masters in one go', instead);
+    return refusal(OPERATIONS.notServed, 'Deckhouse cannot add and remove masters in one operation', instead);
   }
   const managed = leaving.find(({ name }) => !bootstrapped.includes(name));
   if (managed === undefined) return undefined;

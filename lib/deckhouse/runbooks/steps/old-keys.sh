@@ -117,7 +117,7 @@ HOST
   if [ "$replaced" = no ] || kube get namespace kube-system > /dev/null 2>&1; then
     if [ -e "$work/admin.conf" ]; then echo "yes: type in each shell: export KUBECONFIG=$HOME/.kvorum/$cluster.conf"; else echo yes; fi
   else
-    echo "no: yours is for the CA that was replaced. Type: export KUBECONFIG=$HOME/.kvorum/$cluster.conf"
+    echo "no: your kubeconfig is for the replaced CA. Run: export KUBECONFIG=$HOME/.kvorum/$cluster.conf"
   fi
 }
 use_new_kubeconfig() {

@@ -1,5 +1,5 @@
 not_arbiter() {
-  if [ "$survivor" = @arbiter@ ]; then refuse '@arbiter@ has the newest data, and no API server: switch a master on again, and there is a majority. --survivor names a master that answers. If both are lost permanently: back-up-arbiter.sh'; fi
+  if [ "$survivor" = @arbiter@ ]; then refuse '@arbiter@ has the newest data but no API server. Power a master on to restore quorum, or name a reachable master with --survivor. If both are lost permanently: back-up-arbiter.sh'; fi
 }
 
 # The other masters that answer are out of the way

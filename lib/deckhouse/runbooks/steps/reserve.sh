@@ -5,7 +5,7 @@ is_keep_reserve() {
     -o 'jsonpath={range .items[*]}{.metadata.name} {.status.currentStatus.phase}{"\n"}{end}' |
     awk -v own="$1" '$1 != own && ($2 == "" || $2 == "Pending") { print $1 }'
   )
-  if [ -z "$reserve" ]; then echo yes; else echo "no: Deckhouse could take in ${reserve//$'\n'/, }"; fi
+  if [ -z "$reserve" ]; then echo yes; else echo "no: Deckhouse could bootstrap ${reserve//$'\n'/, }"; fi
 }
 do_keep_reserve() {
   reserve=$(kube get staticinstances --selector='node.deckhouse.io/allow-bootstrap!=false' \

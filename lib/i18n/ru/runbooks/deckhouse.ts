@@ -7,7 +7,7 @@ export const DECKHOUSE: RunbookCatalogue = {
   'Joins a host that the cluster cannot reach by SSH.': 'Добавляет узел, недоступный кластеру по SSH.',
   'For a host with a StaticInstance: Deckhouse sets it up.': 'Для хоста со StaticInstance: его настраивает Deckhouse.',
   'The host reaches the masters, and your machine reaches the host. If nobody can log in to it by SSH, take the script there in another way, and run it as root.':
-    'Хосту доступны мастера, а вашей машине доступен хост. Если SSH на хост закрыт для всех, доставьте скрипт иначе и запустите его от root.',
+    'Хосту доступны master-узлы, а вашей машине доступен хост. Если SSH на хост закрыт для всех, доставьте скрипт иначе и запустите его от root.',
   'the host that becomes a node': 'хост, который станет узлом',
   'The cluster has the bootstrap script of the group': 'В кластере есть bootstrap-скрипт группы',
   'A Secret. Deckhouse creates it soon after the NodeGroup.': 'Secret. Deckhouse создаёт его вскоре после NodeGroup.',
@@ -21,7 +21,7 @@ export const DECKHOUSE: RunbookCatalogue = {
   '`kubectl get nodes` on your machine shows it as Ready.':
     'В `kubectl get nodes` на вашей машине он в состоянии Ready.',
   'old: if kubectl does not answer, dhctl continues with the machines in the snapshot (new)': 'old: dhctl продолжит с машинами из снимка, если kubectl не отвечает (new)',
-  'the master that stays (the one that dhctl has set up)': 'мастер, который остаётся (тот, что установил dhctl)',
+  'the master that stays (the one that dhctl has set up)': 'master-узел, который остаётся (тот, что установил dhctl)',
   'the node to adopt': 'узел, который передаётся Deckhouse',
   'the name of its SSHCredentials ({credentials})': 'имя SSHCredentials для этого узла ({credentials})',
   'Puts static nodes that were set up by hand or by dhctl under Deckhouse management.': 'Передаёт Deckhouse управление статическими узлами, которые настроил человек или dhctl.',
@@ -30,35 +30,35 @@ export const DECKHOUSE: RunbookCatalogue = {
   'SSHCredentials for the host in the cluster. Pause any GitOps controller that applies the manifests: it would lower the group count again, and Deckhouse would wipe a machine.': 'SSHCredentials в кластере, с которыми Deckhouse зайдёт на хост. GitOps-контроллер, который применяет манифесты, приостановлен: иначе он снова уменьшит число узлов группы, и Deckhouse очистит одну из машин.',
   'Set `bootstrapped: false` for the host in the program and run `kvorum accept` before you apply its manifests again. Then resume the GitOps controller.': 'Укажите в программе `bootstrapped: false` для этого хоста и выполните `kvorum accept`, прежде чем снова применять манифесты. После этого GitOps-контроллер можно возобновить.',
   'Saves the data of the arbiter on your machine, after both masters were lost permanently.':
-    'Сохраняет данные арбитра на ваш компьютер, когда оба мастера потеряны навсегда.',
-  'If a master can be powered on again: the cluster then recovers automatically. If etcd accepts writes: `back-up`.': 'Пока хотя бы один мастер ещё можно включить: кластер восстановится сам. Пока etcd принимает записи: `back-up`.',
+    'Сохраняет данные арбитра на ваш компьютер, когда оба master-узла потеряны безвозвратно.',
+  'If a master can be powered on again: the cluster then recovers automatically. If etcd accepts writes: `back-up`.': 'Пока хотя бы один master-узел ещё можно включить: кластер восстановится сам. Пока etcd принимает записи: `back-up`.',
   'Room for a snapshot that nobody else can read: it holds every Secret.':
     'Место для снимка, недоступное другим: в снимке все секреты.',
   'Make a new cluster, and restore the snapshot there: `restore-cluster`, with `--foreign yes`.':
     'Создайте новый кластер и восстановите в нём снимок: `restore-cluster` с `--foreign yes`.',
   'The static node group {group}. Pause any GitOps controller that applies the manifests: it would revert these steps.': 'Группа {group} для статических узлов. GitOps-контроллер, который применяет манифесты, приостановлен: иначе он отменит эти шаги.',
   'Run `kvorum accept` and apply the manifests from the next synth. Then resume the GitOps controller.': 'Выполните `kvorum accept` и примените манифесты следующего синтеза. После этого GitOps-контроллер можно возобновить.',
-  'Recreates all master machines from a new image, one at a time.': 'Заменяет машины всех мастеров новыми, из нового образа, по одной.',
+  'Recreates all master machines from a new image, one at a time.': 'Заменяет машины всех master-узлов новыми, из нового образа, по одной.',
   'While a master is lost or broken: fix it first. For a new kernel of the same system: `restart-masters`.':
-    'Пока один из мастеров потерян или неисправен: сначала почините его. Если обновилось только ядро той же системы: `restart-masters`.',
-  'The cluster now has one master. In the cloud, delete the other master machines and their kubernetes-data-N disks: two of them running would form the old cluster again. Then run replace-master for each. One dhctl converge recreates all of them.': 'Теперь в кластере один мастер. В облаке удалите машины остальных и их диски kubernetes-data-N: две такие машины вместе снова станут старым кластером. Затем запустите replace-master для каждого. Все машины создаст один dhctl converge.',
-  'The cluster now has one master. Bring the other one back with replace-master, then the arbiter with replace-arbiter. Never power on both with their old disks: they would form the old cluster again.': 'Теперь в кластере один мастер. Верните второй через replace-master, затем арбитр через replace-arbiter. Не включайте их вместе со старыми дисками: они снова станут старым кластером.',
-  'Removes a worker from the cluster and wipes its machine.': 'Выводит рабочий узел из кластера и очищает его машину.',
-  'Capacity for the Pods on the other workers. Pod data on local disks is lost: move replicated volumes first. Pause any GitOps controller that applies the manifests: it would revert these steps.': 'Место для подов на остальных рабочих узлах. Данные подов на дисках хоста будут потеряны: реплицируемые тома перенесите заранее. GitOps-контроллер, который применяет манифесты, приостановлен: иначе он отменит эти шаги.',
+    'Пока один из master-узлов потерян или неисправен: сначала почините его. Если обновилось только ядро той же системы: `restart-masters`.',
+  'The cluster now has one master. In the cloud, delete the other master machines and their kubernetes-data-N disks: two of them running would form the old cluster again. Then run replace-master for each. One dhctl converge recreates all of them.': 'Теперь в кластере один master-узел. В облаке удалите машины остальных и их диски kubernetes-data-N: две такие машины вместе снова станут старым кластером. Затем запустите replace-master для каждого. Все машины создаст один dhctl converge.',
+  'The cluster now has one master. Bring the other one back with replace-master, then the arbiter with replace-arbiter. Never power on both with their old disks: they would form the old cluster again.': 'Теперь в кластере один master-узел. Верните второй через replace-master, затем арбитр через replace-arbiter. Не включайте их вместе со старыми дисками: они снова станут старым кластером.',
+  'Removes a worker from the cluster and wipes its machine.': 'Выводит worker-узел из кластера и очищает его машину.',
+  'Capacity for the Pods on the other workers. Pod data on local disks is lost: move replicated volumes first. Pause any GitOps controller that applies the manifests: it would revert these steps.': 'Место для подов на остальных worker-узлах. Данные подов на дисках хоста будут потеряны: реплицируемые тома перенесите заранее. GitOps-контроллер, который применяет манифесты, приостановлен: иначе он отменит эти шаги.',
   'Replaces an etcd arbiter that is lost permanently.': 'Заменяет отказавший арбитр etcd.',
   'For a lost master: `replace-master`. When a master is lost, too: `recover-quorum`.':
-    'Для потерянного мастера: `replace-master`. Если потерян ещё и мастер: `recover-quorum`.',
+    'Для потерянного master-узла: `replace-master`. Если потерян ещё и master-узел: `recover-quorum`.',
   'A machine with the same address. The old one must be powered off or have its disk wiped. Both masters must stay up until the arbiter is replaced.': 'Машина с тем же адресом. Старая должна быть выключена, либо её диск очищен. Пока арбитр не заменён, должны работать оба master-узла.',
   'For a healthy master: `restart-masters` reboots it. If quorum is lost: `recover-quorum`.': 'Для исправного master-узла: `restart-masters` перезагружает его. Если потерян кворум: `recover-quorum`.',
   'A machine with the same address. The old one must be powered off or have its disk wiped. A failed disk must be replaced.': 'Машина с тем же адресом. Старая должна быть выключена, либо её диск очищен. Отказавший диск нужно заменить.',
-  'While a master is lost: bring it back first.': 'Пока один из мастеров потерян: сначала верните его.',
+  'While a master is lost: bring it back first.': 'Пока один из master-узлов потерян: сначала верните его.',
   'While a master or the arbiter is lost: `replace-master`, `replace-arbiter`. Do not remove a member while another is unreachable.': 'Пока потерян master-узел или арбитр: `replace-master`, `replace-arbiter`. Нельзя удалять участника, пока недоступен другой.',
   'A second terminal for the installer container of the same release as the cluster. The script prints the commands: fill in the uppercase placeholders, and your registry address if you have one. If `dhctl` cannot prompt, it assumes the answer no.': 'Второй терминал для контейнера установщика того же релиза, что и кластер. Команды выведет скрипт: замените слова, набранные заглавными буквами, и укажите свой registry, если он есть. Без интерактивного терминала `dhctl` считает ответом «нет».',
-  'While a master is lost or broken: fix it first. A converge would remove the healthy ones.': 'Пока один из мастеров потерян или неисправен: сначала почините его. Converge удалил бы исправные.',
+  'While a master is lost or broken: fix it first. A converge would remove the healthy ones.': 'Пока один из master-узлов потерян или неисправен: сначала почините его. Converge удалил бы исправные.',
   'While a master is lost: bring it back first. Do not remove a master while another is unreachable.': 'Пока один из master-узлов потерян, сначала восстановите его. Нельзя удалять master-узел, пока недоступен другой.',
   'Upgrades Deckhouse from {from} to {to}.': 'Обновляет Deckhouse с {from} до {to}.',
   'While a master is lost, or a node does not get its changes: fix that first.':
-    'Пока один из мастеров потерян или узел не получает изменений: сначала устраните это.',
+    'Пока один из master-узлов потерян или узел не получает изменений: сначала устраните это.',
   'A release channel that has {to}. Apply new fields of objects other than ModuleConfigs afterwards: Deckhouse {from} may not support them.': 'Канал обновлений, в котором есть {to}. Новые поля остальных объектов, кроме ModuleConfig, применяйте только после: Deckhouse {from} может их не знать.',
   'Run `kvorum accept`, and apply the manifests of the next synth.':
     'Выполните `kvorum accept` и примените манифесты следующего синтеза.',
@@ -82,7 +82,7 @@ export const DECKHOUSE: RunbookCatalogue = {
   'The snapshot is on your machine': 'Снимок лежит на вашем компьютере',
   'the data on the arbiter are untouched': 'данные на арбитре не тронуты',
   'Its etcd runs again': 'Его etcd снова работает',
-  'A process of etcd. It waits for a master.': 'Процесс etcd. Он ждёт появления мастера.',
+  'A process of etcd. It waits for a master.': 'Процесс etcd. Он ждёт появления master-узла.',
   'The host is the etcd arbiter': 'Хост стал арбитром etcd',
   'The host is a node, and not yet the arbiter': 'Хост стал узлом, но ещё не арбитром',
   'The phase is `Running`, and the node is Ready.': 'Фаза `Running`, узел Ready.',
@@ -92,8 +92,8 @@ export const DECKHOUSE: RunbookCatalogue = {
   'The arbiter has left etcd': 'Арбитр вышел из etcd',
   'give the node its two labels again: it joins again': 'верните узлу две метки: он присоединится снова',
   'apply both again': 'примените их снова',
-  'nothing has happened to a master yet': 'с мастерами ещё ничего не произошло',
-  'The number of masters is set to {count}': 'Задано число мастеров: {count}',
+  'nothing has happened to a master yet': 'с master-узлами ещё ничего не произошло',
+  'The number of masters is set to {count}': 'Задано число master-узлов: {count}',
   'In the installer: check that `dhctl terraform check` finds no changes. Then `dhctl config edit provider-cluster-configuration`: set `masterNodeGroup.replicas` to {count}. If `externalIPAddresses` is set, it needs the same number of entries.': 'В установщике: `dhctl terraform check` не находит изменений. Затем `dhctl config edit provider-cluster-configuration`: задайте `masterNodeGroup.replicas: {count}`. Если есть `externalIPAddresses`, их должно быть столько же.',
   'set the old number again': 'верните прежнее число',
   'The new image is set': 'Новый образ задан',
@@ -111,9 +111,9 @@ export const DECKHOUSE: RunbookCatalogue = {
     'В контейнере установщика: `dhctl terraform check` не находит изменений. Затем `dhctl config edit provider-cluster-configuration`: задайте `zones` как в программе, среди них {zones}.',
   'set the old zones again': 'верните прежние зоны',
   'Moves masters to other zones: {names}. Each gets a new machine and a new disk, one by one.':
-    'Переносит мастеры в другие зоны: {names}. Каждый по очереди получает новую машину и новый диск.',
+    'Переносит master-узлы в другие зоны: {names}. Каждый по очереди получает новую машину и новый диск.',
   '{installer} There, set the new `zones` with `dhctl config edit provider-cluster-configuration`. Workers of the zones that you leave move with their own groups.':
-    '{installer} В нём задайте новые `zones` командой `dhctl config edit provider-cluster-configuration`. Рабочие узлы из зон, которые вы покидаете, переезжают вместе со своими группами.',
+    '{installer} В нём задайте новые `zones` командой `dhctl config edit provider-cluster-configuration`. Worker-узлы из зон, которые вы покидаете, переезжают вместе со своими группами.',
   'In the installer: `dhctl terraform check` finds no changes. Then `dhctl config edit provider-cluster-configuration`: set the image in `masterNodeGroup.instanceClass` to {image}.':
     'В установщике: `dhctl terraform check` не находит изменений. Затем `dhctl config edit provider-cluster-configuration`: задайте в `masterNodeGroup.instanceClass` образ {image}.',
   'set the old image again': 'верните прежний образ',
@@ -121,12 +121,12 @@ export const DECKHOUSE: RunbookCatalogue = {
     'верните прежнее число реплик и запустите ранбук для него',
   'Another member is the etcd leader': 'Лидер etcd — другой участник',
   '`IS LEADER` is false on this host.': 'На этом хосте `IS LEADER` — false.',
-  'The master has left etcd, and its node is gone': 'Мастер вышел из etcd, и его узла больше нет',
+  'The master has left etcd, and its node is gone': 'Master-узел вышел из etcd, и его узла больше нет',
   'set the old number of replicas, and start the runbook for it: the master comes back as a new one':
-    'верните прежнее число реплик и запустите ранбук для него: мастер вернётся как новый',
+    'верните прежнее число реплик и запустите ранбук для него: master-узел вернётся как новый',
   'The old machine has left etcd': 'Старая машина вышла из etcd',
   'let the converge go on: it makes the new machine': 'дайте converge закончить: он создаст новую машину',
-  'The new machine is a master': 'Новая машина стала мастером',
+  'The new machine is a master': 'Новая машина стала master-узлом',
   'The converge continues automatically. If ssh rejects the new host key: `ssh-keygen -R` with the address.': 'Converge продолжает сам. Если ssh не принимает новый ключ хоста: `ssh-keygen -R` с его адресом.',
   'start the converge again: it goes on where it was': 'запустите converge снова: он продолжит с того же места',
   'The Deckhouse queue is empty': 'Очередь Deckhouse пуста',
@@ -134,9 +134,9 @@ export const DECKHOUSE: RunbookCatalogue = {
     'Последняя строка — `no tasks to handle`. Если какая-то задача раз за разом завершается ошибкой, сначала устраните причину.',
   'The arbiter works: etcd, node': 'Арбитр работает: etcd, узел',
   'Every endpoint of etcd is healthy, and a master says that the node is Ready.':
-    'Каждый адрес etcd отвечает `healthy`, и по данным мастера узел Ready.',
+    'Каждый адрес etcd отвечает `healthy`, и по данным master-узла узел Ready.',
   'look at the arbiter before you touch a master: `journalctl -u kubelet`, `crictl ps -a`':
-    'разберитесь с арбитром, прежде чем трогать мастера: `journalctl -u kubelet`, `crictl ps -a`',
+    'разберитесь с арбитром, прежде чем трогать master-узлы: `journalctl -u kubelet`, `crictl ps -a`',
   'Each of the other masters is healthy': 'Каждый из остальных master-узлов исправен',
   'The local etcd and API server respond on each of them. If one does not, do not remove any other master.': 'На каждом отвечают локальные etcd и API-сервер. Если хотя бы один не отвечает, удалять другие master-узлы нельзя.',
   'High availability is on': 'Режим высокой доступности включён',
@@ -161,7 +161,7 @@ export const DECKHOUSE: RunbookCatalogue = {
   'No control plane runs on the host': 'На хосте не работает control plane',
   'No manifest is left, and within a minute no process.': 'Манифестов не осталось, а через минуту — и процессов.',
   'none: the host can become a master again only as a new one':
-    'его нет: мастером хост может снова стать только как новый',
+    'его нет: master-узлом хост может снова стать только как новый',
   'The host has no keys and no data of the cluster': 'На хосте нет ключей и данных кластера',
   'Only the certificate `ca.crt`, and nothing in the folder of etcd.': 'Только сертификат `ca.crt`, каталог etcd пуст.',
   'The node is Ready, and its group is {group}. Deckhouse gives it the role after a moment.':
@@ -175,7 +175,7 @@ export const DECKHOUSE: RunbookCatalogue = {
   'They are not listed.': 'Их нет в списке.',
   'a node comes back when its machine joins': 'узел появится снова, когда его машина присоединится',
   'The same text on your machine and on the master. If kubectl does not work there, take the addresses of the lost masters out of the files in /etc/kubernetes/kubernetes-api-proxy.':
-    'Один и тот же текст на вашем компьютере и на мастере. Если kubectl там не работает, уберите адреса потерянных мастеров из файлов в /etc/kubernetes/kubernetes-api-proxy.',
+    'Один и тот же текст на вашем компьютере и на master-узле. Если kubectl там не работает, уберите адреса потерянных master-узлов из файлов в /etc/kubernetes/kubernetes-api-proxy.',
   'Deckhouse releases the lost machine': 'Deckhouse освобождает потерянную машину',
   'The API has no node of the lost machine': 'В API нет узла потерянной машины',
   'The machine has a pending StaticInstance': 'У машины есть StaticInstance в фазе Pending',
@@ -229,21 +229,21 @@ export const DECKHOUSE: RunbookCatalogue = {
   'The lost machine is powered off or deleted. {installer}': 'Потерянная машина обесточена или удалена. {installer}',
   'The snapshot. Everything that was written after it is lost.':
     'Снимок. Всё, что записано после него, будет потеряно.',
-  'The snapshot. Everything written after it is lost. One master stays, and dhctl recreates the others.': 'Снимок. Всё, что записано после него, будет потеряно. Один мастер остаётся, остальные dhctl создаст заново.',
-  'The snapshot. Everything written after it is lost. One master stays, and Deckhouse wipes the others.': 'Снимок. Всё, что записано после него, будет потеряно. Один мастер остаётся, остальные Deckhouse очистит.',
+  'The snapshot. Everything written after it is lost. One master stays, and dhctl recreates the others.': 'Снимок. Всё, что записано после него, будет потеряно. Один master-узел остаётся, остальные dhctl создаст заново.',
+  'The snapshot. Everything written after it is lost. One master stays, and Deckhouse wipes the others.': 'Снимок. Всё, что записано после него, будет потеряно. Один master-узел остаётся, остальные Deckhouse очистит.',
   '{installer} The other manifests of the change are applied, and a GitOps controller that applies them is paused.':
     '{installer} Остальные манифесты изменения применены, а GitOps-контроллер, если он их применяет, приостановлен.',
   'Machines for {names}. {more}': 'Машины для {names}. {more}',
   'Apply the other manifests of the change first. Pause any GitOps controller that applies them: it would revert these steps.': 'Остальные манифесты изменения применены. GitOps-контроллер, если он их применяет, приостановлен: иначе он отменит эти шаги.',
   'In the installer: `dhctl converge`. It creates {names}. Answer no to prompts about any other machine.': 'В установщике: `dhctl converge`. Будут созданы {names}. На вопрос о любой другой машине отвечайте «нет».',
-  'In the installer: `dhctl converge`, unless it is already running. Answer yes to prompts about {name} and the number of masters, and no to those about other machines.': 'В установщике: `dhctl converge`, если он ещё не запущен. На вопросы о {name} и о числе мастеров отвечайте «да», о других машинах — «нет».',
+  'In the installer: `dhctl converge`, unless it is already running. Answer yes to prompts about {name} and the number of masters, and no to those about other machines.': 'В установщике: `dhctl converge`, если он ещё не запущен. На вопросы о {name} и о числе master-узлов отвечайте «да», о других машинах — «нет».',
   '{answers} Next: {next}. Do not answer the prompt for a machine until this script names it.': '{answers} Далее: {next}, каждый — когда его назовёт этот скрипт. До тех пор не отвечайте на вопрос о нём.',
   '{expected} A host without a StaticInstance is wiped in the next step.': '{expected} Хост без StaticInstance очистит следующий шаг.',
-  '2 masters and an arbiter': '2 мастера и арбитр',
-  '1 master': '1 мастер',
-  '3 masters': '3 мастера',
-  '{count} masters': '{count} мастеров',
-  'Scales the cluster from {from} to {to}.': 'Меняет состав мастеров: {from} → {to}.',
+  '2 masters and an arbiter': '2 master-узла и арбитр',
+  '1 master': '1 master-узел',
+  '3 masters': '3 master-узла',
+  '{count} masters': '{count} master-узлов',
+  'Scales the cluster from {from} to {to}.': 'Меняет состав master-узлов: {from} → {to}.',
   'label the StaticInstance with node.deckhouse.io/allow-bootstrap=false, delete it while it is `Pending`, and lower the count':
     'поставьте на StaticInstance метку node.deckhouse.io/allow-bootstrap=false, удалите его в фазе `Pending` и уменьшите число',
   'label the StaticInstance with node.deckhouse.io/allow-bootstrap=false: Deckhouse cleans the host':
@@ -254,9 +254,9 @@ export const DECKHOUSE: RunbookCatalogue = {
   '`true`.': '`true`.',
   '`false`.': '`false`.',
   'remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master':
-    'снимите метку node.deckhouse.io/allow-bootstrap: машина присоединится как новый мастер',
+    'снимите метку node.deckhouse.io/allow-bootstrap: машина присоединится как новый master-узел',
   'The phase is `Pending`. A master that dhctl has set up has no StaticInstance: apply one of its name, with the label node.deckhouse.io/allow-bootstrap=false.':
-    'Фаза `Pending`. У мастера, который установил dhctl, нет StaticInstance: примените его с именем хоста и меткой node.deckhouse.io/allow-bootstrap=false.',
+    'Фаза `Pending`. У master-узла, который установил dhctl, нет StaticInstance: примените его с именем хоста и меткой node.deckhouse.io/allow-bootstrap=false.',
   'The phase is `Pending`. An arbiter that was set up by hand has no StaticInstance: apply one of its name, with the label node.deckhouse.io/allow-bootstrap=false.':
     'Фаза `Pending`. У арбитра, которого устанавливали вручную, нет StaticInstance: примените его с именем хоста и меткой node.deckhouse.io/allow-bootstrap=false.',
   'Neither /var/lib/etcd/member nor /var/lib/bashible. Data of etcd are in /var/lib/etcd-old.':
@@ -269,7 +269,7 @@ export const DECKHOUSE: RunbookCatalogue = {
     'Deckhouse не может использовать %s, пока не завершён remove-nodes или adopt-nodes',
   'Deckhouse has tasks in its queue. This is normal after a change: wait, then %s. If the queue does not empty: %s': 'в очереди Deckhouse есть задачи. После изменений это нормально: подождите, затем %s. Если очередь не пустеет: %s',
   'cannot read the Deckhouse queue. See why: %s': 'не удалось получить очередь Deckhouse. Причину покажет %s',
-  'Renews expired certificates on masters that were off for months.': 'Обновляет истёкшие сертификаты мастеров, которые месяцами были выключены.',
+  'Renews expired certificates on masters that were off for months.': 'Обновляет истёкшие сертификаты master-узлов, которые месяцами были выключены.',
   'While they are valid: Deckhouse renews them automatically 30 days before they expire.': 'Пока они действуют: Deckhouse сам обновляет их за 30 дней до конца срока.',
   'A date in the future for each of them.': 'У каждого дата окончания ещё не наступила.',
   'Repairs an API server that rejects its audit policy or another flag.': 'Запускает API-сервер, который не принимает политику аудита или другой параметр.',
@@ -291,11 +291,11 @@ export const DECKHOUSE: RunbookCatalogue = {
   'No older one. Deckhouse upgrades the control plane first, then the nodes. A group with `approvalMode: Manual` may wait for your approval.':
     'Более старых нет. Deckhouse сначала обновляет control plane, затем узлы. Группа с `approvalMode: Manual` может ждать вашего подтверждения.',
   'The master has the CA of the snapshot, or its keys are at hand':
-    'У мастера тот же CA, что в снимке, или прежние ключи найдены',
+    'У master-узла тот же CA, что в снимке, или прежние ключи найдены',
   'The folder has the file `same`, or the old keys. They come from `kubernetes.tar` next to the snapshot, or else from its Secret `d8-pki`.':
     'В каталоге есть файл `same` или прежние ключи. Они берутся из `kubernetes.tar` рядом со снимком, иначе из Secret `d8-pki` в нём.',
-  'remove /var/lib/kvorum/keys-* on the master': 'удалите /var/lib/kvorum/keys-* на мастере',
-  'The master has the keys of the snapshot': 'На мастере ключи кластера из снимка',
+  'remove /var/lib/kvorum/keys-* on the master': 'удалите /var/lib/kvorum/keys-* на master-узле',
+  'The master has the keys of the snapshot': 'На master-узле ключи кластера из снимка',
   '`OK`. If the keys were replaced, the former files are in `kubernetes.tar` next to the old etcd data.':
     '`OK`. Если ключи заменены, прежние файлы лежат в `kubernetes.tar` рядом со старыми данными etcd.',
   'unpack kubernetes.tar from the folder of the old etcd data, and put those data back':

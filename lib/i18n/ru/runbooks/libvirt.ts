@@ -15,7 +15,7 @@ export const LIBVIRT: RunbookCatalogue = {
   'The zone of the node is its hypervisor': 'Зона узла совпадает с его гипервизором',
   'The last column shows the new hypervisor.': 'В последнем столбце указан новый гипервизор.',
   'run the same commands with the old name': 'выполните те же команды с прежним именем',
-  'The worker is back': 'Рабочий узел снова в строю',
+  'The worker is back': 'Worker-узел снова в строю',
   'The host answers, and its node is Ready.': 'Хост отвечает, его узел в состоянии Ready.',
   'look at its console with `virsh console`': 'откройте его консоль: `virsh console`',
 };

@@ -4,6 +4,6 @@ is_another_answers() {
 for one in $addresses; do
   if [ "$one" != "$its_address" ] && serves "$one"; then echo yes && return; fi
 done
-echo "no: $its_name is the only one that answers"
+echo "no: $its_name is the only master that answers"
 HOST
 }
