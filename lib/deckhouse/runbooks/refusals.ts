@@ -4,7 +4,7 @@ import { refusal } from '../../runbooks/refusal';
 
 /** The refusal for an operation that this type of cluster does not support. */
 export function notServedByDeckhouse(name: string, machines: 'static' | 'cloud', arbiter?: string): Refusal {
-  const where = machines === 'cloud' ? 'machines of a cloud' : 'static hosts';
+  const where = machines === 'cloud' ? 'cloud machines' : 'static hosts';
   return refusal(
     OPERATIONS.notServed,
     `a Deckhouse cluster on ${where}${arbiter === undefined ? '' : ', with an arbiter,'} has no ${name}`,

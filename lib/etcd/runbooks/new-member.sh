@@ -1,7 +1,7 @@
 # Nothing of an earlier life is on the host
 is_clear_host() {
   left=$(on "$1" << 'HOST'
-if [ -e @data_dir@/member ]; then echo "there are data of etcd" && return; fi
+if [ -e @data_dir@/member ]; then echo "the host has etcd data" && return; fi
 HOST
   )
   if [ -z "$left" ]; then echo yes && return; fi

@@ -121,7 +121,7 @@ export const UPGRADE_KUBERNETES = object<UpgradeKubernetesProps>({
   programs: optional(textField(PLAIN_PATH_PATTERN)),
   patches: optional(textField(PLAIN_PATH_PATTERN)),
   ignorePreflightErrors: optional(
-    list(textField({ pattern: /^[A-Za-z0-9-]+$/, form: 'the name of a check of kubeadm' })),
+    list(textField({ pattern: /^[A-Za-z0-9-]+$/, form: 'the name of a kubeadm preflight check' })),
   ),
 });
 

@@ -11,7 +11,7 @@ if [ ! -e /etc/kubernetes/admin.conf ]; then return; fi
 for pod in @pods@; do
   # People add flags by hand. They stay while what they are for works.
   if as_planned "$pod"; then continue; fi
-  if works "$pod"; then echo "$pod.yaml has other lines than planned. It stays as it is, because $pod works."; else differences "$pod" || true; fi
+  if works "$pod"; then echo "$pod.yaml differs from the planned file. It is left unchanged because $pod works."; else differences "$pod" || true; fi
 done
 HOST
     for file in haproxy/haproxy.cfg keepalived/keepalived.conf; do
@@ -132,7 +132,7 @@ HOST
 
 # What a component needs has to answer first: until then nobody can tell whether its manifest is bad.
 unless_needed() {
-  if ! works @needs@; then echo "yes: @needs@ does not answer, which comes first" && return; fi
+  if ! works @needs@; then echo "yes: @needs@ does not answer and must be fixed first" && return; fi
 }
 # An etcd without data would begin a cluster of its own.
 only_with_data() {

@@ -98,7 +98,7 @@ const CHANGES: Changes = {
       const reason = mendedReason(hostOf(now, name).ailments);
       if (reason !== undefined) return comesBack(name, reason);
     }
-    return takesWrites(now) ? 'etcd has its majority' : { ...now, isLost: true };
+    return takesWrites(now) ? 'etcd has quorum' : { ...now, isLost: true };
   },
   repair: (now, { ailment, hosts }) =>
     hosts.reduce((all, host) => {
@@ -124,9 +124,9 @@ const CHANGES: Changes = {
     now.members.get(host)?.isLive === true ? `${host} is alive` : { ...now, silent: [...(now.silent ?? []), host] },
   dismiss: (now, { host }) => {
     if (!now.isSaved) return noSnapshot;
-    if (now.follower !== host) return `${host} may be the leader of etcd`;
+    if (now.follower !== host) return `${host} may be the etcd leader`;
     const other = [...now.members.keys()].find((name) => name !== host && now.asked?.includes(name) !== true);
-    if (other !== undefined) return `nobody has asked ${other} by itself`;
+    if (other !== undefined) return `${other} has not been checked individually`;
     const dismissed = needsCheck(now) ?? withAnswer(now, removed(now.members, host));
     return typeof dismissed === 'string' ? dismissed : withHosts(dismissed, [host], { hasApi: false });
   },
@@ -135,7 +135,7 @@ const CHANGES: Changes = {
     const isLive = now.members.get(host)?.isLive === true;
     const reason = mendedReason(hostOf(now, host).ailments);
     if (reason !== undefined) return comesBack(host, reason);
-    if (isLive && now.follower !== host) return `${host} may be the leader of etcd`;
+    if (isLive && now.follower !== host) return `${host} may be the etcd leader`;
     if (isLive && hostOf(now, host).hasApi) return `the API server of ${host} still uses its etcd`;
     if (!isLive && now.silent?.includes(host) !== true) {
       return `members may still send to ${host}, which stops all writes`;
@@ -160,7 +160,7 @@ const CHANGES: Changes = {
     now.members.has(host) ? `${host} is still an etcd member` : withHosts(now, [host], { hasData: false }),
   join: (now, { host }) => {
     const { isClear, isNode } = hostOf(now, host);
-    if (!isClear) return `${host} may have old data of etcd`;
+    if (!isClear) return `${host} may have old etcd data`;
     if (isNode) return `the Node ${host} is still there`;
     const lacks = needsWayBack(now) ?? needsCheck(now);
     if (lacks !== undefined) return lacks;
@@ -194,7 +194,7 @@ const CHANGES: Changes = {
   reach: (now, { servers }) => ({ ...now, reached: [...now.reached, ...servers] }),
   'use members': (now, { host, servers }) => {
     const strange = servers.find((server) => !now.reached.includes(server));
-    if (strange !== undefined) return `nobody has asked whether the masters reach ${strange}`;
+    if (strange !== undefined) return `no step has checked that the masters reach ${strange}`;
     const isShorter = hostOf(now, host).etcdServers.some((server) => !servers.includes(server));
     const late = [...now.members.keys()].find((name) => {
       const known = hostOf(now, name).etcdServers;
@@ -255,7 +255,7 @@ const CHANGES: Changes = {
     return hasMajority(now.members) ? withHosts(now, hosts, { hasApi: true }) : 'etcd has no quorum';
   },
   fence: (now, { hosts }) => {
-    if (!now.isSaved && !now.isLost) return 'nobody has looked again whether the majority is lost';
+    if (!now.isSaved && !now.isLost) return 'the loss of quorum has not been rechecked';
     const stopped = withHosts(withMembers(now, hosts, false), hosts, { hasApi: false });
     return { ...stopped, fenced: [...now.fenced, ...hosts] };
   },
@@ -293,15 +293,15 @@ function joinedAlone(now: Situation, host: string): Situation {
 }
 
 function comesBack(host: string, reason: Ailment): string {
-  return `${host} comes back by itself when this is fixed: ${reason}`;
+  return `${host} recovers automatically when this is fixed: ${reason}`;
 }
 
 function neededText({ hasEtcd }: Situation, host: string): string {
-  return hasEtcd ? `${host} may be the leader of etcd` : `${host} may be the only master that answers`;
+  return hasEtcd ? `${host} may be the etcd leader` : `${host} may be the only master that answers`;
 }
 
 function needsCheck(now: Situation): string | undefined {
-  return now.isChecked !== true ? 'the members were not asked since the last change' : undefined;
+  return now.isChecked !== true ? 'the members have not been checked since the last change' : undefined;
 }
 
 function needsWayBack({ isSaved, fenced }: Situation): string | undefined {

@@ -86,7 +86,7 @@ function missingAtEnd(begin: Situation, now: Situation, wanted: readonly string[
   if (new Set(members.map((name) => hostOf(now, name).keys.join())).size > 1) {
     return 'the API servers have different keys';
   }
-  return missingOnHosts(now) ?? (now.isChecked !== true ? 'nobody has looked whether all members answer' : undefined);
+  return missingOnHosts(now) ?? (now.isChecked !== true ? 'no step has checked that all members answer' : undefined);
 }
 
 /** Reports a host that an upgrade has skipped or left cordoned. */
@@ -126,7 +126,7 @@ function worse(a: QuorumLine, b: QuorumLine): QuorumLine {
 function lossOf(before: Situation, now: Situation): string | undefined {
   const isOnlyOne = now.members.size === 1;
   if (takesWrites(before) && !takesWrites(now) && now.serving > 0 && !isOnlyOne) {
-    return now.hasEtcd ? 'etcd loses its majority while API servers use it' : 'no API server would answer';
+    return now.hasEtcd ? 'etcd loses quorum while API servers use it' : 'no API server would answer';
   }
   if (now.isSaved) return undefined;
   return now.copies < Math.min(before.copies, 2) ? 'the last copy of the data may be lost' : undefined;

@@ -87,7 +87,7 @@ HOST
       )
       case $state in
         no*) node="$node $one" ;;
-        yes*) say "$one is not Ready, and the certificate of its kubelet is good: look at journalctl -u kubelet there" ;;
+        yes*) say "$one is not Ready, and its kubelet certificate is valid: check journalctl -u kubelet there" ;;
         *) say "$one is not Ready, and does not answer" ;;
       esac
     done <<< "$waiting"

@@ -107,7 +107,7 @@ function header({ cluster, operation, purpose, options, notice = cluster.parts.n
     '',
     `${operation}.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.`,
     'Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.',
-    ...(cluster.hasKubernetes ? ['kubectl is that of this machine, or the command in KVORUM_KUBECTL.'] : []),
+    ...(cluster.hasKubernetes ? ['The local kubectl is used, or the command in KVORUM_KUBECTL.'] : []),
     'Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.',
   ];
   return `#!/usr/bin/env bash\n${commented(lines.join('\n'))}`;

@@ -12,7 +12,7 @@ export function stepsProblem(steps: readonly Step[]): string | undefined {
   const ids = new Set<string>();
   for (const step of steps) {
     const { id, kind } = step;
-    if (!ID.test(id)) return `the id ${id} has other signs than lower-case letters, digits, hyphens and dots`;
+    if (!ID.test(id)) return `the id ${id} has characters other than lower-case letters, digits, hyphens and dots`;
     if (ids.has(id)) return `two steps have the id ${id}`;
     const other = kinds.get(kind);
     if (other !== undefined && workOf(other) !== workOf(step)) {

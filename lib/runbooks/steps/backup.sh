@@ -121,7 +121,7 @@ cd /var/lib/kvorum/backup
 cksum etcd.db kubernetes.tar
 HOST
   )
-  if [ "$(cd "$backups/new" && cksum etcd.db kubernetes.tar)" != "$sums" ]; then echo 'the copy is not what was copied' && return 1; fi
+  if [ "$(cd "$backups/new" && cksum etcd.db kubernetes.tar)" != "$sums" ]; then echo 'the checksum of the copy does not match the original' && return 1; fi
   echo format @format@ > "$backups/new/format"
   # In the folder of a snapshot of the same second this one would not be found.
   until made=$backups/$(date -u +%Y%m%dT%H%M%SZ) && [ ! -e "$made" ]; do sleep 1; done
@@ -150,7 +150,7 @@ cd /var/lib/kvorum/backup
 cksum etcd.db
 HOST
   )
-  if [ "$(cd "$backups/new" && cksum etcd.db)" != "$sums" ]; then echo 'the copy is not what was copied' && return 1; fi
+  if [ "$(cd "$backups/new" && cksum etcd.db)" != "$sums" ]; then echo 'the checksum of the copy does not match the original' && return 1; fi
   echo format @format@ > "$backups/new/format"
   # In the folder of a snapshot of the same second this one would not be found.
   until made=$backups/$(date -u +%Y%m%dT%H%M%SZ) && [ ! -e "$made" ]; do sleep 1; done

@@ -44,7 +44,7 @@ HOST
     case " $silent $survivor " in *" $host "*) ;; *) others="$others $host" ;; esac
   done
   say "The data of $survivor are kept."
-  if [ -n "$silent" ]; then say "These do not answer, and must stay off until replace-master asks for each:$silent"; fi
+  if [ -n "$silent" ]; then say "These do not answer, and must stay powered off until replace-master prompts for each:$silent"; fi
 }
 
 # Sets gone and leaving to every master but the survivor.
@@ -124,7 +124,7 @@ until etcdctl get kvorum > /dev/null 2>&1; do
   if kill -0 "$pid"; then continue; fi
   pid=
   grep -E 'unexpected removal of unknown remote peer|crc mismatch|failed to read WAL' /var/lib/kvorum/salvage/log
-  echo 'etcd cannot read its own log. Its store is taken: writes of the last moment may be missing'
+  echo 'etcd cannot read its WAL. Using its database file instead: the last writes may be missing'
   cp @data_dir@/member/snap/db /var/lib/kvorum/salvage/etcd.db
   # A snapshot is a store that ends with its hash.
   hash=$(sha256sum < /var/lib/kvorum/salvage/etcd.db | cut -c1-64 | sed 's/../\\x&/g')

@@ -52,12 +52,12 @@ to_snapshot() {
       if [ "$(od -An -tx1 -j16 -N4 "$one" | tr -d ' ')" = edda0ced ]; then mv "$one" "$file"; fi
     done < "$file.names"
     rm -rf "$file.files" "$file.names"
-    if gzip -t "$file" 2> /dev/null; then echo 'the archive holds no database of etcd' && exit 1; fi
+    if gzip -t "$file" 2> /dev/null; then echo 'the archive contains no etcd database' && exit 1; fi
   fi
   if [ $(($(wc -c < "$file") % 512)) = 0 ]; then
     hash=$(sha256sum < "$file" | cut -c1-64 | sed 's/../\\x&/g')
     printf '%b' "$hash" >> "$file"
-    @tool@ snapshot status "$file" > /dev/null 2>&1 || { echo 'the snapshot is cut off: take another one' && exit 1; }
+    @tool@ snapshot status "$file" > /dev/null 2>&1 || { echo 'the snapshot is truncated: take another one' && exit 1; }
   fi
 }
 
@@ -68,7 +68,7 @@ own_snapshot() {
     if grep -aqF "https://$one:@port@" /var/lib/kvorum/snapshot.db; then known=yes; fi
   done
   if [ "$known" != yes ]; then
-    echo 'the snapshot names none of these masters: it is of another cluster. --foreign yes takes it all the same' && exit 1
+    echo 'the snapshot names none of these masters: it comes from another cluster. Use --foreign yes to restore it anyway' && exit 1
   fi
 }
 

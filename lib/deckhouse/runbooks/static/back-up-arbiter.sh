@@ -48,7 +48,7 @@ do_keep_snapshot() {
 cksum < /var/lib/kvorum/snapshot.db
 HOST
   )
-  if [ "$(cksum < "$backups/new/etcd.db")" != "$sums" ]; then echo 'the copy is not what was copied' && return 1; fi
+  if [ "$(cksum < "$backups/new/etcd.db")" != "$sums" ]; then echo 'the checksum of the copy does not match the original' && return 1; fi
   echo format @format@ > "$backups/new/format"
   mv "$backups/new" "$backups/arbiter-$(date -u +%Y%m%dT%H%M%S)"
   on "$1" << 'HOST'

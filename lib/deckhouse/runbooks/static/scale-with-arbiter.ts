@@ -182,7 +182,7 @@ function refusalBesideArbiter(
   { coming, leaving, newArbiter, oldArbiter }: Moves,
 ): Refusal | undefined {
   const { masters, workers, release, bootstrapped } = cluster;
-  if (!knowsArbiter(release)) return noArbiterHere('this cluster gets no arbiter by a runbook');
+  if (!knowsArbiter(release)) return noArbiterHere('no runbook can add an arbiter to this cluster');
   if (arbiter !== undefined && to.length !== 2) {
     const instead = 'have two masters with the arbiter, or 1, 3, 5 or 7 without it';
     return refusal(OPERATIONS.evenResult, `the cluster would have ${to.length} masters and an arbiter`, instead);

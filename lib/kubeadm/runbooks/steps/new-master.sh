@@ -1,7 +1,7 @@
 # Nothing of an earlier life is on the host
 is_clear_host() {
   left=$(on "$1" << 'HOST'
-if [ -e /var/lib/etcd/member ]; then echo "there are data of etcd" && return; fi
+if [ -e /var/lib/etcd/member ]; then echo "the host has etcd data" && return; fi
 for file in @marks@; do
   if [ -e "$file" ]; then echo "it was a master" && return; fi
 done
