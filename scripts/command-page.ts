@@ -2,7 +2,7 @@
 import type { Command } from '../lib/cli/args/command';
 import { ALL, GLOBAL_OPTIONS } from '../lib/cli/args/command-table';
 import { EXIT, EXIT_CODES } from '../lib/cli/exit-codes';
-import { optionRows, sentences, usage } from '../lib/cli/output/help';
+import { formatDescription, formatUsage, optionRows } from '../lib/cli/output/help';
 
 const cell = (text: string): string => text.replaceAll('|', '\\|');
 
@@ -33,7 +33,7 @@ export function commandPage(): Readonly<Record<string, string>> {
 }
 
 function commandLines(name: string, command: Command): readonly string[] {
-  return ['```sh', usage(name, command.words), '```', '', sentences(command), '', ...options(command.options)];
+  return ['```sh', formatUsage(name, command.words), '```', '', formatDescription(command), '', ...options(command.options)];
 }
 
 function options(all: Command['options']): readonly string[] {

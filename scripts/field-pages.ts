@@ -1,16 +1,7 @@
 // The pages of docs/fields/: every field of a kind or of a module's settings, from the tables that check it and the
 // comments of its interface.
-import { effectOf as wordsOf } from '../lib/changes/change-report';
-import type {
-  AnyField,
-  AnySchema,
-  Availability,
-  FieldChange,
-  FieldChoice,
-  ListSchema,
-  NumberSchema,
-  StringSchema,
-} from '../lib/core/schema/schema';
+import { describeEffect as wordsOf } from '../lib/changes/change-report';
+import type { AnyField, AnySchema, Availability, FieldChange, FieldChoice, ListSchema, NumberSchema, StringSchema } from '../lib/core/schema/schema';
 import { OBJECT_EFFECTS } from '../lib/deckhouse/changes/object-effects';
 import type { FieldDoc, ResourceDoc } from './field-docs';
 import { kinds, resources, tables } from './field-docs';

@@ -5,7 +5,7 @@ import { joinErrors, KvorumError, raise } from '../core';
 import { CORE } from '../core/errors/codes';
 import { typeName } from '../core/errors/format';
 import { ANY_TARGET, checkSchema } from '../core/schema/check-schema';
-import { givenProps } from '../core/schema/props';
+import { copyProps } from '../core/schema/props';
 import type { AnyField, StringSchema } from '../core/schema/schema';
 import { either, flag, instance, oneOf, optional, text } from '../core/schema/schema';
 import { SopsEncryption } from './sops-encryption';
@@ -71,8 +71,8 @@ const FIELDS: Readonly<Record<string, AnyField>> = {
  *
  * @throws KV1201 for unknown props, KV1203 and similar codes for invalid ones.
  */
-export function appProps(props: ClusterAppProps | undefined): ClusterAppProps {
-  const given = givenProps('', props);
+export function validateAppProps(props: ClusterAppProps | undefined): ClusterAppProps {
+  const given = copyProps('', props);
   // Resolvers are objects of the user's own classes. They are used as they are, not copied.
   const { resolvers, ...rest } = given;
   const problems = checkSchema({ type: 'object', fields: FIELDS }, rest, '', ANY_TARGET);

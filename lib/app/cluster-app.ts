@@ -6,11 +6,11 @@ import { App } from 'cdk8s';
 import type { Finding } from '../core';
 import { formatWarning, joinErrors, KvorumError, raise } from '../core';
 import { printWarning } from '../core/errors/warn';
-import { streamText } from '../core/output/yaml';
+import { serializeStream } from '../core/output/yaml';
 import type { ClusterAppProps } from './app-props';
-import { appProps } from './app-props';
+import { validateAppProps } from './app-props';
 import { APP } from './codes';
-import { inOrder } from './error-order';
+import { sortErrors } from './error-order';
 import { rememberSynth } from './last-synth';
 import { PLAN_FOLDER, PLAN_OBJECTS } from './planned-app';
 import { plannedObjects, reportPlan } from './planned-synth';
@@ -27,12 +27,12 @@ import type { Synthesis, SynthesisOptions } from './synth/synthesis';
 import { synthesize } from './synth/synthesis';
 import { TerraformHost } from './synth/terraform-host';
 import { ValueResolver } from './synth/value-resolver';
-import { expectSynth, noteSynth, noteUnguarded, noteUse } from './synth-notes';
-import { settleEndedRuns } from './writer/ended-runs';
+import { expectSynth, markAppUsed, printAdoptionHint, printSynthSummary } from './synth-notes';
+import { settleKilledRuns } from './writer/ended-runs';
 import type { Caller, OutputPlaces } from './writer/output';
 import { outputsOf, validatePlace, writersOf } from './writer/output';
 import { OutputLock } from './writer/output-lock';
-import { temporaryFolder } from './writer/temporary-folder';
+import { createTemporaryFolder } from './writer/temporary-folder';
 import { writeOutput } from './writer/write-output';
 
 /**
@@ -48,14 +48,14 @@ export class ClusterApp extends App {
    * @param props As for any app. Folders that are given are used.
    */
   public static forTesting(props: ClusterAppProps = {}): ClusterApp {
-    const folder = temporaryFolder('kvorum-');
-    const given = appProps(props);
+    const folder = createTemporaryFolder('kvorum-');
+    const given = validateAppProps(props);
     const { outdir = join(folder, 'dist'), kvorumOutdir = join(folder, 'kvorum.out'), lock = false } = given;
     const app = new ClusterApp({ ...given, outdir, kvorumOutdir, lock });
     app.#isTesting = true;
     // A test sets a folder only if someone wants to inspect the files.
     app.#isSilent = given.outdir === undefined;
-    noteUse(app);
+    markAppUsed(app);
     // Ignores the test's environment variables.
     (app as { terraformOutdir: string }).terraformOutdir = given.terraformOutdir ?? join(folder, 'cdktf.out');
     return app;
@@ -80,7 +80,7 @@ export class ClusterApp extends App {
 
   /** @throws KV1201 for unknown props, KV1203 and similar codes for invalid ones. */
   public constructor(props: ClusterAppProps = {}) {
-    const given = appProps(props);
+    const given = validateAppProps(props);
     // cdk8s treats an empty variable as the working folder.
     super({ ...given, outdir: given.outdir ?? setting('CDK8S_OUTDIR') ?? 'dist' });
     const beside = given.outdir === undefined ? '.' : join(given.outdir, '..');
@@ -121,7 +121,7 @@ export class ClusterApp extends App {
     const placeErrors = validatePlace(places);
     // Cleans up even if this program has errors, because the leftovers of an earlier run may contain secrets.
     const cut =
-      placeErrors.length > 0 ? [] : settleEndedRuns(outputsOf(places, caller, OutputLock.hasRuns(places.terraform)));
+      placeErrors.length > 0 ? [] : settleKilledRuns(outputsOf(places, caller, OutputLock.hasRuns(places.terraform)));
     for (const note of cut) printWarning(`warning ${APP.cutOff.code}: ${note}`);
     const earlier = cut.map((message): Finding => ({ type: APP.cutOff, scope: this, details: { message } }));
     const { files, errors, findings } = this.synthesize(earlier);
@@ -141,8 +141,8 @@ export class ClusterApp extends App {
       warn: () => printWarnings(warnings.filter(({ type }) => type !== APP.cutOff)),
     });
     if (this.#isSilent) return;
-    noteSynth(this, written, warnings.length);
-    if (!this.#isTesting) noteUnguarded(this, written);
+    printSynthSummary(this, written, warnings.length);
+    if (!this.#isTesting) printAdoptionHint(this, written);
     rememberSynth(places.files);
   }
 
@@ -165,7 +165,7 @@ export class ClusterApp extends App {
       all,
       setting(PLAN_OBJECTS) === undefined ? undefined : plannedObjects(this, charts),
     );
-    if (all.length > 0) raise(joinErrors(inOrder(all)));
+    if (all.length > 0) raise(joinErrors(sortErrors(all)));
     printWarnings(findings.warnings.filter(({ type }) => type.code !== WAITS_FOR_RUNBOOK));
   }
 
@@ -186,7 +186,7 @@ export class ClusterApp extends App {
    * @throws KvorumError as `render`.
    */
   public override synthYaml(): string {
-    return streamText(this.checked().charts.flatMap(({ documents }) => documents.map(({ manifest }) => manifest)));
+    return serializeStream(this.checked().charts.flatMap(({ documents }) => documents.map(({ manifest }) => manifest)));
   }
 
   /**
@@ -200,7 +200,7 @@ export class ClusterApp extends App {
 
   private checked(): Synthesis {
     const synthesis = this.synthesize();
-    if (synthesis.errors.length > 0) raise(joinErrors(inOrder(synthesis.errors)));
+    if (synthesis.errors.length > 0) raise(joinErrors(sortErrors(synthesis.errors)));
     return synthesis;
   }
 
@@ -210,7 +210,7 @@ export class ClusterApp extends App {
       raise(new KvorumError(APP.nestedSynth, this, { message }));
     }
     this.#isSynthesizing = true;
-    noteUse(this);
+    markAppUsed(this);
     try {
       return synthesize(this, this.options, earlier);
     } finally {

@@ -1,7 +1,7 @@
 import type { IConstruct } from 'constructs';
 
 import { requireConstruct } from '../core/construct-path';
-import { checkedProps } from '../core/schema/props';
+import { checkProps } from '../core/schema/props';
 import { object, optional, required, text } from '../core/schema/schema';
 
 /** An intentional difference between the program and the running cluster. */
@@ -42,7 +42,7 @@ export class Drift {
    * @throws KV12xx without an object or a reason.
    */
   public acknowledge(drift: WantedDrift): void {
-    this.scope.node.addMetadata(METADATA, checkedProps(this.scope.node.path, WANTED, drift));
+    this.scope.node.addMetadata(METADATA, checkProps(this.scope.node.path, WANTED, drift));
   }
 }
 

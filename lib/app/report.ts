@@ -1,5 +1,5 @@
 import type { AcknowledgedFinding, Finding, FindingSet } from '../core';
-import { printable } from '../core/errors/printable';
+import { toPrintable } from '../core/errors/printable';
 import { PendingFile } from './synth/pending-file';
 import type { Phase } from './synth/phases';
 import type { StepPhase } from './synth/step-phases';
@@ -31,7 +31,7 @@ export function reportFile(input: ReportInput): PendingFile {
     mode: 0o644,
     sources: [],
     secrets: [],
-    produce: () => `${printable(JSON.stringify(reportOf(input), undefined, 2))}\n`,
+    produce: () => `${toPrintable(JSON.stringify(reportOf(input), undefined, 2))}\n`,
   });
 }
 

@@ -5,7 +5,7 @@ import { join } from 'node:path';
 
 import { KvorumError, raise } from '../core/errors/error';
 import { hasMark } from '../core/mark';
-import { checkedProps } from '../core/schema/props';
+import { checkProps } from '../core/schema/props';
 import { instance, list, object, optional, required, text } from '../core/schema/schema';
 import { runNamedCommand } from '../core/secrets/named-command';
 import { SecretValue } from '../core/secrets/secret-value';
@@ -66,7 +66,7 @@ export class SopsEncryption {
    * @throws KV12xx for invalid props. At synth: KV1103 for a short digest key, KV1570 if sops fails.
    */
   public constructor(props: SopsEncryptionProps) {
-    this.props = checkedProps('', PROPS, props);
+    this.props = checkProps('', PROPS, props);
     this.digestKey = this.props.digestKey.checked((key) =>
       key.trim().length < SHORTEST_KEY ? `at least ${SHORTEST_KEY} random characters` : undefined,
     );

@@ -2,7 +2,7 @@ import type { IConstruct } from 'constructs';
 
 import { isCi } from '../core/ci';
 import { counted } from '../core/errors/format';
-import { printable } from '../core/errors/printable';
+import { toPrintable } from '../core/errors/printable';
 import { printWarning } from '../core/errors/warn';
 import { markedClusters } from '../topology/cluster-mark';
 import type { OutputFolder } from './writer/output-folder';
@@ -17,7 +17,7 @@ function isQuiet(): boolean {
  * Prints to stderr what a synth has written: one line per folder on a terminal, a single line in CI, and nothing if a
  * program reads the stream or `KVORUM_QUIET=1` is set.
  */
-export function noteSynth(app: IConstruct, folders: readonly OutputFolder[], warnings: number): void {
+export function printSynthSummary(app: IConstruct, folders: readonly OutputFolder[], warnings: number): void {
   if (isQuiet()) return;
   const clusters = clustersOf(app);
   const what = clusters === '' ? 'wrote' : `wrote ${clusters}:`;
@@ -46,9 +46,9 @@ interface GuardedApp {
 
 /**
  * Prints a one-line hint on adopting clusters that are not in the lock. A program is run many times before its cluster
- * exists, so the hint appears only if the output has changed and `noteSynth` prints too.
+ * exists, so the hint appears only if the output has changed and `printSynthSummary` prints too.
  */
-export function noteUnguarded({ kvorumOutdir, lockFile }: GuardedApp, folders: readonly OutputFolder[]): void {
+export function printAdoptionHint({ kvorumOutdir, lockFile }: GuardedApp, folders: readonly OutputFolder[]): void {
   if (lockFile === undefined || isQuiet() || 'it' in globalThis || !(isCi() || process.stderr.isTTY)) return;
   if (folders.every(({ news }) => news.length === 0)) return;
   const paths = new Set(folders.flatMap(({ files }) => files.map(({ path }) => path)));
@@ -63,26 +63,26 @@ export function noteUnguarded({ kvorumOutdir, lockFile }: GuardedApp, folders: r
     ...(lockFile === 'kvorum.lock.json' ? [] : [` --lock ${lockFile}`]),
   ].join('');
   const then = unknown.length === 1 ? 'Once it runs' : 'Once they run';
-  print([`kvorum: no lock guards ${named(unknown)} yet. ${then}: npx kvorum accept --adopt${options}`]);
+  print([`kvorum: no lock guards ${formatPaths(unknown)} yet. ${then}: npx kvorum accept --adopt${options}`]);
 }
 
 function changesOf({ news, stale }: OutputFolder): string {
-  const gone = stale.length === 0 ? '' : `; removed: ${named(stale)}`;
-  return `${news.length === 0 ? 'none changed' : `new or changed: ${named(news)}`}${gone}`;
+  const gone = stale.length === 0 ? '' : `; removed: ${formatPaths(stale)}`;
+  return `${news.length === 0 ? 'none changed' : `new or changed: ${formatPaths(news)}`}${gone}`;
 }
 
-function named(paths: readonly string[]): string {
+function formatPaths(paths: readonly string[]): string {
   const rest = paths.length - MOST_NAMES;
   return `${paths.slice(0, MOST_NAMES).join(', ')}${rest > 0 ? ` and ${rest} more` : ''}`;
 }
 
 function clustersOf(app: IConstruct): string {
   const names = markedClusters(app).map(({ node }) => node.path);
-  return names.length === 0 ? '' : `the cluster${names.length === 1 ? '' : 's'} ${named(names)}`;
+  return names.length === 0 ? '' : `the cluster${names.length === 1 ? '' : 's'} ${formatPaths(names)}`;
 }
 
 function print(lines: readonly string[]): void {
-  printWarning(lines.map(printable).join('\n'));
+  printWarning(lines.map(toPrintable).join('\n'));
 }
 
 const unwritten = new Set<WeakRef<IConstruct>>();
@@ -93,7 +93,7 @@ const references = new WeakMap<IConstruct, WeakRef<IConstruct>>();
 export function expectSynth(app: IConstruct): void {
   // Tests often build an app only to check its errors. Test runners define the global `it`.
   if ('it' in globalThis) return;
-  if (!isWatching) process.once('exit', noteForgotten);
+  if (!isWatching) process.once('exit', warnAboutUnsynthesized);
   isWatching = true;
   const reference = new WeakRef(app);
   references.set(app, reference);
@@ -101,12 +101,12 @@ export function expectSynth(app: IConstruct): void {
 }
 
 /** Records that the app has been synthesized or rendered. */
-export function noteUse(app: IConstruct): void {
+export function markAppUsed(app: IConstruct): void {
   const reference = references.get(app);
   if (reference !== undefined) unwritten.delete(reference);
 }
 
-function noteForgotten(code: number): void {
+function warnAboutUnsynthesized(code: number): void {
   if (code !== 0 || isQuiet()) return;
   for (const reference of unwritten) {
     const app = reference.deref();

@@ -36,7 +36,7 @@ export function unusedAcknowledgement(code: string): Diagnostic<PolicyPlace> {
  *
  * @throws KV1001 to KV1003, as `Findings.acknowledge`, and KV1203 for a value that is not an object.
  */
-export function acknowledgements(given: unknown): Readonly<Record<string, string>> {
+export function validateAcknowledgements(given: unknown): Readonly<Record<string, string>> {
   if (given === undefined) return {};
   const refuse = (type: FindingType, details: FindingDetails): never =>
     raise(new KvorumError(type, undefined, { ...details, property: 'acknowledge' }));

@@ -90,7 +90,7 @@ export function apiServerAudit(content: string, options: ApiServerAuditOptions):
   const toFile = logPath !== '-';
   if (toFile) checkPath('logPath', logPath);
   for (const [property, value] of Object.entries({ maxAge, maxBackups, maxSize })) {
-    if (!Number.isSafeInteger(value) || value < 1) refuse(property, value, 'a whole number, at least 1');
+    if (!Number.isSafeInteger(value) || value < 1) rejectValue(property, value, 'a whole number, at least 1');
   }
   const limits = { maxage: maxAge, maxbackup: maxBackups, maxsize: maxSize };
   return {
@@ -118,10 +118,10 @@ function logVolume(folder: string): ApiServerVolume {
 function checkPath(property: string, path: unknown): void {
   // The log folder is mounted, so it must not be the host's root folder.
   const isNested = typeof path === 'string' && path.indexOf('/', 1) > 0;
-  if (!isNested || !PATH.test(path)) refuse(property, path, 'an absolute path of a file, below a folder');
+  if (!isNested || !PATH.test(path)) rejectValue(property, path, 'an absolute path of a file, below a folder');
 }
 
-function refuse(property: string, value: unknown, allowed: string): never {
+function rejectValue(property: string, value: unknown, allowed: string): never {
   const details = { message: 'the API server cannot use this value', property, given: show(value), allowed };
   return raise(new KvorumError(AUDIT.badApiServer, undefined, details));
 }

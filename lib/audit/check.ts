@@ -4,7 +4,7 @@ import { AUDIT } from './codes';
 import type { Decoded } from './decode';
 import { decodePolicy } from './decode';
 import type { AuditPolicySpec } from './model';
-import type { PolicyPlace, PathStep } from './policy-place';
+import type { PathStep, PolicyPlace } from './policy-place';
 import type { Source } from './reader/source';
 import { readSource } from './reader/source';
 import { validateServer } from './validate-server';
@@ -82,7 +82,7 @@ function validateKind(
     ['kind', KIND],
   ] as const) {
     if (validateType.some(({ path }) => path[0] === name)) continue;
-    const { given, entry } = found(root, name);
+    const { given, entry } = findField(root, name);
     // Without a kind the server assumes the expected one.
     if (given === allowed || (name === 'kind' && given === '')) continue;
     const message = given === '' ? `the file has no ${name}` : `the ${name} is wrong for an audit policy`;
@@ -92,7 +92,7 @@ function validateKind(
   return problems;
 }
 
-function found(root: MapNode, name: string): { readonly given: string; readonly entry?: MapNode['entries'][number] } {
+function findField(root: MapNode, name: string): { readonly given: string; readonly entry?: MapNode['entries'][number] } {
   const fold = (s: string): string => s.toUpperCase().toLowerCase();
   const entries = root.entries.filter(({ key }) => fold(key) === fold(name));
   const order = (key: string): string => key;

@@ -9,7 +9,7 @@ function refused(code: string, title: string, explanation: string, fix: string):
 }
 
 /** Problems that the API server silently ignores. */
-function ignored(code: string, title: string, explanation: string, fix: string): FindingType {
+function defineIgnoredProblem(code: string, title: string, explanation: string, fix: string): FindingType {
   return defineFinding('audit', { code, level: 'error', advice: true, title, explanation, fix, source: SERVER });
 }
 
@@ -83,25 +83,25 @@ export const AUDIT = {
     'A name needs its resource; without one the server does not start.',
     'name the resources of these objects',
   ),
-  unknownField: ignored(
+  unknownField: defineIgnoredProblem(
     'KV4101',
     'an unknown field is ignored',
     'The API server ignores it. A selector that is lost this way widens its rule to everything.',
     'correct its spelling, or remove it',
   ),
-  wrongCase: ignored(
+  wrongCase: defineIgnoredProblem(
     'KV4102',
     'a field in the wrong case is ignored',
     'Field names are case-sensitive: usergroups is not userGroups.',
     'write it as the API server does',
   ),
-  repeatedKey: ignored(
+  repeatedKey: defineIgnoredProblem(
     'KV4103',
     'an object has a duplicate key',
     'In YAML the last value counts; in JSON the second is merged into the first. Keep one.',
     'keep one of the two',
   ),
-  secondDocument: ignored(
+  secondDocument: defineIgnoredProblem(
     'KV4104',
     'the file has more than one document',
     'The API server reads the first document only.',

@@ -1,11 +1,11 @@
 import type { Diagnostic } from '../core/errors/diagnostic';
-import { closest, show } from '../core/errors/format';
+import { findClosest, show } from '../core/errors/format';
 import type { Entry, MapNode, SourceNode } from '../yaml/kubernetes/node';
 import type { Span } from '../yaml/node';
 import { AUDIT } from './codes';
 import type { FieldType } from './fields';
 import { POLICY_FIELDS } from './fields';
-import type { PolicyPlace, PathStep } from './policy-place';
+import type { PathStep, PolicyPlace } from './policy-place';
 
 /** A file's content, and its structural problems. */
 export interface Decoded {
@@ -118,7 +118,7 @@ class Decoder {
   }
 
   private unknown(key: string, span: Span, known: readonly string[], where: string): void {
-    const guess = closest(key, known);
+    const guess = findClosest(key, known);
     const sameWord = known.find((name) => name.toLowerCase() === key.toLowerCase());
     const message =
       sameWord === undefined

@@ -5,7 +5,7 @@ import type { FindingLevel, FindingType } from '../core/errors/finding-type';
 import { isAcknowledgeable } from '../core/errors/finding-type';
 import type { MapNode, SourceNode } from '../yaml/kubernetes/node';
 import type { Span } from '../yaml/node';
-import type { PolicyPlace, PathStep } from './policy-place';
+import type { PathStep, PolicyPlace } from './policy-place';
 import { pathText } from './policy-place';
 import type { Source } from './reader/source';
 
@@ -115,7 +115,7 @@ export class AuditFinding {
     this.details = property === '' ? problem.details : { ...problem.details, property };
     const span = file?.spanOf(problem);
     this.position = span === undefined ? undefined : file?.position(span.start);
-    this.#excerpt = file === undefined || span === undefined ? '' : excerpt(file, span);
+    this.#excerpt = file === undefined || span === undefined ? '' : formatExcerpt(file, span);
   }
 
   /**
@@ -166,12 +166,12 @@ export class AuditFinding {
 }
 
 /** Creates the file that findings refer to. */
-export function sourceFile(name: string, source: Source): SourceFile {
+export function createSourceFile(name: string, source: Source): SourceFile {
   return new SourceFile(name, source);
 }
 
 /** Converts problems to findings, sorted by position. */
-export function locatedFindings(
+export function locateFindings(
   problems: readonly Diagnostic<PolicyPlace>[],
   file: SourceFile | undefined,
 ): readonly AuditFinding[] {
@@ -183,7 +183,7 @@ export function locatedFindings(
 
 const WIDEST = 160;
 
-function excerpt(file: SourceFile, span: Span): string {
+function formatExcerpt(file: SourceFile, span: Span): string {
   const { line, column } = file.position(span.start);
   const text = file.lineText(line);
   // A long line is cropped around the position.

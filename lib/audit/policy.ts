@@ -7,13 +7,13 @@ import { hasMark } from '../core/mark';
 import { toYaml } from '../core/output/yaml';
 import { checkSchema } from '../core/schema/check-schema';
 import { flag, list, object, oneOf, optional } from '../core/schema/schema';
-import { acknowledgements, validateOpen } from './acknowledge';
+import { validateAcknowledgements, validateOpen } from './acknowledge';
 import type { ApiServerAudit, ApiServerAuditOptions } from './api-server';
 import { apiServerAudit } from './api-server';
 import { checkSource } from './check';
 import { AUDIT } from './codes';
 import type { AuditFinding, SourcePosition } from './finding';
-import { locatedFindings, SourceFile } from './finding';
+import { locateFindings, SourceFile } from './finding';
 import { kubernetesMinor, USUAL_KUBERNETES } from './kubernetes-version';
 import { lintPolicy } from './lint';
 import { ruleMatches } from './match';
@@ -128,11 +128,11 @@ export class AuditPolicy {
    * @throws KV1001 to KV1003 for an invalid acknowledgement.
    */
   public static check(content: string | Uint8Array, options: AuditReadOptions = {}): readonly AuditFinding[] {
-    const acknowledged = acknowledgements(options.acknowledge);
+    const acknowledged = validateAcknowledgements(options.acknowledge);
     const { source, spec, refused, ignored } = checkSource(content, minorOf(options));
     const file = new SourceFile(options.file ?? 'policy.yaml', source);
     const lints = refused.length > 0 ? [] : lintPolicy(spec);
-    return locatedFindings(validateOpen([...refused, ...ignored, ...lints], acknowledged), file);
+    return locateFindings(validateOpen([...refused, ...ignored, ...lints], acknowledged), file);
   }
 
   /**
@@ -143,7 +143,7 @@ export class AuditPolicy {
    */
   public static serverVerdict(content: string | Uint8Array, options: AuditReadOptions = {}): readonly AuditFinding[] {
     const { source, refused } = checkSource(content, minorOf(options));
-    return locatedFindings(refused, new SourceFile(options.file ?? 'policy.yaml', source));
+    return locateFindings(refused, new SourceFile(options.file ?? 'policy.yaml', source));
   }
 
   /** Whether `x` is a policy, also when it comes from another copy of the library. */
@@ -170,11 +170,11 @@ export class AuditPolicy {
   }
 
   private static read(content: string | Uint8Array, file: string, options: AuditReadOptions): AuditPolicy {
-    const acknowledged = acknowledgements(options.acknowledge);
+    const acknowledged = validateAcknowledgements(options.acknowledge);
     const { source, spec, refused, ignored } = checkSource(content, minorOf(options));
     const origin = { file: new SourceFile(file, source), ignored, acknowledged };
     const open = [...refused, ...ignored.filter(({ type }) => !Object.hasOwn(acknowledged, type.code))];
-    if (open.length > 0) raise(joinErrors(locatedFindings(open, origin.file).map((f) => f.toError())));
+    if (open.length > 0) raise(joinErrors(locateFindings(open, origin.file).map((f) => f.toError())));
     return AuditPolicy.fromSpec(spec, origin);
   }
 
@@ -244,15 +244,15 @@ export class AuditPolicy {
    */
   public findings(options: AuditReadOptions = {}): readonly AuditFinding[] {
     const { spec } = this;
-    const acknowledged = { ...this.#origin?.acknowledged, ...acknowledgements(options.acknowledge) };
+    const acknowledged = { ...this.#origin?.acknowledged, ...validateAcknowledgements(options.acknowledge) };
     const ignored = this.#origin?.ignored ?? [];
     const problems = [...validateServer(spec, minorOf(options)), ...lintPolicy(spec)];
-    return locatedFindings(validateOpen(problems, acknowledged, ignored), this.#origin?.file);
+    return locateFindings(validateOpen(problems, acknowledged, ignored), this.#origin?.file);
   }
 
   /** The policy as YAML, without the comments of the file that it was read from. */
   public toYaml(): string {
-    return policyYaml(this.spec);
+    return renderPolicy(this.spec);
   }
 
   /**
@@ -268,7 +268,7 @@ export class AuditPolicy {
   /** @internal */
   public _findingsOf(problems: readonly Diagnostic<PolicyPlace>[]): readonly AuditFinding[] {
     const acknowledged = this.#origin?.acknowledged ?? {};
-    return locatedFindings(
+    return locateFindings(
       problems.filter(({ type }) => !Object.hasOwn(acknowledged, type.code)),
       this.#origin?.file,
     );
@@ -323,7 +323,7 @@ function minorOf({ kubernetes = USUAL_KUBERNETES }: AuditReadOptions): number {
 }
 
 /** Renders a policy as a file. Strings that YAML 1.1 would read as another type are quoted. */
-export function policyYaml({ rules, omitStages, omitManagedFields }: AuditPolicySpec): string {
+export function renderPolicy({ rules, omitStages, omitManagedFields }: AuditPolicySpec): string {
   return toYaml({
     apiVersion: 'audit.k8s.io/v1',
     kind: 'Policy',

@@ -2,11 +2,11 @@ import type { AuditLevel, AuditRuleProps } from './model';
 import { AuditRule } from './rule';
 
 // The tests run all checks on these rules, so that programs need not repeat them on every run.
-const none = (props: AuditRuleProps): AuditRule => known('None', props);
-const metadata = (props: AuditRuleProps): AuditRule => known('Metadata', props);
-const request = (props: AuditRuleProps): AuditRule => known('Request', props);
+const none = (props: AuditRuleProps): AuditRule => createRule('None', props);
+const metadata = (props: AuditRuleProps): AuditRule => createRule('Metadata', props);
+const request = (props: AuditRuleProps): AuditRule => createRule('Request', props);
 
-function known(level: AuditLevel, props: AuditRuleProps): AuditRule {
+function createRule(level: AuditLevel, props: AuditRuleProps): AuditRule {
   return AuditRule._read({ level, ...props });
 }
 

@@ -1,10 +1,10 @@
 import type { Diagnostic } from '../core/errors/diagnostic';
-import { closest, show } from '../core/errors/format';
+import { findClosest, show } from '../core/errors/format';
 import { KUBERNETES_SUBDOMAIN_PATTERN } from '../core/schema/patterns';
 import { AUDIT } from './codes';
 import type { AuditPolicySpec, AuditResources, AuditRuleSpec } from './model';
 import { AUDIT_LEVELS, AUDIT_STAGES } from './model';
-import type { PolicyPlace, PathStep } from './policy-place';
+import type { PathStep, PolicyPlace } from './policy-place';
 import { asResources, resourcePath } from './resource-path';
 
 type Path = readonly PathStep[];
@@ -42,7 +42,7 @@ export function validateRule(rule: AuditRuleSpec, minor: number, path: Path): re
 function validateLevel({ level }: AuditRuleSpec, path: Path): readonly Diagnostic<PolicyPlace>[] {
   if (AUDIT_LEVELS.includes(level)) return [];
   const isMissing = (level ?? '') === ('' as AuditRuleSpec['level']);
-  const guess = isMissing ? undefined : closest(level, AUDIT_LEVELS);
+  const guess = isMissing ? undefined : findClosest(level, AUDIT_LEVELS);
   const details = {
     message: isMissing ? 'the rule lacks a level' : 'the level does not exist',
     ...(!isMissing && { given: show(level) }),
@@ -55,7 +55,7 @@ function validateLevel({ level }: AuditRuleSpec, path: Path): readonly Diagnosti
 function validateStage(stages: readonly string[] | undefined, path: Path): readonly Diagnostic<PolicyPlace>[] {
   return (stages ?? []).flatMap((stage, i) => {
     if ((AUDIT_STAGES as readonly string[]).includes(stage)) return [];
-    const guess = closest(stage, AUDIT_STAGES);
+    const guess = findClosest(stage, AUDIT_STAGES);
     const details = {
       message: 'the stage does not exist',
       given: show(stage),

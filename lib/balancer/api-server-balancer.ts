@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../core/errors/diagnostic';
 import { problem } from '../core/errors/diagnostic';
 import { PLAIN_PATH_PATTERN } from '../core/schema/patterns';
-import { checkedProps } from '../core/schema/props';
+import { checkProps } from '../core/schema/props';
 import { integer, list, object, oneOf, optional, required, text } from '../core/schema/schema';
 import { IPV4_FORM } from '../core/values/ip';
 import { BALANCER } from './codes';
@@ -9,7 +9,7 @@ import { Haproxy } from './haproxy/haproxy';
 import type { HaproxyProps, HaproxyStats } from './haproxy/sections';
 import type { HaproxyCheckRequest, HaproxyServerOptions } from './haproxy/server';
 import { STATS } from './haproxy/tables';
-import { ownProps } from './own-props';
+import { markOwnProps } from './own-props';
 import { NAME_PATTERN, PORT_RANGE, WORD_PATTERN } from './patterns';
 
 /** An API server behind a load balancer. */
@@ -126,11 +126,11 @@ export class ApiServerBalancer {
 
   /** @throws KV12xx for invalid props, KV6201 for a port that is already in use, KV6207 without servers. */
   public constructor(props: ApiServerBalancerProps) {
-    const given = checkedProps('', PROPS, props, validateBalancer);
+    const given = checkProps('', PROPS, props, validateBalancer);
     const { healthPort = HEALTH_PORT } = given;
     this.port = given.port;
     this.healthUrl = `http://127.0.0.1:${healthPort}${HEALTH_PATH}`;
-    this.haproxy = haproxyOf(given, healthPort);
+    this.haproxy = buildHaproxy(given, healthPort);
   }
 }
 
@@ -152,7 +152,7 @@ function validateBalancer(props: ApiServerBalancerProps): readonly Diagnostic[] 
   return problems;
 }
 
-function haproxyOf(props: ApiServerBalancerProps, healthPort: number): Haproxy {
+function buildHaproxy(props: ApiServerBalancerProps, healthPort: number): Haproxy {
   const { servers, port, bind = '*', ca, stats, maxConnections = 4000, log = 'stdout' } = props;
   const configuration: HaproxyProps = {
     global: {
@@ -215,13 +215,13 @@ function haproxyOf(props: ApiServerBalancerProps, healthPort: number): Haproxy {
         name: BACKEND,
         balance: 'leastconn',
         httpchk: [request('/livez'), { ...request('/readyz'), 'error-status': 'L7OKC' }],
-        'default-server': { ...CHECKED, ...verified(ca) },
+        'default-server': { ...CHECKED, ...verifyOptions(ca) },
         server: servers.map(({ name, address, port: own = API_SERVER_PORT }) => ({ name, address, port: own })),
       },
     ],
     ...(stats === undefined ? {} : { stats }),
   };
-  return new Haproxy(ownProps(configuration));
+  return new Haproxy(markOwnProps(configuration));
 }
 
 // A name that every API server certificate contains.
@@ -251,6 +251,6 @@ const CHECKED: HaproxyServerOptions = {
   'on-marked-down': 'shutdown-sessions',
 };
 
-function verified(ca: string | undefined): HaproxyServerOptions {
+function verifyOptions(ca: string | undefined): HaproxyServerOptions {
   return ca === undefined ? { verify: 'none' } : { verify: 'required', 'ca-file': ca };
 }

@@ -27,7 +27,7 @@ export function apiServersOf(context: ClusterContext, plan: HostPlan, purpose: s
 }
 
 /** Runs a function, and adds the cluster's path to its errors. */
-export function located<T>({ chart }: ClusterContext, make: () => T): T {
+export function withClusterPath<T>({ chart }: ClusterContext, make: () => T): T {
   try {
     return make();
   } catch (e) {

@@ -2,7 +2,7 @@ import type { Diagnostic } from '../core/errors/diagnostic';
 import { problem } from '../core/errors/diagnostic';
 import { hasMark } from '../core/mark';
 import { HOST_NAME_PATTERN } from '../core/schema/patterns';
-import { checkedProps } from '../core/schema/props';
+import { checkProps } from '../core/schema/props';
 import { integer, list, object, optional, required, text } from '../core/schema/schema';
 import { Cidr, Ipv4 } from '../core/values/ip';
 import { INTERFACE_ADDRESS_PATTERN, INTERFACE_PATTERN } from '../machine/entries/patterns';
@@ -57,7 +57,7 @@ export class BalancerHosts {
    * subnet.
    */
   public static of(hosts: readonly BalancerHost[]): BalancerHosts {
-    return new BalancerHosts(checkedProps('', PROPS, { hosts }, validateHost).hosts);
+    return new BalancerHosts(checkProps('', PROPS, { hosts }, validateHost).hosts);
   }
 
   /** Whether `x` is a BalancerHosts, including one from another copy of the library. */

@@ -1,5 +1,5 @@
 import { STORED } from '../changes/lock/stored-values';
-import { checkedProps } from '../core/schema/props';
+import { checkProps } from '../core/schema/props';
 import { object, optional, text } from '../core/schema/schema';
 import { IPV4_FORM } from '../core/values/ip';
 import type { ClusterDescription } from '../roles/cluster-description';
@@ -28,7 +28,7 @@ export class ExternalEndpoint implements IApiEndpoint {
 
   /** @throws KV12xx for invalid props, KV6202 for an address instead of a name. */
   public constructor(props: ExternalEndpointProps) {
-    this.props = checkedProps('', PROPS, props, validateName);
+    this.props = checkProps('', PROPS, props, validateName);
   }
 
   /** The name and the port. */

@@ -1,5 +1,5 @@
 import { LABEL_PATTERN, UNIT_NAME_PATTERN } from '../core/schema/patterns';
-import { checkedProps } from '../core/schema/props';
+import { checkProps } from '../core/schema/props';
 import { instance, list, object, optional, required, text } from '../core/schema/schema';
 import type { IMachine, IMachinePart } from '../machine/config/machine';
 import { claimListener } from '../machine/config/virtual-addresses';
@@ -48,7 +48,7 @@ export class HaproxyService implements IMachinePart {
 
   /** @throws KV12xx for invalid props, KV6203 if `programs` has no haproxy image. */
   public constructor(props: HaproxyServiceProps) {
-    this.props = checkedProps('', PROPS, props, ({ programs }) => validateImage(programs, 'haproxy'));
+    this.props = checkProps('', PROPS, props, ({ programs }) => validateImage(programs, 'haproxy'));
     this.name = this.props.name ?? 'haproxy';
   }
 

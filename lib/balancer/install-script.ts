@@ -1,17 +1,10 @@
-import { printable } from '../core/errors/printable';
+import { toPrintable } from '../core/errors/printable';
 import { withValues } from '../core/output/bash-source';
 import { SystemdDropIn } from '../systemd/unit';
 import type { BalancerHost } from './balancer-hosts';
 import { bareAddress } from './balancer-hosts';
 import source from './install.sh';
-import {
-  afterFirstChecks,
-  CHECKED_AFTER,
-  HAPROXY_FILE,
-  haproxyService,
-  KEEPALIVED_FILE,
-  keepalivedService,
-} from './service-units';
+import { afterFirstChecks, CHECKED_AFTER, HAPROXY_FILE, haproxyService, KEEPALIVED_FILE, keepalivedService } from './service-units';
 
 /** Props of `installScript`. */
 export interface InstallScriptProps {
@@ -35,7 +28,7 @@ export function installScript({ cluster, host, caFiles }: InstallScriptProps): s
     new SystemdDropIn({ of: 'keepalived.service', name: '10-always', ...keepalivedService() }),
   ];
   return withValues(source, {
-    cluster: printable(cluster),
+    cluster: toPrintable(cluster),
     host: host.name,
     interface: host.interface,
     address: bareAddress(host),

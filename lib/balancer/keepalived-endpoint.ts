@@ -1,10 +1,10 @@
 import type { Diagnostic } from '../core/errors/diagnostic';
-import { problem, refuse } from '../core/errors/diagnostic';
+import { problem, throwIfProblems } from '../core/errors/diagnostic';
 import { KvorumError, raise } from '../core/errors/error';
 import { Findings } from '../core/errors/findings';
 import { hasMark } from '../core/mark';
 import { OutputFile } from '../core/output/output-file';
-import { checkedProps } from '../core/schema/props';
+import { checkProps } from '../core/schema/props';
 import { decimal, instance, integer, object, optional, required, text } from '../core/schema/schema';
 import { IPV4_FORM, NETWORK_FORM } from '../core/values/ip';
 import { INTERFACE_PATTERN } from '../machine/entries/patterns';
@@ -16,11 +16,11 @@ import type { AddressHolder } from '../topology/api-route';
 import type { ClusterStep } from '../topology/cluster-step';
 import type { ApiServer } from './api-server-balancer';
 import { API_SERVER_PORT, ApiServerBalancer } from './api-server-balancer';
-import { apiServersOf, located, reportOnce } from './api-servers';
+import { apiServersOf, reportOnce, withClusterPath } from './api-servers';
 import { BalancerHosts, bareAddress } from './balancer-hosts';
 import { BALANCER, KEEPALIVED } from './codes';
 import type { BalancerOptions, EndpointProps } from './endpoint-props';
-import { ENDPOINT, givenOptions, validateName, OPTIONS } from './endpoint-props';
+import { ENDPOINT, givenOptions, OPTIONS, validateName } from './endpoint-props';
 import { HaproxyService } from './haproxy-service';
 import { installScript } from './install-script';
 import type { VirtualAddressProps } from './keepalived/virtual-address';
@@ -111,7 +111,7 @@ export class KeepalivedEndpoint implements IApiEndpoint {
    * use, KV6202 for an address instead of a name.
    */
   public constructor(props: KeepalivedEndpointProps) {
-    this.props = checkedProps('', PROPS, props, validateEndpoint);
+    this.props = checkProps('', PROPS, props, validateEndpoint);
     Object.defineProperty(this, MARK, { value: true });
   }
 
@@ -143,7 +143,7 @@ export class KeepalivedEndpoint implements IApiEndpoint {
   public _bind(context: ClusterContext, plan: HostPlan, fallback: BalancerPrograms | undefined): EndpointPlan {
     const { name, port, virtualIp, on, programs = fallback, subnet } = this.props;
     const servers = apiServersOf(context, plan, 'the list of servers of haproxy');
-    const balancer = located(context, () => new ApiServerBalancer({ servers, port, ...givenOptions(this.props) }));
+    const balancer = withClusterPath(context, () => new ApiServerBalancer({ servers, port, ...givenOptions(this.props) }));
     const address = this.virtualAddress(context, servers);
     claimRouterId(context.chart, address.virtualRouterId, virtualIp, on === 'masters' ? subnet : on.subnet);
     this.warn(context, address);
@@ -180,7 +180,7 @@ export class KeepalivedEndpoint implements IApiEndpoint {
       ...(virtualRouterId === undefined ? {} : { virtualRouterId }),
       ...(advertInterval === undefined ? {} : { advertInterval }),
     };
-    refuse(context.chart, validateAddress(props).map(ofEndpoint));
+    throwIfProblems(context.chart, validateAddress(props).map(toEndpointDiagnostic));
     return new VirtualAddress(props);
   }
 
@@ -270,7 +270,7 @@ export class KeepalivedEndpoint implements IApiEndpoint {
 }
 
 /** Maps a diagnostic of the virtual address to the endpoint's props. */
-function ofEndpoint({ type, details }: Diagnostic): Diagnostic {
+function toEndpointDiagnostic({ type, details }: Diagnostic): Diagnostic {
   const { property = '' } = details;
   const own = property === 'address' ? 'virtualIp' : property.startsWith('hosts') ? `on.${property}` : property;
   return { type, details: { ...details, property: `endpoint.${own}` } };

@@ -1,5 +1,5 @@
 import { LABEL_PATTERN } from '../core/schema/patterns';
-import { checkedProps } from '../core/schema/props';
+import { checkProps } from '../core/schema/props';
 import { instance, object, optional, required, text } from '../core/schema/schema';
 import type { IMachine, IMachinePart } from '../machine/config/machine';
 import { claimVirtualAddress } from '../machine/config/virtual-addresses';
@@ -8,13 +8,7 @@ import { Keepalived } from './keepalived/keepalived';
 import { addProgramUnit, validateImage } from './program-unit';
 import type { BalancerPrograms } from './programs';
 import { PROGRAMS } from './programs';
-import {
-  afterFirstChecks,
-  CHECKED_AFTER,
-  CHECKED_AFTER_IN_CONTAINER,
-  KEEPALIVED_FILE,
-  keepalivedService,
-} from './service-units';
+import { afterFirstChecks, CHECKED_AFTER, CHECKED_AFTER_IN_CONTAINER, KEEPALIVED_FILE, keepalivedService } from './service-units';
 
 /** Props of `KeepalivedService`. */
 export interface KeepalivedServiceProps {
@@ -47,7 +41,7 @@ export class KeepalivedService implements IMachinePart {
 
   /** @throws KV12xx for invalid props, KV6203 if `programs` has no keepalived image. */
   public constructor(props: KeepalivedServiceProps) {
-    this.props = checkedProps('', PROPS, props, ({ programs }) => validateImage(programs, 'keepalived'));
+    this.props = checkProps('', PROPS, props, ({ programs }) => validateImage(programs, 'keepalived'));
     this.name = this.props.name ?? 'keepalived';
   }
 

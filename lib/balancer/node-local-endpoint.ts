@@ -1,17 +1,17 @@
 import type { Diagnostic } from '../core/errors/diagnostic';
 import { problem } from '../core/errors/diagnostic';
-import { checkedProps } from '../core/schema/props';
+import { checkProps } from '../core/schema/props';
 import { instance, object, optional, required } from '../core/schema/schema';
-import { sameOnAllHosts } from '../machine/config/shared-parts';
+import { markSameOnAllHosts } from '../machine/config/shared-parts';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterDescription } from '../roles/cluster-description';
 import type { EndpointPlan, HostParts, HostPlan } from '../roles/plans';
 import type { IApiEndpoint } from '../roles/roles';
 import { API_SERVER_PORT, ApiServerBalancer } from './api-server-balancer';
-import { apiServersOf, located, reportOnce } from './api-servers';
+import { apiServersOf, reportOnce, withClusterPath } from './api-servers';
 import { BALANCER } from './codes';
 import type { BalancerOptions, EndpointProps } from './endpoint-props';
-import { ENDPOINT, givenOptions, validateName, OPTIONS } from './endpoint-props';
+import { ENDPOINT, givenOptions, OPTIONS, validateName } from './endpoint-props';
 import { HaproxyService } from './haproxy-service';
 import { KeepalivedEndpoint } from './keepalived-endpoint';
 import type { BalancerPrograms } from './programs';
@@ -53,7 +53,7 @@ export class NodeLocalEndpoint implements IApiEndpoint {
    * name, KV6205 for a public endpoint with a different name or port.
    */
   public constructor(props: NodeLocalEndpointProps) {
-    this.props = checkedProps('', PROPS, props, validateEndpoint);
+    this.props = checkProps('', PROPS, props, validateEndpoint);
   }
 
   /**
@@ -66,14 +66,14 @@ export class NodeLocalEndpoint implements IApiEndpoint {
     const servers = apiServersOf(context, plan, 'the list of servers of haproxy');
     const people = open?._bind(context, plan, programs);
     const ofPeople = new Map((people?.parts ?? []).map(({ host, parts }) => [host, parts]));
-    const { haproxy } = located(
+    const { haproxy } = withClusterPath(
       context,
       () => new ApiServerBalancer({ servers, port, bind: LOOPBACK, ...givenOptions(this.props) }),
     );
     if (ofPeople.size === 0) reportOnce(context, haproxy);
     // A host that can hold the virtual address already has an haproxy that listens on all its addresses, including
     // loopback.
-    const own = [sameOnAllHosts(new HaproxyService({ haproxy, programs })._quiet())];
+    const own = [markSameOnAllHosts(new HaproxyService({ haproxy, programs })._quiet())];
     const parts = plan.hosts.map((host): HostParts => ({
       host: host.name,
       parts: ofPeople.get(host.name) ?? own,

@@ -23,7 +23,7 @@ export const TIME_PATTERN: TextPattern = {
 const MILLISECONDS = { ms: 1, s: 1000, m: 60_000, h: 3_600_000, d: 86_400_000 } as const;
 
 /** Converts a string that matches `TIME_PATTERN` to milliseconds. */
-export function milliseconds(time: string): number {
+export function toMilliseconds(time: string): number {
   const unit = time.replace(/^\d+/, '') as keyof typeof MILLISECONDS;
   return Number.parseInt(time, 10) * MILLISECONDS[unit];
 }

@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../core/errors/diagnostic';
 import { problem } from '../core/errors/diagnostic';
 import { hasMark } from '../core/mark';
-import { checkedProps } from '../core/schema/props';
+import { checkProps } from '../core/schema/props';
 import type { Schema } from '../core/schema/schema';
 import { instance, object, optional, text } from '../core/schema/schema';
 import { IMAGE_PATTERN, whyFloating } from '../core/values/image-name';
@@ -74,7 +74,7 @@ export class BalancerPrograms {
    * @throws KV12xx for invalid options.
    */
   public static bakery(extensions: BalancerExtensions): BalancerPrograms {
-    return new BalancerPrograms('bakery', undefined, checkedProps('', EXTENSIONS, extensions));
+    return new BalancerPrograms('bakery', undefined, checkProps('', EXTENSIONS, extensions));
   }
 
   /**
@@ -85,7 +85,7 @@ export class BalancerPrograms {
    */
   public static container(image: string | BalancerImages): BalancerPrograms {
     const given = typeof image === 'string' ? { haproxy: image, keepalived: image } : image;
-    return new BalancerPrograms('container', checkedProps('', IMAGES, given, validateImage));
+    return new BalancerPrograms('container', checkProps('', IMAGES, given, validateImage));
   }
 
   /** Whether `x` is a BalancerPrograms, including one from another copy of the library. */

@@ -37,30 +37,30 @@ const EFFECTS: Readonly<Record<ChangeEffect, string>> = {
 };
 
 /** Formats the changes for a terminal. */
-export function changesAsText(clusters: readonly ChangedCluster[]): string {
+export function formatChanges(clusters: readonly ChangedCluster[]): string {
   const parts = clusters.map((cluster) =>
-    [titleOf(cluster), ...rowsAsText(cluster.changes).map((row) => `  ${row}`)].join('\n'),
+    [titleOf(cluster), ...formatRows(cluster.changes).map((row) => `  ${row}`)].join('\n'),
   );
   return `${parts.join('\n\n')}\n`;
 }
 
 /** Formats one line per change, in columns. */
-export function rowsAsText(changes: readonly Change[]): readonly string[] {
-  return aligned(changes.map((change) => [`${markOf(change)} ${whatOf(change)}`, valuesOf(change), effectOf(change)]));
+export function formatRows(changes: readonly Change[]): readonly string[] {
+  return alignColumns(changes.map((change) => [`${markOf(change)} ${whatOf(change)}`, valuesOf(change), describeEffect(change)]));
 }
 
 /** Formats the changes for a merge request. */
-export function changesAsMarkdown(clusters: readonly ChangedCluster[]): string {
+export function formatChangesMarkdown(clusters: readonly ChangedCluster[]): string {
   const parts = clusters.map((cluster) => {
     const rows = cluster.changes.map((change) => [
       `${markOf(change)} ${whatOf(change)}`.trim(),
       valuesOf(change),
-      effectOf(change),
+      describeEffect(change),
     ]);
-    const table = rows.map((row) => `| ${row.map(cell).join(' | ')} |`);
+    const table = rows.map((row) => `| ${row.map(escapeCell).join(' | ')} |`);
     const head = ['| | change | effect |', '|---|---|---|'];
     return [
-      `### ${cell(titleOf(cluster))}`,
+      `### ${escapeCell(titleOf(cluster))}`,
       '',
       ...(rows.length === 0 ? ['No changes.'] : [...head, ...table]),
       '',
@@ -119,7 +119,7 @@ function valuesOf({ property, before, after, effect }: Change): string {
   if (effect === 'not compared') return '';
   const isOneMissing = before === undefined || after === undefined;
   if (isOneMissing && (property === undefined || before === after)) return '';
-  if (isPlain(before) && isPlain(after)) return fieldsThatDiffer(before, after);
+  if (isPlain(before) && isPlain(after)) return formatDifferingFields(before, after);
   const label = (value: unknown): unknown => valueLabel(property ?? '', value);
   return entriesThatDiffer(before, after) ?? fromTo(label(before), label(after));
 }
@@ -138,11 +138,11 @@ function entriesThatDiffer(before: unknown, after: unknown): string | undefined 
 
 /** Whether a list that is added or removed as a whole would be truncated on one line. */
 function needsEntries(value: unknown): boolean {
-  return Array.isArray(value) && (value.some(isPlain) || textOf(value).length > LONGEST);
+  return Array.isArray(value) && (value.some(isPlain) || formatValue(value).length > LONGEST);
 }
 
 /** Shows only the fields in which two objects differ: `count 2 -> 4`. */
-function fieldsThatDiffer(before: object, after: object): string {
+function formatDifferingFields(before: object, after: object): string {
   return diffContents(contentsOf(before), contentsOf(after))
     .map(({ property, before: from, after: to }) => `${property} ${entriesThatDiffer(from, to) ?? fromTo(from, to)}`)
     .join(', ');
@@ -155,33 +155,33 @@ const CONTEXT = 10;
 
 /** Formats two values. Long values with a common prefix are shown from where they differ. */
 function fromTo(before: unknown, after: unknown): string {
-  const [from, to] = [textOf(before), textOf(after)];
+  const [from, to] = [formatValue(before), formatValue(after)];
   let same = 0;
   while (same < from.length && from[same] === to[same]) same += 1;
-  const isHidden = from !== to && shortened(from) === shortened(to);
-  return [from, to].map((text) => shortened(isHidden ? `...${text.slice(same - CONTEXT)}` : text)).join(' -> ');
+  const isHidden = from !== to && truncate(from) === truncate(to);
+  return [from, to].map((text) => truncate(isHidden ? `...${text.slice(same - CONTEXT)}` : text)).join(' -> ');
 }
 
 function inFull(value: unknown): string {
   if (Array.isArray(value)) return `[${value.map(inFull).join(', ')}]`;
-  if (!isPlain(value)) return textOf(value);
+  if (!isPlain(value)) return formatValue(value);
   const fields = Object.entries(value).map(([key, inner]) => `${key}: ${inFull(inner)}`);
   return `{${fields.join(', ')}}`;
 }
 
 /** Formats a value on one line. For an object, only the keys are shown. */
-function textOf(value: unknown): string {
+function formatValue(value: unknown): string {
   if (value === undefined || value === null) return 'none';
   if (isPlain(value)) return `{${Object.keys(value).join(', ')}}`;
   return typeof value === 'string' && value !== '' ? value : JSON.stringify(value);
 }
 
-function shortened(text: string): string {
+function truncate(text: string): string {
   return text.length > LONGEST ? `${text.slice(0, LONGEST - 3)}...` : text;
 }
 
 /** Describes the effect of a change. */
-export function effectOf({ effect, runbook, note, madeBy }: Omit<Change, 'subject'>): string {
+export function describeEffect({ effect, runbook, note, madeBy }: Omit<Change, 'subject'>): string {
   const words = effect === 'needs a runbook' ? `needs a runbook: ${runbook}` : EFFECTS[effect];
   return [words, note, madeBy && `by ${madeBy}, not by you`]
     .filter((text) => text !== undefined && text !== '')
@@ -189,7 +189,7 @@ export function effectOf({ effect, runbook, note, madeBy }: Omit<Change, 'subjec
 }
 
 /** Formats rows of three cells as aligned columns. */
-export function aligned(rows: readonly (readonly string[])[]): readonly string[] {
+export function alignColumns(rows: readonly (readonly string[])[]): readonly string[] {
   const widths = [0, 1].map((column) => Math.max(0, ...rows.map((row) => row[column]!.length)));
   return rows.map((row) =>
     row
@@ -199,6 +199,6 @@ export function aligned(rows: readonly (readonly string[])[]): readonly string[]
   );
 }
 
-function cell(text: string): string {
+function escapeCell(text: string): string {
   return text.replace(/[\\`*_<>[\]|]/g, '\\$&').replace(/\s+/g, ' ');
 }

@@ -21,7 +21,7 @@ export interface Row extends Change {
 export type RowStart = Pick<Row, 'target' | 'subject'>;
 
 /** Starts a row about a target that is displayed as its name. */
-export function about(type: 'cluster' | 'kind', name: string): RowStart {
+export function startRow(type: 'cluster' | 'kind', name: string): RowStart {
   return { target: { type, name }, subject: name };
 }
 
@@ -30,12 +30,12 @@ export function about(type: 'cluster' | 'kind', name: string): RowStart {
  *
  * @param noun What the row calls it: `host`, `node`, or its role.
  */
-export function aboutHost(name: string, noun = 'host'): RowStart {
+export function startHostRow(name: string, noun = 'host'): RowStart {
   return { target: { type: 'host', name }, subject: `${noun} ${name}` };
 }
 
 /** Starts a row about an object. Terraform resources are displayed by their address, and files by their path. */
-export function aboutObject(key: string): RowStart {
+export function startObjectRow(key: string): RowStart {
   const subject = [RESOURCE, FILE].includes(kindOf(key)) ? nameOf(key) : key.replace('/', ' ');
   return { target: { type: 'object', name: key }, subject };
 }

@@ -1,8 +1,8 @@
 import { KvorumError } from '../core/errors/error';
 import { packageVersion } from '../tools/package-manifest';
-import { CommandError, meant, UsageError } from '../tools/system/errors';
+import { CommandError, suggestSimilar, UsageError } from '../tools/system/errors';
 import type { TextSink } from '../tools/system/text-sink';
-import { readable } from '../tools/system/text-sink';
+import { printableSink } from '../tools/system/text-sink';
 import type { CommandName } from './args/command-table';
 import { ALL, GLOBAL_OPTIONS } from './args/command-table';
 import type { Args } from './args/parse';
@@ -23,7 +23,7 @@ import type * as Plan from './commands/plan';
 import type * as Secrets from './commands/secrets';
 import type * as Verify from './commands/verify';
 import { EXIT } from './exit-codes';
-import { helpOf, overview, usage } from './output/help';
+import { formatUsage, helpOf, renderOverview } from './output/help';
 
 /** An exit code. Commands that run other programs return a promise. */
 type Code = number | Promise<number>;
@@ -40,21 +40,21 @@ const HANDLERS: { readonly [N in Exclude<CommandName, 'butane'>]: () => Handler<
   diff: () => (require('./commands/diff') as typeof Diff).diff,
   accept: () => (require('./commands/accept') as typeof Accept).accept,
   verify: () => (require('./commands/verify') as typeof Verify).verify,
-  kubeconfig: () => (require('./commands/kubeconfig') as typeof Kubeconfig).kubeconfig,
-  graph: () => (require('./commands/graph') as typeof Graph).graph,
+  kubeconfig: () => (require('./commands/kubeconfig') as typeof Kubeconfig).writeAdminKubeconfig,
+  graph: () => (require('./commands/graph') as typeof Graph).printGraph,
   'audit check': () => (require('./commands/audit') as typeof Audit).checkPolicy,
   'audit explain': () => (require('./commands/audit') as typeof Audit).explainRequest,
   'ignition validate': () => (require('./commands/ignition') as typeof Ignition).validate,
   'ignition merge': () => (require('./commands/ignition') as typeof Ignition).merge,
   'secrets init': () => (require('./commands/secrets') as typeof Secrets).init,
   'secrets check': () => (require('./commands/secrets') as typeof Secrets).check,
-  completion: () => (require('./commands/completion') as typeof Completion).completion,
+  completion: () => (require('./commands/completion') as typeof Completion).printCompletion,
   help:
     () =>
     ({ words }, out, err) => {
       // This help imitates butane's.
       if (words[0] === 'butane') return butane()(['--help'], out, err);
-      out.write(words.length === 0 ? overview() : helpOf(commandsOf(words)));
+      out.write(words.length === 0 ? renderOverview() : helpOf(commandsOf(words)));
       return EXIT.ok;
     },
 };
@@ -71,7 +71,7 @@ const OPTIONS = Object.keys(GLOBAL_OPTIONS).map((name) => `--${name}`);
  */
 export function run(args: readonly string[], out: TextSink, errors: TextSink): Code {
   if (args[0] === 'butane') return butane()(args.slice(1), out, errors);
-  const err = readable(errors);
+  const err = printableSink(errors);
   const failed = (e: unknown): number => {
     if (UsageError.isUsageError(e)) {
       err.write(`kvorum: ${e.message}\n${usageOf(args)}`);
@@ -94,7 +94,7 @@ export function run(args: readonly string[], out: TextSink, errors: TextSink): C
 function runCommand(args: readonly string[], out: TextSink, err: TextSink): Code {
   const [first] = args;
   if (first === undefined) {
-    err.write(overview());
+    err.write(renderOverview());
     return EXIT.wrongUsage;
   }
   if (first === '--help' || first === '-h') return runCommand(['help', ...args.slice(1)], out, err);
@@ -102,7 +102,7 @@ function runCommand(args: readonly string[], out: TextSink, err: TextSink): Code
     out.write(`${packageVersion()}\n`);
     return EXIT.ok;
   }
-  if (first.startsWith('-')) throw new UsageError(`there is no option ${first}${meant(first, OPTIONS)}`);
+  if (first.startsWith('-')) throw new UsageError(`there is no option ${first}${suggestSimilar(first, OPTIONS)}`);
   const commands = commandsOf(args);
   if (commands.length === 1) {
     const [name] = commands[0]!;
@@ -143,7 +143,7 @@ function secondWords(group: typeof ALL): readonly string[] {
 }
 
 function unknown(word: string, known: readonly string[], group = ''): string {
-  return `there is no command ${JSON.stringify(`${group}${word}`)}${meant(word, known, group)}`;
+  return `there is no command ${JSON.stringify(`${group}${word}`)}${suggestSimilar(word, known, group)}`;
 }
 
 /** The usage line of the intended command, as far as it can be determined. */
@@ -152,7 +152,7 @@ function usageOf([first, second]: readonly string[]): string {
   const exact = group.filter(([name]) => name === `${first} ${second}`);
   const meant = exact.length > 0 ? exact : group;
   if (meant.length === 0) return 'Usage: kvorum COMMAND [options]\n`kvorum --help` lists the commands\n';
-  const lines = meant.map(([name, { words }]) => `Usage: ${usage(name, words)}\n`);
+  const lines = meant.map(([name, { words }]) => `Usage: ${formatUsage(name, words)}\n`);
   const more = exact.length > 0 ? exact[0]![0] : (first ?? '');
   return `${lines.join('')}Run \`kvorum help ${more}\` for help\n`;
 }

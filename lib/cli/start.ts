@@ -15,7 +15,7 @@ export function start(): void {
     if (signal !== undefined) return void process.kill(process.pid, signal);
     if ((e as NodeJS.ErrnoException).code === 'EPIPE') return;
     process.exitCode = FAILURE;
-    tell(`kvorum: the output cannot be written: ${reasonOf(e)}\n`);
+    printToStderr(`kvorum: the output cannot be written: ${reasonOf(e)}\n`);
   };
   process.stdout.on('error', failed);
   process.stderr.on('error', () => (process.exitCode = FAILURE));
@@ -32,7 +32,7 @@ export function start(): void {
   }
 }
 
-function tell(text: string): void {
+function printToStderr(text: string): void {
   try {
     process.stderr.write(text);
   } catch {

@@ -1,14 +1,9 @@
 import { KvorumError, raise } from '../core/errors/error';
 import type { ErrorCollector } from '../core/errors/error-collector';
-import {
-  checkedDistributionPlan,
-  checkedEndpointPlan,
-  checkedHostPlan,
-  checkedMachinePlan,
-} from '../roles/check-plans';
+import { checkDistributionPlan, checkEndpointPlan, checkHostPlan, checkMachinePlan } from '../roles/check-plans';
 import type { ClusterDescription } from '../roles/cluster-description';
 import { ROLES } from '../roles/codes';
-import { inputOf, machineInputOf, withHostAddresses, withTexts } from '../roles/former-strategies';
+import { convertInput, convertMachineInput, withHostAddresses, withTexts } from '../roles/former-strategies';
 import type { ConfiguredHost, DistributionPlan, EndpointPlan, HostPlan } from '../roles/plans';
 import type { ClusterChoice } from '../roles/roles';
 import type { RunbookFile } from '../runbooks/file';
@@ -20,7 +15,7 @@ import { checkChoice } from './choice-checks';
 import { makeMachineConfigs } from './machine-configs';
 import type { OwnedContext } from './owned-context';
 import { validateDistribution } from './remaining-errors';
-import { orderedSteps } from './steps';
+import { orderSteps } from './steps';
 
 /** Everything that the strategies of a cluster have planned and created. */
 export interface BoundCluster {
@@ -53,11 +48,11 @@ export function bindStrategies(
   const { infrastructure, audit, etcd, scheduler } = choice;
   const reached = errors.attempt(() => {
     const named = infrastructure === undefined ? { hosts: [] } : infrastructure.bindHosts(context);
-    const hosts = checkedHostPlan(context, withHostAddresses(named), choice.distribution);
+    const hosts = checkHostPlan(context, withHostAddresses(named), choice.distribution);
     context.firstMaster = firstMasterOf(context, hosts.hosts, firstMaster);
     const endpoint =
       choice.endpoint &&
-      checkedEndpointPlan(context, withTexts(choice.endpoint.bindEndpoint(context, hosts, infrastructure)));
+      checkEndpointPlan(context, withTexts(choice.endpoint.bindEndpoint(context, hosts, infrastructure)));
     return { named, hosts, endpoint };
   });
   if (reached === undefined) {
@@ -65,20 +60,20 @@ export function bindStrategies(
     errors.throwAll();
   }
   const { named, hosts, endpoint } = reached!;
-  const input = inputOf(choice.distribution, { audit, etcd, scheduler, hosts, endpoint, infrastructure });
+  const input = convertInput(choice.distribution, { audit, etcd, scheduler, hosts, endpoint, infrastructure });
   const distribution = errors.attempt(() =>
-    checkedDistributionPlan(context, choice.distribution.bindDistribution(context, input)),
+    checkDistributionPlan(context, choice.distribution.bindDistribution(context, input)),
   )!;
   errors.throwAll();
   const machines = makeMachineConfigs(context, hosts, endpoint, distribution);
-  const ofMachines = machineInputOf(named, { hosts, endpoint, distribution, machines });
+  const ofMachines = convertMachineInput(named, { hosts, endpoint, distribution, machines });
   const plan = infrastructure?.bindMachines(context, ofMachines);
   // Infrastructures that implement the deprecated roles return nothing.
-  const { steps: toMachines } = plan === undefined ? {} : checkedMachinePlan(context, plan);
+  const { steps: toMachines } = plan === undefined ? {} : checkMachinePlan(context, plan);
   const inOrder = [hosts.steps, toMachines, endpoint?.steps, distribution.steps];
   const { distribution: platform } = choice;
   return {
-    ...{ hosts, endpoint, distribution, machines, steps: orderedSteps(context, hosts, inOrder) },
+    ...{ hosts, endpoint, distribution, machines, steps: orderSteps(context, hosts, inOrder) },
     runbooks: () => platform.operations?.(context, input) ?? [],
     changePlans: () => platform.changePlans?.(context, input) ?? [],
     describe: () =>

@@ -4,21 +4,17 @@ import type { AuditPolicy } from '../audit/policy';
 import { auditPolicyProblem } from '../audit/policy-problem';
 import { CORE } from '../core/errors/codes';
 import type { Diagnostic } from '../core/errors/diagnostic';
-import { refuse } from '../core/errors/diagnostic';
+import { throwIfProblems } from '../core/errors/diagnostic';
 import { KvorumError } from '../core/errors/error';
 import { ErrorCollector } from '../core/errors/error-collector';
 import { show } from '../core/errors/format';
 import { ANY_TARGET, checkSchema } from '../core/schema/check-schema';
-import { ANYTHING, FLAG, givenProps, LIST, OBJECT, TEXT } from '../core/schema/props';
+import { ANYTHING, copyProps, FLAG, LIST, OBJECT, TEXT } from '../core/schema/props';
 import { instance, map, object, optional, text } from '../core/schema/schema';
 import { isPlain, passes } from '../core/schema/type-guards';
 import { EtcdConnection } from '../etcd/connection';
 import type { EtcdBackupOptions, EtcdOptions } from '../roles/cluster-options';
-import type {
-  IApiEndpoint as FormerEndpoint,
-  IDistribution as FormerDistribution,
-  IInfrastructure as FormerInfrastructure,
-} from '../roles/former-roles';
+import type { IApiEndpoint as FormerEndpoint, IDistribution as FormerDistribution, IInfrastructure as FormerInfrastructure } from '../roles/former-roles';
 import type { IApiEndpoint, IDistribution, IInfrastructure } from '../roles/roles';
 import type { SchedulerExtender } from '../roles/scheduler-extender';
 import { TOPOLOGY } from '../topology/codes';
@@ -130,20 +126,20 @@ const BACKUP = object<EtcdBackupOptions>({ schedule: TEXT, hostPath: TEXT });
  * @throws KV1203 for props of the wrong type, KV2503 for strategies without the methods of their role, and the contents
  * of `errors`.
  */
-export function checkedClusterProps(
+export function checkClusterProps(
   path: string,
   props: MultiMasterClusterProps,
   errors: ErrorCollector,
 ): CheckedClusterProps {
-  const given = givenProps(path, props) as CheckedClusterProps;
+  const given = copyProps(path, props) as CheckedClusterProps;
   const problems = checkSchema(PROPS, given, '', ANY_TARGET);
   const isUnknown = ({ type }: Diagnostic): boolean => type === CORE.unknownField;
-  errors.attempt(() => refuse(path, problems.filter(isUnknown)));
+  errors.attempt(() => throwIfProblems(path, problems.filter(isUnknown)));
   checkReplicas(path, given, errors);
   errors.demand(() => {
     const grave = new ErrorCollector();
     grave.attempt(() =>
-      refuse(
+      throwIfProblems(
         path,
         problems.filter((problem) => !isUnknown(problem)),
       ),
@@ -151,7 +147,7 @@ export function checkedClusterProps(
     checkRoles(path, given, grave);
     checkAudit(path, given.audit, grave);
     if (isPlain(given.etcd)) checkEtcd(path, given.etcd, grave);
-    grave.attempt(() => refuse(path, checkSchema(MOVED, given.moved ?? {}, 'moved', ANY_TARGET)));
+    grave.attempt(() => throwIfProblems(path, checkSchema(MOVED, given.moved ?? {}, 'moved', ANY_TARGET)));
     grave.throwAll();
   });
   return REPLICAS.includes(given.replicas) ? given : { ...given, replicas: 3 };
@@ -165,7 +161,7 @@ function checkAudit(path: string, audit: unknown, errors: ErrorCollector): void 
 function checkEtcd(path: string, etcd: EtcdOptions, errors: ErrorCollector): void {
   const { backup } = etcd;
   const ofBackup = isPlain(backup) ? checkSchema(BACKUP, backup, 'etcd.backup', ANY_TARGET) : [];
-  errors.attempt(() => refuse(path, [...checkSchema(ETCD, etcd, 'etcd', ANY_TARGET), ...ofBackup]));
+  errors.attempt(() => throwIfProblems(path, [...checkSchema(ETCD, etcd, 'etcd', ANY_TARGET), ...ofBackup]));
 }
 
 function checkReplicas(path: string, props: MultiMasterClusterProps, errors: ErrorCollector): void {

@@ -6,13 +6,13 @@ import type { IConstruct } from 'constructs';
 
 import type { ClusterRecord } from '../changes/lock/cluster-record';
 import type { Lock } from '../changes/lock/lock';
-import { lockText } from '../changes/lock/lock-text';
+import { serializeLock } from '../changes/lock/lock-text';
 import type { Finding } from '../core/errors/finding';
 import { Findings } from '../core/errors/findings';
 import { FileContent, OutputFile } from '../core/output/output-file';
 import { reviseManifests } from '../core/output/written-manifests';
-import { mapOf } from '../picture/cluster-map';
-import { topologySvg } from '../picture/topology-svg';
+import { buildClusterMap } from '../picture/cluster-map';
+import { renderTopologySvg } from '../picture/topology-svg';
 import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
 import type { EarlierRuns } from './earlier-runs';
@@ -34,13 +34,13 @@ export function watchChanges(cluster: RecordedCluster, plans: readonly (Plan | R
     new OutputFile(files, id, { path: `${folder}/${id}.json`, content: FileContent.lazy(produce) });
   };
   const draw = (record: () => ClusterRecord): void => {
-    const content = FileContent.lazy(() => topologySvg(mapOf(folder, record())));
+    const content = FileContent.lazy(() => renderTopologySvg(buildClusterMap(folder, record())));
     new OutputFile(files, 'topology', { path: `${folder}/topology.svg`, content });
   };
   if (deployed === undefined) {
     // Files are produced in order, so each synth builds the record once.
     let record: ClusterRecord | undefined;
-    write('shape', () => lockText({ [folder]: (record = recordOf(cluster)) }));
+    write('shape', () => serializeLock({ [folder]: (record = recordOf(cluster)) }));
     draw(() => record ?? recordOf(cluster));
     watchUnguarded(cluster);
     return;
@@ -54,7 +54,7 @@ export function watchChanges(cluster: RecordedCluster, plans: readonly (Plan | R
       ? { written: (manifest) => manifest, others: () => [], files: () => [] }
       : changes._revision();
   });
-  write('shape', () => lockText({ [folder]: changes.wanted }));
+  write('shape', () => serializeLock({ [folder]: changes.wanted }));
   draw(() => changes.wanted);
   write('plan', () => changes.toText(earlier.plan));
   Findings.of(chart).addCheck(() =>

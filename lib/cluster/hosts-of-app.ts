@@ -16,9 +16,9 @@ interface KnownCluster {
 const clustersOf = onceFor((root: IConstruct) => {
   const clusters: KnownCluster[] = [];
   Findings.of(root).addCheck(() => [
-    ...sharedBy(clusters, CLUSTER.sharedAddress, 'address', addressOf, () => true),
+    ...findSharedValues(clusters, CLUSTER.sharedAddress, 'address', addressOf, () => true),
     // A machine that is in two clusters has already been reported by its address.
-    ...sharedBy(clusters, CLUSTER.sharedName, 'name', nameOf, (one, other) => addressOf(one) !== addressOf(other)),
+    ...findSharedValues(clusters, CLUSTER.sharedName, 'name', nameOf, (one, other) => addressOf(one) !== addressOf(other)),
   ]);
   return clusters;
 });
@@ -33,7 +33,7 @@ const addressOf = ({ address }: Host): string | undefined => address.ifFixed;
 const nameOf = ({ name }: Host): string | undefined => (name.includes('.') ? name : undefined);
 
 /** One finding for each pair of clusters that share a value, reported at the later cluster. */
-function sharedBy(
+function findSharedValues(
   clusters: readonly KnownCluster[],
   type: FindingType,
   noun: string,

@@ -51,7 +51,7 @@ export function makeMachineConfigs(
   const wanted = hosts.map((host) => partsOf(host, endpoint, distribution));
   for (const parts of wanted) reportUnusable(parts, report);
   errors.throwAll();
-  const name = nameOfEndpoint(endpoint, wanted);
+  const name = addEndpointName(endpoint, wanted);
   const made = wanted.flatMap((parts) => configuredHost(context, parts, name, errors));
   errors.throwAll();
   return made;
@@ -110,7 +110,7 @@ function scopeOf({ chart }: ClusterContext): Construct {
 }
 
 /** Adds the endpoint's name to the hosts file of every machine, if the endpoint has an address. */
-function nameOfEndpoint(endpoint: EndpointPlan | undefined, hosts: readonly PartsOfHost[]): readonly IMachinePart[] {
+function addEndpointName(endpoint: EndpointPlan | undefined, hosts: readonly PartsOfHost[]): readonly IMachinePart[] {
   if (endpoint?.address === undefined || hosts.every(({ distribution }) => distribution === undefined)) return [];
   const entries = [{ address: endpoint.address, names: [endpoint.host] }];
   return [new (machineRoom().HostsEntries)({ name: 'api-endpoint', entries })];

@@ -8,7 +8,7 @@ import { Findings } from '../core/errors/findings';
 import { show, typeName } from '../core/errors/format';
 import { withProp } from '../core/errors/given-props';
 import type { SecretValue } from '../core/secrets/secret-value';
-import { whileNoting } from '../core/secrets/secret-value';
+import { withSecretTracking } from '../core/secrets/secret-value';
 import { Deckhouse } from '../deckhouse/deckhouse';
 import type { DeckhouseCluster } from '../deckhouse/deckhouse-cluster';
 import type { AddNodeGroupOptions } from '../deckhouse/nodes/add-node-group';
@@ -26,7 +26,7 @@ import { TOPOLOGY } from '../topology/codes';
 import type { Replicas } from '../topology/quorum';
 import { bindStrategies } from './bind-strategies';
 import type { MultiMasterClusterProps } from './cluster-props';
-import { checkedClusterProps } from './cluster-props';
+import { checkClusterProps } from './cluster-props';
 import { CLUSTER } from './codes';
 import { deployedCluster, watchChanges } from './deployment';
 import { EarlierRuns } from './earlier-runs';
@@ -84,7 +84,7 @@ export class MultiMasterCluster extends Chart {
   public constructor(scope: Construct, id: string, props: MultiMasterClusterProps) {
     const path = pathOf(scope, id);
     const errors = new ErrorCollector();
-    const given = checkedClusterProps(path, props, errors);
+    const given = checkClusterProps(path, props, errors);
     super(scope, id, given);
     this.replicas = given.replicas;
     const { infrastructure, endpoint, audit, etcd, scheduler } = given;
@@ -105,7 +105,7 @@ export class MultiMasterCluster extends Chart {
       watchPlainApp(this);
       this.context.deployed = deployedCluster(this, given.moved ?? {});
       const choice = { distribution, infrastructure, endpoint, audit, etcd, scheduler };
-      const cluster = whileNoting(secrets, () => bindStrategies(this.context, choice, given.firstMaster, errors));
+      const cluster = withSecretTracking(secrets, () => bindStrategies(this.context, choice, given.firstMaster, errors));
       this.hosts = this.hostsOf(cluster.hosts);
       this.endpoint = cluster.endpoint;
       this.steps = cluster.steps;
@@ -125,7 +125,7 @@ export class MultiMasterCluster extends Chart {
       const others = isOwn ? [...validateParts(this), ...validateSecrets(this, secrets)] : [];
       this.context.rollBack();
       for (const strategy of taken) bound.delete(strategy);
-      if (!isOwn) raise(strategyFailed(path, e));
+      if (!isOwn) raise(wrapStrategyError(path, e));
       raise(joinErrors([e, ...others].flatMap((error) => error.all).map((error) => withProp(this, error))));
     }
   }
@@ -213,7 +213,7 @@ export class MultiMasterCluster extends Chart {
 }
 
 /** Wraps an exception from outside the library, and keeps it as the cause, with its stack. */
-function strategyFailed(path: string, cause: unknown): KvorumError {
+function wrapStrategyError(path: string, cause: unknown): KvorumError {
   const message = `a strategy failed: ${cause instanceof Error ? cause.message : typeName(cause)}`;
   const error = new KvorumError(CLUSTER.strategyFailed, path, { message });
   return Object.defineProperty(error, 'cause', { value: cause, configurable: true, writable: true });

@@ -17,14 +17,14 @@ export function watchPlainApp(cluster: IConstruct): void {
   if ('it' in globalThis || 'kvorumOutdir' in cluster.node.root) return;
   cluster.node.addValidation({
     validate: () => {
-      if (rendered.size === 0) process.once('exit', sayWhatIsMissing);
+      if (rendered.size === 0) process.once('exit', warnAboutMissingFiles);
       rendered.add(cluster);
       return [];
     },
   });
 }
 
-function sayWhatIsMissing(code: number): void {
+function warnAboutMissingFiles(code: number): void {
   if (code !== 0) return;
   const left = [...rendered].filter((cluster) => !hasWrittenFiles(cluster.node.root) && !isAcknowledged(cluster));
   const [scope] = left;

@@ -26,7 +26,7 @@ export interface RecordedCluster {
 export function recordOf({ context, platform, hosts, machines, moved, describe }: RecordedCluster): ClusterRecord {
   const descriptions = describe();
   const { version, kubernetes } = descriptions.find((one) => one.version !== undefined) ?? {};
-  const held = heldBy(descriptions);
+  const held = mergeHeldValues(descriptions);
   const fields = Object.assign({}, ...descriptions.map((one) => one.fields)) as ClusterRecord['fields'];
   const [objects, stacks] = [recordedObjects(context, held), recordedStacks(context)];
   return {
@@ -65,7 +65,7 @@ export function recordOf({ context, platform, hosts, machines, moved, describe }
 }
 
 /** Several strategies may hold something back for the same runbook. */
-function heldBy(descriptions: readonly ClusterDescription[]): ClusterRecord['held'] {
+function mergeHeldValues(descriptions: readonly ClusterDescription[]): ClusterRecord['held'] {
   const all: Record<string, Readonly<Record<string, unknown>>> = {};
   for (const [runbook, values] of descriptions.flatMap(({ held = {} }) => Object.entries(held))) {
     all[runbook] = { ...all[runbook], ...values };

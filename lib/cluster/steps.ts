@@ -14,7 +14,7 @@ import type { ClusterStep } from '../topology/cluster-step';
  * @param plans The steps of the plans, in the order in which the plans are run.
  * @throws KV2209 for invalid steps.
  */
-export function orderedSteps(
+export function orderSteps(
   context: ClusterContext,
   { hosts }: HostPlan,
   plans: readonly (readonly ClusterStep[] | undefined)[],

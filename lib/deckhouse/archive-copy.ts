@@ -7,7 +7,7 @@ import type { Diagnostic } from '../core/errors/diagnostic';
 import { problem } from '../core/errors/diagnostic';
 import { Findings } from '../core/errors/findings';
 import { LABEL_PATTERN, PLAIN_PATH_PATTERN } from '../core/schema/patterns';
-import { checkedProps, readProps } from '../core/schema/props';
+import { checkProps, readProps } from '../core/schema/props';
 import { flag, object, optional, required, text } from '../core/schema/schema';
 import { Duration } from '../core/values/duration';
 import { IMAGE_PATTERN } from '../core/values/image-name';
@@ -20,13 +20,7 @@ import { OFF_CLUSTER_COPY } from '../etcd/backup/off-cluster';
 import { RcloneRemote } from '../etcd/backup/rclone-remote';
 import { ETCD } from '../etcd/codes';
 import { validateImage } from '../etcd/image';
-import {
-  controlPlaneNode,
-  cronJob,
-  validateSchedule,
-  TIME_ZONE_PATTERN,
-  validateTimeZone,
-} from '../etcd/jobs/cron-job';
+import { controlPlaneNode, createCronJob, TIME_ZONE_PATTERN, validateSchedule, validateTimeZone } from '../etcd/jobs/cron-job';
 import type { ContainerSpec, VolumeMount } from '../etcd/jobs/pod';
 import { container, WORK } from '../etcd/jobs/pod';
 import { CRON_JOB_NAME_PATTERN, SIZE_PATTERN, SPAN_PATTERN } from '../etcd/patterns';
@@ -179,10 +173,10 @@ export class DeckhouseArchiveCopy extends Construct {
    */
   public constructor(scope: Construct, id: string, props: DeckhouseArchiveCopyProps) {
     const path = pathOf(scope, id);
-    const named = checkedProps(path, PROPS, { name: id, ...readProps(path, props) }, validateValue);
+    const named = checkProps(path, PROPS, { name: id, ...readProps(path, props) }, validateValue);
     super(scope, id);
     const filled: Filled = { ...DEFAULTS, name: id, ...named };
-    this.resource = cronJob(this, 'Resource', filled, podSpec(filled));
+    this.resource = createCronJob(this, 'Resource', filled, podSpec(filled));
     warnOfCopy(this, filled.offCluster, filled.encryption);
     if (filled.name.length > LONGEST_NAME && filled.offCluster instanceof RcloneRemote) {
       const details = { message: 'old copies would never be removed', property: 'name', given: filled.name };

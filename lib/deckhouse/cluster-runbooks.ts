@@ -67,7 +67,7 @@ export function changePlans(
     runbooks instanceof CloudDeckhouseRunbooks
       ? cloudPlans(runbooks, props, mastersInCloud(cluster, context.masters)!, rebuildOf(cluster, context.deployed))
       : [
-          ...staticPlans(runbooks, props, context, input, managedIn(cluster)),
+          ...staticPlans(runbooks, props, context, input, managedHosts(cluster)),
           ...nodePlans(runbooks, props, input.hosts.hosts, cluster.staticNodes, context.deployed),
         ];
   return [
@@ -172,13 +172,13 @@ function nodePlans(
   const nodes = (props.workers ?? []).map(({ name }) => name).filter((name) => !planned.has(name));
   return [
     ...(nodes.length === 0 ? [] : [runbooks.removeNodes({ nodes })]),
-    ...dismissals(runbooks, props, planned),
-    ...(deployed === undefined ? [] : adoptions(runbooks, deployed, planned, staticNodes)),
+    ...planDismissals(runbooks, props, planned),
+    ...(deployed === undefined ? [] : planAdoptions(runbooks, deployed, planned, staticNodes)),
   ];
 }
 
 /** Masters without a StaticInstance become workers in place. The others are removed, and set up again once that change is accepted. */
-function dismissals(
+function planDismissals(
   runbooks: StaticDeckhouseRunbooks,
   { masters, bootstrapped = [] }: DeckhouseRunbooksProps,
   planned: ReadonlyMap<string, Host>,
@@ -195,7 +195,7 @@ function dismissals(
 }
 
 /** Plans the adoption of existing nodes that get a StaticInstance. All nodes in one run must use the same SSHCredentials. */
-function adoptions(
+function planAdoptions(
   runbooks: StaticDeckhouseRunbooks,
   { hosts, objects }: ClusterRecord,
   planned: ReadonlyMap<string, Host>,
@@ -240,7 +240,7 @@ function deployedRunbooks(
   if (!isKnown || members.length % 2 === 0 || members.length > 7) return undefined;
   const release = deployed?.version === undefined ? cluster.release : DeckhouseRelease.of(deployed.version);
   if (arbiter !== undefined && !release.isAtLeast('1.75')) return undefined;
-  const managed = deployed === undefined ? managedIn(cluster) : managedInRecord(deployed);
+  const managed = deployed === undefined ? managedHosts(cluster) : managedInRecord(deployed);
   const props: DeckhouseRunbooksProps = {
     name: runbookName(folder),
     release: release.version,
@@ -315,7 +315,7 @@ function rebuildOf(cluster: DeckhouseCluster, deployed: ClusterRecord | undefine
 }
 
 /** The hosts that have a StaticInstance. */
-function managedIn({ staticNodes }: DeckhouseCluster): readonly string[] {
+function managedHosts({ staticNodes }: DeckhouseCluster): readonly string[] {
   return staticNodes.map(({ node }) => node.id);
 }
 

@@ -19,7 +19,7 @@ export interface Clusters {
  *
  * @param constructs Everything in the tree, parents first.
  */
-export function clustersOf(root: IConstruct, constructs: readonly IConstruct[] = root.node.findAll()): Clusters {
+export function groupByCluster(root: IConstruct, constructs: readonly IConstruct[] = root.node.findAll()): Clusters {
   const roots = new Set([...markedClusters(root), ...chartsApart(constructs)]);
   if (roots.size < 2) return { all: [root], of: () => root };
   const homes = new Map<IConstruct, IConstruct>();
@@ -62,7 +62,7 @@ export function constructsBeside(scope: IConstruct): readonly IConstruct[] {
     return [marked, ...membersOf(marked)].flatMap((c) => c.node.findAll());
   }
   const constructs = root.node.findAll();
-  const clusters = clustersOf(root, constructs);
+  const clusters = groupByCluster(root, constructs);
   const cluster = clusters.of(scope);
   return constructs.filter((c) => clusters.of(c) === cluster);
 }

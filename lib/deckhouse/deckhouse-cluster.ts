@@ -18,14 +18,14 @@ import { ControlPlaneManager, GlobalSettings, NodeManager } from './modules/modu
 import { addModules } from './modules/platform-modules';
 import { SchedulerExtenders } from './modules/scheduler-extenders';
 import type { AddNodeGroupOptions } from './nodes/add-node-group';
-import { describeHosts, makeNodeGroup, refuseTakenName } from './nodes/add-node-group';
+import { describeHosts, makeNodeGroup, rejectDuplicateName } from './nodes/add-node-group';
 import { ARBITER, ARBITER_TRAITS } from './nodes/arbiter';
 import { CloudPermanentNodeGroup } from './nodes/cloud-node-group';
-import { dhctlHost, hostsAfterDhctl, refuseLabels } from './nodes/cluster-hosts';
+import { dhctlHost, hostsAfterDhctl, rejectHostSettings } from './nodes/cluster-hosts';
 import { ManagedHosts } from './nodes/managed-hosts';
 import { MasterNodeGroup } from './nodes/master-node-group';
 import type { NodeGroupBase } from './nodes/node-group-options';
-import { templateWith } from './nodes/node-group-options';
+import { mergeTemplate } from './nodes/node-group-options';
 import type { NodeSshAccess } from './nodes/node-ssh-access';
 import { StaticNode } from './nodes/static-node';
 import { StaticNodeGroup } from './nodes/static-node-group';
@@ -138,7 +138,7 @@ export class DeckhouseCluster {
         this.makeDhctl(props, known.installerAccessTo(dhctlHost(hosts, context.firstMaster)), hosts, provider),
       );
     }
-    refuseLabels(context, hosts, errors);
+    rejectHostSettings(context, hosts, errors);
     errors.throwAll();
   }
 
@@ -168,7 +168,7 @@ export class DeckhouseCluster {
       this.groups.set(name, made);
       return made;
     }
-    if (!this.undescribed.has(group)) return refuseTakenName(this.context.chart, name);
+    if (!this.undescribed.has(group)) return rejectDuplicateName(this.context.chart, name);
     describeHosts(group, options);
     this.undescribed.delete(group);
     return group;
@@ -179,7 +179,7 @@ export class DeckhouseCluster {
     const options = {
       disruptions: { approvalMode: 'Manual' } as const,
       ...traits,
-      ...templateWith(ARBITER_TRAITS, traits),
+      ...mergeTemplate(ARBITER_TRAITS, traits),
       ...known.countOf(ARBITER, known.arbiters),
     };
     this.groups.set(ARBITER, new StaticNodeGroup(this.context.chart, ARBITER, options));

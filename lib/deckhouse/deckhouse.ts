@@ -1,10 +1,10 @@
-import { refuse } from '../core/errors/diagnostic';
+import { throwIfProblems } from '../core/errors/diagnostic';
 import { KvorumError, raise } from '../core/errors/error';
 import { show } from '../core/errors/format';
 import { rememberProps } from '../core/errors/given-props';
 import { hasMark } from '../core/mark';
 import { ANY_TARGET, checkSchema } from '../core/schema/check-schema';
-import { ANYTHING, givenProps, LIST, OBJECT, TEXT } from '../core/schema/props';
+import { ANYTHING, copyProps, LIST, OBJECT, TEXT } from '../core/schema/props';
 import { object, optional, text } from '../core/schema/schema';
 import { placeSecrets } from '../core/schema/snapshot';
 import { LABEL_KEY_FORM } from '../core/values/labels';
@@ -76,9 +76,9 @@ export class Deckhouse implements IDistribution {
    * wrong type, KV1206 for a label or name that is invalid in Kubernetes.
    */
   public constructor(props: DeckhouseProps = {}) {
-    this.props = givenProps('', props, PROPS);
+    this.props = copyProps('', props, PROPS);
     const { release, selectorLabel, credentialsName, existingCredentials } = this.props;
-    refuse('', checkSchema(NAMES, { selectorLabel, credentialsName, existingCredentials }, '', ANY_TARGET));
+    throwIfProblems('', checkSchema(NAMES, { selectorLabel, credentialsName, existingCredentials }, '', ANY_TARGET));
     if (release !== undefined && !DeckhouseRelease.isDeckhouseRelease(release)) {
       raise(
         new KvorumError(DECKHOUSE.unknownRelease, undefined, {
@@ -120,12 +120,12 @@ export class Deckhouse implements IDistribution {
   /** The runbooks of a cluster whose hosts the program defines, or whose machines dhctl creates. */
   public operations(context: ClusterContext, input: DistributionInput): readonly RunbookFile[] {
     const isKnown = context.deployed !== undefined || this.cluster.dhctl !== undefined || input.hosts.hosts.length > 0;
-    return isKnown ? runbooksModule().clusterRunbooks(context, input, this.cluster) : [];
+    return isKnown ? loadRunbooks().clusterRunbooks(context, input, this.cluster) : [];
   }
 
   /** The runbooks for a change of the masters, the workers or the release. */
   public changePlans(context: ClusterContext, input: DistributionInput): readonly (Plan | Refusal)[] {
-    return runbooksModule().changePlans(context, input, this.cluster);
+    return loadRunbooks().changePlans(context, input, this.cluster);
   }
 
   /**
@@ -139,7 +139,7 @@ export class Deckhouse implements IDistribution {
 }
 
 /** Loads the Deckhouse runbooks on demand: many programs only check or preview a cluster. */
-function runbooksModule(): typeof Runbooks {
+function loadRunbooks(): typeof Runbooks {
   // eslint-disable-next-line @typescript-eslint/no-require-imports -- loaded for the first cluster that writes runbooks
   return require('./cluster-runbooks') as typeof Runbooks;
 }

@@ -3,7 +3,7 @@ import { Construct } from 'constructs';
 
 import { pathOf } from '../core/construct-path';
 import { LABEL_PATTERN, SUBDOMAIN_PATTERN } from '../core/schema/patterns';
-import { checkedProps, readProps } from '../core/schema/props';
+import { checkProps, readProps } from '../core/schema/props';
 import { map, object, oneOf, optional, required, text } from '../core/schema/schema';
 import { LABEL_KEY_FORM, LABEL_VALUE_FORM } from '../core/values/labels';
 import { quorumOf, tolerated } from '../topology/quorum';
@@ -60,7 +60,7 @@ export class EtcdAlerts extends Construct {
   /** @throws KV12xx for invalid props. */
   public constructor(scope: Construct, id: string, props: EtcdAlertsProps) {
     const path = pathOf(scope, id);
-    const { members, job = '.*etcd.*', ...given } = checkedProps(path, PROPS, { name: id, ...readProps(path, props) });
+    const { members, job = '.*etcd.*', ...given } = checkProps(path, PROPS, { name: id, ...readProps(path, props) });
     super(scope, id);
     this.resource = prometheusRule(this, 'Resource', given, [
       ...membersMissing(members, job),

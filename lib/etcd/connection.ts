@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../core/errors/diagnostic';
 import { show } from '../core/errors/format';
 import { PLAIN_PATH_PATTERN } from '../core/schema/patterns';
-import { checkedProps } from '../core/schema/props';
+import { checkProps } from '../core/schema/props';
 import { list, object, optional, required, text } from '../core/schema/schema';
 import type { EtcdMemberPlace } from '../topology/api-route';
 import { ETCD_MEMBER_PLACE } from '../topology/api-route';
@@ -85,7 +85,7 @@ export class EtcdConnection {
       clientFiles = KUBEADM_CLIENT_FILES,
       version,
       members,
-    } = checkedProps('', PROPS, props, validateEndpoint);
+    } = checkProps('', PROPS, props, validateEndpoint);
     this.endpoints = endpoints;
     this.clientFiles = clientFiles;
     this.version = version;

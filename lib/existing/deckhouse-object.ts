@@ -3,10 +3,10 @@ import type { Diagnostic } from '../core/errors/diagnostic';
 import { problem } from '../core/errors/diagnostic';
 import { fieldAt, itemsAt, scalarText, stringAt } from '../core/schema/fields-at';
 import { validateLiteralSecret } from '../core/secrets/secret-fields';
-import { holdsPlaceholder } from '../core/secrets/secret-value';
+import { hasPlaceholder } from '../core/secrets/secret-value';
 import { ALL_KINDS } from '../deckhouse/kinds';
 import type { PlatformKind } from '../deckhouse/kinds/kind';
-import { apiVersionOf, validateField, validateIdentity, rootShape } from '../deckhouse/kinds/kind';
+import { apiVersionOf, rootShape, validateField, validateIdentity } from '../deckhouse/kinds/kind';
 import { DeckhouseRelease } from '../deckhouse/release';
 import { validateMetadata } from '../deckhouse/resources/object-metadata';
 import { AUDIT_SECRET } from '../deckhouse/rules/audit';
@@ -40,7 +40,7 @@ export function validateTable(object: SourceObject, ofCluster: DeckhouseRelease)
   }
   const { apiVersion: _apiVersion, kind: _kind, metadata, ...body } = value;
   const references = secretsOfObject(object)
-    .filter(({ text }) => holdsPlaceholder(text))
+    .filter(({ text }) => hasPlaceholder(text))
     .map(({ property }) => property);
   return [
     ...validateIdentity(table, value, release),

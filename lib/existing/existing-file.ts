@@ -1,4 +1,4 @@
-import { refuse } from '../core/errors/diagnostic';
+import { throwIfProblems } from '../core/errors/diagnostic';
 import { KvorumError, raise } from '../core/errors/error';
 import { ANY_TARGET, checkSchema } from '../core/schema/check-schema';
 import { TEXT } from '../core/schema/props';
@@ -16,7 +16,7 @@ import { SourceText } from './source-text';
  * @throws KV9001 if it cannot be read.
  */
 export function existingFile(path: string): string | SecretValue {
-  refuse('', checkSchema(TEXT.shape, path, 'path', ANY_TARGET));
+  throwIfProblems('', checkSchema(TEXT.shape, path, 'path', ANY_TARGET));
   const [file] = readFiles([path]);
   if (file?.name !== path)
     return raise(new KvorumError(EXISTING.unreadable, undefined, { message: `${path} is a folder` }));

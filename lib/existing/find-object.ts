@@ -4,7 +4,7 @@ import type { IConstruct } from 'constructs';
 import { requireConstruct } from '../core/construct-path';
 import { KvorumError, raise } from '../core/errors/error';
 import { show } from '../core/errors/format';
-import { listed } from '../deckhouse/rules/engine/listed';
+import { formatNames } from '../deckhouse/rules/engine/listed';
 import { EXISTING } from './codes';
 
 /**
@@ -34,7 +34,7 @@ export function findObject(scope: IConstruct, kind: string, name: string, namesp
     new KvorumError(EXISTING.noObject, scope, {
       message,
       given: `${show(kind)} ${show(name)}`,
-      allowed: listed(new Set(known)),
+      allowed: formatNames(new Set(known)),
     }),
   );
 }

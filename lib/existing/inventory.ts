@@ -7,7 +7,7 @@ import { isPlain } from '../core/schema/type-guards';
 import { mayHoldSecret } from '../core/secrets/secret-names';
 import { decodeBase64 } from '../deckhouse/nodes/private-key';
 import { decodeText } from '../yaml/bytes';
-import { refuse, YamlError } from '../yaml/error';
+import { throwYamlError, YamlError } from '../yaml/error';
 import type { StreamDocument } from '../yaml/kubernetes/documents';
 import { readDocuments } from '../yaml/kubernetes/documents';
 import type { SourceNode } from '../yaml/kubernetes/node';
@@ -91,7 +91,7 @@ export class Inventory {
   }
 
   private readDocument(file: SourceText, { root, problem, start, rest }: StreamDocument): void {
-    if (problem !== undefined) refuse(problem.message, problem.offset, problem.end);
+    if (problem !== undefined) throwYamlError(problem.message, problem.offset, problem.end);
     if (root === undefined || (root.type === 'scalar' && root.value === null)) return;
     this.add(file, start, root, this.valueOf(file, start, root, 0));
     if (rest === undefined) return;
@@ -170,7 +170,7 @@ export class Inventory {
       }
       return node.value;
     }
-    if (depth > DEEPEST) refuse(`the document is more than ${DEEPEST} levels deep`, node.start);
+    if (depth > DEEPEST) throwYamlError(`the document is more than ${DEEPEST} levels deep`, node.start);
     if (node.type === 'list') return node.items.map((item) => this.valueOf(file, offset, item, depth + 1));
     for (const { key, keySpan } of node.isMerged === true ? [] : node.repeated) {
       // The value that is replaced may be a secret on the same line.
@@ -184,7 +184,7 @@ export class Inventory {
     }
     const fields: Record<string, unknown> = {};
     for (const { key, keySpan, value } of node.entries) {
-      if (key === '__proto__') refuse('the key __proto__ is lost when objects are copied', keySpan.start, keySpan.end);
+      if (key === '__proto__') throwYamlError('the key __proto__ is lost when objects are copied', keySpan.start, keySpan.end);
       if (key === LAST_APPLIED) file.hide({ start: offset + value.start, end: offset + value.end });
       for (const label of value.type === 'map' && LABELS.has(key) ? value.entries : []) {
         if (label.value.type !== 'scalar' || label.value.value !== null) continue;

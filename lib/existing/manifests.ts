@@ -4,14 +4,14 @@ import { Construct } from 'constructs';
 import { pathOf } from '../core/construct-path';
 import { CORE } from '../core/errors/codes';
 import type { Diagnostic } from '../core/errors/diagnostic';
-import { problem, refuse } from '../core/errors/diagnostic';
+import { problem, throwIfProblems } from '../core/errors/diagnostic';
 import { KvorumError, raise } from '../core/errors/error';
 import { ErrorCollector } from '../core/errors/error-collector';
 import { isAcknowledgeable } from '../core/errors/finding-type';
 import { Findings } from '../core/errors/findings';
 import { orRollback } from '../core/errors/rollback';
 import { ANY_TARGET, checkSchema } from '../core/schema/check-schema';
-import { ANYTHING, givenProps, TEXT } from '../core/schema/props';
+import { ANYTHING, copyProps, TEXT } from '../core/schema/props';
 import { list, object, optional, text } from '../core/schema/schema';
 import { SecretValue } from '../core/secrets/secret-value';
 import { DECKHOUSE } from '../deckhouse/codes';
@@ -27,7 +27,7 @@ import type { InputFile } from './input-files';
 import { readFiles } from './input-files';
 import { Inventory } from './inventory';
 import type { ObjectSecret } from './object-secrets';
-import { isFromPreview, mapSecrets, validatePlainSecret, secretsOfObject } from './object-secrets';
+import { isFromPreview, mapSecrets, secretsOfObject, validatePlainSecret } from './object-secrets';
 import { withoutRepeats } from './repeated-objects';
 import { withReferences } from './secret-text';
 import type { SourceObject } from './source-object';
@@ -79,7 +79,7 @@ export class Manifests extends Construct {
     paths: readonly string[],
     options: ManifestsOptions = {},
   ): Manifests {
-    refuse(pathOf(scope, id), checkSchema(list(TEXT.shape, { minItems: 1 }), paths, 'paths', ANY_TARGET));
+    throwIfProblems(pathOf(scope, id), checkSchema(list(TEXT.shape, { minItems: 1 }), paths, 'paths', ANY_TARGET));
     return new Manifests(scope, id, readFiles(paths), options);
   }
 
@@ -89,7 +89,7 @@ export class Manifests extends Construct {
    * @throws Like `fromFiles`.
    */
   public static fromYaml(scope: Construct, id: string, yaml: string, options: ManifestsOptions = {}): Manifests {
-    refuse(pathOf(scope, id), checkSchema(TEXT.shape, yaml, 'yaml', ANY_TARGET));
+    throwIfProblems(pathOf(scope, id), checkSchema(TEXT.shape, yaml, 'yaml', ANY_TARGET));
     return new Manifests(scope, id, [{ name: '<text>', content: yaml }], options);
   }
 
@@ -97,7 +97,7 @@ export class Manifests extends Construct {
   public readonly objects: readonly ApiObject[];
 
   private constructor(scope: Construct, id: string, files: readonly InputFile[], options: ManifestsOptions) {
-    const given = givenProps(pathOf(scope, id), options, OPTIONS);
+    const given = copyProps(pathOf(scope, id), options, OPTIONS);
     super(scope, id);
     this.objects = orRollback(this, () => this.addAll(new Inventory(files), given));
   }
@@ -122,7 +122,7 @@ export class Manifests extends Construct {
       .filter((one) => one.isConfiguration)
       .map((one) => one.placed(problem(EXISTING.notManifest, 'kind', `the ${one.kind} is left out`)));
     errors.attempt(() => report(this, [...inventory.problems, ...leftOut]));
-    errors.attempt(() => refuse(this, repeated.map(withPlace)));
+    errors.attempt(() => throwIfProblems(this, repeated.map(withPlace)));
     for (const { name } of [...inventory.filesOf('template'), ...inventory.filesOf('encrypted')]) {
       errors.add(new KvorumError(EXISTING.notRendered, this, { message: `${name} cannot be applied as it is` }));
     }
@@ -178,7 +178,7 @@ function secretValueOf({ text: given, isDeclared }: ObjectSecret): unknown {
 /** Throws the problems that are errors, and leaves the warnings to the synth. */
 function report(scope: Construct, problems: readonly Diagnostic<FilePlace>[]): void {
   const placed = problems.map(withPlace);
-  refuse(
+  throwIfProblems(
     scope,
     placed.filter(({ type }) => type.level === 'error'),
   );

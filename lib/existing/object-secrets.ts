@@ -2,14 +2,14 @@ import type { PathStep } from '../audit/policy-place';
 import { pathText } from '../audit/policy-place';
 import type { Diagnostic } from '../core/errors/diagnostic';
 import { problem } from '../core/errors/diagnostic';
-import { closest } from '../core/errors/format';
+import { findClosest } from '../core/errors/format';
 import { onceFor } from '../core/once-for';
 import type { Fields } from '../core/schema/fields-at';
 import type { AnySchema } from '../core/schema/schema';
 import { canHoldSecret } from '../core/schema/schema';
 import { isPlain } from '../core/schema/type-guards';
 import { SECRET_KEY } from '../core/secrets/secret-names';
-import { holdsPlaceholder } from '../core/secrets/secret-value';
+import { hasPlaceholder } from '../core/secrets/secret-value';
 import { secretSchema } from '../deckhouse/kinds/kind';
 import { AUDIT_SECRET } from '../deckhouse/rules/audit';
 import type { Span } from '../yaml/node';
@@ -73,7 +73,7 @@ export function mapSecrets(object: SourceObject, replace: (secret: ObjectSecret)
     for (const name of Object.keys(value)) {
       // Container variables and kubeadm flags are name-value pairs.
       const meaning = name === 'value' && typeof value.name === 'string' ? value.name : name;
-      copy[name] = inside(name, value[name], meaning, fieldShape(shape, name));
+      copy[name] = inside(name, value[name], meaning, fieldSchema(shape, name));
     }
     return copy;
   };
@@ -87,9 +87,9 @@ const WITHOUT_SECRETS = ['CustomResourceDefinition', 'SealedSecret', 'ExternalSe
 const HAVE_SECRET = ['EncryptionConfiguration', 'OAuth2Client'];
 
 /** The schema of a field, or of the field that a misspelled name refers to, so that a misspelled secret stays secret. */
-function fieldShape(shape: AnySchema | undefined, name: string): AnySchema | undefined {
+function fieldSchema(shape: AnySchema | undefined, name: string): AnySchema | undefined {
   if (shape?.type !== 'object' || ['apiVersion', 'kind', 'metadata'].includes(name)) return undefined;
-  const meant = Object.hasOwn(shape.fields, name) ? name : closest(name, Object.keys(shape.fields));
+  const meant = Object.hasOwn(shape.fields, name) ? name : findClosest(name, Object.keys(shape.fields));
   return meant === undefined ? undefined : shape.fields[meant]!.shape;
 }
 
@@ -110,7 +110,7 @@ function mayHaveSecrets({ table, name, value }: SourceObject): boolean {
 
 /** Whether a secret is a preview placeholder, which refers to no readable value. */
 export function isFromPreview({ text }: ObjectSecret): boolean {
-  return holdsPlaceholder(text) && variablesIn(text).length === 0;
+  return hasPlaceholder(text) && variablesIn(text).length === 0;
 }
 
 /** A warning for each secret that an object has in plain text. */

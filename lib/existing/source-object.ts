@@ -2,7 +2,7 @@ import type { Diagnostic } from '../core/errors/diagnostic';
 import { propertyPath } from '../core/errors/format';
 import { onceFor } from '../core/once-for';
 import type { Fields } from '../core/schema/fields-at';
-import { fieldAt, fieldsAt, omitting, stringAt } from '../core/schema/fields-at';
+import { fieldAt, fieldsAt, omitKeys, stringAt } from '../core/schema/fields-at';
 import { isPlain } from '../core/schema/type-guards';
 import { ALL_KINDS } from '../deckhouse/kinds';
 import type { KindTable } from '../deckhouse/kinds/kind';
@@ -65,7 +65,7 @@ export class SourceObject {
     const value = asApplied(whole);
     // Kustomize and Helm set a namespace on kinds that have none, and kubectl drops it again.
     const isStray = this.table !== undefined && fieldAt(value, 'metadata', 'namespace') !== undefined;
-    this.value = isStray ? { ...value, metadata: omitting(fieldsAt(value, 'metadata'), 'namespace') } : value;
+    this.value = isStray ? { ...value, metadata: omitKeys(fieldsAt(value, 'metadata'), 'namespace') } : value;
     this.namespace = stringAt(this.value, 'metadata', 'namespace');
     this.identity = [this.kind, this.namespace, this.name].filter(Boolean).join('/');
   }
@@ -130,11 +130,11 @@ function asApplied(whole: Fields): Fields {
   if (!isPlain(metadata)) return whole;
   const wasApplied = fieldAt(metadata, 'annotations', LAST_APPLIED) !== undefined;
   if (!wasApplied && whole.status === undefined && !OF_SERVER.some((key) => key in metadata)) return whole;
-  const annotations = omitting(fieldsAt(metadata, 'annotations'), LAST_APPLIED);
+  const annotations = omitKeys(fieldsAt(metadata, 'annotations'), LAST_APPLIED);
   // In an object from a server, the finalizers belong to its controllers.
-  const own = omitting(metadata, ...OF_SERVER, 'annotations', ...('uid' in metadata ? ['finalizers'] : []));
+  const own = omitKeys(metadata, ...OF_SERVER, 'annotations', ...('uid' in metadata ? ['finalizers'] : []));
   return {
-    ...omitting(whole, 'status'),
+    ...omitKeys(whole, 'status'),
     metadata: Object.keys(annotations).length > 0 ? { ...own, annotations } : own,
   };
 }

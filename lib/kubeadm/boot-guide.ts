@@ -1,4 +1,4 @@
-import { printable } from '../core/errors/printable';
+import { toPrintable } from '../core/errors/printable';
 import type { MachineOs } from '../machine/config/machine-os';
 import { balancerServices } from './balancers';
 import type { ClusterPlan } from './cluster-plan';
@@ -12,22 +12,22 @@ import { ADMIN_CONFIG, MEMBER_MARK, NETWORK_MARK, STATE } from './hosts/paths';
  *
  * @param notes The infrastructure's section.
  */
-export function bootGuide(plan: ClusterPlan, notes?: readonly string[]): string {
+export function renderBootGuide(plan: ClusterPlan, notes?: readonly string[]): string {
   const sections = [
-    opening(plan),
+    renderIntro(plan),
     images(plan),
     ...(notes === undefined ? [] : [notes]),
-    order(plan),
-    trouble(plan),
+    renderBootOrder(plan),
+    renderTroubleshooting(plan),
     after(plan),
     byHand(plan),
   ];
   return `${sections.map((lines) => lines.join('\n')).join('\n\n')}\n`;
 }
 
-function opening({ name, hosts, props }: ClusterPlan): readonly string[] {
+function renderIntro({ name, hosts, props }: ClusterPlan): readonly string[] {
   return [
-    `# The first boot of ${printable(name).replace(/[[\]<>*_`\\]/g, '\\$&')}`,
+    `# The first boot of ${toPrintable(name).replace(/[[\]<>*_`\\]/g, '\\$&')}`,
     '',
     `Kubernetes ${props.kubernetesVersion.version} on ${hosts.length} hosts. Boot each one with its own Ignition config, in any order:`,
     '',
@@ -79,7 +79,7 @@ function hasDownloads(plan: ClusterPlan): boolean {
   );
 }
 
-function order(plan: ClusterPlan): readonly string[] {
+function renderBootOrder(plan: ClusterPlan): readonly string[] {
   const { props, masters, firstMaster, endpoint } = plan;
   const isNew = props.phase === 'bootstrap';
   const [, ...others] = masters;
@@ -114,7 +114,7 @@ function order(plan: ClusterPlan): readonly string[] {
   ];
 }
 
-function trouble(plan: ClusterPlan): readonly string[] {
+function renderTroubleshooting(plan: ClusterPlan): readonly string[] {
   const { firstMaster, masters, props } = plan;
   const isNew = props.phase === 'bootstrap';
   const rows = [

@@ -8,7 +8,7 @@ import { onceFor } from '../core/once-for';
 import { MachineConfig } from '../machine/config/machine-config';
 import { CLUSTER } from './cluster-codes';
 import type { ClusterPlan } from './cluster-plan';
-import { unmountedFiles } from './configuration/api-server-files';
+import { findUnmountedFiles } from './configuration/api-server-files';
 import type { ControlPlane } from './configuration/cluster-configuration';
 import { btrfsAdvice, containerdAdvice, imageAdvice, versionAdvice } from './hosts/host-software';
 import { kubeletNeeds } from './hosts/kubelet-parts';
@@ -16,7 +16,7 @@ import { rebootAdvice } from './hosts/master-reboots';
 import { usesInstaller } from './installer/installed-hosts';
 import type { AuditLogRetention } from './kubeadm-props';
 import { podAddressAdvice, podSubnetAdvice } from './network/subnet-sizes';
-import { possiblyNewNames } from './validate-cluster';
+import { findPossiblyNewNames } from './validate-cluster';
 
 const CLOCKS = ['systemd-timesyncd.service', 'chronyd.service', 'ntpd.service'];
 
@@ -36,17 +36,17 @@ export function reportCluster(chart: Construct, plan: ClusterPlan, { apiServer }
     ...imageAdvice(plan),
     ...containerdAdvice(plan.props),
     ...versionAdvice(plan.props),
-    ...possiblyNewNames(plan),
-    ...unmountedFiles(plan.props, apiServer),
+    ...findPossiblyNewNames(plan),
+    ...findUnmountedFiles(plan.props, apiServer),
   ]) {
     Findings.of(chart).report(type, details);
   }
-  Findings.of(chart).addCheck(() => machineFindings(chart, plan));
+  Findings.of(chart).addCheck(() => checkMachines(chart, plan));
   claimSecrets(chart, plan.props.secrets.source);
 }
 
 /** Runs at synth, because parts can be added to the machines until then. */
-function machineFindings(chart: Construct, { props, hosts }: ClusterPlan): readonly Finding[] {
+function checkMachines(chart: Construct, { props, hosts }: ClusterPlan): readonly Finding[] {
   const machines = chart.node.findAll().filter((one): one is MachineConfig => one instanceof MachineConfig);
   const byName = new Map(hosts.map((host) => [host.name, host]));
   const masters = machines.filter(({ host }) => byName.get(host)?.role === 'master');

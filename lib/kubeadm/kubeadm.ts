@@ -1,8 +1,8 @@
 import { Construct } from 'constructs';
 
-import { refuse } from '../core/errors/diagnostic';
+import { throwIfProblems } from '../core/errors/diagnostic';
 import { OutputFile } from '../core/output/output-file';
-import { checkedProps } from '../core/schema/props';
+import { checkProps } from '../core/schema/props';
 import { placeSecrets } from '../core/schema/snapshot';
 import type { SecretValue } from '../core/secrets/secret-value';
 import type { ClusterContext } from '../roles/cluster-context';
@@ -14,7 +14,7 @@ import type { RunbookFile } from '../runbooks/file';
 import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
 import { balancerFiles, withVerifiableCa } from './balancers';
-import { bootGuide } from './boot-guide';
+import { renderBootGuide } from './boot-guide';
 import { describeCluster, recordedKeyNumber } from './changes/describe-cluster';
 import { reportCluster } from './cluster-findings';
 import { layoutOf } from './cluster-layout';
@@ -23,7 +23,7 @@ import type { ControlPlane } from './configuration/cluster-configuration';
 import { controlPlaneOf } from './configuration/cluster-configuration';
 import { etcdQuota } from './configuration/etcd-flags';
 import { addEtcdBackup } from './etcd-backup';
-import { hostParts, sharedHostParts } from './hosts/host-parts';
+import { createSharedHostParts, hostParts } from './hosts/host-parts';
 import { Membership } from './hosts/membership';
 import { CA_FILE } from './hosts/paths';
 import { applyScriptPath, renderApplyScript } from './installer/apply-script';
@@ -33,8 +33,8 @@ import { joinSteps } from './join-steps';
 import type { KubeadmProps } from './kubeadm-props';
 import { KUBEADM_PROPS } from './kubeadm-props';
 import { clusterImages } from './kubernetes/images';
-import { runbooksModule } from './runbooks-module';
-import { heldAgainst, keyDigests } from './secrets/known-keys';
+import { loadRunbooks } from './runbooks-module';
+import { keyDigests, requireKnownKeys } from './secrets/known-keys';
 import { validateCluster } from './validate-cluster';
 
 /**
@@ -64,7 +64,7 @@ export class Kubeadm implements IDistribution {
    * @throws KV12xx for invalid props.
    */
   public constructor(props: KubeadmProps) {
-    this.props = checkedProps('', KUBEADM_PROPS, props);
+    this.props = checkProps('', KUBEADM_PROPS, props);
   }
 
   /**
@@ -77,7 +77,7 @@ export class Kubeadm implements IDistribution {
     placeSecrets({ ...this.props, secrets }, context.chart.node.path, 'distribution');
     const plan = this.planOf(context, input);
     const controlPlane = controlPlaneOf(plan);
-    refuse(context.chart, validateCluster(plan, controlPlane));
+    throwIfProblems(context.chart, validateCluster(plan, controlPlane));
     reportCluster(context.chart, plan, controlPlane);
     addEtcdBackup(context.chart, input, this.props);
     const ca = this.props.secrets.kubernetesCa.certificate;
@@ -92,13 +92,13 @@ export class Kubeadm implements IDistribution {
 
   /** The runbooks for the masters and their etcd. */
   public operations(context: ClusterContext, input: DistributionInput): readonly RunbookFile[] {
-    return runbooksModule().clusterRunbooks(this.planOf(context, input), context.deployed);
+    return loadRunbooks().clusterRunbooks(this.planOf(context, input), context.deployed);
   }
 
   /** The runbooks for a change of the masters, the version, or the settings of the control plane. */
   public changePlans(context: ClusterContext, input: DistributionInput): readonly (Plan | Refusal)[] {
     const machines = input.infrastructure?._machineChanges?.(context);
-    return runbooksModule().changePlans(this.planOf(context, input), context.deployed!, machines);
+    return loadRunbooks().changePlans(this.planOf(context, input), context.deployed!, machines);
   }
 
   /** What the lock records: the version, and settings that cannot change in a running cluster. */
@@ -113,11 +113,11 @@ export class Kubeadm implements IDistribution {
     const given = withVerifiableCa(this.props.secrets, layout);
     const plan = {
       ...layout,
-      props: { ...this.props, secrets: heldAgainst(given, deployed?.keys, encryptionKeyNumber) },
+      props: { ...this.props, secrets: requireKnownKeys(given, deployed?.keys, encryptionKeyNumber) },
     };
     const number = deployed && recordedKeyNumber(deployed);
     if (number === undefined || number === encryptionKeyNumber || encryption === 'none') return plan;
-    return { ...plan, formerKey: { number, key: heldAgainst(given, deployed?.keys, number).encryptionKey } };
+    return { ...plan, formerKey: { number, key: requireKnownKeys(given, deployed?.keys, number).encryptionKey } };
   }
 
   /** Builds the parts of all hosts, and the accompanying files for operators. */
@@ -142,7 +142,7 @@ export class Kubeadm implements IDistribution {
       new OutputFile(files, 'ca', { path: `${context.folder}/ca.crt`, content: secrets.kubernetesCa.certificate });
     }
     const notes = plan.input.infrastructure?._bootNotes?.(context);
-    const guide = usesInstaller(plan) ? renderInstallGuide(plan, notes) : bootGuide(plan, notes);
+    const guide = usesInstaller(plan) ? renderInstallGuide(plan, notes) : renderBootGuide(plan, notes);
     new OutputFile(files, 'boot', { path: `${context.folder}/BOOT.md`, content: guide });
     const images = clusterImages(plan).map((image) => `${image}\n`);
     new OutputFile(files, 'images', { path: `${context.folder}/images.txt`, content: images.join('') });
@@ -150,7 +150,7 @@ export class Kubeadm implements IDistribution {
       new OutputFile(files, `${host}-${name}`, { path: `${context.folder}/hosts/${host}/${name}`, content });
     };
     for (const { host, name, text } of balancerFiles(plan)) write(host, name, text);
-    const shared = sharedHostParts(plan, controlPlane);
+    const shared = createSharedHostParts(plan, controlPlane);
     return plan.hosts.map((host) => {
       const membership = new Membership({ plan, host, controlPlane });
       write(host.name, 'kubeadm.yaml', membership.configuration);

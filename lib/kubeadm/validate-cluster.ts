@@ -14,7 +14,7 @@ import type { ClusterPlan } from './cluster-plan';
 import { validateApiServerFile } from './configuration/api-server-files';
 import type { ControlPlane } from './configuration/cluster-configuration';
 import { SERVICE_SUBNET } from './configuration/cluster-configuration';
-import { validateEtcdFlag, unknownEtcdFlags } from './configuration/etcd-flags';
+import { findUnknownEtcdFlags, validateEtcdFlag } from './configuration/etcd-flags';
 import { validateKubelet } from './configuration/kubelet-settings';
 import { validateFlag } from './configuration/owned-flags';
 import { validateUnknownFlag } from './configuration/unknown-flags';
@@ -29,7 +29,7 @@ export function validateCluster(plan: ClusterPlan, controlPlane: ControlPlane): 
   return [
     ...validateSubnet(plan),
     ...validateFlag(props.extraArgs ?? {}, controlPlane),
-    ...(isNewerThanKnown(props) ? [] : unknownNames(plan)),
+    ...(isNewerThanKnown(props) ? [] : findUnknownNames(plan)),
     ...validateFile(controlPlane),
     ...validateApiServerFile(props, controlPlane.apiServer),
     ...validateSubnetSize(props),
@@ -56,22 +56,22 @@ function isNewerThanKnown({ kubernetesVersion }: KubeadmProps): boolean {
 }
 
 /** Reports flags, admission plugins and feature gates that the version does not have. */
-function unknownNames({ props, input }: ClusterPlan): readonly Diagnostic[] {
+function findUnknownNames({ props, input }: ClusterPlan): readonly Diagnostic[] {
   const { extraArgs = {}, kubernetesVersion } = props;
   return [
     ...validateUnknownFlag(extraArgs, kubernetesVersion),
     ...(input.etcd?.external === undefined
-      ? unknownEtcdFlags(extraArgs.etcd ?? {}, ETCD_FLAGS, kubernetesVersion)
+      ? findUnknownEtcdFlags(extraArgs.etcd ?? {}, ETCD_FLAGS, kubernetesVersion)
       : []),
     ...validateGate(props),
   ];
 }
 
 /** Reports unknown names as warnings, for a version that is newer than the library. */
-export function possiblyNewNames(plan: ClusterPlan): readonly Diagnostic[] {
+export function findPossiblyNewNames(plan: ClusterPlan): readonly Diagnostic[] {
   if (!isNewerThanKnown(plan.props)) return [];
   const message = `the name is not checked, because it may be new in Kubernetes 1.${plan.props.kubernetesVersion.minor}`;
-  return unknownNames(plan).map(({ details }) => problem(CORE.mayBeNew, details.property ?? '', message));
+  return findUnknownNames(plan).map(({ details }) => problem(CORE.mayBeNew, details.property ?? '', message));
 }
 
 function idleOptions({ props, input }: ClusterPlan): readonly Diagnostic[] {

@@ -15,7 +15,7 @@ const VIDEO = `    <video>
  * Renders a domain's libvirt XML. The props schema allows no character that XML would interpret. `apply.sh` fills in
  * the metadata. The console has no log file, because Ignition prints the whole config there when it fails.
  */
-export function domainXml({ name, memory, cores, mac, disks }: Domain, settings: Settings): string {
+export function renderDomainXml({ name, memory, cores, mac, disks }: Domain, settings: Settings): string {
   const { domainType, machine, cpu, fwCfgName, pool, bridge } = settings;
   const files = `${pool.path}/${name}`;
   const hasSeed = settings.os.setup === 'installer';

@@ -4,7 +4,7 @@ import type { FindingDetails } from '../core/errors/error';
 import { Findings } from '../core/errors/findings';
 import type { FileContent } from '../core/output/output-file';
 import { OutputFile } from '../core/output/output-file';
-import { checkedProps } from '../core/schema/props';
+import { checkProps } from '../core/schema/props';
 import type { SecretValue } from '../core/secrets/secret-value';
 import { validateLogins } from '../machine/cloud-init/user-data';
 import type { MachineConfig } from '../machine/config/machine-config';
@@ -19,16 +19,16 @@ import { runbookName } from '../roles/runbook-hosts';
 import type { ClusterStep } from '../topology/cluster-step';
 import { HostAddress } from '../topology/host-address';
 import { bootNotes } from './boot-notes';
-import { describeDomains, waitingFor } from './changes/describe-domains';
+import { describeDomains, waitingDomains } from './changes/describe-domains';
 import type { Domain } from './domain';
 import { ETCD_DISK_SIZE, planDomains } from './domain';
-import { domainXml } from './domain-xml';
+import { renderDomainXml } from './domain-xml';
 import { containerDisk, guestParts, INTERFACE } from './guest-parts';
 import type { LibvirtHostsProps, LibvirtNodeOptions, Settings } from './libvirt-hosts-props';
 import { LIBVIRT_HOSTS, withDefaults } from './libvirt-hosts-props';
 import { changeMachines } from './runbooks/change-machines';
 import { applyScript, machineTable } from './scripts/apply';
-import { hypervisorScript } from './scripts/prepare-hypervisor';
+import { renderHypervisorScript } from './scripts/prepare-hypervisor';
 import { seedFiles } from './seed';
 import { validateDisk, validateDomain, validateEndpoint, validatePlacement, validateProps } from './validate';
 
@@ -51,7 +51,7 @@ export class LibvirtHosts implements IInfrastructure {
 
   /** @throws KV12xx for invalid props, KV7503 to KV7507 for sizes, addresses and hypervisors that cannot work. */
   public constructor(props: LibvirtHostsProps) {
-    this.props = checkedProps('', LIBVIRT_HOSTS, props, (given) => [...validateProps(given)]);
+    this.props = checkProps('', LIBVIRT_HOSTS, props, (given) => [...validateProps(given)]);
   }
 
   /** Rejects Deckhouse, which writes no machine configs. */
@@ -108,7 +108,7 @@ export class LibvirtHosts implements IInfrastructure {
       const mode = name.endsWith('.sh') ? { mode: 0o755 } : {};
       new OutputFile(scope, name.replace('/', '-'), { path: `${folder}/libvirt/${name}`, content, ...mode });
     };
-    for (const domain of domains) write(`${domain.host}.xml`, domainXml(domain, settings));
+    for (const domain of domains) write(`${domain.host}.xml`, renderDomainXml(domain, settings));
     for (const config of this.seeded) {
       const files = seedFiles(
         domains.find(({ host }) => host === config.host)!,
@@ -116,7 +116,7 @@ export class LibvirtHosts implements IInfrastructure {
       );
       for (const [name, content] of Object.entries(files)) write(`${config.host}/${name}`, content);
     }
-    write('prepare-hypervisor.sh', hypervisorScript(settings));
+    write('prepare-hypervisor.sh', renderHypervisorScript(settings));
     write('apply.sh', applyScript(settings, domains));
     if (distribution.ca !== undefined) write('ca.crt', distribution.ca);
     return { steps: steps(`files/${folder}/libvirt`, settings) };
@@ -132,7 +132,7 @@ export class LibvirtHosts implements IInfrastructure {
   public _machineChanges(context: ClusterContext): MachineChanges {
     const { settings, domains } = this.planOf(context);
     const deployed = context.deployed!;
-    const changed = waitingFor('change-machines', settings, domains, deployed);
+    const changed = waitingDomains('change-machines', settings, domains, deployed);
     const moving = changed.filter(({ host, hypervisor }) => deployed.hosts[host]?.zone !== hypervisor);
     const machines = {
       hosts: changed.map(({ host }) => host),
@@ -140,7 +140,7 @@ export class LibvirtHosts implements IInfrastructure {
       table: machineTable(settings, changed),
     };
     return {
-      hasLostMasters: waitingFor('replace-master', settings, domains, deployed).length > 0,
+      hasLostMasters: waitingDomains('replace-master', settings, domains, deployed).length > 0,
       procedures: (cluster) => (changed.length === 0 ? [] : [changeMachines(cluster, machines)]),
     };
   }

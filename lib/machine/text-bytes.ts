@@ -3,8 +3,8 @@
 const FIRST = 0xdc00;
 const HALF = /[\udc80-\udcff]/;
 
-/** Decodes bytes to a string. Invalid UTF-8 is preserved, and `bytesOfText` restores it. */
-export function textOfBytes(bytes: Uint8Array): string {
+/** Decodes bytes to a string. Invalid UTF-8 is preserved, and `encodeText` restores it. */
+export function decodeBytes(bytes: Uint8Array): string {
   const text = Buffer.from(bytes.buffer, bytes.byteOffset, bytes.byteLength).toString('utf8');
   if (!text.includes('\ufffd')) return text;
   let kept = '';
@@ -33,7 +33,7 @@ function sizeOfCharacter(bytes: Uint8Array, at: number): number {
 }
 
 /** Encodes a string to bytes. */
-export function bytesOfText(text: string): Buffer {
+export function encodeText(text: string): Buffer {
   if (!HALF.test(text)) return Buffer.from(text, 'utf8');
   const parts: Buffer[] = [];
   let from = 0;

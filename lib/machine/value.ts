@@ -8,7 +8,7 @@ export type Value = string | number | bigint | boolean | ConfigObject | readonly
 export type Scalar = string | number | bigint | boolean;
 
 /** Formats a scalar as a string. */
-export function scalarText(value: Scalar): string {
+export function formatScalar(value: Scalar): string {
   return String(value);
 }
 
@@ -18,7 +18,7 @@ export interface ConfigObject {
 }
 
 /** The string value of a field; undefined if it is not set. */
-export function textOf(object: ConfigObject | undefined, name: string): string | undefined {
+export function stringValueOf(object: ConfigObject | undefined, name: string): string | undefined {
   return object?.[name] as string | undefined;
 }
 

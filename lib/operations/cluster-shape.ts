@@ -1,5 +1,5 @@
-import { checkedProps, readProps } from '../core/schema/props';
-import { oneOf, optional, object } from '../core/schema/schema';
+import { checkProps, readProps } from '../core/schema/props';
+import { object, oneOf, optional } from '../core/schema/schema';
 import { CloudDeckhouseRunbooks } from '../deckhouse/runbooks/cloud/cloud-deckhouse-runbooks';
 import type { DeckhouseRunbooksProps } from '../deckhouse/runbooks/cluster';
 import { StaticDeckhouseRunbooks } from '../deckhouse/runbooks/static/static-deckhouse-runbooks';
@@ -72,7 +72,7 @@ export class ClusterShape {
    */
   public static deckhouse(props: DeckhouseShapeProps): ClusterShape {
     const { machines, ...cluster } = readProps('', props);
-    const { machines: from = 'static' } = checkedProps('', MACHINES, machines === undefined ? {} : { machines });
+    const { machines: from = 'static' } = checkProps('', MACHINES, machines === undefined ? {} : { machines });
     const make = (observed?: Observed): RunbooksOfShape =>
       from === 'static'
         ? { platform: 'deckhouse', runbooks: new StaticDeckhouseRunbooks(cluster, observed) }

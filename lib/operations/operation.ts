@@ -1,5 +1,5 @@
 import { SUBDOMAIN_PATTERN } from '../core/schema/patterns';
-import { checkedProps } from '../core/schema/props';
+import { checkProps } from '../core/schema/props';
 import { object, optional, text } from '../core/schema/schema';
 import type { RebuildMastersProps } from '../deckhouse/runbooks/cloud/cloud-deckhouse-runbooks';
 import { REBUILD } from '../deckhouse/runbooks/cloud/cloud-deckhouse-runbooks';
@@ -9,19 +9,11 @@ import { notServedByDeckhouse } from '../deckhouse/runbooks/refusals';
 import type { AddNodesProps } from '../deckhouse/runbooks/static/add-nodes';
 import { ADD_NODES } from '../deckhouse/runbooks/static/add-nodes';
 import { noArbiterHere } from '../deckhouse/runbooks/static/scale-with-arbiter';
-import type {
-  AdoptNodesProps,
-  RemoveNodesProps,
-  StaticScaleMastersProps,
-} from '../deckhouse/runbooks/static/static-deckhouse-runbooks';
+import type { AdoptNodesProps, RemoveNodesProps, StaticScaleMastersProps } from '../deckhouse/runbooks/static/static-deckhouse-runbooks';
 import { ADOPT_NODES, REMOVE_NODES, SCALE_STATIC } from '../deckhouse/runbooks/static/static-deckhouse-runbooks';
 import type { UpgradeEtcdProps } from '../etcd/runbooks/etcd-runbooks';
 import { UPGRADE_ETCD } from '../etcd/runbooks/etcd-runbooks';
-import type {
-  ChangeEtcdServersProps,
-  MoveHostsProps,
-  UpgradeKubernetesProps,
-} from '../kubeadm/runbooks/kubeadm-runbooks';
+import type { ChangeEtcdServersProps, MoveHostsProps, UpgradeKubernetesProps } from '../kubeadm/runbooks/kubeadm-runbooks';
 import { CHANGE_SERVERS, MOVE, notOnMasters, UPGRADE_KUBERNETES } from '../kubeadm/runbooks/kubeadm-runbooks';
 import type { ReconfigureControlPlaneProps } from '../kubeadm/runbooks/reconfigure-control-plane';
 import { RECONFIGURE } from '../kubeadm/runbooks/reconfigure-control-plane';
@@ -29,12 +21,12 @@ import type { RotateEncryptionKeyProps } from '../kubeadm/runbooks/rotate-encryp
 import { ROTATE } from '../kubeadm/runbooks/rotate-encryption-key';
 import { OPERATIONS } from '../runbooks/codes';
 import { without } from '../runbooks/host';
-import { hostsOf } from '../runbooks/masters-to';
+import { resolveHosts } from '../runbooks/masters-to';
 import type { Observed } from '../runbooks/observed';
 import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
-import { isRefusal, refusal } from '../runbooks/refusal';
-import { refusalOfMasters } from '../runbooks/steps/masters';
+import { createRejection, isRefusal } from '../runbooks/refusal';
+import { checkMasterChange } from '../runbooks/steps/masters';
 import type { ClusterShape, RunbooksOfShape } from './cluster-shape';
 
 /** Props of `Operation.scaleMasters`. Each platform supports some of them. */
@@ -66,8 +58,8 @@ export class Operation {
    * @throws KV12xx for invalid props.
    */
   public static scaleMasters(props: ScaleMastersProps): Operation {
-    const given = checkedProps('', SCALE_STATIC, props);
-    return new Operation('scale-masters', (of) => scaled(of, given));
+    const given = checkProps('', SCALE_STATIC, props);
+    return new Operation('scale-masters', (of) => planScaling(of, given));
   }
 
   /**
@@ -76,7 +68,7 @@ export class Operation {
    * @throws KV12xx for invalid props.
    */
   public static replaceMaster(props: ReplaceMasterProps = {}): Operation {
-    const { dead } = checkedProps('', REPLACE, props);
+    const { dead } = checkProps('', REPLACE, props);
     return new Operation('replace-master', ({ runbooks }) => runbooks.replaceMaster(dead));
   }
 
@@ -94,7 +86,7 @@ export class Operation {
    * @throws KV12xx for invalid props.
    */
   public static removeNodes(props: RemoveNodesProps = {}): Operation {
-    const given = checkedProps('', REMOVE_NODES, props);
+    const given = checkProps('', REMOVE_NODES, props);
     return new Operation('remove-nodes', (of) =>
       of.platform === 'deckhouse' || of.platform === 'kubeadm' ? of.runbooks.removeNodes(given) : undefined,
     );
@@ -106,7 +98,7 @@ export class Operation {
    * @throws KV12xx for invalid props.
    */
   public static moveHosts(props: MoveHostsProps): Operation {
-    const given = checkedProps('', MOVE, props);
+    const given = checkProps('', MOVE, props);
     return new Operation('move-hosts', (of) => (of.platform === 'kubeadm' ? of.runbooks.moveHosts(given) : undefined));
   }
 
@@ -117,7 +109,7 @@ export class Operation {
    * @throws KV12xx for invalid props.
    */
   public static adoptNodes(props: AdoptNodesProps = {}): Operation {
-    const given = checkedProps('', ADOPT_NODES, props);
+    const given = checkProps('', ADOPT_NODES, props);
     return new Operation('adopt-nodes', (of) =>
       of.platform === 'deckhouse' ? of.runbooks.adoptNodes(given) : undefined,
     );
@@ -129,7 +121,7 @@ export class Operation {
    * @throws KV12xx for invalid props.
    */
   public static rebuildMasters(props: RebuildMastersProps = {}): Operation {
-    const given = checkedProps('', REBUILD, props);
+    const given = checkProps('', REBUILD, props);
     return new Operation('rebuild-masters', (of) => {
       if (of.platform === 'deckhouse') return undefined;
       return of.platform === 'cloud' ? of.runbooks.rebuildMasters(given) : of.runbooks.rebuildMasters();
@@ -143,7 +135,7 @@ export class Operation {
    * @throws KV12xx for invalid props.
    */
   public static upgradeKubernetes(props: UpgradeKubernetesProps): Operation {
-    const given = checkedProps('', UPGRADE_KUBERNETES, props);
+    const given = checkProps('', UPGRADE_KUBERNETES, props);
     return new Operation('upgrade-kubernetes', (of) =>
       of.platform === 'kubeadm' ? of.runbooks.upgradeKubernetes(given) : undefined,
     );
@@ -155,7 +147,7 @@ export class Operation {
    * @throws KV12xx for invalid props.
    */
   public static reconfigureControlPlane(props: ReconfigureControlPlaneProps): Operation {
-    const given = checkedProps('', RECONFIGURE, props);
+    const given = checkProps('', RECONFIGURE, props);
     return new Operation('reconfigure-control-plane', (of) =>
       of.platform === 'kubeadm' ? of.runbooks.reconfigureControlPlane(given) : undefined,
     );
@@ -167,7 +159,7 @@ export class Operation {
    * @throws KV12xx for invalid props.
    */
   public static rotateEncryptionKey(props: RotateEncryptionKeyProps): Operation {
-    const given = checkedProps('', ROTATE, props);
+    const given = checkProps('', ROTATE, props);
     return new Operation('rotate-encryption-key', (of) =>
       of.platform === 'kubeadm' ? of.runbooks.rotateEncryptionKey(given) : undefined,
     );
@@ -186,7 +178,7 @@ export class Operation {
    * @throws KV12xx for invalid props.
    */
   public static addNodes(props: AddNodesProps): Operation {
-    const given = checkedProps('', ADD_NODES, props);
+    const given = checkProps('', ADD_NODES, props);
     return new Operation('add-nodes', (of) => (of.platform === 'deckhouse' ? of.runbooks.addNodes(given) : undefined));
   }
 
@@ -196,7 +188,7 @@ export class Operation {
    * @throws KV12xx for invalid props.
    */
   public static upgradeDeckhouse(props: UpgradeDeckhouseProps): Operation {
-    const given = checkedProps('', UPGRADE_DECKHOUSE, props);
+    const given = checkProps('', UPGRADE_DECKHOUSE, props);
     return new Operation('upgrade-deckhouse', (of) =>
       of.platform === 'deckhouse' || of.platform === 'cloud' ? of.runbooks.upgradeDeckhouse(given) : undefined,
     );
@@ -208,12 +200,12 @@ export class Operation {
    * @throws KV12xx for invalid props.
    */
   public static upgradeEtcd(props: UpgradeEtcdProps): Operation {
-    const given = checkedProps('', UPGRADE_ETCD, props);
+    const given = checkProps('', UPGRADE_ETCD, props);
     return new Operation('upgrade-etcd', (of) => {
       if (of.platform === 'etcd') return of.runbooks.upgradeEtcd(given);
       if (of.platform !== 'kubeadm') return undefined;
       return of.runbooks._cluster.hasEtcd
-        ? refusal(OPERATIONS.notServed, 'kubeadm upgrades etcd together with Kubernetes', 'upgrade-kubernetes')
+        ? createRejection(OPERATIONS.notServed, 'kubeadm upgrades etcd together with Kubernetes', 'upgrade-kubernetes')
         : notOnMasters('upgrade-etcd');
     });
   }
@@ -225,7 +217,7 @@ export class Operation {
    * @throws KV12xx for invalid props.
    */
   public static changeEtcdServers(props: ChangeEtcdServersProps): Operation {
-    const given = checkedProps('', CHANGE_SERVERS, props);
+    const given = checkProps('', CHANGE_SERVERS, props);
     return new Operation('change-etcd-servers', (of) =>
       of.platform === 'kubeadm' ? of.runbooks.changeEtcdServers(given) : undefined,
     );
@@ -301,21 +293,21 @@ export class Operation {
 
   private notServed({ deckhouse }: ClusterShape): Refusal {
     if (deckhouse !== undefined) return notServedByDeckhouse(this.name, deckhouse.machines, deckhouse.arbiter);
-    return refusal(OPERATIONS.notServed, `an external etcd has no ${this.name}`, 'it is for kubeadm clusters');
+    return createRejection(OPERATIONS.notServed, `an external etcd has no ${this.name}`, 'it is for kubeadm clusters');
   }
 }
 
 /** Each platform changes its masters differently, and supports only some of the props. */
-function scaled(of: RunbooksOfShape, props: ScaleMastersProps): Plan | Refusal {
+function planScaling(of: RunbooksOfShape, props: ScaleMastersProps): Plan | Refusal {
   const { to, arbiter, former = 'removed' } = props;
   if (of.platform === 'deckhouse') return of.runbooks.scaleMasters(props);
   const cluster = of.runbooks._cluster;
   if (cluster.arbiter !== undefined) return notServedByDeckhouse('scale-masters', 'cloud', cluster.arbiter);
-  const hosts = hostsOf(cluster, arbiter === undefined ? to : [...to, arbiter]);
+  const hosts = resolveHosts(cluster, arbiter === undefined ? to : [...to, arbiter]);
   if (isRefusal(hosts)) return hosts;
   if (arbiter !== undefined) {
     if (former === 'workers') {
-      return refusal(OPERATIONS.notServed, 'a master cannot become a worker in a cluster with an arbiter', 'let them be removed');
+      return createRejection(OPERATIONS.notServed, 'a master cannot become a worker in a cluster with an arbiter', 'let them be removed');
     }
     return noArbiterHere(
       of.platform === 'cloud' ? 'no runbook can add an arbiter to this cluster' : 'only Deckhouse has an arbiter',
@@ -325,9 +317,9 @@ function scaled(of: RunbooksOfShape, props: ScaleMastersProps): Plan | Refusal {
   if (former === 'removed') return of.runbooks.scaleMasters({ to });
   if (of.platform === 'cloud') {
     const instead = 'let them be removed, and add nodes to another group';
-    return refusal(OPERATIONS.notServed, 'dhctl cannot turn a master into a worker', instead);
+    return createRejection(OPERATIONS.notServed, 'dhctl cannot turn a master into a worker', instead);
   }
-  const wrong = refusalOfMasters(cluster, hosts, without(hosts, cluster.masters), without(cluster.masters, hosts));
+  const wrong = checkMasterChange(cluster, hosts, without(hosts, cluster.masters), without(cluster.masters, hosts));
   const instead = 'remove the members: set former to removed';
-  return wrong ?? refusal(OPERATIONS.notServed, 'an external etcd has no workers', instead);
+  return wrong ?? createRejection(OPERATIONS.notServed, 'an external etcd has no workers', instead);
 }

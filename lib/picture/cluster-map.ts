@@ -32,7 +32,7 @@ export interface ClusterMap {
 }
 
 /** Builds the map of a cluster from its record in the program or the lock. */
-export function mapOf(name: string, record: ClusterRecord): ClusterMap {
+export function buildClusterMap(name: string, record: ClusterRecord): ClusterMap {
   const { platform, version = '', route = {} } = record;
   const nodes = nodesOf(record);
   const masters = nodes.filter(({ role }) => role === 'master');

@@ -31,7 +31,7 @@ type Verdict = Pick<Loss, 'outcome' | 'note'>;
 const NO_WAY_TO_ETCD: Verdict = { outcome: 'unreachable', note: 'the API servers cannot reach etcd' };
 
 /** The loss of each host, zone and balancer, and of the smallest set of members that breaks the quorum. */
-export function lossesOf(map: ClusterMap): readonly Loss[] {
+export function computeLosses(map: ClusterMap): readonly Loss[] {
   const { hosts, members, route } = map;
   const ofHosts = hosts.map((host): Loss => {
     // Losing a whole hypervisor with its guests counts as losing its zone.
@@ -89,7 +89,7 @@ export function worstOf(losses: readonly Loss[], sort: Loss['sort']): Loss | und
 export function changedOutcomes(before: ClusterMap, after: ClusterMap): readonly string[] {
   // Older locks do not record the request route, and would be evaluated as a different cluster.
   if (Object.keys(before.route).length === 0) return [];
-  const [were, are] = [lossesOf(before), lossesOf(after)];
+  const [were, are] = [computeLosses(before), computeLosses(after)];
   return (['master', 'etcd member', 'balancer', 'etcd balancer', 'zone'] as const).flatMap((sort) => {
     const [from, to] = [worstOf(were, sort)?.outcome, worstOf(are, sort)?.outcome];
     return from === undefined || to === undefined || from === to

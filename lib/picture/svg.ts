@@ -1,4 +1,4 @@
-import { printable } from '../core/errors/printable';
+import { toPrintable } from '../core/errors/printable';
 
 /** A rectangle, in pixels. */
 export interface Box {
@@ -63,8 +63,8 @@ export class Svg {
     const half = Math.floor((most - 1) / 2);
     const shown =
       letters.length <= most
-        ? xml(text)
-        : `${xml([...letters.slice(0, half), '…', ...letters.slice(-half)].join(''))}<title>${xml(text)}</title>`;
+        ? escapeXml(text)
+        : `${escapeXml([...letters.slice(0, half), '…', ...letters.slice(-half)].join(''))}<title>${escapeXml(text)}</title>`;
     this.elements.push(`<text x="${x}" y="${y}" font-size="${size}" class="${style}">${shown}</text>`);
   }
 
@@ -88,7 +88,7 @@ export class Svg {
   public toString(width: number, height: number, title: string): string {
     return [
       `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}" viewBox="0 0 ${width} ${height}" role="img">`,
-      `<title>${xml(title)}</title>`,
+      `<title>${escapeXml(title)}</title>`,
       `<style>${STYLE}</style>`,
       `<rect width="${width}" height="${height}" rx="12" class="page"/>`,
       ...this.elements,
@@ -97,6 +97,6 @@ export class Svg {
   }
 }
 
-function xml(text: string): string {
-  return printable(text).replace(/[&<>]/g, (character) => `&#${character.charCodeAt(0)};`);
+function escapeXml(text: string): string {
+  return toPrintable(text).replace(/[&<>]/g, (character) => `&#${character.charCodeAt(0)};`);
 }

@@ -3,7 +3,7 @@ import { quorumOf } from '../topology/quorum';
 import type { ClusterMap, MappedHost } from './cluster-map';
 import { zonesOf } from './cluster-map';
 import type { Loss } from './losses';
-import { lossesOf, serves, unplacedHosts, worstOf } from './losses';
+import { computeLosses, serves, unplacedHosts, worstOf } from './losses';
 import type { Box, Tone } from './svg';
 import { Svg } from './svg';
 
@@ -17,7 +17,7 @@ const BAR = 24;
 const ROW = 30;
 
 /** Draws a cluster: the request route from top to bottom, zones side by side, and the failures that it survives. */
-export function topologySvg(map: ClusterMap): string {
+export function renderTopologySvg(map: ClusterMap): string {
   return new TopologyPicture(map).toString();
 }
 
@@ -39,7 +39,7 @@ class TopologyPicture {
   private y = 0;
 
   public constructor(private readonly map: ClusterMap) {
-    this.losses = lossesOf(map);
+    this.losses = computeLosses(map);
     this.columns = columnsOf(map);
     this.slots = this.columns.reduce((sum, column) => sum + slotsOf(column), 0);
     const widest = Math.max(this.slots, map.holders.length, map.members.length);
@@ -206,7 +206,7 @@ class TopologyPicture {
   private table(): void {
     this.svg.text(MARGIN, this.y + 34, 15, 'If this is lost', 'bold');
     this.y += 44;
-    for (const loss of summaryOf(this.losses)) {
+    for (const loss of summarizeLosses(this.losses)) {
       this.svg.path(`M${MARGIN} ${this.y}h${this.width}`, 'rule');
       this.svg.text(MARGIN, this.y + 20, 13, loss.name, 'plain', 220);
       this.svg.badge(MARGIN + 220, this.y + 5, loss.outcome, toneOf(loss));
@@ -258,7 +258,7 @@ function columnsOf({ hosts }: ClusterMap): readonly Column[] {
 }
 
 /** Merges losses of the same kind and outcome into one row. */
-function summaryOf(losses: readonly Loss[]): readonly Loss[] {
+function summarizeLosses(losses: readonly Loss[]): readonly Loss[] {
   const groups = new Map<string, Loss[]>();
   for (const loss of losses) {
     const key = [loss.sort, loss.outcome, loss.note].join();

@@ -1,15 +1,15 @@
 import type { Change, ChangeFinding } from '../changes/change';
-import { runbooksIn, describeChange } from '../changes/change-report';
+import { describeChange, runbooksIn } from '../changes/change-report';
 import { CHANGES } from '../changes/codes';
 import { holdBack } from '../changes/hold-back/hold-back';
 import type { ClusterRecord } from '../changes/lock/cluster-record';
-import { isSame, sorted } from '../changes/lock/lock-text';
+import { isSame, sortKeys } from '../changes/lock/lock-text';
 import type { Row } from '../changes/target';
 import { toChange } from '../changes/target';
 import type { WrittenPlan } from '../changes/written-plan';
 import { PLAN_VERSION } from '../changes/written-plan';
 import { digestOf } from '../core/digest';
-import { bashWord } from '../core/output/bash-word';
+import { quoteBashWord } from '../core/output/bash-word';
 import type { ManifestRevision } from '../core/output/written-manifests';
 import type { Plan } from '../runbooks/plan';
 import type { Refusal } from '../runbooks/refusal';
@@ -58,7 +58,7 @@ export class ClusterChanges {
     return [
       ...refused.map((change) => {
         const { subject, property, after, note } = change;
-        const correct = `\`kvorum accept ${this.name} --correct ${bashWord(`${property}=${String(after)}`)}\` if the cluster has always had this value`;
+        const correct = `\`kvorum accept ${this.name} --correct ${quoteBashWord(`${property}=${String(after)}`)}\` if the cluster has always had this value`;
         const fix =
           note === undefined
             ? `revert the change, or run \`kvorum accept --forget ${this.name}\` when the cluster was re-created${typeof after === 'string' && property !== undefined ? `, or ${correct}` : ''}`
@@ -129,5 +129,5 @@ export function digestOfCluster({
   program: _program,
   ...record
 }: ClusterRecord): string {
-  return digestOf(JSON.stringify(sorted(record)), 16);
+  return digestOf(JSON.stringify(sortKeys(record)), 16);
 }

@@ -2,7 +2,7 @@ import type { ChangeEffect } from '../changes/change';
 import { hostOf } from '../changes/compare/platform-rules';
 import { withZones } from '../changes/compare/zone-changes';
 import type { ClusterRecord } from '../changes/lock/cluster-record';
-import { sorted } from '../changes/lock/lock-text';
+import { sortKeys } from '../changes/lock/lock-text';
 import { split } from '../changes/lock/object-keys';
 import type { Row } from '../changes/target';
 import { reportedProperty } from '../deckhouse/changes/field-rows';
@@ -55,8 +55,8 @@ export function takeOrdinaryChanges(deployed: ClusterRecord, program: ClusterRec
   }
   const record = withZones(mixed(deployed, wanted, taken, left), taken);
   // Every remaining change must still show up later, because a guard that disappeared would go unnoticed.
-  const rest = new Set(compareClusters(record, wanted).map(textOf));
-  const isWhole = left.every((change) => rest.has(textOf(change)));
+  const rest = new Set(compareClusters(record, wanted).map(serializeRow));
+  const isWhole = left.every((change) => rest.has(serializeRow(change)));
   const isSafe = compareClusters(deployed, record).every(isTaken);
   return isWhole && isSafe ? { record, taken, left } : { record: deployed, taken: [], left: changes };
 }
@@ -67,8 +67,8 @@ function changesMasterRole(host: string, deployed: ClusterRecord, wanted: Cluste
   return roleIn(deployed) !== roleIn(wanted);
 }
 
-function textOf(change: Row): string {
-  return JSON.stringify(sorted(change));
+function serializeRow(change: Row): string {
+  return JSON.stringify(sortKeys(change));
 }
 
 /** The result combines two programs, so it has the digest of neither. */
@@ -93,25 +93,25 @@ function mixed(
   const [contents, wantedContents] = [deployed.contents ?? {}, wanted.contents ?? {}];
   return {
     ...deployed,
-    hosts: chosen(deployed.hosts, wanted.hosts, (name) => {
+    hosts: mergeRecords(deployed.hosts, wanted.hosts, (name) => {
       const isWorker = [deployed, wanted].every(({ hosts }) => (hosts[name]?.role ?? 'worker') === 'worker');
       return !stayingHosts.has(name) && (isWorker || runbooks.size === 0);
     }),
-    fields: chosen(deployed.fields, wanted.fields, (key) =>
+    fields: mergeRecords(deployed.fields, wanted.fields, (key) =>
       isTaken(split(key)[0]!, reportedProperty(key, { before: deployed, after: wanted })),
     ),
     // An adopted node may be a master or a worker, so its runbook shares the held values of the other runbooks.
-    held: chosen(deployed.held, wanted.held, (name) => !runbooks.has(name) && !runbooks.has(ADOPT_NODES)),
-    objects: chosen(deployed.objects, wanted.objects, isWhole),
+    held: mergeRecords(deployed.held, wanted.held, (name) => !runbooks.has(name) && !runbooks.has(ADOPT_NODES)),
+    objects: mergeRecords(deployed.objects, wanted.objects, isWhole),
     contents: {
-      ...chosen(contents, wantedContents, isWhole),
+      ...mergeRecords(contents, wantedContents, isWhole),
       // An object that a runbook holds back may have changed in its other fields.
       ...Object.fromEntries(
         Object.keys(contents)
           .filter((object) => !isWhole(object) && Object.hasOwn(wantedContents, object))
           .map((object) => [
             object,
-            chosen(contents[object]!, wantedContents[object]!, (place) => isTaken(object, place)),
+            mergeRecords(contents[object]!, wantedContents[object]!, (place) => isTaken(object, place)),
           ]),
       ),
     },
@@ -120,7 +120,7 @@ function mixed(
 }
 
 /** Merges two records. A predicate chooses which entries come from the second one. */
-function chosen<T>(
+function mergeRecords<T>(
   from: Readonly<Record<string, T>>,
   to: Readonly<Record<string, T>>,
   isTaken: (key: string) => boolean,

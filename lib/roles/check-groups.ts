@@ -1,4 +1,4 @@
-import { closest, propertyPath, typeName } from '../core/errors/format';
+import { findClosest, propertyPath, typeName } from '../core/errors/format';
 import { isPlain } from '../core/schema/type-guards';
 import { TOPOLOGY } from '../topology/codes';
 import type { Host, SshAccess } from '../topology/host';
@@ -21,7 +21,7 @@ export function checkGroups(groups: unknown, hosts: readonly Host[], problems: H
   for (const [name, group] of Object.entries(groups)) {
     const at = propertyPath(property, name);
     if (!known.includes(name)) {
-      const guess = closest(name, known);
+      const guess = findClosest(name, known);
       const fix = guess === undefined ? 'name the group at a host, or remove it here' : `did you mean ${guess}?`;
       problems.add(TOPOLOGY.badHost, {
         message: 'no host is in the group',

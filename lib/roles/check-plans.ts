@@ -26,7 +26,7 @@ const HOST_ROLES: readonly HostRole[] = ['master', 'worker', 'arbiter'];
  * names and addresses, KV2004 for hosts without a usable name or address, KV2210 for names that the distribution does
  * not accept, KV2211 for groups if the distribution has none.
  */
-export function checkedHostPlan(context: ClusterContext, given: unknown, distribution: IDistribution): HostPlan {
+export function checkHostPlan(context: ClusterContext, given: unknown, distribution: IDistribution): HostPlan {
   const by = 'infrastructure.bindHosts';
   const plan = objectOf(context, by, given) as Partial<Record<keyof HostPlan, unknown>>;
   const hosts = listOf(context, `${by}.hosts`, plan.hosts);
@@ -83,18 +83,18 @@ function checkLabelNames(hosts: readonly Host[], distribution: string, problems:
  *
  * @throws KV2008 for a malformed plan.
  */
-export function checkedEndpointPlan(context: ClusterContext, given: unknown): EndpointPlan {
+export function checkEndpointPlan(context: ClusterContext, given: unknown): EndpointPlan {
   const by = 'endpoint.bindEndpoint';
   const { host, port, certSans, address, parts, steps } = objectOf(context, by, given);
-  if (typeof host !== 'string' || host === '') refuse(context, `${by}.host`, host, 'a name or an address');
+  if (typeof host !== 'string' || host === '') rejectStrategyResult(context, `${by}.host`, host, 'a name or an address');
   if (!Number.isInteger(port) || (port as number) < 1 || (port as number) > 65535)
-    refuse(context, `${by}.port`, port, 'a TCP port, 1 to 65535');
+    rejectStrategyResult(context, `${by}.port`, port, 'a TCP port, 1 to 65535');
   listOf(context, `${by}.certSans`, certSans).forEach((san, i) => {
-    if (typeof san !== 'string') refuse(context, `${by}.certSans[${i}]`, san, 'a name or an address');
+    if (typeof san !== 'string') rejectStrategyResult(context, `${by}.certSans[${i}]`, san, 'a name or an address');
   });
   if (address !== undefined) {
-    if (!Ipv4.isValid(address)) refuse(context, `${by}.address`, address, 'an IPv4 address');
-    if (!DnsName.isSubdomain(host)) refuse(context, `${by}.host`, host, 'a DNS name: it has its own address');
+    if (!Ipv4.isValid(address)) rejectStrategyResult(context, `${by}.address`, address, 'an IPv4 address');
+    if (!DnsName.isSubdomain(host)) rejectStrategyResult(context, `${by}.host`, host, 'a DNS name: it has its own address');
   }
   checkHostParts(context, `${by}.parts`, parts);
   optionalList(context, `${by}.steps`, steps);
@@ -106,13 +106,13 @@ export function checkedEndpointPlan(context: ClusterContext, given: unknown): En
  *
  * @throws KV2008 for a malformed plan.
  */
-export function checkedDistributionPlan(context: ClusterContext, given: unknown): DistributionPlan {
+export function checkDistributionPlan(context: ClusterContext, given: unknown): DistributionPlan {
   const by = 'distribution.bindDistribution';
   const { machines, ca, defaultChild, steps } = objectOf(context, by, given);
   checkHostParts(context, `${by}.machines`, machines);
-  if (ca !== undefined && !SecretValue.isSecretValue(ca)) refuse(context, `${by}.ca`, ca, 'a SecretValue');
+  if (ca !== undefined && !SecretValue.isSecretValue(ca)) rejectStrategyResult(context, `${by}.ca`, ca, 'a SecretValue');
   if (defaultChild !== undefined && !Construct.isConstruct(defaultChild))
-    refuse(context, `${by}.defaultChild`, defaultChild, 'a construct, or undefined');
+    rejectStrategyResult(context, `${by}.defaultChild`, defaultChild, 'a construct, or undefined');
   optionalList(context, `${by}.steps`, steps);
   return given as DistributionPlan;
 }
@@ -122,7 +122,7 @@ export function checkedDistributionPlan(context: ClusterContext, given: unknown)
  *
  * @throws KV2008 for a malformed plan.
  */
-export function checkedMachinePlan(context: ClusterContext, given: unknown): MachinePlan {
+export function checkMachinePlan(context: ClusterContext, given: unknown): MachinePlan {
   const by = 'infrastructure.bindMachines';
   const { steps } = objectOf(context, by, given);
   optionalList(context, `${by}.steps`, steps);
@@ -132,14 +132,14 @@ export function checkedMachinePlan(context: ClusterContext, given: unknown): Mac
 function checkHostParts(context: ClusterContext, at: string, given: unknown): void {
   optionalList(context, at, given).forEach((item, i) => {
     const { host, parts } = objectOf(context, `${at}[${i}]`, item);
-    if (typeof host !== 'string') refuse(context, `${at}[${i}].host`, host, 'the name of a host');
+    if (typeof host !== 'string') rejectStrategyResult(context, `${at}[${i}].host`, host, 'the name of a host');
     listOf(context, `${at}[${i}].parts`, parts);
   });
 }
 
 function objectOf(context: ClusterContext, property: string, given: unknown): Readonly<Record<string, unknown>> {
   if (typeof given !== 'object' || given === null || Array.isArray(given))
-    refuse(context, property, given, 'an object');
+    rejectStrategyResult(context, property, given, 'an object');
   return given as Readonly<Record<string, unknown>>;
 }
 
@@ -152,11 +152,11 @@ function optionalList(context: ClusterContext, property: string, given: unknown)
 }
 
 function listOf(context: ClusterContext, property: string, given: unknown): readonly unknown[] {
-  if (!Array.isArray(given)) refuse(context, property, given, 'a list');
+  if (!Array.isArray(given)) rejectStrategyResult(context, property, given, 'a list');
   return given as readonly unknown[];
 }
 
-function refuse({ chart }: ClusterContext, property: string, given: unknown, allowed: string): never {
+function rejectStrategyResult({ chart }: ClusterContext, property: string, given: unknown, allowed: string): never {
   const message = 'a strategy has returned an invalid plan';
   return raise(new KvorumError(TOPOLOGY.badPlan, chart, { message, property, given: typeName(given), allowed }));
 }

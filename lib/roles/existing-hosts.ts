@@ -41,7 +41,7 @@ export class ExistingHosts implements IInfrastructure {
     checkMachine(all, 'infrastructure', problems);
     const masterHosts = hostsOf(masters, 'master', 'infrastructure.masters', all, problems);
     const workerHosts = hostsOf(workers, 'worker', 'infrastructure.workers', all, problems);
-    const arbiters = arbiter === undefined ? [] : [hostOf(arbiter, 'arbiter', 'infrastructure.arbiter', all, problems)];
+    const arbiters = arbiter === undefined ? [] : [readHost(arbiter, 'arbiter', 'infrastructure.arbiter', all, problems)];
     checkCounts(context, masterHosts.length, arbiters.length, problems);
     const hosts = [...masterHosts, ...arbiters, ...workerHosts];
     checkUnique(hosts, problems);
@@ -99,7 +99,7 @@ function hostsOf(
   problems: HostProblems,
 ): readonly PlannedHost[] {
   if (Array.isArray(given)) {
-    return given.map((host: unknown, i) => hostOf(host, role, `${property}[${i}]`, all, problems));
+    return given.map((host: unknown, i) => readHost(host, role, `${property}[${i}]`, all, problems));
   }
   problems.add(TOPOLOGY.badHost, { message: 'the hosts are not a list', property, given: show(given) });
   return [];
@@ -111,7 +111,7 @@ const WORKER_FIELDS = [...FIELDS, 'group'];
 // A planned host has these fields in a different form.
 const OWN_FIELDS = ['address', 'os', 'parts'];
 
-function hostOf(given: unknown, role: HostRole, at: string, all: MachineOfAll, problems: HostProblems): PlannedHost {
+function readHost(given: unknown, role: HostRole, at: string, all: MachineOfAll, problems: HostProblems): PlannedHost {
   const fields = (isPlain(given) ? given : {}) as Partial<ExistingWorker>;
   const known = role === 'worker' ? WORKER_FIELDS : FIELDS;
   checkHostFields(fields, at, problems);

@@ -15,7 +15,7 @@ const FORMER_OPTIONS: readonly ClusterOption[] = ['audit', 'endpoint', 'etcd.bac
 const isFormer = ({ serves }: Partial<IDistribution>): boolean => serves === undefined;
 
 /** The options that a distribution supports. */
-export function servedBy(distribution: IDistribution): readonly ClusterOption[] {
+export function supportedOptions(distribution: IDistribution): readonly ClusterOption[] {
   return isFormer(distribution) ? FORMER_OPTIONS : distribution.serves;
 }
 
@@ -35,15 +35,15 @@ export function withTexts(plan: unknown): unknown {
   const { host, certSans } = plan;
   const names: readonly unknown[] = Array.isArray(certSans) ? certSans : [];
   if (![host, ...names].some((name) => HostAddress.isHostAddress(name))) return plan;
-  return { ...plan, host: textOf(host), certSans: names.map(textOf).filter((name) => name !== undefined) };
+  return { ...plan, host: unwrapAddress(host), certSans: names.map(unwrapAddress).filter((name) => name !== undefined) };
 }
 
-function textOf(name: unknown): unknown {
+function unwrapAddress(name: unknown): unknown {
   return HostAddress.isHostAddress(name) ? name.value : name;
 }
 
 /** Converts a distribution's input to the form that the distribution expects. */
-export function inputOf(distribution: IDistribution, input: DistributionInput): DistributionInput {
+export function convertInput(distribution: IDistribution, input: DistributionInput): DistributionInput {
   if (!isFormer(distribution)) return input;
   const hosts = input.hosts.hosts.map((host): HostOfText => {
     const { value } = host.address;
@@ -58,7 +58,7 @@ export function inputOf(distribution: IDistribution, input: DistributionInput): 
  *
  * @param named The hosts as the infrastructure itself returned them.
  */
-export function machineInputOf(named: unknown, input: MachineInput): MachineInput {
+export function convertMachineInput(named: unknown, input: MachineInput): MachineInput {
   const { endpoint, distribution } = input;
   const former = { endpoint: endpoint && withMachineConfigs(endpoint), distribution: withMachineConfigs(distribution) };
   return { ...input, ...former, hosts: named as HostPlan };

@@ -10,7 +10,7 @@ import { unknownHost } from './steps/lost';
 export const HOST_OR_NAME = { type: 'either', options: [text(SUBDOMAIN_PATTERN), HOST] } as const;
 
 /** Resolves names to hosts. Returns a refusal if a name is not in the cluster. */
-export function hostsOf(
+export function resolveHosts(
   cluster: RunbookCluster,
   given: readonly (string | RunbookHost)[],
 ): readonly RunbookHost[] | Refusal {

@@ -4,7 +4,7 @@ import { OPERATIONS } from './codes';
 import type { Procedure, ProcedureCase } from './procedure';
 import { ONLY_CASE } from './procedure';
 import type { Refusal } from './refusal';
-import { refusal } from './refusal';
+import { createRejection } from './refusal';
 
 /** The state of a cluster, as far as it is known. */
 export interface Observed {
@@ -17,7 +17,7 @@ export interface Observed {
 }
 
 /** Why a procedure does not fit the observed state of the cluster. Undefined if it does. */
-export function observedRefusal(
+export function checkObservedState(
   cluster: RunbookCluster,
   { isForLostMajority = false, isForAnyLoss = false, cases = ONLY_CASE }: Procedure,
   { dead }: Observed,
@@ -26,21 +26,21 @@ export function observedRefusal(
   const { masterNames: names } = cluster;
   const unknown = dead.find((host) => !names.includes(host));
   if (unknown !== undefined) {
-    return refusal(OPERATIONS.unknownHost, `no master is called ${unknown}`, `name one of ${names.join(', ')}`);
+    return createRejection(OPERATIONS.unknownHost, `no master is called ${unknown}`, `name one of ${names.join(', ')}`);
   }
   if (!isForLostMajority && dead.length > 0 && names.every((name) => dead.includes(name))) {
     const instead = 'power them on again. If they are lost permanently, create a new cluster, then restore-cluster';
-    return refusal(OPERATIONS.noMajority, 'no master is left', instead);
+    return createRejection(OPERATIONS.noMajority, 'no master is left', instead);
   }
   const isLost = names.length - new Set(dead).size < (cluster.hasEtcd ? quorumOf(names.length) : 1);
   if (isLost !== isForLostMajority) {
     return isLost
-      ? refusal(
+      ? createRejection(
           OPERATIONS.noMajority,
           `${dead.join(' and ')} are the majority`,
           cluster.hasEtcd ? 'switch one of them on again, or recover-quorum' : 'switch one of them on again',
         )
-      : refusal(
+      : createRejection(
           OPERATIONS.hasMajority,
           'etcd still takes writes',
           'replace-master, for one lost master at a time',
@@ -58,11 +58,11 @@ export function observedRefusal(
   const other = dead.find((host) => !expected.includes(host)) ?? (expected.length > 0 ? dead[1] : undefined);
   if (other !== undefined) {
     const instead = other === cluster.arbiter ? 'replace-arbiter first' : `replace-master for ${other} first`;
-    return refusal(OPERATIONS.otherIsDead, `${other} is lost, too`, instead);
+    return createRejection(OPERATIONS.otherIsDead, `${other} is lost, too`, instead);
   }
   if (usual.length === 1 && expected[0] !== undefined && dead.length === 0) {
     const instead = 'rebuild-masters recreates healthy masters; restart-masters reboots them';
-    return refusal(OPERATIONS.isAlive, `${expected[0]} is alive`, instead);
+    return createRejection(OPERATIONS.isAlive, `${expected[0]} is alive`, instead);
   }
   return undefined;
 }

@@ -1,15 +1,15 @@
 import { digestOf } from '../core/digest';
 import type { RunbookCluster } from './cluster';
 import { OPERATIONS } from './codes';
-import { markdownOf } from './document/markdown';
+import { renderMarkdown } from './document/markdown';
 import type { RunbookFile } from './file';
 import { prove, spareOf } from './model/proof';
-import { situationOf } from './model/situation';
+import { initialSituation } from './model/situation';
 import type { Procedure } from './procedure';
 import { ONLY_CASE } from './procedure';
 import type { Refusal } from './refusal';
-import { isRefusal, refusal } from './refusal';
-import { scriptOf } from './script/script';
+import { createRejection, isRefusal } from './refusal';
+import { renderScript } from './script/script';
 import { stepsProblem } from './script/validate-step';
 import type { QuorumLine, Step } from './step';
 import type { RunbookLanguage, RunbookText } from './text';
@@ -34,9 +34,9 @@ export class Plan {
     if (cases.length === 0) return notProven(`${name}: there is no case in which it could be tried`);
     const worst: QuorumLine[] = [];
     // Computed once, because a procedure for any worker has one case per worker.
-    const whole = situationOf(cluster, []);
+    const whole = initialSituation(cluster, []);
     for (const { binding, lost, ailing, result: atEnd = result } of cases) {
-      const begin = lost.length === 0 && ailing === undefined ? whole : situationOf(cluster, lost, ailing);
+      const begin = lost.length === 0 && ailing === undefined ? whole : initialSituation(cluster, lost, ailing);
       const proof = prove(steps, begin, atEnd, binding);
       if (proof.gap !== undefined) {
         const { step, reason } = proof.gap;
@@ -96,7 +96,7 @@ export class Plan {
 
   /** The document, in Markdown. */
   public markdown(language: RunbookLanguage = 'en'): string {
-    return markdownOf(this.cluster, this.procedure, language);
+    return renderMarkdown(this.cluster, this.procedure, language);
   }
 
   /** The bash script for the operator's machine. */
@@ -112,7 +112,7 @@ export class Plan {
       steps,
       afterwards,
     } = this.procedure;
-    return scriptOf({
+    return renderScript({
       ...{
         cluster: this.cluster,
         operation: name,
@@ -132,7 +132,7 @@ export class Plan {
 }
 
 function notProven(reason: string): Refusal {
-  return refusal(OPERATIONS.notProven, reason, 'report it, and do not run the steps by hand');
+  return createRejection(OPERATIONS.notProven, reason, 'report it, and do not run the steps by hand');
 }
 
 /** Descriptive text is excluded, and the commands of each kind of step count once. */

@@ -118,11 +118,11 @@ export const ONLY_ACCESS = text('Only access to the masters.');
  * Adds a prerequisite for planned work that restarts masters: no alert may be firing, because the redundancy that the
  * work relies on may be gone.
  */
-export function whileCalm(needs: RunbookText): RunbookText {
+export function requireNoAlerts(needs: RunbookText): RunbookText {
   return text('{needs} Check your alerts first: do not start while one is firing.', { needs });
 }
 
-/** Like `whileCalm`, and also requires cloud quota for a new machine. */
+/** Like `requireNoAlerts`, and also requires cloud quota for a new machine. */
 export function withQuota(needs: RunbookText): RunbookText {
-  return text('{needs} Cloud quota for one more master.', { needs: whileCalm(needs) });
+  return text('{needs} Cloud quota for one more master.', { needs: requireNoAlerts(needs) });
 }

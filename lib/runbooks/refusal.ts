@@ -11,7 +11,7 @@ export interface Refusal {
 }
 
 /** Creates a refusal with the code of a finding type. */
-export function refusal({ code }: FindingType, reason: string, instead: string): Refusal {
+export function createRejection({ code }: FindingType, reason: string, instead: string): Refusal {
   return { code, reason, instead };
 }
 

@@ -2,7 +2,7 @@ import type { RunbookCluster } from './cluster';
 import { startPage } from './document/start-page';
 import type { RunbookFile } from './file';
 import type { Observed } from './observed';
-import { observedRefusal } from './observed';
+import { checkObservedState } from './observed';
 import { Plan } from './plan';
 import type { Procedure } from './procedure';
 import type { Refusal } from './refusal';
@@ -48,6 +48,6 @@ export abstract class Runbooks {
    */
   protected _plan(procedure: Procedure | Refusal): Plan | Refusal {
     if (isRefusal(procedure)) return procedure;
-    return observedRefusal(this._cluster, procedure, this.observed) ?? Plan._of(this._cluster, procedure);
+    return checkObservedState(this._cluster, procedure, this.observed) ?? Plan._of(this._cluster, procedure);
   }
 }

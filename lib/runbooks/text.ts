@@ -21,7 +21,7 @@ export interface RunbookText {
 }
 
 /** Extracts the messages from bash code. Each is the first argument of `tell`, or follows the host in `found`. */
-export function textsOfBash(lines: string): readonly RunbookText[] {
+export function extractBashMessages(lines: string): readonly RunbookText[] {
   const said = lines.matchAll(/\b(?:tell|found (?:\d+|"\$\w+") \S+ (?:"[^"]*"|''|\S+)) '([^']*)'/g);
   const texts = [...said].map(([, en = '']) => en).filter((en) => /[a-z]{2}/.test(en));
   return texts.map((en) => ({ en, ru: CATALOGUES.ru[en] ?? en }));
@@ -39,10 +39,10 @@ type Value = string | number | boolean | RunbookText;
 export function text(english: string, values?: Readonly<Record<string, Value>>): RunbookText {
   const ru = CATALOGUES.ru[english] ?? english;
   if (values === undefined) return { en: english, ru };
-  return { en: filled(english, values, 'en'), ru: filled(ru, values, 'ru') };
+  return { en: fillPlaceholders(english, values, 'en'), ru: fillPlaceholders(ru, values, 'ru') };
 }
 
-function filled(words: string, values: Readonly<Record<string, Value>>, language: RunbookLanguage): string {
+function fillPlaceholders(words: string, values: Readonly<Record<string, Value>>, language: RunbookLanguage): string {
   return words.replace(/\{(\w+)\}/g, (place, name: string) => {
     const value = values[name];
     if (value === undefined) return place;
@@ -51,7 +51,7 @@ function filled(words: string, values: Readonly<Record<string, Value>>, language
 }
 
 /** Joins names into a list for a sentence. */
-export function listed(names: readonly (string | RunbookText)[]): RunbookText {
+export function joinNames(names: readonly (string | RunbookText)[]): RunbookText {
   const all = names.map((name) => (typeof name === 'string' ? { en: name, ru: name } : name));
   const [last, ...others] = all.reverse();
   if (last === undefined) return { en: '', ru: '' };

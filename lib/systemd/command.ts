@@ -2,10 +2,10 @@ import type { Diagnostic } from '../core/errors/diagnostic';
 import { problem } from '../core/errors/diagnostic';
 import { show } from '../core/errors/format';
 import { hasMark } from '../core/mark';
-import { checkedProps } from '../core/schema/props';
+import { checkProps } from '../core/schema/props';
 import { flag, list, object, optional, required, text } from '../core/schema/schema';
 import { UNITS } from './codes';
-import { quoted } from './quote';
+import { quoteWord } from './quote';
 
 /** Options of `SystemdCommand.of`. */
 export interface SystemdCommandOptions {
@@ -47,7 +47,7 @@ export class SystemdCommand {
    * @param options How it is run.
    */
   public static of(args: readonly string[], options: SystemdCommandOptions = {}): SystemdCommand {
-    return new SystemdCommand(checkedProps('', PROPS, { args, ...options }, validateCommand));
+    return new SystemdCommand(checkProps('', PROPS, { args, ...options }, validateCommand));
   }
 
   /** Whether `x` is a SystemdCommand, including one from another copy of the library. */
@@ -66,7 +66,7 @@ export class SystemdCommand {
     const prefix = `${ignoreFailure === true ? '-' : ''}${asRoot === true ? '+' : ''}`;
     // systemd does not expand variables in the program itself.
     const [program = '', ...others] = args;
-    const words = [quoted(program, { specifiers: false, variables: true }), ...others.map((arg) => word(arg, expand))];
+    const words = [quoteWord(program, { specifiers: false, variables: true }), ...others.map((arg) => quoteArgument(arg, expand))];
     this.text = `${prefix}${words.join(' ')}`;
     Object.defineProperty(this, COMMAND, { value: true });
   }
@@ -84,8 +84,8 @@ export class SystemdCommand {
 
 const LONGEST_LINE = 160;
 
-function word(arg: string, expand = false): string {
-  return quoted(arg, { specifiers: expand, variables: expand });
+function quoteArgument(arg: string, expand = false): string {
+  return quoteWord(arg, { specifiers: expand, variables: expand });
 }
 
 function validateCommand({ args }: { readonly args: readonly string[] }): readonly Diagnostic[] {

@@ -7,7 +7,7 @@ export interface Expansions {
 }
 
 /** Formats one word for systemd's word splitting: quoted if needed, with `%` and `$` escaped. */
-export function quoted(word: string, { specifiers, variables }: Expansions): string {
+export function quoteWord(word: string, { specifiers, variables }: Expansions): string {
   const plain = (specifiers ? word : word.replace(/%/g, '%%')).replace(/\$/g, variables ? '$' : '$$$$');
   if (plain !== '' && /^[^\s"'\\;#]+$/.test(plain)) return plain;
   const escaped = plain.replace(/[\\"]/g, '\\$&').replace(/\n/g, '\\n').replace(/\t/g, '\\t');
@@ -15,6 +15,6 @@ export function quoted(word: string, { specifiers, variables }: Expansions): str
 }
 
 /** Escapes a literal value that runs to the end of the line. */
-export function literal(text: string): string {
+export function escapeLiteral(text: string): string {
   return text.replace(/%/g, '%%');
 }

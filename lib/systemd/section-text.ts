@@ -1,7 +1,7 @@
 import { CORE } from '../core/errors/codes';
 import type { Diagnostic } from '../core/errors/diagnostic';
 import { problem } from '../core/errors/diagnostic';
-import { closest, show, typeName } from '../core/errors/format';
+import { findClosest, show, typeName } from '../core/errors/format';
 import { isPlain } from '../core/schema/check-schema';
 import type { TextPattern } from '../core/schema/patterns';
 import { isCalendar } from './calendar';
@@ -9,7 +9,7 @@ import { UNITS } from './codes';
 import { SystemdCommand } from './command';
 import type { DirectiveType } from './directives';
 import { CONDITIONS, DIRECTIVES, ITEM_PATTERNS, LINE_PATTERN, SPAN_PATTERN } from './directives';
-import { literal, quoted } from './quote';
+import { escapeLiteral, quoteWord } from './quote';
 import type { SystemdCondition, SystemdDirective } from './sections';
 
 /** A rendered section, with its problems. */
@@ -29,7 +29,7 @@ const OWN_FIELDS = ['more', 'clear', 'conditions'];
 export type DirectiveOrder = 'table' | 'given';
 
 /** Renders a section and validates every value. */
-export function sectionText(name: string, given: Given, at: string, order: DirectiveOrder = 'table'): SectionText {
+export function renderSection(name: string, given: Given, at: string, order: DirectiveOrder = 'table'): SectionText {
   const writer = new SectionWriter(name, at);
   writer.write(given, order);
   return { lines: [`[${name}]`, ...writer.lines], problems: writer.problems };
@@ -48,7 +48,7 @@ class SectionWriter {
     const directives = DIRECTIVES[this.name] ?? {};
     for (const key of Object.keys(given)) {
       if (Object.hasOwn(directives, key) || OWN_FIELDS.includes(key)) continue;
-      const guess = closest(key, Object.keys(directives));
+      const guess = findClosest(key, Object.keys(directives));
       const fix =
         guess === undefined ? { fix: 'pass it in `more`, if systemd supports it' } : { fix: `did you mean ${guess}?` };
       this.problem(CORE.unknownField, key, `the field ${show(key)} is unknown`, fix);
@@ -79,7 +79,7 @@ class SectionWriter {
       case 'user':
       case 'path':
       case 'output':
-        if (this.fits(name, value, ITEM_PATTERNS[type] ?? LINE_PATTERN)) add(type === 'unit' ? value : literal(value));
+        if (this.fits(name, value, ITEM_PATTERNS[type] ?? LINE_PATTERN)) add(type === 'unit' ? value : escapeLiteral(value));
         return;
       case 'documentation':
       case 'directories':
@@ -90,7 +90,7 @@ class SectionWriter {
       case 'addresses':
       case 'files':
       case 'optionalFiles':
-        for (const item of this.items(name, value, ITEM_PATTERNS[type] ?? LINE_PATTERN)) add(literal(item));
+        for (const item of this.items(name, value, ITEM_PATTERNS[type] ?? LINE_PATTERN)) add(escapeLiteral(item));
         return;
       case 'calendars':
         return this.calendars(name, value, add);
@@ -157,7 +157,7 @@ class SectionWriter {
         const allowed = 'letters, digits and underscores';
         this.problem(UNITS.badValue, name, 'the name of a variable cannot be written', { given: show(key), allowed });
       } else if (this.fits(`${name}.${key}`, text, VARIABLE_PATTERN)) {
-        add(quoted(`${key}=${text}`, { specifiers: false, variables: true }));
+        add(quoteWord(`${key}=${text}`, { specifiers: false, variables: true }));
       }
     }
   }
@@ -178,7 +178,7 @@ class SectionWriter {
         const details = { given: show(operand), allowed: 'an absolute path; `not` negates the condition' };
         return this.problem(UNITS.badValue, `${at}.value`, 'the path of a condition is relative', details);
       }
-      const text = expand === true ? operand : literal(operand);
+      const text = expand === true ? operand : escapeLiteral(operand);
       this.lines.push(`${failing === true ? 'Assert' : 'Condition'}${test}=${not === true ? '!' : ''}${text}`);
     });
   }
@@ -266,5 +266,5 @@ const VARIABLE_PATTERN: TextPattern = {
 
 function writeItem(type: string, item: string): string {
   if (type === 'units') return item;
-  return type === 'paths' ? quoted(item, { specifiers: false, variables: true }) : literal(item);
+  return type === 'paths' ? quoteWord(item, { specifiers: false, variables: true }) : escapeLiteral(item);
 }

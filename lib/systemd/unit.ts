@@ -1,14 +1,14 @@
 import { CORE } from '../core/errors/codes';
 import type { Diagnostic } from '../core/errors/diagnostic';
-import { problem, refuse } from '../core/errors/diagnostic';
+import { problem, throwIfProblems } from '../core/errors/diagnostic';
 import { hasMark } from '../core/mark';
 import { isPlain } from '../core/schema/check-schema';
 import { LABEL_PATTERN, UNIT_NAME_PATTERN } from '../core/schema/patterns';
-import { checkedProps, OBJECT } from '../core/schema/props';
+import { checkProps, OBJECT } from '../core/schema/props';
 import { flag, object, optional, required, text } from '../core/schema/schema';
 import { UNITS } from './codes';
 import type { DirectiveOrder } from './section-text';
-import { sectionText } from './section-text';
+import { renderSection } from './section-text';
 import type { SystemdSections, SystemdUnitProps } from './unit-props';
 import { validateUnit } from './unit-rules';
 
@@ -92,7 +92,7 @@ export class SystemdUnit {
  * @param props The unit, with at least one section.
  * @throws KV5662 to KV5669 as `SystemdUnit` does.
  */
-export function unitTextInOrder(props: SystemdUnitProps): string {
+export function renderUnitInOrder(props: SystemdUnitProps): string {
   return checkedUnit(props, 'given').contents ?? '';
 }
 
@@ -100,9 +100,9 @@ function checkedUnit(
   props: SystemdUnitProps,
   order: DirectiveOrder,
 ): { readonly given: SystemdUnitProps; readonly contents: string | undefined } {
-  const given = checkedProps('', UNIT, props);
-  const { contents, problems } = textOf(given, order);
-  refuse('', problems.length > 0 ? problems : validateUnit(given, contents));
+  const given = checkProps('', UNIT, props);
+  const { contents, problems } = renderSections(given, order);
+  throwIfProblems('', problems.length > 0 ? problems : validateUnit(given, contents));
   return { given, contents };
 }
 
@@ -122,10 +122,10 @@ export class SystemdDropIn {
 
   /** @throws KV5662 for values that systemd cannot parse. */
   public constructor(props: SystemdDropInProps) {
-    const given = checkedProps('', DROP_IN, props);
-    const { contents, problems } = textOf(given);
+    const given = checkProps('', DROP_IN, props);
+    const { contents, problems } = renderSections(given);
     const empty = problem(CORE.requiredField, 'unit', 'a drop-in without sections has no effect');
-    refuse('', contents === undefined ? [empty] : problems);
+    throwIfProblems('', contents === undefined ? [empty] : problems);
     this.of = given.of;
     this.name = `${given.name}.conf`;
     this.contents = contents ?? '';
@@ -133,13 +133,13 @@ export class SystemdDropIn {
   }
 }
 
-function textOf(
+function renderSections(
   given: SystemdSections,
   order: DirectiveOrder = 'table',
 ): { readonly contents?: string; readonly problems: readonly Diagnostic[] } {
   const sections = Object.entries(SECTIONS).flatMap(([key, name]) => {
     const section: unknown = given[key as keyof typeof SECTIONS];
-    return isPlain(section) ? [sectionText(name, section, key, order)] : [];
+    return isPlain(section) ? [renderSection(name, section, key, order)] : [];
   });
   if (sections.length === 0) return { problems: [] };
   const contents = sections.map(({ lines }) => `${lines.join('\n')}\n`).join('\n');

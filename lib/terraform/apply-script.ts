@@ -1,5 +1,5 @@
 import { withValues } from '../core/output/bash-source';
-import { singleQuoted } from '../core/output/bash-word';
+import { singleQuote } from '../core/output/bash-word';
 import type { MachineSetup } from '../machine/config/machine-os';
 import source from './apply.sh';
 import type { ClusterStack } from './cluster-stacks';
@@ -36,14 +36,14 @@ export function applyScript(
 ): string {
   const { type, disk, setup, stops, stopsToSwitch } = machine;
   const row = ({ id, hosts, master = '-', formerly, destroys = '-' }: ClusterStack): string =>
-    `  ${singleQuoted([id, formerly === undefined ? master : `${formerly},${master}`, destroys, ...hosts].join(' '))}`;
+    `  ${singleQuote([id, formerly === undefined ? master : `${formerly},${master}`, destroys, ...hosts].join(' '))}`;
   return withValues(source, {
     stacks: stacks.map(row).join('\n'),
     leaving: leaving.join(' '),
     setup,
     type,
     disk,
-    without_config: singleQuoted(JSON.stringify(machine.withoutConfig)),
+    without_config: singleQuote(JSON.stringify(machine.withoutConfig)),
     root: '../'.repeat(folder.split('/').length + 1),
     switched: stopsToSwitch === undefined ? '0' : `gsub(/${stopsToSwitch}/, "") % 2`,
     stops: stops.join('|'),

@@ -4,7 +4,7 @@ import type { IConstruct } from 'constructs';
 
 import { pathOf } from '../core/construct-path';
 import type { Diagnostic } from '../core/errors/diagnostic';
-import { problem, refuse } from '../core/errors/diagnostic';
+import { problem, throwIfProblems } from '../core/errors/diagnostic';
 import { ANY_TARGET, checkSchema } from '../core/schema/check-schema';
 import { ANYTHING, readProps } from '../core/schema/props';
 import type { AnyField, ObjectSchema, Schema } from '../core/schema/schema';
@@ -48,7 +48,7 @@ const META: Readonly<Record<keyof TerraformMetaArguments, AnyField>> = {
  * @param rules Checks that the schema cannot express.
  * @param meta The Terraform meta-arguments that it also accepts.
  */
-export function resourceTable<C>(
+export function defineResource<C>(
   type: string,
   shape: Schema<C>,
   rules: ResourceTable['rules'] = () => [],
@@ -66,7 +66,7 @@ export function resourceTable<C>(
  * @param readOnly Names of the read-only properties.
  * @throws KV1007, KV1008 for a scope or id that cannot be used, KV12xx and KV70xx with all problems in one error.
  */
-export function checkedConfig<C extends object>(
+export function checkConfig<C extends object>(
   scope: IConstruct,
   id: string,
   table: ResourceTable,
@@ -85,7 +85,7 @@ export function checkedConfig<C extends object>(
     ...setByCloud.map((name) => problem(TERRAFORM.readOnly, name, `the cloud sets ${name}`)),
     ...checkSchema(table.config, settable, '', ANY_TARGET),
   ];
-  refuse(path, problems.length > 0 ? problems : table.rules(judged));
+  throwIfProblems(path, problems.length > 0 ? problems : table.rules(judged));
   return given;
 }
 

@@ -2,7 +2,7 @@ import type { TerraformResourceLifecycle } from 'cdktf';
 
 import { onceFor } from '../core/once-for';
 import type { GuardedField } from '../core/schema/guarded-fields';
-import { guardedFields } from '../core/schema/guarded-fields';
+import { listGuardedFields } from '../core/schema/guarded-fields';
 import type { AnyField, AnySchema, FieldChange, ObjectSchema } from '../core/schema/schema';
 import { snakeCase } from './render';
 
@@ -25,7 +25,7 @@ export function guardedAttributes(
   const isIgnored = (property: string): boolean =>
     ignoreChanges === 'all' ||
     ignoreChanges.some((path) => `${property}.`.startsWith(`${String(path).replace(/\[\d+\]/g, '')}.`));
-  return guardedFields(written(shape), attributes)
+  return listGuardedFields(written(shape), attributes)
     .filter(({ value }) => !JSON.stringify(value).includes('TfToken['))
     .map((field) => {
       if (isIgnored(field.property.replace(/\[\d+\]/g, ''))) return { ...field, change: 'new machines only' };
@@ -37,12 +37,12 @@ export function guardedAttributes(
 const written = onceFor((shape: ObjectSchema): ObjectSchema => {
   const fields = Object.entries(shape.fields).map(([key, field]): [string, AnyField] => [
     snakeCase(key),
-    { ...field, shape: writtenShape(field.shape) },
+    { ...field, shape: writtenSchema(field.shape) },
   ]);
   return { type: 'object', fields: Object.fromEntries(fields) };
 });
 
-function writtenShape(shape: AnySchema): AnySchema {
+function writtenSchema(shape: AnySchema): AnySchema {
   if (shape.type === 'object') return written(shape);
-  return shape.type === 'list' ? { ...shape, item: writtenShape(shape.item) } : shape;
+  return shape.type === 'list' ? { ...shape, item: writtenSchema(shape.item) } : shape;
 }

@@ -9,12 +9,12 @@ import { isPlain } from '../core/schema/type-guards';
  * @param shape Its schema. Only schema field names are converted: label and metadata keys belong to the user.
  */
 export function render(shape: AnySchema, value: unknown): unknown {
-  if (typeof value === 'string') return escaped(value);
+  if (typeof value === 'string') return escapeLiteral(value);
   if (Token.isUnresolved(value)) return value;
   if (shape.type === 'list' && Array.isArray(value)) return value.map((item) => render(shape.item, item));
   if (!isPlain(value)) return value;
   if (shape.type === 'map') {
-    return Object.fromEntries(Object.entries(value).map(([key, each]) => [escaped(key), render(shape.value, each)]));
+    return Object.fromEntries(Object.entries(value).map(([key, each]) => [escapeLiteral(key), render(shape.value, each)]));
   }
   if (shape.type !== 'object') return value;
   const written: Record<string, unknown> = {};
@@ -36,7 +36,7 @@ export function snakeCase(name: string): string {
 }
 
 /** Escapes a string so that Terraform reads it literally. cdktf tokens, which look like expressions, are left alone. */
-function escaped(text: string): string {
+function escapeLiteral(text: string): string {
   if (!text.includes('{')) return text;
   return text.replace(/\$\{(?!TfToken\[)|%\{/g, (start) => `${start[0]}${start}`);
 }

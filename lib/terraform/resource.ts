@@ -6,7 +6,7 @@ import { KvorumError, raise } from '../core/errors/error';
 import type { GuardedField } from '../core/schema/guarded-fields';
 import type { ObjectSchema } from '../core/schema/schema';
 import type { ResourceTable } from './check-config';
-import { checkedConfig } from './check-config';
+import { checkConfig } from './check-config';
 import { TERRAFORM } from './codes';
 import { guardedAttributes } from './guarded-attributes';
 import { render } from './render';
@@ -24,7 +24,7 @@ export abstract class CheckedResource extends TerraformResource {
     provider: TerraformProviderGeneratorMetadata,
     config?: TerraformMetaArguments,
   ) {
-    const given = checkedConfig(scope, id, table, config, getters(new.target, TerraformResource));
+    const given = checkConfig(scope, id, table, config, getters(new.target, TerraformResource));
     super(scope, id, terraformConfig(table, provider, given));
     this.attributes = render(table.shape, given) as Record<string, unknown>;
     this.shape = table.shape;
@@ -71,7 +71,7 @@ export abstract class CheckedDataSource extends TerraformDataSource {
     provider: TerraformProviderGeneratorMetadata,
     config?: TerraformMetaArguments,
   ) {
-    const given = checkedConfig(scope, id, table, config, getters(new.target, TerraformDataSource));
+    const given = checkConfig(scope, id, table, config, getters(new.target, TerraformDataSource));
     super(scope, id, terraformConfig(table, provider, given));
     this.attributes = render(table.shape, given) as Record<string, unknown>;
   }

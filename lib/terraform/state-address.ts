@@ -22,7 +22,7 @@ export function setStateAddress(
   name: string,
 ): void {
   const stack = resource.cdktfStack;
-  const id = stateId(name);
+  const id = toStateId(name);
   const address = `${resource.terraformResourceType}.${id}`;
   const addresses = taken(stack);
   const other = addresses.get(address);
@@ -35,6 +35,6 @@ export function setStateAddress(
 }
 
 /** Converts a name for use in state addresses: `master-0` becomes `master_0`. */
-export function stateId(name: string): string {
+export function toStateId(name: string): string {
   return name.replace(/[^A-Za-z0-9]+/g, '_').replace(/^(?=\d)/, '_');
 }

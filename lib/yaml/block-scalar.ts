@@ -1,17 +1,17 @@
 import { END, isBlank, isBreak, isDigit } from './characters';
 import type { Cursor } from './cursor';
-import { refuse } from './error';
+import { throwYamlError } from './error';
 
 /**
  * Reads a block scalar, starting at its `|` or `>`.
  *
  * @param parentIndent The column of the enclosing collection; -1 at the top level.
  */
-export function blockScalar(cursor: Cursor, parentIndent: number): string {
+export function readBlockScalar(cursor: Cursor, parentIndent: number): string {
   const { text } = cursor;
   const literal = cursor.peek() === 0x7c;
   const header = blockHeader(cursor);
-  if (!cursor.passRestOfLine()) refuse('a block scalar begins on the next line', cursor.at);
+  if (!cursor.passRestOfLine()) throwYamlError('a block scalar begins on the next line', cursor.at);
   const lines = new BlockLines(cursor, parentIndent, header.increment);
   const pieces: string[] = [];
   let lineBreak = '';
@@ -47,15 +47,15 @@ function blockHeader(cursor: Cursor): BlockHeader {
   for (let i = 0; i < 2; i++) {
     const c = cursor.peek();
     if (chomping === '' && (c === 0x2b || c === 0x2d)) chomping = c === 0x2b ? '+' : '-';
-    else if (increment === 0 && isDigit(c)) increment = c - 0x30 || refuseZero(start);
+    else if (increment === 0 && isDigit(c)) increment = c - 0x30 || rejectZeroIndent(start);
     else break;
     cursor.at += 1;
   }
   return { chomping, increment };
 }
 
-function refuseZero(start: number): never {
-  return refuse('the indentation of a block scalar cannot be 0', start);
+function rejectZeroIndent(start: number): never {
+  return throwYamlError('the indentation of a block scalar cannot be 0', start);
 }
 
 /** The lines of a block scalar. Without an indicator, the first non-empty line sets their indentation. */
@@ -79,7 +79,7 @@ class BlockLines {
       while ((indent === 0 || cursor.column < indent) && cursor.peek() === 0x20) cursor.at += 1;
       if (cursor.column > widest) widest = cursor.column;
       if ((indent === 0 || cursor.column < indent) && cursor.peek() === 0x09) {
-        refuse('a tab is used where indentation is expected', cursor.at);
+        throwYamlError('a tab is used where indentation is expected', cursor.at);
       }
       if (!isBreak(cursor.peek())) break;
       breaks += cursor.readBreak();

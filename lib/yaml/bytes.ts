@@ -1,4 +1,4 @@
-import { refuse } from './error';
+import { throwYamlError } from './error';
 
 const MARK = '\ufeff';
 const UTF_8 = new TextDecoder();
@@ -15,7 +15,7 @@ export function decodeText(content: string | Uint8Array): string {
     return new TextDecoder(encoding, { fatal: true }).decode(content);
   } catch {
     const at = Math.max(firstReplaced(decodeLoosely(content), content, encoding), 0);
-    return refuse(`the file is not ${encoding.toUpperCase()}`, at);
+    return throwYamlError(`the file is not ${encoding.toUpperCase()}`, at);
   }
 }
 

@@ -12,7 +12,7 @@ const FAR = 512;
  *
  * @returns The offset up to which it looked ahead.
  */
-export function passComments(cursor: Cursor): number {
+export function skipComments(cursor: Cursor): number {
   for (;;) {
     cursor.passLine();
     let ahead = 1;
@@ -23,7 +23,7 @@ export function passComments(cursor: Cursor): number {
       c = cursor.ahead(ahead);
     }
     if (ahead >= FAR || c !== 0x23) return cursor.at + ahead + 1;
-    passTo(cursor, cursor.at + ahead);
+    skipTo(cursor, cursor.at + ahead);
   }
 }
 
@@ -32,7 +32,7 @@ export function passComments(cursor: Cursor): number {
  *
  * @returns The offset up to which it looked ahead.
  */
-export function passLineComment(cursor: Cursor): number {
+export function skipLineComment(cursor: Cursor): number {
   let ahead = 0;
   while (ahead < FAR && isBlank(cursor.ahead(ahead))) ahead += 1;
   if (ahead < FAR && cursor.ahead(ahead) === 0x23) {
@@ -43,7 +43,7 @@ export function passLineComment(cursor: Cursor): number {
   return cursor.at + ahead + 1;
 }
 
-function passTo(cursor: Cursor, at: number): void {
+function skipTo(cursor: Cursor, at: number): void {
   while (cursor.at < at) {
     if (isBreak(cursor.peek())) cursor.passBreak();
     else cursor.at += 1;

@@ -13,7 +13,7 @@ export class YamlError {
 }
 
 /** Aborts parsing with a `YamlError`. */
-export function refuse(message: string, offset: number, end?: number): never {
+export function throwYamlError(message: string, offset: number, end?: number): never {
   // Not an Error: a stack is useless for a fault in a file, and slow to capture.
   // eslint-disable-next-line @typescript-eslint/only-throw-error
   throw new YamlError(message, offset, end);
@@ -23,7 +23,7 @@ export function refuse(message: string, offset: number, end?: number): never {
  * If a no-break space follows the colon, reports it as the cause of the error at an offset: it looks like a space, but
  * does not end a key.
  */
-export function refuseNoBreakSpace(text: string, colon: number, offset: number): void {
+export function rejectNoBreakSpace(text: string, colon: number, offset: number): void {
   if (text.startsWith(':\u00a0', colon))
-    refuse('a : is followed by a no-break space (U+00A0): replace it with a space', offset);
+    throwYamlError('a : is followed by a no-break space (U+00A0): replace it with a space', offset);
 }

@@ -1,6 +1,6 @@
 import { isUnread } from './bytes';
 import { controlCharacter } from './characters';
-import { refuse } from './error';
+import { throwYamlError } from './error';
 import type { RawDocument } from './node';
 import { rootOf } from './node';
 import type { YamlDialect } from './scanner';
@@ -39,7 +39,7 @@ export function parseYaml(text: string, { dialect }: YamlOptions): RawDocument {
   }
   return document?.root !== undefined && isUnread(text, parser.readTo, control)
     ? document
-    : refuse('a control character is not allowed here', control);
+    : throwYamlError('a control character is not allowed here', control);
 }
 
 class Parser {
@@ -112,7 +112,7 @@ class Parser {
     if (type === 'anchor' || type === 'tag') return this.nodeWithProperties(start, inBlock, indentless);
     if (type === 'scalar') this.scalar(token, 0, start);
     else if (this.collection(type, 0, start, inBlock, indentless) < 0)
-      refuse('a value is expected here', start, token.end);
+      throwYamlError('a value is expected here', start, token.end);
   }
 
   /** Parses a node that follows an anchor, a tag, or both. */
@@ -143,7 +143,7 @@ class Parser {
   private alias(): void {
     const { start, end, value } = this.scanner.peek();
     const target =
-      this.anchors.get(value) ?? refuse(`the anchor ${value} is not defined before this place`, start, end);
+      this.anchors.get(value) ?? throwYamlError(`the anchor ${value} is not defined before this place`, start, end);
     this.scanner.skip();
     this.tape.addAlias(start, end, target);
     this.lastEnd = end;
@@ -168,7 +168,7 @@ class Parser {
 
   private enter(kind: typeof LIST | typeof MAP, flags: number, start: number): number {
     this.depth += 1;
-    if (this.depth > DEEPEST) refuse('the file is nested too deeply', start);
+    if (this.depth > DEEPEST) throwYamlError('the file is nested too deeply', start);
     return this.tape.open(kind, flags, start);
   }
 
@@ -222,7 +222,7 @@ class Parser {
 
   private endOfBlock(node: number, expected: string): number {
     const { type, start, end } = this.scanner.peek();
-    if (type !== 'block-end') refuse(expected, start, end);
+    if (type !== 'block-end') throwYamlError(expected, start, end);
     this.scanner.skip();
     return this.leave(node, this.lastEnd);
   }
@@ -294,7 +294,7 @@ class Parser {
 
   private comma(expected: string): void {
     const { type, start, end } = this.scanner.peek();
-    if (type !== ',') refuse(expected, start, end);
+    if (type !== ',') throwYamlError(expected, start, end);
     this.scanner.skip();
   }
 }

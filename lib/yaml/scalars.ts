@@ -1,6 +1,6 @@
-import { CLASS_OF, COLON, END, FLOW_INDICATOR, SEPARATES, isBlank, isBreak, isSeparator } from './characters';
+import { CLASS_OF, COLON, END, FLOW_INDICATOR, isBlank, isBreak, isSeparator, SEPARATES } from './characters';
 import type { Cursor } from './cursor';
-import { refuse } from './error';
+import { throwYamlError } from './error';
 import type { Token } from './token';
 
 const NOT_PLAIN = new Set([...'-?:,[]{}#&*!|>\'"%@`'].map((c) => c.charCodeAt(0)));
@@ -21,19 +21,19 @@ export function beginsPlain(cursor: Cursor, inFlow: boolean): boolean {
  * @param inFlow Whether it is in brackets.
  * @returns Whether it ended after a line break.
  */
-export function plainScalar(cursor: Cursor, token: Token, indent: number, inFlow: boolean): boolean {
+export function readPlainScalar(cursor: Cursor, token: Token, indent: number, inFlow: boolean): boolean {
   const { text } = cursor;
   let from = cursor.at;
-  let end = plainLine(cursor, inFlow);
+  let end = skipPlainLine(cursor, inFlow);
   token.end = end;
   let value = '';
   let broken = false;
   while (isBreak(cursor.peek())) {
-    const fold = foldedBreaks(cursor, indent);
+    const fold = foldBreaks(cursor, indent);
     broken = true;
     if ((!inFlow && cursor.column < indent) || cursor.atMarker() || cursor.peek() === 0x23) break;
     const next = cursor.at;
-    const nextEnd = plainLine(cursor, inFlow);
+    const nextEnd = skipPlainLine(cursor, inFlow);
     if (nextEnd === next) break;
     value += text.slice(from, end) + fold;
     broken = false;
@@ -47,7 +47,7 @@ export function plainScalar(cursor: Cursor, token: Token, indent: number, inFlow
 }
 
 /** Skips one line of a plain scalar and the blanks after it, and returns where the scalar's text ends. */
-function plainLine(cursor: Cursor, inFlow: boolean): number {
+function skipPlainLine(cursor: Cursor, inFlow: boolean): number {
   const { text, length } = cursor;
   let { at } = cursor;
   let end = at;
@@ -71,7 +71,7 @@ function plainLine(cursor: Cursor, inFlow: boolean): number {
 }
 
 /** Skips line breaks and the indentation after them, and returns the text that they represent. */
-function foldedBreaks(cursor: Cursor, indent: number): string {
+function foldBreaks(cursor: Cursor, indent: number): string {
   const first = cursor.readBreak();
   let further = '';
   for (let c = cursor.peek(); isBlank(c) || isBreak(c); c = cursor.peek()) {
@@ -80,7 +80,7 @@ function foldedBreaks(cursor: Cursor, indent: number): string {
       continue;
     }
     if (c === 0x09 && cursor.column < indent) {
-      refuse('a tab is used where the indentation of the text is expected', cursor.at);
+      throwYamlError('a tab is used where the indentation of the text is expected', cursor.at);
     }
     cursor.at += 1;
   }
@@ -111,7 +111,7 @@ const ESCAPES: Readonly<Record<string, string>> = {
 const CODE_LENGTHS: Readonly<Record<string, number>> = { x: 2, u: 4, U: 8 };
 
 /** Reads a quoted scalar into its token, from its opening quote through its closing quote. */
-export function quotedScalar(cursor: Cursor, token: Token): void {
+export function readQuotedScalar(cursor: Cursor, token: Token): void {
   const { text, length } = cursor;
   const start = cursor.at;
   const quote = cursor.peek();
@@ -128,7 +128,7 @@ export function quotedScalar(cursor: Cursor, token: Token): void {
       if (c === quote || (c === 0x5c && double) || (c < 0x20 ? c !== 0x09 : isBreak(c))) break;
     }
     cursor.at = at;
-    if (at >= length) refuse('a quoted string is not closed', start);
+    if (at >= length) throwYamlError('a quoted string is not closed', start);
     if (c === quote) {
       cursor.at += 1;
       if (double || cursor.peek() !== quote) {
@@ -144,12 +144,12 @@ export function quotedScalar(cursor: Cursor, token: Token): void {
       value += text.slice(from, at);
       cursor.at += 1;
       cursor.passBreak();
-      value += furtherBreaks(cursor, start);
+      value += skipFurtherBreaks(cursor, start);
     } else {
       while (at > from && isBlank(text.charCodeAt(at - 1))) at -= 1;
       value += text.slice(from, at);
       const first = cursor.readBreak();
-      const further = furtherBreaks(cursor, start);
+      const further = skipFurtherBreaks(cursor, start);
       value += first !== '\n' ? first + further : further === '' ? ' ' : further;
     }
     from = cursor.at;
@@ -158,10 +158,10 @@ export function quotedScalar(cursor: Cursor, token: Token): void {
 }
 
 /** Skips blanks and further line breaks inside quotes. */
-function furtherBreaks(cursor: Cursor, start: number): string {
+function skipFurtherBreaks(cursor: Cursor, start: number): string {
   let breaks = '';
   for (;;) {
-    if (cursor.atMarker()) refuse('a quoted string is not closed in its document', start);
+    if (cursor.atMarker()) throwYamlError('a quoted string is not closed in its document', start);
     const c = cursor.peek();
     if (isBreak(c)) breaks += cursor.readBreak();
     else if (isBlank(c)) cursor.at += 1;
@@ -177,15 +177,15 @@ function escapeSequence(cursor: Cursor): string {
     cursor.at += 2;
     return simple;
   }
-  if (length === undefined) return refuse('YAML does not have this escape sequence', cursor.at, cursor.at + 2);
+  if (length === undefined) return throwYamlError('YAML does not have this escape sequence', cursor.at, cursor.at + 2);
   const from = cursor.at + 2;
   const digits = cursor.text.slice(from, from + length);
   const code = Number.parseInt(digits, 16);
   if (digits.length !== length || !/^[\da-fA-F]+$/.test(digits)) {
-    return refuse(`${length} hexadecimal digits are expected`, cursor.at, from + length);
+    return throwYamlError(`${length} hexadecimal digits are expected`, cursor.at, from + length);
   }
   if ((code >= 0xd800 && code <= 0xdfff) || code > 0x10ffff) {
-    return refuse('this is not a Unicode character', cursor.at, from + length);
+    return throwYamlError('this is not a Unicode character', cursor.at, from + length);
   }
   cursor.at = from + length;
   return String.fromCodePoint(code);

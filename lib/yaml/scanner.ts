@@ -1,12 +1,12 @@
-import { blockScalar } from './block-scalar';
+import { readBlockScalar } from './block-scalar';
 import { Blocks } from './blocks';
 import { END, isBreak, isSeparator } from './characters';
-import { passComments, passLineComment } from './comments';
+import { skipComments, skipLineComment } from './comments';
 import { Cursor } from './cursor';
-import { refuse, refuseNoBreakSpace } from './error';
-import { beginsPlain, plainScalar, quotedScalar } from './scalars';
+import { rejectNoBreakSpace, throwYamlError } from './error';
+import { beginsPlain, readPlainScalar, readQuotedScalar } from './scalars';
 import { SimpleKeys } from './simple-keys';
-import { anchorName, readDirective, readTag } from './tags';
+import { readAnchorName, readDirective, readTag } from './tags';
 import type { Token, TokenType } from './token';
 import { TokenQueue } from './token';
 
@@ -94,7 +94,7 @@ export class Scanner {
       return;
     }
     const mayHaveComment = this.token(c);
-    if (this.commentsAhead && mayHaveComment) this.furthest = Math.max(this.furthest, passLineComment(cursor));
+    if (this.commentsAhead && mayHaveComment) this.furthest = Math.max(this.furthest, skipLineComment(cursor));
   }
 
   /** Scans the token that starts here, and returns whether a comment on the same line would belong to it. */
@@ -147,7 +147,7 @@ export class Scanner {
     if (!beginsPlain(cursor, this.flowLevel > 0)) {
       // A tab is invisible, so the character alone would not show the cause.
       const cause = c === 0x09 ? ': it is a tab, and YAML is indented with spaces' : '';
-      refuse(`no token can begin with this character${cause}`, cursor.at);
+      throwYamlError(`no token can begin with this character${cause}`, cursor.at);
     }
     return this.plain();
   }
@@ -163,7 +163,7 @@ export class Scanner {
         c = cursor.peek();
       }
       if (c === 0x23) {
-        if (this.commentsAhead) this.furthest = Math.max(this.furthest, passComments(cursor));
+        if (this.commentsAhead) this.furthest = Math.max(this.furthest, skipComments(cursor));
         else cursor.passLine();
       }
       if (!isBreak(cursor.peek())) return;
@@ -204,7 +204,7 @@ export class Scanner {
     this.saveKey();
     this.flowLevel += 1;
     this.keys.open(this.flowLevel, this.queue.taken + this.queue.length);
-    if (this.flowLevel > DEEPEST) refuse('the file is nested too deeply', this.cursor.at);
+    if (this.flowLevel > DEEPEST) throwYamlError('the file is nested too deeply', this.cursor.at);
     this.keyAllowed = true;
     this.add(type, 1);
   }
@@ -222,7 +222,7 @@ export class Scanner {
   private entry(): void {
     const { cursor } = this;
     if (this.flowLevel === 0) {
-      if (!this.keyAllowed) refuse('an item of a list cannot begin here', cursor.at);
+      if (!this.keyAllowed) throwYamlError('an item of a list cannot begin here', cursor.at);
       this.blocks.roll(cursor.column, 'block-sequence', cursor.at);
     }
     this.keys.drop(this.flowLevel);
@@ -233,7 +233,7 @@ export class Scanner {
   private key(): void {
     const { cursor } = this;
     if (this.flowLevel === 0) {
-      if (!this.keyAllowed) refuse('a key cannot begin here', cursor.at);
+      if (!this.keyAllowed) throwYamlError('a key cannot begin here', cursor.at);
       this.blocks.roll(cursor.column, 'block-mapping', cursor.at);
     }
     this.keys.drop(this.flowLevel);
@@ -253,8 +253,8 @@ export class Scanner {
     } else {
       if (this.flowLevel === 0) {
         if (!this.keyAllowed) {
-          refuseNoBreakSpace(cursor.text, cursor.text.lastIndexOf(':', cursor.at - 1), cursor.at);
-          refuse('a : is not allowed here: quote the text before it', cursor.at);
+          rejectNoBreakSpace(cursor.text, cursor.text.lastIndexOf(':', cursor.at - 1), cursor.at);
+          throwYamlError('a : is not allowed here: quote the text before it', cursor.at);
         }
         this.blocks.roll(cursor.column, 'block-mapping', cursor.at);
       }
@@ -273,7 +273,7 @@ export class Scanner {
   private named(type: 'alias' | 'anchor' | 'tag'): void {
     const token = this.addKey(type);
     if (type === 'tag') readTag(this.cursor, token);
-    else token.value = anchorName(this.cursor);
+    else token.value = readAnchorName(this.cursor);
     token.end = this.cursor.at;
   }
 
@@ -282,7 +282,7 @@ export class Scanner {
     this.keyAllowed = true;
     const token = this.queue.add('scalar', this.cursor.at, 0);
     token.style = literal ? 'literal' : 'folded';
-    token.value = blockScalar(this.cursor, this.blocks.indent);
+    token.value = readBlockScalar(this.cursor, this.blocks.indent);
     token.isKept = true;
     token.end = this.cursor.at;
   }
@@ -290,14 +290,14 @@ export class Scanner {
   private quoted(single: boolean): void {
     const token = this.addKey('scalar');
     token.style = single ? 'single' : 'double';
-    quotedScalar(this.cursor, token);
+    readQuotedScalar(this.cursor, token);
     token.end = this.cursor.at;
   }
 
   private plain(): boolean {
     const token = this.addKey('scalar');
     token.style = 'plain';
-    const brokeLine = plainScalar(this.cursor, token, this.blocks.indent + 1, this.flowLevel > 0);
+    const brokeLine = readPlainScalar(this.cursor, token, this.blocks.indent + 1, this.flowLevel > 0);
     if (brokeLine) this.keyAllowed = true;
     return !brokeLine;
   }

@@ -1,5 +1,5 @@
 import type { Cursor } from './cursor';
-import { refuse, refuseNoBreakSpace } from './error';
+import { rejectNoBreakSpace, throwYamlError } from './error';
 
 /** A position where a key without `?` may have started. Its `:` has not been seen yet. */
 export class SimpleKey {
@@ -79,8 +79,8 @@ export class SimpleKeys {
 
   private refuseKey({ at }: SimpleKey, message: string): never {
     const { text } = this.cursor;
-    refuseNoBreakSpace(text, text.indexOf(':', at), at);
-    return refuse(message, at);
+    rejectNoBreakSpace(text, text.indexOf(':', at), at);
+    return throwYamlError(message, at);
   }
 
   private isValid(key: SimpleKey): boolean {

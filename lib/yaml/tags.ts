@@ -1,6 +1,6 @@
 import { isBlank, isDigit, isSeparator, isWord } from './characters';
 import type { Cursor } from './cursor';
-import { refuse } from './error';
+import { throwYamlError } from './error';
 import type { Token } from './token';
 
 const URI = new Set([..."-;/?:@&=+$,.!~*'()[]%"].map((c) => c.charCodeAt(0)));
@@ -8,13 +8,13 @@ const URI = new Set([..."-;/?:@&=+$,.!~*'()[]%"].map((c) => c.charCodeAt(0)));
 const AFTER_NAME = new Set([...'?:,]}%@`'].map((c) => c.charCodeAt(0)));
 
 /** Reads an anchor or an alias. */
-export function anchorName(cursor: Cursor): string {
+export function readAnchorName(cursor: Cursor): string {
   const start = cursor.at;
   cursor.at += 1;
   while (isWord(cursor.peek())) cursor.at += 1;
   const name = cursor.text.slice(start + 1, cursor.at);
   if (name === '' || !(isSeparator(cursor.peek()) || AFTER_NAME.has(cursor.peek()))) {
-    refuse('the name of an anchor consists of letters, digits, - and _', start, cursor.at + 1);
+    throwYamlError('the name of an anchor consists of letters, digits, - and _', start, cursor.at + 1);
   }
   return name;
 }
@@ -27,7 +27,7 @@ export function readTag(cursor: Cursor, token: Token): void {
   if (cursor.ahead(1) === 0x3c) {
     cursor.at += 2;
     suffix = uri(cursor, '');
-    if (cursor.peek() !== 0x3e) refuse('the tag is not closed', start);
+    if (cursor.peek() !== 0x3e) throwYamlError('the tag is not closed', start);
     cursor.at += 1;
   } else {
     handle = tagHandle(cursor, false);
@@ -38,18 +38,18 @@ export function readTag(cursor: Cursor, token: Token): void {
       [handle, suffix] = suffix === '' ? ['', '!'] : ['!', suffix];
     }
   }
-  if (!isSeparator(cursor.peek())) refuse('a tag ends with a space', start, cursor.at + 1);
+  if (!isSeparator(cursor.peek())) throwYamlError('a tag ends with a space', start, cursor.at + 1);
   token.value = handle;
   token.suffix = suffix;
 }
 
 function tagHandle(cursor: Cursor, inDirective: boolean): string {
   const start = cursor.at;
-  if (cursor.peek() !== 0x21) refuse('a tag begins with !', start);
+  if (cursor.peek() !== 0x21) throwYamlError('a tag begins with !', start);
   cursor.at += 1;
   while (isWord(cursor.peek())) cursor.at += 1;
   if (cursor.peek() === 0x21) cursor.at += 1;
-  else if (inDirective && cursor.at > start + 1) refuse('the handle of a tag ends with !', start, cursor.at);
+  else if (inDirective && cursor.at > start + 1) throwYamlError('the handle of a tag ends with !', start, cursor.at);
   return cursor.text.slice(start, cursor.at);
 }
 
@@ -57,11 +57,11 @@ function uri(cursor: Cursor, head: string): string {
   const start = cursor.at;
   while (isWord(cursor.peek()) || URI.has(cursor.peek())) cursor.at += 1;
   const raw = cursor.text.slice(start, cursor.at);
-  if (raw === '' && head === '') refuse('the tag lacks a name', start);
+  if (raw === '' && head === '') throwYamlError('the tag lacks a name', start);
   try {
     return head.slice(1) + decodeURIComponent(raw);
   } catch {
-    return refuse('the tag holds a % that is not an escape sequence', start, cursor.at);
+    return throwYamlError('the tag holds a % that is not an escape sequence', start, cursor.at);
   }
 }
 
@@ -71,7 +71,7 @@ export function readDirective(cursor: Cursor, token: Token): void {
   cursor.at += 1;
   while (isWord(cursor.peek())) cursor.at += 1;
   const name = cursor.text.slice(start + 1, cursor.at);
-  if (!isSeparator(cursor.peek())) refuse('the name of a directive ends with a space', start, cursor.at + 1);
+  if (!isSeparator(cursor.peek())) throwYamlError('the name of a directive ends with a space', start, cursor.at + 1);
   if (name === 'YAML') {
     cursor.passBlanks();
     token.type = 'version';
@@ -79,15 +79,15 @@ export function readDirective(cursor: Cursor, token: Token): void {
   } else if (name === 'TAG') {
     cursor.passBlanks();
     token.value = tagHandle(cursor, true);
-    if (!isBlank(cursor.peek())) refuse('a prefix follows the handle', start, cursor.at + 1);
+    if (!isBlank(cursor.peek())) throwYamlError('a prefix follows the handle', start, cursor.at + 1);
     cursor.passBlanks();
     token.suffix = uri(cursor, '');
-    if (!isSeparator(cursor.peek())) refuse('the line of a directive ends here', start, cursor.at + 1);
+    if (!isSeparator(cursor.peek())) throwYamlError('the line of a directive ends here', start, cursor.at + 1);
   } else {
-    refuse('the directives are %YAML and %TAG', start, cursor.at);
+    throwYamlError('the directives are %YAML and %TAG', start, cursor.at);
   }
   token.end = cursor.at;
-  if (!cursor.passRestOfLine()) refuse('the line of a directive ends here', start, cursor.at + 1);
+  if (!cursor.passRestOfLine()) throwYamlError('the line of a directive ends here', start, cursor.at + 1);
 }
 
 function versionNumber(cursor: Cursor, start: number): string {
@@ -95,11 +95,11 @@ function versionNumber(cursor: Cursor, start: number): string {
     const from = cursor.at;
     while (isDigit(cursor.peek())) cursor.at += 1;
     const digits = cursor.text.slice(from, cursor.at);
-    if (digits === '' || digits.length > 2) refuse('the version is not a number', start, cursor.at + 1);
+    if (digits === '' || digits.length > 2) throwYamlError('the version is not a number', start, cursor.at + 1);
     return Number(digits);
   };
   const major = number();
-  if (cursor.peek() !== 0x2e) refuse('the version lacks a minor part', start, cursor.at + 1);
+  if (cursor.peek() !== 0x2e) throwYamlError('the version lacks a minor part', start, cursor.at + 1);
   cursor.at += 1;
   return `${major}.${number()}`;
 }

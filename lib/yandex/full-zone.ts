@@ -28,7 +28,7 @@ export function checkZone(construct: Construct, zone: YandexZone, property: stri
 }
 
 /** Excludes a stack from `checkZone`, because its cluster reports on its contents. */
-export function speakFor(stack: IConstruct): void {
+export function excludeFromZoneCheck(stack: IConstruct): void {
   spokenFor.add(stack);
 }
 

@@ -5,7 +5,7 @@ import { pathOf } from '../core/construct-path';
 import type { Diagnostic } from '../core/errors/diagnostic';
 import { Findings } from '../core/errors/findings';
 import { orRollback } from '../core/errors/rollback';
-import { checkedProps } from '../core/schema/props';
+import { checkProps } from '../core/schema/props';
 import { atMostOneOf, flag, integer, object, optional } from '../core/schema/schema';
 import { setStateAddress } from '../terraform/state-address';
 import { ComputeDisk } from './bindings/compute/compute-disk';
@@ -50,7 +50,7 @@ export class MasterInstance extends Construct {
 
   /** @throws KV12xx, KV7002, KV7003, KV7102, KV7110, KV7111 with all problems in one error. */
   public constructor(scope: Construct, id: string, props: MasterInstanceProps) {
-    const given = checkedProps(pathOf(scope, id), PROPS, props, validateMaster);
+    const given = checkProps(pathOf(scope, id), PROPS, props, validateMaster);
     super(scope, id);
     this.host = given.host;
     this.address = given.address;

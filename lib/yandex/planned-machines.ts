@@ -10,7 +10,7 @@ import { MasterInstance } from './master-instance';
 import type { IYandexNetwork } from './network/yandex-network';
 import type { YandexSubnet } from './network/yandex-subnet';
 import type { YandexCloudProps, YandexMachines } from './yandex-cloud-props';
-import { dealtZones, zonesOfHosts, zonesOfNetwork } from './zones-of-hosts';
+import { assignZones, zonesOfHosts, zonesOfNetwork } from './zones-of-hosts';
 
 /** A location in the network. */
 export interface MachinePlace {
@@ -71,7 +71,7 @@ export function plannedMachines(
     own: YandexMachines,
   ): readonly PlannedMachine[] => {
     const names = Array.from({ length: count }, (_, i) => `${role}-${i}`);
-    const dealt = dealtZones(names, zones, deployed);
+    const dealt = assignZones(names, zones, deployed);
     const { taints, kubelet } = own;
     const disks = role === 'master' ? [ETCD_DISK] : [];
     const platform = os.setup === 'ignition' ? ({ platform: 'yandex' } as const) : {};
@@ -127,7 +127,7 @@ export function leavingMachines(
   const leaving = leavingHosts(context, 'worker', workers);
   // If the lock has no zones, its workers were assigned to zones round-robin.
   const names = Array.from({ length: workers.length + leaving.length }, (_, i) => `worker-${i}`);
-  const dealt = dealtZones(names, zonesOfNetwork(zones, deployed), deployed);
+  const dealt = assignZones(names, zonesOfNetwork(zones, deployed), deployed);
   return leaving.map(({ name, address }) => ({
     name,
     address,

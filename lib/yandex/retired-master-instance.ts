@@ -2,9 +2,9 @@ import { TerraformElement } from 'cdktf';
 import { Construct } from 'constructs';
 
 import { pathOf } from '../core/construct-path';
-import { checkedProps } from '../core/schema/props';
+import { checkProps } from '../core/schema/props';
 import { object, required } from '../core/schema/schema';
-import { stateId } from '../terraform/state-address';
+import { toStateId } from '../terraform/state-address';
 import { ETCD, MACHINE_FIELDS } from './machine-props';
 
 /** Props of `RetiredMasterInstance`. */
@@ -25,9 +25,9 @@ const PROPS = object<RetiredMasterInstanceProps>({ host: required(MACHINE_FIELDS
 export class RetiredMasterInstance extends Construct {
   /** @throws KV12xx with all problems in one error. */
   public constructor(scope: Construct, id: string, props: RetiredMasterInstanceProps) {
-    const { host } = checkedProps(pathOf(scope, id), PROPS, props);
+    const { host } = checkProps(pathOf(scope, id), PROPS, props);
     super(scope, id);
-    new Forgotten(this, 'EtcdDisk', `yandex_compute_disk.${stateId(`${host}${ETCD}`)}`);
+    new Forgotten(this, 'EtcdDisk', `yandex_compute_disk.${toStateId(`${host}${ETCD}`)}`);
   }
 }
 

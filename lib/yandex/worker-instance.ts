@@ -2,13 +2,13 @@ import { Construct } from 'constructs';
 
 import { pathOf } from '../core/construct-path';
 import { orRollback } from '../core/errors/rollback';
-import { checkedProps } from '../core/schema/props';
+import { checkProps } from '../core/schema/props';
 import { atMostOneOf, object } from '../core/schema/schema';
 import type { ComputeInstance } from './bindings/compute/compute-instance';
 import type { YandexZone } from './facts/zones';
 import { makeMachine } from './machine';
 import type { YandexMachineProps, YandexSavings } from './machine-props';
-import { MACHINE_FIELDS, validateMachine, SAVINGS_FIELDS } from './machine-props';
+import { MACHINE_FIELDS, SAVINGS_FIELDS, validateMachine } from './machine-props';
 
 /** Props of `WorkerInstance`. */
 export interface WorkerInstanceProps extends YandexMachineProps, YandexSavings {}
@@ -33,7 +33,7 @@ export class WorkerInstance extends Construct {
 
   /** @throws KV12xx, KV7002, KV7003, KV7102, KV7110, KV7111 with all problems in one error. */
   public constructor(scope: Construct, id: string, props: WorkerInstanceProps) {
-    const given = checkedProps(pathOf(scope, id), PROPS, props, validateMachine);
+    const given = checkProps(pathOf(scope, id), PROPS, props, validateMachine);
     super(scope, id);
     this.host = given.host;
     this.address = given.address;

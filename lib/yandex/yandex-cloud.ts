@@ -3,10 +3,10 @@ import { TerraformOutput } from 'cdktf';
 
 import { STORED } from '../changes/lock/stored-values';
 import type { Diagnostic } from '../core/errors/diagnostic';
-import { problem, refuse } from '../core/errors/diagnostic';
+import { problem, throwIfProblems } from '../core/errors/diagnostic';
 import type { FindingDetails } from '../core/errors/error';
 import { Findings } from '../core/errors/findings';
-import { checkedProps } from '../core/schema/props';
+import { checkProps } from '../core/schema/props';
 import type { ClusterContext } from '../roles/cluster-context';
 import type { ClusterDescription } from '../roles/cluster-description';
 import { etcdDiskAdvice } from '../roles/etcd-disk';
@@ -24,7 +24,7 @@ import { DataYandexComputeImage } from './bindings/compute/data-yandex-compute-i
 import { YandexProvider } from './bindings/yandex-provider';
 import { bootNotes } from './boot-notes';
 import { CLOUD } from './codes';
-import { speakFor, zoneAdvice } from './full-zone';
+import { excludeFromZoneCheck, zoneAdvice } from './full-zone';
 import { WITHOUT_USER_DATA } from './machine';
 import type { YandexMachineProps } from './machine-props';
 import { ANY_ADDRESS } from './machine-props';
@@ -33,11 +33,11 @@ import { reportQuotas } from './needed-quotas';
 import { validateAccess } from './network/access-checks';
 import { ApiLoadBalancer } from './network/api-load-balancer';
 import { SecurityGroups } from './network/security-groups';
-import { validateBalancer, balanceWorkers } from './network/workers-balancer';
+import { balanceWorkers, validateBalancer } from './network/workers-balancer';
 import type { IYandexNetwork } from './network/yandex-network';
 import { YandexNetwork } from './network/yandex-network';
 import type { LeavingMachine, MachinePlace, PlannedMachine } from './planned-machines';
-import { leavingMachines, plannedMachines, movedForNoReason } from './planned-machines';
+import { leavingMachines, movedForNoReason, plannedMachines } from './planned-machines';
 import { RetiredMasterInstance } from './retired-master-instance';
 import { WorkerInstance } from './worker-instance';
 import type { YandexCloudProps, YandexMachines } from './yandex-cloud-props';
@@ -81,7 +81,7 @@ export class YandexCloud implements IInfrastructure {
 
   /** @throws KV12xx with all problems in one error. */
   public constructor(props: YandexCloudProps) {
-    this.props = checkedProps('', YANDEX_CLOUD, props, ({ workers }) => validateBalancer(workers?.balancer));
+    this.props = checkProps('', YANDEX_CLOUD, props, ({ workers }) => validateBalancer(workers?.balancer));
   }
 
   /** The security groups, whose IDs can be used in the rules of other resources. Undefined until the cluster is created. */
@@ -106,7 +106,7 @@ export class YandexCloud implements IInfrastructure {
     const { network, zones } = this.props;
     const cluster = context.name;
     const stacks = new ClusterStacks(context, (stack) => {
-      speakFor(stack);
+      excludeFromZoneCheck(stack);
       new YandexProvider(stack, 'yandex', { folderId: this.props.folderId });
       this.props.backend?.(stack);
     });
@@ -118,7 +118,7 @@ export class YandexCloud implements IInfrastructure {
           ...network,
         });
     const all = plannedMachines(this.props, own, context.masters, context.deployed);
-    refuse(context.chart, [...validateHost(this.props, all), ...validateAddress(this.props, context.masters)]);
+    throwIfProblems(context.chart, [...validateHost(this.props, all), ...validateAddress(this.props, context.masters)]);
     const advice = zoneAdvice([...all.map(({ subnet }) => subnet.zone), ...(zones ?? [])], zones);
     if (advice !== undefined) Findings.of(context.chart).report(CLOUD.fullZone, advice);
     const unknown = movedForNoReason(all, context.deployed);

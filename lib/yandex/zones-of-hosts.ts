@@ -13,7 +13,7 @@ export function zonesOfNetwork(
   deployed: ClusterContext['deployed'],
 ): readonly YandexZone[] {
   const taken = Object.values(deployed?.hosts ?? {}).flatMap(({ zone }) => zone ?? []);
-  return inOrder([...(named ?? UNNAMED_ZONES), ...taken]);
+  return sortZones([...(named ?? UNNAMED_ZONES), ...taken]);
 }
 
 /** The zones for the hosts of a cluster. If the program sets none, no host has to leave its zone. */
@@ -21,11 +21,11 @@ export function zonesOfHosts(
   named: readonly YandexZone[] | undefined,
   deployed: ClusterContext['deployed'],
 ): readonly YandexZone[] {
-  return named === undefined ? zonesOfNetwork(named, deployed) : inOrder(named);
+  return named === undefined ? zonesOfNetwork(named, deployed) : sortZones(named);
 }
 
 /** Sorts zones. Otherwise reordering the list would move masters away from their disks. */
-function inOrder(zones: readonly string[]): readonly YandexZone[] {
+function sortZones(zones: readonly string[]): readonly YandexZone[] {
   return YANDEX_ZONES.filter((zone) => zones.includes(zone));
 }
 
@@ -36,7 +36,7 @@ function inOrder(zones: readonly string[]): readonly YandexZone[] {
  * @param names The hosts, in order.
  * @param deployed The cluster in the lock. A lock written by an earlier version has no zones.
  */
-export function dealtZones(
+export function assignZones(
   names: readonly string[],
   zones: readonly YandexZone[],
   deployed: ClusterContext['deployed'],

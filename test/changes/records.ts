@@ -2,7 +2,7 @@ import { ClusterApp } from 'kvorum';
 import type { ClusterRecord } from 'kvorum/operations';
 import { Lock } from 'kvorum/operations';
 
-import { rowsAsText } from '../../lib/changes/change-report';
+import { formatRows } from '../../lib/changes/change-report';
 import { compareClusters } from '../../lib/plan/compare-clusters';
 import type { Program } from '../cluster/changed-programs';
 
@@ -16,4 +16,4 @@ export function recordOf(program: Program): ClusterRecord {
 
 /** The rows of a plan, with a bar between their cells. */
 export const rowsBetween = (before: ClusterRecord, after: ClusterRecord): readonly string[] =>
-  rowsAsText(compareClusters(before, after)).map((row) => row.replace(/ {2,}/g, ' | '));
+  formatRows(compareClusters(before, after)).map((row) => row.replace(/ {2,}/g, ' | '));

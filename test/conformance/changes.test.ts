@@ -4,7 +4,7 @@ import { join } from 'node:path';
 
 import { loadAll } from 'js-yaml';
 
-import { guardedFields } from '../../lib/core/schema/guarded-fields';
+import { listGuardedFields } from '../../lib/core/schema/guarded-fields';
 import type { AnySchema } from '../../lib/core/schema/schema';
 import { CLUSTER_CONFIGURATION } from '../../lib/deckhouse/kinds/dhctl/cluster-configuration';
 import { YANDEX_CLUSTER_CONFIGURATION } from '../../lib/deckhouse/kinds/dhctl/yandex-cluster-configuration';
@@ -54,7 +54,7 @@ describeConformance('a change that dhctl calls unsafe', { shared: schemaNeeds },
     const unsafe = unsafeFields(schema.apiVersions[0]!.openAPISpec);
     expect(unsafe.length).toBeGreaterThan(2);
     const shape = rootShape(table);
-    const refused = guardedFields(shape, filled(shape)).filter(({ change }) => change === 'refused');
+    const refused = listGuardedFields(shape, filled(shape)).filter(({ change }) => change === 'refused');
     const names = refused.map(({ property }) => property);
     expect(unsafe.filter((field) => !names.some((name) => `${name}.`.startsWith(`${field}.`)))).toEqual([]);
   });

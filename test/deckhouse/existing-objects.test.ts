@@ -1,12 +1,12 @@
 import { Chart } from 'cdk8s';
 
-import { clustersOf } from '../../lib/deckhouse/cluster-scope';
-import { ExistingObjects, existingFacts } from '../../lib/deckhouse/existing-objects';
+import { groupByCluster } from '../../lib/deckhouse/cluster-scope';
+import { existingFacts, ExistingObjects } from '../../lib/deckhouse/existing-objects';
 import { markCluster } from '../../lib/topology/cluster-mark';
 import { program } from './objects';
 
 function facts(cluster: Chart, root: Chart['node']['root']): string[] {
-  const { objects, nodeAddresses } = existingFacts(clustersOf(root), root.node.findAll())(cluster);
+  const { objects, nodeAddresses } = existingFacts(groupByCluster(root), root.node.findAll())(cluster);
   return [...objects, ...nodeAddresses].sort();
 }
 

@@ -1,7 +1,7 @@
 import { Testing } from 'cdk8s';
 
 import { MultiMasterCluster } from '../../lib/cluster';
-import { givenProps } from '../../lib/core/schema/props';
+import { copyProps } from '../../lib/core/schema/props';
 import { Deckhouse } from '../../lib/deckhouse/deckhouse';
 import { DeckhouseRelease } from '../../lib/deckhouse/release';
 import { StaticClusterConfiguration } from '../../lib/deckhouse/resources/dhctl-documents';
@@ -10,11 +10,11 @@ import { program } from './objects';
 
 describe('props', () => {
   it.each([undefined, null, {}])('%p are no props, and no fault', (props) => {
-    expect(givenProps('c/x', props as never)).toEqual({});
+    expect(copyProps('c/x', props as never)).toEqual({});
   });
 
   it.each(['x', 1, [], new Date(0), () => 1])('%p are refused at the path of the construct', (props) => {
-    const [error] = errorsOf(() => givenProps('c/x', props as never));
+    const [error] = errorsOf(() => copyProps('c/x', props as never));
     expect([error?.code, error?.path, error?.allowed]).toEqual(['KV1203', 'c/x', 'an object']);
   });
 });

@@ -9,7 +9,7 @@ import { join } from 'node:path';
 
 import { load } from 'js-yaml';
 
-import { pipeline } from '../../lib/tools/scaffold/pipelines';
+import { renderPipeline } from '../../lib/tools/scaffold/pipelines';
 import { newFolder, removeFolder } from '../support/folders';
 
 /** Scripts, each run by a shell of its own. */
@@ -30,8 +30,8 @@ interface GitHub {
   };
 }
 
-const [gitlab] = Object.values(pipeline('gitlab')).map((text) => load(text) as GitLab) as [GitLab];
-const [github] = Object.values(pipeline('github')).map((text) => load(text) as GitHub) as [GitHub];
+const [gitlab] = Object.values(renderPipeline('gitlab')).map((text) => load(text) as GitLab) as [GitLab];
+const [github] = Object.values(renderPipeline('github')).map((text) => load(text) as GitHub) as [GitHub];
 const steps = github.jobs.synth.steps;
 
 // What actions/checkout does with `path`: a fresh checkout of the base.

@@ -5,7 +5,7 @@ import { collectFindings } from 'kvorum/core';
 import { Hostname, HostsEntries, MachineConfig, MachineOs } from 'kvorum/machine';
 import type { FcosVersion, IMachinePart, MachineConfigProps, MachinePlatform } from 'kvorum/machine';
 
-import { butaneText } from '../../lib/machine/config/butane-text';
+import { renderButane } from '../../lib/machine/config/butane-text';
 import { codesFound, filesOf, machineWith } from './machines';
 import { errorsOf, refusals } from '../support/errors';
 
@@ -160,7 +160,7 @@ describe('a pointer', () => {
 
 describe('the Butane text', () => {
   const text = (inline: string, mode = 0o644) =>
-    butaneText(
+    renderButane(
       { variant: 'fcos', version: '1.3.0', storage: { files: [{ path: '/x', contents: { inline }, mode }] } },
       'x',
     );

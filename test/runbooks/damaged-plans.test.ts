@@ -4,18 +4,8 @@ import type { ClusterShape, Step, Plan } from 'kvorum/operations';
 import type { Ailing, Ailment } from '../../lib/runbooks/model/ailments';
 import type { Binding } from '../../lib/runbooks/model/proof';
 import { prove } from '../../lib/runbooks/model/proof';
-import { situationOf } from '../../lib/runbooks/model/situation';
-import {
-  clusterOf,
-  ARBITER,
-  arbiterShape,
-  deckhouseShape,
-  etcdShape,
-  hosts,
-  kubeadmShape,
-  mastersAlone,
-  servers,
-} from './shapes';
+import { initialSituation } from '../../lib/runbooks/model/situation';
+import { ARBITER, arbiterShape, clusterOf, deckhouseShape, etcdShape, hosts, kubeadmShape, mastersAlone, servers } from './shapes';
 
 interface Case {
   readonly operation: Operation;
@@ -286,7 +276,7 @@ describe.each(Object.entries(CASES))('%s', (_, one) => {
   const shape = shapeOf(masters);
   const { steps } = operation.plan(shape) as Plan;
   const gapOf = (damaged: readonly Step[]): unknown =>
-    prove(damaged, situationOf(clusterOf(shape), lost, ailing), result, binding).gap;
+    prove(damaged, initialSituation(clusterOf(shape), lost, ailing), result, binding).gap;
   // Steps without an effect are checks of programs.
   const relevant = steps.filter(({ effects }) => effects.length > 0);
 
@@ -323,7 +313,7 @@ describe('a plan gives nobody up who comes back', () => {
     ['failed disk', undefined],
   ])('not two masters of three with this: %s', (ailment, step) => {
     const ailing = { 'master-2': [ailment], 'master-3': [ailment] };
-    const { gap } = prove(recovery, situationOf(cluster, [], ailing), ['$survivor'], survivor);
+    const { gap } = prove(recovery, initialSituation(cluster, [], ailing), ['$survivor'], survivor);
     expect([gap?.step, gap?.reason ?? '']).toEqual([step, expect.stringContaining(step === undefined ? '' : ailment)]);
   });
 
@@ -332,13 +322,13 @@ describe('a plan gives nobody up who comes back', () => {
     ['damaged log', undefined],
   ])('nor a single one with this: %s', (ailment, step) => {
     const { steps } = Operation.replaceMaster().plan(shape) as Plan;
-    const situation = situationOf(cluster, [], { 'master-3': [ailment] });
+    const situation = initialSituation(cluster, [], { 'master-3': [ailment] });
     expect(prove(steps, situation, THREE, { $dead: ['master-3'], $lost: [] }).gap?.step).toBe(step);
   });
 
   test('what is stopped stays so, although a copy of its manifest is there', () => {
     const copied = { 'master-1': ['copied manifest'] } as const;
-    const situation = situationOf(cluster, ['master-2', 'master-3'], copied);
+    const situation = initialSituation(cluster, ['master-2', 'master-3'], copied);
     expect(prove(recovery, situation, ['$survivor'], survivor).gap).toBeUndefined();
     const withoutMending = recovery.map((step) => ({
       ...step,

@@ -1,5 +1,5 @@
 import type { EtcdRefusal, Members } from '../../lib/runbooks/model/etcd-members';
-import { added, hasMajority, promoted, removed, withLife } from '../../lib/runbooks/model/etcd-members';
+import { addMember, hasMajority, promoteLearner, removed, withLife } from '../../lib/runbooks/model/etcd-members';
 
 import { ORDERS } from './etcd-orders';
 
@@ -13,9 +13,9 @@ function cluster(size: number): Members {
 
 function done(members: Members, action: string): Members | EtcdRefusal {
   const [word = '', name = ''] = action.split(' ');
-  if (word === 'add') return added(members, name, false);
-  if (word === 'learner') return added(members, name, true);
-  if (word === 'promote') return promoted(members, name);
+  if (word === 'add') return addMember(members, name, false);
+  if (word === 'learner') return addMember(members, name, true);
+  if (word === 'promote') return promoteLearner(members, name);
   if (word === 'remove') return removed(members, name);
   return withLife(members, name, word === 'start');
 }

@@ -3,7 +3,7 @@ import { join, resolve } from 'node:path';
 import ts from 'typescript';
 
 import { RU } from '../../lib/i18n/ru/runbooks';
-import { textsOfBash } from '../../lib/runbooks/text';
+import { extractBashMessages } from '../../lib/runbooks/text';
 
 const library = resolve(__dirname, '../../lib');
 
@@ -27,7 +27,7 @@ const bash = readdirSync(library, { recursive: true, encoding: 'utf8' })
   .map((file) => readFileSync(join(library, file), 'utf8'));
 const texts = new Set([
   ...all.flatMap((one) => (ts.isStringLiteralLike(one) ? [one.text] : [])),
-  ...bash.flatMap((lines) => textsOfBash(lines).map(({ en }) => en)),
+  ...bash.flatMap((lines) => extractBashMessages(lines).map(({ en }) => en)),
 ]);
 
 test('a text is a literal: nobody could look for the translation of another one', () => {
@@ -38,7 +38,7 @@ test('a text is a literal: nobody could look for the translation of another one'
 test('what bash says is a literal, too: each line of a verdict has a text that can be translated', () => {
   const calls = bash.flatMap((lines) => lines.match(/\bfound (?:\d+|"\$\w+") \S+ .*/g) ?? []);
   expect(calls.length).toBeGreaterThan(50);
-  expect(calls.filter((call) => textsOfBash(call).length === 0 && !call.includes("'%s"))).toEqual([]);
+  expect(calls.filter((call) => extractBashMessages(call).length === 0 && !call.includes("'%s"))).toEqual([]);
 });
 
 describe.each(Object.entries({ ru: RU }))('%s', (_, catalogue) => {

@@ -7,7 +7,7 @@ import { EtcdAlerts, EtcdDefragmentation } from 'kvorum/etcd';
 import { runbooksOf } from 'kvorum/operations';
 
 import { symptoms } from '../../lib/runbooks/document/symptoms';
-import { symptomTable } from '../../lib/runbooks/document/start-page';
+import { renderSymptomTable } from '../../lib/runbooks/document/start-page';
 import { SHAPES } from './every-plan';
 import { arbiterShape, etcdShape, kubeadmShape, mastersAlone } from './shapes';
 
@@ -51,7 +51,7 @@ test.each([
 
 test('the documentation has the same table, with all rows', () => {
   const page = readFileSync(join(resolve(__dirname, '../..'), 'docs/constructs/runbooks.md'), 'utf8');
-  expect(page).toContain(symptomTable(symptoms({ master: 'master-2' }), 'en'));
+  expect(page).toContain(renderSymptomTable(symptoms({ master: 'master-2' }), 'en'));
 });
 
 test('each alert names a section of it, and has a row there', () => {

@@ -4,7 +4,7 @@ import { join } from 'node:path';
 
 import { load as parse } from 'js-yaml';
 
-import { pipeline } from '../../lib/tools/scaffold/pipelines';
+import { renderPipeline } from '../../lib/tools/scaffold/pipelines';
 import { freshFolder } from '../support/folders';
 
 // The shell of the pipelines that `kvorum init` writes. test/package/init-command.test.ts runs them with a program.
@@ -19,7 +19,7 @@ interface Job {
 
 /** The commands of a job, in order. */
 function commandsOf(ci: 'github' | 'gitlab', name: 'synth' | 'accept'): readonly string[] {
-  const files = Object.entries(pipeline(ci)).map(([path, text]) => [path, parse(text)] as const);
+  const files = Object.entries(renderPipeline(ci)).map(([path, text]) => [path, parse(text)] as const);
   const [, file] = files.find(([path]) => ci === 'gitlab' || path.endsWith(`${name}.yml`))!;
   const job = (ci === 'gitlab' ? file : (file as { readonly jobs: unknown }).jobs) as Readonly<Record<string, Job>>;
   return job[name]!.script ?? job[name]!.steps!.flatMap(({ run }) => run ?? []);
@@ -92,11 +92,11 @@ it.each(['github', 'gitlab'] as const)('no job of %s lets npx download a package
 });
 
 it('the job accept starts for the branch that is deployed, and by hand', () => {
-  const gitlab = parse(pipeline('gitlab')['.gitlab-ci.yml']!) as { accept: { rules: object[] } };
+  const gitlab = parse(renderPipeline('gitlab')['.gitlab-ci.yml']!) as { accept: { rules: object[] } };
   expect(gitlab.accept.rules).toEqual([
     { if: '$CI_COMMIT_BRANCH == $CI_DEFAULT_BRANCH', when: 'manual', allow_failure: true },
   ]);
-  const github = parse(pipeline('github')['.github/workflows/accept.yml']!) as {
+  const github = parse(renderPipeline('github')['.github/workflows/accept.yml']!) as {
     on: unknown;
     jobs: { accept: object };
   };

@@ -1,7 +1,7 @@
 import { mkdirSync, writeFileSync } from 'node:fs';
 import { delimiter, join } from 'node:path';
 
-import { programOf } from '../../lib/tools/project/program';
+import { readProgram } from '../../lib/tools/project/program';
 import { freshFolder } from '../support/folders';
 
 const folder = freshFolder();
@@ -26,30 +26,30 @@ it.each([
   ['app: python main.py', false],
 ])('%s is compiled first: %s', (app, isCompiled) => {
   write(app);
-  expect(programOf(folder())?.compiler).toBe(isCompiled ? 'tsc' : undefined);
+  expect(readProgram(folder())?.compiler).toBe(isCompiled ? 'tsc' : undefined);
 });
 
 it('is not compiled where the compiler only checks, or has no options', () => {
   write('app: node main.js', '{ "compilerOptions": { "noEmit": true } }');
-  expect(programOf(folder())?.compiler).toBe(undefined);
+  expect(readProgram(folder())?.compiler).toBe(undefined);
   write('app: node main.mjs', undefined);
-  expect(programOf(join(folder(), 'node_modules'))).toBe(undefined);
+  expect(readProgram(join(folder(), 'node_modules'))).toBe(undefined);
 });
 
 it('finds the commands of its packages first', () => {
   write('app: cdk8s-program');
-  const { command, env } = programOf(folder())!;
+  const { command, env } = readProgram(folder())!;
   expect([command, env.PATH?.split(delimiter)[0]]).toEqual(['cdk8s-program', join(folder(), 'node_modules/.bin')]);
 });
 
 it('is unknown without cdk8s.yaml, and without a command in it', () => {
   write(undefined);
-  expect(programOf(folder())).toBe(undefined);
+  expect(readProgram(folder())).toBe(undefined);
   write('output: dist');
-  expect(programOf(folder())).toBe(undefined);
+  expect(readProgram(folder())).toBe(undefined);
 });
 
 it('says which file cannot be read', () => {
   write('app: [');
-  expect(() => programOf(folder())).toThrow(/cdk8s\.yaml cannot be read: /);
+  expect(() => readProgram(folder())).toThrow(/cdk8s\.yaml cannot be read: /);
 });

@@ -18,7 +18,7 @@ import type { PendingFile } from './pending-file';
 import type { RenderedDocument } from './render';
 
 /** Finds objects that would overwrite each other when all files of a cluster are applied. Each cluster is checked separately. */
-export function duplicateObjects(root: IConstruct, documents: readonly RenderedDocument[]): Finding[] {
+export function findDuplicateObjects(root: IConstruct, documents: readonly RenderedDocument[]): Finding[] {
   const clusters = markedClusters(root);
   const several = clusters.length > 1;
   const first = new Map<string, ApiObject>();

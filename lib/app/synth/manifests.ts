@@ -2,7 +2,7 @@ import type { Chart } from 'cdk8s';
 import { Names, YamlOutputType } from 'cdk8s';
 import type { IConstruct } from 'constructs';
 
-import { streamText } from '../../core/output/yaml';
+import { serializeStream } from '../../core/output/yaml';
 import type { SecretValue } from '../../core/secrets/secret-value';
 import type { Reveal } from './pending-file';
 import { PendingFile } from './pending-file';
@@ -150,7 +150,7 @@ function pendingFile(
   markers: Markers,
 ): PendingFile {
   const produce = (reveal: Reveal): string =>
-    streamText(documents.map((d) => (isSecret(d) ? withSecrets(d.marked, markers, reveal) : d.manifest)));
+    serializeStream(documents.map((d) => (isSecret(d) ? withSecrets(d.marked, markers, reveal) : d.manifest)));
   const secrets = documents.flatMap((d) => d.secrets.map((secret) => ({ secret, scope: d.object ?? charts[0]! })));
   const file = {
     folder: 'manifests',

@@ -5,14 +5,14 @@ import { requireConstruct } from '../../core/construct-path';
 import { CORE } from '../../core/errors/codes';
 import { reasonOf, show, typeName } from '../../core/errors/format';
 import { APP } from '../codes';
-import { inOrder } from '../error-order';
+import { sortErrors } from '../error-order';
 import { writeOutput } from '../writer/write-output';
 import { Writer } from '../writer/writer';
 import { isStack } from './construct-index';
 import { validatePath } from './duplicates';
 import type { PendingFileProps } from './pending-file';
 import { PendingFile } from './pending-file';
-import { holdsPlaceholder, holdsTerraformText } from './value-resolver';
+import { hasPlaceholder, hasTerraformToken } from './value-resolver';
 
 // Read by the warning at process exit, which only has a reference to the app.
 const written = new WeakSet<IConstruct>();
@@ -36,7 +36,7 @@ export class OutputFiles {
   public static write(root: IConstruct, folder: string): void {
     const constructs = requireConstruct(root).node.findAll();
     requireFolder(folder);
-    const { pending: all, errors } = pendingFilesOf(constructs);
+    const { pending: all, errors } = toPendingFiles(constructs);
     const pending = all.filter((file) => file.folder === 'files');
     const secrets = pending
       .flatMap((file) => file.secrets)
@@ -57,7 +57,7 @@ export class OutputFiles {
       hash: () => d.publicHash(),
     }));
     const outputs = [{ home: folder, folders: [folder] }];
-    if (problems.length > 0) raise(joinErrors(inOrder(problems)));
+    if (problems.length > 0) raise(joinErrors(sortErrors(problems)));
     const plan = (): Writer[] => [new Writer(folder, [{ name: folder, files }], root)];
     writeOutput({ outputs, errors: [], holdsSecrets: false, plan, warn: () => undefined });
     written.add(root.node.root);
@@ -84,7 +84,7 @@ const OWNER_ONLY = 0o600;
 const OTHERS = 0o077;
 
 /** Converts the OutputFile constructs in a list to pending files. */
-export function pendingFilesOf(constructs: readonly IConstruct[]): { pending: PendingFile[]; errors: KvorumError[] } {
+export function toPendingFiles(constructs: readonly IConstruct[]): { pending: PendingFile[]; errors: KvorumError[] } {
   const pending: PendingFile[] = [];
   const errors: KvorumError[] = [];
   for (const file of constructs) {
@@ -99,7 +99,7 @@ export function pendingFilesOf(constructs: readonly IConstruct[]): { pending: Pe
 }
 
 function pendingFileOf(file: OutputFile, content: unknown): PendingFile {
-  if (holdsTerraformText(file.path)) refuseTerraform(file, 'path');
+  if (hasTerraformToken(file.path)) rejectTerraformValue(file, 'path');
   if (SecretValue.isSecretValue(content)) {
     const mode = file.mode ?? OWNER_ONLY;
     if ((mode & OTHERS) !== 0) {
@@ -125,11 +125,11 @@ function pendingFileOf(file: OutputFile, content: unknown): PendingFile {
     raise(new KvorumError(CORE.fileContent, file, { message, property: 'content' }));
   }
   const text = typeof content === 'string' ? content : Buffer.from(content).toString('latin1');
-  if (holdsPlaceholder(text)) {
+  if (hasPlaceholder(text)) {
     const message = 'a secret was converted to a string, and its value is lost';
     raise(new KvorumError(APP.secretAsText, file, { message, property: 'content' }));
   }
-  if (holdsTerraformText(text)) refuseTerraform(file, 'content');
+  if (hasTerraformToken(text)) rejectTerraformValue(file, 'content');
   return pendingFile(file, mode, () => content);
 }
 
@@ -162,7 +162,7 @@ function stackOf(file: OutputFile): IConstruct {
   return raise(new KvorumError(CORE.filePath, file, details));
 }
 
-function refuseTerraform(file: OutputFile, property: string): never {
+function rejectTerraformValue(file: OutputFile, property: string): never {
   const message = 'the content contains a value that is known only after terraform apply';
   return raise(new KvorumError(APP.tokenInManifest, file, { message, property }));
 }

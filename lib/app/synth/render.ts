@@ -7,7 +7,7 @@ import { isPlain } from '../../core/schema/check-schema';
 import { lostPart } from '../../core/schema/lost-text';
 import { APP } from '../codes';
 import type { Markers, ValueResolver } from './value-resolver';
-import { holdsPlaceholder, holdsReserved, holdsTerraformText, isTerraformNumber } from './value-resolver';
+import { hasPlaceholder, hasReservedChar, hasTerraformToken, isTerraformNumber } from './value-resolver';
 
 /** One document of a manifest file. */
 export interface RenderedDocument {
@@ -148,7 +148,7 @@ export class Renderer {
         const message = `the JSON patch of ${String(operation.path)} holds ${foreign.what}`;
         this.errors.push(new KvorumError(APP.notRenderable, object, { message }));
       }
-      if (!holdsSecret(operation.value)) continue;
+      if (!hasSecret(operation.value)) continue;
       const message = `the JSON patch of ${String(operation.path)} holds a secret`;
       this.errors.push(new KvorumError(APP.secretInPatch, object, { message }));
     }
@@ -184,9 +184,9 @@ export function withSecrets(json: unknown, markers: Markers, reveal: (secret: Se
 }
 
 /** Whether a value is, or holds, a secret. */
-export function holdsSecret(value: unknown, depth = 0): boolean {
+export function hasSecret(value: unknown, depth = 0): boolean {
   if (typeof value !== 'object' || value === null || depth > DEEPEST) return false;
-  return SecretValue.isSecretValue(value) || Object.values(value).some((inner) => holdsSecret(inner, depth + 1));
+  return SecretValue.isSecretValue(value) || Object.values(value).some((inner) => hasSecret(inner, depth + 1));
 }
 
 // Deeper than any manifest. A circular value stops here.
@@ -210,12 +210,12 @@ function inspect(json: unknown, markers: Markers): Inspection {
   const key: string[] = [];
   const above: unknown[] = [];
   const text = (value: string): void => {
-    if (!markers.isIn(value) && holdsReserved(value)) found.reserved.push([...key]);
+    if (!markers.isIn(value) && hasReservedChar(value)) found.reserved.push([...key]);
     const lost = lostPart(value);
     if (lost !== undefined) found.foreign.push({ key: [...key], what: lost });
     if (value.length < SHORTEST_TRACE) return;
-    if (holdsTerraformText(value)) found.terraform.push([...key]);
-    if (holdsPlaceholder(value)) found.placeholders.push([...key]);
+    if (hasTerraformToken(value)) found.terraform.push([...key]);
+    if (hasPlaceholder(value)) found.placeholders.push([...key]);
     if (!markers.isIn(value)) return;
     for (const secret of markers.find(value)) {
       if (secret === undefined) found.terraform.push([...key]);

@@ -12,7 +12,7 @@ export interface RevisedChart {
 }
 
 /** Applies a chart's revision, which replaces some of its objects. */
-export function revised(rendered: RenderedChart): RevisedChart {
+export function applyRevision(rendered: RenderedChart): RevisedChart {
   const { chart, documents } = rendered;
   const revision = revisionOf(chart);
   if (revision === undefined) return { rendered, files: [] };

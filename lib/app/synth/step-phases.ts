@@ -43,14 +43,14 @@ function phaseOf(cluster: IConstruct, step: ClusterStep): StepPhase {
     once,
     run,
     files: [...(run ?? []), ...files].flatMap((word) => (typeof word === 'string' ? [] : [word.file])),
-    applies: applies.flatMap((path) => appliedWith(cluster, path)),
+    applies: applies.flatMap((path) => chartsAppliedWith(cluster, path)),
     dependsOn: after.map(pathOf),
     until,
   };
 }
 
 /** Applying a cluster includes the charts next to it, such as the chart of its secrets. */
-function appliedWith(cluster: IConstruct, path: string): readonly string[] {
+function chartsAppliedWith(cluster: IConstruct, path: string): readonly string[] {
   if (path !== cluster.node.path) return [path];
   return [path, ...membersOf(cluster).map((member) => member.node.path)];
 }

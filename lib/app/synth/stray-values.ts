@@ -4,7 +4,7 @@ import { Construct } from 'constructs';
 
 import { KvorumError, SecretValue } from '../../core';
 import { APP } from '../codes';
-import { holdsPlaceholder } from './value-resolver';
+import { hasPlaceholder } from './value-resolver';
 
 // Deeper than any block of a provider.
 const DEEPEST = 20;
@@ -15,13 +15,13 @@ const DEEPEST = 20;
  *
  * It inspects an element's properties rather than its rendering, in which cdktf has already taken such objects apart.
  */
-export function strayValues(stack: IConstruct): KvorumError[] {
+export function findStrayValues(stack: IConstruct): KvorumError[] {
   const errors: KvorumError[] = [];
   for (const construct of stack.node.findAll()) {
     const seen = new Set<object>();
     const visit = (value: unknown, key: readonly string[]): void => {
       const property = key.join('.').replace(/^_/, '');
-      if (typeof value === 'string' && holdsPlaceholder(value)) {
+      if (typeof value === 'string' && hasPlaceholder(value)) {
         const message = 'a secret was converted to a string in a Terraform stack';
         errors.push(new KvorumError(APP.secretInTerraform, construct, { message, property }));
       }

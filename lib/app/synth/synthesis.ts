@@ -12,16 +12,16 @@ import { reportFile } from '../report';
 import type { OutputPlaces } from '../writer/output';
 import { ConstructIndex } from './construct-index';
 import { Dependencies } from './dependencies';
-import { duplicateObjects, validatePath } from './duplicates';
+import { findDuplicateObjects, validatePath } from './duplicates';
 import type { RenderedChart } from './manifests';
 import { layOut } from './manifests';
 import { SynthOrder } from './order';
-import { pendingFilesOf } from './output-files';
+import { toPendingFiles } from './output-files';
 import { PendingFile } from './pending-file';
 import { planPhases } from './phases';
 import type { RenderedDocument } from './render';
 import { Renderer } from './render';
-import { revised } from './revised-chart';
+import { applyRevision } from './revised-chart';
 import { stepPhases } from './step-phases';
 import { renderStacks } from './terraform';
 import type { TerraformHost } from './terraform-host';
@@ -76,11 +76,11 @@ function run(app: App, options: SynthesisOptions, earlier: readonly Finding[]): 
   const { documents, charts: made } = renderAll(tree, order, chartNumbers, renderer);
 
   return whileRendered(manifestsOf(tree, documents), () => {
-    const revisions = made.map(revised);
+    const revisions = made.map(applyRevision);
     const charts = revisions.map(({ rendered }) => rendered);
     const { type, extension, encryptionSecret } = options;
     const layout = { type, extension, encryptionSecret, numbered: dependencies.betweenCharts };
-    const files = pendingFilesOf(tree.constructs);
+    const files = toPendingFiles(tree.constructs);
     const pending = [
       ...layOut(charts, layout, markers),
       ...stacks.pending,
@@ -88,7 +88,7 @@ function run(app: App, options: SynthesisOptions, earlier: readonly Finding[]): 
       ...revisions.flatMap((revision) => revision.files),
     ];
     if (options.recordConstructMetadata) pending.push(constructMetadata(charts));
-    const extra = [...earlier, ...stacks.findings, ...duplicateObjects(app, [...documents.values()])];
+    const extra = [...earlier, ...stacks.findings, ...findDuplicateObjects(app, [...documents.values()])];
     const collected = collectFindings(app, extra, tree.constructs);
     const findings = { ...collected, warnings: [...collected.warnings].sort(byPathAndCode) };
     const plan = planPhases(tree, dependencies, chartNumbers, pending);
@@ -99,14 +99,14 @@ function run(app: App, options: SynthesisOptions, earlier: readonly Finding[]): 
     const ownFirst = [...pending].sort((a, b) => Number(a.sources.length > 0) - Number(b.sources.length > 0));
     for (const error of [...plan.problems, ...validatePath(ownFirst, options.places)]) errors.push(error);
     if (errors.length === 0) for (const error of contentErrors(pending)) errors.push(error);
-    for (const error of lateConstructs(app, tree)) errors.push(error);
+    for (const error of checkLateConstructs(app, tree)) errors.push(error);
     const named = errors.map((error) => withProp(app, error));
     return { files: pending, charts, findings, errors: named };
   });
 }
 
 /** Reports constructs that a lazy value, a check or a validation has added, because they are not in any file. */
-function lateConstructs(app: App, tree: ConstructIndex): KvorumError[] {
+function checkLateConstructs(app: App, tree: ConstructIndex): KvorumError[] {
   if (tree.isComplete()) return [];
   const now = new ConstructIndex(app).constructs;
   const known = new Set(tree.constructs);

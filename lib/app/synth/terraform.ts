@@ -9,11 +9,11 @@ import { KvorumError } from '../../core';
 import { reasonOf } from '../../core/errors/format';
 import { OWNER_ONLY } from '../../core/output/owner-only';
 import { APP } from '../codes';
-import { temporaryFolder } from '../writer/temporary-folder';
+import { createTemporaryFolder } from '../writer/temporary-folder';
 import { PendingFile } from './pending-file';
-import { strayValues } from './stray-values';
+import { findStrayValues } from './stray-values';
 import type { Stack, StackManifest, TerraformHost } from './terraform-host';
-import { holdsPlaceholder } from './value-resolver';
+import { hasPlaceholder } from './value-resolver';
 
 /** The result of rendering the stacks of a tree. */
 export interface RenderedStacks {
@@ -55,7 +55,7 @@ export function renderStacks(
     );
     return { pending: [], errors, findings: [] };
   }
-  const folder = temporaryFolder('kvorum-cdktf-');
+  const folder = createTemporaryFolder('kvorum-cdktf-');
   try {
     return new StackRun(cdktf.library, cdktf.version, folder, host).run(stacks);
   } finally {
@@ -89,7 +89,7 @@ class StackRun {
     const ownerOnly = ownerOnlyFiles(stacks);
     const pending = filesBelow(this.folder, '').map((path) => this.pendingFile(path, stacks, ownerOnly.has(path)));
     for (const file of pending) {
-      if (!holdsPlaceholder(Buffer.from(file.publicContent()).toString('latin1'))) continue;
+      if (!hasPlaceholder(Buffer.from(file.publicContent()).toString('latin1'))) continue;
       const message = `a secret was converted to a string and is in ${file.path}`;
       this.errors.push(new KvorumError(APP.secretInTerraform, file.sources[0], { message }));
     }
@@ -98,7 +98,7 @@ class StackRun {
 
   private prepare(stack: Stack): void {
     stack.cdktfVersion ??= this.version;
-    const stray = strayValues(stack);
+    const stray = findStrayValues(stack);
     if (stray.length > 0) {
       for (const error of stray) this.errors.push(error);
       this.failed.add(stack);

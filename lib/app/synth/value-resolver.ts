@@ -5,7 +5,7 @@ import type { ApiObject, IResolver, ResolutionContext } from 'cdk8s';
 import { SecretValue } from '../../core';
 import { LOST_KEY } from '../../core/schema/lost-text';
 
-export { holdsPlaceholder } from '../../core/secrets/secret-value';
+export { hasPlaceholder } from '../../core/secrets/secret-value';
 
 /** A failure of a lazy value, kept because cdk8s turns every error of an object into a single string. */
 export interface ResolveFailure {
@@ -59,12 +59,12 @@ const END = '\uE0F1';
 const TERRAFORM_VALUE = '<terraform>';
 
 /** Whether a string contains a character that is reserved for markers. */
-export function holdsReserved(text: string): boolean {
+export function hasReservedChar(text: string): boolean {
   return text.includes(RESERVED) || text.includes(END);
 }
 
 /** Whether a string is, or holds, a value that cdktf fills in later. */
-export function holdsTerraformText(text: string): boolean {
+export function hasTerraformToken(text: string): boolean {
   if (text.includes('{TfToken[')) return true;
   // A number token inside a string. Few strings contain a number of this size.
   return text.includes('e+') && [...text.matchAll(HUGE_NUMBER)].some(([number]) => isTerraformNumber(Number(number)));

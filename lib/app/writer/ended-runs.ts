@@ -29,7 +29,7 @@ export interface Output {
  *
  * @returns What was done, one sentence per run.
  */
-export function settleEndedRuns(outputs: readonly Output[]): string[] {
+export function settleKilledRuns(outputs: readonly Output[]): string[] {
   const roots = outputs.flatMap(({ folders }) => folders).filter((root) => OutputLock.hasRuns(root));
   if (roots.length === 0) return [];
   let lock: OutputLock;
@@ -60,7 +60,7 @@ export function settle(outputs: readonly Output[], lock: OutputLock): string[] {
       return main === undefined || journal === undefined ? [] : [finish(main, folders, journal)];
     });
     if (parts.length > 0) notes.push(`${CUT} while it was moving its files into place: ${parts.join('; ')}`);
-    else if (run.some(holdsFiles))
+    else if (run.some(hasFiles))
       notes.push(`${CUT} before it moved any file into place: its temporary files were removed`);
     for (const { folder } of run) {
       attempt(() => rmSync(folder, { recursive: true, force: true }));
@@ -176,7 +176,7 @@ function isFolder(path: string): boolean {
   return lstatSync(path, { throwIfNoEntry: false })?.isDirectory() === true;
 }
 
-function holdsFiles({ folder }: EndedRun): boolean {
+function hasFiles({ folder }: EndedRun): boolean {
   try {
     return isFolder(folder) && readdirSync(folder).length > 0;
   } catch {

@@ -76,7 +76,7 @@ export class GitWorktree {
 }
 
 function readRules(file: string): Rules | undefined {
-  const text = textOf(file);
+  const text = readFileText(file);
   if (text === undefined) return undefined;
   // Few programs need it.
   // eslint-disable-next-line @typescript-eslint/no-require-imports
@@ -86,17 +86,17 @@ function readRules(file: string): Rules | undefined {
 
 /** The folder with a worktree's index. In a linked worktree or a submodule, `.git` is a file. */
 function ownFolder(git: string): string {
-  const [, linked] = /^gitdir: (.*)/.exec(textOf(git) ?? '') ?? [];
+  const [, linked] = /^gitdir: (.*)/.exec(readFileText(git) ?? '') ?? [];
   return linked === undefined ? git : resolve(dirname(git), linked.trimEnd());
 }
 
 /** The folder that all worktrees of a repository share. */
 function commonFolder(git: string): string {
   const folder = ownFolder(git);
-  return resolve(folder, textOf(join(folder, 'commondir'))?.trim() ?? '.');
+  return resolve(folder, readFileText(join(folder, 'commondir'))?.trim() ?? '.');
 }
 
-function textOf(file: string): string | undefined {
+function readFileText(file: string): string | undefined {
   try {
     // Reading a pipe would block until something is written to it.
     return statSync(file).isFile() ? readFileSync(file, 'utf8') : undefined;

@@ -161,7 +161,7 @@ export class OutputFolder {
     for (let at = this.root; ; at = dirname(at)) {
       const here = lstatOf(at);
       if (here === undefined && at !== dirname(at)) continue;
-      if (!followed(at)?.isDirectory())
+      if (!followLinks(at)?.isDirectory())
         return this.problem(APP.notAFolder, `${this.name} cannot be a folder: ${at} is not a folder`);
       return isWritable(at) ? undefined : this.problem(APP.notWritable, `${this.name} cannot be written to`);
     }
@@ -187,7 +187,7 @@ export class OutputFolder {
         return this.problem(APP.leavesFolder, `${shown} is a symbolic link that leads out of ${this.name}`);
       }
       if (depth < parts.length) {
-        if (followed(this.absolute(here))?.isDirectory() !== true && !this.staleSet.has(here)) {
+        if (followLinks(this.absolute(here))?.isDirectory() !== true && !this.staleSet.has(here)) {
           return this.problem(APP.notAFolder, `${shown} is in the way: a folder is needed there`);
         }
       } else if (stat.isDirectory() ? !this.holdsOnlyStale(here) : !stat.isFile() && !stat.isSymbolicLink()) {
@@ -287,7 +287,7 @@ function lstatOf(path: string): Stats | undefined {
 }
 
 /** The target of a path, with links followed; undefined when it does not exist. */
-function followed(path: string): Stats | undefined {
+function followLinks(path: string): Stats | undefined {
   try {
     return statSync(path);
   } catch {

@@ -14,7 +14,7 @@ export function isOfVersion(record: unknown, known: number): record is Record<st
 }
 
 /** Converts an object to a map. `toItem` reads each value, and throws if it is invalid. */
-export function mapOf<T>(object: unknown, toItem: (value: unknown) => T): ReadonlyMap<string, T> {
+export function toMap<T>(object: unknown, toItem: (value: unknown) => T): ReadonlyMap<string, T> {
   if (!isRecord(object)) throw new Error(UNKNOWN_FORM);
   return new Map(Object.entries(object).map(([key, value]) => [key, toItem(value)]));
 }

@@ -10,7 +10,7 @@ import { APP } from '../codes';
  *
  * @throws KV1548
  */
-export function temporaryFolder(prefix: string): string {
+export function createTemporaryFolder(prefix: string): string {
   try {
     return mkdtempSync(join(tmpdir(), prefix));
   } catch (e) {

@@ -2,13 +2,13 @@ import type { KvorumError } from '../../core';
 import { joinErrors, raise } from '../../core';
 import { printWarning } from '../../core/errors/warn';
 import { APP } from '../codes';
-import { inOrder } from '../error-order';
+import { sortErrors } from '../error-order';
 import type { Output } from './ended-runs';
 import { rootsOf, settle } from './ended-runs';
 import { IgnoredSecrets } from './ignored-secrets';
 import type { OutputFolder } from './output-folder';
 import { OutputLock } from './output-lock';
-import { Writer, writeError } from './writer';
+import { writeError, Writer } from './writer';
 
 /** Input of `writeOutput`. */
 export interface OutputRequest {
@@ -30,13 +30,13 @@ export interface OutputRequest {
  * @throws KvorumError with all errors. Nothing is written in that case.
  */
 export function writeOutput(request: OutputRequest): readonly OutputFolder[] {
-  if (request.errors.length > 0) refuse([...request.errors, ...problemsOf(request.plan())]);
+  if (request.errors.length > 0) throwIfErrors([...request.errors, ...problemsOf(request.plan())]);
   let lock: OutputLock;
   try {
     lock = OutputLock.take(rootsOf(request.outputs));
   } catch (e) {
     // The folder's own problems explain the failure better than the lock error.
-    refuse(problemsOf(request.plan()));
+    throwIfErrors(problemsOf(request.plan()));
     throw writeError(e);
   }
   try {
@@ -49,8 +49,8 @@ export function writeOutput(request: OutputRequest): readonly OutputFolder[] {
 
 function write({ plan, warn, holdsSecrets }: OutputRequest, lock: OutputLock): readonly OutputFolder[] {
   const writers = plan();
-  refuse(problemsOf(writers));
-  refuse(writers.flatMap((writer) => writer.losses()));
+  throwIfErrors(problemsOf(writers));
+  throwIfErrors(writers.flatMap((writer) => writer.losses()));
   warn();
   const ignored = new IgnoredSecrets(holdsSecrets ? writers : []);
   for (const { type, message } of [...writers.flatMap((writer) => writer.warnings), ...ignored.warnings]) {
@@ -70,6 +70,6 @@ function problemsOf(writers: readonly Writer[]): KvorumError[] {
   return writers.flatMap((writer) => writer.problems());
 }
 
-function refuse(errors: readonly KvorumError[]): void {
-  if (errors.length > 0) raise(joinErrors(inOrder(errors)));
+function throwIfErrors(errors: readonly KvorumError[]): void {
+  if (errors.length > 0) raise(joinErrors(sortErrors(errors)));
 }

@@ -254,7 +254,7 @@ function stageFolder(
     const target = join(folder.root, file.path);
     needed.add(dirname(target));
     const content = file.content();
-    const temporary = namingFile(target, () => staged.stage(content, file.mode));
+    const temporary = withFileInErrors(target, () => staged.stage(content, file.mode));
     const move = { temporary, target, shown: join(folder.name, file.path) };
     return { path: file.path, hash: file.hash(), move };
   });
@@ -262,7 +262,7 @@ function stageFolder(
 }
 
 /** Adds the target path to file system errors, which name only the temporary file or no file at all. */
-function namingFile<T>(target: string, write: () => T): T {
+function withFileInErrors<T>(target: string, write: () => T): T {
   try {
     return write();
   } catch (e) {

@@ -2,7 +2,7 @@ import { existsSync, readFileSync, statSync } from 'node:fs';
 import { join, resolve } from 'node:path';
 
 import { reasonOf } from '../../core/errors/format';
-import { isInside, isOfVersion, isRecord, isTextList, mapOf, NewerRecordError, UNKNOWN_FORM } from './record-form';
+import { isInside, isOfVersion, isRecord, isTextList, NewerRecordError, toMap, UNKNOWN_FORM } from './record-form';
 
 /** Names of the lists, in the folder that keeps them. */
 export const LIST_NAME = '.written.json';
@@ -103,7 +103,7 @@ export class WrittenList {
       this.secret,
       [...current].map(([key, { secret: files }]) => [key, { files, made: [] }]),
     );
-    return { open: textOf(open), secret: secret.size === 0 ? undefined : textOf(secret) };
+    return { open: serializeApps(open), secret: secret.size === 0 ? undefined : serializeApps(secret) };
   }
 
   /** Keeps the entries for folders that this app no longer writes to, and for apps whose folder still exists. */
@@ -123,7 +123,7 @@ export class WrittenList {
 
 const VERSION = 1;
 
-function textOf(apps: Apps): string {
+function serializeApps(apps: Apps): string {
   const folderOf = ({ files, made }: WrittenFolder): object => ({
     files: sortedObject(files, (hash) => hash),
     ...(made.length > 0 ? { made: [...made].sort() } : {}),
@@ -150,7 +150,7 @@ function readList(path: string): Apps {
   }
   const list = parse(text);
   if (!isOfVersion(list, VERSION)) throw new Error(UNKNOWN_FORM);
-  return mapOf(list.apps, (folders) => mapOf(folders, toFolder));
+  return toMap(list.apps, (folders) => toMap(folders, toFolder));
 }
 
 function parse(text: string): unknown {
@@ -163,7 +163,7 @@ function parse(text: string): unknown {
 
 function toFolder(folder: unknown): WrittenFolder {
   if (!isRecord(folder)) throw new Error(UNKNOWN_FORM);
-  const files = mapOf(folder.files, (hash) => {
+  const files = toMap(folder.files, (hash) => {
     if (typeof hash !== 'string') throw new Error(UNKNOWN_FORM);
     return hash;
   });

@@ -14,7 +14,7 @@ const FULL = ['get', 'list', 'watch', 'create', 'update', 'patch', 'delete', 'de
 /** The verbs of most subresources. */
 const PART = ['get', 'update', 'patch'];
 
-function namespaced(subresources: Subresources = {}, verbs: readonly string[] = FULL): ApiResource {
+function namespacedResource(subresources: Subresources = {}, verbs: readonly string[] = FULL): ApiResource {
   return { namespaced: true, verbs, subresources };
 }
 
@@ -28,12 +28,12 @@ function clusterScoped(subresources: Subresources = {}, verbs: readonly string[]
  */
 export const API_RESOURCES: Readonly<Record<string, Readonly<Record<string, ApiResource>>>> = {
   '': {
-    bindings: namespaced({}, ['create']),
+    bindings: namespacedResource({}, ['create']),
     componentstatuses: clusterScoped({}, ['get', 'list']),
-    configmaps: namespaced(),
-    endpoints: namespaced(),
-    events: namespaced(),
-    limitranges: namespaced(),
+    configmaps: namespacedResource(),
+    endpoints: namespacedResource(),
+    events: namespacedResource(),
+    limitranges: namespacedResource(),
     namespaces: clusterScoped({ finalize: ['update'], status: PART }, [
       'get',
       'list',
@@ -44,9 +44,9 @@ export const API_RESOURCES: Readonly<Record<string, Readonly<Record<string, ApiR
       'delete',
     ]),
     nodes: clusterScoped({ proxy: ['get', 'create', 'update', 'patch', 'delete'], status: PART }),
-    persistentvolumeclaims: namespaced({ status: PART }),
+    persistentvolumeclaims: namespacedResource({ status: PART }),
     persistentvolumes: clusterScoped({ status: PART }),
-    pods: namespaced({
+    pods: namespacedResource({
       attach: ['get', 'create'],
       binding: ['create'],
       ephemeralcontainers: PART,
@@ -58,12 +58,12 @@ export const API_RESOURCES: Readonly<Record<string, Readonly<Record<string, ApiR
       resize: PART,
       status: PART,
     }),
-    podtemplates: namespaced(),
-    replicationcontrollers: namespaced({ scale: PART, status: PART }),
-    resourcequotas: namespaced({ status: PART }),
-    secrets: namespaced(),
-    serviceaccounts: namespaced({ token: ['create'] }),
-    services: namespaced({ proxy: ['get', 'create', 'update', 'patch', 'delete'], status: PART }),
+    podtemplates: namespacedResource(),
+    replicationcontrollers: namespacedResource({ scale: PART, status: PART }),
+    resourcequotas: namespacedResource({ status: PART }),
+    secrets: namespacedResource(),
+    serviceaccounts: namespacedResource({ token: ['create'] }),
+    services: namespacedResource({ proxy: ['get', 'create', 'update', 'patch', 'delete'], status: PART }),
   },
   'admissionregistration.k8s.io': {
     mutatingwebhookconfigurations: clusterScoped(),
@@ -78,40 +78,40 @@ export const API_RESOURCES: Readonly<Record<string, Readonly<Record<string, ApiR
     apiservices: clusterScoped({ status: PART }),
   },
   apps: {
-    controllerrevisions: namespaced(),
-    daemonsets: namespaced({ status: PART }),
-    deployments: namespaced({ scale: PART, status: PART }),
-    replicasets: namespaced({ scale: PART, status: PART }),
-    statefulsets: namespaced({ scale: PART, status: PART }),
+    controllerrevisions: namespacedResource(),
+    daemonsets: namespacedResource({ status: PART }),
+    deployments: namespacedResource({ scale: PART, status: PART }),
+    replicasets: namespacedResource({ scale: PART, status: PART }),
+    statefulsets: namespacedResource({ scale: PART, status: PART }),
   },
   'authentication.k8s.io': {
     selfsubjectreviews: clusterScoped({}, ['create']),
     tokenreviews: clusterScoped({}, ['create']),
   },
   'authorization.k8s.io': {
-    localsubjectaccessreviews: namespaced({}, ['create']),
+    localsubjectaccessreviews: namespacedResource({}, ['create']),
     selfsubjectaccessreviews: clusterScoped({}, ['create']),
     selfsubjectrulesreviews: clusterScoped({}, ['create']),
     subjectaccessreviews: clusterScoped({}, ['create']),
   },
   autoscaling: {
-    horizontalpodautoscalers: namespaced({ status: PART }),
+    horizontalpodautoscalers: namespacedResource({ status: PART }),
   },
   batch: {
-    cronjobs: namespaced({ status: PART }),
-    jobs: namespaced({ status: PART }),
+    cronjobs: namespacedResource({ status: PART }),
+    jobs: namespacedResource({ status: PART }),
   },
   'certificates.k8s.io': {
     certificatesigningrequests: clusterScoped({ approval: PART, status: PART }),
   },
   'coordination.k8s.io': {
-    leases: namespaced(),
+    leases: namespacedResource(),
   },
   'discovery.k8s.io': {
-    endpointslices: namespaced(),
+    endpointslices: namespacedResource(),
   },
   'events.k8s.io': {
-    events: namespaced(),
+    events: namespacedResource(),
   },
   'flowcontrol.apiserver.k8s.io': {
     flowschemas: clusterScoped({ status: PART }),
@@ -119,27 +119,27 @@ export const API_RESOURCES: Readonly<Record<string, Readonly<Record<string, ApiR
   },
   'networking.k8s.io': {
     ingressclasses: clusterScoped(),
-    ingresses: namespaced({ status: PART }),
+    ingresses: namespacedResource({ status: PART }),
     ipaddresses: clusterScoped(),
-    networkpolicies: namespaced(),
+    networkpolicies: namespacedResource(),
     servicecidrs: clusterScoped({ status: PART }),
   },
   'node.k8s.io': {
     runtimeclasses: clusterScoped(),
   },
   policy: {
-    poddisruptionbudgets: namespaced({ status: PART }),
+    poddisruptionbudgets: namespacedResource({ status: PART }),
   },
   'rbac.authorization.k8s.io': {
     clusterrolebindings: clusterScoped(),
     clusterroles: clusterScoped(),
-    rolebindings: namespaced(),
-    roles: namespaced(),
+    rolebindings: namespacedResource(),
+    roles: namespacedResource(),
   },
   'resource.k8s.io': {
     deviceclasses: clusterScoped(),
-    resourceclaims: namespaced({ status: PART }),
-    resourceclaimtemplates: namespaced(),
+    resourceclaims: namespacedResource({ status: PART }),
+    resourceclaimtemplates: namespacedResource(),
     resourceslices: clusterScoped(),
   },
   'scheduling.k8s.io': {
@@ -148,7 +148,7 @@ export const API_RESOURCES: Readonly<Record<string, Readonly<Record<string, ApiR
   'storage.k8s.io': {
     csidrivers: clusterScoped(),
     csinodes: clusterScoped(),
-    csistoragecapacities: namespaced(),
+    csistoragecapacities: namespacedResource(),
     storageclasses: clusterScoped(),
     volumeattachments: clusterScoped({ status: PART }),
     volumeattributesclasses: clusterScoped(),

@@ -23,7 +23,7 @@ const LISTS = ['users', 'userGroups', 'verbs', 'namespaces', 'nonResourceURLs'] 
  * @param entries The findings of the entry lints. One dead entry among others is harmless, but a list of only dead
  * entries disables the rule.
  */
-export function deadRules(
+export function findDeadRules(
   policy: AuditPolicySpec,
   entries: readonly Diagnostic<PolicyPlace>[],
 ): readonly Diagnostic<PolicyPlace>[] {

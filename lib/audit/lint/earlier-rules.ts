@@ -1,5 +1,5 @@
 import type { AuditPolicySpec, AuditRuleProps } from '../model';
-import { NAME_LISTS, resourceKey, WideRule, widerResources } from './covers';
+import { NAME_LISTS, resourceKey, widerResources, WideRule } from './covers';
 import { Prefixes } from './prefixes';
 import { onceFor } from '../../core/once-for';
 
@@ -29,7 +29,7 @@ const LIMITS = {
   paths: ({ namespaces = [], resources = [], nonResourceURLs = [] }: AuditRuleProps): readonly string[] =>
     namespaces.length + resources.length > 0
       ? []
-      : nonResourceURLs.map((path) => (path.endsWith('*') ? path.slice(0, -1) : exactly(path))),
+      : nonResourceURLs.map((path) => (path.endsWith('*') ? path.slice(0, -1) : exactPathKey(path))),
 };
 type List = keyof typeof LIMITS;
 
@@ -69,7 +69,7 @@ class EarlierRules {
   private *conditionsFor(rule: AuditRuleProps): Generator<readonly Places[]> {
     const { resources = [], nonResourceURLs = [] } = rule;
     for (const list of NAME_LISTS) yield* this.having(list, rule[list] ?? [], (name) => [name]);
-    yield* this.having('paths', nonResourceURLs, (path) => [exactly(path), ...this.prefixesOf(path)]);
+    yield* this.having('paths', nonResourceURLs, (path) => [exactPathKey(path), ...this.prefixesOf(path)]);
     const objects = resources.flatMap(({ resourceNames = [] }) => resourceNames);
     yield* this.having('objects', objects, (name) => [name]);
     const patterns = resources.flatMap(({ group = '', resources: own = [] }) =>
@@ -144,7 +144,7 @@ function namesIn(list: (typeof NAME_LISTS)[number]) {
 }
 
 /** The key of an exact path. Keys of path prefixes begin with a slash instead. */
-function exactly(path: string): string {
+function exactPathKey(path: string): string {
   return `=${path}`;
 }
 

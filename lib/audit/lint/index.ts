@@ -2,7 +2,7 @@ import type { Diagnostic } from '../../core/errors/diagnostic';
 import type { AuditPolicySpec } from '../model';
 import type { PolicyPlace } from '../policy-place';
 import { BODY_LINTS } from './bodies';
-import { deadRules } from './dead-rules';
+import { findDeadRules } from './dead-rules';
 import { GAP_LINTS } from './gaps';
 import { IDENTITY_LINTS } from './identities';
 import { KNOWN_LINTS } from './known';
@@ -20,7 +20,7 @@ export function lintPolicy(policy: AuditPolicySpec): readonly Diagnostic<PolicyP
   return [
     ...runLints(REACH_LINTS, policy),
     ...entries,
-    ...deadRules(policy, entries),
+    ...findDeadRules(policy, entries),
     ...runLints(OTHER_LINTS, policy),
   ];
 }

@@ -1,4 +1,4 @@
-import { closest, show } from '../../core/errors/format';
+import { findClosest, show } from '../../core/errors/format';
 import type { AuditResources, AuditRuleSpec } from '../model';
 import type { ApiResource } from './api-resources';
 import { API_RESOURCES, PATH_VERBS, RESOURCE_VERBS } from './api-resources';
@@ -50,7 +50,7 @@ const VERB = ruleLint(
     const known = isOfPaths ? PATH_VERBS : isOfResources ? RESOURCE_VERBS : [...RESOURCE_VERBS, ...PATH_VERBS];
     (rule.verbs ?? []).forEach((verb, i) => {
       if (known.includes(verb) || verb.includes('*')) return;
-      const guess = closest(verb, known);
+      const guess = findClosest(verb, known);
       const meant = Object.hasOwn(MEANT_VERBS, verb) && !isOfPaths ? MEANT_VERBS[verb] : undefined;
       report(['verbs', i], {
         message: 'requests do not have this verb',
@@ -100,7 +100,7 @@ function resourceFix(named: Named): string | undefined {
   if (resource === '*') return 'write *';
   const known = knownResource(named);
   if (known !== undefined) {
-    const guess = closest(subresource, Object.keys(known.subresources));
+    const guess = findClosest(subresource, Object.keys(known.subresources));
     return guess === undefined ? undefined : `did you mean ${resource}/${guess}?`;
   }
   const lower = resource.toLowerCase();
@@ -110,7 +110,7 @@ function resourceFix(named: Named): string | undefined {
     const home = Object.entries(API_RESOURCES).find(([, resources]) => Object.hasOwn(resources, name))?.[0];
     if (home !== undefined) return `did you mean ${name} of ${home === '' ? 'the core group' : `the group ${home}`}?`;
   }
-  const guess = closest(lower, Object.keys(API_RESOURCES[group] ?? {}));
+  const guess = findClosest(lower, Object.keys(API_RESOURCES[group] ?? {}));
   return guess === undefined ? undefined : `did you mean ${guess}?`;
 }
 
@@ -127,7 +127,7 @@ const GROUP = ruleLint(
     (rule.resources ?? []).forEach(({ group = '' }, i) => {
       if (group === '' || group === '*' || group.includes('.') || API_RESOURCES[group] !== undefined) return;
       const groups = Object.keys(API_RESOURCES);
-      const guess = groups.find((name) => name.startsWith(`${group}.`)) ?? closest(group, groups);
+      const guess = groups.find((name) => name.startsWith(`${group}.`)) ?? findClosest(group, groups);
       const fix = Object.hasOwn(MEANT_GROUPS, group) ? MEANT_GROUPS[group] : undefined;
       report(['resources', i, 'group'], {
         message: 'API servers do not have such a group',

@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../core/errors/diagnostic';
-import { closest, show } from '../../core/errors/format';
+import { findClosest, show } from '../../core/errors/format';
 import { BALANCER_FILE } from './codes';
 
 /** The position of a diagnostic in a configuration file. */
@@ -16,7 +16,7 @@ export interface ConfigLine {
 }
 
 /** Splits a file into its non-empty lines. A word that starts with one of `comments` ends its line. */
-export function configLines(text: string, word: RegExp, comments: string): readonly ConfigLine[] {
+export function splitConfigLines(text: string, word: RegExp, comments: string): readonly ConfigLine[] {
   return [...text.matchAll(/[^\r\n]+/g)].flatMap(({ 0: line, index }) => {
     const all = [...line.matchAll(word)];
     const comment = all.findIndex(([one]) => comments.includes(one.charAt(0)));
@@ -54,7 +54,7 @@ export class ConfigNotes {
   /** Records a line whose keyword is not in `known`. */
   public addUnknown(line: ConfigLine, keyword: string, known: readonly string[]): void {
     this.unknown.push(line);
-    const guess = closest(keyword, known);
+    const guess = findClosest(keyword, known);
     if (guess === undefined || guess === keyword) return;
     const details = { message: `the keyword ${show(keyword)} is unknown`, fix: `did you mean ${guess}?` };
     this.problems.push({ type: BALANCER_FILE.misspelled, details, span: line });

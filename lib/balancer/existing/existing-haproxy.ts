@@ -1,13 +1,13 @@
 import type { Construct } from 'constructs';
 
 import { OutputFile } from '../../core/output/output-file';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { configurationAdvice } from '../haproxy/advice';
 import { configurationText } from '../haproxy/lines';
 import type { HaproxyProps } from '../haproxy/sections';
 import { PROPS } from '../haproxy/tables';
 import { validateConfiguration } from '../haproxy/validate';
-import { validateFatal, reportTolerated } from './tolerated';
+import { reportTolerated, validateFatal } from './tolerated';
 
 /**
  * An haproxy configuration that is already in use. It takes the props of `Haproxy`, but problems that do not stop
@@ -18,7 +18,7 @@ export class ExistingHaproxy {
 
   /** @throws KV12xx for invalid props, KV60xx for settings that haproxy rejects. */
   public constructor(props: HaproxyProps) {
-    this.props = checkedProps('', PROPS, props, (given) => validateFatal(validateConfiguration(given)));
+    this.props = checkProps('', PROPS, props, (given) => validateFatal(validateConfiguration(given)));
   }
 
   /**

@@ -2,14 +2,14 @@ import type { Construct } from 'constructs';
 
 import { OutputFile } from '../../core/output/output-file';
 import type { Fields } from '../../core/schema/fields-at';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import type { ObjectSchema } from '../../core/schema/schema';
 import { object } from '../../core/schema/schema';
 import { SecretValue } from '../../core/secrets/secret-value';
-import { block } from '../keepalived/vrrp-instance';
+import { renderBlock } from '../keepalived/vrrp-instance';
 import type { ExistingKeepalivedProps } from './keepalived-props';
 import { KEEPALIVED_FILE } from './keepalived-props';
-import { validateFatal, reportTolerated } from './tolerated';
+import { reportTolerated, validateFatal } from './tolerated';
 import { validateHost } from './validate-keepalived';
 
 /**
@@ -23,7 +23,7 @@ export class ExistingKeepalived {
 
   /** @throws KV12xx for invalid props, KV61xx for a configuration that cannot work. */
   public constructor(props: ExistingKeepalivedProps) {
-    this.#props = checkedProps('', object<ExistingKeepalivedProps>(KEEPALIVED_FILE), props, (given) =>
+    this.#props = checkProps('', object<ExistingKeepalivedProps>(KEEPALIVED_FILE), props, (given) =>
       validateFatal(validateHost(given)),
     );
   }
@@ -64,12 +64,12 @@ function linesOf(table: ObjectSchema['fields'], fields: Fields, passwords: strin
     if (value === undefined || value === false || keyword === 'name') return [];
     if (keyword === 'extra') return value as readonly string[];
     if (shape.type === 'secret') return [`${keyword} ${passwords.shift()}`];
-    if (shape.type === 'object') return block(keyword, linesOf(shape.fields, value as Fields, passwords));
+    if (shape.type === 'object') return renderBlock(keyword, linesOf(shape.fields, value as Fields, passwords));
     if (shape.type !== 'list') return [value === true ? keyword : `${keyword} ${value as string}`];
     const { item } = shape;
-    if (item.type !== 'object') return block(keyword, value as readonly string[]);
+    if (item.type !== 'object') return renderBlock(keyword, value as readonly string[]);
     return (value as readonly Fields[]).flatMap((one) =>
-      block(`${keyword} ${String(one.name)}`, linesOf(item.fields, one, passwords)),
+      renderBlock(`${keyword} ${String(one.name)}`, linesOf(item.fields, one, passwords)),
     );
   });
 }

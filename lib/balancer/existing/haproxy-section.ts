@@ -12,7 +12,7 @@ export type SectionType = 'global' | 'defaults' | 'frontends' | 'backends';
 type Draft = Record<string, unknown>;
 
 /** The schema at a path of fields. For a list, the schema of its items. */
-export function shapeAt(...path: readonly string[]): AnySchema | undefined {
+export function schemaAt(...path: readonly string[]): AnySchema | undefined {
   return path.reduce<AnySchema | undefined>((at, key) => {
     const shape = at?.type === 'object' && Object.hasOwn(at.fields, key) ? at.fields[key]!.shape : undefined;
     return shape?.type === 'list' ? shape.item : shape;
@@ -57,7 +57,7 @@ export class SectionReader {
     const isOfCheck = ({ words }: ConfigLine): boolean =>
       words[0] === 'http-check' || (words[0] === 'option' && words[1] === 'httpchk');
     const requests = checkRequests(lines.filter(isOfCheck));
-    const hasCheck = requests?.every((request) => fits(shapeAt(this.type, 'httpchk'), request)) === true;
+    const hasCheck = requests?.every((request) => fits(schemaAt(this.type, 'httpchk'), request)) === true;
     if (hasCheck) this.fields.httpchk = requests;
     for (const line of lines) {
       if (hasCheck && isOfCheck(line)) continue;
@@ -76,7 +76,7 @@ export class SectionReader {
     const path = keyword === 'option' || keyword === 'timeout' ? [keyword, first] : [keyword];
     const watched = /^monitor fail if \{ nbsrv\(([\w.-]+)\) lt (\d+) \}$/.exec(line.words.join(' '));
     if (watched !== null) return this.set(['monitor-fail'], { nbsrv: watched[1], lt: Number(watched[2]) }, line);
-    const shape = OWN_FIELDS.includes(keyword) ? undefined : shapeAt(this.type, ...path);
+    const shape = OWN_FIELDS.includes(keyword) ? undefined : schemaAt(this.type, ...path);
     if (shape === undefined) {
       this.notes.addUnknown(line, keyword, KNOWN);
       return this.add('extra', line.words.join(' '), line);
@@ -118,7 +118,7 @@ export class SectionReader {
     const format = rest[0] === 'format' ? rest[1] : undefined;
     const [facility, level, more] = rest.slice(format === undefined ? 0 : 2);
     const log = { target, format, facility, level };
-    if (!fits(shapeAt('global', 'log'), log)) return false;
+    if (!fits(schemaAt('global', 'log'), log)) return false;
     this.fields.log = [...itemsAt(this.fields, 'log'), log];
     return more === undefined;
   }
@@ -137,7 +137,7 @@ export class SectionReader {
     for (let i = 0; i < words.length; i++) {
       const word = words[i]!;
       const key = word.replace(/^no-/, '');
-      const shape = shapeAt('backends', 'default-server', key);
+      const shape = schemaAt('backends', 'default-server', key);
       const value = shape === undefined || shape.type === 'boolean' ? key === word : valueOf(shape, words[++i] ?? '');
       if (word === 'check-ssl' || word === 'ssl') this.checkedByTls.push(line);
       if (fits(shape, value)) options[key] = value;
@@ -147,7 +147,7 @@ export class SectionReader {
   }
 
   private set(path: readonly string[], value: unknown, line: ConfigLine): boolean {
-    if (!fits(shapeAt(this.type, ...path), value)) return false;
+    if (!fits(schemaAt(this.type, ...path), value)) return false;
     const [key = '', inner] = path;
     this.fields[key] = inner === undefined ? value : { ...fieldsAt(this.fields, key), [inner]: value };
     this.notes.places.set([this.at, ...path].join('.'), line);
@@ -155,7 +155,7 @@ export class SectionReader {
   }
 
   private add(key: string, item: unknown, line: ConfigLine): boolean {
-    if (!fits(shapeAt(this.type, key), item)) return false;
+    if (!fits(schemaAt(this.type, key), item)) return false;
     const items = (this.fields[key] ??= []) as unknown[];
     this.notes.places.set(`${this.at}.${key}[${items.push(item) - 1}]`, line);
     return true;

@@ -9,9 +9,9 @@ import type { HaproxyProps } from '../haproxy/sections';
 import { validateConfiguration } from '../haproxy/validate';
 import { BALANCER_FILE } from './codes';
 import type { ConfigLine } from './config-notes';
-import { configLines, ConfigNotes } from './config-notes';
+import { ConfigNotes, splitConfigLines } from './config-notes';
 import type { SectionType } from './haproxy-section';
-import { SectionReader, shapeAt } from './haproxy-section';
+import { schemaAt, SectionReader } from './haproxy-section';
 import { asInUse } from './tolerated';
 
 /** haproxy.cfg as a model. */
@@ -111,7 +111,7 @@ export function readHaproxy(text: string): HaproxyReading {
 
 function sectionsOf(text: string, notes: ConfigNotes): readonly Section[] {
   const sections: Section[] = [];
-  for (const line of configLines(text, WORD, '#')) {
+  for (const line of splitConfigLines(text, WORD, '#')) {
     const [keyword = ''] = line.words;
     if (SECTIONS.includes(keyword)) sections.push({ header: line, lines: [] });
     else if (keyword.startsWith('.')) notes.unfit.push(line);
@@ -127,7 +127,7 @@ function sectionsOf(text: string, notes: ConfigNotes): readonly Section[] {
 }
 
 function belongsTo(type: SectionType, { words }: ConfigLine): boolean {
-  return shapeAt(type, ...keywordOf(words.join(' ')).split(' ')) !== undefined;
+  return schemaAt(type, ...keywordOf(words.join(' ')).split(' ')) !== undefined;
 }
 
 /** Moves TLS from each server to the check requests, where the model has it. Returns whether any server used it. */

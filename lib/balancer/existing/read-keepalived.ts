@@ -6,7 +6,7 @@ import type { AnySchema, ObjectSchema } from '../../core/schema/schema';
 import { object } from '../../core/schema/schema';
 import { BALANCER_FILE } from './codes';
 import type { ConfigLine } from './config-notes';
-import { configLines, ConfigNotes } from './config-notes';
+import { ConfigNotes, splitConfigLines } from './config-notes';
 import type { ExistingKeepalivedProps } from './keepalived-props';
 import { KEEPALIVED_FILE } from './keepalived-props';
 import { asInUse } from './tolerated';
@@ -34,9 +34,9 @@ const DEEPEST = 20;
 /** Parses and validates a keepalived configuration. */
 export function readKeepalived(text: string): KeepalivedReading {
   const notes = new ConfigNotes();
-  const lines = configLines(text, WORD, '#!');
-  const statements = statementsOf(lines, notes);
-  const fields = fieldsOf(KEEPALIVED_FILE, statements, '', notes);
+  const lines = splitConfigLines(text, WORD, '#!');
+  const statements = parseStatements(lines, notes);
+  const fields = readFields(KEEPALIVED_FILE, statements, '', notes);
   const props = { ...fields, vrrp_instance: itemsAt(fields, 'vrrp_instance') } as ExistingKeepalivedProps;
   // Other files, conditions and variables may supply whatever seems to be missing.
   const directives = lines.filter(
@@ -52,7 +52,7 @@ export function readKeepalived(text: string): KeepalivedReading {
   return { props, notes, isSound: problems.length === 0 };
 }
 
-function statementsOf(lines: readonly ConfigLine[], notes: ConfigNotes): readonly Statement[] {
+function parseStatements(lines: readonly ConfigLine[], notes: ConfigNotes): readonly Statement[] {
   const top: Statement[] = [];
   const open: Statement[] = [];
   const broken = (span: ConfigLine, message: string): readonly Statement[] => {
@@ -79,7 +79,7 @@ function statementsOf(lines: readonly ConfigLine[], notes: ConfigNotes): readonl
   return open.length === 0 ? top : broken(open.at(-1)!, 'this block is not closed');
 }
 
-function fieldsOf(
+function readFields(
   table: ObjectSchema['fields'],
   statements: readonly Statement[],
   at: string,
@@ -105,12 +105,12 @@ function fieldsOf(
         const place = `${property}[${items.length}]`;
         notes.places.set(place, item);
         if (shape.item.type === 'object')
-          items.push({ name: rest[0], ...fieldsOf(shape.item.fields, block, place, notes) });
+          items.push({ name: rest[0], ...readFields(shape.item.fields, block, place, notes) });
         else for (const line of linesOf(item)) items.push(line);
       }
       // keepalived ignores a script that comes after its instance, and the model writes scripts first.
       if (keyword === 'vrrp_script' && 'vrrp_instance' in fields) notes.unfit.push(statement);
-    } else if (shape.type === 'object') fields[keyword] = fieldsOf(shape.fields, block, property, notes);
+    } else if (shape.type === 'object') fields[keyword] = readFields(shape.fields, block, property, notes);
     else fields[keyword] = scalarOf(shape, rest.join(' '));
   }
   return fields;

@@ -4,7 +4,7 @@ import { HAPROXY } from '../codes';
 import { keywordOf } from '../extra-lines';
 import { STATS_BIND, STATS_NAME } from './lines';
 import type { HaproxyBackend, HaproxyDefaults, HaproxyProps } from './sections';
-import { effective } from './validate-server';
+import { effectiveOptions } from './validate-server';
 
 /** Advice about a configuration, reported where the configuration is used. */
 export interface BalancerAdvice {
@@ -37,7 +37,7 @@ function nameAdvice({ frontends, backends = [], stats }: HaproxyProps): readonly
 
 function checkAdvice(backend: HaproxyBackend, property: string, defaults: HaproxyDefaults): readonly BalancerAdvice[] {
   const requests = backend.httpchk ?? defaults.httpchk;
-  const servers = backend.server.map((server) => effective(server, backend, defaults));
+  const servers = backend.server.map((server) => effectiveOptions(server, backend, defaults));
   const extra = [...(backend.extra ?? []), ...(defaults.extra ?? [])].map(keywordOf);
   const isBlind = requests === undefined && !extra.some((keyword) => HTTP_CHECKS.includes(keyword));
   if (isBlind || servers.some(({ check }) => check !== true)) {
@@ -66,7 +66,7 @@ function plainCheckAdvice(
       ? plainExtraCheck([...(backend.extra ?? []), ...(defaults.extra ?? [])])
       : requests.find(({ ssl, status }) => ssl !== true && ![status].flat().includes(400))?.uri;
   const server = backend.server.find(
-    (one) => TLS_PORTS.includes(one.port) && effective(one, backend, defaults).check === true,
+    (one) => TLS_PORTS.includes(one.port) && effectiveOptions(one, backend, defaults).check === true,
   );
   if (plain === undefined || server === undefined) return [];
   const message = `checks of ${backend.name} connect to port ${server.port} without TLS`;

@@ -10,7 +10,7 @@ import { configurationText, STATS_BIND } from './lines';
 import type { HaproxyProps } from './sections';
 import { PROPS } from './tables';
 import { validateConfiguration } from './validate';
-import { effective } from './validate-server';
+import { effectiveOptions } from './validate-server';
 
 const MARK = Symbol.for('kvorum/Haproxy');
 
@@ -81,7 +81,7 @@ export class Haproxy {
   public _caFiles(): readonly string[] {
     const { defaults = {}, backends = [] } = this.props;
     const files = backends.flatMap((backend) =>
-      backend.server.flatMap((server) => effective(server, backend, defaults)['ca-file'] ?? []),
+      backend.server.flatMap((server) => effectiveOptions(server, backend, defaults)['ca-file'] ?? []),
     );
     return [...new Set(files)].sort();
   }

@@ -2,14 +2,7 @@ import type { HaproxyGlobal, HaproxyLog } from './global';
 import type { HaproxyForwardFor, HaproxyOptions } from './options';
 import { withOptionsTurnedOff } from './options-turned-off';
 import type { HaproxyCheckRequest, HaproxyServer, HaproxyServerOptions } from './server';
-import type {
-  HaproxyBackend,
-  HaproxyDefaults,
-  HaproxyFrontend,
-  HaproxyMonitorFail,
-  HaproxyProps,
-  HaproxyStats,
-} from './sections';
+import type { HaproxyBackend, HaproxyDefaults, HaproxyFrontend, HaproxyMonitorFail, HaproxyProps, HaproxyStats } from './sections';
 
 /** Writes the lines of one keyword. */
 type Write<T> = (value: T, keyword: string) => readonly string[];
@@ -100,10 +93,10 @@ const BACKEND: Keywords<HaproxyBackend> = {
 export function configurationText(props: HaproxyProps): string {
   const { global, defaults, frontends, backends = [], stats } = withOptionsTurnedOff(props);
   return [
-    ...(global === undefined ? [] : [section('global', GLOBAL, global)]),
-    ...(defaults === undefined ? [] : [section('defaults', DEFAULTS, defaults)]),
-    ...frontends.map((frontend) => section(`frontend ${frontend.name}`, FRONTEND, frontend)),
-    ...backends.map((backend) => section(`backend ${backend.name}`, BACKEND, backend)),
+    ...(global === undefined ? [] : [renderSection('global', GLOBAL, global)]),
+    ...(defaults === undefined ? [] : [renderSection('defaults', DEFAULTS, defaults)]),
+    ...frontends.map((frontend) => renderSection(`frontend ${frontend.name}`, FRONTEND, frontend)),
+    ...backends.map((backend) => renderSection(`backend ${backend.name}`, BACKEND, backend)),
     ...(stats === undefined ? [] : [statsSection(stats)]),
   ].join('\n');
 }
@@ -120,7 +113,7 @@ function statsSection({ bind = STATS_BIND, uri = '/stats', refresh }: HaproxySta
   return sectionText(`frontend ${STATS_NAME}`, [`bind ${bind}`, ...words]);
 }
 
-function section<T extends object>(header: string, keywords: Keywords<T>, value: T): string {
+function renderSection<T extends object>(header: string, keywords: Keywords<T>, value: T): string {
   const written = Object.entries(keywords).flatMap(([keyword, write]) => {
     const given = value[keyword as keyof T];
     return given === undefined ? [] : (write as Write<unknown>)(given, keyword);

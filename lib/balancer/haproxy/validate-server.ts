@@ -1,6 +1,6 @@
 import { CORE } from '../../core/errors/codes';
 import type { Diagnostic } from '../../core/errors/diagnostic';
-import { problem, patternProblem } from '../../core/errors/diagnostic';
+import { patternProblem, problem } from '../../core/errors/diagnostic';
 import { DnsName } from '../../core/values/dns-name';
 import { Ipv4 } from '../../core/values/ip';
 import { HAPROXY } from '../codes';
@@ -16,7 +16,7 @@ export function validateServer(backend: HaproxyBackend, at: string, defaults: Ha
       const place = `${at}.server[${i}]`;
       return [
         ...validateAddress(server.address, `${place}.address`),
-        ...(byTls ? validateVerify(effective(server, backend, defaults), place) : []),
+        ...(byTls ? validateVerify(effectiveOptions(server, backend, defaults), place) : []),
       ];
     }),
     ...(backend.httpchk ?? []).flatMap((request, i) => validateHost(request, `${at}.httpchk[${i}]`)),
@@ -24,7 +24,7 @@ export function validateServer(backend: HaproxyBackend, at: string, defaults: Ha
 }
 
 /** The options of a server together with those that it inherits. */
-export function effective(
+export function effectiveOptions(
   server: HaproxyServerOptions,
   backend: HaproxyBackend,
   defaults: HaproxyDefaults,

@@ -1,8 +1,8 @@
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
-import { HAPROXY, BALANCER } from '../codes';
-import { validateExtraLine, keywordOf } from '../extra-lines';
-import { milliseconds } from '../patterns';
+import { BALANCER, HAPROXY } from '../codes';
+import { keywordOf, validateExtraLine } from '../extra-lines';
+import { toMilliseconds } from '../patterns';
 import { STATS_BIND, STATS_NAME } from './lines';
 import type { HaproxyOptions, HaproxyTimeouts } from './options';
 import type { HaproxyBackend, HaproxyDefaults, HaproxyFrontend, HaproxyProps, HaproxyProxy } from './sections';
@@ -203,8 +203,8 @@ function validateTunnel(backend: HaproxyBackend, at: string, { timeout = {} }: H
   const silent = [timeout.client, backend.timeout?.server ?? timeout.server];
   const shortest = (tunnel === undefined ? silent : [tunnel])
     .filter((time) => time !== undefined)
-    .sort((a, b) => milliseconds(a) - milliseconds(b))[0];
-  if (shortest === undefined || milliseconds(shortest) >= milliseconds(`${SHORTEST_TUNNEL_MINUTES}m`)) return [];
+    .sort((a, b) => toMilliseconds(a) - toMilliseconds(b))[0];
+  if (shortest === undefined || toMilliseconds(shortest) >= toMilliseconds(`${SHORTEST_TUNNEL_MINUTES}m`)) return [];
   const message = `idle connections are closed after ${shortest}`;
   const given = tunnel === undefined ? `no tunnel timeout, and ${shortest}` : shortest;
   const more = { given, allowed: `${SHORTEST_TUNNEL_MINUTES}m or more` };

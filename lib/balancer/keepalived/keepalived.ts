@@ -10,7 +10,7 @@ import { LINE_PATTERN } from '../../systemd/directives';
 import { KEEPALIVED } from '../codes';
 import { checkedOnce } from '../own-props';
 import { NAME_PATTERN, WORD_PATTERN } from '../patterns';
-import { block, validateExtra, VrrpInstance } from './vrrp-instance';
+import { renderBlock, validateExtra, VrrpInstance } from './vrrp-instance';
 
 /** Settings of the process. */
 export interface KeepalivedGlobal {
@@ -223,7 +223,7 @@ const GLOBAL_KEYWORDS = [
 function configurationText({ global, scripts, instances }: KeepalivedProps, scriptUser: string): string {
   const { routerId, vrrpVersion = 3, garpMasterRefresh = 3, garpMasterDelay = 1, extra = [] } = global;
   const blocks = [
-    block('global_defs', [
+    renderBlock('global_defs', [
       `router_id ${routerId}`,
       `vrrp_version ${vrrpVersion}`,
       'enable_script_security',
@@ -236,7 +236,7 @@ function configurationText({ global, scripts, instances }: KeepalivedProps, scri
       ...extra,
     ]),
     ...scripts.map(({ name, command, interval = 1, timeout = 1, fall = 2, rise = 2 }) =>
-      block(`vrrp_script ${name}`, [
+      renderBlock(`vrrp_script ${name}`, [
         `script "${command.join(' ')}"`,
         `interval ${interval}`,
         `timeout ${timeout}`,
@@ -246,7 +246,7 @@ function configurationText({ global, scripts, instances }: KeepalivedProps, scri
         'init_fail',
       ]),
     ),
-    ...instances.map((vrrp) => block(`vrrp_instance ${vrrp.name}`, vrrp._lines())),
+    ...instances.map((vrrp) => renderBlock(`vrrp_instance ${vrrp.name}`, vrrp._lines())),
   ];
   return blocks.map((lines) => `${lines.join('\n')}\n`).join('\n');
 }

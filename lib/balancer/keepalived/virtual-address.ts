@@ -5,13 +5,13 @@ import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import { KvorumError, raise } from '../../core/errors/error';
 import { show } from '../../core/errors/format';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { decimal, integer, list, object, optional, required, text } from '../../core/schema/schema';
 import { Cidr, Ipv4, IPV4_FORM, NETWORK_FORM } from '../../core/values/ip';
 import { INTERFACE_PATTERN } from '../../machine/entries/patterns';
 import { HEALTH_PORT } from '../api-server-balancer';
 import { KEEPALIVED } from '../codes';
-import { ownProps } from '../own-props';
+import { markOwnProps } from '../own-props';
 import { NAME_PATTERN, PORT_RANGE } from '../patterns';
 import type { KeepalivedProps } from './keepalived';
 import { Keepalived } from './keepalived';
@@ -111,7 +111,7 @@ export class VirtualAddress {
    * priorities, KV6105 for router ID 51, KV6107 for more than five hosts.
    */
   public constructor(props: VirtualAddressProps) {
-    this.props = checkedProps('', PROPS, props, validateAddress);
+    this.props = checkProps('', PROPS, props, validateAddress);
     const { cluster, address, virtualRouterId = idOf(cluster, address), hosts } = this.props;
     this.address = address;
     this.virtualRouterId = virtualRouterId;
@@ -127,7 +127,7 @@ export class VirtualAddress {
   public keepalived(host: string): Keepalived {
     const { healthPort = HEALTH_PORT, advertInterval } = this.props;
     const own = this.hosts.find(({ name }) => name === host);
-    if (own === undefined) return noSuchHost(host, this.hosts);
+    if (own === undefined) return rejectUnknownHost(host, this.hosts);
     const url = `http://127.0.0.1:${healthPort}/healthz`;
     const instance: StayingInstanceProps = {
       name: 'kube-apiserver',
@@ -143,9 +143,9 @@ export class VirtualAddress {
     const configuration: KeepalivedProps = {
       global: { routerId: own.name },
       scripts: [{ name: SCRIPT, command: ['/usr/bin/curl', '-fsS', '-o', '/dev/null', '--max-time', '1', url] }],
-      instances: [VrrpInstance.nopreempt(ownProps(instance))],
+      instances: [VrrpInstance.nopreempt(markOwnProps(instance))],
     };
-    return new Keepalived(ownProps(configuration));
+    return new Keepalived(markOwnProps(configuration));
   }
 }
 
@@ -156,7 +156,7 @@ function idOf(cluster: string, address: string): number {
   return id < EVERYBODYS_ID ? id : id + 1;
 }
 
-function noSuchHost(host: string, hosts: readonly VirtualAddressHost[]): never {
+function rejectUnknownHost(host: string, hosts: readonly VirtualAddressHost[]): never {
   const allowed = hosts.map(({ name }) => name).join(', ');
   const message = `the host ${host} does not hold the address`;
   return raise(new KvorumError(CORE.wrongType, undefined, { message, property: 'host', given: show(host), allowed }));
@@ -189,7 +189,7 @@ export function validateAddress({
     }
   });
   for (const key of ['name', 'address'] as const) {
-    for (const { first, second } of pairs(hosts, key)) {
+    for (const { first, second } of findDuplicatePairs(hosts, key)) {
       const message = `${hosts[first]?.name} and ${hosts[second]?.name} have the same ${key}`;
       problems.push(
         problem(KEEPALIVED.badPeers, `hosts[${second}].${key}`, message, { given: hosts[second]?.[key] ?? '' }),
@@ -220,7 +220,7 @@ function validatePriority(hosts: readonly VirtualAddressHost[]): readonly Diagno
     const more = { given: `${given.length} of ${hosts.length}`, fix: 'set it for all hosts, or for none' };
     return [problem(KEEPALIVED.equalPriorities, 'hosts', 'some hosts have a priority and some do not', more)];
   }
-  return pairs(given, 'priority').map(({ first, second }) => {
+  return findDuplicatePairs(given, 'priority').map(({ first, second }) => {
     const message = `${given[first]?.name} and ${given[second]?.name} have the same priority`;
     const more = { given: String(given[second]?.priority) };
     return problem(KEEPALIVED.equalPriorities, `hosts[${second}].priority`, message, more);
@@ -228,7 +228,7 @@ function validatePriority(hosts: readonly VirtualAddressHost[]): readonly Diagno
 }
 
 /** The indexes of hosts that have the same value as an earlier host. */
-function pairs(
+function findDuplicatePairs(
   hosts: readonly VirtualAddressHost[],
   key: keyof VirtualAddressHost,
 ): readonly { readonly first: number; readonly second: number }[] {

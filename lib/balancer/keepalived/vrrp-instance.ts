@@ -191,19 +191,19 @@ export class VrrpInstance {
       `priority ${props.priority}`,
       `advert_int ${advertInterval}`,
       `unicast_src_ip ${props.unicastSource}`,
-      ...block('unicast_peer', props.unicastPeers),
-      ...block(
+      ...renderBlock('unicast_peer', props.unicastPeers),
+      ...renderBlock(
         'virtual_ipaddress',
         props.virtualAddresses.map((address) => `${address}/32 dev ${props.interface}`),
       ),
-      ...block('track_script', scripts),
+      ...renderBlock('track_script', scripts),
       ...(props.extra ?? []),
     ];
   }
 }
 
 /** A block of lines in braces. */
-export function block(header: string, lines: readonly string[]): readonly string[] {
+export function renderBlock(header: string, lines: readonly string[]): readonly string[] {
   return [`${header} {`, ...lines.map((line) => `    ${line}`), '}'];
 }
 

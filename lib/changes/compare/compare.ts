@@ -1,6 +1,6 @@
 import { sortByUrgency } from '../change';
 import type { Row } from '../target';
-import { about } from '../target';
+import { startRow } from '../target';
 import { diffTrackedFields, listUncomparedFields } from './field-changes';
 import { diffHeldValues, isCoveredByHold } from './held-changes';
 import { diffGuardedHosts, diffWorkers } from './host-changes';
@@ -18,7 +18,7 @@ export function compareRecords(comparison: Comparison): readonly Row[] {
   if (before.platform !== after.platform) {
     const note = 'another distribution needs a cluster of its own';
     const values = { before: before.platform, after: after.platform };
-    return [{ ...about('cluster', 'distribution'), ...values, effect: 'refused', note }];
+    return [{ ...startRow('cluster', 'distribution'), ...values, effect: 'refused', note }];
   }
   const hosts = diffGuardedHosts(comparison);
   const fields = diffTrackedFields(comparison);

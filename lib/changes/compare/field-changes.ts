@@ -4,7 +4,7 @@ import { isDigest, recordedContents } from '../lock/contents';
 import { kindOf, split } from '../lock/object-keys';
 import { isTracked, STACK } from '../lock/tracked-fields';
 import type { Row } from '../target';
-import { about, aboutObject } from '../target';
+import { startObjectRow, startRow } from '../target';
 import { changedFields, fieldValue, isCompared } from './changed-fields';
 import { fieldEffect } from './field-effects';
 import type { Comparison, Records } from './platform-rules';
@@ -18,7 +18,7 @@ export function diffTrackedFields(comparison: Comparison): readonly Row[] {
     if (Object.hasOwn(before.objects, object) !== Object.hasOwn(after.objects, object)) return [];
     const values = withoutAbsent({ before: displayedValue(before, key), after: displayedValue(after, key) });
     const verdict = fieldEffect(fieldEffects, before.fields[key], after.fields[key]);
-    return [{ ...aboutObject(object), property, ...values, ...verdict }];
+    return [{ ...startObjectRow(object), property, ...values, ...verdict }];
   });
   for (const { reviseFields } of platforms) rows = reviseFields?.(rows, comparison) ?? rows;
   return rows;
@@ -46,7 +46,7 @@ export function listUncomparedFields({ before, after }: Records): readonly Row[]
     propertiesByKind.set(kind, (propertiesByKind.get(kind) ?? new Set()).add(property.replace(/^spec\./, '')));
   }
   const rows = [...propertiesByKind].map(([kind, properties]): Row => {
-    return { ...about('kind', kind), property: [...properties].sort().join(', '), effect: 'not compared' };
+    return { ...startRow('kind', kind), property: [...properties].sort().join(', '), effect: 'not compared' };
   });
   // Version 1 locks have no stacks. A row for each resource would report changes that nobody made.
   const hasStacks = Object.keys(after.objects).some((key) => kindOf(key) === STACK);

@@ -4,7 +4,7 @@ import { listHeldValues } from '../hold-back/held-values';
 import { contentsOf, diffContents, isWithin } from '../lock/contents';
 import { split } from '../lock/object-keys';
 import type { Row } from '../target';
-import { aboutObject, presence, targetId } from '../target';
+import { presence, startObjectRow, targetId } from '../target';
 import type { Comparison } from './platform-rules';
 
 /**
@@ -15,7 +15,7 @@ import type { Comparison } from './platform-rules';
 export function diffHeldValues(comparison: Comparison, causes: readonly Row[]): readonly Row[] {
   return listHeldValues(causes, comparison).map(({ runbook, key, deployed, wanted }): Row => {
     const [object = '', property] = split(key);
-    const start = aboutObject(object);
+    const start = startObjectRow(object);
     const verdict = { effect: 'held back', runbook } as const;
     if (property !== undefined) {
       return { ...start, property, ...withoutAbsent({ before: deployed, after: wanted }), ...verdict };

@@ -1,7 +1,7 @@
 import { tolerated } from '../../topology/quorum';
 import type { ClusterRecord, RecordedHost } from '../lock/cluster-record';
 import type { Row } from '../target';
-import { about, aboutHost, targetId } from '../target';
+import { startHostRow, startRow, targetId } from '../target';
 import type { MastersOfCluster } from './changed-masters';
 import { hasOtherMasters, movedMasters, SCALE_MASTERS } from './changed-masters';
 import { needsRunbook } from './field-effects';
@@ -24,7 +24,7 @@ export function listLeavingWorkers({ before, after }: Records, runbook: string):
     .filter(
       ([name, { role, address }]) => role === 'worker' && address !== undefined && !Object.hasOwn(after.hosts, name),
     )
-    .map(([name, { address }]) => ({ ...aboutHost(name), before: address, ...needsRunbook(runbook) }));
+    .map(([name, { address }]) => ({ ...startHostRow(name), before: address, ...needsRunbook(runbook) }));
 }
 
 /**
@@ -41,21 +41,21 @@ export function diffWorkers({ before, after, platforms }: Comparison, reported: 
 
   const added = workersOf(after)
     .filter((name) => !Object.hasOwn(before.hosts, name))
-    .map((name): Row => ({ ...aboutHost(name), after: addressIn(after, name), effect }));
+    .map((name): Row => ({ ...startHostRow(name), after: addressIn(after, name), effect }));
   const removed = workersOf(before)
     .filter((name) => !Object.hasOwn(after.hosts, name))
-    .map((name): Row => ({ ...aboutHost(name), before: addressIn(before, name), effect }));
+    .map((name): Row => ({ ...startHostRow(name), before: addressIn(before, name), effect }));
   const changed = workersOf(after)
     .filter((name) => Object.hasOwn(before.hosts, name))
     .flatMap((name): readonly Row[] => {
       const { role, address } = before.hosts[name]!;
       if (role !== 'worker') {
         const values = { property: 'role', before: role, after: 'worker' };
-        return [{ ...aboutHost(name), ...values, effect: 'held back', runbook: SCALE_MASTERS }];
+        return [{ ...startHostRow(name), ...values, effect: 'held back', runbook: SCALE_MASTERS }];
       }
       if (address === after.hosts[name]!.address) return [];
       const values = { before: addressIn(before, name), after: addressIn(after, name) };
-      return [{ ...aboutHost(name), ...values, effect: 'replaces nodes' }];
+      return [{ ...startHostRow(name), ...values, effect: 'replaces nodes' }];
     });
   return [...added, ...removed, ...changed];
 }
@@ -66,20 +66,20 @@ function diffMasters({ before, after }: Records): readonly Row[] {
   if (!hasOtherMasters(from, to)) {
     return movedMasters(from, to).map(({ name, role, runbook }) => {
       const values = { before: before.hosts[name]!.address, after: after.hosts[name]!.address };
-      return { ...aboutHost(name, role), property: 'address', ...values, ...needsRunbook(runbook) };
+      return { ...startHostRow(name, role), property: 'address', ...values, ...needsRunbook(runbook) };
     });
   }
   const verdict = needsRunbook(SCALE_MASTERS);
   if (from.count !== to.count) {
     const replicas = ({ count }: MastersOfCluster): number | string => (count === 2 ? '2+arbiter' : count);
     const note = `spare members ${spareMembers(before)} -> ${spareMembers(after)}`;
-    return [{ ...about('cluster', 'masters'), before: replicas(from), after: replicas(to), ...verdict, note }];
+    return [{ ...startRow('cluster', 'masters'), before: replicas(from), after: replicas(to), ...verdict, note }];
   }
   const names = ({ masters }: MastersOfCluster): string => [...masters.keys()].join(', ');
   if (names(from) !== names(to)) {
-    return [{ ...about('cluster', 'masters'), before: names(from), after: names(to), ...verdict }];
+    return [{ ...startRow('cluster', 'masters'), before: names(from), after: names(to), ...verdict }];
   }
-  return [{ ...about('cluster', 'arbiter'), before: from.arbiter?.[0], after: to.arbiter?.[0], ...verdict }];
+  return [{ ...startRow('cluster', 'arbiter'), before: from.arbiter?.[0], after: to.arbiter?.[0], ...verdict }];
 }
 
 function namesOf({ hosts }: ClusterRecord, role: RecordedHost['role']): readonly string[] {

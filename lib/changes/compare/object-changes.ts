@@ -2,11 +2,11 @@ import { withoutAbsent } from '../../core/schema/fields-at';
 import type { ChangeEffect } from '../change';
 import type { ClusterRecord } from '../lock/cluster-record';
 import type { Contents } from '../lock/contents';
-import { diffContents, innermost, isDigest, isSameContent, isWithin, recordedContents } from '../lock/contents';
+import { diffContents, isDigest, isSameContent, isWithin, keepInnermostPaths, recordedContents } from '../lock/contents';
 import { keysOf, kindOf, nameOf } from '../lock/object-keys';
 import { FILE, isTracked, MACHINE, RESOURCE, SETTINGS, STACK } from '../lock/tracked-fields';
 import type { Row } from '../target';
-import { aboutObject, presence } from '../target';
+import { presence, startObjectRow } from '../target';
 import type { Verdict } from './field-effects';
 import type { Comparison, Records } from './platform-rules';
 import { firstResult } from './platform-rules';
@@ -64,7 +64,7 @@ function addedOrRemovedRow(comparison: Comparison, key: string): Row {
     firstResult(platforms, (platform) => platform.presenceEffect?.(key, comparison)) ??
     (kindOf(key) === MACHINE ? machinePresenceEffect(comparison, nameOf(key)) : undefined);
   const values = presence(before.objects[key], after.objects[key]);
-  return { ...aboutObject(key), ...values, effect: defaultEffect(key), ...verdict };
+  return { ...startObjectRow(key), ...values, effect: defaultEffect(key), ...verdict };
 }
 
 /** A new master, and any host that leaves, also has the row of its runbook. */
@@ -81,11 +81,11 @@ function diffEditedObject(comparison: Comparison, key: string, reported: readonl
   const properties = diffProperties(comparison, key);
   const rows = (properties ?? [])
     .filter(({ property }) => !reported.some((row) => covers(row, property)))
-    .map((changed) => ({ ...aboutObject(key), ...changed, ...verdictAt(changed.property) }));
+    .map((changed) => ({ ...startObjectRow(key), ...changed, ...verdictAt(changed.property) }));
   // If a stack differs only in its resources, those have rows.
   if (rows.length > 0 || reported.length > 0 || (kindOf(key) === STACK && properties !== undefined)) return rows;
   const machineVerdict = kindOf(key) === MACHINE ? machineEditEffect(comparison, nameOf(key)) : undefined;
-  return [{ ...aboutObject(key), ...verdictAt(), ...machineVerdict }];
+  return [{ ...startObjectRow(key), ...verdictAt(), ...machineVerdict }];
 }
 
 type ChangedProperty = Required<Pick<Row, 'property'>> & Pick<Row, 'before' | 'after'>;
@@ -100,7 +100,7 @@ function diffProperties({ before, after }: Records, key: string): readonly Chang
     ...Object.fromEntries(keysOf(from, to).map((property) => [property, fields[`${key} ${property}`]?.value])),
     ...contents,
   });
-  return innermost(diffContents(withFields(before, from), withFields(after, to), isSameContent)).map((changed) =>
+  return keepInnermostPaths(diffContents(withFields(before, from), withFields(after, to), isSameContent)).map((changed) =>
     isDigest(changed.before) || isDigest(changed.after) ? { property: changed.property } : withoutAbsent(changed),
   );
 }

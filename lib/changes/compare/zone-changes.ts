@@ -1,7 +1,7 @@
 import { withoutAbsent } from '../../core/schema/fields-at';
 import type { ClusterRecord } from '../lock/cluster-record';
 import type { Row, RowStart, Target } from '../target';
-import { aboutHost, targetId } from '../target';
+import { startHostRow, targetId } from '../target';
 import type { Comparison } from './platform-rules';
 import { hostOf } from './platform-rules';
 
@@ -73,7 +73,7 @@ function listMachines({ hosts, route = {} }: ClusterRecord): readonly Machine[] 
     location,
   });
   return [
-    ...nodes.map(([name, host]) => ({ start: aboutHost(name, host.role), location: host })),
+    ...nodes.map(([name, host]) => ({ start: startHostRow(name, host.role), location: host })),
     ...(route.holders ?? []).filter(isExternal).map((holder) => external('balancer', holder.name, holder)),
     ...(route.etcdMembers ?? [])
       .filter(isExternal)

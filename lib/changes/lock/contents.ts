@@ -2,7 +2,7 @@ import { digestOf } from '../../core/digest';
 import { propertyPath } from '../../core/errors/format';
 import { diffFields } from '../../core/schema/diff';
 import { isPlain } from '../../core/schema/type-guards';
-import { holdsPlaceholder } from '../../core/secrets/secret-value';
+import { hasPlaceholder } from '../../core/secrets/secret-value';
 import type { ClusterRecord } from './cluster-record';
 import { isSame } from './lock-text';
 
@@ -21,7 +21,7 @@ const DEEPEST = 3;
 
 /** The contents of an object that the library generated. Values are included, so that a plan can show them. */
 export function contentsOf(document: unknown): Contents {
-  return leavesOf(document, Infinity, recorded);
+  return leavesOf(document, Infinity, toLockValue);
 }
 
 /** The contents of an object that the program created itself. Only digests are stored, because any value may be secret. */
@@ -49,7 +49,7 @@ export function diffContents(before: Contents, after: Contents, isEqual = isSame
 }
 
 /** Drops each path that contains another changed path. Reporting that an object was or became empty adds nothing. */
-export function innermost(changed: readonly ChangedValue[]): readonly ChangedValue[] {
+export function keepInnermostPaths(changed: readonly ChangedValue[]): readonly ChangedValue[] {
   return changed.filter(
     (outer) => !changed.some((other) => other !== outer && isWithin(other.property, outer.property)),
   );
@@ -101,7 +101,7 @@ function entriesOf(value: unknown): readonly (readonly [string, unknown])[] | un
 }
 
 /** Converts a value to its form in the lock. A list keeps its entries, so that a plan can show added and removed ones. */
-function recorded(value: unknown): unknown {
+function toLockValue(value: unknown): unknown {
   if (isShort(value)) return value;
   const entries = Array.isArray(value) ? withDigests(value) : undefined;
   return entries !== undefined && JSON.stringify(entries).length <= LONGEST_LIST ? entries : mark(value);
@@ -111,13 +111,13 @@ function recorded(value: unknown): unknown {
 function withDigests(value: unknown): unknown {
   if (isShort(value)) return value;
   if (Array.isArray(value)) return value.map(withDigests);
-  if (!isPlain(value) || Object.keys(value).some(holdsPlaceholder)) return mark(value);
+  if (!isPlain(value) || Object.keys(value).some(hasPlaceholder)) return mark(value);
   return Object.fromEntries(Object.entries(value).map(([key, inner]) => [key, withDigests(inner)]));
 }
 
 function isShort(value: unknown): boolean {
   const text = JSON.stringify(value) ?? '';
-  return text.length <= LONGEST && !text.includes('\\n') && !holdsPlaceholder(text);
+  return text.length <= LONGEST && !text.includes('\\n') && !hasPlaceholder(text);
 }
 
 function mark(value: unknown): string {

@@ -15,7 +15,7 @@ export interface KnownPart {
  *
  * @param at The path of the value.
  */
-export function knownPart(shape: AnySchema, value: unknown, at = ''): KnownPart {
+export function dropUnknownFields(shape: AnySchema, value: unknown, at = ''): KnownPart {
   if (shape.type === 'enum') {
     const isLater = typeof value === 'string' && shape.values.includes('unknown') && !shape.values.includes(value);
     return isLater ? { value: 'unknown', later: [`${at}: ${value}`] } : { value, later: [] };
@@ -29,7 +29,7 @@ export function knownPart(shape: AnySchema, value: unknown, at = ''): KnownPart 
       later.push(place);
       return [];
     }
-    const part = knownPart(known, inner, place);
+    const part = dropUnknownFields(known, inner, place);
     later.push(...part.later);
     return [[key, part.value]];
   });

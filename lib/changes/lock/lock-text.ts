@@ -8,7 +8,7 @@ import type { ClusterRecord } from './cluster-record';
 export const LOCK_VERSION = 2;
 
 /** Serializes a lock. The same clusters always give the same text. */
-export function lockText(clusters: Readonly<Record<string, ClusterRecord>>): string {
+export function serializeLock(clusters: Readonly<Record<string, ClusterRecord>>): string {
   return `${entries({ version: LOCK_VERSION, clusters }, 0, DEEPEST)}\n`;
 }
 
@@ -19,7 +19,7 @@ function entries(value: unknown, depth: number, deepest: number): string {
   if (!isPlain(value)) return JSON.stringify(value);
   const present = Object.keys(value).filter((key) => value[key] !== undefined);
   if (present.length === 0) return '{}';
-  if (depth >= deepest) return JSON.stringify(sorted(value));
+  if (depth >= deepest) return JSON.stringify(sortKeys(value));
   // The version comes first, so that a reader of a different version sees it immediately.
   const keys = depth === 0 ? present : present.sort();
   const indent = '  '.repeat(depth + 1);
@@ -32,17 +32,17 @@ function entries(value: unknown, depth: number, deepest: number): string {
 }
 
 /** Sorts the keys of a JSON value. */
-export function sorted(value: unknown): unknown {
-  if (Array.isArray(value)) return value.map(sorted);
+export function sortKeys(value: unknown): unknown {
+  if (Array.isArray(value)) return value.map(sortKeys);
   if (!isPlain(value)) return value;
   return Object.fromEntries(
     Object.keys(value)
       .sort()
-      .map((key) => [key, sorted(value[key])]),
+      .map((key) => [key, sortKeys(value[key])]),
   );
 }
 
 /** Whether two JSON values are equal, ignoring key order. */
 export function isSame(a: unknown, b: unknown): boolean {
-  return JSON.stringify(sorted(a)) === JSON.stringify(sorted(b));
+  return JSON.stringify(sortKeys(a)) === JSON.stringify(sortKeys(b));
 }

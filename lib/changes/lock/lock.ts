@@ -17,8 +17,8 @@ import { CHANGES } from '../codes';
 import type { ClusterRecord } from './cluster-record';
 import { CLUSTER_RECORD } from './cluster-record';
 import { linesOfJson } from './json-places';
-import { knownPart } from './later-fields';
-import { lockText, LOCK_VERSION } from './lock-text';
+import { dropUnknownFields } from './later-fields';
+import { LOCK_VERSION, serializeLock } from './lock-text';
 
 interface LockFile {
   readonly version: number;
@@ -58,7 +58,7 @@ export class Lock {
       refuse(CHANGES.newerLock, { message: `the lock has version ${version}`, allowed: `up to ${LOCK_VERSION}` });
     }
     // Version 1 is frozen, so any field outside its schema was written by hand.
-    const { value, later } = version === 1 ? { value: json, later: [] } : knownPart(FILE, json);
+    const { value, later } = version === 1 ? { value: json, later: [] } : dropUnknownFields(FILE, json);
     const problems = [...checkSchema(FILE, value, '', ANY_TARGET), ...validateNull(value)];
     const lines = problems.length > 0 ? linesOfJson(text) : undefined;
     const errors = problems.map(({ details }) => {
@@ -164,7 +164,7 @@ export class Lock {
 
   /** The text of the file. The same clusters always give the same text. */
   public toString(): string {
-    return lockText(this.records);
+    return serializeLock(this.records);
   }
 }
 

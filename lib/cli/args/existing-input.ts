@@ -7,7 +7,7 @@ import type { CheckOptions } from '../../existing/check/check-files';
 import type { InputFile } from '../../existing/input-files';
 import { readFiles } from '../../existing/input-files';
 import type { FilePlace } from '../../existing/source-text';
-import { checkedOptions } from '../output/file-findings';
+import { checkOptions } from '../output/file-findings';
 
 /** The files that a command's arguments name. `-` is the standard input. */
 export function inputFiles(words: readonly string[]): readonly InputFile[] {
@@ -20,12 +20,12 @@ export function inputFiles(words: readonly string[]): readonly InputFile[] {
 
 /** @throws UsageError for a release or a version that cannot be used. */
 export function checkVersions({ deckhouse, kubernetes }: CheckOptions): void {
-  if (deckhouse !== undefined) checkedOptions(() => DeckhouseRelease.of(deckhouse));
-  if (kubernetes !== undefined) checkedOptions(() => kubernetesMinor(kubernetes));
+  if (deckhouse !== undefined) checkOptions(() => DeckhouseRelease.of(deckhouse));
+  if (kubernetes !== undefined) checkOptions(() => kubernetesMinor(kubernetes));
 }
 
 /** Problems with their lines, sorted by file and position. A problem that is repeated through an alias is shown once. */
-export function findingsInOrder(problems: readonly Diagnostic<FilePlace>[]): readonly AuditFinding[] {
+export function sortFindings(problems: readonly Diagnostic<FilePlace>[]): readonly AuditFinding[] {
   const findings = problems.map((one) => one.file.finding(one, one.span));
   const once = new Map(findings.map((one) => [JSON.stringify([one.position, one.code, one.details.message]), one]));
   return [...once.values()].sort(({ position: a }, { position: b }) =>

@@ -1,6 +1,6 @@
 import { parseArgs } from 'node:util';
 
-import { meant, UsageError } from '../../tools/system/errors';
+import { suggestSimilar, UsageError } from '../../tools/system/errors';
 import type { Command } from './command';
 import type { CommandName } from './command-table';
 import { COMMANDS } from './command-table';
@@ -50,5 +50,5 @@ function optionProblem(name: CommandName, error: Error): string {
   // The other messages state what is missing, and end with advice about arguments that begin with a dash.
   if (option === undefined) return error.message.split('\n')[0]!.replace(/\.?$/, '');
   const known = Object.keys(COMMANDS[name].options).map((its) => `--${its}`);
-  return `${name} has no option ${option}${meant(option, known)}`;
+  return `${name} has no option ${option}${suggestSimilar(option, known)}`;
 }

@@ -5,15 +5,9 @@ import type { Lock } from '../../changes/lock/lock';
 import { takeOrdinaryChanges } from '../../plan/ordinary-changes';
 import { changeLock } from '../../tools/accept/locked-file';
 import type { SynthesizedCluster } from '../../tools/project/deployed-clusters';
-import {
-  changedCluster,
-  clustersNamed,
-  lockPath,
-  outputPath,
-  synthesizedClusters,
-} from '../../tools/project/deployed-clusters';
-import { appsOf, secondsOf } from '../../tools/project/planned-apps';
-import { programOf } from '../../tools/project/program';
+import { compareWithLock, lockPath, outputPath, selectClusters, synthesizedClusters } from '../../tools/project/deployed-clusters';
+import { appsOf, parseTimeout } from '../../tools/project/planned-apps';
+import { readProgram } from '../../tools/project/program';
 import { digestOfProgram } from '../../tools/project/program-digest';
 import { planProgram } from '../../tools/project/run-program';
 import { compareWithLastSynth, describeMismatches } from '../../tools/project/synth-mismatch';
@@ -40,12 +34,12 @@ export function acceptOrdinary(
   out: TextSink,
   err: TextSink,
 ): number | Promise<number> {
-  const program = values.output === undefined ? programOf('.') : undefined;
+  const program = values.output === undefined ? readProgram('.') : undefined;
   if (program === undefined) {
     const clusters = synthesizedClusters({ output: outputPath(values) }, words);
     return acceptIn([{ path: lockPath(values), clusters, isOfLock: true }], digestOfProgram(outputPath(values)), out);
   }
-  const options = { folder: '.', seconds: secondsOf(undefined) };
+  const options = { folder: '.', seconds: parseTimeout(undefined) };
   return planProgram(program, options, err, (apps) => {
     const planned = appsOf(apps, values.lock);
     // The lock must get what was applied, which is the output of the last synth.
@@ -56,7 +50,7 @@ export function acceptOrdinary(
       clusters,
       isOfLock,
     }));
-    clustersNamed(
+    selectClusters(
       locked.flatMap(({ clusters }) => clusters),
       words,
     );
@@ -94,7 +88,7 @@ function withOrdinary(
 ): Lock {
   return clusters.reduce((next, cluster) => {
     const { name } = cluster;
-    const compared = changedCluster(before, cluster, isOfLock);
+    const compared = compareWithLock(before, cluster, isOfLock);
     if (compared === undefined) {
       out.write(`${name}: not in the lock yet\n`);
       return next;

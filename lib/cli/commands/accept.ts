@@ -1,7 +1,7 @@
 import { isOutdated } from '../../app/last-synth';
 import { Lock } from '../../changes/lock/lock';
-import { acceptChanges, forgetClusters, archiveJournal, rejectOutdatedSynth } from '../../tools/accept/accept-changes';
-import { corrected } from '../../tools/accept/corrections';
+import { acceptChanges, archiveJournal, forgetClusters, rejectOutdatedSynth } from '../../tools/accept/accept-changes';
+import { applyCorrections } from '../../tools/accept/corrections';
 import { changeLock } from '../../tools/accept/locked-file';
 import { lockPath, outputPath } from '../../tools/project/deployed-clusters';
 import { UsageError } from '../../tools/system/errors';
@@ -29,7 +29,7 @@ export function accept(given: Args<'accept'>, out: TextSink, err: TextSink): num
   const journals: string[] = [];
   const isChanged = changeLock(lockPath(values), (lock) => {
     if (values.forget === true) return forgetClusters(lock, words);
-    if (values.correct !== undefined) return corrected(lock ?? Lock.EMPTY, words, values.correct);
+    if (values.correct !== undefined) return applyCorrections(lock ?? Lock.EMPTY, words, values.correct);
     if (isOld && lock !== undefined && values.adopt !== true) rejectOutdatedSynth(lock, words, values);
     return acceptChanges(lock, words, values, journals, out);
   });

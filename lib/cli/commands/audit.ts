@@ -4,18 +4,18 @@ import { KvorumError } from '../../core/errors/error';
 import { counted } from '../../core/errors/format';
 import { readBytes } from '../../core/read-bytes';
 import type * as AuditCheck from '../../deckhouse/audit/audit-check';
-import { CommandError, onlyWord, UsageError } from '../../tools/system/errors';
+import { CommandError, requireOneArgument, UsageError } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
 import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
-import { checkedOptions, findingJson, reasonsOf } from '../output/file-findings';
+import { checkOptions, findingJson, reasonsOf } from '../output/file-findings';
 
 // This file loads only the audit policy modules: no cdk8s, no YAML writer.
 
 /** Prints all problems in a policy. Fails if there is an error, or a warning with `--level warning`. */
 export function checkPolicy({ words, values }: Args<'audit check'>, out: TextSink, err: TextSink): number {
   const policy = read(words);
-  const found = checkedOptions(() => findingsOf(policy, values));
+  const found = checkOptions(() => findingsOf(policy, values));
   if (values.json === true) out.write(`${JSON.stringify(found.map(findingJson), undefined, 2)}\n`);
   else report(found, err);
   return (values.level === 'warning' ? found.length > 0 : hasErrors(found)) ? EXIT.failure : EXIT.ok;
@@ -53,7 +53,7 @@ export function explainRequest({ words, values }: Args<'audit explain'>, out: Te
   if ((rest.resource === undefined) === (path === undefined)) throw new UsageError('give --resource or --url');
   const { file, content } = read(words);
   const options = { file, ...(kubernetes !== undefined && { kubernetes }) };
-  const refused = checkedOptions(() => AuditPolicy.serverVerdict(content, options));
+  const refused = checkOptions(() => AuditPolicy.serverVerdict(content, options));
   if (refused.length > 0) return report(refused, err);
   const request: AuditRequest = {
     ...rest,
@@ -63,7 +63,7 @@ export function explainRequest({ words, values }: Args<'audit explain'>, out: Te
     ...(path !== undefined && { path }),
   };
   const { policy, places } = AuditPolicy._lenient(content, options);
-  const { level, omitStages, index } = checkedOptions(() => policy.evaluate(request));
+  const { level, omitStages, index } = checkOptions(() => policy.evaluate(request));
   const place = places[index];
   if (json === true) {
     out.write(`${JSON.stringify({ level, omitStages, rule: index < 0 ? null : index, ...place }, undefined, 2)}\n`);
@@ -82,7 +82,7 @@ interface PolicyFile {
 }
 
 function read(words: readonly string[]): PolicyFile {
-  const file = onlyWord(words, 'file', 'policy');
+  const file = requireOneArgument(words, 'file', 'policy');
   try {
     return file === '-'
       ? { file: '<stdin>', content: readBytes(0, 'the standard input') }

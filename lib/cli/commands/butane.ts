@@ -6,7 +6,7 @@ import { ButaneFolder, NameClashError } from '../../tools/system/butane-folder';
 import { UsageError } from '../../tools/system/errors';
 import { FileError, readInput, writeOutput } from '../../tools/system/files';
 import type { TextSink } from '../../tools/system/text-sink';
-import { readable } from '../../tools/system/text-sink';
+import { printableSink } from '../../tools/system/text-sink';
 import { BUTANE, butaneUsage, FLAGS } from '../args/butane-flags';
 import type { GoFlags } from '../args/go-flags';
 import { FlagError, parseGoFlags } from '../args/go-flags';
@@ -23,10 +23,10 @@ const BAD_USAGE = 2;
  * @returns The exit code: 0, 1 for a rejected config, 2 for invalid arguments.
  */
 export function butane(args: readonly string[], out: TextSink, err: TextSink): number {
-  const plain = readable(err);
+  const plain = printableSink(err);
   try {
     const words = parse(args, plain);
-    return run(words, out, readable(err, isColored(words.flags.text('color') ?? 'auto')));
+    return run(words, out, printableSink(err, isColored(words.flags.text('color') ?? 'auto')));
   } catch (e) {
     if (e instanceof FileError) {
       plain.write(`${e.message}\n`);
@@ -84,7 +84,7 @@ function run({ flags, files }: Words, out: TextSink, err: TextSink): number {
   }
   if (files.length > 1) return runAll(files, flags, err);
   const [file] = files;
-  const json = transpiled(file, flags, err);
+  const json = transpileFile(file, flags, err);
   if (json === undefined) return FAILURE;
   if (flags.is('check')) return SUCCESS;
   const output = given(flags.text('output'));
@@ -100,7 +100,7 @@ function runAll(files: readonly string[], flags: GoFlags, err: TextSink): number
   let code = SUCCESS;
   for (const file of files) {
     try {
-      const json = transpiled(file, flags, err, `${file}: `);
+      const json = transpileFile(file, flags, err, `${file}: `);
       if (json === undefined) code = FAILURE;
       else if (folder !== undefined) writeOutput(folder.pathOf(file), json);
     } catch (e) {
@@ -125,7 +125,7 @@ function folderFor(files: readonly string[], flags: GoFlags): ButaneFolder {
  *
  * @param name With several files, the prefix for lines that do not name the file.
  */
-function transpiled(file: string | undefined, flags: GoFlags, err: TextSink, name = ''): string | undefined {
+function transpileFile(file: string | undefined, flags: GoFlags, err: TextSink, name = ''): string | undefined {
   const filesDir = flags.text('files-dir');
   const ignition = flags.text('ignition');
   const result = transpile(readInput(file), {
@@ -142,13 +142,13 @@ function transpiled(file: string | undefined, flags: GoFlags, err: TextSink, nam
       ? report.toString().replace(/^(?=.)/gm, () => name)
       : report.pretty({ file: file ?? '<stdin>', color }),
   );
-  const reason = refusal(result, flags);
+  const reason = rejectionMessage(result, flags);
   if (reason === undefined && json !== undefined) return json;
   err.write(`${name}${reason ?? ''}\n`);
   return undefined;
 }
 
-function refusal({ failure, report }: Transpiled, flags: GoFlags): string | undefined {
+function rejectionMessage({ failure, report }: Transpiled, flags: GoFlags): string | undefined {
   if (failure !== undefined) return `Error translating config: ${failure}`;
   const [strict, pedantic] = [flags.is('strict'), flags.is('pedantic')];
   if ((strict || pedantic) && !report.isClean) {

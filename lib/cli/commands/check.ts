@@ -5,11 +5,11 @@ import { checkFiles, versionLines } from '../../existing/check/check-files';
 import { Inventory } from '../../existing/inventory';
 import { CommandError, UsageError } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
-import { checkVersions, findingsInOrder, inputFiles } from '../args/existing-input';
+import { checkVersions, inputFiles, sortFindings } from '../args/existing-input';
 import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 import { findingJson, reasonsOf } from '../output/file-findings';
-import { sarifOf } from '../output/sarif';
+import { toSarif } from '../output/sarif';
 
 /** Prints the problems in existing files. Fails if there is an error, or a warning with `--level warning`. */
 export function check({ words, values }: Args<'check'>, out: TextSink, err: TextSink): number {
@@ -22,7 +22,7 @@ export function check({ words, values }: Args<'check'>, out: TextSink, err: Text
   const files = inputFiles(words.length === 0 ? ['.'] : words);
   const inventory = new Inventory(files);
   const verdict = checkFiles(inventory, values);
-  const all = findingsInOrder(verdict.problems);
+  const all = sortFindings(verdict.problems);
   const refused = all.find((one) => accepted.includes(one.code) && !one.isAcknowledgeable);
   if (refused !== undefined) throw new UsageError(`${refused.code} cannot be acknowledged: ${refused.type.title}`);
   const unused = accepted.filter((code) => !all.some((one) => one.code === code));
@@ -30,7 +30,7 @@ export function check({ words, values }: Args<'check'>, out: TextSink, err: Text
     ...all.filter(({ code }) => !accepted.includes(code)),
     ...unused.map((code) => new AuditFinding(unusedAcknowledgement(code), undefined)),
   ];
-  if (values.sarif === true) out.write(`${JSON.stringify(sarifOf(found), undefined, 2)}\n`);
+  if (values.sarif === true) out.write(`${JSON.stringify(toSarif(found), undefined, 2)}\n`);
   else if (values.json === true) out.write(`${JSON.stringify(found.map(findingJson), undefined, 2)}\n`);
   else err.write(found.map((one) => `${one.toString()}\n\n`).join(''));
 

@@ -1,5 +1,5 @@
-import { singleQuoted } from '../../core/output/bash-word';
-import { onlyWord, UsageError } from '../../tools/system/errors';
+import { singleQuote } from '../../core/output/bash-word';
+import { requireOneArgument, UsageError } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
 import type { Command } from '../args/command';
 import { ALL, COMMANDS, GLOBAL_OPTIONS } from '../args/command-table';
@@ -7,8 +7,8 @@ import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
 /** Prints the shell completion script. */
-export function completion({ words }: Args<'completion'>, out: TextSink): number {
-  const shell = onlyWord(words, 'name', 'shell');
+export function printCompletion({ words }: Args<'completion'>, out: TextSink): number {
+  const shell = requireOneArgument(words, 'name', 'shell');
   if (!Object.hasOwn(SCRIPTS, shell)) {
     const known = COMMANDS.completion.completes.join(', ');
     throw new UsageError(`there are scripts for ${known}, not for ${JSON.stringify(shell)}`);
@@ -17,7 +17,7 @@ export function completion({ words }: Args<'completion'>, out: TextSink): number
   return EXIT.ok;
 }
 
-const SCRIPTS = { bash, zsh, fish } as const satisfies Record<
+const SCRIPTS = { bash: renderBash, zsh: renderZsh, fish: renderFish } as const satisfies Record<
   (typeof COMMANDS.completion.completes)[number],
   () => string
 >;
@@ -62,7 +62,7 @@ function wordsOf({ completes }: Command): readonly string[] {
   return typeof completes === 'string' || completes === undefined ? [] : completes;
 }
 
-function bash(): string {
+function renderBash(): string {
   const cases = places().map(({ name, command }) => {
     const options = Object.entries(command.options);
     const flags = options.flatMap(([option, { short }]) => [`--${option}`, ...(short ? [`-${short}`] : [])]);
@@ -70,10 +70,10 @@ function bash(): string {
       .filter(([, { type }]) => type === 'string')
       .map(([option, { short, choices = [] }]) => {
         const names = [`--${option}`, ...(short ? [`-${short}`] : [])].join(' | ');
-        return `        ${names}) words=${singleQuoted(choices.join(' '))} ;;\n`;
+        return `        ${names}) words=${singleQuote(choices.join(' '))} ;;\n`;
       });
-    const rest = `        *) words=${singleQuoted(wordsOf(command).join(' '))} flags=${singleQuoted(flags.join(' '))} ;;\n`;
-    return `    ${singleQuoted(name === '' ? ' ' : ` ${name} `)}*)\n      case "$before" in\n${values.join('')}${rest}      esac\n      ;;\n`;
+    const rest = `        *) words=${singleQuote(wordsOf(command).join(' '))} flags=${singleQuote(flags.join(' '))} ;;\n`;
+    return `    ${singleQuote(name === '' ? ' ' : ` ${name} `)}*)\n      case "$before" in\n${values.join('')}${rest}      esac\n      ;;\n`;
   });
   return `# Completion of kvorum for bash: source <(kvorum completion bash)
 _kvorum() {
@@ -91,7 +91,7 @@ complete -o default -F _kvorum kvorum
 `;
 }
 
-function zsh(): string {
+function renderZsh(): string {
   const bracketed = (text: string): string => text.replace(/[[\]:\\]/g, (sign) => `\\${sign}`);
   const cases = places().map(({ name, command }) => {
     const flags = Object.entries(command.options).flatMap(
@@ -99,14 +99,14 @@ function zsh(): string {
         const offered = choices === undefined ? '_files' : `(${choices.join(' ')})`;
         const end = `[${bracketed(description)}]${value === undefined ? '' : `:${value}:${offered}`}`;
         const many = multiple === true ? '*' : '';
-        return [`--${option}`, ...(short ? [`-${short}`] : [])].map((flag) => singleQuoted(`${many}${flag}${end}`));
+        return [`--${option}`, ...(short ? [`-${short}`] : [])].map((flag) => singleQuote(`${many}${flag}${end}`));
       },
     );
     const words = wordsOf(command);
     const follows =
       words.length > 0 ? `(${words.join(' ')})` : command.completes === 'folders' ? '_files -/' : '_files';
-    const rest = singleQuoted(`*:${command.words === '' ? 'command' : bracketed(command.words)}:${follows}`);
-    return `    ${singleQuoted(name === '' ? '' : `${name} `)}*)\n      _arguments ${[...flags, rest].join(' \\\n        ')}\n      ;;\n`;
+    const rest = singleQuote(`*:${command.words === '' ? 'command' : bracketed(command.words)}:${follows}`);
+    return `    ${singleQuote(name === '' ? '' : `${name} `)}*)\n      _arguments ${[...flags, rest].join(' \\\n        ')}\n      ;;\n`;
   });
   return `#compdef kvorum
 # Completion of kvorum for zsh: source <(kvorum completion zsh), after compinit
@@ -119,20 +119,20 @@ if [[ "\${funcstack[1]}" == _kvorum ]]; then _kvorum "$@"; else compdef _kvorum 
 `;
 }
 
-function fish(): string {
+function renderFish(): string {
   const lines = places().flatMap(({ name, command }) => {
     const words = wordsOf(command);
-    const start = `complete -c kvorum -n ${singleQuoted(`__kvorum_at ${name}`.trim())}`;
+    const start = `complete -c kvorum -n ${singleQuote(`__kvorum_at ${name}`.trim())}`;
     const flags = Object.entries(command.options).map(([option, { short, value, choices, description }]) => {
-      const offered = choices === undefined ? ' -r -F' : ` -x -a ${singleQuoted(choices.join(' '))}`;
+      const offered = choices === undefined ? ' -r -F' : ` -x -a ${singleQuote(choices.join(' '))}`;
       const letter = short === undefined ? '' : ` -s ${short}`;
-      return `${start} -l ${option}${letter}${value === undefined ? '' : offered} -d ${singleQuoted(description)}`;
+      return `${start} -l ${option}${letter}${value === undefined ? '' : offered} -d ${singleQuote(description)}`;
     });
     const follows =
       command.completes === undefined
         ? []
         : words.length > 0
-          ? [`${start} -a ${singleQuoted(words.join(' '))}`]
+          ? [`${start} -a ${singleQuote(words.join(' '))}`]
           : [`${start} -F`];
     return [...flags, ...follows];
   });
@@ -140,7 +140,7 @@ function fish(): string {
 function __kvorum_at
     set -l given (string match --invert -- '-*' (commandline -opc))[2..-1]
     set -l names ${places()
-      .map(({ name }) => singleQuoted(name))
+      .map(({ name }) => singleQuote(name))
       .join(' ')}
     for name in $names
         if test -z "$name"; or string match -q -- "$name *" "$given "

@@ -4,20 +4,20 @@ import { join } from 'node:path';
 import type { WantedDrift } from '../../app/drift';
 import type { PlannedObjects } from '../../app/planned-app';
 import { PLAN_OBJECTS, PLANNED_OBJECTS } from '../../app/planned-app';
-import { rowsAsText, describeChange } from '../../changes/change-report';
+import { describeChange, formatRows } from '../../changes/change-report';
 import { isWithin } from '../../changes/lock/contents';
 import type { Row } from '../../changes/target';
 import { toChange } from '../../changes/target';
 import type { Differences } from '../../tools/drift/cluster-differences';
-import { differences } from '../../tools/drift/cluster-differences';
-import { secondsOf } from '../../tools/project/planned-apps';
-import { programOf } from '../../tools/project/program';
+import { findDifferences } from '../../tools/drift/cluster-differences';
+import { parseTimeout } from '../../tools/project/planned-apps';
+import { readProgram } from '../../tools/project/program';
 import type { AppPlan } from '../../tools/project/run-program';
 import { planProgram } from '../../tools/project/run-program';
-import { CommandError, meant, UsageError } from '../../tools/system/errors';
+import { CommandError, suggestSimilar, UsageError } from '../../tools/system/errors';
 import { Kubectl } from '../../tools/system/kubectl';
 import type { TextSink } from '../../tools/system/text-sink';
-import { readable } from '../../tools/system/text-sink';
+import { printableSink } from '../../tools/system/text-sink';
 import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
@@ -32,15 +32,15 @@ interface Report extends Differences {
 /** Prints what an apply of the program's manifests would change in the running cluster. */
 export function diff({ words, values }: Args<'diff'>, out: TextSink, err: TextSink): Promise<number> {
   if (words.length > 1) throw new UsageError('only one cluster can be compared at a time');
-  const seconds = secondsOf(values.timeout);
-  const program = programOf('.');
+  const seconds = parseTimeout(values.timeout);
+  const program = readProgram('.');
   if (program === undefined)
     throw new CommandError('there is no cdk8s.yaml with an `app`: run the command in the folder of the program');
   const env = { ...program.env, [PLAN_OBJECTS]: '1' };
   return planProgram({ ...program, env }, { folder: '.', seconds }, err, (apps) => {
     const parts = partsOf(apps.map(objectsOf), words[0]);
     const manifests = parts.flatMap((part) => part.manifests);
-    const found = differences(manifests, new Kubectl(values.context), values.server === true);
+    const found = findDifferences(manifests, new Kubectl(values.context), values.server === true);
     const report = {
       objects: manifests.length,
       ...withoutWanted(
@@ -48,8 +48,8 @@ export function diff({ words, values }: Args<'diff'>, out: TextSink, err: TextSi
         parts.flatMap((part) => part.drift),
       ),
     };
-    readable(out).write(
-      values.json === true ? `${JSON.stringify(withoutTargets(report), undefined, 2)}\n` : pageOf(report),
+    printableSink(out).write(
+      values.json === true ? `${JSON.stringify(withoutTargets(report), undefined, 2)}\n` : renderReport(report),
     );
     if (report.changes.some(({ effect }) => effect === 'refused')) return EXIT.failure;
     if (report.unseen.length > 0) return EXIT.unknown;
@@ -71,7 +71,7 @@ function partsOf(apps: readonly (readonly PlannedObjects[])[], name: string | un
     return apps.flat();
   }
   const app = apps.find((parts) => parts.some(({ cluster }) => cluster === name));
-  if (app === undefined) throw new CommandError(`the program has no cluster ${name}${meant(name, names)}`);
+  if (app === undefined) throw new CommandError(`the program has no cluster ${name}${suggestSimilar(name, names)}`);
   return app.filter(({ cluster = name }) => cluster === name);
 }
 
@@ -102,12 +102,12 @@ function withoutTargets(report: Report): object {
   };
 }
 
-function pageOf({ objects, changes, acknowledged, unused, unseen, withSecrets }: Report): string {
+function renderReport({ objects, changes, acknowledged, unused, unseen, withSecrets }: Report): string {
   const section = (title: string, lines: readonly string[]): readonly string[] =>
     lines.length === 0 ? [] : [title, ...lines.map((line) => `  ${line}`)];
   const differing = new Set(changes.map(({ target }) => target.name)).size;
   return [
-    ...section('An apply would change (cluster -> program):', rowsAsText(changes)),
+    ...section('An apply would change (cluster -> program):', formatRows(changes)),
     ...section(
       'Acknowledged; an apply would change these, too:',
       acknowledged.map((change) => `${describeChange(change)}: ${change.reason}`),

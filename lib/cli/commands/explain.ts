@@ -3,7 +3,7 @@ import { isAcknowledgeable } from '../../core/errors/finding-type';
 import { inRussian, wantsRussian } from '../../core/errors/language';
 import type { RetiredCode } from '../../core/errors/retired-codes';
 import { retiredCode } from '../../core/errors/retired-codes';
-import { meant } from '../../tools/system/errors';
+import { suggestSimilar } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
 import { allCodes } from '../all-codes';
 import type { Args } from '../args/parse';
@@ -21,17 +21,17 @@ export function explain({ words, values }: Args<'explain'>, out: TextSink, err: 
       found.push(type);
       continue;
     }
-    err.write(`kvorum: there is no code ${JSON.stringify(given)}${meant(code, [...known.keys()])}\n`);
+    err.write(`kvorum: there is no code ${JSON.stringify(given)}${suggestSimilar(code, [...known.keys()])}\n`);
   }
   const isWhole = words.length === 0 || found.length === words.length;
   if (!isWhole) err.write('`kvorum explain` without a code lists all codes, as docs/errors.md does\n');
-  if (values.json === true) out.write(`${JSON.stringify(found.map(plain), undefined, 2)}\n`);
+  if (values.json === true) out.write(`${JSON.stringify(found.map(toPlainObject), undefined, 2)}\n`);
   else if (words.length > 0) out.write(found.map(isRussian ? russianExplanationOf : explanationOf).join('\n'));
   else for (const { code, level, title } of known.values()) out.write(`${code}  ${level.padEnd(7)}  ${title}\n`);
   return isWhole ? EXIT.ok : EXIT.failure;
 }
 
-function plain(type: FindingType | RetiredCode): object {
+function toPlainObject(type: FindingType | RetiredCode): object {
   if (!('level' in type)) return { ...type, retired: true };
   const { code, level, title, explanation, fix, source } = type;
   return { code, level, title, explanation, fix, source, acknowledgeable: isAcknowledgeable(type) };

@@ -2,7 +2,7 @@ import { isUtf8 } from 'node:buffer';
 
 import type { CheckedInput } from '../../machine/ignition/checked-input';
 import { checkInput, mergeInputs, verdictOn } from '../../machine/ignition/checked-input';
-import { onlyWord, UsageError } from '../../tools/system/errors';
+import { requireOneArgument, UsageError } from '../../tools/system/errors';
 import { readInput, writeOutput } from '../../tools/system/files';
 import type { TextSink } from '../../tools/system/text-sink';
 import type { Args } from '../args/parse';
@@ -18,7 +18,7 @@ function nameOf(file: string): string {
 
 /** Prints the problems in a config. Fails if Ignition would reject it. */
 export function validate({ words, values }: Args<'ignition validate'>, out: TextSink, err: TextSink): number {
-  const file = onlyWord(words, 'file', 'config');
+  const file = requireOneArgument(words, 'file', 'config');
   const input = checkInput(read(file));
   if (values.json !== true) return isValid(input, file, values['raw-errors'] === true, err) ? EXIT.ok : EXIT.failure;
   const { report, failure } = verdictOn(input);

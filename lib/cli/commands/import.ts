@@ -1,6 +1,6 @@
 import { join, resolve } from 'node:path';
 
-import { bashWord } from '../../core/output/bash-word';
+import { quoteBashWord } from '../../core/output/bash-word';
 import { DnsName } from '../../core/values/dns-name';
 import { Ipv4 } from '../../core/values/ip';
 import { checkFiles } from '../../existing/check/check-files';
@@ -8,16 +8,16 @@ import { missingObjects } from '../../existing/deckhouse-object';
 import { Inventory } from '../../existing/inventory';
 import type { ExistingHost } from '../../roles/existing-hosts-props';
 import { inputOf, keepOneDefinition, placeOf } from '../../tools/import/definitions';
-import { importedProgram } from '../../tools/import/imported-program';
+import { generateProgram } from '../../tools/import/imported-program';
 import { importedFiles } from '../../tools/import/project';
-import { outcomesOf, reportText } from '../../tools/import/report';
+import { collectOutcomes, reportText } from '../../tools/import/report';
 import { readCluster } from '../../tools/import/running-cluster';
 import type { Choices } from '../../tools/scaffold/choices';
 import { createProject, packageNameFor, requireEmptyFolder } from '../../tools/scaffold/write-project';
 import { CommandError, UsageError } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
-import { readable } from '../../tools/system/text-sink';
-import { checkVersions, findingsInOrder, inputFiles } from '../args/existing-input';
+import { printableSink } from '../../tools/system/text-sink';
+import { checkVersions, inputFiles, sortFindings } from '../args/existing-input';
 import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
 
@@ -42,10 +42,10 @@ export function importCluster({ words, values }: Args<'import'>, out: TextSink, 
   const rivals = keepOneDefinition(inventory, files);
   const { objects } = inventory;
   const unreadable = inventory.problems.filter(({ type }) => type.level === 'error');
-  for (const finding of findingsInOrder(unreadable)) err.write(`${finding.toString()}\n\n`);
+  for (const finding of sortFindings(unreadable)) err.write(`${finding.toString()}\n\n`);
   if (unreadable.length > 0) throw new CommandError('nothing was written: a program would lack these objects');
   const verdict = checkFiles(inventory, { ...values, exists: missingObjects(objects) });
-  const program = importedProgram({ name: packageNameFor(folder), inventory, objects, verdict, masters });
+  const program = generateProgram({ name: packageNameFor(folder), inventory, objects, verdict, masters });
   const { draft } = program;
   if (draft.taken.size + draft.expectedFiles.size === 0)
     throw new CommandError(
@@ -71,7 +71,7 @@ export function importCluster({ words, values }: Args<'import'>, out: TextSink, 
   createProject(folder, (versions) => importedFiles(program, (values.ci ?? 'github') as Choices['ci'], versions));
   if (values.json === true) {
     const result = {
-      outcomes: outcomesOf(program),
+      outcomes: collectOutcomes(program),
       obstacle: program.obstacle,
       notes: draft.notes,
       variables: Object.fromEntries(draft.variables),
@@ -80,12 +80,12 @@ export function importCluster({ words, values }: Args<'import'>, out: TextSink, 
     return EXIT.ok;
   }
   const steps = [
-    `cd ${bashWord(into)}`,
+    `cd ${quoteBashWord(into)}`,
     'npm install',
     'npm run preview',
     ...(program.obstacle === undefined ? ['npx kvorum plan'] : []),
   ];
-  readable(out).write(
+  printableSink(out).write(
     `${reportText(program)}\nThe program is ${join(into, 'cluster.ts')}. Next:\n${steps.map((step) => `  ${step}\n`).join('')}`,
   );
   return EXIT.ok;

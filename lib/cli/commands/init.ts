@@ -1,8 +1,8 @@
 import { resolve } from 'node:path';
 
 import { KvorumError } from '../../core/errors/error';
-import { printable } from '../../core/errors/printable';
-import { bashWord } from '../../core/output/bash-word';
+import { toPrintable } from '../../core/errors/printable';
+import { quoteBashWord } from '../../core/output/bash-word';
 import { DeckhouseRelease } from '../../deckhouse/release';
 import { KubernetesVersion } from '../../kubeadm/kubernetes/kubernetes-version';
 import type { Choices } from '../../tools/scaffold/choices';
@@ -42,13 +42,13 @@ export function init(
   if (more !== undefined) throw new UsageError(`only one folder can be given: ${JSON.stringify(more)} is one too many`);
   const folder = resolve(given);
   requireEmptyFolder(folder, given);
-  const choices = choicesOf(values, packageNameFor(folder), values.yes === true ? undefined : ask);
+  const choices = collectChoices(values, packageNameFor(folder), values.yes === true ? undefined : ask);
   const files = createProject(folder, (packages) => projectFiles(choices, packages));
   out.write(nextSteps(given, files));
   return EXIT.ok;
 }
 
-function choicesOf(values: Args<'init'>['values'], name: string, ask: Ask | undefined): Choices {
+function collectChoices(values: Args<'init'>['values'], name: string, ask: Ask | undefined): Choices {
   const choose = <K extends keyof typeof DEFAULTS>(
     option: K,
     except?: string,
@@ -103,10 +103,10 @@ function checkedRelease(distribution: Choices['distribution'], release: string):
 
 function nextSteps(given: string, files: readonly string[]): string {
   const steps = [
-    ...(given === '.' ? [] : [[`cd ${printable(bashWord(given))}`, '']]),
+    ...(given === '.' ? [] : [[`cd ${toPrintable(quoteBashWord(given))}`, '']]),
     ['npm install', ''],
     ['npm run preview', 'writes all files to preview/, with placeholders for secrets'],
     ['npm test', ''],
   ].map(([command = '', description = '']) => `  ${description === '' ? command : `${command}   # ${description}`}\n`);
-  return `Created ${files.join(', ')} in ${printable(given)}.\n\nNext:\n${steps.join('')}\nREADME.md has the commands that create the cluster.\n`;
+  return `Created ${files.join(', ')} in ${toPrintable(given)}.\n\nNext:\n${steps.join('')}\nREADME.md has the commands that create the cluster.\n`;
 }

@@ -2,8 +2,8 @@ import { mkdirSync, mkdtempSync, readFileSync, renameSync, rmSync, statSync, wri
 import { homedir } from 'node:os';
 import { dirname, join, resolve } from 'node:path';
 
-import { printable } from '../../core/errors/printable';
-import { bashWord } from '../../core/output/bash-word';
+import { toPrintable } from '../../core/errors/printable';
+import { quoteBashWord } from '../../core/output/bash-word';
 import { runbookName } from '../../roles/runbook-hosts';
 import { fetchAdminCredentials } from '../../tools/kubeconfig/admin-credentials';
 import { apiAddresses, masterAddresses } from '../../tools/kubeconfig/api-addresses';
@@ -25,7 +25,7 @@ const SSH_DESTINATION = /^(?:\w[\w.-]*@)?[A-Za-z0-9][A-Za-z0-9.-]*$/;
  *
  * @param ask Asks whether to replace a file. Undefined if the run is not interactive.
  */
-export function kubeconfig(
+export function writeAdminKubeconfig(
   { words, values }: Args<'kubeconfig'>,
   out: TextSink,
   err: TextSink,
@@ -64,8 +64,8 @@ export function kubeconfig(
     if (address.isSingleMaster && cluster.wanted.masters > 1) {
       err.write(`warning: ${address.server} is a single master. For an address that survives its loss, use --server\n`);
     }
-    out.write(`# ${printable(cluster.name)} at ${address.server}, with all rights until ${expiry}\n`);
-    out.write(`export KUBECONFIG=${printable(bashWord(file))}\n`);
+    out.write(`# ${toPrintable(cluster.name)} at ${address.server}, with all rights until ${expiry}\n`);
+    out.write(`export KUBECONFIG=${toPrintable(quoteBashWord(file))}\n`);
     return EXIT.ok;
   } finally {
     rmSync(drafts, { recursive: true, force: true });
@@ -80,7 +80,7 @@ function onlyCluster(clusters: readonly SynthesizedCluster[]): SynthesizedCluste
 function confirmReplacement(file: string, content: Buffer, ask: Ask | undefined): void {
   const known = statSync(file, { throwIfNoEntry: false });
   if (known === undefined || (known.isFile() && readFileSync(file).equals(content))) return;
-  if (ask?.(`${printable(file)} exists. Replace it?`, 'no', ['yes', 'no']) === 'yes') return;
+  if (ask?.(`${toPrintable(file)} exists. Replace it?`, 'no', ['yes', 'no']) === 'yes') return;
   throw new CommandError(
     `${file} exists, and was left as it is: replace it with --force, or choose another with --file`,
   );

@@ -4,20 +4,14 @@ import type { ChangedCluster } from '../../changes/change-report';
 import { runbooksIn } from '../../changes/change-report';
 import { Lock } from '../../changes/lock/lock';
 import type { ComparedCluster } from '../../tools/project/deployed-clusters';
-import {
-  changedCluster,
-  clustersNamed,
-  lockPath,
-  outputPath,
-  synthesizedClusters,
-} from '../../tools/project/deployed-clusters';
+import { compareWithLock, lockPath, outputPath, selectClusters, synthesizedClusters } from '../../tools/project/deployed-clusters';
 import type { EarlierClusters } from '../../tools/project/earlier-program';
 import { clustersOfOutput, clustersSince } from '../../tools/project/earlier-program';
 import { isProgramOfLock, markAsUpdate, updateOf } from '../../tools/project/library-updates';
 import type { PlannedApp, ProgramPlaces } from '../../tools/project/planned-apps';
-import { appsOf, secondsOf } from '../../tools/project/planned-apps';
+import { appsOf, parseTimeout } from '../../tools/project/planned-apps';
 import type { Program } from '../../tools/project/program';
-import { programOf } from '../../tools/project/program';
+import { readProgram } from '../../tools/project/program';
 import { digestOfProgram } from '../../tools/project/program-digest';
 import { planProgram } from '../../tools/project/run-program';
 import { compareWithLastSynth, describeMismatches } from '../../tools/project/synth-mismatch';
@@ -42,8 +36,8 @@ interface Compared {
 
 /** Prints what the program changes in the running clusters. */
 export function plan({ words, values }: Args<'plan'>, out: TextSink, err: TextSink): number | Promise<number> {
-  const seconds = secondsOf(values.timeout);
-  const program = values.output === undefined ? programOf('.') : undefined;
+  const seconds = parseTimeout(values.timeout);
+  const program = values.output === undefined ? readProgram('.') : undefined;
   if (program !== undefined) return planOfProgram(program, seconds, words, values, out, err);
   const earlier = values.since === undefined ? undefined : clustersOfOutput(values.since);
   if (values.since !== undefined && earlier === undefined) {
@@ -107,8 +101,8 @@ function compare(apps: readonly PlannedApp[], names: readonly string[], output?:
   const claimed = new Set<string>();
   let digest: { readonly value: string | undefined } | undefined;
   const program = (): string | undefined => (digest ??= { value: digestOfProgram(output) }).value;
-  for (const { name, cluster, app } of clustersNamed(all, names)) {
-    const changed = changedCluster(app.lock ?? Lock.EMPTY, cluster, app.isOfLock);
+  for (const { name, cluster, app } of selectClusters(all, names)) {
+    const changed = compareWithLock(app.lock ?? Lock.EMPTY, cluster, app.isOfLock);
     if (changed === undefined) unknown.push({ name, places: app.places });
     else {
       known.push(attributeToUpdate(changed, app.places, program));

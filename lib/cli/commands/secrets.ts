@@ -7,7 +7,7 @@ import { checkSecrets } from '../../tools/keygen/check-secrets';
 import { initSecrets } from '../../tools/keygen/generate-secrets';
 import type { KeyAlgorithm } from '../../tools/keygen/key-algorithms';
 import { KEY_ALGORITHMS } from '../../tools/keygen/key-algorithms';
-import { CommandError, onlyWord, UsageError } from '../../tools/system/errors';
+import { CommandError, requireOneArgument, UsageError } from '../../tools/system/errors';
 import type { TextSink } from '../../tools/system/text-sink';
 import type { Args } from '../args/parse';
 import { EXIT } from '../exit-codes';
@@ -32,7 +32,7 @@ export function init({ words, values }: Args<'secrets init'>, out: TextSink, err
 
 /** @throws CommandError for a folder that a later release created. */
 function knownFolder(words: readonly string[]): string {
-  const folder = onlyWord(words, 'folder', 'secrets');
+  const folder = requireOneArgument(words, 'folder', 'secrets');
   const newer = newerFormat(folder);
   if (newer !== undefined) throw new CommandError(`${newer}: update the library`);
   return folder;

@@ -14,7 +14,7 @@ export function reasonsOf(given: readonly string[]): Readonly<Record<string, str
 }
 
 /** Reports problems that are found before any file is read as option errors: a bad version or request. */
-export function checkedOptions<T>(check: () => T): T {
+export function checkOptions<T>(check: () => T): T {
   try {
     return check();
   } catch (e) {

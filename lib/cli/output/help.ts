@@ -6,12 +6,12 @@ const WIDTH = 100;
 const HELP = { help: { type: 'boolean', short: 'h', description: 'show this help' } } as const;
 
 /** The text of `kvorum --help`. */
-export function overview(): string {
+export function renderOverview(): string {
   const commands = ALL.map(([name, { words, summary }]) => [`  ${name} ${words}`.trimEnd(), summary] as const);
   return [
     'Usage: kvorum COMMAND [options]\n',
-    `Commands:\n${table(commands)}`,
-    `Options:\n${table(optionRows(GLOBAL_OPTIONS))}`,
+    `Commands:\n${renderTable(commands)}`,
+    `Options:\n${renderTable(optionRows(GLOBAL_OPTIONS))}`,
     'Run `kvorum help COMMAND` for more about a command.\n',
   ].join('\n');
 }
@@ -22,22 +22,22 @@ export function helpOf(commands: typeof ALL): string {
 }
 
 function helpOfOne(name: string, command: Command): string {
-  const parts = [`Usage: ${usage(name, command.words)}\n`, wrap(sentences(command))];
-  parts.push(`Options:\n${table(optionRows({ ...command.options, ...HELP }))}`);
+  const parts = [`Usage: ${formatUsage(name, command.words)}\n`, wrap(formatDescription(command))];
+  parts.push(`Options:\n${renderTable(optionRows({ ...command.options, ...HELP }))}`);
   const codes = Object.entries(EXIT_CODES).map(
     ([key, description]) => [`  ${EXIT[key as keyof typeof EXIT]}`, description] as const,
   );
-  parts.push(`Exit codes:\n${table(codes)}`);
+  parts.push(`Exit codes:\n${renderTable(codes)}`);
   return parts.join('\n');
 }
 
 /** The description of a command, in full sentences. */
-export function sentences({ summary, details }: Command): string {
+export function formatDescription({ summary, details }: Command): string {
   return `${summary.slice(0, 1).toUpperCase()}${summary.slice(1)}.${details === undefined ? '' : ` ${details}`}`;
 }
 
 /** The usage line of a command. */
-export function usage(name: string, words: string): string {
+export function formatUsage(name: string, words: string): string {
   return `kvorum ${name} ${words} [options]`.replace('  ', ' ');
 }
 
@@ -50,7 +50,7 @@ export function optionRows(options: Command['options']): readonly (readonly [str
   });
 }
 
-function table(rows: readonly (readonly [string, string])[]): string {
+function renderTable(rows: readonly (readonly [string, string])[]): string {
   const width = Math.max(...rows.map(([first]) => first.length)) + 3;
   return rows.map(([first, second]) => `${first.padEnd(width)}${second}\n`).join('');
 }

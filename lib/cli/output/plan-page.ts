@@ -1,12 +1,12 @@
 import type { ChangedCluster } from '../../changes/change-report';
-import { changesAsMarkdown, changesAsText, summaryOf } from '../../changes/change-report';
+import { formatChanges, formatChangesMarkdown, summaryOf } from '../../changes/change-report';
 import { toChange } from '../../changes/target';
-import { mapOf } from '../../picture/cluster-map';
+import { buildClusterMap } from '../../picture/cluster-map';
 import { changedOutcomes } from '../../picture/losses';
 import { divideChanges } from '../../plan/changes-since';
 import { compareClusters } from '../../plan/compare-clusters';
 import type { EarlierClusters } from '../../tools/project/earlier-program';
-import { markAsUpdate, markedAs, updateOf } from '../../tools/project/library-updates';
+import { copyUpdateMarks, markAsUpdate, updateOf } from '../../tools/project/library-updates';
 import type { PlacedCluster } from './next-steps';
 import { acceptCommand, nextSteps } from './next-steps';
 
@@ -35,7 +35,7 @@ export function dividedClusters(known: readonly PlacedCluster[], earlier: Earlie
     const wasSameProgram = deployed.program !== undefined && deployed.program === then?.program;
     const earlierOnes = updateBefore !== undefined && wasSameProgram ? markAsUpdate(before, updateBefore) : before;
     return {
-      since: { name, deployed, changes: markedAs(since, changes) },
+      since: { name, deployed, changes: copyUpdateMarks(since, changes) },
       before: { name, deployed, changes: earlierOnes },
       updateSince: updateOf(then ?? deployed, wanted),
       updateBefore,
@@ -62,8 +62,8 @@ export function planPage(
   { markdown, since }: PageOptions,
 ): string {
   const tableOf = (clusters: readonly ChangedCluster[]): string => {
-    if (markdown === true) return `${changesAsMarkdown(clusters)}\n${summaryOf(clusters)}\n`;
-    return `${clusters.length === 0 ? '' : changesAsText(clusters)}${summaryOf(clusters)}\n`;
+    if (markdown === true) return `${formatChangesMarkdown(clusters)}\n${summaryOf(clusters)}\n`;
+    return `${clusters.length === 0 ? '' : formatChanges(clusters)}${summaryOf(clusters)}\n`;
   };
   const titled = (title: string, text: string): string =>
     `${markdown === true ? `## ${title}` : `${title}:`}\n\n${text}`;
@@ -108,7 +108,7 @@ function survivalPart(known: readonly PlacedCluster[], isMarkdown: boolean): rea
   const lines = known
     .filter(({ changes }) => changes.length > 0)
     .flatMap(({ name, deployed, wanted }) =>
-      changedOutcomes(mapOf(name, deployed), mapOf(name, wanted)).map((line) => `${name} ${line}`),
+      changedOutcomes(buildClusterMap(name, deployed), buildClusterMap(name, wanted)).map((line) => `${name} ${line}`),
     );
   return lines.length === 0 ? [] : [lines.map((line) => `${isMarkdown ? '- ' : ''}${line}\n`).join('')];
 }

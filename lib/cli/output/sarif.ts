@@ -6,7 +6,7 @@ import { describe } from '../../core/errors/error';
 import { packageVersion } from '../../tools/package-manifest';
 
 /** Converts findings to a SARIF 2.1.0 log. */
-export function sarifOf(findings: readonly AuditFinding[]): object {
+export function toSarif(findings: readonly AuditFinding[]): object {
   const types = new Map(findings.map(({ type }) => [type.code, type]));
   const rules = [...types.values()].map(({ code, title, explanation, fix }) => ({
     id: code,

@@ -42,7 +42,7 @@ export function patternProblem(property: string, given: unknown, allowed: string
  *
  * @param scope The affected construct or its path. Empty for values that belong to no construct.
  */
-export function refuse(scope: IConstruct | string, problems: readonly Diagnostic[]): void {
+export function throwIfProblems(scope: IConstruct | string, problems: readonly Diagnostic[]): void {
   if (problems.length > 0)
     raise(joinErrors(problems.map(({ type, details }) => new KvorumError(type, scope, details))));
 }

@@ -3,7 +3,7 @@ import type { IConstruct } from 'constructs';
 import { hasMark } from '../mark';
 import type { FindingType } from './finding-type';
 import { inRussian, wantsRussian } from './language';
-import { printable } from './printable';
+import { toPrintable } from './printable';
 
 /** The details of a finding about the user's program, in addition to its code. */
 export interface FindingDetails {
@@ -77,7 +77,7 @@ export class KvorumError extends Error {
     // The library's own frames come first and would use up the limit. If the program disables stacks, they stay off.
     const limit = Error.stackTraceLimit;
     if (limit > 0) Error.stackTraceLimit = Math.max(limit, MOST_FRAMES);
-    super(parts === undefined ? describe(type, path, details) : summary(parts));
+    super(parts === undefined ? describe(type, path, details) : summarizeErrors(parts));
     Error.stackTraceLimit = limit;
     Object.defineProperty(this, 'name', { value: 'KvorumError' });
     Object.defineProperty(this, KVORUM_ERROR, { value: true });
@@ -234,10 +234,10 @@ export function describe({ code, fix: usual }: FindingType, path: string, detail
   if (fix !== undefined && fix !== '') lines.push(`  change:  ${fix}`);
   const russian = wantsRussian() ? inRussian(code) : undefined;
   if (russian !== undefined) lines.push(`  суть:    ${russian.title}`, `  решение: ${russian.fix}`);
-  return printable(lines.join('\n'));
+  return toPrintable(lines.join('\n'));
 }
 
-function summary(parts: readonly KvorumError[]): string {
+function summarizeErrors(parts: readonly KvorumError[]): string {
   const more = parts.length - MOST_MESSAGES;
   const last = more > 0 ? [`and ${more} more: see \`all\` of this error`] : [];
   const shown = parts.slice(0, MOST_MESSAGES).map((p) => p.message);

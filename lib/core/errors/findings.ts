@@ -1,7 +1,7 @@
 import type { IConstruct } from 'constructs';
 
 import { requireConstruct } from '../construct-path';
-import { holdsPlaceholder } from '../secrets/secret-value';
+import { hasPlaceholder } from '../secrets/secret-value';
 import { CORE } from './codes';
 import type { FindingDetails } from './error';
 import { describe, KvorumError, raise } from './error';
@@ -78,7 +78,7 @@ export class Findings {
     if (typeof reason !== 'string' || reason.trim() === '') {
       raise(new KvorumError(CORE.emptyReason, this.scope, { message: `the acknowledgement of ${code} has no reason` }));
     }
-    if (holdsPlaceholder(reason)) {
+    if (hasPlaceholder(reason)) {
       const message = `the reason of the acknowledgement of ${code} holds a secret, and the report would show it`;
       raise(new KvorumError(CORE.secretPlace, this.scope, { message }));
     }
@@ -99,7 +99,7 @@ export class Findings {
     const finding = { type, scope: this.scope, details };
     const problem = problemOf(finding);
     if (problem !== undefined) raise(new KvorumError(CORE.wrongType, this.scope, { message: problem }));
-    if (isForgedType(type)) raise(forged(finding));
+    if (isForgedType(type)) raise(forgedTypeError(finding));
     this.reported.push(finding);
   }
 
@@ -131,7 +131,7 @@ export class Findings {
           const finding = withType(returned);
           const problem = problemOf(finding);
           if (problem !== undefined) giveUp(problem);
-          else if (isForgedType(finding.type)) errors.push(forged(finding));
+          else if (isForgedType(finding.type)) errors.push(forgedTypeError(finding));
           else findings.push(finding);
         }
       } catch (e) {
@@ -165,7 +165,7 @@ function whileChecking(check: AnyCheck): ReturnType<AnyCheck> {
   }
 }
 
-function forged({ type, scope }: Finding): KvorumError {
+function forgedTypeError({ type, scope }: Finding): KvorumError {
   const message = `a finding type defined outside this library has the code ${type.code}`;
   return new KvorumError(CORE.forgedKind, scope, { message, given: show(type.code) });
 }

@@ -1,5 +1,5 @@
 import { SecretValue } from '../secrets/secret-value';
-import { printable } from './printable';
+import { toPrintable } from './printable';
 import { typeName } from './type-name';
 
 export { reasonOf, typeName } from './type-name';
@@ -14,9 +14,9 @@ export function show(value: unknown): string {
   if (typeof value === 'object' && value !== null) return typeName(value);
   const plain =
     typeof value === 'string'
-      ? printable(JSON.stringify(value))
+      ? toPrintable(JSON.stringify(value))
       : typeof value === 'symbol'
-        ? printable(value.toString())
+        ? toPrintable(value.toString())
         : `${value as number}`;
   return plain.length > LONGEST ? `${plain.slice(0, LONGEST)}… (${plain.length} characters)` : plain;
 }
@@ -31,14 +31,14 @@ export function propertyPath(at: string, key: string): string {
  * The candidate that is at most two typos away, if there is one. A difference in a digit or in a one-letter part is not
  * a typo: it means another version or another zone.
  */
-export function closest(word: string, candidates: readonly string[]): string | undefined {
+export function findClosest(word: string, candidates: readonly string[]): string | undefined {
   if (word.length > LONGEST) return undefined;
   let best: string | undefined;
   let bestDistance = 3;
   for (const candidate of candidates) {
     if (isAnother(word, candidate)) continue;
     const same = candidate.toLowerCase() === word.toLowerCase();
-    const d = same ? 0 : distance(word, candidate);
+    const d = same ? 0 : editDistance(word, candidate);
     // Two typos turn a short word into a different word.
     if (d < bestDistance && (d < 2 ? d < candidate.length / 2 : candidate.length > 6)) {
       best = candidate;
@@ -57,7 +57,7 @@ function isAnother(word: string, candidate: string): boolean {
 }
 
 /** The number of typos between two words: extra, missing or wrong letters, and swapped pairs. */
-function distance(a: string, b: string): number {
+function editDistance(a: string, b: string): number {
   let before: number[] = [];
   let previous = Array.from({ length: b.length + 1 }, (_, i) => i);
   for (let i = 1; i <= a.length; i++) {

@@ -11,11 +11,11 @@ const UNPRINTABLE = new RegExp(
 );
 
 /** Escapes a character as in JSON. */
-export function escaped(character: string): string {
+export function escapeChar(character: string): string {
   return `\\u${character.charCodeAt(0).toString(16).padStart(4, '0')}`;
 }
 
 /** Makes a string safe to print: terminal control characters and invisible characters are escaped as in JSON. */
-export function printable(text: string): string {
-  return text.replace(UNPRINTABLE, escaped);
+export function toPrintable(text: string): string {
+  return text.replace(UNPRINTABLE, escapeChar);
 }

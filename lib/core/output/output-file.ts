@@ -7,9 +7,9 @@ import { joinErrors, KvorumError, raise } from '../errors/error';
 import type { FindingType } from '../errors/finding-type';
 import { show, typeName } from '../errors/format';
 import { hasMark } from '../mark';
-import { ANYTHING, givenProps } from '../schema/props';
+import { ANYTHING, copyProps } from '../schema/props';
 import { object } from '../schema/schema';
-import { holdsPlaceholder, SecretValue } from '../secrets/secret-value';
+import { hasPlaceholder, SecretValue } from '../secrets/secret-value';
 import { onceInSynth } from './rendered';
 
 /** The content of an output file. */
@@ -99,11 +99,11 @@ export class OutputFile extends Construct {
    */
   public constructor(scope: Construct, id: string, props: OutputFileProps) {
     const place = pathOf(scope, id);
-    const { path, mode, content, place: start = 'output' } = givenProps(place, props, PROPS);
+    const { path, mode, content, place: start = 'output' } = copyProps(place, props, PROPS);
     const problems = [
       ...validatePath(place, path),
       ...validatePlace(place, start),
-      ...modeFaults(place, mode),
+      ...findModeProblems(place, mode),
       ...validateContent(place, content),
     ];
     if (problems.length > 0) raise(joinErrors(problems));
@@ -135,7 +135,7 @@ function validatePath(place: string, path: unknown): KvorumError[] {
   ];
   if (typeof path !== 'string') return problem(`the path is ${typeName(path)}`);
   if (path === '') return problem('the path is empty');
-  if (holdsPlaceholder(path)) {
+  if (hasPlaceholder(path)) {
     const message = 'the path holds a secret, and everyone can read paths';
     return [fileError(CORE.secretPlace, place, { message, property: 'path' })];
   }
@@ -161,7 +161,7 @@ function validatePlace(place: string, given: unknown): KvorumError[] {
   return [fileError(CORE.filePath, place, details)];
 }
 
-function modeFaults(place: string, mode: unknown): KvorumError[] {
+function findModeProblems(place: string, mode: unknown): KvorumError[] {
   if (mode === undefined) return [];
   if (typeof mode === 'number' && Number.isInteger(mode) && mode >= SHORTEST_MODE && mode <= LONGEST_MODE) return [];
   return [

@@ -10,7 +10,7 @@ import { isPlain } from '../schema/type-guards';
  * @returns Undefined if the document contains something unsupported: values that are not plain data, control
  * characters, and the few strings that need multi-line quotes. The library writes those documents.
  */
-export function plainYaml(document: unknown): string | undefined {
+export function toPlainYaml(document: unknown): string | undefined {
   const writer = new PlainWriter();
   const text = writer.document(document);
   return writer.isComplete ? text : undefined;
@@ -82,13 +82,13 @@ class PlainWriter {
   private text(value: string, indent: string): string {
     if (!isPrintable(value)) return this.unknown();
     if (value.includes('\n')) return this.block(value, indent);
-    return needsQuotes(value) ? quoted(value) : value;
+    return needsQuotes(value) ? quoteString(value) : value;
   }
 
   private key(value: string, indent: string): string {
     if (value.length > LONGEST_KEY || value.includes('\n') || !isPrintable(value)) return this.unknown();
     const isMarker = indent === '' && (value.startsWith('---') || value.startsWith('...'));
-    return isMarker || value === '<<' || needsQuotes(value) ? quoted(value) : value;
+    return isMarker || value === '<<' || needsQuotes(value) ? quoteString(value) : value;
   }
 
   /** Writes a multi-line string as a literal block. */
@@ -131,7 +131,7 @@ function numberText(value: number): string {
 }
 
 /** Prefers the quotes that need no escapes. */
-function quoted(value: string): string {
+function quoteString(value: string): string {
   return value.includes('"') && !value.includes("'") ? `'${value}'` : JSON.stringify(value);
 }
 

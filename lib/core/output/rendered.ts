@@ -11,7 +11,7 @@ const readers = new WeakSet<ApiObject>();
  *
  * @internal
  */
-export function readsManifests(object: ApiObject): void {
+export function markManifestReader(object: ApiObject): void {
   readers.add(object);
 }
 

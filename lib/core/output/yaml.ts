@@ -1,8 +1,8 @@
 import type * as Cdk8s from 'cdk8s';
 
-import { escaped, INVISIBLE } from '../errors/printable';
+import { escapeChar, INVISIBLE } from '../errors/printable';
 import { isPlain } from '../schema/type-guards';
-import { isNumberOnlyInGo, plainYaml } from './plain-yaml';
+import { isNumberOnlyInGo, toPlainYaml } from './plain-yaml';
 
 // Characters that YAML must escape, those that YAML 1.1 reads as the end of a line, and invisible ones.
 const UNPRINTABLE = new RegExp(`[\\u007f-\\u009f\\u2028\\u2029\\ufeff\\ufffe\\uffff${INVISIBLE}]`);
@@ -19,24 +19,24 @@ const OCTAL = /(?:^|[ ])[-+]?0o[0-7_]+(?::[ ]|:?$)/m;
  *
  * @param document Plain data.
  */
-export function documentText(document: unknown): string {
-  const text = plainYaml(document) ?? libraryText(document);
+export function serializeDocument(document: unknown): string {
+  const text = toPlainYaml(document) ?? serializeWithLibrary(document);
   return text === undefined || (text.includes('0o') && OCTAL.test(text)) ? escapedJson(document) : text;
 }
 
 /** Serializes documents as one file. kubectl 1.32 reads a file that begins with `{` as JSON, and fails at the separator. */
-export function streamText(documents: readonly unknown[]): string {
-  const text = documents.map(documentText).join('---\n');
+export function serializeStream(documents: readonly unknown[]): string {
+  const text = documents.map(serializeDocument).join('---\n');
   return documents.length > 1 && text.startsWith('{\n') ? `---\n${text}` : text;
 }
 
 /**
- * Like `documentText`, for a value as `JSON.stringify` sees it: without undefined values, and with dates as strings.
+ * Like `serializeDocument`, for a value as `JSON.stringify` sees it: without undefined values, and with dates as strings.
  *
  * @param document Plain data.
  */
 export function toYaml(document: Readonly<Record<string, unknown>>): string {
-  return documentText(JSON.parse(JSON.stringify(document)));
+  return serializeDocument(JSON.parse(JSON.stringify(document)));
 }
 
 /**
@@ -45,7 +45,7 @@ export function toYaml(document: Readonly<Record<string, unknown>>): string {
  * @returns Undefined if it would write something that YAML cannot hold, or that Kubernetes would misread, such as the
  * key `<<`.
  */
-function libraryText(document: unknown): string | undefined {
+function serializeWithLibrary(document: unknown): string | undefined {
   let isMisread = false;
   const unshared = (value: unknown, above: readonly unknown[]): unknown => {
     // A circular value is left to the library, which supports references.
@@ -75,5 +75,5 @@ function isMisreadBlock(value: string): boolean {
 }
 
 function escapedJson(document: unknown): string {
-  return `${JSON.stringify(document, undefined, 2).replace(new RegExp(UNPRINTABLE, 'g'), escaped)}\n`;
+  return `${JSON.stringify(document, undefined, 2).replace(new RegExp(UNPRINTABLE, 'g'), escapeChar)}\n`;
 }

@@ -37,7 +37,7 @@ export function isKnownTo(target: Target, { since, until, settings }: Availabili
  *
  * @param what Its description: `the field x`.
  */
-export function unavailable(
+export function unavailableProblem(
   target: Target,
   { since, until, settings, instead }: Availability,
   what: string,

@@ -2,22 +2,13 @@ import { CORE } from '../errors/codes';
 import type { Diagnostic } from '../errors/diagnostic';
 import type { FindingDetails } from '../errors/error';
 import type { FindingType } from '../errors/finding-type';
-import { closest, propertyPath, show, typeName } from '../errors/format';
+import { findClosest, propertyPath, show, typeName } from '../errors/format';
 import { onceFor } from '../once-for';
 import { SecretValue } from '../secrets/secret-value';
 import type { Target } from './availability';
-import { isKnownTo, isRequiredBy, unavailable } from './availability';
+import { isKnownTo, isRequiredBy, unavailableProblem } from './availability';
 import { lostKey, lostText } from './lost-text';
-import type {
-  AnyField,
-  AnySchema,
-  Availability,
-  EnumSchema,
-  ListSchema,
-  NumberSchema,
-  ObjectSchema,
-  StringSchema,
-} from './schema';
+import type { AnyField, AnySchema, Availability, EnumSchema, ListSchema, NumberSchema, ObjectSchema, StringSchema } from './schema';
 import { canHoldSecret } from './schema';
 import { isPlain, isUnresolved, passes } from './type-guards';
 
@@ -151,7 +142,7 @@ class Checker {
       this.problem(CORE.outOfRange, at, {
         message: 'the number is outside its range',
         given: withUnit(value, unit),
-        allowed: range(min, max, unit),
+        allowed: formatRange(min, max, unit),
       });
     } else if (multipleOf !== undefined && value % multipleOf !== 0) {
       this.problem(CORE.outOfRange, at, {
@@ -169,7 +160,7 @@ class Checker {
       return;
     }
     const known = shape.values.filter((v) => this.isKnown(shape.availability?.[String(v)] ?? {}));
-    const guess = typeof value === 'string' ? closest(value, known.map(String)) : undefined;
+    const guess = typeof value === 'string' ? findClosest(value, known.map(String)) : undefined;
     if (this.target.isNewerThanKnown === true && typeof value === 'string') {
       return this.mayBeNew(`the value ${show(value)}`, at, guess);
     }
@@ -296,7 +287,7 @@ class Checker {
 
   private unknownField(shape: ObjectSchema, key: string, at: string): void {
     const known = Object.keys(shape.fields).filter((k) => this.isKnown(shape.fields[k] ?? {}));
-    const guess = closest(key, known);
+    const guess = findClosest(key, known);
     if (this.target.isNewerThanKnown === true)
       return this.mayBeNew(`the field ${show(key)}`, propertyPath(at, key), guess);
     this.problem(CORE.unknownField, propertyPath(at, key), {
@@ -324,7 +315,7 @@ class Checker {
 
   private checkAvailability(availability: Availability, what: string, at: string): void {
     if (this.isKnown(availability)) return;
-    const { type, details } = unavailable(this.target, availability, what);
+    const { type, details } = unavailableProblem(this.target, availability, what);
     this.problem(type, at, details);
   }
 
@@ -358,7 +349,7 @@ function withUnit(value: number, unit: string | undefined): string {
   return unit === undefined ? String(value) : `${value} ${unit}`;
 }
 
-function range(min: number | undefined, max: number | undefined, unit: string | undefined): string {
+function formatRange(min: number | undefined, max: number | undefined, unit: string | undefined): string {
   if (max === undefined) return `at least ${withUnit(min ?? 0, unit)}`;
   if (min === undefined) return `at most ${withUnit(max, unit)}`;
   return `${min} to ${withUnit(max, unit)}`;

@@ -31,7 +31,7 @@ export function itemsAt(value: unknown, ...path: readonly string[]): readonly un
 }
 
 /** A copy of an object without some keys. */
-export function omitting(value: Fields, ...keys: readonly string[]): Fields {
+export function omitKeys(value: Fields, ...keys: readonly string[]): Fields {
   return Object.fromEntries(Object.entries(value).filter(([key]) => !keys.includes(key)));
 }
 

@@ -1,6 +1,6 @@
 import { propertyPath } from '../errors/format';
 import { onceFor } from '../once-for';
-import { holdsPlaceholder } from '../secrets/secret-value';
+import { hasPlaceholder } from '../secrets/secret-value';
 import type { AnyField, AnySchema, FieldChange, ObjectSchema, Schema } from './schema';
 import { json, openObject, optional } from './schema';
 import { isPlain } from './type-guards';
@@ -24,16 +24,16 @@ export interface GuardedField {
  * @param otherwise The effect for fields that have none in the schema. Without it, those fields and the fields that
  * change in place are omitted.
  */
-export function guardedFields(shape: ObjectSchema, values: unknown, otherwise?: FieldChange): readonly GuardedField[] {
-  return fieldsOf(shape, values, '', otherwise, otherwise !== undefined);
+export function listGuardedFields(shape: ObjectSchema, values: unknown, otherwise?: FieldChange): readonly GuardedField[] {
+  return collectObjectFields(shape, values, '', otherwise, otherwise !== undefined);
 }
 
 /**
- * The paths that `guardedFields` tracks, whether or not an object has them: `spec.kubelet` includes everything below
+ * The paths that `listGuardedFields` tracks, whether or not an object has them: `spec.kubelet` includes everything below
  * it, `!spec.kubelet.x` excludes a part, and `nodeGroups.*.replicas` matches every list entry. Secrets are never
  * tracked.
  *
- * @param otherwise As for `guardedFields`.
+ * @param otherwise As for `listGuardedFields`.
  */
 export function guardedPaths(shape: ObjectSchema, otherwise?: FieldChange): readonly string[] {
   return [
@@ -53,7 +53,7 @@ function pathsOf({ fields }: ObjectSchema, at: string, isAround: boolean, all: b
   });
 }
 
-function fieldsOf(
+function collectObjectFields(
   shape: ObjectSchema,
   values: unknown,
   at: string,
@@ -65,19 +65,19 @@ function fieldsOf(
   const fields = around === undefined ? guardedEntries(shape.fields) : Object.entries(shape.fields);
   const others =
     shape.isOpen === true ? Object.entries(values).filter(([key]) => !Object.hasOwn(shape.fields, key)) : [];
-  return [...fields, ...others.map(([key, value]) => [key, optional(shapeOfJson(value))] as const)].flatMap(
+  return [...fields, ...others.map(([key, value]) => [key, optional(inferJsonSchema(value))] as const)].flatMap(
     ([key, field]) => {
       const value = Object.hasOwn(values, key) ? values[key] : undefined;
       const { change, platformDefault, shape: inner } = field;
       if (change === 'refused once set') return [{ property: propertyPath(at, key), value: value ?? null, change }];
       if (value === undefined || value === null || isDefault(value, platformDefault)) return [];
-      return valueOf(inner, value, propertyPath(at, key), changeOf(field, value, around, all), all);
+      return collectValueFields(inner, value, propertyPath(at, key), changeOf(field, value, around, all), all);
     },
   );
 }
 
 /** Objects are compared field by field, and everything else as a whole. */
-function shapeOfJson(value: unknown): Schema<never> {
+function inferJsonSchema(value: unknown): Schema<never> {
   return (isPlain(value) ? openObject({}) : json()) as Schema<never>;
 }
 
@@ -107,21 +107,21 @@ function changeOf(
   return change === 'in place' && !all ? undefined : (change ?? around);
 }
 
-function valueOf(
+function collectValueFields(
   shape: AnySchema,
   value: unknown,
   property: string,
   change: FieldChange | undefined,
   all: boolean,
 ): readonly GuardedField[] {
-  if (shape.type === 'object') return fieldsOf(shape, value, property, change, all);
+  if (shape.type === 'object') return collectObjectFields(shape, value, property, change, all);
   if (shape.type === 'secret') return [];
   if (shape.type === 'list' && shape.item.type === 'object' && Array.isArray(value)) {
     const { item } = shape;
     // Entries are identified by name, because an index shifts when earlier entries change.
     return value.flatMap((entry: unknown, i) => {
       const name = isPlain(entry) && typeof entry.name === 'string' ? entry.name : undefined;
-      return fieldsOf(
+      return collectObjectFields(
         item,
         entry,
         name === undefined ? `${property}[${i}]` : propertyPath(property, name),
@@ -130,5 +130,5 @@ function valueOf(
       );
     });
   }
-  return change === undefined || holdsPlaceholder(JSON.stringify(value)) ? [] : [{ property, value, change }];
+  return change === undefined || hasPlaceholder(JSON.stringify(value)) ? [] : [{ property, value, change }];
 }

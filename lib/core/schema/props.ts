@@ -1,6 +1,6 @@
 import { CORE } from '../errors/codes';
 import type { Diagnostic } from '../errors/diagnostic';
-import { refuse } from '../errors/diagnostic';
+import { throwIfProblems } from '../errors/diagnostic';
 import { KvorumError, raise } from '../errors/error';
 import { typeName } from '../errors/format';
 import { ANY_TARGET, checkSchema } from './check-schema';
@@ -16,14 +16,14 @@ import { isPlain } from './type-guards';
  * @throws KV1203 if the props are not an object, or cannot be read. The value is not shown, because it may be a
  * misplaced secret. KV12xx for what the schema rejects.
  */
-export function givenProps<T extends object>(path: string, props: T | undefined, table?: Schema<Partial<T>>): T {
+export function copyProps<T extends object>(path: string, props: T | undefined, table?: Schema<Partial<T>>): T {
   const given = readProps(path, props ?? ({} as T));
-  if (table !== undefined) refuse(path, checkSchema(table, given, '', ANY_TARGET));
+  if (table !== undefined) throwIfProblems(path, checkSchema(table, given, '', ANY_TARGET));
   return given;
 }
 
 /**
- * Like `givenProps`, for props that are required.
+ * Like `copyProps`, for props that are required.
  *
  * @throws KV1203 when they are not an object, or cannot be read.
  */
@@ -43,7 +43,7 @@ export function readProps<T extends object>(path: string, props: T): T {
  * @param validate Returns problems that no schema can express. Only called if the schema check passes.
  * @throws KV12xx with all problems in one error.
  */
-export function checkedProps<T extends object>(
+export function checkProps<T extends object>(
   path: string,
   table: Schema<T>,
   props: T,
@@ -51,7 +51,7 @@ export function checkedProps<T extends object>(
 ): T {
   const given = readProps(path, props);
   const problems = checkSchema(table, given, '', ANY_TARGET);
-  refuse(path, problems.length > 0 ? problems : validate(given));
+  throwIfProblems(path, problems.length > 0 ? problems : validate(given));
   return given;
 }
 

@@ -379,12 +379,12 @@ export function instance<T>(allowed: string, fits: (value: unknown) => boolean):
 /** Whether a schema allows a secret anywhere in its value. */
 export const canHoldSecret: (shape: AnySchema) => boolean = onceFor(
   (shape) =>
-    innerShapes(shape).some(canHoldSecret) ||
+    innerSchemas(shape).some(canHoldSecret) ||
     ['secret', 'json', 'opaque'].includes(shape.type) ||
     (shape.type === 'object' && shape.isOpen === true),
 );
 
-function innerShapes(shape: AnySchema): readonly AnySchema[] {
+function innerSchemas(shape: AnySchema): readonly AnySchema[] {
   if (shape.type === 'list') return [shape.item];
   if (shape.type === 'map') return [shape.value];
   if (shape.type === 'either') return shape.options;

@@ -8,7 +8,7 @@ function attempt(source: string, action: () => unknown): unknown {
   try {
     return action();
   } catch {
-    return raise(invalid({ message: `the secret ${source} cannot be converted to the required format` }));
+    return raise(invalidSecretError({ message: `the secret ${source} cannot be converted to the required format` }));
   }
 }
 
@@ -19,18 +19,18 @@ function attempt(source: string, action: () => unknown): unknown {
  * @param values The values that the function gets. No error quotes them.
  * @throws KV1103 if the function rejects them, or returns nothing that can be written.
  */
-export function converted(source: string, values: readonly string[], convert: () => unknown): string {
+export function runConversion(source: string, values: readonly string[], convert: () => unknown): string {
   const made = attempt(source, convert);
   if (typeof made === 'string' && made !== '') return made;
   if (made === '')
-    return raise(invalid({ message: `the secret ${source} is empty after conversion to the required format` }));
+    return raise(invalidSecretError({ message: `the secret ${source} is empty after conversion to the required format` }));
   const expected: unknown = typeof made === 'object' && made !== null ? (made as { expected?: unknown }).expected : '';
   if (typeof expected !== 'string' || expected === '') {
-    return raise(invalid({ message: `the secret ${source} was converted to ${typeName(made)}`, allowed: 'a string' }));
+    return raise(invalidSecretError({ message: `the secret ${source} was converted to ${typeName(made)}`, allowed: 'a string' }));
   }
   const message = `the secret ${source} does not have the required format`;
-  const isShown = !values.some((value) => quotes(expected, value));
-  return raise(invalid({ message, ...(isShown && { allowed: expected }) }));
+  const isShown = !values.some((value) => hasSecretFragment(expected, value));
+  return raise(invalidSecretError({ message, ...(isShown && { allowed: expected }) }));
 }
 
 // A format description is one sentence.
@@ -40,13 +40,13 @@ const LONGEST_FORM = 500;
  * Whether a string contains part of a secret: four consecutive characters, or eight for a long secret, where four could
  * match by chance.
  */
-function quotes(text: string, value: string): boolean {
+function hasSecretFragment(text: string, value: string): boolean {
   const run = Math.min(value.length, value.length < 64 ? 4 : 8);
   if (text.length > LONGEST_FORM) return true;
   for (let i = 0; i + run <= text.length; i++) if (value.includes(text.slice(i, i + run))) return true;
   return false;
 }
 
-function invalid(details: FindingDetails): KvorumError {
+function invalidSecretError(details: FindingDetails): KvorumError {
   return new KvorumError(CORE.secretInvalid, undefined, details);
 }

@@ -14,7 +14,7 @@ import { SecretValue } from './secret-value';
  * @param value A value that matches the schema.
  */
 export function wrapSecrets(shape: AnySchema, value: unknown): unknown {
-  return walk(shape, value, '', wrapped);
+  return walk(shape, value, '', wrapSecret);
 }
 
 /**
@@ -43,7 +43,7 @@ export function validateLiteralSecret(shape: AnySchema, value: unknown, at: stri
  * @param shape The schema of the value.
  * @param value The value, with its secrets wrapped.
  */
-export function secretsOf(shape: AnySchema, value: unknown): readonly SecretValue[] {
+export function collectSecrets(shape: AnySchema, value: unknown): readonly SecretValue[] {
   const found: SecretValue[] = [];
   walk(shape, value, '', (_secret, given) => {
     if (SecretValue.isSecretValue(given)) found.push(given);
@@ -73,7 +73,7 @@ export function replaceSecrets(shape: AnySchema, value: unknown, text: (secret: 
   return walk(shape, value, '', (_secret, given) => (SecretValue.isSecretValue(given) ? text(given) : given));
 }
 
-function wrapped({ check, tidy = withoutByteOrderMark }: SecretSchema, given: unknown, siblings: Siblings): unknown {
+function wrapSecret({ check, tidy = withoutByteOrderMark }: SecretSchema, given: unknown, siblings: Siblings): unknown {
   const secret = typeof given === 'string' ? SecretValue.unsafePlainText(given) : given;
   if (!SecretValue.isSecretValue(secret)) return secret;
   return secret._tidied(tidy).checked((value) => check?.(value, siblings));

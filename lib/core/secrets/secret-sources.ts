@@ -41,10 +41,10 @@ export function fromFile(path: string, fix = 'create the file, or name another o
   let value: string;
   try {
     const stat = statSync(full);
-    if (!stat.isFile()) raise(unreadable(path, 'it is not a regular file'));
-    if (stat.size > LARGEST_FILE) raise(unreadable(path, 'it is larger than 1 MiB'));
+    if (!stat.isFile()) raise(unreadableSecretError(path, 'it is not a regular file'));
+    if (stat.size > LARGEST_FILE) raise(unreadableSecretError(path, 'it is larger than 1 MiB'));
     const bytes = readFileSync(full);
-    if (!isUtf8(bytes)) raise(unreadable(path, 'it is not text in UTF-8'));
+    if (!isUtf8(bytes)) raise(unreadableSecretError(path, 'it is not text in UTF-8'));
     value = bytes.toString('utf8');
   } catch (e) {
     if (KvorumError.isKvorumError(e)) throw e;
@@ -57,7 +57,7 @@ export function fromFile(path: string, fix = 'create the file, or name another o
         }),
       );
     }
-    raise(unreadable(path, code));
+    raise(unreadableSecretError(path, code));
   }
   if (value.trim() === '')
     raise(new KvorumError(CORE.secretMissing, undefined, { message: `the secret file ${path} is empty` }));
@@ -81,7 +81,7 @@ export function fromCommand(command: readonly string[]): string {
   );
 }
 
-function unreadable(path: string, why: string): KvorumError {
+function unreadableSecretError(path: string, why: string): KvorumError {
   return new KvorumError(CORE.secretUnreadable, undefined, {
     message: `the secret file ${path} cannot be read: ${why}`,
   });

@@ -3,7 +3,7 @@ import { CORE } from '../errors/codes';
 import { KvorumError, raise } from '../errors/error';
 import { typeName } from '../errors/type-name';
 import { hasMark } from '../mark';
-import { converted } from './converted-secret';
+import { runConversion } from './converted-secret';
 import { fromCommand, fromEnvironment, fromFile } from './secret-sources';
 
 /**
@@ -63,7 +63,7 @@ export class SecretValue {
   public static fromCommand(command: readonly string[]): SecretValue {
     const words: readonly unknown[] = Array.isArray(command) ? [...(command as readonly unknown[])] : [];
     if (!words[0] || !words.every((word): word is string => typeof word === 'string' && !word.includes('\0'))) {
-      return raise(misused('the command is not a list of strings', 'command', 'the program and its arguments'));
+      return raise(misuseError('the command is not a list of strings', 'command', 'the program and its arguments'));
     }
     // Arguments may hold a token, and the source is printed.
     const name = words[0]
@@ -105,7 +105,7 @@ export class SecretValue {
     render: (values: readonly string[]) => string | { readonly expected: string },
   ): SecretValue {
     if (!Array.isArray(parts) || parts.length === 0 || !parts.every((part) => SecretValue.isSecretValue(part))) {
-      raise(misused('the parts are not a list of secrets', 'parts', 'at least one SecretValue'));
+      raise(misuseError('the parts are not a list of secrets', 'parts', 'at least one SecretValue'));
     }
     requireFunction(render, 'render');
     const given = [...parts];
@@ -114,7 +114,7 @@ export class SecretValue {
       source,
       (known) => {
         const values = given.map((p) => p._resolve(known));
-        return converted(source, values, () => render(values));
+        return runConversion(source, values, () => render(values));
       },
       undefined,
       () => render(given.map((p) => p.placeholder)),
@@ -157,7 +157,7 @@ export class SecretValue {
     try {
       const rendered = this.#renderPlaceholder?.();
       // An altered placeholder would not be recognised and could be written in place of the value.
-      if (typeof rendered === 'string' && holdsPlaceholder(rendered)) return rendered;
+      if (typeof rendered === 'string' && hasPlaceholder(rendered)) return rendered;
     } catch {
       // The function expects a value, and a placeholder may not have its format.
     }
@@ -258,7 +258,7 @@ export class SecretValue {
 
   #after(step: SecretStep, known: ReadSecrets | undefined): string {
     const value = this._resolve(known);
-    const convert = (): string => converted(this.source, [value], () => step(value));
+    const convert = (): string => runConversion(this.source, [value], () => step(value));
     return known === undefined ? convert() : this.#placed(convert);
   }
 
@@ -302,15 +302,15 @@ Object.defineProperty(SecretValue.prototype, Symbol.for('nodejs.util.inspect.cus
 });
 
 /** Whether a string contains the placeholder of a secret. */
-export function holdsPlaceholder(text: string): boolean {
+export function hasPlaceholder(text: string): boolean {
   return text.includes('<secret:') && /<secret:(env:|file:|command:|plain-text)/.test(text);
 }
 
 function requireFunction(given: unknown, property: string): void {
-  if (typeof given !== 'function') raise(misused(`${property} is ${typeName(given)}`, property, 'a function'));
+  if (typeof given !== 'function') raise(misuseError(`${property} is ${typeName(given)}`, property, 'a function'));
 }
 
-function misused(message: string, property: string, allowed: string): KvorumError {
+function misuseError(message: string, property: string, allowed: string): KvorumError {
   return new KvorumError(CORE.wrongType, undefined, { message, property, allowed });
 }
 
@@ -323,7 +323,7 @@ let noted: Set<SecretValue> | undefined;
  * @param secrets Receives the secrets.
  * @internal
  */
-export function whileNoting<T>(secrets: Set<SecretValue>, action: () => T): T {
+export function withSecretTracking<T>(secrets: Set<SecretValue>, action: () => T): T {
   const outer = noted;
   noted = secrets;
   try {

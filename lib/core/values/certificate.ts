@@ -47,6 +47,6 @@ export function isCertificates(value: unknown): boolean {
 }
 
 /** Extracts the individual certificates from a string, without the surrounding text. */
-export function certificatesIn(pem: string): readonly string[] {
+export function extractCertificates(pem: string): readonly string[] {
   return (tidyPem(pem).match(BLOCK) ?? []).map((block) => new X509Certificate(block).toString());
 }

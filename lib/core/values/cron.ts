@@ -39,13 +39,13 @@ export class CronSchedule {
   /** Describes the problem with a Kubernetes CronJob schedule, which also accepts `?` and macros such as `@daily`. */
   public static faultInCronJob(text: unknown): string | undefined {
     if (typeof text !== 'string') return CronSchedule.fault(text);
-    return EVERY.test(text) ? undefined : CronSchedule.fault(plain(text));
+    return EVERY.test(text) ? undefined : CronSchedule.fault(normalizeSchedule(text));
   }
 
   /** Whether two schedules run at the same times, compared field by field. */
   public static areSame(a: string, b: string): boolean {
     const fields = (text: string): string =>
-      plain(text)
+      normalizeSchedule(text)
         .trim()
         .toLowerCase()
         .split(/\s+/)
@@ -93,7 +93,7 @@ const MACROS: Readonly<Record<string, string>> = {
 const EVERY = /^@every (\d+(\.\d+)?(h|m|s|ms))+$/;
 
 /** The five fields that a macro means, with `*` in place of `?`. */
-function plain(text: string): string {
+function normalizeSchedule(text: string): string {
   return Object.hasOwn(MACROS, text) ? (MACROS[text] ?? text) : text.replaceAll(/(?<=^|\s)\?(?=\s|$)/g, '*');
 }
 

@@ -22,7 +22,7 @@ export class DnsName {
    * @throws KV1303 when it is not one.
    */
   public static label(text: string): string {
-    return DnsName.isLabel(text) ? text : refuse(text, LABEL_PATTERN.form);
+    return DnsName.isLabel(text) ? text : rejectName(text, LABEL_PATTERN.form);
   }
 
   /**
@@ -33,7 +33,7 @@ export class DnsName {
   public static subdomain(text: string): string {
     return DnsName.isSubdomain(text)
       ? text
-      : refuse(text, `at most ${SUBDOMAIN_PATTERN.maxLength} ${SUBDOMAIN_PATTERN.form}`);
+      : rejectName(text, `at most ${SUBDOMAIN_PATTERN.maxLength} ${SUBDOMAIN_PATTERN.form}`);
   }
 
   private constructor() {
@@ -41,7 +41,7 @@ export class DnsName {
   }
 }
 
-function refuse(text: unknown, allowed: string): never {
+function rejectName(text: unknown, allowed: string): never {
   return raise(
     new KvorumError(CORE.badName, undefined, { message: 'the value is not a DNS name', given: show(text), allowed }),
   );

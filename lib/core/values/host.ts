@@ -34,29 +34,29 @@ export function isIpAddress(text: string): boolean {
 }
 
 /** Formats a host for a URL: IPv6 addresses go in brackets. */
-export function inUrl(host: string): string {
+export function formatUrlHost(host: string): string {
   return host.includes(':') ? `[${host}]` : host;
 }
 
 /** Whether two strings mean the same address or name. IPv6 addresses can be written in several ways. */
 export function isSameHost(a: string, b: string): boolean {
-  return a === b || (a.includes(':') && b.includes(':') && canonical(a) === canonical(b));
+  return a === b || (a.includes(':') && b.includes(':') && normalizeAddress(a) === normalizeAddress(b));
 }
 
 /** Whether an IPv6 address is in one of the networks, or is link-local and therefore reachable from every interface. */
 export function isIpv6Neighbour(address: string, networks: readonly string[]): boolean {
-  const { IPv6 } = ipaddr();
+  const { IPv6 } = loadIpaddr();
   const parsed = IPv6.parse(address);
   return parsed.range() === 'linkLocal' || networks.some((network) => parsed.match(IPv6.parseCIDR(network)));
 }
 
-function canonical(address: string): string {
-  const { IPv6 } = ipaddr();
+function normalizeAddress(address: string): string {
+  const { IPv6 } = loadIpaddr();
   return IPv6.isValid(address) ? IPv6.parse(address).toString() : address;
 }
 
 // Loaded on first use, so that programs that do not need it start faster.
-function ipaddr(): typeof IpAddr {
+function loadIpaddr(): typeof IpAddr {
   // eslint-disable-next-line @typescript-eslint/no-require-imports
   return require('ipaddr.js') as typeof IpAddr;
 }

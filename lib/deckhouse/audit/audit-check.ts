@@ -1,7 +1,7 @@
-import { acknowledgements, validateOpen } from '../../audit/acknowledge';
+import { validateAcknowledgements, validateOpen } from '../../audit/acknowledge';
 import { checkSource } from '../../audit/check';
 import type { AuditFinding, SourceFile } from '../../audit/finding';
-import { locatedFindings, sourceFile } from '../../audit/finding';
+import { createSourceFile, locateFindings } from '../../audit/finding';
 import { kubernetesMinor } from '../../audit/kubernetes-version';
 import { lintPolicy } from '../../audit/lint';
 import { DeckhouseRelease } from '../release';
@@ -30,17 +30,17 @@ export interface DeckhouseAuditCheck {
  */
 export function checkForDeckhouse(content: Uint8Array, check: DeckhouseAuditCheck): readonly AuditFinding[] {
   const release = DeckhouseRelease.of(check.release);
-  const acknowledged = acknowledgements(check.acknowledge);
+  const acknowledged = validateAcknowledgements(check.acknowledge);
   const minor = kubernetesMinor(check.kubernetes ?? release.defaultKubernetesVersion);
   const checked = checkSource(content, minor);
   const { refused, ignored, spec, source } = checked;
-  const file: SourceFile = sourceFile(check.file, source);
-  if (check.asServer) return locatedFindings(refused, file);
+  const file: SourceFile = createSourceFile(check.file, source);
+  if (check.asServer) return locateFindings(refused, file);
   const ofFile = validateDeckhouseFile(checked);
   const lints =
     refused.length > 0 ? [] : [...lintPolicy(spec), ...validateDeckhouseAudit(spec, release, check.builtInRules)];
   // Fields that the hook rejects are not also reported as ignored.
   const said = new Set(ofFile.map(({ span }) => span));
   const problems = [...refused, ...ofFile, ...ignored.filter(({ span }) => !said.has(span)), ...lints];
-  return locatedFindings(validateOpen(problems, acknowledged), file);
+  return locateFindings(validateOpen(problems, acknowledged), file);
 }

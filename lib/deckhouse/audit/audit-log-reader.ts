@@ -2,7 +2,7 @@ import { ApiObject } from 'cdk8s';
 import type { Construct } from 'constructs';
 
 import { CORE } from '../../core/errors/codes';
-import { problem, refuse } from '../../core/errors/diagnostic';
+import { problem, throwIfProblems } from '../../core/errors/diagnostic';
 import { ANY_TARGET, checkSchema } from '../../core/schema/check-schema';
 import { SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
 import { list, object, optional, text } from '../../core/schema/schema';
@@ -46,11 +46,11 @@ const API_SERVERS = {
  * @throws KV12xx for an invalid reader.
  */
 export function addAuditLogReader(scope: Construct, reader: AuditLogReader, log: ApiserverSettings['auditLog']): void {
-  refuse(scope, checkSchema(READER, reader, 'audit.reader', ANY_TARGET));
+  throwIfProblems(scope, checkSchema(READER, reader, 'audit.reader', ANY_TARGET));
   const { loki, destinations = [] } = reader;
   const destinationRefs = [...new Set([...(loki === undefined ? [] : [NAME]), ...destinations])];
   if (destinationRefs.length === 0) {
-    refuse(scope, [
+    throwIfProblems(scope, [
       problem(CORE.requiredField, 'audit.reader', 'the audit log reader has no destination', { fix: 'set loki or destinations' }),
     ]);
   }

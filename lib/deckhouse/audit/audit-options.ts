@@ -60,7 +60,7 @@ const CONTRADICTION = defineFinding('deckhouse', {
  *
  * @throws KV1203 for a value that is neither a policy nor options.
  */
-export function auditOptions(path: string, given: AuditPolicy | AuditLogOptions): AuditLogOptions {
+export function normalizeAuditOptions(path: string, given: AuditPolicy | AuditLogOptions): AuditLogOptions {
   if (AuditPolicy.isAuditPolicy(given)) return { policy: given };
   const wrong = (property: string, value: unknown, allowed: string): never =>
     raise(

@@ -9,13 +9,13 @@ import { pathOf } from '../../core/construct-path';
 import type { FindingDetails } from '../../core/errors/error';
 import { raise } from '../../core/errors/error';
 import { Findings } from '../../core/errors/findings';
-import { givenProps } from '../../core/schema/props';
+import { copyProps } from '../../core/schema/props';
 import type { DeckhouseRelease } from '../release';
 import { targetOf } from '../release';
 import { AUDIT_SECRET } from '../rules/audit';
 import { watchTree } from '../rules/run';
 import { validateDeckhouseAudit } from './validate-audit';
-import { policyWasWritten, writtenForm } from './written-policy';
+import { rememberWrittenPolicy, writtenForm } from './written-policy';
 
 /** Props of `AuditPolicySecret`. */
 export interface AuditPolicySecretProps {
@@ -48,7 +48,7 @@ export class AuditPolicySecret extends Construct {
   /** @throws KV1203 for a value that is not a policy. Problems in the policy itself are reported at synth: KV42xx, KV39xx. */
   public constructor(scope: Construct, id: string, props: AuditPolicySecretProps) {
     const path = pathOf(scope, id);
-    const { policy, builtInRules = true, release: named } = givenProps(path, props);
+    const { policy, builtInRules = true, release: named } = copyProps(path, props);
     const problem = auditPolicyProblem(path, 'policy', policy);
     if (problem !== undefined) raise(problem);
     const release = targetOf(scope, named);
@@ -63,19 +63,19 @@ export class AuditPolicySecret extends Construct {
       type: 'Opaque',
       stringData: { [key]: text },
     });
-    policyWasWritten(this.resource, text, spec);
+    rememberWrittenPolicy(this.resource, text, spec);
     watchTree(this);
     Findings.of(this).addCheck(() => {
       // The tests already run every check on the recommended policy, for every release.
       if (policy === AuditPolicy.recommended()) return [];
       const problems = [...lintPolicy(spec), ...validateDeckhouseAudit(spec, release, builtInRules)];
-      return policy._findingsOf(problems).map((f) => ({ type: f.type, scope: this, details: placed(f) }));
+      return policy._findingsOf(problems).map((f) => ({ type: f.type, scope: this, details: addSourcePosition(f) }));
     });
   }
 }
 
 /** Adds the position in the policy's source file to a finding. */
-function placed({ details, position }: AuditFinding): FindingDetails {
+function addSourcePosition({ details, position }: AuditFinding): FindingDetails {
   if (position === undefined) return details;
   const place = `${position.file}:${position.line}:${position.column}`;
   return { ...details, property: details.property === undefined ? place : `${place} ${details.property}` };

@@ -20,7 +20,7 @@ export const writtenForm = onceFor((policy: AuditPolicy): WrittenPolicy => ({
 const written = new WeakMap<IConstruct, WrittenPolicy>();
 
 /** Remembers which policy the library wrote into a Secret. */
-export function policyWasWritten(secret: IConstruct, text: string, spec: AuditPolicySpec): void {
+export function rememberWrittenPolicy(secret: IConstruct, text: string, spec: AuditPolicySpec): void {
   written.set(secret, { text, spec });
 }
 

@@ -4,10 +4,10 @@ import type { RecordedField } from '../../changes/lock/cluster-record';
 import { onceFor } from '../../core/once-for';
 import { fieldsAt } from '../../core/schema/fields-at';
 import type { GuardedField } from '../../core/schema/guarded-fields';
-import { guardedFields, guardedPaths } from '../../core/schema/guarded-fields';
+import { guardedPaths, listGuardedFields } from '../../core/schema/guarded-fields';
 import type { ObjectSchema } from '../../core/schema/schema';
 import { isPlain } from '../../core/schema/type-guards';
-import { holdsPlaceholder } from '../../core/secrets/secret-value';
+import { hasPlaceholder } from '../../core/secrets/secret-value';
 import type { ClusterContext } from '../../roles/cluster-context';
 import type { ClusterDescription } from '../../roles/cluster-description';
 import { membersOf } from '../../topology/cluster-mark';
@@ -73,7 +73,7 @@ export function describeCluster(
   const [cluster, yandex] = [documents.get('ClusterConfiguration'), documents.get('YandexClusterConfiguration')];
   const manager = fieldsAt(documents.get('ModuleConfig/control-plane-manager'), 'spec', 'settings');
   // A network keeps its key when it moves to control-plane-manager, so that the move does not show as a network change.
-  for (const { property, value, change } of guardedFields(
+  for (const { property, value, change } of listGuardedFields(
     rootShape(CLUSTER_CONFIGURATION),
     manager.network,
     'unknown',
@@ -150,7 +150,7 @@ function trackedFields(kinds: readonly string[]): NonNullable<ClusterDescription
  */
 function isModuleSettings(identity: string, document: unknown): boolean {
   const isMeant = identity.startsWith('ModuleConfig/') && identity !== 'ModuleConfig/deckhouse';
-  return isMeant && !holdsPlaceholder(JSON.stringify(document));
+  return isMeant && !hasPlaceholder(JSON.stringify(document));
 }
 
 interface Described {

@@ -6,7 +6,7 @@ import { isWithin } from '../../changes/lock/contents';
 import { keysOf, split } from '../../changes/lock/object-keys';
 import { isTracked } from '../../changes/lock/tracked-fields';
 import type { Row } from '../../changes/target';
-import { about } from '../../changes/target';
+import { startRow } from '../../changes/target';
 import { REBUILD_MASTERS, UPGRADE_DECKHOUSE } from './field-effects';
 
 /** The dhctl documents that define machines. */
@@ -77,7 +77,7 @@ function listImpliedUpgrade(rows: readonly Row[], { before, after }: Records): r
   const isKnown = before.kubernetes !== undefined && after.kubernetes !== undefined;
   const note = `Deckhouse upgrades every node to the default version of the new release${isKnown ? '' : ', if that is newer'}`;
   const values = { before: before.kubernetes ?? 'the old default', after: after.kubernetes ?? 'the new default' };
-  return [{ ...about('cluster', 'Kubernetes'), ...values, ...needsRunbook(UPGRADE_DECKHOUSE), note }];
+  return [{ ...startRow('cluster', 'Kubernetes'), ...values, ...needsRunbook(UPGRADE_DECKHOUSE), note }];
 }
 
 /**

@@ -4,7 +4,7 @@ import { listLeavingWorkers } from '../../changes/compare/host-changes';
 import type { Records } from '../../changes/compare/platform-rules';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import type { Row } from '../../changes/target';
-import { aboutHost } from '../../changes/target';
+import { startHostRow } from '../../changes/target';
 
 export const REMOVE_NODES = 'remove-nodes';
 export const ADOPT_NODES = 'adopt-nodes';
@@ -19,7 +19,7 @@ export function diffHosts(records: Records): readonly Row[] {
 /** Without the runbook, Deckhouse would bootstrap these hosts again, or reject their StaticInstances. */
 function listAdoptedNodes({ before, after }: Records): readonly Row[] {
   return hostsThatGainInstance(before, after).map((name) => ({
-    ...aboutHost(name, 'node'),
+    ...startHostRow(name, 'node'),
     after: 'a StaticInstance',
     ...needsRunbook(ADOPT_NODES),
   }));
@@ -32,7 +32,7 @@ function listAdoptedNodes({ before, after }: Records): readonly Row[] {
 function listAbandonedNodes({ before, after }: Records): readonly Row[] {
   const note = 'the count of its group decreases, and Deckhouse cleans up a machine: keep its StaticInstance';
   return hostsThatGainInstance(after, before).map((name): Row => {
-    const row = { ...aboutHost(name, 'node'), property: 'set up by', before: 'a StaticInstance', note };
+    const row = { ...startHostRow(name, 'node'), property: 'set up by', before: 'a StaticInstance', note };
     return after.hosts[name]!.role === 'worker'
       ? { ...row, effect: 'unknown' }
       : { ...row, ...needsRunbook(SCALE_MASTERS) };

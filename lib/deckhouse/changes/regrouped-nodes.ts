@@ -2,7 +2,7 @@ import type { Records } from '../../changes/compare/platform-rules';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { kindOf, nameOf } from '../../changes/lock/object-keys';
 import type { Row } from '../../changes/target';
-import { aboutObject } from '../../changes/target';
+import { startObjectRow } from '../../changes/target';
 import { fieldsAt } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
 import { REMOVE_NODES } from './host-rows';
@@ -33,7 +33,7 @@ export function listRegroupedNodes({ before, after }: Records): readonly Row[] {
     const to = newGroups.filter(({ instances }) => instances.has(key));
     if (from.length === 0 || to.length === 0 || from.some(({ name }) => to.some((one) => one.name === name))) return [];
     const names = (groups: readonly Group[]): string => groups.map(({ name }) => name).join(', ');
-    const what = { ...aboutObject(key), property: 'group', before: names(from), after: names(to) };
+    const what = { ...startObjectRow(key), property: 'group', before: names(from), after: names(to) };
     // If a group has spare machines, only the live cluster shows which of them are nodes.
     const isNode = from.some(({ count, instances }) => count >= instances.size);
     return [isNode ? { ...what, effect: 'refused', note: WAY } : { ...what, effect: 'unknown', note: IF_IN_USE }];

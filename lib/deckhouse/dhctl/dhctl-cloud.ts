@@ -1,9 +1,9 @@
 import { CORE } from '../../core/errors/codes';
-import { problem, refuse } from '../../core/errors/diagnostic';
+import { problem, throwIfProblems } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
 import { ANY_TARGET, checkSchema } from '../../core/schema/check-schema';
 import { fieldsAt, itemsAt } from '../../core/schema/fields-at';
-import { givenProps, OBJECT, TEXT } from '../../core/schema/props';
+import { copyProps, OBJECT, TEXT } from '../../core/schema/props';
 import { object, oneOf } from '../../core/schema/schema';
 import { placeSecrets } from '../../core/schema/snapshot';
 import { isPlain } from '../../core/schema/type-guards';
@@ -12,7 +12,7 @@ import type { HostPlan, MachinePlan } from '../../roles/plans';
 import { DECKHOUSE } from '../codes';
 import { CLOUD_KINDS, cloudOfKind } from '../kinds/dhctl/cloud-configuration';
 import { ARBITER, ARBITER_TRAITS } from '../nodes/arbiter';
-import { templateWith } from '../nodes/node-group-options';
+import { mergeTemplate } from '../nodes/node-group-options';
 import type { CloudConfigurationFields } from '../resources/dhctl-documents';
 import type { DhctlProviderPlan, IDhctlInfrastructure } from './dhctl-infrastructure';
 import { nodeGroupsOfProvider, rejectDistribution } from './dhctl-infrastructure';
@@ -50,9 +50,9 @@ export class DhctlCloud implements IDhctlInfrastructure {
    * configuration.
    */
   public constructor(props: DhctlCloudProps) {
-    this.props = givenProps('', props, PROPS);
+    this.props = copyProps('', props, PROPS);
     const { kind } = fieldsAt(this.props.configuration);
-    refuse('', checkSchema(oneOf(CLOUD_KINDS), kind, 'configuration.kind', ANY_TARGET));
+    throwIfProblems('', checkSchema(oneOf(CLOUD_KINDS), kind, 'configuration.kind', ANY_TARGET));
   }
 
   /** No hosts: dhctl names the machines, and their addresses are only known afterwards. */
@@ -122,7 +122,7 @@ function checkMembers(context: ClusterContext, configuration: CloudConfiguration
       fix: hasArbiter ? "remove the group, or set replicas: '2+arbiter'" : 'add a group named arbiter with one replica',
     },
   );
-  refuse(context.chart, [
+  throwIfProblems(context.chart, [
     ...(replicas === context.masters ? [] : [otherCount]),
     ...(hasArbiter === context.arbiter ? [] : [otherArbiter]),
   ]);
@@ -133,5 +133,5 @@ function withArbiterTraits(group: unknown): unknown {
   if (!isArbiter(group)) return group;
   const template = fieldsAt(group, 'nodeTemplate');
   const isMarked = Object.keys(ARBITER_TRAITS.labels ?? {}).every((label) => label in fieldsAt(template, 'labels'));
-  return isMarked ? group : { ...group, nodeTemplate: { ...template, ...templateWith(ARBITER_TRAITS, template) } };
+  return isMarked ? group : { ...group, nodeTemplate: { ...template, ...mergeTemplate(ARBITER_TRAITS, template) } };
 }

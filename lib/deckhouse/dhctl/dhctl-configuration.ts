@@ -6,30 +6,14 @@ import { orRollback } from '../../core/errors/rollback';
 import { FileContent, OutputFile } from '../../core/output/output-file';
 import { toYaml } from '../../core/output/yaml';
 import { isPlain } from '../../core/schema/check-schema';
-import { ANYTHING, givenProps, LIST, OBJECT, TEXT } from '../../core/schema/props';
+import { ANYTHING, copyProps, LIST, OBJECT, TEXT } from '../../core/schema/props';
 import { atMostOneOf, object } from '../../core/schema/schema';
 import { SecretValue } from '../../core/secrets/secret-value';
 import { clusterNameOf } from '../cluster-scope';
 import type { DeckhouseRelease } from '../release';
 import { targetOf } from '../release';
-import type {
-  CloudConfigurationProps,
-  ClusterConfigurationProps,
-  InitConfigurationProps,
-  SSHConfigProps,
-  SSHHostProps,
-  StaticClusterConfigurationProps,
-  YandexClusterConfigurationProps,
-} from '../resources/dhctl-documents';
-import {
-  CloudConfiguration,
-  ClusterConfiguration,
-  InitConfiguration,
-  SSHConfig,
-  SSHHost,
-  StaticClusterConfiguration,
-  YandexClusterConfiguration,
-} from '../resources/dhctl-documents';
+import type { CloudConfigurationProps, ClusterConfigurationProps, InitConfigurationProps, SSHConfigProps, SSHHostProps, StaticClusterConfigurationProps, YandexClusterConfigurationProps } from '../resources/dhctl-documents';
+import { CloudConfiguration, ClusterConfiguration, InitConfiguration, SSHConfig, SSHHost, StaticClusterConfiguration, YandexClusterConfiguration } from '../resources/dhctl-documents';
 import type { DhctlDocument, DhctlDocumentProps } from './dhctl-document';
 import { modulesForDhctl } from './dhctl-modules';
 import type { WrittenDocument } from './written-document';
@@ -136,7 +120,7 @@ export class DhctlConfiguration extends Construct {
    */
   public constructor(scope: Construct, id: string, props: DhctlConfigurationProps) {
     const where = pathOf(scope, id);
-    const given = givenProps(where, props, PROPS);
+    const given = copyProps(where, props, PROPS);
     const release = targetOf(scope, given.release);
     super(scope, id);
     const errors = new ErrorCollector();
@@ -180,7 +164,7 @@ export class DhctlConfiguration extends Construct {
     more: () => readonly WrittenDocument[] = () => [],
   ): OutputFile {
     const present = documents.filter((document) => document !== undefined);
-    const content = FileContent.lazy(() => dhctlFile([...present.map((document) => document._written()), ...more()]));
+    const content = FileContent.lazy(() => renderDhctlFile([...present.map((document) => document._written()), ...more()]));
     return new OutputFile(this, id, { path, mode: 0o600, content });
   }
 }
@@ -193,7 +177,7 @@ type DocumentClass<P, D> = new (scope: Construct, id: string, props: P) => D;
  * @param documents The documents, in file order.
  * @returns A secret if any document contains one. The values are filled in when the app resolves all secrets.
  */
-export function dhctlFile(documents: readonly WrittenDocument[]): string | SecretValue {
+export function renderDhctlFile(documents: readonly WrittenDocument[]): string | SecretValue {
   const secrets = [...new Set(documents.flatMap((document) => document.secrets))];
   const render = (values: readonly string[]): string =>
     documents

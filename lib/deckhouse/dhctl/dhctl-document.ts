@@ -8,15 +8,15 @@ import { show } from '../../core/errors/format';
 import { hasMark } from '../../core/mark';
 import { isPlain, isUnresolved } from '../../core/schema/check-schema';
 import type { GuardedField } from '../../core/schema/guarded-fields';
-import { guardedFields } from '../../core/schema/guarded-fields';
-import { givenProps } from '../../core/schema/props';
+import { listGuardedFields } from '../../core/schema/guarded-fields';
+import { copyProps } from '../../core/schema/props';
 import type { AnySchema } from '../../core/schema/schema';
 import { wrapSecrets } from '../../core/secrets/secret-fields';
 import type { FieldValues, KindTable } from '../kinds/kind';
-import { apiVersionOf, validateField, rootShape } from '../kinds/kind';
+import { apiVersionOf, rootShape, validateField } from '../kinds/kind';
 import type { DeckhouseRelease } from '../release';
 import { targetOf } from '../release';
-import { newObjectErrors } from '../resources/new-object';
+import { validateNewObject } from '../resources/new-object';
 import { watchTree } from '../rules/run';
 import type { WrittenDocument } from './written-document';
 import { documentWithSecrets } from './written-document';
@@ -55,9 +55,9 @@ export abstract class DhctlDocument extends Construct {
   /** @internal */
   protected constructor(scope: Construct, id: string, table: KindTable, props: DhctlDocumentProps) {
     const path = pathOf(scope, id);
-    const { release, ...given } = givenProps(path, props as DhctlDocumentProps & FieldValues);
+    const { release, ...given } = copyProps(path, props as DhctlDocumentProps & FieldValues);
     const target = targetOf(scope, release);
-    const errors = newObjectErrors({ path, table, release: target, given });
+    const errors = validateNewObject({ path, table, release: target, given });
     if (errors.length > 0) raise(joinErrors(errors));
     super(scope, id);
     this.release = target;
@@ -84,7 +84,7 @@ export abstract class DhctlDocument extends Construct {
    * @internal
    */
   public _guardedFields(): readonly GuardedField[] {
-    return guardedFields(rootShape(this.table), this._document(), this.table.change);
+    return listGuardedFields(rootShape(this.table), this._document(), this.table.change);
   }
 
   /**
@@ -93,7 +93,7 @@ export abstract class DhctlDocument extends Construct {
    * @internal
    */
   public _written(): WrittenDocument {
-    const fields = tidied(rootShape(this.table), this.#fields) as FieldValues;
+    const fields = tidyValue(rootShape(this.table), this.#fields) as FieldValues;
     const identity = { apiVersion: apiVersionOf(this.table, this.release), kind: this.table.kind };
     return documentWithSecrets({ ...identity, ...fields });
   }
@@ -110,10 +110,10 @@ export abstract class DhctlDocument extends Construct {
 }
 
 /** A copy in schema order, with lazy values in place and absent values removed. */
-function tidied(shape: AnySchema, value: unknown): unknown {
-  if (isUnresolved(value)) return tidied(shape, lateValue(value));
+function tidyValue(shape: AnySchema, value: unknown): unknown {
+  if (isUnresolved(value)) return tidyValue(shape, lateValue(value));
   if (Array.isArray(value)) {
-    return value.map((item: unknown) => tidied(shape.type === 'list' ? shape.item : { type: 'json' }, item));
+    return value.map((item: unknown) => tidyValue(shape.type === 'list' ? shape.item : { type: 'json' }, item));
   }
   if (!isPlain(value)) return value;
   const fields = shape.type === 'object' ? shape.fields : {};
@@ -123,7 +123,7 @@ function tidied(shape: AnySchema, value: unknown): unknown {
   return Object.fromEntries(
     known
       .filter((key) => value[key] !== undefined && value[key] !== null)
-      .map((key) => [key, tidied(fields[key]?.shape ?? inner, value[key])]),
+      .map((key) => [key, tidyValue(fields[key]?.shape ?? inner, value[key])]),
   );
 }
 

@@ -3,7 +3,7 @@ import type { IConstruct } from 'constructs';
 
 import { renderedManifest } from '../../core/output/rendered';
 import { isPlain } from '../../core/schema/type-guards';
-import { holdsPlaceholder, withPlaceholders } from '../../core/secrets/secret-value';
+import { hasPlaceholder, withPlaceholders } from '../../core/secrets/secret-value';
 import { constructsBeside } from '../cluster-scope';
 import type { FieldValues } from '../kinds/kind';
 import { PlatformObject } from '../resources/platform-object';
@@ -38,9 +38,9 @@ function moduleOf(object: ApiObject): Module | undefined {
   if (typeof manifest.spec.enabled !== 'boolean' && name !== 'global') return undefined;
   if (PlatformObject.isPlatformObject(object)) return { name, document: object._written(manifest) };
   // The source of the secrets is unknown for an object from another library.
-  return holdsPlaceholder(JSON.stringify(manifest)) ? undefined : { name, document: plain(manifest) };
+  return hasPlaceholder(JSON.stringify(manifest)) ? undefined : { name, document: plainDocument(manifest) };
 }
 
-function plain(manifest: FieldValues): WrittenDocument {
+function plainDocument(manifest: FieldValues): WrittenDocument {
   return { secrets: [], render: () => manifest };
 }

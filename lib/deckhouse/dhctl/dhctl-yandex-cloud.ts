@@ -1,11 +1,11 @@
 import { CORE } from '../../core/errors/codes';
 import type { Diagnostic } from '../../core/errors/diagnostic';
-import { problem, refuse } from '../../core/errors/diagnostic';
+import { problem, throwIfProblems } from '../../core/errors/diagnostic';
 import { KvorumError, raise } from '../../core/errors/error';
 import { propertyPath, show } from '../../core/errors/format';
 import { isPlain } from '../../core/schema/check-schema';
 import { withoutAbsent } from '../../core/schema/fields-at';
-import { givenProps } from '../../core/schema/props';
+import { copyProps } from '../../core/schema/props';
 import type { ObjectSchema } from '../../core/schema/schema';
 import { placeSecrets } from '../../core/schema/snapshot';
 import type { SecretValue } from '../../core/secrets/secret-value';
@@ -13,15 +13,8 @@ import type { ClusterContext } from '../../roles/cluster-context';
 import type { HostPlan, MachinePlan } from '../../roles/plans';
 import type { YandexZone } from '../../yandex/facts/zones';
 import { DECKHOUSE } from '../codes';
-import type {
-  YandexDhcpOptions,
-  YandexNatInstance,
-  YandexPermanentNodeGroup,
-} from '../kinds/dhctl/yandex-cluster-configuration';
-import type {
-  YandexMasterInstanceClass,
-  YandexPermanentInstanceClass,
-} from '../kinds/dhctl/yandex-cluster-instance-class';
+import type { YandexDhcpOptions, YandexNatInstance, YandexPermanentNodeGroup } from '../kinds/dhctl/yandex-cluster-configuration';
+import type { YandexMasterInstanceClass, YandexPermanentInstanceClass } from '../kinds/dhctl/yandex-cluster-instance-class';
 import { YANDEX_MASTER_INSTANCE_CLASS } from '../kinds/dhctl/yandex-cluster-instance-class';
 import { ARBITER, ARBITER_TRAITS } from '../nodes/arbiter';
 import type { DhctlProviderPlan, IDhctlInfrastructure } from './dhctl-infrastructure';
@@ -144,7 +137,7 @@ export class DhctlYandexCloud implements IDhctlInfrastructure {
    * @throws KV1203 when the props are not an object.
    */
   public constructor(props: DhctlYandexCloudProps) {
-    this.props = givenProps('', props);
+    this.props = copyProps('', props);
   }
 
   /** No hosts: dhctl names the machines, and their addresses are only known afterwards. */
@@ -172,7 +165,7 @@ export class DhctlYandexCloud implements IDhctlInfrastructure {
       ...rest
     } = this.props;
     const { path } = context.chart.node;
-    refuse(path, [...unknownFields(masters, 'masters'), ...unknownFields(arbiter, 'arbiter')]);
+    throwIfProblems(path, [...checkUnknownFields(masters, 'masters'), ...checkUnknownFields(arbiter, 'arbiter')]);
     checkArbiter(context, arbiter);
     const ownGroups = arbiter === undefined ? [] : [arbiterGroup(arbiter)];
     // In plain JavaScript the groups can be any value. The YandexClusterConfiguration schema rejects invalid ones.
@@ -211,7 +204,7 @@ export class DhctlYandexCloud implements IDhctlInfrastructure {
 const MACHINE = (YANDEX_MASTER_INSTANCE_CLASS as ObjectSchema).fields;
 
 /** Reports unknown fields of the masters or the arbiter. In plain JavaScript, `instanceClass` fields can end up there. */
-function unknownFields(given: unknown, name: string): readonly Diagnostic[] {
+function checkUnknownFields(given: unknown, name: string): readonly Diagnostic[] {
   if (!isPlain(given)) return [];
   const { instanceClass: _instanceClass, zones: _zones, ...unknown } = given;
   return Object.keys(unknown).map((key) =>

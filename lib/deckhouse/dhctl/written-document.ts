@@ -1,5 +1,5 @@
 import { isPlain, isUnresolved } from '../../core/schema/check-schema';
-import { holdsPlaceholder, SecretValue } from '../../core/secrets/secret-value';
+import { hasPlaceholder, SecretValue } from '../../core/secrets/secret-value';
 import type { FieldValues } from '../kinds/kind';
 
 /** A document at synth time. */
@@ -16,8 +16,8 @@ export interface WrittenDocument {
  * @param manifest The manifest, with placeholders for secrets.
  * @param given The input that the manifest was built from. Its secrets replace their placeholders.
  */
-export function documentOf(manifest: FieldValues, given: unknown): WrittenDocument {
-  if (!holdsPlaceholder(JSON.stringify(manifest))) return { secrets: [], render: () => manifest };
+export function toDocument(manifest: FieldValues, given: unknown): WrittenDocument {
+  if (!hasPlaceholder(JSON.stringify(manifest))) return { secrets: [], render: () => manifest };
   return documentWithSecrets(withSecrets(manifest, given));
 }
 

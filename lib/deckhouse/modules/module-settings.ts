@@ -6,12 +6,12 @@ import type { AuditPolicy } from '../../audit/policy';
 import { pathOf } from '../../core/construct-path';
 import { joinErrors, KvorumError, raise } from '../../core/errors/error';
 import { orRollback } from '../../core/errors/rollback';
-import { readsManifests } from '../../core/output/rendered';
-import { ANYTHING, FLAG, givenProps, OBJECT } from '../../core/schema/props';
+import { markManifestReader } from '../../core/output/rendered';
+import { ANYTHING, copyProps, FLAG, OBJECT } from '../../core/schema/props';
 import { object } from '../../core/schema/schema';
 import { addAuditLogReader } from '../audit/audit-log-reader';
 import type { AuditLogOptions } from '../audit/audit-options';
-import { auditOptions, withAudit } from '../audit/audit-options';
+import { normalizeAuditOptions, withAudit } from '../audit/audit-options';
 import { AuditPolicySecret } from '../audit/audit-policy-secret';
 import { constructsBeside } from '../cluster-scope';
 import { CLOUD_KINDS } from '../kinds/dhctl/cloud-configuration';
@@ -141,7 +141,7 @@ export abstract class ModuleSettings extends Construct {
     const spec = Lazy.any({ produce }) as ModuleConfigSpec;
     const make = (): ModuleConfig => new ModuleConfig(this, 'Resource', { metadata: { name: module }, release, spec });
     this.resource = orRollback(this, make);
-    if (late !== undefined) readsManifests(this.resource);
+    if (late !== undefined) markManifestReader(this.resource);
   }
 }
 
@@ -166,8 +166,8 @@ export class ControlPlaneManager extends ModuleSettings {
    */
   public constructor(scope: Construct, id: string, props: ControlPlaneManagerProps = {}) {
     const path = pathOf(scope, id);
-    const given = givenProps(path, props, CONTROL_PLANE);
-    const audit = given.audit === undefined ? undefined : auditOptions(path, given.audit);
+    const given = copyProps(path, props, CONTROL_PLANE);
+    const audit = given.audit === undefined ? undefined : normalizeAuditOptions(path, given.audit);
     const settings = given.settings ?? {};
     const audited = audit === undefined ? undefined : withAudit(path, settings, audit);
     super(scope, id, 'control-plane-manager', audited?.settings ?? settings, given);
@@ -190,7 +190,7 @@ export class GlobalSettings extends ModuleSettings {
    * have.
    */
   public constructor(scope: Construct, id: string, props: GlobalSettingsProps = {}) {
-    const given = givenProps(pathOf(scope, id), props, GLOBAL);
+    const given = copyProps(pathOf(scope, id), props, GLOBAL);
     const late = given.collectTaintKeys === false ? undefined : withTaintKeys;
     super(scope, id, 'global', given.settings ?? {}, given, late);
   }
@@ -203,7 +203,7 @@ export class NodeManager extends ModuleSettings {
    * have.
    */
   public constructor(scope: Construct, id: string, props: NodeManagerProps = {}) {
-    const given = givenProps(pathOf(scope, id), props, object<NodeManagerProps>(MODULE));
+    const given = copyProps(pathOf(scope, id), props, object<NodeManagerProps>(MODULE));
     super(scope, id, 'node-manager', given.settings ?? {}, given);
   }
 }

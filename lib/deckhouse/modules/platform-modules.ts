@@ -4,7 +4,7 @@ import { pathOf } from '../../core/construct-path';
 import { CORE } from '../../core/errors/codes';
 import { KvorumError, raise } from '../../core/errors/error';
 import { show } from '../../core/errors/format';
-import { ANYTHING, FLAG, givenProps } from '../../core/schema/props';
+import { ANYTHING, copyProps, FLAG } from '../../core/schema/props';
 import { object } from '../../core/schema/schema';
 import type { DeckhouseProps } from '../deckhouse-props';
 import type { CertManagerSettings } from '../settings/cert-manager';
@@ -31,7 +31,7 @@ export class DeckhouseSettings extends ModuleSettings {
    * have.
    */
   public constructor(scope: Construct, id: string, props: DeckhouseSettingsProps = {}) {
-    const given = givenProps(pathOf(scope, id), props, object<DeckhouseSettingsProps>(MODULE));
+    const given = copyProps(pathOf(scope, id), props, object<DeckhouseSettingsProps>(MODULE));
     // An admission policy rejects this ModuleConfig without settings, and dhctl crashes on it.
     const hasSettings = Object.values(given.settings ?? {}).some((value) => value !== undefined);
     super(scope, id, 'deckhouse', hasSettings ? given.settings! : { logLevel: 'Info' }, given);
@@ -55,7 +55,7 @@ export class UserAuthn extends ModuleSettings {
    * have.
    */
   public constructor(scope: Construct, id: string, props: UserAuthnProps = {}) {
-    const given = givenProps(pathOf(scope, id), props, object<UserAuthnProps>(MODULE));
+    const given = copyProps(pathOf(scope, id), props, object<UserAuthnProps>(MODULE));
     super(scope, id, 'user-authn', given.settings ?? {}, given);
   }
 }
@@ -77,7 +77,7 @@ export class CertManager extends ModuleSettings {
    * have.
    */
   public constructor(scope: Construct, id: string, props: CertManagerProps = {}) {
-    const given = givenProps(pathOf(scope, id), props, object<CertManagerProps>(MODULE));
+    const given = copyProps(pathOf(scope, id), props, object<CertManagerProps>(MODULE));
     super(scope, id, 'cert-manager', given.settings ?? {}, given);
   }
 }
@@ -102,13 +102,13 @@ export class CniModule extends ModuleSettings {
    * that the target release does not have.
    */
   public constructor(scope: Construct, id: string, props: CniModuleProps) {
-    const given = givenProps(pathOf(scope, id), props, CNI_MODULE);
-    const cni = Cni.isCni(given.cni) ? given.cni : refuseCni(pathOf(scope, id), given.cni);
+    const given = copyProps(pathOf(scope, id), props, CNI_MODULE);
+    const cni = Cni.isCni(given.cni) ? given.cni : rejectCni(pathOf(scope, id), given.cni);
     super(scope, id, cni.module, cni._settings, given);
   }
 }
 
-function refuseCni(path: string, given: unknown): never {
+function rejectCni(path: string, given: unknown): never {
   const allowed = 'Cni.cilium(), Cni.flannel() or Cni.simpleBridge()';
   const details = { message: 'the value is not a Cni', property: 'cni', given: show(given), allowed };
   return raise(new KvorumError(CORE.wrongType, path, details));

@@ -5,7 +5,7 @@ import { CORE } from '../../core/errors/codes';
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { joinErrors, KvorumError, raise } from '../../core/errors/error';
 import { orRollback } from '../../core/errors/rollback';
-import { ANYTHING, givenProps, LIST, TEXT } from '../../core/schema/props';
+import { ANYTHING, copyProps, LIST, TEXT } from '../../core/schema/props';
 import { object } from '../../core/schema/schema';
 import type { CompleteExtender, SchedulerExtender } from '../../roles/scheduler-extender';
 import { completeExtender, validateExtender } from '../../roles/scheduler-extender';
@@ -49,7 +49,7 @@ export class SchedulerExtenders extends Construct {
   /** @throws KV12xx for invalid extenders, KV1207 for verbs that are renamed or disabled before 1.75. */
   public constructor(scope: Construct, id: string, props: SchedulerExtendersProps) {
     const path = pathOf(scope, id);
-    const given = givenProps(path, props, PROPS);
+    const given = copyProps(path, props, PROPS);
     const release = targetOf(scope, given.release);
     const problems = validateList(given.extenders, release);
     if (problems.length > 0) raise(joinErrors(problems.map((f) => new KvorumError(f.type, path, f.details))));

@@ -4,7 +4,7 @@ import { pathOf } from '../../core/construct-path';
 import { CORE } from '../../core/errors/codes';
 import { KvorumError, raise } from '../../core/errors/error';
 import { show } from '../../core/errors/format';
-import { ANYTHING, givenProps } from '../../core/schema/props';
+import { ANYTHING, copyProps } from '../../core/schema/props';
 import { object } from '../../core/schema/schema';
 import { DECKHOUSE } from '../codes';
 import type { CloudInstancesOptions } from '../kinds/node-group-instances';
@@ -57,7 +57,7 @@ const ADDED = object<AddNodeGroupOptions>({
  * @throws KV1204 for an unknown node type, and the errors of the group's class.
  */
 export function makeNodeGroup(scope: Construct, name: string, options: AddNodeGroupOptions): NodeGroupBase {
-  const given = givenProps(pathOf(scope, name), options, ADDED);
+  const given = copyProps(pathOf(scope, name), options, ADDED);
   const { nodeType = given.instanceClass === undefined ? 'Static' : 'CloudEphemeral', ...rest } = given;
   switch (nodeType) {
     case 'CloudEphemeral':
@@ -69,7 +69,7 @@ export function makeNodeGroup(scope: Construct, name: string, options: AddNodeGr
     case 'Static':
       return new StaticNodeGroup(scope, name, rest);
     default:
-      return refuseType(scope, nodeType, 'CloudEphemeral, CloudPermanent, CloudStatic, Static');
+      return rejectNodeType(scope, nodeType, 'CloudEphemeral, CloudPermanent, CloudStatic, Static');
   }
 }
 
@@ -82,18 +82,18 @@ const OF_HOSTS = object<NodeGroupTraits & Pick<AddNodeGroupOptions, 'nodeType'>>
  * NodeGroup.
  */
 export function describeHosts(group: NodeGroupBase, options: AddNodeGroupOptions): void {
-  const { nodeType = 'Static', ...traits } = givenProps(group.node.path, options, OF_HOSTS);
-  if (nodeType !== 'Static') refuseType(group, nodeType, 'Static: the hosts of the group exist');
+  const { nodeType = 'Static', ...traits } = copyProps(group.node.path, options, OF_HOSTS);
+  if (nodeType !== 'Static') rejectNodeType(group, nodeType, 'Static: the hosts of the group exist');
   group.resource._addToSpec(commonSpec(traits));
 }
 
 /** Rejects a second group with the same name. */
-export function refuseTakenName(scope: IConstruct, name: string): never {
+export function rejectDuplicateName(scope: IConstruct, name: string): never {
   const details = { message: `a node group named ${name} already exists in the cluster`, property: 'name', given: name };
   return raise(new KvorumError(DECKHOUSE.groupExists, scope, details));
 }
 
-function refuseType(scope: IConstruct, nodeType: unknown, allowed: string): never {
+function rejectNodeType(scope: IConstruct, nodeType: unknown, allowed: string): never {
   const message = 'the nodes of the group cannot be of this type';
   return raise(
     new KvorumError(CORE.notInSet, scope, { message, property: 'nodeType', given: show(nodeType), allowed }),

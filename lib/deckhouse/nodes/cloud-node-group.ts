@@ -2,13 +2,13 @@ import type { Construct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
 import { withoutAbsent } from '../../core/schema/fields-at';
-import { ANYTHING, givenProps } from '../../core/schema/props';
+import { ANYTHING, copyProps } from '../../core/schema/props';
 import type { FieldsOf } from '../../core/schema/schema';
 import { object } from '../../core/schema/schema';
 import type { CloudInstancesOptions, InstanceClassKind } from '../kinds/node-group-instances';
 import { CLOUD_OPTIONS } from '../kinds/node-group-instances';
 import type { NodeGroupOptions } from './node-group-options';
-import { commonSpec, optionsIn, NodeGroupBase, OPTIONS, propsOf } from './node-group-options';
+import { commonSpec, NodeGroupBase, OPTIONS, optionsIn, toGroupProps } from './node-group-options';
 
 /** An instance class: a construct such as YandexInstanceClass, or the kind and name of an existing one. */
 export interface IInstanceClass {
@@ -40,13 +40,13 @@ export const EPHEMERAL = {
   instanceClass: ANYTHING,
   minPerZone: ANYTHING,
   maxPerZone: ANYTHING,
-  ...propsOf(CLOUD_OPTIONS),
+  ...toGroupProps(CLOUD_OPTIONS),
 } satisfies FieldsOf<Partial<CloudEphemeralNodeGroupProps>>;
 
 /** A group of machines that the cluster creates and deletes in its cloud. */
 export class CloudEphemeralNodeGroup extends NodeGroupBase {
   public constructor(scope: Construct, id: string, props: CloudEphemeralNodeGroupProps) {
-    const given = givenProps(pathOf(scope, id), props, object<Partial<CloudEphemeralNodeGroupProps>>(EPHEMERAL));
+    const given = copyProps(pathOf(scope, id), props, object<Partial<CloudEphemeralNodeGroupProps>>(EPHEMERAL));
     // In plain JavaScript the class may be missing, which the kind's schema reports.
     const instanceClass = (given.instanceClass as IInstanceClass | undefined) ?? ({} as IInstanceClass);
     const { minPerZone, maxPerZone } = given;
@@ -70,7 +70,7 @@ export class CloudEphemeralNodeGroup extends NodeGroupBase {
 export class CloudPermanentNodeGroup extends NodeGroupBase {
   public constructor(scope: Construct, id: string, props: NodeGroupOptions = {}) {
     // Matches what dhctl writes when it creates the group.
-    const given = givenProps(pathOf(scope, id), props, object<NodeGroupOptions>(OPTIONS));
+    const given = copyProps(pathOf(scope, id), props, object<NodeGroupOptions>(OPTIONS));
     const disruptions = given.disruptions ?? { approvalMode: 'Manual' };
     super(scope, id, given, { nodeType: 'CloudPermanent', ...commonSpec({ ...given, disruptions }) });
   }

@@ -27,7 +27,7 @@ export function dhctlHost(hosts: readonly Host[], firstMaster: Host | undefined)
  * Rejects labels, taints and kubelet settings on individual hosts: Deckhouse supports them only on node groups, so they
  * would be lost.
  */
-export function refuseLabels({ chart }: ClusterContext, hosts: readonly Host[], errors: ErrorCollector): void {
+export function rejectHostSettings({ chart }: ClusterContext, hosts: readonly Host[], errors: ErrorCollector): void {
   for (const host of hosts) {
     const { name, labels = {} } = host;
     for (const option of (['taints', 'kubelet'] as const).filter((key) => host[key] !== undefined)) {

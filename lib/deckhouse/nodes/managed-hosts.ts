@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../core/errors/diagnostic';
-import { problem, refuse } from '../../core/errors/diagnostic';
+import { problem, throwIfProblems } from '../../core/errors/diagnostic';
 import type { ErrorCollector } from '../../core/errors/error-collector';
 import { Findings } from '../../core/errors/findings';
 import { propertyPath } from '../../core/errors/format';
@@ -81,9 +81,9 @@ export class ManagedHosts {
   public checkGroups(errors: ErrorCollector): void {
     for (const name of Object.keys(this.plan.groups ?? {})) {
       const at = propertyPath('infrastructure.groups', name);
-      errors.attempt(() => refuse(this.context.chart, checkSchema(GROUP, this.groupNamed(name), at, ANY_TARGET)));
+      errors.attempt(() => throwIfProblems(this.context.chart, checkSchema(GROUP, this.groupNamed(name), at, ANY_TARGET)));
     }
-    errors.attempt(() => refuse(this.context.chart, this.validateScript()));
+    errors.attempt(() => throwIfProblems(this.context.chart, this.validateScript()));
   }
 
   /** Reports hosts that must not join by script. */

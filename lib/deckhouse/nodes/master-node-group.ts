@@ -5,14 +5,14 @@ import { CORE } from '../../core/errors/codes';
 import { KvorumError, raise } from '../../core/errors/error';
 import { show } from '../../core/errors/format';
 import { withoutAbsent } from '../../core/schema/fields-at';
-import { ANYTHING, givenProps } from '../../core/schema/props';
+import { ANYTHING, copyProps } from '../../core/schema/props';
 import { object } from '../../core/schema/schema';
 import type { LabelSelector, NodeTaint } from '../kinds/node-group-instances';
 import type { NodeGroupTraits } from '../kinds/node-group-spec';
 import type { DeckhouseRelease } from '../release';
 import { BOOTSTRAPPED_MASTERS } from '../rules/nodes/quorum';
 import type { NodeGroupOptions } from './node-group-options';
-import { commonSpec, NodeGroupBase, templateWith, TRAITS } from './node-group-options';
+import { commonSpec, mergeTemplate, NodeGroupBase, TRAITS } from './node-group-options';
 import { GROUP_LABEL } from './static-node-group';
 
 /** Options of the masters of a cluster. */
@@ -86,7 +86,7 @@ const TAINT: NodeTaint = { key: CONTROL_PLANE, effect: 'NoSchedule' };
  */
 export class MasterNodeGroup extends NodeGroupBase {
   public constructor(scope: Construct, id: string, props: MasterNodeGroupProps = {}) {
-    const given = givenProps(pathOf(scope, id), props, PROPS);
+    const given = copyProps(pathOf(scope, id), props, PROPS);
     checkMasters(pathOf(scope, id), given);
     const { nodeType = 'Static', count, schedulable = false } = given;
     const selector = given.labelSelector ?? { matchLabels: { [GROUP_LABEL]: 'master' } };
@@ -94,7 +94,7 @@ export class MasterNodeGroup extends NodeGroupBase {
       ...given,
       // Deckhouse identifies the group only by this name.
       name: 'master',
-      ...templateWith({ labels: { [CONTROL_PLANE]: '', [MASTER]: '' }, taints: schedulable ? [] : [TAINT] }, given),
+      ...mergeTemplate({ labels: { [CONTROL_PLANE]: '', [MASTER]: '' }, taints: schedulable ? [] : [TAINT] }, given),
       disruptions: given.disruptions ?? { approvalMode: 'Manual' },
     };
     super(scope, id, options, {

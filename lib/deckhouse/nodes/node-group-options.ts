@@ -29,12 +29,12 @@ export interface NodeGroupOptions extends NodeGroupTraits {
 }
 
 /** Turns the fields of a schema into group props. The NodeGroup validates their values. */
-export function propsOf<T>(table: FieldsOf<T>): Readonly<Record<keyof T, typeof ANYTHING>> {
+export function toGroupProps<T>(table: FieldsOf<T>): Readonly<Record<keyof T, typeof ANYTHING>> {
   return Object.fromEntries(Object.keys(table).map((name) => [name, ANYTHING])) as Record<keyof T, typeof ANYTHING>;
 }
 
 /** The traits among the props of a group. */
-export const TRAITS = propsOf<NodeGroupTraits>({ ...TEMPLATE_FIELDS, ...COMMON_FIELDS });
+export const TRAITS = toGroupProps<NodeGroupTraits>({ ...TEMPLATE_FIELDS, ...COMMON_FIELDS });
 
 /** The options among the props of a group. */
 export const OPTIONS = { ...TRAITS, name: ANYTHING, release: ANYTHING } satisfies FieldsOf<NodeGroupOptions>;
@@ -59,7 +59,7 @@ export abstract class NodeGroupBase extends Construct {
 }
 
 /** Merges a group's fixed labels and taints with the program's. The kind's schema reports values that are not objects or lists. */
-export function templateWith(own: NodeTemplate, { labels = {}, taints = [] }: NodeGroupTraits): NodeTemplate {
+export function mergeTemplate(own: NodeTemplate, { labels = {}, taints = [] }: NodeGroupTraits): NodeTemplate {
   return {
     labels: isPlain(labels) ? { ...labels, ...own.labels } : labels,
     taints: Array.isArray(taints) ? [...(own.taints ?? []), ...(taints as readonly NodeTaint[])] : taints,

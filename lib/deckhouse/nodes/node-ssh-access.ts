@@ -6,12 +6,12 @@ import { joinErrors, KvorumError, raise } from '../../core/errors/error';
 import { typeName } from '../../core/errors/format';
 import { orRollback } from '../../core/errors/rollback';
 import { checkSchema, isUnresolved } from '../../core/schema/check-schema';
-import { givenProps } from '../../core/schema/props';
+import { copyProps } from '../../core/schema/props';
 import { integer, object, optional, required, secret, text } from '../../core/schema/schema';
 import { SecretValue } from '../../core/secrets/secret-value';
 import { withoutByteOrderMark } from '../../core/values/saved-text';
 import { ExistingObjects } from '../existing-objects';
-import { OBJECT_NAME, apiVersionOf } from '../kinds/kind';
+import { apiVersionOf, OBJECT_NAME } from '../kinds/kind';
 import type { SSHCredentialsSpec } from '../kinds/ssh-credentials';
 import { SSH_CREDENTIALS } from '../kinds/ssh-credentials';
 import type { CredentialsReference } from '../kinds/static-instance';
@@ -109,9 +109,9 @@ export class NodeSshAccess extends Construct implements ISshAccess {
    */
   public constructor(scope: Construct, id: string, props: NodeSshAccessProps) {
     const path = pathOf(scope, id);
-    const { release: named, ...given } = givenProps(path, props);
+    const { release: named, ...given } = copyProps(path, props);
     const release = targetOf(scope, named);
-    for (const key of ['privateKey', 'sudoPassword'] as const) refuseLate(path, key, given[key]);
+    for (const key of ['privateKey', 'sudoPassword'] as const) rejectLazyValue(path, key, given[key]);
     const problems = checkSchema(PROPS, given, '', release);
     if (problems.length > 0) raise(joinErrors(problems.map((f) => new KvorumError(f.type, path, f.details))));
     super(scope, id);
@@ -123,7 +123,7 @@ export class NodeSshAccess extends Construct implements ISshAccess {
 }
 
 /** Rejects a lazy value, which would resolve too late to be encoded. */
-function refuseLate(path: string, property: string, value: unknown): void {
+function rejectLazyValue(path: string, property: string, value: unknown): void {
   if (!isUnresolved(value)) return;
   raise(
     new KvorumError(CORE.wrongType, path, {
@@ -140,7 +140,7 @@ function specOf(props: Omit<NodeSshAccessProps, 'release'>, release: DeckhouseRe
   const password = sudoPassword === undefined ? undefined : withoutLineBreak(secretOf(sudoPassword));
   return {
     user,
-    ...(privateKey !== undefined && { privateSSHKey: encodedKey(secretOf(privateKey)) }),
+    ...(privateKey !== undefined && { privateSSHKey: encodeKey(secretOf(privateKey)) }),
     ...(password !== undefined &&
       (release.isAtLeast('1.71') ? { sudoPasswordEncoded: password.base64() } : { sudoPassword: password })),
     ...(port !== undefined && { sshPort: port }),
@@ -157,7 +157,7 @@ export function withoutLineBreak(password: SecretValue): SecretValue {
  * Validates the key before encoding it: the layer below would report an error about base64, which the user of this
  * construct never sees.
  */
-function encodedKey(key: SecretValue): SecretValue {
+function encodeKey(key: SecretValue): SecretValue {
   return key._tidied(tidyPrivateKey).checked(privateKeyProblem).base64();
 }
 

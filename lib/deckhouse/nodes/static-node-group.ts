@@ -2,7 +2,7 @@ import type { Construct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
 import { withoutAbsent } from '../../core/schema/fields-at';
-import { ANYTHING, givenProps } from '../../core/schema/props';
+import { ANYTHING, copyProps } from '../../core/schema/props';
 import { object } from '../../core/schema/schema';
 import type { LabelSelector, NodeGroupStaticInstances } from '../kinds/node-group-instances';
 import type { NodeGroupOptions } from './node-group-options';
@@ -42,7 +42,7 @@ function staticInstances(id: string, props: StaticNodeGroupProps): { staticInsta
  */
 export class StaticNodeGroup extends NodeGroupBase {
   public constructor(scope: Construct, id: string, props: StaticNodeGroupProps = {}) {
-    const given = givenProps(pathOf(scope, id), props, PROPS);
+    const given = copyProps(pathOf(scope, id), props, PROPS);
     super(scope, id, given, { nodeType: 'Static', ...commonSpec(given), ...staticInstances(id, given) });
   }
 }
@@ -52,7 +52,7 @@ export class StaticNodeGroup extends NodeGroupBase {
  */
 export class CloudStaticNodeGroup extends NodeGroupBase {
   public constructor(scope: Construct, id: string, props: StaticNodeGroupProps = {}) {
-    const given = givenProps(pathOf(scope, id), props, PROPS);
+    const given = copyProps(pathOf(scope, id), props, PROPS);
     super(scope, id, given, { nodeType: 'CloudStatic', ...commonSpec(given), ...staticInstances(id, given) });
   }
 }

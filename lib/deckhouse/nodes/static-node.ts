@@ -6,7 +6,7 @@ import { KvorumError, raise } from '../../core/errors/error';
 import { show } from '../../core/errors/format';
 import { orRollback } from '../../core/errors/rollback';
 import { isPlain } from '../../core/schema/check-schema';
-import { ANYTHING, FLAG, givenProps, OBJECT, TEXT } from '../../core/schema/props';
+import { ANYTHING, copyProps, FLAG, OBJECT, TEXT } from '../../core/schema/props';
 import { object } from '../../core/schema/schema';
 import type { DeckhouseRelease } from '../release';
 import { targetOf } from '../release';
@@ -83,7 +83,7 @@ export class StaticNode extends Construct {
    */
   public constructor(scope: Construct, id: string, props: StaticNodeProps) {
     const path = pathOf(scope, id);
-    const given = givenProps(path, props, PROPS);
+    const given = copyProps(path, props, PROPS);
     const release = targetOf(scope, given.release);
     const { address, credentials, group, adopt = false, name = id } = given;
     if (adopt && !release.isAtLeast(ADOPTION)) raise(adoptionTooEarly(path, release));

@@ -1,9 +1,9 @@
 import type { Construct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
-import { refuse } from '../../core/errors/diagnostic';
+import { throwIfProblems } from '../../core/errors/diagnostic';
 import { ANY_TARGET, checkSchema } from '../../core/schema/check-schema';
-import { givenProps } from '../../core/schema/props';
+import { copyProps } from '../../core/schema/props';
 import { oneOf } from '../../core/schema/schema';
 import type { DhctlDocumentProps } from '../dhctl/dhctl-document';
 import { DhctlDocument } from '../dhctl/dhctl-document';
@@ -94,8 +94,8 @@ export class CloudConfiguration extends DhctlDocument {
   /** @throws KV1204 for a kind that is not a cloud configuration, KV12xx for invalid values of the checked fields. */
   public constructor(scope: Construct, id: string, props: CloudConfigurationProps) {
     const path = pathOf(scope, id);
-    const { kind } = givenProps(path, props);
-    refuse(path, checkSchema(oneOf(CLOUD_KINDS), kind, 'kind', ANY_TARGET));
+    const { kind } = copyProps(path, props);
+    throwIfProblems(path, checkSchema(oneOf(CLOUD_KINDS), kind, 'kind', ANY_TARGET));
     super(scope, id, OPEN_CLOUD_TABLES.find((table) => table.kind === kind) ?? YANDEX_CLUSTER_CONFIGURATION, props);
   }
 }

@@ -3,9 +3,9 @@ import { KvorumError } from '../../core/errors/error';
 import { isError } from '../../core/schema/check-schema';
 import { validateLiteralSecret } from '../../core/secrets/secret-fields';
 import type { FieldValues, KindTable } from '../kinds/kind';
-import { validateField, validateIdentity, rootShape } from '../kinds/kind';
+import { rootShape, validateField, validateIdentity } from '../kinds/kind';
 import type { DeckhouseRelease } from '../release';
-import { refuseAtOnce } from '../rules/run';
+import { findEarlyProblems } from '../rules/run';
 
 /** An object or document that is about to be constructed. */
 export interface NewObject {
@@ -27,7 +27,7 @@ export interface NewObject {
  *
  * @returns The errors; empty when there are none.
  */
-export function newObjectErrors({ path, table, release, given, validateMetadata }: NewObject): readonly KvorumError[] {
+export function validateNewObject({ path, table, release, given, validateMetadata }: NewObject): readonly KvorumError[] {
   const { apiVersion: _apiVersion, kind: _kind, ...rest } = given;
   const { metadata, ...withoutMetadata } = rest;
   const body = validateMetadata === undefined ? rest : withoutMetadata;
@@ -39,5 +39,5 @@ export function newObjectErrors({ path, table, release, given, validateMetadata 
     ...validateLiteralSecret(rootShape(table), body, ''),
   ].filter(isError); // The synth reports the warnings.
   if (problems.length > 0) return problems.map((f) => new KvorumError(f.type, path, f.details));
-  return refuseAtOnce({ path, kind: table.kind, release, manifest: given });
+  return findEarlyProblems({ path, kind: table.kind, release, manifest: given });
 }

@@ -9,18 +9,18 @@ import { joinErrors, KvorumError, raise } from '../../core/errors/error';
 import { hasMark } from '../../core/mark';
 import { renderedManifest } from '../../core/output/rendered';
 import type { GuardedField } from '../../core/schema/guarded-fields';
-import { guardedFields } from '../../core/schema/guarded-fields';
-import { givenProps } from '../../core/schema/props';
-import { replaceSecrets, secretsOf, wrapSecrets } from '../../core/secrets/secret-fields';
+import { listGuardedFields } from '../../core/schema/guarded-fields';
+import { copyProps } from '../../core/schema/props';
+import { collectSecrets, replaceSecrets, wrapSecrets } from '../../core/secrets/secret-fields';
 import { DECKHOUSE } from '../codes';
 import type { WrittenDocument } from '../dhctl/written-document';
-import { documentOf } from '../dhctl/written-document';
+import { toDocument } from '../dhctl/written-document';
 import type { FieldValues, PlatformKind } from '../kinds/kind';
-import { apiVersionOf, validateField, validateIdentity, secretSchema } from '../kinds/kind';
+import { apiVersionOf, secretSchema, validateField, validateIdentity } from '../kinds/kind';
 import type { DeckhouseRelease } from '../release';
 import { targetOf } from '../release';
 import { watchTree } from '../rules/run';
-import { newObjectErrors } from './new-object';
+import { validateNewObject } from './new-object';
 import { validateMetadata } from './object-metadata';
 
 /** Props that every object of layer 1 has in addition to its own fields. */
@@ -55,10 +55,10 @@ export abstract class PlatformObject extends ApiObject {
   /** @internal */
   protected constructor(scope: Construct, id: string, table: PlatformKind, props: PlatformObjectProps) {
     const path = pathOf(scope, id);
-    const { release, ...given } = givenProps(path, props);
+    const { release, ...given } = copyProps(path, props);
     const target = targetOf(scope, release);
     const problems = validateMetadata(table, given.metadata, target);
-    const errors = newObjectErrors({ path, table, release: target, given: { ...given }, validateMetadata: problems });
+    const errors = validateNewObject({ path, table, release: target, given: { ...given }, validateMetadata: problems });
     if (errors.length > 0) raise(joinErrors(errors));
     const chart = chartOf(scope, path);
     const own = { apiVersion: apiVersionOf(table, target), kind: table.kind };
@@ -82,7 +82,7 @@ export abstract class PlatformObject extends ApiObject {
   public _addToSpec(fields: FieldValues): void {
     const whole = { ...this.#given, spec: { ...(this.#given.spec as FieldValues), ...fields } };
     const { release, table } = this;
-    const errors = newObjectErrors({ path: this.node.path, table, release, given: whole, validateMetadata: [] });
+    const errors = validateNewObject({ path: this.node.path, table, release, given: whole, validateMetadata: [] });
     if (errors.length > 0) raise(joinErrors(errors));
     // cdk8s renders the original props object, so it is updated in place.
     Object.assign(this.#given.spec as object, fields);
@@ -97,7 +97,7 @@ export abstract class PlatformObject extends ApiObject {
     try {
       return super.toJson();
     } catch (e) {
-      const [secret] = secretsOf(secretSchema(this.table, this.name), this.#given);
+      const [secret] = collectSecrets(secretSchema(this.table, this.name), this.#given);
       if (secret !== undefined && String(e).includes(CORE.secretNeedsClusterApp.code)) secret.resolve();
       throw e;
     }
@@ -114,7 +114,7 @@ export abstract class PlatformObject extends ApiObject {
     try {
       return renderedManifest(this) as FieldValues;
     } catch (e) {
-      if (secretsOf(shape, this.#given).length === 0) throw e;
+      if (collectSecrets(shape, this.#given).length === 0) throw e;
       return replaceSecrets(shape, this.#given, (secret) => secret.placeholder) as FieldValues;
     }
   }
@@ -125,7 +125,7 @@ export abstract class PlatformObject extends ApiObject {
    * @internal
    */
   public _guardedFields(): readonly GuardedField[] {
-    return guardedFields(secretSchema(this.table, this.name), this._document());
+    return listGuardedFields(secretSchema(this.table, this.name), this._document());
   }
 
   /**
@@ -135,7 +135,7 @@ export abstract class PlatformObject extends ApiObject {
    * @internal
    */
   public _written(manifest: FieldValues): WrittenDocument {
-    return documentOf(manifest, this.#given);
+    return toDocument(manifest, this.#given);
   }
 
   /**

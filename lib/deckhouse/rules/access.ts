@@ -12,7 +12,7 @@ interface Body<T> {
 }
 
 /** Pairs each object with the first earlier object that has the same key and conflicts with it. */
-function duplicates<T>(
+function findDuplicates<T>(
   objects: readonly RenderedObject<Body<T>>[],
   keyOf: (spec: T) => unknown,
   conflict: (a: T, b: T) => boolean = () => true,
@@ -44,9 +44,9 @@ export const IDENTITIES_ARE_UNIQUE = treeRule(
   },
   (tree, report) => {
     const found = [
-      ['email', duplicates(tree.own<Body<UserSpec>>('User'), ({ email }) => email)],
-      ['name', duplicates(tree.own<Body<GroupSpec>>('Group'), ({ name }) => name)],
-      ['uid', duplicates(tree.own<Body<NodeUserSpec>>('NodeUser'), ({ uid }) => uid, shareNodes)],
+      ['email', findDuplicates(tree.own<Body<UserSpec>>('User'), ({ email }) => email)],
+      ['name', findDuplicates(tree.own<Body<GroupSpec>>('Group'), ({ name }) => name)],
+      ['uid', findDuplicates(tree.own<Body<NodeUserSpec>>('NodeUser'), ({ uid }) => uid, shareNodes)],
     ] as const;
     for (const [field, pairs] of found) {
       for (const [object, other] of pairs)

@@ -42,7 +42,7 @@ function crashOf(action: () => void, { code }: FindingType): FindingDetails | un
 }
 
 /** Runs the single-object rules on an object whose fields match its schema. */
-export function judge(view: ObjectView<unknown>): readonly [FindingType, FindingDetails][] {
+export function evaluateObject(view: ObjectView<unknown>): readonly [FindingType, FindingDetails][] {
   const found: [FindingType, FindingDetails][] = [];
   for (const rule of OBJECT_RULES) {
     if (!rule.kinds.includes(view.kind)) continue;

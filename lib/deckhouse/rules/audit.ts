@@ -1,5 +1,5 @@
 import { checkSource } from '../../audit/check';
-import { sourceFile } from '../../audit/finding';
+import { createSourceFile } from '../../audit/finding';
 import { kubernetesMinor } from '../../audit/kubernetes-version';
 import type { AuditPolicySpec } from '../../audit/model';
 import { pathText } from '../../audit/policy-place';
@@ -11,7 +11,7 @@ import { writtenPolicy } from '../audit/written-policy';
 import { decodeBase64 } from '../nodes/private-key';
 import type { ControlPlaneManagerSettings } from '../settings/control-plane-manager';
 import type { RenderedObject } from './engine/rendered-object';
-import type { RenderedTree, ModuleConfigFields } from './engine/rendered-tree';
+import type { ModuleConfigFields, RenderedTree } from './engine/rendered-tree';
 import { treeRule } from './engine/rule';
 import { kubernetesVersion } from './modules-tree';
 
@@ -92,7 +92,7 @@ interface Text {
 }
 
 /** The policy of a Secret; undefined when it is missing or cannot be read. */
-function textOf({ fields }: SecretObject): Text | undefined {
+function readPolicyText({ fields }: SecretObject): Text | undefined {
   const { stringData, data } = fields;
   const { key } = AUDIT_SECRET;
   if (isPlain(stringData) && typeof stringData[key] === 'string') {
@@ -116,7 +116,7 @@ export const SECRET_HOLDS_A_POLICY = treeRule(
   },
   (tree, report) => {
     for (const object of auditSecrets(tree)) {
-      if (textOf(object) !== undefined) continue;
+      if (readPolicyText(object) !== undefined) continue;
       report(object.scope, '', { message: `the key ${AUDIT_SECRET.key} is missing, or cannot be read` });
     }
   },
@@ -146,14 +146,14 @@ export const POLICY_STARTS_THE_SERVER = treeRule(
   },
   (tree, report) => {
     for (const object of auditSecrets(tree)) {
-      const found = textOf(object);
+      const found = readPolicyText(object);
       if (found === undefined) continue;
       const version = kubernetesVersion(tree) ?? tree.releaseOf(object).defaultKubernetesVersion;
       const minor = kubernetesMinor(version);
       const own = writtenPolicy(object.scope, found.text);
       if (own !== undefined && startsServer(own, minor)) continue;
       const checked = checkSource(found.text, minor);
-      const file = sourceFile('', checked.source);
+      const file = createSourceFile('', checked.source);
       for (const problem of checked.refused) {
         const { line, column } = file.position(file.spanOf(problem).start);
         const { message, ...details } = problem.details;
@@ -177,7 +177,7 @@ export const POLICY_IS_READ_STRICTLY = treeRule(
   },
   (tree, report) => {
     for (const object of auditSecrets(tree)) {
-      const found = textOf(object);
+      const found = readPolicyText(object);
       if (found === undefined || writtenPolicy(object.scope, found.text) !== undefined) continue;
       for (const { type, path, details } of validateDeckhouseFile(checkSource(found.text, 0))) {
         if (type.level !== 'error') continue;

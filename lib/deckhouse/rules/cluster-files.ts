@@ -3,18 +3,12 @@ import { Cidr } from '../../core/values/ip';
 import { CLOUD_KINDS, cloudOfKind } from '../kinds/dhctl/cloud-configuration';
 import type { ClusterConfigurationFields } from '../kinds/dhctl/cluster-configuration';
 import type { ClusterNetworkSettings } from '../settings/control-plane-manager';
-import {
-  cloudConfiguration,
-  clusterConfiguration,
-  networkSettings,
-  nodePrefixOf,
-  USUAL_NODE_PREFIX,
-} from './cluster-documents';
+import { cloudConfiguration, clusterConfiguration, networkSettings, nodePrefixOf, USUAL_NODE_PREFIX } from './cluster-documents';
 import type { ObjectView } from './engine/object-view';
 import type { RenderedTree } from './engine/rendered-tree';
 import type { ReportAt } from './engine/rule';
 import { objectRule, treeRule } from './engine/rule';
-import { INTERNAL, networksOf, NODES } from './networks';
+import { collectNetworks, INTERNAL, NODES } from './networks';
 import { mastersOf, sizeOf } from './nodes/quorum';
 
 const CLUSTER = ['ClusterConfiguration'];
@@ -150,7 +144,7 @@ export const NODES_HAVE_ADDRESSES_OF_THEIR_OWN = treeRule(
 
 /** For each network, reports the first earlier network with a different name that overlaps it. */
 function reportOverlaps(tree: RenderedTree, isMeant: (names: readonly string[]) => boolean, report: ReportAt): void {
-  const networks = networksOf(tree);
+  const networks = collectNetworks(tree);
   networks.forEach((network, i) => {
     const other = networks
       .slice(0, i)

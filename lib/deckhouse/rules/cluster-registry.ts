@@ -3,14 +3,14 @@ import { Cidr } from '../../core/values/ip';
 import type { InitConfigurationFields } from '../kinds/dhctl/init-configuration';
 import type { DeckhouseRelease } from '../release';
 import type { DeckhouseRegistry, DeckhouseRegistryProxy } from '../settings/deckhouse-registry';
-import { secondsOf } from '../settings/patterns';
+import { toSeconds } from '../settings/patterns';
 import { clusterConfiguration } from './cluster-documents';
-import { listed } from './engine/listed';
+import { formatNames } from './engine/listed';
 import type { RenderedObject } from './engine/rendered-object';
 import type { ModuleConfigFields, RenderedTree } from './engine/rendered-tree';
 import { objectRule, treeRule } from './engine/rule';
 import { hostAddresses } from './host-addresses';
-import { networksOf } from './networks';
+import { collectNetworks } from './networks';
 
 // Registry and proxy.
 
@@ -122,7 +122,7 @@ export const REGISTRY_SETTINGS_AGREE = objectRule<ModuleConfigFields>(
       if (source.scheme === 'HTTP' && source.ca !== undefined && source.ca !== '') {
         report(`${at}.ca`, { message: 'the scheme is HTTP', fix: 'remove ca, or set scheme to HTTPS' });
       }
-      if (source.ttl !== undefined && secondsOf(source.ttl) < SHORTEST_TTL_SECONDS) {
+      if (source.ttl !== undefined && toSeconds(source.ttl) < SHORTEST_TTL_SECONDS) {
         report(`${at}.ttl`, {
           message: 'the ttl is shorter than five minutes',
           given: source.ttl,
@@ -223,12 +223,12 @@ export const PROXY_SPARES_THE_NODES = treeRule(
     const cluster = clusterConfiguration(tree);
     if (cluster?.fields.proxy === undefined) return;
     const spared = (cluster.fields.proxy.noProxy ?? []).flatMap((entry) => Cidr.lenient(entry) ?? []);
-    for (const { name, cidr } of networksOf(tree)) {
+    for (const { name, cidr } of collectNetworks(tree)) {
       if (name.endsWith('Pods') || name.endsWith('Services') || spared.some((s) => s.contains(cidr))) continue;
       report(cluster.scope, 'proxy.noProxy', { message: `the ${name} is missing`, fix: `add ${cidr.toString()}` });
     }
     // A host in one of these networks is already exempt, or was reported with its network.
-    const covered = [...spared, ...networksOf(tree).map(({ cidr }) => cidr)];
+    const covered = [...spared, ...collectNetworks(tree).map(({ cidr }) => cidr)];
     const named = new Set(cluster.fields.proxy.noProxy);
     const missing = hostAddresses(tree).filter(
       (address) => !named.has(address.toString()) && !covered.some((cidr) => cidr.contains(address)),
@@ -236,7 +236,7 @@ export const PROXY_SPARES_THE_NODES = treeRule(
     if (missing.length === 0) return;
     report(cluster.scope, 'proxy.noProxy', {
       message: 'noProxy does not cover the addresses of some hosts',
-      given: listed(new Set(missing.map(String))),
+      given: formatNames(new Set(missing.map(String))),
       fix: 'add the network of the hosts to noProxy',
     });
   },

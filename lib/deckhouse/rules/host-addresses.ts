@@ -1,11 +1,11 @@
 import type { Cidr } from '../../core/values/ip';
 import { Ipv4, notOfHosts } from '../../core/values/ip';
-import { listed } from './engine/listed';
+import { formatNames } from './engine/listed';
 import type { RenderedTree } from './engine/rendered-tree';
 import type { Place, ReportAt } from './engine/rule';
 import { objectRule, treeRule } from './engine/rule';
 import type { Network } from './networks';
-import { INTERNAL, networksOf, NODES } from './networks';
+import { collectNetworks, INTERNAL, NODES } from './networks';
 import type { StaticInstanceBody } from './nodes/static-instances';
 import { staticInstances } from './nodes/static-instances';
 
@@ -21,7 +21,7 @@ interface HostsAtPlace {
   readonly hosts: readonly AddressedHost[];
 }
 
-function addressed(name: string, text: unknown): readonly AddressedHost[] {
+function parseHostAddress(name: string, text: unknown): readonly AddressedHost[] {
   return Ipv4.isValid(text) ? [{ name, text, address: Ipv4.parse(text) }] : [];
 }
 
@@ -31,11 +31,11 @@ function hostsOf(tree: RenderedTree): readonly HostsAtPlace[] {
   return [
     {
       place: { scope: tree.hosts[0]?.cluster ?? tree.root, property: 'infrastructure' },
-      hosts: tree.hosts.flatMap(({ name, address }) => addressed(name, address)),
+      hosts: tree.hosts.flatMap(({ name, address }) => parseHostAddress(name, address)),
     },
     ...instances.map(({ scope, name, fields }) => ({
       place: { scope, property: 'spec.address' },
-      hosts: addressed(name, fields.spec?.address),
+      hosts: parseHostAddress(name, fields.spec?.address),
     })),
   ];
 }
@@ -55,7 +55,7 @@ function reportHosts(
   for (const { place, hosts } of hostsOf(tree)) {
     const faulty = hosts.filter(({ address }) => isFaulty(address));
     if (faulty.length === 0) continue;
-    const given = listed(new Set(faulty.map(({ name, text }) => `${name} ${text}`)));
+    const given = formatNames(new Set(faulty.map(({ name, text }) => `${name} ${text}`)));
     report(place.scope, place.property, { ...details, given });
   }
 }
@@ -73,7 +73,7 @@ export const HOSTS_ARE_OUTSIDE_OF_PODS = treeRule(
   },
   (tree, report) => {
     const internal = internalNetworks(tree);
-    for (const { name, property, cidr } of networksOf(tree)) {
+    for (const { name, property, cidr } of collectNetworks(tree)) {
       // If whole networks overlap, KV3704 reports it.
       if (name === NODES || name === INTERNAL || internal.some((own) => own.overlaps(cidr))) continue;
       const allowed = `addresses outside ${property} ${cidr.toString()}`;
@@ -131,7 +131,7 @@ export const HOSTS_HAVE_ADDRESSES_OF_HOSTS = treeRule(
 );
 
 function internalNetworks(tree: RenderedTree): readonly Cidr[] {
-  return networksOf(tree)
+  return collectNetworks(tree)
     .filter(({ name }: Network) => name === INTERNAL)
     .map(({ cidr }) => cidr);
 }

@@ -1,4 +1,4 @@
-import { closest } from '../../core/errors/format';
+import { findClosest } from '../../core/errors/format';
 import type { ModuleConfigSpec } from '../kinds/module-config';
 import { MODULE_NAMES } from '../modules/module-names';
 import type { ObjectView } from './engine/object-view';
@@ -96,7 +96,7 @@ export const MODULE_NAME_IS_MEANT = objectRule<OwnModuleConfig>(
   KIND,
   ({ name, fields: { spec } }, report) => {
     if (MODULE_NAMES.includes(name) || spec.source !== undefined) return;
-    const guess = closest(name, MODULE_NAMES);
+    const guess = findClosest(name, MODULE_NAMES);
     if (guess === undefined) return;
     report('metadata.name', { message: 'no known module has this name', given: name, fix: `did you mean ${guess}?` });
   },

@@ -1,4 +1,4 @@
-import { closest } from '../../core/errors/format';
+import { findClosest } from '../../core/errors/format';
 import { isPlain } from '../../core/schema/check-schema';
 import { CronSchedule } from '../../core/values/cron';
 import { featureGatesOf, knowsFeatureGate, mayHaveNewGates } from '../modules/feature-gates';
@@ -6,7 +6,7 @@ import type { ControlPlaneManagerSettings } from '../settings/control-plane-mana
 import type { GlobalModuleSettings } from '../settings/global';
 import { clusterConfiguration, networkSettings, yandexConfiguration } from './cluster-documents';
 import type { RenderedObject } from './engine/rendered-object';
-import type { RenderedTree, ModuleConfigFields } from './engine/rendered-tree';
+import type { ModuleConfigFields, RenderedTree } from './engine/rendered-tree';
 import { treeRule } from './engine/rule';
 import { mastersOf } from './nodes/quorum';
 
@@ -68,7 +68,7 @@ export const FEATURE_GATES_ARE_KNOWN = treeRule(
     const version = kubernetesVersion(tree);
     (module?.settings.enabledFeatureGates ?? []).forEach((gate, i) => {
       if (module === undefined || knowsFeatureGate(gate, version)) return;
-      const guess = closest(gate, featureGatesOf(version));
+      const guess = findClosest(gate, featureGatesOf(version));
       if (guess === undefined && mayHaveNewGates(version)) return;
       report(module.object.scope, `spec.settings.enabledFeatureGates[${i}]`, {
         message:

@@ -20,7 +20,7 @@ export interface Network {
 }
 
 /** All networks of a cluster that can be read. */
-export function networksOf(tree: RenderedTree): readonly Network[] {
+export function collectNetworks(tree: RenderedTree): readonly Network[] {
   const cloud = cloudConfiguration(tree);
   // The first one that is set is the narrowest.
   const [ofNodes] = (cloudOfKind(cloud?.kind)?.networks ?? []).flatMap((property) => {

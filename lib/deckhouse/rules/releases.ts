@@ -1,6 +1,6 @@
 import { stringAt } from '../../core/schema/fields-at';
 import type { ClusterConfigurationFields } from '../kinds/dhctl/cluster-configuration';
-import { secondsOf } from '../settings/patterns';
+import { toSeconds } from '../settings/patterns';
 import { clusterConfiguration, networkSettings } from './cluster-documents';
 import { objectRule, treeRule } from './engine/rule';
 
@@ -141,7 +141,7 @@ export const TOKENS_ARE_SHORT_LIVED = objectRule(
   ({ name, fields, release }, report) => {
     const given = stringAt(fields, 'spec', 'settings', 'idTokenTTL');
     if (name !== 'user-authn' || given === undefined || !release.isAtLeast('1.78')) return;
-    if (secondsOf(given) < 6 * 3600) return;
+    if (toSeconds(given) < 6 * 3600) return;
     report('spec.settings.idTokenTTL', { message: 'tokens will expire after 5h59m', given, allowed: 'less than 6h' });
   },
 );

@@ -8,11 +8,11 @@ import { onceFor } from '../../core/once-for';
 import { isError, isUnresolved } from '../../core/schema/check-schema';
 import { SecretValue } from '../../core/secrets/secret-value';
 import { isMarked } from '../../topology/cluster-mark';
-import { clustersOf } from '../cluster-scope';
+import { groupByCluster } from '../cluster-scope';
 import { existingFacts } from '../existing-objects';
 import type { FieldValues } from '../kinds/kind';
 import type { DeckhouseRelease } from '../release';
-import { judge, applyTreeRules } from './apply-rules';
+import { applyTreeRules, evaluateObject } from './apply-rules';
 import { renderedObjectOf } from './engine/object-of-construct';
 import { objectView } from './engine/object-view';
 import type { RenderedObject } from './engine/rendered-object';
@@ -37,16 +37,16 @@ export interface Candidate {
  *
  * Objects with values that are only known at synth are checked then.
  */
-export function refuseAtOnce(candidate: Candidate): readonly KvorumError[] {
+export function findEarlyProblems(candidate: Candidate): readonly KvorumError[] {
   const { path, kind, release, manifest } = candidate;
   if (hasUnresolved(manifest)) return [];
-  return judge(objectView({ ...manifest, kind }, release))
+  return evaluateObject(objectView({ ...manifest, kind }, release))
     .filter(([type]) => type.level === 'error' && type.advice !== true)
     .map(([type, details]) => new KvorumError(type, path, details));
 }
 
 const watchRoot = onceFor((root: IConstruct) => {
-  Findings.of(root).addCheck(() => judgeTree(root));
+  Findings.of(root).addCheck(() => evaluateTree(root));
 });
 
 /** Ensures that the rules run over a construct's tree once per synth. */
@@ -63,10 +63,10 @@ interface ClusterObjects {
   readonly faulty: AnyObject[];
 }
 
-function judgeTree(root: IConstruct): readonly Finding[] {
+function evaluateTree(root: IConstruct): readonly Finding[] {
   const findings: Finding[] = [];
   const constructs = root.node.findAll();
-  const clusters = clustersOf(root, constructs);
+  const clusters = groupByCluster(root, constructs);
   const byCluster = new Map<IConstruct, ClusterObjects>(clusters.all.map((c) => [c, { sound: [], faulty: [] }]));
   for (const scope of constructs) {
     const object = renderedOrUndefined(scope);
@@ -75,7 +75,7 @@ function judgeTree(root: IConstruct): readonly Finding[] {
     for (const { type, details } of problems) findings.push({ type, scope, details });
     byCluster.get(clusters.of(scope))?.[problems.some(isError) ? 'faulty' : 'sound'].push(object);
     if (problems.some(isError) || !object.own) continue;
-    for (const [type, details] of judge(object)) findings.push({ type, scope, details });
+    for (const [type, details] of evaluateObject(object)) findings.push({ type, scope, details });
   }
   const factsOf = existingFacts(clusters, constructs);
   let everywhere: ReadonlySet<string> | undefined;

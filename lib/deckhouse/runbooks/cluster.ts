@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import { SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { list, object, optional, required, text } from '../../core/schema/schema';
 import type { EtcdVersion } from '../../etcd/version';
 import { VERSION } from '../../etcd/version';
@@ -10,7 +10,7 @@ import type { ScriptParts } from '../../runbooks/cluster';
 import { newerReleaseNotice, RunbookCluster, STATIC_POD } from '../../runbooks/cluster';
 import { OPERATIONS } from '../../runbooks/codes';
 import type { RunbookHost } from '../../runbooks/host';
-import { validateCount, HOST, validateHost, HOSTS, NAME } from '../../runbooks/host';
+import { HOST, HOSTS, NAME, validateCount, validateHost } from '../../runbooks/host';
 import { NODES } from '../../runbooks/script/status-nodes';
 import type { RunbookText } from '../../runbooks/text';
 import source from './status.sh';
@@ -92,7 +92,7 @@ export class DeckhouseRunbookCluster extends RunbookCluster {
     props: DeckhouseRunbooksProps,
     private readonly machines: 'static' | 'cloud',
   ) {
-    const given = checkedProps('', PROPS, props, (all) => [
+    const given = checkProps('', PROPS, props, (all) => [
       ...(all.arbiter === undefined ? validateCount(all.masters, 'masters') : validateArbiter(all)),
       ...validateHost([...membersOf(all), ...(all.workers ?? [])]),
       ...(all.bootstrapped ?? [])
@@ -101,7 +101,7 @@ export class DeckhouseRunbookCluster extends RunbookCluster {
     ]);
     const { name = 'cluster', release, etcd, arbiter, workers = [] } = given;
     const masters = membersOf(given);
-    const parts = partsOf(machines, release, arbiter?.name, workers);
+    const parts = buildScriptParts(machines, release, arbiter?.name, workers);
     super({ name, etcd, masters, workers, places: STATIC_POD, arbiter: arbiter?.name, parts });
     this.release = release;
     this.bootstrapped = given.bootstrapped ?? given.masters.slice(0, 1).map((host) => host.name);
@@ -131,7 +131,7 @@ function validateArbiter({ release, masters }: DeckhouseRunbooksProps): readonly
 
 const BASH = new BashFile(source);
 
-function partsOf(
+function buildScriptParts(
   machines: 'static' | 'cloud',
   release: string,
   arbiter: string | undefined,

@@ -1,4 +1,4 @@
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { object, oneOf, optional, required, text as textField } from '../../core/schema/schema';
 import type { Observed } from '../../runbooks/observed';
 import type { Plan } from '../../runbooks/plan';
@@ -15,7 +15,7 @@ import { pauseConverger } from './cloud/converger';
 import type { DeckhouseRunbookCluster } from './cluster';
 import { renewCertificates } from './renew-certificates';
 import { repairApiServer } from './repair-api-server';
-import { hostWorks } from './steps/checks';
+import { checkHostHealth } from './steps/checks';
 import { letGoOfOthers } from './steps/lost-machines';
 import { resumeFencing, withFencingPaused } from './steps/node-fencing';
 import { fenceMasters, notArbiter, oneMasterNow, startApi } from './steps/recovery';
@@ -67,14 +67,14 @@ export abstract class DeckhouseRunbooks extends Runbooks {
 
   /** Upgrades the cluster to the next Deckhouse release. */
   public upgradeDeckhouse(props: UpgradeDeckhouseProps): Plan | Refusal {
-    const { to, oldestKubernetes, channel, kubernetes } = checkedProps('', UPGRADE_DECKHOUSE, props);
+    const { to, oldestKubernetes, channel, kubernetes } = checkProps('', UPGRADE_DECKHOUSE, props);
     return this._plan(upgradeDeckhouse(this._cluster, to, oldestKubernetes, channel, kubernetes));
   }
 
   /** Reboots the masters one at a time. */
   public restartMasters(): Plan | Refusal {
     const notFor = text('While a master is lost: bring it back first.');
-    const procedure = restartMasters(this._cluster, (host) => hostWorks(this._cluster, host), notFor);
+    const procedure = restartMasters(this._cluster, (host) => checkHostHealth(this._cluster, host), notFor);
     const [only, another] = this._cluster.mastersWithApi;
     if (another !== undefined) return this._plan(procedure);
     const steps = procedure.steps.map((step) => (step.kind === 'reboot' ? withFencingPaused(step) : step));

@@ -5,12 +5,12 @@ import { endedCases, LOST_MASTER } from '../../runbooks/procedures/ended-certifi
 import { renewKubelet, renewKubelets as renewBy, renewOwnKubelets } from '../../runbooks/procedures/renew-kubelets';
 import type { Step } from '../../runbooks/step';
 import { archiveTo } from '../../runbooks/steps/backup';
-import { ownKubeconfig } from '../../runbooks/steps/kubeconfig';
-import { membersAnswer } from '../../runbooks/steps/members';
+import { ensureOwnKubeconfig } from '../../runbooks/steps/kubeconfig';
+import { checkMembers } from '../../runbooks/steps/members';
 import { text } from '../../runbooks/text';
 import type { DeckhouseRunbookCluster } from './cluster';
 import source from './renew-certificates.sh';
-import { hostWorks } from './steps/checks';
+import { checkHostHealth } from './steps/checks';
 
 const BASH = new BashFile(source);
 const SIGN_KUBELET = BASH.lines('sign_kubelet');
@@ -33,13 +33,13 @@ export function renewCertificates(cluster: DeckhouseRunbookCluster): Procedure {
     needs: ONLY_ACCESS,
     steps: [
       renewOwnKubelets(SIGN_KUBELET, mastersWithApi),
-      signEnded(cluster),
+      renewExpired(cluster),
       // The arbiter has no CA to sign kubelet certificates. The two masters have a quorum without it.
       ...(arbiter === undefined ? [] : [{ ...renewKubelet(SIGN_KUBELET), id: 'kubelet-arbiter', hosts: [arbiter] }]),
       // Other runbooks need kubectl, such as the one for a lost master, which may have to run next.
-      ownKubeconfig(),
-      membersAnswer(cluster, { seconds: 300, back: LOST_MASTER }),
-      ...masters.map((host) => hostWorks(cluster, host)),
+      ensureOwnKubeconfig(),
+      checkMembers(cluster, { seconds: 300, back: LOST_MASTER }),
+      ...masters.map((host) => checkHostHealth(cluster, host)),
     ],
     afterwards: text(
       'Workers that stay NotReady were off for months, too: `renew-kubelets` renews the certificates of their kubelets.',
@@ -54,7 +54,7 @@ export function renewKubelets(cluster: DeckhouseRunbookCluster): Procedure {
 }
 
 /** Renews expired certificates on all masters at once, because etcd members cannot connect with an expired certificate. */
-function signEnded({ masterNames }: DeckhouseRunbookCluster): Step {
+function renewExpired({ masterNames }: DeckhouseRunbookCluster): Step {
   const find_ended = BASH.lines('find_ended', { certificate_in: CERTIFICATE_IN });
   return {
     ...BASH.step('sign_ended', {

@@ -21,7 +21,7 @@ export function repairApiServer({ mastersWithApi, release }: DeckhouseRunbookClu
     notFor: text('When etcd does not answer: an API server cannot start without it.'),
     needs: text('Access to the master.'),
     options: [{ name: 'master', type: 'master', help: text('the master whose API server does not start') }],
-    steps: [flagRefused(), takeOutFlag(release)],
+    steps: [checkFlagRejected(), takeOutFlag(release)],
     afterwards: text(
       'Correct the Secret `audit-policy` in `kube-system` now, or the ModuleConfig `control-plane-manager`. Otherwise Deckhouse writes the same flag again.',
     ),
@@ -29,7 +29,7 @@ export function repairApiServer({ mastersWithApi, release }: DeckhouseRunbookClu
   };
 }
 
-function flagRefused(): Step {
+function checkFlagRejected(): Step {
   return {
     ...BASH.step('flag_refused', { refused }),
     id: 'reason',

@@ -1,16 +1,16 @@
 import { BashFile } from '../../runbooks/bash-file';
 import type { Procedure } from '../../runbooks/procedure';
-import { whileCalm } from '../../runbooks/procedure';
+import { requireNoAlerts } from '../../runbooks/procedure';
 import type { Refusal } from '../../runbooks/refusal';
 import type { Step } from '../../runbooks/step';
 import { backUp, findTools } from '../../runbooks/steps/backup';
-import { membersAnswer } from '../../runbooks/steps/members';
-import { rightKubectl } from '../../runbooks/steps/nodes';
-import { versionRefusal } from '../../runbooks/steps/upgrade';
+import { checkMembers } from '../../runbooks/steps/members';
+import { checkKubectlTarget } from '../../runbooks/steps/nodes';
+import { checkUpgradeVersions } from '../../runbooks/steps/upgrade';
 import { text } from '../../runbooks/text';
 import type { DeckhouseRunbookCluster } from './cluster';
 import { noticeFor } from './cluster';
-import { hostWorks, queueEmpty } from './steps/checks';
+import { checkHostHealth, waitForEmptyQueue } from './steps/checks';
 import source from './upgrade-deckhouse.sh';
 
 const BASH = new BashFile(source);
@@ -35,39 +35,39 @@ export function upgradeDeckhouse(
   kubernetes?: string,
 ): Procedure | Refusal {
   const { release: from } = cluster;
-  const refused = versionRefusal('Deckhouse', from, to, channel === 'LTS' ? MOST_ON_LTS : 1);
+  const refused = checkUpgradeVersions('Deckhouse', from, to, channel === 'LTS' ? MOST_ON_LTS : 1);
   if (refused !== undefined) return refused;
   return {
     name: 'upgrade-deckhouse',
     notice: noticeFor(to),
     purpose: text('Upgrades Deckhouse from {from} to {to}.', { from, to }),
     notFor: text('While a master is lost, or a node does not get its changes: fix that first.'),
-    needs: whileCalm(
+    needs: requireNoAlerts(
       text(
         'A release channel that has {to}. Apply new fields of objects other than ModuleConfigs afterwards: Deckhouse {from} may not support them.',
         { to, from },
       ),
     ),
     steps: [
-      membersAnswer(cluster),
+      checkMembers(cluster),
       findTools(['serving']),
       backUp(cluster),
-      rightKubectl(),
-      queueEmpty(),
-      ...(oldestKubernetes === undefined ? [] : [knownKubernetes(to, oldestKubernetes)]),
+      checkKubectlTarget(),
+      waitForEmptyQueue(),
+      ...(oldestKubernetes === undefined ? [] : [checkKubernetesSupported(to, oldestKubernetes)]),
       approveRelease(to),
-      { ...queueEmpty('queue-after'), seconds: 3600 },
-      ...(kubernetes === undefined ? [] : [upgradedKubernetes(kubernetes)]),
+      { ...waitForEmptyQueue('queue-after'), seconds: 3600 },
+      ...(kubernetes === undefined ? [] : [waitForKubernetesUpgrade(kubernetes)]),
       // Masters get new control plane manifests one at a time.
-      membersAnswer(cluster, { id: 'members-after', seconds: 600 }),
-      ...cluster.masters.map((host) => hostWorks(cluster, host, to)),
+      checkMembers(cluster, { id: 'members-after', seconds: 600 }),
+      ...cluster.masters.map((host) => checkHostHealth(cluster, host, to)),
     ],
     afterwards: text('Run `kvorum accept`, and apply the manifests of the next synth.'),
   };
 }
 
 /** Checks that every node runs a Kubernetes version that the new Deckhouse release supports. */
-function knownKubernetes(release: string, oldest: string): Step {
+function checkKubernetesSupported(release: string, oldest: string): Step {
   return {
     ...BASH.step('known_kubernetes', { oldest: oldest.split('.')[1]! }),
     id: 'kubernetes',
@@ -84,9 +84,9 @@ function knownKubernetes(release: string, oldest: string): Step {
 }
 
 /** Waits until Deckhouse has upgraded every node to the new release's default version. */
-function upgradedKubernetes(version: string): Step {
+function waitForKubernetesUpgrade(version: string): Step {
   return {
-    ...knownKubernetes('', version),
+    ...checkKubernetesSupported('', version),
     kind: 'upgraded_kubernetes',
     id: 'kubernetes-after',
     expect: text(

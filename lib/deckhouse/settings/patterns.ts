@@ -43,7 +43,7 @@ export const REQUESTED_RESOURCES = object<RequestedResources>({
 });
 
 /** Converts a duration in hours, minutes and seconds, such as `1h30m`, to seconds. */
-export function secondsOf(duration: string): number {
+export function toSeconds(duration: string): number {
   const count = (unit: string): number => Number(new RegExp(`(\\d{1,9})${unit}`).exec(duration)?.[1] ?? 0);
   return count('h') * 3600 + count('m') * 60 + count('s');
 }

@@ -3,7 +3,7 @@ import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import { KvorumError, raise } from '../../core/errors/error';
 import { LABEL_PATTERN, SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
-import { checkedProps, readProps } from '../../core/schema/props';
+import { checkProps, readProps } from '../../core/schema/props';
 import type { Schema } from '../../core/schema/schema';
 import { instance, list, object, optional, required, text } from '../../core/schema/schema';
 import { IMAGE_PATTERN } from '../../core/values/image-name';
@@ -61,8 +61,8 @@ export class AgeEncryption {
   /** @throws KV12xx for invalid props, KV4502 for an image without a fixed tag. */
   public constructor(props: AgeEncryptionProps) {
     const given = readProps('', props);
-    refusePrivateKeys(given);
-    this.props = checkedProps('', AGE, given, ({ image, recipients }) => [
+    rejectPrivateKeys(given);
+    this.props = checkProps('', AGE, given, ({ image, recipients }) => [
       ...validateImage(image, 'image'),
       ...validateMixedKey(recipients),
     ]);
@@ -98,7 +98,7 @@ function validateMixedKey(recipients: readonly string[]): readonly Diagnostic[] 
 }
 
 /** Runs before the schema check, whose errors show the given value. */
-function refusePrivateKeys({ recipients }: { readonly recipients: unknown }): void {
+function rejectPrivateKeys({ recipients }: { readonly recipients: unknown }): void {
   if (!Array.isArray(recipients)) return;
   recipients.forEach((recipient, i) => {
     if (typeof recipient !== 'string' || !/secret|private/i.test(recipient)) return;

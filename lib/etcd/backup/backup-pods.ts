@@ -52,7 +52,7 @@ export function backupPod(props: FilledBackupProps): Spec {
       },
       ...restoredStore(props, store),
       script(props, 'verify', [WORK, { ...BACKUPS, readOnly: true }, PKI], store),
-      ...(encryption === undefined ? [] : [encryption.encrypt(SNAPSHOT, ENCRYPTED, [WORK]), ...collected(props)]),
+      ...(encryption === undefined ? [] : [encryption.encrypt(SNAPSHOT, ENCRYPTED, [WORK]), ...controlPlaneContainers(props)]),
       script(props, 'store', [WORK, BACKUPS]),
       // Runs after the store step, so that an unreachable remote does not lose the backup, and before the prune, so
       // that nothing is removed in that case.
@@ -69,7 +69,7 @@ export function backupPod(props: FilledBackupProps): Spec {
 }
 
 /** Archives and encrypts the control plane files. */
-function collected(props: FilledBackupProps): readonly ContainerSpec[] {
+function controlPlaneContainers(props: FilledBackupProps): readonly ContainerSpec[] {
   const { encryption, controlPlaneFiles } = props;
   if (encryption === undefined || controlPlaneFiles === undefined) return [];
   const mounts = controlPlaneFiles.encryptionConfigPath === undefined ? [KEYS] : [KEYS, ENCRYPTION_CONFIG];

@@ -1,5 +1,5 @@
 import { BashSource } from '../../core/output/bash-source';
-import { ASK, NUMBER, shellScript } from '../jobs/shell-functions';
+import { ASK, buildShellScript, NUMBER } from '../jobs/shell-functions';
 import source from './backup.sh';
 
 /** The script that a container runs. */
@@ -29,7 +29,7 @@ const FUNCTIONS: Readonly<Record<BackupStep, readonly string[]>> = {
 
 /** The script of a step. */
 export function backupScript(step: BackupStep): string {
-  return shellScript('etcd-backup', FUNCTIONS[step], BASH.body(step, VALUES));
+  return buildShellScript('etcd-backup', FUNCTIONS[step], BASH.body(step, VALUES));
 }
 
 /** Every step that has a script. */

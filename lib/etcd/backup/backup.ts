@@ -5,12 +5,12 @@ import { pathOf } from '../../core/construct-path';
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { Findings } from '../../core/errors/findings';
 import { show } from '../../core/errors/format';
-import { checkedProps, readProps } from '../../core/schema/props';
+import { checkProps, readProps } from '../../core/schema/props';
 import { ETCD } from '../codes';
 import { validateEtcdImage, warnOfPatch } from '../image';
-import { cronJob, validateSchedule } from '../jobs/cron-job';
-import { cronJobAlerts } from '../jobs/cron-job-alerts';
-import { validateCronJob, endpointOfNode } from '../jobs/cron-job-props';
+import { createCronJob, validateSchedule } from '../jobs/cron-job';
+import { createCronJobAlerts } from '../jobs/cron-job-alerts';
+import { endpointOfNode, validateCronJob } from '../jobs/cron-job-props';
 import { backupPod, drillPod } from './backup-pods';
 import type { EtcdBackupProps, FilledBackupProps } from './backup-props';
 import { BACKUP_DEFAULTS, BACKUP_PROPS, DRILL_DEFAULTS } from './backup-props';
@@ -36,17 +36,17 @@ export class EtcdBackup extends Construct {
    */
   public constructor(scope: Construct, id: string, props: EtcdBackupProps) {
     const path = pathOf(scope, id);
-    const named = checkedProps(path, BACKUP_PROPS, { name: id, ...readProps(path, props) }, validateValue);
+    const named = checkProps(path, BACKUP_PROPS, { name: id, ...readProps(path, props) }, validateValue);
     super(scope, id);
     const endpoint = endpointOfNode(named.ipFamily);
     const filled: FilledBackupProps = { ...BACKUP_DEFAULTS, name: id, restoreImage: named.image, endpoint, ...named };
-    this.resource = cronJob(this, 'Resource', filled, backupPod(filled));
+    this.resource = createCronJob(this, 'Resource', filled, backupPod(filled));
     const { schedule = DRILL_DEFAULTS.schedule } = filled.drill ?? {};
     const drill = { ...filled, name: `${filled.name}-drill`, schedule };
-    this.drill = filled.drill && cronJob(this, 'Drill', drill, drillPod(filled));
+    this.drill = filled.drill && createCronJob(this, 'Drill', drill, drillPod(filled));
     if (filled.alerts !== undefined) {
       const cronJobs = [this.resource, ...(this.drill === undefined ? [] : [this.drill])] as const;
-      cronJobAlerts(this, cronJobs, { ...filled, ...filled.alerts, urgent: true });
+      createCronJobAlerts(this, cronJobs, { ...filled, ...filled.alerts, urgent: true });
     }
     this.advise(filled);
   }

@@ -1,10 +1,10 @@
 import { BashSource } from '../../core/output/bash-source';
 import { SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { object, optional, required, text } from '../../core/schema/schema';
 import { IMAGE_PATTERN } from '../../core/values/image-name';
 import type { ContainerSpec } from '../jobs/pod';
-import { shellScript } from '../jobs/shell-functions';
+import { buildShellScript } from '../jobs/shell-functions';
 import type { CopyRetention, IOffClusterCopy, Transport } from './off-cluster';
 import { RETENTION, retentionVariables, toolContainer, validateToolImage } from './off-cluster';
 import source from './rclone.sh';
@@ -55,7 +55,7 @@ export class RcloneRemote implements IOffClusterCopy {
 
   /** @throws KV12xx for invalid props, KV4502 for an image without a fixed tag. */
   public constructor(props: RcloneRemoteProps) {
-    this.props = checkedProps('', PROPS, props, validateToolImage);
+    this.props = checkProps('', PROPS, props, validateToolImage);
   }
 
   /**
@@ -82,7 +82,7 @@ export class RcloneRemote implements IOffClusterCopy {
     const { retention } = this.props;
     if (retention === undefined) return [];
     const variables = { PLACE: this.placeOf(transport), ...retentionVariables(retention) };
-    const command = ['/bin/sh', '-c', shellScript('etcd-backup', [], BASH.body('remove_old_copies'))];
+    const command = ['/bin/sh', '-c', buildShellScript('etcd-backup', [], BASH.body('remove_old_copies'))];
     return [toolContainer(transport, this.props, command, variables)];
   }
 

@@ -1,10 +1,10 @@
 import { BashSource } from '../../core/output/bash-source';
 import { SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { object, optional, required, text } from '../../core/schema/schema';
 import { IMAGE_PATTERN } from '../../core/values/image-name';
 import type { ContainerSpec } from '../jobs/pod';
-import { shellScript } from '../jobs/shell-functions';
+import { buildShellScript } from '../jobs/shell-functions';
 import type { CopyRetention, IOffClusterCopy, Transport } from './off-cluster';
 import { RETENTION, retentionVariables, toolContainer, validateToolImage } from './off-cluster';
 import source from './restic.sh';
@@ -47,7 +47,7 @@ export class ResticRepository implements IOffClusterCopy {
 
   /** @throws KV12xx for invalid props, KV4502 for an image without a fixed tag. */
   public constructor(props: ResticRepositoryProps) {
-    this.props = checkedProps('', PROPS, props, validateToolImage);
+    this.props = checkProps('', PROPS, props, validateToolImage);
   }
 
   /** @internal */
@@ -63,14 +63,14 @@ export class ResticRepository implements IOffClusterCopy {
       retention === undefined
         ? [BASH.body('backup'), {}]
         : [`${BASH.body('backup')}\n${BASH.body('forget')}`, retentionVariables(retention)];
-    const command = ['/bin/sh', '-c', shellScript('etcd-backup', [BASH.definition('in_turn')], lines)];
+    const command = ['/bin/sh', '-c', buildShellScript('etcd-backup', [BASH.definition('in_turn')], lines)];
     return [toolContainer(transport, this.props, command, { FOLDER, LABEL, ...kept })];
   }
 
   /** `restic restore` of the newest snapshot of this tag and host. */
   public fetchNewest(transport: Transport): readonly ContainerSpec[] {
     const { folder: FOLDER, label: LABEL } = transport;
-    const command = ['/bin/sh', '-c', shellScript('etcd-backup', [BASH.definition('in_turn')], BASH.body('restore'))];
+    const command = ['/bin/sh', '-c', buildShellScript('etcd-backup', [BASH.definition('in_turn')], BASH.body('restore'))];
     return [toolContainer(transport, this.props, command, { FOLDER, LABEL })];
   }
 }

@@ -6,8 +6,8 @@ import type { Diagnostic } from '../../core/errors/diagnostic';
 import { Findings } from '../../core/errors/findings';
 import { show } from '../../core/errors/format';
 import { OutputFile } from '../../core/output/output-file';
-import { checkedProps } from '../../core/schema/props';
-import { inUrl, isIpAddress, isSameHost } from '../../core/values/host';
+import { checkProps } from '../../core/schema/props';
+import { formatUrlHost, isIpAddress, isSameHost } from '../../core/values/host';
 import { REPLICAS } from '../../topology/quorum';
 import { ETCD } from '../codes';
 import { EtcdConnection } from '../connection';
@@ -39,11 +39,11 @@ export class ExternalEtcd {
    * not form a sound cluster.
    */
   public constructor(props: ExternalEtcdProps) {
-    const given = checkedProps('', EXTERNAL_PROPS, props, validateValue);
+    const given = checkProps('', EXTERNAL_PROPS, props, validateValue);
     const { version, members, token, form, state = 'new', loadBalancer, quotaBytes, clientFiles } = given;
     const { dataDir = '/var/lib/etcd', pkiPath = '/etc/kubernetes/pki/etcd' } = given;
     const ports = portsOf(given);
-    const initialCluster = members.map((m) => `${m.name}=https://${inUrl(m.address)}:${ports.peer}`).join(',');
+    const initialCluster = members.map((m) => `${m.name}=https://${formatUrlHost(m.address)}:${ports.peer}`).join(',');
     this.form = form;
     this.version = version;
     this.members = members.map(
@@ -52,10 +52,10 @@ export class ExternalEtcd {
           ...{ version, token, dataDir, pkiPath, ports, initialCluster, quotaBytes },
           ...{ name: member.name, address: member.address, state: member.state ?? state },
           listenAddress: member.listenAddress ?? (isIpAddress(member.address) ? member.address : '0.0.0.0'),
-          serverSans: member.serverSans ?? [...reachedAs(member, loadBalancer), member.name],
+          serverSans: member.serverSans ?? [...memberAddresses(member, loadBalancer), member.name],
         }),
     );
-    const balancer = loadBalancer && `https://${inUrl(loadBalancer.host)}:${loadBalancer.port ?? CLIENT_PORT}`;
+    const balancer = loadBalancer && `https://${formatUrlHost(loadBalancer.host)}:${loadBalancer.port ?? CLIENT_PORT}`;
     const places = members.map(({ address, zone }) => ({ address, ...(zone !== undefined && { zone }) }));
     const urlsSayAll = balancer === undefined && members.every(({ zone }) => zone === undefined);
     this.connection = new EtcdConnection({
@@ -102,7 +102,7 @@ function portsOf({ clientPort = CLIENT_PORT, peerPort = 2380, metricsPort = 2381
 }
 
 /** Names and addresses under which clients reach a member. */
-function reachedAs(member: ExternalEtcdMember, balancer: EtcdLoadBalancer | undefined): readonly string[] {
+function memberAddresses(member: ExternalEtcdMember, balancer: EtcdLoadBalancer | undefined): readonly string[] {
   return [member.address, ...(balancer === undefined ? [] : [balancer.host])];
 }
 
@@ -150,7 +150,7 @@ function validateSan(
   at: string,
 ): readonly Diagnostic[] {
   const { address, serverCertificate, peerCertificate, serverSans } = member;
-  const names = reachedAs(member, balancer);
+  const names = memberAddresses(member, balancer);
   return [
     ...(serverSans === undefined ? [] : validateDeclaredSan(serverSans, names, `${at}.serverSans`)),
     ...(serverCertificate === undefined

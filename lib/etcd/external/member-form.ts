@@ -1,5 +1,5 @@
 import { PLAIN_PATH_PATTERN } from '../../core/schema/patterns';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import type { Schema } from '../../core/schema/schema';
 import { instance, object, required, text } from '../../core/schema/schema';
 import { IMAGE_PATTERN } from '../../core/values/image-name';
@@ -22,7 +22,7 @@ export class MemberForm {
   /** As a systemd unit, `etcd.service`. */
   public static systemd(props: SystemdFormProps): MemberForm {
     const table = object<SystemdFormProps>({ program: required(text(PLAIN_PATH_PATTERN)) });
-    return new MemberForm(checkedProps('', table, props).program, undefined);
+    return new MemberForm(checkProps('', table, props).program, undefined);
   }
 
   /** As a static Pod of a standalone kubelet, `etcd.yaml`. */
@@ -30,7 +30,7 @@ export class MemberForm {
     const table = object<StaticPodFormProps>({ image: required(text(IMAGE_PATTERN)) });
     return new MemberForm(
       undefined,
-      checkedProps('', table, props, ({ image }) => validateImage(image, 'image')).image,
+      checkProps('', table, props, ({ image }) => validateImage(image, 'image')).image,
     );
   }
 

@@ -1,6 +1,6 @@
-import { inUrl } from '../../core/values/host';
+import { formatUrlHost } from '../../core/values/host';
 import { SystemdCommand } from '../../systemd/command';
-import { unitTextInOrder } from '../../systemd/unit';
+import { renderUnitInOrder } from '../../systemd/unit';
 import type { EtcdVersion } from '../version';
 
 /** The settings of a member. */
@@ -54,12 +54,12 @@ export class EtcdMember {
 
   /** The URL for clients. */
   public get clientUrl(): string {
-    return `https://${inUrl(this.address)}:${this.settings.ports.client}`;
+    return `https://${formatUrlHost(this.address)}:${this.settings.ports.client}`;
   }
 
   /** The URL for the other members. */
   public get peerUrl(): string {
-    return `https://${inUrl(this.address)}:${this.settings.ports.peer}`;
+    return `https://${formatUrlHost(this.address)}:${this.settings.ports.peer}`;
   }
 
   /** The arguments of etcd. */
@@ -69,9 +69,9 @@ export class EtcdMember {
     return [
       `--name=${name}`,
       `--data-dir=${dataDir}`,
-      `--listen-client-urls=https://${inUrl(listenAddress)}:${ports.client}`,
+      `--listen-client-urls=https://${formatUrlHost(listenAddress)}:${ports.client}`,
       `--advertise-client-urls=${this.clientUrl}`,
-      `--listen-peer-urls=https://${inUrl(listenAddress)}:${ports.peer}`,
+      `--listen-peer-urls=https://${formatUrlHost(listenAddress)}:${ports.peer}`,
       `--initial-advertise-peer-urls=${this.peerUrl}`,
       `--initial-cluster=${initialCluster}`,
       `--initial-cluster-state=${state}`,
@@ -98,7 +98,7 @@ export class EtcdMember {
    * @throws KV5661 for a path that systemd cannot run.
    */
   public systemdUnit(program: string): string {
-    return unitTextInOrder({
+    return renderUnitInOrder({
       name: 'etcd.service',
       unit: {
         Description: `etcd member ${this.name}`,

@@ -17,7 +17,7 @@ export interface CronJobAlertsOptions extends CronJobAlerts {
 }
 
 /** Creates a PrometheusRule for CronJobs. It is named after the first one. */
-export function cronJobAlerts(
+export function createCronJobAlerts(
   scope: Construct,
   cronJobs: readonly [ApiObject, ...ApiObject[]],
   options: CronJobAlertsOptions,
@@ -25,13 +25,13 @@ export function cronJobAlerts(
   const { name, namespace } = cronJobs[0].metadata;
   const { labels } = options;
   const metadata = { name, ...(namespace !== undefined && { namespace }), ...(labels !== undefined && { labels }) };
-  const alerts = cronJobs.flatMap((cronJob, i) => alertsOf(cronJob, options, options.urgent && i === 0));
+  const alerts = cronJobs.flatMap((cronJob, i) => buildAlerts(cronJob, options, options.urgent && i === 0));
   return prometheusRule(scope, 'Alerts', metadata, alerts);
 }
 
 const DAY = 86_400;
 
-function alertsOf({ metadata }: ApiObject, options: CronJobAlertsOptions, urgent: boolean): readonly Alert[] {
+function buildAlerts({ metadata }: ApiObject, options: CronJobAlertsOptions, urgent: boolean): readonly Alert[] {
   const { name = '', namespace } = metadata;
   const [matcher, kubectl] =
     namespace === undefined ? ['', 'kubectl'] : [`namespace="${namespace}",`, `kubectl -n ${namespace}`];

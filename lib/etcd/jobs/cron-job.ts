@@ -3,7 +3,7 @@ import type { Construct } from 'constructs';
 
 import { CORE } from '../../core/errors/codes';
 import type { Diagnostic } from '../../core/errors/diagnostic';
-import { closest, show } from '../../core/errors/format';
+import { findClosest, show } from '../../core/errors/format';
 import type { StringSchema } from '../../core/schema/schema';
 import { CronSchedule } from '../../core/values/cron';
 import { Duration } from '../../core/values/duration';
@@ -34,7 +34,7 @@ export function validateTimeZone(timeZone: string | undefined): readonly Diagnos
   // Node matches zones case-insensitively, and accepts more names than it lists.
   const inOtherCase = zones.find((zone) => zone.toLowerCase() === timeZone.toLowerCase());
   if (inOtherCase === undefined ? isTimeZone(timeZone) : inOtherCase === timeZone) return [];
-  const guess = inOtherCase ?? closest(timeZone, zones);
+  const guess = inOtherCase ?? findClosest(timeZone, zones);
   const details = {
     ...{ message: 'the time zone does not exist', property: 'timeZone', given: show(timeZone) },
     ...(guess !== undefined && { fix: `did you mean ${guess}?` }),
@@ -72,7 +72,7 @@ export interface CronJobOptions {
 }
 
 /** Creates a CronJob: one Pod at a time, and a failed one is not retried. */
-export function cronJob(
+export function createCronJob(
   scope: Construct,
   id: string,
   options: CronJobOptions,

@@ -1,11 +1,11 @@
 import { BashSource } from '../../core/output/bash-source';
 import source from './defragmentation.sh';
-import { ASK, NUMBER, shellScript } from './shell-functions';
+import { ASK, buildShellScript, NUMBER } from './shell-functions';
 
 const BASH = new BashSource(source);
 
 /** The script that defragments the members, one at a time. */
-export const DEFRAGMENTATION_SCRIPT = shellScript(
+export const DEFRAGMENTATION_SCRIPT = buildShellScript(
   'etcd-defragmentation',
   [NUMBER, ASK, BASH.definition('sound'), BASH.definition('settle')],
   BASH.body('defragment'),

@@ -2,13 +2,13 @@ import type { ApiObject } from 'cdk8s';
 import { Construct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
-import { checkedProps, readProps } from '../../core/schema/props';
+import { checkProps, readProps } from '../../core/schema/props';
 import { integer, object, optional, text } from '../../core/schema/schema';
 import { CRON_JOB_NAME_PATTERN } from '../patterns';
-import { controlPlaneNode, cronJob } from './cron-job';
-import { cronJobAlerts } from './cron-job-alerts';
+import { controlPlaneNode, createCronJob } from './cron-job';
+import { createCronJobAlerts } from './cron-job-alerts';
 import type { EtcdCronJobProps } from './cron-job-props';
-import { CRON_JOB_DEFAULTS, CRON_JOB_FIELDS, validateCronJob, endpointOfNode } from './cron-job-props';
+import { CRON_JOB_DEFAULTS, CRON_JOB_FIELDS, endpointOfNode, validateCronJob } from './cron-job-props';
 import { DEFRAGMENTATION_SCRIPT } from './defragmentation-script';
 import type { VolumeMount } from './pod';
 import { container, hostPath, scriptContainer, WORK } from './pod';
@@ -65,12 +65,12 @@ export class EtcdDefragmentation extends Construct {
    */
   public constructor(scope: Construct, id: string, props: EtcdDefragmentationProps) {
     const path = pathOf(scope, id);
-    const named = checkedProps(path, PROPS, { name: id, ...readProps(path, props) }, validateCronJob);
+    const named = checkProps(path, PROPS, { name: id, ...readProps(path, props) }, validateCronJob);
     super(scope, id);
     const filled = { ...DEFAULTS, name: id, endpoint: endpointOfNode(named.ipFamily), ...named };
-    this.resource = cronJob(this, 'Resource', { ...filled, program: 'etcd-defragmentation' }, podSpec(filled));
+    this.resource = createCronJob(this, 'Resource', { ...filled, program: 'etcd-defragmentation' }, podSpec(filled));
     if (filled.alerts !== undefined)
-      cronJobAlerts(this, [this.resource], { ...filled, ...filled.alerts, urgent: false });
+      createCronJobAlerts(this, [this.resource], { ...filled, ...filled.alerts, urgent: false });
   }
 }
 

@@ -15,6 +15,6 @@ export const ASK = `${BASH.definition('ask')}\n${BASH.definition('live')}`;
  * @param program The name that its error messages start with.
  * @param functions The function definitions that it needs, in addition to `fail`.
  */
-export function shellScript(program: string, functions: readonly string[], body: string): string {
+export function buildShellScript(program: string, functions: readonly string[], body: string): string {
   return ['set -eu', 'umask 077', BASH.definition('fail', { program }), ...functions, body, ''].join('\n');
 }

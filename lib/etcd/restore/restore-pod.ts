@@ -5,7 +5,7 @@ import { pathOf } from '../../core/construct-path';
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { Findings } from '../../core/errors/findings';
 import { show } from '../../core/errors/format';
-import { checkedProps, readProps } from '../../core/schema/props';
+import { checkProps, readProps } from '../../core/schema/props';
 import { Duration } from '../../core/values/duration';
 import { warnOfShell } from '../backup/copy-rules';
 import { ETCD } from '../codes';
@@ -17,7 +17,7 @@ import type { ContainerSpec } from '../jobs/pod';
 import { container, pullSecrets, QUIET_POD } from '../jobs/pod';
 import type { EtcdRestorePodProps } from './restore-props';
 import { RESTORE_PROPS } from './restore-props';
-import { restoreSource, validateSource, STORE } from './restore-source';
+import { restoreSource, STORE, validateSource } from './restore-source';
 import { isDatabaseOfMember } from './snapshot-path';
 
 export type { EtcdRestorePodProps } from './restore-props';
@@ -51,7 +51,7 @@ export class EtcdRestorePod extends Construct {
    */
   public constructor(scope: Construct, id: string, props: EtcdRestorePodProps) {
     const path = pathOf(scope, id);
-    const checked = checkedProps(path, RESTORE_PROPS, { name: id, ...readProps(path, props) }, validateValue);
+    const checked = checkProps(path, RESTORE_PROPS, { name: id, ...readProps(path, props) }, validateValue);
     super(scope, id);
     const { name, namespace } = checked;
     this.resource = new ApiObject(this, 'Resource', {

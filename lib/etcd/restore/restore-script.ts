@@ -1,5 +1,5 @@
 import { BashSource } from '../../core/output/bash-source';
-import { shellScript } from '../jobs/shell-functions';
+import { buildShellScript } from '../jobs/shell-functions';
 import source from './restore.sh';
 
 /** The script that a container runs before the restore. */
@@ -16,5 +16,5 @@ const FUNCTIONS: Readonly<Record<RestoreStep, readonly string[]>> = {
 /** The script of a step. */
 export function restoreScript(step: RestoreStep): string {
   const functions = FUNCTIONS[step].map((name) => BASH.definition(name));
-  return shellScript('etcd-restore', functions, BASH.body(step));
+  return buildShellScript('etcd-restore', functions, BASH.body(step));
 }

@@ -6,7 +6,7 @@ import { hostPath, scriptContainer } from '../jobs/pod';
 import type { EtcdRestorePodProps } from './restore-props';
 import type { RestoreStep } from './restore-script';
 import { restoreScript } from './restore-script';
-import { formOf, validateSnapshotPath } from './snapshot-path';
+import { detectForm, validateSnapshotPath } from './snapshot-path';
 
 /** The volume of the restored store. Fetched, decrypted and unpacked files are also stored there. */
 export const STORE: VolumeMount = { name: 'store', mountPath: '/restore' };
@@ -36,18 +36,18 @@ export function restoreSource(props: EtcdRestorePodProps): RestoreSource {
     const fetched = `${STORE.mountPath}/fetched`;
     const transport = { container: 'fetch', folder: fetched, volumeMounts: [STORE], temporary: STORE.mountPath };
     const fetch = offCluster?.fetchNewest({ ...transport, label: props.backupName ?? '' }) ?? [];
-    return prepared(props, { snapshot: fetched, steps: fetch, volumeMounts: [], volumes: [] }, true);
+    return prepareSource(props, { snapshot: fetched, steps: fetch, volumeMounts: [], volumes: [] }, true);
   }
-  const { isFolder, isEncrypted, packing } = formOf(snapshotPath);
+  const { isFolder, isEncrypted, packing } = detectForm(snapshotPath);
   const isPlain = !isFolder && !isEncrypted && packing === undefined;
   const mount = isPlain ? SNAPSHOT : GIVEN;
   const volumes = [hostPath(mount, snapshotPath, isFolder ? 'Directory' : 'File')];
   const given: RestoreSource = { snapshot: mount.mountPath, steps: [], volumeMounts: [mount], volumes };
-  return isPlain ? given : prepared(props, given, isFolder);
+  return isPlain ? given : prepareSource(props, given, isFolder);
 }
 
 /** A source whose snapshot is checked, decrypted and unpacked. */
-function prepared(props: EtcdRestorePodProps, source: RestoreSource, isFolder: boolean): RestoreSource {
+function prepareSource(props: EtcdRestorePodProps, source: RestoreSource, isFolder: boolean): RestoreSource {
   const { snapshotPath, backupName, toolImage, encryption, copiedDatabase = false } = props;
   const steps = [...source.steps];
   const volumes = [...source.volumes];
@@ -68,7 +68,7 @@ function prepared(props: EtcdRestorePodProps, source: RestoreSource, isFolder: b
 
   if (isFolder) runScript('check');
   const identity = encryption?.identity;
-  if (identity !== undefined && (isFolder || formOf(snapshotPath ?? '').isEncrypted)) {
+  if (identity !== undefined && (isFolder || detectForm(snapshotPath ?? '').isEncrypted)) {
     const to = `${STORE.mountPath}/decrypted`;
     const key = `${IDENTITY.mountPath}/${identity.key}`;
     steps.push(encryption!.decrypt(snapshot, to, key, [...volumeMounts, IDENTITY]));

@@ -36,7 +36,7 @@ export interface SnapshotForm {
 }
 
 /** Detects the type of file from its path. */
-export function formOf(path: string): SnapshotForm {
+export function detectForm(path: string): SnapshotForm {
   const inner = path.replace(ENCRYPTED, '');
   const packing = PACKINGS.find(({ ending }) => ending.test(inner));
   return { isFolder: FOLDER.test(path), isEncrypted: inner !== path, packing };
@@ -47,7 +47,7 @@ export function validateSnapshotPath(path: string, props: EtcdRestorePodProps): 
   const problem = (message: string, fix: string): readonly Diagnostic[] => [
     { type: ETCD.notASnapshot, details: { message, property: 'snapshotPath', given: show(path), fix } },
   ];
-  const { isFolder, isEncrypted, packing } = formOf(path);
+  const { isFolder, isEncrypted, packing } = detectForm(path);
   const missing = [
     ...(isEncrypted && props.encryption === undefined ? ['`encryption`'] : []),
     ...(packing?.isForPod === true && props.toolImage === undefined ? ['`toolImage`'] : []),
@@ -75,7 +75,7 @@ export function isDatabaseOfMember({ snapshotPath, copiedDatabase }: EtcdRestore
 
 /** How to remove the outer layer of a file on the node. */
 function onNode(path: string): string {
-  const { isEncrypted, packing } = formOf(path);
+  const { isEncrypted, packing } = detectForm(path);
   const inner = path.replace(ENCRYPTED, '');
   const isPackedInside = isEncrypted && packing !== undefined;
   const result = isPackedInside ? inner : inner.replace(packing?.ending ?? '', '').replace(/(?:\.db)?$/, '.db');

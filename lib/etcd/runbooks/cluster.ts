@@ -1,9 +1,9 @@
 import { PLAIN_PATH_PATTERN, UNIT_NAME_PATTERN } from '../../core/schema/patterns';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { integer, object, optional, required, text } from '../../core/schema/schema';
 import { RunbookCluster } from '../../runbooks/cluster';
 import type { RunbookHost } from '../../runbooks/host';
-import { validateCount, validateHost, HOSTS, NAME } from '../../runbooks/host';
+import { HOSTS, NAME, validateCount, validateHost } from '../../runbooks/host';
 import type { EtcdVersion } from '../version';
 import { VERSION } from '../version';
 
@@ -69,7 +69,7 @@ export class EtcdRunbookCluster extends RunbookCluster {
 
   /** @throws KV12xx for invalid props, KV8001 for duplicate hosts, KV8002 for an invalid number of members. */
   public constructor(props: EtcdRunbooksProps) {
-    const given = checkedProps('', PROPS, props, ({ members }) => [
+    const given = checkProps('', PROPS, props, ({ members }) => [
       ...validateCount(members, 'members'),
       ...validateHost(members),
     ]);

@@ -1,8 +1,8 @@
 import { PLAIN_PATH_PATTERN, SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { list, object, optional, required, text as textField } from '../../core/schema/schema';
 import type { RunbookHost } from '../../runbooks/host';
-import { HOST_OR_NAME, hostsOf } from '../../runbooks/masters-to';
+import { HOST_OR_NAME, resolveHosts } from '../../runbooks/masters-to';
 import type { Observed } from '../../runbooks/observed';
 import type { Plan } from '../../runbooks/plan';
 import { backUpNow } from '../../runbooks/procedures/back-up';
@@ -14,7 +14,7 @@ import type { Refusal } from '../../runbooks/refusal';
 import { isRefusal } from '../../runbooks/refusal';
 import { Runbooks } from '../../runbooks/runbooks';
 import { fence } from '../../runbooks/steps/recovery';
-import { memberWorks } from '../../runbooks/steps/works';
+import { checkMemberHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { EtcdVersion } from '../version';
 import { VERSION } from '../version';
@@ -22,7 +22,7 @@ import type { EtcdRunbooksProps } from './cluster';
 import { EtcdRunbookCluster } from './cluster';
 import { rebuildMasters } from './rebuild-masters';
 import { replaceMaster } from './replace-master';
-import { apiServersStopped, scaleMasters } from './scale-masters';
+import { checkApiServersStopped, scaleMasters } from './scale-masters';
 import { upgradeEtcd } from './upgrade-etcd';
 
 /** Props of `EtcdRunbooks.scaleMasters`. */
@@ -72,7 +72,7 @@ export class EtcdRunbooks extends Runbooks {
 
   /** Changes which hosts run members. Adds the new ones first, then removes the others, one at a time. */
   public scaleMasters(props: EtcdScaleMastersProps): Plan | Refusal {
-    const members = hostsOf(this._cluster, checkedProps('', SCALE, props).to);
+    const members = resolveHosts(this._cluster, checkProps('', SCALE, props).to);
     return this._plan(isRefusal(members) ? members : scaleMasters(this._cluster, members));
   }
 
@@ -82,7 +82,7 @@ export class EtcdRunbooks extends Runbooks {
    * @param dead The name of its host. Default: it is named when the script is run, `--dead etcd-2`.
    */
   public replaceMaster(dead?: string): Plan | Refusal {
-    return this._plan(replaceMaster(this._cluster, checkedProps('', LOST, { dead }).dead));
+    return this._plan(replaceMaster(this._cluster, checkProps('', LOST, { dead }).dead));
   }
 
   /** Replaces the machines of all members, one at a time, for a new operating system image or new hardware. */
@@ -92,14 +92,14 @@ export class EtcdRunbooks extends Runbooks {
 
   /** Upgrades etcd to the next version, one member at a time, the leader last. */
   public upgradeEtcd(props: UpgradeEtcdProps): Plan | Refusal {
-    const { to, programs } = checkedProps('', UPGRADE_ETCD, props);
+    const { to, programs } = checkProps('', UPGRADE_ETCD, props);
     return this._plan(upgradeEtcd(this._cluster, to, programs));
   }
 
   /** Reboots the machines, one at a time. */
   public restartMasters(): Plan | Refusal {
     const notFor = text('While a master is lost: `replace-master`.');
-    return this._plan(restartMasters(this._cluster, (host) => memberWorks(this._cluster, host), notFor));
+    return this._plan(restartMasters(this._cluster, (host) => checkMemberHealth(this._cluster, host), notFor));
   }
 
   /** Frees space in a full etcd, so that it accepts writes again. */
@@ -115,8 +115,8 @@ export class EtcdRunbooks extends Runbooks {
   /** Restores the whole etcd cluster from a snapshot. */
   public restoreCluster(): Plan | Refusal {
     const cluster = this._cluster;
-    const beforeStop = cluster.etcd.bumpsRevision ? [] : [apiServersStopped(cluster)];
-    const procedure = restoreCluster(cluster, (host) => memberWorks(cluster, host), beforeStop);
+    const beforeStop = cluster.etcd.bumpsRevision ? [] : [checkApiServersStopped(cluster)];
+    const procedure = restoreCluster(cluster, (host) => checkMemberHealth(cluster, host), beforeStop);
     const afterwards = text('Start the API servers again. {more}', { more: procedure.afterwards! });
     return this._plan(beforeStop.length === 0 ? procedure : { ...procedure, afterwards });
   }

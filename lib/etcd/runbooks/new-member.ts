@@ -1,8 +1,8 @@
 import { BashFile } from '../../runbooks/bash-file';
 import type { Machine, Step } from '../../runbooks/step';
 import { stepId } from '../../runbooks/step';
-import { installed, provideMachine } from '../../runbooks/steps/machines';
-import { membersAnswerBeforeJoin } from '../../runbooks/steps/members';
+import { addHostKeyHint, provideMachine } from '../../runbooks/steps/machines';
+import { checkMembersBeforeJoin } from '../../runbooks/steps/members';
 import { text } from '../../runbooks/text';
 import type { EtcdRunbookCluster } from './cluster';
 import source from './new-member.sh';
@@ -25,7 +25,7 @@ export function newMember(
   return [
     machineStep,
     clearHost(cluster, machine),
-    membersAnswerBeforeJoin(cluster, machine),
+    checkMembersBeforeJoin(cluster, machine),
     addLearner(cluster, machine),
     startLearner(cluster, machine),
     promoteLearner(cluster, machine),
@@ -38,7 +38,7 @@ export function newMachine({ unit }: EtcdRunbookCluster, machine: Machine): Step
     'Install a machine as you have installed the others, with {unit} and its certificates. Do not start etcd.',
     { unit },
   );
-  return provideMachine(machine, installed(task), `answer test -e /etc/systemd/system/${unit}`);
+  return provideMachine(machine, addHostKeyHint(task), `answer test -e /etc/systemd/system/${unit}`);
 }
 
 /** Moves the data of an earlier member aside. It is never deleted. */

@@ -1,15 +1,9 @@
 import type { Procedure } from '../../runbooks/procedure';
 import type { Refusal } from '../../runbooks/refusal';
 import { backUp, findTools } from '../../runbooks/steps/backup';
-import { membersButOneAnswer } from '../../runbooks/steps/members';
-import {
-  giveUpMember,
-  rebuildMachine,
-  refusalOfOnlyMaster,
-  SINCE_IS_PAST,
-  SINCE_NEW_IMAGE,
-} from '../../runbooks/steps/rebuild';
-import { memberWorks } from '../../runbooks/steps/works';
+import { checkMembersExceptOne } from '../../runbooks/steps/members';
+import { giveUpMember, onlyMasterRejection, rebuildMachine, SINCE_IS_PAST, SINCE_NEW_IMAGE } from '../../runbooks/steps/rebuild';
+import { checkMemberHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { EtcdRunbookCluster } from './cluster';
 import { newMachine, newMember } from './new-member';
@@ -17,7 +11,7 @@ import { newMachine, newMember } from './new-member';
 /** Replaces the machines of all members, one at a time, for a new operating system image or new hardware. */
 export function rebuildMasters(cluster: EtcdRunbookCluster): Procedure | Refusal {
   const { masters } = cluster;
-  if (masters.length === 1) return refusalOfOnlyMaster(cluster);
+  if (masters.length === 1) return onlyMasterRejection(cluster);
   return {
     name: 'rebuild-masters',
     purpose: text('Rebuilds all masters from a new OS image, one at a time.'),
@@ -28,13 +22,13 @@ export function rebuildMasters(cluster: EtcdRunbookCluster): Procedure | Refusal
     options: [SINCE_NEW_IMAGE],
     opening: SINCE_IS_PAST,
     steps: [
-      membersButOneAnswer(cluster),
+      checkMembersExceptOne(cluster),
       findTools(['serving']),
       backUp(cluster),
       ...masters.flatMap((host) => [
         giveUpMember(cluster, host),
         ...newMember(cluster, host, rebuildMachine(newMachine(cluster, host))),
-        memberWorks(cluster, host, true),
+        checkMemberHealth(cluster, host, true),
       ]),
     ],
   };

@@ -2,16 +2,9 @@ import type { Procedure } from '../../runbooks/procedure';
 import type { Refusal } from '../../runbooks/refusal';
 import type { Machine } from '../../runbooks/step';
 import { backUp, findTools } from '../../runbooks/steps/backup';
-import { deadMaster, lostCases, otherLostMasters, NEW_ADDRESS, refusalOfLostMaster } from '../../runbooks/steps/lost';
-import {
-  END_IF_IT_WORKS,
-  findOthers,
-  othersAnswer,
-  removeLostMember,
-  removeOthersLost,
-  waitForSilence,
-} from '../../runbooks/steps/members';
-import { memberWorks } from '../../runbooks/steps/works';
+import { checkLostMaster, deadMaster, lostCases, NEW_ADDRESS, otherLostMasters } from '../../runbooks/steps/lost';
+import { checkOtherMembers, END_IF_IT_WORKS, findOthers, removeLostMember, removeOthersLost, waitForSilence } from '../../runbooks/steps/members';
+import { checkMemberHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { EtcdRunbookCluster } from './cluster';
 import { newMember } from './new-member';
@@ -27,7 +20,7 @@ export const NEW_LIST_OF_MEMBERS = text(
  * @param dead The name of its host. If undefined, it is named when the script is run.
  */
 export function replaceMaster(cluster: EtcdRunbookCluster, dead?: string): Procedure | Refusal {
-  const refused = refusalOfLostMaster(cluster, dead);
+  const refused = checkLostMaster(cluster, dead);
   if (refused !== undefined) return refused;
   const machine: Machine = { name: '$dead', address: '$dead_address' };
   return {
@@ -43,14 +36,14 @@ export function replaceMaster(cluster: EtcdRunbookCluster, dead?: string): Proce
     opening: ['dead_address=$(new_address= && address_of "$dead")', findOthers(cluster), END_IF_IT_WORKS].join('\n'),
     variables: ['dead_address', 'lost_addresses'],
     steps: [
-      othersAnswer(cluster, machine),
+      checkOtherMembers(cluster, machine),
       findTools(['serving']),
       backUp(cluster),
       waitForSilence(cluster, machine),
       ...removeOthersLost(cluster),
       removeLostMember(cluster, machine),
       ...newMember(cluster, machine),
-      memberWorks(cluster, machine),
+      checkMemberHealth(cluster, machine),
     ],
     cases: lostCases(cluster, dead),
     afterwards: NEW_LIST_OF_MEMBERS,

@@ -7,9 +7,9 @@ import type { Refusal } from '../../runbooks/refusal';
 import type { Machine, Step } from '../../runbooks/step';
 import { stepId } from '../../runbooks/step';
 import { backUp, findTools } from '../../runbooks/steps/backup';
-import { changeOfMasters, refusalOfMasters } from '../../runbooks/steps/masters';
-import { membersAnswer, presentMembersAnswer, removeMember, whileMember } from '../../runbooks/steps/members';
-import { memberWorks } from '../../runbooks/steps/works';
+import { changeOfMasters, checkMasterChange } from '../../runbooks/steps/masters';
+import { checkMembers, checkPresentMembers, removeMember, whileMember } from '../../runbooks/steps/members';
+import { checkMemberHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { EtcdRunbookCluster } from './cluster';
 import { clearHost, newMember } from './new-member';
@@ -27,7 +27,7 @@ export function scaleMasters(cluster: EtcdRunbookCluster, to: readonly RunbookHo
   const { masters } = cluster;
   const coming = without(to, masters);
   const leaving = without(masters, to);
-  const refused = refusalOfMasters(cluster, to, coming, leaving);
+  const refused = checkMasterChange(cluster, to, coming, leaving);
   if (refused !== undefined) return refused;
   return {
     name: 'scale-masters',
@@ -44,16 +44,16 @@ export function scaleMasters(cluster: EtcdRunbookCluster, to: readonly RunbookHo
     ].join('\n'),
     variables: ['coming'],
     steps: [
-      presentMembersAnswer(cluster),
+      checkPresentMembers(cluster),
       findTools(['serving']),
       backUp(cluster),
-      ...coming.flatMap((host) => [...newMember(cluster, host), memberWorks(cluster, host)]),
-      ...(coming.length === 0 ? [] : [membersAnswer(cluster, { id: 'members-after', seconds: 60 })]),
+      ...coming.flatMap((host) => [...newMember(cluster, host), checkMemberHealth(cluster, host)]),
+      ...(coming.length === 0 ? [] : [checkMembers(cluster, { id: 'members-after', seconds: 60 })]),
       ...leaving.flatMap((host) => [
-        clientsGone(cluster, host),
+        checkNoClients(cluster, host),
         removeMember(cluster, host),
         clearHost(cluster, host),
-        membersAnswer(cluster, { id: `members-after-${host.name}`, seconds: 60 }),
+        checkMembers(cluster, { id: `members-after-${host.name}`, seconds: 60 }),
       ]),
     ],
     result: to.map(({ name }) => name),
@@ -62,7 +62,7 @@ export function scaleMasters(cluster: EtcdRunbookCluster, to: readonly RunbookHo
 }
 
 /** Checks that no API server uses a leaving member. An API server stays connected to every member in its list. */
-function clientsGone({ places }: EtcdRunbookCluster, machine: Machine): Step {
+function checkNoClients({ places }: EtcdRunbookCluster, machine: Machine): Step {
   return whileMember({
     ...BASH.step('clients_gone', { port: places.clientPort, unless_done: '' }),
     id: stepId('clients', machine),
@@ -80,7 +80,7 @@ function clientsGone({ places }: EtcdRunbookCluster, machine: Machine): Step {
 }
 
 /** Checks that no API server runs during a restore that cannot raise the revision, because it would keep serving its cache. */
-export function apiServersStopped({ places, masterNames }: EtcdRunbookCluster): Step {
+export function checkApiServersStopped({ places, masterNames }: EtcdRunbookCluster): Step {
   return {
     ...BASH.step('clients_gone', { port: places.clientPort, unless_done: BASH.lines('unless_restored') }),
     id: 'clients',

@@ -1,19 +1,12 @@
 import { BashFile } from '../../runbooks/bash-file';
 import type { RunbookHost } from '../../runbooks/host';
 import type { Procedure } from '../../runbooks/procedure';
-import { whileCalm } from '../../runbooks/procedure';
+import { requireNoAlerts } from '../../runbooks/procedure';
 import type { Refusal } from '../../runbooks/refusal';
 import type { Step } from '../../runbooks/step';
 import { handOverTo } from '../../runbooks/steps/leader';
-import {
-  beforeUpgrade,
-  EITHER_VERSION,
-  newPrograms,
-  programsOption,
-  readyForEtcd,
-  versionRefusal,
-} from '../../runbooks/steps/upgrade';
-import { memberWorks } from '../../runbooks/steps/works';
+import { beforeUpgrade, checkEtcdUpgradable, checkUpgradeVersions, EITHER_VERSION, installNewBinaries, programsOption } from '../../runbooks/steps/upgrade';
+import { checkMemberHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { EtcdVersion } from '../version';
 import type { EtcdRunbookCluster } from './cluster';
@@ -29,7 +22,7 @@ const PROGRAMS = ['etcd', 'etcdctl', 'etcdutl'];
  */
 export function upgradeEtcd(cluster: EtcdRunbookCluster, to: EtcdVersion, folder?: string): Procedure | Refusal {
   const { masters, etcd } = cluster;
-  const refused = versionRefusal('etcd', numberOf(etcd), numberOf(to));
+  const refused = checkUpgradeVersions('etcd', numberOf(etcd), numberOf(to));
   if (refused !== undefined) return refused;
   return {
     name: 'upgrade-etcd',
@@ -38,7 +31,7 @@ export function upgradeEtcd(cluster: EtcdRunbookCluster, to: EtcdVersion, folder
       to: to.version,
     }),
     notFor: text('For kubeadm clusters with etcd on the masters: `upgrade-kubernetes` upgrades it.'),
-    needs: whileCalm(
+    needs: requireNoAlerts(
       text('The etcd {version} binaries. Once the last member is upgraded, you can roll back only from a snapshot.', {
         version: to.version,
       }),
@@ -47,13 +40,13 @@ export function upgradeEtcd(cluster: EtcdRunbookCluster, to: EtcdVersion, folder
     opening: EITHER_VERSION,
     steps: [
       ...beforeUpgrade(cluster),
-      readyForEtcd(cluster, to),
+      checkEtcdUpgradable(cluster, to),
       ...masters.flatMap((host) => [
-        newEtcd(host, to, folder),
+        installNewEtcd(host, to, folder),
         upgradeMember(cluster, host, to),
-        memberWorks(cluster, host),
+        checkMemberHealth(cluster, host),
       ]),
-      ...(etcd.compare(to) < 0 ? [worksAsNew(to)] : []),
+      ...(etcd.compare(to) < 0 ? [checkNewVersion(to)] : []),
     ],
   };
 }
@@ -68,8 +61,8 @@ function patternOf({ version, patch }: EtcdVersion): string {
 }
 
 /** Puts the new etcd binaries on a host. Its member still runs the old ones. */
-function newEtcd({ name }: RunbookHost, to: EtcdVersion, folder: string | undefined): Step {
-  return newPrograms({
+function installNewEtcd({ name }: RunbookHost, to: EtcdVersion, folder: string | undefined): Step {
+  return installNewBinaries({
     ...{ id: `programs-${name}`, kind: 'etcd_programs', hosts: [name], folder, version: patternOf(to) },
     names: PROGRAMS,
     find: BASH.lines('find_etcd'),
@@ -97,7 +90,7 @@ function upgradeMember(cluster: EtcdRunbookCluster, { name }: RunbookHost, to: E
 }
 
 /** Checks that all members run as the new version. The cluster version follows the oldest member after a few seconds. */
-function worksAsNew({ version }: EtcdVersion): Step {
+function checkNewVersion({ version }: EtcdVersion): Step {
   return {
     ...BASH.step('works_as_new', { version }),
     id: 'agreed',

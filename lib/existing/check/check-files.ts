@@ -10,7 +10,7 @@ import { validateMisspelledKind } from '../misspelled-kinds';
 import { validatePlainSecret } from '../object-secrets';
 import { withoutRepeats } from '../repeated-objects';
 import type { ObjectPlace, SourceObject } from '../source-object';
-import { validatePolicy, policyFileOf } from './audit';
+import { policyFileOf, validatePolicy } from './audit';
 import type * as Balancers from './balancers';
 import { assumedObjects, validateObject, validateTree } from './deckhouse';
 import type * as MachineConfigs from './machine-configs';
@@ -106,17 +106,17 @@ export function checkFiles(inventory: Inventory, options: CheckOptions = {}): Fi
     ...(ofBalancers?.problems ?? []),
   ];
   const leftAlone = [
-    ...named(
+    ...formatNameList(
       'kinds whose fields are unknown',
       unknown.map(({ kind, table, group, apiVersion }) =>
         table !== undefined || group === 'kubeadm.k8s.io' ? `${kind} of ${apiVersion}` : kind,
       ),
     ),
-    ...named(
+    ...formatNameList(
       'fields other than the masters, zones, node network and secrets',
       objects.filter(({ table }) => table?.isOpen === true).map(({ kind }) => kind),
     ),
-    ...named(
+    ...formatNameList(
       'settings of the modules',
       objects.filter(hasUnknownSettings).map(({ name }) => name),
     ),
@@ -125,7 +125,7 @@ export function checkFiles(inventory: Inventory, options: CheckOptions = {}): Fi
       : []),
     ...(ofBalancers?.leftAlone ?? []),
     ...UNREAD_FORMATS.flatMap(([format, what]) =>
-      named(
+      formatNameList(
         what,
         inventory.filesOf(format).map(({ name }) => name),
       ),
@@ -147,7 +147,7 @@ function hasUnknownSettings({ kind, name, value }: SourceObject): boolean {
   return kind === 'ModuleConfig' && typedModule(name) === undefined && fieldAt(value, 'spec', 'settings') !== undefined;
 }
 
-function named(what: string, names: readonly string[]): readonly string[] {
+function formatNameList(what: string, names: readonly string[]): readonly string[] {
   return names.length === 0 ? [] : [`${what}: ${[...new Set(names)].sort().join(', ')}`];
 }
 

@@ -8,13 +8,8 @@ import { onceFor } from '../../core/once-for';
 import { isError } from '../../core/schema/check-schema';
 import type { Fields } from '../../core/schema/fields-at';
 import type { DeckhouseRelease } from '../../deckhouse/release';
-import { judge, applyTreeRules } from '../../deckhouse/rules/apply-rules';
-import {
-  ENABLED_POLICY_EXISTS,
-  POLICY_IS_ENABLED,
-  POLICY_IS_READ_STRICTLY,
-  POLICY_STARTS_THE_SERVER,
-} from '../../deckhouse/rules/audit';
+import { applyTreeRules, evaluateObject } from '../../deckhouse/rules/apply-rules';
+import { ENABLED_POLICY_EXISTS, POLICY_IS_ENABLED, POLICY_IS_READ_STRICTLY, POLICY_STARTS_THE_SERVER } from '../../deckhouse/rules/audit';
 import type { ObjectView } from '../../deckhouse/rules/engine/object-view';
 import { objectView } from '../../deckhouse/rules/engine/object-view';
 import type { RenderedObject } from '../../deckhouse/rules/engine/rendered-object';
@@ -48,7 +43,7 @@ export function validateObject(
   else {
     const own = describingRelease(object, release);
     const view = objectView(object.value, own ?? release);
-    const ofRules = own === undefined ? [] : judge(view).map(([type, details]) => ({ type, details }));
+    const ofRules = own === undefined ? [] : evaluateObject(view).map(([type, details]) => ({ type, details }));
     verdict = { view, problems: [...problems, ...ofRules] };
   }
   known.set(release.version, verdict);

@@ -1,7 +1,7 @@
 import type { ClusterRecord, RecordedField } from '../../changes/lock/cluster-record';
 import { STORED } from '../../changes/lock/stored-values';
 import { digestOf } from '../../core/digest';
-import { guardedFields, guardedPaths } from '../../core/schema/guarded-fields';
+import { guardedPaths, listGuardedFields } from '../../core/schema/guarded-fields';
 import type { AnySchema, FieldChange } from '../../core/schema/schema';
 import type { ClusterDescription } from '../../roles/cluster-description';
 import type { ClusterLayout, ClusterPlan } from '../cluster-plan';
@@ -51,7 +51,7 @@ export function describeByTable(
   table: AnySchema,
   given: { readonly kubernetesVersion: string },
 ): ClusterDescription {
-  const [fields, paths] = table.type === 'object' ? [guardedFields(table, given), guardedPaths(table)] : [[], []];
+  const [fields, paths] = table.type === 'object' ? [listGuardedFields(table, given), guardedPaths(table)] : [[], []];
   const external = input.etcd?.external;
   const others: readonly (readonly [string, unknown, FieldChange])[] = [
     ['endpoint', `${endpoint.host}:${endpoint.port}`, 'refused'],

@@ -4,7 +4,7 @@ import type { PlatformRules, Records } from '../../changes/compare/platform-rule
 import { kindOf } from '../../changes/lock/object-keys';
 import { MACHINE } from '../../changes/lock/tracked-fields';
 import type { Row } from '../../changes/target';
-import { aboutHost } from '../../changes/target';
+import { startHostRow } from '../../changes/target';
 import { installerEffect } from './installer-effects';
 import { hostsInOtherZones } from './moved-hosts';
 
@@ -26,7 +26,7 @@ function diffHosts(records: Records): readonly Row[] {
   const { before, after } = records;
   if (before.platform !== 'kubeadm') return [];
   const moved = hostsInOtherZones(before.hosts, after.hosts).map(({ name, role, from, to }) => ({
-    ...aboutHost(name, role),
+    ...startHostRow(name, role),
     property: 'zone',
     before: from,
     after: to,

@@ -8,7 +8,7 @@ import type { SourceNode } from '../../yaml/kubernetes/node';
 import { CLUSTER } from '../cluster-codes';
 import type { ApiServerFile, KubeadmProps } from '../kubeadm-props';
 import type { ComponentSettings } from './component';
-import { validateLateFormat, STABLE_SINCE } from './late-formats';
+import { STABLE_SINCE, validateLateFormat } from './late-formats';
 import { validateMissingFlag } from './missing-flags';
 
 const AUTHENTICATION = 'authentication-config';
@@ -102,7 +102,7 @@ export function checkedContent({ flag, content }: ApiServerFile): string | Secre
 }
 
 /** Reports paths that flags and files refer to but that are not mounted in the API server's Pod. */
-export function unmountedFiles(
+export function findUnmountedFiles(
   { files = [], extraArgs }: KubeadmProps,
   { mounts }: ComponentSettings,
 ): readonly Diagnostic[] {

@@ -4,7 +4,7 @@ import type { ClusterPlan } from '../cluster-plan';
 import type { KubeadmProps } from '../kubeadm-props';
 import { checkedContent } from './api-server-files';
 import type { ComponentSettings, HostPathMount } from './component';
-import { fileFlag, joined, plainFlags } from './component';
+import { fileFlag, mergeSettings, plainFlags } from './component';
 import { ENCRYPTION_FILE, encryptionConfiguration } from './encryption';
 
 /** The first release in which a v1 configuration can limit anonymous requests to certain paths. */
@@ -20,7 +20,7 @@ export function apiServerSettings(plan: ClusterPlan): ComponentSettings {
   const { props, input } = plan;
   const { encryption = 'secretbox', nodeFailure, auditLog } = props;
   const { audit } = input;
-  return joined([
+  return mergeSettings([
     plainFlags({ 'shutdown-delay-duration': DRAIN, ...tolerations(nodeFailure?.evictAfter) }),
     ...(audit === undefined ? [] : [auditSettings(audit.forApiServer(auditLog))]),
     ...(encryption === 'none'
@@ -68,7 +68,7 @@ function ownSettings({ files = [], folders = [] }: KubeadmProps): ComponentSetti
     readOnly: false,
     pathType: 'DirectoryOrCreate',
   }));
-  return joined([
+  return mergeSettings([
     ...files.map((file) => fileFlag(file.flag, file.flag ?? nameOf(file.path), file.path, checkedContent(file))),
     { flags: [], mounts, files: [] },
   ]);

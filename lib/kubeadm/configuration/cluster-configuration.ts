@@ -1,7 +1,7 @@
 import type { ClusterPlan } from '../cluster-plan';
 import { apiServerSettings } from './api-server';
 import type { ComponentFile, ComponentSettings, Flag } from './component';
-import { joined, plainFlags } from './component';
+import { mergeSettings, plainFlags } from './component';
 import { KubeSchedulerConfiguration } from './kube-scheduler-configuration';
 
 /** A document of kubeadm's configuration. */
@@ -39,7 +39,7 @@ export function controlPlaneOf(plan: ClusterPlan): ControlPlane {
 }
 
 function schedulerSettings({ input: { scheduler = [] } }: ClusterPlan): ComponentSettings {
-  if (scheduler.length === 0) return joined([]);
+  if (scheduler.length === 0) return mergeSettings([]);
   const configuration = new KubeSchedulerConfiguration({ extenders: scheduler });
   const { extraArgs, extraVolumes, hostPath } = configuration;
   return { flags: extraArgs, mounts: extraVolumes, files: [{ path: hostPath, content: configuration.toYaml() }] };
@@ -47,7 +47,7 @@ function schedulerSettings({ input: { scheduler = [] } }: ClusterPlan): Componen
 
 /** Files that the components read on each master. */
 export function componentFiles({ apiServer, controllerManager, scheduler }: ControlPlane): readonly ComponentFile[] {
-  return joined([apiServer, controllerManager, scheduler]).files;
+  return mergeSettings([apiServer, controllerManager, scheduler]).files;
 }
 
 /**
@@ -74,9 +74,9 @@ export function clusterConfiguration(plan: ClusterPlan, controlPlane: ControlPla
     ...(props.featureGates === undefined ? {} : { featureGates: props.featureGates }),
     networking: { ...(podSubnet === undefined ? {} : { podSubnet }), serviceSubnet, dnsDomain },
     etcd: etcdOf(plan),
-    apiServer: { certSANs: [...new Set(sans)], ...component(controlPlane.apiServer, extraArgs.apiServer) },
-    ...named('controllerManager', component(controlPlane.controllerManager, extraArgs.controllerManager)),
-    ...named('scheduler', component(controlPlane.scheduler, extraArgs.scheduler)),
+    apiServer: { certSANs: [...new Set(sans)], ...buildComponent(controlPlane.apiServer, extraArgs.apiServer) },
+    ...wrapUnlessEmpty('controllerManager', buildComponent(controlPlane.controllerManager, extraArgs.controllerManager)),
+    ...wrapUnlessEmpty('scheduler', buildComponent(controlPlane.scheduler, extraArgs.scheduler)),
     ...(props.coreDns === false ? { dns: { disabled: true } } : {}),
     ...(props.kubeProxy === false ? { proxy: { disabled: true } } : {}),
   };
@@ -85,12 +85,12 @@ export function clusterConfiguration(plan: ClusterPlan, controlPlane: ControlPla
 function etcdOf({ input, props }: ClusterPlan): Document {
   const external = input.etcd?.external;
   if (external !== undefined) return { external: external.kubeadm };
-  const own = flagsOf(props.extraArgs?.etcd);
+  const own = toKubeadmFlags(props.extraArgs?.etcd);
   return { local: { dataDir: '/var/lib/etcd', ...(own.length === 0 ? {} : { extraArgs: own }) } };
 }
 
-function component({ flags, mounts }: ComponentSettings, own: Readonly<Record<string, string>> | undefined): Document {
-  const extraArgs = [...flags, ...flagsOf(own)];
+function buildComponent({ flags, mounts }: ComponentSettings, own: Readonly<Record<string, string>> | undefined): Document {
+  const extraArgs = [...flags, ...toKubeadmFlags(own)];
   return {
     ...(extraArgs.length === 0 ? {} : { extraArgs }),
     ...(mounts.length === 0 ? {} : { extraVolumes: mounts }),
@@ -98,11 +98,11 @@ function component({ flags, mounts }: ComponentSettings, own: Readonly<Record<st
 }
 
 /** Converts the program's flags to kubeadm's format. */
-export function flagsOf(flags: Readonly<Record<string, string>> = {}): readonly Flag[] {
+export function toKubeadmFlags(flags: Readonly<Record<string, string>> = {}): readonly Flag[] {
   return Object.entries(flags).map(([name, value]) => ({ name, value }));
 }
 
-function named(name: string, document: Document): Document {
+function wrapUnlessEmpty(name: string, document: Document): Document {
   return Object.keys(document).length === 0 ? {} : { [name]: document };
 }
 

@@ -43,7 +43,7 @@ export function fileFlag(
 }
 
 /** Merges several settings, in order. */
-export function joined(settings: readonly ComponentSettings[]): ComponentSettings {
+export function mergeSettings(settings: readonly ComponentSettings[]): ComponentSettings {
   return {
     flags: settings.flatMap(({ flags }) => flags),
     mounts: settings.flatMap(({ mounts }) => mounts),

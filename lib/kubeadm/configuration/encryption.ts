@@ -1,5 +1,5 @@
 import { toYaml } from '../../core/output/yaml';
-import { holdsPlaceholder, SecretValue } from '../../core/secrets/secret-value';
+import { hasPlaceholder, SecretValue } from '../../core/secrets/secret-value';
 import type { ClusterPlan } from '../cluster-plan';
 
 /** The path of the encryption config on the masters. */
@@ -21,7 +21,7 @@ export function encryptionConfiguration({ props, formerKey }: ClusterPlan): Secr
     (values) => {
       if (new Set(values).size < values.length) return { expected: 'a new key that differs from the former one' };
       const named = all.map(({ number }, i) => ({ name: `key${number}`, secret: values[i] }));
-      const keys = values.some(holdsPlaceholder) ? named.slice(-1) : named;
+      const keys = values.some(hasPlaceholder) ? named.slice(-1) : named;
       return toYaml({
         apiVersion: 'apiserver.config.k8s.io/v1',
         kind: 'EncryptionConfiguration',

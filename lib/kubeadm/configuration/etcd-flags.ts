@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
-import { closest } from '../../core/errors/format';
+import { findClosest } from '../../core/errors/format';
 import type { TextPattern } from '../../core/schema/patterns';
 import { GO_DURATION_FORM } from '../../core/values/duration';
 import { etcdOfKubernetes } from '../../etcd/of-kubernetes';
@@ -102,9 +102,9 @@ function validateTls(flags: Flags, at: string): readonly Diagnostic[] {
 }
 
 /** Reports flags that the etcd of a Kubernetes version does not have. Upgrading Kubernetes also upgrades etcd. */
-export function unknownEtcdFlags(flags: Flags, at: string, { version }: KubernetesVersion): readonly Diagnostic[] {
+export function findUnknownEtcdFlags(flags: Flags, at: string, { version }: KubernetesVersion): readonly Diagnostic[] {
   const { name: etcd } = etcdOfKubernetes(version)!;
-  return flagsUnknownTo(etcd, flags, at, `Kubernetes ${version} comes with etcd ${etcd}`);
+  return findFlagsUnknownTo(etcd, flags, at, `Kubernetes ${version} comes with etcd ${etcd}`);
 }
 
 /**
@@ -112,7 +112,7 @@ export function unknownEtcdFlags(flags: Flags, at: string, { version }: Kubernet
  *
  * @param origin The message prefix, which explains why this version applies.
  */
-export function flagsUnknownTo(etcd: string, flags: Flags, at: string, origin: string): readonly Diagnostic[] {
+export function findFlagsUnknownTo(etcd: string, flags: Flags, at: string, origin: string): readonly Diagnostic[] {
   const minor = Number(etcd.split('.')[1]);
   const known = [...ETCD_FLAG_NAMES].flatMap(([name, { since, until }]) =>
     since <= minor && minor <= until ? [name] : [],
@@ -123,7 +123,7 @@ export function flagsUnknownTo(etcd: string, flags: Flags, at: string, origin: s
     .map((name) => {
       // 3.6 dropped the `experimental-` prefix of many flags, and 3.7 removed their old names.
       const renamed = [name.replace(/^experimental-/, ''), `experimental-${name}`].find((one) => known.includes(one));
-      const guess = renamed ?? (ETCD_FLAG_NAMES.has(name) ? undefined : closest(name, known));
+      const guess = renamed ?? (ETCD_FLAG_NAMES.has(name) ? undefined : findClosest(name, known));
       const message = `${origin}, which has no flag --${name}`;
       return problem(
         CLUSTER.unknownFlag,

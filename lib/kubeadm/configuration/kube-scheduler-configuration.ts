@@ -2,12 +2,12 @@ import type { Construct } from 'constructs';
 
 import { CORE } from '../../core/errors/codes';
 import type { Diagnostic } from '../../core/errors/diagnostic';
-import { refuse } from '../../core/errors/diagnostic';
+import { throwIfProblems } from '../../core/errors/diagnostic';
 import { OutputFile } from '../../core/output/output-file';
 import { toYaml } from '../../core/output/yaml';
 import { ANY_TARGET, checkSchema } from '../../core/schema/check-schema';
 import { ANY_LABEL } from '../../core/schema/patterns';
-import { givenProps, LIST, TEXT } from '../../core/schema/props';
+import { copyProps, LIST, TEXT } from '../../core/schema/props';
 import { flag, list, object, optional, required, text } from '../../core/schema/schema';
 import type { SchedulerExtender } from '../../roles/scheduler-extender';
 import { completeExtender, validateExtender } from '../../roles/scheduler-extender';
@@ -112,9 +112,9 @@ export class KubeSchedulerConfiguration {
 
   /** @throws KV12xx for invalid extenders, KV6501 and KV6502 for combinations that kube-scheduler rejects. */
   public constructor(props: KubeSchedulerConfigurationProps) {
-    const { extenders, hostPath = '/etc/kubernetes/scheduler-configuration.yaml' } = givenProps('', props, PROPS);
+    const { extenders, hostPath = '/etc/kubernetes/scheduler-configuration.yaml' } = copyProps('', props, PROPS);
     const problems = [...validateList(extenders), ...validatePath(hostPath)];
-    refuse('', problems);
+    throwIfProblems('', problems);
     this.extenders = extenders;
     this.hostPath = hostPath;
   }
@@ -126,7 +126,7 @@ export class KubeSchedulerConfiguration {
       kind: 'KubeSchedulerConfiguration',
       clientConnection: { kubeconfig: '/etc/kubernetes/scheduler.conf' },
       leaderElection: { leaderElect: true },
-      extenders: this.extenders.map(extenderOf),
+      extenders: this.extenders.map(buildExtender),
     });
   }
 
@@ -212,7 +212,7 @@ function validateResource(extenders: readonly KubeadmSchedulerExtender[]): reado
   );
 }
 
-function extenderOf(given: KubeadmSchedulerExtender): Readonly<Record<string, unknown>> {
+function buildExtender(given: KubeadmSchedulerExtender): Readonly<Record<string, unknown>> {
   const { service, ca, weight, failurePolicy, timeoutSeconds, ...verbs } = completeExtender(given);
   const { filterVerb, prioritizeVerb, preemptVerb } = verbs;
   const { url, bindVerb = '', nodeCacheCapable = true, managedResources = [] } = given;

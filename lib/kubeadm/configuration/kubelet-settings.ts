@@ -8,7 +8,7 @@ import type { ClusterPlan } from '../cluster-plan';
 import type { KubeadmProps } from '../kubeadm-props';
 import { KUBELET_FIELDS, KUBELET_FIELDS_SINCE } from './kubelet-fields';
 import type { KubeletValues } from './kubelet-values';
-import { unreadValues } from './kubelet-values';
+import { findInvalidValues } from './kubelet-values';
 
 type Pairs = Readonly<Record<string, string>>;
 
@@ -108,7 +108,7 @@ export function validateKubelet({ props, hosts }: ClusterPlan): readonly Diagnos
     const wrong = validateField(host.kubelet ?? {}, at, minor);
     if (common.length + wrong.length > 0) return wrong;
     const settings = kubeletSettings(props, host);
-    return kubeletConflicts(settings).flatMap((message) =>
+    return findKubeletConflicts(settings).flatMap((message) =>
       message === false ? [] : [problem(CLUSTER.kubeletSettings, at, message)],
     );
   });
@@ -147,10 +147,10 @@ function validateField(fields: object, at: string, minor: number): readonly Diag
 }
 
 /** Combinations of individually valid fields that make a kubelet exit; false for each rule that is satisfied. */
-export function kubeletConflicts(given: KubeletSettings): readonly (string | false)[] {
+export function findKubeletConflicts(given: KubeletSettings): readonly (string | false)[] {
   // In YAML, a key without a value is null.
   const settings = Object.fromEntries(Object.entries(given).filter(([, value]) => value !== null));
-  return [...cgroupConflicts(settings), ...limitConflicts(settings), ...unreadValues(settings)];
+  return [...cgroupConflicts(settings), ...limitConflicts(settings), ...findInvalidValues(settings)];
 }
 
 function cgroupConflicts(settings: KubeletSettings): readonly (string | false)[] {

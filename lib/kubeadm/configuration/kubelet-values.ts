@@ -30,7 +30,7 @@ const THRESHOLD = /^\+?[\d.]+(?:%|[numkMGTPE]|[KMGTPE]i|[eE][-+]?\d+)?$/;
 const NAMESPACED = /^(?:net[./]|fs[./]mqueue[./]|kernel[./](?:sem|shm|msg))/;
 
 /** Values that have the right type but make a kubelet exit. */
-export function unreadValues(settings: KubeletValues): readonly string[] {
+export function findInvalidValues(settings: KubeletValues): readonly string[] {
   const { evictionHard = {}, evictionSoft = {}, allowedUnsafeSysctls = [] } = settings;
   const choices: readonly (readonly [
     field: string,

@@ -5,13 +5,7 @@ import type { ClusterPlan } from '../cluster-plan';
 import { API_SERVER_PORT, apiUrl } from '../cluster-plan';
 import { DISCOVERY_FILE, PATCHES } from '../hosts/paths';
 import type { ControlPlane, Document } from './cluster-configuration';
-import {
-  clusterConfiguration,
-  flagsOf,
-  KUBEADM_API,
-  KUBELET_CONFIGURATION,
-  kubeProxyConfiguration,
-} from './cluster-configuration';
+import { clusterConfiguration, KUBEADM_API, KUBELET_CONFIGURATION, kubeProxyConfiguration, toKubeadmFlags } from './cluster-configuration';
 
 /** The time for which a bootstrap token is valid. */
 const TOKEN_TTL = '24h0m0s';
@@ -104,7 +98,7 @@ function nodeRegistration({ props }: ClusterPlan, host: PlannedHost): Document {
       ...(labels.length === 0
         ? []
         : [{ name: 'node-labels', value: labels.map(([key, value]) => `${key}=${value}`).join(',') }]),
-      ...flagsOf(extraArgs?.kubelet),
+      ...toKubeadmFlags(extraArgs?.kubelet),
     ],
   };
 }

@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
-import { closest } from '../../core/errors/format';
+import { findClosest } from '../../core/errors/format';
 import { CLUSTER } from '../cluster-codes';
 import type { KubeadmExtraArgs } from '../kubeadm-props';
 import { COMPONENT_FLAGS } from '../kubernetes/component-flags';
@@ -64,5 +64,5 @@ function wrongName(component: string, name: string, minor: number): WrongName | 
     return { why, guess: undefined };
   }
   const known = ranges.flatMap(({ isIn, names }) => (isIn ? names : []));
-  return { why: '', guess: closest(name, known) };
+  return { why: '', guess: findClosest(name, known) };
 }

@@ -1,6 +1,6 @@
 import { propertyPath } from '../../core/errors/format';
 import type { Fields } from '../../core/schema/fields-at';
-import { fieldAt, fieldsAt, itemsAt, omitting, scalarText, stringAt } from '../../core/schema/fields-at';
+import { fieldAt, fieldsAt, itemsAt, omitKeys, scalarText, stringAt } from '../../core/schema/fields-at';
 import { ANYTHING } from '../../core/schema/props';
 import type { AnyField, AnySchema, ObjectSchema } from '../../core/schema/schema';
 import { list, map, object, optional, required, text } from '../../core/schema/schema';
@@ -81,7 +81,7 @@ const unchecked = (...names: readonly string[]): Table => Object.fromEntries(nam
 const extended = ({ shape }: AnyField, more: Table): AnyField => nested({ ...(shape as ObjectSchema).fields, ...more });
 
 /** The schema of a kubeadm document; undefined for other kinds, and for versions before v1beta3. */
-export function documentShape({ apiVersion, kind }: Fields): AnySchema | undefined {
+export function documentSchema({ apiVersion, kind }: Fields): AnySchema | undefined {
   if (kind === 'KubeletConfiguration')
     return nested({ ...KUBELET_FIELDS.fields, ...unchecked('apiVersion', 'kind') }).shape;
   const isCurrent = apiVersion === KUBEADM_API;
@@ -103,7 +103,7 @@ export function documentShape({ apiVersion, kind }: Fields): AnySchema | undefin
     return nested({ ...ofNode, ...unchecked('caCertPath', 'discovery', 'controlPlane') }).shape;
   if (kind !== 'ClusterConfiguration') return undefined;
   return nested({
-    ...(omitting(
+    ...(omitKeys(
       fields,
       ...(isCurrent
         ? []

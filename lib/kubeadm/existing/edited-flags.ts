@@ -44,7 +44,7 @@ export function flagMap(flags: readonly Flag[]): Readonly<Record<string, string 
 }
 
 /** The manual edits to a static Pod, which the next `kubeadm upgrade` would drop. */
-export function editsOf(
+export function findManualEdits(
   pod: Fields,
   configuration: Fields,
 ): Required<Pick<KubeadmComponent, 'extraArgs' | 'extraVolumes'>> {

@@ -1,12 +1,12 @@
 import { posix } from 'node:path';
 
 import type { Diagnostic } from '../../core/errors/diagnostic';
-import { problem, refuse } from '../../core/errors/diagnostic';
+import { problem, throwIfProblems } from '../../core/errors/diagnostic';
 import type { FindingDetails } from '../../core/errors/error';
 import { Findings } from '../../core/errors/findings';
 import { OutputFile } from '../../core/output/output-file';
 import { toYaml } from '../../core/output/yaml';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { object } from '../../core/schema/schema';
 import type { ClusterContext } from '../../roles/cluster-context';
 import type { ClusterDescription } from '../../roles/cluster-description';
@@ -22,7 +22,7 @@ import { API_SERVER_PORT } from '../cluster-plan';
 import { validateEtcdFlag } from '../configuration/etcd-flags';
 import { validateUnknownFlag } from '../configuration/unknown-flags';
 import { addEtcdBackup } from '../etcd-backup';
-import { runbooksModule } from '../runbooks-module';
+import { loadRunbooks } from '../runbooks-module';
 import { validateBackup, validateGate } from '../validate-cluster';
 import type { ExistingPlan } from './configuration';
 import { auditFile, CERTIFICATES, existingConfiguration } from './configuration';
@@ -49,7 +49,7 @@ export class ExistingKubeadm implements IDistribution {
    * @throws KV12xx for invalid props.
    */
   public constructor(props: ExistingKubeadmProps) {
-    this.props = checkedProps('', PROPS, props);
+    this.props = checkProps('', PROPS, props);
   }
 
   /** etcd runs either on the masters or elsewhere. */
@@ -69,7 +69,7 @@ export class ExistingKubeadm implements IDistribution {
   public bindDistribution(context: ClusterContext, input: DistributionInput): DistributionPlan {
     const { chart, folder } = context;
     const plan = this.planOf(context, input);
-    refuse(chart, problemsOf(plan));
+    throwIfProblems(chart, collectProblems(plan));
     for (const details of otherFolders(this.props)) Findings.of(chart).report(CLUSTER.otherFolders, details);
     addEtcdBackup(chart, input, this.props);
     const content = toYaml(existingConfiguration(plan));
@@ -87,13 +87,13 @@ export class ExistingKubeadm implements IDistribution {
   /** The runbooks for the masters and their etcd. They run `kubeadm join` on hosts that you have installed. */
   public operations(context: ClusterContext, input: DistributionInput): readonly RunbookFile[] {
     if (otherFolders(this.props).length > 0) return [];
-    return runbooksModule().existingRunbooks(this.planOf(context, input), context.deployed);
+    return loadRunbooks().existingRunbooks(this.planOf(context, input), context.deployed);
   }
 
   /** The runbooks for a change of the hosts, the version, or the settings of the control plane. */
   public changePlans(context: ClusterContext, input: DistributionInput): readonly (Plan | Refusal)[] {
     if (otherFolders(this.props).length > 0) return [];
-    return runbooksModule().existingChangePlans(this.planOf(context, input), context.deployed!);
+    return loadRunbooks().existingChangePlans(this.planOf(context, input), context.deployed!);
   }
 
   /** The version and the settings, for the lock. */
@@ -108,7 +108,7 @@ export class ExistingKubeadm implements IDistribution {
   }
 }
 
-function problemsOf(plan: ExistingPlan): readonly Diagnostic[] {
+function collectProblems(plan: ExistingPlan): readonly Diagnostic[] {
   const { props, input } = plan;
   const flags = (['apiServer', 'controllerManager', 'scheduler'] as const).map((component) => {
     const given = Object.entries(props[component]?.extraArgs ?? {});

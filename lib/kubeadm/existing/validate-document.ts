@@ -7,8 +7,8 @@ import { fieldsAt, itemsAt, stringAt } from '../../core/schema/fields-at';
 import { Cidr } from '../../core/values/ip';
 import { CLUSTER } from '../cluster-codes';
 import { SERVICE_SUBNET } from '../configuration/cluster-configuration';
-import { validateEtcdFlag, flagsUnknownTo, unknownEtcdFlags } from '../configuration/etcd-flags';
-import { kubeletConflicts } from '../configuration/kubelet-settings';
+import { findFlagsUnknownTo, findUnknownEtcdFlags, validateEtcdFlag } from '../configuration/etcd-flags';
+import { findKubeletConflicts } from '../configuration/kubelet-settings';
 import { validateLateFormat } from '../configuration/late-formats';
 import { validateMissingFlag } from '../configuration/missing-flags';
 import { validateUnknownFlag } from '../configuration/unknown-flags';
@@ -20,21 +20,13 @@ import { validateGate } from '../validate-cluster';
 import { KUBEADM_FILE } from './codes';
 import { CERTIFICATES } from './configuration';
 import type { WrittenFlag } from './documents';
-import {
-  COMPONENT_OF,
-  componentOfPod,
-  documentShape,
-  flagsAt,
-  flagsOfPod,
-  lastValues,
-  programOfPod,
-} from './documents';
+import { COMPONENT_OF, componentOfPod, documentSchema, flagsAt, flagsOfPod, lastValues, programOfPod } from './documents';
 
 export { validatePodAddress } from './pod-addresses';
 
 /** Whether a document is a kubeadm configuration or a static Pod that the library can check. */
 export function isKnownDocument(document: Fields): boolean {
-  return (documentShape(document) ?? componentOfPod(document)) !== undefined || programOfPod(document) === 'etcd';
+  return (documentSchema(document) ?? componentOfPod(document)) !== undefined || programOfPod(document) === 'etcd';
 }
 
 /** A version such as 1.31 or 1.31.4, if the library has its flag list. */
@@ -55,7 +47,7 @@ export function validateDocument(document: Fields, kubernetes: string): readonly
     const mounts = itemsAt(itemsAt(document, 'spec', 'containers')[0], 'volumeMounts');
     return [...wrongFlags(pod.component, pod.flags, version), ...validateMount(pod.flags, mounts)];
   }
-  const ofFields = checkSchema(documentShape(document)!, document, '', ANY_TARGET)
+  const ofFields = checkSchema(documentSchema(document)!, document, '', ANY_TARGET)
     // To kubeadm, an empty string means unset.
     .filter(({ details }) => details.given !== '""')
     .map((found) => (found.type === CORE.unknownField ? { ...found, type: KUBEADM_FILE.ignoredField } : found));
@@ -64,7 +56,7 @@ export function validateDocument(document: Fields, kubernetes: string): readonly
     const type = { ...CLUSTER.kubeletSettings, level: 'warning' } as const;
     return ofFields.length > 0
       ? ofFields
-      : kubeletConflicts(document).flatMap((message) => (message === false ? [] : [{ type, details: { message } }]));
+      : findKubeletConflicts(document).flatMap((message) => (message === false ? [] : [{ type, details: { message } }]));
   }
   const usualMounts = [stringAt(document, 'certificatesDir') ?? CERTIFICATES, ...CA_FOLDERS].map((mountPath) => ({
     mountPath,
@@ -81,7 +73,7 @@ export function validateDocument(document: Fields, kubernetes: string): readonly
       ];
     }),
     ...(version === undefined ? [] : validateGate({ featureGates, kubernetesVersion: version })).map((found) =>
-      at(found.details.property!.replace('distribution.', ''), found),
+      withProperty(found.details.property!.replace('distribution.', ''), found),
     ),
     ...validateNetwork(document),
     ...validateSize(document),
@@ -112,7 +104,7 @@ const CA_FOLDERS = [
   '/usr/local/share/ca-certificates',
 ];
 
-function at(property: string, { type, details }: Diagnostic): Diagnostic {
+function withProperty(property: string, { type, details }: Diagnostic): Diagnostic {
   return { type, details: { ...details, property } };
 }
 
@@ -141,7 +133,7 @@ function wrongFlags(
     }
     return version === undefined
       ? []
-      : validateUnknownFlag({ [component]: { [name]: value } }, version).map((found) => at(property, found));
+      : validateUnknownFlag({ [component]: { [name]: value } }, version).map((found) => withProperty(property, found));
   });
   return component === 'apiServer' ? [...ofEach, ...missingFlags(flags)] : ofEach;
 }
@@ -187,7 +179,7 @@ function validateSize(document: Fields): readonly Diagnostic[] {
     serviceSubnet: stringAt(document, 'networking', 'serviceSubnet'),
     network: { podSubnet: stringAt(document, 'networking', 'podSubnet') },
     extraArgs: { controllerManager: lastValues(flagsAt(document, 'controllerManager.extraArgs')) },
-  }).map((found) => at(`networking.${found.details.property!.split('.').at(-1)}`, found));
+  }).map((found) => withProperty(`networking.${found.details.property!.split('.').at(-1)}`, found));
 }
 
 /** @param tag The tag of the image; empty for the one that comes with Kubernetes. */
@@ -201,12 +193,12 @@ function validateEtcd(
   // The kubelet replaces $(NAME) by the value of a variable.
   const literal = lastValues(flags.filter(({ value }) => !value.includes('$(')));
   return [
-    ...(own === undefined ? [] : flagsUnknownTo(own, values, '', `the image has etcd ${own}`)),
-    ...(tag === '' && version !== undefined ? unknownEtcdFlags(values, '', version) : []),
+    ...(own === undefined ? [] : findFlagsUnknownTo(own, values, '', `the image has etcd ${own}`)),
+    ...(tag === '' && version !== undefined ? findUnknownEtcdFlags(values, '', version) : []),
     ...validateEtcdFlag(literal, ''),
   ].map((found) =>
     // The problem may be in a default: the election timeout, combined with a long heartbeat interval.
-    at(
+    withProperty(
       (flags.findLast(({ name }) => `.${name}` === found.details.property) ??
         flags.findLast(({ name }) => name === 'heartbeat-interval'))!.property,
       found,

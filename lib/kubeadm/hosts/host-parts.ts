@@ -1,5 +1,5 @@
 import type { IMachinePart } from '../../machine/config/machine';
-import { sameOnAllHosts } from '../../machine/config/shared-parts';
+import { markSameOnAllHosts } from '../../machine/config/shared-parts';
 import { DOWNLOAD_UNIT } from '../../machine/downloads/downloads';
 import { HostsEntries } from '../../machine/parts/hosts-entries';
 import { ImageArchives } from '../../machine/parts/image-archives';
@@ -64,7 +64,7 @@ export interface SharedHostParts {
 }
 
 /** Creates the parts that hosts share. */
-export function sharedHostParts(plan: ClusterPlan, controlPlane: ControlPlane): SharedHostParts {
+export function createSharedHostParts(plan: ClusterPlan, controlPlane: ControlPlane): SharedHostParts {
   const { kubernetesVersion, runtime, programs, imageRepository } = plan.props;
   const entries = plan.hosts.flatMap(({ name, address }) =>
     address.ifFixed === undefined ? [] : [{ address: address.ifFixed, names: [name] }],
@@ -88,9 +88,9 @@ export function sharedHostParts(plan: ClusterPlan, controlPlane: ControlPlane): 
   ];
   const ofWorkers = [new NodeFiles({ plan, isMaster: false, files: [] })];
   return {
-    ofAll: ofAll.map(sameOnAllHosts),
-    ofMasters: ofMasters.map(sameOnAllHosts),
-    ofWorkers: ofWorkers.map(sameOnAllHosts),
+    ofAll: ofAll.map(markSameOnAllHosts),
+    ofMasters: ofMasters.map(markSameOnAllHosts),
+    ofWorkers: ofWorkers.map(markSameOnAllHosts),
   };
 }
 

@@ -1,4 +1,4 @@
-import { printable } from '../../core/errors/printable';
+import { toPrintable } from '../../core/errors/printable';
 import { BashSource } from '../../core/output/bash-source';
 import type { ClusterPlan } from '../cluster-plan';
 import { API_SERVER_PORT, apiUrl } from '../cluster-plan';
@@ -20,7 +20,7 @@ const MANIFESTS = ['kube-apiserver', 'kube-controller-manager', 'kube-scheduler'
  * The preflight checks that would fail on a retry because of kubeadm's own files and components that still run. If the
  * checks are ignored, kubeadm reuses them. Checks for things that a first attempt must not find are not included.
  */
-function knownFrom({ isMaster }: ScriptInput): readonly string[] {
+function retryPreflightChecks({ isMaster }: ScriptInput): readonly string[] {
   const ports = isMaster ? [API_SERVER_PORT, 10257, 10259, 2379, 2380, 10250] : [10250];
   return [
     ...ports.map((port) => `Port-${port}`),
@@ -51,10 +51,10 @@ const PATHS = {
 export function joinScript(input: ScriptInput): string {
   const { plan, host, waitsFor } = input;
   const isFirst = plan.firstMaster.name === host && plan.props.phase === 'bootstrap';
-  return assemble(input, `Makes the host ${host} a member of the cluster ${printable(plan.name)}`, [
+  return assemble(input, `Makes the host ${host} a member of the cluster ${toPrintable(plan.name)}`, [
     BASH.body('wait_for_api', { url: waitsFor }),
     ...(input.isMaster ? [BASH.body('wait_for_old_node', { ...PATHS, host })] : []),
-    preparation(input, 'join'),
+    preparationLines(input, 'join'),
     `run_kubeadm join ${isFirst ? JOIN_FILE : KUBEADM_FILE}`,
   ]);
 }
@@ -64,9 +64,9 @@ export function initScript(input: ScriptInput): string {
   const { plan, host } = input;
   const others = plan.masters.filter(({ name }) => name !== host).map(({ address }) => apiUrl(address));
   const servers = [apiUrl(plan.endpoint.host, plan.endpoint.port), ...others].join(' ');
-  return assemble(input, `Makes the cluster ${printable(plan.name)} on its first master, ${host}`, [
+  return assemble(input, `Makes the cluster ${toPrintable(plan.name)} on its first master, ${host}`, [
     BASH.body('join_existing_cluster', { ...PATHS, servers }),
-    preparation(input, 'init'),
+    preparationLines(input, 'init'),
     `run_kubeadm init ${KUBEADM_FILE} --skip-token-print --skip-certificate-key-print`,
   ]);
 }
@@ -77,13 +77,13 @@ function assemble({ plan }: ScriptInput, purpose: string, parts: readonly string
 }
 
 /** The lines that run before each kubeadm attempt. */
-function preparation(input: ScriptInput, command: 'init' | 'join'): string {
+function preparationLines(input: ScriptInput, command: 'init' | 'join'): string {
   const rejection = BASH.body('reject_old_data').replace(/^/gm, '  ');
   return BASH.body('prepare', {
     ...PATHS,
     command,
     ignored_checks: ignoredChecks(input).join(','),
-    retry_checks: knownFrom(input).join(','),
+    retry_checks: retryPreflightChecks(input).join(','),
     old_data_branch: input.isMaster ? `elif [ -e /var/lib/etcd/member ]; then\n${rejection}` : '',
   });
 }

@@ -2,7 +2,7 @@ import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import type { IMachine, IMachinePart } from '../../machine/config/machine';
 import type { MachineConfig } from '../../machine/config/machine-config';
-import { sameOnAllHosts } from '../../machine/config/shared-parts';
+import { markSameOnAllHosts } from '../../machine/config/shared-parts';
 import { FileText } from '../../machine/entries/file-text';
 import { KernelParameters } from '../../machine/parts/kernel-parameters';
 import type { PlannedHost } from '../../roles/plans';
@@ -22,7 +22,7 @@ const USUAL = { 'vm.panic_on_oom': 0, 'kernel.keys.root_maxkeys': 1_000_000, 'ke
 const KERNEL = new KernelParameters({ name: 'kubelet-parameters', parameters: { ...CHANGED, ...USUAL } });
 
 /** An automatic update of Fedora CoreOS can turn on swap in zram long after the join. The patch with the program's settings sorts later. */
-const ALLOW_SWAP: IMachinePart = sameOnAllHosts({
+const ALLOW_SWAP: IMachinePart = markSameOnAllHosts({
   name: 'kubelet-swap',
   bind: (machine: IMachine) =>
     machine.addFile({

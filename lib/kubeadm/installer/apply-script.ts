@@ -1,5 +1,5 @@
-import { printable } from '../../core/errors/printable';
-import { bashWord } from '../../core/output/bash-word';
+import { toPrintable } from '../../core/errors/printable';
+import { quoteBashWord } from '../../core/output/bash-word';
 import type { PlannedHost } from '../../roles/plans';
 import { JOIN_FILES, JOIN_UNITS } from '../changes/installer-effects';
 import type { ClusterLayout, ClusterPlan } from '../cluster-plan';
@@ -31,7 +31,7 @@ function createsMachines({ input }: ClusterLayout): boolean {
 
 /** Renders `apply.sh`, which checks the hosts of a cluster over SSH, runs their installers, and joins or updates them. */
 export function renderApplyScript(plan: ClusterPlan, controlPlane: ControlPlane): string {
-  const title = `Sets up the hosts of the cluster ${printable(plan.name).replaceAll('\n', ' ')}. Written by kvorum: change the program.`;
+  const title = `Sets up the hosts of the cluster ${toPrintable(plan.name).replaceAll('\n', ' ')}. Written by kvorum: change the program.`;
   return source
     .replace('# @includes@\n', () => [ssh, inspectHost, checks, join, update, runbookSteps].join('\n'))
     .replace('# @config@', () => renderVariables(plan, controlPlane).join('\n'))
@@ -41,9 +41,9 @@ export function renderApplyScript(plan: ClusterPlan, controlPlane: ControlPlane)
 function renderVariables(plan: ClusterPlan, controlPlane: ControlPlane): readonly string[] {
   const { props, hosts, masters, firstMaster, input } = plan;
   const others = masters.filter(({ name }) => name !== firstMaster.name);
-  const array = (words: readonly (string | number)[]): string => `(${words.map(String).map(bashWord).join(' ')})`;
+  const array = (words: readonly (string | number)[]): string => `(${words.map(String).map(quoteBashWord).join(' ')})`;
   const byHost = (value: (host: PlannedHost) => string | undefined): string =>
-    `(${hosts.map((host) => `[${host.name}]=${bashWord(value(host) ?? '')}`).join(' ')})`;
+    `(${hosts.map((host) => `[${host.name}]=${quoteBashWord(value(host) ?? '')}`).join(' ')})`;
   const joinUnits = JOIN_UNITS.flatMap((unit) => [`/etc/systemd/system/${unit}`, `unit ${unit}`]);
   return [
     `cluster_directory=${createsMachines(plan) ? '..' : '.'}`,

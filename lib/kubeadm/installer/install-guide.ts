@@ -1,4 +1,4 @@
-import { printable } from '../../core/errors/printable';
+import { toPrintable } from '../../core/errors/printable';
 import type { ClusterPlan } from '../cluster-plan';
 import { applyScriptPath } from './apply-script';
 
@@ -12,7 +12,7 @@ export function renderInstallGuide(plan: ClusterPlan, notes: readonly string[] =
   const script = applyScriptPath(plan);
   const isNew = props.phase === 'bootstrap';
   const lines = [
-    `# Install ${printable(name).replace(/[[\]<>*_`\\]/g, '\\$&')}`,
+    `# Install ${toPrintable(name).replace(/[[\]<>*_`\\]/g, '\\$&')}`,
     '',
     `Kubernetes ${props.kubernetesVersion.version} on these hosts. Each needs SSH access, and root or sudo without a password.`,
     '',

@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../../core/errors/diagnostic';
-import { problem, refuse } from '../../core/errors/diagnostic';
-import { checkedProps } from '../../core/schema/props';
+import { problem, throwIfProblems } from '../../core/errors/diagnostic';
+import { checkProps } from '../../core/schema/props';
 import type { Schema } from '../../core/schema/schema';
 import { instance, object, optional, required, text } from '../../core/schema/schema';
 import type { IMachine, IMachinePart } from '../../machine/config/machine';
@@ -114,7 +114,7 @@ export class KubernetesPrograms {
    * @throws KV12xx for invalid props, KV5645 for an unsupported URL.
    */
   public static download(props: KubernetesDownloadProps): KubernetesPrograms {
-    const { baseUrl, sha256 } = checkedProps('', DOWNLOAD, props, (given) => validateUrl('baseUrl', given.baseUrl));
+    const { baseUrl, sha256 } = checkProps('', DOWNLOAD, props, (given) => validateUrl('baseUrl', given.baseUrl));
     const files = BINARIES.map((name): Fetched => ({
       kind: 'binary',
       architecture: 'any',
@@ -132,7 +132,7 @@ export class KubernetesPrograms {
    * @throws KV12xx for invalid options.
    */
   public static release(options: KubernetesReleaseOptions = {}): KubernetesPrograms {
-    return new KubernetesPrograms(IN_USR_LOCAL, { type: 'release', options: checkedProps('', RELEASE, options) });
+    return new KubernetesPrograms(IN_USR_LOCAL, { type: 'release', options: checkProps('', RELEASE, options) });
   }
 
   /**
@@ -142,7 +142,7 @@ export class KubernetesPrograms {
    * @throws KV12xx for invalid options.
    */
   public static bakery(options: ReleaseSource = {}): KubernetesPrograms {
-    return new KubernetesPrograms(IN_USR, { type: 'bakery', options: checkedProps('', RELEASE_SOURCE, options) });
+    return new KubernetesPrograms(IN_USR, { type: 'bakery', options: checkProps('', RELEASE_SOURCE, options) });
   }
 
   /**
@@ -151,7 +151,7 @@ export class KubernetesPrograms {
    * @throws KV12xx for invalid props, KV5645 for an unsupported URL.
    */
   public static sysext(props: KubernetesSysextProps): KubernetesPrograms {
-    const { url, sha256 } = checkedProps('', SYSEXT, props, (given) => validateUrl('url', given.url));
+    const { url, sha256 } = checkProps('', SYSEXT, props, (given) => validateUrl('url', given.url));
     const file: Fetched = { kind: 'extension', architecture: 'any', target: SYSEXT_IMAGE, url, checksum: sha256 };
     return new KubernetesPrograms(IN_USR, { type: 'sysext', files: [file] });
   }
@@ -182,7 +182,7 @@ export class KubernetesPrograms {
    */
   public _parts(version: KubernetesVersion): readonly IMachinePart[] {
     const files = 'files' in this.source ? this.source.files : [];
-    refuse('', files.flatMap(({ url }) => validateVersion(url, version)).slice(0, 1));
+    throwIfProblems('', files.flatMap(({ url }) => validateVersion(url, version)).slice(0, 1));
     return [{ name: 'kubernetes-programs', bind: (machine) => this.bind(machine, version) }];
   }
 

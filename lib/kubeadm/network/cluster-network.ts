@@ -1,11 +1,11 @@
 import type { Chart } from 'cdk8s';
 
 import { CORE } from '../../core/errors/codes';
-import { problem, refuse } from '../../core/errors/diagnostic';
+import { problem, throwIfProblems } from '../../core/errors/diagnostic';
 import { typeName } from '../../core/errors/type-name';
 import { hasMark } from '../../core/mark';
 import { PLAIN_PATH_PATTERN } from '../../core/schema/patterns';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import type { Schema } from '../../core/schema/schema';
 import { instance, object, optional, required, text } from '../../core/schema/schema';
 import { NETWORK_FORM } from '../../core/values/ip';
@@ -46,7 +46,7 @@ export class ClusterNetwork {
    * @throws KV12xx for invalid options.
    */
   public static flannel(options: FlannelOptions = {}): ClusterNetwork {
-    const settings = { ...FLANNEL_DEFAULTS, ...checkedProps('', FLANNEL_OPTIONS, options) };
+    const settings = { ...FLANNEL_DEFAULTS, ...checkProps('', FLANNEL_OPTIONS, options) };
     return new ClusterNetwork(settings.podSubnet, undefined, renderFlannel(settings));
   }
 
@@ -59,9 +59,9 @@ export class ClusterNetwork {
    * different network.
    */
   public static manifest(manifest: string, options: ClusterNetworkOptions): ClusterNetwork {
-    const { podSubnet } = checkedProps('', OPTIONS, options);
+    const { podSubnet } = checkProps('', OPTIONS, options);
     if (typeof manifest !== 'string') {
-      refuse('', [
+      throwIfProblems('', [
         problem(CORE.wrongType, 'manifest', `the manifest is ${typeName(manifest)}`, { allowed: 'a string' }),
       ]);
     }
@@ -69,12 +69,12 @@ export class ClusterNetwork {
     const reason = manifestProblem(manifest);
     if (reason !== undefined) {
       const more = { allowed: 'an absolute path, or the YAML of Kubernetes objects' };
-      refuse('', [problem(CLUSTER.badNetwork, 'manifest', `kubectl would not apply it: ${reason}`, more)]);
+      throwIfProblems('', [problem(CLUSTER.badNetwork, 'manifest', `kubectl would not apply it: ${reason}`, more)]);
     }
     const [, own] = /"Network"\s*:\s*"([^"]*)"/.exec(manifest) ?? [];
     if (own !== undefined && own !== podSubnet) {
       const more = { given: podSubnet, allowed: `${own}, as in the manifest` };
-      refuse('', [problem(CLUSTER.otherPodSubnet, 'podSubnet', 'the manifest has another network', more)]);
+      throwIfProblems('', [problem(CLUSTER.otherPodSubnet, 'podSubnet', 'the manifest has another network', more)]);
     }
     return new ClusterNetwork(podSubnet, undefined, manifest);
   }
@@ -87,7 +87,7 @@ export class ClusterNetwork {
    * KV6705 if it contains a secret.
    */
   public static chart(chart: Chart, options: ClusterNetworkOptions): ClusterNetwork {
-    const { podSubnet } = checkedProps('', OPTIONS, options);
+    const { podSubnet } = checkProps('', OPTIONS, options);
     return new ClusterNetwork(podSubnet, undefined, renderNetworkChart(chart, podSubnet));
   }
 
@@ -97,7 +97,7 @@ export class ClusterNetwork {
    * @throws KV12xx for invalid options.
    */
   public static none(options: NoClusterNetworkOptions = {}): ClusterNetwork {
-    return new ClusterNetwork(checkedProps('', NO_OPTIONS, options).podSubnet, undefined, undefined);
+    return new ClusterNetwork(checkProps('', NO_OPTIONS, options).podSubnet, undefined, undefined);
   }
 
   /** Whether `x` is a `ClusterNetwork`, including one from another copy of the library. */

@@ -1,4 +1,4 @@
-import { streamText } from '../../core/output/yaml';
+import { serializeStream } from '../../core/output/yaml';
 import { object, oneOf, optional, text } from '../../core/schema/schema';
 import { IMAGE_PATTERN } from '../../core/values/image-name';
 import { NETWORK_FORM } from '../../core/values/ip';
@@ -72,7 +72,7 @@ const CNI_CONFIG = {
 export function renderFlannel(options: Required<FlannelOptions>): string {
   const network = { Network: options.podSubnet, Backend: { Type: options.backend } };
   const labels = { 'app.kubernetes.io/name': 'flannel' };
-  return streamText([
+  return serializeStream([
     {
       apiVersion: 'v1',
       kind: 'Namespace',

@@ -25,11 +25,11 @@ function documentProblem(text: string): string | undefined {
     if (e instanceof YamlError) return e.message;
     throw e;
   }
-  const missing = ['apiVersion', 'kind'].find((key) => textOf(child(root, key)) === undefined);
+  const missing = ['apiVersion', 'kind'].find((key) => scalarText(child(root, key)) === undefined);
   if (missing !== undefined) return `${missing} is missing`;
-  if (textOf(child(root, 'kind'))?.endsWith('List') === true) return undefined;
+  if (scalarText(child(root, 'kind'))?.endsWith('List') === true) return undefined;
   const metadata = child(root, 'metadata');
-  const name = textOf(child(metadata, 'name')) ?? textOf(child(metadata, 'generateName'));
+  const name = scalarText(child(metadata, 'name')) ?? scalarText(child(metadata, 'generateName'));
   return name === undefined ? 'metadata.name is missing' : undefined;
 }
 
@@ -39,6 +39,6 @@ function child(node: RawNode | undefined, key: string): RawNode | undefined {
   return at < 0 ? undefined : node.children[at + 1];
 }
 
-function textOf(node: RawNode | undefined): string | undefined {
+function scalarText(node: RawNode | undefined): string | undefined {
   return node?.type === 'scalar' && node.value !== '' ? node.value : undefined;
 }

@@ -2,10 +2,10 @@ import { Chart } from 'cdk8s';
 
 import { CORE } from '../../core/errors/codes';
 import type { Diagnostic } from '../../core/errors/diagnostic';
-import { problem, refuse } from '../../core/errors/diagnostic';
+import { problem, throwIfProblems } from '../../core/errors/diagnostic';
 import { typeName } from '../../core/errors/type-name';
-import { streamText } from '../../core/output/yaml';
-import { holdsPlaceholder, withPlaceholders } from '../../core/secrets/secret-value';
+import { serializeStream } from '../../core/output/yaml';
+import { hasPlaceholder, withPlaceholders } from '../../core/secrets/secret-value';
 import { CLUSTER } from '../cluster-codes';
 import { HOST } from '../host-codes';
 
@@ -31,25 +31,25 @@ const SUBNET_SETTINGS: Readonly<Record<string, RegExp>> = {
  */
 export function renderNetworkChart(chart: Chart, podSubnet: string): string {
   if (!Chart.isChart(chart)) {
-    refuse('', [problem(CORE.wrongType, 'chart', `the chart is ${typeName(chart)}`, { allowed: 'a cdk8s Chart' })]);
+    throwIfProblems('', [problem(CORE.wrongType, 'chart', `the chart is ${typeName(chart)}`, { allowed: 'a cdk8s Chart' })]);
   }
   const objects = withPlaceholders(() => JSON.parse(JSON.stringify(chart.toJson())) as readonly ChartObject[]);
   if (objects.length === 0) {
     const more = { given: chart.node.path, fix: 'add its objects before you call ClusterNetwork.chart()' };
-    refuse('', [problem(CLUSTER.badNetwork, 'chart', 'the chart is empty', more)]);
+    throwIfProblems('', [problem(CLUSTER.badNetwork, 'chart', 'the chart is empty', more)]);
   }
-  refuse(
+  throwIfProblems(
     '',
     objects.flatMap((object) => validateObject(object, podSubnet)),
   );
-  return streamText(objects);
+  return serializeStream(objects);
 }
 
 function validateObject(object: ChartObject, podSubnet: string): readonly Diagnostic[] {
   const json = JSON.stringify(object);
   const name = `${object.kind} ${object.metadata?.name ?? ''}`;
   const hasData = Object.keys({ ...object.data, ...object.stringData }).length > 0;
-  if ((object.kind === 'Secret' && hasData) || holdsPlaceholder(json)) {
+  if ((object.kind === 'Secret' && hasData) || hasPlaceholder(json)) {
     return [problem(HOST.secretInNetwork, 'chart', `${name} contains a secret`, { given: name })];
   }
   return Object.entries(SUBNET_SETTINGS).flatMap(([setting, pattern]) => {

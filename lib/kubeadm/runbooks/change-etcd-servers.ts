@@ -3,10 +3,10 @@ import { OPERATIONS } from '../../runbooks/codes';
 import type { RunbookHost } from '../../runbooks/host';
 import type { Procedure } from '../../runbooks/procedure';
 import type { Refusal } from '../../runbooks/refusal';
-import { refusal } from '../../runbooks/refusal';
+import { createRejection } from '../../runbooks/refusal';
 import type { Step } from '../../runbooks/step';
-import { membersAnswer } from '../../runbooks/steps/members';
-import { masterWorks } from '../../runbooks/steps/works';
+import { checkMembers } from '../../runbooks/steps/members';
+import { checkMasterHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
 import source from './change-etcd-servers.sh';
@@ -23,12 +23,12 @@ export function changeEtcdServers(cluster: KubeadmRunbookCluster, to: readonly s
   const { masters, etcdServers } = cluster;
   if (etcdServers === undefined) {
     const instead = 'change the masters: scale-masters';
-    return refusal(OPERATIONS.notServed, 'each API server uses its local etcd member', instead);
+    return createRejection(OPERATIONS.notServed, 'each API server uses its local etcd member', instead);
   }
   const coming = to.filter((server) => !etcdServers.includes(server));
   const leaving = etcdServers.filter((server) => !to.includes(server));
   if (coming.length === 0 && leaving.length === 0) {
-    return refusal(OPERATIONS.nothingToDo, 'the API servers have this list already', 'name other members');
+    return createRejection(OPERATIONS.nothingToDo, 'the API servers have this list already', 'name other members');
   }
   const all = [...etcdServers, ...coming];
   const isExchange = coming.length > 0 && leaving.length > 0;
@@ -38,16 +38,16 @@ export function changeEtcdServers(cluster: KubeadmRunbookCluster, to: readonly s
     notFor: text('For the members themselves: `scale-masters` or `replace-master` of the etcd.'),
     needs: text('The new members serve already, and the old ones still do.'),
     steps: [
-      membersAnswer(cluster),
-      reachServers(cluster, to),
+      checkMembers(cluster),
+      checkServersReachable(cluster, to),
       recordServers(to),
       ...(isExchange
         ? masters.flatMap((host): readonly Step[] => [
-            learnServers(host, all, coming),
-            { ...masterWorks(cluster, host), id: `ready-${host.name}` },
+            addNewServers(host, all, coming),
+            { ...checkMasterHealth(cluster, host), id: `ready-${host.name}` },
           ])
         : []),
-      ...masters.flatMap((host) => [useServers(host, to), masterWorks(cluster, host)]),
+      ...masters.flatMap((host) => [useServers(host, to), checkMasterHealth(cluster, host)]),
     ],
     afterwards: text(
       'You can now remove members that are not in the list. If the etcd `scale-masters` runbook is waiting, it continues automatically.',
@@ -59,7 +59,7 @@ export function changeEtcdServers(cluster: KubeadmRunbookCluster, to: readonly s
  * Checks that every master can reach the members of the new list with its API server's certificate, and that they
  * belong to the etcd in use. With a different etcd, the cluster would lose all its objects.
  */
-function reachServers({ masterNames }: KubeadmRunbookCluster, servers: readonly string[]): Step {
+function checkServersReachable({ masterNames }: KubeadmRunbookCluster, servers: readonly string[]): Step {
   return {
     ...BASH.step('reach_servers', { servers: servers.join(' ') }),
     id: 'reach',
@@ -92,7 +92,7 @@ function recordServers(servers: readonly string[]): Step {
 }
 
 /** Gives the API server the new members in addition to the old ones. */
-function learnServers({ name }: RunbookHost, all: readonly string[], coming: readonly string[]): Step {
+function addNewServers({ name }: RunbookHost, all: readonly string[], coming: readonly string[]): Step {
   return {
     ...listWritten(name, all),
     ...BASH.step('learn_servers', { coming: coming.join(' '), list: all.join() }),

@@ -1,4 +1,4 @@
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { flag, integer, list, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { IPV4_FORM } from '../../core/values/ip';
 import { NEWEST_KUBERNETES } from '../../etcd/of-kubernetes';
@@ -8,7 +8,7 @@ import { BashFile } from '../../runbooks/bash-file';
 import type { ScriptParts } from '../../runbooks/cluster';
 import { newerReleaseNotice, RunbookCluster, STATIC_POD } from '../../runbooks/cluster';
 import type { RunbookHost } from '../../runbooks/host';
-import { validateCount, validateHost, HOSTS, NAME } from '../../runbooks/host';
+import { HOSTS, NAME, validateCount, validateHost } from '../../runbooks/host';
 import { NODES } from '../../runbooks/script/status-nodes';
 import source from './status.sh';
 
@@ -129,12 +129,12 @@ export class KubeadmRunbookCluster extends RunbookCluster {
 
   /** @throws KV12xx for invalid props, KV8001 for duplicate hosts, KV8002 for a number of masters that is invalid for etcd. */
   public constructor(props: KubeadmRunbooksProps) {
-    const given = checkedProps('', PROPS, props, ({ masters, externalEtcd, workers = [] }) => [
+    const given = checkProps('', PROPS, props, ({ masters, externalEtcd, workers = [] }) => [
       ...(externalEtcd === undefined || masters.length === 0 ? validateCount(masters, 'masters') : []),
       ...validateHost([...masters, ...workers]),
     ]);
     const { name = 'cluster', kubernetes, etcd, masters, workers = [], externalEtcd: etcdServers } = given;
-    const parts = partsOf(given);
+    const parts = buildScriptParts(given);
     super({ name, etcd, masters, workers, places: STATIC_POD, etcdServers, parts });
     this.kubernetes = kubernetes;
     this.endpoint = given.endpoint;
@@ -153,7 +153,7 @@ export class KubeadmRunbookCluster extends RunbookCluster {
 /** The script lines that report a missing node, by join method. */
 const MISSING = { boot: 'joins_at_boot', kubeadm: 'joins_by_kubeadm' } as const;
 
-function partsOf(props: KubeadmRunbooksProps): ScriptParts {
+function buildScriptParts(props: KubeadmRunbooksProps): ScriptParts {
   const { kubernetes: planned, workers = [], externalEtcd, joins = 'kubeadm', balancers = [], virtualIp } = props;
   const address = virtualIp ?? '';
   const programs = ['kubelet', 'kube-apiserver', 'kube-controller-manager', 'kube-scheduler', ...balancers];

@@ -1,10 +1,10 @@
 import { PLAIN_PATH_PATTERN, SUBDOMAIN_PATTERN } from '../../core/schema/patterns';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { list, object, oneOf, optional, required, text as textField } from '../../core/schema/schema';
 import { OPERATIONS } from '../../runbooks/codes';
 import type { RunbookHost } from '../../runbooks/host';
 import { HOST } from '../../runbooks/host';
-import { HOST_OR_NAME, hostsOf } from '../../runbooks/masters-to';
+import { HOST_OR_NAME, resolveHosts } from '../../runbooks/masters-to';
 import type { Observed } from '../../runbooks/observed';
 import type { Plan } from '../../runbooks/plan';
 import type { Procedure } from '../../runbooks/procedure';
@@ -15,11 +15,11 @@ import { restartMasters } from '../../runbooks/procedures/restart-masters';
 import { restoreCluster } from '../../runbooks/procedures/restore-cluster';
 import { restoreObjects } from '../../runbooks/procedures/restore-objects';
 import type { Refusal } from '../../runbooks/refusal';
-import { isRefusal, refusal } from '../../runbooks/refusal';
+import { createRejection, isRefusal } from '../../runbooks/refusal';
 import { Runbooks } from '../../runbooks/runbooks';
 import { startControlPlane } from '../../runbooks/steps/processes';
 import { fence } from '../../runbooks/steps/recovery';
-import { masterWorks } from '../../runbooks/steps/works';
+import { checkMasterHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import { changeEtcdServers } from './change-etcd-servers';
 import type { KubeadmRunbooksProps } from './cluster';
@@ -152,8 +152,8 @@ export class KubeadmRunbooks extends Runbooks {
 
   /** Changes the masters, one at a time: adds the new ones first, then removes the others. */
   public scaleMasters(props: KubeadmScaleMastersProps): Plan | Refusal {
-    const { to, former = 'removed' } = checkedProps('', SCALE, props);
-    const masters = hostsOf(this._cluster, to);
+    const { to, former = 'removed' } = checkProps('', SCALE, props);
+    const masters = resolveHosts(this._cluster, to);
     return this._plan(isRefusal(masters) ? masters : scaleMasters(this._cluster, masters, former));
   }
 
@@ -163,7 +163,7 @@ export class KubeadmRunbooks extends Runbooks {
    * @param dead The lost master's name. Default: given when the script is run, `--dead master-2`.
    */
   public replaceMaster(dead?: string): Plan | Refusal {
-    return this._plan(replaceMaster(this._cluster, checkedProps('', LOST, { dead }).dead));
+    return this._plan(replaceMaster(this._cluster, checkProps('', LOST, { dead }).dead));
   }
 
   /** Recreates all master machines, one at a time, with a different OS image or hardware. */
@@ -173,17 +173,17 @@ export class KubeadmRunbooks extends Runbooks {
 
   /** Moves healthy hosts to new machines at other addresses, for example in another zone, one at a time. */
   public moveHosts(props: MoveHostsProps): Plan | Refusal {
-    return this._plan(moveHosts(this._cluster, checkedProps('', MOVE, props).to));
+    return this._plan(moveHosts(this._cluster, checkProps('', MOVE, props).to));
   }
 
   /** Removes workers from the cluster, one at a time. Their machines are kept. */
   public removeNodes(props: KubeadmRemoveNodesProps = {}): Plan | Refusal {
-    return this._plan(removeNodes(this._cluster, checkedProps('', REMOVE, props).nodes));
+    return this._plan(removeNodes(this._cluster, checkProps('', REMOVE, props).nodes));
   }
 
   /** Upgrades the cluster to the next Kubernetes version: the control planes one at a time, then the kubelets. */
   public upgradeKubernetes(props: UpgradeKubernetesProps): Plan | Refusal {
-    const { to, programs, patches, ignorePreflightErrors = [] } = checkedProps('', UPGRADE_KUBERNETES, props);
+    const { to, programs, patches, ignorePreflightErrors = [] } = checkProps('', UPGRADE_KUBERNETES, props);
     const ignored =
       ignorePreflightErrors.length === 0 ? '' : ` --ignore-preflight-errors=${ignorePreflightErrors.join()}`;
     const flags = `${patches === undefined ? '' : ` --patches=${patches}`}${ignored}`;
@@ -192,7 +192,7 @@ export class KubeadmRunbooks extends Runbooks {
 
   /** Changes the control plane's settings: component flags and the audit policy. */
   public reconfigureControlPlane(props: ReconfigureControlPlaneProps): Plan | Refusal {
-    return this._plan(reconfigureControlPlane(this._cluster, checkedProps('', RECONFIGURE, props)));
+    return this._plan(reconfigureControlPlane(this._cluster, checkProps('', RECONFIGURE, props)));
   }
 
   /**
@@ -200,12 +200,12 @@ export class KubeadmRunbooks extends Runbooks {
    * and old ones are removed afterwards.
    */
   public changeEtcdServers(props: ChangeEtcdServersProps): Plan | Refusal {
-    return this._plan(changeEtcdServers(this._cluster, checkedProps('', CHANGE_SERVERS, props).to));
+    return this._plan(changeEtcdServers(this._cluster, checkProps('', CHANGE_SERVERS, props).to));
   }
 
   /** Replaces the key that encrypts Secrets, on masters of the class `Kubeadm`. */
   public rotateEncryptionKey(props: RotateEncryptionKeyProps): Plan | Refusal {
-    return this._plan(rotateEncryptionKey(this._cluster, checkedProps('', ROTATE, props).to));
+    return this._plan(rotateEncryptionKey(this._cluster, checkProps('', ROTATE, props).to));
   }
 
   /** Updates Flatcar or Fedora CoreOS on the masters, one at a time, and disables their automatic reboots. */
@@ -216,7 +216,7 @@ export class KubeadmRunbooks extends Runbooks {
   /** Reboots the masters one at a time. */
   public restartMasters(): Plan | Refusal {
     const notFor = text('While a master is lost: `replace-master`.');
-    return this._plan(restartMasters(this._cluster, (host) => masterWorks(this._cluster, host), notFor));
+    return this._plan(restartMasters(this._cluster, (host) => checkMasterHealth(this._cluster, host), notFor));
   }
 
   /** Renews the certificates of the control plane. */
@@ -243,7 +243,7 @@ export class KubeadmRunbooks extends Runbooks {
   public restoreObjects(): Plan | Refusal {
     if (this._cluster.hasEtcd) return this._plan(restoreObjects(this._cluster));
     const instead = 'read them out of a snapshot with EtcdRestorePod';
-    return refusal(OPERATIONS.notServed, 'the masters have no etcd binaries to serve a snapshot', instead);
+    return createRejection(OPERATIONS.notServed, 'the masters have no etcd binaries to serve a snapshot', instead);
   }
 
   /** Makes etcd accept writes again after it has run out of space. */
@@ -261,7 +261,7 @@ export class KubeadmRunbooks extends Runbooks {
     return this.ofEtcd('restore-cluster', () =>
       withKeyOfSnapshot(
         this._cluster,
-        restoreCluster(this._cluster, (host) => masterWorks(this._cluster, host)),
+        restoreCluster(this._cluster, (host) => checkMasterHealth(this._cluster, host)),
       ),
     );
   }
@@ -304,5 +304,5 @@ export class KubeadmRunbooks extends Runbooks {
 /** The refusal for an etcd operation on masters that have no etcd members. */
 export function notOnMasters(name: string): Refusal {
   const instead = `${name} of the etcd itself, whose shape is ClusterShape.externalEtcd`;
-  return refusal(OPERATIONS.notServed, 'etcd does not run on the masters', instead);
+  return createRejection(OPERATIONS.notServed, 'etcd does not run on the masters', instead);
 }

@@ -1,21 +1,21 @@
-import { bashWord } from '../../core/output/bash-word';
+import { quoteBashWord } from '../../core/output/bash-word';
 import { BashFile } from '../../runbooks/bash-file';
 import { OPERATIONS } from '../../runbooks/codes';
 import type { RunbookHost } from '../../runbooks/host';
 import type { Procedure } from '../../runbooks/procedure';
-import { whileCalm } from '../../runbooks/procedure';
+import { requireNoAlerts } from '../../runbooks/procedure';
 import type { Refusal } from '../../runbooks/refusal';
-import { refusal } from '../../runbooks/refusal';
+import { createRejection } from '../../runbooks/refusal';
 import type { Machine, Step } from '../../runbooks/step';
 import { stepId } from '../../runbooks/step';
 import { backUp, findTools } from '../../runbooks/steps/backup';
 import { unknownHost } from '../../runbooks/steps/lost';
-import { installed, provideMachine } from '../../runbooks/steps/machines';
-import { membersButOneAnswer, removeMember } from '../../runbooks/steps/members';
-import { forgetNode, rightKubectl } from '../../runbooks/steps/nodes';
-import { refusalOfOnlyMaster } from '../../runbooks/steps/rebuild';
-import { masterWorks } from '../../runbooks/steps/works';
-import { listed, text } from '../../runbooks/text';
+import { addHostKeyHint, provideMachine } from '../../runbooks/steps/machines';
+import { checkMembersExceptOne, removeMember } from '../../runbooks/steps/members';
+import { checkKubectlTarget, forgetNode } from '../../runbooks/steps/nodes';
+import { onlyMasterRejection } from '../../runbooks/steps/rebuild';
+import { checkMasterHealth } from '../../runbooks/steps/works';
+import { joinNames, text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
 import { withdraw } from './masters/scale-masters';
 import source from './move-hosts.sh';
@@ -45,32 +45,32 @@ export function moveHosts(cluster: KubeadmRunbookCluster, to: readonly RunbookHo
   const isMaster = ({ host }: Move): boolean => cluster.masterNames.includes(host.name);
   const masters = moves.filter(isMaster);
   const workers = moves.filter((move) => !isMaster(move));
-  const refused = refusalOfMoves(cluster, to, moves) ?? (masters.length > 0 ? refusalOfSingle(cluster) : undefined);
+  const refused = checkMoves(cluster, to, moves) ?? (masters.length > 0 ? checkSingleMaster(cluster) : undefined);
   if (refused !== undefined) return refused;
   const moving = new Set(moves.map(({ host }) => host.name));
   const staying = [...cluster.masters, ...cluster.workers].filter(({ name }) => !moving.has(name));
   return {
     name: 'move-hosts',
     purpose: text('Moves {names} to new machines at other addresses, one at a time.', {
-      names: listed([...masters, ...workers].map(({ host }) => host.name)),
+      names: joinNames([...masters, ...workers].map(({ host }) => host.name)),
     }),
     notFor: text('While a master is lost: `replace-master` comes first, with `--address` and its new address.'),
-    needs: whileCalm(
+    needs: requireNoAlerts(
       text(
         'Subnets for the new machines: `apply.sh` creates them. With three masters, both others must stay up while one moves. Pod data on worker disks is lost.',
       ),
     ),
     opening: BASH.lines('places', {
-      places: moves.map(({ host, to: address }) => `    ${bashWord(host.name)}) echo ${address} ;;`).join('\n'),
+      places: moves.map(({ host, to: address }) => `    ${quoteBashWord(host.name)}) echo ${address} ;;`).join('\n'),
       coming: masters.map(({ to: address }) => address).join(' '),
     }),
     steps: [
-      membersButOneAnswer(cluster),
+      checkMembersExceptOne(cluster),
       findTools(['serving']),
       backUp(cluster),
-      rightKubectl(),
+      checkKubectlTarget(),
       ...masters.flatMap((move) => moveMaster(cluster, move)),
-      ...knowPlaces(staying, moves),
+      ...distributeAddresses(staying, moves),
       ...workers.flatMap((move) => [
         ...takeOutNode(move.host).map((step) => whileThere(step, 'until_no_node')),
         newPlace(move),
@@ -84,7 +84,7 @@ export function moveHosts(cluster: KubeadmRunbookCluster, to: readonly RunbookHo
   };
 }
 
-function refusalOfMoves(
+function checkMoves(
   cluster: KubeadmRunbookCluster,
   to: readonly RunbookHost[],
   moves: readonly Move[],
@@ -92,17 +92,17 @@ function refusalOfMoves(
   const stranger = to.find(({ name }) => cluster.host(name) === undefined);
   if (stranger !== undefined) return unknownHost(cluster, stranger.name);
   if (moves.length === 0) {
-    return refusal(OPERATIONS.nothingToDo, 'the hosts have these addresses already', 'name other addresses');
+    return createRejection(OPERATIONS.nothingToDo, 'the hosts have these addresses already', 'name other addresses');
   }
   const others = [...cluster.masters, ...cluster.workers];
   const clash = moves.find((move) => others.some(({ address }) => address === move.to));
   if (clash === undefined) return undefined;
   const reason = `${clash.host.name} would get the address of another host, ${clash.to}`;
-  return refusal(OPERATIONS.addressInUse, reason, 'give it an address that is free');
+  return createRejection(OPERATIONS.addressInUse, reason, 'give it an address that is free');
 }
 
-function refusalOfSingle(cluster: KubeadmRunbookCluster): Refusal | undefined {
-  return cluster.masters.length === 1 ? refusalOfOnlyMaster(cluster) : undefined;
+function checkSingleMaster(cluster: KubeadmRunbookCluster): Refusal | undefined {
+  return cluster.masters.length === 1 ? onlyMasterRejection(cluster) : undefined;
 }
 
 /** Removes a master from etcd and the cluster, and rejoins it from its new machine. */
@@ -115,7 +115,7 @@ function moveMaster(cluster: KubeadmRunbookCluster, move: Move): readonly Step[]
     whileThere({ ...removal, effects: [...removal.effects, { type: 'give up machine', host: host.name }] }, left),
     forgetNode(host),
     ...newMaster(cluster, host, newPlace(move)),
-    masterWorks(cluster, host, true),
+    checkMasterHealth(cluster, host, true),
   ];
 }
 
@@ -130,11 +130,11 @@ function newPlace({ host, to }: Move): Step {
     'Its old machine and disk are no longer needed. Run `../apply.sh --replace {name}` from the directory of this runbook, or in your deployment pipeline. The new machine has the address {address}. Without Terraform, boot a machine at that address with the Ignition config of this host.',
     { name: host.name, address: to },
   );
-  return provideMachine(host, installed(task));
+  return provideMachine(host, addHostKeyHint(task));
 }
 
 /** Gives the hosts that stay the new addresses. Otherwise their load balancers would lose a master with each move. */
-function knowPlaces(hosts: readonly Machine[], moves: readonly Move[]): readonly Step[] {
+function distributeAddresses(hosts: readonly Machine[], moves: readonly Move[]): readonly Step[] {
   const pattern = (address: string): string => address.replaceAll('.', '\\.');
   const former = moves.map(({ host: { address } }) => `-e ${address}`).join(' ');
   const changes = moves.map(({ host: { address }, to }) => `-e 's/\\b${pattern(address)}\\b/${to}/g'`).join(' ');

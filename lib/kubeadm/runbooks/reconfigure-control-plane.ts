@@ -1,16 +1,16 @@
-import { bashWord } from '../../core/output/bash-word';
+import { quoteBashWord } from '../../core/output/bash-word';
 import { PLAIN_PATH_PATTERN } from '../../core/schema/patterns';
 import { flag, object, optional, required, text as textField } from '../../core/schema/schema';
 import { BashFile } from '../../runbooks/bash-file';
 import type { RunbookHost } from '../../runbooks/host';
 import type { Procedure } from '../../runbooks/procedure';
-import { ONLY_ACCESS, whileCalm } from '../../runbooks/procedure';
+import { ONLY_ACCESS, requireNoAlerts } from '../../runbooks/procedure';
 import type { Step } from '../../runbooks/step';
 import { backUp, findTools } from '../../runbooks/steps/backup';
 import { handOver } from '../../runbooks/steps/leader';
-import { membersAnswer } from '../../runbooks/steps/members';
-import { rightKubectl } from '../../runbooks/steps/nodes';
-import { masterWorks } from '../../runbooks/steps/works';
+import { checkMembers } from '../../runbooks/steps/members';
+import { checkKubectlTarget } from '../../runbooks/steps/nodes';
+import { checkMasterHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
 import source from './reconfigure-control-plane.sh';
@@ -69,23 +69,23 @@ export function reconfigureControlPlane(
     name: 'reconfigure-control-plane',
     purpose: text('Applies new settings to the API server, scheduler and controller manager, one master at a time.'),
     notFor: text('For a new version: `upgrade-kubernetes`. While a master is lost: `replace-master`.'),
-    needs: whileCalm(ONLY_ACCESS),
+    needs: requireNoAlerts(ONLY_ACCESS),
     opening: [
-      `configuration=${bashWord(configuration.trimEnd())}`,
-      ...(auditPolicy === undefined ? [] : [`policy=${bashWord(auditPolicy.content.trimEnd())}`]),
+      `configuration=${quoteBashWord(configuration.trimEnd())}`,
+      ...(auditPolicy === undefined ? [] : [`policy=${quoteBashWord(auditPolicy.content.trimEnd())}`]),
     ].join('\n'),
     variables: auditPolicy === undefined ? [] : ['policy'],
     steps: [
-      membersAnswer(cluster),
+      checkMembers(cluster),
       findTools(['serving']),
       backUp(cluster, 24),
-      rightKubectl(),
+      checkKubectlTarget(),
       keepConfiguration(),
       ...cluster.masters.flatMap((host) => [
-        membersAnswer(cluster, { id: `members-${host.name}`, seconds: 60 }),
+        checkMembers(cluster, { id: `members-${host.name}`, seconds: 60 }),
         applySettings(cluster, host, auditPolicy?.path, patches),
         ...(newCertificates ? [certificateNames(host)] : []),
-        masterWorks(cluster, host),
+        checkMasterHealth(cluster, host),
       ]),
     ],
   };

@@ -2,13 +2,13 @@ import { BashFile } from '../../runbooks/bash-file';
 import { OPERATIONS } from '../../runbooks/codes';
 import type { Procedure } from '../../runbooks/procedure';
 import type { Refusal } from '../../runbooks/refusal';
-import { refusal } from '../../runbooks/refusal';
+import { createRejection } from '../../runbooks/refusal';
 import type { Machine, Step } from '../../runbooks/step';
 import { stepId } from '../../runbooks/step';
 import { unknownHost } from '../../runbooks/steps/lost';
-import { membersAnswer } from '../../runbooks/steps/members';
-import { drain, forgetWorker, rightKubectl } from '../../runbooks/steps/nodes';
-import { listed, text } from '../../runbooks/text';
+import { checkMembers } from '../../runbooks/steps/members';
+import { checkKubectlTarget, drain, forgetWorker } from '../../runbooks/steps/nodes';
+import { joinNames, text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
 import source from './remove-nodes.sh';
 
@@ -22,7 +22,7 @@ const UNLESS_GONE = { unless_gone: BASH.lines('unless_gone') };
  */
 export function removeNodes(cluster: KubeadmRunbookCluster, nodes: readonly string[] | undefined): Procedure | Refusal {
   const known = cluster.workers.map(({ name }) => name);
-  const refused = refusalOfWorkers(cluster, known, nodes);
+  const refused = checkWorkerRemoval(cluster, known, nodes);
   if (refused !== undefined) return refused;
   const machines = (nodes ?? ['$node']).map((name) => ({ name, address: '' }));
   return {
@@ -30,7 +30,7 @@ export function removeNodes(cluster: KubeadmRunbookCluster, nodes: readonly stri
     purpose:
       nodes === undefined
         ? text('Takes a worker out of the cluster.')
-        : text('Takes {names} out of the cluster.', { names: listed(nodes) }),
+        : text('Takes {names} out of the cluster.', { names: joinNames(nodes) }),
     notFor: text(
       'For masters: `scale-masters`. For a machine that never comes back: `kubectl delete node` first, and then this.',
     ),
@@ -39,7 +39,7 @@ export function removeNodes(cluster: KubeadmRunbookCluster, nodes: readonly stri
     ),
     options:
       nodes === undefined ? [{ name: 'node', type: 'host', hosts: known, help: text('the worker to remove') }] : [],
-    steps: [membersAnswer(cluster), rightKubectl(), ...machines.flatMap(takeOutNode)],
+    steps: [checkMembers(cluster), checkKubectlTarget(), ...machines.flatMap(takeOutNode)],
     ...(nodes === undefined ? { cases: known.map((name) => ({ binding: { $node: [name] }, lost: [] })) } : {}),
     afterwards: text(
       'Run `kvorum accept`, and run the program again. If Terraform has made the machine, the next `apply.sh` destroys it, and asks first.',
@@ -47,7 +47,7 @@ export function removeNodes(cluster: KubeadmRunbookCluster, nodes: readonly stri
   };
 }
 
-function refusalOfWorkers(
+function checkWorkerRemoval(
   cluster: KubeadmRunbookCluster,
   known: readonly string[],
   nodes: readonly string[] | undefined,
@@ -55,11 +55,11 @@ function refusalOfWorkers(
   const other = nodes?.find((name) => !known.includes(name));
   if (other !== undefined) {
     return cluster.masterNames.includes(other)
-      ? refusal(OPERATIONS.unknownHost, `${other} is a master, not a worker`, 'remove it with scale-masters')
+      ? createRejection(OPERATIONS.unknownHost, `${other} is a master, not a worker`, 'remove it with scale-masters')
       : unknownHost(cluster, other);
   }
   if (known.length > 0) return undefined;
-  return refusal(OPERATIONS.unknownHost, 'the cluster has no workers with addresses', 'name them in `workers`');
+  return createRejection(OPERATIONS.unknownHost, 'the cluster has no workers with addresses', 'name them in `workers`');
 }
 
 /** Drains a worker, then removes it from the cluster. */

@@ -7,11 +7,11 @@ import { SINCE } from '../../runbooks/script/option';
 import type { Machine, Step } from '../../runbooks/step';
 import { stepId } from '../../runbooks/step';
 import { backUp, findTools } from '../../runbooks/steps/backup';
-import { ownKubeconfig } from '../../runbooks/steps/kubeconfig';
+import { ensureOwnKubeconfig } from '../../runbooks/steps/kubeconfig';
 import { handOver } from '../../runbooks/steps/leader';
-import { membersAnswer } from '../../runbooks/steps/members';
+import { checkMembers } from '../../runbooks/steps/members';
 import { MOVE_COPIES } from '../../runbooks/steps/processes';
-import { masterWorks } from '../../runbooks/steps/works';
+import { checkMasterHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
 import source from './renew-certificates.sh';
@@ -34,15 +34,15 @@ export function renewCertificates(cluster: KubeadmRunbookCluster): Procedure {
       renewOwnKubelets(signKubelet(cluster), cluster.masterNames),
       renewEnded(cluster),
       // Other runbooks need kubectl, such as the one for a lost master, which may have to run next.
-      ownKubeconfig(),
+      ensureOwnKubeconfig(),
       // Members that have new certificates need a moment to find each other.
-      membersAnswer(cluster, { seconds: 120, back: LOST_MASTER }),
+      checkMembers(cluster, { seconds: 120, back: LOST_MASTER }),
       findTools(['serving']),
       backUp(cluster, 24),
       ...cluster.masters.flatMap((host) => [
-        renewOf(cluster, host),
+        renewOnMaster(cluster, host),
         restartPods(cluster, host),
-        masterWorks(cluster, host),
+        checkMasterHealth(cluster, host),
       ]),
     ],
     afterwards: text(
@@ -76,7 +76,7 @@ function renewEnded({ hasEtcd, masterNames }: KubeadmRunbookCluster): Step {
 }
 
 /** Renews a master's certificates. The kubelet renews its own, and no CA is renewed here. */
-function renewOf({ hasEtcd }: KubeadmRunbookCluster, machine: Machine): Step {
+function renewOnMaster({ hasEtcd }: KubeadmRunbookCluster, machine: Machine): Step {
   // Certificates for an external etcd come from its own CA.
   const others = hasEtcd ? '' : ' | */apiserver-etcd-client.crt | */etcd/*.crt';
   return {

@@ -1,7 +1,7 @@
 import { BashFile } from '../../runbooks/bash-file';
 import type { Procedure } from '../../runbooks/procedure';
 import type { Step } from '../../runbooks/step';
-import { masterWorks } from '../../runbooks/steps/works';
+import { checkMasterHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
 import source from './repair-api-server.sh';
@@ -16,7 +16,7 @@ export function repairApiServer(cluster: KubeadmRunbookCluster): Procedure {
     notFor: text('When etcd does not answer: an API server cannot start without it.'),
     needs: text('Access to the master.'),
     options: [{ name: 'master', type: 'master', help: text('the master whose API server does not start') }],
-    steps: [policyRefused(), replaceAuditPolicy(), masterWorks(cluster, { name: '$master', address: '' })],
+    steps: [checkPolicyRejected(), replaceAuditPolicy(), checkMasterHealth(cluster, { name: '$master', address: '' })],
     afterwards: text(
       '{advice} The planned one is in `../hosts/$master/$master.bu`, where the program has made the hosts.',
       {
@@ -30,7 +30,7 @@ export function repairApiServer(cluster: KubeadmRunbookCluster): Procedure {
 }
 
 /** Checks that the API server's log blames the policy. Replacing a good policy with a plain one would log less and fix nothing. */
-function policyRefused(): Step {
+function checkPolicyRejected(): Step {
   return {
     ...BASH.step('policy_refused'),
     id: 'reason',

@@ -46,12 +46,12 @@ export function repairHost(cluster: KubeadmRunbookCluster): Procedure {
     ],
     opening: BASH.lines('show_differences', { copies: COPIES, works, planned_manifests, pods: lines.pods }),
     steps: [
-      putCopiesAway(),
+      moveDuplicatesAway(),
       // Load balancers come first: the other components reach the API through them.
-      ...(cluster.installer === undefined ? BALANCERS.map(putConfigurationBack) : [reinstall()]),
-      ...(hasEtcd ? [putManifestsBack(lines, 'etcd', ['etcd'])] : []),
-      putManifestsBack(lines, 'api-server', ['kube-apiserver'], hasEtcd ? 'etcd' : undefined),
-      putManifestsBack(lines, 'controllers', ['kube-controller-manager', 'kube-scheduler'], 'kube-apiserver'),
+      ...(cluster.installer === undefined ? BALANCERS.map(restoreConfiguration) : [reinstall()]),
+      ...(hasEtcd ? [restoreManifests(lines, 'etcd', ['etcd'])] : []),
+      restoreManifests(lines, 'api-server', ['kube-apiserver'], hasEtcd ? 'etcd' : undefined),
+      restoreManifests(lines, 'controllers', ['kube-controller-manager', 'kube-scheduler'], 'kube-apiserver'),
       hostAnswers(lines),
     ],
   };
@@ -75,7 +75,7 @@ function linesOf(cluster: KubeadmRunbookCluster): Lines {
  * Moves duplicate manifests away. With two manifests for one component, the kubelet uses either, and would use the copy
  * to restart what a runbook has stopped.
  */
-function putCopiesAway(): Step {
+function moveDuplicatesAway(): Step {
   return {
     ...BASH.step('put_copies_away', { copies: COPIES, move_copies: MOVE_COPIES }),
     id: 'copies',
@@ -94,7 +94,7 @@ function putCopiesAway(): Step {
  *
  * @param needs The component that these depend on to respond.
  */
-function putManifestsBack(lines: Lines, id: string, pods: readonly string[], needs?: string): Step {
+function restoreManifests(lines: Lines, id: string, pods: readonly string[], needs?: string): Step {
   const isEtcd = id === 'etcd';
   const values = {
     ...{ ...lines, pods: pods.join(' ') },
@@ -116,7 +116,7 @@ function putManifestsBack(lines: Lines, id: string, pods: readonly string[], nee
 }
 
 /** Restores the load balancer file that the program generated for this host. */
-function putConfigurationBack({ program, name, path }: Balancer): Step {
+function restoreConfiguration({ program, name, path }: Balancer): Step {
   return {
     ...BASH.step('put_configuration_back', { program, name, path }),
     id: program,

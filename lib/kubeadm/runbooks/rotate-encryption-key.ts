@@ -2,14 +2,14 @@ import { integer, object, required } from '../../core/schema/schema';
 import { BashFile } from '../../runbooks/bash-file';
 import { OPERATIONS } from '../../runbooks/codes';
 import type { Procedure } from '../../runbooks/procedure';
-import { whileCalm } from '../../runbooks/procedure';
+import { requireNoAlerts } from '../../runbooks/procedure';
 import type { Refusal } from '../../runbooks/refusal';
-import { refusal } from '../../runbooks/refusal';
+import { createRejection } from '../../runbooks/refusal';
 import type { Step } from '../../runbooks/step';
 import { backUp, findTools } from '../../runbooks/steps/backup';
 import { handOver } from '../../runbooks/steps/leader';
-import { membersAnswer } from '../../runbooks/steps/members';
-import { masterWorks } from '../../runbooks/steps/works';
+import { checkMembers } from '../../runbooks/steps/members';
+import { checkMasterHealth } from '../../runbooks/steps/works';
 import type { RunbookText } from '../../runbooks/text';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
@@ -48,7 +48,7 @@ const STAGES = [
 /** Replaces the key that encrypts Secrets, while the cluster runs. */
 export function rotateEncryptionKey(cluster: KubeadmRunbookCluster, to: number): Procedure | Refusal {
   if (to === cluster.encryptionKeyNumber) {
-    return refusal(OPERATIONS.nothingToDo, 'the cluster has this key already', 'name another number');
+    return createRejection(OPERATIONS.nothingToDo, 'the cluster has this key already', 'name another number');
   }
   const keys = { old: `key${cluster.encryptionKeyNumber}`, new: `key${to}` };
   const [read, write, drop] = STAGES;
@@ -56,7 +56,7 @@ export function rotateEncryptionKey(cluster: KubeadmRunbookCluster, to: number):
     name: 'rotate-encryption-key',
     purpose: text('Re-encrypts all Secrets with a new key and removes the old key from the masters.'),
     notFor: text('While a master is lost: `replace-master`.'),
-    needs: whileCalm(text('A backup of the new key. Each API server restarts three times.')),
+    needs: requireNoAlerts(text('A backup of the new key. Each API server restarts three times.')),
     options: [
       {
         name: 'key',
@@ -70,7 +70,7 @@ export function rotateEncryptionKey(cluster: KubeadmRunbookCluster, to: number):
     variables: ['key'],
     steps: [
       // The previous run may have been interrupted while an API server was restarting.
-      membersAnswer(cluster, { seconds: 120 }),
+      checkMembers(cluster, { seconds: 120 }),
       knownKeys(cluster, keys),
       findTools(['serving']),
       backUp(cluster),
@@ -127,7 +127,7 @@ function useKeys(cluster: KubeadmRunbookCluster, keys: Keys, { id, title, keys: 
         { type: 'use keys', host: host.name, keys: used },
       ],
     },
-    { ...masterWorks(cluster, host), id: `works-${id}-${host.name}` },
+    { ...checkMasterHealth(cluster, host), id: `works-${id}-${host.name}` },
   ]);
 }
 

@@ -3,20 +3,13 @@ import { BashFile } from '../../runbooks/bash-file';
 import { newerReleaseNotice } from '../../runbooks/cluster';
 import type { RunbookHost } from '../../runbooks/host';
 import type { Procedure } from '../../runbooks/procedure';
-import { whileCalm } from '../../runbooks/procedure';
+import { requireNoAlerts } from '../../runbooks/procedure';
 import type { Refusal } from '../../runbooks/refusal';
 import type { Step } from '../../runbooks/step';
 import { handOverTo } from '../../runbooks/steps/leader';
-import { drainForRestart, rightKubectl, uncordon } from '../../runbooks/steps/nodes';
-import {
-  beforeUpgrade,
-  EITHER_VERSION,
-  newPrograms,
-  programsOption,
-  readyForEtcd,
-  versionRefusal,
-} from '../../runbooks/steps/upgrade';
-import { masterWorks } from '../../runbooks/steps/works';
+import { checkKubectlTarget, drainForRestart, uncordon } from '../../runbooks/steps/nodes';
+import { beforeUpgrade, checkEtcdUpgradable, checkUpgradeVersions, EITHER_VERSION, installNewBinaries, programsOption } from '../../runbooks/steps/upgrade';
+import { checkMasterHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
 import { downloadCommands } from './steps/installer-steps';
@@ -41,7 +34,7 @@ export interface NewKubernetes {
 export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: NewKubernetes): Procedure | Refusal {
   const { masters, workers, etcd, hasEtcd, kubernetes: from } = cluster;
   const { version, folder } = kubernetes;
-  const refused = versionRefusal('Kubernetes', from, version);
+  const refused = checkUpgradeVersions('Kubernetes', from, version);
   if (refused !== undefined) return refused;
   const brought = etcdOfKubernetes(version);
   const newEtcd = hasEtcd && brought !== undefined && etcd.compare(brought) < 0 ? brought : undefined;
@@ -52,7 +45,7 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
       ...{ from, version },
     }),
     notFor: text('While a master is lost: `replace-master`. For two minor versions: one at a time.'),
-    needs: whileCalm(
+    needs: requireNoAlerts(
       text(
         'kubeadm and kubelet {version}, and its images in a registry that the hosts can reach. Afterwards every node is uncordoned, including any that you had cordoned.',
         { version },
@@ -67,18 +60,18 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
     ...(hasEtcd ? { opening: EITHER_VERSION } : {}),
     steps: [
       ...beforeUpgrade(cluster),
-      rightKubectl(),
-      ...(newEtcd === undefined ? [] : [readyForEtcd(cluster, newEtcd)]),
-      newKubeadm(cluster, kubernetes),
+      checkKubectlTarget(),
+      ...(newEtcd === undefined ? [] : [checkEtcdUpgradable(cluster, newEtcd)]),
+      installNewKubeadm(cluster, kubernetes),
       ...masters.flatMap((host) => [
         upgradeControlPlane(cluster, host, kubernetes, newEtcd !== undefined),
-        masterWorks(cluster, host),
+        checkMasterHealth(cluster, host),
       ]),
       ...masters.flatMap((host) => [
         drainForUpgrade(host, kubernetes),
         withDownload(cluster, newKubelet(host, kubernetes), 'kubelet'),
         restartKubelet(cluster, host, kubernetes),
-        { ...masterWorks(cluster, host), id: `ready-${host.name}` },
+        { ...checkMasterHealth(cluster, host), id: `ready-${host.name}` },
         uncordon(host),
       ]),
       ...workers.flatMap((host) => [
@@ -92,9 +85,9 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
 }
 
 /** Puts the new kubeadm on all hosts. This changes nothing until it is run. */
-function newKubeadm(cluster: KubeadmRunbookCluster, { version, folder }: NewKubernetes): Step {
+function installNewKubeadm(cluster: KubeadmRunbookCluster, { version, folder }: NewKubernetes): Step {
   const { masters, workers } = cluster;
-  const step = newPrograms({
+  const step = installNewBinaries({
     ...{ id: 'kubeadm', kind: 'new_kubeadm', hosts: [...masters, ...workers].map(({ name }) => name), folder },
     names: ['kubeadm'],
     find: BASH.lines('find_kubeadm'),
@@ -151,7 +144,7 @@ function drainForUpgrade(host: RunbookHost, { version }: NewKubernetes): Step {
 }
 
 function newKubelet({ name }: RunbookHost, { version, folder }: NewKubernetes): Step {
-  return newPrograms({
+  return installNewBinaries({
     ...{ id: `kubelet-program-${name}`, kind: 'new_kubelet', hosts: [name], folder, version: `v${version}` },
     names: ['kubelet'],
     find: BASH.lines('find_kubelet'),

@@ -1,6 +1,6 @@
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import type { Schema } from '../../core/schema/schema';
 import { instance } from '../../core/schema/schema';
 import type { IMachine, IMachinePart } from '../../machine/config/machine';
@@ -16,13 +16,7 @@ import { HOST } from '../host-codes';
 import type { KubernetesVersion } from '../kubernetes/kubernetes-version';
 import { containerdDownloads, containerdUnit, toolDownloads } from './runtime-downloads';
 import { containerdFiles, crioFiles, packagedContainerdFiles, SELECT_CONFIG } from './runtime-files';
-import type {
-  ContainerdOptions,
-  ContainerdReleaseOptions,
-  ContainerRuntimeOptions,
-  CrioOptions,
-  RuntimeSource,
-} from './runtime-options';
+import type { ContainerdOptions, ContainerdReleaseOptions, ContainerRuntimeOptions, CrioOptions, RuntimeSource } from './runtime-options';
 import { CONTAINERD_OPTIONS, CONTAINERD_RELEASE_OPTIONS, CRIO_OPTIONS, RUNTIME_OPTIONS } from './runtime-options';
 
 /** The cluster information that a runtime needs. */
@@ -58,7 +52,7 @@ const MARK = Symbol.for('kvorum/ContainerRuntime');
 export class ContainerRuntime {
   /** CRI-O. */
   public static crio(options: CrioOptions = {}): ContainerRuntime {
-    return new ContainerRuntime({ type: 'crio', options: checkedProps('', CRIO_OPTIONS, options) });
+    return new ContainerRuntime({ type: 'crio', options: checkProps('', CRIO_OPTIONS, options) });
   }
 
   /**
@@ -67,7 +61,7 @@ export class ContainerRuntime {
    * @throws KV6521 for an older one.
    */
   public static containerd(options: ContainerdOptions): ContainerRuntime {
-    const given = checkedProps('', CONTAINERD_OPTIONS, options, ({ version }) => validateVersion('version', version));
+    const given = checkProps('', CONTAINERD_OPTIONS, options, ({ version }) => validateVersion('version', version));
     return new ContainerRuntime({ type: 'containerd', options: given });
   }
 
@@ -79,7 +73,7 @@ export class ContainerRuntime {
    * @throws KV12xx for invalid options.
    */
   public static containerdPackage(options: ContainerRuntimeOptions = {}): ContainerRuntime {
-    return new ContainerRuntime({ type: 'package', options: checkedProps('', RUNTIME_OPTIONS, options) });
+    return new ContainerRuntime({ type: 'package', options: checkProps('', RUNTIME_OPTIONS, options) });
   }
 
   /**
@@ -89,7 +83,7 @@ export class ContainerRuntime {
    * @throws KV12xx for invalid options, KV6521 for a containerd before 1.6.
    */
   public static containerdRelease(options: ContainerdReleaseOptions): ContainerRuntime {
-    const given = checkedProps('', CONTAINERD_RELEASE_OPTIONS, options, ({ containerd }) =>
+    const given = checkProps('', CONTAINERD_RELEASE_OPTIONS, options, ({ containerd }) =>
       validateVersion('containerd.version', containerd.version),
     );
     return new ContainerRuntime({ type: 'release', options: given });

@@ -1,16 +1,10 @@
 import { SecretValue } from '../../core/secrets/secret-value';
-import { certificatesIn, isCertificates } from '../../core/values/certificate';
+import { extractCertificates, isCertificates } from '../../core/values/certificate';
 import { withoutByteOrderMark } from '../../core/values/saved-text';
 import { FileText } from '../../machine/entries/file-text';
 import type { MachineFile, MachineLink } from '../../machine/entries/files';
 import selectConfig from '../installer/select-containerd-config.sh';
-import type {
-  ContainerdOptions,
-  ContainerRuntimeOptions,
-  CrioOptions,
-  RegistryLogin,
-  RegistryMirror,
-} from './runtime-options';
+import type { ContainerdOptions, ContainerRuntimeOptions, CrioOptions, RegistryLogin, RegistryMirror } from './runtime-options';
 
 /** Where Pod networks put their plugins. /usr is read-only on the hosts. */
 export const PLUGINS = '/opt/cni/bin';
@@ -152,7 +146,7 @@ function containerdCa(mirror: string): string {
 }
 
 function caFile(path: string, pem: string): MachineFile {
-  return { path, overwrite: true, contents: certificatesIn(pem).join(''), mode: 0o644 };
+  return { path, overwrite: true, contents: extractCertificates(pem).join(''), mode: 0o644 };
 }
 
 /**

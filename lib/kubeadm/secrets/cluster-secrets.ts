@@ -1,7 +1,7 @@
 import { normalize } from 'node:path/posix';
 
 import { CORE } from '../../core/errors/codes';
-import { problem, refuse } from '../../core/errors/diagnostic';
+import { problem, throwIfProblems } from '../../core/errors/diagnostic';
 import { show, typeName } from '../../core/errors/format';
 import type { Schema } from '../../core/schema/schema';
 import { instance } from '../../core/schema/schema';
@@ -9,14 +9,7 @@ import { SecretValue } from '../../core/secrets/secret-value';
 import { tidyPem } from '../../core/values/saved-text';
 import type { AuthorityFiles } from './files';
 import { AUTHORITIES, BOOTSTRAP_TOKEN, encryptionKeyFile, newerFormat, SERVICE_ACCOUNT, variableOf } from './files';
-import {
-  authorityForm,
-  encryptionKeyForm,
-  keyOfCertificateForm,
-  keyOfPublicKeyForm,
-  publicKeyForm,
-  tokenForm,
-} from './forms';
+import { authorityForm, encryptionKeyForm, keyOfCertificateForm, keyOfPublicKeyForm, publicKeyForm, tokenForm } from './forms';
 
 /** A CA certificate and its key, in PEM format. */
 export interface CertificateAuthority {
@@ -50,12 +43,12 @@ export class ClusterSecrets {
   public static fromDirectory(path: string): ClusterSecrets {
     if (typeof path !== 'string' || path === '' || path.includes('\0')) {
       const more = { given: typeName(path), allowed: 'the path of the folder, for example ~/.kvorum/lab' };
-      refuse('', [problem(CORE.secretName, 'path', 'the path of the folder of secrets is not usable', more)]);
+      throwIfProblems('', [problem(CORE.secretName, 'path', 'the path of the folder of secrets is not usable', more)]);
     }
     // Normalize the path, so that two clusters that share a folder are detected.
     const folder = normalize(`${path}/.`);
     const newer = newerFormat(folder);
-    if (newer !== undefined) refuse('', [problem(CORE.secretUnreadable, 'path', newer, { fix: 'update the library' })]);
+    if (newer !== undefined) throwIfProblems('', [problem(CORE.secretUnreadable, 'path', newer, { fix: 'update the library' })]);
     const fix = (options = ''): string =>
       `run \`kvorum secrets init ${folder}${options}\`, which creates missing files and keeps the others, or name another folder`;
     return new ClusterSecrets(`file:${folder}`, (file, options) =>
@@ -73,7 +66,7 @@ export class ClusterSecrets {
   public static fromEnv(prefix: string): ClusterSecrets {
     if (typeof prefix !== 'string' || !/^[A-Za-z_]\w*$/.test(prefix)) {
       const more = { given: show(prefix), allowed: 'letters, digits and underscore, for example LAB' };
-      refuse('', [problem(CORE.secretName, 'prefix', 'the prefix of the environment variables is not usable', more)]);
+      throwIfProblems('', [problem(CORE.secretName, 'prefix', 'the prefix of the environment variables is not usable', more)]);
     }
     return new ClusterSecrets(`env:${prefix}`, (file) => SecretValue.fromEnv(variableOf(prefix, file)));
   }
@@ -104,11 +97,11 @@ export class ClusterSecrets {
     read: (file: string, optionsOfInit?: string) => SecretValue,
   ) {
     const pem = (file: string): SecretValue => read(file)._tidied(tidyPem);
-    this.kubernetesCa = authority(AUTHORITIES.kubernetesCa, pem);
-    this.frontProxyCa = authority(AUTHORITIES.frontProxyCa, pem);
-    this.etcdCa = authority(AUTHORITIES.etcdCa, pem);
+    this.kubernetesCa = readAuthority(AUTHORITIES.kubernetesCa, pem);
+    this.frontProxyCa = readAuthority(AUTHORITIES.frontProxyCa, pem);
+    this.etcdCa = readAuthority(AUTHORITIES.etcdCa, pem);
     const publicKey = pem(SERVICE_ACCOUNT.publicKey).checked(publicKeyForm);
-    const privateKey = pairedWith(publicKey, pem(SERVICE_ACCOUNT.privateKey), keyOfPublicKeyForm);
+    const privateKey = requireMatchingPair(publicKey, pem(SERVICE_ACCOUNT.privateKey), keyOfPublicKeyForm);
     this.serviceAccount = { publicKey, privateKey };
     this.bootstrapToken = line(read(BOOTSTRAP_TOKEN)).checked(tokenForm);
     this._encryptionKey = (number) =>
@@ -126,13 +119,13 @@ export const CLUSTER_SECRETS: Schema<ClusterSecrets> = instance(
   (value) => ClusterSecrets.isClusterSecrets(value),
 );
 
-function authority(files: AuthorityFiles, read: (file: string) => SecretValue): CertificateAuthority {
+function readAuthority(files: AuthorityFiles, read: (file: string) => SecretValue): CertificateAuthority {
   const certificate = read(files.certificate).checked(authorityForm);
-  return { certificate, key: pairedWith(certificate, read(files.key), keyOfCertificateForm) };
+  return { certificate, key: requireMatchingPair(certificate, read(files.key), keyOfCertificateForm) };
 }
 
 /** Wraps a key so that it is only written if it matches its certificate or public key. */
-function pairedWith(
+function requireMatchingPair(
   owner: SecretValue,
   key: SecretValue,
   form: (key: string, owner: string) => string | undefined,

@@ -11,7 +11,7 @@ const KEY_BYTES = 32;
 
 /** A CA certificate, optionally followed by its parent certificates. */
 export function authorityForm(pem: string): string | undefined {
-  const certificate = certificateOf(pem);
+  const certificate = parseCertificate(pem);
   if (certificate === undefined || certificateProblem(pem) !== undefined) return 'a certificate in PEM form';
   // Every worker gets this file, so it must not contain the key.
   if (pem.includes('PRIVATE KEY')) return 'a certificate without its private key, which has a separate file';
@@ -29,7 +29,7 @@ export function chainForm(pem: string): string | undefined {
 
 /** The private key of a certificate. */
 export function keyOfCertificateForm(key: string, certificate: string): string | undefined {
-  const [privateKey, owner] = [privateKeyOf(key), certificateOf(certificate)];
+  const [privateKey, owner] = [privateKeyOf(key), parseCertificate(certificate)];
   if (privateKey === undefined) return PRIVATE_KEY;
   return owner?.checkPrivateKey(privateKey) === true ? undefined : 'the private key of the certificate next to it';
 }
@@ -66,24 +66,24 @@ export function encryptionKeyForm(key: string): string | undefined {
 const PRIVATE_KEY = 'a private key in PEM form without a passphrase, RSA or ECDSA';
 
 /** Parses the first certificate in a PEM string. */
-export function certificateOf(pem: string): X509Certificate | undefined {
-  return parsed(() => new X509Certificate(pem));
+export function parseCertificate(pem: string): X509Certificate | undefined {
+  return tryParse(() => new X509Certificate(pem));
 }
 
 function privateKeyOf(pem: string): KeyObject | undefined {
-  return usable(parsed(() => createPrivateKey({ key: pem, format: 'pem' })));
+  return keyIfSupported(tryParse(() => createPrivateKey({ key: pem, format: 'pem' })));
 }
 
 function publicKeyOf(pem: string): KeyObject | undefined {
   // Node would also accept a private key and derive its public key.
-  return pem.includes('PRIVATE') ? undefined : usable(parsed(() => createPublicKey({ key: pem, format: 'pem' })));
+  return pem.includes('PRIVATE') ? undefined : keyIfSupported(tryParse(() => createPublicKey({ key: pem, format: 'pem' })));
 }
 
-function usable(key: KeyObject | undefined): KeyObject | undefined {
+function keyIfSupported(key: KeyObject | undefined): KeyObject | undefined {
   return KEY_TYPES.includes(key?.asymmetricKeyType ?? '') ? key : undefined;
 }
 
-function parsed<T>(parse: () => T): T | undefined {
+function tryParse<T>(parse: () => T): T | undefined {
   try {
     return parse();
   } catch {

@@ -31,7 +31,7 @@ export function keyDigests(
         [AUTHORITIES.kubernetesCa.certificate]: ofCertificate(ca),
         [AUTHORITIES.etcdCa.certificate]: ofCertificate(etcd),
         [SERVICE_ACCOUNT.publicKey]: ofPublicKey(sa),
-        [encryptionKeyFile(keyNumber)]: keyed(key, by),
+        [encryptionKeyFile(keyNumber)]: computeHmac(key, by),
       }),
   );
 }
@@ -42,7 +42,7 @@ export function keyDigests(
  * @param known The digests in the lock; undefined for a lock from an earlier release.
  * @param keyNumber The number of the result's `encryptionKey`.
  */
-export function heldAgainst(secrets: ClusterSecrets, known: KeyDigests | undefined, keyNumber = 1): ClusterSecrets {
+export function requireKnownKeys(secrets: ClusterSecrets, known: KeyDigests | undefined, keyNumber = 1): ClusterSecrets {
   const encryptionKey = keyNumber === 1 ? secrets.encryptionKey : secrets._encryptionKey(keyNumber);
   if (known === undefined) return { ...secrets, encryptionKey };
   const { kubernetesCa, etcdCa, serviceAccount } = secrets;
@@ -71,7 +71,7 @@ export function heldAgainst(secrets: ClusterSecrets, known: KeyDigests | undefin
   // key.
   const ofEncryptionKey = (value: string): string | undefined =>
     ofPublicKey(serviceAccount.publicKey._resolve()) === known[SERVICE_ACCOUNT.publicKey]
-      ? keyed(value, serviceAccount.privateKey._resolve())
+      ? computeHmac(value, serviceAccount.privateKey._resolve())
       : undefined;
   const next = keyNumber + 1;
   const rotation = `For a new key, run \`kvorum secrets init --encryption-key ${next}\` and set encryptionKeyNumber: ${next}`;
@@ -107,6 +107,6 @@ function ofCertificate(pem: string): string {
   return digestOf(key, DIGITS);
 }
 
-function keyed(key: string, by: string): string {
+function computeHmac(key: string, by: string): string {
   return createHmac('sha256', by).update(key.trim()).digest('hex').slice(0, DIGITS);
 }

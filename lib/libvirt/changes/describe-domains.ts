@@ -62,7 +62,7 @@ function imageDigest({ sha256, file, url, checksumsUrl }: LibvirtImage): string 
 }
 
 /** The domains with a change that waits for a runbook. */
-export function waitingFor(
+export function waitingDomains(
   runbook: string,
   settings: Settings,
   domains: readonly Domain[],

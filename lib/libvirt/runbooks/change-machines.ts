@@ -1,17 +1,17 @@
-import { bashWord } from '../../core/output/bash-word';
+import { quoteBashWord } from '../../core/output/bash-word';
 import { BashFile } from '../../runbooks/bash-file';
 import type { RunbookCluster } from '../../runbooks/cluster';
 import type { RunbookHost } from '../../runbooks/host';
 import type { Procedure } from '../../runbooks/procedure';
-import { whileCalm } from '../../runbooks/procedure';
+import { requireNoAlerts } from '../../runbooks/procedure';
 import type { Step } from '../../runbooks/step';
 import { stepId } from '../../runbooks/step';
 import { backUp, findTools } from '../../runbooks/steps/backup';
 import { handOver } from '../../runbooks/steps/leader';
-import { membersAnswer } from '../../runbooks/steps/members';
-import { drainForRestart, rightKubectl, uncordon } from '../../runbooks/steps/nodes';
-import { masterWorks } from '../../runbooks/steps/works';
-import { listed, text } from '../../runbooks/text';
+import { checkMembers } from '../../runbooks/steps/members';
+import { checkKubectlTarget, drainForRestart, uncordon } from '../../runbooks/steps/nodes';
+import { checkMasterHealth } from '../../runbooks/steps/works';
+import { joinNames, text } from '../../runbooks/text';
 import source from './change-machines.sh';
 
 const BASH = new BashFile(source);
@@ -39,29 +39,29 @@ export function changeMachines(cluster: RunbookCluster, { hosts, moves, table }:
   return {
     name: 'change-machines',
     purpose: text('Restarts {names} with the memory, cores, disks and hypervisor of the program, one at a time.', {
-      names: listed(hosts),
+      names: joinNames(hosts),
     }),
     notFor: text('While a master is lost: `replace-master`.'),
-    needs: whileCalm(
+    needs: requireNoAlerts(
       text(
         'virsh with access to all hypervisors, and enough free memory and disk space on them. A machine that moves is off while its disks are copied through your machine.',
       ),
     ),
-    opening: BASH.lines('opening', { machines: bashWord(table) }),
+    opening: BASH.lines('opening', { machines: quoteBashWord(table) }),
     steps: [
       resumeChange(),
       // A master may still be booting after an interrupted run.
-      membersAnswer(cluster, { seconds: 300 }),
+      checkMembers(cluster, { seconds: 300 }),
       findTools(['serving']),
       backUp(cluster, 24),
-      ...(workers.length === 0 && moves.size === 0 ? [] : [rightKubectl()]),
+      ...(workers.length === 0 && moves.size === 0 ? [] : [checkKubectlTarget()]),
       ...cluster.masters
         .filter(changes)
-        .flatMap((host) => [changeMaster(cluster, host), masterWorks(cluster, host), ...relabel(host)]),
+        .flatMap((host) => [changeMaster(cluster, host), checkMasterHealth(cluster, host), ...relabel(host)]),
       ...workers.flatMap((host) => [
         drainForRestart(host, 'drain_for_change', UNLESS_CHANGED),
         changeMachine(host),
-        workerIsBack(host),
+        waitForWorker(host),
         ...relabel(host),
         uncordon(host),
       ]),
@@ -110,7 +110,7 @@ function changeMaster(cluster: RunbookCluster, host: RunbookHost): Step {
 }
 
 /** Waits for a worker to come back. A node stays Ready for 40 seconds after its host stops, so the boot is also compared. */
-function workerIsBack(host: RunbookHost): Step {
+function waitForWorker(host: RunbookHost): Step {
   return {
     ...BASH.step('worker_back'),
     id: stepId('works', host),

@@ -1,5 +1,5 @@
 import { withValues } from '../../core/output/bash-source';
-import { bashWord } from '../../core/output/bash-word';
+import { quoteBashWord } from '../../core/output/bash-word';
 import { HELP, requirements } from '../../runbooks/script/beginning';
 import { DOMAIN_SETTINGS } from '../changes/describe-domains';
 import type { Domain } from '../domain';
@@ -32,8 +32,8 @@ export function applyScript(settings: Settings, domains: readonly Domain[]): str
     prefix,
     beginning: `${HELP}\n${requirements(10)}`,
     cluster: [
-      ...Object.entries(variables).map(([name, value]) => `${name}=${bashWord(value)}`),
-      ...reachableHypervisors(settings).map(({ name, uri }) => `add_hypervisor ${name} ${bashWord(uri)}`),
+      ...Object.entries(variables).map(([name, value]) => `${name}=${quoteBashWord(value)}`),
+      ...reachableHypervisors(settings).map(({ name, uri }) => `add_hypervisor ${name} ${quoteBashWord(uri)}`),
       machineTable(settings, domains),
     ].join('\n'),
     functions: [imageFunctions, seedFunctions, volumeFunctions, domainFunctions].join('\n').trimEnd(),
@@ -46,7 +46,7 @@ export function machineTable(settings: Settings, domains: readonly Domain[]): st
     const sizes = disks.map(({ serial, size = 0 }) => `${serial}:${size}`);
     return ['add_host', host, role, address, mac, hypervisor, memory, cores, ...sizes].join(' ');
   });
-  return [`settings=${bashWord(DOMAIN_SETTINGS.map((key) => `${key}:${settings[key]}`).join(' '))}`, ...rows].join(
+  return [`settings=${quoteBashWord(DOMAIN_SETTINGS.map((key) => `${key}:${settings[key]}`).join(' '))}`, ...rows].join(
     '\n',
   );
 }

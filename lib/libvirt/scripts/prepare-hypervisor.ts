@@ -1,5 +1,5 @@
 import { withValues } from '../../core/output/bash-source';
-import { bashWord } from '../../core/output/bash-word';
+import { quoteBashWord } from '../../core/output/bash-word';
 import { Cidr } from '../../core/values/ip';
 import type { InterfaceNetwork } from '../../machine/parts/network/interface-network';
 import { NetworkDevice } from '../../machine/parts/network/network-device';
@@ -16,7 +16,7 @@ const SERVICES = [
 ] as const;
 
 /** Renders `prepare-hypervisor.sh`, which sets up a hypervisor's daemon, pool and bridge. */
-export function hypervisorScript(settings: Settings): string {
+export function renderHypervisorScript(settings: Settings): string {
   const { prefix, pool, bridge, gateway, domainType } = settings;
   const hypervisors = reachableHypervisors(settings);
   const names = hypervisors.map(({ name }) => name).join(' ');
@@ -34,7 +34,7 @@ export function hypervisorScript(settings: Settings): string {
     names,
     beginning: requirements(10),
     cluster: Object.entries(variables)
-      .map(([name, value]) => `${name}=${bashWord(value)}`)
+      .map(([name, value]) => `${name}=${quoteBashWord(value)}`)
       .join('\n'),
     bridge_files: hypervisors.flatMap((hypervisor) => bridgeCases(hypervisor, settings)).join('\n'),
   });
@@ -64,7 +64,7 @@ function bridgeCases(hypervisor: Hypervisor, { bridge, subnet, gateway, dns }: S
   };
   return SERVICES.flatMap(({ service, filesOf, mode }) => [
     `    '${hypervisor.name} ${service}')`,
-    ...filesOf(network).map(({ path, contents }) => `      plan_file ${path} ${mode} ${bashWord(contents.trimEnd())}`),
+    ...filesOf(network).map(({ path, contents }) => `      plan_file ${path} ${mode} ${quoteBashWord(contents.trimEnd())}`),
     '      ;;',
   ]);
 }

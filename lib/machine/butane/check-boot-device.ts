@@ -1,7 +1,7 @@
 import type { CheckContext } from '../ignition/check-context';
 import type { Dialect } from '../schema/versions';
 import type { ConfigObject } from '../value';
-import { isEmptyValue, isTrue, objectOf, objectsOf, textOf, textsOf } from '../value';
+import { isEmptyValue, isTrue, objectOf, objectsOf, stringValueOf, textsOf } from '../value';
 import * as rules from './rules';
 
 const PLAIN = new Set(['aarch64', 'ppc64le', 'x86_64']);
@@ -12,8 +12,8 @@ const DISKS: Readonly<Record<string, RegExp>> = {
 };
 
 /** Checks the boot device. */
-export function bootDevice(boot: ConfigObject, context: CheckContext, { minor }: Dialect): void {
-  const layout = textOf(boot, 'layout');
+export function checkBootDevice(boot: ConfigObject, context: CheckContext, { minor }: Dialect): void {
+  const layout = stringValueOf(boot, 'layout');
   const luks = objectOf(boot, 'luks');
   const mirrored = textsOf(objectOf(boot, 'mirror'), 'devices').length;
   const knowsS390 = minor >= 6;
@@ -22,7 +22,7 @@ export function bootDevice(boot: ConfigObject, context: CheckContext, { minor }:
   }
   if (layout !== undefined && !PLAIN.has(layout)) {
     if (!knowsS390) context.add(rules.UNKNOWN_LAYOUT_OLD, ['layout']);
-    else checkLayout(layout, textOf(luks, 'device') ?? '', context);
+    else checkLayout(layout, stringValueOf(luks, 'device') ?? '', context);
   }
   if (layout?.startsWith('s390x') === true && knowsS390 && mirrored > 0) {
     context.add(rules.MIRROR_UNSUPPORTED, ['layout']);
@@ -45,7 +45,7 @@ function checkLayout(layout: string, device: string, context: CheckContext): voi
 }
 
 /** Checks the disks of a mirror. */
-export function bootDeviceMirror(mirror: ConfigObject, context: CheckContext): void {
+export function checkBootDeviceMirror(mirror: ConfigObject, context: CheckContext): void {
   if (textsOf(mirror, 'devices').length === 1) context.add(rules.TOO_FEW_MIRRORS, ['devices']);
 }
 
@@ -59,8 +59,8 @@ export function hasLuksMethod(luks: ConfigObject): boolean {
 }
 
 /** Checks the encryption of the boot device. */
-export function bootDeviceLuks(luks: ConfigObject, context: CheckContext, { minor }: Dialect): void {
-  if (minor < 7 || (textOf(luks, 'device') ?? '') === '') return;
+export function checkBootDeviceLuks(luks: ConfigObject, context: CheckContext, { minor }: Dialect): void {
+  if (minor < 7 || (stringValueOf(luks, 'device') ?? '') === '') return;
   // No field has this name, so the finding gets the position of `luks`.
   if (!hasLuksMethod(luks) && !isEmptyValue(luks)) context.add(rules.NO_LUKS_METHOD, ['luks']);
 }

@@ -6,7 +6,7 @@ import type { Path } from '../report/path';
 import type { ReportRule } from '../report/rule';
 import type { Dialect } from '../schema/versions';
 import type { ConfigObject, Value } from '../value';
-import { isEmptyValue, isTrue, numberOf, objectOf, objectsOf, textOf, textsOf } from '../value';
+import { isEmptyValue, isTrue, numberOf, objectOf, objectsOf, stringValueOf, textsOf } from '../value';
 import * as boot from './check-boot-device';
 import * as rules from './rules';
 
@@ -39,7 +39,7 @@ const unitText: Check = (object, context) => {
 };
 
 const quadlet: Check = (object, context, dialect) => {
-  const name = textOf(object, 'name') ?? '';
+  const name = stringValueOf(object, 'name') ?? '';
   if (!isQuadletName(name)) return context.add(rules.QUADLET_EXTENSION, ['name']);
   if (templateOfQuadlet(name) === undefined) return unitText(object, context, dialect);
   for (const field of ['contents', 'contents_local']) {
@@ -49,8 +49,8 @@ const quadlet: Check = (object, context, dialect) => {
 
 const filesystem: Check = (object, context) => {
   if (!isTrue(object, 'with_mount_unit')) return;
-  const format = textOf(object, 'format') ?? '';
-  const hasPath = (textOf(object, 'path') ?? '') !== '';
+  const format = stringValueOf(object, 'format') ?? '';
+  const hasPath = (stringValueOf(object, 'path') ?? '') !== '';
   // Specs without swap support check the path and the format separately.
   const isApart = context.spec < 3;
   if (isApart && !hasPath) context.add(rules.MOUNT_WITHOUT_PATH, ['path']);
@@ -59,12 +59,12 @@ const filesystem: Check = (object, context) => {
 };
 
 const tree: Check = (object, context) => {
-  if ((textOf(object, 'local') ?? '') === '') context.add(rules.TREE_WITHOUT_LOCAL);
+  if ((stringValueOf(object, 'local') ?? '') === '') context.add(rules.TREE_WITHOUT_LOCAL);
 };
 
 const grubUser: Check = (object, context) => {
-  if ((textOf(object, 'name') ?? '') === '') context.add(rules.GRUB_NAME, ['name']);
-  if ((textOf(object, 'password_hash') ?? '') === '') context.add(rules.GRUB_PASSWORD, ['password_hash']);
+  if ((stringValueOf(object, 'name') ?? '') === '') context.add(rules.GRUB_NAME, ['name']);
+  if ((stringValueOf(object, 'password_hash') ?? '') === '') context.add(rules.GRUB_PASSWORD, ['password_hash']);
 };
 
 /** Checks the Fedora CoreOS requirements for a whole config, since 1.6.0. */
@@ -73,7 +73,7 @@ const config: Check = (root, context, { variant, minor }) => {
   const storage = objectOf(root, 'storage');
   const mirrors = new Set(textsOf(objectOf(objectOf(root, 'boot_device'), 'mirror'), 'devices'));
   objectsOf(storage, 'disks').forEach((disk, i) => {
-    const device = textOf(disk, 'device') ?? '';
+    const device = stringValueOf(disk, 'device') ?? '';
     if (device === BOOT_DISK || isTrue(disk, 'wipe_table') || mirrors.has(device)) return;
     objectsOf(disk, 'partitions').forEach((partition, j) => {
       if ((numberOf(partition, 'number') ?? 0) !== 0 || partition.label === undefined) return;
@@ -81,7 +81,7 @@ const config: Check = (root, context, { variant, minor }) => {
     });
   });
   objectsOf(storage, 'filesystems').forEach((entry, i) => {
-    const path = textOf(entry, 'path');
+    const path = stringValueOf(entry, 'path');
     if (path === undefined || MOUNTABLE.test(path) || !isTrue(entry, 'with_mount_unit')) return;
     context.add(rules.MOUNT_ELSEWHERE, ['storage', 'filesystems', i, 'path']);
   });
@@ -100,9 +100,9 @@ const CHECKS = new Map<string, Check>(
     Filesystem: filesystem,
     Tree: tree,
     GrubUser: grubUser,
-    BootDevice: boot.bootDevice,
-    BootDeviceLuks: boot.bootDeviceLuks,
-    BootDeviceMirror: boot.bootDeviceMirror,
+    BootDevice: boot.checkBootDevice,
+    BootDeviceLuks: boot.checkBootDeviceLuks,
+    BootDeviceMirror: boot.checkBootDeviceMirror,
   }),
 );
 
@@ -158,7 +158,7 @@ export function checkPartitions(root: ConfigObject, { variant, minor }: Dialect,
     const partitions = objectsOf(disk, 'partitions');
     let floating: number | undefined;
     partitions.forEach((partition, j) => {
-      const label = textOf(partition, 'label');
+      const label = stringValueOf(partition, 'label');
       if (label === undefined) return;
       const at = ['storage', 'disks', i, 'partitions', j];
       if (label === 'root' && minor >= 3) {

@@ -8,27 +8,27 @@ import { ScalarPlaces } from '../report/scalar-places';
 import { childOf, offsetOf } from '../report/source-map';
 import { rootStruct } from '../schema/dialect-struct';
 import type { Spec } from '../schema/versions';
-import { ignitionDialect, specText } from '../schema/versions';
+import { formatSpec, ignitionDialect } from '../schema/versions';
 import { parseSemver } from '../syntax/semver';
-import { bytesOfText } from '../text-bytes';
+import { encodeText } from '../text-bytes';
 import type { RawNode } from '../../yaml/node';
 import type { ConfigObject } from '../value';
-import { objectOf, textOf } from '../value';
+import { objectOf, stringValueOf } from '../value';
 import { BAD_CHILD, CHILD_JSON, CHILD_VERSION } from './rules';
 import type { ButaneSource } from './source';
 
 const KEY_RULES = new Set([UNUSED_KEY, TREE_MISMATCH]);
 
 /** Returns the check for a resource at the context's current path that is itself a config for Ignition to merge. */
-export function childLook(source: ButaneSource, context: CheckContext, compat: boolean): (child: ConfigObject) => void {
+export function childConfigCheck(source: ButaneSource, context: CheckContext, compat: boolean): (child: ConfigObject) => void {
   return (child) => {
     const [first, second] = context.path;
     if (first !== 'ignition' || second !== 'config') return;
-    const inline = textOf(child, 'inline');
+    const inline = stringValueOf(child, 'inline');
     if (inline === undefined || child.local !== undefined || child.source !== undefined) return;
     const path = [...context.path];
-    const found = foundIn(inline, path, context.spec, compat);
-    const places = compat || found.length === 0 ? undefined : placesOf(source, [...path, 'inline'], inline);
+    const found = checkChildConfig(inline, path, context.spec, compat);
+    const places = compat || found.length === 0 ? undefined : mapPositions(source, [...path, 'inline'], inline);
     for (const { inner, ...its } of found) {
       const offset = inner === undefined ? undefined : places?.placeOf(inner);
       context.found.push(offset === undefined ? its : { ...its, offset });
@@ -42,8 +42,8 @@ interface FoundInside extends FoundInText {
   readonly inner?: number;
 }
 
-function foundIn(text: string, path: Path, spec: Spec, compat: boolean): readonly FoundInside[] {
-  const document = readDocument(bytesOfText(text));
+function checkChildConfig(text: string, path: Path, spec: Spec, compat: boolean): readonly FoundInside[] {
+  const document = readDocument(encodeText(text));
   const struct = rootStruct(ignitionDialect(spec));
   const read = document.problem === undefined ? readConfig(document, struct) : undefined;
   const problem = document.problem ?? read?.problem;
@@ -55,8 +55,8 @@ function foundIn(text: string, path: Path, spec: Spec, compat: boolean): readonl
       { rule: BAD_CHILD, path: whole, message: BAD_CHILD.message },
     ];
   }
-  const version = parseSemver(textOf(objectOf(read.config, 'ignition'), 'version') ?? '');
-  if (version !== undefined && version !== specText(spec)) {
+  const version = parseSemver(stringValueOf(objectOf(read.config, 'ignition'), 'version') ?? '');
+  if (version !== undefined && version !== formatSpec(spec)) {
     const inner = offsetOf(document.root, ['ignition', 'version']);
     return [{ rule: CHILD_VERSION, path: [...path, 'version'], message: CHILD_VERSION.message, inner }];
   }
@@ -74,7 +74,7 @@ function foundIn(text: string, path: Path, spec: Spec, compat: boolean): readonl
 }
 
 /** Maps positions in an inline config to the enclosing text; undefined if no scalar at the path has that exact value. */
-function placesOf({ root, text, isTyped }: ButaneSource, path: Path, inline: string): ScalarPlaces | undefined {
+function mapPositions({ root, text, isTyped }: ButaneSource, path: Path, inline: string): ScalarPlaces | undefined {
   if (isTyped) return undefined;
   let node: RawNode | undefined = root;
   for (const step of path) node = node === undefined ? undefined : childOf(node, step);

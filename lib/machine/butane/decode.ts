@@ -126,7 +126,7 @@ export class Decoder {
   }
 
   private hasRepeatedKey(children: readonly RawNode[]): boolean {
-    if (!repeats(children)) return false;
+    if (!hasRepeatedKeys(children)) return false;
     const seen = new Map<string, number[]>();
     for (let i = 0; i < children.length; i += 2) {
       const key = keyOf(children[i]!);
@@ -228,21 +228,21 @@ export class Decoder {
   }
 
   private refuse(node: RawNode, go: string): void {
-    const message = `cannot unmarshal ${described(node)} into ${go}`;
+    const message = `cannot unmarshal ${describeNode(node)} into ${go}`;
     this.errors.push({ message, offset: node.start, isRepeatedKey: false });
   }
 }
 
-function described(node: RawNode): string {
+function describeNode(node: RawNode): string {
   if (node.type === 'alias') return '';
   const tag = node.type === 'scalar' ? tagOf(node) : shortTag(node.tag);
   if (tag === '' || tag === '!') return node.type === 'list' ? '!!seq' : '!!map';
   if (tag === '!!seq' || tag === '!!map') return tag;
-  return `${tag} \`${node.type === 'scalar' ? shortened(node.value) : ''}\``;
+  return `${tag} \`${node.type === 'scalar' ? truncate(node.value) : ''}\``;
 }
 
 /** Keeps a string of up to ten bytes, and truncates a longer one to its first seven. */
-function shortened(text: string): string {
+function truncate(text: string): string {
   const bytes = Buffer.from(text);
   return bytes.length > 10 ? `${bytes.subarray(0, 7).toString('utf8')}...` : text;
 }
@@ -250,7 +250,7 @@ function shortened(text: string): string {
 // Most objects have at most this many keys, and for those a loop is faster than a set.
 const FEW_CHILDREN = 16;
 
-function repeats(children: readonly RawNode[]): boolean {
+function hasRepeatedKeys(children: readonly RawNode[]): boolean {
   if (children.length > FEW_CHILDREN) {
     const keys = new Set<string>();
     for (let i = 0; i < children.length; i += 2) keys.add(keyOf(children[i]!));

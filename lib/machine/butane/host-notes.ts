@@ -5,7 +5,7 @@ import type { ReportRule } from '../report/rule';
 import type { Dialect } from '../schema/versions';
 import { isExperimental } from '../schema/versions';
 import type { ConfigObject } from '../value';
-import { isEmptyValue, objectOf, objectsOf, textOf } from '../value';
+import { isEmptyValue, objectOf, objectsOf, stringValueOf } from '../value';
 import { hasLuksMethod } from './check-boot-device';
 import { note } from './notes';
 
@@ -39,7 +39,7 @@ const EXPERIMENTAL = note(
 const OEM = /^\/usr\/share\/oem(?:\/|$)/;
 
 /** Returns notes about settings that Butane accepts but the host ignores. */
-export function notesOnHost(config: ConfigObject, dialect: Dialect): readonly FoundInText[] {
+export function findHostNotes(config: ConfigObject, dialect: Dialect): readonly FoundInText[] {
   const { variant, minor } = dialect;
   const found: FoundInText[] = [];
   const say = (rule: ReportRule, path: Path, message = rule.message): void => {
@@ -57,7 +57,7 @@ export function notesOnHost(config: ConfigObject, dialect: Dialect): readonly Fo
   if (variant === 'flatcar') {
     for (const kind of ['files', 'directories', 'links', 'filesystems']) {
       objectsOf(objectOf(config, 'storage'), kind).forEach((entry, i) => {
-        if (OEM.test(textOf(entry, 'path') ?? '')) say(OLD_OEM_PATH, ['storage', kind, i, 'path']);
+        if (OEM.test(stringValueOf(entry, 'path') ?? '')) say(OLD_OEM_PATH, ['storage', kind, i, 'path']);
       });
     }
   }
@@ -66,8 +66,8 @@ export function notesOnHost(config: ConfigObject, dialect: Dialect): readonly Fo
 
 /** The name that a mount unit must have, if its actual name differs. */
 function mountName(unit: ConfigObject): string | undefined {
-  const [, name, type] = /^(.*)(\.(?:auto)?mount)$/s.exec(textOf(unit, 'name') ?? '') ?? [];
-  const where = /^[ \t]*Where[ \t]*=(.*)$/m.exec(textOf(unit, 'contents') ?? '')?.[1]?.trim();
+  const [, name, type] = /^(.*)(\.(?:auto)?mount)$/s.exec(stringValueOf(unit, 'name') ?? '') ?? [];
+  const where = /^[ \t]*Where[ \t]*=(.*)$/m.exec(stringValueOf(unit, 'contents') ?? '')?.[1]?.trim();
   // Specifiers are only known on the host.
   if (name === undefined || where === undefined || !where.startsWith('/') || where.includes('%')) return undefined;
   const right = escapePath(where);

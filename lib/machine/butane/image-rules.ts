@@ -1,13 +1,13 @@
 import type { Path } from '../report/path';
 import type { FoundInText } from '../report/report-of';
-import { rulesOf } from '../report/rule';
+import { defineRules } from '../report/rule';
 import type { ImageIgnition } from '../schema/ignition-release';
 import { newestDialect } from '../schema/ignition-release';
 import type { Dialect, Spec } from '../schema/versions';
-import { SPECS, specText } from '../schema/versions';
-import { textOfBytes } from '../text-bytes';
+import { formatSpec, SPECS } from '../schema/versions';
+import { decodeBytes } from '../text-bytes';
 
-export const UNREAD_BY_IMAGE = rulesOf('Ignition: an unsupported spec version fails the boot')(
+export const UNREAD_BY_IMAGE = defineRules('Ignition: an unsupported spec version fails the boot')(
   'KV5190',
   'error',
   'the Ignition of the image does not read the config',
@@ -21,19 +21,19 @@ export function dialectProblem(image: ImageIgnition, { variant, version, spec }:
   const newest = newestDialect(variant, (its) => image.reads(its))?.version;
   const would =
     newest === undefined ? `no version of ${variant} would do` : `the newest version that would do is ${newest}`;
-  const message = `${image.toString()} does not read the spec ${specText(spec)} of ${variant} ${version}; ${would}`;
+  const message = `${image.toString()} does not read the spec ${formatSpec(spec)} of ${variant} ${version}; ${would}`;
   return { rule: UNREAD_BY_IMAGE, path: ['version'], message };
 }
 
 /** Reports a merged config that the image does not support. The image parses each merged config separately. */
 export function childProblem(image: ImageIgnition, contents: string | Uint8Array, path: Path): FoundInText | undefined {
-  const version = versionOf(typeof contents === 'string' ? contents : textOfBytes(contents));
-  const spec = SPECS.find((its: Spec) => specText(its) === version);
+  const version = versionOf(typeof contents === 'string' ? contents : decodeBytes(contents));
+  const spec = SPECS.find((its: Spec) => formatSpec(its) === version);
   if (spec === undefined || image.reads(spec)) return undefined;
   const newest = SPECS.filter((its) => image.reads(its))
-    .map(specText)
+    .map(formatSpec)
     .at(-1);
-  const message = `${image.toString()} does not read the spec ${specText(spec)}; the newest one that it reads is ${newest}`;
+  const message = `${image.toString()} does not read the spec ${formatSpec(spec)}; the newest one that it reads is ${newest}`;
   return { rule: UNREAD_BY_IMAGE, path, message };
 }
 

@@ -2,7 +2,7 @@ import { readFileSync, realpathSync, statSync } from 'node:fs';
 import { join, resolve, sep } from 'node:path';
 
 import type { ReportRule } from '../report/rule';
-import { bytesOfText } from '../text-bytes';
+import { encodeText } from '../text-bytes';
 import { CANNOT_READ, ESCAPES, LINK_ESCAPES, NO_FILES_DIR } from './rules';
 
 /** A local file could not be read. */
@@ -64,9 +64,9 @@ export class LocalFiles {
     this.checkLinks(path, 'open');
     try {
       // Reading a pipe would block, and a device might be endless.
-      const stats = statSync(nameOf(path));
+      const stats = statSync(toSystemPath(path));
       if (!stats.isFile() && !stats.isDirectory()) throw new LocalFileError(CANNOT_READ, `open ${path}: not a file`);
-      return readFileSync(nameOf(path));
+      return readFileSync(toSystemPath(path));
     } catch (e) {
       if (e instanceof LocalFileError) throw e;
       const isDirectory = (e as NodeJS.ErrnoException).code === 'EISDIR';
@@ -84,7 +84,7 @@ export class LocalFiles {
     if (this.followsLinks) return;
     let real: string;
     try {
-      real = realpathSync.native(nameOf(path), { encoding: 'latin1' });
+      real = realpathSync.native(toSystemPath(path), { encoding: 'latin1' });
     } catch (e) {
       throw systemProblem(call, path, e);
     }
@@ -101,7 +101,7 @@ export class LocalFiles {
   public realPath(local: string): string {
     const path = this.pathOf(local);
     try {
-      return realpathSync(nameOf(path));
+      return realpathSync(toSystemPath(path));
     } catch (e) {
       throw systemProblem('open', path, e);
     }
@@ -127,6 +127,6 @@ function isInside(path: string, folder: string): boolean {
 }
 
 /** Converts a path to the form for system calls. It need not be valid UTF-8. */
-function nameOf(path: string): string | Buffer {
-  return /\p{Cs}/u.test(path) ? bytesOfText(path) : path;
+function toSystemPath(path: string): string | Buffer {
+  return /\p{Cs}/u.test(path) ? encodeText(path) : path;
 }

@@ -1,9 +1,9 @@
 import type { FoundInText } from '../report/report-of';
 import type { ReportRule } from '../report/rule';
-import { rulesOf } from '../report/rule';
+import { defineRules } from '../report/rule';
 import type { ButaneSource } from './source';
 
-const rule = rulesOf('the library: Butane does not report it');
+const rule = defineRules('the library: Butane does not report it');
 
 /** Defines a rule that is specific to this library. */
 export const note = (code: string, message: string, explanation: string, fix: string): ReportRule => ({
@@ -61,7 +61,7 @@ export const CHILD_AT_ITSELF = note(
 export const OF_CHILDREN = [NO_CHILD, CHILD_AS_IT_IS, IN_BUTANE_CHILD, IN_IGNITION_CHILD, CHILD_AT_ITSELF];
 
 /** Finds problems in a source that Butane does not detect. */
-export function notesOn({ rest, cut }: ButaneSource): readonly FoundInText[] {
+export function findNotes({ rest, cut }: ButaneSource): readonly FoundInText[] {
   const notes: FoundInText[] = cut.map((offset) => ({
     rule: CUT_NUMBER,
     path: [],

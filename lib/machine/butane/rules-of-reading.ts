@@ -1,6 +1,6 @@
-import { rulesOf } from '../report/rule';
+import { defineRules } from '../report/rule';
 
-const rule = rulesOf('Butane, the reading of its YAML');
+const rule = defineRules('Butane, the reading of its YAML');
 
 export const BAD_YAML = rule(
   'KV5180',

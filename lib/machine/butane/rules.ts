@@ -1,6 +1,6 @@
-import { rulesOf } from '../report/rule';
+import { defineRules } from '../report/rule';
 
-const rule = rulesOf('Butane, its rules on the source');
+const rule = defineRules('Butane, its rules on the source');
 
 // Contents
 
@@ -82,7 +82,7 @@ export const NODE_EXISTS = rule(
   'remove the file from the tree, or the entry from the config',
 );
 
-export const LINK_ESCAPES = rulesOf('the library: Butane follows such links')(
+export const LINK_ESCAPES = defineRules('the library: Butane follows such links')(
   'KV5217',
   'error',
   'a link leads outside the files directory',

@@ -1,5 +1,5 @@
 import type { RawScalar } from '../../yaml/node';
-import { textOfBytes } from '../text-bytes';
+import { decodeBytes } from '../text-bytes';
 
 /** The value of a scalar as Go reads it, and its tag in messages. */
 export interface Resolved {
@@ -84,13 +84,13 @@ function resolvePlain(tag: string, text: string): Resolved {
 }
 
 function resolveNumber(tag: string, text: string, hint: number): Resolved | undefined {
-  if (hint === 0x2e) return FLOAT.test(text) ? finite(text) : undefined;
+  if (hint === 0x2e) return FLOAT.test(text) ? parseFinite(text) : undefined;
   if ((tag === '' || tag === '!!timestamp') && isTimestamp(text)) return { tag: '!!timestamp', value: text };
   const plain = text.includes('_') ? text.replaceAll('_', '') : text;
-  return wholeNumber(plain) ?? (FLOAT.test(plain) ? finite(plain) : undefined) ?? oldNumber(plain);
+  return wholeNumber(plain) ?? (FLOAT.test(plain) ? parseFinite(plain) : undefined) ?? oldNumber(plain);
 }
 
-function finite(text: string): Resolved | undefined {
+function parseFinite(text: string): Resolved | undefined {
   const value = Number(text);
   return Number.isFinite(value) ? float(value) : undefined;
 }
@@ -138,7 +138,7 @@ function fromBase64(text: string): string {
   if (!/^(?:[A-Za-z0-9+/]{4})*(?:[A-Za-z0-9+/]{2}==|[A-Za-z0-9+/]{3}=)?$/.test(digits)) {
     throw new ScalarError('!!binary value contains invalid base64 data');
   }
-  return textOfBytes(Buffer.from(digits, 'base64'));
+  return decodeBytes(Buffer.from(digits, 'base64'));
 }
 
 const YES = new Set(['y', 'Y', 'yes', 'Yes', 'YES', 'on', 'On', 'ON']);

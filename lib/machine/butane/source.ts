@@ -5,7 +5,7 @@ import type { RawNode } from '../../yaml/node';
 import { RawMap } from '../../yaml/node';
 import { parseYaml } from '../../yaml/parser';
 import type { Path } from '../report/path';
-import { pathText } from '../report/path';
+import { formatPath } from '../report/path';
 import type { FoundInText } from '../report/report-of';
 import type { ReportRule } from '../report/rule';
 import type { DialectStruct } from '../schema/dialect-struct';
@@ -14,7 +14,7 @@ import type { Dialect } from '../schema/versions';
 import { dialectOf, fcosInsteadOf, KNOWN_VERSIONS } from '../schema/versions';
 import { parseSemver } from '../syntax/semver';
 import type { ConfigObject } from '../value';
-import { textOf } from '../value';
+import { stringValueOf } from '../value';
 import { DecodeError, Decoder } from './decode';
 import * as rules from './rules-of-reading';
 import { readTyped } from './typed-source';
@@ -66,7 +66,7 @@ const REMOVED =
 export function readSource(input: string | Uint8Array | object): ButaneSource {
   if (typeof input === 'string' || input instanceof Uint8Array) return readText(input);
   const { root, pathAt, found } = readTyped(input);
-  const reader = new SourceReader(root, '', (number) => pathText(pathAt(number)), pathAt);
+  const reader = new SourceReader(root, '', (number) => formatPath(pathAt(number)), pathAt);
   if (found.length > 0) throw new UnreadableError('the config holds what no config holds', found, '');
   return { ...reader.read(), given: '', isTyped: true, rest: undefined };
 }
@@ -105,9 +105,9 @@ class SourceReader {
   }
 
   private dialect(common: ConfigObject): Dialect {
-    const variant = textOf(common, 'variant') ?? '';
+    const variant = stringValueOf(common, 'variant') ?? '';
     if (variant === '') return this.fail(rules.NO_VARIANT, [], rules.NO_VARIANT.message);
-    const version = parseSemver(textOf(common, 'version') ?? '');
+    const version = parseSemver(stringValueOf(common, 'version') ?? '');
     if (version === undefined) return this.fail(rules.BAD_VERSION, ['version'], rules.BAD_VERSION.message);
     const dialect = dialectOf(variant, version);
     if (dialect !== undefined) return dialect;

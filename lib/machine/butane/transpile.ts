@@ -1,5 +1,5 @@
 import { CORE } from '../../core/errors/codes';
-import { problem, refuse } from '../../core/errors/diagnostic';
+import { problem, throwIfProblems } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
 import { decodeAsItIs } from '../../yaml/bytes';
 import { check } from '../ignition/check';
@@ -13,27 +13,27 @@ import type { DialectStruct } from '../schema/dialect-struct';
 import { rootStruct } from '../schema/dialect-struct';
 import { ImageIgnition } from '../schema/ignition-release';
 import type { Dialect } from '../schema/versions';
-import { specText } from '../schema/versions';
+import { formatSpec } from '../schema/versions';
 import type { ConfigObject } from '../value';
 import { checkPartitions, checkSource, checkVariant } from './check';
-import { childLook } from './child-configs';
+import { childConfigCheck } from './child-configs';
 import { addBootDevice } from './desugar/boot-device';
 import { translateContents } from './desugar/contents';
 import { addGrub } from './desugar/grub';
 import { addMountUnits } from './desugar/mount-units';
 import { addQuadlets } from './desugar/quadlets';
 import { addTrees } from './desugar/trees';
-import { notesOnHost } from './host-notes';
+import { findHostNotes } from './host-notes';
 import { dialectProblem } from './image-rules';
 import { LocalChildren } from './local-children';
 import { LocalFiles } from './local-files';
-import { notesOn } from './notes';
+import { findNotes } from './notes';
 import { Origins } from './origins';
 import type { ButaneSource } from './source';
 import { readSource, UnreadableError } from './source';
 import type { Translation } from './translation';
 import { Transpiled } from './transpiled';
-import { refuseUnknownFields } from './typed-fields';
+import { rejectUnknownFields } from './typed-fields';
 
 /** Options of `Butane.transpile`. */
 export interface TranspileOptions {
@@ -107,7 +107,7 @@ function imageOf(ignition: string | undefined): ImageIgnition | undefined {
   if (ignition === undefined) return undefined;
   const image = typeof ignition === 'string' ? ImageIgnition.of(ignition) : undefined;
   const more = { given: show(ignition), allowed: ImageIgnition.form };
-  refuse('', image === undefined ? [problem(CORE.wrongFormat, 'ignition', 'the value is not a version', more)] : []);
+  throwIfProblems('', image === undefined ? [problem(CORE.wrongFormat, 'ignition', 'the value is not a version', more)] : []);
   return image;
 }
 
@@ -142,12 +142,12 @@ class Transpilation {
   public run(): Transpiled {
     const { context, source, struct, dialect } = this;
     // Collect the notes before translation changes the config.
-    if (!this.compat && !source.isTyped) this.notes = [...notesOn(source), ...notesOnHost(source.config, dialect)];
+    if (!this.compat && !source.isTyped) this.notes = [...findNotes(source), ...findHostNotes(source.config, dialect)];
     const unread = this.image && dialectProblem(this.image, dialect);
     if (unread !== undefined) context.found.push(unread);
     if (source.isOdd) checkUnusedKeys(source.config, struct, source.root, 'name', context);
-    if (source.isTyped) refuseUnknownFields(source, context);
-    checkSource(source.config, struct, dialect, context, childLook(source, context, this.compat));
+    if (source.isTyped) rejectUnknownFields(source, context);
+    checkSource(source.config, struct, dialect, context, childConfigCheck(source, context, this.compat));
     if (this.hasErrors()) return this.result(BAD_SOURCE, undefined);
     const translation: Translation = {
       dialect,
@@ -185,7 +185,7 @@ class Transpilation {
     checkPartitions(root, translation.dialect, context);
     this.locateInSource(before, root, translation);
     root = addGrub(root, translation);
-    root.ignition = { ...(root.ignition as ConfigObject | undefined), version: specText(translation.dialect.spec) };
+    root.ignition = { ...(root.ignition as ConfigObject | undefined), version: formatSpec(translation.dialect.spec) };
     translation.origins.setField(root.ignition, 'version', ['version']);
     return root;
   }

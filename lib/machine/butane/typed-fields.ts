@@ -10,13 +10,13 @@ import { NEWER_FIELD, UNKNOWN_FIELD } from './rules-of-reading';
 import type { ButaneSource } from './source';
 
 /** Rejects unknown fields and fractional numbers, which are errors in a typed config. */
-export function refuseUnknownFields({ dialect }: ButaneSource, context: CheckContext): void {
+export function rejectUnknownFields({ dialect }: ButaneSource, context: CheckContext): void {
   context.found.forEach((found, i) => {
-    if (found.rule === UNUSED_KEY) context.found[i] = refusal(found, dialect);
+    if (found.rule === UNUSED_KEY) context.found[i] = unknownFieldProblem(found, dialect);
   });
 }
 
-function refusal({ path }: FoundInText, dialect: Dialect): FoundInText {
+function unknownFieldProblem({ path }: FoundInText, dialect: Dialect): FoundInText {
   const name = String(path[path.length - 1]);
   const newer = newerDialectWith(path, dialect);
   const { variant, version } = dialect;

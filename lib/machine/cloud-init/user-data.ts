@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import { toYaml } from '../../core/output/yaml';
-import { holdsPlaceholder } from '../../core/secrets/secret-value';
+import { hasPlaceholder } from '../../core/secrets/secret-value';
 import type { ButaneConfig, ButaneUser } from '../butane/config';
 import { INSTALLER } from '../codes/installer';
 import type { MachineConfig } from '../config/machine-config';
@@ -45,7 +45,7 @@ function loginUsers({ passwd }: ButaneConfig): readonly ButaneUser[] {
 
 function sudoFiles({ storage }: ButaneConfig): readonly { readonly path: string; readonly content: string }[] {
   return (storage?.files ?? []).flatMap(({ path, contents: { inline } = {} }) =>
-    path.startsWith('/etc/sudoers.d/') && inline !== undefined && !holdsPlaceholder(inline)
+    path.startsWith('/etc/sudoers.d/') && inline !== undefined && !hasPlaceholder(inline)
       ? [{ path, content: inline }]
       : [],
   );

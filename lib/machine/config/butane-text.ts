@@ -1,5 +1,5 @@
-import { escaped, INVISIBLE } from '../../core/errors/printable';
-import { documentText } from '../../core/output/yaml';
+import { escapeChar, INVISIBLE } from '../../core/errors/printable';
+import { serializeDocument } from '../../core/output/yaml';
 import { isPlain } from '../../core/schema/check-schema';
 import type { ButaneConfig } from '../butane/config';
 
@@ -37,14 +37,14 @@ const MODES = ['mode', 'file_mode', 'dir_mode'];
  * @param config The config.
  * @param comment A line at the top.
  */
-export function butaneText(config: ButaneConfig, comment: string): string {
+export function renderButane(config: ButaneConfig, comment: string): string {
   const flat = JSON.stringify(config);
   // The YAML writer does not support octal numbers, and writes a whole document as JSON if a single string needs it.
   // Such values are written as unique markers, which are replaced afterwards.
   let mark = 'mark-';
   while (flat.includes(mark)) mark += '-';
   const marker = new Marker(mark);
-  const text = documentText(marker.marked(config));
+  const text = serializeDocument(marker.marked(config));
   return `# ${comment}\n${marker.written(text)}`;
 }
 
@@ -96,5 +96,5 @@ class Marker {
  * written as they are.
  */
 function quotedText(text: string): string {
-  return JSON.stringify(text).replace(UNPRINTABLE, escaped);
+  return JSON.stringify(text).replace(UNPRINTABLE, escapeChar);
 }

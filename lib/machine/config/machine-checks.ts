@@ -10,12 +10,12 @@ import type { EntryKind } from '../entries/entry';
 import { partsOf } from '../entries/path-space';
 import type { MachineOutput, Shown } from './machine-output';
 import type { Found } from './place-checks';
-import { placeFindings } from './place-checks';
+import { checkPlaces } from './place-checks';
 import type { MachinePlatform } from './platform';
 import { PLATFORM_LIMITS, sizeFor } from './platform';
 
 /** Checks a machine's config as a whole, after all parts have been added. */
-export function configFindings(
+export function checkMachineConfig(
   scope: IConstruct,
   entries: MachineEntries,
   output: MachineOutput,
@@ -29,7 +29,7 @@ export function configFindings(
     ...(pointer === undefined ? [] : pointerFindings(output.shownPointer())),
     ...userFindings(entries),
     ...ownerFindings(entries),
-    ...placeFindings(entries),
+    ...checkPlaces(entries),
     ...sizeFindings(own ?? '', platform),
   ];
   return found.map(([type, details]) => ({ type, scope, details }));
@@ -42,8 +42,8 @@ export function configFindings(
 function transpilerFindings(configs: readonly Shown[], flat: () => Shown): readonly Found[] {
   const layers = configs.slice(0, -1);
   const isFatal = ({ transpiled }: Shown): boolean => transpiled.report.isFatal;
-  const found = (layers.some(isFatal) ? layers : configs).flatMap(reported);
-  return layers.length === 0 || configs.some(isFatal) ? found : [...found, ...fresh(reported(flat()), found)];
+  const found = (layers.some(isFatal) ? layers : configs).flatMap(collectReportProblems);
+  return layers.length === 0 || configs.some(isFatal) ? found : [...found, ...excludeKnown(collectReportProblems(flat()), found)];
 }
 
 /** The pointer config is rejected if the specification does not support the URL scheme yet. */
@@ -54,24 +54,24 @@ function pointerFindings({ report }: Transpiled): readonly Found[] {
 }
 
 /** The findings that are not in `others`. Paths are ignored, because they refer to different configs. */
-function fresh(findings: readonly Found[], others: readonly Found[]): readonly Found[] {
+function excludeKnown(findings: readonly Found[], others: readonly Found[]): readonly Found[] {
   const idOf = ([{ code }, { message }]: Found): string => `${code} ${message}`;
   const known = new Set(others.map(idOf));
   return findings.filter((finding) => !known.has(idOf(finding)));
 }
 
-function reported({ entries, transpiled }: Shown): readonly Found[] {
+function collectReportProblems({ entries, transpiled }: Shown): readonly Found[] {
   return transpiled.report.entries
     .filter(({ level }) => level !== 'note')
     .map(({ type, message, path }): Found => {
-      const place = placeOf(entries, path);
+      const place = describeSubject(entries, path);
       const property = path === '' ? {} : { property: path };
       return [type, { message: place === undefined ? message : `${place}: ${message}`, ...property }];
     });
 }
 
 /** Describes the subject of a report entry in terms of the user's program, because report paths refer to the generated config. */
-function placeOf(entries: MachineEntries, path: string): string | undefined {
+function describeSubject(entries: MachineEntries, path: string): string | undefined {
   const [, kind = '', index = ''] = /^\$\.(?:storage|systemd|passwd)\.(\w+)\.(\d+)/.exec(path) ?? [];
   const entry = entries.ofKind(kind as EntryKind)[Number(index)];
   return entry === undefined || index === '' ? undefined : `${entry.key} of the part ${partsOf(entry)}`;

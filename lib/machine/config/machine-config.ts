@@ -3,14 +3,14 @@ import { Construct } from 'constructs';
 import { pathOf } from '../../core/construct-path';
 import { CORE } from '../../core/errors/codes';
 import type { Diagnostic } from '../../core/errors/diagnostic';
-import { problem, refuse } from '../../core/errors/diagnostic';
+import { problem, throwIfProblems } from '../../core/errors/diagnostic';
 import type { FindingDetails } from '../../core/errors/error';
 import { KvorumError, raise } from '../../core/errors/error';
 import type { Finding } from '../../core/errors/finding';
 import type { FindingType } from '../../core/errors/finding-type';
 import { Findings } from '../../core/errors/findings';
 import { FileContent, OutputFile } from '../../core/output/output-file';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import type { SecretValue } from '../../core/secrets/secret-value';
 import type { SystemdDropIn, SystemdUnit } from '../../systemd/unit';
 import type { ButaneConfig } from '../butane/config';
@@ -26,15 +26,15 @@ import type { MachineLuks, MachineRaid } from '../entries/volumes';
 import { validateForInstaller } from '../installer/validate';
 import { LastTranspiled } from './last-transpiled';
 import type { IMachine, IMachinePart, MachineButane, MachineHostsEntry, MachineKernelArguments } from './machine';
-import { configFindings } from './machine-checks';
+import { checkMachineConfig } from './machine-checks';
 import type { MachineConfigProps } from './machine-config-props';
-import { validateIgnitionOnly, MACHINE_CONFIG_PROPS } from './machine-config-props';
+import { MACHINE_CONFIG_PROPS, validateIgnitionOnly } from './machine-config-props';
 import type { MachineOs } from './machine-os';
 import { MachineOutput } from './machine-output';
 import { PartCollection } from './part-collection';
 import type { PlatformLimit } from './platform';
 import { PLATFORM_LIMITS } from './platform';
-import { virtualAddressFindings } from './virtual-addresses';
+import { checkVirtualAddresses } from './virtual-addresses';
 
 export type { MachineConfigProps } from './machine-config-props';
 
@@ -67,15 +67,15 @@ export class MachineConfig extends Construct implements IMachine {
    */
   public constructor(scope: Construct, id: string, props: MachineConfigProps) {
     const path = pathOf(scope, id);
-    const given = checkedProps(path, MACHINE_CONFIG_PROPS, props, ({ pointer }) =>
+    const given = checkProps(path, MACHINE_CONFIG_PROPS, props, ({ pointer }) =>
       pointer === undefined ? [] : validateUrl('pointer', pointer),
     );
     const host = given.host ?? id;
     if (!NODE_NAME_PATTERN.pattern.test(host)) {
       const more = { given: host, allowed: NODE_NAME_PATTERN.form, fix: 'give `host`' };
-      refuse(path, [problem(CORE.wrongFormat, 'id', 'the id is not a host name', more)]);
+      throwIfProblems(path, [problem(CORE.wrongFormat, 'id', 'the id is not a host name', more)]);
     }
-    refuse(path, validateIgnitionOnly(given));
+    throwIfProblems(path, validateIgnitionOnly(given));
     // A rejected construct must not be added to the tree.
     const collection = new PartCollection(path, given.os, host);
     const findings = (given.parts ?? []).flatMap((part) => collection.add(part));
@@ -106,8 +106,8 @@ export class MachineConfig extends Construct implements IMachine {
     }
     Findings.of(this).addCheck(() => [
       ...this.staleText(),
-      ...virtualAddressFindings(this, collection.entries),
-      ...configFindings(this, collection.entries, this.output(), given.platform, given.pointer),
+      ...checkVirtualAddresses(this, collection.entries),
+      ...checkMachineConfig(this, collection.entries, this.output(), given.platform, given.pointer),
     ]);
     this.report(findings);
     for (const name of collection.parts) this.addLayer(name);

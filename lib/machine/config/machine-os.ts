@@ -1,21 +1,21 @@
 import { CORE } from '../../core/errors/codes';
 import type { Diagnostic } from '../../core/errors/diagnostic';
-import { problem, refuse } from '../../core/errors/diagnostic';
+import { problem, throwIfProblems } from '../../core/errors/diagnostic';
 import { KvorumError, raise } from '../../core/errors/error';
 import { hasMark } from '../../core/mark';
 import type { TextPattern } from '../../core/schema/patterns';
 import { USER_NAME_PATTERN } from '../../core/schema/patterns';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { object, oneOf, optional, required, text } from '../../core/schema/schema';
 import type { FcosVersion, FlatcarVersion } from '../butane/config';
 import { MACHINE } from '../codes/machine';
 import type { Path } from '../report/path';
 import { ignitionFor, isAtLeast, newestDialect } from '../schema/ignition-release';
 import type { Dialect } from '../schema/versions';
-import { DIALECTS, dialectOf, specText } from '../schema/versions';
+import { dialectOf, DIALECTS, formatSpec } from '../schema/versions';
 import type { ImageContents } from './image-contents';
 import { ALT_CONTENTS, FEDORA_COREOS_CONTENTS, flatcarContents, IMAGE_CONTENTS } from './image-contents';
-import { whyTooNew } from './specs';
+import { explainTooNew } from './specs';
 
 /** The service that configures the network. */
 export type NetworkService = 'systemd-networkd' | 'NetworkManager';
@@ -186,7 +186,7 @@ export class MachineOs {
    * @param options Without `ignition` and `butane`, fcos 1.3.0 (Ignition 2.7.0 and later).
    */
   public static altContainer(options: FcosImageOptions = {}): MachineOs {
-    const given = checkedProps('', FCOS_OPTIONS, options);
+    const given = checkProps('', FCOS_OPTIONS, options);
     const { ignition, butane = ignition === undefined ? ALT_SPEC : undefined } = given;
     return new MachineOs('ALT Container OS', dialectFor('fcos', ignition, butane), {
       ...{ network: 'systemd-networkd', time: 'systemd-timesyncd', adminGroup: 'wheel', images: 'podman' },
@@ -201,7 +201,7 @@ export class MachineOs {
    * @param options `ignition` or `butane` is required.
    */
   public static fedoraCoreOs(options: FcosImageOptions): MachineOs {
-    const given = checkedProps('', FCOS_OPTIONS, options);
+    const given = checkProps('', FCOS_OPTIONS, options);
     return new MachineOs('Fedora CoreOS', dialectFor('fcos', given.ignition, given.butane), {
       ...{ network: 'NetworkManager', time: 'chrony', adminGroup: 'wheel', images: 'podman' },
       ...given,
@@ -215,7 +215,7 @@ export class MachineOs {
    * @param options `release`, `ignition` or `butane` is required.
    */
   public static flatcar(options: FlatcarImageOptions): MachineOs {
-    const given = checkedProps('', FLATCAR_OPTIONS, options, validateFlatcar);
+    const given = checkProps('', FLATCAR_OPTIONS, options, validateFlatcar);
     const { release, ignition = release === undefined ? undefined : IGNITION_OF_FIRST_FLATCAR } = given;
     return new MachineOs('Flatcar', dialectFor('flatcar', ignition, given.butane), {
       ...{ network: 'systemd-networkd', time: 'systemd-timesyncd', adminGroup: 'sudo', images: 'containerd' },
@@ -230,7 +230,7 @@ export class MachineOs {
    * @throws KV12xx for another release.
    */
   public static debian(options: DebianOptions): MachineOs {
-    return MachineOs.withInstaller('Debian', checkedProps('', DEBIAN_OPTIONS, options));
+    return MachineOs.withInstaller('Debian', checkProps('', DEBIAN_OPTIONS, options));
   }
 
   /**
@@ -239,7 +239,7 @@ export class MachineOs {
    * @throws KV12xx for a release before 24.04.
    */
   public static ubuntu(options: UbuntuOptions): MachineOs {
-    return MachineOs.withInstaller('Ubuntu', checkedProps('', UBUNTU_OPTIONS, options));
+    return MachineOs.withInstaller('Ubuntu', checkProps('', UBUNTU_OPTIONS, options));
   }
 
   private static withInstaller(name: string, { release, contains = {} }: UbuntuOptions): MachineOs {
@@ -283,7 +283,7 @@ export class MachineOs {
     this.dialect = dialect;
     this.variant = dialect.variant as 'fcos' | 'flatcar';
     this.butane = dialect.version as FcosVersion;
-    this.ignitionSpec = specText(dialect.spec);
+    this.ignitionSpec = formatSpec(dialect.spec);
     this.network = traits.network;
     this.time = traits.time ?? 'systemd-timesyncd';
     this.adminGroup = traits.adminGroup ?? 'wheel';
@@ -304,7 +304,7 @@ export class MachineOs {
    * @internal
    */
   public _fieldProblem(property: string, path: Path): Diagnostic | undefined {
-    const message = whyTooNew(this.dialect, path);
+    const message = explainTooNew(this.dialect, path);
     return message === undefined
       ? undefined
       : problem(MACHINE.fieldTooNew, property, message, { given: this.toString() });
@@ -318,13 +318,13 @@ function dialectFor(variant: 'fcos' | 'flatcar', ignition: string | undefined, b
     const first = DIALECTS.find((dialect) => dialect.variant === variant);
     const message = `Ignition ${ignition} does not read any specification of ${variant}`;
     const allowed = first && `${ignitionFor(first)} and later`;
-    refuse('', [problem(MACHINE.specTooNew, 'ignition', message, { ...(allowed !== undefined && { allowed }) })]);
+    throwIfProblems('', [problem(MACHINE.specTooNew, 'ignition', message, { ...(allowed !== undefined && { allowed }) })]);
   }
   const named = butane === undefined ? undefined : dialectOf(variant, butane);
   if (named !== undefined && ignition !== undefined && !isAtLeast(ignition, ignitionFor(named))) {
     const message = `${variant} ${butane} needs Ignition ${ignitionFor(named)}`;
     const given = `Ignition ${ignition}`;
-    refuse('', [problem(MACHINE.specTooNew, 'butane', message, { given, allowed: `${newest?.version} and older` })]);
+    throwIfProblems('', [problem(MACHINE.specTooNew, 'butane', message, { given, allowed: `${newest?.version} and older` })]);
   }
   const dialect = named ?? newest;
   if (dialect !== undefined) return dialect;

@@ -1,14 +1,14 @@
 import { createHash } from 'node:crypto';
 
-import { holdsPlaceholder, SecretValue } from '../../core/secrets/secret-value';
+import { hasPlaceholder, SecretValue } from '../../core/secrets/secret-value';
 import type { ButaneConfig } from '../butane/config';
 import type { Transpiled } from '../butane/transpiled';
 import type { Reveal } from '../entries/content';
 import type { MachineEntries } from '../entries/entries';
-import { configOf } from '../entries/entries-config';
+import { buildConfig } from '../entries/entries-config';
 import { withoutMountPoints } from '../installer/disks';
 import { renderInstaller } from '../installer/installer-script';
-import { butaneText } from './butane-text';
+import { renderButane } from './butane-text';
 import type { LastTranspiled } from './last-transpiled';
 import type { MachineOs } from './machine-os';
 import type { PlatformLimit } from './platform';
@@ -59,8 +59,8 @@ export class MachineOutput {
     const { os, entries, layers } = this.source;
     const merge = layers.map(({ name }) => ({ local: `${name}.ign` }));
     return withSecrets(
-      (reveal) => configOf(entries, os, reveal, merge),
-      (config) => butaneText(config, this.comment()),
+      (reveal) => buildConfig(entries, os, reveal, merge),
+      (config) => renderButane(config, this.comment()),
     );
   }
 
@@ -77,7 +77,7 @@ export class MachineOutput {
   public installer(): string | SecretValue {
     const { os, entries } = this.source;
     return withSecrets(
-      (reveal) => configOf(entries, os, reveal),
+      (reveal) => buildConfig(entries, os, reveal),
       (config) => renderInstaller(withoutMountPoints(config), this.comment()),
     );
   }
@@ -85,15 +85,15 @@ export class MachineOutput {
   /** The Butane text of a layer. */
   public layerButane({ name, entries }: Layer): string | SecretValue {
     return withSecrets(
-      (reveal) => configOf(entries, this.source.os, reveal),
-      (config) => butaneText(config, this.comment(name)),
+      (reveal) => buildConfig(entries, this.source.os, reveal),
+      (config) => renderButane(config, this.comment(name)),
     );
   }
 
   /** The Ignition text of a layer. */
   public layerIgnition(layer: Layer): string | SecretValue {
     return withSecrets(
-      (reveal) => configOf(layer.entries, this.source.os, reveal),
+      (reveal) => buildConfig(layer.entries, this.source.os, reveal),
       (config, isShown) => this.ignitionText(config, isShown, layerName(layer)),
     );
   }
@@ -102,7 +102,7 @@ export class MachineOutput {
   public pointerButane(): string | SecretValue {
     return withSecrets(
       (reveal, isShown) => this.config(reveal, isShown),
-      (config, isShown) => butaneText(this.pointerTo(config, isShown), this.comment('pointer')),
+      (config, isShown) => renderButane(this.pointerTo(config, isShown), this.comment('pointer')),
     );
   }
 
@@ -126,7 +126,7 @@ export class MachineOutput {
     const shown = ({ placeholder }: SecretValue): string => placeholder;
     return [
       ...layers.map((layer) => {
-        const config = configOf(layer.entries, os, shown);
+        const config = buildConfig(layer.entries, os, shown);
         return { entries: layer.entries, transpiled: transpiled.of(layerName(layer), config) };
       }),
       { entries, transpiled: transpiled.of(WHOLE, this.shownConfig()) },
@@ -135,7 +135,7 @@ export class MachineOutput {
 
   /** Like `shown`, but with all entries in one config, regardless of `form`. */
   public shownFlat(entries: MachineEntries): Shown {
-    const config = configOf(entries, this.source.os, ({ placeholder }) => placeholder);
+    const config = buildConfig(entries, this.source.os, ({ placeholder }) => placeholder);
     return { entries, transpiled: this.source.transpiled.of(FLAT, config) };
   }
 
@@ -158,9 +158,9 @@ export class MachineOutput {
   private config(reveal: Reveal, isShown: boolean): ButaneConfig {
     const { os, entries, layers } = this.source;
     const merge = layers.map((layer) => ({
-      inline: this.ignitionText(configOf(layer.entries, os, reveal), isShown, layerName(layer)),
+      inline: this.ignitionText(buildConfig(layer.entries, os, reveal), isShown, layerName(layer)),
     }));
-    return configOf(entries, os, reveal, merge);
+    return buildConfig(entries, os, reveal, merge);
   }
 
   /**
@@ -210,9 +210,9 @@ function withSecrets(
   }, true);
   if (secrets.length === 0) return write(config, true);
   return SecretValue.combine(secrets, (values) => {
-    if (values.every((value, i) => value === secrets[i]?.placeholder)) return shown(write(config, true), values);
+    if (values.every((value, i) => value === secrets[i]?.placeholder)) return unescapePlaceholders(write(config, true), values);
     let next = 0;
-    return shown(
+    return unescapePlaceholders(
       write(
         make(() => values[next++] ?? '', false),
         false,
@@ -223,8 +223,8 @@ function withSecrets(
 }
 
 /** Unescapes placeholders. In JSON and in data URLs they are escaped, which makes them hard to tell from other text. */
-function shown(text: string, values: readonly string[]): string {
-  return values.filter(holdsPlaceholder).reduce((result, value) => {
+function unescapePlaceholders(text: string, values: readonly string[]): string {
+  return values.filter(hasPlaceholder).reduce((result, value) => {
     // The placeholder of a whole file has line breaks and quotes, and ends up inside a JSON string.
     const readable = JSON.stringify(value).slice(1, -1);
     const inJson = readable.replace(/</g, '\\u003c').replace(/>/g, '\\u003e');

@@ -1,7 +1,7 @@
 import { isDeepStrictEqual } from 'node:util';
 
 import type { ButaneConfig, ButaneFile } from '../butane/config';
-import { textJson } from '../ignition/write';
+import { encodeJsonString } from '../ignition/write';
 import { encodeDataUrl } from '../syntax/data-url';
 
 /**
@@ -20,7 +20,7 @@ export function withOtherContents(json: string, before: ButaneConfig, after: But
   let read = json.indexOf('"storage":{');
   let result = json.slice(0, read);
   for (const [i, file] of old.entries()) {
-    const [text, other] = [textOf(file), textOf(fresh[i])];
+    const [text, other] = [inlineText(file), inlineText(fresh[i])];
     if (text === undefined || other === undefined || text === other) continue;
     const source = sourceJson(text);
     const at = json.indexOf(source, read);
@@ -37,17 +37,17 @@ function hasNoBase64(json: string): boolean {
 }
 
 function sourceJson(text: string): string {
-  return `"source":${textJson(encodeDataUrl(text, { compress: 'never' }).source)}`;
+  return `"source":${encodeJsonString(encodeDataUrl(text, { compress: 'never' }).source)}`;
 }
 
-function textOf(file: ButaneFile | undefined): string | undefined {
+function inlineText(file: ButaneFile | undefined): string | undefined {
   const contents = file?.contents;
   return contents !== undefined && 'inline' in contents ? contents.inline : undefined;
 }
 
 function withoutTexts(config: ButaneConfig, files: readonly ButaneFile[]): unknown {
   const rest = files.map((file) =>
-    textOf(file) === undefined ? file : { ...file, contents: { ...file.contents, inline: '' } },
+    inlineText(file) === undefined ? file : { ...file, contents: { ...file.contents, inline: '' } },
   );
   return { ...config, storage: { ...config.storage, files: rest } };
 }

@@ -1,5 +1,5 @@
 import type { Diagnostic } from '../../core/errors/diagnostic';
-import { problem, refuse } from '../../core/errors/diagnostic';
+import { problem, throwIfProblems } from '../../core/errors/diagnostic';
 import { joinErrors, KvorumError, raise } from '../../core/errors/error';
 import { typeName } from '../../core/errors/format';
 import { LABEL_PATTERN } from '../../core/schema/patterns';
@@ -39,11 +39,11 @@ export class PartCollection {
     const { name, bind } = (part ?? {}) as Partial<IMachinePart>;
     if (typeof bind !== 'function' || typeof name !== 'string' || !LABEL_PATTERN.pattern.test(name)) {
       const more = { given: typeName(part), allowed: `an object with bind and a name: ${LABEL_PATTERN.form}` };
-      refuse(this.path, [problem(MACHINE.badPart, 'part', 'the value is not a part', more)]);
+      throwIfProblems(this.path, [problem(MACHINE.badPart, 'part', 'the value is not a part', more)]);
       return [];
     }
     if (this.names.includes(name)) {
-      refuse(this.path, [
+      throwIfProblems(this.path, [
         problem(MACHINE.partName, 'part.name', 'a part with this name has already been added', { given: name }),
       ]);
     }
@@ -71,7 +71,7 @@ export class PartCollection {
   }
 
   private take({ entries, findings }: PartRecorder): readonly Diagnostic[] {
-    refuse(this.path, this.entries.add(entries));
+    throwIfProblems(this.path, this.entries.add(entries));
     return findings;
   }
 }

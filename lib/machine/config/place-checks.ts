@@ -17,7 +17,7 @@ const MOUNT = '.mount';
 const VOLATILE = ['/dev', '/proc', '/run', '/sys'];
 
 /** Reports files that a mount hides, and directories that their owner cannot write to. */
-export function placeFindings(entries: MachineEntries): readonly Found[] {
+export function checkPlaces(entries: MachineEntries): readonly Found[] {
   const nodes = NODES.flatMap((kind) => entries.ofKind(kind));
   return [...hiddenFindings(nodes, entries), ...homeFindings(nodes, entries)];
 }

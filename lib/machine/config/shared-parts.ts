@@ -53,7 +53,7 @@ const marked = new WeakSet<IMachinePart>();
  * Marks a part as adding the same entries to every machine of an operating system. It is then bound only once, however
  * many hosts use it.
  */
-export function sameOnAllHosts<T extends IMachinePart>(part: T): T {
+export function markSameOnAllHosts<T extends IMachinePart>(part: T): T {
   marked.add(part);
   return part;
 }

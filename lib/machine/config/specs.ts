@@ -8,7 +8,7 @@ import { DIALECTS } from '../schema/versions';
  * Explains why a Butane version lacks a field that another version has. Undefined if it has the field, or if no version
  * of any variant does.
  */
-export function whyTooNew(dialect: Dialect, path: Path): string | undefined {
+export function explainTooNew(dialect: Dialect, path: Path): string | undefined {
   if (hasField(dialect, path)) return undefined;
   const newer = newerDialectWith(path, dialect);
   if (newer !== undefined) return `it was added in ${newer.variant} ${newer.version} (Ignition ${ignitionFor(newer)})`;

@@ -20,7 +20,7 @@ export function claimVirtualAddress(machine: IMachine, address: string): void {
 }
 
 /** Reports services of a machine that could not start while another machine holds their address. */
-export function virtualAddressFindings(scope: IConstruct, entries: MachineEntries): readonly Finding[] {
+export function checkVirtualAddresses(scope: IConstruct, entries: MachineEntries): readonly Finding[] {
   const settings = entries.ofKind('settings');
   if (settings.some(({ key, value }) => key === NONLOCAL_BIND && value.value === '1')) return [];
   return settings

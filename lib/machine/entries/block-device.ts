@@ -1,6 +1,6 @@
 import { CORE } from '../../core/errors/codes';
 import type { Diagnostic } from '../../core/errors/diagnostic';
-import { problem, refuse } from '../../core/errors/diagnostic';
+import { problem, throwIfProblems } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
 import { hasMark } from '../../core/mark';
 import { PATH_PATTERN } from './patterns';
@@ -14,38 +14,38 @@ const BLOCK_DEVICE = Symbol.for('kvorum/BlockDevice');
 export class BlockDevice {
   /** A device by the name derived from its driver and serial number, for example `virtio-data`. */
   public static byId(id: string): BlockDevice {
-    return named('by-id', id);
+    return deviceByName('by-id', id);
   }
 
   /** A device by its location: controller, slot, port. */
   public static byPath(path: string): BlockDevice {
-    return named('by-path', path);
+    return deviceByName('by-path', path);
   }
 
   /** A partition by its label. */
   public static byPartLabel(label: string): BlockDevice {
-    return named('by-partlabel', label);
+    return deviceByName('by-partlabel', label);
   }
 
   /** A partition by its UUID. */
   public static byPartUuid(uuid: string): BlockDevice {
-    return named('by-partuuid', uuid);
+    return deviceByName('by-partuuid', uuid);
   }
 
   /** The device of the filesystem with this label. */
   public static byLabel(label: string): BlockDevice {
-    return named('by-label', label);
+    return deviceByName('by-label', label);
   }
 
   /** An encrypted or logical volume. */
   public static mapper(name: string): BlockDevice {
-    refuse('', validateName('name', name));
+    throwIfProblems('', validateName('name', name));
     return new BlockDevice(`/dev/mapper/${name}`);
   }
 
   /** A RAID array. */
   public static raid(name: string): BlockDevice {
-    refuse('', validateName('name', name));
+    throwIfProblems('', validateName('name', name));
     return new BlockDevice(`/dev/md/${name}`);
   }
 
@@ -53,7 +53,7 @@ export class BlockDevice {
   public static of(path: string): BlockDevice {
     const isDevice = typeof path === 'string' && path.startsWith('/dev/') && PATH_PATTERN.pattern.test(path);
     const more = { given: show(path), allowed: 'a path below /dev, for example /dev/disk/by-id/virtio-data' };
-    refuse('', isDevice ? [] : [problem(CORE.wrongFormat, 'path', 'the value is not the path of a device', more)]);
+    throwIfProblems('', isDevice ? [] : [problem(CORE.wrongFormat, 'path', 'the value is not the path of a device', more)]);
     return new BlockDevice(path);
   }
 
@@ -93,8 +93,8 @@ export function isKernelName(path: string): boolean {
   return KERNEL_NAME.test(path);
 }
 
-function named(folder: string, name: string): BlockDevice {
-  refuse('', validateName('name', name));
+function deviceByName(folder: string, name: string): BlockDevice {
+  throwIfProblems('', validateName('name', name));
   return BlockDevice.of(`/dev/disk/${folder}/${name}`);
 }
 

@@ -31,8 +31,8 @@ export type Reveal = (secret: SecretValue) => string;
  * Converts contents to the form that Butane expects. Bytes become a data URL, because YAML holds only text. Anything
  * else is left to the transpiler.
  */
-export function resourceOf(content: unknown, reveal: Reveal): ButaneResource {
-  if (RemoteContent.isRemoteContent(content)) return fetched(content, reveal);
+export function toResource(content: unknown, reveal: Reveal): ButaneResource {
+  if (RemoteContent.isRemoteContent(content)) return toRemoteResource(content, reveal);
   const produced = content instanceof FileContent ? content._produce() : content;
   if (typeof produced === 'string') return { inline: produced };
   if (SecretValue.isSecretValue(produced)) return { inline: reveal(produced) };
@@ -40,7 +40,7 @@ export function resourceOf(content: unknown, reveal: Reveal): ButaneResource {
   return produced as ButaneResource;
 }
 
-function fetched({ _resource, _headers = [] }: RemoteContent, reveal: Reveal): ButaneResource {
+function toRemoteResource({ _resource, _headers = [] }: RemoteContent, reveal: Reveal): ButaneResource {
   if (_headers.length === 0) return _resource;
   const headers = _headers.map(([name, value]) => ({ name, value: typeof value === 'string' ? value : reveal(value) }));
   return { ..._resource, http_headers: headers };

@@ -2,7 +2,7 @@ import { CORE } from '../../core/errors/codes';
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import type { Schema } from '../../core/schema/schema';
 import { flag, instance, integer, list, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { STORAGE } from '../codes/storage';
@@ -129,7 +129,7 @@ const FILESYSTEM = object<MachineFilesystem>({
 
 /** The entry of a disk. */
 export function diskEntries(path: string, part: string, props: MachineDisk): readonly Entry[] {
-  const { device, wipeTable, partitions } = checkedProps(path, DISK, props, validateDisk);
+  const { device, wipeTable, partitions } = checkProps(path, DISK, props, validateDisk);
   const value = {
     device: device.path,
     ...(wipeTable !== undefined && { wipe_table: wipeTable }),
@@ -169,7 +169,7 @@ function validateDisk({ partitions }: MachineDisk): readonly Diagnostic[] {
 
 /** The entries of a filesystem. */
 export function filesystemEntries(path: string, part: string, props: MachineFilesystem): readonly Entry[] {
-  const given = checkedProps(path, FILESYSTEM, props, validateFilesystem);
+  const given = checkProps(path, FILESYSTEM, props, validateFilesystem);
   const { device, wipeFilesystem, ...rest } = given;
   const value: Readonly<Record<string, unknown>> = {
     ...rest,

@@ -5,7 +5,7 @@ import type { MachineOs } from '../config/machine-os';
 import { withIgnitionSettings } from '../downloads/ignition-settings';
 import type { Path } from '../report/path';
 import type { Reveal } from './content';
-import { resourceOf } from './content';
+import { toResource } from './content';
 import type { MachineEntries } from './entries';
 import type { EntryKind, MergedEntry } from './entry';
 
@@ -24,7 +24,7 @@ const SECTIONS: Readonly<Record<string, readonly EntryKind[]>> = {
  * @param reveal Returns the value of a secret.
  * @param layers Configs to merge, before those that a part lists.
  */
-export function configOf(
+export function buildConfig(
   entries: MachineEntries,
   os: MachineOs,
   reveal: Reveal,
@@ -38,7 +38,7 @@ export function configOf(
     if (lists.length > 0) sections[section] = Object.fromEntries(lists);
   }
   for (const { value } of entries.ofKind('settings')) {
-    if (typeof value.section === 'string') sections[value.section] = revealed(value.body, reveal);
+    if (typeof value.section === 'string') sections[value.section] = revealSecrets(value.body, reveal);
   }
   if (layers.length > 0) sections.ignition = withLayers(sections.ignition as ButaneIgnition | undefined, layers);
   const args = kernelArguments(entries);
@@ -66,16 +66,16 @@ function itemOf(entry: MergedEntry, entries: MachineEntries, reveal: Reveal): Re
   if (entry.kind === 'files') return fileOf(value, entries, reveal);
   const { key_file: keyFile, ...rest } = value;
   return {
-    ...(revealed(rest, reveal) as typeof rest),
-    ...(keyFile !== undefined && { key_file: resourceOf(keyFile, reveal) }),
+    ...(revealSecrets(rest, reveal) as typeof rest),
+    ...(keyFile !== undefined && { key_file: toResource(keyFile, reveal) }),
   };
 }
 
-function revealed(value: unknown, reveal: Reveal): unknown {
+function revealSecrets(value: unknown, reveal: Reveal): unknown {
   if (SecretValue.isSecretValue(value)) return reveal(value);
-  if (Array.isArray(value)) return value.map((item) => revealed(item, reveal));
+  if (Array.isArray(value)) return value.map((item) => revealSecrets(item, reveal));
   if (!isPlain(value)) return value;
-  return Object.fromEntries(Object.entries(value).map(([key, field]) => [key, revealed(field, reveal)]));
+  return Object.fromEntries(Object.entries(value).map(([key, field]) => [key, revealSecrets(field, reveal)]));
 }
 
 function fileOf(
@@ -83,7 +83,7 @@ function fileOf(
   entries: MachineEntries,
   reveal: Reveal,
 ): Readonly<Record<string, unknown>> {
-  const resource = (content: unknown): ButaneResource => resourceOf(content, reveal);
+  const resource = (content: unknown): ButaneResource => toResource(content, reveal);
   const whole = hosts === true ? { overwrite: true, contents: { inline: entries.hostsFile }, mode: 0o644 } : {};
   return {
     ...rest,

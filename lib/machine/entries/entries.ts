@@ -64,7 +64,7 @@ export class MachineEntries {
 
   /** The text of the hosts file. */
   public get hostsFile(): string {
-    this.hosts ??= hostsText(this.ofKind('settings'));
+    this.hosts ??= renderHostsFile(this.ofKind('settings'));
     return this.hosts;
   }
 
@@ -105,7 +105,7 @@ export class MachineEntries {
     for (const entry of entries) {
       const id = `${RULES[entry.kind].space} ${entry.key}`;
       const { merged, differing } = merge(added.get(id) ?? this.byKey.get(id), entry);
-      if (differing.length > 0) problems.push(conflict(entry, differing));
+      if (differing.length > 0) problems.push(conflictProblem(entry, differing));
       added.set(id, merged);
     }
     if (problems.length === 0) problems.push(...this.paths.add(added.values()));
@@ -192,7 +192,7 @@ function isSame(a: unknown, b: unknown): boolean {
   return [...keys].every((key) => isSame(a[key], b[key]));
 }
 
-function conflict({ kind, key, part }: Entry, differing: readonly Difference[]): Diagnostic {
+function conflictProblem({ kind, key, part }: Entry, differing: readonly Difference[]): Diagnostic {
   const { noun, conflict: code } = RULES[kind];
   const others = [...new Set(differing.map((d) => d.part))];
   const fields = differing.map((d) => d.field).join(', ');
@@ -213,7 +213,7 @@ const LOOPBACK = ['127.0.0.1 localhost localhost.localdomain', '::1 localhost lo
  *
  * @param settings The settings of the machine, which include its host names.
  */
-export function hostsText(settings: readonly MergedEntry[]): string {
+export function renderHostsFile(settings: readonly MergedEntry[]): string {
   const byAddress = new Map<unknown, string>();
   for (const { address, hostName } of settings.map(({ value }) => value)) {
     if (typeof hostName === 'string')

@@ -1,10 +1,10 @@
 import { CORE } from '../../core/errors/codes';
-import { problem, refuse } from '../../core/errors/diagnostic';
+import { problem, throwIfProblems } from '../../core/errors/diagnostic';
 import { typeName } from '../../core/errors/format';
-import { documentText } from '../../core/output/yaml';
+import { serializeDocument } from '../../core/output/yaml';
 import { isPlain } from '../../core/schema/check-schema';
 import { snapshot } from '../../core/schema/snapshot';
-import { tomlText } from './toml-text';
+import { renderToml } from './toml-text';
 
 /** Creates the text of configuration files from data, with the quoting that each format needs. */
 export class FileText {
@@ -15,7 +15,7 @@ export class FileText {
 
   /** A YAML document. */
   public static yaml(value: Readonly<Record<string, unknown>>): string {
-    return documentText(JSON.parse(JSON.stringify(requireObject(value))));
+    return serializeDocument(JSON.parse(JSON.stringify(requireObject(value))));
   }
 
   /**
@@ -25,8 +25,8 @@ export class FileText {
    * @throws KV1203 for a value that TOML cannot represent.
    */
   public static toml(value: Readonly<Record<string, unknown>>): string {
-    const { text, problems } = tomlText(requireObject(value));
-    refuse('', problems);
+    const { text, problems } = renderToml(requireObject(value));
+    throwIfProblems('', problems);
     return text;
   }
 
@@ -38,6 +38,6 @@ export class FileText {
 function requireObject(value: unknown): Readonly<Record<string, unknown>> {
   const given = snapshot(value, '');
   if (isPlain(given)) return given;
-  refuse('', [problem(CORE.wrongType, 'value', `the value is ${typeName(value)}`, { allowed: 'an object' })]);
+  throwIfProblems('', [problem(CORE.wrongType, 'value', `the value is ${typeName(value)}`, { allowed: 'an object' })]);
   return {};
 }

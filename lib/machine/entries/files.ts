@@ -4,7 +4,7 @@ import { problem } from '../../core/errors/diagnostic';
 import { typeName } from '../../core/errors/format';
 import type { TextPattern } from '../../core/schema/patterns';
 import { USER_NAME_PATTERN } from '../../core/schema/patterns';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { either, flag, integer, list, object, optional, required, text } from '../../core/schema/schema';
 import type { ButaneDirectory, ButaneLink, ButaneOwner } from '../butane/config';
 import type { MachineFileContent } from './content';
@@ -122,7 +122,7 @@ const LINK = object<MachineLink>({
 
 /** The entry of a file. */
 export function fileEntries(path: string, part: string, props: MachineFile): readonly Entry[] {
-  const { user, group, ...rest } = checkedProps(path, FILE, props, validateFile);
+  const { user, group, ...rest } = checkProps(path, FILE, props, validateFile);
   return [{ kind: 'files', key: rest.path, part, value: { ...rest, ...owners(user, group) } }];
 }
 
@@ -140,7 +140,7 @@ function validateFile({ contents, append, overwrite }: MachineFile): readonly Di
 
 /** The entries of a directory and its parents. */
 export function directoryEntries(path: string, part: string, props: MachineDirectory): readonly Entry[] {
-  const { ensureParents, user, group, ...rest } = checkedProps(path, DIRECTORY, props, validateParent);
+  const { ensureParents, user, group, ...rest } = checkProps(path, DIRECTORY, props, validateParent);
   const value: ButaneDirectory = { ...rest, ...owners(user, group) };
   const between = ensureParents === undefined ? [] : directoriesBetween(ensureParents, rest.path);
   return [...between, rest.path].map((key) => ({ kind: 'directories', key, part, value: { ...value, path: key } }));
@@ -165,7 +165,7 @@ function directoriesBetween(folder: string, path: string): readonly string[] {
 
 /** The entry of a link. */
 export function linkEntries(path: string, part: string, props: MachineLink): readonly Entry[] {
-  const { user, group, ...rest } = checkedProps(path, LINK, props);
+  const { user, group, ...rest } = checkProps(path, LINK, props);
   const value: ButaneLink = { ...rest, ...owners(user, group) };
   return [{ kind: 'links', key: rest.path, part, value: { ...value } }];
 }

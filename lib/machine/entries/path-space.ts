@@ -65,13 +65,13 @@ export class PathSpace {
     const outer = foldersOf(path)
       .map((folder) => this.at.get(folder))
       .find((other) => other?.isFolder === false);
-    if (outer !== undefined) return nested(place, outer);
+    if (outer !== undefined) return nestedPathProblem(place, outer);
     const inner = isFolder ? undefined : this.below.get(path);
-    return inner && nested(inner, place);
+    return inner && nestedPathProblem(inner, place);
   }
 }
 
-function nested(inner: Place, outer: Place): Diagnostic {
+function nestedPathProblem(inner: Place, outer: Place): Diagnostic {
   const where = `is below the ${outer.noun} ${outer.path} of the part ${outer.parts}`;
   return problem(MACHINE.fileBelowFile, `path ${inner.path}`, `${inner.path} of the part ${inner.parts} ${where}`);
 }

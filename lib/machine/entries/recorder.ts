@@ -1,12 +1,12 @@
 import { CORE } from '../../core/errors/codes';
 import type { Diagnostic } from '../../core/errors/diagnostic';
-import { problem, refuse } from '../../core/errors/diagnostic';
+import { problem, throwIfProblems } from '../../core/errors/diagnostic';
 import type { FindingDetails } from '../../core/errors/error';
 import type { FindingType } from '../../core/errors/finding-type';
 import { typeName } from '../../core/errors/format';
 import { isPlain } from '../../core/schema/check-schema';
 import { HOST_NAME_PATTERN } from '../../core/schema/patterns';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { list, object, optional, required, text } from '../../core/schema/schema';
 import { snapshot } from '../../core/schema/snapshot';
 import { IPV4_FORM } from '../../core/values/ip';
@@ -127,7 +127,7 @@ export class PartRecorder implements IMachine {
   }
 
   public addKernelArguments(args: MachineKernelArguments): void {
-    const { shouldExist = [], shouldNotExist = [] } = checkedProps(this.path, KERNEL_ARGUMENTS, args);
+    const { shouldExist = [], shouldNotExist = [] } = checkProps(this.path, KERNEL_ARGUMENTS, args);
     this.record([
       ...shouldExist.map((key) => this.kernelArgument(key, 'should_exist')),
       ...shouldNotExist.map((key) => this.kernelArgument(key, 'should_not_exist')),
@@ -135,7 +135,7 @@ export class PartRecorder implements IMachine {
   }
 
   public addHostsEntry(entry: MachineHostsEntry): void {
-    const { address, names } = checkedProps(this.path, HOSTS_ENTRY, entry, validateLoopback);
+    const { address, names } = checkProps(this.path, HOSTS_ENTRY, entry, validateLoopback);
     const { part } = this;
     const file: Entry = { kind: 'files', key: HOSTS_FILE, part, value: { path: HOSTS_FILE, hosts: true } };
     this.record([
@@ -150,10 +150,10 @@ export class PartRecorder implements IMachine {
   public addButane(config: MachineButane): void {
     if (!isPlain(config)) {
       const details = { given: typeName(config), allowed: 'an object' };
-      refuse(this.path, [problem(CORE.wrongType, 'config', 'the config is not an object', details)]);
+      throwIfProblems(this.path, [problem(CORE.wrongType, 'config', 'the config is not an object', details)]);
     }
     const { entries, problems } = butaneEntries(snapshot(config, this.path) as MachineButane, this.part);
-    refuse(this.path, problems);
+    throwIfProblems(this.path, problems);
     this.record(entries);
   }
 
@@ -173,7 +173,7 @@ export class PartRecorder implements IMachine {
     const problems = entries.flatMap((entry) =>
       this.validateField(sectionPath(entry.kind), entry.key, writtenPart(entry)),
     );
-    refuse(this.path, problems);
+    throwIfProblems(this.path, problems);
     this.entries.push(...entries);
     const devices = new Set(
       entries.flatMap(({ kind, value }) => (DEVICE_KINDS.includes(kind) ? devicesOf(value) : [])),
@@ -196,7 +196,7 @@ export class PartRecorder implements IMachine {
   }
 
   private requireInstance(isOne: boolean, property: string, value: unknown, allowed: string): void {
-    if (!isOne) refuse(this.path, [problem(CORE.wrongType, property, `the value is ${typeName(value)}`, { allowed })]);
+    if (!isOne) throwIfProblems(this.path, [problem(CORE.wrongType, property, `the value is ${typeName(value)}`, { allowed })]);
   }
 }
 

@@ -5,7 +5,7 @@ import type { FindingDetails } from '../../core/errors/error';
 import type { FindingType } from '../../core/errors/finding-type';
 import { show } from '../../core/errors/format';
 import { hasMark } from '../../core/mark';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import type { Schema } from '../../core/schema/schema';
 import { atMostOneOf, either, instance, map, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { SecretValue } from '../../core/secrets/secret-value';
@@ -80,7 +80,7 @@ export class RemoteContent {
    * sent.
    */
   public static of(props: RemoteContentProps): RemoteContent {
-    const { url, sha512, sha256, compression, headers } = checkedProps('', PROPS, props, (given) => [
+    const { url, sha512, sha256, compression, headers } = checkProps('', PROPS, props, (given) => [
       ...validateUrl('url', given.url),
       ...validateHeader(given),
     ]);

@@ -34,7 +34,7 @@ export function validateSshKey(property: string, line: string): readonly Diagnos
   if (/[\u0000-\u001f\u007f]/.test(line)) return refuse('the value contains control characters, or more than one line');
   if (!TYPES.includes(type)) return refuse('the value does not start with a known key type');
   if (!/^[A-Za-z0-9+/]+={0,2}$/.test(base64)) return refuse('the key is not base64 text');
-  const fields = fieldsOf(Buffer.from(base64, 'base64'));
+  const fields = splitKeyFields(Buffer.from(base64, 'base64'));
   if (fields === undefined) return refuse('the key is cut off');
   if (fields[0]?.toString('latin1') !== type) return refuse('the line names a different key type than the key itself');
   const bits = type === 'ssh-rsa' ? bitsOf(fields[2]) : SMALLEST_RSA;
@@ -42,7 +42,7 @@ export function validateSshKey(property: string, line: string): readonly Diagnos
 }
 
 /** Splits a key blob into its length-prefixed fields; undefined if the blob is malformed. */
-function fieldsOf(blob: Buffer): readonly Buffer[] | undefined {
+function splitKeyFields(blob: Buffer): readonly Buffer[] | undefined {
   const fields: Buffer[] = [];
   let at = 0;
   while (at < blob.length) {

@@ -7,7 +7,7 @@ import { isPlain } from '../../core/schema/check-schema';
 type Table = Readonly<Record<string, unknown>>;
 
 /** Renders a TOML document, and reports the values that could not be written. */
-export function tomlText(document: Table): { readonly text: string; readonly problems: readonly Diagnostic[] } {
+export function renderToml(document: Table): { readonly text: string; readonly problems: readonly Diagnostic[] } {
   const writer = new TomlWriter();
   writer.table(document, []);
   return { text: `${writer.lines.join('\n').trim()}\n`, problems: writer.problems };

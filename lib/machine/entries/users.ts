@@ -3,7 +3,7 @@ import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import type { TextPattern } from '../../core/schema/patterns';
 import { PLAIN_PATH_PATTERN, USER_NAME_PATTERN } from '../../core/schema/patterns';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { flag, instance, integer, list, object, optional, required, text } from '../../core/schema/schema';
 import { SecretValue } from '../../core/secrets/secret-value';
 import type { Entry } from './entry';
@@ -156,19 +156,19 @@ const FIELDS: Readonly<Record<string, string>> = {
 
 /** The entry of a user. */
 export function userEntries(path: string, part: string, props: MachineUser): readonly Entry[] {
-  const { passwordHash, ...rest } = checkedProps(path, USER, props, validateUser);
+  const { passwordHash, ...rest } = checkProps(path, USER, props, validateUser);
   const value = { ...rest, ...(passwordHash && { passwordHash: passwordHash.checked(hashProblem) }) };
   return [
-    { kind: 'users', key: rest.name, part, value: renamed(value) },
+    { kind: 'users', key: rest.name, part, value: renameFields(value) },
     ...numberEntries('user', part, rest.name, rest.uid),
   ];
 }
 
 /** The entry of a group. */
 export function groupEntries(path: string, part: string, props: MachineGroup): readonly Entry[] {
-  const value = checkedProps(path, GROUP, props);
+  const value = checkProps(path, GROUP, props);
   return [
-    { kind: 'groups', key: value.name, part, value: renamed(value) },
+    { kind: 'groups', key: value.name, part, value: renameFields(value) },
     ...numberEntries('group', part, value.name, value.gid),
   ];
 }
@@ -178,7 +178,7 @@ function numberEntries(what: string, part: string, name: string, id: number | un
   return id === undefined ? [] : [{ kind: 'settings', key: `the number ${id} of a ${what}`, part, value: { name } }];
 }
 
-function renamed(value: object): Readonly<Record<string, unknown>> {
+function renameFields(value: object): Readonly<Record<string, unknown>> {
   return Object.fromEntries(Object.entries(value).map(([key, field]) => [FIELDS[key] ?? key, field]));
 }
 

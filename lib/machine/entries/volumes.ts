@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import type { FieldsOf } from '../../core/schema/schema';
 import { flag, integer, list, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import type { ButaneTang } from '../butane/config';
@@ -137,7 +137,7 @@ const LUKS = object<MachineLuks>({
 
 /** The entry of an array. */
 export function raidEntries(path: string, part: string, props: MachineRaid): readonly Entry[] {
-  const { devices, ...rest } = checkedProps(path, RAID, props, validateRaid);
+  const { devices, ...rest } = checkProps(path, RAID, props, validateRaid);
   return [{ kind: 'raid', key: rest.name, part, value: { ...rest, devices: devices.map((device) => device.path) } }];
 }
 
@@ -156,7 +156,7 @@ function validateRaid({ level, devices, spares = 0 }: MachineRaid): readonly Dia
 
 /** The entry of an encrypted volume. */
 export function luksEntries(path: string, part: string, props: MachineLuks): readonly Entry[] {
-  const given = checkedProps(path, LUKS, props, validateUnlocking);
+  const given = checkProps(path, LUKS, props, validateUnlocking);
   const { device, keyFile, wipeVolume, tpm2, tang, threshold, ...rest } = given;
   const value = {
     ...rest,

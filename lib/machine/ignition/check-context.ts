@@ -2,7 +2,7 @@ import type { Path } from '../report/path';
 import type { FoundInText } from '../report/report-of';
 import type { ReportRule } from '../report/rule';
 import type { IgnitionSpec, Spec } from '../schema/versions';
-import { specText } from '../schema/versions';
+import { formatSpec } from '../schema/versions';
 
 /** The applicable rules, and the findings so far. */
 export class CheckContext {
@@ -18,7 +18,7 @@ export class CheckContext {
 
   /** The spec as a version string. */
   public get version(): IgnitionSpec {
-    return specText(this.spec);
+    return formatSpec(this.spec);
   }
 
   /**

@@ -2,7 +2,7 @@ import type { Path } from '../report/path';
 import type { FoundInText } from '../report/report-of';
 import type { DialectField, DialectStruct } from '../schema/dialect-struct';
 import type { ConfigObject, Scalar, Value } from '../value';
-import { scalarText } from '../value';
+import { formatScalar } from '../value';
 import type { Check, CheckContext } from './check-context';
 import * as configs from './checks/config';
 import * as contents from './checks/contents';
@@ -116,9 +116,9 @@ function findDuplicates(
 
 /** The key that identifies an entry of a list. */
 export function keyOf(entry: Value, { list, struct }: DialectField): string {
-  if (struct === undefined) return scalarText(entry as Scalar);
+  if (struct === undefined) return formatScalar(entry as Scalar);
   const object = entry as ConfigObject;
-  const text = (name: string): string => scalarText((object[name] ?? '') as Scalar);
+  const text = (name: string): string => formatScalar((object[name] ?? '') as Scalar);
   if (list?.key !== 'number|label') return text(list?.key ?? '');
   if ((object.number ?? 0) !== 0) return `number:${text('number')}`;
   return object.label === undefined ? '' : `label:${text('label')}`;

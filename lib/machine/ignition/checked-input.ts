@@ -1,6 +1,6 @@
 import { reportOf } from '../report/report-of';
 import { rootStruct } from '../schema/dialect-struct';
-import { ignitionDialect, specText } from '../schema/versions';
+import { formatSpec, ignitionDialect } from '../schema/versions';
 import type { IgnitionConfig } from './ignition-config';
 import { mergeConfigs } from './merge-configs';
 import type { JsonDocument } from './read-config';
@@ -28,7 +28,7 @@ export function verdictOn({ document, checked }: CheckedInput): ValidatedConfig 
   const { failure, found, spec } = checked;
   const root = document.problem === undefined ? document.root : undefined;
   const report = reportOf(found, document.text, root, false, 'json');
-  return new ValidatedConfig(failure, report, failure === undefined ? specText(spec) : undefined);
+  return new ValidatedConfig(failure, report, failure === undefined ? formatSpec(spec) : undefined);
 }
 
 /** Merges two valid configs and checks the result, because merging valid configs can produce an invalid one. */

@@ -4,7 +4,7 @@ import { JsonTokens, NotJson } from '../../yaml/json-tokens';
 import type { RawNode } from '../../yaml/node';
 import { RawList, RawMap, RawScalar } from '../../yaml/node';
 import type { DialectStruct } from '../schema/dialect-struct';
-import { bytesOfText } from '../text-bytes';
+import { encodeText } from '../text-bytes';
 import type { ConfigObject } from '../value';
 import { JsonConfigReader } from './json-config';
 import { jsonProblem } from './json-problem';
@@ -30,7 +30,7 @@ export function readDocument(input: string | Uint8Array): JsonDocument {
     return { text, root: readJson(text), problem: undefined, problemAt: 0 };
   } catch (e) {
     if (!(e instanceof NotJson)) throw e;
-    const whole = bytes ?? bytesOfText(text);
+    const whole = bytes ?? encodeText(text);
     const problem = jsonProblem(whole) ?? { message: 'unexpected end of JSON input', offset: whole.length };
     const problemAt = Math.max(0, decodeLoosely8(whole.subarray(0, problem.offset)).length - 1);
     return { text, root: nothing, problem: problem.message, problemAt };

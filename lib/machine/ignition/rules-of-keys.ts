@@ -1,6 +1,6 @@
-import { rulesOf } from '../report/rule';
+import { defineRules } from '../report/rule';
 
-const rule = rulesOf('Ignition and Butane, the comparison of a file with what was read from it');
+const rule = defineRules('Ignition and Butane, the comparison of a file with what was read from it');
 
 export const UNUSED_KEY = rule(
   'KV5200',

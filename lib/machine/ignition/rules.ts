@@ -1,6 +1,6 @@
-import { rulesOf } from '../report/rule';
+import { defineRules } from '../report/rule';
 
-const rule = rulesOf('Ignition, the validation of its own configs');
+const rule = defineRules('Ignition, the validation of its own configs');
 
 // Reading, versions, duplicates
 

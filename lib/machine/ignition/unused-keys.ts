@@ -1,6 +1,6 @@
 import type { RawMap, RawNode } from '../../yaml/node';
-import { pathText } from '../report/path';
-import { childOf, textOf } from '../report/source-map';
+import { formatPath } from '../report/path';
+import { childOf, keyText } from '../report/source-map';
 import type { DialectField, DialectStruct } from '../schema/dialect-struct';
 import type { ConfigObject, Value } from '../value';
 import type { CheckContext } from './check-context';
@@ -37,7 +37,7 @@ class KeyCheck {
     if (raw.type !== 'map') {
       // Nothing below this node has a position in the text.
       const message =
-        `context tree does not match content tree at ${pathText(context.path)}. Line and column reporting ` +
+        `context tree does not match content tree at ${formatPath(context.path)}. Line and column reporting ` +
         'may be inconsistent. Unused keys may not be reported';
       return context.add(TREE_MISMATCH, [], message);
     }
@@ -53,7 +53,7 @@ class KeyCheck {
     const { context } = this;
     const seen = new Set<string>();
     for (let i = 0; i < raw.children.length; i += 2) {
-      const key = textOf(raw.children[i]!);
+      const key = keyText(raw.children[i]!);
       if (fields.has(key) || seen.has(key)) continue;
       seen.add(key);
       context.found.push({ rule: UNUSED_KEY, path: [...context.path, key], message: `unused key ${key}`, isKey: true });

@@ -2,10 +2,10 @@ import type { FoundInText } from '../report/report-of';
 import type { DialectField, DialectStruct } from '../schema/dialect-struct';
 import { rootStruct } from '../schema/dialect-struct';
 import type { Spec } from '../schema/versions';
-import { ignitionDialect, SPECS, specText } from '../schema/versions';
+import { formatSpec, ignitionDialect, SPECS } from '../schema/versions';
 import { parseSemver } from '../syntax/semver';
 import type { ConfigObject, Value } from '../value';
-import { objectOf, textOf } from '../value';
+import { objectOf, stringValueOf } from '../value';
 import { check } from './check';
 import { CheckContext } from './check-context';
 import type { JsonDocument } from './read-config';
@@ -38,11 +38,11 @@ export function checkDocument(document: JsonDocument): CheckedConfig {
   if (document.problem !== undefined) return fail(NOT_VALID, [unread(document.problem, document.problemAt)]);
   const stub = readConfig(document, versionStruct());
   if (stub.problem !== undefined) return fail(NOT_VALID, [unread(stub.problem, stub.problemAt)]);
-  const version = parseSemver(textOf(objectOf(stub.config, 'ignition'), 'version') ?? '');
+  const version = parseSemver(stringValueOf(objectOf(stub.config, 'ignition'), 'version') ?? '');
   const at = { path: ['ignition', 'version'] };
   if (version === undefined)
     return fail(BAD_VERSION.message, [{ rule: BAD_VERSION, message: BAD_VERSION.message, ...at }]);
-  const spec = SPECS.find((minor) => version === specText(minor));
+  const spec = SPECS.find((minor) => version === formatSpec(minor));
   if (spec === undefined)
     return fail(UNKNOWN_VERSION.message, [{ rule: UNKNOWN_VERSION, message: UNKNOWN_VERSION.message, ...at }]);
   const struct = rootStruct(ignitionDialect(spec));
@@ -64,14 +64,14 @@ export function checkConfig(
   // The section is checked even when it is missing.
   const whole = config.ignition === undefined ? { ...config, ignition: {} } : config;
   check(whole, struct, context, true);
-  const found = context.found.map((its) => ({ ...its, path: jsonPath(its.path, struct) }));
+  const found = context.found.map((its) => ({ ...its, path: toJsonPath(its.path, struct) }));
   const keys = new CheckContext(spec);
   checkUnusedKeys(config, struct, document.root, 'json', keys);
   return [...found, ...keys.found];
 }
 
 /** Converts a path to Ignition's field names. */
-function jsonPath(path: readonly (string | number)[], root: DialectStruct): readonly (string | number)[] {
+function toJsonPath(path: readonly (string | number)[], root: DialectStruct): readonly (string | number)[] {
   let struct: DialectStruct | undefined = root;
   return path.map((step) => {
     if (typeof step === 'number') return step;
@@ -124,7 +124,7 @@ export function upgrade(config: ConfigObject, from: Spec, to: Spec): ConfigObjec
     }
     return object;
   });
-  return { ...upgraded, ignition: { ...objectOf(upgraded, 'ignition'), version: specText(to) } };
+  return { ...upgraded, ignition: { ...objectOf(upgraded, 'ignition'), version: formatSpec(to) } };
 }
 
 type Way = readonly (string | number)[];

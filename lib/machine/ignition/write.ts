@@ -1,6 +1,6 @@
 import type { DialectField, DialectStruct } from '../schema/dialect-struct';
 import type { ConfigObject, Scalar, Value } from '../value';
-import { isEmptyValue, scalarText } from '../value';
+import { formatScalar, isEmptyValue } from '../value';
 
 // Characters that Go's encoder writes differently from JSON.stringify.
 const ODD = /[<>&\u2028\u2029]|\\[bf\\]|\\u[dD][89a-fA-F][\da-fA-F]{2}/g;
@@ -18,7 +18,7 @@ const SPELLINGS: Readonly<Record<string, string>> = {
 };
 
 /** Encodes a string as Go's JSON encoder does. */
-export function textJson(text: string): string {
+export function encodeJsonString(text: string): string {
   const json = JSON.stringify(text);
   if (!NEEDS_CARE.test(text)) return json;
   // A lone surrogate is not a character: Go writes the replacement character.
@@ -73,5 +73,5 @@ function listJson(entries: readonly Value[], field: DialectField, indent: string
 }
 
 function scalarJson(value: Value): string {
-  return typeof value === 'string' ? textJson(value) : scalarText(value as Scalar);
+  return typeof value === 'string' ? encodeJsonString(value) : formatScalar(value as Scalar);
 }

@@ -1,4 +1,4 @@
-import { bashWord, singleQuoted } from '../../core/output/bash-word';
+import { quoteBashWord, singleQuote } from '../../core/output/bash-word';
 import type { ButaneConfig, ButaneGroup, ButaneUser } from '../butane/config';
 
 /** Renders the accounts.sh calls that set up the users and groups of a config. */
@@ -6,14 +6,14 @@ export function renderAccountCommands({ passwd }: ButaneConfig): readonly string
   const { users = [], groups = [] } = passwd ?? {};
   const isRemoved = (account: ButaneUser | ButaneGroup): boolean => account.should_exist === false;
   return [
-    ...users.filter(isRemoved).map(({ name }) => `remove_account passwd ${bashWord(name)}`),
-    ...groups.map((group) => (isRemoved(group) ? `remove_account group ${bashWord(group.name)}` : renderGroup(group))),
+    ...users.filter(isRemoved).map(({ name }) => `remove_account passwd ${quoteBashWord(name)}`),
+    ...groups.map((group) => (isRemoved(group) ? `remove_account group ${quoteBashWord(group.name)}` : renderGroup(group))),
     ...users.filter((user) => !isRemoved(user)).flatMap(renderUser),
   ];
 }
 
 function renderGroup({ name, gid, system }: ButaneGroup): string {
-  return `put_group ${bashWord(name)} ${gid ?? "''"}${system === true ? ' --system' : ''}`;
+  return `put_group ${quoteBashWord(name)} ${gid ?? "''"}${system === true ? ' --system' : ''}`;
 }
 
 function renderUser(user: ButaneUser): readonly string[] {
@@ -33,8 +33,8 @@ function renderUser(user: ButaneUser): readonly string[] {
     user.system === true && '--system',
   ].filter((flag) => flag !== false);
   return [
-    ['put_user', name, ...options, ...flags].map(bashWord).join(' '),
-    ...(hash === undefined ? [] : [`put_password ${bashWord(name)} ${singleQuoted(hash)}`]),
-    ['put_ssh_keys', name, ...keys].map(bashWord).join(' '),
+    ['put_user', name, ...options, ...flags].map(quoteBashWord).join(' '),
+    ...(hash === undefined ? [] : [`put_password ${quoteBashWord(name)} ${singleQuote(hash)}`]),
+    ['put_ssh_keys', name, ...keys].map(quoteBashWord).join(' '),
   ];
 }

@@ -1,4 +1,4 @@
-import { bashWord } from '../../core/output/bash-word';
+import { quoteBashWord } from '../../core/output/bash-word';
 import type { ButaneConfig, ButaneDisk, ButaneFilesystem } from '../butane/config';
 
 /** The packages that provide `mkfs`, by format. */
@@ -39,8 +39,8 @@ export function renderDiskCommands(config: ButaneConfig): readonly string[] {
 
 /** A run that skips a mount unit, as `apply.sh` does on members, leaves its disk alone too. */
 function renderCommand(mount: Mount | undefined, words: readonly string[]): string {
-  const unit = bashWord(`/etc/systemd/system/${mount?.name}`);
-  return `if is_selected ${unit}; then ${words.map(bashWord).join(' ')}; fi`;
+  const unit = quoteBashWord(`/etc/systemd/system/${mount?.name}`);
+  return `if is_selected ${unit}; then ${words.map(quoteBashWord).join(' ')}; fi`;
 }
 
 /**

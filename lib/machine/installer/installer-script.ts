@@ -1,4 +1,4 @@
-import { bashWord, singleQuoted } from '../../core/output/bash-word';
+import { quoteBashWord, singleQuote } from '../../core/output/bash-word';
 import type { ButaneConfig, ButaneDirectory, ButaneFile, ButaneOwner, ButaneUnit } from '../butane/config';
 import { DOWNLOAD_SCRIPT } from '../downloads/downloads';
 import { renderAccountCommands } from './accounts';
@@ -41,7 +41,7 @@ export function renderInstaller(config: ButaneConfig, title: string): string {
       ...directories.map((directory) => `put_directory ${attributes(directory, 0o755)}`),
       ...downloads.map(renderDownload),
       ...files.filter((file) => !isCertificate(file)).map(renderFile),
-      ...links.map(({ path, target = '' }) => `put_link ${bashWord(path)} ${bashWord(target)}`),
+      ...links.map(({ path, target = '' }) => `put_link ${quoteBashWord(path)} ${quoteBashWord(target)}`),
       ...units.flatMap(renderUnit),
       // The download lists are files, so `diff` has already reported any change.
       ...(files.some(({ path }) => path === DOWNLOAD_SCRIPT)
@@ -54,11 +54,11 @@ export function renderInstaller(config: ButaneConfig, title: string): string {
 }
 
 function renderProxy({ url, noProxy }: InstallerProxy): string {
-  return `export http_proxy=${bashWord(url)} https_proxy=${bashWord(url)} no_proxy=${singleQuoted(noProxy)}`;
+  return `export http_proxy=${quoteBashWord(url)} https_proxy=${quoteBashWord(url)} no_proxy=${singleQuote(noProxy)}`;
 }
 
 function renderArray(name: string, words: readonly string[]): string {
-  return `${name}=(${words.map(bashWord).join(' ')})`;
+  return `${name}=(${words.map(quoteBashWord).join(' ')})`;
 }
 
 function renderFunction(name: string, commands: readonly string[]): string {
@@ -74,23 +74,23 @@ function renderFunction(name: string, commands: readonly string[]): string {
 
 function renderFile(file: ButaneFile): string {
   const { inline = '', source: url, verification } = file.contents ?? {};
-  if (file.path === '/etc/hosts') return `put_hosts ${singleQuoted(inline.replace(/^\S+ localhost .*\n/gm, ''))}`;
+  if (file.path === '/etc/hosts') return `put_hosts ${singleQuote(inline.replace(/^\S+ localhost .*\n/gm, ''))}`;
   const target = attributes(file, 0o644);
-  if (url?.startsWith(BASE64_URL) === true) return `put_base64 ${target} ${bashWord(url.slice(BASE64_URL.length))}`;
-  if (url !== undefined) return `put_download ${target} any ${bashWord(url)} ${bashWord(verification?.hash ?? '')}`;
+  if (url?.startsWith(BASE64_URL) === true) return `put_base64 ${target} ${quoteBashWord(url.slice(BASE64_URL.length))}`;
+  if (url !== undefined) return `put_download ${target} any ${quoteBashWord(url)} ${quoteBashWord(verification?.hash ?? '')}`;
   // bash cannot hold a NUL byte in a string.
   if (inline.includes('\0')) return `put_base64 ${target} ${Buffer.from(inline).toString('base64')}`;
-  return `put_text ${target} ${singleQuoted(inline)}`;
+  return `put_text ${target} ${singleQuote(inline)}`;
 }
 
 function renderDownload({ path, architecture, url, sha256 }: Download): string {
   const digest = sha256 === undefined ? 'published' : `sha256-${sha256}`;
-  return `put_download ${attributes({ path }, 0o755)} ${[architecture, url, digest].map(bashWord).join(' ')}`;
+  return `put_download ${attributes({ path }, 0o755)} ${[architecture, url, digest].map(quoteBashWord).join(' ')}`;
 }
 
 function renderUnit({ name, contents, mask, dropins = [] }: ButaneUnit): readonly string[] {
   const path = `${UNITS}/${name}`;
-  if (mask === true) return [`put_link ${bashWord(path)} /dev/null`];
+  if (mask === true) return [`put_link ${quoteBashWord(path)} /dev/null`];
   return [
     ...(contents === undefined ? [] : [renderFile({ path, contents: { inline: contents } })]),
     ...dropins.map((dropIn) =>
@@ -102,7 +102,7 @@ function renderUnit({ name, contents, mask, dropins = [] }: ButaneUnit): readonl
 /** The arguments PATH MODE USER GROUP. */
 function attributes({ path, mode, user, group }: ButaneDirectory, defaultMode: number): string {
   const owner = (given: ButaneOwner | undefined): string => given?.name ?? String(given?.id ?? 'root');
-  return [path, (mode ?? defaultMode).toString(8), owner(user), owner(group)].map(bashWord).join(' ');
+  return [path, (mode ?? defaultMode).toString(8), owner(user), owner(group)].map(quoteBashWord).join(' ');
 }
 
 /**

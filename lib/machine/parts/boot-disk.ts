@@ -1,4 +1,4 @@
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { list, object, oneOf, optional } from '../../core/schema/schema';
 import type { ButaneLayout } from '../butane/config';
 import type { IMachine, IMachinePart } from '../config/machine';
@@ -43,7 +43,7 @@ export class BootDisk implements IMachinePart {
 
   /** @throws KV12xx for invalid props, KV5707 for a disk that could never be unlocked. */
   public constructor(props: BootDiskProps) {
-    this.props = checkedProps('', PROPS, props, ({ encryption }) =>
+    this.props = checkProps('', PROPS, props, ({ encryption }) =>
       validateUnlocking(encryption ?? {}).map((problem) => ({
         ...problem,
         details: { ...problem.details, property: `encryption.${problem.details.property}` },

@@ -3,7 +3,7 @@ import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
 import { LABEL_PATTERN, PLAIN_PATH_PATTERN, UNIT_NAME_PATTERN } from '../../core/schema/patterns';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { flag, list, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { SystemdDropIn } from '../../systemd/unit';
 import { STORAGE } from '../codes/storage';
@@ -119,7 +119,7 @@ export class DataDisk implements IMachinePart {
    * @throws KV12xx for invalid props, KV5703 for a label that is too long, KV5704 for a mount point outside of /var.
    */
   public constructor(props: DataDiskProps) {
-    this.props = checkedProps('', PROPS, props, validateDisk);
+    this.props = checkProps('', PROPS, props, validateDisk);
     this.name = this.props.name ?? 'data';
     this.device = this.props.device;
   }

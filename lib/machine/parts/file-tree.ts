@@ -2,11 +2,11 @@ import type { Stats } from 'node:fs';
 import { lstatSync, readdirSync, readFileSync, readlinkSync, statSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { problem, refuse } from '../../core/errors/diagnostic';
+import { problem, throwIfProblems } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
 import { FileContent } from '../../core/output/output-file';
 import { LABEL_PATTERN } from '../../core/schema/patterns';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { object, optional, required, text } from '../../core/schema/schema';
 import { PARTS } from '../codes/parts';
 import type { IMachine, IMachinePart } from '../config/machine';
@@ -55,11 +55,11 @@ export class FileTree implements IMachinePart {
 
   /** @throws KV12xx for invalid props, KV5793 for a folder that cannot be read, or contains something other than files. */
   public constructor(props: FileTreeProps) {
-    const { from, to = '/', name = 'files' } = checkedProps('', PROPS, props);
+    const { from, to = '/', name = 'files' } = checkProps('', PROPS, props);
     this.name = name;
     const problems = new Map<string, string>();
     this.read(from, to === '/' ? '' : to, problems);
-    refuse(
+    throwIfProblems(
       '',
       [...problems].map(([path, message]) => problem(PARTS.badTree, 'from', message, { given: show(path) })),
     );

@@ -1,5 +1,5 @@
 import { USER_NAME_PATTERN } from '../../core/schema/patterns';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { instance, list, object, required, text } from '../../core/schema/schema';
 import { SecretValue } from '../../core/secrets/secret-value';
 import type { IMachine, IMachinePart } from '../config/machine';
@@ -43,7 +43,7 @@ export class GrubUsers implements IMachinePart {
 
   /** @throws KV12xx for invalid props. */
   public constructor(props: GrubUsersProps) {
-    this.users = checkedProps('', PROPS, props).users;
+    this.users = checkProps('', PROPS, props).users;
   }
 
   /** Adds the entries of the part to a machine. */

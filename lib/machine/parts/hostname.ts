@@ -1,4 +1,4 @@
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { object, required, text } from '../../core/schema/schema';
 import type { IMachine, IMachinePart } from '../config/machine';
 import { NODE_NAME_PATTERN } from '../entries/patterns';
@@ -13,7 +13,7 @@ export class Hostname implements IMachinePart {
 
   /** @param hostname The name, at most 64 characters. Defaults to the machine's host name. */
   public constructor(hostname?: string) {
-    this.hostname = hostname === undefined ? undefined : checkedProps('', PROPS, { hostname }).hostname;
+    this.hostname = hostname === undefined ? undefined : checkProps('', PROPS, { hostname }).hostname;
   }
 
   /** Adds the entries of the part to a machine. */

@@ -1,5 +1,5 @@
 import { HOST_NAME_PATTERN, LABEL_PATTERN } from '../../core/schema/patterns';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { list, object, optional, required, text } from '../../core/schema/schema';
 import { IPV4_FORM } from '../../core/values/ip';
 import type { IMachine, IMachinePart, MachineHostsEntry } from '../config/machine';
@@ -42,7 +42,7 @@ export class HostsEntries implements IMachinePart {
    * @throws KV12xx for invalid addresses and names.
    */
   public constructor(props: HostsEntriesProps) {
-    const { entries, name = 'hosts' } = checkedProps('', PROPS, props);
+    const { entries, name = 'hosts' } = checkProps('', PROPS, props);
     this.name = name;
     this.entries = entries;
   }

@@ -1,7 +1,7 @@
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import { LABEL_PATTERN, PLAIN_PATH_PATTERN, UNIT_NAME_PATTERN } from '../../core/schema/patterns';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { list, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { SystemdCommand } from '../../systemd/command';
 import { SystemdUnit } from '../../systemd/unit';
@@ -75,7 +75,7 @@ export class ImageArchives implements IMachinePart {
    * @throws KV12xx for invalid paths and units, KV5792 when no unit waits for the images.
    */
   public constructor(props: ImageArchivesProps) {
-    this.props = checkedProps('', PROPS, props, validateLoader);
+    this.props = checkProps('', PROPS, props, validateLoader);
     this.name = this.props.name ?? 'load-images';
   }
 

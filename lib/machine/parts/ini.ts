@@ -12,7 +12,7 @@ export interface IniLine {
 }
 
 /** Renders sections whose values have already been validated as single words or lines. */
-export function iniText(sections: readonly IniSection[]): string {
+export function renderIni(sections: readonly IniSection[]): string {
   return sections
     .map(({ name, lines }) => ({ name, lines: lines.filter(({ value }) => value !== undefined) }))
     .filter(({ lines }) => lines.length > 0)

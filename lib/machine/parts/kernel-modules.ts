@@ -1,5 +1,5 @@
 import { LABEL_PATTERN } from '../../core/schema/patterns';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { list, object, optional, required, text } from '../../core/schema/schema';
 import type { IMachine, IMachinePart } from '../config/machine';
 
@@ -35,7 +35,7 @@ export class KernelModules implements IMachinePart {
    * @throws KV12xx for invalid module names.
    */
   public constructor(props: KernelModulesProps) {
-    const { modules, name = 'modules' } = checkedProps('', PROPS, props);
+    const { modules, name = 'modules' } = checkProps('', PROPS, props);
     this.name = name;
     this.modules = modules;
   }

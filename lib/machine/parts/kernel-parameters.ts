@@ -2,7 +2,7 @@ import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
 import { LABEL_PATTERN } from '../../core/schema/patterns';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { either, integer, map, object, optional, required, text } from '../../core/schema/schema';
 import { PARTS } from '../codes/parts';
 import type { IMachine, IMachinePart } from '../config/machine';
@@ -34,21 +34,21 @@ export class KernelParameters implements IMachinePart {
    * @throws KV5791 for parameters that cannot be written.
    */
   public constructor(props: KernelParametersProps) {
-    const { parameters, name = 'sysctl' } = checkedProps('', PROPS, props, validateParameter);
+    const { parameters, name = 'sysctl' } = checkProps('', PROPS, props, validateParameter);
     this.name = name;
     this.parameters = Object.entries(parameters).map(([key, value]) => [key, String(value)]);
   }
 
   /** Adds the entries of the part to a machine. */
   public bind(machine: IMachine): void {
-    for (const [key, value] of this.parameters) machine.claimSetting(`the kernel parameter ${dotted(key)}`, value);
+    for (const [key, value] of this.parameters) machine.claimSetting(`the kernel parameter ${toDottedName(key)}`, value);
     const contents = this.parameters.map(([key, value]) => `${key} = ${value}\n`).join('');
     machine.addFile({ path: `/etc/sysctl.d/90-${this.name}.conf`, overwrite: true, contents, mode: 0o644 });
   }
 }
 
 /** The first separator in a name determines the meaning of the other one: net/ipv4/conf/eth0.1 is net.ipv4.conf.eth0/1. */
-function dotted(name: string): string {
+function toDottedName(name: string): string {
   const isDotted = name.search(/[./]/) === name.indexOf('.');
   return isDotted ? name : name.replace(/[./]/g, (char) => (char === '/' ? '.' : '/'));
 }

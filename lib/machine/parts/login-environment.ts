@@ -1,6 +1,6 @@
-import { singleQuoted } from '../../core/output/bash-word';
+import { singleQuote } from '../../core/output/bash-word';
 import { LABEL_PATTERN } from '../../core/schema/patterns';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { flag, map, object, optional, required, text } from '../../core/schema/schema';
 import type { IMachine, IMachinePart } from '../config/machine';
 
@@ -47,7 +47,7 @@ export class LoginEnvironment implements IMachinePart {
    * @throws KV12xx for names and values that cannot be written.
    */
   public constructor(props: LoginEnvironmentProps) {
-    this.props = checkedProps('', PROPS, props);
+    this.props = checkProps('', PROPS, props);
     this.name = this.props.name ?? 'environment';
   }
 
@@ -55,7 +55,7 @@ export class LoginEnvironment implements IMachinePart {
   public bind(machine: IMachine): void {
     const { variables, rootOnly = false } = this.props;
     for (const [key, value] of Object.entries(variables)) machine.claimSetting(`the variable ${key}`, value);
-    const lines = Object.entries(variables).map(([key, value]) => `export ${key}=${singleQuoted(value)}`);
+    const lines = Object.entries(variables).map(([key, value]) => `export ${key}=${singleQuote(value)}`);
     const guarded = rootOnly ? ['if [ "$(id -u)" = 0 ]; then', ...lines.map((line) => `  ${line}`), 'fi'] : lines;
     const contents = `${guarded.join('\n')}\n`;
     machine.addFile({ path: `/etc/profile.d/${this.name}.sh`, overwrite: true, contents, mode: 0o644 });

@@ -1,6 +1,6 @@
-import { patternProblem, refuse } from '../../core/errors/diagnostic';
+import { patternProblem, throwIfProblems } from '../../core/errors/diagnostic';
 import { LABEL_PATTERN } from '../../core/schema/patterns';
-import { checkedProps, FLAG, givenProps, TEXT } from '../../core/schema/props';
+import { checkProps, copyProps, FLAG, TEXT } from '../../core/schema/props';
 import { object } from '../../core/schema/schema';
 import type { IMachine, IMachinePart } from '../config/machine';
 import type { MachineUser } from '../entries/users';
@@ -35,12 +35,12 @@ export class LoginUser implements IMachinePart {
    * @throws KV12xx for invalid props, KV5761 for keys that sshd does not accept.
    */
   public constructor(props: LoginUserProps) {
-    const { admin = false, part, ...user } = givenProps('', props);
-    checkedProps('', OWN, { admin, part });
+    const { admin = false, part, ...user } = copyProps('', props);
+    checkProps('', OWN, { admin, part });
     userEntries('', '', user);
     this.name = part ?? `user-${user.name.replace(/_/g, '-')}`;
     if (!LABEL_PATTERN.pattern.test(this.name)) {
-      refuse('', [patternProblem('part', this.name, LABEL_PATTERN.form)]);
+      throwIfProblems('', [patternProblem('part', this.name, LABEL_PATTERN.form)]);
     }
     this.user = user;
     this.admin = admin;

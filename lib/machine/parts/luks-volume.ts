@@ -1,4 +1,4 @@
-import { patternProblem, refuse } from '../../core/errors/diagnostic';
+import { patternProblem, throwIfProblems } from '../../core/errors/diagnostic';
 import { LABEL_PATTERN } from '../../core/schema/patterns';
 import type { IMachine, IMachinePart } from '../config/machine';
 import { BlockDevice } from '../entries/block-device';
@@ -15,7 +15,7 @@ export class LuksVolume implements IMachinePart {
   /** @throws KV12xx for invalid props, KV5707 for a volume that could never be unlocked. */
   public constructor(private readonly props: MachineLuks) {
     luksEntries('', '', props);
-    if (!LABEL_PATTERN.pattern.test(props.name)) refuse('', [patternProblem('name', props.name, LABEL_PATTERN.form)]);
+    if (!LABEL_PATTERN.pattern.test(props.name)) throwIfProblems('', [patternProblem('name', props.name, LABEL_PATTERN.form)]);
     this.name = `luks-${props.name}`;
     this.device = BlockDevice.mapper(props.name);
   }

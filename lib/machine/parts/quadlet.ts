@@ -1,11 +1,11 @@
 import { CORE } from '../../core/errors/codes';
 import type { Diagnostic } from '../../core/errors/diagnostic';
-import { problem, refuse } from '../../core/errors/diagnostic';
-import { closest, show } from '../../core/errors/format';
-import { checkedProps, OBJECT } from '../../core/schema/props';
+import { problem, throwIfProblems } from '../../core/errors/diagnostic';
+import { findClosest, show } from '../../core/errors/format';
+import { checkProps, OBJECT } from '../../core/schema/props';
 import { either, flag, integer, list, map, object, optional, required, text } from '../../core/schema/schema';
 import { LINE_PATTERN } from '../../systemd/directives';
-import { sectionText } from '../../systemd/section-text';
+import { renderSection } from '../../systemd/section-text';
 import type { SystemdInstallSection, SystemdUnitSection } from '../../systemd/sections';
 import type { SystemdServiceSection } from '../../systemd/service-section';
 import { PARTS } from '../codes/parts';
@@ -81,13 +81,13 @@ export class Quadlet implements IMachinePart {
    * sections.
    */
   public constructor(props: QuadletProps) {
-    const { name, options, unit, service, install, rootless = false } = checkedProps('', PROPS, props, validateOption);
+    const { name, options, unit, service, install, rootless = false } = checkProps('', PROPS, props, validateOption);
     this.name = name.replace('.', '-');
     this.path = `/etc/containers/systemd/${rootless ? 'users/' : ''}${name}`;
     const sections = Object.entries({ Unit: unit, Service: service, Install: install }).flatMap(([title, section]) =>
-      section === undefined ? [] : [{ title, ...sectionText(title, { ...section }, title.toLowerCase()) }],
+      section === undefined ? [] : [{ title, ...renderSection(title, { ...section }, title.toLowerCase()) }],
     );
-    refuse(
+    throwIfProblems(
       '',
       sections.flatMap(({ problems }) => problems),
     );
@@ -124,7 +124,7 @@ function validateOption({ name, options }: QuadletProps): readonly Diagnostic[] 
   const unknown = Object.keys(options)
     .filter((key) => !keys.includes(key))
     .map((key) => {
-      const guess = closest(key, keys);
+      const guess = findClosest(key, keys);
       const more = guess === undefined ? {} : { fix: `did you mean ${guess}?` };
       return problem(CORE.unknownField, `options.${key}`, `the section ${section} has no ${show(key)}`, more);
     });

@@ -2,7 +2,7 @@ import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import { show } from '../../core/errors/format';
 import { LABEL_PATTERN, USER_NAME_PATTERN } from '../../core/schema/patterns';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { either, flag, list, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { ACCESS } from '../codes/access';
 import type { IMachine, IMachinePart } from '../config/machine';
@@ -96,7 +96,7 @@ export class SudoRules implements IMachinePart {
 
   /** @throws KV12xx for invalid props, KV5767 for rules that sudo would reject. */
   public constructor(props: SudoRulesProps) {
-    const { rules, name = 'sudo' } = checkedProps('', PROPS, props, validateRule);
+    const { rules, name = 'sudo' } = checkProps('', PROPS, props, validateRule);
     this.name = name;
     this.rules = rules;
   }
@@ -125,11 +125,11 @@ function ruleText(rule: SudoRule): string {
 
 function commandText({ program, args }: SudoCommand): string {
   if (args === undefined) return program;
-  return [program, ...(args.length === 0 ? ['""'] : args.map(escaped))].join(' ');
+  return [program, ...(args.length === 0 ? ['""'] : args.map(escapeArgument))].join(' ');
 }
 
 /** Escapes the characters that sudo interprets in arguments, including glob(7) wildcards. Quotes are literal. */
-function escaped(arg: string): string {
+function escapeArgument(arg: string): string {
   return arg.replace(/[,:=*?[\]!#]/g, '\\$&');
 }
 

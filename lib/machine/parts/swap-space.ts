@@ -1,5 +1,5 @@
 import { LABEL_PATTERN } from '../../core/schema/patterns';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { integer, object, optional, required, text } from '../../core/schema/schema';
 import { escapePath } from '../../systemd/escape';
 import { SystemdUnit } from '../../systemd/unit';
@@ -48,7 +48,7 @@ export class SwapSpace implements IMachinePart {
    * @throws KV12xx for invalid props.
    */
   public constructor(props: SwapSpaceProps) {
-    this.props = checkedProps('', PROPS, props);
+    this.props = checkProps('', PROPS, props);
     this.name = this.props.name ?? 'swap';
   }
 

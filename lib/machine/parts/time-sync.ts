@@ -1,11 +1,11 @@
 import { HOST_NAME_PATTERN, LABEL_PATTERN } from '../../core/schema/patterns';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { either, list, object, optional, required, text } from '../../core/schema/schema';
 import { IPV4_FORM } from '../../core/values/ip';
 import { SystemdUnit } from '../../systemd/unit';
 import type { IMachine, IMachinePart } from '../config/machine';
 import { requestPackages } from '../installer/requests';
-import { iniText } from './ini';
+import { renderIni } from './ini';
 
 /** Props of `TimeSync`. */
 export interface TimeSyncProps {
@@ -36,7 +36,7 @@ export class TimeSync implements IMachinePart {
    * @throws KV12xx for invalid servers.
    */
   public constructor(props: TimeSyncProps) {
-    const { servers, name = 'time' } = checkedProps('', PROPS, props);
+    const { servers, name = 'time' } = checkProps('', PROPS, props);
     this.name = name;
     this.servers = servers;
   }
@@ -48,7 +48,7 @@ export class TimeSync implements IMachinePart {
       machine.addFile({ path: '/etc/chrony.conf', overwrite: true, contents: chronyText(servers), mode: 0o644 });
       machine.addUnit(new SystemdUnit({ name: 'chronyd.service', enabled: true }));
     } else {
-      const contents = iniText([{ name: 'Time', lines: [{ key: 'NTP', value: servers.join(' ') }] }]);
+      const contents = renderIni([{ name: 'Time', lines: [{ key: 'NTP', value: servers.join(' ') }] }]);
       const path = '/etc/systemd/timesyncd.conf.d/10-servers.conf';
       machine.addFile({ path, overwrite: true, contents, mode: 0o644 });
       if (machine.os.setup === 'installer') requestPackages(machine, 'TimeSync', ['systemd-timesyncd']);

@@ -1,7 +1,7 @@
 import { LABEL_PATTERN } from '../../core/schema/patterns';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { instance, object, optional, required, text } from '../../core/schema/schema';
-import { certificatesIn, isCertificates } from '../../core/values/certificate';
+import { extractCertificates, isCertificates } from '../../core/values/certificate';
 import { SystemdCommand } from '../../systemd/command';
 import { SystemdUnit } from '../../systemd/unit';
 import type { IMachine, IMachinePart } from '../config/machine';
@@ -41,9 +41,9 @@ export class TrustedCa implements IMachinePart {
 
   /** @throws KV12xx for a string that contains no certificates, or contains a private key. */
   public constructor(props: TrustedCaProps) {
-    const { certificates, name = 'trusted-ca' } = checkedProps('', PROPS, props);
+    const { certificates, name = 'trusted-ca' } = checkProps('', PROPS, props);
     this.name = name;
-    this.certificates = certificatesIn(certificates);
+    this.certificates = extractCertificates(certificates);
   }
 
   /** Adds the entries of the part to a machine. */

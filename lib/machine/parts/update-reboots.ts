@@ -1,5 +1,5 @@
 import { LABEL_PATTERN } from '../../core/schema/patterns';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { either, integer, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { SystemdDropIn, SystemdUnit } from '../../systemd/unit';
 import type { IMachine, IMachinePart } from '../config/machine';
@@ -71,7 +71,7 @@ export class UpdateReboots implements IMachinePart {
 
   /** @throws KV12xx for an invalid window. */
   public constructor(props: UpdateRebootsProps) {
-    const { window, name = 'update-reboots' } = checkedProps('', PROPS, props);
+    const { window, name = 'update-reboots' } = checkProps('', PROPS, props);
     this.name = name;
     this.window = window === 'never' ? undefined : { ...window, minutes: window.minutes ?? 60 };
   }

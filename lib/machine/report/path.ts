@@ -2,6 +2,6 @@
 export type Path = readonly (string | number)[];
 
 /** Formats a path for reports: `$.storage.files.0.mode`. */
-export function pathText(path: Path): string {
+export function formatPath(path: Path): string {
   return path.length === 0 ? '$' : `$.${path.join('.')}`;
 }

@@ -34,7 +34,7 @@ const LEVELS: Readonly<Record<ReportLevel, string>> = { error: RED, warning: YEL
 const CONTEXT_LINES = 2;
 
 /** Formats one entry with the surrounding source lines, as `butane` prints it. */
-export function prettyEntry(entry: ReportEntry, rendering: Rendering): string {
+export function formatPrettyEntry(entry: ReportEntry, rendering: Rendering): string {
   const { lines, file, color } = rendering;
   const { line, column, level } = entry;
   const text = line === undefined ? undefined : lines[line - 1];

@@ -2,7 +2,7 @@ import type { LineBreaks } from '../../yaml/line-map';
 import type { RawNode } from '../../yaml/node';
 import { ReportEntry } from './entry';
 import type { Path } from './path';
-import { pathText } from './path';
+import { formatPath } from './path';
 import { Report } from './report';
 import type { ReportRule } from './rule';
 import type { Place } from './source-map';
@@ -40,7 +40,7 @@ export function reportOf(
     const place: Place | undefined = offset === undefined ? map.place(path, isKey) : map.placeOf(offset);
     const level = rule.isNote === true ? 'note' : rule.type.level;
     const at = offset === undefined || path.length > 0 ? path : map.pathTo(offset);
-    return new ReportEntry(level, rule.type, message, at.length === 0 ? '' : pathText(at), place?.line, place?.column);
+    return new ReportEntry(level, rule.type, message, at.length === 0 ? '' : formatPath(at), place?.line, place?.column);
   });
   return new Report(entries, shown, compat, breaks);
 }

@@ -1,7 +1,7 @@
 import type { LineBreaks } from '../../yaml/line-map';
 import type { ReportEntry } from './entry';
 import type { PrettyOptions } from './pretty';
-import { prettyEntry } from './pretty';
+import { formatPrettyEntry } from './pretty';
 
 /** The findings of a config, in the order in which the upstream tool reports them. */
 export class Report {
@@ -38,6 +38,6 @@ export class Report {
     const breaks = this.breaks === 'json' ? /\r?\n/ : /\r\n|[\n\r\u0085\u2028\u2029]/;
     const lines = this.text.split(compat ? '\n' : breaks);
     const rendering = { file, color, lines, inBytes: compat };
-    return this.entries.map((entry) => prettyEntry(entry, rendering)).join('\n');
+    return this.entries.map((entry) => formatPrettyEntry(entry, rendering)).join('\n');
   }
 }

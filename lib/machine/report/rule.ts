@@ -1,4 +1,4 @@
-import type { FindingType, FindingLevel } from '../../core/errors/finding-type';
+import type { FindingLevel, FindingType } from '../../core/errors/finding-type';
 import { defineFinding } from '../../core/errors/finding-type';
 
 /** One rule for configs: its code and upstream's message. */
@@ -12,7 +12,7 @@ export interface ReportRule {
 }
 
 /** Defines the rules of one source. */
-export function rulesOf(source: string) {
+export function defineRules(source: string) {
   return (code: string, level: FindingLevel, message: string, explanation: string, fix: string): ReportRule => ({
     type: defineFinding('machine', { code, level, title: titleOf(message), explanation, fix, source, rule: true }),
     message,

@@ -59,7 +59,7 @@ export class SourceMap {
       }
       if (low === 0) break;
       const at = (low - 1) * step;
-      path.push(step === 2 ? textOf(children[at]!) : at);
+      path.push(step === 2 ? keyText(children[at]!) : at);
       const child: RawNode = children[at + step - 1]!;
       node = child.start <= offset ? child : undefined;
     }
@@ -98,17 +98,17 @@ const FEW = 32;
 function keyIndex(node: RawMap, name: string): number | undefined {
   const { children } = node;
   if (children.length > FEW) return indexOf(node).get(name);
-  for (let i = children.length - 2; i >= 0; i -= 2) if (textOf(children[i]!) === name) return i;
+  for (let i = children.length - 2; i >= 0; i -= 2) if (keyText(children[i]!) === name) return i;
   return undefined;
 }
 
 const indexOf = onceFor((node: RawMap): ReadonlyMap<string, number> => {
   const index = new Map<string, number>();
-  for (let i = 0; i < node.children.length; i += 2) index.set(textOf(node.children[i]!), i);
+  for (let i = 0; i < node.children.length; i += 2) index.set(keyText(node.children[i]!), i);
   return index;
 });
 
 /** The text of a key. */
-export function textOf(key: RawNode): string {
+export function keyText(key: RawNode): string {
   return key.type === 'scalar' ? key.value : key.type === 'alias' ? key.name : '';
 }

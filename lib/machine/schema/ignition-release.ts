@@ -1,5 +1,5 @@
 import type { Dialect, Spec } from './versions';
-import { DIALECTS, FIRST_IGNITION, isExperimental, specText } from './versions';
+import { DIALECTS, FIRST_IGNITION, formatSpec, isExperimental } from './versions';
 
 /** The first Ignition release that supports the output of a Butane version. */
 export function ignitionFor({ spec }: Pick<Dialect, 'spec'>): string {
@@ -41,7 +41,7 @@ export class ImageIgnition {
     if (version.startsWith('2.')) return isAtLeast(version, ignitionFor({ spec }));
     const newest = Number(version.split('.')[1]);
     // An experimental spec is not ordered among the others: it needs an exact match.
-    return specText(spec).endsWith('.0') ? spec <= newest : specText(spec) === version;
+    return formatSpec(spec).endsWith('.0') ? spec <= newest : formatSpec(spec) === version;
   }
 
   /** `Ignition 2.14`, or `Ignition for the spec 3.3.0`. */

@@ -11,12 +11,12 @@ const EXPERIMENTAL = 7;
 export type IgnitionSpec = `3.${Exclude<Spec, typeof EXPERIMENTAL>}.0` | `3.${typeof EXPERIMENTAL}.0-experimental`;
 
 /** Formats a spec as a version string. */
-export function specText(spec: Spec): IgnitionSpec {
+export function formatSpec(spec: Spec): IgnitionSpec {
   return spec === EXPERIMENTAL ? `3.${spec}.0-experimental` : `3.${spec}.0`;
 }
 
 /** The specs as version strings, oldest first. */
-export const IGNITION_SPECS: readonly IgnitionSpec[] = SPECS.map(specText);
+export const IGNITION_SPECS: readonly IgnitionSpec[] = SPECS.map(formatSpec);
 
 /** Whether a spec is the given one or a newer one. */
 export function isSince(spec: IgnitionSpec, since: IgnitionSpec): boolean {
@@ -76,7 +76,7 @@ export const KNOWN_VERSIONS = Object.entries(VARIANTS)
 
 const IGNITION: readonly Dialect[] = SPECS.map((spec) => ({
   variant: 'ignition',
-  version: specText(spec),
+  version: formatSpec(spec),
   spec,
   minor: spec,
 }));

@@ -32,17 +32,17 @@ const NOT_BASE64 = /[^A-Za-z0-9+/=\n]/;
 
 /** Returns Ignition's error message for an invalid data URL. */
 export function dataUrlProblem(text: string): string | undefined {
-  return taken(text).problem;
+  return splitDataUrl(text).problem;
 }
 
 /** Decodes a data URL. */
 export function decodeDataUrl(text: string): DecodedDataUrl {
-  const { problem, base64, data } = taken(text);
+  const { problem, base64, data } = splitDataUrl(text);
   if (problem !== undefined) return { problem, bytes: Buffer.alloc(0) };
   return { problem, bytes: base64 ? Buffer.from(data, 'base64') : unescapeBytes(data) };
 }
 
-function taken(text: string): { readonly problem?: string; readonly base64: boolean; readonly data: string } {
+function splitDataUrl(text: string): { readonly problem?: string; readonly base64: boolean; readonly data: string } {
   const head = readMediaType(text);
   const { base64, comma } = head;
   if (head.problem !== undefined) return { problem: head.problem, base64, data: '' };

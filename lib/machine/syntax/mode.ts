@@ -1,7 +1,7 @@
 const LARGEST = 0o7777;
 
 /** Returns Ignition's error message for an invalid file or directory mode. */
-export function modeFault(mode: number): string | undefined {
+export function modeProblem(mode: number): string | undefined {
   return mode < 0 || mode > LARGEST ? 'illegal file mode' : undefined;
 }
 

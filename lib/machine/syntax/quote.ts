@@ -21,21 +21,21 @@ export function quote(text: string | Uint8Array): string {
   let quoted = '';
   for (let at = 0; at < bytes.length;) {
     const { code, size } = runeAt(bytes, at);
-    quoted += code === BROKEN && size === 1 ? hex('x', bytes[at] ?? 0, 2) : printed(code);
+    quoted += code === BROKEN && size === 1 ? formatHexEscape('x', bytes[at] ?? 0, 2) : escapeCodePoint(code);
     at += size;
   }
   return `"${quoted}"`;
 }
 
-function printed(code: number): string {
+function escapeCodePoint(code: number): string {
   const char = String.fromCodePoint(code);
   const short = SHORT[char];
   if (short !== undefined) return short;
   if (PRINTED.test(char)) return char;
-  if (code < 0x80) return hex('x', code, 2);
-  return code < 0x10000 ? hex('u', code, 4) : hex('U', code, 8);
+  if (code < 0x80) return formatHexEscape('x', code, 2);
+  return code < 0x10000 ? formatHexEscape('u', code, 4) : formatHexEscape('U', code, 8);
 }
 
-function hex(letter: string, code: number, digits: number): string {
+function formatHexEscape(letter: string, code: number, digits: number): string {
   return `\\${letter}${code.toString(16).padStart(digits, '0')}`;
 }

@@ -30,7 +30,7 @@ export function runeAt(bytes: Uint8Array, at: number, end: number = bytes.length
   let code = first & (0x7f >> size);
   for (let i = 1; i < size; i++) {
     const next = bytes[at + i] ?? 0;
-    if (!continues(first, i, next)) return { code: BROKEN, size: 1 };
+    if (!isValidContinuation(first, i, next)) return { code: BROKEN, size: 1 };
     code = (code << 6) | (next & 0x3f);
   }
   return { code, size };
@@ -43,7 +43,7 @@ export function isWholeRune(bytes: Uint8Array, at: number, end: number): boolean
   const size = sizeOf(first);
   if (first < 0x80 || size === 0 || end - at >= size) return true;
   for (let i = 1; at + i < end; i++) {
-    if (!continues(first, i, bytes[at + i] ?? 0)) return true;
+    if (!isValidContinuation(first, i, bytes[at + i] ?? 0)) return true;
   }
   return false;
 }
@@ -76,7 +76,7 @@ function sizeOf(first: number): number {
 }
 
 /** Whether a byte is valid at this index of a character. Overlong forms, surrogates and out-of-range codes are not. */
-function continues(first: number, index: number, byte: number): boolean {
+function isValidContinuation(first: number, index: number, byte: number): boolean {
   let low = 0x80;
   let high = 0xbf;
   if (index === 1) {

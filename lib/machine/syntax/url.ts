@@ -38,7 +38,7 @@ export function queryValue(query: string, key: string): string | undefined {
     const name = equals < 0 ? pair : pair.slice(0, equals);
     const value = equals < 0 ? '' : pair.slice(equals + 1);
     if (pair.includes(';') || [name, value].some((part) => escapeProblem(part, 'text') !== undefined)) continue;
-    if (unescape(bytesAsText(name).replaceAll('+', ' ')) === key) return unescape(value);
+    if (unescape(toByteString(name).replaceAll('+', ' ')) === key) return unescape(value);
   }
   return undefined;
 }
@@ -103,7 +103,7 @@ function hostProblem(host: string): string | undefined {
     portProblem(host.slice(close + 1)) ??
     escapeProblem(address, 'host') ??
     (zone < 0 ? undefined : escapeProblem(literal.slice(zone), 'zone'));
-  return problem ?? addressProblem(unescape(bytesAsText(literal)));
+  return problem ?? addressProblem(unescape(toByteString(literal)));
 }
 
 function portProblem(port: string): string | undefined {
@@ -138,7 +138,7 @@ function isEscape(escape: string, part: Part): boolean {
 }
 
 /** Converts a string to one character per byte, so that escapes can be replaced by bytes. */
-function bytesAsText(text: string): string {
+function toByteString(text: string): string {
   return Buffer.from(text, 'utf8').toString('latin1');
 }
 

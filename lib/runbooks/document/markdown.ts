@@ -5,11 +5,11 @@ import type { Procedure } from '../procedure';
 import { environment } from '../script/host-functions';
 import type { CommandPlace, QuorumLine, RunbookCommand, RunbookCopy, Step } from '../step';
 import type { RunbookLanguage, RunbookText } from '../text';
-import { listed, text } from '../text';
+import { joinNames, text } from '../text';
 import { VARIABLES } from './variables';
 
 /** Renders the document of a procedure: the script's steps, described and with the commands to type. */
-export function markdownOf(cluster: RunbookCluster, procedure: Procedure, language: RunbookLanguage): string {
+export function renderMarkdown(cluster: RunbookCluster, procedure: Procedure, language: RunbookLanguage): string {
   const { name, purpose, notFor, needs, steps, afterwards, notice = cluster.parts.notice } = procedure;
   const scriptDoesIt = text(
     '`{script}` runs all of these steps and checks the cluster before each one. You can interrupt and rerun it at any time. `--check` shows which steps are done and changes nothing.',
@@ -28,7 +28,7 @@ export function markdownOf(cluster: RunbookCluster, procedure: Procedure, langua
     `## ${text('Manual procedure')[language]}`,
     ...shells(cluster, procedure, language),
     `## ${text('Steps')[language]}`,
-    ...steps.flatMap((step, i) => section(step, i + 1, language, cluster.hasEtcd)),
+    ...steps.flatMap((step, i) => renderSection(step, i + 1, language, cluster.hasEtcd)),
     ...(afterwards === undefined ? [] : [`## ${text('Afterwards')[language]}`, afterwards[language]]),
   ].join('\n\n')}\n`;
 }
@@ -92,14 +92,14 @@ function hostsOf(
   return [...new Map([...masters, ...newHosts, ...others].map((host) => [host.name, host])).values()];
 }
 
-function section(step: Step, number: number, language: RunbookLanguage, hasEtcd: boolean): readonly string[] {
+function renderSection(step: Step, number: number, language: RunbookLanguage, hasEtcd: boolean): readonly string[] {
   const { title, hosts, commands, toType, look, expect, back, quorum, takes, seconds, confirm } = step;
   return [
     `### ${number}. ${title[language]}`,
     [
-      `${text('where')[language]}: ${listed(hosts.map(placeName))[language]}`,
-      ...(takes === undefined ? [] : [`${text('took')[language]}: ${inUnits(takes, language)}`]),
-      `${text('wait at most')[language]}: ${inUnits(`${seconds} s`, language)}`,
+      `${text('where')[language]}: ${joinNames(hosts.map(placeName))[language]}`,
+      ...(takes === undefined ? [] : [`${text('took')[language]}: ${translateUnits(takes, language)}`]),
+      `${text('wait at most')[language]}: ${translateUnits(`${seconds} s`, language)}`,
       ...(quorum === undefined ? [] : [quorumText(quorum, language, hasEtcd)]),
     ].join(' · '),
     ...(confirm === undefined ? [] : [`**${text('This cannot be undone.')[language]}**`]),
@@ -191,7 +191,7 @@ function code(lines: string): string {
 }
 
 /** Translates the units of a duration. */
-function inUnits(time: string, language: RunbookLanguage): string {
+function translateUnits(time: string, language: RunbookLanguage): string {
   if (language === 'en') return time;
   return time.replace(' to ', '–').replace(/ s\b/, ' с').replace(' for ', ' на ').replace(' MB', ' МБ');
 }

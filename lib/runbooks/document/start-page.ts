@@ -26,7 +26,7 @@ export function startPage(cluster: RunbookCluster, plans: readonly Plan[], langu
       'It changes nothing. Each line that starts with `!` is a problem and ends with what to do. Fix the first one, then run it again.',
     )[language],
     `## ${text('By symptom')[language]}`,
-    symptomTable(known, language),
+    renderSymptomTable(known, language),
     ...(names.has('recover-quorum')
       ? [
           text(
@@ -50,7 +50,7 @@ export function startPage(cluster: RunbookCluster, plans: readonly Plan[], langu
 }
 
 /** Renders a table of symptoms, the check that confirms each one, and its remedy. */
-export function symptomTable(rows: readonly Symptom[], language: RunbookLanguage): string {
+export function renderSymptomTable(rows: readonly Symptom[], language: RunbookLanguage): string {
   return [
     `| ${text('symptom')[language]} | ${text('check first')[language]} | ${text('if so')[language]} |`,
     '|---|---|---|',

@@ -45,7 +45,7 @@ export function isBeyondRepair(ailments: readonly Ailment[]): boolean {
  * The fixable ailment that makes a member unreachable. Such a member will return, so it must not be given up. Undefined
  * if there is none.
  */
-export function mendedReason(ailments: readonly Ailment[]): Ailment | undefined {
+export function fixableReason(ailments: readonly Ailment[]): Ailment | undefined {
   if (isBeyondRepair(ailments)) return undefined;
   return ailments.find((one) => !FACTS[one].isHeard);
 }

@@ -1,9 +1,9 @@
 import type { Ailment } from './ailments';
-import { isHeard, mendedReason } from './ailments';
+import { fixableReason, isHeard } from './ailments';
 import type { EtcdRefusal, Members } from './etcd-members';
-import { added, hasMajority, promoted, removed, withLife } from './etcd-members';
+import { addMember, hasMajority, promoteLearner, removed, withLife } from './etcd-members';
 import type { Situation, UpgradedPart } from './situation';
-import { hostOf, takesWrites, unchecked, withHosts, withMembers } from './situation';
+import { canWrite, hostOf, unchecked, withHosts, withMembers } from './situation';
 
 const noSnapshot = 'no snapshot has been taken and checked';
 
@@ -79,7 +79,7 @@ type Changes = {
 /** The preconditions and the result of each effect. A string result names the unmet precondition. */
 const CHANGES: Changes = {
   check: (now, { except, lost = [], host }) => {
-    if (!takesWrites(now)) return now.hasEtcd ? 'etcd has no quorum' : 'no API server answers';
+    if (!canWrite(now)) return now.hasEtcd ? 'etcd has no quorum' : 'no API server answers';
     if (host !== undefined && !now.members.has(host)) return `${host} is not an etcd member`;
     const silent = [...now.members].find(([name, { isLive, isLearner }]) => {
       // Masters without etcd do not need each other.
@@ -95,10 +95,10 @@ const CHANGES: Changes = {
   },
   'look again': (now) => {
     for (const name of now.members.keys()) {
-      const reason = mendedReason(hostOf(now, name).ailments);
+      const reason = fixableReason(hostOf(now, name).ailments);
       if (reason !== undefined) return comesBack(name, reason);
     }
-    return takesWrites(now) ? 'etcd has quorum' : { ...now, isLost: true };
+    return canWrite(now) ? 'etcd has quorum' : { ...now, isLost: true };
   },
   repair: (now, { ailment, hosts }) =>
     hosts.reduce((all, host) => {
@@ -133,7 +133,7 @@ const CHANGES: Changes = {
   remove: (now, { host }) => {
     if (!now.isSaved) return noSnapshot;
     const isLive = now.members.get(host)?.isLive === true;
-    const reason = mendedReason(hostOf(now, host).ailments);
+    const reason = fixableReason(hostOf(now, host).ailments);
     if (reason !== undefined) return comesBack(host, reason);
     if (isLive && now.follower !== host) return `${host} may be the etcd leader`;
     if (isLive && hostOf(now, host).hasApi) return `the API server of ${host} still uses its etcd`;
@@ -165,9 +165,9 @@ const CHANGES: Changes = {
     const lacks = needsWayBack(now) ?? needsCheck(now);
     if (lacks !== undefined) return lacks;
     if (!now.hasEtcd) return joinedAlone(now, host);
-    const learner = added(now.members, host, true);
+    const learner = addMember(now.members, host, true);
     if (typeof learner === 'string') return `etcd refuses ${host}: ${learner}`;
-    const joined = withAnswer(now, promoted(withLife(learner, host, true), host));
+    const joined = withAnswer(now, promoteLearner(withLife(learner, host, true), host));
     if (typeof joined === 'string') return joined;
     // Hosts of an external etcd run no API server.
     const isMaster = now.serving > 0;
@@ -190,7 +190,7 @@ const CHANGES: Changes = {
     const others = new Map([...now.members].filter(([name]) => name !== host));
     return withHosts({ ...now, members: others }, [host], { isNode: false });
   },
-  restart: (now, { host }) => restarted(now, host),
+  restart: (now, { host }) => markRestarted(now, host),
   reach: (now, { servers }) => ({ ...now, reached: [...now.reached, ...servers] }),
   'use members': (now, { host, servers }) => {
     const strange = servers.find((server) => !now.reached.includes(server));
@@ -201,7 +201,7 @@ const CHANGES: Changes = {
       return isShorter && servers.some((server) => !known.includes(server));
     });
     if (late !== undefined) return `the API server of ${late} does not know all members that stay`;
-    const next = restarted(now, host);
+    const next = markRestarted(now, host);
     return typeof next === 'string' ? next : withHosts(next, [host], { etcdServers: servers });
   },
   'use keys': (now, { host, keys }) => {
@@ -228,7 +228,7 @@ const CHANGES: Changes = {
       if (old !== undefined) return `the kubelet of ${host} would be newer than the API server of ${old}`;
       if (!now.drained.includes(host)) return `Pods still run on ${host}`;
     }
-    const next = now.members.has(host) ? restarted(now, host) : now;
+    const next = now.members.has(host) ? markRestarted(now, host) : now;
     return typeof next === 'string' ? next : withHosts(next, [host], { upgraded: [...upgraded, part] });
   },
   stop: (now, { part, hosts }) => {
@@ -277,7 +277,7 @@ export function after(now: Situation, effect: Effect): Outcome {
 }
 
 /** A host's etcd and API server were briefly down, or may have been. */
-function restarted(now: Situation, host: string): Outcome {
+function markRestarted(now: Situation, host: string): Outcome {
   if (!now.isSaved) return noSnapshot;
   if (now.members.size > 1 && now.follower !== host) return neededText(now, host);
   return needsCheck(now) ?? unchecked(now);

@@ -35,7 +35,7 @@ export function hasMajority(members: Members): boolean {
 }
 
 /** Adds a member that has not started yet. */
-export function added(members: Members, name: string, isLearner: boolean): Members | EtcdRefusal {
+export function addMember(members: Members, name: string, isLearner: boolean): Members | EtcdRefusal {
   const voters = votersOf(members);
   const started = voters.filter((voter) => voter.isStarted).length;
   // etcd allows growing from one member to two, although the quorum then needs both.
@@ -55,7 +55,7 @@ export function withLife(members: Members, name: string, isLive: boolean): Membe
 }
 
 /** Promotes a learner to a voting member. */
-export function promoted(members: Members, name: string): Members | EtcdRefusal {
+export function promoteLearner(members: Members, name: string): Members | EtcdRefusal {
   if (!hasMajority(members)) return 'context deadline exceeded';
   const member = members.get(name);
   if (member === undefined) return 'member not found';

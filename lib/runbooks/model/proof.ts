@@ -4,7 +4,7 @@ import type { Effect } from './effects';
 import { after } from './effects';
 import { votersOf } from './etcd-members';
 import type { Situation } from './situation';
-import { hostOf, neededOf, takesWrites, withMembers } from './situation';
+import { canWrite, hostOf, neededOf, withMembers } from './situation';
 
 /** The hosts that a plan's shell variables stand for. */
 export type Binding = Readonly<Record<string, readonly string[]>>;
@@ -41,12 +41,12 @@ export function prove(
   const lines: QuorumLine[] = [];
   for (const { id, effects } of steps) {
     let worst = lineOf(now);
-    for (const effect of effects.flatMap((one) => boundEffects(one, binding))) {
+    for (const effect of effects.flatMap((one) => bindEffects(one, binding))) {
       const next = after(now, effect);
       if (typeof next === 'string') return { gap: { step: id, reason: next } };
       const isAway = effect.type === 'restart' || effect.type === 'upgrade' || effect.type === 'use members';
       const moment = isAway ? withMembers(next, [effect.host], false) : next;
-      worst = worse(worst, lineOf(moment));
+      worst = worseOf(worst, lineOf(moment));
       const lost = lossOf(now, moment);
       if (lost !== undefined) return { gap: { step: id, reason: lost } };
       now = next;
@@ -86,11 +86,11 @@ function missingAtEnd(begin: Situation, now: Situation, wanted: readonly string[
   if (new Set(members.map((name) => hostOf(now, name).keys.join())).size > 1) {
     return 'the API servers have different keys';
   }
-  return missingOnHosts(now) ?? (now.isChecked !== true ? 'no step has checked that all members answer' : undefined);
+  return findSkippedHost(now) ?? (now.isChecked !== true ? 'no step has checked that all members answer' : undefined);
 }
 
 /** Reports a host that an upgrade has skipped or left cordoned. */
-function missingOnHosts(now: Situation): string | undefined {
+function findSkippedHost(now: Situation): string | undefined {
   const { hosts, workers, members, drained } = now;
   const closed = drained.find((name) => hostOf(now, name).isNode);
   if (closed !== undefined) return `${closed} takes no Pods`;
@@ -119,13 +119,13 @@ function lineOf(now: Situation): QuorumLine {
   };
 }
 
-function worse(a: QuorumLine, b: QuorumLine): QuorumLine {
+function worseOf(a: QuorumLine, b: QuorumLine): QuorumLine {
   return spareOf(b) < spareOf(a) ? b : a;
 }
 
 function lossOf(before: Situation, now: Situation): string | undefined {
   const isOnlyOne = now.members.size === 1;
-  if (takesWrites(before) && !takesWrites(now) && now.serving > 0 && !isOnlyOne) {
+  if (canWrite(before) && !canWrite(now) && now.serving > 0 && !isOnlyOne) {
     return now.hasEtcd ? 'etcd loses quorum while API servers use it' : 'no API server would answer';
   }
   if (now.isSaved) return undefined;
@@ -133,7 +133,7 @@ function lossOf(before: Situation, now: Situation): string | undefined {
 }
 
 /** Substitutes host names into an effect. If a variable stands for several hosts, the effect is repeated for each. */
-function boundEffects(effect: Effect, binding: Binding): readonly Effect[] {
+function bindEffects(effect: Effect, binding: Binding): readonly Effect[] {
   const hostsOf = (name: string): readonly string[] => binding[name] ?? [name];
   if (effect.type === 'check') {
     const { except, lost = [], host } = effect;

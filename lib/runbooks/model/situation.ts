@@ -83,7 +83,7 @@ const NOTHING: HostState = {
 const WORKER: HostState = { ...NOTHING, isNode: true, hasMachine: true };
 
 /** The initial situation: a healthy cluster, except for the lost and ailing hosts. */
-export function situationOf(
+export function initialSituation(
   { masters, workers, hasKubernetes: isNode, hasEtcd, arbiter, etcdServers = [] }: RunbookCluster,
   lost: readonly string[],
   ailing: Ailing = {},
@@ -113,7 +113,7 @@ export function neededOf({ hasEtcd, members }: Situation): number {
 }
 
 /** Whether the cluster accepts writes. */
-export function takesWrites(now: Situation): boolean {
+export function canWrite(now: Situation): boolean {
   return votersOf(now.members).filter(({ isLive }) => isLive).length >= neededOf(now);
 }
 

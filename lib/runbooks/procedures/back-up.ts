@@ -1,6 +1,6 @@
 import type { RunbookCluster } from '../cluster';
 import type { Procedure } from '../procedure';
-import { backUp, backupHasKeys, findTools } from '../steps/backup';
+import { backUp, checkBackupKeys, findTools } from '../steps/backup';
 import { text } from '../text';
 
 /** Takes a snapshot now. */
@@ -11,7 +11,7 @@ export function backUpNow(cluster: RunbookCluster): Procedure {
     notFor: text('For nightly backups: `EtcdBackup`.'),
     needs: text('Private storage for the snapshot: it contains every Secret.'),
     opening: 'touch "$work/begun"',
-    steps: [findTools(['serving']), backUp(cluster, 0), ...(cluster.hasKubernetes ? [backupHasKeys()] : [])],
+    steps: [findTools(['serving']), backUp(cluster, 0), ...(cluster.hasKubernetes ? [checkBackupKeys()] : [])],
     isForAnyLoss: true,
   };
 }

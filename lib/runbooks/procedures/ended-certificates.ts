@@ -10,12 +10,12 @@ export const LOST_MASTER = text(
 );
 
 /** Marks hosts as having expired certificates. */
-function endedOn(hosts: readonly string[]): Ailing {
+function markExpired(hosts: readonly string[]): Ailing {
   return Object.fromEntries(hosts.map((host) => [host, ['ended certificate']]));
 }
 
 /** The cases in which certificates have expired on no master, on all masters, and on each single master. */
 export function endedCases({ masterNames: names }: RunbookCluster): readonly ProcedureCase[] {
   const choices = [names, ...names.map((name) => [name])];
-  return [...ONLY_CASE, ...choices.map((ended) => ({ binding: {}, lost: [], ailing: endedOn(ended) }))];
+  return [...ONLY_CASE, ...choices.map((ended) => ({ binding: {}, lost: [], ailing: markExpired(ended) }))];
 }

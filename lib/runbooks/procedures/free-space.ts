@@ -6,7 +6,7 @@ import type { Machine, Step } from '../step';
 import { stepId } from '../step';
 import { backUp, findTools } from '../steps/backup';
 import { handOver } from '../steps/leader';
-import { membersAnswer } from '../steps/members';
+import { checkMembers } from '../steps/members';
 import { text } from '../text';
 import source from './free-space.sh';
 
@@ -22,13 +22,13 @@ export function freeSpace(cluster: RunbookCluster): Procedure {
     ),
     needs: ONLY_ACCESS,
     steps: [
-      membersAnswer(cluster),
+      checkMembers(cluster),
       findTools(['serving']),
       backUp(cluster, 24),
       compact(),
       ...cluster.masters.flatMap((host) => [
         defragment(cluster, host),
-        membersAnswer(cluster, { id: `members-after-${host.name}`, seconds: 60 }),
+        checkMembers(cluster, { id: `members-after-${host.name}`, seconds: 60 }),
       ]),
       disarm(),
     ],

@@ -2,13 +2,13 @@ import type { RunbookCluster } from '../cluster';
 import { OPERATIONS } from '../codes';
 import type { Procedure } from '../procedure';
 import type { Refusal } from '../refusal';
-import { refusal } from '../refusal';
+import { createRejection } from '../refusal';
 import type { Step } from '../step';
 import { findTools } from '../steps/backup';
-import { survivorAnswers } from '../steps/members';
+import { checkSurvivor } from '../steps/members';
 import { startEtcd, stopControlPlane, stopEtcd } from '../steps/processes';
-import { beginRecovery, endRecovery, findSurvivor, salvage, stillLost } from '../steps/recovery';
-import { prepareRestore, RESTORE_VARIABLES, restoredFolder, survivorAlone, swapData } from '../steps/restore';
+import { beginRecovery, checkQuorumStillLost, endRecovery, findSurvivor, salvage } from '../steps/recovery';
+import { prepareRestore, RESTORE_VARIABLES, restoredFolder, singleMemberLines, swapData } from '../steps/restore';
 import type { RunbookText } from '../text';
 import { text } from '../text';
 
@@ -41,7 +41,7 @@ export function recoverQuorum(cluster: RunbookCluster, recovery: Recovery): Proc
   if (names.length === 1) {
     const instead =
       'start its etcd again. When it cannot read its data: restore-cluster, with a snapshot or a copy of member/snap/db';
-    return refusal(OPERATIONS.onlyMaster, 'quorum recovery does not apply to a single master', instead);
+    return createRejection(OPERATIONS.onlyMaster, 'quorum recovery does not apply to a single master', instead);
   }
   const { renewal, notWithIt, fence, startApi, more = [], afterwards } = recovery;
   const survivor = ['$survivor'];
@@ -66,14 +66,14 @@ export function recoverQuorum(cluster: RunbookCluster, recovery: Recovery): Proc
       '# Before anything is stopped, also on the others.',
       `if [ "$mode" = run ]; then confirm "$cluster" && confirmed=${hasKubernetes ? 'stop-api' : 'stop-etcd'}; fi`,
       restoredFolder(cluster),
-      survivorAlone(cluster),
+      singleMemberLines(cluster),
       ...(recovery.opening === undefined ? [] : [recovery.opening]),
     ].join('\n'),
     runsEtcd: true,
     variables: RESTORE_VARIABLES,
     steps: [
       findTools(survivor),
-      stillLost(cluster),
+      checkQuorumStillLost(cluster),
       fence,
       ...(hasKubernetes ? [beginRecovery(stopControlPlane(survivor)), stopEtcdOfIt] : [beginRecovery(stopEtcdOfIt)]),
       salvage(cluster),
@@ -81,7 +81,7 @@ export function recoverQuorum(cluster: RunbookCluster, recovery: Recovery): Proc
       swapData(cluster, survivor),
       startEtcd(cluster, survivor),
       ...(startApi === undefined ? [] : [startApi]),
-      survivorAnswers(cluster),
+      checkSurvivor(cluster),
       ...more,
       endRecovery(),
     ],

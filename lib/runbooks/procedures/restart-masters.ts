@@ -1,11 +1,11 @@
 import type { RunbookCluster } from '../cluster';
 import type { RunbookHost } from '../host';
 import type { Procedure } from '../procedure';
-import { ONLY_ACCESS, whileCalm } from '../procedure';
+import { ONLY_ACCESS, requireNoAlerts } from '../procedure';
 import { SINCE } from '../script/option';
 import type { Step } from '../step';
 import { backUp, findTools } from '../steps/backup';
-import { membersAnswer } from '../steps/members';
+import { checkMembers } from '../steps/members';
 import { reboot } from '../steps/processes';
 import type { RunbookText } from '../text';
 import { text } from '../text';
@@ -25,12 +25,12 @@ export function restartMasters(
     name: 'restart-masters',
     purpose: text('Reboots the masters one at a time.'),
     notFor,
-    needs: whileCalm(ONLY_ACCESS),
+    needs: requireNoAlerts(ONLY_ACCESS),
     options: [SINCE],
     variables: ['age'],
     steps: [
       // The previous run may have been interrupted while a master was booting.
-      membersAnswer(cluster, { seconds: 300 }),
+      checkMembers(cluster, { seconds: 300 }),
       findTools(['serving']),
       backUp(cluster, 24),
       ...cluster.masters.flatMap((host) => [reboot(cluster, host), works(host)]),

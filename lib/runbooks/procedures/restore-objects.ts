@@ -3,7 +3,7 @@ import type { RunbookCluster } from '../cluster';
 import type { Procedure } from '../procedure';
 import type { Step } from '../step';
 import { findTools } from '../steps/backup';
-import { rightKubectl } from '../steps/nodes';
+import { checkKubectlTarget } from '../steps/nodes';
 import { SNAPSHOT, toSnapshot } from '../steps/restore';
 import { text } from '../text';
 import source from './restore-objects.sh';
@@ -46,7 +46,7 @@ export function restoreObjects(cluster: RunbookCluster): Procedure {
     ],
     opening: BASH.lines('choose_helper'),
     runsEtcd: true,
-    steps: [findTools(HELPER), rightKubectl(), serveSnapshot(cluster), findObjects(), createObjects(), stopServing()],
+    steps: [findTools(HELPER), checkKubectlTarget(), serveSnapshot(cluster), findObjects(), createObjects(), stopServing()],
   };
 }
 

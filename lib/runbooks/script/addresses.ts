@@ -1,4 +1,4 @@
-import { bashWord } from '../../core/output/bash-word';
+import { quoteBashWord } from '../../core/output/bash-word';
 import { BashFile } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
 import type { RunbookHost } from '../host';
@@ -9,7 +9,7 @@ const BASH = new BashFile(source);
 /** Code that lists the cluster's current and new hosts, and defines a function that prints their addresses. */
 export function addresses(cluster: RunbookCluster, newHosts: readonly RunbookHost[]): string {
   const { name, masterNames, masters, workers, parts } = cluster;
-  const values = { cluster: bashWord(name), masters: masterNames.join(' ') };
+  const values = { cluster: quoteBashWord(name), masters: masterNames.join(' ') };
   if (parts.itself !== undefined) {
     const names = newHosts.map((host) => host.name).join(' ');
     const coming = names === '' ? '' : BASH.lines('coming', { names });
@@ -20,12 +20,12 @@ export function addresses(cluster: RunbookCluster, newHosts: readonly RunbookHos
   return BASH.lines('fixed', {
     ...values,
     addresses: [...masters, ...newHosts].map((host) => host.address).join(' '),
-    hosts: [...all].map(([host, address]) => `    ${bashWord(host)}) echo ${bashWord(address)} ;;`).join('\n'),
+    hosts: [...all].map(([host, address]) => `    ${quoteBashWord(host)}) echo ${quoteBashWord(address)} ;;`).join('\n'),
   });
 }
 
 /** A shell function that runs a command on a host. If only the API has the addresses, the host reports its name first. */
-export function remote({ parts }: RunbookCluster): string {
+export function remoteFunction({ parts }: RunbookCluster): string {
   return parts.itself === undefined
     ? BASH.lines('remote')
     : BASH.lines('remote_by_name', { own_name: parts.itself.name });

@@ -2,7 +2,7 @@ import { withValues } from '../../core/output/bash-source';
 import type { RunbookText } from '../text';
 import { text } from '../text';
 import language from './language.sh';
-import { expanded } from './quote';
+import { quoteExpanding } from './quote';
 
 /** The messages that every script prints. `%s` is a value. */
 const ALWAYS: readonly RunbookText[] = [
@@ -29,12 +29,12 @@ export function languageOf(texts: readonly RunbookText[]): string {
   const lines = new Map(
     [...ALWAYS, ...texts]
       .filter(({ en, ru }) => en !== '' && en !== ru)
-      .map(({ en, ru }) => [en, `    ${spoken(en)}) printf '%s\\n' ${spoken(ru)} ;;`]),
+      .map(({ en, ru }) => [en, `    ${formatMessage(en)}) printf '%s\\n' ${formatMessage(ru)} ;;`]),
   );
   return withValues(language.trimEnd(), { russian: [...lines.values()].join('\n') });
 }
 
 /** Formats a message for a script: without Markdown markup, as one shell word. */
-export function spoken(words: string): string {
-  return expanded(words.replace(/`/g, ''));
+export function formatMessage(words: string): string {
+  return quoteExpanding(words.replace(/`/g, ''));
 }

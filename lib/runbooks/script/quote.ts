@@ -1,12 +1,12 @@
-import { bashWord } from '../../core/output/bash-word';
+import { quoteBashWord } from '../../core/output/bash-word';
 
 /** Quotes a string as one shell word in which variables are expanded. */
-export function expanded(text: string): string {
-  return text.includes('$') ? `"${text}"` : bashWord(text);
+export function quoteExpanding(text: string): string {
+  return text.includes('$') ? `"${text}"` : quoteBashWord(text);
 }
 
 /** Turns each line into a shell comment. */
-export function commented(text: string): string {
+export function toComment(text: string): string {
   return text
     .split('\n')
     .map((line) => `# ${line}`.trimEnd())

@@ -1,22 +1,22 @@
 import { withValues } from '../../core/output/bash-source';
-import { bashWord } from '../../core/output/bash-word';
+import { quoteBashWord } from '../../core/output/bash-word';
 import type { RunbookCluster } from '../cluster';
 import type { RunbookHost } from '../host';
 import type { RunbookCommand, RunbookCopy, Step } from '../step';
 import type { RunbookText } from '../text';
 import { text } from '../text';
-import { addresses, askedOnly, remote } from './addresses';
+import { addresses, askedOnly, remoteFunction } from './addresses';
 import { HELP, IS_KNOWN, requirements } from './beginning';
 import { FORMAT } from './format';
 import { hostFunctions } from './host-functions';
 import hosts from './hosts.sh';
 import kubectl from './kubectl.sh';
-import { languageOf, spoken } from './language';
+import { formatMessage, languageOf } from './language';
 import type { ScriptOption } from './option';
 import { checkOf, variableOf } from './option';
 import optionsPart from './options.sh';
 import planPart from './plan.sh';
-import { commented, expanded } from './quote';
+import { quoteExpanding, toComment } from './quote';
 import run from './run.sh';
 import transport from './transport.sh';
 
@@ -55,16 +55,16 @@ export function part(text: string, values?: Readonly<Record<string, string>>): s
 }
 
 /** Renders a runbook as a single bash file. */
-export function scriptOf(input: ScriptInput): string {
+export function renderScript(input: ScriptInput): string {
   const { cluster, steps, afterwards = text('Done.') } = input;
   // Steps of one kind have the same commands. See stepsProblem.
   const kinds = new Map(steps.map((step) => [step.kind, step]));
   const sections = [
-    header(input),
+    renderHeader(input),
     HELP,
-    definitions(input),
+    renderDefinitions(input),
     [
-      part(transport, { remote: remote(cluster) }),
+      part(transport, { remote: remoteFunction(cluster) }),
       // The arbiter runs only an etcd member, so nothing else can be checked on it.
       part(hosts, { arbiter: cluster.arbiter === undefined ? '' : `${cluster.arbiter} ` }),
     ].join('\n'),
@@ -74,16 +74,16 @@ export function scriptOf(input: ScriptInput): string {
     ['# --- what is asked and done', '', ...[...kinds.values()].flatMap((step) => functionsOf(step, cluster))].join(
       '\n',
     ),
-    beginning(input),
+    renderPreamble(input),
     part(planPart, {
       all_steps: `all_steps() {\n${steps.map(stepCall).join('\n')}\n}`,
-      last: spoken(afterwards.en),
+      last: formatMessage(afterwards.en),
     }),
   ];
   return `${sections.join('\n\n')}\n`;
 }
 
-function header({ cluster, operation, purpose, options, notice = cluster.parts.notice }: ScriptInput): string {
+function renderHeader({ cluster, operation, purpose, options, notice = cluster.parts.notice }: ScriptInput): string {
   const usage = options.map(({ name, type, otherwise }) => {
     const word = `--${name} ${type.toUpperCase()}`;
     return otherwise === undefined ? word : `[${word}]`;
@@ -110,10 +110,10 @@ function header({ cluster, operation, purpose, options, notice = cluster.parts.n
     ...(cluster.hasKubernetes ? ['The local kubectl is used, or the command in KVORUM_KUBECTL.'] : []),
     'Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.',
   ];
-  return `#!/usr/bin/env bash\n${commented(lines.join('\n'))}`;
+  return `#!/usr/bin/env bash\n${toComment(lines.join('\n'))}`;
 }
 
-function definitions(input: ScriptInput): string {
+function renderDefinitions(input: ScriptInput): string {
   const { cluster, operation, hash, options, variables, newHosts, runsEtcd, steps } = input;
   const { name, etcd, hasEtcd } = cluster;
   const tools = new Set(['etcdctl', etcd.snapshotTool, ...(runsEtcd ? ['etcd'] : [])]);
@@ -131,12 +131,12 @@ function definitions(input: ScriptInput): string {
     '',
     '# --- the cluster',
     '',
-    `cluster=${bashWord(name)} operation=${operation}`,
+    `cluster=${quoteBashWord(name)} operation=${operation}`,
     `plan=${hash}`,
-    ...(hasEtcd ? [`etcd=${etcd.version} tools=${bashWord([...tools].join(' '))}`] : []),
+    ...(hasEtcd ? [`etcd=${etcd.version} tools=${quoteBashWord([...tools].join(' '))}`] : []),
     addresses(cluster, newHosts),
     '# Hosts get these variables.',
-    `shared=${bashWord(shared.join(' '))}`,
+    `shared=${quoteBashWord(shared.join(' '))}`,
     hostFunctions(cluster),
   ].join('\n');
 }
@@ -158,8 +158,8 @@ function commandLines(command: RunbookCommand | RunbookCopy): string {
   if ('copy' in command) {
     const { copy, path, local } = command;
     return copy === 'send'
-      ? `send ${expanded(local)} "$1" ${expanded(path)}`
-      : `fetch ${copy === 'fetch' ? 'serving' : '"$1"'} ${expanded(path)} ${expanded(local)}`;
+      ? `send ${quoteExpanding(local)} "$1" ${quoteExpanding(path)}`
+      : `fetch ${copy === 'fetch' ? 'serving' : '"$1"'} ${quoteExpanding(path)} ${quoteExpanding(local)}`;
   }
   const { on, run: lines, prints } = command;
   if (on === 'workstation') return lines;
@@ -173,10 +173,10 @@ const IN_TURN = ['stop_etcd', 'start_etcd'];
 
 /** Each script lists all shared kinds, even those that it does not use, and its own kinds. */
 function namesOf(shared: readonly string[], steps: readonly Step[]): string {
-  return bashWord([...new Set([...shared, ...steps.map(({ kind }) => kind)])].join(' '));
+  return quoteBashWord([...new Set([...shared, ...steps.map(({ kind }) => kind)])].join(' '));
 }
 
-function beginning({ cluster, options, opening, steps }: ScriptInput): string {
+function renderPreamble({ cluster, options, opening, steps }: ScriptInput): string {
   const isAsked = cluster.parts.itself !== undefined;
   const lines = (all: readonly string[]): string => all.join('\n');
   return part(optionsPart, {
@@ -213,8 +213,8 @@ function wordsOf({ title, back, isByHand, expect }: Step): readonly RunbookText[
 }
 
 function stepCall({ id, kind, seconds, hosts: names, title, back, confirm = '', isByHand, expect }: Step): string {
-  const words = [id, kind, `${seconds}`, expanded(names.join(' ')), spoken(title.en), spoken(back.en)];
+  const words = [id, kind, `${seconds}`, quoteExpanding(names.join(' ')), formatMessage(title.en), formatMessage(back.en)];
   const hint = isByHand === true ? expect.en : '';
-  const more = hint === '' ? (confirm === '' ? [] : [expanded(confirm)]) : [expanded(confirm), spoken(hint)];
+  const more = hint === '' ? (confirm === '' ? [] : [quoteExpanding(confirm)]) : [quoteExpanding(confirm), formatMessage(hint)];
   return ['step', ...words, ...more].join(' ');
 }

@@ -2,14 +2,14 @@ import { BashFile } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
 import { MISSING_KEYS } from '../steps/backup';
 import { HAS_ENDED } from '../steps/kubeconfig';
-import { mayLoseMore } from '../steps/members';
+import { canLoseMore } from '../steps/members';
 import { COPIES } from '../steps/processes';
-import { textsOfBash } from '../text';
-import { addresses, askedOnly, remote } from './addresses';
+import { extractBashMessages } from '../text';
+import { addresses, askedOnly, remoteFunction } from './addresses';
 import { HELP, IS_KNOWN, KUBECTL, requirements } from './beginning';
 import { hostFunctions } from './host-functions';
 import { languageOf } from './language';
-import { commented } from './quote';
+import { toComment } from './quote';
 import { part } from './script';
 import { NODES } from './status-nodes';
 import questionsSource from './status-questions.sh';
@@ -77,7 +77,7 @@ export function statusScript(cluster: RunbookCluster): string {
     part(verdicts, {
       ...{ arbiter, verdict, renewal, pki: pkiOf(cluster), data_dir: cluster.places.dataDir },
       missing_keys: MISSING_KEYS,
-      may_lose_more: mayLoseMore(cluster) ? 'yes' : '',
+      may_lose_more: canLoseMore(cluster) ? 'yes' : '',
     }),
     part(status, {
       questions: questionsFor(cluster),
@@ -89,7 +89,7 @@ export function statusScript(cluster: RunbookCluster): string {
     }),
   ];
   return `${[
-    `#!/usr/bin/env bash\n${commented(header.join('\n'))}`,
+    `#!/usr/bin/env bash\n${toComment(header.join('\n'))}`,
     HELP,
     [
       requirements(5),
@@ -101,8 +101,8 @@ export function statusScript(cluster: RunbookCluster): string {
       "shared='addresses KVORUM_NAMES'",
       hostFunctions(cluster),
     ].join('\n'),
-    part(transport, { remote: remote(cluster) }),
-    languageOf(judgement.flatMap(textsOfBash)),
+    part(transport, { remote: remoteFunction(cluster) }),
+    languageOf(judgement.flatMap(extractBashMessages)),
     ...judgement,
   ].join('\n\n')}\n`;
 }

@@ -76,7 +76,7 @@ export function backUp(cluster: RunbookCluster, hours = 1): Step {
  * Checks that the newest backup has the keys needed to restore on new masters. In other runbooks, missing keys are only
  * a warning.
  */
-export function backupHasKeys(): Step {
+export function checkBackupKeys(): Step {
   return {
     ...BASH.step('backup_has_keys', { find_missing: FIND_MISSING }),
     id: 'keys',

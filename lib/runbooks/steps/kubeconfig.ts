@@ -9,7 +9,7 @@ const BASH = new BashFile(source);
 export const HAS_ENDED = BASH.lines('has_ended');
 
 /** Makes sure that the operator's kubectl keeps working. Its certificate is usually as old as the cluster's. */
-export function ownKubeconfig(): Step {
+export function ensureOwnKubeconfig(): Step {
   return {
     ...BASH.step('own_kubeconfig', { has_ended: HAS_ENDED }),
     id: 'kubeconfig',

@@ -11,15 +11,15 @@ const BASH = new BashFile(source);
  */
 export function handOver({ arbiter, hasEtcd }: Pick<RunbookCluster, 'arbiter' | 'hasEtcd'>): string {
   if (!hasEtcd) return '';
-  const choice = arbiter === undefined ? '{ print $1; exit }' : chosen(`$3 != "${arbiter}"`);
+  const choice = arbiter === undefined ? '{ print $1; exit }' : awkSelectId(`$3 != "${arbiter}"`);
   return BASH.lines('hand_over', { choice });
 }
 
 /** Like `handOver`, but prefers a given member, unless that is the one that stops. */
 export function handOverTo({ hasEtcd }: RunbookCluster, heir: string): string {
-  return hasEtcd ? BASH.lines('hand_over', { choice: chosen(`$3 == "${heir}"`) }) : '';
+  return hasEtcd ? BASH.lines('hand_over', { choice: awkSelectId(`$3 == "${heir}"`) }) : '';
 }
 
-function chosen(condition: string): string {
+function awkSelectId(condition: string): string {
   return `{ if (id == "" || ${condition}) id = $1 } END { print id }`;
 }

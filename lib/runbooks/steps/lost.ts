@@ -3,10 +3,10 @@ import type { RunbookCluster } from '../cluster';
 import { OPERATIONS } from '../codes';
 import type { ProcedureCase } from '../procedure';
 import type { Refusal } from '../refusal';
-import { refusal } from '../refusal';
+import { createRejection } from '../refusal';
 import type { ScriptOption } from '../script/option';
 import { text } from '../text';
-import { mayLoseMore } from './members';
+import { canLoseMore } from './members';
 
 /**
  * The option that names the lost master.
@@ -20,7 +20,7 @@ export function deadMaster(dead: string | undefined): ScriptOption {
 
 /** The option that names more lost masters. Empty if the remaining masters would then have no quorum. */
 export function otherLostMasters(cluster: RunbookCluster): readonly ScriptOption[] {
-  if (!mayLoseMore(cluster)) return [];
+  if (!canLoseMore(cluster)) return [];
   const help = text(
     'other permanently lost masters, comma-separated; replace each one afterwards (none)',
   );
@@ -42,7 +42,7 @@ export const NEW_ADDRESS: ScriptOption = {
  */
 export function lostCases(cluster: RunbookCluster, dead: string | undefined): readonly ProcedureCase[] {
   const { masterNames: names } = cluster;
-  const most = mayLoseMore(cluster) ? names.length - quorumOf(names.length) - 1 : 0;
+  const most = canLoseMore(cluster) ? names.length - quorumOf(names.length) - 1 : 0;
   return (dead === undefined ? names : [dead]).flatMap((name) => {
     const rest = names.filter((other) => other !== name);
     return Array.from({ length: most + 1 }, (_, count): ProcedureCase => {
@@ -54,15 +54,15 @@ export function lostCases(cluster: RunbookCluster, dead: string | undefined): re
 }
 
 /** Why a master cannot be replaced; undefined when it can. */
-export function refusalOfLostMaster(cluster: RunbookCluster, dead: string | undefined): Refusal | undefined {
+export function checkLostMaster(cluster: RunbookCluster, dead: string | undefined): Refusal | undefined {
   if (dead !== undefined && !cluster.masterNames.includes(dead)) return unknownHost(cluster, dead);
   if (cluster.masters.length > 1) return undefined;
   const instead = 'make a new cluster, and restore a snapshot: restore-cluster';
-  return refusal(OPERATIONS.onlyMaster, `${cluster.masterNames[0]} is the only master`, instead);
+  return createRejection(OPERATIONS.onlyMaster, `${cluster.masterNames[0]} is the only master`, instead);
 }
 
 /** The refusal for a procedure that names a host that is not in the cluster. */
 export function unknownHost({ masters, workers }: RunbookCluster, name: string): Refusal {
   const known = [...masters, ...workers].map((host) => host.name).join(', ');
-  return refusal(OPERATIONS.unknownHost, `the cluster has no host ${name}`, `name one of ${known}`);
+  return createRejection(OPERATIONS.unknownHost, `the cluster has no host ${name}`, `name one of ${known}`);
 }

@@ -28,6 +28,6 @@ export function provideMachine(machine: Machine, expect: RunbookText, isReady = 
 }
 
 /** Adds a hint about the changed SSH host key to the task of providing a machine. */
-export function installed(task: RunbookText): RunbookText {
+export function addHostKeyHint(task: RunbookText): RunbookText {
   return text('{task} If ssh refuses its new host key: `ssh-keygen -R` with its address.', { task });
 }

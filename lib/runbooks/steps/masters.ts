@@ -2,7 +2,7 @@ import type { RunbookCluster } from '../cluster';
 import { OPERATIONS } from '../codes';
 import type { RunbookHost } from '../host';
 import type { Refusal } from '../refusal';
-import { refusal } from '../refusal';
+import { createRejection } from '../refusal';
 import type { RunbookText } from '../text';
 import { text } from '../text';
 
@@ -13,7 +13,7 @@ export function changeOfMasters(from: number, to: number): RunbookText {
 }
 
 /** Why the masters cannot be changed to these on any platform. Undefined if they can. */
-export function refusalOfMasters(
+export function checkMasterChange(
   { masters, workers, hasEtcd }: RunbookCluster,
   to: readonly RunbookHost[],
   coming: readonly RunbookHost[],
@@ -22,14 +22,14 @@ export function refusalOfMasters(
   const { length } = to;
   if (length === 0 || (hasEtcd && (length % 2 === 0 || length > 7))) {
     const instead = hasEtcd ? 'end with 1, 3, 5 or 7 masters; an even number is fine as an intermediate step' : 'keep at least one';
-    return refusal(OPERATIONS.evenResult, `the cluster would have ${length} masters`, instead);
+    return createRejection(OPERATIONS.evenResult, `the cluster would have ${length} masters`, instead);
   }
   if (coming.length === 0 && leaving.length === 0) {
-    return refusal(OPERATIONS.nothingToDo, 'the cluster has these masters already', 'name other masters');
+    return createRejection(OPERATIONS.nothingToDo, 'the cluster has these masters already', 'name other masters');
   }
   if (leaving.length === masters.length) {
     const instead = 'keep one of them, and exchange it in a second run';
-    return refusal(OPERATIONS.onlyMaster, 'none of the current masters would remain', instead);
+    return createRejection(OPERATIONS.onlyMaster, 'none of the current masters would remain', instead);
   }
   const others = [...masters, ...workers];
   const clash = coming.find(({ name, address }) =>
@@ -37,5 +37,5 @@ export function refusalOfMasters(
   );
   if (clash === undefined) return undefined;
   const instead = 'give it an address of its own, or replace the host that has it';
-  return refusal(OPERATIONS.addressInUse, `${clash.name} has the address of another host, ${clash.address}`, instead);
+  return createRejection(OPERATIONS.addressInUse, `${clash.name} has the address of another host, ${clash.address}`, instead);
 }

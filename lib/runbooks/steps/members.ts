@@ -16,7 +16,7 @@ type Members = Pick<RunbookCluster, 'arbiter' | 'hasEtcd'>;
 const NOTHING_DONE = text('nothing was done yet');
 
 /** Checks that every etcd member is in the plan, votes and responds. */
-export function membersAnswer(cluster: Members, change: Partial<Step> = {}): Step {
+export function checkMembers(cluster: Members, change: Partial<Step> = {}): Step {
   const step: Step = {
     ...BASH.step('members_answer'),
     id: 'members',
@@ -51,22 +51,22 @@ function apiServersAnswer(step: Step): Step {
 }
 
 /** Checks that every member responds, except new ones, which may be half-joined when a run resumes. */
-export function presentMembersAnswer(cluster: Members): Step {
-  return membersAnswer(cluster, BASH.step('present_members_answer'));
+export function checkPresentMembers(cluster: Members): Step {
+  return checkMembers(cluster, BASH.step('present_members_answer'));
 }
 
 /** Checks that every member responds, except one that may be half-joined when a rebuild of the masters resumes. */
-export function membersButOneAnswer(cluster: Members): Step {
+export function checkMembersExceptOne(cluster: Members): Step {
   const question = BASH.lines('is_members_answer_but_one', { but_halfway: BUT_HALFWAY });
-  return membersAnswer(cluster, { question });
+  return checkMembers(cluster, { question });
 }
 
 /** Code for a host that makes `in_order` skip a master that is joining. A resumed run first checks the masters before that one. */
 export const BUT_HALFWAY = BASH.lines('but_halfway');
 
 /** Checks that the only member of a new cluster responds. */
-export function survivorAnswers(cluster: RunbookCluster): Step {
-  return membersAnswer(cluster, {
+export function checkSurvivor(cluster: RunbookCluster): Step {
+  return checkMembers(cluster, {
     ...BASH.step('survivor_answers'),
     title: text('It is the only etcd member, and answers'),
     expect: text('One line, with `started` and `false` at the end.'),
@@ -77,14 +77,14 @@ export function survivorAnswers(cluster: RunbookCluster): Step {
 }
 
 /** Whether several masters can be lost while the others keep the quorum. */
-export function mayLoseMore({ hasEtcd, masterNames: { length } }: RunbookCluster): boolean {
+export function canLoseMore({ hasEtcd, masterNames: { length } }: RunbookCluster): boolean {
   return hasEtcd && length - 2 >= quorumOf(length);
 }
 
 /** Checks that every member responds, except the lost ones. */
-export function othersAnswer(cluster: RunbookCluster, { address, name }: Machine): Step {
-  const more = mayLoseMore(cluster);
-  return membersAnswer(cluster, {
+export function checkOtherMembers(cluster: RunbookCluster, { address, name }: Machine): Step {
+  const more = canLoseMore(cluster);
+  return checkMembers(cluster, {
     ...BASH.step(more ? 'others_answer_beside_lost' : 'others_answer', { address }),
     id: 'others',
     title: text('Every other etcd member answers'),
@@ -96,8 +96,8 @@ export function othersAnswer(cluster: RunbookCluster, { address, name }: Machine
 }
 
 /** Checks that every member responds just before a host joins. etcd accepts no new member while one is unreachable. */
-export function membersAnswerBeforeJoin(cluster: Members, machine: Machine): Step {
-  return membersAnswer(cluster, {
+export function checkMembersBeforeJoin(cluster: Members, machine: Machine): Step {
+  return checkMembers(cluster, {
     ...BASH.step('others_wait'),
     id: stepId('others-wait', machine),
     title: text('The existing etcd members respond'),
@@ -115,7 +115,7 @@ export function membersAnswerBeforeJoin(cluster: Members, machine: Machine): Ste
  */
 export function waitForSilence(cluster: RunbookCluster, { name, address }: Machine): Step {
   const { peerPort: port } = cluster.places;
-  const more = mayLoseMore(cluster);
+  const more = canLoseMore(cluster);
   const connections = BASH.lines('early_connections', { address: '$one', port });
   return {
     ...BASH.step('wait_for_silence', { lost: more ? `${address} $lost_addresses` : address, connections }),
@@ -160,7 +160,7 @@ export function removeLostMember({ places }: RunbookCluster, lost: Machine): Ste
  * there are none.
  */
 export function removeOthersLost(cluster: RunbookCluster): readonly Step[] {
-  if (!mayLoseMore(cluster)) return [];
+  if (!canLoseMore(cluster)) return [];
   return [
     {
       ...BASH.step('remove_others_lost'),
@@ -217,7 +217,7 @@ export function whileMember(step: Step): Step {
 export function findOthers(cluster: RunbookCluster): string {
   return [
     BASH.lines(cluster.hasEtcd ? 'find_others' : 'find_silent_masters'),
-    ...(mayLoseMore(cluster) ? [BASH.lines('find_others_lost')] : []),
+    ...(canLoseMore(cluster) ? [BASH.lines('find_others_lost')] : []),
   ].join('\n');
 }
 

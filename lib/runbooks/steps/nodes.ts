@@ -8,7 +8,7 @@ const BASH = new BashFile(source);
 const UID = "kubectl get namespace kube-system -o 'jsonpath={.metadata.uid}'";
 
 /** Checks that the workstation's kubectl points to this cluster, not to one that was used earlier. */
-export function rightKubectl(): Step {
+export function checkKubectlTarget(): Step {
   return {
     ...BASH.step('right_kubectl'),
     id: 'kubectl',

@@ -2,7 +2,7 @@ import { BashFile } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
 import { OPERATIONS } from '../codes';
 import type { Refusal } from '../refusal';
-import { refusal } from '../refusal';
+import { createRejection } from '../refusal';
 import type { ScriptOption } from '../script/option';
 import type { Machine, Step } from '../step';
 import { text } from '../text';
@@ -24,9 +24,9 @@ export const SINCE_NEW_IMAGE: ScriptOption = {
 export const SINCE_IS_PAST = BASH.lines('since_is_past');
 
 /** A single master cannot be removed and added again, because it has the only copy of the data. */
-export function refusalOfOnlyMaster({ masters }: RunbookCluster): Refusal {
+export function onlyMasterRejection({ masters }: RunbookCluster): Refusal {
   const instead = 'take it to three masters first, with scale-masters; or make a new cluster, and restore a snapshot';
-  return refusal(OPERATIONS.onlyMaster, `${masters[0]?.name} is the only master`, instead);
+  return createRejection(OPERATIONS.onlyMaster, `${masters[0]?.name} is the only master`, instead);
 }
 
 /** Wraps a step for a master that still has its old machine. It counts as done if the master has left or was recreated. */

@@ -39,7 +39,7 @@ export function beginRecovery(step: Step): Step {
  * Checks that the masters that were unreachable at the start still are. They may have been powered on while the script
  * waited for the operator.
  */
-export function stillSilent({ masterNames }: RunbookCluster): Step {
+export function checkStillUnreachable({ masterNames }: RunbookCluster): Step {
   return {
     ...BASH.step('still_silent'),
     id: 'silent',
@@ -55,9 +55,9 @@ export function stillSilent({ masterNames }: RunbookCluster): Step {
 }
 
 /** Checks that the quorum is still lost. If it has returned, a recovery would create a second cluster next to the first. */
-export function stillLost(cluster: RunbookCluster): Step {
+export function checkQuorumStillLost(cluster: RunbookCluster): Step {
   return {
-    ...stillSilent(cluster),
+    ...checkStillUnreachable(cluster),
     ...BASH.step('still_lost'),
     id: 'lost',
     title: text('Quorum is still lost'),

@@ -40,7 +40,7 @@ export function restoredFolder({ places }: RunbookCluster): string {
 }
 
 /** Lines that make one master the only member. In a cloud its address may be unknown. */
-export function survivorAlone(cluster: RunbookCluster): string {
+export function singleMemberLines(cluster: RunbookCluster): string {
   const name = cluster.parts.itself === undefined ? 'survivor_alone' : 'survivor_alone_if_known';
   return BASH.lines(name, { port: cluster.places.peerPort });
 }

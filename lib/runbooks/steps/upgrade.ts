@@ -3,13 +3,13 @@ import { BashFile } from '../bash-file';
 import type { RunbookCluster } from '../cluster';
 import { OPERATIONS } from '../codes';
 import type { Refusal } from '../refusal';
-import { refusal } from '../refusal';
+import { createRejection } from '../refusal';
 import type { ScriptOption } from '../script/option';
 import type { Step } from '../step';
 import type { RunbookText } from '../text';
-import { listed, text } from '../text';
+import { joinNames, text } from '../text';
 import { backUp, findTools } from './backup';
-import { membersAnswer } from './members';
+import { checkMembers } from './members';
 import source from './upgrade.sh';
 
 const BASH = new BashFile(source);
@@ -19,18 +19,18 @@ const BASH = new BashFile(source);
  *
  * @param most How many minor versions one upgrade may advance.
  */
-export function versionRefusal(program: string, from: string, to: string, most = 1): Refusal | undefined {
+export function checkUpgradeVersions(program: string, from: string, to: string, most = 1): Refusal | undefined {
   const [major = 0, minor = 0, patch] = from.split('.').map(Number);
   const [, nextMinor = 0, nextPatch = 0] = to.split('.').map(Number);
   if (nextMinor > minor + most) {
     const instead = `${program} ${major}.${minor + most} first, then the next one`;
     const limit = most === 1 ? 'one minor version' : `${most} minor versions`;
-    return refusal(OPERATIONS.skippedVersion, `from ${from} to ${to} is more than ${limit}`, instead);
+    return createRejection(OPERATIONS.skippedVersion, `from ${from} to ${to} is more than ${limit}`, instead);
   }
   const isSame = from === to || (patch !== undefined && nextPatch <= patch);
   if (nextMinor < minor || (nextMinor === minor && isSame)) {
     const instead = `stay at ${from}; to go back, restore a snapshot from the older version: restore-cluster`;
-    return refusal(OPERATIONS.notNewer, `the cluster has ${program} ${from}, and ${to} is not newer`, instead);
+    return createRejection(OPERATIONS.notNewer, `the cluster has ${program} ${from}, and ${to} is not newer`, instead);
   }
   return undefined;
 }
@@ -46,7 +46,7 @@ export function beforeUpgrade(cluster: RunbookCluster): readonly Step[] {
   const tools = findTools(['serving']);
   return [
     // The member that an interrupted run was working on may still be starting.
-    membersAnswer(cluster, { seconds: 120 }),
+    checkMembers(cluster, { seconds: 120 }),
     // An upgraded host may have different binaries. They are not needed once there is a snapshot.
     { ...tools, question: `${BASH.lines('unless_backed_up')}\n${tools.question}` },
     backUp(cluster),
@@ -57,7 +57,7 @@ export function beforeUpgrade(cluster: RunbookCluster): readonly Step[] {
 const OLDEST_3_5 = 26;
 
 /** Checks that every member can be upgraded to the next version. */
-export function readyForEtcd({ masterNames, etcd }: RunbookCluster, to: EtcdVersion): Step {
+export function checkEtcdUpgradable({ masterNames, etcd }: RunbookCluster, to: EtcdVersion): Step {
   const next = to.version;
   const isNew = etcd.compare(to) < 0;
   const more: Readonly<Record<string, string>> = { '3.6': 'ready_for_etcd_3_6', '3.7': 'ready_for_etcd_3_7' };
@@ -104,12 +104,12 @@ interface NewPrograms {
 /** The option that names the new binaries, if the runbook copies them. */
 export function programsOption(folder: string | undefined, names: readonly string[]): readonly ScriptOption[] {
   if (folder === undefined) return [];
-  const help = text('a local directory with the new {names}', { names: listed(names) });
+  const help = text('a local directory with the new {names}', { names: joinNames(names) });
   return [{ name: 'programs', type: 'folder', help }];
 }
 
 /** Puts the new binaries on hosts. The running processes are still the old version. */
-export function newPrograms({ id, kind, hosts, names, find, version, folder, hint }: NewPrograms): Step {
+export function installNewBinaries({ id, kind, hosts, names, find, version, folder, hint }: NewPrograms): Step {
   const [first = ''] = names;
   const shown = version.replace('.*', '');
   const copies = names.flatMap((name) => BASH.commandsOf('send_program', { name, folder: folder ?? '' }));

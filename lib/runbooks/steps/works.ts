@@ -12,7 +12,7 @@ const BASH = new BashFile(source);
  *
  * @param mayBeHalfway Whether another master may be half-joined when a run resumes.
  */
-export function masterWorks(cluster: RunbookCluster, machine: Machine, mayBeHalfway = false): Step {
+export function checkMasterHealth(cluster: RunbookCluster, machine: Machine, mayBeHalfway = false): Step {
   const { name } = machine;
   const step: Step = {
     ...BASH.step('master_works', { but_halfway: mayBeHalfway ? BUT_HALFWAY : '' }),
@@ -44,9 +44,9 @@ function withoutMember(step: Step): Step {
 }
 
 /** Checks that a member of an external etcd is healthy. */
-export function memberWorks(cluster: RunbookCluster, machine: Machine, mayBeHalfway = false): Step {
+export function checkMemberHealth(cluster: RunbookCluster, machine: Machine, mayBeHalfway = false): Step {
   return {
-    ...masterWorks(cluster, machine),
+    ...checkMasterHealth(cluster, machine),
     question: BASH.lines('is_member_works', { but_halfway: mayBeHalfway ? BUT_HALFWAY : '' }),
     title: text('The member works, and all others do'),
     expect: text('Every endpoint is healthy.'),

@@ -2,11 +2,11 @@ import { existsSync, readFileSync, renameSync } from 'node:fs';
 import { join } from 'node:path';
 
 import type { ChangedCluster } from '../../changes/change-report';
-import { runbooksIn, describeChange } from '../../changes/change-report';
+import { describeChange, runbooksIn } from '../../changes/change-report';
 import type { Acceptance } from '../../changes/lock/cluster-record';
 import { Lock } from '../../changes/lock/lock';
 import type { ClusterFiles } from '../project/deployed-clusters';
-import { changedCluster, lockPath, outputPath, readPlan, synthesizedClusters } from '../project/deployed-clusters';
+import { compareWithLock, lockPath, outputPath, readPlan, synthesizedClusters } from '../project/deployed-clusters';
 import { digestOfProgram } from '../project/program-digest';
 import { CommandError, UsageError } from '../system/errors';
 import type { TextSink } from '../system/text-sink';
@@ -31,7 +31,7 @@ export interface AcceptOptions extends ClusterFiles {
  */
 export function rejectOutdatedSynth(lock: Lock, names: readonly string[], values: AcceptOptions): void {
   for (const cluster of synthesizedClusters(values, names)) {
-    const compared = changedCluster(lock, cluster);
+    const compared = compareWithLock(lock, cluster);
     if (compared === undefined || compared.plan !== undefined || compared.changes.length === 0) continue;
     throw new CommandError(`the output of ${cluster.name} is older than the lock: run the program again`);
   }
@@ -73,7 +73,7 @@ export function acceptChanges(
   if (context !== undefined && clusters.length > 1) {
     throw new UsageError(`--context applies to a single cluster: name ${clusters.map(({ name }) => name).join(' or ')}`);
   }
-  const known = clusters.map((cluster) => [cluster, changedCluster(lock ?? Lock.EMPTY, cluster)] as const);
+  const known = clusters.map((cluster) => [cluster, compareWithLock(lock ?? Lock.EMPTY, cluster)] as const);
   const fresh = known.find(([, change]) => change === undefined)?.[0];
   if (fresh !== undefined && values.adopt !== true) {
     throw new CommandError(
@@ -98,14 +98,14 @@ export function acceptChanges(
     // Accepting nothing must not erase how the last change was made.
     const last = change.changes.length === 0 ? change.deployed.accepted : undefined;
     const accepted = acceptanceOf(change, folder, values, journals) ?? last;
-    out.write(`${name}: ${recorded(change)}\n`);
+    out.write(`${name}: ${describeRecorded(change)}\n`);
     if (change.changes.some(({ effect }) => effect === 'not compared')) reportAssumed(name, record, out);
     return next.without(change.formerly).with(name, { ...record, ...(accepted && { accepted }) });
   }, lock ?? Lock.EMPTY);
 }
 
 /** Describes what the lock records, and what the user still has to do. */
-function recorded({ changes }: ChangedCluster): string {
+function describeRecorded({ changes }: ChangedCluster): string {
   const sentences = changes.filter(({ effect }) => effect !== 'held back').map(describeChange);
   if (sentences.length === 0) return 'nothing has changed';
   const isHeld = runbooksIn(changes).length > 0;

@@ -2,7 +2,7 @@ import type { ClusterRecord } from '../../changes/lock/cluster-record';
 import { YamlError } from '../../yaml/error';
 import { CommandError } from '../system/errors';
 import { Kubectl } from '../system/kubectl';
-import { yamlText } from '../system/yaml-text';
+import { readYamlString } from '../system/yaml-text';
 
 /** A value that only the cluster can confirm. It was chosen when the cluster was created, and cannot change. */
 export interface ClusterFact {
@@ -81,7 +81,7 @@ function dataOf(context: string, kind: string, name: string): Readonly<Record<st
 
 function valueAt(text: string, place: readonly string[], where: string): string | undefined {
   try {
-    return yamlText(text, ...place);
+    return readYamlString(text, ...place);
   } catch (e) {
     if (!(e instanceof YamlError)) throw e;
     throw new CommandError(`${where} cannot be read: ${e.message}`);

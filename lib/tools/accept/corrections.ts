@@ -1,7 +1,7 @@
 import type { ClusterRecord, RecordedField } from '../../changes/lock/cluster-record';
 import type { Lock } from '../../changes/lock/lock';
 import { split } from '../../changes/lock/object-keys';
-import { closest } from '../../core/errors/format';
+import { findClosest } from '../../core/errors/format';
 import { CommandError, UsageError } from '../system/errors';
 import type { ClusterFact } from './cluster-facts';
 
@@ -12,7 +12,7 @@ import type { ClusterFact } from './cluster-facts';
  * @param corrections `FIELD=VALUE` each.
  * @throws CommandError for a field that is not in the lock, or that is mutable.
  */
-export function corrected(lock: Lock, names: readonly string[], corrections: readonly string[]): Lock {
+export function applyCorrections(lock: Lock, names: readonly string[], corrections: readonly string[]): Lock {
   const [name, more] = names.length === 0 ? lock.clusters : names;
   if (name === undefined || more !== undefined) throw new UsageError('--correct requires the name of one cluster');
   const record = lock.cluster(name);
@@ -21,7 +21,7 @@ export function corrected(lock: Lock, names: readonly string[], corrections: rea
     const [, field = '', value = ''] = /^([^=]+)=(.+)$/s.exec(text) ?? [];
     if (field === '') throw new UsageError(`--correct takes FIELD=VALUE, not ${JSON.stringify(text)}`);
     const key = keyOf(record, name, field);
-    return { key, name: field, value: valueLike(record.fields[key]!.value, value, field) };
+    return { key, name: field, value: parseValueLike(record.fields[key]!.value, value, field) };
   });
   return lock.with(name, {
     ...withFacts(record, facts),
@@ -50,12 +50,12 @@ function keyOf({ fields }: ClusterRecord, cluster: string, given: string): strin
   if (another !== undefined) throw new CommandError(`${given} is the name of several fields: ${found.join(', ')}`);
   if (key !== undefined) return key;
   const names = [...new Set(known.map((one) => split(one).at(-1)!))];
-  const guess = closest(given, names) ?? names.join(', ');
+  const guess = findClosest(given, names) ?? names.join(', ');
   throw new CommandError(`the lock has no immutable field ${given} for ${cluster}; it has ${guess}`);
 }
 
 /** Parses a value as the type that the field has in the lock. */
-function valueLike(before: unknown, text: string, field: string): unknown {
+function parseValueLike(before: unknown, text: string, field: string): unknown {
   if (typeof before === 'string') return text;
   try {
     const value = JSON.parse(text) as unknown;

@@ -13,7 +13,7 @@ import { createFile, writeOutput } from '../system/files';
  * @throws CommandError if another command is running, or a newer version of the library wrote the lock.
  */
 export function changeLock(path: string, change: (lock: Lock | undefined) => Lock): boolean {
-  return alone(path, () => {
+  return withExclusiveLock(path, () => {
     const lock = Lock.read(path);
     keepLaterFields(lock);
     const text = change(lock).toString();
@@ -34,7 +34,7 @@ function keepLaterFields(lock: Lock | undefined): void {
 }
 
 /** Runs an action while no other `kvorum accept` changes the same lock. */
-function alone<T>(lock: string, action: () => T): T {
+function withExclusiveLock<T>(lock: string, action: () => T): T {
   const mark = `${lock}.accepting`;
   const take = (): void => createFile(mark, `${process.pid}`, 0o644);
   try {

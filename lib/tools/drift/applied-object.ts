@@ -1,6 +1,6 @@
 import { fieldAt, itemsAt } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
-import { holdsPlaceholder } from '../../core/secrets/secret-value';
+import { hasPlaceholder } from '../../core/secrets/secret-value';
 import { Quantity } from '../../core/values/quantity';
 import type { ClusterObject } from '../system/kubectl';
 
@@ -27,9 +27,9 @@ interface Place {
 }
 
 /** Predicts the object after an apply, without contacting the server. Secrets keep their values from the cluster. */
-export function appliedObject(live: ClusterObject, manifest: ClusterObject): ClusterObject {
+export function predictAppliedObject(live: ClusterObject, manifest: ClusterObject): ClusterObject {
   const isBuiltIn = /^(?:v1$|[a-z]+\/)|\.k8s\.io\//.test(String(manifest.apiVersion));
-  return merged({ live, wanted: asStored(manifest), owned: ownedIn(live), path: [], isBuiltIn }) as ClusterObject;
+  return mergeValue({ live, wanted: asStored(manifest), owned: ownedFieldsOf(live), path: [], isBuiltIn }) as ClusterObject;
 }
 
 /** An object without its status, and without the bookkeeping of servers and tools. */
@@ -47,12 +47,12 @@ export function declaredPart({ status: _, metadata, ...body }: ClusterObject, ma
   };
 }
 
-function merged(place: Place): unknown {
+function mergeValue(place: Place): unknown {
   const { live, wanted, owned, path, isBuiltIn } = place;
   if (wanted === null) return undefined;
   if (isPlain(wanted)) return mergedMap(place, wanted);
   if (Array.isArray(wanted)) return mergedList(place, wanted);
-  if (typeof wanted === 'string' && holdsPlaceholder(wanted)) return live ?? wanted;
+  if (typeof wanted === 'string' && hasPlaceholder(wanted)) return live ?? wanted;
   if (!isBuiltIn) return wanted;
   const parent = path.at(-2) ?? '';
   // The server drops most zero values. A zero value that was applied before and is absent must be one of them.
@@ -65,7 +65,7 @@ function mergedMap(place: Place, wanted: ClusterObject): unknown {
   const entries = [...keys].flatMap((key) => {
     const [live, owned] = [fieldAt(place.live, key), fieldAt(place.owned, key)];
     const inner = { ...place, live, owned, wanted: fieldAt(wanted, key), path: [...place.path, key] };
-    const value = inner.wanted === undefined ? leftOf(inner) : merged(inner);
+    const value = inner.wanted === undefined ? leftOf(inner) : mergeValue(inner);
     return value === undefined ? [] : [[key, value] as const];
   });
   return entries.length === 0 && place.live === undefined && place.isBuiltIn ? undefined : Object.fromEntries(entries);
@@ -90,7 +90,7 @@ function mergedList(place: Place, wanted: readonly unknown[]): unknown {
   // program does not set may be defaults.
   const ownedOf = (entry: unknown, i: number): unknown => (isPlain(place.owned) ? entry : among(owned, entry, i));
   const entries = wanted.map(
-    (entry, i) => merged({ ...place, wanted: entry, live: among(live, entry, i), owned: ownedOf(entry, i) }) ?? entry,
+    (entry, i) => mergeValue({ ...place, wanted: entry, live: among(live, entry, i), owned: ownedOf(entry, i) }) ?? entry,
   );
   if (key === undefined || !place.isBuiltIn || !MERGED_LISTS.test(place.path.at(-1) ?? '')) return entries;
   return [...entries, ...live.filter((entry, i) => (among(wanted, entry, i) ?? ownedOf(entry, i)) === undefined)];
@@ -105,16 +105,16 @@ function isSameAmount(a: unknown, b: unknown): boolean {
 function asStored(manifest: ClusterObject): ClusterObject {
   const { stringData, ...others } = manifest;
   if (manifest.kind !== 'Secret' || !isPlain(stringData)) return manifest;
-  const encoded = (text: string): string => (holdsPlaceholder(text) ? text : Buffer.from(text).toString('base64'));
+  const encoded = (text: string): string => (hasPlaceholder(text) ? text : Buffer.from(text).toString('base64'));
   const entries = Object.entries(stringData).map(([key, text]) => [key, encoded(String(text))] as const);
   return { ...others, data: { ...(others.data as object | undefined), ...Object.fromEntries(entries) } };
 }
 
-function ownedIn(live: ClusterObject): unknown {
+function ownedFieldsOf(live: ClusterObject): unknown {
   const applied = itemsAt(fieldAt(live, 'metadata', 'managedFields')).findLast(
     (entry) => fieldAt(entry, 'operation') === 'Apply' && APPLIERS.includes(String(fieldAt(entry, 'manager'))),
   );
-  if (applied !== undefined) return ownedBy(fieldAt(applied, 'fieldsV1') as ClusterObject);
+  if (applied !== undefined) return parseManagedFields(fieldAt(applied, 'fieldsV1') as ClusterObject);
   try {
     return JSON.parse(String(fieldAt(live, 'metadata', 'annotations', LAST_APPLIED)));
   } catch {
@@ -124,10 +124,10 @@ function ownedIn(live: ClusterObject): unknown {
 }
 
 /** Converts managed fields to a plain object. `f:` marks a field, and `k:` a list entry. */
-function ownedBy(fields: ClusterObject): object {
+function parseManagedFields(fields: ClusterObject): object {
   const marked = (mark: string): readonly (readonly [string, object])[] =>
     Object.entries(fields).flatMap(([key, inner]) =>
-      key.startsWith(mark) ? [[key.slice(mark.length), ownedBy(inner as ClusterObject)] as const] : [],
+      key.startsWith(mark) ? [[key.slice(mark.length), parseManagedFields(inner as ClusterObject)] as const] : [],
     );
   // A key also has fields that the server has filled in, such as the protocol of a port.
   const entries = marked('k:').map(([key, inner]) => ({

@@ -1,10 +1,10 @@
 import { sortByUrgency } from '../../changes/change';
 import type { Row, RowStart } from '../../changes/target';
-import { aboutObject } from '../../changes/target';
+import { startObjectRow } from '../../changes/target';
 import { fieldAt } from '../../core/schema/fields-at';
-import { holdsPlaceholder } from '../../core/secrets/secret-value';
+import { hasPlaceholder } from '../../core/secrets/secret-value';
 import type { ClusterObject, Kubectl } from '../system/kubectl';
-import { appliedObject } from './applied-object';
+import { predictAppliedObject } from './applied-object';
 import { fieldChanges } from './field-changes';
 
 /** An object that was not compared, or not in full. */
@@ -30,7 +30,7 @@ const MOST_AT_ONCE = 200;
  * @param asksServer Whether to predict them with a server-side dry run.
  * @throws CommandError if the cluster is unreachable.
  */
-export function differences(manifests: readonly ClusterObject[], kubectl: Kubectl, asksServer: boolean): Differences {
+export function findDifferences(manifests: readonly ClusterObject[], kubectl: Kubectl, asksServer: boolean): Differences {
   const changes: Row[] = [];
   const unseen: Remark[] = [];
   const withSecrets: string[] = [];
@@ -38,7 +38,7 @@ export function differences(manifests: readonly ClusterObject[], kubectl: Kubect
     const { objects, refusal, reason = '' } = kubectl.get({ ...placeOf(batch[0]!), names: batch.map(nameOf) });
     for (const manifest of batch) {
       const key = [manifest.kind, placeOf(manifest).namespace, nameOf(manifest)].filter(Boolean).join('/');
-      const start = aboutObject(key);
+      const start = startObjectRow(key);
       if (refusal === 'unknown kind') {
         changes.push({
           ...start,
@@ -49,7 +49,7 @@ export function differences(manifests: readonly ClusterObject[], kubectl: Kubect
         continue;
       }
       const live = objects.find((object) => nameOf(object) === nameOf(manifest));
-      const hasSecrets = holdsPlaceholder(JSON.stringify(manifest));
+      const hasSecrets = hasPlaceholder(JSON.stringify(manifest));
       // The server would validate a placeholder as if it were the value.
       const tried = asksServer && !hasSecrets && refusal === undefined ? kubectl.dryRun(manifest) : undefined;
       if (refusal !== undefined || tried?.refusal === 'forbidden')
@@ -57,7 +57,7 @@ export function differences(manifests: readonly ClusterObject[], kubectl: Kubect
       else if (tried?.refusal !== undefined) changes.push({ ...start, effect: 'refused', note: tried.reason ?? '' });
       else if (live === undefined) changes.push({ ...start, after: 'new', effect: 'in place' });
       else {
-        changes.push(...fieldChanges(key, manifest, live, tried?.objects[0] ?? appliedObject(live, manifest)));
+        changes.push(...fieldChanges(key, manifest, live, tried?.objects[0] ?? predictAppliedObject(live, manifest)));
         if (hasSecrets) withSecrets.push(start.subject);
       }
     }

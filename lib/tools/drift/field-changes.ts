@@ -1,16 +1,16 @@
 import type { Verdict } from '../../changes/compare/field-effects';
 import { fieldEffect } from '../../changes/compare/field-effects';
-import { diffContents, innermost, isWithin, valuesIn } from '../../changes/lock/contents';
+import { diffContents, isWithin, keepInnermostPaths, valuesIn } from '../../changes/lock/contents';
 import { isSame } from '../../changes/lock/lock-text';
 import type { Row } from '../../changes/target';
-import { aboutObject } from '../../changes/target';
+import { startObjectRow } from '../../changes/target';
 import { fieldAt, withoutAbsent } from '../../core/schema/fields-at';
 import type { GuardedField } from '../../core/schema/guarded-fields';
-import { guardedFields } from '../../core/schema/guarded-fields';
+import { listGuardedFields } from '../../core/schema/guarded-fields';
 import type { ObjectSchema } from '../../core/schema/schema';
 import { literalSecrets } from '../../core/secrets/secret-fields';
 import { mayHoldSecret } from '../../core/secrets/secret-names';
-import { holdsPlaceholder } from '../../core/secrets/secret-value';
+import { hasPlaceholder } from '../../core/secrets/secret-value';
 import { DECKHOUSE_EFFECTS } from '../../deckhouse/changes/field-effects';
 import { objectVerdict } from '../../deckhouse/changes/object-effects';
 import { KINDS } from '../../deckhouse/kinds';
@@ -27,28 +27,28 @@ export function fieldChanges(
   live: ClusterObject,
   applied: ClusterObject,
 ): readonly Row[] {
-  const shape = shapeOf(manifest);
-  const liveFields = guardedFields(shape, live);
-  const appliedFields = guardedFields(shape, applied);
+  const shape = schemaOf(manifest);
+  const liveFields = listGuardedFields(shape, live);
+  const appliedFields = listGuardedFields(shape, applied);
   const secrets = literalSecrets(shape, live).map((secret) => JSON.stringify(secret));
   const whole = objectVerdict(key, false);
   const ofProgram = valuesIn(manifest);
   const changed = diffContents(valuesIn(declaredPart(live, manifest)), valuesIn(declaredPart(applied, manifest)));
-  return innermost(changed).map(({ property, before, after }): Row => {
+  return keepInnermostPaths(changed).map(({ property, before, after }): Row => {
     const values = withoutAbsent({ before, after });
     const text = JSON.stringify([property, values, ofProgram[property]]);
     const isSecret =
       manifest.kind === 'Secret' ||
-      holdsPlaceholder(text) ||
+      hasPlaceholder(text) ||
       mayHoldSecret(text) ||
       secrets.some((secret) => text.includes(secret));
     const verdict =
       (isWithin(property, 'metadata') ? undefined : whole) ?? effectAt(property, liveFields, appliedFields);
-    return { ...aboutObject(key), property, ...(isSecret ? {} : values), ...verdict };
+    return { ...startObjectRow(key), property, ...(isSecret ? {} : values), ...verdict };
   });
 }
 
-function shapeOf(manifest: ClusterObject): ObjectSchema {
+function schemaOf(manifest: ClusterObject): ObjectSchema {
   const table = String(manifest.apiVersion).startsWith('deckhouse.io/')
     ? KINDS.find(({ kind }) => kind === manifest.kind)
     : undefined;

@@ -11,7 +11,7 @@ import { Expression, staticCall } from './expression';
 export const AS_IMPORTED = 'the cluster was like this when it was imported';
 
 /** Parses a policy as the API server does. Returns the text unchanged if the server would reject it. */
-export function policyValue(text: string): unknown {
+export function parsePolicyValue(text: string): unknown {
   return AuditPolicy.serverVerdict(text).length > 0
     ? text
     : JSON.parse(JSON.stringify(AuditPolicy._lenient(text, {}).policy.spec));
@@ -31,7 +31,7 @@ export function takePolicy(draft: Draft): Expression | undefined {
   const source = all.find(({ kind }) => kind === 'Secret') ?? (all.length === 1 ? all[0] : undefined);
   if (source === undefined) return undefined;
   const text = textOf(source);
-  for (const object of all) if (isDeepStrictEqual(policyValue(textOf(object)), policyValue(text))) draft.take(object);
+  for (const object of all) if (isDeepStrictEqual(parsePolicyValue(textOf(object)), parsePolicyValue(text))) draft.take(object);
   draft.files.set('audit-policy.yaml', text);
   const advice = AuditPolicy.check(text).filter(({ level }) => level === 'error');
   const options =

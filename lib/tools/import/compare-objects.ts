@@ -1,16 +1,16 @@
 import { isDeepStrictEqual } from 'node:util';
 
-import { configLines } from '../../balancer/existing/config-notes';
+import { splitConfigLines } from '../../balancer/existing/config-notes';
 import { propertyPath, show } from '../../core/errors/format';
 import type { Difference as ValueDifference, DiffPolicy } from '../../core/schema/diff';
 import { diffFields } from '../../core/schema/diff';
 import type { Fields } from '../../core/schema/fields-at';
-import { fieldsAt, omitting } from '../../core/schema/fields-at';
+import { fieldsAt, omitKeys } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
 import { AUDIT_SECRET } from '../../deckhouse/rules/audit';
 import { policyFileOf } from '../../existing/check/audit';
 import type { SourceObject } from '../../existing/source-object';
-import { policyValue } from './audit-policy';
+import { parsePolicyValue } from './audit-policy';
 import { unlessEmpty } from './draft';
 import { normalConfiguration } from './kubeadm-cluster';
 
@@ -81,25 +81,25 @@ export function diffImportedObject(
       return diffFields(difference, policy).some((field) => explain(field).reason !== undefined);
     },
   };
-  const root = { path: [], before: meaningOf(source, redacted), after: meaningOf(output, output.value) };
+  const root = { path: [], before: normalizeObject(source, redacted), after: normalizeObject(output, output.value) };
   return diffFields(root, policy).map(explain);
 }
 
 /** Normalizes an object by removing differences in form that its consumer ignores. */
-function meaningOf(object: SourceObject, value: Fields): Fields {
+function normalizeObject(object: SourceObject, value: Fields): Fields {
   if (object.group === 'kubeadm.k8s.io') return normalConfiguration(value);
-  if (object.group === 'audit.k8s.io') return { policy: policyValue(JSON.stringify(value)) };
+  if (object.group === 'audit.k8s.io') return { policy: parsePolicyValue(JSON.stringify(value)) };
   const metadata = Object.fromEntries(
     Object.entries(fieldsAt(value, 'metadata')).filter(([, one]) => typeof one !== 'object' || unlessEmpty(one ?? {})),
   );
   const policy = policyFileOf(object);
   if (policy === undefined) return { ...value, metadata };
-  const [data, stringData] = ['data', 'stringData'].map((key) => omitting(fieldsAt(value, key), AUDIT_SECRET.key));
-  return { type: 'Opaque', ...value, metadata, data, stringData, policy: policyValue(policy.text) };
+  const [data, stringData] = ['data', 'stringData'].map((key) => omitKeys(fieldsAt(value, key), AUDIT_SECRET.key));
+  return { type: 'Opaque', ...value, metadata, data, stringData, policy: parsePolicyValue(policy.text) };
 }
 
 /** Describes a difference. */
-export function differenceText({ path, read, written, reason = 'cdk8s writes it this way' }: Difference): string {
+export function describeDifference({ path, read, written, reason = 'cdk8s writes it this way' }: Difference): string {
   const change =
     read === undefined
       ? `${show(written)} is added`
@@ -112,7 +112,7 @@ export function differenceText({ path, read, written, reason = 'cdk8s writes it 
 /** The lines that only one of two configurations has, ignoring comments, spacing and order. */
 export function lineDifferences(read: string, written: string): readonly string[] {
   const linesOf = (text: string): readonly string[] =>
-    configLines(text, /[{}]|[^\s{}]{1,4096}/g, '#!')
+    splitConfigLines(text, /[{}]|[^\s{}]{1,4096}/g, '#!')
       .flatMap(({ words }) => words.join(' ').split(/[{}]/))
       .map((line) => line.trim())
       .filter(Boolean);

@@ -7,7 +7,7 @@ import { MODULES } from '../../deckhouse/settings/modules';
 import { toRelease } from '../../deckhouse/settings/to-release';
 import type { SourceObject } from '../../existing/source-object';
 import { takePolicy } from './audit-policy';
-import { beyond, cloudMachines, staticMachines, traitsOf } from './deckhouse-hosts';
+import { cloudMachines, importStaticMachines, traitsOf, withoutDefaultTraits } from './deckhouse-hosts';
 import type { Draft } from './draft';
 import { IncompleteClusterError, unlessEmpty } from './draft';
 import { newOf, staticCall } from './expression';
@@ -54,7 +54,7 @@ export function deckhouseCluster(draft: Draft, release: DeckhouseRelease): Field
       'the masters are in a cloud, and there is no configuration of the provider, such as YandexClusterConfiguration',
     );
   const { replicas, infrastructure, existingCredentials } =
-    provider === undefined ? staticMachines(draft) : cloudMachines(draft, provider, fieldAt(cloud, 'prefix'));
+    provider === undefined ? importStaticMachines(draft) : cloudMachines(draft, provider, fieldAt(cloud, 'prefix'));
   if (draft.input.verdict.deckhouse?.isGuess === true)
     draft.notes.push(
       `The release ${release.version} is assumed. Correct it in the program, or import again with --deckhouse.`,
@@ -105,7 +105,7 @@ function masterOptions(spec: unknown): Fields | undefined {
   if (spec === undefined) return undefined;
   const traits = traitsOf(spec);
   const labels = Object.fromEntries(MASTER_LABELS.map((label) => [label, '']));
-  const options = beyond({ labels, taints: [{ key: MASTER_LABELS[0]!, effect: 'NoSchedule' }] }, traits);
+  const options = withoutDefaultTraits({ labels, taints: [{ key: MASTER_LABELS[0]!, effect: 'NoSchedule' }] }, traits);
   const isTainted = itemsAt(options, 'taints').length < itemsAt(traits, 'taints').length;
   return unlessEmpty({ ...options, schedulable: isTainted ? undefined : true });
 }

@@ -1,5 +1,5 @@
 import type { Fields } from '../../core/schema/fields-at';
-import { fieldAt, fieldsAt, itemsAt, omitting, stringAt } from '../../core/schema/fields-at';
+import { fieldAt, fieldsAt, itemsAt, omitKeys, stringAt } from '../../core/schema/fields-at';
 import type { NodeTemplate } from '../../deckhouse/kinds/node-group-instances';
 import { ARBITER, ARBITER_TRAITS } from '../../deckhouse/nodes/arbiter';
 import { TRAITS } from '../../deckhouse/nodes/node-group-options';
@@ -26,7 +26,7 @@ export function traitsOf(spec: unknown): Fields {
 }
 
 /** Converts static node groups and their StaticInstances to hosts. Groups that a host list cannot express are left unhandled. */
-export function staticMachines(draft: Draft): Machines {
+export function importStaticMachines(draft: Draft): Machines {
   const fitting = draft.open.filter((object) => draft.fitsClass(object));
   const instances = fitting.filter(({ kind }) => kind === 'StaticInstance');
   const existingCredentials = instances.map(credentialsOf)[0];
@@ -77,7 +77,7 @@ export function staticMachines(draft: Draft): Machines {
     const hosts = [...members.map(hostOf), ...joined.map(({ host }) => ({ ...host, bootstrapped: true }))];
     const traits = traitsOf(draft.take(group).spec);
     const isArbiter = group.name === ARBITER && masters.length === 2 && hosts.length === 1;
-    groups[group.name] = unlessEmpty(isArbiter ? beyond(ARBITER_TRAITS, traits) : traits);
+    groups[group.name] = unlessEmpty(isArbiter ? withoutDefaultTraits(ARBITER_TRAITS, traits) : traits);
     if (isArbiter) [arbiter] = hosts;
     else workers.push(...hosts.map((host) => ({ ...host, group: group.name })));
   }
@@ -105,12 +105,12 @@ export function cloudMachines(draft: Draft, document: SourceObject, prefix: unkn
 }
 
 /** Removes from the traits the labels and taints that the library adds to the group automatically. */
-export function beyond({ labels = {}, taints = [] }: NodeTemplate, traits: Fields): Fields {
+export function withoutDefaultTraits({ labels = {}, taints = [] }: NodeTemplate, traits: Fields): Fields {
   const isOwn = (taint: unknown): boolean =>
     taints.some(({ key, effect }) => key === fieldAt(taint, 'key') && effect === fieldAt(taint, 'effect'));
   return {
     ...traits,
-    labels: unlessEmpty(omitting(fieldsAt(traits, 'labels'), ...Object.keys(labels))),
+    labels: unlessEmpty(omitKeys(fieldsAt(traits, 'labels'), ...Object.keys(labels))),
     taints: unlessEmpty(itemsAt(traits, 'taints').filter((taint) => !isOwn(taint))),
   };
 }

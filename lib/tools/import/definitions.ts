@@ -1,6 +1,6 @@
 import { basename, dirname, resolve } from 'node:path';
 
-import { bashWord } from '../../core/output/bash-word';
+import { quoteBashWord } from '../../core/output/bash-word';
 import type { InputFile } from '../../existing/input-files';
 import type { Inventory } from '../../existing/inventory';
 import { withoutRepeats } from '../../existing/repeated-objects';
@@ -33,7 +33,7 @@ export function keepOneDefinition(inventory: Inventory, files: readonly InputFil
     const overlay = overlayOf(object);
     const advice =
       overlay !== undefined
-        ? `This one is a patch; to import its result: kubectl kustomize ${bashWord(overlay)} | kvorum import -`
+        ? `This one is a patch; to import its result: kubectl kustomize ${quoteBashWord(overlay)} | kvorum import -`
         : inputOf(object) === inputOf(taken)
           ? 'It comes first; to import this one, remove that one from the file'
           : 'It was read first; to import this one, name its file or folder before the others';

@@ -3,7 +3,7 @@ import { basename } from 'node:path';
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { isAcknowledgeable } from '../../core/errors/finding-type';
 import type { Fields } from '../../core/schema/fields-at';
-import { omitting } from '../../core/schema/fields-at';
+import { omitKeys } from '../../core/schema/fields-at';
 import { apiVersionOf } from '../../deckhouse/kinds/kind';
 import { DeckhouseRelease } from '../../deckhouse/release';
 import type { FilesVerdict } from '../../existing/check/check-files';
@@ -90,7 +90,7 @@ export class Draft {
   /** Records that the cluster writes an object, and returns its fields other than apiVersion and kind. */
   public take(object: SourceObject): Fields {
     this.taken.set(object, 'cluster');
-    return omitting(this.redacted(object), 'apiVersion', 'kind');
+    return omitKeys(this.redacted(object), 'apiVersion', 'kind');
   }
 
   public leaveOut(

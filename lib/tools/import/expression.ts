@@ -5,7 +5,7 @@ import { Chart, JsonPatch } from 'cdk8s';
 import * as root from '../..';
 import * as audit from '../../audit';
 import * as balancer from '../../balancer';
-import { printable } from '../../core/errors/printable';
+import { toPrintable } from '../../core/errors/printable';
 import type { Fields } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
 import * as deckhouse from '../../deckhouse';
@@ -63,7 +63,7 @@ export class Expression {
   /** The path of a project file. */
   public static path(path: string): Expression {
     return new Expression(
-      () => quoted(path),
+      () => quoteString(path),
       ({ folder }) => join(folder, path),
     );
   }
@@ -151,7 +151,7 @@ function moduleOf(name: string): string | undefined {
 }
 
 /** Converts a reference to an environment variable to a SecretValue. Other values are unchanged. */
-function lifted(value: unknown): unknown {
+function liftSecret(value: unknown): unknown {
   const [variable] = typeof value === 'string' ? variablesIn(value) : [];
   return variable !== undefined && value === referenceTo(variable)
     ? staticCall('SecretValue', 'fromEnv', variable)
@@ -163,7 +163,7 @@ function entriesOf(value: Fields): readonly (readonly [string, unknown])[] {
 }
 
 function valueOf(given: unknown, environment: Environment): unknown {
-  const value = lifted(given);
+  const value = liftSecret(given);
   if (value instanceof Expression) return value.evaluate(environment);
   if (Array.isArray(value)) return value.map((item) => valueOf(item, environment));
   return isPlain(value)
@@ -171,40 +171,40 @@ function valueOf(given: unknown, environment: Environment): unknown {
     : value;
 }
 
-function textOf(given: unknown, at: Position): string {
-  const value = lifted(given);
+function printValue(given: unknown, at: Position): string {
+  const value = liftSecret(given);
   if (value instanceof Expression) return value.print(at);
   if (typeof value === 'string') {
     const lines = value.split('\n');
     return lines.length > 2
-      ? `${textOf(lines, { ...at, room: at.room === Infinity ? Infinity : 0 })}.join('\\n')`
-      : quoted(value);
+      ? `${printValue(lines, { ...at, room: at.room === Infinity ? Infinity : 0 })}.join('\\n')`
+      : quoteString(value);
   }
   if (Array.isArray(value))
-    return enclosed(
+    return printItems(
       '[',
       value.map((item) => ['', item]),
       ']',
       at,
     );
   if (!isPlain(value)) return String(value);
-  return enclosed(
+  return printItems(
     '{ ',
-    entriesOf(value).map(([key, item]) => [`${/^[A-Za-z_]\w*$/.test(key) ? key : quoted(key)}: `, item]),
+    entriesOf(value).map(([key, item]) => [`${/^[A-Za-z_]\w*$/.test(key) ? key : quoteString(key)}: `, item]),
     ' }',
     at,
   );
 }
 
 /** Prints items on one line if they fit, otherwise one per line. */
-function enclosed(open: string, items: readonly (readonly [string, unknown])[], close: string, at: Position): string {
+function printItems(open: string, items: readonly (readonly [string, unknown])[], close: string, at: Position): string {
   if (items.length === 0) return open.trim() + close.trim();
-  const flat = open + items.map(([label, item]) => label + textOf(item, { ...at, room: Infinity })).join(', ') + close;
+  const flat = open + items.map(([label, item]) => label + printValue(item, { ...at, room: Infinity })).join(', ') + close;
   if (flat.length <= at.room) return flat;
   const indent = `${at.indent}  `;
   const lines = items.map(
     ([label, item]) =>
-      `${indent}${label}${textOf(item, { ...at, indent, room: WIDTH - indent.length - label.length })},\n`,
+      `${indent}${label}${printValue(item, { ...at, indent, room: WIDTH - indent.length - label.length })},\n`,
   );
   return `${open.trim()}\n${lines.join('')}${at.indent}${close.trim()}`;
 }
@@ -215,7 +215,7 @@ function withArguments(callee: string, args: readonly unknown[], at: Position): 
   if (last instanceof Expression || !isPlain(last))
     return (
       callee +
-      enclosed(
+      printItems(
         '(',
         args.map((arg) => ['', arg]),
         ')',
@@ -224,14 +224,14 @@ function withArguments(callee: string, args: readonly unknown[], at: Position): 
     );
   const leading = args
     .slice(0, -1)
-    .map((arg) => `${textOf(arg, { ...at, room: Infinity })}, `)
+    .map((arg) => `${printValue(arg, { ...at, room: Infinity })}, `)
     .join('');
-  return `${callee}(${leading}${textOf(last, { ...at, room: room - leading.length })})`;
+  return `${callee}(${leading}${printValue(last, { ...at, room: room - leading.length })})`;
 }
 
-function quoted(text: string): string {
+function quoteString(text: string): string {
   const inner = JSON.stringify(text)
     .slice(1, -1)
     .replace(/\\.|'/g, (part) => (part === '\\"' ? '"' : part === "'" ? "\\'" : part));
-  return `'${printable(inner)}'`;
+  return `'${toPrintable(inner)}'`;
 }

@@ -29,7 +29,7 @@ const APP = Expression.named('app');
  *
  * @throws The errors of the synth, if neither works.
  */
-export function importedProgram(input: ImportInput): ImportedProgram {
+export function generateProgram(input: ImportInput): ImportedProgram {
   try {
     return wholeCluster(new Draft(input));
   } catch (e) {
@@ -64,14 +64,14 @@ function wholeCluster(draft: Draft): ImportedProgram {
     );
   addParts(draft, [newOf('MultiMasterCluster', APP, name, props).declare('scope')]);
   let trial = acknowledgedTrial(draft);
-  const patches = unexplained(draft, trial)
+  const patches = findUnexplainedDifferences(draft, trial)
     .filter(([object]) => !object.isConfiguration)
     .map(([object, differences]) => patchOf(object, differences));
   if (patches.length > 0) {
     draft.paragraphs.splice(1, 0, { comment: 'What the objects have beyond the props above.', statements: patches });
     trial = acknowledgedTrial(draft);
   }
-  const [[object, [difference] = []] = []] = unexplained(draft, trial);
+  const [[object, [difference] = []] = []] = findUnexplainedDifferences(draft, trial);
   if (object !== undefined)
     throw new IncompleteClusterError(`it would change ${difference?.path.join('.')} of ${object.identity}`);
   return { draft, trial };
@@ -106,7 +106,7 @@ function acknowledgedTrial(draft: Draft): Trial {
   }
 }
 
-function unexplained(draft: Draft, trial: Trial): readonly (readonly [SourceObject, readonly Difference[]])[] {
+function findUnexplainedDifferences(draft: Draft, trial: Trial): readonly (readonly [SourceObject, readonly Difference[]])[] {
   return [...trial.differences].flatMap(([object, all]) => {
     if (all === undefined) throw new IncompleteClusterError(`it would lose ${object.identity}`);
     const open = all.filter(({ reason }) => reason === undefined);

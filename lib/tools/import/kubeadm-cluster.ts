@@ -1,12 +1,12 @@
 import { isDeepStrictEqual } from 'node:util';
 
 import type { Fields } from '../../core/schema/fields-at';
-import { fieldAt, fieldsAt, itemsAt, omitting, stringAt } from '../../core/schema/fields-at';
+import { fieldAt, fieldsAt, itemsAt, omitKeys, stringAt } from '../../core/schema/fields-at';
 import { isPlain } from '../../core/schema/type-guards';
 import { isControlPlanePod } from '../../existing/repeated-objects';
 import type { SourceObject } from '../../existing/source-object';
 import { COMPONENT_OF, componentOfPod, flagsAt } from '../../kubeadm/existing/documents';
-import { editsOf, flagMap } from '../../kubeadm/existing/edited-flags';
+import { findManualEdits, flagMap } from '../../kubeadm/existing/edited-flags';
 import { knownVersion } from '../../kubeadm/existing/validate-document';
 import { takePolicy } from './audit-policy';
 import type { Draft } from './draft';
@@ -52,7 +52,7 @@ export function kubeadmCluster(draft: Draft, source: SourceObject): Fields {
   const components = Object.fromEntries(
     Object.values(COMPONENT_OF).map((name) => [
       name,
-      withEdits(draft, source.value, name, omitting(fieldsAt(fields, name), 'timeoutForControlPlane')),
+      withEdits(draft, source.value, name, omitKeys(fieldsAt(fields, name), 'timeoutForControlPlane')),
     ]),
   );
   const { endpoints, ...clientFiles } = fieldsAt(etcd, 'external');
@@ -85,7 +85,7 @@ function withEdits(draft: Draft, configuration: Fields, name: string, component:
   const pods = draft.open.filter(
     (object) => isControlPlanePod(object) && componentOfPod(object.value)?.component === name,
   );
-  const edits = pods.map((pod) => editsOf(draft.redacted(pod), configuration));
+  const edits = pods.map((pod) => findManualEdits(draft.redacted(pod), configuration));
   const flags = Object.entries(edits[0]?.extraArgs ?? {}).filter(([flag, value]) =>
     edits.every(({ extraArgs }) => isDeepStrictEqual(extraArgs[flag], value)),
   );

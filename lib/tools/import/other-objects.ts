@@ -1,5 +1,5 @@
 import { toYaml } from '../../core/output/yaml';
-import { fieldAt, omitting } from '../../core/schema/fields-at';
+import { fieldAt, omitKeys } from '../../core/schema/fields-at';
 import { missingObjects } from '../../existing/deckhouse-object';
 import { EMBEDDED } from '../../existing/inventory';
 import type { SourceObject } from '../../existing/source-object';
@@ -39,7 +39,7 @@ export function addOtherObjects(draft: Draft): void {
           object.kind,
           SCOPE,
           `${object.kind}-${object.name}`,
-          omitting(draft.redacted(object), 'apiVersion', 'kind'),
+          omitKeys(draft.redacted(object), 'apiVersion', 'kind'),
         ),
       );
     } else {

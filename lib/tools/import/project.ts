@@ -15,7 +15,7 @@ export function importedFiles(
   versions: Versions,
 ): Readonly<Record<string, string>> {
   const { draft } = program;
-  const lock = lockOf(program);
+  const lock = buildLock(program);
   return {
     // All choices except the name and the pipeline only affect files that are replaced below.
     ...projectFiles(
@@ -33,14 +33,14 @@ export function importedFiles(
     ),
     'cluster.ts': programText(draft.paragraphs),
     'main.test.ts': synthTest(['cluster']),
-    'README.md': readme(draft),
+    'README.md': renderReadme(draft),
     ...Object.fromEntries(draft.files),
     ...(lock !== undefined && { 'kvorum.lock.json': lock }),
   };
 }
 
 /** The lock records only what was read. A recorded default would make the real value look like a change. */
-function lockOf({ draft, trial }: ImportedProgram): string | undefined {
+function buildLock({ draft, trial }: ImportedProgram): string | undefined {
   const { name, objects } = draft.input;
   const shape = trial.text(`${name}/shape.json`);
   if (shape === undefined) return undefined;
@@ -58,7 +58,7 @@ function lockOf({ draft, trial }: ImportedProgram): string | undefined {
   }).toString();
 }
 
-function readme({ input, variables }: Draft): string {
+function renderReadme({ input, variables }: Draft): string {
   const secrets = [...variables.keys()].map((name) => `- \`${name}\`\n`).join('');
   return `# ${input.name}
 

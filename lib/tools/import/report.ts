@@ -1,6 +1,6 @@
 import { versionLines } from '../../existing/check/check-files';
 import { AUDIT_IDENTITY } from '../../existing/deckhouse-object';
-import { differenceText, lineDifferences } from './compare-objects';
+import { describeDifference, lineDifferences } from './compare-objects';
 import type { Outcome } from './draft';
 import type { ImportedProgram } from './imported-program';
 
@@ -8,7 +8,7 @@ const UNSEEN =
   'every cluster has it, but the input does not. Applying it may reset what the cluster has there: import again with it, or with --context';
 
 /** What happened to everything that was read. */
-export function outcomesOf({ draft, trial }: ImportedProgram): readonly Outcome[] {
+export function collectOutcomes({ draft, trial }: ImportedProgram): readonly Outcome[] {
   const compared = (subject: string, reasons: readonly string[]): Outcome => ({
     subject,
     result: reasons.length === 0 ? 'equal' : 'different',
@@ -16,7 +16,7 @@ export function outcomesOf({ draft, trial }: ImportedProgram): readonly Outcome[
   });
   return [
     ...[...trial.differences].map(([{ identity }, differences]) =>
-      compared(identity, differences?.map(differenceText) ?? ['the output lacks it']),
+      compared(identity, differences?.map(describeDifference) ?? ['the output lacks it']),
     ),
     ...[...draft.expectedFiles].map(([path, { subject, text, reasons }]) => {
       const lines = lineDifferences(text, trial.text(path) ?? '');
@@ -47,19 +47,19 @@ const WIDTH = 116;
 /** The human-readable report. Subjects with the same reasons are grouped. */
 export function reportText(program: ImportedProgram): string {
   const { draft, obstacle } = program;
-  const outcomes = outcomesOf(program);
+  const outcomes = collectOutcomes(program);
   const results = Object.entries(HEADINGS).map(([result, heading]) => {
     const own = outcomes.filter((one) => one.result === result);
     const groups = new Map<string, string[]>();
     for (const { subject, reasons } of own)
       groups.set(reasons.join('\n'), [...(groups.get(reasons.join('\n')) ?? []), subject]);
-    return section(
+    return renderSection(
       `${heading} (${own.length})`,
       [...groups].flatMap(([reasons, subjects]) => [
-        ...wrapped(subjects.sort().join(', ')),
+        ...wrapText(subjects.sort().join(', ')),
         ...reasons
           .split('\n')
-          .flatMap(wrapped)
+          .flatMap(wrapText)
           .map((line) => `  ${line}`),
       ]),
     );
@@ -67,12 +67,12 @@ export function reportText(program: ImportedProgram): string {
   return [
     `${versionLines(draft.input.verdict).join('\n')}\n`,
     ...results,
-    section('The program has no MultiMasterCluster, and so no lock, plan or runbooks', obstacle?.split('\n') ?? []),
-    section(
+    renderSection('The program has no MultiMasterCluster, and so no lock, plan or runbooks', obstacle?.split('\n') ?? []),
+    renderSection(
       'To look at',
-      draft.notes.flatMap((note) => wrapped(note).map((line, i) => `${i === 0 ? '-' : ' '} ${line}`)),
+      draft.notes.flatMap((note) => wrapText(note).map((line, i) => `${i === 0 ? '-' : ' '} ${line}`)),
     ),
-    section(
+    renderSection(
       'Environment variables for `npm run synth`; set each to exactly its current value',
       [...draft.variables].map(([name, place]) => `${name}: ${place}`),
     ),
@@ -81,11 +81,11 @@ export function reportText(program: ImportedProgram): string {
     .join('\n');
 }
 
-function section(heading: string, lines: readonly string[]): string {
+function renderSection(heading: string, lines: readonly string[]): string {
   return lines.length === 0 ? '' : `${heading}:\n${lines.map((line) => `  ${line}\n`).join('')}`;
 }
 
-function wrapped(text: string): readonly string[] {
+function wrapText(text: string): readonly string[] {
   const lines: string[] = [];
   for (const word of text.split(' ').filter(Boolean))
     lines.push((lines.at(-1)?.length ?? WIDTH) + word.length < WIDTH ? `${lines.pop()} ${word}` : word);

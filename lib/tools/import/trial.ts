@@ -26,7 +26,7 @@ export class Trial {
    * @throws The errors of the synth.
    */
   public constructor(draft: Draft) {
-    this.files = rendered(draft);
+    this.files = renderDraft(draft);
     const documents = this.files.filter(
       ({ path }) => !path.includes('/runbooks/') && (/\.ya?ml$/.test(path) || path.includes('/masters/')),
     );
@@ -57,7 +57,7 @@ function keyOf({ group, identity }: SourceObject): string {
   return group === 'audit.k8s.io' ? group : `${group} ${identity}`;
 }
 
-function rendered({ files, paragraphs }: Draft): readonly RenderedFile[] {
+function renderDraft({ files, paragraphs }: Draft): readonly RenderedFile[] {
   const folder = mkdtempSync(join(tmpdir(), 'kvorum-import-'));
   try {
     writeProject(folder, Object.fromEntries(files));

@@ -3,16 +3,7 @@ import { join } from 'node:path';
 
 import { tidyPem } from '../../core/values/saved-text';
 import { AUTHORITIES, BOOTSTRAP_TOKEN, ENCRYPTION_KEY, SERVICE_ACCOUNT } from '../../kubeadm/secrets/files';
-import {
-  authorityForm,
-  certificateOf,
-  chainForm,
-  encryptionKeyForm,
-  keyOfCertificateForm,
-  keyOfPublicKeyForm,
-  publicKeyForm,
-  tokenForm,
-} from '../../kubeadm/secrets/forms';
+import { authorityForm, chainForm, encryptionKeyForm, keyOfCertificateForm, keyOfPublicKeyForm, parseCertificate, publicKeyForm, tokenForm } from '../../kubeadm/secrets/forms';
 
 /** A CA that expires in fewer days than this is a problem, because replacing one takes preparation. */
 const FEWEST_DAYS = 90;
@@ -33,14 +24,14 @@ export interface SecretFileReport {
 export function checkSecrets(folder: string): readonly SecretFileReport[] {
   const texts = new Map<string, string | undefined>();
   const read = (file: string): string | undefined => {
-    if (!texts.has(file)) texts.set(file, textOf(join(folder, file)));
+    if (!texts.has(file)) texts.set(file, readPemFile(join(folder, file)));
     return texts.get(file);
   };
   const report = (file: string, form: (text: string) => string | undefined, says: string): SecretFileReport => {
     const text = read(file);
     if (text === undefined) return { file, says: '', faults: ['it is missing, or cannot be read'] };
     const expected = form(text);
-    const faults = [...(expected === undefined ? [] : [`expected ${expected}`]), ...modeFaults(join(folder, file))];
+    const faults = [...(expected === undefined ? [] : [`expected ${expected}`]), ...findModeProblems(join(folder, file))];
     return { file, says, faults };
   };
 
@@ -87,7 +78,7 @@ function laterKeys(folder: string): readonly string[] {
 
 /** Describes the subject and the validity period of a certificate. */
 function describe(pem: string): Pick<SecretFileReport, 'says' | 'faults'> {
-  const certificate = certificateOf(pem);
+  const certificate = parseCertificate(pem);
   if (certificate === undefined) return { says: '', faults: [] };
   const end = new Date(certificate.validTo);
   const days = Math.floor((end.getTime() - Date.now()) / DAY);
@@ -100,7 +91,7 @@ function describe(pem: string): Pick<SecretFileReport, 'says' | 'faults'> {
 
 /** The file of a previously checked certificate that has the same key. */
 function ownerOf(owners: Map<string, string>, pem: string, file: string): string | undefined {
-  const certificate = certificateOf(pem);
+  const certificate = parseCertificate(pem);
   if (certificate === undefined) return undefined;
   const key = certificate.publicKey.export({ type: 'spki', format: 'pem' }) as string;
   const twin = owners.get(key);
@@ -108,13 +99,13 @@ function ownerOf(owners: Map<string, string>, pem: string, file: string): string
   return twin;
 }
 
-function modeFaults(path: string): readonly string[] {
+function findModeProblems(path: string): readonly string[] {
   // Windows does not have these modes.
   if (process.platform === 'win32') return [];
   return (statSync(path).mode & 0o077) === 0 ? [] : ['others can read it: chmod 600'];
 }
 
-function textOf(path: string): string | undefined {
+function readPemFile(path: string): string | undefined {
   try {
     return statSync(path).isFile() ? tidyPem(readFileSync(path, 'utf8')) : undefined;
   } catch {

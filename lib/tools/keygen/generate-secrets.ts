@@ -6,17 +6,11 @@ import { dirname, join } from 'node:path';
 
 import { OutputLock } from '../../app/writer/output-lock';
 import { RUN_PREFIX } from '../../app/writer/run-name';
-import { singleQuoted } from '../../core/output/bash-word';
-import {
-  AUTHORITIES,
-  BOOTSTRAP_TOKEN,
-  ENCRYPTION_KEY,
-  encryptionKeyFile,
-  SERVICE_ACCOUNT,
-} from '../../kubeadm/secrets/files';
+import { singleQuote } from '../../core/output/bash-word';
+import { AUTHORITIES, BOOTSTRAP_TOKEN, ENCRYPTION_KEY, encryptionKeyFile, SERVICE_ACCOUNT } from '../../kubeadm/secrets/files';
 import { CommandError } from '../system/errors';
 import type { KeyAlgorithm } from './key-algorithms';
-import { selfSignedAuthority } from './self-signed';
+import { createSelfSignedAuthority } from './self-signed';
 
 const KEY_MAKERS: Readonly<Record<KeyAlgorithm, () => KeyObject>> = {
   'ECDSA-P256': () => generateKeyPairSync('ec', { namedCurve: 'P-256' }).privateKey,
@@ -61,7 +55,7 @@ export function initSecrets(folder: string, algorithm: KeyAlgorithm, keyNumber =
     ...stepsFor(KEY_MAKERS[algorithm]),
     ...(keyNumber === 1 ? [] : [{ file: encryptionKeyFile(keyNumber), make: newEncryptionKey }]),
   ];
-  refuseForeign(folder, steps);
+  rejectForeignFiles(folder, steps);
   chmodSync(folder, OWNER_ONLY);
   const lock = OutputLock.take([folder]);
   try {
@@ -105,14 +99,14 @@ function stepsFor(newKey: () => KeyObject): readonly Step[] {
     },
     ...Object.values(AUTHORITIES).flatMap(({ commonName, certificate, key: file }): Step[] => [
       { file, make: key, owner: certificate },
-      { file: certificate, make: (read) => selfSignedAuthority(commonName, createPrivateKey(read(file)), DAYS) },
+      { file: certificate, make: (read) => createSelfSignedAuthority(commonName, createPrivateKey(read(file)), DAYS) },
     ]),
     { file: privateKey, make: key, owner: publicKey },
     {
       file: publicKey,
       make: (read) => createPublicKey(read(privateKey)).export({ type: 'spki', format: 'pem' }) as string,
     },
-    { file: BOOTSTRAP_TOKEN, make: () => `${letters(6)}.${letters(16)}\n` },
+    { file: BOOTSTRAP_TOKEN, make: () => `${randomLetters(6)}.${randomLetters(16)}\n` },
   ];
 }
 
@@ -120,12 +114,12 @@ function newEncryptionKey(): string {
   return `${randomBytes(32).toString('base64')}\n`;
 }
 
-function letters(count: number): string {
+function randomLetters(count: number): string {
   return Array.from({ length: count }, () => TOKEN_LETTERS[randomInt(TOKEN_LETTERS.length)]).join('');
 }
 
 /** The folder is made private to its owner, so it must not be used for anything else. */
-function refuseForeign(folder: string, steps: readonly Step[]): void {
+function rejectForeignFiles(folder: string, steps: readonly Step[]): void {
   if (steps.some(({ file }) => existsSync(join(folder, file)))) return;
   const known = steps.map(({ file }) => file.split('/')[0]);
   const other = readdirSync(folder).find((name) => !known.includes(name) && !name.startsWith(RUN_PREFIX));
@@ -141,7 +135,7 @@ function lostKey(folder: string, { file, owner = '' }: Step): string {
 }
 
 function lostEncryptionKey(folder: string): string {
-  const file = singleQuoted(join(folder, ENCRYPTION_KEY));
+  const file = singleQuote(join(folder, ENCRYPTION_KEY));
   return (
     `${folder} has the keys of a cluster, but ${ENCRYPTION_KEY} is missing: restore it. A new key could not decrypt the ` +
     `Secrets of the cluster. For a new cluster, name another folder; for one that has never encrypted Secrets, make the key ` +

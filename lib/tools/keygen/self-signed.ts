@@ -16,7 +16,7 @@ const DAY = 24 * HOUR;
  *
  * @param days How long it is valid. It is backdated by an hour, because a host's clock may be behind.
  */
-export function selfSignedAuthority(commonName: string, key: KeyObject, days: number): string {
+export function createSelfSignedAuthority(commonName: string, key: KeyObject, days: number): string {
   // Only this command needs them.
   /* eslint-disable @typescript-eslint/no-require-imports */
   const { AsnConvert, OctetString } = require('@peculiar/asn1-schema') as typeof Schema;
@@ -43,7 +43,7 @@ export function selfSignedAuthority(commonName: string, key: KeyObject, days: nu
   const now = Date.now();
   const tbsCertificate = new x509.TBSCertificate({
     version: x509.Version.v3,
-    serialNumber: positive(randomBytes(16)),
+    serialNumber: positiveInteger(randomBytes(16)),
     signature: algorithm,
     issuer: name,
     validity: new x509.Validity({ notBefore: new Date(now - HOUR), notAfter: new Date(now + days * DAY) }),
@@ -61,7 +61,7 @@ export function selfSignedAuthority(commonName: string, key: KeyObject, days: nu
     signatureAlgorithm: algorithm,
     signatureValue: new Uint8Array(signatureValue).buffer,
   });
-  return pem(Buffer.from(AsnConvert.serialize(certificate)));
+  return toPem(Buffer.from(AsnConvert.serialize(certificate)));
 }
 
 function signatureOf(
@@ -79,12 +79,12 @@ function signatureOf(
 }
 
 /** A non-negative number without leading zeros, which X.509 forbids. */
-function positive(bytes: Buffer): ArrayBuffer {
+function positiveInteger(bytes: Buffer): ArrayBuffer {
   bytes[0] = (bytes[0]! & 0x7f) | 0x40;
   return new Uint8Array(bytes).buffer;
 }
 
-function pem(der: Buffer): string {
+function toPem(der: Buffer): string {
   const lines = der.toString('base64').match(/.{1,64}/g) ?? [];
   return ['-----BEGIN CERTIFICATE-----', ...lines, '-----END CERTIFICATE-----', ''].join('\n');
 }

@@ -1,6 +1,6 @@
 import { spawnSync } from 'node:child_process';
 
-import { printable } from '../../core/errors/printable';
+import { toPrintable } from '../../core/errors/printable';
 import { CommandError } from '../system/errors';
 
 /** The CA of a cluster and an administrator's certificate and key, each as base64 of PEM. */
@@ -27,7 +27,7 @@ export function fetchAdminCredentials(hosts: readonly string[]): AdminCredential
   for (const host of hosts) {
     const result = fetchFrom(host);
     if (typeof result !== 'string') return result;
-    reasons.push(`  ${host}: ${printable(result)}`);
+    reasons.push(`  ${host}: ${toPrintable(result)}`);
   }
   const fix =
     "Set another user or a jump host with KVORUM_SSH='ssh -l USER -J JUMP_HOST', or another master with --host.";

@@ -3,7 +3,7 @@ import { X509Certificate } from 'node:crypto';
 import { existsSync, readFileSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { printable } from '../../core/errors/printable';
+import { toPrintable } from '../../core/errors/printable';
 import { toYaml } from '../../core/output/yaml';
 import type { SynthesizedCluster } from '../project/deployed-clusters';
 import { CommandError } from '../system/errors';
@@ -74,7 +74,7 @@ export function chooseAddress(
       return address;
     }
     if (status === 0) return address;
-    reasons.push(`  ${address.server}: ${printable(error?.message ?? stderr.trim().split('\n').at(-1)!)}`);
+    reasons.push(`  ${address.server}: ${toPrintable(error?.message ?? stderr.trim().split('\n').at(-1)!)}`);
   }
   const fix =
     'Name an address with --server: a public one, or https://127.0.0.1:6443 through `ssh -L 6443:MASTER:6443 HOST`.';

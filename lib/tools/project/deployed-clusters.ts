@@ -9,7 +9,7 @@ import { toChange } from '../../changes/target';
 import type { WrittenPlan } from '../../changes/written-plan';
 import { PLAN_VERSION, planOf } from '../../changes/written-plan';
 import { KvorumError } from '../../core/errors/error';
-import { closest } from '../../core/errors/format';
+import { findClosest } from '../../core/errors/format';
 import { digestOfCluster } from '../../plan/cluster-changes';
 import { compareClusters } from '../../plan/compare-clusters';
 import { CommandError } from '../system/errors';
@@ -51,7 +51,7 @@ export function synthesizedClusters(files: ClusterFiles, names: readonly string[
       `${output} holds no clusters: run the program first, or name its output folder with --output`,
     );
   }
-  return clustersNamed(found, names);
+  return selectClusters(found, names);
 }
 
 /** The folder that a synth has written. */
@@ -62,9 +62,9 @@ export function outputPath({ output }: ClusterFiles): string {
 
 /** The clusters whose records are in a folder, or below it. */
 export function clustersBelow(output: string): readonly SynthesizedCluster[] {
-  return shapesBelow(output, 0).flatMap((folder): readonly SynthesizedCluster[] => {
+  return findClusterFolders(output, 0).flatMap((folder): readonly SynthesizedCluster[] => {
     const path = join(folder, 'shape.json');
-    const lock = shapeAt(path);
+    const lock = readDeployedRecord(path);
     return lock.clusters.map((name) => ({ name, folder, wanted: lock.cluster(name)! }));
   });
 }
@@ -75,21 +75,21 @@ export function clustersBelow(output: string): readonly SynthesizedCluster[] {
  * @param names Their names. Empty for all.
  * @throws CommandError for an unknown name.
  */
-export function clustersNamed<T extends { readonly name: string }>(
+export function selectClusters<T extends { readonly name: string }>(
   found: readonly T[],
   names: readonly string[],
 ): readonly T[] {
   const known = found.map(({ name }) => name);
   const unknown = names.find((name) => !known.includes(name));
   if (unknown !== undefined) {
-    const guess = closest(unknown, known) ?? known.join(', ');
+    const guess = findClosest(unknown, known) ?? known.join(', ');
     throw new CommandError(`the program has no cluster ${JSON.stringify(unknown)}; it has ${guess}`);
   }
   return found.filter(({ name }) => names.length === 0 || names.includes(name));
 }
 
 /** `shape.json` has the lock format, but it is not committed, so a new synth fixes any problem in it. */
-function shapeAt(path: string): Lock {
+function readDeployedRecord(path: string): Lock {
   try {
     return Lock.parse(readFileSync(path, 'utf8'), path);
   } catch (e) {
@@ -102,13 +102,13 @@ function shapeAt(path: string): Lock {
 /** Clusters can be nested in other constructs, and their folders are then nested too. */
 const DEEPEST = 10;
 
-function shapesBelow(folder: string, depth: number): readonly string[] {
+function findClusterFolders(folder: string, depth: number): readonly string[] {
   if (depth > DEEPEST || !existsSync(folder)) return [];
   const entries = readdirSync(folder, { withFileTypes: true }).sort((a, b) => (a.name < b.name ? -1 : 1));
   if (entries.some((entry) => entry.name === 'shape.json' && entry.isFile())) return [folder];
   return entries
     .filter((entry) => entry.isDirectory())
-    .flatMap(({ name }) => shapesBelow(join(folder, name), depth + 1));
+    .flatMap(({ name }) => findClusterFolders(join(folder, name), depth + 1));
 }
 
 /** A cluster together with its record in the lock. */
@@ -128,7 +128,7 @@ export interface ComparedCluster extends ChangedCluster {
  * @returns Undefined if the cluster is not in the lock.
  * @throws CommandError if the lock has changed since the synth.
  */
-export function changedCluster(
+export function compareWithLock(
   lock: Lock,
   { name, folder, wanted }: SynthesizedCluster,
   isOfLock = true,

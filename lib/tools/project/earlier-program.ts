@@ -8,7 +8,7 @@ import { CommandError } from '../system/errors';
 import type { SynthesizedCluster } from './deployed-clusters';
 import { clustersBelow } from './deployed-clusters';
 import type { Program } from './program';
-import { programOf } from './program';
+import { readProgram } from './program';
 import { digestOfFiles } from './program-digest';
 import { planProgram } from './run-program';
 
@@ -32,9 +32,9 @@ export function clustersOfOutput(folder: string): EarlierClusters | undefined {
  * @throws CommandError if git cannot find the commit, or that revision fails.
  */
 export async function clustersSince(reference: string, program: Program, seconds: number): Promise<EarlierClusters> {
-  const [top = '', below = ''] = git('rev-parse', '--show-toplevel', '--show-prefix').split('\n');
-  git('rev-parse', '--verify', '--quiet', '--end-of-options', `${reference}^{commit}`);
-  const commit = git('merge-base', reference, 'HEAD');
+  const [top = '', below = ''] = runGit('rev-parse', '--show-toplevel', '--show-prefix').split('\n');
+  runGit('rev-parse', '--verify', '--quiet', '--end-of-options', `${reference}^{commit}`);
+  const commit = runGit('merge-base', reference, 'HEAD');
   const place = mkdtempSync(join(tmpdir(), 'kvorum-since-'));
   try {
     const files = join(place, 'files');
@@ -48,7 +48,7 @@ export async function clustersSince(reference: string, program: Program, seconds
     linkPackages(top, files, below);
     const folder = join(files, below);
     const said: string[] = [];
-    const before = programOf(folder) ?? program;
+    const before = readProgram(folder) ?? program;
     try {
       return await planProgram(before, { folder, seconds }, { write: (text) => said.push(text) }, (apps) =>
         byName(
@@ -82,7 +82,7 @@ function linkPackages(top: string, files: string, below: string): void {
   }
 }
 
-function git(...args: readonly string[]): string {
+function runGit(...args: readonly string[]): string {
   return gitIn('.', {}, ...args);
 }
 

@@ -43,7 +43,7 @@ export function markAsUpdate(changes: readonly Change[], update: string): readon
 }
 
 /** Copies the library-update marks from the full plan to a subset of its rows. */
-export function markedAs(part: readonly Change[], whole: readonly Change[]): readonly Change[] {
+export function copyUpdateMarks(part: readonly Change[], whole: readonly Change[]): readonly Change[] {
   const marked = whole.filter(({ madeBy }) => madeBy !== undefined);
   return part.map((change) => marked.find((one) => isSame(one, { ...change, madeBy: one.madeBy })) ?? change);
 }

@@ -40,7 +40,7 @@ const MOST_FILES = 2000;
  * @returns Undefined if the files do not fully determine the program.
  */
 export function digestOfFiles({ top, root, paths }: ProgramFiles): string | undefined {
-  const inputs = inputsAmong(paths);
+  const inputs = filterInputs(paths);
   if (inputs.length === 0 || inputs.length > MOST_FILES) return undefined;
   const hash = createHash('sha256');
   try {
@@ -67,12 +67,12 @@ export function digestOfFiles({ top, root, paths }: ProgramFiles): string | unde
 export function digestOfProgram(output?: string): string | undefined {
   const since = output === undefined ? Infinity : timeOfSynth(output);
   if (since === undefined) return undefined;
-  const top = git('.', 'rev-parse', '--show-toplevel')?.trimEnd();
+  const top = runGit('.', 'rev-parse', '--show-toplevel')?.trimEnd();
   if (top === undefined) return undefined;
   const [paths, all] = [['--cached'], ['--cached', '--others', '--exclude-standard']].map(
-    (options) => git(top, 'ls-files', '-z', ...options)?.split('\0') ?? [],
+    (options) => runGit(top, 'ls-files', '-z', ...options)?.split('\0') ?? [],
   );
-  const [tracked, present] = [new Set(paths), inputsAmong(all!)];
+  const [tracked, present] = [new Set(paths), filterInputs(all!)];
   if (present.some((path) => !tracked.has(path) && SOURCE.test(path))) return undefined;
   const inputs = present.filter((path) => tracked.has(path));
   // File timestamps are coarse, so a file with the same timestamp may be newer.
@@ -86,15 +86,15 @@ export function digestOfProgram(output?: string): string | undefined {
  * lock has uncommitted changes, and in a shallow clone, where the first commit seems to have added every file.
  */
 export function isUnchangedSinceCommitOf(lock: string): boolean {
-  const [top = '', isShallow] = git('.', 'rev-parse', '--show-toplevel', '--is-shallow-repository')?.split('\n') ?? [];
-  const commit = git('.', 'log', '-1', '--format=%H', '--', lock)?.trim() ?? '';
-  if (isShallow !== 'false' || commit === '' || git('.', 'diff', '--quiet', commit, '--', lock) === undefined)
+  const [top = '', isShallow] = runGit('.', 'rev-parse', '--show-toplevel', '--is-shallow-repository')?.split('\n') ?? [];
+  const commit = runGit('.', 'log', '-1', '--format=%H', '--', lock)?.trim() ?? '';
+  if (isShallow !== 'false' || commit === '' || runGit('.', 'diff', '--quiet', commit, '--', lock) === undefined)
     return false;
-  const changed = git(top, 'diff', '--name-only', '--no-renames', '-z', commit)?.split('\0');
+  const changed = runGit(top, 'diff', '--name-only', '--no-renames', '-z', commit)?.split('\0');
   if (changed === undefined) return false;
-  const inputs = new Set(inputsAmong([...(git(top, 'ls-files', '-z')?.split('\0') ?? []), ...changed]));
+  const inputs = new Set(filterInputs([...(runGit(top, 'ls-files', '-z')?.split('\0') ?? []), ...changed]));
   const hasSamePackages = (path: string): boolean => {
-    const committed = git(top, 'show', `${commit}:${path}`);
+    const committed = runGit(top, 'show', `${commit}:${path}`);
     try {
       return (
         committed !== undefined &&
@@ -109,7 +109,7 @@ export function isUnchangedSinceCommitOf(lock: string): boolean {
 }
 
 /** Excludes the folders that a synth has written. */
-function inputsAmong(paths: readonly string[]): readonly string[] {
+function filterInputs(paths: readonly string[]): readonly string[] {
   const outputs = paths.filter((path) => basename(path) === LIST_NAME).map((path) => `${dirname(path)}/`);
   return paths
     .filter((path) => path !== '' && !NO_INPUT.test(path) && !outputs.some((folder) => path.startsWith(folder)))
@@ -129,7 +129,7 @@ function otherPackages(file: string, text: string): string {
   return JSON.stringify(names.map((name) => packages[`node_modules/${name}`]));
 }
 
-function git(folder: string, ...args: readonly string[]): string | undefined {
+function runGit(folder: string, ...args: readonly string[]): string | undefined {
   const { status, stdout } = spawnSync('git', args, { cwd: folder, encoding: 'utf8', maxBuffer: 1 << 26 });
   return status === 0 ? stdout : undefined;
 }

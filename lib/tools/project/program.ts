@@ -3,7 +3,7 @@ import { delimiter, dirname, join, resolve } from 'node:path';
 
 import { YamlError } from '../../yaml/error';
 import { CommandError } from '../system/errors';
-import { yamlText } from '../system/yaml-text';
+import { readYamlString } from '../system/yaml-text';
 
 /** How a program is run. */
 export interface Program {
@@ -20,7 +20,7 @@ export interface Program {
  *
  * @throws CommandError if the file cannot be read.
  */
-export function programOf(folder: string): Program | undefined {
+export function readProgram(folder: string): Program | undefined {
   const path = join(folder, 'cdk8s.yaml');
   if (!existsSync(path)) return undefined;
   const command = appOf(path);
@@ -36,7 +36,7 @@ export function programOf(folder: string): Program | undefined {
 
 function appOf(path: string): string | undefined {
   try {
-    return yamlText(readFileSync(path, 'utf8'), 'app');
+    return readYamlString(readFileSync(path, 'utf8'), 'app');
   } catch (e) {
     const { code } = e as NodeJS.ErrnoException;
     if (code === undefined && !(e instanceof YamlError)) throw e;

@@ -1,8 +1,8 @@
 import { hasSameSources } from '../../app/last-synth';
 import type { Change } from '../../changes/change';
-import { runbooksIn, describeChange } from '../../changes/change-report';
+import { describeChange, runbooksIn } from '../../changes/change-report';
 import type { ClusterRecord } from '../../changes/lock/cluster-record';
-import { bashWord } from '../../core/output/bash-word';
+import { quoteBashWord } from '../../core/output/bash-word';
 import { digestOfCluster } from '../../plan/cluster-changes';
 import { compareClusters } from '../../plan/compare-clusters';
 import { CommandError } from '../system/errors';
@@ -51,7 +51,7 @@ export function describeMismatches(mismatches: readonly SynthMismatch[]): string
     if (first === undefined) return `  ${name}: only the last synth has this cluster, and changes it`;
     return `  ${name}: ${describeChange(first)}${others.length === 0 ? '' : `, and ${others.length} more`}`;
   });
-  const options = new Set(mismatches.map(({ output }) => `\`--output ${bashWord(output)}\``));
+  const options = new Set(mismatches.map(({ output }) => `\`--output ${quoteBashWord(output)}\``));
   return [
     'The sources are unchanged, but this run of the program differs from the last synth (last synth -> this run):',
     ...lines,

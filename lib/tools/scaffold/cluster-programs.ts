@@ -9,7 +9,7 @@ export function clusterProgram(choices: Choices): string {
   const own = { kvorum: ['MultiMasterCluster'], 'kvorum/audit': ['AuditPolicy'] };
   const above = parts.flatMap((part) => part.above ?? []);
   const after = parts.flatMap((part) => part.after ?? []).join('');
-  return `${imports([own, ...parts.map((part) => part.imports)])}
+  return `${renderImports([own, ...parts.map((part) => part.imports)])}
 /** The audit policy of the API servers. */
 export const audit = AuditPolicy.recommended();
 ${above.map((text) => `\n${text}`).join('')}
@@ -23,7 +23,7 @@ ${after === '' ? '' : indent(`${after}return prod;\n`, 2)}}
 `;
 }
 
-function imports(all: readonly Part['imports'][]): string {
+function renderImports(all: readonly Part['imports'][]): string {
   const modules = [...new Set(all.flatMap(Object.keys))].sort();
   const lines = modules.map((module) => {
     const names = [...new Set(all.flatMap((part) => part[module] ?? []))].sort();

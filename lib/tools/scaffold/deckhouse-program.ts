@@ -2,7 +2,7 @@ import { DeckhouseRelease } from '../../deckhouse/release';
 import { newZones } from '../../deckhouse/rules/yandex/zones';
 import type { Choices } from './choices';
 import type { Part } from './program-part';
-import { numbers, quoted, sshPublicKey } from './program-part';
+import { numbers, quoteItems, sshPublicKey } from './program-part';
 
 const NETWORKS = "{ podSubnetCIDR: '10.111.0.0/16', serviceSubnetCIDR: '10.222.0.0/16' }";
 
@@ -58,7 +58,7 @@ function dhctlYandex({ release }: Choices): Part {
   sshPublicKey,
   layout: 'Standard',
   nodeNetworkCIDR: '10.0.0.0/22',
-  zones: [${quoted(newZones(DeckhouseRelease.of(release)))}],
+  zones: [${quoteItems(newZones(DeckhouseRelease.of(release)))}],
   masters: {
     instanceClass: {
       cores: 4,

@@ -2,7 +2,7 @@ import { NEW_ZONES } from '../../yandex/facts/zones';
 import type { Choices } from './choices';
 import { needsSshKey } from './choices';
 import type { Part } from './program-part';
-import { numbers, quoted, sshPublicKey } from './program-part';
+import { numbers, quoteItems, sshPublicKey } from './program-part';
 
 /** An operating system with its public image, and where its hosts get their software. All values are expressions or names. */
 interface System {
@@ -159,7 +159,7 @@ function libvirt({ masters, os }: Choices): Part {
   const rows = numbers(masters).map(
     (i) => `    { name: 'kvm-${i + 1}', uri: 'qemu+ssh://root@10.0.0.${2 + i}/system' },\n`,
   );
-  const addresses = (count: number, first: number): string => quoted(numbers(count).map((i) => `10.0.0.${first + i}`));
+  const addresses = (count: number, first: number): string => quoteItems(numbers(count).map((i) => `10.0.0.${first + i}`));
   return {
     imports: { 'kvorum/libvirt': ['LibvirtHosts'], 'kvorum/machine': ['MachineOs'] },
     code: `infrastructure: new LibvirtHosts({
@@ -211,7 +211,7 @@ const state = {
   os: ${SYSTEMS[os].os},
   imageFamily: '${SYSTEMS[os].family}',
   network: { cidr: '10.0.0.0/16' },
-  zones: [${quoted(NEW_ZONES)}],
+  zones: [${quoteItems(NEW_ZONES)}],
   // A master is the jump host for SSH.
   masters: { cores: 4, memory: 8, publicAddresses: true },
   workers: { count: 3, cores: 4, memory: 16 },

@@ -34,7 +34,7 @@ export function findOrigin(folder: string, version: string): Origin {
   const { resolved, name = 'kvorum' } = entry;
   if (resolved !== undefined && isSharedGitUrl(resolved)) return { type: 'git', url: resolved };
   const isDownloaded = resolved === undefined || /^https?:/.test(resolved);
-  const isRegistry = isDownloaded && name === 'kvorum' && entry.version === version && asksRegistry(dirname(modules));
+  const isRegistry = isDownloaded && name === 'kvorum' && entry.version === version && usesRegistry(dirname(modules));
   return { type: isRegistry ? 'registry' : 'other' };
 }
 
@@ -44,7 +44,7 @@ function isSharedGitUrl(url: string): boolean {
 }
 
 /** Whether a project depends on kvorum by a version range or a tag, rather than a URL, a path or an alias. */
-function asksRegistry(project: string): boolean {
+function usesRegistry(project: string): boolean {
   const manifest = readJson(join(project, 'package.json')) as Record<string, { kvorum?: string }> | undefined;
   const specs = DEPENDENCY_FIELDS.flatMap((field) => manifest?.[field]?.kvorum ?? []);
   return specs.length > 0 && specs.every((spec) => !/[:/\\]|^\.|\.(?:tgz|tar|gz)$/.test(spec));

@@ -26,7 +26,7 @@ export function packFolder(folder: string, files: readonly string[]): Buffer {
   const entries = listFiles(folder, files).flatMap((path) => {
     const content = readFileSync(join(folder, path));
     const isExecutable = (statSync(join(folder, path)).mode & 0o100) !== 0;
-    const header = headerOf(`package/${path}`, content.length, isExecutable ? 0o755 : 0o644);
+    const header = buildHeader(`package/${path}`, content.length, isExecutable ? 0o755 : 0o644);
     return [header, content, Buffer.alloc(-content.length & (BLOCK - 1))];
   });
   return gzipSync(Buffer.concat([...entries, Buffer.alloc(2 * BLOCK)]));
@@ -50,7 +50,7 @@ function globToRegExp(glob: string): RegExp {
   return new RegExp(`^${parts.join('(?:[^/]+/)*')}$`);
 }
 
-function headerOf(path: string, size: number, mode: number): Buffer {
+function buildHeader(path: string, size: number, mode: number): Buffer {
   const header = Buffer.alloc(BLOCK);
   // The name field holds 100 bytes. Leading folders go into a separate field.
   const cut = path.length > 100 ? path.indexOf('/', path.length - 101) : -1;

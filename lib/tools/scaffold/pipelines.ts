@@ -5,7 +5,7 @@ import type { Choices } from './choices';
  * run `npx --no kvorum`, because in CI npx downloads a missing package without asking, and people copy these files into
  * repositories without our .npmrc.
  */
-export function pipeline(ci: Choices['ci']): Readonly<Record<string, string>> {
+export function renderPipeline(ci: Choices['ci']): Readonly<Record<string, string>> {
   if (ci === 'none') return {};
   if (ci === 'gitlab') return { '.gitlab-ci.yml': GITLAB };
   return { '.github/workflows/synth.yml': GITHUB, '.github/workflows/accept.yml': GITHUB_ACCEPT };

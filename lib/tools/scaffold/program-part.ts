@@ -26,7 +26,7 @@ const sshPublicKey = SSH_KEY_PLACEHOLDER;
 }
 
 /** Strings as the items of an array literal. They must not contain quotes. */
-export function quoted(words: readonly string[]): string {
+export function quoteItems(words: readonly string[]): string {
   return words.map((word) => `'${word}'`).join(', ');
 }
 

@@ -1,8 +1,8 @@
-import { sorted } from '../../changes/lock/lock-text';
+import { sortKeys } from '../../changes/lock/lock-text';
 import type { Choices } from './choices';
 import { clusterProgram, importLine } from './cluster-programs';
-import { pipeline } from './pipelines';
-import { readme } from './readme';
+import { renderPipeline } from './pipelines';
+import { renderReadme } from './readme';
 
 /** The versions that a new program depends on, by package name. */
 export type Versions = Readonly<Record<string, string>>;
@@ -15,12 +15,12 @@ export function projectFiles(choices: Choices, versions: Versions): Readonly<Rec
     'compile-cache.ts': COMPILE_CACHE,
     'main.test.ts': TEST,
     'package.json': packageJson(choices, versions),
-    '.npmrc': npmrc(versions),
+    '.npmrc': renderNpmrc(versions),
     'tsconfig.json': TSCONFIG,
     'cdk8s.yaml': CDK8S,
     '.gitignore': GITIGNORE,
-    'README.md': readme(choices, versions.kvorum?.startsWith('file:') === true),
-    ...pipeline(choices.ci),
+    'README.md': renderReadme(choices, versions.kvorum?.startsWith('file:') === true),
+    ...renderPipeline(choices.ci),
   };
 }
 
@@ -115,7 +115,7 @@ const ALLOW_GIT = `# kvorum is installed from git, which npm 12 rejects by defau
 allow-git=all
 `;
 
-function npmrc({ kvorum = '' }: Versions): string {
+function renderNpmrc({ kvorum = '' }: Versions): string {
   return kvorum.startsWith('git') ? NO_DOWNLOADS + ALLOW_GIT : NO_DOWNLOADS;
 }
 
@@ -136,7 +136,7 @@ function packageJson({ name, distribution, infrastructure, esm }: Choices, versi
       synth: 'tsc && node --enable-source-maps main.js',
       test: `tsc && ${jest}`,
     },
-    dependencies: sorted({ ...pick('cdk8s', 'constructs', 'kvorum'), ...stacks }),
+    dependencies: sortKeys({ ...pick('cdk8s', 'constructs', 'kvorum'), ...stacks }),
     devDependencies: pick('@types/jest', '@types/node', 'jest', 'typescript'),
     // Only the compiled tests, not those of a base revision that CI has checked out next to them.
     jest: { testMatch: ['<rootDir>/*.test.js'], transform: {}, modulePathIgnorePatterns: ['<rootDir>/.base/'] },

@@ -21,7 +21,7 @@ const VENDOR_ROW = '| `vendor/` | the kvorum package, which `npm install` reads.
  *
  * @param isVendored Whether the kvorum package is in `vendor/`.
  */
-export function readme(choices: Choices, isVendored: boolean): string {
+export function renderReadme(choices: Choices, isVendored: boolean): string {
   return `# ${choices.name}
 
 This program generates the files from which the cluster is built. Use Node 22 or 24; Node 20.19 also works.

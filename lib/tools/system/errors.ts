@@ -1,4 +1,4 @@
-import { closest } from '../../core/errors/format';
+import { findClosest } from '../../core/errors/format';
 import { hasMark } from '../../core/mark';
 
 // Commands that are bundled as separate files have their own copies of these classes.
@@ -24,8 +24,8 @@ export class CommandError extends Error {
 }
 
 /** Returns `; did you mean check?` if a known word is similar, otherwise an empty string. */
-export function meant(word: string, known: readonly string[], prefix = ''): string {
-  const guess = closest(word, known);
+export function suggestSimilar(word: string, known: readonly string[], prefix = ''): string {
+  const guess = findClosest(word, known);
   return guess === undefined ? '' : `; did you mean ${prefix}${guess}?`;
 }
 
@@ -36,7 +36,7 @@ export function meant(word: string, known: readonly string[], prefix = ''): stri
  * @param owner What it belongs to: `policy`.
  * @throws UsageError unless there is exactly one.
  */
-export function onlyWord(words: readonly string[], what: string, owner: string): string {
+export function requireOneArgument(words: readonly string[], what: string, owner: string): string {
   const [word, more] = words;
   if (word === undefined || word === '') throw new UsageError(`the ${what} of the ${owner} is missing`);
   if (more !== undefined)

@@ -1,4 +1,4 @@
-import { printable } from '../../core/errors/printable';
+import { toPrintable } from '../../core/errors/printable';
 
 /** The output of the command: a stream, or a list in a test. */
 export interface TextSink {
@@ -16,14 +16,14 @@ const HARMLESS_OR_COLOR = /(\t|\r(?=\n)|\u001b\[(?:0|1;3[1346])m)/; // eslint-di
  *
  * @param isColored Whether reports have colours.
  */
-export function readable(sink: TextSink, isColored = false): TextSink {
+export function printableSink(sink: TextSink, isColored = false): TextSink {
   const kept = isColored ? HARMLESS_OR_COLOR : HARMLESS;
   return {
     write: (text) =>
       sink.write(
         text
           .split(kept)
-          .map((part, i) => (i % 2 === 1 ? part : printable(part)))
+          .map((part, i) => (i % 2 === 1 ? part : toPrintable(part)))
           .join(''),
       ),
   };

@@ -8,7 +8,7 @@ import { parseYaml } from '../../yaml/parser';
  * @returns Undefined if there is none.
  * @throws YamlError if the input is not YAML.
  */
-export function yamlText(text: string, ...path: readonly string[]): string | undefined {
+export function readYamlString(text: string, ...path: readonly string[]): string | undefined {
   let node: RawNode | undefined = parseYaml(text, { dialect: 'v3' }).root;
   for (const key of path) {
     const children: readonly RawNode[] = node?.type === 'map' ? node.children : [];

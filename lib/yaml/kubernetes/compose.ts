@@ -1,5 +1,5 @@
 import { isMergeKey, isTooMuchFromAliases } from '../aliases';
-import { refuse } from '../error';
+import { throwYamlError } from '../error';
 import type { RawCollection, RawNode, RawScalar } from '../node';
 import type { Entry, ListNode, MapNode, ScalarNode, SourceNode } from './node';
 import { resolveScalar } from './resolve';
@@ -39,7 +39,7 @@ class Composer {
       return known;
     }
     const before = this.decoded;
-    if (this.open.has(raw)) refuse('the value of an anchor contains itself', raw.start);
+    if (this.open.has(raw)) throwYamlError('the value of an anchor contains itself', raw.start);
     this.open.add(raw);
     const node = this.collection(raw);
     this.open.delete(raw);
@@ -65,7 +65,7 @@ class Composer {
     const node = this.node(target);
     this.aliasDepth -= 1;
     if (isTooMuchFromAliases(this.fromAliases, this.decoded)) {
-      refuse('aliases multiply: they produce too much of the file', raw.start, raw.end);
+      throwYamlError('aliases multiply: they produce too much of the file', raw.start, raw.end);
     }
     return node;
   }
@@ -99,7 +99,7 @@ class Composer {
     const sources = value.type === 'list' ? [...value.children].reverse() : [value];
     const found = new Map<string, Entry>();
     for (const source of sources) {
-      if (!isMap(source)) refuse('only objects can be merged', source.start, source.end);
+      if (!isMap(source)) throwYamlError('only objects can be merged', source.start, source.end);
       for (const entry of (this.node(source) as MapNode).entries) found.set(entry.key, entry);
     }
     return [...found.values()];
@@ -107,8 +107,8 @@ class Composer {
 
   private keyOf(raw: RawNode): string {
     const node = this.node(raw);
-    if (node.type !== 'scalar') return refuse('a key must be a string, not a list or an object', raw.start, raw.end);
-    if (node.value === null) return refuse('a key must be a string, not null', raw.start, raw.end);
+    if (node.type !== 'scalar') return throwYamlError('a key must be a string, not a list or an object', raw.start, raw.end);
+    if (node.value === null) return throwYamlError('a key must be a string, not null', raw.start, raw.end);
     return String(node.value);
   }
 }
@@ -123,5 +123,5 @@ function checkNumbers(node: SourceNode, seen: Set<SourceNode>): void {
 }
 
 function checkNumber({ value, start, end }: ScalarNode): void {
-  if (typeof value === 'number' && !Number.isFinite(value)) refuse('a file cannot hold this number', start, end);
+  if (typeof value === 'number' && !Number.isFinite(value)) throwYamlError('a file cannot hold this number', start, end);
 }

@@ -1,4 +1,4 @@
-import { refuse } from '../error';
+import { throwYamlError } from '../error';
 import type { JsonProblem, JsonToken } from '../json-tokens';
 import { JsonTokens, NotJson } from '../json-tokens';
 import type { Entry, ListNode, MapNode, ScalarNode, SourceNode } from './node';
@@ -19,7 +19,7 @@ export function parseJson(text: string): SourceNode {
     return node;
   } catch (e) {
     if (!(e instanceof NotJson)) throw e;
-    return refuseJson(e.problem, text);
+    return rejectJson(e.problem, text);
   }
 }
 
@@ -60,16 +60,16 @@ function mapOf(tokens: JsonTokens): MapNode {
   return { type: 'map', entries, repeated, start, end: tokens.end };
 }
 
-function refuseJson({ problem, expected, start, at }: JsonProblem, text: string): never {
-  if (problem === 'depth') return refuse('the file is nested too deeply', at);
-  if (expected === 'end') return refuse('the JSON text ends here unexpectedly', at, text.length);
-  if (expected === ':') return refuse("this is not JSON: ':' is expected here", at);
-  if (expected.startsWith(',')) return refuse("this is not JSON: ',' is expected here", at);
+function rejectJson({ problem, expected, start, at }: JsonProblem, text: string): never {
+  if (problem === 'depth') return throwYamlError('the file is nested too deeply', at);
+  if (expected === 'end') return throwYamlError('the JSON text ends here unexpectedly', at, text.length);
+  if (expected === ':') return throwYamlError("this is not JSON: ':' is expected here", at);
+  if (expected.startsWith(',')) return throwYamlError("this is not JSON: ',' is expected here", at);
   if (text[start] === '"') {
-    return refuse('this is not JSON: the string is not closed, or has invalid characters', start);
+    return throwYamlError('this is not JSON: the string is not closed, or has invalid characters', start);
   }
   const what = expected.startsWith('key') ? 'a key in double quotes' : 'a value';
-  return refuse(`this is not JSON: ${what} is expected here`, start);
+  return throwYamlError(`this is not JSON: ${what} is expected here`, start);
 }
 
 /** The JSON value at the start of a string; undefined if the string starts with something else. */

@@ -1,4 +1,4 @@
-import { refuse } from '../error';
+import { throwYamlError } from '../error';
 import type { RawScalar } from '../node';
 
 /** The resolved value of a scalar. */
@@ -51,7 +51,7 @@ export function resolveScalar(scalar: RawScalar): Resolved {
   const isTimestamp = TIMESTAMP.test(value);
   const found = typeOf(resolved, isTimestamp && wanted === 'timestamp');
   if (found === wanted || (wanted === 'float' && found === 'int')) return resolved;
-  return refuse(`the value does not match its tag, !!${wanted}`, scalar.start, scalar.end);
+  return throwYamlError(`the value does not match its tag, !!${wanted}`, scalar.start, scalar.end);
 }
 
 function typeOf({ value, isInteger }: Resolved, isTimestamp: boolean): string {
@@ -97,5 +97,5 @@ function integerOf(text: string): bigint | undefined {
 function fromBase64({ value, start, end }: RawScalar): string {
   const text = value.replace(/[\r\n]/g, '');
   const isBase64 = text.length % 4 === 0 && /^[A-Za-z\d+/]*={0,2}$/.test(text);
-  return isBase64 ? Buffer.from(text, 'base64').toString('utf8') : refuse('the value is not base64', start, end);
+  return isBase64 ? Buffer.from(text, 'base64').toString('utf8') : throwYamlError('the value is not base64', start, end);
 }

@@ -3,14 +3,14 @@ import type { Construct } from 'constructs';
 
 import { object } from '../../core/schema/schema';
 import type { OwnProperties } from '../../terraform/check-config';
-import { resourceTable } from '../../terraform/check-config';
+import { defineResource } from '../../terraform/check-config';
 import { YandexDataSource } from './resource';
 
 /** The config of the data source. It has no properties. */
 export type DataYandexClientConfigConfig = TerraformMetaArguments;
 
 /** The schema of the client config data source. */
-export const DATA_CLIENT_CONFIG = resourceTable(
+export const DATA_CLIENT_CONFIG = defineResource(
   'yandex_client_config',
   object<OwnProperties<DataYandexClientConfigConfig>>({}),
 );

@@ -3,7 +3,7 @@ import type { Construct } from 'constructs';
 
 import { exactlyOneOf, object, optional } from '../../core/schema/schema';
 import type { OwnProperties } from '../../terraform/check-config';
-import { resourceTable } from '../../terraform/check-config';
+import { defineResource } from '../../terraform/check-config';
 import type { Timeouts } from '../../terraform/fields';
 import { TIMEOUTS_FIELD } from '../../terraform/fields';
 import { YandexDataSource } from './resource';
@@ -27,7 +27,7 @@ export interface DataYandexDnsZoneConfig extends ExistingConfig {
 }
 
 /** The schema of the DNS zone data source. */
-export const DATA_DNS_ZONE = resourceTable(
+export const DATA_DNS_ZONE = defineResource(
   'yandex_dns_zone',
   object<OwnProperties<DataYandexDnsZoneConfig>>(
     {

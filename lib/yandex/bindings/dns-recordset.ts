@@ -3,7 +3,7 @@ import type { Construct } from 'constructs';
 
 import { integer, list, object, required, text } from '../../core/schema/schema';
 import type { OwnProperties } from '../../terraform/check-config';
-import { resourceTable } from '../../terraform/check-config';
+import { defineResource } from '../../terraform/check-config';
 import type { Timeouts } from '../../terraform/fields';
 import { TIMEOUTS_FIELD } from '../../terraform/fields';
 import { YandexResource } from './resource';
@@ -32,7 +32,7 @@ export interface DnsRecordsetConfig extends TerraformMetaArguments {
 const REPLACES = { change: 'replaces' } as const;
 
 /** The schema of a DNS record set. */
-export const DNS_RECORDSET = resourceTable(
+export const DNS_RECORDSET = defineResource(
   'yandex_dns_recordset',
   object<OwnProperties<DnsRecordsetConfig>>({
     zoneId: required(ID, REPLACES),

@@ -3,7 +3,7 @@ import type { Construct } from 'constructs';
 
 import { list, object, optional, required, text } from '../../core/schema/schema';
 import type { OwnProperties } from '../../terraform/check-config';
-import { resourceTable } from '../../terraform/check-config';
+import { defineResource } from '../../terraform/check-config';
 import { FLAG } from '../../terraform/fields';
 import { YandexResource } from './resource';
 import type { CommonConfig } from './terms';
@@ -34,7 +34,7 @@ export interface DnsZoneConfig extends CommonConfig {
 }
 
 /** The schema of a DNS zone. */
-export const DNS_ZONE = resourceTable(
+export const DNS_ZONE = defineResource(
   'yandex_dns_zone',
   object<OwnProperties<DnsZoneConfig>>({
     zone: required(

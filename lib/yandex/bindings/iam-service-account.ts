@@ -3,7 +3,7 @@ import type { Construct } from 'constructs';
 
 import { object, optional, required, text } from '../../core/schema/schema';
 import type { OwnProperties } from '../../terraform/check-config';
-import { resourceTable } from '../../terraform/check-config';
+import { defineResource } from '../../terraform/check-config';
 import type { Timeouts } from '../../terraform/fields';
 import { TIMEOUTS_FIELD } from '../../terraform/fields';
 import { YandexResource } from './resource';
@@ -34,7 +34,7 @@ export interface IamServiceAccountConfig extends TerraformMetaArguments {
 }
 
 /** The schema of a service account. */
-export const IAM_SERVICE_ACCOUNT = resourceTable(
+export const IAM_SERVICE_ACCOUNT = defineResource(
   'yandex_iam_service_account',
   object<OwnProperties<IamServiceAccountConfig>>({
     name: required(

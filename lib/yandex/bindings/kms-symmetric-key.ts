@@ -3,7 +3,7 @@ import type { Construct } from 'constructs';
 
 import { object, oneOf, optional, text } from '../../core/schema/schema';
 import type { OwnProperties } from '../../terraform/check-config';
-import { resourceTable } from '../../terraform/check-config';
+import { defineResource } from '../../terraform/check-config';
 import { DURATION, FLAG } from '../../terraform/fields';
 import { YandexResource } from './resource';
 import type { CommonConfig } from './terms';
@@ -32,7 +32,7 @@ export interface KmsSymmetricKeyConfig extends CommonConfig {
 }
 
 /** The schema of a key. */
-export const KMS_SYMMETRIC_KEY = resourceTable(
+export const KMS_SYMMETRIC_KEY = defineResource(
   'yandex_kms_symmetric_key',
   object<OwnProperties<KmsSymmetricKeyConfig>>({
     defaultAlgorithm: optional(oneOf(['AES_128', 'AES_192', 'AES_256', 'AES_256_HSM']), { platformDefault: 'AES_128' }),

@@ -4,7 +4,7 @@ import type { Construct } from 'constructs';
 import { exactlyOneOf, integer, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { IPV4_FORM } from '../../core/values/ip';
 import type { OwnProperties } from '../../terraform/check-config';
-import { resourceTable } from '../../terraform/check-config';
+import { defineResource } from '../../terraform/check-config';
 import { blocks, FLAG } from '../../terraform/fields';
 import { checkBalancer } from './lb-rules';
 import { YandexResource } from './resource';
@@ -238,7 +238,7 @@ const HEALTHCHECK = object<LbNetworkLoadBalancerAttachedTargetGroupHealthcheck>(
 );
 
 /** The schema of a load balancer. */
-export const LB_NETWORK_LOAD_BALANCER = resourceTable(
+export const LB_NETWORK_LOAD_BALANCER = defineResource(
   'yandex_lb_network_load_balancer',
   object<OwnProperties<LbNetworkLoadBalancerConfig>>({
     type: optional(oneOf(['external', 'internal']), { platformDefault: 'external' }),

@@ -4,7 +4,7 @@ import type { Construct } from 'constructs';
 import { object, optional, required, text } from '../../core/schema/schema';
 import { IPV4_FORM } from '../../core/values/ip';
 import type { OwnProperties } from '../../terraform/check-config';
-import { resourceTable } from '../../terraform/check-config';
+import { defineResource } from '../../terraform/check-config';
 import { blocks } from '../../terraform/fields';
 import { YandexResource } from './resource';
 import type { CommonConfig } from './terms';
@@ -35,7 +35,7 @@ export interface LbTargetGroupConfig extends CommonConfig {
 }
 
 /** The schema of a target group. */
-export const LB_TARGET_GROUP = resourceTable(
+export const LB_TARGET_GROUP = defineResource(
   'yandex_lb_target_group',
   object<OwnProperties<LbTargetGroupConfig>>({
     target: optional(

@@ -3,7 +3,7 @@ import type { Construct } from 'constructs';
 
 import { integer, object, optional, required, text } from '../../core/schema/schema';
 import type { OwnProperties } from '../../terraform/check-config';
-import { resourceTable } from '../../terraform/check-config';
+import { defineResource } from '../../terraform/check-config';
 import { YandexResource } from './resource';
 import { ID } from './terms';
 
@@ -26,7 +26,7 @@ export interface ResourcemanagerFolderIamMemberConfig extends TerraformMetaArgum
 const REPLACES = { change: 'replaces' } as const;
 
 /** The schema of a role in a folder. */
-export const RESOURCEMANAGER_FOLDER_IAM_MEMBER = resourceTable(
+export const RESOURCEMANAGER_FOLDER_IAM_MEMBER = defineResource(
   'yandex_resourcemanager_folder_iam_member',
   object<OwnProperties<ResourcemanagerFolderIamMemberConfig>>({
     folderId: required(ID, REPLACES),

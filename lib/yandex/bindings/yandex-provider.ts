@@ -6,7 +6,7 @@ import { KvorumError, raise } from '../../core/errors/error';
 import type { Schema } from '../../core/schema/schema';
 import { atMostOneOf, integer, object, optional, text } from '../../core/schema/schema';
 import { isUnresolved } from '../../core/schema/type-guards';
-import { checkedConfig, resourceTable } from '../../terraform/check-config';
+import { checkConfig, defineResource } from '../../terraform/check-config';
 import { TERRAFORM } from '../../terraform/codes';
 import { FLAG } from '../../terraform/fields';
 import { render } from '../../terraform/render';
@@ -157,7 +157,7 @@ const KEY_FILE: Schema<string> = {
 };
 
 /** The schema of the provider. */
-export const YANDEX_PROVIDER = resourceTable(
+export const YANDEX_PROVIDER = defineResource(
   'yandex',
   object<YandexProviderConfig>(
     {
@@ -201,7 +201,7 @@ export class YandexProvider extends TerraformProvider {
 
   /** @throws KV12xx with all problems in one error. */
   public constructor(scope: Construct, id: string, config?: YandexProviderConfig) {
-    const given = checkedConfig(scope, id, YANDEX_PROVIDER, config, new Set());
+    const given = checkConfig(scope, id, YANDEX_PROVIDER, config, new Set());
     super(scope, id, {
       terraformResourceType: YANDEX_PROVIDER.type,
       terraformGeneratorMetadata: PROVIDER,

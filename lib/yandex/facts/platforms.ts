@@ -102,20 +102,20 @@ export function sizeProblem(
   const all = SIZES[platform];
   const ofFraction = all.filter((size) => size.fractions.some((f) => f === fraction));
   if (ofFraction.length === 0) {
-    const allowed = sorted(all.flatMap((size) => size.fractions));
+    const allowed = sortUnique(all.flatMap((size) => size.fractions));
     return { property: 'coreFraction', given: `${fraction} % on ${platform}`, allowed: `${allowed.join(', ')} %` };
   }
   const ofCores = ofFraction.filter((size) => size.cores.includes(cores));
   if (ofCores.length === 0) {
-    const allowed = sorted(ofFraction.flatMap((size) => size.cores));
+    const allowed = sortUnique(ofFraction.flatMap((size) => size.cores));
     return { property: 'cores', given: `${cores} cores on ${platform}`, allowed: allowed.join(', ') };
   }
   if (ofCores.some((size) => size.memory.includes(memory / cores))) return undefined;
-  const allowed = sorted(ofCores.flatMap((size) => size.memory)).map((each) => each * cores);
+  const allowed = sortUnique(ofCores.flatMap((size) => size.memory)).map((each) => each * cores);
   const given = `${memory} GB for ${cores} cores on ${platform}`;
   return { property: 'memory', given, allowed: `${allowed.join(', ')} GB` };
 }
 
-function sorted(numbers: readonly number[]): readonly number[] {
+function sortUnique(numbers: readonly number[]): readonly number[] {
   return [...new Set(numbers)].sort((a, b) => a - b);
 }

@@ -29,11 +29,11 @@ export const NEW_ZONES: readonly YandexZone[] = ['ru-central1-a', 'ru-central1-d
  */
 export function zonesFix(fresh: readonly string[]): string {
   return (
-    `set zones: ${listed(fresh)}. If the cluster runs, run \`kvorum accept\` before that: a runbook then moves the ` +
+    `set zones: ${formatZones(fresh)}. If the cluster runs, run \`kvorum accept\` before that: a runbook then moves the ` +
     'machines that have to leave'
   );
 }
 
-function listed(zones: readonly string[]): string {
+function formatZones(zones: readonly string[]): string {
   return `[${zones.map((zone) => `'${zone}'`).join(', ')}]`;
 }

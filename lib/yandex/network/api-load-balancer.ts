@@ -4,7 +4,7 @@ import { pathOf } from '../../core/construct-path';
 import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import { orRollback } from '../../core/errors/rollback';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { integer, list, map, object, optional, required, text } from '../../core/schema/schema';
 import { IPV4_FORM } from '../../core/values/ip';
 import { setStateAddress } from '../../terraform/state-address';
@@ -109,7 +109,7 @@ export class ApiLoadBalancer extends Construct {
 
   /** @throws KV12xx, KV7109 with all problems in one error. */
   public constructor(scope: Construct, id: string, props: ApiLoadBalancerProps) {
-    const given = checkedProps(pathOf(scope, id), PROPS, props, validateTarget);
+    const given = checkProps(pathOf(scope, id), PROPS, props, validateTarget);
     super(scope, id);
     this.address = orRollback(this, () => this.make(given));
   }

@@ -1,6 +1,6 @@
 import { Construct } from 'constructs';
 
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import type { Schema } from '../../core/schema/schema';
 import { instance, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { setStateAddress } from '../../terraform/state-address';
@@ -58,7 +58,7 @@ export class ClusterSecurityGroup extends Construct {
    * @throws KV12xx, KV7007 with all problems in one error, KV7101 if the group already has a rule with this name.
    */
   public allow(rule: SecurityRule): void {
-    const checked = checkedProps(this.node.path, RULE, rule);
+    const checked = checkProps(this.node.path, RULE, rule);
     this.add('ingress', checked);
     this.inbound.push(checked);
   }

@@ -2,7 +2,7 @@ import { Construct } from 'constructs';
 
 import { pathOf } from '../../core/construct-path';
 import { orRollback } from '../../core/errors/rollback';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { integer, list, object, optional, required, text } from '../../core/schema/schema';
 import { NETWORK_FORM } from '../../core/values/ip';
 import { ClusterSecurityGroup } from './cluster-security-group';
@@ -77,7 +77,7 @@ export class SecurityGroups extends Construct {
 
   /** @throws KV12xx with all problems in one error. */
   public constructor(scope: Construct, id: string, props: SecurityGroupsProps) {
-    const given = checkedProps(pathOf(scope, id), PROPS, props);
+    const given = checkProps(pathOf(scope, id), PROPS, props);
     super(scope, id);
     const { cluster, networkId } = given;
     [this.masters, this.workers] = orRollback(this, () => {

@@ -5,7 +5,7 @@ import type { Diagnostic } from '../../core/errors/diagnostic';
 import { problem } from '../../core/errors/diagnostic';
 import { KvorumError, raise } from '../../core/errors/error';
 import { orRollback } from '../../core/errors/rollback';
-import { checkedProps } from '../../core/schema/props';
+import { checkProps } from '../../core/schema/props';
 import { flag, list, map, object, oneOf, optional, required, text } from '../../core/schema/schema';
 import { Cidr } from '../../core/values/ip';
 import { setStateAddress } from '../../terraform/state-address';
@@ -120,7 +120,7 @@ export class YandexNetwork extends Construct implements IYandexNetwork {
    * @throws KV12xx, KV7104 with all problems in one error.
    */
   public static fromIds(network: ExistingNetwork): IYandexNetwork {
-    const { networkId, subnets } = checkedProps('', EXISTING, network, validateExisting);
+    const { networkId, subnets } = checkProps('', EXISTING, network, validateExisting);
     const found = inOrder(subnets.map(({ zone, id, cidr }) => YandexSubnet._of(zone, id, cidr)));
     return { networkId, subnets: found, subnet: (zone) => subnetIn(found, zone) };
   }
@@ -132,7 +132,7 @@ export class YandexNetwork extends Construct implements IYandexNetwork {
 
   /** @throws KV12xx, KV7005 with all problems in one error. */
   public constructor(scope: Construct, id: string, props: YandexNetworkProps) {
-    const given = checkedProps(pathOf(scope, id), PROPS, props, validateRange);
+    const given = checkProps(pathOf(scope, id), PROPS, props, validateRange);
     super(scope, id);
     const made = orRollback(this, () => this.make(given));
     this.networkId = made.networkId;

@@ -3,11 +3,11 @@ import { spawnSync } from 'node:child_process';
 import { writeFileSync } from 'node:fs';
 
 import { butane } from '../../../lib/cli/commands/butane';
-import { readable } from '../../../lib/tools/system/text-sink';
+import { printableSink } from '../../../lib/tools/system/text-sink';
 import { describeConformance, judge } from '../../judges/shared';
 import { cases } from '../../support/seed';
 import { Mulberry } from '../mulberry';
-import { CORPUS, CorpusFolder, corpusCases, decoded, FILES, hasGzip } from './butane-corpus';
+import { CORPUS, corpusCases, CorpusFolder, decoded, FILES, hasGzip } from './butane-corpus';
 import { ButaneMutations } from './butane-mutations';
 import { RandomButane } from './butane-random';
 import { DROPPED } from './butane-said';
@@ -59,7 +59,7 @@ function withoutSyntax(err: string): string {
 /** What butane prints, with the escapes of the command. */
 function readableText(text: string): string {
   let shown = '';
-  readable({ write: (part) => (shown += part) }, text.includes('\u001b[')).write(text);
+  printableSink({ write: (part) => (shown += part) }, text.includes('\u001b[')).write(text);
   return shown;
 }
 

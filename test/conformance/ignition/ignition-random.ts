@@ -3,7 +3,7 @@ import fc from 'fast-check';
 
 import type { DialectField, DialectStruct } from '../../../lib/machine/schema/dialect-struct';
 import { rootStruct } from '../../../lib/machine/schema/dialect-struct';
-import { ignitionDialect, type Spec, SPECS, specText } from '../../../lib/machine/schema/versions';
+import { formatSpec, ignitionDialect, SPECS, type Spec } from '../../../lib/machine/schema/versions';
 
 /** The specs that do not change any more. The experimental one is judged by butane, whose release is a later one. */
 export const FINISHED = SPECS.filter((spec) => spec !== 7);
@@ -94,7 +94,7 @@ const NO_VALUE: readonly unknown[] = [null, [], {}, '', 0, 1.5, true, [null], [[
 /** Random configs of a spec. */
 export function randomConfig(spec: Spec, quality: Quality): fc.Arbitrary<object> {
   const root = rootStruct(ignitionDialect(spec));
-  const version = specText(spec);
+  const version = formatSpec(spec);
   return new Generation(quality).object(root, 0).map((config) => {
     const { ignition } = config as { ignition?: unknown };
     const isObject = typeof ignition === 'object' && ignition !== null && !Array.isArray(ignition);

@@ -1,30 +1,12 @@
 /** The rules for single texts and numbers of a config, for each spec, judged by Ignition itself. */
-import { IGNITION_SPECS, type IgnitionSpec, isSince } from '../../../lib/machine/schema/versions';
+import { IGNITION_SPECS, isSince, type IgnitionSpec } from '../../../lib/machine/schema/versions';
 import { guidProblem } from '../../../lib/machine/syntax/guid';
 import { hashProblem } from '../../../lib/machine/syntax/hash';
-import {
-  filesystemLabelProblem,
-  formatProblem,
-  luksLabelProblem,
-  partitionLabelProblem,
-} from '../../../lib/machine/syntax/labels';
-import { decimalModeWarning, modeFault, specialBitsWarning } from '../../../lib/machine/syntax/mode';
+import { filesystemLabelProblem, formatProblem, luksLabelProblem, partitionLabelProblem } from '../../../lib/machine/syntax/labels';
+import { decimalModeWarning, modeProblem, specialBitsWarning } from '../../../lib/machine/syntax/mode';
 import { pathProblem } from '../../../lib/machine/syntax/node-path';
-import {
-  headersProblem,
-  httpsProxyWarning,
-  proxyProblem,
-  tangUrlProblem,
-  validateUrl,
-} from '../../../lib/machine/syntax/source';
-import {
-  dropinNameProblem,
-  noInstallWarning,
-  readUnit,
-  templateOf,
-  templateWithoutInstallWarning,
-  unitNameProblem,
-} from '../../../lib/machine/syntax/unit';
+import { headersProblem, httpsProxyWarning, proxyProblem, tangUrlProblem, validateUrl } from '../../../lib/machine/syntax/source';
+import { dropinNameProblem, noInstallWarning, readUnit, templateOf, templateWithoutInstallWarning, unitNameProblem } from '../../../lib/machine/syntax/unit';
 import { ButaneJudge } from '../../judges/butane';
 import { IgnitionJudge, ignitionVersions } from '../../judges/ignition';
 import { describeConformance } from '../../judges/shared';
@@ -141,7 +123,7 @@ const rules: readonly Rule<never>[] = [
     config: (mode) => file({}, { mode }),
     at: '$.storage.files.0.mode',
     ours: (mode, spec) => [
-      error(modeFault(mode)),
+      error(modeProblem(mode)),
       isSince(spec, '3.6.0') ? undefined : warning(specialBitsWarning(mode)),
     ],
   }),

@@ -6,7 +6,7 @@ import { dirname, join } from 'node:path';
 import { Operation, Plan } from 'kvorum/operations';
 import type { ClusterShape } from 'kvorum/operations';
 
-import { singleQuoted } from '../../../lib/core/output/bash-word';
+import { singleQuote } from '../../../lib/core/output/bash-word';
 import type { EtcdMinor } from '../../judges/etcd';
 import { EtcdHosts, HOSTS } from '../../judges/etcd-hosts';
 import { until } from '../../judges/run';
@@ -35,7 +35,7 @@ export function withShortPauses(script: string): string {
 
 /** A runbook whose step gives up as soon as it waits for this reason. Steps that wait for another reason keep their time. */
 export function givingUpOn(reason: string, script: string): string {
-  return insertLines(script, `${SHORT_PAUSES}\nexpected_reason=${singleQuoted(reason)}`);
+  return insertLines(script, `${SHORT_PAUSES}\nexpected_reason=${singleQuote(reason)}`);
 }
 
 /** The script of an operation. */

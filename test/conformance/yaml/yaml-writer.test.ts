@@ -2,7 +2,7 @@ import { writeFileSync } from 'node:fs';
 import { join } from 'node:path';
 import { isDeepStrictEqual } from 'node:util';
 
-import { streamText } from '../../../lib/core/output/yaml';
+import { serializeStream } from '../../../lib/core/output/yaml';
 import { readManifests } from '../../judges/manifest-reader';
 import { must } from '../../judges/run';
 import { describeConformance, judge } from '../../judges/shared';
@@ -15,7 +15,7 @@ describeConformance('the YAML writer', { judges: ['manifest-reader', 'kubectl'] 
 
   it(`writes arbitrary strings so that Kubernetes reads them back (seed ${SEED})`, () => {
     const documents = arbitraryDocuments(cases(80_000));
-    const texts = documents.map((document) => streamText([document, document]));
+    const texts = documents.map((document) => serializeStream([document, document]));
     const misread = readManifests(texts)
       .map((read, i) => ({ document: documents[i], text: texts[i], ...read }))
       .filter(({ document, documents: read }) => !isSame(read, [document, document]));
@@ -30,7 +30,7 @@ describeConformance('the YAML writer', { judges: ['manifest-reader', 'kubectl'] 
       data: { value },
     });
     const file = join(folder(), 'manifests.yaml');
-    writeFileSync(file, streamText([configMap('a', '\u2028'), configMap('b', '\tsmall\tlarge\ncpu\t1\t4\n')]));
+    writeFileSync(file, serializeStream([configMap('a', '\u2028'), configMap('b', '\tsmall\tlarge\ncpu\t1\t4\n')]));
     const args = ['label', '--local', '--filename', file, '--output', 'name', 'a=b'];
     expect(await must(judge('kubectl'), args, { env: { KUBECONFIG: '/dev/null' } })).toBe('configmap/a\nconfigmap/b\n');
   });

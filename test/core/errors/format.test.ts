@@ -1,7 +1,7 @@
 import fc from 'fast-check';
 
 import { SecretValue } from '../../../lib/core';
-import { closest, propertyPath, show, typeName } from '../../../lib/core/errors/format';
+import { findClosest, propertyPath, show, typeName } from '../../../lib/core/errors/format';
 import { isPlain, isUnresolved } from '../../../lib/core/schema/type-guards';
 import { runs } from '../../support/seed';
 
@@ -89,7 +89,7 @@ describe('a guess', () => {
     ['', undefined],
     ['x'.repeat(1_000_000), undefined],
   ])('for %s is %s', (word, expected) => {
-    expect(closest(word, known)).toBe(expected);
+    expect(findClosest(word, known)).toBe(expected);
   });
 
   it.each([
@@ -102,15 +102,15 @@ describe('a guess', () => {
     ['lables', ['labels'], 'labels'],
     ['fornt', ['front'], 'front'],
   ])('for %s of %j is a typing mistake, and no other version or thing', (word, candidates, expected) => {
-    expect(closest(word, candidates)).toBe(expected);
+    expect(findClosest(word, candidates)).toBe(expected);
   });
 
   it('is made of the candidates, and a candidate is its own', () => {
     fc.assert(
-      fc.property(fc.string({ maxLength: 20 }), (word) => [undefined, ...known].includes(closest(word, known))),
+      fc.property(fc.string({ maxLength: 20 }), (word) => [undefined, ...known].includes(findClosest(word, known))),
       runs(100),
     );
-    expect(known.map((word) => closest(word, known))).toEqual(known);
-    expect(closest('a', [])).toBeUndefined();
+    expect(known.map((word) => findClosest(word, known))).toEqual(known);
+    expect(findClosest('a', [])).toBeUndefined();
   });
 });

@@ -3,8 +3,8 @@ import { load } from 'js-yaml';
 import { KvorumError } from '../../../lib/core';
 import { CORE } from '../../../lib/core/errors/codes';
 import { show } from '../../../lib/core/errors/format';
-import { printable } from '../../../lib/core/errors/printable';
-import { documentText } from '../../../lib/core/output/yaml';
+import { toPrintable } from '../../../lib/core/errors/printable';
+import { serializeDocument } from '../../../lib/core/output/yaml';
 
 const HOSTILE = [
   '\u001b[31m',
@@ -20,7 +20,7 @@ const HOSTILE = [
 ];
 
 describe('what a terminal acts upon, and what nobody sees', () => {
-  it.each(HOSTILE.map((text) => [JSON.stringify(printable(text)), text]))('%s is escaped', (_name, text) => {
+  it.each(HOSTILE.map((text) => [JSON.stringify(toPrintable(text)), text]))('%s is escaped', (_name, text) => {
     const shown = [
       show(`a${text}b`),
       new KvorumError(CORE.wrongType, `path${text}`, { message: text, given: text, fix: text }).message,
@@ -28,11 +28,11 @@ describe('what a terminal acts upon, and what nobody sees', () => {
     for (const line of shown) expect(line).not.toContain(text);
   });
 
-  it.each(HOSTILE.map((text) => [JSON.stringify(printable(text)), text]))(
+  it.each(HOSTILE.map((text) => [JSON.stringify(toPrintable(text)), text]))(
     'in YAML %s is written as an escape, in values and keys',
     (_name, text) => {
       const document = { data: { key: `a${text}b`, [`k${text}`]: 'x' } };
-      const written = documentText(document);
+      const written = serializeDocument(document);
       expect(written).not.toContain(text);
       expect(load(written)).toEqual(document);
     },
@@ -40,11 +40,11 @@ describe('what a terminal acts upon, and what nobody sees', () => {
 
   it('line breaks, letters of all scripts and joined characters stay', () => {
     const text = 'Привет\nmañana 你好 👨‍👩‍👧 نیم‌فاصله';
-    expect(printable(text)).toBe(text);
-    expect(documentText({ text })).not.toContain('\\u');
+    expect(toPrintable(text)).toBe(text);
+    expect(serializeDocument({ text })).not.toContain('\\u');
   });
 
   it('half of a character is escaped', () => {
-    expect(printable('a\ud800b')).toBe('a\\ud800b');
+    expect(toPrintable('a\ud800b')).toBe('a\\ud800b');
   });
 });

@@ -4,8 +4,8 @@ import { join } from 'node:path';
 
 import { Yaml } from 'cdk8s';
 
-import { plainYaml } from '../../../lib/core/output/plain-yaml';
-import { documentText } from '../../../lib/core/output/yaml';
+import { toPlainYaml } from '../../../lib/core/output/plain-yaml';
+import { serializeDocument } from '../../../lib/core/output/yaml';
 import { Mulberry } from '../../conformance/mulberry';
 import { SEED } from '../../support/seed';
 
@@ -60,7 +60,7 @@ function map(depth: number): Record<string, unknown> {
 
 /** Whether the writer wrote it itself. Fails when it wrote something else than the library. */
 function compare(document: unknown): boolean {
-  const written = plainYaml(document);
+  const written = toPlainYaml(document);
   if (written === undefined) return false;
   // Kubernetes would misread the library's text. test/conformance/yaml/yaml-writer.test.ts checks ours.
   if (/[|]2[-+]?\n[ \n]*\t|"[-+]_[\d_.]/.test(written)) return true;
@@ -102,13 +102,13 @@ describe('The writer of plain values', () => {
     const documents = goldenDocuments();
     expect(documents.length).toBeGreaterThan(20);
     for (const { text, document } of documents) {
-      expect(plainYaml(document)).toBe(text);
+      expect(toPlainYaml(document)).toBe(text);
       expect(Yaml.stringify(document)).toBe(text);
     }
   });
 
   it('writes most texts by itself', () => {
-    const unknown = TEXTS.filter((t) => plainYaml({ t }) === undefined);
+    const unknown = TEXTS.filter((t) => toPlainYaml({ t }) === undefined);
     expect(unknown).toEqual([
       ...TEXTS.filter((t) => /[^\t\n\x20-\x7e\P{C}]|[\u2028\u2029]|^[ \n]*\n[ \n]*$|\n\s*[ \t]\n*$/u.test(t)),
     ]);
@@ -117,35 +117,35 @@ describe('The writer of plain values', () => {
   it('writes an object that occurs twice twice, also where the library writes the rest', () => {
     const twice = { a: [1] };
     const text = 'x:\n  a:\n    - 1\nz:\n  a:\n    - 1\n';
-    expect(plainYaml({ x: twice, z: twice })).toBe(text);
-    expect(documentText({ x: twice, z: twice, at: new Date(0) })).toBe(`${text}at: 1970-01-01\n`);
+    expect(toPlainYaml({ x: twice, z: twice })).toBe(text);
+    expect(serializeDocument({ x: twice, z: twice, at: new Date(0) })).toBe(`${text}at: 1970-01-01\n`);
   });
 
   it.each(OTHERS)('leaves %p to the library', (other) => {
-    expect(plainYaml({ a: [other] })).toBeUndefined();
-    expect(documentText({ a: [other] })).toBe(Yaml.stringify({ a: [other] }));
+    expect(toPlainYaml({ a: [other] })).toBeUndefined();
+    expect(serializeDocument({ a: [other] })).toBe(Yaml.stringify({ a: [other] }));
   });
 
   it('leaves to the library what holds itself, and what is very deep', () => {
     const loop: Record<string, unknown> = {};
     loop.a = [loop];
-    expect(plainYaml(loop)).toBeUndefined();
-    expect(documentText(loop)).toContain('*a1');
+    expect(toPlainYaml(loop)).toBeUndefined();
+    expect(serializeDocument(loop)).toContain('*a1');
     let deep: unknown = 1;
     for (let i = 0; i < 300; i++) deep = { a: deep };
-    expect(plainYaml(deep)).toBeUndefined();
-    expect(documentText(deep)).toBe(Yaml.stringify(deep));
+    expect(toPlainYaml(deep)).toBeUndefined();
+    expect(serializeDocument(deep)).toBe(Yaml.stringify(deep));
   });
 
   it('quotes the key << in place of merging what it holds', () => {
-    expect(documentText({ a: { '<<': 'v', b: '<<' } })).toBe('a:\n  "<<": v\n  b: <<\n');
-    expect(documentText({ '<<': { a: new Date(0) } })).toBe(
+    expect(serializeDocument({ a: { '<<': 'v', b: '<<' } })).toBe('a:\n  "<<": v\n  b: <<\n');
+    expect(serializeDocument({ '<<': { a: new Date(0) } })).toBe(
       '{\n  "<<": {\n    "a": "1970-01-01T00:00:00.000Z"\n  }\n}\n',
     );
   });
 
   it('keeps keys that mean something to JavaScript', () => {
     const document = JSON.parse('{"__proto__":{"a":1},"constructor":1}') as object;
-    expect(documentText(document)).toBe('__proto__:\n  a: 1\nconstructor: 1\n');
+    expect(serializeDocument(document)).toBe('__proto__:\n  a: 1\nconstructor: 1\n');
   });
 });

@@ -2,7 +2,7 @@ import { ApiObject, Chart, Yaml } from 'cdk8s';
 
 import { ClusterApp } from '../../../lib/app';
 import { readSource } from '../../../lib/audit/reader/source';
-import { documentText, streamText, toYaml } from '../../../lib/core/output/yaml';
+import { serializeDocument, serializeStream, toYaml } from '../../../lib/core/output/yaml';
 import { readDocuments } from '../../../lib/yaml/kubernetes/documents';
 import type { SourceNode } from '../../../lib/yaml/kubernetes/node';
 import { SEED } from '../../support/seed';
@@ -66,7 +66,7 @@ describe('YAML', () => {
 
   it('is that of cdk8s for everything else', () => {
     const document = { apiVersion: 'v1', list: [1, true, null], text: 'x: y' };
-    expect(documentText(document)).toBe(Yaml.stringify(document));
+    expect(serializeDocument(document)).toBe(Yaml.stringify(document));
   });
 
   it('writes values that occur twice twice', () => {
@@ -97,18 +97,18 @@ describe('strings that Kubernetes would misread in the style of cdk8s', () => {
     ['small\n\tcpu\n', 'a: |\n  small\n  \tcpu\n'],
     ['0X1G', 'a: 0X1G\n'],
   ])('%j is written as %j', (a, text) => {
-    expect(documentText({ a })).toBe(text);
+    expect(serializeDocument({ a })).toBe(text);
   });
 
   it('a file begins with a separator only if it has several documents, and the first is JSON', () => {
     const json = { a: '\u2028' };
-    const starts = [[json, json], [json], [{ a: 1 }, json]].map((documents) => streamText(documents).slice(0, 2));
+    const starts = [[json, json], [json], [{ a: 1 }, json]].map((documents) => serializeStream(documents).slice(0, 2));
     expect(starts).toEqual(['--', '{\n', 'a:']);
   });
 
   it(`arbitrary strings come back through the reader that follows Go's (seed ${SEED})`, () => {
     for (const document of arbitraryDocuments(3000)) {
-      expect(readDocuments(documentText(document)).map(({ root }) => plain(root))).toEqual([document]);
+      expect(readDocuments(serializeDocument(document)).map(({ root }) => plain(root))).toEqual([document]);
     }
   });
 });

@@ -2,7 +2,7 @@ import { Lazy } from 'cdk8s';
 
 import { CORE } from '../../../lib/core/errors/codes';
 import { problem } from '../../../lib/core/errors/diagnostic';
-import { ANYTHING, checkedProps, FLAG, givenProps, LIST, OBJECT, TEXT } from '../../../lib/core/schema/props';
+import { ANYTHING, checkProps, copyProps, FLAG, LIST, OBJECT, TEXT } from '../../../lib/core/schema/props';
 import { instance, list, object, optional, required, text } from '../../../lib/core/schema/schema';
 import { codesOf, errorsOf, refusals } from '../../support/errors';
 
@@ -14,7 +14,7 @@ interface Known {
   readonly release?: Date;
 }
 const KNOWN = object<Partial<Known>>({ labels: OBJECT, hosts: LIST, path: TEXT, enabled: FLAG, release: ANYTHING });
-const read = (props: unknown): Known => givenProps('c/x', props as Known, KNOWN);
+const read = (props: unknown): Known => copyProps('c/x', props as Known, KNOWN);
 const said = (props: object): string[] => refusals(() => read(props));
 
 it('props of an unknown name are refused, all at once, with a guess', () => {
@@ -67,12 +67,12 @@ describe('props that are checked by their table alone', () => {
     created: optional(DATE),
     dates: optional(list(DATE)),
   });
-  const refused = (props: unknown): string[] => refusals(() => checkedProps('c/x', TABLE, props as Props));
+  const refused = (props: unknown): string[] => refusals(() => checkProps('c/x', TABLE, props as Props));
 
   it('are refused with all faults in one error, instances too', () => {
     const wrong = { name: 'too long', created: 'hunter2', dates: [new Date(0), 1], creatd: 1 };
     expect(refused(wrong)).toEqual(['KV1205 name', 'KV1203 created', 'KV1203 dates[1]', 'KV1201 creatd']);
-    const errors = errorsOf(() => checkedProps('c/x', TABLE, wrong as unknown as Props));
+    const errors = errorsOf(() => checkProps('c/x', TABLE, wrong as unknown as Props));
     expect(errors.map((e) => e.message).join()).not.toContain('hunter2');
     expect(errors[1]).toMatchObject({ path: 'c/x', given: 'a string', allowed: 'a Date' });
     expect(errors[3]).toMatchObject({ allowed: 'name, created, dates', fix: 'did you mean created?' });
@@ -91,7 +91,7 @@ describe('props that are checked by their table alone', () => {
         return `n${reads++}`;
       },
     };
-    const given = checkedProps('', TABLE, props);
+    const given = checkProps('', TABLE, props);
     expect(given).toEqual({ name: 'n0', created });
     expect(given.created).toBe(created);
     expect(reads).toBe(1);
@@ -99,8 +99,8 @@ describe('props that are checked by their table alone', () => {
 
   it('are validated further only when the table finds none', () => {
     const validate = jest.fn(() => [problem(CORE.wrongFormat, 'name', 'not this one')]);
-    expect(codesOf(() => checkedProps('', TABLE, { name: 'too long' }, validate))).toEqual(['KV1205']);
+    expect(codesOf(() => checkProps('', TABLE, { name: 'too long' }, validate))).toEqual(['KV1205']);
     expect(validate).not.toHaveBeenCalled();
-    expect(codesOf(() => checkedProps('', TABLE, { name: 'a' }, validate))).toEqual(['KV1206']);
+    expect(codesOf(() => checkProps('', TABLE, { name: 'a' }, validate))).toEqual(['KV1206']);
   });
 });

@@ -1,6 +1,6 @@
 import { SecretValue } from '../../../lib/core';
 import { list, object, optional, secret, text } from '../../../lib/core/schema/schema';
-import { validateLiteralSecret, replaceSecrets, secretsOf, wrapSecrets } from '../../../lib/core/secrets/secret-fields';
+import { collectSecrets, replaceSecrets, validateLiteralSecret, wrapSecrets } from '../../../lib/core/secrets/secret-fields';
 import { errorsOf } from '../../support/errors';
 
 interface Inner {
@@ -22,7 +22,7 @@ const GIVEN = { name: 'a', word: 'a', keys: [{ key: SecretValue.unsafePlainText(
 describe('secret fields of a table', () => {
   it('become secrets, wherever they stand', () => {
     const wrapped = wrapSecrets(SHAPE, GIVEN);
-    expect(secretsOf(SHAPE, wrapped).map((s) => s._resolve())).toEqual(['a', 'b']);
+    expect(collectSecrets(SHAPE, wrapped).map((s) => s._resolve())).toEqual(['a', 'b']);
     expect(replaceSecrets(SHAPE, wrapped, () => '***')).toEqual({
       name: 'a',
       word: '***',
@@ -32,7 +32,7 @@ describe('secret fields of a table', () => {
   });
 
   it('are checked when they are resolved, with what is next to them', () => {
-    const [word] = secretsOf(SHAPE, wrapSecrets(SHAPE, { name: 'a', word: SecretValue.unsafePlainText('other') }));
+    const [word] = collectSecrets(SHAPE, wrapSecrets(SHAPE, { name: 'a', word: SecretValue.unsafePlainText('other') }));
     const errors = errorsOf(() => word?._resolve());
     expect(errors.map((e) => [e.code, e.allowed])).toEqual([['KV1103', 'the name once more']]);
   });

@@ -1,6 +1,6 @@
 import { isIP, isIPv6 } from 'node:net';
 
-import { HOST_FORM, inUrl, IPV6_FORM, isIpAddress, isSameHost } from '../../../lib/core/values/host';
+import { formatUrlHost, HOST_FORM, IPV6_FORM, isIpAddress, isSameHost } from '../../../lib/core/values/host';
 
 const GROUPS = ['0', '1', 'fd00', 'ABCD', '12345', 'g', ''];
 
@@ -32,7 +32,7 @@ describe('an IPv6 address', () => {
   });
 
   it('is in brackets in a URL', () => {
-    expect(['fd00::1', '10.0.0.1', 'a.example.org'].map(inUrl)).toEqual(['[fd00::1]', '10.0.0.1', 'a.example.org']);
+    expect(['fd00::1', '10.0.0.1', 'a.example.org'].map(formatUrlHost)).toEqual(['[fd00::1]', '10.0.0.1', 'a.example.org']);
   });
 
   it('is the same in each way of writing it', () => {

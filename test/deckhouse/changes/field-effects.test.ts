@@ -7,7 +7,7 @@ import { NodeGroupConfiguration } from 'kvorum/deckhouse';
 
 import { fieldEffect } from '../../../lib/changes/compare/field-effects';
 import type { ClusterRecord } from '../../../lib/changes/lock/cluster-record';
-import { guardedFields } from '../../../lib/core/schema/guarded-fields';
+import { listGuardedFields } from '../../../lib/core/schema/guarded-fields';
 import { KINDS } from '../../../lib/deckhouse/kinds';
 import { secretSchema } from '../../../lib/deckhouse/kinds/kind';
 import { compareClusters, FIELD_EFFECTS } from '../../../lib/plan/compare-clusters';
@@ -32,7 +32,7 @@ function effectOf(object: string, path: string, value: unknown): string {
   const table = KINDS.find((one) => one.kind === kind)!;
   const place = `${kind === 'ModuleConfig' ? 'spec.settings.' : ''}${path}`;
   const document = place.split('.').reduceRight((inner, key) => ({ [key]: inner }), value);
-  const field = guardedFields(secretSchema(table, name), document, table.change).find((one) => one.property === place);
+  const field = listGuardedFields(secretSchema(table, name), document, table.change).find((one) => one.property === place);
   if (field === undefined) return 'in place';
   const { effect, runbook, note } = fieldEffect(FIELD_EFFECTS, undefined, field);
   return [runbook ?? effect, ...(note === undefined ? [] : [note])].join('; ');

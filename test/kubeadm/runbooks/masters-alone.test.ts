@@ -2,7 +2,7 @@ import type { ClusterShape, Step } from 'kvorum/operations';
 import { Operation, Plan, runbooksOf } from 'kvorum/operations';
 
 import { prove } from '../../../lib/runbooks/model/proof';
-import { situationOf } from '../../../lib/runbooks/model/situation';
+import { initialSituation } from '../../../lib/runbooks/model/situation';
 import { clusterOf, etcdShape, hosts, kubeadmShape, mastersAlone, servers } from '../../runbooks/shapes';
 import { refusals } from '../../support/errors';
 
@@ -27,7 +27,7 @@ describe('masters whose etcd runs on machines of its own', () => {
     for (let choice = 1; choice < 2 ** names.length - 1; choice += 1) {
       const lost = names.filter((_, i) => (choice >> i) % 2 === 1);
       for (const dead of lost) {
-        expect([lost, prove(steps, situationOf(clusterOf(shape), lost), names, { $dead: [dead] }).gap]).toEqual([
+        expect([lost, prove(steps, initialSituation(clusterOf(shape), lost), names, { $dead: [dead] }).gap]).toEqual([
           lost,
           undefined,
         ]);
@@ -101,7 +101,7 @@ describe('other members of the external etcd', () => {
       return [...rest.slice(0, to), ...moved, ...rest.slice(to)];
     };
     const early = move(at('before-use-master-1'), at('before-learn-master-3'), 3);
-    const { gap } = prove(early, situationOf(clusterOf(mastersAlone(3)), []), ['master-1', 'master-2', 'master-3']);
+    const { gap } = prove(early, initialSituation(clusterOf(mastersAlone(3)), []), ['master-1', 'master-2', 'master-3']);
     expect(gap).toEqual({ step: 'use-master-1', reason: expect.stringContaining('master-3 does not know') });
   });
 

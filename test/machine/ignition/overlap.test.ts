@@ -1,4 +1,4 @@
-import { overlap } from '../../../lib/machine/ignition/checks/overlap';
+import { findOverlap } from '../../../lib/machine/ignition/checks/overlap';
 import { Mulberry } from '../../conformance/mulberry';
 
 interface Partition {
@@ -33,14 +33,14 @@ describe('partitions that lie over each other', () => {
         start_mib: random.below(60),
         size_mib: random.below(14) - 5,
       }));
-      expect({ partitions, at: overlap([...partitions]) }).toEqual({ partitions, at: byPairs(partitions) });
-      found.add(overlap([...partitions]) >= 0);
+      expect({ partitions, at: findOverlap([...partitions]) }).toEqual({ partitions, at: byPairs(partitions) });
+      found.add(findOverlap([...partitions]) >= 0);
     }
     expect(found.size).toBe(2);
   });
 
   it('are looked for only where both places are known', () => {
-    expect(overlap([{ start_mib: 1 }, { start_mib: 1, size_mib: 5 }, { size_mib: 5 }])).toBe(-1);
-    expect(overlap([{ start_mib: 1, size_mib: 5 }, {}, { start_mib: 5, size_mib: 5 }])).toBe(2);
+    expect(findOverlap([{ start_mib: 1 }, { start_mib: 1, size_mib: 5 }, { size_mib: 5 }])).toBe(-1);
+    expect(findOverlap([{ start_mib: 1, size_mib: 5 }, {}, { start_mib: 5, size_mib: 5 }])).toBe(2);
   });
 });

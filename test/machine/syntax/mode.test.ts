@@ -1,9 +1,9 @@
-import { decimalModeWarning, isTypicalMode, modeFault, specialBitsWarning } from '../../../lib/machine/syntax/mode';
+import { decimalModeWarning, isTypicalMode, modeProblem, specialBitsWarning } from '../../../lib/machine/syntax/mode';
 
 describe('a mode', () => {
   it('is at most 07777', () => {
-    for (const mode of [0, 0o644, 0o7777]) expect(modeFault(mode)).toBeUndefined();
-    for (const mode of [-1, 0o10000]) expect(modeFault(mode)).toBe('illegal file mode');
+    for (const mode of [0, 0o644, 0o7777]) expect(modeProblem(mode)).toBeUndefined();
+    for (const mode of [-1, 0o10000]) expect(modeProblem(mode)).toBe('illegal file mode');
   });
 
   it('with setuid, setgid or sticky bits is a warning before 3.6.0', () => {

@@ -7,7 +7,7 @@ import { EtcdVersion } from 'kvorum/etcd';
 import { Operation, runbooksOf } from 'kvorum/operations';
 import type { ClusterShape, Step } from 'kvorum/operations';
 
-import { scriptOf } from '../../../lib/runbooks/script/script';
+import { renderScript } from '../../../lib/runbooks/script/script';
 import { entriesOf, freshFolder, pathsBelow } from '../../support/folders';
 import { scriptsOf, SHAPES } from '../every-plan';
 import { planOf } from '../plan-of';
@@ -32,7 +32,7 @@ function step(id: string, change: Partial<Step>): Step {
 function script(steps: readonly Step[], shape: ClusterShape = THREE): string {
   const purpose = 'Tries something.';
   const none = { options: [], opening: '', variables: [], newHosts: [], runsEtcd: false };
-  return scriptOf({ ...none, cluster: clusterOf(shape), operation: 'runbook', purpose, steps, hash: '0123' });
+  return renderScript({ ...none, cluster: clusterOf(shape), operation: 'runbook', purpose, steps, hash: '0123' });
 }
 
 describe('--help', () => {

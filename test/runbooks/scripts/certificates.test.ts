@@ -1,7 +1,7 @@
 /** Certificates that have ended: on masters whose etcd and API server nobody hears any more, of kubelets, and of the operator. */
 import { Operation, runbooksOf } from 'kvorum/operations';
 
-import { scriptOf } from '../../../lib/runbooks/script/script';
+import { renderScript } from '../../../lib/runbooks/script/script';
 import { planOf } from '../plan-of';
 import { clusterOf, hosts, kubeadmShape, mastersAlone } from '../shapes';
 import { StubHosts } from './stub-hosts';
@@ -113,7 +113,7 @@ describe('the kubeconfig of the operator', () => {
   });
 
   const steps = renew.steps.filter(({ id }) => id === 'kubeconfig');
-  const script = scriptOf({ ...none, cluster: clusterOf(shape), operation: 'own', purpose: '', steps, hash: '0' });
+  const script = renderScript({ ...none, cluster: clusterOf(shape), operation: 'own', purpose: '', steps, hash: '0' });
   const kubeconfig = (certificate: string): string =>
     `current-context: prod\n    client-certificate-data: ${Buffer.from(certificate).toString('base64')}\n`;
 

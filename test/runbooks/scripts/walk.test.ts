@@ -8,7 +8,7 @@ import { Operation, Plan } from 'kvorum/operations';
 
 import type { Ailing, Ailment } from '../../../lib/runbooks/model/ailments';
 import { prove } from '../../../lib/runbooks/model/proof';
-import { situationOf } from '../../../lib/runbooks/model/situation';
+import { initialSituation } from '../../../lib/runbooks/model/situation';
 import { AT_LENGTH } from '../../support/seed';
 import { arbiterShape, clusterOf, deckhouseShape, etcdShape, kubeadmShape } from '../shapes';
 import { CERTIFICATES, MANIFESTS, StatusHosts } from './status/status-hosts';
@@ -208,7 +208,7 @@ function gapOf(
   if (Plan.isRefusal(plan)) return plan.reason;
   // After a recovery, those that were given up are no members any more.
   if (Object.values(state).flat().includes('given up')) return undefined;
-  const { gap } = prove(plan.steps, situationOf(clusterOf(shape), lost, ailing), result, binding);
+  const { gap } = prove(plan.steps, initialSituation(clusterOf(shape), lost, ailing), result, binding);
   return gap === undefined ? undefined : `${gap.step}: ${gap.reason}`;
 }
 

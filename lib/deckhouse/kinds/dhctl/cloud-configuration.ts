@@ -112,7 +112,7 @@ const COMMON_FIELDS: ObjectSchema['fields'] = {
   ),
 };
 
-function tableOf({ kind, networks, secrets }: Cloud): KindTable {
+function buildKindTable({ kind, networks, secrets }: Cloud): KindTable {
   const fields: Record<string, AnyField> = { ...COMMON_FIELDS };
   const add = (path: string, field: AnyField): void => {
     const [outer = '', inner] = path.split('.');
@@ -132,5 +132,5 @@ function tableOf({ kind, networks, secrets }: Cloud): KindTable {
 
 /** The schemas of the clouds whose other fields the library passes on unchecked: all except Yandex Cloud. */
 export const OPEN_CLOUD_TABLES: readonly KindTable[] = CLOUDS.filter(({ provider }) => provider !== 'Yandex').map(
-  tableOf,
+  buildKindTable,
 );

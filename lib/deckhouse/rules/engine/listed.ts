@@ -1,7 +1,7 @@
 const MOST = 20;
 
 /** Formats names for an error message, showing only the first few of a long list. */
-export function listed(names: ReadonlySet<string>): string {
+export function formatNames(names: ReadonlySet<string>): string {
   const first = [...names].slice(0, MOST).join(', ');
   return names.size <= MOST ? first : `${first} and ${names.size - MOST} more`;
 }

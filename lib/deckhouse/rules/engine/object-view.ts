@@ -20,14 +20,14 @@ export function objectView(manifest: FieldValues, release: DeckhouseRelease): Ob
   return {
     kind: String(kind),
     name: typeof meta.name === 'string' ? meta.name : '',
-    labels: texts(meta.labels),
-    annotations: texts(meta.annotations),
+    labels: toStringMap(meta.labels),
+    annotations: toStringMap(meta.annotations),
     release,
     fields,
   };
 }
 
-function texts(value: unknown): Readonly<Record<string, string>> {
+function toStringMap(value: unknown): Readonly<Record<string, string>> {
   if (!isPlain(value)) return {};
   return Object.fromEntries(
     Object.entries(value).filter((entry): entry is [string, string] => typeof entry[1] === 'string'),

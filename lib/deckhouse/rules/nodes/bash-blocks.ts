@@ -16,7 +16,7 @@ interface Token {
  * is not a parser: it finds only that mistake, and reports nothing if it cannot follow the quoting.
  */
 export function findUnclosedBlock(script: string): string | undefined {
-  const tokens = tokensOf(script);
+  const tokens = tokenize(script);
   if (tokens === undefined) return undefined;
   const open: Token[] = [];
   let isCommand = true;
@@ -41,7 +41,7 @@ function describe({ text, line }: Token): string {
   return `\`${text}\` in line ${line} has no \`${CLOSED_BY[text]!}\``;
 }
 
-function tokensOf(script: string): readonly Token[] | undefined {
+function tokenize(script: string): readonly Token[] | undefined {
   const tokens: Token[] = [];
   const documents: string[] = [];
   let [at, line] = [0, 1];

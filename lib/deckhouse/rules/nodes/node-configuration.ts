@@ -3,7 +3,7 @@ import type { IConstruct } from 'constructs';
 import { propertyPath, show } from '../../../core/errors/format';
 import { fieldAt, itemsAt } from '../../../core/schema/fields-at';
 import type { NodeGroupConfigurationSpec } from '../../kinds/node-group-configuration';
-import { listed } from '../engine/listed';
+import { formatNames } from '../engine/listed';
 import { objectRule, treeRule } from '../engine/rule';
 import { findUnclosedBlock } from './bash-blocks';
 
@@ -33,7 +33,7 @@ export const GROUPS_OF_CONFIGURATION_EXIST = treeRule(
         report(scope, `spec.nodeGroups[${i}]`, {
           message: 'the group does not exist',
           given: name,
-          allowed: listed(known),
+          allowed: formatNames(known),
         });
       });
     }
@@ -58,7 +58,7 @@ export const SELECTED_GROUPS_EXIST = treeRule(
     const known = new Set(['master', ...tree.nodeGroups.map((group) => group.name)]);
     const check = (scope: IConstruct, property: string, name: unknown): void => {
       if (typeof name !== 'string' || name === ALL || known.has(name) || tree.exists(`NodeGroup/${name}`)) return;
-      report(scope, property, { message: 'the group does not exist', given: name, allowed: listed(known) });
+      report(scope, property, { message: 'the group does not exist', given: name, allowed: formatNames(known) });
     };
     for (const { scope, fields } of tree.own('IngressNginxController')) {
       check(

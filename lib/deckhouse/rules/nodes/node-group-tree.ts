@@ -1,9 +1,9 @@
 import type { DeckhouseRelease } from '../../release';
 import { clusterConfiguration, nodePrefixOf, yandexConfiguration } from '../cluster-documents';
-import { listed } from '../engine/listed';
+import { formatNames } from '../engine/listed';
 import type { RenderedObject } from '../engine/rendered-object';
 import { propertyAt } from '../engine/rendered-object';
-import type { RenderedTree, NodeGroupFields } from '../engine/rendered-tree';
+import type { NodeGroupFields, RenderedTree } from '../engine/rendered-tree';
 import type { Place } from '../engine/rule';
 import { treeRule } from '../engine/rule';
 import { allZones } from '../yandex/zones';
@@ -57,7 +57,7 @@ export const INSTANCE_CLASS_EXISTS = treeRule(
       report(scope, 'spec.cloudInstances.classReference', {
         message: `the ${reference.kind} does not exist in this program`,
         given: reference.name,
-        allowed: names.size === 0 ? `no ${reference.kind} is created or declared` : listed(names),
+        allowed: names.size === 0 ? `no ${reference.kind} is created or declared` : formatNames(names),
         fix:
           `create it, or declare it: ExistingObjects.of(scope).addInstanceClass('${reference.kind}', ` +
           `'${reference.name}')`,
@@ -180,7 +180,7 @@ export const TAINTS_ARE_TOLERATED = treeRule(
     if (global === undefined) return;
     // For a hand-written group it is reported at the settings of this program.
     const instead = { scope: global.scope, property: 'spec.settings.modules.placement.customTolerationKeys' };
-    for (const { place, group, key, known } of untolerated(tree)) {
+    for (const { place, group, key, known } of findUntoleratedTaints(tree)) {
       const details = {
         message: `customTolerationKeys of the module global does not list a taint key of the group ${group}`,
         given: key,
@@ -205,7 +205,7 @@ export const TAINTS_NEED_GLOBAL = treeRule(
   },
   (tree, report) => {
     if (tree.moduleConfig('global') !== undefined) return;
-    for (const { place, key } of untolerated(tree)) {
+    for (const { place, key } of findUntoleratedTaints(tree)) {
       report(place.scope, place.property, { message: 'the module global must list the key', given: key });
     }
   },
@@ -218,7 +218,7 @@ interface Untolerated {
   readonly known: readonly string[];
 }
 
-function untolerated(tree: RenderedTree): readonly Untolerated[] {
+function findUntoleratedTaints(tree: RenderedTree): readonly Untolerated[] {
   const listed: unknown = (tree.settings('global') as GlobalSettings).modules?.placement?.customTolerationKeys;
   const known = Array.isArray(listed) ? listed.map(String) : [];
   return tree.nodeGroups.flatMap((group) =>

@@ -4,11 +4,11 @@ import { cloudConfiguration, yandexConfiguration } from '../cluster-documents';
 import { matches } from '../engine/label-selector';
 import type { RenderedObject } from '../engine/rendered-object';
 import { propertyAt } from '../engine/rendered-object';
-import type { RenderedTree, NodeGroupFields } from '../engine/rendered-tree';
+import type { NodeGroupFields, RenderedTree } from '../engine/rendered-tree';
 import type { Place } from '../engine/rule';
 import { treeRule } from '../engine/rule';
 import { allZones } from '../yandex/zones';
-import { handWrittenFirst, SKIP_BOOTSTRAP, staticInstances } from './static-instances';
+import { SKIP_BOOTSTRAP, sortHandWrittenFirst, staticInstances } from './static-instances';
 
 const ARBITER = 'node.deckhouse.io/etcd-arbiter';
 const MANY_MASTERS = 7;
@@ -81,7 +81,7 @@ function bootstrappedOutside(tree: RenderedTree, group: RenderedObject<NodeGroup
 }
 
 function arbiterGroups(tree: RenderedTree): readonly RenderedObject<NodeGroupFields>[] {
-  return handWrittenFirst(tree.nodeGroups.filter((g) => g.fields.spec.nodeTemplate?.labels?.[ARBITER] !== undefined));
+  return sortHandWrittenFirst(tree.nodeGroups.filter((g) => g.fields.spec.nodeTemplate?.labels?.[ARBITER] !== undefined));
 }
 
 /** Where a problem with a hand-written arbiter is reported: at the masters, if the program creates them. */

@@ -2,9 +2,9 @@ import { isPlain } from '../../../core/schema/check-schema';
 import type { LabelSelector } from '../../kinds/node-group-instances';
 import { LabelIndex } from '../engine/label-index';
 import { isEmptySelector } from '../engine/label-selector';
-import { listed } from '../engine/listed';
+import { formatNames } from '../engine/listed';
 import type { RenderedObject } from '../engine/rendered-object';
-import type { RenderedTree, NodeGroupFields } from '../engine/rendered-tree';
+import type { NodeGroupFields, RenderedTree } from '../engine/rendered-tree';
 import { objectRule, treeRule } from '../engine/rule';
 
 /** The fields of a StaticInstance that these rules read. */
@@ -54,7 +54,7 @@ function selectorOf({ fields: { spec } }: RenderedObject<NodeGroupFields>): Labe
 }
 
 /** Sorts hand-written objects first, so that a conflict is reported at the library's own object. */
-export function handWrittenFirst<T extends RenderedObject<unknown>>(objects: readonly T[]): readonly T[] {
+export function sortHandWrittenFirst<T extends RenderedObject<unknown>>(objects: readonly T[]): readonly T[] {
   return [...objects.filter((o) => !o.own), ...objects.filter((o) => o.own)];
 }
 
@@ -216,7 +216,7 @@ export const ADDRESSES_ARE_UNIQUE = treeRule(
   },
   (tree, report) => {
     const first = new Map<string, RenderedObject<StaticInstanceBody>>();
-    for (const instance of handWrittenFirst(staticInstances(tree))) {
+    for (const instance of sortHandWrittenFirst(staticInstances(tree))) {
       const address = instance.fields.spec?.address;
       if (address === undefined) continue;
       const other = first.get(address);
@@ -270,7 +270,7 @@ export const CREDENTIALS_EXIST = treeRule(
   },
   (tree, report) => {
     const known = new Set(tree.of('SSHCredentials').map((o) => o.name));
-    const allowed = known.size === 0 ? 'no credentials are created or declared' : listed(known);
+    const allowed = known.size === 0 ? 'no credentials are created or declared' : formatNames(known);
     for (const instance of staticInstances(tree)) {
       const name = instance.fields.spec?.credentialsRef?.name;
       if (name === undefined || known.has(name) || tree.exists(`SSHCredentials/${name}`)) continue;

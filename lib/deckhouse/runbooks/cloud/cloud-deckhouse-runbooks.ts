@@ -1,8 +1,8 @@
 import { SUBDOMAIN_PATTERN } from '../../../core/schema/patterns';
-import { checkedProps } from '../../../core/schema/props';
+import { checkProps } from '../../../core/schema/props';
 import { list, map, object, optional, required, text as textField } from '../../../core/schema/schema';
 import type { RunbookHost } from '../../../runbooks/host';
-import { HOST_OR_NAME, hostsOf } from '../../../runbooks/masters-to';
+import { HOST_OR_NAME, resolveHosts } from '../../../runbooks/masters-to';
 import type { Observed } from '../../../runbooks/observed';
 import type { Plan } from '../../../runbooks/plan';
 import type { Procedure } from '../../../runbooks/procedure';
@@ -54,9 +54,9 @@ export class CloudDeckhouseRunbooks extends DeckhouseRunbooks {
 
   /** Changes the number of masters. dhctl makes the change, and the runbook checks when it is safe. */
   public scaleMasters(props: CloudScaleMastersProps): Plan | Refusal {
-    const { to } = checkedProps('', SCALE, props);
+    const { to } = checkProps('', SCALE, props);
     return this.byDhctl('scale-masters', () => {
-      const masters = hostsOf(this._cluster, to);
+      const masters = resolveHosts(this._cluster, to);
       return isRefusal(masters) ? masters : scaleCloudMasters(this._cluster, masters);
     });
   }
@@ -67,13 +67,13 @@ export class CloudDeckhouseRunbooks extends DeckhouseRunbooks {
    * @param dead The lost master's name. Default: given when the script is run, `--dead prod-master-1`.
    */
   public replaceMaster(dead?: string): Plan | Refusal {
-    const { dead: lost } = checkedProps('', LOST, { dead });
+    const { dead: lost } = checkProps('', LOST, { dead });
     return this.byDhctl('replace-master', () => replaceCloudMaster(this._cluster, lost));
   }
 
   /** Recreates all master machines from a new image, one at a time. */
   public rebuildMasters(props: RebuildMastersProps = {}): Plan | Refusal {
-    const given = checkedProps('', REBUILD, props);
+    const given = checkProps('', REBUILD, props);
     return this.byDhctl('rebuild-masters', () => rebuildCloudMasters(this._cluster, given));
   }
 

@@ -7,7 +7,7 @@ import { handOver } from '../../../runbooks/steps/leader';
 import { IS_MASTER } from '../../../runbooks/steps/members';
 import { UNLESS_OLD, whileOld } from '../../../runbooks/steps/rebuild';
 import type { RunbookText } from '../../../runbooks/text';
-import { listed, text } from '../../../runbooks/text';
+import { joinNames, text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
 import { isAtLeast } from '../cluster';
 import source from './converge.sh';
@@ -15,7 +15,7 @@ import source from './converge.sh';
 const BASH = new BashFile(source);
 
 /** A command that prints one master setting of dhctl. It prints only that value: the same document has the cloud keys. */
-export function configured(path: string, kubectl: 'kubectl' | 'kube' = 'kubectl'): string {
+export function printSettingCommand(path: string, kubectl: 'kubectl' | 'kube' = 'kubectl'): string {
   return BASH.lines('configured', { kubectl, path });
 }
 
@@ -60,7 +60,7 @@ export function setReplicas(cluster: DeckhouseRunbookCluster, count: number): St
       }),
     ),
     isByHand: true,
-    look: configured(path),
+    look: printSettingCommand(path),
     seconds: 7200,
     back: text('set the old number again'),
     effects: [],
@@ -87,20 +87,20 @@ export function setImage(cluster: DeckhouseRunbookCluster, image: string): Step 
       ),
       text('set the image in the instance class that it names instead.'),
     ),
-    look: configured(path),
+    look: printSettingCommand(path),
     back: text('set the old image again'),
   };
 }
 
 /** Waits for a new master from a converge. Deckhouse lets each new member copy the data before it votes. */
-export function comeByConverge(machine: Machine, all: readonly RunbookHost[]): Step {
+export function waitForNewMaster(machine: Machine, all: readonly RunbookHost[]): Step {
   return {
     ...{ kind: 'come_by_converge', question: IS_MASTER, commands: [] },
     id: stepId('join', machine),
     title: text('The host is a master'),
     hosts: [machine.name],
     expect: text('In the installer: `dhctl converge`. It creates {names}. Answer no to prompts about any other machine.', {
-      names: listed(all.map(({ name }) => name)),
+      names: joinNames(all.map(({ name }) => name)),
     }),
     isByHand: true,
     look: 'etcdctl member list',
@@ -115,7 +115,7 @@ export function comeByConverge(machine: Machine, all: readonly RunbookHost[]): S
 }
 
 /** Moves etcd leadership to another member before a master is removed. */
-export function anotherLeads(cluster: DeckhouseRunbookCluster, machine: Machine): Step {
+export function moveLeadership(cluster: DeckhouseRunbookCluster, machine: Machine): Step {
   return {
     ...BASH.step('hand_over', { hand_over: handOver(cluster) }),
     id: stepId('hand-over', machine),
@@ -138,7 +138,7 @@ function answersAbout(name: string, then: readonly RunbookHost[]): RunbookText {
   if (then.length === 0) return answers;
   return text('{answers} Next: {next}. Do not answer the prompt for a machine until this script names it.', {
     answers,
-    next: listed(then.map((host) => host.name)),
+    next: joinNames(then.map((host) => host.name)),
   });
 }
 
@@ -175,9 +175,9 @@ export function giveUpByConverge(machine: Machine, then: readonly RunbookHost[])
 }
 
 /** Waits until a master's new machine has become a master. */
-export function comeBackByConverge(machine: Machine): Step {
+export function waitForRebuiltMaster(machine: Machine): Step {
   return {
-    ...comeByConverge(machine, []),
+    ...waitForNewMaster(machine, []),
     kind: 'come_back_by_converge',
     title: text('The new machine is a master'),
     question: `${UNLESS_OLD}\n${IS_MASTER}`,
@@ -190,7 +190,7 @@ export function comeBackByConverge(machine: Machine): Step {
 export function askForNewMachine(machine: Machine): Step {
   const { name } = machine;
   return {
-    ...comeByConverge(machine, []),
+    ...waitForNewMaster(machine, []),
     expect: text(
       'In the cloud, delete the machine of {name} and its disk `kubernetes-data-N`: N is the number at the end of its name. Then, in the installer: `dhctl converge`. Say yes to its questions about hosts and about machines that are gone, and no to changes of those that work.',
       { name },
@@ -203,7 +203,7 @@ export function askForNewMachine(machine: Machine): Step {
  * Runs a step only while the lost master's kubelet is not reporting. A kubelet that reports belongs either to a machine
  * that is not lost, or to the new machine that is about to join, in which case a resumed run waits until it has joined.
  */
-export function refuseWhileKubeletReports(step: Step): Step {
+export function requireSilentKubelet(step: Step): Step {
   return {
     ...step,
     kind: `${step.kind}_unless_kubelet_reports`,

@@ -2,13 +2,13 @@ import type { Procedure } from '../../../runbooks/procedure';
 import { withQuota } from '../../../runbooks/procedure';
 import type { Refusal } from '../../../runbooks/refusal';
 import { backUp, findTools } from '../../../runbooks/steps/backup';
-import { membersButOneAnswer, membersAnswerBeforeJoin } from '../../../runbooks/steps/members';
-import { refusalOfOnlyMaster, SINCE_IS_PAST, SINCE_NEW_IMAGE, whileOld } from '../../../runbooks/steps/rebuild';
-import { listed, text } from '../../../runbooks/text';
+import { checkMembersBeforeJoin, checkMembersExceptOne } from '../../../runbooks/steps/members';
+import { onlyMasterRejection, SINCE_IS_PAST, SINCE_NEW_IMAGE, whileOld } from '../../../runbooks/steps/rebuild';
+import { joinNames, text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
-import { hostWorks, queueEmpty, remainingWork } from '../steps/checks';
+import { checkHostHealth, checkRemainingMasters, waitForEmptyQueue } from '../steps/checks';
 import { INSTALLER, Installer } from '../steps/installer';
-import { anotherLeads, comeBackByConverge, giveUpByConverge, setImage } from './converge';
+import { giveUpByConverge, moveLeadership, setImage, waitForRebuiltMaster } from './converge';
 import { withoutConverger } from './converger';
 import { setZones } from './set-zones';
 
@@ -39,7 +39,7 @@ export function rebuildCloudMasters(
   { image, zones = {} }: RebuildMastersProps,
 ): Procedure | Refusal {
   const { masters } = cluster;
-  if (masters.length === 1) return refusalOfOnlyMaster(cluster);
+  if (masters.length === 1) return onlyMasterRejection(cluster);
   const moving = masters.filter(({ name }) => Object.hasOwn(zones, name));
   const isMove = image === undefined && moving.length > 0;
   const inTurn = [...(isMove ? moving : masters)].reverse();
@@ -48,7 +48,7 @@ export function rebuildCloudMasters(
     name: 'rebuild-masters',
     purpose: isMove
       ? text('Moves masters to other zones: {names}. Each gets a new machine and a new disk, one by one.', {
-          names: listed(moving.map(({ name }) => name)),
+          names: joinNames(moving.map(({ name }) => name)),
         })
       : text('Recreates all master machines from a new image, one at a time.'),
     notFor: text(
@@ -68,24 +68,24 @@ export function rebuildCloudMasters(
     options: [SINCE_NEW_IMAGE],
     opening: `avoid=''\n${SINCE_IS_PAST}`,
     steps: [
-      membersButOneAnswer(cluster),
+      checkMembersExceptOne(cluster),
       findTools(['serving']),
       backUp(cluster),
       ...withoutConverger([
         ...(image === undefined ? [] : [installer.edits(setImage(cluster, image))]),
         ...(moving.length === 0 ? [] : [installer.edits(setZones(cluster, [...new Set(Object.values(zones))].sort()))]),
         ...inTurn.flatMap((host, i) => [
-          queueEmpty(`queue-${host.name}`),
-          remainingWork(
+          waitForEmptyQueue(`queue-${host.name}`),
+          checkRemainingMasters(
             cluster,
             masters.filter((other) => other !== host),
             host,
           ),
-          whileOld(anotherLeads(cluster, host)),
+          whileOld(moveLeadership(cluster, host)),
           installer.converges(giveUpByConverge(host, inTurn.slice(i + 1))),
-          membersAnswerBeforeJoin(cluster, host),
-          comeBackByConverge(host),
-          hostWorks(cluster, host),
+          checkMembersBeforeJoin(cluster, host),
+          waitForRebuiltMaster(host),
+          checkHostHealth(cluster, host),
         ]),
       ]),
     ],

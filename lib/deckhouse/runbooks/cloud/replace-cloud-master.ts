@@ -3,22 +3,14 @@ import type { Procedure } from '../../../runbooks/procedure';
 import type { Refusal } from '../../../runbooks/refusal';
 import type { Machine } from '../../../runbooks/step';
 import { backUp, findTools } from '../../../runbooks/steps/backup';
-import { deadMaster, lostCases, otherLostMasters, refusalOfLostMaster } from '../../../runbooks/steps/lost';
-import {
-  END_IF_IT_WORKS,
-  findOthers,
-  othersAnswer,
-  membersAnswerBeforeJoin,
-  removeLostMember,
-  removeOthersLost,
-  waitForSilence,
-} from '../../../runbooks/steps/members';
-import { forgetNode, rightKubectl } from '../../../runbooks/steps/nodes';
+import { checkLostMaster, deadMaster, lostCases, otherLostMasters } from '../../../runbooks/steps/lost';
+import { checkMembersBeforeJoin, checkOtherMembers, END_IF_IT_WORKS, findOthers, removeLostMember, removeOthersLost, waitForSilence } from '../../../runbooks/steps/members';
+import { checkKubectlTarget, forgetNode } from '../../../runbooks/steps/nodes';
 import { text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
-import { hostWorks, queueEmpty } from '../steps/checks';
+import { checkHostHealth, waitForEmptyQueue } from '../steps/checks';
 import { INSTALLER, Installer } from '../steps/installer';
-import { askForNewMachine, refuseWhileKubeletReports } from './converge';
+import { askForNewMachine, requireSilentKubelet } from './converge';
 import { pauseConverger, resumeConverger } from './converger';
 import source from './replace-cloud-master.sh';
 
@@ -30,7 +22,7 @@ const BASH = new BashFile(source);
  * @param dead The lost master's name. If undefined, it is given when the script is run.
  */
 export function replaceCloudMaster(cluster: DeckhouseRunbookCluster, dead?: string): Procedure | Refusal {
-  const refused = refusalOfLostMaster(cluster, dead);
+  const refused = checkLostMaster(cluster, dead);
   if (refused !== undefined) return refused;
   const machine: Machine = { name: '$dead', address: '$dead_address' };
   return {
@@ -44,21 +36,21 @@ export function replaceCloudMaster(cluster: DeckhouseRunbookCluster, dead?: stri
     opening: [findOthers(cluster), END_IF_IT_WORKS, BASH.lines('find_lost')].join('\n'),
     variables: ['dead_address', 'new_address', 'lost_addresses'],
     steps: [
-      othersAnswer(cluster, machine),
+      checkOtherMembers(cluster, machine),
       findTools(['serving']),
       backUp(cluster),
-      rightKubectl(),
+      checkKubectlTarget(),
       pauseConverger(),
       waitForSilence(cluster, machine),
       ...removeOthersLost(cluster),
-      refuseWhileKubeletReports(removeLostMember(cluster, machine)),
-      refuseWhileKubeletReports(forgetNode(machine)),
-      queueEmpty(),
-      membersAnswerBeforeJoin(cluster, machine),
+      requireSilentKubelet(removeLostMember(cluster, machine)),
+      requireSilentKubelet(forgetNode(machine)),
+      waitForEmptyQueue(),
+      checkMembersBeforeJoin(cluster, machine),
       new Installer(cluster.masters).converges(askForNewMachine(machine)),
-      hostWorks(cluster, machine),
+      checkHostHealth(cluster, machine),
       resumeConverger(),
-      queueEmpty('queue-after'),
+      waitForEmptyQueue('queue-after'),
     ],
     cases: lostCases(cluster, dead),
   };

@@ -2,7 +2,7 @@ import { BashFile } from '../../../runbooks/bash-file';
 import type { Procedure } from '../../../runbooks/procedure';
 import type { ScriptOption } from '../../../runbooks/script/option';
 import type { Step } from '../../../runbooks/step';
-import { rightKubectl } from '../../../runbooks/steps/nodes';
+import { checkKubectlTarget } from '../../../runbooks/steps/nodes';
 import { text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
 import { restoreStaticCluster } from '../static/restore-static-cluster';
@@ -26,7 +26,7 @@ const WHICH_STATE: ScriptOption = {
  */
 export function restoreCloudCluster(cluster: DeckhouseRunbookCluster): Procedure {
   const isSingle = cluster.masters.length === 1;
-  const putBack = [...(isSingle ? [rightKubectl()] : []), pauseConverger(), putDhctlStateBack()];
+  const putBack = [...(isSingle ? [checkKubectlTarget()] : []), pauseConverger(), restoreDhctlState()];
   const { options = [], opening, ...general } = restoreStaticCluster(cluster, { keep: keepDhctlState(), putBack });
   return {
     ...general,
@@ -59,7 +59,7 @@ function keepDhctlState(): Step {
 }
 
 /** Restores dhctl's current list of machines. */
-function putDhctlStateBack(): Step {
+function restoreDhctlState(): Step {
   return {
     ...BASH.step('put_dhctl_state_back'),
     id: 'state-back',

@@ -4,16 +4,16 @@ import { without } from '../../../runbooks/host';
 import type { Procedure } from '../../../runbooks/procedure';
 import { withQuota } from '../../../runbooks/procedure';
 import type { Refusal } from '../../../runbooks/refusal';
-import { refusal } from '../../../runbooks/refusal';
+import { createRejection } from '../../../runbooks/refusal';
 import { backUp, findTools } from '../../../runbooks/steps/backup';
-import { changeOfMasters, refusalOfMasters } from '../../../runbooks/steps/masters';
-import { membersAnswer, presentMembersAnswer, whileMember } from '../../../runbooks/steps/members';
+import { changeOfMasters, checkMasterChange } from '../../../runbooks/steps/masters';
+import { checkMembers, checkPresentMembers, whileMember } from '../../../runbooks/steps/members';
 import { text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
-import { highAvailabilityOff, highAvailabilityOn, hostWorks, queueEmpty, remainingWork } from '../steps/checks';
+import { checkHostHealth, checkRemainingMasters, disableHighAvailability, enableHighAvailability, waitForEmptyQueue } from '../steps/checks';
 import { INSTALLER, Installer } from '../steps/installer';
 import { ACCEPT } from '../steps/static-instances';
-import { anotherLeads, comeByConverge, leaveByConverge, setReplicas } from './converge';
+import { leaveByConverge, moveLeadership, setReplicas, waitForNewMaster } from './converge';
 import { withoutConverger } from './converger';
 
 /**
@@ -27,7 +27,7 @@ export function scaleCloudMasters(cluster: DeckhouseRunbookCluster, to: readonly
   const { masters } = cluster;
   const coming = without(to, masters);
   const leaving = without(masters, to).reverse();
-  const refused = refusalOfMasters(cluster, to, coming, leaving) ?? refusalOfDhctl(masters, coming, leaving);
+  const refused = checkMasterChange(cluster, to, coming, leaving) ?? checkDhctlScaling(masters, coming, leaving);
   if (refused !== undefined) return refused;
   const names = leaving.map(({ name }) => name).join(' ');
   const installer = new Installer(without(masters, leaving));
@@ -45,24 +45,24 @@ export function scaleCloudMasters(cluster: DeckhouseRunbookCluster, to: readonly
     opening: `avoid='${names}' leaving=(${names})`,
     variables: ['coming'],
     steps: [
-      presentMembersAnswer(cluster),
+      checkPresentMembers(cluster),
       findTools(['serving']),
       backUp(cluster),
-      queueEmpty(),
+      waitForEmptyQueue(),
       ...withoutConverger([
-        highAvailabilityOn(),
+        enableHighAvailability(),
         installer.edits(setReplicas(cluster, to.length)),
-        ...coming.flatMap((host) => [installer.converges(comeByConverge(host, coming)), hostWorks(cluster, host)]),
+        ...coming.flatMap((host) => [installer.converges(waitForNewMaster(host, coming)), checkHostHealth(cluster, host)]),
         ...leaving.flatMap((host, i) => [
-          queueEmpty(`queue-${host.name}`),
-          remainingWork(cluster, [...to, ...leaving.slice(i + 1)], host),
-          whileMember(anotherLeads(cluster, host)),
+          waitForEmptyQueue(`queue-${host.name}`),
+          checkRemainingMasters(cluster, [...to, ...leaving.slice(i + 1)], host),
+          whileMember(moveLeadership(cluster, host)),
           installer.converges(leaveByConverge(host, leaving.slice(i + 1))),
-          membersAnswer(cluster, { id: `members-after-${host.name}`, seconds: 60 }),
+          checkMembers(cluster, { id: `members-after-${host.name}`, seconds: 60 }),
         ]),
-        ...(to.length === 1 ? [highAvailabilityOff()] : []),
+        ...(to.length === 1 ? [disableHighAvailability()] : []),
       ]),
-      queueEmpty('queue-after'),
+      waitForEmptyQueue('queue-after'),
     ],
     result: to.map(({ name }) => name),
     afterwards: ACCEPT,
@@ -70,7 +70,7 @@ export function scaleCloudMasters(cluster: DeckhouseRunbookCluster, to: readonly
 }
 
 /** dhctl numbers its masters: it can only add the next numbers and remove the last ones. */
-function refusalOfDhctl(
+function checkDhctlScaling(
   masters: readonly RunbookHost[],
   coming: readonly RunbookHost[],
   leaving: readonly RunbookHost[],
@@ -82,5 +82,5 @@ function refusalOfDhctl(
   if (wrong === undefined && (coming.length === 0 || leaving.length === 0)) return undefined;
   const instead = 'keep the masters with the lowest numbers, and add or remove those after them';
   const { name } = wrong ?? coming[0]!;
-  return refusal(OPERATIONS.notServed, `dhctl adds and removes masters in index order, and ${name} is not next`, instead);
+  return createRejection(OPERATIONS.notServed, `dhctl adds and removes masters in index order, and ${name} is not next`, instead);
 }

@@ -1,8 +1,8 @@
 import { BashFile } from '../../../runbooks/bash-file';
 import type { Step } from '../../../runbooks/step';
-import { listed, text } from '../../../runbooks/text';
+import { joinNames, text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
-import { configured, ifMigrated, inBothForms, setReplicas } from './converge';
+import { ifMigrated, inBothForms, printSettingCommand, setReplicas } from './converge';
 import source from './set-zones.sh';
 
 const BASH = new BashFile(source);
@@ -13,8 +13,8 @@ export function setZones(cluster: DeckhouseRunbookCluster, zones: readonly strin
   return {
     ...setReplicas(cluster, 0),
     ...BASH.step('set_zones', {
-      of_masters: configured(ofMasters, 'kube'),
-      of_cluster: configured(ofCluster, 'kube'),
+      of_masters: printSettingCommand(ofMasters, 'kube'),
+      of_cluster: printSettingCommand(ofCluster, 'kube'),
       zones: zones.join(' '),
       migrated: ifMigrated(cluster, 'migrated_zones'),
     }),
@@ -24,11 +24,11 @@ export function setZones(cluster: DeckhouseRunbookCluster, zones: readonly strin
       cluster,
       text(
         'In the installer: `dhctl terraform check` finds no changes. Then `dhctl config edit provider-cluster-configuration`: set `zones` as the program has them, {zones} among them.',
-        { zones: listed(zones) },
+        { zones: joinNames(zones) },
       ),
       text('set its `cloudInstances.zones` instead.'),
     ),
-    look: configured(ofCluster),
+    look: printSettingCommand(ofCluster),
     back: text('set the old zones again'),
   };
 }

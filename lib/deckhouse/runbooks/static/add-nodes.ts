@@ -6,9 +6,9 @@ import type { RunbookHost } from '../../../runbooks/host';
 import { HOST } from '../../../runbooks/host';
 import type { Procedure } from '../../../runbooks/procedure';
 import type { Refusal } from '../../../runbooks/refusal';
-import { refusal } from '../../../runbooks/refusal';
+import { createRejection } from '../../../runbooks/refusal';
 import type { Step } from '../../../runbooks/step';
-import { rightKubectl } from '../../../runbooks/steps/nodes';
+import { checkKubectlTarget } from '../../../runbooks/steps/nodes';
 import { text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
 import source from './add-nodes.sh';
@@ -29,9 +29,9 @@ export const ADD_NODES = object<AddNodesProps>({
 /** Copies a group's bootstrap script from the cluster to a host, via the operator's machine. */
 export function addNodes({ workers }: DeckhouseRunbookCluster, { groups }: AddNodesProps): Procedure | Refusal {
   const hosts = Object.values(groups).flat();
-  if (hosts.length === 0) return refusal(OPERATIONS.nothingToDo, 'no hosts are named', 'name a group with hosts');
+  if (hosts.length === 0) return createRejection(OPERATIONS.nothingToDo, 'no hosts are named', 'name a group with hosts');
   if (Object.hasOwn(groups, 'master'))
-    return refusal(OPERATIONS.notServed, 'a new master changes etcd', 'scale-masters');
+    return createRejection(OPERATIONS.notServed, 'a new master changes etcd', 'scale-masters');
   const known = new Set(workers.map(({ name }) => name));
   const choices = Object.entries(groups).map(
     ([group, members]) => `  ${members.map(({ name }) => `'${name}'`).join(' | ')}) node_group='${group}' ;;`,
@@ -49,7 +49,7 @@ export function addNodes({ workers }: DeckhouseRunbookCluster, { groups }: AddNo
     opening: ['case $node in', ...choices, 'esac'].join('\n'),
     variables: ['ready'],
     newHosts: hosts.filter(({ name }) => !known.has(name)),
-    steps: [rightKubectl(), ...checks(), ...bootstrap()],
+    steps: [checkKubectlTarget(), ...checks(), ...bootstrap()],
     cases: [{ binding: { $node: [hosts[0]!.name] }, lost: [] }],
   };
 }

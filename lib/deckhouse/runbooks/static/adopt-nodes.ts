@@ -2,14 +2,14 @@ import { BashFile } from '../../../runbooks/bash-file';
 import { OPERATIONS } from '../../../runbooks/codes';
 import type { Procedure } from '../../../runbooks/procedure';
 import type { Refusal } from '../../../runbooks/refusal';
-import { refusal } from '../../../runbooks/refusal';
+import { createRejection } from '../../../runbooks/refusal';
 import type { Machine, Step } from '../../../runbooks/step';
 import { stepId } from '../../../runbooks/step';
-import { membersAnswer } from '../../../runbooks/steps/members';
-import { rightKubectl } from '../../../runbooks/steps/nodes';
+import { checkMembers } from '../../../runbooks/steps/members';
+import { checkKubectlTarget } from '../../../runbooks/steps/nodes';
 import { text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
-import { queueEmpty } from '../steps/checks';
+import { waitForEmptyQueue } from '../steps/checks';
 import { freeReserve, keepReserve } from '../steps/reserve';
 import source from './adopt-nodes.sh';
 
@@ -32,7 +32,7 @@ export function adoptNodes(
   const { masterNames, workers, bootstrapped } = cluster;
   const managed = masterNames.filter((name) => !bootstrapped.includes(name));
   const known = [...masterNames, ...workers.map(({ name }) => name)].filter((name) => !managed.includes(name));
-  const refused = refusalOf(cluster, nodes, known);
+  const refused = checkAdoption(cluster, nodes, known);
   if (refused !== undefined) return refused;
   const machines = (nodes ?? ['$node']).map((name) => ({ name, address: '' }));
   return {
@@ -52,20 +52,20 @@ export function adoptNodes(
       },
     ],
     steps: [
-      membersAnswer(cluster),
-      rightKubectl(),
-      queueEmpty(),
+      checkMembers(cluster),
+      checkKubectlTarget(),
+      waitForEmptyQueue(),
       ...machines.flatMap((machine) => [
         canBeAdopted(machine),
         keepReserve(machine, BASH.lines('unless_adopted')),
         groupHasSelector(machine),
-        announceNode(machine),
+        registerNode(machine),
         makeRoom(machine),
         isAdopted(machine),
       ]),
-      queueEmpty('queue-after'),
+      waitForEmptyQueue('queue-after'),
       freeReserve(),
-      membersAnswer(cluster, { id: 'members-after', seconds: 60 }),
+      checkMembers(cluster, { id: 'members-after', seconds: 60 }),
     ],
     ...(nodes === undefined ? { cases: known.map((name) => ({ binding: { $node: [name] }, lost: [] })) } : {}),
     afterwards: text(
@@ -74,22 +74,22 @@ export function adoptNodes(
   };
 }
 
-function refusalOf(
+function checkAdoption(
   { masters, workers, release }: DeckhouseRunbookCluster,
   nodes: readonly string[] | undefined,
   known: readonly string[],
 ): Refusal | undefined {
   if (Number(release.split('.')[1]) < FIRST_SAFE) {
     const reason = `Deckhouse ${release} wipes a machine some time after adopting it`;
-    return refusal(OPERATIONS.notServed, reason, `upgrade to 1.${FIRST_SAFE} or later first`);
+    return createRejection(OPERATIONS.notServed, reason, `upgrade to 1.${FIRST_SAFE} or later first`);
   }
   const other = nodes?.find((name) => !known.includes(name));
   if (known.length > 0 && other === undefined) return undefined;
   if (other !== undefined && ![...masters, ...workers].some(({ name }) => name === other)) {
-    return refusal(OPERATIONS.unknownHost, `the cluster has no host ${other}`, `name one of ${known.join(', ')}`);
+    return createRejection(OPERATIONS.unknownHost, `the cluster has no host ${other}`, `name one of ${known.join(', ')}`);
   }
   const reason = `${other ?? 'each master'} has a StaticInstance`;
-  return refusal(OPERATIONS.nothingToDo, reason, 'Deckhouse manages it already');
+  return createRejection(OPERATIONS.nothingToDo, reason, 'Deckhouse manages it already');
 }
 
 /** Checks that Deckhouse can adopt the node as it is, and that its group is not missing another machine. */
@@ -131,7 +131,7 @@ function groupHasSelector(machine: Machine): Step {
  * Registers the machine with Deckhouse as an existing node. An annotation records the node's UID, which would change if
  * the node were set up again.
  */
-function announceNode(machine: Machine): Step {
+function registerNode(machine: Machine): Step {
   return {
     ...BASH.step('announce_node'),
     id: stepId('instance', machine),

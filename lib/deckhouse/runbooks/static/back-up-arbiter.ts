@@ -28,7 +28,7 @@ export function backUpArbiter(cluster: DeckhouseRunbookCluster): Procedure | Ref
     steps: [
       // Without etcdctl, a member would appear to have no quorum.
       findTools([arbiter.name]),
-      noMajority(arbiter),
+      checkNoQuorum(arbiter),
       stopArbiter(cluster, arbiter),
       salvageArbiter(cluster, arbiter),
       keepSnapshot(arbiter),
@@ -41,7 +41,7 @@ export function backUpArbiter(cluster: DeckhouseRunbookCluster): Procedure | Ref
 }
 
 /** Checks that etcd accepts no writes. If it does, an ordinary snapshot is better. */
-function noMajority({ name }: RunbookHost): Step {
+function checkNoQuorum({ name }: RunbookHost): Step {
   return {
     ...BASH.step('no_majority'),
     id: 'majority',

@@ -2,16 +2,16 @@ import { BashFile } from '../../../runbooks/bash-file';
 import { OPERATIONS } from '../../../runbooks/codes';
 import type { Procedure } from '../../../runbooks/procedure';
 import type { Refusal } from '../../../runbooks/refusal';
-import { refusal } from '../../../runbooks/refusal';
+import { createRejection } from '../../../runbooks/refusal';
 import type { Machine, Step } from '../../../runbooks/step';
 import { stepId } from '../../../runbooks/step';
-import { membersAnswer } from '../../../runbooks/steps/members';
-import { drain, forgetWorker, rightKubectl } from '../../../runbooks/steps/nodes';
-import { listed, text } from '../../../runbooks/text';
+import { checkMembers } from '../../../runbooks/steps/members';
+import { checkKubectlTarget, drain, forgetWorker } from '../../../runbooks/steps/nodes';
+import { joinNames, text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
-import { queueEmpty } from '../steps/checks';
+import { waitForEmptyQueue } from '../steps/checks';
 import { freeReserve, keepReserve } from '../steps/reserve';
-import { ACCEPT, giveBackInstance } from '../steps/static-instances';
+import { ACCEPT, releaseInstance } from '../steps/static-instances';
 import source from './remove-nodes.sh';
 
 const BASH = new BashFile(source);
@@ -29,7 +29,7 @@ export function removeNodes(
   const other = nodes?.find((name) => !known.includes(name));
   if (known.length === 0 || other !== undefined) return unknownWorker(cluster, other);
   const machines = (nodes ?? ['$node']).map((name) => ({ name, address: '' }));
-  const names = nodes === undefined ? undefined : listed(nodes);
+  const names = nodes === undefined ? undefined : joinNames(nodes);
   return {
     name: 'remove-nodes',
     purpose:
@@ -47,20 +47,20 @@ export function removeNodes(
     options:
       nodes === undefined ? [{ name: 'node', type: 'host', hosts: known, help: text('the worker to remove') }] : [],
     steps: [
-      membersAnswer(cluster),
-      rightKubectl(),
-      queueEmpty(),
+      checkMembers(cluster),
+      checkKubectlTarget(),
+      waitForEmptyQueue(),
       ...machines.flatMap((machine) => [
         isWorker(machine),
         drain(machine),
         // If the node has no StaticInstance, Deckhouse does not look for a replacement.
         keepReserve(machine, BASH.lines('unless_managed')),
-        noteGroup(machine),
-        giveBackWorker(machine),
+        recordGroup(machine),
+        releaseWorker(machine),
         cleanUpWorker(machine),
         forgetWorker(machine),
         lowerCount(machine),
-        queueEmpty(stepId('queue-after', machine)),
+        waitForEmptyQueue(stepId('queue-after', machine)),
         forgetWorkerInstance(machine),
       ]),
       freeReserve(),
@@ -72,11 +72,11 @@ export function removeNodes(
 
 function unknownWorker({ masterNames, workers }: DeckhouseRunbookCluster, name: string | undefined): Refusal {
   if (name !== undefined && masterNames.includes(name)) {
-    return refusal(OPERATIONS.unknownHost, `${name} is a master, not a worker`, 'remove it with scale-masters');
+    return createRejection(OPERATIONS.unknownHost, `${name} is a master, not a worker`, 'remove it with scale-masters');
   }
   const reason = name === undefined ? 'the cluster has no workers with addresses' : `the cluster has no worker ${name}`;
   const known = workers.map((host) => host.name).join(', ');
-  return refusal(
+  return createRejection(
     OPERATIONS.unknownHost,
     reason,
     known === '' ? 'name them in `workers` of the cluster' : `name one of ${known}`,
@@ -101,7 +101,7 @@ function isWorker(machine: Machine): Step {
 }
 
 /** Records the host's group, because its node is already gone when the count is lowered. */
-function noteGroup(machine: Machine): Step {
+function recordGroup(machine: Machine): Step {
   return {
     ...BASH.step('note_group'),
     id: stepId('group', machine),
@@ -118,8 +118,8 @@ function noteGroup(machine: Machine): Step {
 }
 
 /** Has Deckhouse clean up this machine. The count is not lowered yet, so that no other machine is cleaned up. */
-function giveBackWorker(machine: Machine): Step {
-  const step = giveBackInstance(machine);
+function releaseWorker(machine: Machine): Step {
+  const step = releaseInstance(machine);
   return {
     ...step,
     ...BASH.step('give_back_worker'),

@@ -3,8 +3,8 @@ import type { Refusal } from '../../../runbooks/refusal';
 import { END_IF_IT_WORKS, findOthers } from '../../../runbooks/steps/members';
 import { text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
-import { arbiterHasRoom, takeInArbiterAgain, withoutArbiter } from '../steps/arbiter';
-import { arbiterWorks, queueEmpty } from '../steps/checks';
+import { ensureArbiterRoom, takeInArbiterAgain, withoutArbiter } from '../steps/arbiter';
+import { checkArbiterHealth, waitForEmptyQueue } from '../steps/checks';
 import { removeBootstrapLabel } from '../steps/lost-machines';
 import { giveNewMachine } from './replace-static-master';
 
@@ -28,11 +28,11 @@ export function replaceArbiter(cluster: DeckhouseRunbookCluster): Procedure | Re
     variables: ['new_address'],
     steps: [
       ...giveNewMachine(cluster, arbiter, instance),
-      arbiterHasRoom(),
+      ensureArbiterRoom(),
       takeInArbiterAgain(arbiter),
-      arbiterWorks(cluster, arbiter),
+      checkArbiterHealth(cluster, arbiter),
       removeBootstrapLabel(arbiter),
-      queueEmpty('queue-after'),
+      waitForEmptyQueue('queue-after'),
     ],
     cases: [{ binding: {}, lost: [arbiter.name] }],
   };

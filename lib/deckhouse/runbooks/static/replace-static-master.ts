@@ -1,32 +1,18 @@
 import { OPERATIONS } from '../../../runbooks/codes';
 import type { Procedure } from '../../../runbooks/procedure';
 import type { Refusal } from '../../../runbooks/refusal';
-import { refusal } from '../../../runbooks/refusal';
+import { createRejection } from '../../../runbooks/refusal';
 import type { Machine, Step } from '../../../runbooks/step';
 import { backUp, findTools } from '../../../runbooks/steps/backup';
-import { deadMaster, lostCases, otherLostMasters, refusalOfLostMaster } from '../../../runbooks/steps/lost';
-import {
-  END_IF_IT_WORKS,
-  findOthers,
-  othersAnswer,
-  membersAnswerBeforeJoin,
-  removeLostMember,
-  removeOthersLost,
-  waitForSilence,
-} from '../../../runbooks/steps/members';
-import { rightKubectl } from '../../../runbooks/steps/nodes';
+import { checkLostMaster, deadMaster, lostCases, otherLostMasters } from '../../../runbooks/steps/lost';
+import { checkMembersBeforeJoin, checkOtherMembers, END_IF_IT_WORKS, findOthers, removeLostMember, removeOthersLost, waitForSilence } from '../../../runbooks/steps/members';
+import { checkKubectlTarget } from '../../../runbooks/steps/nodes';
 import type { RunbookText } from '../../../runbooks/text';
 import { text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
-import { hostWorks, queueEmpty } from '../steps/checks';
-import {
-  makeRoomInGroup,
-  askForStaticInstance,
-  releaseAndForget,
-  removeBootstrapLabel,
-  allowBootstrap,
-} from '../steps/lost-machines';
-import { wipeHost, provideStaticHost } from '../steps/static-instances';
+import { checkHostHealth, waitForEmptyQueue } from '../steps/checks';
+import { allowBootstrap, askForStaticInstance, makeRoomInGroup, releaseAndForget, removeBootstrapLabel } from '../steps/lost-machines';
+import { provideStaticHost, wipeHost } from '../steps/static-instances';
 
 /**
  * Replaces a lost Deckhouse master with a machine that has the same name and address, which a StaticInstance cannot
@@ -35,11 +21,11 @@ import { wipeHost, provideStaticHost } from '../steps/static-instances';
  * @param dead The lost master's name. If undefined, it is given when the script is run.
  */
 export function replaceStaticMaster(cluster: DeckhouseRunbookCluster, dead?: string): Procedure | Refusal {
-  const refused = refusalOfLostMaster(cluster, dead);
+  const refused = checkLostMaster(cluster, dead);
   if (refused !== undefined) return refused;
   const { mastersWithApi } = cluster;
   if (dead !== undefined && !mastersWithApi.includes(dead)) {
-    return refusal(OPERATIONS.notServed, `${dead} is the etcd arbiter`, 'replace-arbiter');
+    return createRejection(OPERATIONS.notServed, `${dead} is the etcd arbiter`, 'replace-arbiter');
   }
   const machine: Machine = { name: '$dead', address: '$dead_address' };
   return {
@@ -64,9 +50,9 @@ export function replaceStaticMaster(cluster: DeckhouseRunbookCluster, dead?: str
       ...giveNewMachine(cluster, machine),
       makeRoomInGroup(),
       allowBootstrap(machine),
-      hostWorks(cluster, machine),
+      checkHostHealth(cluster, machine),
       removeBootstrapLabel(machine),
-      queueEmpty('queue-after'),
+      waitForEmptyQueue('queue-after'),
     ],
     cases: lostCases(cluster, dead).filter(({ lost }) => lost.every((name) => mastersWithApi.includes(name))),
   };
@@ -83,18 +69,18 @@ export function giveNewMachine(
   instance?: RunbookText,
 ): readonly Step[] {
   return [
-    othersAnswer(cluster, machine),
+    checkOtherMembers(cluster, machine),
     findTools(['serving']),
     backUp(cluster),
-    rightKubectl(),
+    checkKubectlTarget(),
     waitForSilence(cluster, machine),
     ...removeOthersLost(cluster),
     removeLostMember(cluster, machine),
     ...releaseAndForget(machine),
-    queueEmpty(),
+    waitForEmptyQueue(),
     provideStaticHost(machine),
     askForStaticInstance(machine, instance),
     wipeHost(machine),
-    membersAnswerBeforeJoin(cluster, machine),
+    checkMembersBeforeJoin(cluster, machine),
   ];
 }

@@ -2,25 +2,14 @@ import { BashFile } from '../../../runbooks/bash-file';
 import type { Procedure } from '../../../runbooks/procedure';
 import type { Step } from '../../../runbooks/step';
 import { findTools } from '../../../runbooks/steps/backup';
-import { survivorAnswers } from '../../../runbooks/steps/members';
+import { checkSurvivor } from '../../../runbooks/steps/members';
 import { startEtcd, stopControlPlane, stopEtcd } from '../../../runbooks/steps/processes';
-import { OTHERS_ARE_GONE, stillSilent } from '../../../runbooks/steps/recovery';
-import {
-  endRestore,
-  FOREIGN,
-  IDENTITY,
-  prepareRestore,
-  RESTORE_VARIABLES,
-  restoredFolder,
-  ROUND,
-  SNAPSHOT,
-  survivorAlone,
-  swapData,
-} from '../../../runbooks/steps/restore';
+import { checkStillUnreachable, OTHERS_ARE_GONE } from '../../../runbooks/steps/recovery';
+import { endRestore, FOREIGN, IDENTITY, prepareRestore, RESTORE_VARIABLES, restoredFolder, ROUND, singleMemberLines, SNAPSHOT, swapData } from '../../../runbooks/steps/restore';
 import { text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
 import { isAtLeast } from '../cluster';
-import { hostWorks, queueEmpty } from '../steps/checks';
+import { checkHostHealth, waitForEmptyQueue } from '../steps/checks';
 import { letGoOfOthers } from '../steps/lost-machines';
 import { resumeFencing, SET_MAINTENANCE, withFencingPaused } from '../steps/node-fencing';
 import { FIND_ARCHIVE, findOldKeys, putOldKeys, takeOldCa } from '../steps/old-keys';
@@ -76,7 +65,7 @@ export function restoreStaticCluster(cluster: DeckhouseRunbookCluster, dhctl?: S
       IDENTITY,
       FIND_ARCHIVE,
       restoredFolder(cluster),
-      survivorAlone(cluster),
+      singleMemberLines(cluster),
       ...(isSingle ? [] : [BASH.lines('find_others'), OTHERS_ARE_GONE]),
     ].join('\n'),
     runsEtcd: true,
@@ -85,7 +74,7 @@ export function restoreStaticCluster(cluster: DeckhouseRunbookCluster, dhctl?: S
       findTools(survivor),
       prepareRestore(cluster, survivor),
       findOldKeys(cluster),
-      ...(isSingle ? [] : [stillSilent(cluster)]),
+      ...(isSingle ? [] : [checkStillUnreachable(cluster)]),
       ...(dhctl === undefined ? [] : [dhctl.keep]),
       {
         ...withFencingPaused(stopApi, ...(isAtLeast(cluster.release, 77) ? [SET_MAINTENANCE] : [])),
@@ -97,10 +86,10 @@ export function restoreStaticCluster(cluster: DeckhouseRunbookCluster, dhctl?: S
       putOldKeys(),
       startEtcd(cluster, survivor),
       startApi(survivor),
-      survivorAnswers(cluster),
+      checkSurvivor(cluster),
       takeOldCa(),
       ...(isSingle
-        ? [...whenApiAnswers, queueEmpty(), hostWorks(cluster, machine)]
+        ? [...whenApiAnswers, waitForEmptyQueue(), checkHostHealth(cluster, machine)]
         : letGoOfOthers(cluster, machine, whenApiAnswers)),
       resumeFencing('$survivor'),
       endRestore(),

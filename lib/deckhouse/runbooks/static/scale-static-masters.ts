@@ -3,28 +3,16 @@ import type { RunbookHost } from '../../../runbooks/host';
 import { without } from '../../../runbooks/host';
 import type { Procedure } from '../../../runbooks/procedure';
 import type { Refusal } from '../../../runbooks/refusal';
-import { refusal } from '../../../runbooks/refusal';
+import { createRejection } from '../../../runbooks/refusal';
 import type { Step } from '../../../runbooks/step';
 import { backUp, findTools } from '../../../runbooks/steps/backup';
-import { changeOfMasters, refusalOfMasters } from '../../../runbooks/steps/masters';
-import { membersAnswer, membersAnswerBeforeJoin, presentMembersAnswer } from '../../../runbooks/steps/members';
-import { drain, rightKubectl } from '../../../runbooks/steps/nodes';
+import { changeOfMasters, checkMasterChange } from '../../../runbooks/steps/masters';
+import { checkMembers, checkMembersBeforeJoin, checkPresentMembers } from '../../../runbooks/steps/members';
+import { checkKubectlTarget, drain } from '../../../runbooks/steps/nodes';
 import { text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
-import { highAvailabilityOff, highAvailabilityOn, hostWorks, queueEmpty, remainingWork } from '../steps/checks';
-import {
-  ACCEPT,
-  announceInstance,
-  dismissMaster,
-  wipeHost,
-  forgetInstance,
-  giveBackInstance,
-  instanceVariables,
-  needsOf,
-  openMasterGroup,
-  provideStaticHost,
-  takeInInstance,
-} from '../steps/static-instances';
+import { checkHostHealth, checkRemainingMasters, disableHighAvailability, enableHighAvailability, waitForEmptyQueue } from '../steps/checks';
+import { ACCEPT, dismissMaster, forgetInstance, instanceVariables, needsOf, openMasterGroup, provideStaticHost, registerInstance, releaseInstance, takeInInstance, wipeHost } from '../steps/static-instances';
 
 /** Warns against changing the masters while one is lost. */
 export const NOT_WHILE_LOST = text(
@@ -41,7 +29,7 @@ export function scaleStaticMasters(cluster: DeckhouseRunbookCluster, to: readonl
   const coming = without(to, masters);
   // The newest master is removed first, as in a cloud.
   const leaving = without(masters, to).reverse();
-  const refused = refusalOfMasters(cluster, to, coming, leaving) ?? refusalOfInstances(cluster, coming, leaving);
+  const refused = checkMasterChange(cluster, to, coming, leaving) ?? checkStaticScaling(cluster, coming, leaving);
   if (refused !== undefined) return refused;
   return {
     name: 'scale-masters',
@@ -52,16 +40,16 @@ export function scaleStaticMasters(cluster: DeckhouseRunbookCluster, to: readonl
     opening: instanceVariables({ coming, leaving, masters: [...masters, ...coming], groups: ['master'] }),
     variables: ['coming'],
     steps: [
-      presentMembersAnswer(cluster),
+      checkPresentMembers(cluster),
       findTools(['serving']),
       backUp(cluster),
-      rightKubectl(),
-      queueEmpty(),
-      highAvailabilityOn(),
-      ...(coming.length === 0 ? [] : arrivals(cluster, coming)),
-      ...leaving.flatMap((host, i) => departure(cluster, [...to, ...leaving.slice(i + 1)], host)),
-      ...(to.length === 1 ? [highAvailabilityOff()] : []),
-      queueEmpty('queue-after'),
+      checkKubectlTarget(),
+      waitForEmptyQueue(),
+      enableHighAvailability(),
+      ...(coming.length === 0 ? [] : planArrivals(cluster, coming)),
+      ...leaving.flatMap((host, i) => planDeparture(cluster, [...to, ...leaving.slice(i + 1)], host)),
+      ...(to.length === 1 ? [disableHighAvailability()] : []),
+      waitForEmptyQueue('queue-after'),
     ],
     result: to.map(({ name }) => name),
     afterwards: ACCEPT,
@@ -69,15 +57,15 @@ export function scaleStaticMasters(cluster: DeckhouseRunbookCluster, to: readonl
 }
 
 /** All machines are prepared before the first one joins. */
-function arrivals(cluster: DeckhouseRunbookCluster, coming: readonly RunbookHost[]): readonly Step[] {
+function planArrivals(cluster: DeckhouseRunbookCluster, coming: readonly RunbookHost[]): readonly Step[] {
   return [
-    ...coming.flatMap((host) => [provideStaticHost(host), wipeHost(host), announceInstance(host)]),
+    ...coming.flatMap((host) => [provideStaticHost(host), wipeHost(host), registerInstance(host)]),
     openMasterGroup(),
     ...coming.flatMap((host) => [
-      queueEmpty(`queue-${host.name}`),
-      membersAnswerBeforeJoin(cluster, host),
+      waitForEmptyQueue(`queue-${host.name}`),
+      checkMembersBeforeJoin(cluster, host),
       takeInInstance(host),
-      hostWorks(cluster, host),
+      checkHostHealth(cluster, host),
     ]),
   ];
 }
@@ -87,42 +75,42 @@ function arrivals(cluster: DeckhouseRunbookCluster, coming: readonly RunbookHost
  *
  * @param more Additional checks before the removal.
  */
-export function departure(
+export function planDeparture(
   cluster: Pick<DeckhouseRunbookCluster, 'arbiter' | 'hasEtcd' | 'release'>,
   remaining: readonly RunbookHost[],
   host: RunbookHost,
   more: readonly Step[] = [],
 ): readonly Step[] {
   return [
-    queueEmpty(`queue-${host.name}`),
-    remainingWork(cluster, remaining, host),
+    waitForEmptyQueue(`queue-${host.name}`),
+    checkRemainingMasters(cluster, remaining, host),
     ...more,
     dismissMaster(cluster, host),
     drain(host),
-    giveBackInstance(host),
+    releaseInstance(host),
     forgetInstance(host),
-    membersAnswer(cluster, { id: `members-after-${host.name}`, seconds: 60 }),
+    checkMembers(cluster, { id: `members-after-${host.name}`, seconds: 60 }),
   ];
 }
 
 /** Why Deckhouse cannot add or remove these static masters; undefined if it can. */
-export function refusalOfInstances(
+export function checkStaticScaling(
   { workers, bootstrapped }: DeckhouseRunbookCluster,
   coming: readonly RunbookHost[],
   leaving: readonly RunbookHost[],
 ): Refusal | undefined {
   if (coming.length > 0 && leaving.length > 0) {
     const instead = 'add the new masters first, and remove the others in a second change';
-    return refusal(OPERATIONS.notServed, 'Deckhouse cannot add and remove masters in one operation', instead);
+    return createRejection(OPERATIONS.notServed, 'Deckhouse cannot add and remove masters in one operation', instead);
   }
   const worker = coming.find(({ name }) => workers.some((host) => host.name === name));
   if (worker !== undefined) {
     const instead = 'take it out of the cluster first: Deckhouse cannot move a StaticInstance to another group';
-    return refusal(OPERATIONS.notServed, `${worker.name} is a worker`, instead);
+    return createRejection(OPERATIONS.notServed, `${worker.name} is a worker`, instead);
   }
   const first = leaving.find(({ name }) => bootstrapped.includes(name));
   if (first === undefined) return undefined;
-  return refusal(
+  return createRejection(
     OPERATIONS.notServed,
     `${first.name} has no StaticInstance, so Deckhouse cannot clean it`,
     'keep it, and remove another one',

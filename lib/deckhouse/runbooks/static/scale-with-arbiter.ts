@@ -3,40 +3,20 @@ import type { RunbookHost } from '../../../runbooks/host';
 import { without } from '../../../runbooks/host';
 import type { Procedure } from '../../../runbooks/procedure';
 import type { Refusal } from '../../../runbooks/refusal';
-import { refusal } from '../../../runbooks/refusal';
+import { createRejection } from '../../../runbooks/refusal';
 import type { Step } from '../../../runbooks/step';
 import { backUp, findTools } from '../../../runbooks/steps/backup';
-import { refusalOfMasters } from '../../../runbooks/steps/masters';
-import { membersAnswer, membersAnswerBeforeJoin, presentMembersAnswer } from '../../../runbooks/steps/members';
-import { drain, rightKubectl } from '../../../runbooks/steps/nodes';
+import { checkMasterChange } from '../../../runbooks/steps/masters';
+import { checkMembers, checkMembersBeforeJoin, checkPresentMembers } from '../../../runbooks/steps/members';
+import { checkKubectlTarget, drain } from '../../../runbooks/steps/nodes';
 import type { RunbookText } from '../../../runbooks/text';
 import { text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
 import { knowsArbiter } from '../cluster';
-import { becomeNode, dismissArbiter, forgetArbiter, nameArbiter } from '../steps/arbiter';
-import {
-  arbiterStays,
-  arbiterWorks,
-  highAvailabilityOff,
-  highAvailabilityOn,
-  hostWorks,
-  queueEmpty,
-  remainingWork,
-} from '../steps/checks';
-import {
-  ACCEPT,
-  announceInstance,
-  dismissMaster,
-  wipeHost,
-  forgetInstance,
-  giveBackInstance,
-  instanceVariables,
-  needsOf,
-  openMasterGroup,
-  provideStaticHost,
-  takeInInstance,
-} from '../steps/static-instances';
-import { departure, refusalOfInstances } from './scale-static-masters';
+import { becomeNode, dismissArbiter, forgetArbiter, labelArbiter } from '../steps/arbiter';
+import { checkArbiterHealth, checkHostHealth, checkRemainingArbiter, checkRemainingMasters, disableHighAvailability, enableHighAvailability, waitForEmptyQueue } from '../steps/checks';
+import { ACCEPT, dismissMaster, forgetInstance, instanceVariables, needsOf, openMasterGroup, provideStaticHost, registerInstance, releaseInstance, takeInInstance, wipeHost } from '../steps/static-instances';
+import { checkStaticScaling, planDeparture } from './scale-static-masters';
 
 /** The hosts that are added and removed. */
 interface Moves {
@@ -55,7 +35,7 @@ interface Moves {
  * @param to The final masters.
  * @param arbiter The final arbiter; undefined for none.
  */
-export function scaleBesideArbiter(
+export function scaleWithArbiter(
   cluster: DeckhouseRunbookCluster,
   to: readonly RunbookHost[],
   arbiter: RunbookHost | undefined,
@@ -64,7 +44,7 @@ export function scaleBesideArbiter(
   const known = cluster.host(cluster.arbiter ?? '');
   const [newArbiter, oldArbiter] = arbiter?.name === known?.name ? [] : [arbiter, known];
   const [coming, leaving] = [without(to, before), without(before, to).reverse()];
-  const refused = refusalBesideArbiter(cluster, to, arbiter, { coming, leaving, newArbiter, oldArbiter });
+  const refused = checkArbiterScaling(cluster, to, arbiter, { coming, leaving, newArbiter, oldArbiter });
   if (refused !== undefined) return refused;
   // This includes an arbiter that has not joined yet.
   const members = { hasEtcd: true, arbiter: cluster.arbiter ?? newArbiter?.name };
@@ -85,22 +65,22 @@ export function scaleBesideArbiter(
     }),
     variables: ['coming'],
     steps: [
-      presentMembersAnswer(members),
+      checkPresentMembers(members),
       findTools(['serving']),
       backUp(cluster),
-      rightKubectl(),
-      queueEmpty(),
-      highAvailabilityOn(),
-      ...arrivals(cluster, members, coming, newArbiter),
+      checkKubectlTarget(),
+      waitForEmptyQueue(),
+      enableHighAvailability(),
+      ...planArrivals(cluster, members, coming, newArbiter),
       ...(oldArbiter === undefined
         ? leaving.flatMap((host, i) =>
-            departure({ ...members, release: cluster.release }, [...to, ...leaving.slice(i + 1)], host, [
-              arbiterStays(cluster, arbiter!, host),
+            planDeparture({ ...members, release: cluster.release }, [...to, ...leaving.slice(i + 1)], host, [
+              checkRemainingArbiter(cluster, arbiter!, host),
             ]),
           )
-        : arbiterDeparture(cluster, to, leaving[0], oldArbiter)),
-      ...(to.length === 1 ? [highAvailabilityOff()] : []),
-      queueEmpty('queue-after'),
+        : planArbiterDeparture(cluster, to, leaving[0], oldArbiter)),
+      ...(to.length === 1 ? [disableHighAvailability()] : []),
+      waitForEmptyQueue('queue-after'),
     ],
     result: [...to, ...listOf(arbiter)].map(({ name }) => name),
     afterwards: ACCEPT,
@@ -112,7 +92,7 @@ function listOf(host: RunbookHost | undefined): readonly RunbookHost[] {
 }
 
 /** Adds the masters one at a time. The arbiter is already a node by then, and joins etcd right after the last master. */
-function arrivals(
+function planArrivals(
   cluster: DeckhouseRunbookCluster,
   members: Pick<DeckhouseRunbookCluster, 'arbiter' | 'hasEtcd'>,
   coming: readonly RunbookHost[],
@@ -122,24 +102,24 @@ function arrivals(
     ...[...coming, ...listOf(arbiter)].flatMap((host) => [
       provideStaticHost(host),
       wipeHost(host),
-      announceInstance(host),
+      registerInstance(host),
     ]),
     ...(arbiter === undefined ? [] : [becomeNode(arbiter)]),
     ...(coming.length === 0 ? [] : [openMasterGroup()]),
     ...coming.flatMap((host) => [
-      queueEmpty(`queue-${host.name}`),
-      membersAnswerBeforeJoin(members, host),
+      waitForEmptyQueue(`queue-${host.name}`),
+      checkMembersBeforeJoin(members, host),
       takeInInstance(host),
-      ...(arbiter === undefined ? [hostWorks(cluster, host)] : []),
+      ...(arbiter === undefined ? [checkHostHealth(cluster, host)] : []),
     ]),
     ...(arbiter === undefined
       ? []
       : [
-          ...(coming.length === 0 ? [queueEmpty(`queue-${arbiter.name}`)] : []),
-          membersAnswerBeforeJoin(members, arbiter),
-          nameArbiter(arbiter),
-          ...coming.map((host) => hostWorks(cluster, host)),
-          arbiterWorks(cluster, arbiter),
+          ...(coming.length === 0 ? [waitForEmptyQueue(`queue-${arbiter.name}`)] : []),
+          checkMembersBeforeJoin(members, arbiter),
+          labelArbiter(arbiter),
+          ...coming.map((host) => checkHostHealth(cluster, host)),
+          checkArbiterHealth(cluster, arbiter),
         ]),
   ];
 }
@@ -148,7 +128,7 @@ function arrivals(
  * Removes the arbiter, and also the second master if only one remains. That master is removed last: if a machine is
  * lost while there are two members, the other one has the data and an API server.
  */
-function arbiterDeparture(
+function planArbiterDeparture(
   cluster: DeckhouseRunbookCluster,
   to: readonly RunbookHost[],
   second: RunbookHost | undefined,
@@ -156,26 +136,26 @@ function arbiterDeparture(
 ): readonly Step[] {
   return [
     ...(second === undefined ? [] : [drain(second)]),
-    queueEmpty(`queue-${arbiter.name}`),
-    remainingWork(cluster, [...to, ...listOf(second)], arbiter),
+    waitForEmptyQueue(`queue-${arbiter.name}`),
+    checkRemainingMasters(cluster, [...to, ...listOf(second)], arbiter),
     dismissArbiter(cluster, arbiter),
     ...(second === undefined
       ? []
       : [
-          queueEmpty(`queue-${second.name}`),
-          remainingWork(cluster, to, second),
+          waitForEmptyQueue(`queue-${second.name}`),
+          checkRemainingMasters(cluster, to, second),
           dismissMaster(cluster, second),
-          giveBackInstance(second),
+          releaseInstance(second),
           forgetInstance(second),
         ]),
     drain(arbiter),
-    giveBackInstance(arbiter),
+    releaseInstance(arbiter),
     forgetArbiter(arbiter),
-    membersAnswer(cluster, { id: 'members-after', seconds: 60 }),
+    checkMembers(cluster, { id: 'members-after', seconds: 60 }),
   ];
 }
 
-function refusalBesideArbiter(
+function checkArbiterScaling(
   cluster: DeckhouseRunbookCluster,
   to: readonly RunbookHost[],
   arbiter: RunbookHost | undefined,
@@ -185,36 +165,36 @@ function refusalBesideArbiter(
   if (!knowsArbiter(release)) return noArbiterHere('no runbook can add an arbiter to this cluster');
   if (arbiter !== undefined && to.length !== 2) {
     const instead = 'have two masters with the arbiter, or 1, 3, 5 or 7 without it';
-    return refusal(OPERATIONS.evenResult, `the cluster would have ${to.length} masters and an arbiter`, instead);
+    return createRejection(OPERATIONS.evenResult, `the cluster would have ${to.length} masters and an arbiter`, instead);
   }
   const all = [...masters, ...workers];
   const arrived = [...coming, ...listOf(newArbiter)];
   const moved = arrived.find(({ name }) => all.some((host) => host.name === name));
   if (moved !== undefined) {
     const instead = 'take another machine: Deckhouse cannot move a StaticInstance to another group';
-    return refusal(OPERATIONS.notServed, `${moved.name} has another role in the cluster`, instead);
+    return createRejection(OPERATIONS.notServed, `${moved.name} has another role in the cluster`, instead);
   }
   if (newArbiter !== undefined && oldArbiter !== undefined) {
     const instead = 'go to three masters first, and to the new arbiter in a second change';
-    return refusal(OPERATIONS.notServed, 'Deckhouse stops working with two arbiters', instead);
+    return createRejection(OPERATIONS.notServed, 'Deckhouse stops working with two arbiters', instead);
   }
   if (oldArbiter !== undefined && bootstrapped.includes(oldArbiter.name)) {
-    return refusal(
+    return createRejection(
       OPERATIONS.notServed,
       `${oldArbiter.name} has no StaticInstance, so Deckhouse cannot clean it`,
       'follow the documentation of your release, with status.sh after each step',
     );
   }
   return (
-    refusalOfMasters(cluster, [...to, ...listOf(arbiter)], arrived, [...leaving, ...listOf(oldArbiter)]) ??
-    refusalOfInstances(cluster, coming, leaving)
+    checkMasterChange(cluster, [...to, ...listOf(arbiter)], arrived, [...leaving, ...listOf(oldArbiter)]) ??
+    checkStaticScaling(cluster, coming, leaving)
   );
 }
 
 /** The refusal for a cluster that cannot have an arbiter. */
 export function noArbiterHere(reason: string): Refusal {
   const instead = 'have 1, 3, 5 or 7 masters; Deckhouse supports an arbiter on static hosts from 1.75';
-  return refusal(OPERATIONS.notServed, reason, instead);
+  return createRejection(OPERATIONS.notServed, reason, instead);
 }
 
 type Form = readonly [masters: number, hasArbiter: boolean];

@@ -1,13 +1,13 @@
 import { SUBDOMAIN_PATTERN } from '../../../core/schema/patterns';
-import { checkedProps } from '../../../core/schema/props';
+import { checkProps } from '../../../core/schema/props';
 import { list, object, oneOf, optional, required, text as textField } from '../../../core/schema/schema';
 import { OPERATIONS } from '../../../runbooks/codes';
 import type { RunbookHost } from '../../../runbooks/host';
-import { HOST_OR_NAME, hostsOf } from '../../../runbooks/masters-to';
+import { HOST_OR_NAME, resolveHosts } from '../../../runbooks/masters-to';
 import type { Observed } from '../../../runbooks/observed';
 import type { Plan } from '../../../runbooks/plan';
 import type { Refusal } from '../../../runbooks/refusal';
-import { isRefusal, refusal } from '../../../runbooks/refusal';
+import { createRejection, isRefusal } from '../../../runbooks/refusal';
 import type { DeckhouseRunbooksProps } from '../cluster';
 import { DeckhouseRunbookCluster } from '../cluster';
 import { DeckhouseRunbooks } from '../deckhouse-runbooks';
@@ -22,7 +22,7 @@ import { replaceArbiter } from './replace-arbiter';
 import { replaceStaticMaster } from './replace-static-master';
 import { restoreStaticCluster } from './restore-static-cluster';
 import { scaleStaticMasters } from './scale-static-masters';
-import { scaleBesideArbiter } from './scale-with-arbiter';
+import { scaleWithArbiter } from './scale-with-arbiter';
 
 /** Props of `StaticDeckhouseRunbooks.scaleMasters`. */
 export interface StaticScaleMastersProps {
@@ -109,14 +109,14 @@ export class StaticDeckhouseRunbooks extends DeckhouseRunbooks {
 
   /** Changes the masters and the etcd arbiter, one host at a time: adds the new ones first, then removes the others. */
   public scaleMasters(props: StaticScaleMastersProps): Plan | Refusal {
-    const { to, arbiter, former = 'removed', group = 'worker' } = checkedProps('', SCALE_STATIC, props);
-    const hosts = hostsOf(this._cluster, arbiter === undefined ? to : [...to, arbiter]);
+    const { to, arbiter, former = 'removed', group = 'worker' } = checkProps('', SCALE_STATIC, props);
+    const hosts = resolveHosts(this._cluster, arbiter === undefined ? to : [...to, arbiter]);
     if (isRefusal(hosts)) return hosts;
     const masters = hosts.slice(0, to.length);
     if (arbiter !== undefined || this._cluster.arbiter !== undefined) {
       return former === 'removed'
-        ? this._plan(scaleBesideArbiter(this._cluster, masters, hosts[to.length]))
-        : refusal(OPERATIONS.notServed, 'a master cannot become a worker in a cluster with an arbiter', 'let them be removed');
+        ? this._plan(scaleWithArbiter(this._cluster, masters, hosts[to.length]))
+        : createRejection(OPERATIONS.notServed, 'a master cannot become a worker in a cluster with an arbiter', 'let them be removed');
     }
     return this._plan(
       former === 'removed' ? scaleStaticMasters(this._cluster, masters) : dismissMasters(this._cluster, masters, group),
@@ -129,7 +129,7 @@ export class StaticDeckhouseRunbooks extends DeckhouseRunbooks {
    * @param dead The lost master's name. Default: given when the script is run, `--dead master-2`.
    */
   public replaceMaster(dead?: string): Plan | Refusal {
-    return this._plan(replaceStaticMaster(this._cluster, checkedProps('', LOST, { dead }).dead));
+    return this._plan(replaceStaticMaster(this._cluster, checkProps('', LOST, { dead }).dead));
   }
 
   /** Replaces a lost etcd arbiter with a machine that has the same name and address. */
@@ -154,12 +154,12 @@ export class StaticDeckhouseRunbooks extends DeckhouseRunbooks {
 
   /** Joins hosts that the cluster cannot reach over SSH, using the bootstrap scripts of their groups. */
   public addNodes(props: AddNodesProps): Plan | Refusal {
-    return this._plan(addNodes(this._cluster, checkedProps('', ADD_NODES, props)));
+    return this._plan(addNodes(this._cluster, checkProps('', ADD_NODES, props)));
   }
 
   /** Removes workers from the cluster and cleans up their machines. */
   public removeNodes(props: RemoveNodesProps = {}): Plan | Refusal {
-    return this._plan(removeNodes(this._cluster, checkedProps('', REMOVE_NODES, props).nodes));
+    return this._plan(removeNodes(this._cluster, checkProps('', REMOVE_NODES, props).nodes));
   }
 
   /**
@@ -167,7 +167,7 @@ export class StaticDeckhouseRunbooks extends DeckhouseRunbooks {
    * set up again.
    */
   public adoptNodes(props: AdoptNodesProps = {}): Plan | Refusal {
-    const { nodes, credentials = 'static-nodes' } = checkedProps('', ADOPT_NODES, props);
+    const { nodes, credentials = 'static-nodes' } = checkProps('', ADOPT_NODES, props);
     return this._plan(adoptNodes(this._cluster, nodes, credentials));
   }
 

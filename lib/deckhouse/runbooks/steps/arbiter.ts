@@ -1,14 +1,14 @@
 import { BashFile } from '../../../runbooks/bash-file';
 import { OPERATIONS } from '../../../runbooks/codes';
 import type { Refusal } from '../../../runbooks/refusal';
-import { refusal } from '../../../runbooks/refusal';
+import { createRejection } from '../../../runbooks/refusal';
 import type { Machine, Step } from '../../../runbooks/step';
 import { stepId } from '../../../runbooks/step';
 import { handOver } from '../../../runbooks/steps/leader';
 import { text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
 import source from './arbiter.sh';
-import { makeRoomInGroup, allowBootstrap } from './lost-machines';
+import { allowBootstrap, makeRoomInGroup } from './lost-machines';
 import { dismissMaster, forgetInstance, takeInInstance } from './static-instances';
 
 const BASH = new BashFile(source);
@@ -16,7 +16,7 @@ const IS_IT = text('The host is the etcd arbiter');
 
 /** The refusal for an arbiter operation on a cluster without an arbiter. */
 export function withoutArbiter(instead: string): Refusal {
-  return refusal(OPERATIONS.notServed, 'the cluster has no etcd arbiter', instead);
+  return createRejection(OPERATIONS.notServed, 'the cluster has no etcd arbiter', instead);
 }
 
 /**
@@ -38,7 +38,7 @@ export function becomeNode(machine: Machine): Step {
 }
 
 /** Adds the arbiter label to the group, which gives the node an etcd member. */
-export function nameArbiter(machine: Machine): Step {
+export function labelArbiter(machine: Machine): Step {
   return {
     ...takeInInstance(machine),
     ...BASH.step('name_arbiter'),
@@ -53,7 +53,7 @@ export function nameArbiter(machine: Machine): Step {
 }
 
 /** Ensures that the arbiter group's count allows for the new machine. */
-export function arbiterHasRoom(): Step {
+export function ensureArbiterRoom(): Step {
   return {
     ...makeRoomInGroup(),
     ...BASH.step('arbiter_has_room'),

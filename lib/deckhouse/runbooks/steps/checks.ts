@@ -3,7 +3,7 @@ import { BashFile } from '../../../runbooks/bash-file';
 import type { RunbookHost } from '../../../runbooks/host';
 import type { Machine, Step } from '../../../runbooks/step';
 import { stepId } from '../../../runbooks/step';
-import { masterWorks } from '../../../runbooks/steps/works';
+import { checkMasterHealth } from '../../../runbooks/steps/works';
 import { text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
 import { isAtLeast } from '../cluster';
@@ -15,7 +15,7 @@ const NOTHING_DONE = text('nothing was changed by this step');
 const QUEUE = 'kubectl -n d8-system exec svc/deckhouse-leader -c deckhouse -- deckhouse-controller queue list';
 
 /** Waits until the Deckhouse queue is empty. An earlier change would collide with one that is still in progress. */
-export function queueEmpty(id = 'queue'): Step {
+export function waitForEmptyQueue(id = 'queue'): Step {
   return {
     ...BASH.step('queue_empty'),
     id,
@@ -35,10 +35,10 @@ export function queueEmpty(id = 'queue'): Step {
  *
  * @param release The release that the cluster runs at that point.
  */
-export function hostWorks(cluster: DeckhouseRunbookCluster, machine: Machine, release = cluster.release): Step {
+export function checkHostHealth(cluster: DeckhouseRunbookCluster, machine: Machine, release = cluster.release): Step {
   return cluster.arbiter === machine.name
-    ? arbiterWorks(cluster, machine)
-    : { ...masterWorks(cluster, machine), ...BASH.step('deckhouse_master_works', managerCheck(release)) };
+    ? checkArbiterHealth(cluster, machine)
+    : { ...checkMasterHealth(cluster, machine), ...BASH.step('deckhouse_master_works', managerCheck(release)) };
 }
 
 function managerCheck(release: string): BashValues {
@@ -46,9 +46,9 @@ function managerCheck(release: string): BashValues {
 }
 
 /** Checks that the arbiter is healthy. It has no API server, so its node is queried through a master. */
-export function arbiterWorks(cluster: DeckhouseRunbookCluster, machine: Machine): Step {
+export function checkArbiterHealth(cluster: DeckhouseRunbookCluster, machine: Machine): Step {
   return {
-    ...masterWorks(cluster, machine),
+    ...checkMasterHealth(cluster, machine),
     ...BASH.step('arbiter_works'),
     title: text('The arbiter works: etcd, node'),
     expect: text('Every endpoint of etcd is healthy, and a master says that the node is Ready.'),
@@ -58,9 +58,9 @@ export function arbiterWorks(cluster: DeckhouseRunbookCluster, machine: Machine)
 }
 
 /** Checks that the arbiter is healthy before a master is removed. */
-export function arbiterStays(cluster: DeckhouseRunbookCluster, arbiter: Machine, leaving: Machine): Step {
+export function checkRemainingArbiter(cluster: DeckhouseRunbookCluster, arbiter: Machine, leaving: Machine): Step {
   return {
-    ...arbiterWorks(cluster, arbiter),
+    ...checkArbiterHealth(cluster, arbiter),
     id: stepId(`remaining-${arbiter.name}`, leaving),
     seconds: 60,
     effects: [{ type: 'ask', hosts: [arbiter.name] }],
@@ -71,7 +71,7 @@ export function arbiterStays(cluster: DeckhouseRunbookCluster, arbiter: Machine,
  * Checks each remaining master individually. Otherwise healthy masters could be removed while another is broken, and
  * the cluster would be lost.
  */
-export function remainingWork(
+export function checkRemainingMasters(
   { release }: Pick<DeckhouseRunbookCluster, 'release'>,
   remaining: readonly RunbookHost[],
   leaving: RunbookHost,
@@ -98,7 +98,7 @@ export function remainingWork(
  *
  * @param isOver Script lines that answer yes once the mode may be off. Default: when the removed nodes are gone.
  */
-export function highAvailabilityOn(isOver = BASH.lines('nodes_are_gone')): Step {
+export function enableHighAvailability(isOver = BASH.lines('nodes_are_gone')): Step {
   return {
     ...BASH.step('turn_ha_on', { is_over: isOver }),
     id: 'ha-on',
@@ -113,9 +113,9 @@ export function highAvailabilityOn(isOver = BASH.lines('nodes_are_gone')): Step 
 }
 
 /** Turns high availability off: a single master runs one replica of each module. */
-export function highAvailabilityOff(): Step {
+export function disableHighAvailability(): Step {
   return {
-    ...highAvailabilityOn(),
+    ...enableHighAvailability(),
     ...BASH.step('turn_ha_off'),
     id: 'ha-off',
     title: text('High availability is off'),

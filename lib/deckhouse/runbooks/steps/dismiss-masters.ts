@@ -4,17 +4,17 @@ import type { RunbookHost } from '../../../runbooks/host';
 import { without } from '../../../runbooks/host';
 import type { Procedure } from '../../../runbooks/procedure';
 import type { Refusal } from '../../../runbooks/refusal';
-import { refusal } from '../../../runbooks/refusal';
+import { createRejection } from '../../../runbooks/refusal';
 import type { Machine, Step } from '../../../runbooks/step';
 import { stepId } from '../../../runbooks/step';
 import { backUp, findTools } from '../../../runbooks/steps/backup';
-import { changeOfMasters, refusalOfMasters } from '../../../runbooks/steps/masters';
-import { membersAnswer, presentMembersAnswer } from '../../../runbooks/steps/members';
-import { rightKubectl } from '../../../runbooks/steps/nodes';
+import { changeOfMasters, checkMasterChange } from '../../../runbooks/steps/masters';
+import { checkMembers, checkPresentMembers } from '../../../runbooks/steps/members';
+import { checkKubectlTarget } from '../../../runbooks/steps/nodes';
 import { text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
 import { NOT_WHILE_LOST } from '../static/scale-static-masters';
-import { highAvailabilityOff, highAvailabilityOn, queueEmpty, remainingWork } from './checks';
+import { checkRemainingMasters, disableHighAvailability, enableHighAvailability, waitForEmptyQueue } from './checks';
 import source from './dismiss-masters.sh';
 import { ACCEPT, dismissMaster } from './static-instances';
 
@@ -33,7 +33,7 @@ export function dismissMasters(
   const { masters } = cluster;
   const coming = without(to, masters);
   const leaving = without(masters, to).reverse();
-  const refused = refusalOfMasters(cluster, to, coming, leaving) ?? refusalOfWorkers(cluster, coming, leaving);
+  const refused = checkMasterChange(cluster, to, coming, leaving) ?? checkWorkerChanges(cluster, coming, leaving);
   if (refused !== undefined) return refused;
   const names = leaving.map(({ name }) => name);
   return {
@@ -47,42 +47,42 @@ export function dismissMasters(
     opening: `avoid='${names.join(' ')}' leaving=(${names.join(' ')}) coming=''`,
     variables: ['coming'],
     steps: [
-      presentMembersAnswer(cluster),
+      checkPresentMembers(cluster),
       findTools(['serving']),
       backUp(cluster),
-      rightKubectl(),
-      queueEmpty(),
+      checkKubectlTarget(),
+      waitForEmptyQueue(),
       groupTakesHosts(names, group),
-      highAvailabilityOn(BASH.lines('none_leaves')),
+      enableHighAvailability(BASH.lines('none_leaves')),
       ...leaving.flatMap((host, i) => [
-        queueEmpty(`queue-${host.name}`),
-        remainingWork(cluster, [...to, ...leaving.slice(i + 1)], host),
+        waitForEmptyQueue(`queue-${host.name}`),
+        checkRemainingMasters(cluster, [...to, ...leaving.slice(i + 1)], host),
         dismissMaster(cluster, host),
         endControlPlane(host),
         stripControlPlane(host),
         joinGroup(host, group),
-        membersAnswer(cluster, { id: `members-after-${host.name}`, seconds: 60 }),
+        checkMembers(cluster, { id: `members-after-${host.name}`, seconds: 60 }),
       ]),
-      ...(to.length === 1 ? [highAvailabilityOff()] : []),
-      queueEmpty('queue-after'),
+      ...(to.length === 1 ? [disableHighAvailability()] : []),
+      waitForEmptyQueue('queue-after'),
     ],
     result: to.map(({ name }) => name),
     afterwards: ACCEPT,
   };
 }
 
-function refusalOfWorkers(
+function checkWorkerChanges(
   { bootstrapped }: DeckhouseRunbookCluster,
   coming: readonly RunbookHost[],
   leaving: readonly RunbookHost[],
 ): Refusal | undefined {
   if (coming.length > 0) {
     const instead = 'add the new masters first, and make workers of the others in a second change';
-    return refusal(OPERATIONS.notServed, 'Deckhouse cannot add and remove masters in one operation', instead);
+    return createRejection(OPERATIONS.notServed, 'Deckhouse cannot add and remove masters in one operation', instead);
   }
   const managed = leaving.find(({ name }) => !bootstrapped.includes(name));
   if (managed === undefined) return undefined;
-  return refusal(
+  return createRejection(
     OPERATIONS.notServed,
     `${managed.name} has a StaticInstance, and Deckhouse cannot move it to another group`,
     "take it away with `former: 'removed'`, and add it to the other group once that is accepted: Deckhouse sets it up as a new node",

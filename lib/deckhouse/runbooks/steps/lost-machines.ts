@@ -1,10 +1,10 @@
 import { BashFile } from '../../../runbooks/bash-file';
 import type { Machine, Step } from '../../../runbooks/step';
 import { stepId } from '../../../runbooks/step';
-import { rightKubectl } from '../../../runbooks/steps/nodes';
+import { checkKubectlTarget } from '../../../runbooks/steps/nodes';
 import { text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
-import { hostWorks, queueEmpty } from './checks';
+import { checkHostHealth, waitForEmptyQueue } from './checks';
 import source from './lost-machines.sh';
 import { takeInInstance } from './static-instances';
 
@@ -61,7 +61,7 @@ export function letGoOfOthers(
   const others = ['$gone'];
   return [
     {
-      ...rightKubectl(),
+      ...checkKubectlTarget(),
       seconds: 300,
       expect: text(
         'The same text on your machine and on the master. If kubectl does not work there, take the addresses of the lost masters out of the files in /etc/kubernetes/kubernetes-api-proxy.',
@@ -72,8 +72,8 @@ export function letGoOfOthers(
     ...first,
     // Cloud machines have no StaticInstance.
     ...(cluster.parts.itself === undefined ? [releaseOthers(others)] : []),
-    queueEmpty(),
-    hostWorks(cluster, survivor),
+    waitForEmptyQueue(),
+    checkHostHealth(cluster, survivor),
   ];
 }
 

@@ -1,7 +1,7 @@
 import { BashFile } from '../../../runbooks/bash-file';
 import type { Step } from '../../../runbooks/step';
 import { archiveTo, MISSING_KEYS } from '../../../runbooks/steps/backup';
-import { ownKubeconfig } from '../../../runbooks/steps/kubeconfig';
+import { ensureOwnKubeconfig } from '../../../runbooks/steps/kubeconfig';
 import { text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
 import { CERTIFICATE_IN, SIGN_AGAIN } from '../renew-certificates';
@@ -57,7 +57,7 @@ export function putOldKeys(): Step {
 
 /** Gives the operator a kubeconfig for the old CA, if the keys were replaced. */
 export function takeOldCa(): Step {
-  const step = ownKubeconfig();
+  const step = ensureOwnKubeconfig();
   return {
     ...step,
     kind: 'take_old_ca',

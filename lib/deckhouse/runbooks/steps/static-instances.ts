@@ -50,7 +50,7 @@ export function wipeHost(machine: Machine): Step {
 }
 
 /** Registers the machine with Deckhouse, without letting Deckhouse set it up yet. */
-export function announceInstance(machine: Machine): Step {
+export function registerInstance(machine: Machine): Step {
   return {
     ...BASH.step('announce_instance'),
     id: stepId('instance', machine),
@@ -119,7 +119,7 @@ export function dismissMaster(cluster: Pick<DeckhouseRunbookCluster, 'arbiter' |
 }
 
 /** Has Deckhouse clean up the machine, which removes its node. */
-export function giveBackInstance(machine: Machine): Step {
+export function releaseInstance(machine: Machine): Step {
   return {
     ...BASH.step('give_back_instance'),
     id: stepId('clean', machine),

@@ -1,18 +1,11 @@
 import type { Procedure } from '../../../runbooks/procedure';
-import { whileCalm } from '../../../runbooks/procedure';
+import { requireNoAlerts } from '../../../runbooks/procedure';
 import type { Refusal } from '../../../runbooks/refusal';
 import { backUp, findTools } from '../../../runbooks/steps/backup';
-import { membersButOneAnswer } from '../../../runbooks/steps/members';
-import { forgetNode, rightKubectl } from '../../../runbooks/steps/nodes';
-import {
-  giveUpMember,
-  rebuildMachine,
-  refusalOfOnlyMaster,
-  SINCE_IS_PAST,
-  SINCE_NEW_IMAGE,
-  whileOld,
-} from '../../../runbooks/steps/rebuild';
-import { masterWorks } from '../../../runbooks/steps/works';
+import { checkMembersExceptOne } from '../../../runbooks/steps/members';
+import { checkKubectlTarget, forgetNode } from '../../../runbooks/steps/nodes';
+import { giveUpMember, onlyMasterRejection, rebuildMachine, SINCE_IS_PAST, SINCE_NEW_IMAGE, whileOld } from '../../../runbooks/steps/rebuild';
+import { checkMasterHealth } from '../../../runbooks/steps/works';
 import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
 import { updateBalancers } from '../steps/installer-steps';
@@ -22,12 +15,12 @@ import { withdraw } from './scale-masters';
 /** Recreates all master machines, one at a time, with a different OS image or hardware. */
 export function rebuildMasters(cluster: KubeadmRunbookCluster): Procedure | Refusal {
   const { masters } = cluster;
-  if (masters.length === 1) return refusalOfOnlyMaster(cluster);
+  if (masters.length === 1) return onlyMasterRejection(cluster);
   return {
     name: 'rebuild-masters',
     purpose: text('Rebuilds all masters from a new OS image, one at a time.'),
     notFor: text('While a master is lost: `replace-master`. For a new kernel of the same system: `restart-masters`.'),
-    needs: whileCalm(
+    needs: requireNoAlerts(
       text(
         'The new image, tested on another machine. With three masters, both others must stay up while one is rebuilt: have everything ready before you begin.',
       ),
@@ -35,16 +28,16 @@ export function rebuildMasters(cluster: KubeadmRunbookCluster): Procedure | Refu
     options: [SINCE_NEW_IMAGE],
     opening: SINCE_IS_PAST,
     steps: [
-      membersButOneAnswer(cluster),
+      checkMembersExceptOne(cluster),
       findTools(['serving']),
       backUp(cluster),
-      rightKubectl(),
+      checkKubectlTarget(),
       ...masters.flatMap((host) => [
         ...withdraw(host).map(whileOld),
         giveUpMember(cluster, host),
         forgetNode(host),
         ...newMaster(cluster, host, rebuildMachine(newMachine(cluster, host))),
-        masterWorks(cluster, host, true),
+        checkMasterHealth(cluster, host, true),
         ...updateBalancers(cluster, `balancers-${host.name}`),
       ]),
     ],

@@ -2,23 +2,10 @@ import type { Procedure } from '../../../runbooks/procedure';
 import type { Refusal } from '../../../runbooks/refusal';
 import type { Machine } from '../../../runbooks/step';
 import { backUp, findTools } from '../../../runbooks/steps/backup';
-import {
-  deadMaster,
-  lostCases,
-  otherLostMasters,
-  NEW_ADDRESS,
-  refusalOfLostMaster,
-} from '../../../runbooks/steps/lost';
-import {
-  END_IF_IT_WORKS,
-  findOthers,
-  othersAnswer,
-  removeLostMember,
-  removeOthersLost,
-  waitForSilence,
-} from '../../../runbooks/steps/members';
-import { forgetNode, rightKubectl } from '../../../runbooks/steps/nodes';
-import { masterWorks } from '../../../runbooks/steps/works';
+import { checkLostMaster, deadMaster, lostCases, NEW_ADDRESS, otherLostMasters } from '../../../runbooks/steps/lost';
+import { checkOtherMembers, END_IF_IT_WORKS, findOthers, removeLostMember, removeOthersLost, waitForSilence } from '../../../runbooks/steps/members';
+import { checkKubectlTarget, forgetNode } from '../../../runbooks/steps/nodes';
+import { checkMasterHealth } from '../../../runbooks/steps/works';
 import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
 import { CHECK_NEW_ADDRESS, updateBalancers } from '../steps/installer-steps';
@@ -30,7 +17,7 @@ import { newMaster } from '../steps/new-master';
  * @param dead The lost master's name. If undefined, it is given when the script is run.
  */
 export function replaceMaster(cluster: KubeadmRunbookCluster, dead?: string): Procedure | Refusal {
-  const refused = refusalOfLostMaster(cluster, dead);
+  const refused = checkLostMaster(cluster, dead);
   if (refused !== undefined) return refused;
   const machine: Machine = { name: '$dead', address: '$dead_address' };
   return {
@@ -52,16 +39,16 @@ export function replaceMaster(cluster: KubeadmRunbookCluster, dead?: string): Pr
     ].join('\n'),
     variables: ['dead_address', 'lost_addresses'],
     steps: [
-      othersAnswer(cluster, machine),
+      checkOtherMembers(cluster, machine),
       findTools(['serving']),
       backUp(cluster),
-      rightKubectl(),
+      checkKubectlTarget(),
       waitForSilence(cluster, machine),
       ...removeOthersLost(cluster),
       removeLostMember(cluster, machine),
       forgetNode(machine),
       ...newMaster(cluster, machine),
-      masterWorks(cluster, machine),
+      checkMasterHealth(cluster, machine),
       ...updateBalancers(cluster),
     ],
     cases: lostCases(cluster, dead),

@@ -2,16 +2,16 @@ import { BashFile } from '../../../runbooks/bash-file';
 import type { RunbookHost } from '../../../runbooks/host';
 import { without } from '../../../runbooks/host';
 import type { Procedure } from '../../../runbooks/procedure';
-import { ONLY_ACCESS, whileCalm } from '../../../runbooks/procedure';
+import { ONLY_ACCESS, requireNoAlerts } from '../../../runbooks/procedure';
 import type { Refusal } from '../../../runbooks/refusal';
 import type { Machine, Step } from '../../../runbooks/step';
 import { stepId } from '../../../runbooks/step';
 import { backUp, findTools } from '../../../runbooks/steps/backup';
-import { changeOfMasters, refusalOfMasters } from '../../../runbooks/steps/masters';
-import { membersAnswer, presentMembersAnswer, removeMember, whileMember } from '../../../runbooks/steps/members';
-import { drain, forgetNode, forgetWorker, rightKubectl } from '../../../runbooks/steps/nodes';
+import { changeOfMasters, checkMasterChange } from '../../../runbooks/steps/masters';
+import { checkMembers, checkPresentMembers, removeMember, whileMember } from '../../../runbooks/steps/members';
+import { checkKubectlTarget, drain, forgetNode, forgetWorker } from '../../../runbooks/steps/nodes';
 import { stopControlPlane } from '../../../runbooks/steps/processes';
-import { masterWorks } from '../../../runbooks/steps/works';
+import { checkMasterHealth } from '../../../runbooks/steps/works';
 import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
 import { updateBalancers } from '../steps/installer-steps';
@@ -34,13 +34,13 @@ export function scaleMasters(
   const { masters, workers } = cluster;
   const coming = without(to, masters);
   const leaving = without(masters, to);
-  const refused = refusalOfMasters(cluster, to, coming, leaving);
+  const refused = checkMasterChange(cluster, to, coming, leaving);
   if (refused !== undefined) return refused;
   return {
     name: 'scale-masters',
     purpose: changeOfMasters(masters.length, to.length),
     notFor: text('While a master is lost: `replace-master` comes first.'),
-    needs: whileCalm(
+    needs: requireNoAlerts(
       coming.length === 0
         ? ONLY_ACCESS
         : text('Machines for {names}.', { names: coming.map(({ name }) => name).join(', ') }),
@@ -52,16 +52,16 @@ export function scaleMasters(
     ].join('\n'),
     variables: ['coming'],
     steps: [
-      presentMembersAnswer(cluster),
+      checkPresentMembers(cluster),
       findTools(['serving']),
       backUp(cluster),
-      rightKubectl(),
+      checkKubectlTarget(),
       ...coming.flatMap((host) => [
         ...(workers.some(({ name }) => name === host.name) ? takeOutWorker(host) : []),
         ...newMaster(cluster, host),
-        masterWorks(cluster, host),
+        checkMasterHealth(cluster, host),
       ]),
-      ...(coming.length === 0 ? [] : [membersAnswer(cluster, { id: 'members-after', seconds: 60 })]),
+      ...(coming.length === 0 ? [] : [checkMembers(cluster, { id: 'members-after', seconds: 60 })]),
       // keepalived on a leaving master would stop receiving the others' advertisements, and also claim the virtual IP.
       ...(cluster.installer === undefined
         ? []
@@ -73,7 +73,7 @@ export function scaleMasters(
         forgetNode(host),
         clearHost(cluster, host),
         ...(former === 'workers' ? [(cluster.installer === undefined ? joinWorker : startWorker)(cluster, host)] : []),
-        membersAnswer(cluster, { id: `members-after-${host.name}`, seconds: 60 }),
+        checkMembers(cluster, { id: `members-after-${host.name}`, seconds: 60 }),
       ]),
     ],
     result: to.map(({ name }) => name),

@@ -1,14 +1,14 @@
 import { BashFile } from '../../../runbooks/bash-file';
 import type { RunbookHost } from '../../../runbooks/host';
 import type { Procedure } from '../../../runbooks/procedure';
-import { ONLY_ACCESS, whileCalm } from '../../../runbooks/procedure';
+import { ONLY_ACCESS, requireNoAlerts } from '../../../runbooks/procedure';
 import { SINCE } from '../../../runbooks/script/option';
 import type { Step } from '../../../runbooks/step';
 import { backUp, findTools } from '../../../runbooks/steps/backup';
 import { handOver } from '../../../runbooks/steps/leader';
-import { membersAnswer } from '../../../runbooks/steps/members';
+import { checkMembers } from '../../../runbooks/steps/members';
 import { reboot } from '../../../runbooks/steps/processes';
-import { masterWorks } from '../../../runbooks/steps/works';
+import { checkMasterHealth } from '../../../runbooks/steps/works';
 import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
 import source from './update-masters.sh';
@@ -23,28 +23,28 @@ export function updateMasters(cluster: KubeadmRunbookCluster): Procedure {
     name: 'update-masters',
     purpose: text('Updates the operating system of the masters, one at a time.'),
     notFor: text('While a master is lost: `replace-master`.'),
-    needs: whileCalm(ONLY_ACCESS),
+    needs: requireNoAlerts(ONLY_ACCESS),
     options: [SINCE],
     steps: [
       // The previous run may have been interrupted while a master was booting.
-      membersAnswer(cluster, { seconds: 300 }),
-      noOwnReboots(cluster),
+      checkMembers(cluster, { seconds: 300 }),
+      disableAutoReboots(cluster),
       findTools(['serving']),
       backUp(cluster, 24),
       ...cluster.masters.flatMap((host) => [
         fetchUpdate(host),
         // A download takes minutes.
-        membersAnswer(cluster, { id: `members-${host.name}`, seconds: 60 }),
+        checkMembers(cluster, { id: `members-${host.name}`, seconds: 60 }),
         bootUpdate(cluster, host),
         newRelease(host),
-        masterWorks(cluster, host),
+        checkMasterHealth(cluster, host),
       ]),
     ],
   };
 }
 
 /** Disables automatic reboots. Machines created before `masterReboots` was set do not have it in their configs. */
-function noOwnReboots({ masterNames }: KubeadmRunbookCluster): Step {
+function disableAutoReboots({ masterNames }: KubeadmRunbookCluster): Step {
   return {
     ...BASH.step('no_own_reboots'),
     id: 'reboots',

@@ -20,12 +20,12 @@ export function withoutMembers({ masters }: KubeadmRunbookCluster, steps: readon
       const host = masters.find(({ name }) => name === step.hosts[0]);
       return away === undefined || host === undefined || masters.length === 1
         ? [step]
-        : [anotherAnswers(host, step), step];
+        : [checkAnotherApiServer(host, step), step];
     });
 }
 
 /** Checks that another master serves the API before this one stops. */
-function anotherAnswers({ name }: RunbookHost, before: Step): Step {
+function checkAnotherApiServer({ name }: RunbookHost, before: Step): Step {
   return {
     ...BASH.step('another_answers'),
     id: `before-${before.id}`,

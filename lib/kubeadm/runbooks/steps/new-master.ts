@@ -1,8 +1,8 @@
 import { BashFile } from '../../../runbooks/bash-file';
 import type { Machine, Step } from '../../../runbooks/step';
 import { stepId } from '../../../runbooks/step';
-import { installed, provideMachine } from '../../../runbooks/steps/machines';
-import { IS_MASTER, membersAnswerBeforeJoin } from '../../../runbooks/steps/members';
+import { addHostKeyHint, provideMachine } from '../../../runbooks/steps/machines';
+import { checkMembersBeforeJoin, IS_MASTER } from '../../../runbooks/steps/members';
 import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';
 import { INSTALL_AND_JOIN } from './installer-steps';
@@ -23,7 +23,7 @@ export function newMaster(
   return [
     machineStep,
     clearHost(cluster, machine),
-    membersAnswerBeforeJoin(cluster, machine),
+    checkMembersBeforeJoin(cluster, machine),
     joinMaster(cluster, machine),
   ];
 }
@@ -32,13 +32,13 @@ export function newMaster(
 export function newMachine({ joins, installer }: KubeadmRunbookCluster, machine: Machine): Step {
   if (installer !== undefined) {
     const task = text('Install the operating system, and log in once with ssh to confirm its host key.');
-    return provideMachine(machine, installed(task));
+    return provideMachine(machine, addHostKeyHint(task));
   }
   const task =
     joins === 'boot'
       ? text('Boot a machine with the Ignition config of this host. It joins automatically.')
       : text('Install a machine as you have installed the other masters, up to `kubeadm join`.');
-  return provideMachine(machine, installed(task));
+  return provideMachine(machine, addHostKeyHint(task));
 }
 
 /** Sets aside what is left from the host's earlier membership. etcd data is moved, never deleted. */

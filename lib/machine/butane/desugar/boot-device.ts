@@ -1,5 +1,5 @@
 import type { ConfigObject } from '../../value';
-import { isTrue, objectOf, objectsOf, textOf, textsOf } from '../../value';
+import { isTrue, objectOf, objectsOf, stringValueOf, textsOf } from '../../value';
 import type { Translation } from '../translation';
 import { mergeShorthand } from './shorthand';
 
@@ -31,7 +31,7 @@ export function addBootDevice(root: ConfigObject, translation: Translation): Con
   const isMirrored = devices.length > 0;
   const isEncrypted = hasMethod(luks);
   if (!isMirrored && !isEncrypted) return root;
-  const layout = textOf(boot, 'layout') ?? 'x86_64';
+  const layout = stringValueOf(boot, 'layout') ?? 'x86_64';
   const { origins } = translation;
   const storage: ConfigObject = {};
   const filesystems: ConfigObject[] = [];
@@ -122,7 +122,7 @@ function encryptedRoot(
     ? '/dev/md/md-root'
     : behind === undefined
       ? '/dev/disk/by-partlabel/root'
-      : `${textOf(luks, 'device') ?? ''}${behind}`;
+      : `${stringValueOf(luks, 'device') ?? ''}${behind}`;
   const volume: ConfigObject = { device, label: 'luks-root', name: 'root', wipe_volume: true };
   if (luks.discard !== undefined) volume.discard = luks.discard;
   const isCex = isTrue(objectOf(luks, 'cex'), 'enabled');

@@ -1,8 +1,8 @@
 import { encodeDataUrl } from '../../syntax/data-url';
 import { escapeBytes } from '../../syntax/percent-escape';
-import { bytesOfText, textOfBytes } from '../../text-bytes';
+import { decodeBytes, encodeText } from '../../text-bytes';
 import type { ConfigObject, Value } from '../../value';
-import { objectOf, objectsOf, textOf, textsOf } from '../../value';
+import { objectOf, objectsOf, stringValueOf, textsOf } from '../../value';
 import { LocalFileError } from '../local-files';
 import { childProblem } from '../image-rules';
 import type { Translation } from '../translation';
@@ -58,11 +58,11 @@ export function read(local: string, path: At, translation: Translation): Buffer 
 function child(object: ConfigObject | undefined, path: At, translation: Translation): void {
   if (object === undefined) return;
   // Contents that the user has compressed are not text.
-  const isText = (textOf(object, 'compression') ?? '') === '';
+  const isText = (stringValueOf(object, 'compression') ?? '') === '';
   if (!isText) return resource(object, path, translation);
   const { children, image, context } = translation;
   resource(object, path, translation, (contents, at) => {
-    const local = textOf(object, 'local') ?? '';
+    const local = stringValueOf(object, 'local') ?? '';
     const made = typeof contents === 'string' ? contents : children?.embedded(contents, local, at, translation);
     const problem = image && childProblem(image, made ?? contents, at);
     if (problem !== undefined) context.found.push(problem);
@@ -74,20 +74,20 @@ function child(object: ConfigObject | undefined, path: At, translation: Translat
 type Embedding = (contents: string | Uint8Array, at: At) => string | Uint8Array;
 
 function resource(object: ConfigObject, path: At, translation: Translation, embedded: Embedding = (its) => its): void {
-  const local = textOf(object, 'local');
+  const local = stringValueOf(object, 'local');
   if (local !== undefined) {
     const at = [...path, 'local'];
     const bytes = read(local, at, translation);
     if (bytes !== undefined) encode(object, embedded(bytes, at), translation);
   }
-  const inline = textOf(object, 'inline');
+  const inline = stringValueOf(object, 'inline');
   if (inline !== undefined) encode(object, embedded(inline, [...path, 'inline']), translation);
 }
 
 /** Stores contents in a resource as a data URL. If the user has set `compression`, the contents are already compressed. */
 export function encode(object: ConfigObject, text: string | Uint8Array, { compress, dialect }: Translation): void {
-  const contents = typeof text === 'string' ? bytesOfText(text) : text;
-  const given = textOf(object, 'compression') ?? '';
+  const contents = typeof text === 'string' ? encodeText(text) : text;
+  const given = stringValueOf(object, 'compression') ?? '';
   const isGiven = given !== '';
   if (dialect.spec === 0) {
     // The first spec has neither base64 nor compression.
@@ -105,10 +105,10 @@ export function encode(object: ConfigObject, text: string | Uint8Array, { compre
 }
 
 function text(object: ConfigObject, path: At, translation: Translation): void {
-  const local = textOf(object, 'contents_local') ?? '';
+  const local = stringValueOf(object, 'contents_local') ?? '';
   if (local === '') return;
   const bytes = read(local, [...path, 'contents_local'], translation);
-  if (bytes !== undefined) object.contents = textOfBytes(bytes);
+  if (bytes !== undefined) object.contents = decodeBytes(bytes);
 }
 
 function keys(user: ConfigObject, path: At, translation: Translation): void {
@@ -120,7 +120,7 @@ function keys(user: ConfigObject, path: At, translation: Translation): void {
   try {
     files.forEach((file, i) => {
       const bytes = readKeys(file, [...from, i], translation);
-      for (const line of (bytes === undefined ? undefined : textOfBytes(bytes))?.split(/\r?\n/) ?? []) {
+      for (const line of (bytes === undefined ? undefined : decodeBytes(bytes))?.split(/\r?\n/) ?? []) {
         if (line === '') continue;
         places.set(list.length, [...from, i]);
         list.push(line);

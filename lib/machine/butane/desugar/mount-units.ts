@@ -1,6 +1,6 @@
 import { escapePath } from '../../../systemd/escape';
 import type { ConfigObject } from '../../value';
-import { isTrue, objectOf, objectsOf, textOf, textsOf } from '../../value';
+import { isTrue, objectOf, objectsOf, stringValueOf, textsOf } from '../../value';
 import type { Translation } from '../translation';
 import { mergeShorthand } from './shorthand';
 
@@ -26,18 +26,18 @@ export function addMountUnits(root: ConfigObject, translation: Translation): Con
 
 /** Whether a filesystem is on a volume whose key comes from a server. */
 function opensOverNetwork(filesystem: ConfigObject, volumes: readonly ConfigObject[]): boolean {
-  const device = textOf(filesystem, 'device') ?? '';
+  const device = stringValueOf(filesystem, 'device') ?? '';
   return volumes.some((luks) => {
-    const name = textOf(luks, 'name') ?? '';
+    const name = stringValueOf(luks, 'name') ?? '';
     const isIt = device === `/dev/mapper/${name}` || device === `/dev/disk/by-id/dm-name-${name}`;
     return isIt && objectsOf(objectOf(luks, 'clevis'), 'tang').length > 0;
   });
 }
 
 function mountUnit(filesystem: ConfigObject, isRemote: boolean, knowsSwap: boolean): ConfigObject {
-  const device = textOf(filesystem, 'device') ?? '';
-  const format = textOf(filesystem, 'format') ?? '';
-  const path = textOf(filesystem, 'path') ?? '';
+  const device = stringValueOf(filesystem, 'device') ?? '';
+  const format = stringValueOf(filesystem, 'format') ?? '';
+  const path = stringValueOf(filesystem, 'path') ?? '';
   const options = [...textsOf(filesystem, 'mount_options'), ...(isRemote ? ['_netdev'] : [])];
   // An empty option counts as well.
   const optionLines = options.length > 0 ? [`Options=${options.join(',')}`] : [];

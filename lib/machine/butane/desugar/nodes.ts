@@ -1,6 +1,6 @@
 import type { Path } from '../../report/path';
 import type { ConfigObject, Value } from '../../value';
-import { objectOf, objectsOf, textOf } from '../../value';
+import { objectOf, objectsOf, stringValueOf } from '../../value';
 import type { Translation } from '../translation';
 
 const LISTS = ['files', 'directories', 'links'] as const;
@@ -20,7 +20,7 @@ export class ConfigNodes {
     private readonly translation: Translation,
   ) {
     for (const list of ['links', 'directories', 'files'] as const) {
-      for (const object of objectsOf(storage, list)) this.nodes.set(textOf(object, 'path') ?? '', { list, object });
+      for (const object of objectsOf(storage, list)) this.nodes.set(stringValueOf(object, 'path') ?? '', { list, object });
     }
   }
 
@@ -36,7 +36,7 @@ export class ConfigNodes {
    */
   public add(list: (typeof LISTS)[number], object: ConfigObject, from: Path): ConfigObject {
     (this.storage[list] as Value[]).push(object);
-    this.nodes.set(textOf(object, 'path')!, { list, object });
+    this.nodes.set(stringValueOf(object, 'path')!, { list, object });
     this.translation.origins.setWhole(object, from);
     return object;
   }

@@ -2,7 +2,7 @@ import { templateOfQuadlet } from '../../syntax/quadlet-name';
 import { cleanPath } from '../../syntax/node-path';
 import type { Path } from '../../report/path';
 import type { ConfigObject } from '../../value';
-import { isTrue, objectOf, objectsOf, textOf } from '../../value';
+import { isTrue, objectOf, objectsOf, stringValueOf } from '../../value';
 import * as rules from '../rules';
 import type { Translation } from '../translation';
 import { addAt } from '../translation';
@@ -30,28 +30,28 @@ class QuadletWriter {
   ) {}
 
   public write(quadlet: ConfigObject, from: Path): void {
-    const name = textOf(quadlet, 'name') ?? '';
+    const name = stringValueOf(quadlet, 'name') ?? '';
     const path = cleanPath(`${isTrue(quadlet, 'rootful') ? OF_ROOT : OF_USERS}/${name}`);
     const target = templateOfQuadlet(name);
     if (target === undefined) this.file(quadlet, path, from);
     else this.node('links', { path, target }, from);
     objectsOf(quadlet, 'dropins').forEach((dropin, i) => {
-      this.file(dropin, `${path}.d/${textOf(dropin, 'name') ?? ''}`, [...from, 'dropins', i]);
+      this.file(dropin, `${path}.d/${stringValueOf(dropin, 'name') ?? ''}`, [...from, 'dropins', i]);
     });
   }
 
   private file(source: ConfigObject, path: string, from: Path): void {
     const file = this.node('files', { path, mode: 0o644 }, from);
     if (file === undefined) return;
-    const local = textOf(source, 'contents_local') ?? '';
-    const text = local === '' ? textOf(source, 'contents') : read(local, [...from, 'contents_local'], this.translation);
+    const local = stringValueOf(source, 'contents_local') ?? '';
+    const text = local === '' ? stringValueOf(source, 'contents') : read(local, [...from, 'contents_local'], this.translation);
     const contents: ConfigObject = {};
     encode(contents, text ?? '', this.translation);
     file.contents = contents;
   }
 
   private node(list: 'files' | 'links', object: ConfigObject, from: Path): ConfigObject | undefined {
-    if (this.nodes.at(textOf(object, 'path')!) !== undefined) {
+    if (this.nodes.at(stringValueOf(object, 'path')!) !== undefined) {
       addAt(this.translation, rules.NODE_EXISTS, from);
       return undefined;
     }

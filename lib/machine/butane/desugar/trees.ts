@@ -5,7 +5,7 @@ import { join } from 'node:path';
 import { cleanPath } from '../../syntax/node-path';
 import type { Path } from '../../report/path';
 import type { ConfigObject } from '../../value';
-import { numberOf, objectOf, objectsOf, textOf } from '../../value';
+import { numberOf, objectOf, objectsOf, stringValueOf } from '../../value';
 import { LocalFileError, systemProblem } from '../local-files';
 import * as rules from '../rules';
 import type { Translation } from '../translation';
@@ -36,7 +36,7 @@ class TreeWriter {
 
   public write(tree: ConfigObject, path: Path): void {
     try {
-      const folder = this.translation.files.pathOf(textOf(tree, 'local') ?? '');
+      const folder = this.translation.files.pathOf(stringValueOf(tree, 'local') ?? '');
       let stats;
       try {
         stats = statSync(folder);
@@ -45,7 +45,7 @@ class TreeWriter {
       }
       if (!stats.isDirectory()) throw new LocalFileError(rules.TREE_NOT_DIRECTORY);
       this.translation.files.checkLinks(folder, 'stat');
-      const given = textOf(tree, 'path') ?? '';
+      const given = stringValueOf(tree, 'path') ?? '';
       this.visit(folder, lstatSync(folder), cleanPath(given === '' ? '/' : given), tree, path);
     } catch (e) {
       this.problem(e, path);
@@ -98,7 +98,7 @@ class TreeWriter {
     const known = this.nodes.at(to);
     if (known !== undefined && known.list !== 'files') throw new LocalFileError(rules.NODE_EXISTS);
     const existing = objectOf(known?.object, 'contents');
-    if ((textOf(existing, 'source') ?? '') !== '') throw new LocalFileError(rules.NODE_EXISTS);
+    if ((stringValueOf(existing, 'source') ?? '') !== '') throw new LocalFileError(rules.NODE_EXISTS);
     const file = known?.object ?? this.nodes.add('files', { ...ownerOf(tree), path: to }, path);
     let bytes: Buffer;
     try {
@@ -121,7 +121,7 @@ class TreeWriter {
   private link(from: string, to: string, tree: ConfigObject, path: Path): void {
     const known = this.nodes.at(to);
     if (known !== undefined && known.list !== 'links') throw new LocalFileError(rules.NODE_EXISTS);
-    if ((textOf(known?.object, 'target') ?? '') !== '') throw new LocalFileError(rules.NODE_EXISTS);
+    if ((stringValueOf(known?.object, 'target') ?? '') !== '') throw new LocalFileError(rules.NODE_EXISTS);
     const link = known?.object ?? this.nodes.add('links', { ...ownerOf(tree), path: to }, path);
     try {
       link.target = readlinkSync(from);

@@ -2,7 +2,7 @@ import { hashProblem } from '../../syntax/hash';
 import { headersProblem, httpsProxyWarning, proxyProblem, validateUrl } from '../../syntax/source';
 import type { Check, CheckContext } from '../check-context';
 import type { ConfigObject } from '../../value';
-import { objectsOf, objectOf, textOf } from '../../value';
+import { objectOf, objectsOf, stringValueOf } from '../../value';
 import type { Path } from '../../report/path';
 import * as rules from '../rules';
 
@@ -14,12 +14,12 @@ function addUrlProblem(context: CheckContext, at: Path, source: string): void {
 
 /** Checks a resource: file contents, a certificate or another config. */
 export const resource: Check<ConfigObject> = (object, context) => {
-  const source = textOf(object, 'source');
-  const compression = textOf(object, 'compression');
+  const source = stringValueOf(object, 'source');
+  const compression = stringValueOf(object, 'compression');
   if (compression !== undefined && compression !== '' && compression !== 'gzip') {
     context.add(rules.BAD_COMPRESSION, ['compression']);
   }
-  const hash = textOf(objectOf(object, 'verification'), 'hash');
+  const hash = stringValueOf(objectOf(object, 'verification'), 'hash');
   if (hash !== undefined && source === undefined) context.add(rules.HASH_WITHOUT_SOURCE, ['verification', 'hash']);
   // Contents that the library encoded itself are always a valid data URL.
   const isOwn = object.inline !== undefined || object.local !== undefined;
@@ -30,7 +30,7 @@ export const resource: Check<ConfigObject> = (object, context) => {
 
 /** Reports a config reference without a source. */
 function requireSource(object: ConfigObject, context: CheckContext, at: Path): void {
-  const source = textOf(object, 'source');
+  const source = stringValueOf(object, 'source');
   if (source === undefined || source === '') context.add(rules.SOURCE_REQUIRED, at);
   else addUrlProblem(context, at, source);
 }
@@ -51,24 +51,24 @@ export const tls: Check<ConfigObject> = (object, context) => {
 
 /** Checks a config reference, in spec 3.0. */
 export const configReference: Check<ConfigObject> = (object, context) => {
-  const source = textOf(object, 'source');
+  const source = stringValueOf(object, 'source');
   if (source !== undefined && source !== '') addUrlProblem(context, ['source'], source);
 };
 
 /** Checks a certificate, in spec 3.0. */
 export const caReference: Check<ConfigObject> = (object, context) => {
-  addUrlProblem(context, ['source'], textOf(object, 'source') ?? '');
+  addUrlProblem(context, ['source'], stringValueOf(object, 'source') ?? '');
 };
 
 /** Checks a request header. */
 export const httpHeader: Check<ConfigObject> = (object, context) => {
-  if ((textOf(object, 'name') ?? '') === '') context.add(rules.EMPTY_HEADER_NAME, ['name']);
-  if (textOf(object, 'value') === '') context.add(rules.EMPTY_HEADER_VALUE, ['value']);
+  if ((stringValueOf(object, 'name') ?? '') === '') context.add(rules.EMPTY_HEADER_NAME, ['name']);
+  if (stringValueOf(object, 'value') === '') context.add(rules.EMPTY_HEADER_VALUE, ['value']);
 };
 
 /** Checks a checksum. */
 export const verification: Check<ConfigObject> = (object, context) => {
-  const hash = textOf(object, 'hash');
+  const hash = stringValueOf(object, 'hash');
   if (hash === undefined) return;
   const { HASH_MALFORMED, HASH_UNRECOGNIZED, HASH_WRONG_SIZE } = rules;
   context.addProblem(hashProblem(hash, context.version), ['hash'], HASH_MALFORMED, HASH_UNRECOGNIZED, HASH_WRONG_SIZE);
@@ -77,7 +77,7 @@ export const verification: Check<ConfigObject> = (object, context) => {
 /** Checks the proxy settings. */
 export const proxy: Check<ConfigObject> = (object, context) => {
   for (const name of ['http_proxy', 'https_proxy']) {
-    const value = textOf(object, name);
+    const value = stringValueOf(object, name);
     if (value === undefined) continue;
     const problem = proxyProblem(value);
     context.addProblem(problem, [name], rules.BAD_URL, rules.BAD_PROXY);

@@ -1,16 +1,10 @@
 import { guidProblem } from '../../syntax/guid';
-import {
-  filesystemLabelProblem,
-  formatProblem,
-  partitionLabelProblem,
-  SHARED_FOLDER,
-  shareTagProblem,
-} from '../../syntax/labels';
+import { filesystemLabelProblem, formatProblem, partitionLabelProblem, SHARED_FOLDER, shareTagProblem } from '../../syntax/labels';
 import type { ConfigObject } from '../../value';
-import { isTrue, numberOf, objectOf, objectsOf, textOf, textsOf } from '../../value';
+import { isTrue, numberOf, objectOf, objectsOf, stringValueOf, textsOf } from '../../value';
 import type { Check, CheckContext } from '../check-context';
 import * as rules from '../rules-of-disks';
-import { overlap } from './overlap';
+import { findOverlap } from './overlap';
 import { addPathProblem } from './paths';
 
 const RAID_LEVELS = new Set(
@@ -20,7 +14,7 @@ const WITHOUT_SPARES = new Set(['linear', 'raid0', '0', 'stripe']);
 
 /** Checks a disk, including conflicts between its partitions. */
 export const disk: Check<ConfigObject> = (object, context) => {
-  const device = textOf(object, 'device') ?? '';
+  const device = stringValueOf(object, 'device') ?? '';
   if (device === '') return context.add(rules.DEVICE_REQUIRED, ['device']);
   addPathProblem(context, ['device'], device);
   const partitions = objectsOf(object, 'partitions');
@@ -30,10 +24,10 @@ export const disk: Check<ConfigObject> = (object, context) => {
     true,
   );
   if (repeated >= 0) context.add(rules.NUMBERS_COLLIDE, ['partitions', repeated]);
-  const overlapping = overlap(partitions);
+  const overlapping = findOverlap(partitions);
   if (overlapping >= 0) context.add(rules.PARTITIONS_OVERLAP, ['partitions', overlapping]);
   const labelled = secondOfTwo(
-    partitions.map((p) => textOf(p, 'label')),
+    partitions.map((p) => stringValueOf(p, 'label')),
     false,
   );
   if (labelled >= 0) context.add(rules.LABEL_TWICE, ['partitions', labelled]);
@@ -66,8 +60,8 @@ function secondOfTwo(keys: readonly (string | undefined)[], byFirst: boolean): n
 
 /** Checks a partition. */
 export const partition: Check<ConfigObject> = (object, context) => {
-  const label = textOf(object, 'label');
-  const guids = [textOf(object, 'guid'), textOf(object, 'type_guid')] as const;
+  const label = stringValueOf(object, 'label');
+  const guids = [stringValueOf(object, 'guid'), stringValueOf(object, 'type_guid')] as const;
   const hasMore =
     label !== undefined ||
     guids.some((g) => g !== undefined && g !== '') ||
@@ -83,19 +77,19 @@ export const partition: Check<ConfigObject> = (object, context) => {
 
 /** Checks a filesystem. */
 export const filesystem: Check<ConfigObject> = (object, context) => {
-  const path = textOf(object, 'path') ?? '';
+  const path = stringValueOf(object, 'path') ?? '';
   if (path !== '') addPathProblem(context, ['path'], path);
-  const device = textOf(object, 'device') ?? '';
-  const format = textOf(object, 'format') ?? '';
+  const device = stringValueOf(object, 'device') ?? '';
+  const format = stringValueOf(object, 'format') ?? '';
   const isShare = context.spec >= 7 && format === SHARED_FOLDER;
   if (isShare)
     context.addProblem(shareTagProblem(device), ['device'], rules.SHARE_WITHOUT_TAG, rules.SHARE_TAG_TOO_LONG);
   else addPathProblem(context, ['device'], device);
-  const label = textOf(object, 'label') ?? '';
+  const label = stringValueOf(object, 'label') ?? '';
   const hasMore =
     path !== '' ||
     label !== '' ||
-    (textOf(object, 'uuid') ?? '') !== '' ||
+    (stringValueOf(object, 'uuid') ?? '') !== '' ||
     isTrue(object, 'wipe_filesystem') ||
     textsOf(object, 'mount_options').length > 0 ||
     textsOf(object, 'options').length > 0;
@@ -110,18 +104,18 @@ export const filesystem: Check<ConfigObject> = (object, context) => {
 function checkShare(object: ConfigObject, context: CheckContext): void {
   const cannot = (field: string, what: string): void =>
     context.add(rules.SHARE_IS_NOT_MADE, [field], `${what} cannot be set for non-block-device filesystems`);
-  if ((textOf(object, 'label') ?? '') !== '') context.add(rules.SHARE_WITH_LABEL, ['label']);
-  if ((textOf(object, 'uuid') ?? '') !== '') cannot('uuid', 'filesystem uuid');
+  if ((stringValueOf(object, 'label') ?? '') !== '') context.add(rules.SHARE_WITH_LABEL, ['label']);
+  if ((stringValueOf(object, 'uuid') ?? '') !== '') cannot('uuid', 'filesystem uuid');
   if (isTrue(object, 'wipe_filesystem')) cannot('wipe_filesystem', 'wipeFilesystem');
   if (textsOf(object, 'options').length > 0) cannot('options', 'filesystem options (mkfs)');
 }
 
 /** Checks for conflicts between filesystems and disks. */
 export const filesystemsOfStorage: Check<ConfigObject> = (storage, context) => {
-  const disks = new Map(objectsOf(storage, 'disks').map((entry) => [textOf(entry, 'device') ?? '', entry]));
+  const disks = new Map(objectsOf(storage, 'disks').map((entry) => [stringValueOf(entry, 'device') ?? '', entry]));
   if (disks.size === 0) return;
   objectsOf(storage, 'filesystems').forEach((entry, i) => {
-    const its = disks.get(textOf(entry, 'device') ?? '');
+    const its = disks.get(stringValueOf(entry, 'device') ?? '');
     if (its === undefined) return;
     const at = ['filesystems', i, 'device'];
     if (objectsOf(its, 'partitions').length > 0) context.add(rules.OVERWRITES_PARTITIONS, at);
@@ -131,7 +125,7 @@ export const filesystemsOfStorage: Check<ConfigObject> = (storage, context) => {
 
 /** Checks a software RAID. */
 export const raid: Check<ConfigObject> = (object, context) => {
-  const level = textOf(object, 'level') ?? '';
+  const level = stringValueOf(object, 'level') ?? '';
   const spares = numberOf(object, 'spares') ?? 0;
   if (level === '' && context.spec >= 3) context.add(rules.RAID_LEVEL_REQUIRED, ['level']);
   else if (!RAID_LEVELS.has(level)) context.add(rules.BAD_RAID_LEVEL, ['level']);
@@ -144,7 +138,7 @@ export const raid: Check<ConfigObject> = (object, context) => {
 /** Whether Clevis unlocks a volume. */
 export function hasClevis(luks: ConfigObject): boolean {
   const clevis = objectOf(luks, 'clevis');
-  return (textOf(objectOf(clevis, 'custom'), 'pin') ?? '') !== '' || hasOtherClevis(clevis);
+  return (stringValueOf(objectOf(clevis, 'custom'), 'pin') ?? '') !== '' || hasOtherClevis(clevis);
 }
 
 /** Whether Clevis unlocks a volume with anything other than a custom config. */

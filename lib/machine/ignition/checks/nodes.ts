@@ -1,25 +1,25 @@
 import type { ReportRule } from '../../report/rule';
-import { modeFault, specialBitsWarning } from '../../syntax/mode';
+import { modeProblem, specialBitsWarning } from '../../syntax/mode';
 import { cleanPath, joinPaths } from '../../syntax/node-path';
 import type { ConfigObject } from '../../value';
-import { isTrue, numberOf, objectOf, objectsOf, textOf } from '../../value';
+import { isTrue, numberOf, objectOf, objectsOf, stringValueOf } from '../../value';
 import type { Check, CheckContext } from '../check-context';
 import * as rules from '../rules';
 import { addPathProblem } from './paths';
 
 /** Checks the owner of a file. */
 export const owner: Check<ConfigObject> = (object, context) => {
-  if (numberOf(object, 'id') !== undefined && (textOf(object, 'name') ?? '') !== '')
+  if (numberOf(object, 'id') !== undefined && (stringValueOf(object, 'name') ?? '') !== '')
     context.add(rules.BOTH_ID_AND_NAME);
 };
 
 function mode(object: ConfigObject, context: CheckContext): void {
   const value = numberOf(object, 'mode');
   if (value === undefined) return;
-  context.addProblem(modeFault(Number(value)), ['mode'], rules.ILLEGAL_MODE);
+  context.addProblem(modeProblem(Number(value)), ['mode'], rules.ILLEGAL_MODE);
 }
 
-function specialBits(object: ConfigObject, context: CheckContext): void {
+function checkSpecialBits(object: ConfigObject, context: CheckContext): void {
   const value = numberOf(object, 'mode');
   if (value === undefined || context.spec > 5) return;
   const bits = Number(BigInt.asUintN(32, BigInt(value)));
@@ -28,22 +28,22 @@ function specialBits(object: ConfigObject, context: CheckContext): void {
 
 /** Checks a directory. */
 export const directory: Check<ConfigObject> = (object, context) => {
-  addPathProblem(context, ['path'], textOf(object, 'path') ?? '');
+  addPathProblem(context, ['path'], stringValueOf(object, 'path') ?? '');
   mode(object, context);
-  specialBits(object, context);
+  checkSpecialBits(object, context);
 };
 
 /** Checks a file. */
 export const file: Check<ConfigObject> = (object, context) => {
   directory(object, context);
-  if (isTrue(object, 'overwrite') && textOf(objectOf(object, 'contents'), 'source') === undefined) {
+  if (isTrue(object, 'overwrite') && stringValueOf(objectOf(object, 'contents'), 'source') === undefined) {
     context.add(rules.OVERWRITE_WITHOUT_SOURCE, ['overwrite']);
   }
 };
 
 /** Checks a link. */
 export const link: Check<ConfigObject> = (object, context) => {
-  addPathProblem(context, ['path'], textOf(object, 'path') ?? '');
+  addPathProblem(context, ['path'], stringValueOf(object, 'path') ?? '');
 };
 
 // A node gets one finding for each link above it, and the links may all have the same path. More repeats would be
@@ -54,7 +54,7 @@ const MOST_REPEATS = 10_000;
 export const nodesOfStorage: Check<ConfigObject> = (storage, context) => {
   const links = objectsOf(storage, 'links');
   if (links.length === 0) return;
-  const above = new PathsAbove(links.map((entry) => textOf(entry, 'path') ?? ''));
+  const above = new PathsAbove(links.map((entry) => stringValueOf(entry, 'path') ?? ''));
   let repeats = MOST_REPEATS;
   const addTimes = (times: number, rule: ReportRule, list: string, i: number): void => {
     if (times === 0) return;
@@ -63,19 +63,19 @@ export const nodesOfStorage: Check<ConfigObject> = (storage, context) => {
     for (let n = 0; n <= more; n++) context.add(rule, [list, i]);
   };
   const under = (list: 'directories' | 'files', rule: ReportRule): void => {
-    objectsOf(storage, list).forEach((node, i) => addTimes(above.count(textOf(node, 'path') ?? ''), rule, list, i));
+    objectsOf(storage, list).forEach((node, i) => addTimes(above.count(stringValueOf(node, 'path') ?? ''), rule, list, i));
   };
   under('directories', rules.DIRECTORY_UNDER_LINK);
   under('files', rules.FILE_UNDER_LINK);
   const directories = new Map<string, number>();
   for (const node of objectsOf(storage, 'directories')) {
-    const path = textOf(node, 'path') ?? '';
+    const path = stringValueOf(node, 'path') ?? '';
     directories.set(path, (directories.get(path) ?? 0) + 1);
   }
   links.forEach((node, i) => {
-    const path = textOf(node, 'path') ?? '';
+    const path = stringValueOf(node, 'path') ?? '';
     addTimes(above.count(path), rules.LINK_UNDER_LINK, 'links', i);
-    const target = textOf(node, 'target') ?? '';
+    const target = stringValueOf(node, 'target') ?? '';
     if (target === '' && context.spec >= 3) return context.add(rules.LINK_WITHOUT_TARGET, ['links', i, 'target']);
     if (!isTrue(node, 'hard')) return;
     const clean = cleanPath(target);

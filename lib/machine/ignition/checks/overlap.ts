@@ -10,7 +10,7 @@ interface Extent {
 }
 
 /** The index of a partition that overlaps another one; -1 if none does. Partitions without a known range do not overlap. */
-export function overlap(partitions: readonly ConfigObject[]): number {
+export function findOverlap(partitions: readonly ConfigObject[]): number {
   const extents: Extent[] = [];
   partitions.forEach((partition, index) => {
     const [start, size] = [numberOf(partition, 'start_mib'), numberOf(partition, 'size_mib')];
@@ -22,11 +22,11 @@ export function overlap(partitions: readonly ConfigObject[]): number {
   // Upstream checks every pair. A disk may have many partitions, so pairs are compared only once an overlap is found.
   const sorted = new SortedExtents(extents);
   const first = extents.find((extent) => sorted.meets(extent));
-  return first === undefined ? -1 : extents.find((other) => other !== first && lieOver(first, other))!.index;
+  return first === undefined ? -1 : extents.find((other) => other !== first && isOverlapping(first, other))!.index;
 }
 
 /** Whether one extent overlaps the other, by upstream's test. */
-function lieOver(p: Extent, o: Extent): boolean {
+function isOverlapping(p: Extent, o: Extent): boolean {
   return (
     (p.start >= o.start && p.start <= o.end) ||
     (p.end >= o.start && p.end <= o.end) ||

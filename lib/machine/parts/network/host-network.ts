@@ -3,7 +3,7 @@ import type { Diagnostic } from '../../../core/errors/diagnostic';
 import { problem } from '../../../core/errors/diagnostic';
 import { show } from '../../../core/errors/format';
 import { HOST_NAME_PATTERN, LABEL_PATTERN } from '../../../core/schema/patterns';
-import { checkedProps } from '../../../core/schema/props';
+import { checkProps } from '../../../core/schema/props';
 import { flag, integer, list, object, optional, required, text } from '../../../core/schema/schema';
 import { IP_FORM, IPV6_FORM, isIpv6Neighbour, isSameHost } from '../../../core/values/host';
 import { Cidr, Ipv4, IPV4_FORM } from '../../../core/values/ip';
@@ -59,7 +59,7 @@ export class HostNetwork implements IMachinePart, IVlanParent {
    * @throws KV12xx for invalid props, KV5731 to KV5733 for networks that cannot work.
    */
   public constructor(props: HostNetworkProps) {
-    const given = checkedProps('', PROPS, props, validateNetwork);
+    const given = checkProps('', PROPS, props, validateNetwork);
     this.name = given.name ?? 'network';
     const { device, mac, interfaceName = device?.name, acceptRa = true } = given;
     this._interface = { mac, interfaceName };
@@ -109,7 +109,7 @@ function validateNetwork(props: HostNetworkProps): readonly Diagnostic[] {
       problem(PARTS.badGateway, 'gateway', message, { given: gateway, fix: 'give `addresses`, or leave it to DHCP' }),
     );
   }
-  const parsed = ipv4.map(({ address, at }) => addressOf(address, at, problems));
+  const parsed = ipv4.map(({ address, at }) => parseAddress(address, at, problems));
   if (gateway === undefined || addresses === undefined) return problems;
   const own = parsed.some((network, i) => network !== undefined && addresses[i]?.startsWith(`${gateway}/`) === true);
   const reaches = parsed.some((network) => network?.contains(Ipv4.parse(gateway)) === true);
@@ -140,7 +140,7 @@ function validateIpv6({ addresses = [], ipv6Gateway, routes = [] }: HostNetworkP
 
 const SMALLEST_WITH_ENDS = 4;
 
-function addressOf(address: string, at: string, problems: Diagnostic[]): Cidr | undefined {
+function parseAddress(address: string, at: string, problems: Diagnostic[]): Cidr | undefined {
   const network = Cidr.lenient(address);
   const host = address.slice(0, address.indexOf('/'));
   if (network === undefined || !Ipv4.isValid(host)) {

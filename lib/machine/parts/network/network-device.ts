@@ -3,20 +3,9 @@ import type { Diagnostic } from '../../../core/errors/diagnostic';
 import { problem } from '../../../core/errors/diagnostic';
 import { show } from '../../../core/errors/format';
 import { hasMark } from '../../../core/mark';
-import { checkedProps } from '../../../core/schema/props';
+import { checkProps } from '../../../core/schema/props';
 import type { Schema } from '../../../core/schema/schema';
-import {
-  either,
-  flag,
-  instance,
-  integer,
-  list,
-  object,
-  oneOf,
-  optional,
-  required,
-  text,
-} from '../../../core/schema/schema';
+import { either, flag, instance, integer, list, object, oneOf, optional, required, text } from '../../../core/schema/schema';
 import { INTERFACE_PATTERN, MAC_PATTERN } from '../../entries/patterns';
 import type { InterfaceMatch, IVlanParent } from './interface-match';
 
@@ -124,7 +113,7 @@ export class NetworkDevice {
    * @throws KV12xx for invalid props.
    */
   public static bridge(props: BridgeProps): NetworkDevice {
-    const { name, ports, stp = false } = checkedProps('', BRIDGE, props, validatePort);
+    const { name, ports, stp = false } = checkProps('', BRIDGE, props, validatePort);
     return new NetworkDevice(name, ports, { kind: 'bridge', stp });
   }
 
@@ -134,7 +123,7 @@ export class NetworkDevice {
    * @throws KV12xx for invalid props.
    */
   public static bond(props: BondProps): NetworkDevice {
-    const { name, ports, mode = 'active-backup' } = checkedProps('', BOND, props, validatePort);
+    const { name, ports, mode = 'active-backup' } = checkProps('', BOND, props, validatePort);
     return new NetworkDevice(name, ports, { kind: 'bond', mode });
   }
 
@@ -144,7 +133,7 @@ export class NetworkDevice {
    * @throws KV12xx for invalid props.
    */
   public static vlan(props: VlanProps): NetworkDevice {
-    const { id, parent, name = `vlan${id}` } = checkedProps('', VLAN, props);
+    const { id, parent, name = `vlan${id}` } = checkProps('', VLAN, props);
     return new NetworkDevice(name, [parent], { kind: 'vlan', id });
   }
 

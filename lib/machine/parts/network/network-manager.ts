@@ -1,5 +1,5 @@
 import type { IniSection } from '../ini';
-import { iniText } from '../ini';
+import { renderIni } from '../ini';
 import type { InterfaceMatch } from './interface-match';
 import type { InterfaceNetwork, NetworkFile } from './interface-network';
 import { isIpv6 } from './interface-network';
@@ -16,15 +16,15 @@ interface Controller {
 /** The NetworkManager keyfiles for a network and its underlying devices. */
 export function keyfiles(network: InterfaceNetwork): readonly NetworkFile[] {
   const { device, name } = network;
-  if (device === undefined) return [keyfile(name, ethernet(name, network, network.mtu), addressing(network))];
-  return [keyfile(name, deviceSections(name, device, network.mtu), addressing(network)), ...belowDevice(device)];
+  if (device === undefined) return [keyfile(name, ethernet(name, network, network.mtu), addressSections(network))];
+  return [keyfile(name, deviceSections(name, device, network.mtu), addressSections(network)), ...belowDevice(device)];
 }
 
 function keyfile(id: string, ...sections: readonly (readonly IniSection[])[]): NetworkFile {
-  return { path: `${FOLDER}/${id}.nmconnection`, contents: iniText(sections.flat()) };
+  return { path: `${FOLDER}/${id}.nmconnection`, contents: renderIni(sections.flat()) };
 }
 
-function addressing(network: InterfaceNetwork): readonly IniSection[] {
+function addressSections(network: InterfaceNetwork): readonly IniSection[] {
   const { addresses = [], dhcp, acceptRa, gateway, ipv6Gateway, routes = [], dns = [], searchDomains = [] } = network;
   const section = (name: 'ipv4' | 'ipv6', method: string, gateway: string | undefined, search: boolean): IniSection => {
     const ofFamily = (text: string): boolean => isIpv6(text) === (name === 'ipv6');

@@ -1,5 +1,5 @@
 import type { IniLine } from '../ini';
-import { iniText } from '../ini';
+import { renderIni } from '../ini';
 import type { InterfaceMatch } from './interface-match';
 import type { InterfaceNetwork, NetworkFile } from './interface-network';
 import type { NetworkPort } from './network-device';
@@ -17,7 +17,7 @@ export function networkdFiles(network: InterfaceNetwork): readonly NetworkFile[]
 function networkText(network: InterfaceNetwork): string {
   const { device, addresses = [], dhcp, acceptRa, gateway, ipv6Gateway, routes = [] } = network;
   const { dns = [], searchDomains = [], mtu } = network;
-  return iniText([
+  return renderIni([
     { name: 'Match', lines: matchLines(device === undefined ? network : matchOf(device)) },
     { name: 'Link', lines: [{ key: 'MTUBytes', value: mtu }] },
     {
@@ -75,7 +75,7 @@ function deviceFiles(device: NetworkDevice): readonly NetworkFile[] {
     ],
   };
   return [
-    { path: `${FOLDER}/10-${name}.netdev`, contents: iniText([netdev, settings[kind.kind]]) },
+    { path: `${FOLDER}/10-${name}.netdev`, contents: renderIni([netdev, settings[kind.kind]]) },
     ...ports.flatMap((port) => {
       if (typeof port !== 'string' && !NetworkDevice.isNetworkDevice(port)) return [vlanFile(`20-${port.name}`, name)];
       const below = typeof port === 'string' ? [] : deviceFiles(port);
@@ -89,7 +89,7 @@ function portFile(port: NetworkPort, { name, _kind: { kind } }: NetworkDevice): 
   // A bond assigns its own MAC address to its ports.
   const match = matchLines(matchOf(port), kind === 'bond' ? 'PermanentMACAddress' : 'MACAddress');
   const lines = [{ key: kind === 'bond' ? 'Bond' : 'Bridge', value: name }];
-  const contents = iniText([
+  const contents = renderIni([
     { name: 'Match', lines: match },
     { name: 'Network', lines },
   ]);
@@ -99,7 +99,7 @@ function portFile(port: NetworkPort, { name, _kind: { kind } }: NetworkDevice): 
 /** An interface without addresses, which several VLANs may share. */
 function carrierFiles(port: NetworkPort, vlan: string): readonly NetworkFile[] {
   const file = `15-${idOf(port)}`;
-  const contents = iniText([
+  const contents = renderIni([
     { name: 'Match', lines: matchLines(matchOf(port)) },
     { name: 'Network', lines: [{ key: 'LinkLocalAddressing', value: 'no' }] },
   ]);

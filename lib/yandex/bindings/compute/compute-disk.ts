@@ -3,7 +3,7 @@ import type { Construct } from 'constructs';
 
 import { atMostOneOf, integer, object, oneOf, optional, required, text } from '../../../core/schema/schema';
 import type { OwnProperties } from '../../../terraform/check-config';
-import { resourceTable } from '../../../terraform/check-config';
+import { defineResource } from '../../../terraform/check-config';
 import { FLAG } from '../../../terraform/fields';
 import type { YandexDisk } from '../../facts/disks';
 import { YANDEX_DISKS } from '../../facts/disks';
@@ -125,7 +125,7 @@ const GENERATION = object<ComputeDiskHardwareGeneration>(
 );
 
 /** The schema of a disk. */
-export const COMPUTE_DISK = resourceTable(
+export const COMPUTE_DISK = defineResource(
   'yandex_compute_disk',
   object<OwnProperties<ComputeDiskConfig>>(
     {

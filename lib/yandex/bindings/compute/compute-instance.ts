@@ -3,7 +3,7 @@ import type { Construct } from 'constructs';
 
 import { map, object, oneOf, optional, required, text } from '../../../core/schema/schema';
 import type { OwnProperties } from '../../../terraform/check-config';
-import { resourceTable } from '../../../terraform/check-config';
+import { defineResource } from '../../../terraform/check-config';
 import { blocks, DURATION, FLAG } from '../../../terraform/fields';
 import type { YandexPlatform } from '../../facts/platforms';
 import { YANDEX_PLATFORMS } from '../../facts/platforms';
@@ -12,21 +12,11 @@ import { YandexResource } from '../resource';
 import type { CommonConfig } from '../terms';
 import { commonFields, COMPUTE_NAME, HOST_NAME, ID, LABELS, ZONE } from '../terms';
 import { reportRecreation } from './allow-recreate';
-import type {
-  ComputeInstanceBootDisk,
-  ComputeInstanceFilesystem,
-  ComputeInstanceLocalDisk,
-  ComputeInstanceSecondaryDisk,
-} from './compute-instance-disks';
+import type { ComputeInstanceBootDisk, ComputeInstanceFilesystem, ComputeInstanceLocalDisk, ComputeInstanceSecondaryDisk } from './compute-instance-disks';
 import { BOOT_DISK, FILESYSTEM, LOCAL_DISK, SECONDARY_DISK } from './compute-instance-disks';
 import type { ComputeInstanceNetworkInterface, ComputeInstanceNetworkInterfaceList } from './compute-instance-network';
 import { NETWORK_INTERFACE } from './compute-instance-network';
-import type {
-  ComputeInstanceMetadataOptions,
-  ComputeInstancePlacementPolicy,
-  ComputeInstanceResources,
-  ComputeInstanceSchedulingPolicy,
-} from './compute-instance-parts';
+import type { ComputeInstanceMetadataOptions, ComputeInstancePlacementPolicy, ComputeInstanceResources, ComputeInstanceSchedulingPolicy } from './compute-instance-parts';
 import { METADATA_OPTIONS, PLACEMENT_POLICY, RESOURCES, SCHEDULING_POLICY } from './compute-instance-parts';
 import { validateInstance } from './compute-instance-rules';
 
@@ -147,7 +137,7 @@ export interface ComputeInstanceConfig extends CommonConfig {
 const STOPS = { change: 'stops' } as const;
 const REPLACES = { change: 'replaces' } as const;
 /** The schema of a machine. */
-export const COMPUTE_INSTANCE = resourceTable(
+export const COMPUTE_INSTANCE = defineResource(
   'yandex_compute_instance',
   object<OwnProperties<ComputeInstanceConfig>>({
     resources: required(RESOURCES, STOPS),

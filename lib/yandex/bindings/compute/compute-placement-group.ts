@@ -3,7 +3,7 @@ import type { Construct } from 'constructs';
 import type { AnySchema, Schema } from '../../../core/schema/schema';
 import { atMostOneOf, integer, object, optional } from '../../../core/schema/schema';
 import type { OwnProperties } from '../../../terraform/check-config';
-import { resourceTable } from '../../../terraform/check-config';
+import { defineResource } from '../../../terraform/check-config';
 import { YandexResource } from '../resource';
 import type { CommonConfig } from '../terms';
 import { commonFields, COMPUTE_NAME, LABELS } from '../terms';
@@ -29,7 +29,7 @@ const TRUE: AnySchema = { type: 'opaque', allowed: 'true, or partitions', fits: 
 const SPREAD: Schema<true> = TRUE;
 
 /** The schema of a placement group. */
-export const COMPUTE_PLACEMENT_GROUP = resourceTable(
+export const COMPUTE_PLACEMENT_GROUP = defineResource(
   'yandex_compute_placement_group',
   object<OwnProperties<ComputePlacementGroupConfig>>(
     {

@@ -2,7 +2,7 @@ import type { Construct } from 'constructs';
 
 import { atMostOneOf, integer, list, map, object, optional, text } from '../../../core/schema/schema';
 import type { OwnProperties } from '../../../terraform/check-config';
-import { resourceTable } from '../../../terraform/check-config';
+import { defineResource } from '../../../terraform/check-config';
 import { DURATION } from '../../../terraform/fields';
 import { YandexResource } from '../resource';
 import type { CommonConfig } from '../terms';
@@ -75,7 +75,7 @@ export interface ComputeSnapshotScheduleConfig extends CommonConfig {
 }
 
 /** The schema of a snapshot schedule. */
-export const COMPUTE_SNAPSHOT_SCHEDULE = resourceTable(
+export const COMPUTE_SNAPSHOT_SCHEDULE = defineResource(
   'yandex_compute_snapshot_schedule',
   object<OwnProperties<ComputeSnapshotScheduleConfig>>(
     {

@@ -3,7 +3,7 @@ import type { Construct } from 'constructs';
 
 import { exactlyOneOf, object, optional } from '../../../core/schema/schema';
 import type { OwnProperties } from '../../../terraform/check-config';
-import { resourceTable } from '../../../terraform/check-config';
+import { defineResource } from '../../../terraform/check-config';
 import { YandexDataSource } from '../resource';
 import { ID } from '../terms';
 
@@ -36,7 +36,7 @@ export interface DataYandexComputeImageConfig extends TerraformMetaArguments {
 }
 
 /** The schema of the image data source. */
-export const DATA_COMPUTE_IMAGE = resourceTable(
+export const DATA_COMPUTE_IMAGE = defineResource(
   'yandex_compute_image',
   object<OwnProperties<DataYandexComputeImageConfig>>(
     {

@@ -2,7 +2,7 @@ import type { Construct } from 'constructs';
 
 import { exactlyOneOf, object, optional } from '../../../core/schema/schema';
 import type { OwnProperties } from '../../../terraform/check-config';
-import { resourceTable } from '../../../terraform/check-config';
+import { defineResource } from '../../../terraform/check-config';
 import { YandexDataSource } from '../resource';
 import type { ExistingConfig } from '../terms';
 import { EXISTING_FIELDS, ID } from '../terms';
@@ -18,7 +18,7 @@ export interface DataYandexVpcNetworkConfig extends ExistingConfig {
 }
 
 /** The schema of the network data source. */
-export const DATA_VPC_NETWORK = resourceTable(
+export const DATA_VPC_NETWORK = defineResource(
   'yandex_vpc_network',
   object<OwnProperties<DataYandexVpcNetworkConfig>>(
     {

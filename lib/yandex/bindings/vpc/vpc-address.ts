@@ -3,7 +3,7 @@ import type { Construct } from 'constructs';
 
 import { integer, object, oneOf, optional, required, text } from '../../../core/schema/schema';
 import type { OwnProperties } from '../../../terraform/check-config';
-import { resourceTable } from '../../../terraform/check-config';
+import { defineResource } from '../../../terraform/check-config';
 import { blocks, FLAG } from '../../../terraform/fields';
 import type { YandexZone } from '../../facts/zones';
 import { YandexResource } from '../resource';
@@ -83,7 +83,7 @@ export interface VpcAddressExternalIpv4AddressOutputReference {
 const REPLACES = { change: 'replaces' } as const;
 
 /** The schema of an address. */
-export const VPC_ADDRESS = resourceTable(
+export const VPC_ADDRESS = defineResource(
   'yandex_vpc_address',
   object<OwnProperties<VpcAddressConfig>>({
     externalIpv4Address: optional(

@@ -2,7 +2,7 @@ import type { Construct } from 'constructs';
 
 import { object, optional } from '../../../core/schema/schema';
 import type { OwnProperties } from '../../../terraform/check-config';
-import { resourceTable } from '../../../terraform/check-config';
+import { defineResource } from '../../../terraform/check-config';
 import { YandexResource } from '../resource';
 import type { CommonConfig } from '../terms';
 import { commonFields, LABELS, PLAIN_NAME } from '../terms';
@@ -23,7 +23,7 @@ export interface VpcGatewayConfig extends CommonConfig {
 const REPLACES = { change: 'replaces' } as const;
 
 /** The schema of a gateway. */
-export const VPC_GATEWAY = resourceTable(
+export const VPC_GATEWAY = defineResource(
   'yandex_vpc_gateway',
   object<OwnProperties<VpcGatewayConfig>>({
     sharedEgressGateway: optional(object<VpcGatewaySharedEgressGateway>({}), REPLACES),

@@ -2,7 +2,7 @@ import type { Construct } from 'constructs';
 
 import { object } from '../../../core/schema/schema';
 import type { OwnProperties } from '../../../terraform/check-config';
-import { resourceTable } from '../../../terraform/check-config';
+import { defineResource } from '../../../terraform/check-config';
 import { YandexResource } from '../resource';
 import type { CommonConfig } from '../terms';
 import { commonFields, PLAIN_LABELS, VPC_NAME } from '../terms';
@@ -11,7 +11,7 @@ import { commonFields, PLAIN_LABELS, VPC_NAME } from '../terms';
 export type VpcNetworkConfig = CommonConfig;
 
 /** The schema of a network. */
-export const VPC_NETWORK = resourceTable(
+export const VPC_NETWORK = defineResource(
   'yandex_vpc_network',
   object<OwnProperties<VpcNetworkConfig>>({
     ...commonFields(VPC_NAME, PLAIN_LABELS),

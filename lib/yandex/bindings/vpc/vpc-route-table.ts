@@ -7,7 +7,7 @@ import { exactlyOneOf, object, optional, required, text } from '../../../core/sc
 import { isPlain } from '../../../core/schema/type-guards';
 import { IPV4_FORM, NETWORK_FORM } from '../../../core/values/ip';
 import type { Judged, OwnProperties } from '../../../terraform/check-config';
-import { resourceTable } from '../../../terraform/check-config';
+import { defineResource } from '../../../terraform/check-config';
 import { blocks } from '../../../terraform/fields';
 import { RESOURCE } from '../../codes';
 import { YandexResource } from '../resource';
@@ -51,7 +51,7 @@ export interface VpcRouteTableConfig extends CommonConfig {
 const REPLACES = { change: 'replaces' } as const;
 
 /** The schema of a route table. */
-export const VPC_ROUTE_TABLE = resourceTable(
+export const VPC_ROUTE_TABLE = defineResource(
   'yandex_vpc_route_table',
   object<OwnProperties<VpcRouteTableConfig>>({
     networkId: required(ID, REPLACES),

@@ -3,14 +3,14 @@ import type { Construct } from 'constructs';
 
 import { object, oneOf, optional, required } from '../../../core/schema/schema';
 import type { OwnProperties } from '../../../terraform/check-config';
-import { resourceTable } from '../../../terraform/check-config';
+import { defineResource } from '../../../terraform/check-config';
 import type { Timeouts } from '../../../terraform/fields';
 import { TIMEOUTS_FIELD } from '../../../terraform/fields';
 import { YandexResource } from '../resource';
 import { ID } from '../terms';
 import { checkNetworkCount } from './security-group-limits';
 import type { SecurityRuleProtocol, VpcSecurityRule } from './vpc-security-rule';
-import { validatePort, PROTOCOL, RULE_CHOICES, RULE_FIELDS } from './vpc-security-rule';
+import { PROTOCOL, RULE_CHOICES, RULE_FIELDS, validatePort } from './vpc-security-rule';
 
 /** The config of a rule as a separate resource, so that a plan shows each changed rule separately. */
 export interface VpcSecurityGroupRuleConfig extends TerraformMetaArguments, VpcSecurityRule {
@@ -35,7 +35,7 @@ export interface VpcSecurityGroupRuleConfig extends TerraformMetaArguments, VpcS
 const REPLACES = { change: 'replaces' } as const;
 
 /** The schema of a rule. */
-export const VPC_SECURITY_GROUP_RULE = resourceTable(
+export const VPC_SECURITY_GROUP_RULE = defineResource(
   'yandex_vpc_security_group_rule',
   object<OwnProperties<VpcSecurityGroupRuleConfig>>(
     {

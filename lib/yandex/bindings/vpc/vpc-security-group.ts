@@ -5,14 +5,14 @@ import type { Diagnostic } from '../../../core/errors/diagnostic';
 import { object, optional, required } from '../../../core/schema/schema';
 import { isPlain } from '../../../core/schema/type-guards';
 import type { OwnProperties } from '../../../terraform/check-config';
-import { resourceTable } from '../../../terraform/check-config';
+import { defineResource } from '../../../terraform/check-config';
 import { blocks } from '../../../terraform/fields';
 import { YandexResource } from '../resource';
 import type { CommonConfig } from '../terms';
 import { commonFields, ID, LABELS, VPC_NAME } from '../terms';
 import { checkNetworkCount, checkRuleCount } from './security-group-limits';
 import type { SecurityRuleProtocol, VpcSecurityRule } from './vpc-security-rule';
-import { validatePort, PROTOCOL, RULE_CHOICES, RULE_FIELDS } from './vpc-security-rule';
+import { PROTOCOL, RULE_CHOICES, RULE_FIELDS, validatePort } from './vpc-security-rule';
 
 /** A rule in the config of its group. */
 export interface VpcSecurityGroupIngress extends VpcSecurityRule {
@@ -41,7 +41,7 @@ export interface VpcSecurityGroupConfig extends CommonConfig {
 const RULES = blocks(object<VpcSecurityGroupIngress>({ ...RULE_FIELDS, protocol: required(PROTOCOL) }, RULE_CHOICES));
 
 /** The schema of a security group. */
-export const VPC_SECURITY_GROUP = resourceTable(
+export const VPC_SECURITY_GROUP = defineResource(
   'yandex_vpc_security_group',
   object<OwnProperties<VpcSecurityGroupConfig>>({
     networkId: required(ID, { change: 'replaces' }),

@@ -5,7 +5,7 @@ import { problem } from '../../../core/errors/diagnostic';
 import { list, object, optional, required, text } from '../../../core/schema/schema';
 import { Cidr, IPV4_FORM, NETWORK_FORM } from '../../../core/values/ip';
 import type { Judged, OwnProperties } from '../../../terraform/check-config';
-import { resourceTable } from '../../../terraform/check-config';
+import { defineResource } from '../../../terraform/check-config';
 import { RESOURCE } from '../../codes';
 import type { YandexZone } from '../../facts/zones';
 import { YandexResource } from '../resource';
@@ -64,7 +64,7 @@ const ADDRESSES = list(text(IPV4_FORM));
 const REPLACES = { change: 'replaces' } as const;
 
 /** The schema of a subnet. */
-export const VPC_SUBNET = resourceTable(
+export const VPC_SUBNET = defineResource(
   'yandex_vpc_subnet',
   object<OwnProperties<VpcSubnetConfig>>({
     networkId: required(ID, REPLACES),
