@@ -33,7 +33,15 @@ export function commandPage(): Readonly<Record<string, string>> {
 }
 
 function commandLines(name: string, command: Command): readonly string[] {
-  return ['```sh', formatUsage(name, command.words), '```', '', formatDescription(command), '', ...options(command.options)];
+  return [
+    '```sh',
+    formatUsage(name, command.words),
+    '```',
+    '',
+    formatDescription(command),
+    '',
+    ...options(command.options),
+  ];
 }
 
 function options(all: Command['options']): readonly string[] {

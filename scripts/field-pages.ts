@@ -1,7 +1,16 @@
 // The pages of docs/fields/: every field of a kind or of a module's settings, from the tables that check it and the
 // comments of its interface.
 import { describeEffect as wordsOf } from '../lib/changes/change-report';
-import type { AnyField, AnySchema, Availability, FieldChange, FieldChoice, ListSchema, NumberSchema, StringSchema } from '../lib/core/schema/schema';
+import type {
+  AnyField,
+  AnySchema,
+  Availability,
+  FieldChange,
+  FieldChoice,
+  ListSchema,
+  NumberSchema,
+  StringSchema,
+} from '../lib/core/schema/schema';
 import { OBJECT_EFFECTS } from '../lib/deckhouse/changes/object-effects';
 import type { FieldDoc, ResourceDoc } from './field-docs';
 import { kinds, resources, tables } from './field-docs';

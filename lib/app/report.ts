@@ -82,6 +82,7 @@ function acknowledgementOf(finding: AcknowledgedFinding): object {
 }
 
 function byPlace(a: PendingFile, b: PendingFile): number {
-  const [x, y] = [`${a.folder}/${a.path}`, `${b.folder}/${b.path}`];
+  const x = `${a.folder}/${a.path}`;
+  const y = `${b.folder}/${b.path}`;
   return x < y ? -1 : x > y ? 1 : 0;
 }

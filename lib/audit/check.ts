@@ -92,7 +92,10 @@ function validateKind(
   return problems;
 }
 
-function findField(root: MapNode, name: string): { readonly given: string; readonly entry?: MapNode['entries'][number] } {
+function findField(
+  root: MapNode,
+  name: string,
+): { readonly given: string; readonly entry?: MapNode['entries'][number] } {
   const fold = (s: string): string => s.toUpperCase().toLowerCase();
   const entries = root.entries.filter(({ key }) => fold(key) === fold(name));
   const order = (key: string): string => key;

@@ -4,7 +4,14 @@ import { SystemdDropIn } from '../systemd/unit';
 import type { BalancerHost } from './balancer-hosts';
 import { bareAddress } from './balancer-hosts';
 import source from './install.sh';
-import { afterFirstChecks, CHECKED_AFTER, HAPROXY_FILE, haproxyService, KEEPALIVED_FILE, keepalivedService } from './service-units';
+import {
+  afterFirstChecks,
+  CHECKED_AFTER,
+  HAPROXY_FILE,
+  haproxyService,
+  KEEPALIVED_FILE,
+  keepalivedService,
+} from './service-units';
 
 /** Props of `installScript`. */
 export interface InstallScriptProps {

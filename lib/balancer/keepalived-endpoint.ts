@@ -143,7 +143,10 @@ export class KeepalivedEndpoint implements IApiEndpoint {
   public _bind(context: ClusterContext, plan: HostPlan, fallback: BalancerPrograms | undefined): EndpointPlan {
     const { name, port, virtualIp, on, programs = fallback, subnet } = this.props;
     const servers = apiServersOf(context, plan, 'the list of servers of haproxy');
-    const balancer = withClusterPath(context, () => new ApiServerBalancer({ servers, port, ...givenOptions(this.props) }));
+    const balancer = withClusterPath(
+      context,
+      () => new ApiServerBalancer({ servers, port, ...givenOptions(this.props) }),
+    );
     const address = this.virtualAddress(context, servers);
     claimRouterId(context.chart, address.virtualRouterId, virtualIp, on === 'masters' ? subnet : on.subnet);
     this.warn(context, address);
@@ -284,11 +287,20 @@ function validateEndpoint(props: KeepalivedEndpointProps): readonly Diagnostic[]
   }
   if (on === 'masters' && port === API_SERVER_PORT) {
     const more = { given: String(port) };
-    problems.push(problem(BALANCER.portTaken, 'port', 'the port is already used by the API server on each master', more));
+    problems.push(
+      problem(BALANCER.portTaken, 'port', 'the port is already used by the API server on each master', more),
+    );
   }
   if (on !== 'masters' && props.interface !== undefined) {
     const more = { fix: 'set the interface in each of the BalancerHosts' };
-    problems.push(problem(KEEPALIVED.noInterface, 'interface', 'interface applies only if the load balancer runs on the masters', more));
+    problems.push(
+      problem(
+        KEEPALIVED.noInterface,
+        'interface',
+        'interface applies only if the load balancer runs on the masters',
+        more,
+      ),
+    );
   }
   return problems;
 }

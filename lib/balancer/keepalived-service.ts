@@ -8,7 +8,13 @@ import { Keepalived } from './keepalived/keepalived';
 import { addProgramUnit, validateImage } from './program-unit';
 import type { BalancerPrograms } from './programs';
 import { PROGRAMS } from './programs';
-import { afterFirstChecks, CHECKED_AFTER, CHECKED_AFTER_IN_CONTAINER, KEEPALIVED_FILE, keepalivedService } from './service-units';
+import {
+  afterFirstChecks,
+  CHECKED_AFTER,
+  CHECKED_AFTER_IN_CONTAINER,
+  KEEPALIVED_FILE,
+  keepalivedService,
+} from './service-units';
 
 /** Props of `KeepalivedService`. */
 export interface KeepalivedServiceProps {

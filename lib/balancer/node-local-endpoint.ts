@@ -94,7 +94,9 @@ function validateEndpoint(props: NodeLocalEndpointProps): readonly Diagnostic[] 
   const problems = [...validateName(props)];
   if (port === API_SERVER_PORT) {
     const more = { given: String(port) };
-    problems.push(problem(BALANCER.portTaken, 'port', 'the port is already used by the API server on each master', more));
+    problems.push(
+      problem(BALANCER.portTaken, 'port', 'the port is already used by the API server on each master', more),
+    );
   }
   const people = open?._props();
   for (const [key, own, other] of [

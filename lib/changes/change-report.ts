@@ -46,7 +46,9 @@ export function formatChanges(clusters: readonly ChangedCluster[]): string {
 
 /** Formats one line per change, in columns. */
 export function formatRows(changes: readonly Change[]): readonly string[] {
-  return alignColumns(changes.map((change) => [`${markOf(change)} ${whatOf(change)}`, valuesOf(change), describeEffect(change)]));
+  return alignColumns(
+    changes.map((change) => [`${markOf(change)} ${whatOf(change)}`, valuesOf(change), describeEffect(change)]),
+  );
 }
 
 /** Formats the changes for a merge request. */
@@ -75,7 +77,8 @@ export function summaryOf(clusters: readonly ChangedCluster[]): string {
   const count = (effect: ChangeEffect): number => changes.filter((change) => change.effect === effect).length;
   const runbooks = clusters.flatMap((cluster) => runbooksIn(cluster.changes)).length;
   const refused = count('refused');
-  const [unknown, notCompared] = [count('unknown'), count('not compared')];
+  const unknown = count('unknown');
+  const notCompared = count('not compared');
   const ordinary = changes.length - refused - count('needs a runbook') - count('held back') - unknown - notCompared;
   const parts = [
     ...(refused === 0 ? [] : [`${refused} refused`]),
@@ -130,7 +133,8 @@ function entriesThatDiffer(before: unknown, after: unknown): string | undefined 
   if (!Array.isArray(from) || !Array.isArray(to)) return undefined;
   const without = (list: readonly unknown[], other: readonly unknown[]): readonly unknown[] =>
     list.filter((entry) => !other.some((one) => isSame(one, entry)));
-  const [gone, come] = [without(from, to), without(to, from)];
+  const gone = without(from, to);
+  const come = without(to, from);
   // Entries are not truncated, because two of them may differ only at the end.
   const parts = [...gone.map((entry) => `- ${inFull(entry)}`), ...come.map((entry) => `+ ${inFull(entry)}`)];
   return parts.length === 0 ? undefined : parts.join(' ');
@@ -155,7 +159,8 @@ const CONTEXT = 10;
 
 /** Formats two values. Long values with a common prefix are shown from where they differ. */
 function fromTo(before: unknown, after: unknown): string {
-  const [from, to] = [formatValue(before), formatValue(after)];
+  const from = formatValue(before);
+  const to = formatValue(after);
   let same = 0;
   while (same < from.length && from[same] === to[same]) same += 1;
   const isHidden = from !== to && truncate(from) === truncate(to);

@@ -108,7 +108,8 @@ function runCommand(args: readonly string[], out: TextSink, err: TextSink): Code
     const [name] = commands[0]!;
     return runNamed(name, args.slice(name.split(' ').length), out, err);
   }
-  if (args[1] === undefined) throw new UsageError(`${first} requires a subcommand: ${secondWords(commands).join(' or ')}`);
+  if (args[1] === undefined)
+    throw new UsageError(`${first} requires a subcommand: ${secondWords(commands).join(' or ')}`);
   out.write(helpOf(commands));
   return EXIT.ok;
 }

@@ -12,7 +12,10 @@ export function start(): void {
   const failed = (e: unknown): void => {
     const { signal } = e as { readonly signal?: NodeJS.Signals };
     // Re-raises the signal, so that the sender sees that it terminated the command.
-    if (signal !== undefined) return void process.kill(process.pid, signal);
+    if (signal !== undefined) {
+      process.kill(process.pid, signal);
+      return;
+    }
     if ((e as NodeJS.ErrnoException).code === 'EPIPE') return;
     process.exitCode = FAILURE;
     printToStderr(`kvorum: the output cannot be written: ${reasonOf(e)}\n`);

@@ -73,7 +73,11 @@ export function bindStrategies(
   const inOrder = [hosts.steps, toMachines, endpoint?.steps, distribution.steps];
   const { distribution: platform } = choice;
   return {
-    ...{ hosts, endpoint, distribution, machines, steps: orderSteps(context, hosts, inOrder) },
+    hosts,
+    endpoint,
+    distribution,
+    machines,
+    steps: orderSteps(context, hosts, inOrder),
     runbooks: () => platform.operations?.(context, input) ?? [],
     changePlans: () => platform.changePlans?.(context, input) ?? [],
     describe: () =>

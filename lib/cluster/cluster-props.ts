@@ -14,7 +14,11 @@ import { instance, map, object, optional, text } from '../core/schema/schema';
 import { isPlain, passes } from '../core/schema/type-guards';
 import { EtcdConnection } from '../etcd/connection';
 import type { EtcdBackupOptions, EtcdOptions } from '../roles/cluster-options';
-import type { IApiEndpoint as FormerEndpoint, IDistribution as FormerDistribution, IInfrastructure as FormerInfrastructure } from '../roles/former-roles';
+import type {
+  IApiEndpoint as FormerEndpoint,
+  IDistribution as FormerDistribution,
+  IInfrastructure as FormerInfrastructure,
+} from '../roles/former-roles';
 import type { IApiEndpoint, IDistribution, IInfrastructure } from '../roles/roles';
 import type { SchedulerExtender } from '../roles/scheduler-extender';
 import { TOPOLOGY } from '../topology/codes';

@@ -18,7 +18,13 @@ const clustersOf = onceFor((root: IConstruct) => {
   Findings.of(root).addCheck(() => [
     ...findSharedValues(clusters, CLUSTER.sharedAddress, 'address', addressOf, () => true),
     // A machine that is in two clusters has already been reported by its address.
-    ...findSharedValues(clusters, CLUSTER.sharedName, 'name', nameOf, (one, other) => addressOf(one) !== addressOf(other)),
+    ...findSharedValues(
+      clusters,
+      CLUSTER.sharedName,
+      'name',
+      nameOf,
+      (one, other) => addressOf(one) !== addressOf(other),
+    ),
   ]);
   return clusters;
 });

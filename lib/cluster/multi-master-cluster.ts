@@ -105,7 +105,9 @@ export class MultiMasterCluster extends Chart {
       watchPlainApp(this);
       this.context.deployed = deployedCluster(this, given.moved ?? {});
       const choice = { distribution, infrastructure, endpoint, audit, etcd, scheduler };
-      const cluster = withSecretTracking(secrets, () => bindStrategies(this.context, choice, given.firstMaster, errors));
+      const cluster = withSecretTracking(secrets, () =>
+        bindStrategies(this.context, choice, given.firstMaster, errors),
+      );
       this.hosts = this.hostsOf(cluster.hosts);
       this.endpoint = cluster.endpoint;
       this.steps = cluster.steps;

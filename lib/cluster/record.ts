@@ -28,7 +28,8 @@ export function recordOf({ context, platform, hosts, machines, moved, describe }
   const { version, kubernetes } = descriptions.find((one) => one.version !== undefined) ?? {};
   const held = mergeHeldValues(descriptions);
   const fields = Object.assign({}, ...descriptions.map((one) => one.fields)) as ClusterRecord['fields'];
-  const [objects, stacks] = [recordedObjects(context, held), recordedStacks(context)];
+  const objects = recordedObjects(context, held);
+  const stacks = recordedStacks(context);
   return {
     library: LIBRARY_VERSION,
     tracked: {

@@ -20,7 +20,13 @@ import { OFF_CLUSTER_COPY } from '../etcd/backup/off-cluster';
 import { RcloneRemote } from '../etcd/backup/rclone-remote';
 import { ETCD } from '../etcd/codes';
 import { validateImage } from '../etcd/image';
-import { controlPlaneNode, createCronJob, TIME_ZONE_PATTERN, validateSchedule, validateTimeZone } from '../etcd/jobs/cron-job';
+import {
+  controlPlaneNode,
+  createCronJob,
+  TIME_ZONE_PATTERN,
+  validateSchedule,
+  validateTimeZone,
+} from '../etcd/jobs/cron-job';
 import type { ContainerSpec, VolumeMount } from '../etcd/jobs/pod';
 import { container, WORK } from '../etcd/jobs/pod';
 import { CRON_JOB_NAME_PATTERN, SIZE_PATTERN, SPAN_PATTERN } from '../etcd/patterns';

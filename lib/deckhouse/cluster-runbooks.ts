@@ -94,7 +94,8 @@ function releasePlans(
     kubernetes !== DeckhouseRelease.of(deployed).defaultKubernetesVersion;
   const plan = runbooks.upgradeDeckhouse({
     ...(isUpgraded ? { kubernetes } : {}),
-    ...{ to: release.version, oldestKubernetes },
+    to: release.version,
+    oldestKubernetes,
     ...(modules.some(isOnLts) ? { channel: 'LTS' as const } : {}),
   });
   // The comparison with the lock has already rejected these releases.
@@ -125,9 +126,11 @@ function staticPlans(
   input: DistributionInput,
   managed: readonly string[],
 ): readonly (Plan | Refusal)[] {
-  const [to, arbiter] = [mastersOf(input), arbiterOf(input)];
+  const to = mastersOf(input);
+  const arbiter = arbiterOf(input);
   if (to.length !== masters || hasArbiter !== (arbiter !== undefined)) return [];
-  const [before, after] = [membersOf(deployed.masters, deployed.arbiter), membersOf(to, arbiter)];
+  const before = membersOf(deployed.masters, deployed.arbiter);
+  const after = membersOf(to, arbiter);
   if (!hasOtherMasters(before, after) || movedMasters(before, after).length > 0) return [];
   const known = [...deployed.masters, ...(deployed.arbiter === undefined ? [] : [deployed.arbiter])];
   const coming = [...to, ...(arbiter === undefined ? [] : [arbiter])].filter(

@@ -80,7 +80,8 @@ const RELEASES: Readonly<Record<number, ReleaseFacts>> = {
 /** The release that switched from etcd 3.5 to 3.6. */
 const ETCD_3_6 = '1.71';
 const MINORS = Object.keys(RELEASES).map(Number);
-const [OLDEST, NEWEST] = [Math.min(...MINORS), Math.max(...MINORS)];
+const OLDEST = Math.min(...MINORS);
+const NEWEST = Math.max(...MINORS);
 const RELEASE = Symbol.for('kvorum/DeckhouseRelease');
 const RELEASE_OF = Symbol.for('kvorum/DeckhouseReleaseOf');
 const VERSION = /^v?1\.([1-9]\d{0,2})(\.\d+)?$/;

@@ -10,19 +10,27 @@ interface PatchProblem {
 // etcd issues 13766, 19557 and 20793; the announcement of 3.5.26.
 const FAULTS: readonly PatchProblem[] = [
   {
-    ...{ minor: 4, first: 0, last: 21 },
+    minor: 4,
+    first: 0,
+    last: 21,
     problem: 'known bugs can corrupt the data: Kubernetes recommends 3.4.22 or later',
   },
   {
-    ...{ minor: 5, first: 0, last: 2 },
+    minor: 5,
+    first: 0,
+    last: 2,
     problem: 'a member that is killed under load can lose a change, and hold other data than the others from then on',
   },
   {
-    ...{ minor: 5, first: 1, last: 19 },
+    minor: 5,
+    first: 1,
+    last: 19,
     problem: 'members that joined as learners are learners again after the upgrade to 3.6, which can fail then',
   },
   {
-    ...{ minor: 5, first: 0, last: 25 },
+    minor: 5,
+    first: 0,
+    last: 25,
     problem: 'members that were removed can come back with the upgrade to 3.6',
   },
 ];

@@ -37,8 +37,10 @@ export function readFiles(paths: readonly string[]): readonly InputFile[] {
       const identity = number === 0 ? name : `${stat.dev}:${number}`;
       if (seen.has(identity)) return;
       seen.add(identity);
-      if (!stat.isDirectory())
-        return void files.push({ name, isFound, content: readBytes(name, name, stat.isFile() ? stat.size : 0) });
+      if (!stat.isDirectory()) {
+        files.push({ name, isFound, content: readBytes(name, name, stat.isFile() ? stat.size : 0) });
+        return;
+      }
       for (const entry of readdirSync(name).sort()) {
         if (!entry.startsWith('.') && entry !== 'node_modules') visit(join(name, entry), true);
       }

@@ -71,9 +71,15 @@ export class Inventory {
     if (failure !== undefined)
       return this.report(file, 0, { start: 0, end: 0 }, EXISTING.unreadable, { message: failure });
     const format = formatOf(file);
-    if (format !== undefined) return void this.others.set(file, format);
+    if (format !== undefined) {
+      this.others.set(file, format);
+      return;
+    }
     const documents = readDocuments(file.text);
-    if (documents.some((document) => isTemplate(file, document))) return void this.others.set(file, 'template');
+    if (documents.some((document) => isTemplate(file, document))) {
+      this.others.set(file, 'template');
+      return;
+    }
     if (file.text.includes('\ufffd'))
       this.attempt(file, { start: 0, end: file.text.length }, () => decodeText(file.input.content));
     for (const document of documents) this.attempt(file, document, () => this.readDocument(file, document));
@@ -110,12 +116,18 @@ export class Inventory {
     if (node.type !== 'map' || !isPlain(value) || missing.length > 0) {
       // Files of other tools, such as Helm's Chart.yaml, also have an apiVersion.
       const hasBody = ['spec', 'data', 'stringData', 'rules', 'Kind'].some((key) => fieldAt(value, key) !== undefined);
-      if (missing.length > 1 || !hasBody) return void this.others.set(file, 'unknown');
+      if (missing.length > 1 || !hasBody) {
+        this.others.set(file, 'unknown');
+        return;
+      }
       return this.report(file, offset, { start: node.start, end: node.start + 1 }, EXISTING.noIdentity, {
         message: `the document has no ${missing.join()}`,
       });
     }
-    if (isPlain(value.sops)) return void this.others.set(file, 'encrypted');
+    if (isPlain(value.sops)) {
+      this.others.set(file, 'encrypted');
+      return;
+    }
     const items = String(value.kind).endsWith('List')
       ? node.entries.findLast(({ key }) => key === 'items')?.value
       : undefined;
@@ -133,13 +145,16 @@ export class Inventory {
     for (const { property, plain } of secretsOfObject(object))
       if (plain.length > 0) object.file.hide(object.spanOf(property));
     if (object.name === '' && !object.isConfiguration) {
-      if (stringAt(object.value, 'metadata', 'generateName') !== undefined)
-        return void this.others.set(object.file, 'unknown');
+      if (stringAt(object.value, 'metadata', 'generateName') !== undefined) {
+        this.others.set(object.file, 'unknown');
+        return;
+      }
       const details = {
         message: `the ${object.kind} has no name, or one that is not a string`,
         property: 'metadata.name',
       };
-      return void this.problems.push(object.placed({ type: EXISTING.noIdentity, details }));
+      this.problems.push(object.placed({ type: EXISTING.noIdentity, details }));
+      return;
     }
     // Tools outside Kubernetes may spell their versions in any way.
     if (
@@ -151,7 +166,8 @@ export class Inventory {
         property: 'apiVersion',
         fix: 'write GROUP/VERSION in lower case',
       };
-      return void this.problems.push(object.placed({ type: EXISTING.noIdentity, details }));
+      this.problems.push(object.placed({ type: EXISTING.noIdentity, details }));
+      return;
     }
     this.objects.push(object);
     const inner =
@@ -184,7 +200,8 @@ export class Inventory {
     }
     const fields: Record<string, unknown> = {};
     for (const { key, keySpan, value } of node.entries) {
-      if (key === '__proto__') throwYamlError('the key __proto__ is lost when objects are copied', keySpan.start, keySpan.end);
+      if (key === '__proto__')
+        throwYamlError('the key __proto__ is lost when objects are copied', keySpan.start, keySpan.end);
       if (key === LAST_APPLIED) file.hide({ start: offset + value.start, end: offset + value.end });
       for (const label of value.type === 'map' && LABELS.has(key) ? value.entries : []) {
         if (label.value.type !== 'scalar' || label.value.value !== null) continue;

@@ -62,7 +62,8 @@ export class SourceText {
       return new AuditFinding({ type, details, span, path: [] }, this.shown);
     }
     const { file, span: value } = this.outer;
-    const [line, column] = [this.lineOf(span.start), this.lineMap.columnOf(span.start)];
+    const line = this.lineOf(span.start);
+    const column = this.lineMap.columnOf(span.start);
     if (file.text[value.start] !== '|') {
       const message = `${details.message}, at line ${line}, column ${column} of ${this.name}`;
       return file.finding({ type, details: { ...details, message } }, value);

@@ -194,10 +194,13 @@ function masterPlans(
   runbooks: KubeadmRunbooks,
 ): readonly (Plan | Refusal)[] {
   const membersOf = (hosts: readonly { readonly name: string; readonly address: string }[]): MastersOfCluster => ({
-    ...{ count: hosts.length, masters: new Map(hosts.map(({ name, address }) => [name, address])), arbiter: undefined },
+    count: hosts.length,
+    masters: new Map(hosts.map(({ name, address }) => [name, address])),
+    arbiter: undefined,
   });
   const { masters } = plan;
-  const [before, after] = [membersOf(recordedHosts(deployed, 'master')), membersOf(masters)];
+  const before = membersOf(recordedHosts(deployed, 'master'));
+  const after = membersOf(masters);
   if (hasOtherMasters(before, after)) return [runbooks.scaleMasters({ to: masters })];
   const moving = new Set(hostsThatMove(plan, deployed).map(({ name }) => name));
   return movedMasters(before, after).some(({ name }) => !moving.has(name)) ? [runbooks.replaceMaster()] : [];

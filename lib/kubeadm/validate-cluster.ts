@@ -44,7 +44,13 @@ export function validateCluster(plan: ClusterPlan, controlPlane: ControlPlane): 
     ...validateEtcd(input.etcd?.external?.version),
     ...validateBackup(input, props.toolImage),
     ...(input.etcd?.external !== undefined && props.etcdClient === undefined
-      ? [problem(CLUSTER.noEtcdClient, 'distribution.etcdClient', 'the cluster uses an external etcd, but etcdClient is not set')]
+      ? [
+          problem(
+            CLUSTER.noEtcdClient,
+            'distribution.etcdClient',
+            'the cluster uses an external etcd, but etcdClient is not set',
+          ),
+        ]
       : []),
   ];
 }
@@ -86,14 +92,18 @@ function idleOptions({ props, input }: ClusterPlan): readonly Diagnostic[] {
 /** Reports a backup that has no image to run in. */
 export function validateBackup({ etcd }: ClusterOptions, toolImage: string | undefined): readonly Diagnostic[] {
   if (etcd?.backup === undefined || toolImage !== undefined) return [];
-  return [problem(CLUSTER.noToolImage, 'distribution.toolImage', 'the etcd backup is enabled, but toolImage is not set')];
+  return [
+    problem(CLUSTER.noToolImage, 'distribution.toolImage', 'the etcd backup is enabled, but toolImage is not set'),
+  ];
 }
 
 function validateEtcd(version: EtcdVersion | undefined): readonly Diagnostic[] {
   if (version?.isAtLeast(OLDEST_EXTERNAL_ETCD) !== false) return [];
   const given = version.patch === undefined ? version.name : `${version.name}.${version.patch}`;
   const allowed = `${OLDEST_EXTERNAL_ETCD} or later`;
-  return [problem(CLUSTER.oldEtcd, 'etcd.external', 'current kubeadm releases reject this etcd version', { given, allowed })];
+  return [
+    problem(CLUSTER.oldEtcd, 'etcd.external', 'current kubeadm releases reject this etcd version', { given, allowed }),
+  ];
 }
 
 /** Reports feature gates that this kubeadm version rejects. */
@@ -167,7 +177,9 @@ function validateLabel({ name, labels = {} }: PlannedHost): readonly Diagnostic[
   return Object.keys(labels)
     .filter((key) => RESERVED.test(key) && !OPEN.test(key))
     .map((key) =>
-      problem(CLUSTER.badLabel, 'infrastructure', `the kubelet of ${name} is not allowed to set the label ${key}`, { given: key }),
+      problem(CLUSTER.badLabel, 'infrastructure', `the kubelet of ${name} is not allowed to set the label ${key}`, {
+        given: key,
+      }),
     );
 }
 

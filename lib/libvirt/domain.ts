@@ -56,7 +56,9 @@ export function planDomains(settings: Settings, deployed: ClusterRecord | undefi
     );
     const disks = disksOf(role, machines, settings.os.setup === 'installer' ? CLOUD_ROOT_DISK_SIZE : undefined);
     return hosts.map((host, i): Domain => {
-      const [name, address, own] = [`${settings.prefix}-${host}`, addresses[i]!, settings.hosts?.[host]];
+      const name = `${settings.prefix}-${host}`;
+      const address = addresses[i]!;
+      const own = settings.hosts?.[host];
       const mac = own?.mac?.toLowerCase() ?? derivedMac(name, address);
       const parts = [settings, machines, own].flatMap((level) => level?.parts ?? []);
       return { name, host, role, hypervisor: hypervisors.get(host)!, address, mac, memory, cores, disks, parts };

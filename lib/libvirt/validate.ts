@@ -144,7 +144,8 @@ export function* validatePlacement(
   for (const { name, nat = false } of hypervisors) {
     const here = masters.filter(({ hypervisor }) => hypervisor === name).map(({ host }) => host);
     if (here.length < 2) continue;
-    const [left, spare] = [masters.length - here.length, tolerated(masters.length) - here.length];
+    const left = masters.length - here.length;
+    const spare = tolerated(masters.length) - here.length;
     const message = `the loss of ${name} would leave ${left} of ${masters.length} masters: ${costOfLoss(left, spare)}`;
     // A cluster behind NAT is a trial.
     const type = spare < 0 && !nat ? LIBVIRT.majorityOnOne : LIBVIRT.sharedHypervisor;

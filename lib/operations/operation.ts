@@ -9,11 +9,19 @@ import { notServedByDeckhouse } from '../deckhouse/runbooks/refusals';
 import type { AddNodesProps } from '../deckhouse/runbooks/static/add-nodes';
 import { ADD_NODES } from '../deckhouse/runbooks/static/add-nodes';
 import { noArbiterHere } from '../deckhouse/runbooks/static/scale-with-arbiter';
-import type { AdoptNodesProps, RemoveNodesProps, StaticScaleMastersProps } from '../deckhouse/runbooks/static/static-deckhouse-runbooks';
+import type {
+  AdoptNodesProps,
+  RemoveNodesProps,
+  StaticScaleMastersProps,
+} from '../deckhouse/runbooks/static/static-deckhouse-runbooks';
 import { ADOPT_NODES, REMOVE_NODES, SCALE_STATIC } from '../deckhouse/runbooks/static/static-deckhouse-runbooks';
 import type { UpgradeEtcdProps } from '../etcd/runbooks/etcd-runbooks';
 import { UPGRADE_ETCD } from '../etcd/runbooks/etcd-runbooks';
-import type { ChangeEtcdServersProps, MoveHostsProps, UpgradeKubernetesProps } from '../kubeadm/runbooks/kubeadm-runbooks';
+import type {
+  ChangeEtcdServersProps,
+  MoveHostsProps,
+  UpgradeKubernetesProps,
+} from '../kubeadm/runbooks/kubeadm-runbooks';
 import { CHANGE_SERVERS, MOVE, notOnMasters, UPGRADE_KUBERNETES } from '../kubeadm/runbooks/kubeadm-runbooks';
 import type { ReconfigureControlPlaneProps } from '../kubeadm/runbooks/reconfigure-control-plane';
 import { RECONFIGURE } from '../kubeadm/runbooks/reconfigure-control-plane';
@@ -307,7 +315,11 @@ function planScaling(of: RunbooksOfShape, props: ScaleMastersProps): Plan | Refu
   if (isRefusal(hosts)) return hosts;
   if (arbiter !== undefined) {
     if (former === 'workers') {
-      return createRejection(OPERATIONS.notServed, 'a master cannot become a worker in a cluster with an arbiter', 'let them be removed');
+      return createRejection(
+        OPERATIONS.notServed,
+        'a master cannot become a worker in a cluster with an arbiter',
+        'let them be removed',
+      );
     }
     return noArbiterHere(
       of.platform === 'cloud' ? 'no runbook can add an arbiter to this cluster' : 'only Deckhouse has an arbiter',

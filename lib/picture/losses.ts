@@ -89,9 +89,11 @@ export function worstOf(losses: readonly Loss[], sort: Loss['sort']): Loss | und
 export function changedOutcomes(before: ClusterMap, after: ClusterMap): readonly string[] {
   // Older locks do not record the request route, and would be evaluated as a different cluster.
   if (Object.keys(before.route).length === 0) return [];
-  const [were, are] = [computeLosses(before), computeLosses(after)];
+  const were = computeLosses(before);
+  const are = computeLosses(after);
   return (['master', 'etcd member', 'balancer', 'etcd balancer', 'zone'] as const).flatMap((sort) => {
-    const [from, to] = [worstOf(were, sort)?.outcome, worstOf(are, sort)?.outcome];
+    const from = worstOf(were, sort)?.outcome;
+    const to = worstOf(are, sort)?.outcome;
     return from === undefined || to === undefined || from === to
       ? []
       : [`after the loss of one ${sort}: ${from} -> ${to}`];
@@ -102,7 +104,9 @@ function without(map: ClusterMap, isLost: (host: MappedHost) => boolean): Verdic
   if (![...map.members, ...map.masters, ...map.holders].some(isLost))
     return { outcome: 'serves', note: 'the control plane is not affected' };
   const left = (hosts: readonly MappedHost[]): number => hosts.filter((host) => !isLost(host)).length;
-  const [members, masters, holders] = [left(map.members), left(map.masters), left(map.holders)];
+  const members = left(map.members);
+  const masters = left(map.masters);
+  const holders = left(map.holders);
   const spare = members - quorumOf(map.members.length);
   const ofEtcd = `${members} of ${map.members.length} etcd members left`;
   if (members === 0) return { outcome: 'gone', note: 'no etcd member left; if permanently, only a backup helps' };

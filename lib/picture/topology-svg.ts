@@ -103,7 +103,8 @@ class TopologyPicture {
       this.bar(nodeLocal ? `each node has a proxy to all API servers; ${direct}` : direct);
       return;
     }
-    const [clients, address] = [this.slot(0, 2, this.y + GAP, CARD), this.slot(1, 2, this.y + GAP, CARD)];
+    const clients = this.slot(0, 2, this.y + GAP, CARD);
+    const address = this.slot(1, 2, this.y + GAP, CARD);
     this.card(
       clients,
       nodeLocal ? 'people, CI' : 'people, CI, nodes',

@@ -90,7 +90,8 @@ function mixed(
     return known !== undefined && (known.has(undefined) || known.has(property));
   };
   const isWhole = (object: string): boolean => !staying.has(object);
-  const [contents, wantedContents] = [deployed.contents ?? {}, wanted.contents ?? {}];
+  const contents = deployed.contents ?? {};
+  const wantedContents = wanted.contents ?? {};
   return {
     ...deployed,
     hosts: mergeRecords(deployed.hosts, wanted.hosts, (name) => {

@@ -86,7 +86,8 @@ function checkLabelNames(hosts: readonly Host[], distribution: string, problems:
 export function checkEndpointPlan(context: ClusterContext, given: unknown): EndpointPlan {
   const by = 'endpoint.bindEndpoint';
   const { host, port, certSans, address, parts, steps } = objectOf(context, by, given);
-  if (typeof host !== 'string' || host === '') rejectStrategyResult(context, `${by}.host`, host, 'a name or an address');
+  if (typeof host !== 'string' || host === '')
+    rejectStrategyResult(context, `${by}.host`, host, 'a name or an address');
   if (!Number.isInteger(port) || (port as number) < 1 || (port as number) > 65535)
     rejectStrategyResult(context, `${by}.port`, port, 'a TCP port, 1 to 65535');
   listOf(context, `${by}.certSans`, certSans).forEach((san, i) => {
@@ -94,7 +95,8 @@ export function checkEndpointPlan(context: ClusterContext, given: unknown): Endp
   });
   if (address !== undefined) {
     if (!Ipv4.isValid(address)) rejectStrategyResult(context, `${by}.address`, address, 'an IPv4 address');
-    if (!DnsName.isSubdomain(host)) rejectStrategyResult(context, `${by}.host`, host, 'a DNS name: it has its own address');
+    if (!DnsName.isSubdomain(host))
+      rejectStrategyResult(context, `${by}.host`, host, 'a DNS name: it has its own address');
   }
   checkHostParts(context, `${by}.parts`, parts);
   optionalList(context, `${by}.steps`, steps);
@@ -110,7 +112,8 @@ export function checkDistributionPlan(context: ClusterContext, given: unknown): 
   const by = 'distribution.bindDistribution';
   const { machines, ca, defaultChild, steps } = objectOf(context, by, given);
   checkHostParts(context, `${by}.machines`, machines);
-  if (ca !== undefined && !SecretValue.isSecretValue(ca)) rejectStrategyResult(context, `${by}.ca`, ca, 'a SecretValue');
+  if (ca !== undefined && !SecretValue.isSecretValue(ca))
+    rejectStrategyResult(context, `${by}.ca`, ca, 'a SecretValue');
   if (defaultChild !== undefined && !Construct.isConstruct(defaultChild))
     rejectStrategyResult(context, `${by}.defaultChild`, defaultChild, 'a construct, or undefined');
   optionalList(context, `${by}.steps`, steps);

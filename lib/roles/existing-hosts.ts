@@ -41,7 +41,8 @@ export class ExistingHosts implements IInfrastructure {
     checkMachine(all, 'infrastructure', problems);
     const masterHosts = hostsOf(masters, 'master', 'infrastructure.masters', all, problems);
     const workerHosts = hostsOf(workers, 'worker', 'infrastructure.workers', all, problems);
-    const arbiters = arbiter === undefined ? [] : [readHost(arbiter, 'arbiter', 'infrastructure.arbiter', all, problems)];
+    const arbiters =
+      arbiter === undefined ? [] : [readHost(arbiter, 'arbiter', 'infrastructure.arbiter', all, problems)];
     checkCounts(context, masterHosts.length, arbiters.length, problems);
     const hosts = [...masterHosts, ...arbiters, ...workerHosts];
     checkUnique(hosts, problems);

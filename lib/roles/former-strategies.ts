@@ -35,7 +35,11 @@ export function withTexts(plan: unknown): unknown {
   const { host, certSans } = plan;
   const names: readonly unknown[] = Array.isArray(certSans) ? certSans : [];
   if (![host, ...names].some((name) => HostAddress.isHostAddress(name))) return plan;
-  return { ...plan, host: unwrapAddress(host), certSans: names.map(unwrapAddress).filter((name) => name !== undefined) };
+  return {
+    ...plan,
+    host: unwrapAddress(host),
+    certSans: names.map(unwrapAddress).filter((name) => name !== undefined),
+  };
 }
 
 function unwrapAddress(name: unknown): unknown {

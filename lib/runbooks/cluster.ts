@@ -167,8 +167,14 @@ export abstract class RunbookCluster {
     const plain = (hosts: readonly RunbookHost[]): readonly RunbookHost[] =>
       hosts.map((host) => ({ name: host.name, address: host.address }));
     return {
-      ...{ name, etcd: etcd.version, ...this.platform(), unit },
-      ...{ masters: plain(masters), workers: plain(workers), places, etcdServers },
+      name,
+      etcd: etcd.version,
+      ...this.platform(),
+      unit,
+      masters: plain(masters),
+      workers: plain(workers),
+      places,
+      etcdServers,
     };
   }
 }

@@ -100,7 +100,8 @@ export const OPERATIONS = {
     code: 'KV8108',
     level: 'error',
     title: 'the master that is to be replaced is alive',
-    explanation: 'A healthy master is removed in a different order than a lost one: first its workloads, then its etcd member.',
+    explanation:
+      'A healthy master is removed in a different order than a lost one: first its workloads, then its etcd member.',
     fix: 'run rebuild-masters, which recreates healthy masters',
     source: 'kvorum',
   }),

@@ -113,19 +113,17 @@ export class Plan {
       afterwards,
     } = this.procedure;
     return renderScript({
-      ...{
-        cluster: this.cluster,
-        operation: name,
-        purpose: purpose.en,
-        notice: this.procedure.notice,
-        options,
-        opening,
-        variables,
-        newHosts,
-        runsEtcd,
-        steps,
-        hash: this.hash,
-      },
+      cluster: this.cluster,
+      operation: name,
+      purpose: purpose.en,
+      notice: this.procedure.notice,
+      options,
+      opening,
+      variables,
+      newHosts,
+      runsEtcd,
+      steps,
+      hash: this.hash,
       ...(afterwards === undefined ? {} : { afterwards }),
     });
   }

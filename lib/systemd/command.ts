@@ -66,7 +66,10 @@ export class SystemdCommand {
     const prefix = `${ignoreFailure === true ? '-' : ''}${asRoot === true ? '+' : ''}`;
     // systemd does not expand variables in the program itself.
     const [program = '', ...others] = args;
-    const words = [quoteWord(program, { specifiers: false, variables: true }), ...others.map((arg) => quoteArgument(arg, expand))];
+    const words = [
+      quoteWord(program, { specifiers: false, variables: true }),
+      ...others.map((arg) => quoteArgument(arg, expand)),
+    ];
     this.text = `${prefix}${words.join(' ')}`;
     Object.defineProperty(this, COMMAND, { value: true });
   }

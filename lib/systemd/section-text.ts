@@ -55,7 +55,8 @@ class SectionWriter {
     }
     this.clear(given.clear);
     for (const name of Object.keys(order === 'table' ? directives : given)) {
-      const [type, value] = [directives[name], given[name]];
+      const type = directives[name];
+      const value = given[name];
       if (type !== undefined && value !== undefined) this.directive(name, type, value);
     }
     if (given.conditions !== undefined) this.conditions(given.conditions);
@@ -79,7 +80,8 @@ class SectionWriter {
       case 'user':
       case 'path':
       case 'output':
-        if (this.fits(name, value, ITEM_PATTERNS[type] ?? LINE_PATTERN)) add(type === 'unit' ? value : escapeLiteral(value));
+        if (this.fits(name, value, ITEM_PATTERNS[type] ?? LINE_PATTERN))
+          add(type === 'unit' ? value : escapeLiteral(value));
         return;
       case 'documentation':
       case 'directories':

@@ -14,7 +14,9 @@ export function render(shape: AnySchema, value: unknown): unknown {
   if (shape.type === 'list' && Array.isArray(value)) return value.map((item) => render(shape.item, item));
   if (!isPlain(value)) return value;
   if (shape.type === 'map') {
-    return Object.fromEntries(Object.entries(value).map(([key, each]) => [escapeLiteral(key), render(shape.value, each)]));
+    return Object.fromEntries(
+      Object.entries(value).map(([key, each]) => [escapeLiteral(key), render(shape.value, each)]),
+    );
   }
   if (shape.type !== 'object') return value;
   const written: Record<string, unknown> = {};

@@ -105,7 +105,13 @@ function terraformConfig(
   return {
     terraformResourceType: type,
     terraformGeneratorMetadata: metadata,
-    ...{ dependsOn, count, provider, lifecycle, forEach, provisioners, connection },
+    dependsOn,
+    count,
+    provider,
+    lifecycle,
+    forEach,
+    provisioners,
+    connection,
   };
 }
 

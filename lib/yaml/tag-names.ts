@@ -33,6 +33,8 @@ export class TagNames {
     if (handle === '') return suffix;
     const prefix = this.prefixes.get(handle) ?? (handle === '!' ? '!' : handle === '!!' ? STANDARD_TAGS : undefined);
     const name = `${prefix ?? ''}${suffix}`;
-    return prefix !== undefined && name !== '' ? name : throwYamlError(`the tag handle ${handle} is not defined`, start, end);
+    return prefix !== undefined && name !== ''
+      ? name
+      : throwYamlError(`the tag handle ${handle} is not defined`, start, end);
   }
 }

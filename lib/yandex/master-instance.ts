@@ -77,7 +77,11 @@ export class MasterInstance extends Construct {
     const { cluster, host, subnet, labels, diskType = 'network-ssd' } = props;
     const size = etcdDiskSizeOf(props);
     const disk = new ComputeDisk(this, 'EtcdDisk', {
-      ...{ name: `${cluster}-${host}${ETCD}`, zone: subnet.zone, type: diskType, size, labels },
+      name: `${cluster}-${host}${ETCD}`,
+      zone: subnet.zone,
+      type: diskType,
+      size,
+      labels,
       lifecycle: lifecycleOf(props),
     });
     setStateAddress(disk, `${host}${ETCD}`);

@@ -89,7 +89,9 @@ export function plannedMachines(
           ...(taints && { taints }),
           ...(kubelet && { kubelet }),
         },
-        ...{ subnet, address, formerly: placeBefore(name, subnet, network, deployed) },
+        subnet,
+        address,
+        formerly: placeBefore(name, subnet, network, deployed),
       };
     });
   };

@@ -114,7 +114,8 @@ export class YandexCloud implements IInfrastructure {
     const own = isExisting(network)
       ? network
       : new YandexNetwork(stack, 'network', {
-          ...{ name: cluster, zones: zonesOfNetwork(zones, context.deployed) },
+          name: cluster,
+          zones: zonesOfNetwork(zones, context.deployed),
           ...network,
         });
     const all = plannedMachines(this.props, own, context.masters, context.deployed);
@@ -172,7 +173,8 @@ export class YandexCloud implements IInfrastructure {
           publicAddress: publicAddressOf(props.masters, name),
           serviceAccountId: props.masters.serviceAccountId,
         },
-        ...{ securityGroupIds: [groups.masters.id], etcdDiskSize: props.masters.etcdDiskSize },
+        securityGroupIds: [groups.masters.id],
+        etcdDiskSize: props.masters.etcdDiskSize,
         userDataFile: writeConfigOf(stack, name, machines),
       });
       if (publicAddressOf(props.masters, name) !== undefined)
@@ -181,7 +183,11 @@ export class YandexCloud implements IInfrastructure {
     if (props.workers !== undefined) this.addWorkers(planned, { ...shared, ...sizeOf(props.workers) }, machines);
     else if (planned.leaving.length > 0) {
       const given = planned.leaving.map(({ name }) => name).join(', ');
-      const details = { message: '`workers` was removed, but the lock still has workers', property: 'infrastructure.workers', given };
+      const details = {
+        message: '`workers` was removed, but the lock still has workers',
+        property: 'infrastructure.workers',
+        given,
+      };
       Findings.of(context.chart).report(CLOUD.abandonedWorkers, details);
     }
     const leaving = leavingHosts(
@@ -192,7 +198,11 @@ export class YandexCloud implements IInfrastructure {
     for (const host of props.retired ?? []) {
       new RetiredMasterInstance(stacks.add(host, { hosts: [], destroys: host }), host, { host });
       if (!leaving.some(({ name }) => name === host)) continue;
-      const details = { message: 'the host is still a master in the lock', property: 'infrastructure.retired', given: host };
+      const details = {
+        message: 'the host is still a master in the lock',
+        property: 'infrastructure.retired',
+        given: host,
+      };
       Findings.of(context.chart).report(CLOUD.stillMaster, details);
     }
     Findings.of(context.chart).addCheck(() =>
@@ -223,7 +233,11 @@ export class YandexCloud implements IInfrastructure {
     const { props } = this;
     const { apiClients, sshClients, podNetworkPorts, publicApi = false } = props;
     const groups = new SecurityGroups(stack, 'security-groups', {
-      ...{ cluster, networkId, apiClients, sshClients, podNetworkPorts },
+      cluster,
+      networkId,
+      apiClients,
+      sshClients,
+      podNetworkPorts,
       ...(publicApi ? { balancedPort: API_PORT } : {}),
     });
     if (publicApi) {
@@ -252,9 +266,19 @@ export class YandexCloud implements IInfrastructure {
     const add = (name: string, place: MachinePlace, userDataFile: string | undefined, keepsPlace = false): void => {
       const { subnet, address } = place;
       new WorkerInstance(stack, name, {
-        ...{ ...shared, imageId, host: name, subnet, address, replacing: name === replaced, keepsPlace },
-        ...{ securityGroupIds: [groups.workers.id], userDataFile, serviceAccountId: own.serviceAccountId },
-        ...{ coreFraction: own.coreFraction, preemptible: own.preemptible, publicAddress: publicAddressOf(own, name) },
+        ...shared,
+        imageId,
+        host: name,
+        subnet,
+        address,
+        replacing: name === replaced,
+        keepsPlace,
+        securityGroupIds: [groups.workers.id],
+        userDataFile,
+        serviceAccountId: own.serviceAccountId,
+        coreFraction: own.coreFraction,
+        preemptible: own.preemptible,
+        publicAddress: publicAddressOf(own, name),
       });
     };
     for (const { host, formerly, ...place } of workers) {
@@ -285,7 +309,9 @@ function validateAddress(props: YandexCloudProps, masters: number): readonly Dia
     if (typeof addresses !== 'object' || addresses.length >= counts[role]) return [];
     const property = `infrastructure.${role}.publicAddresses`;
     return [
-      problem(CLOUD.fewAddresses, property, `there are fewer public addresses than the ${counts[role]} ${role}`, { given: addresses.join(', ') }),
+      problem(CLOUD.fewAddresses, property, `there are fewer public addresses than the ${counts[role]} ${role}`, {
+        given: addresses.join(', '),
+      }),
     ];
   });
 }
@@ -317,7 +343,8 @@ function validateHost(
       ? []
       : [
           problem(CLOUD.noSuchHost, 'infrastructure.replacing', 'the cluster does not have this host', {
-            ...{ given: replacing, allowed: names.join(', ') },
+            given: replacing,
+            allowed: names.join(', '),
           }),
         ]),
     ...left.map((given) =>

@@ -29,7 +29,12 @@ export function applyRevision(rendered: RenderedChart): RevisedChart {
   const files = revision.files().map(
     ({ path, text }) =>
       new PendingFile({
-        ...{ folder: 'files', path, kind: 'file', mode: 0o644, sources: [chart], secrets: [] },
+        folder: 'files',
+        path,
+        kind: 'file',
+        mode: 0o644,
+        sources: [chart],
+        secrets: [],
         produce: () => text,
       }),
   );

@@ -41,7 +41,7 @@ export class RunName {
   }
 
   /**
-   * Whether the run has ended, for any reason. A thread writes synchronously, so an older run of this thread always
+   * Whether the run has exited, for any reason. A thread writes synchronously, so an older run of this thread always
    * has.
    *
    * @returns undefined if that is unknown, because the process is on another host or in another container.

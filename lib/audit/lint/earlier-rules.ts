@@ -16,7 +16,9 @@ const RARE = 256;
 
 /** The names in each list that limits a rule. */
 const LIMITS = {
-  ...{ users: namesIn('users'), userGroups: namesIn('userGroups'), verbs: namesIn('verbs') },
+  users: namesIn('users'),
+  userGroups: namesIn('userGroups'),
+  verbs: namesIn('verbs'),
   namespaces: namesIn('namespaces'),
   resources: ({ resources = [] }: AuditRuleProps): readonly string[] =>
     resources.flatMap(({ group = '', resources: patterns = [] }) =>

@@ -39,7 +39,8 @@ export const BALANCER_FILE = {
     code: 'KV6151',
     level: 'error',
     title: "two hosts of a virtual address ignore each other's VRRP advertisements",
-    explanation: 'keepalived drops VRRP advertisements with another router id or password. Both hosts then hold the address.',
+    explanation:
+      'keepalived drops VRRP advertisements with another router id or password. Both hosts then hold the address.',
     fix: 'use the same router id and password on all hosts of the address',
     source: 'keepalived',
   }),

@@ -30,7 +30,11 @@ function nameAdvice({ frontends, backends = [], stats }: HaproxyProps): readonly
   const names = new Set([...frontends.map(({ name }) => name), ...(stats === undefined ? [] : [STATS_NAME])]);
   return backends.flatMap(({ name }, i) => {
     if (!names.has(name)) return [];
-    const details = { message: `the name ${name} is also used by a frontend`, property: `backends[${i}].name`, given: name };
+    const details = {
+      message: `the name ${name} is also used by a frontend`,
+      property: `backends[${i}].name`,
+      given: name,
+    };
     return [{ type: HAPROXY.sharedName, details }];
   });
 }
@@ -83,6 +87,10 @@ function plainExtraCheck(lines: readonly string[]): string | undefined {
 function statsAdvice({ stats }: HaproxyProps): readonly BalancerAdvice[] {
   const bind = stats?.bind ?? STATS_BIND;
   if (bind.startsWith('127.')) return [];
-  const details = { message: 'the statistics page listens on a non-loopback address', property: 'stats.bind', given: bind };
+  const details = {
+    message: 'the statistics page listens on a non-loopback address',
+    property: 'stats.bind',
+    given: bind,
+  };
   return [{ type: HAPROXY.statsExposed, details }];
 }

@@ -2,7 +2,14 @@ import type { HaproxyGlobal, HaproxyLog } from './global';
 import type { HaproxyForwardFor, HaproxyOptions } from './options';
 import { withOptionsTurnedOff } from './options-turned-off';
 import type { HaproxyCheckRequest, HaproxyServer, HaproxyServerOptions } from './server';
-import type { HaproxyBackend, HaproxyDefaults, HaproxyFrontend, HaproxyMonitorFail, HaproxyProps, HaproxyStats } from './sections';
+import type {
+  HaproxyBackend,
+  HaproxyDefaults,
+  HaproxyFrontend,
+  HaproxyMonitorFail,
+  HaproxyProps,
+  HaproxyStats,
+} from './sections';
 
 /** Writes the lines of one keyword. */
 type Write<T> = (value: T, keyword: string) => readonly string[];

@@ -89,7 +89,9 @@ function validateBind({ frontends, stats }: HaproxyProps): readonly Diagnostic[]
     const more = { given: at };
     if (Number(port) > 65_535) return [problem(HAPROXY.sharedBind, property, `there is no port ${port}`, more)];
     const other = others.find((taken) => taken.address === own || taken.address === '*' || own === '*');
-    return other === undefined ? [] : [problem(HAPROXY.sharedBind, property, `the port is already used by ${other.at}`, more)];
+    return other === undefined
+      ? []
+      : [problem(HAPROXY.sharedBind, property, `the port is already used by ${other.at}`, more)];
   });
 }
 
@@ -218,7 +220,14 @@ function validateConnection({ global, defaults, frontends }: HaproxyProps): read
     const maxconn = frontend.maxconn ?? defaults?.maxconn;
     if (maxconn === undefined || maxconn <= limit) return [];
     const more = { given: String(maxconn), allowed: `at most ${limit}, the maxconn of global` };
-    return [problem(HAPROXY.fewConnections, `frontends[${i}].maxconn`, 'the maxconn of the frontend exceeds the global maxconn', more)];
+    return [
+      problem(
+        HAPROXY.fewConnections,
+        `frontends[${i}].maxconn`,
+        'the maxconn of the frontend exceeds the global maxconn',
+        more,
+      ),
+    ];
   });
 }
 

@@ -173,12 +173,16 @@ export function validateAddress({
   const network = Cidr.lenient(subnet);
   if (network !== undefined && !isUsable(address, network)) {
     const more = { given: address, allowed: `an address of ${network.toString()}` };
-    problems.push(problem(KEEPALIVED.addressOutside, 'address', 'the virtual address is outside the subnet of the hosts', more));
+    problems.push(
+      problem(KEEPALIVED.addressOutside, 'address', 'the virtual address is outside the subnet of the hosts', more),
+    );
   }
   hosts.forEach((host, i) => {
     if (host.address === address) {
       problems.push(
-        problem(KEEPALIVED.addressTaken, 'address', `the virtual address is already used by the host ${host.name}`, { given: address }),
+        problem(KEEPALIVED.addressTaken, 'address', `the virtual address is already used by the host ${host.name}`, {
+          given: address,
+        }),
       );
     }
     if (network !== undefined && !isUsable(host.address, network)) {
@@ -197,7 +201,14 @@ export function validateAddress({
     }
   }
   if (virtualRouterId === EVERYBODYS_ID) {
-    problems.push(problem(KEEPALIVED.everybodysId, 'virtualRouterId', 'the id is 51, as in most tutorials, and may collide with another cluster', { given: '51' }));
+    problems.push(
+      problem(
+        KEEPALIVED.everybodysId,
+        'virtualRouterId',
+        'the id is 51, as in most tutorials, and may collide with another cluster',
+        { given: '51' },
+      ),
+    );
   }
   if (hosts.length > MOST_HOSTS) {
     const more = { given: `${hosts.length} hosts`, allowed: `at most ${MOST_HOSTS}` };

@@ -211,7 +211,14 @@ function validateInstance(props: PreemptingInstanceProps): readonly Diagnostic[]
   const { virtualRouterId, unicastSource, unicastPeers, virtualAddresses, advertInterval, weights = [] } = props;
   const problems: Diagnostic[] = [];
   if (virtualRouterId === EVERYBODYS_ID) {
-    problems.push(problem(KEEPALIVED.everybodysId, 'virtualRouterId', 'the id is 51, as in most tutorials, and may collide with another cluster', { given: '51' }));
+    problems.push(
+      problem(
+        KEEPALIVED.everybodysId,
+        'virtualRouterId',
+        'the id is 51, as in most tutorials, and may collide with another cluster',
+        { given: '51' },
+      ),
+    );
   }
   if (unicastPeers.includes(unicastSource)) {
     const more = { given: unicastSource };
@@ -228,7 +235,9 @@ function validateInstance(props: PreemptingInstanceProps): readonly Diagnostic[]
   virtualAddresses.forEach((address, i) => {
     if (address !== unicastSource && !unicastPeers.includes(address)) return;
     const more = { given: address };
-    problems.push(problem(KEEPALIVED.addressTaken, `virtualAddresses[${i}]`, 'the virtual address is already used by a host', more));
+    problems.push(
+      problem(KEEPALIVED.addressTaken, `virtualAddresses[${i}]`, 'the virtual address is already used by a host', more),
+    );
   });
   const hundredths = (advertInterval ?? ADVERT_INTERVAL) * 100;
   if (Math.abs(hundredths - Math.round(hundredths)) > 1e-6) {

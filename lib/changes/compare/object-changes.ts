@@ -2,7 +2,14 @@ import { withoutAbsent } from '../../core/schema/fields-at';
 import type { ChangeEffect } from '../change';
 import type { ClusterRecord } from '../lock/cluster-record';
 import type { Contents } from '../lock/contents';
-import { diffContents, isDigest, isSameContent, isWithin, keepInnermostPaths, recordedContents } from '../lock/contents';
+import {
+  diffContents,
+  isDigest,
+  isSameContent,
+  isWithin,
+  keepInnermostPaths,
+  recordedContents,
+} from '../lock/contents';
 import { keysOf, kindOf, nameOf } from '../lock/object-keys';
 import { FILE, isTracked, MACHINE, RESOURCE, SETTINGS, STACK } from '../lock/tracked-fields';
 import type { Row } from '../target';
@@ -100,8 +107,9 @@ function diffProperties({ before, after }: Records, key: string): readonly Chang
     ...Object.fromEntries(keysOf(from, to).map((property) => [property, fields[`${key} ${property}`]?.value])),
     ...contents,
   });
-  return keepInnermostPaths(diffContents(withFields(before, from), withFields(after, to), isSameContent)).map((changed) =>
-    isDigest(changed.before) || isDigest(changed.after) ? { property: changed.property } : withoutAbsent(changed),
+  return keepInnermostPaths(diffContents(withFields(before, from), withFields(after, to), isSameContent)).map(
+    (changed) =>
+      isDigest(changed.before) || isDigest(changed.after) ? { property: changed.property } : withoutAbsent(changed),
   );
 }
 

@@ -80,7 +80,8 @@ export function isTracked(
   const rows = tracked[object] ?? tracked[kindOf(object)];
   if (rows === undefined) return undefined;
   const steps = stepsOf(property);
-  let [longest, isIn] = [-1, false];
+  let longest = -1;
+  let isIn = false;
   for (const row of [...rows, ...(ALWAYS_TRACKED[object] ?? [])]) {
     const isOut = row.startsWith('!');
     const wanted = row === '*' ? [] : stepsOf(isOut ? row.slice(1) : row);

@@ -228,8 +228,7 @@ export const COMMANDS = {
         type: 'string',
         value: 'FIELD=VALUE',
         multiple: true,
-        description:
-          'correct a value that was recorded wrongly in the lock: podSubnetCIDR=10.244.0.0/16',
+        description: 'correct a value that was recorded wrongly in the lock: podSubnetCIDR=10.244.0.0/16',
       },
       journal: {
         type: 'string',

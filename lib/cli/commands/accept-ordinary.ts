@@ -5,7 +5,13 @@ import type { Lock } from '../../changes/lock/lock';
 import { takeOrdinaryChanges } from '../../plan/ordinary-changes';
 import { changeLock } from '../../tools/accept/locked-file';
 import type { SynthesizedCluster } from '../../tools/project/deployed-clusters';
-import { compareWithLock, lockPath, outputPath, selectClusters, synthesizedClusters } from '../../tools/project/deployed-clusters';
+import {
+  compareWithLock,
+  lockPath,
+  outputPath,
+  selectClusters,
+  synthesizedClusters,
+} from '../../tools/project/deployed-clusters';
 import { appsOf, parseTimeout } from '../../tools/project/planned-apps';
 import { readProgram } from '../../tools/project/program';
 import { digestOfProgram } from '../../tools/project/program-digest';

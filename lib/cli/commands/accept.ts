@@ -22,9 +22,7 @@ export function accept(given: Args<'accept'>, out: TextSink, err: TextSink): num
   if (values.context !== undefined && values.adopt !== true) throw new UsageError('--context requires --adopt');
   const isOld = values.forget !== true && values.correct === undefined && isOutdated(outputPath(values));
   if (isOld) {
-    err.write(
-      'The program has changed since its last successful synth. The lock records the output of that synth.\n',
-    );
+    err.write('The program has changed since its last successful synth. The lock records the output of that synth.\n');
   }
   const journals: string[] = [];
   const isChanged = changeLock(lockPath(values), (lock) => {

@@ -150,7 +150,8 @@ function transpileFile(file: string | undefined, flags: GoFlags, err: TextSink, 
 
 function rejectionMessage({ failure, report }: Transpiled, flags: GoFlags): string | undefined {
   if (failure !== undefined) return `Error translating config: ${failure}`;
-  const [strict, pedantic] = [flags.is('strict'), flags.is('pedantic')];
+  const strict = flags.is('strict');
+  const pedantic = flags.is('pedantic');
   if ((strict || pedantic) && !report.isClean) {
     return `Config produced warnings and ${strict ? '--strict' : '--pedantic'} was specified`;
   }

@@ -4,7 +4,13 @@ import type { ChangedCluster } from '../../changes/change-report';
 import { runbooksIn } from '../../changes/change-report';
 import { Lock } from '../../changes/lock/lock';
 import type { ComparedCluster } from '../../tools/project/deployed-clusters';
-import { compareWithLock, lockPath, outputPath, selectClusters, synthesizedClusters } from '../../tools/project/deployed-clusters';
+import {
+  compareWithLock,
+  lockPath,
+  outputPath,
+  selectClusters,
+  synthesizedClusters,
+} from '../../tools/project/deployed-clusters';
 import type { EarlierClusters } from '../../tools/project/earlier-program';
 import { clustersOfOutput, clustersSince } from '../../tools/project/earlier-program';
 import { isProgramOfLock, markAsUpdate, updateOf } from '../../tools/project/library-updates';

@@ -23,9 +23,7 @@ export function init({ words, values }: Args<'secrets init'>, out: TextSink, err
     out.write(`${folder} has all secrets already: nothing was changed\n`);
     return EXIT.ok;
   }
-  out.write(
-    'Anyone with these files is a cluster administrator. Keep a copy: you need them to rebuild a machine.\n',
-  );
+  out.write('Anyone with these files is a cluster administrator. Keep a copy: you need them to rebuild a machine.\n');
   if (isOpenToGit(folder)) err.write(`kvorum: git does not ignore ${folder}: add it to .gitignore\n`);
   return EXIT.ok;
 }

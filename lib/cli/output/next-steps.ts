@@ -18,8 +18,7 @@ export function acceptCommand({ lock, output }: ProgramPlaces, ...words: readonl
   return `\`${['npx kvorum accept', ...words, ...options].join(' ')}\``;
 }
 
-const ON_TRUST =
-  'Make sure that the values that are not compared match the cluster: the lock records them unchecked.';
+const ON_TRUST = 'Make sure that the values that are not compared match the cluster: the lock records them unchecked.';
 
 /** What to do after a plan, one step per line. Empty if nothing changes. */
 export function nextSteps(clusters: readonly PlacedCluster[]): readonly string[] {

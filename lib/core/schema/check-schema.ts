@@ -8,7 +8,16 @@ import { SecretValue } from '../secrets/secret-value';
 import type { Target } from './availability';
 import { isKnownTo, isRequiredBy, unavailableProblem } from './availability';
 import { lostKey, lostText } from './lost-text';
-import type { AnyField, AnySchema, Availability, EnumSchema, ListSchema, NumberSchema, ObjectSchema, StringSchema } from './schema';
+import type {
+  AnyField,
+  AnySchema,
+  Availability,
+  EnumSchema,
+  ListSchema,
+  NumberSchema,
+  ObjectSchema,
+  StringSchema,
+} from './schema';
 import { canHoldSecret } from './schema';
 import { isPlain, isUnresolved, passes } from './type-guards';
 

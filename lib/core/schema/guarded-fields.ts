@@ -24,7 +24,11 @@ export interface GuardedField {
  * @param otherwise The effect for fields that have none in the schema. Without it, those fields and the fields that
  * change in place are omitted.
  */
-export function listGuardedFields(shape: ObjectSchema, values: unknown, otherwise?: FieldChange): readonly GuardedField[] {
+export function listGuardedFields(
+  shape: ObjectSchema,
+  values: unknown,
+  otherwise?: FieldChange,
+): readonly GuardedField[] {
   return collectObjectFields(shape, values, '', otherwise, otherwise !== undefined);
 }
 

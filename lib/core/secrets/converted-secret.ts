@@ -23,10 +23,14 @@ export function runConversion(source: string, values: readonly string[], convert
   const made = attempt(source, convert);
   if (typeof made === 'string' && made !== '') return made;
   if (made === '')
-    return raise(invalidSecretError({ message: `the secret ${source} is empty after conversion to the required format` }));
+    return raise(
+      invalidSecretError({ message: `the secret ${source} is empty after conversion to the required format` }),
+    );
   const expected: unknown = typeof made === 'object' && made !== null ? (made as { expected?: unknown }).expected : '';
   if (typeof expected !== 'string' || expected === '') {
-    return raise(invalidSecretError({ message: `the secret ${source} was converted to ${typeName(made)}`, allowed: 'a string' }));
+    return raise(
+      invalidSecretError({ message: `the secret ${source} was converted to ${typeName(made)}`, allowed: 'a string' }),
+    );
   }
   const message = `the secret ${source} does not have the required format`;
   const isShown = !values.some((value) => hasSecretFragment(expected, value));

@@ -51,7 +51,9 @@ export function addAuditLogReader(scope: Construct, reader: AuditLogReader, log:
   const destinationRefs = [...new Set([...(loki === undefined ? [] : [NAME]), ...destinations])];
   if (destinationRefs.length === 0) {
     throwIfProblems(scope, [
-      problem(CORE.requiredField, 'audit.reader', 'the audit log reader has no destination', { fix: 'set loki or destinations' }),
+      problem(CORE.requiredField, 'audit.reader', 'the audit log reader has no destination', {
+        fix: 'set loki or destinations',
+      }),
     ]);
   }
   const add = (kind: string, spec: object): void =>

@@ -70,7 +70,8 @@ export function describeCluster(
       fields[`${identity} ${property}`] = { value, change, ...(obstacle === undefined ? {} : { obstacle }) };
     }
   }
-  const [cluster, yandex] = [documents.get('ClusterConfiguration'), documents.get('YandexClusterConfiguration')];
+  const cluster = documents.get('ClusterConfiguration');
+  const yandex = documents.get('YandexClusterConfiguration');
   const manager = fieldsAt(documents.get('ModuleConfig/control-plane-manager'), 'spec', 'settings');
   // A network keeps its key when it moves to control-plane-manager, so that the move does not show as a network change.
   for (const { property, value, change } of listGuardedFields(

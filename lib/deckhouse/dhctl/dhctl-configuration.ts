@@ -12,8 +12,24 @@ import { SecretValue } from '../../core/secrets/secret-value';
 import { clusterNameOf } from '../cluster-scope';
 import type { DeckhouseRelease } from '../release';
 import { targetOf } from '../release';
-import type { CloudConfigurationProps, ClusterConfigurationProps, InitConfigurationProps, SSHConfigProps, SSHHostProps, StaticClusterConfigurationProps, YandexClusterConfigurationProps } from '../resources/dhctl-documents';
-import { CloudConfiguration, ClusterConfiguration, InitConfiguration, SSHConfig, SSHHost, StaticClusterConfiguration, YandexClusterConfiguration } from '../resources/dhctl-documents';
+import type {
+  CloudConfigurationProps,
+  ClusterConfigurationProps,
+  InitConfigurationProps,
+  SSHConfigProps,
+  SSHHostProps,
+  StaticClusterConfigurationProps,
+  YandexClusterConfigurationProps,
+} from '../resources/dhctl-documents';
+import {
+  CloudConfiguration,
+  ClusterConfiguration,
+  InitConfiguration,
+  SSHConfig,
+  SSHHost,
+  StaticClusterConfiguration,
+  YandexClusterConfiguration,
+} from '../resources/dhctl-documents';
 import type { DhctlDocument, DhctlDocumentProps } from './dhctl-document';
 import { modulesForDhctl } from './dhctl-modules';
 import type { WrittenDocument } from './written-document';
@@ -164,7 +180,9 @@ export class DhctlConfiguration extends Construct {
     more: () => readonly WrittenDocument[] = () => [],
   ): OutputFile {
     const present = documents.filter((document) => document !== undefined);
-    const content = FileContent.lazy(() => renderDhctlFile([...present.map((document) => document._written()), ...more()]));
+    const content = FileContent.lazy(() =>
+      renderDhctlFile([...present.map((document) => document._written()), ...more()]),
+    );
     return new OutputFile(this, id, { path, mode: 0o600, content });
   }
 }

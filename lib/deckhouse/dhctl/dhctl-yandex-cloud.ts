@@ -13,8 +13,15 @@ import type { ClusterContext } from '../../roles/cluster-context';
 import type { HostPlan, MachinePlan } from '../../roles/plans';
 import type { YandexZone } from '../../yandex/facts/zones';
 import { DECKHOUSE } from '../codes';
-import type { YandexDhcpOptions, YandexNatInstance, YandexPermanentNodeGroup } from '../kinds/dhctl/yandex-cluster-configuration';
-import type { YandexMasterInstanceClass, YandexPermanentInstanceClass } from '../kinds/dhctl/yandex-cluster-instance-class';
+import type {
+  YandexDhcpOptions,
+  YandexNatInstance,
+  YandexPermanentNodeGroup,
+} from '../kinds/dhctl/yandex-cluster-configuration';
+import type {
+  YandexMasterInstanceClass,
+  YandexPermanentInstanceClass,
+} from '../kinds/dhctl/yandex-cluster-instance-class';
 import { YANDEX_MASTER_INSTANCE_CLASS } from '../kinds/dhctl/yandex-cluster-instance-class';
 import { ARBITER, ARBITER_TRAITS } from '../nodes/arbiter';
 import type { DhctlProviderPlan, IDhctlInfrastructure } from './dhctl-infrastructure';

@@ -206,6 +206,10 @@ function validatePort(spec: ByInlet, key: HostPortField, isNeeded: boolean): rea
     return [{ type: CORE.requiredField, details }];
   }
   if (httpsPort !== API_SERVER) return [];
-  const details = { message: 'port 6443 is already used by the API server', property: `spec.${key}.httpsPort`, given: '6443' };
+  const details = {
+    message: 'port 6443 is already used by the API server',
+    property: `spec.${key}.httpsPort`,
+    given: '6443',
+  };
   return [{ type: CORE.outOfRange, details }];
 }

@@ -89,7 +89,11 @@ export function describeHosts(group: NodeGroupBase, options: AddNodeGroupOptions
 
 /** Rejects a second group with the same name. */
 export function rejectDuplicateName(scope: IConstruct, name: string): never {
-  const details = { message: `a node group named ${name} already exists in the cluster`, property: 'name', given: name };
+  const details = {
+    message: `a node group named ${name} already exists in the cluster`,
+    property: 'name',
+    given: name,
+  };
   return raise(new KvorumError(DECKHOUSE.groupExists, scope, details));
 }
 

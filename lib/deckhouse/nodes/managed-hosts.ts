@@ -81,7 +81,9 @@ export class ManagedHosts {
   public checkGroups(errors: ErrorCollector): void {
     for (const name of Object.keys(this.plan.groups ?? {})) {
       const at = propertyPath('infrastructure.groups', name);
-      errors.attempt(() => throwIfProblems(this.context.chart, checkSchema(GROUP, this.groupNamed(name), at, ANY_TARGET)));
+      errors.attempt(() =>
+        throwIfProblems(this.context.chart, checkSchema(GROUP, this.groupNamed(name), at, ANY_TARGET)),
+      );
     }
     errors.attempt(() => throwIfProblems(this.context.chart, this.validateScript()));
   }

@@ -78,10 +78,12 @@ function openSshProblem(body: string): string | undefined {
   const bytes = Buffer.from(compact, 'base64');
   if (bytes.subarray(0, OPENSSH_MAGIC.length).toString('latin1') !== OPENSSH_MAGIC) return broken;
   const fields = new Fields(bytes.subarray(OPENSSH_MAGIC.length));
-  const [cipher, derivation] = [fields.text(), fields.text()];
+  const cipher = fields.text();
+  const derivation = fields.text();
   fields.text();
   const keys = fields.number();
-  const [publicKey, secretPart] = [fields.text(), fields.text()];
+  const publicKey = fields.text();
+  const secretPart = fields.text();
   if (cipher === undefined || derivation === undefined || !publicKey || !secretPart || keys !== 1) return broken;
   return cipher === 'none' && derivation === 'none'
     ? undefined

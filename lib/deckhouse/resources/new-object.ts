@@ -27,7 +27,13 @@ export interface NewObject {
  *
  * @returns The errors; empty when there are none.
  */
-export function validateNewObject({ path, table, release, given, validateMetadata }: NewObject): readonly KvorumError[] {
+export function validateNewObject({
+  path,
+  table,
+  release,
+  given,
+  validateMetadata,
+}: NewObject): readonly KvorumError[] {
   const { apiVersion: _apiVersion, kind: _kind, ...rest } = given;
   const { metadata, ...withoutMetadata } = rest;
   const body = validateMetadata === undefined ? rest : withoutMetadata;

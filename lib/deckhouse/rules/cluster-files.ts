@@ -3,7 +3,13 @@ import { Cidr } from '../../core/values/ip';
 import { CLOUD_KINDS, cloudOfKind } from '../kinds/dhctl/cloud-configuration';
 import type { ClusterConfigurationFields } from '../kinds/dhctl/cluster-configuration';
 import type { ClusterNetworkSettings } from '../settings/control-plane-manager';
-import { cloudConfiguration, clusterConfiguration, networkSettings, nodePrefixOf, USUAL_NODE_PREFIX } from './cluster-documents';
+import {
+  cloudConfiguration,
+  clusterConfiguration,
+  networkSettings,
+  nodePrefixOf,
+  USUAL_NODE_PREFIX,
+} from './cluster-documents';
 import type { ObjectView } from './engine/object-view';
 import type { RenderedTree } from './engine/rendered-tree';
 import type { ReportAt } from './engine/rule';

@@ -147,7 +147,8 @@ export const REGISTRY_FITS_THE_CLUSTER = treeRule(
     source: 'the config parser of dhctl 1.76',
   },
   (tree, report) => {
-    const [cluster, module] = [clusterConfiguration(tree), tree.moduleConfig('deckhouse')];
+    const cluster = clusterConfiguration(tree);
+    const module = tree.moduleConfig('deckhouse');
     const { registry } = tree.settings('deckhouse');
     if (cluster === undefined || module === undefined || registry === undefined || !cluster.release.isAtLeast('1.75'))
       return;

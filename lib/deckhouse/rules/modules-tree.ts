@@ -194,7 +194,8 @@ export const BACKUP_AND_DEFRAG_DIFFER = treeRule(
     if (module?.object.release.isAtLeast('1.77') !== true || backup?.enabled === false) return;
     // By default, Deckhouse defragments clusters with several etcd members.
     if (!(defrag?.enabled ?? mastersOf(tree)?.count !== 1)) return;
-    const [copied, defragmented] = [backup?.cronSchedule ?? USUAL_BACKUP, defrag?.cronSchedule ?? USUAL_DEFRAG];
+    const copied = backup?.cronSchedule ?? USUAL_BACKUP;
+    const defragmented = defrag?.cronSchedule ?? USUAL_DEFRAG;
     if (!CronSchedule.areSame(copied, defragmented)) return;
     report(module.object.scope, 'spec.settings.etcd.defrag.cronSchedule', {
       message: 'the backup has the same schedule',

@@ -52,7 +52,9 @@ export function backupPod(props: FilledBackupProps): Spec {
       },
       ...restoredStore(props, store),
       script(props, 'verify', [WORK, { ...BACKUPS, readOnly: true }, PKI], store),
-      ...(encryption === undefined ? [] : [encryption.encrypt(SNAPSHOT, ENCRYPTED, [WORK]), ...controlPlaneContainers(props)]),
+      ...(encryption === undefined
+        ? []
+        : [encryption.encrypt(SNAPSHOT, ENCRYPTED, [WORK]), ...controlPlaneContainers(props)]),
       script(props, 'store', [WORK, BACKUPS]),
       // Runs after the store step, so that an unreachable remote does not lose the backup, and before the prune, so
       // that nothing is removed in that case.

@@ -70,7 +70,11 @@ export class ResticRepository implements IOffClusterCopy {
   /** `restic restore` of the newest snapshot of this tag and host. */
   public fetchNewest(transport: Transport): readonly ContainerSpec[] {
     const { folder: FOLDER, label: LABEL } = transport;
-    const command = ['/bin/sh', '-c', buildShellScript('etcd-backup', [BASH.definition('in_turn')], BASH.body('restore'))];
+    const command = [
+      '/bin/sh',
+      '-c',
+      buildShellScript('etcd-backup', [BASH.definition('in_turn')], BASH.body('restore')),
+    ];
     return [toolContainer(transport, this.props, command, { FOLDER, LABEL })];
   }
 }

@@ -49,8 +49,16 @@ export class ExternalEtcd {
     this.members = members.map(
       (member) =>
         new EtcdMember({
-          ...{ version, token, dataDir, pkiPath, ports, initialCluster, quotaBytes },
-          ...{ name: member.name, address: member.address, state: member.state ?? state },
+          version,
+          token,
+          dataDir,
+          pkiPath,
+          ports,
+          initialCluster,
+          quotaBytes,
+          name: member.name,
+          address: member.address,
+          state: member.state ?? state,
           listenAddress: member.listenAddress ?? (isIpAddress(member.address) ? member.address : '0.0.0.0'),
           serverSans: member.serverSans ?? [...memberAddresses(member, loadBalancer), member.name],
         }),

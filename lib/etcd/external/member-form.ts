@@ -28,10 +28,7 @@ export class MemberForm {
   /** As a static Pod of a standalone kubelet, `etcd.yaml`. */
   public static staticPod(props: StaticPodFormProps): MemberForm {
     const table = object<StaticPodFormProps>({ image: required(text(IMAGE_PATTERN)) });
-    return new MemberForm(
-      undefined,
-      checkProps('', table, props, ({ image }) => validateImage(image, 'image')).image,
-    );
+    return new MemberForm(undefined, checkProps('', table, props, ({ image }) => validateImage(image, 'image')).image);
   }
 
   private constructor(

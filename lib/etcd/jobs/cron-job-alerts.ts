@@ -51,7 +51,8 @@ function buildAlerts({ metadata }: ApiObject, options: CronJobAlertsOptions, urg
   };
   const failing: Alert = {
     ...failed,
-    ...{ lasting: `${Math.max(DAY, longest)}s`, severity: 'critical' },
+    lasting: `${Math.max(DAY, longest)}s`,
+    severity: 'critical',
     summary: `No run of the CronJob ${name} has succeeded for a day`,
   };
   return [

@@ -137,7 +137,11 @@ const LOOPBACK = /^https:\/\/(?:localhost|127\.|\[(?:::1|[0:]*:0*1)\])/i;
 /** Finds the problems in the props that their schema cannot detect. */
 export function validateCronJob(props: EtcdCronJobProps & { readonly schedule?: string }): readonly Diagnostic[] {
   const { toolImage, schedule, timeZone, endpoint = '', hostNetwork = false } = props;
-  const loopback = { message: "the endpoint is the Pod's loopback address", property: 'endpoint', given: show(endpoint) };
+  const loopback = {
+    message: "the endpoint is the Pod's loopback address",
+    property: 'endpoint',
+    given: show(endpoint),
+  };
   return [
     ...validateImage(toolImage, 'toolImage'),
     ...validateSchedule(schedule, 'schedule'),

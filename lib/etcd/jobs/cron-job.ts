@@ -36,7 +36,9 @@ export function validateTimeZone(timeZone: string | undefined): readonly Diagnos
   if (inOtherCase === undefined ? isTimeZone(timeZone) : inOtherCase === timeZone) return [];
   const guess = inOtherCase ?? findClosest(timeZone, zones);
   const details = {
-    ...{ message: 'the time zone does not exist', property: 'timeZone', given: show(timeZone) },
+    message: 'the time zone does not exist',
+    property: 'timeZone',
+    given: show(timeZone),
     ...(guess !== undefined && { fix: `did you mean ${guess}?` }),
   };
   return [{ type: ETCD.unknownTimeZone, details }];

@@ -59,8 +59,11 @@ function prepareSource(props: EtcdRestorePodProps, source: RestoreSource, isFold
     if (toolImage === undefined) return;
     const to = `${STORE.mountPath}/${name}ed`;
     const values = {
-      ...{ FROM: snapshot, TO: to, GIVEN: snapshotPath ?? `the newest copy of ${backupName}` },
-      ...{ ENCRYPTED: String(encryption !== undefined), COPIED: String(copiedDatabase) },
+      FROM: snapshot,
+      TO: to,
+      GIVEN: snapshotPath ?? `the newest copy of ${backupName}`,
+      ENCRYPTED: String(encryption !== undefined),
+      COPIED: String(copiedDatabase),
     };
     steps.push(scriptContainer({ name, image: toolImage, volumeMounts }, restoreScript(name), values));
     snapshot = to;

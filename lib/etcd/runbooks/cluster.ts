@@ -77,7 +77,11 @@ export class EtcdRunbookCluster extends RunbookCluster {
     const { pkiPath = '/etc/kubernetes/pki/etcd', clientPort = 2379, peerPort = 2380 } = given;
     const client = { ca: `${pkiPath}/ca.crt`, certificate: `${pkiPath}/peer.crt`, key: `${pkiPath}/peer.key` };
     super({
-      ...{ name, etcd, masters, workers: [], unit },
+      name,
+      etcd,
+      masters,
+      workers: [],
+      unit,
       places: { dataDir, ...client, clientPort, peerPort },
       parts: {
         programs: undefined,

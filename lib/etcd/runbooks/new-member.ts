@@ -8,9 +8,7 @@ import type { EtcdRunbookCluster } from './cluster';
 import source from './new-member.sh';
 
 const BASH = new BashFile(source);
-const BACK = text(
-  'a retry continues from the failed attempt; to give up, remove the etcd member and reset the host',
-);
+const BACK = text('a retry continues from the failed attempt; to give up, remove the etcd member and reset the host');
 
 /**
  * The steps that make a machine a member: it is added, starts, replicates the data, and only then votes.

@@ -2,7 +2,13 @@ import type { Procedure } from '../../runbooks/procedure';
 import type { Refusal } from '../../runbooks/refusal';
 import { backUp, findTools } from '../../runbooks/steps/backup';
 import { checkMembersExceptOne } from '../../runbooks/steps/members';
-import { giveUpMember, onlyMasterRejection, rebuildMachine, SINCE_IS_PAST, SINCE_NEW_IMAGE } from '../../runbooks/steps/rebuild';
+import {
+  giveUpMember,
+  onlyMasterRejection,
+  rebuildMachine,
+  SINCE_IS_PAST,
+  SINCE_NEW_IMAGE,
+} from '../../runbooks/steps/rebuild';
 import { checkMemberHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { EtcdRunbookCluster } from './cluster';

@@ -5,7 +5,14 @@ import { requireNoAlerts } from '../../runbooks/procedure';
 import type { Refusal } from '../../runbooks/refusal';
 import type { Step } from '../../runbooks/step';
 import { handOverTo } from '../../runbooks/steps/leader';
-import { beforeUpgrade, checkEtcdUpgradable, checkUpgradeVersions, EITHER_VERSION, installNewBinaries, programsOption } from '../../runbooks/steps/upgrade';
+import {
+  beforeUpgrade,
+  checkEtcdUpgradable,
+  checkUpgradeVersions,
+  EITHER_VERSION,
+  installNewBinaries,
+  programsOption,
+} from '../../runbooks/steps/upgrade';
 import { checkMemberHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { EtcdVersion } from '../version';
@@ -63,7 +70,11 @@ function patternOf({ version, patch }: EtcdVersion): string {
 /** Puts the new etcd binaries on a host. Its member still runs the old ones. */
 function installNewEtcd({ name }: RunbookHost, to: EtcdVersion, folder: string | undefined): Step {
   return installNewBinaries({
-    ...{ id: `programs-${name}`, kind: 'etcd_programs', hosts: [name], folder, version: patternOf(to) },
+    id: `programs-${name}`,
+    kind: 'etcd_programs',
+    hosts: [name],
+    folder,
+    version: patternOf(to),
     names: PROGRAMS,
     find: BASH.lines('find_etcd'),
     hint: text('Do not restart etcd: the runbook does.'),
@@ -81,7 +92,9 @@ function upgradeMember(cluster: EtcdRunbookCluster, { name }: RunbookHost, to: E
     expect: text('The new version.'),
     look: 'etcdctl endpoint status -w table',
     seconds: 180,
-    back: text('until the last member is upgraded, the old binaries can still read the data: reinstall them and restart etcd'),
+    back: text(
+      'until the last member is upgraded, the old binaries can still read the data: reinstall them and restart etcd',
+    ),
     effects: [
       { type: 'hand over', host: name },
       { type: 'upgrade', part: 'etcd', host: name },

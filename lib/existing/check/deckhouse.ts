@@ -9,7 +9,12 @@ import { isError } from '../../core/schema/check-schema';
 import type { Fields } from '../../core/schema/fields-at';
 import type { DeckhouseRelease } from '../../deckhouse/release';
 import { applyTreeRules, evaluateObject } from '../../deckhouse/rules/apply-rules';
-import { ENABLED_POLICY_EXISTS, POLICY_IS_ENABLED, POLICY_IS_READ_STRICTLY, POLICY_STARTS_THE_SERVER } from '../../deckhouse/rules/audit';
+import {
+  ENABLED_POLICY_EXISTS,
+  POLICY_IS_ENABLED,
+  POLICY_IS_READ_STRICTLY,
+  POLICY_STARTS_THE_SERVER,
+} from '../../deckhouse/rules/audit';
 import type { ObjectView } from '../../deckhouse/rules/engine/object-view';
 import { objectView } from '../../deckhouse/rules/engine/object-view';
 import type { RenderedObject } from '../../deckhouse/rules/engine/rendered-object';

@@ -25,7 +25,8 @@ export const JOIN_UNITS: readonly string[] = ['kvorum-init.service', 'kvorum-joi
 export function installerEffect({ fields }: ClusterRecord, entries: readonly string[]): Verdict | undefined {
   if (!Object.hasOwn(fields, INSTALLER_FIELD)) return undefined;
   const isForJoin = (entry: string): boolean => JOIN_FILES.includes(entry) || JOIN_UNITS.includes(entry);
-  const [delivered, kept] = [entries.filter((entry) => !isForJoin(entry)), entries.filter(isForJoin)];
+  const delivered = entries.filter((entry) => !isForJoin(entry));
+  const kept = entries.filter(isForJoin);
   if (delivered.length === 0 && kept.length > 0) return { effect: 'new machines only', note: kept.join(', ') };
   const note = [delivered.join(', '), ...(kept.length === 0 ? [] : [`not ${kept.join(', ')}`])].join('; ');
   return { effect: 'needs apply.sh', ...(note === '' ? {} : { note }) };

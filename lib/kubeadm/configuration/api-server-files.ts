@@ -56,7 +56,12 @@ export function validateApiServerFile(
   const all = { ...Object.fromEntries(flags.map(({ name, value }) => [name, value])), ...extraArgs?.apiServer };
   const has = (flag: string): boolean => Object.hasOwn(all, flag);
   const excluded = (property: string, by: string, fix: string): Diagnostic =>
-    problem(CLUSTER.ownedFlag, `distribution.${property}`, `the API server does not start if this is combined with ${by}`, { fix });
+    problem(
+      CLUSTER.ownedFlag,
+      `distribution.${property}`,
+      `the API server does not start if this is combined with ${by}`,
+      { fix },
+    );
   const ofAuthorization = (flag: string, property: string): readonly Diagnostic[] =>
     has('authorization-config') && /^authorization-(?:mode$|webhook-)/.test(flag)
       ? [excluded(property, 'authorization-config', 'leave the flag out, and list the authorizers in that file')]
@@ -95,9 +100,7 @@ function validateVersion(
 export function checkedContent({ flag, content }: ApiServerFile): string | SecretValue {
   if (flag !== AUTHENTICATION || typeof content === 'string') return content;
   return content.checked((text) =>
-    closedProbes(text).length === 0
-      ? undefined
-      : 'a file that allows anonymous health probes (KV6606)',
+    closedProbes(text).length === 0 ? undefined : 'a file that allows anonymous health probes (KV6606)',
   );
 }
 

@@ -75,7 +75,10 @@ export function clusterConfiguration(plan: ClusterPlan, controlPlane: ControlPla
     networking: { ...(podSubnet === undefined ? {} : { podSubnet }), serviceSubnet, dnsDomain },
     etcd: etcdOf(plan),
     apiServer: { certSANs: [...new Set(sans)], ...buildComponent(controlPlane.apiServer, extraArgs.apiServer) },
-    ...wrapUnlessEmpty('controllerManager', buildComponent(controlPlane.controllerManager, extraArgs.controllerManager)),
+    ...wrapUnlessEmpty(
+      'controllerManager',
+      buildComponent(controlPlane.controllerManager, extraArgs.controllerManager),
+    ),
     ...wrapUnlessEmpty('scheduler', buildComponent(controlPlane.scheduler, extraArgs.scheduler)),
     ...(props.coreDns === false ? { dns: { disabled: true } } : {}),
     ...(props.kubeProxy === false ? { proxy: { disabled: true } } : {}),
@@ -89,7 +92,10 @@ function etcdOf({ input, props }: ClusterPlan): Document {
   return { local: { dataDir: '/var/lib/etcd', ...(own.length === 0 ? {} : { extraArgs: own }) } };
 }
 
-function buildComponent({ flags, mounts }: ComponentSettings, own: Readonly<Record<string, string>> | undefined): Document {
+function buildComponent(
+  { flags, mounts }: ComponentSettings,
+  own: Readonly<Record<string, string>> | undefined,
+): Document {
   const extraArgs = [...flags, ...toKubeadmFlags(own)];
   return {
     ...(extraArgs.length === 0 ? {} : { extraArgs }),

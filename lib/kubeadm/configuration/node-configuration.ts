@@ -5,7 +5,13 @@ import type { ClusterPlan } from '../cluster-plan';
 import { API_SERVER_PORT, apiUrl } from '../cluster-plan';
 import { DISCOVERY_FILE, PATCHES } from '../hosts/paths';
 import type { ControlPlane, Document } from './cluster-configuration';
-import { clusterConfiguration, KUBEADM_API, KUBELET_CONFIGURATION, kubeProxyConfiguration, toKubeadmFlags } from './cluster-configuration';
+import {
+  clusterConfiguration,
+  KUBEADM_API,
+  KUBELET_CONFIGURATION,
+  kubeProxyConfiguration,
+  toKubeadmFlags,
+} from './cluster-configuration';
 
 /** The time for which a bootstrap token is valid. */
 const TOKEN_TTL = '24h0m0s';

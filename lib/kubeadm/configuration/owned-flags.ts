@@ -61,14 +61,21 @@ export function validateFlag(extraArgs: KubeadmExtraArgs, controlPlane: ControlP
       const property = `extraArgs.${component}.${name}`;
       // The kubelet also has a flag with this name, but its health endpoint does not depend on it.
       if (component === 'apiServer' && name === 'anonymous-auth' && !/^(?:1|t|true)$/i.test(value)) {
-        return [problem(CLUSTER.anonymous, property, 'the API server would reject anonymous health checks', { given: value })];
+        return [
+          problem(CLUSTER.anonymous, property, 'the API server would reject anonymous health checks', { given: value }),
+        ];
       }
       if (component === 'apiServer' && limitsAnonymous && /^(?:anonymous-auth$|oidc-)/.test(name)) {
         const fix = 'leave the flag out, and add your own file for authentication-config in files';
         return [
-          problem(CLUSTER.ownedFlag, property, 'the API server does not start if this flag is combined with authentication-config', {
-            fix,
-          }),
+          problem(
+            CLUSTER.ownedFlag,
+            property,
+            'the API server does not start if this flag is combined with authentication-config',
+            {
+              fix,
+            },
+          ),
         ];
       }
       const option = Object.hasOwn(own, name) ? own[name] : undefined;

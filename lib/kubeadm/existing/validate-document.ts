@@ -20,7 +20,15 @@ import { validateGate } from '../validate-cluster';
 import { KUBEADM_FILE } from './codes';
 import { CERTIFICATES } from './configuration';
 import type { WrittenFlag } from './documents';
-import { COMPONENT_OF, componentOfPod, documentSchema, flagsAt, flagsOfPod, lastValues, programOfPod } from './documents';
+import {
+  COMPONENT_OF,
+  componentOfPod,
+  documentSchema,
+  flagsAt,
+  flagsOfPod,
+  lastValues,
+  programOfPod,
+} from './documents';
 
 export { validatePodAddress } from './pod-addresses';
 
@@ -56,7 +64,9 @@ export function validateDocument(document: Fields, kubernetes: string): readonly
     const type = { ...CLUSTER.kubeletSettings, level: 'warning' } as const;
     return ofFields.length > 0
       ? ofFields
-      : findKubeletConflicts(document).flatMap((message) => (message === false ? [] : [{ type, details: { message } }]));
+      : findKubeletConflicts(document).flatMap((message) =>
+          message === false ? [] : [{ type, details: { message } }],
+        );
   }
   const usualMounts = [stringAt(document, 'certificatesDir') ?? CERTIFICATES, ...CA_FOLDERS].map((mountPath) => ({
     mountPath,
@@ -126,9 +136,14 @@ function wrongFlags(
     }
     if (hasOwnAuthentication && name.startsWith('oidc-')) {
       return [
-        problem(CLUSTER.ownedFlag, property, 'the API server does not start if this flag is combined with authentication-config', {
-          fix: 'move it into that file',
-        }),
+        problem(
+          CLUSTER.ownedFlag,
+          property,
+          'the API server does not start if this flag is combined with authentication-config',
+          {
+            fix: 'move it into that file',
+          },
+        ),
       ];
     }
     return version === undefined

@@ -11,7 +11,8 @@ import { KUBERNETES } from './kubernetes-facts';
 const FORM = /^v?1\.(0|[1-9]\d{0,2})\.(0|[1-9]\d{0,2})$/;
 const REGISTRY = 'registry.k8s.io';
 const MINORS = Object.keys(KUBERNETES).map(Number);
-const [OLDEST, NEWEST] = [Math.min(...MINORS), Math.max(...MINORS)];
+const OLDEST = Math.min(...MINORS);
+const NEWEST = Math.max(...MINORS);
 const MARK = Symbol.for('kvorum/KubernetesVersion');
 
 /**

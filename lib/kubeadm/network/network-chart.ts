@@ -31,7 +31,9 @@ const SUBNET_SETTINGS: Readonly<Record<string, RegExp>> = {
  */
 export function renderNetworkChart(chart: Chart, podSubnet: string): string {
   if (!Chart.isChart(chart)) {
-    throwIfProblems('', [problem(CORE.wrongType, 'chart', `the chart is ${typeName(chart)}`, { allowed: 'a cdk8s Chart' })]);
+    throwIfProblems('', [
+      problem(CORE.wrongType, 'chart', `the chart is ${typeName(chart)}`, { allowed: 'a cdk8s Chart' }),
+    ]);
   }
   const objects = withPlaceholders(() => JSON.parse(JSON.stringify(chart.toJson())) as readonly ChartObject[]);
   if (objects.length === 0) {

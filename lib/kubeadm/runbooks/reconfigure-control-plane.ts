@@ -122,10 +122,8 @@ function applySettings(
   const ofPolicy = { path: policy ?? '', folder: policy?.replace(/\/[^/]*$/, '') ?? '' };
   return {
     ...BASH.step('apply_settings', {
-      ...{
-        write_policy: policy === undefined ? '' : BASH.lines('write_policy', ofPolicy),
-        unless_policy: policy === undefined ? '' : BASH.lines('unless_policy', ofPolicy),
-      },
+      write_policy: policy === undefined ? '' : BASH.lines('write_policy', ofPolicy),
+      unless_policy: policy === undefined ? '' : BASH.lines('unless_policy', ofPolicy),
       new_manifests: BASH.lines('new_manifests', {
         this_host: BASH.lines('this_host'),
         after_policy: policy === undefined ? '' : BASH.lines('after_policy', { path: policy }),

@@ -33,7 +33,9 @@ export function repairHost(cluster: KubeadmRunbookCluster): Procedure {
   const { planned_manifests, works } = lines;
   return {
     name: 'repair-host',
-    purpose: text('Restores broken files on a host to their planned contents: manifests, haproxy.cfg, keepalived.conf.'),
+    purpose: text(
+      'Restores broken files on a host to their planned contents: manifests, haproxy.cfg, keepalived.conf.',
+    ),
     notFor: text('For an audit policy: `repair-api-server`. For lost etcd data: `replace-master`.'),
     needs: text('Access to the host. For manifests also one API server that answers, or the first master.'),
     options: [
@@ -97,7 +99,8 @@ function moveDuplicatesAway(): Step {
 function restoreManifests(lines: Lines, id: string, pods: readonly string[], needs?: string): Step {
   const isEtcd = id === 'etcd';
   const values = {
-    ...{ ...lines, pods: pods.join(' ') },
+    ...lines,
+    pods: pods.join(' '),
     unless_needed: needs === undefined ? '' : BASH.lines('unless_needed', { needs }),
     only_with_data: isEtcd ? BASH.lines('only_with_data') : '',
   };

@@ -8,7 +8,14 @@ import type { Refusal } from '../../runbooks/refusal';
 import type { Step } from '../../runbooks/step';
 import { handOverTo } from '../../runbooks/steps/leader';
 import { checkKubectlTarget, drainForRestart, uncordon } from '../../runbooks/steps/nodes';
-import { beforeUpgrade, checkEtcdUpgradable, checkUpgradeVersions, EITHER_VERSION, installNewBinaries, programsOption } from '../../runbooks/steps/upgrade';
+import {
+  beforeUpgrade,
+  checkEtcdUpgradable,
+  checkUpgradeVersions,
+  EITHER_VERSION,
+  installNewBinaries,
+  programsOption,
+} from '../../runbooks/steps/upgrade';
 import { checkMasterHealth } from '../../runbooks/steps/works';
 import { text } from '../../runbooks/text';
 import type { KubeadmRunbookCluster } from './cluster';
@@ -42,7 +49,8 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
     name: 'upgrade-kubernetes',
     notice: newerReleaseNotice('Kubernetes', version, NEWEST_KUBERNETES),
     purpose: text('Upgrades Kubernetes from {from} to {version}: first the masters, then the nodes, one at a time.', {
-      ...{ from, version },
+      from,
+      version,
     }),
     notFor: text('While a master is lost: `replace-master`. For two minor versions: one at a time.'),
     needs: requireNoAlerts(
@@ -88,7 +96,10 @@ export function upgradeKubernetes(cluster: KubeadmRunbookCluster, kubernetes: Ne
 function installNewKubeadm(cluster: KubeadmRunbookCluster, { version, folder }: NewKubernetes): Step {
   const { masters, workers } = cluster;
   const step = installNewBinaries({
-    ...{ id: 'kubeadm', kind: 'new_kubeadm', hosts: [...masters, ...workers].map(({ name }) => name), folder },
+    id: 'kubeadm',
+    kind: 'new_kubeadm',
+    hosts: [...masters, ...workers].map(({ name }) => name),
+    folder,
     names: ['kubeadm'],
     find: BASH.lines('find_kubeadm'),
     version: `v${version}`,
@@ -119,7 +130,9 @@ function upgradeControlPlane(
 ): Step {
   return {
     ...BASH.step(name === cluster.masterNames[0] ? 'upgrade_cluster' : 'upgrade_master', {
-      ...{ version, flags, hand_over: keepLeader(cluster) },
+      version,
+      flags,
+      hand_over: keepLeader(cluster),
       forget_programs: hasNewEtcd ? BASH.lines('forget_programs') : '',
     }),
     id: `upgrade-${name}`,
@@ -145,7 +158,11 @@ function drainForUpgrade(host: RunbookHost, { version }: NewKubernetes): Step {
 
 function newKubelet({ name }: RunbookHost, { version, folder }: NewKubernetes): Step {
   return installNewBinaries({
-    ...{ id: `kubelet-program-${name}`, kind: 'new_kubelet', hosts: [name], folder, version: `v${version}` },
+    id: `kubelet-program-${name}`,
+    kind: 'new_kubelet',
+    hosts: [name],
+    folder,
+    version: `v${version}`,
     names: ['kubelet'],
     find: BASH.lines('find_kubelet'),
     hint: text('The runbook restarts it.'),

@@ -16,7 +16,13 @@ import { HOST } from '../host-codes';
 import type { KubernetesVersion } from '../kubernetes/kubernetes-version';
 import { containerdDownloads, containerdUnit, toolDownloads } from './runtime-downloads';
 import { containerdFiles, crioFiles, packagedContainerdFiles, SELECT_CONFIG } from './runtime-files';
-import type { ContainerdOptions, ContainerdReleaseOptions, ContainerRuntimeOptions, CrioOptions, RuntimeSource } from './runtime-options';
+import type {
+  ContainerdOptions,
+  ContainerdReleaseOptions,
+  ContainerRuntimeOptions,
+  CrioOptions,
+  RuntimeSource,
+} from './runtime-options';
 import { CONTAINERD_OPTIONS, CONTAINERD_RELEASE_OPTIONS, CRIO_OPTIONS, RUNTIME_OPTIONS } from './runtime-options';
 
 /** The cluster information that a runtime needs. */

@@ -4,7 +4,13 @@ import { withoutByteOrderMark } from '../../core/values/saved-text';
 import { FileText } from '../../machine/entries/file-text';
 import type { MachineFile, MachineLink } from '../../machine/entries/files';
 import selectConfig from '../installer/select-containerd-config.sh';
-import type { ContainerdOptions, ContainerRuntimeOptions, CrioOptions, RegistryLogin, RegistryMirror } from './runtime-options';
+import type {
+  ContainerdOptions,
+  ContainerRuntimeOptions,
+  CrioOptions,
+  RegistryLogin,
+  RegistryMirror,
+} from './runtime-options';
 
 /** Where Pod networks put their plugins. /usr is read-only on the hosts. */
 export const PLUGINS = '/opt/cni/bin';

@@ -9,7 +9,14 @@ import { SecretValue } from '../../core/secrets/secret-value';
 import { tidyPem } from '../../core/values/saved-text';
 import type { AuthorityFiles } from './files';
 import { AUTHORITIES, BOOTSTRAP_TOKEN, encryptionKeyFile, newerFormat, SERVICE_ACCOUNT, variableOf } from './files';
-import { authorityForm, encryptionKeyForm, keyOfCertificateForm, keyOfPublicKeyForm, publicKeyForm, tokenForm } from './forms';
+import {
+  authorityForm,
+  encryptionKeyForm,
+  keyOfCertificateForm,
+  keyOfPublicKeyForm,
+  publicKeyForm,
+  tokenForm,
+} from './forms';
 
 /** A CA certificate and its key, in PEM format. */
 export interface CertificateAuthority {
@@ -48,7 +55,8 @@ export class ClusterSecrets {
     // Normalize the path, so that two clusters that share a folder are detected.
     const folder = normalize(`${path}/.`);
     const newer = newerFormat(folder);
-    if (newer !== undefined) throwIfProblems('', [problem(CORE.secretUnreadable, 'path', newer, { fix: 'update the library' })]);
+    if (newer !== undefined)
+      throwIfProblems('', [problem(CORE.secretUnreadable, 'path', newer, { fix: 'update the library' })]);
     const fix = (options = ''): string =>
       `run \`kvorum secrets init ${folder}${options}\`, which creates missing files and keeps the others, or name another folder`;
     return new ClusterSecrets(`file:${folder}`, (file, options) =>
@@ -66,7 +74,9 @@ export class ClusterSecrets {
   public static fromEnv(prefix: string): ClusterSecrets {
     if (typeof prefix !== 'string' || !/^[A-Za-z_]\w*$/.test(prefix)) {
       const more = { given: show(prefix), allowed: 'letters, digits and underscore, for example LAB' };
-      throwIfProblems('', [problem(CORE.secretName, 'prefix', 'the prefix of the environment variables is not usable', more)]);
+      throwIfProblems('', [
+        problem(CORE.secretName, 'prefix', 'the prefix of the environment variables is not usable', more),
+      ]);
     }
     return new ClusterSecrets(`env:${prefix}`, (file) => SecretValue.fromEnv(variableOf(prefix, file)));
   }

@@ -29,14 +29,16 @@ export function chainForm(pem: string): string | undefined {
 
 /** The private key of a certificate. */
 export function keyOfCertificateForm(key: string, certificate: string): string | undefined {
-  const [privateKey, owner] = [privateKeyOf(key), parseCertificate(certificate)];
+  const privateKey = privateKeyOf(key);
+  const owner = parseCertificate(certificate);
   if (privateKey === undefined) return PRIVATE_KEY;
   return owner?.checkPrivateKey(privateKey) === true ? undefined : 'the private key of the certificate next to it';
 }
 
 /** The private key that matches a public key. */
 export function keyOfPublicKeyForm(key: string, publicKey: string): string | undefined {
-  const [privateKey, owner] = [privateKeyOf(key), publicKeyOf(publicKey)];
+  const privateKey = privateKeyOf(key);
+  const owner = publicKeyOf(publicKey);
   if (privateKey === undefined) return PRIVATE_KEY;
   return owner?.equals(createPublicKey(privateKey)) === true
     ? undefined
@@ -76,7 +78,9 @@ function privateKeyOf(pem: string): KeyObject | undefined {
 
 function publicKeyOf(pem: string): KeyObject | undefined {
   // Node would also accept a private key and derive its public key.
-  return pem.includes('PRIVATE') ? undefined : keyIfSupported(tryParse(() => createPublicKey({ key: pem, format: 'pem' })));
+  return pem.includes('PRIVATE')
+    ? undefined
+    : keyIfSupported(tryParse(() => createPublicKey({ key: pem, format: 'pem' })));
 }
 
 function keyIfSupported(key: KeyObject | undefined): KeyObject | undefined {

@@ -42,7 +42,11 @@ export function keyDigests(
  * @param known The digests in the lock; undefined for a lock from an earlier release.
  * @param keyNumber The number of the result's `encryptionKey`.
  */
-export function requireKnownKeys(secrets: ClusterSecrets, known: KeyDigests | undefined, keyNumber = 1): ClusterSecrets {
+export function requireKnownKeys(
+  secrets: ClusterSecrets,
+  known: KeyDigests | undefined,
+  keyNumber = 1,
+): ClusterSecrets {
   const encryptionKey = keyNumber === 1 ? secrets.encryptionKey : secrets._encryptionKey(keyNumber);
   if (known === undefined) return { ...secrets, encryptionKey };
   const { kubernetesCa, etcdCa, serviceAccount } = secrets;

@@ -64,7 +64,9 @@ function bridgeCases(hypervisor: Hypervisor, { bridge, subnet, gateway, dns }: S
   };
   return SERVICES.flatMap(({ service, filesOf, mode }) => [
     `    '${hypervisor.name} ${service}')`,
-    ...filesOf(network).map(({ path, contents }) => `      plan_file ${path} ${mode} ${quoteBashWord(contents.trimEnd())}`),
+    ...filesOf(network).map(
+      ({ path, contents }) => `      plan_file ${path} ${mode} ${quoteBashWord(contents.trimEnd())}`,
+    ),
     '      ;;',
   ]);
 }

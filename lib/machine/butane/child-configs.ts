@@ -20,7 +20,11 @@ import type { ButaneSource } from './source';
 const KEY_RULES = new Set([UNUSED_KEY, TREE_MISMATCH]);
 
 /** Returns the check for a resource at the context's current path that is itself a config for Ignition to merge. */
-export function childConfigCheck(source: ButaneSource, context: CheckContext, compat: boolean): (child: ConfigObject) => void {
+export function childConfigCheck(
+  source: ButaneSource,
+  context: CheckContext,
+  compat: boolean,
+): (child: ConfigObject) => void {
   return (child) => {
     const [first, second] = context.path;
     if (first !== 'ignition' || second !== 'config') return;

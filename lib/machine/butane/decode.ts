@@ -137,7 +137,8 @@ export class Decoder {
     for (let i = 0; i < children.length; i += 2) {
       for (const later of seen.get(keyOf(children[i]!))!) {
         if (later <= i) continue;
-        const [first, second] = [children[i]!, children[later]!];
+        const first = children[i]!;
+        const second = children[later]!;
         // The number of pairs is quadratic in the number of keys, so only some are listed.
         if (this.errors.length >= MOST_ERRORS) return true;
         const message = `mapping key ${quote(textOfKey(second))} already defined at ${this.placeOf(first.start)}`;

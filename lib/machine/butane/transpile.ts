@@ -107,7 +107,10 @@ function imageOf(ignition: string | undefined): ImageIgnition | undefined {
   if (ignition === undefined) return undefined;
   const image = typeof ignition === 'string' ? ImageIgnition.of(ignition) : undefined;
   const more = { given: show(ignition), allowed: ImageIgnition.form };
-  throwIfProblems('', image === undefined ? [problem(CORE.wrongFormat, 'ignition', 'the value is not a version', more)] : []);
+  throwIfProblems(
+    '',
+    image === undefined ? [problem(CORE.wrongFormat, 'ignition', 'the value is not a version', more)] : [],
+  );
   return image;
 }
 

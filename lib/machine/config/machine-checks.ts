@@ -43,7 +43,9 @@ function transpilerFindings(configs: readonly Shown[], flat: () => Shown): reado
   const layers = configs.slice(0, -1);
   const isFatal = ({ transpiled }: Shown): boolean => transpiled.report.isFatal;
   const found = (layers.some(isFatal) ? layers : configs).flatMap(collectReportProblems);
-  return layers.length === 0 || configs.some(isFatal) ? found : [...found, ...excludeKnown(collectReportProblems(flat()), found)];
+  return layers.length === 0 || configs.some(isFatal)
+    ? found
+    : [...found, ...excludeKnown(collectReportProblems(flat()), found)];
 }
 
 /** The pointer config is rejected if the specification does not support the URL scheme yet. */

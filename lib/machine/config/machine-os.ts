@@ -189,7 +189,10 @@ export class MachineOs {
     const given = checkProps('', FCOS_OPTIONS, options);
     const { ignition, butane = ignition === undefined ? ALT_SPEC : undefined } = given;
     return new MachineOs('ALT Container OS', dialectFor('fcos', ignition, butane), {
-      ...{ network: 'systemd-networkd', time: 'systemd-timesyncd', adminGroup: 'wheel', images: 'podman' },
+      network: 'systemd-networkd',
+      time: 'systemd-timesyncd',
+      adminGroup: 'wheel',
+      images: 'podman',
       ...given,
       contains: { ...ALT_CONTENTS, ...given.contains },
     });
@@ -203,7 +206,10 @@ export class MachineOs {
   public static fedoraCoreOs(options: FcosImageOptions): MachineOs {
     const given = checkProps('', FCOS_OPTIONS, options);
     return new MachineOs('Fedora CoreOS', dialectFor('fcos', given.ignition, given.butane), {
-      ...{ network: 'NetworkManager', time: 'chrony', adminGroup: 'wheel', images: 'podman' },
+      network: 'NetworkManager',
+      time: 'chrony',
+      adminGroup: 'wheel',
+      images: 'podman',
       ...given,
       contains: { ...FEDORA_COREOS_CONTENTS, ...given.contains },
     });
@@ -218,7 +224,10 @@ export class MachineOs {
     const given = checkProps('', FLATCAR_OPTIONS, options, validateFlatcar);
     const { release, ignition = release === undefined ? undefined : IGNITION_OF_FIRST_FLATCAR } = given;
     return new MachineOs('Flatcar', dialectFor('flatcar', ignition, given.butane), {
-      ...{ network: 'systemd-networkd', time: 'systemd-timesyncd', adminGroup: 'sudo', images: 'containerd' },
+      network: 'systemd-networkd',
+      time: 'systemd-timesyncd',
+      adminGroup: 'sudo',
+      images: 'containerd',
       ...given,
       contains: { ...flatcarContents(release), ...given.contains },
     });
@@ -318,13 +327,17 @@ function dialectFor(variant: 'fcos' | 'flatcar', ignition: string | undefined, b
     const first = DIALECTS.find((dialect) => dialect.variant === variant);
     const message = `Ignition ${ignition} does not read any specification of ${variant}`;
     const allowed = first && `${ignitionFor(first)} and later`;
-    throwIfProblems('', [problem(MACHINE.specTooNew, 'ignition', message, { ...(allowed !== undefined && { allowed }) })]);
+    throwIfProblems('', [
+      problem(MACHINE.specTooNew, 'ignition', message, { ...(allowed !== undefined && { allowed }) }),
+    ]);
   }
   const named = butane === undefined ? undefined : dialectOf(variant, butane);
   if (named !== undefined && ignition !== undefined && !isAtLeast(ignition, ignitionFor(named))) {
     const message = `${variant} ${butane} needs Ignition ${ignitionFor(named)}`;
     const given = `Ignition ${ignition}`;
-    throwIfProblems('', [problem(MACHINE.specTooNew, 'butane', message, { given, allowed: `${newest?.version} and older` })]);
+    throwIfProblems('', [
+      problem(MACHINE.specTooNew, 'butane', message, { given, allowed: `${newest?.version} and older` }),
+    ]);
   }
   const dialect = named ?? newest;
   if (dialect !== undefined) return dialect;

@@ -210,7 +210,8 @@ function withSecrets(
   }, true);
   if (secrets.length === 0) return write(config, true);
   return SecretValue.combine(secrets, (values) => {
-    if (values.every((value, i) => value === secrets[i]?.placeholder)) return unescapePlaceholders(write(config, true), values);
+    if (values.every((value, i) => value === secrets[i]?.placeholder))
+      return unescapePlaceholders(write(config, true), values);
     let next = 0;
     return unescapePlaceholders(
       write(

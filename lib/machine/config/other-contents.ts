@@ -14,13 +14,15 @@ import { encodeDataUrl } from '../syntax/data-url';
  * @returns Undefined if the configs differ in anything else.
  */
 export function withOtherContents(json: string, before: ButaneConfig, after: ButaneConfig): string | undefined {
-  const [old, fresh] = [before.storage?.files ?? [], after.storage?.files ?? []];
+  const old = before.storage?.files ?? [];
+  const fresh = after.storage?.files ?? [];
   if (hasNoBase64(json) || !isDeepStrictEqual(withoutTexts(before, old), withoutTexts(after, fresh))) return undefined;
   // Files keep their order. The contents of merged configs come before them.
   let read = json.indexOf('"storage":{');
   let result = json.slice(0, read);
   for (const [i, file] of old.entries()) {
-    const [text, other] = [inlineText(file), inlineText(fresh[i])];
+    const text = inlineText(file);
+    const other = inlineText(fresh[i]);
     if (text === undefined || other === undefined || text === other) continue;
     const source = sourceJson(text);
     const at = json.indexOf(source, read);

@@ -53,7 +53,10 @@ export class BlockDevice {
   public static of(path: string): BlockDevice {
     const isDevice = typeof path === 'string' && path.startsWith('/dev/') && PATH_PATTERN.pattern.test(path);
     const more = { given: show(path), allowed: 'a path below /dev, for example /dev/disk/by-id/virtio-data' };
-    throwIfProblems('', isDevice ? [] : [problem(CORE.wrongFormat, 'path', 'the value is not the path of a device', more)]);
+    throwIfProblems(
+      '',
+      isDevice ? [] : [problem(CORE.wrongFormat, 'path', 'the value is not the path of a device', more)],
+    );
     return new BlockDevice(path);
   }
 

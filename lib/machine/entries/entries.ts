@@ -147,7 +147,8 @@ function merge(
   const result: Record<string, unknown> = { ...before.value };
   const mayFill = fills || onlyAppends(before.value) || onlyAppends(value);
   for (const field of new Set([...Object.keys(before.value), ...Object.keys(value)])) {
-    const [a, b] = [before.value[field], value[field]];
+    const a = before.value[field];
+    const b = value[field];
     if (b === undefined || a === undefined) {
       if (!mayFill && fields[field] === undefined) differs(field);
       result[field] = a ?? b;
@@ -176,7 +177,8 @@ function onlyAppends(value: Readonly<Record<string, unknown>>): boolean {
 /** The merged value of two parts; undefined if they conflict. */
 function bothOf(rule: FieldRule | undefined, a: unknown, b: unknown): unknown {
   if (rule === undefined || !Array.isArray(a) || !Array.isArray(b)) return isSame(a, b) ? a : undefined;
-  const [first, second] = [a as readonly unknown[], b as readonly unknown[]];
+  const first = a as readonly unknown[];
+  const second = b as readonly unknown[];
   if (rule === 'concat') return [...first, ...second];
   const nameOf = (item: unknown): unknown => (isPlain(item) ? item.name : item);
   const fresh = second.filter((item) => !first.some((other) => nameOf(other) === nameOf(item)));

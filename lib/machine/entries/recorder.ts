@@ -196,7 +196,8 @@ export class PartRecorder implements IMachine {
   }
 
   private requireInstance(isOne: boolean, property: string, value: unknown, allowed: string): void {
-    if (!isOne) throwIfProblems(this.path, [problem(CORE.wrongType, property, `the value is ${typeName(value)}`, { allowed })]);
+    if (!isOne)
+      throwIfProblems(this.path, [problem(CORE.wrongType, property, `the value is ${typeName(value)}`, { allowed })]);
   }
 }
 
@@ -215,5 +216,7 @@ function devicesOf({ device, devices }: Readonly<Record<string, unknown>>): read
 
 function validateLoopback({ names }: MachineHostsEntry): readonly Diagnostic[] {
   if (!names.includes('localhost')) return [];
-  return [problem(CORE.wrongFormat, 'names', 'localhost cannot be mapped to another address', { fix: 'leave localhost out' })];
+  return [
+    problem(CORE.wrongFormat, 'names', 'localhost cannot be mapped to another address', { fix: 'leave localhost out' }),
+  ];
 }

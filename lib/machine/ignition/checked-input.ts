@@ -33,7 +33,8 @@ export function verdictOn({ document, checked }: CheckedInput): ValidatedConfig 
 
 /** Merges two valid configs and checks the result, because merging valid configs can produce an invalid one. */
 export function mergeInputs(parent: CheckedInput, child: CheckedInput, pretty: boolean): CheckedInput {
-  const [first, second] = [parent.checked, child.checked];
+  const first = parent.checked;
+  const second = child.checked;
   const spec = first.spec > second.spec ? first.spec : second.spec;
   const struct = rootStruct(ignitionDialect(spec));
   const upgraded = [first, second].map((its) => upgrade(its.config, its.spec, spec));

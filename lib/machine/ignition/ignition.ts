@@ -37,7 +37,8 @@ export class Ignition {
     child: string | Uint8Array | IgnitionConfig,
     options: MergeOptions = {},
   ): MergedConfig {
-    const [first, second] = [checkInput(parent), checkInput(child)];
+    const first = checkInput(parent);
+    const second = checkInput(child);
     for (const [name, input] of Object.entries<CheckedInput>({ parent: first, child: second })) {
       const { failure } = input.checked;
       if (failure !== undefined) return new MergedConfig(`the ${name}: ${failure}`, undefined, verdictOn(input).report);

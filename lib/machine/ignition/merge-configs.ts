@@ -49,9 +49,11 @@ class Merge {
 
   private field(into: ConfigObject, parent: Side, child: Side, field: DialectField, shared: SharedKeys): void {
     const { name } = field;
-    const [a, b] = [parent.object[name], child.object[name]];
+    const a = parent.object[name];
+    const b = child.object[name];
     if (field.list !== undefined) {
-      const [first, second] = [(a ?? []) as readonly Value[], (b ?? []) as readonly Value[]];
+      const first = (a ?? []) as readonly Value[];
+      const second = (b ?? []) as readonly Value[];
       if (first.length + second.length === 0) return;
       const froms = { parent: [...parent.path, name], child: [...child.path, name] };
       into[name] = this.lists(first, second, field, shared, froms);

@@ -7,7 +7,9 @@ export function renderAccountCommands({ passwd }: ButaneConfig): readonly string
   const isRemoved = (account: ButaneUser | ButaneGroup): boolean => account.should_exist === false;
   return [
     ...users.filter(isRemoved).map(({ name }) => `remove_account passwd ${quoteBashWord(name)}`),
-    ...groups.map((group) => (isRemoved(group) ? `remove_account group ${quoteBashWord(group.name)}` : renderGroup(group))),
+    ...groups.map((group) =>
+      isRemoved(group) ? `remove_account group ${quoteBashWord(group.name)}` : renderGroup(group),
+    ),
     ...users.filter((user) => !isRemoved(user)).flatMap(renderUser),
   ];
 }

@@ -76,8 +76,10 @@ function renderFile(file: ButaneFile): string {
   const { inline = '', source: url, verification } = file.contents ?? {};
   if (file.path === '/etc/hosts') return `put_hosts ${singleQuote(inline.replace(/^\S+ localhost .*\n/gm, ''))}`;
   const target = attributes(file, 0o644);
-  if (url?.startsWith(BASE64_URL) === true) return `put_base64 ${target} ${quoteBashWord(url.slice(BASE64_URL.length))}`;
-  if (url !== undefined) return `put_download ${target} any ${quoteBashWord(url)} ${quoteBashWord(verification?.hash ?? '')}`;
+  if (url?.startsWith(BASE64_URL) === true)
+    return `put_base64 ${target} ${quoteBashWord(url.slice(BASE64_URL.length))}`;
+  if (url !== undefined)
+    return `put_download ${target} any ${quoteBashWord(url)} ${quoteBashWord(verification?.hash ?? '')}`;
   // bash cannot hold a NUL byte in a string.
   if (inline.includes('\0')) return `put_base64 ${target} ${Buffer.from(inline).toString('base64')}`;
   return `put_text ${target} ${singleQuote(inline)}`;
@@ -110,7 +112,8 @@ function attributes({ path, mode, user, group }: ButaneDirectory, defaultMode: n
  * services that write to the disks, and files may belong to the users.
  */
 export function renderHostSetup(config: ButaneConfig): string {
-  const [disks, accounts] = [renderDiskCommands(config), renderAccountCommands(config)];
+  const disks = renderDiskCommands(config);
+  const accounts = renderAccountCommands(config);
   const commands = [...disks, ...accounts];
   return [
     '',

@@ -75,13 +75,18 @@ export class FileTree implements IMachinePart {
     if (problems.size >= MOST_FAULTS) return;
     let names: readonly string[];
     try {
-      if (!statSync(folder).isDirectory()) return void problems.set(folder, 'it is not a folder');
+      if (!statSync(folder).isDirectory()) {
+        problems.set(folder, 'it is not a folder');
+        return;
+      }
       names = readdirSync(folder).sort();
     } catch (e) {
-      return void problems.set(folder, whyNot(e));
+      problems.set(folder, whyNot(e));
+      return;
     }
     for (const name of names) {
-      const [local, path] = [join(folder, name), `${to}/${name}`];
+      const local = join(folder, name);
+      const path = `${to}/${name}`;
       try {
         const stats = lstatSync(local);
         if (stats.isDirectory()) this.read(local, path, problems);
@@ -90,7 +95,8 @@ export class FileTree implements IMachinePart {
         else if (stats.isFile()) {
           this.bytes += stats.size;
           if (this.files.length >= MOST_FILES || this.bytes > MOST_BYTES) {
-            return void problems.set(folder, `there are more than ${MOST_FILES} files, or more than 64 MiB`);
+            problems.set(folder, `there are more than ${MOST_FILES} files, or more than 64 MiB`);
+            return;
           }
           this.files.push({ path, contents: contentsOf(local), mode: modeOf(stats), overwrite: true });
         } else problems.set(local, 'it is neither a file nor a link');

@@ -41,7 +41,8 @@ export class KernelParameters implements IMachinePart {
 
   /** Adds the entries of the part to a machine. */
   public bind(machine: IMachine): void {
-    for (const [key, value] of this.parameters) machine.claimSetting(`the kernel parameter ${toDottedName(key)}`, value);
+    for (const [key, value] of this.parameters)
+      machine.claimSetting(`the kernel parameter ${toDottedName(key)}`, value);
     const contents = this.parameters.map(([key, value]) => `${key} = ${value}\n`).join('');
     machine.addFile({ path: `/etc/sysctl.d/90-${this.name}.conf`, overwrite: true, contents, mode: 0o644 });
   }

@@ -15,7 +15,8 @@ export class LuksVolume implements IMachinePart {
   /** @throws KV12xx for invalid props, KV5707 for a volume that could never be unlocked. */
   public constructor(private readonly props: MachineLuks) {
     luksEntries('', '', props);
-    if (!LABEL_PATTERN.pattern.test(props.name)) throwIfProblems('', [patternProblem('name', props.name, LABEL_PATTERN.form)]);
+    if (!LABEL_PATTERN.pattern.test(props.name))
+      throwIfProblems('', [patternProblem('name', props.name, LABEL_PATTERN.form)]);
     this.name = `luks-${props.name}`;
     this.device = BlockDevice.mapper(props.name);
   }

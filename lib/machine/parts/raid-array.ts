@@ -15,7 +15,8 @@ export class RaidArray implements IMachinePart {
   /** @throws KV12xx for invalid props, KV5706 for too few devices. */
   public constructor(private readonly props: MachineRaid) {
     raidEntries('', '', props);
-    if (!LABEL_PATTERN.pattern.test(props.name)) throwIfProblems('', [patternProblem('name', props.name, LABEL_PATTERN.form)]);
+    if (!LABEL_PATTERN.pattern.test(props.name))
+      throwIfProblems('', [patternProblem('name', props.name, LABEL_PATTERN.form)]);
     this.name = `raid-${props.name}`;
     this.device = BlockDevice.raid(props.name);
   }

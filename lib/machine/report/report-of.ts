@@ -40,7 +40,14 @@ export function reportOf(
     const place: Place | undefined = offset === undefined ? map.place(path, isKey) : map.placeOf(offset);
     const level = rule.isNote === true ? 'note' : rule.type.level;
     const at = offset === undefined || path.length > 0 ? path : map.pathTo(offset);
-    return new ReportEntry(level, rule.type, message, at.length === 0 ? '' : formatPath(at), place?.line, place?.column);
+    return new ReportEntry(
+      level,
+      rule.type,
+      message,
+      at.length === 0 ? '' : formatPath(at),
+      place?.line,
+      place?.column,
+    );
   });
   return new Report(entries, shown, compat, breaks);
 }

@@ -51,7 +51,8 @@ export class SourceMap {
       const { children } = node;
       const step: number = node.type === 'map' ? 2 : 1;
       // Find the last item or pair that starts at or before the offset.
-      let [low, high] = [0, children.length / step];
+      let low = 0;
+      let high = children.length / step;
       while (low < high) {
         const middle = (low + high) >> 1;
         if (children[middle * step]!.start > offset) high = middle;

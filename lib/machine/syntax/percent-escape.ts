@@ -25,7 +25,8 @@ export function unescapeBytes(text: string): Buffer {
   if (to < 0) return bytes;
   for (let from = to; from < bytes.length; to++) {
     const byte = bytes[from] ?? 0;
-    bytes[to] = byte === PERCENT ? hexDigitValue(bytes[from + 1] ?? 0) * 16 + hexDigitValue(bytes[from + 2] ?? 0) : byte;
+    bytes[to] =
+      byte === PERCENT ? hexDigitValue(bytes[from + 1] ?? 0) * 16 + hexDigitValue(bytes[from + 2] ?? 0) : byte;
     from += byte === PERCENT ? 3 : 1;
   }
   return bytes.subarray(0, to);

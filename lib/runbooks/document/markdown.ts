@@ -175,7 +175,10 @@ function quorumText(line: QuorumLine, language: RunbookLanguage, hasEtcd: boolea
   const counts = hasEtcd
     ? text('members {voters}, alive {live}, needed {needed}, spare {spare}', values)
     : text('masters {voters}, answering {live}, needed {needed}, spare {spare}', values);
-  return counts[language] + (spare === 0 ? ` **${text('No failure can be tolerated now: do not restart any other master.')[language]}**` : '');
+  return (
+    counts[language] +
+    (spare === 0 ? ` **${text('No failure can be tolerated now: do not restart any other master.')[language]}**` : '')
+  );
 }
 
 /**

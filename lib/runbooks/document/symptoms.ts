@@ -123,7 +123,10 @@ export function alertWays(): readonly AlertWay[] {
         '`./status.sh` names the master and shows whether it will recover automatically. Do not restart other masters meanwhile',
       ),
     },
-    { alerts: ['EtcdDatabaseNearQuota'], way: text('Stop the source of the excess writes, then run `./free-space.sh`') },
+    {
+      alerts: ['EtcdDatabaseNearQuota'],
+      way: text('Stop the source of the excess writes, then run `./free-space.sh`'),
+    },
     {
       alerts: ['EtcdDiskSlow'],
       way: text(

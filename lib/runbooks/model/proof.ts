@@ -140,7 +140,8 @@ function bindEffects(effect: Effect, binding: Binding): readonly Effect[] {
     const named = { except: except && hostsOf(except)[0], host: host && hostsOf(host)[0] };
     return [
       {
-        ...{ type: 'check', lost: lost.flatMap(hostsOf) },
+        type: 'check',
+        lost: lost.flatMap(hostsOf),
         ...(named.except && { except: named.except }),
         ...(named.host && { host: named.host }),
       },

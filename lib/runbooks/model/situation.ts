@@ -76,9 +76,16 @@ export interface Situation {
 }
 
 const NOTHING: HostState = {
-  ...{ hasData: false, hasApi: false, isArbiter: false, isNode: false, hasMachine: false, isClear: false },
+  hasData: false,
+  hasApi: false,
+  isArbiter: false,
+  isNode: false,
+  hasMachine: false,
+  isClear: false,
   ailments: [],
-  ...{ upgraded: [], etcdServers: [], keys: ['old'] },
+  upgraded: [],
+  etcdServers: [],
+  keys: ['old'],
 };
 const WORKER: HostState = { ...NOTHING, isNode: true, hasMachine: true };
 
@@ -99,11 +106,17 @@ export function initialSituation(
   return {
     hasEtcd,
     members: new Map(masters.map(({ name }) => [name, { isLearner: false, isStarted: true, isLive: isLive(name) }])),
-    ...{ hosts, workers: new Set(workers.map(({ name }) => name)), copies: hosts.size, drained: [] },
+    hosts,
+    workers: new Set(workers.map(({ name }) => name)),
+    copies: hosts.size,
+    drained: [],
     serving: [...hosts.values()].filter(({ hasApi }) => hasApi).length,
     // With an external etcd, nothing that is done to the masters affects its data.
     isSaved: !hasEtcd,
-    ...{ isLost: false, reached: etcdServers, unused: [], fenced: [] },
+    isLost: false,
+    reached: etcdServers,
+    unused: [],
+    fenced: [],
   };
 }
 

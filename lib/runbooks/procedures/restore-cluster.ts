@@ -45,12 +45,9 @@ export function restoreCluster(
     notFor: text(
       'For single objects: `restore-objects`. When masters are lost: `recover-quorum` keeps what is newer than the snapshot.',
     ),
-    needs: text(
-      'The snapshot, and all masters powered on. Everything written after the snapshot is lost.{clients}',
-      {
-        clients: hasKubernetes ? '' : clientsOf(cluster),
-      },
-    ),
+    needs: text('The snapshot, and all masters powered on. Everything written after the snapshot is lost.{clients}', {
+      clients: hasKubernetes ? '' : clientsOf(cluster),
+    }),
     options: [SNAPSHOT, ROUND, FOREIGN],
     opening: [IDENTITY, restoredFolder(cluster), `members_after=${members}`].join('\n'),
     variables: RESTORE_VARIABLES,

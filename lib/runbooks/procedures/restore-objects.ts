@@ -46,7 +46,14 @@ export function restoreObjects(cluster: RunbookCluster): Procedure {
     ],
     opening: BASH.lines('choose_helper'),
     runsEtcd: true,
-    steps: [findTools(HELPER), checkKubectlTarget(), serveSnapshot(cluster), findObjects(), createObjects(), stopServing()],
+    steps: [
+      findTools(HELPER),
+      checkKubectlTarget(),
+      serveSnapshot(cluster),
+      findObjects(),
+      createObjects(),
+      stopServing(),
+    ],
   };
 }
 

@@ -20,7 +20,9 @@ export function addresses(cluster: RunbookCluster, newHosts: readonly RunbookHos
   return BASH.lines('fixed', {
     ...values,
     addresses: [...masters, ...newHosts].map((host) => host.address).join(' '),
-    hosts: [...all].map(([host, address]) => `    ${quoteBashWord(host)}) echo ${quoteBashWord(address)} ;;`).join('\n'),
+    hosts: [...all]
+      .map(([host, address]) => `    ${quoteBashWord(host)}) echo ${quoteBashWord(address)} ;;`)
+      .join('\n'),
   });
 }
 

@@ -213,8 +213,16 @@ function wordsOf({ title, back, isByHand, expect }: Step): readonly RunbookText[
 }
 
 function stepCall({ id, kind, seconds, hosts: names, title, back, confirm = '', isByHand, expect }: Step): string {
-  const words = [id, kind, `${seconds}`, quoteExpanding(names.join(' ')), formatMessage(title.en), formatMessage(back.en)];
+  const words = [
+    id,
+    kind,
+    `${seconds}`,
+    quoteExpanding(names.join(' ')),
+    formatMessage(title.en),
+    formatMessage(back.en),
+  ];
   const hint = isByHand === true ? expect.en : '';
-  const more = hint === '' ? (confirm === '' ? [] : [quoteExpanding(confirm)]) : [quoteExpanding(confirm), formatMessage(hint)];
+  const more =
+    hint === '' ? (confirm === '' ? [] : [quoteExpanding(confirm)]) : [quoteExpanding(confirm), formatMessage(hint)];
   return ['step', ...words, ...more].join(' ');
 }

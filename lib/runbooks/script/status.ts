@@ -75,7 +75,11 @@ export function statusScript(cluster: RunbookCluster): string {
   const { columns, verdict, afterwards, renewal } = parts.status;
   const judgement = [
     part(verdicts, {
-      ...{ arbiter, verdict, renewal, pki: pkiOf(cluster), data_dir: cluster.places.dataDir },
+      arbiter,
+      verdict,
+      renewal,
+      pki: pkiOf(cluster),
+      data_dir: cluster.places.dataDir,
       missing_keys: MISSING_KEYS,
       may_lose_more: canLoseMore(cluster) ? 'yes' : '',
     }),

@@ -21,9 +21,7 @@ export function deadMaster(dead: string | undefined): ScriptOption {
 /** The option that names more lost masters. Empty if the remaining masters would then have no quorum. */
 export function otherLostMasters(cluster: RunbookCluster): readonly ScriptOption[] {
   if (!canLoseMore(cluster)) return [];
-  const help = text(
-    'other permanently lost masters, comma-separated; replace each one afterwards (none)',
-  );
+  const help = text('other permanently lost masters, comma-separated; replace each one afterwards (none)');
   return [{ name: 'lost', type: 'masters', help, otherwise: "''" }];
 }
 

@@ -21,7 +21,9 @@ export function checkMasterChange(
 ): Refusal | undefined {
   const { length } = to;
   if (length === 0 || (hasEtcd && (length % 2 === 0 || length > 7))) {
-    const instead = hasEtcd ? 'end with 1, 3, 5 or 7 masters; an even number is fine as an intermediate step' : 'keep at least one';
+    const instead = hasEtcd
+      ? 'end with 1, 3, 5 or 7 masters; an even number is fine as an intermediate step'
+      : 'keep at least one';
     return createRejection(OPERATIONS.evenResult, `the cluster would have ${length} masters`, instead);
   }
   if (coming.length === 0 && leaving.length === 0) {
@@ -37,5 +39,9 @@ export function checkMasterChange(
   );
   if (clash === undefined) return undefined;
   const instead = 'give it an address of its own, or replace the host that has it';
-  return createRejection(OPERATIONS.addressInUse, `${clash.name} has the address of another host, ${clash.address}`, instead);
+  return createRejection(
+    OPERATIONS.addressInUse,
+    `${clash.name} has the address of another host, ${clash.address}`,
+    instead,
+  );
 }

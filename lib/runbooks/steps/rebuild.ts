@@ -15,9 +15,7 @@ const BASH = new BashFile(source);
 export const SINCE_NEW_IMAGE: ScriptOption = {
   name: 'since',
   type: 'time',
-  help: text(
-    'the release date of the new image, such as 2026-03-01; masters installed after it are skipped',
-  ),
+  help: text('the release date of the new image, such as 2026-03-01; masters installed after it are skipped'),
 };
 
 /** Rejects a `--since` time in the future. */

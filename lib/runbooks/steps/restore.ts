@@ -60,7 +60,9 @@ export function prepareRestore(cluster: RunbookCluster, hosts: readonly string[]
   const { dataDir, peerPort } = cluster.places;
   const { snapshotTool, bumpsRevision } = cluster.etcd;
   const values = {
-    ...{ data_dir: dataDir, port: peerPort, tool: snapshotTool },
+    data_dir: dataDir,
+    port: peerPort,
+    tool: snapshotTool,
     revision: bumpsRevision ? ' --bump-revision=1000000000 --mark-compacted' : '',
     to_snapshot: isThere ? '' : toSnapshot(cluster, '/var/lib/kvorum/snapshot.db'),
     own_snapshot: isThere ? '' : BASH.lines('own_snapshot', { port: peerPort }),
@@ -74,9 +76,7 @@ export function prepareRestore(cluster: RunbookCluster, hosts: readonly string[]
     hosts,
     expect: isThere
       ? text('The directory exists.')
-      : text(
-          'The directory exists. A truncated, corrupt or empty snapshot fails here, before anything is stopped.',
-        ),
+      : text('The directory exists. A truncated, corrupt or empty snapshot fails here, before anything is stopped.'),
     look: `ls ${dataDir}`,
     seconds: 600,
     takes: '1 s',

@@ -64,7 +64,8 @@ export function checkEtcdUpgradable({ masterNames, etcd }: RunbookCluster, to: E
   const name = isNew ? more[next] : undefined;
   return {
     ...BASH.step('ready_for_etcd', {
-      ...{ next, version: etcd.version },
+      next,
+      version: etcd.version,
       more: name === undefined ? '' : BASH.lines(name, { next, oldest: OLDEST_3_5 }),
     }),
     id: 'ready',
@@ -116,14 +117,18 @@ export function installNewBinaries({ id, kind, hosts, names, find, version, fold
   // The version is read from the first binary, so it is copied last.
   const files = [...names].reverse().map((name) => `${folder}/${name}`);
   return {
-    ...{ id, kind, hosts },
+    id,
+    kind,
+    hosts,
     title: text('The new {first} is installed', { first }),
     question: BASH.lines('is_new_program', { find, version, name: first }),
     commands: folder === undefined ? [] : [...copies, ...BASH.commandsOf('take_programs', { files: files.join(' ') })],
     expect:
       folder === undefined
         ? text('Install {names} {version} from packages or by your usual method. {hint}', {
-            ...{ names: names.join(', '), version: shown, hint },
+            names: names.join(', '),
+            version: shown,
+            hint,
           })
         : text('Version {shown}.', { shown }),
     ...(folder === undefined ? { isByHand: true } : {}),

@@ -3,7 +3,8 @@ import type { PlatformRules } from '../../changes/compare/platform-rules';
 import { kindOf } from '../../changes/lock/object-keys';
 import { SETTINGS } from '../../changes/lock/tracked-fields';
 
-const STATE_MOVES = 'if the state moves, run `terraform init -migrate-state` first: otherwise all resources are created again';
+const STATE_MOVES =
+  'if the state moves, run `terraform init -migrate-state` first: otherwise all resources are created again';
 
 /** How Terraform reacts to changes. */
 export const TERRAFORM_RULES = {

@@ -71,7 +71,9 @@ export function acceptChanges(
   const clusters = synthesizedClusters(values, names);
   const { context } = values;
   if (context !== undefined && clusters.length > 1) {
-    throw new UsageError(`--context applies to a single cluster: name ${clusters.map(({ name }) => name).join(' or ')}`);
+    throw new UsageError(
+      `--context applies to a single cluster: name ${clusters.map(({ name }) => name).join(' or ')}`,
+    );
   }
   const known = clusters.map((cluster) => [cluster, compareWithLock(lock ?? Lock.EMPTY, cluster)] as const);
   const fresh = known.find(([, change]) => change === undefined)?.[0];

@@ -29,7 +29,13 @@ interface Place {
 /** Predicts the object after an apply, without contacting the server. Secrets keep their values from the cluster. */
 export function predictAppliedObject(live: ClusterObject, manifest: ClusterObject): ClusterObject {
   const isBuiltIn = /^(?:v1$|[a-z]+\/)|\.k8s\.io\//.test(String(manifest.apiVersion));
-  return mergeValue({ live, wanted: asStored(manifest), owned: ownedFieldsOf(live), path: [], isBuiltIn }) as ClusterObject;
+  return mergeValue({
+    live,
+    wanted: asStored(manifest),
+    owned: ownedFieldsOf(live),
+    path: [],
+    isBuiltIn,
+  }) as ClusterObject;
 }
 
 /** An object without its status, and without the bookkeeping of servers and tools. */
@@ -63,7 +69,8 @@ function mergeValue(place: Place): unknown {
 function mergedMap(place: Place, wanted: ClusterObject): unknown {
   const keys = new Set([...Object.keys(isPlain(place.live) ? place.live : {}), ...Object.keys(wanted)]);
   const entries = [...keys].flatMap((key) => {
-    const [live, owned] = [fieldAt(place.live, key), fieldAt(place.owned, key)];
+    const live = fieldAt(place.live, key);
+    const owned = fieldAt(place.owned, key);
     const inner = { ...place, live, owned, wanted: fieldAt(wanted, key), path: [...place.path, key] };
     const value = inner.wanted === undefined ? leftOf(inner) : mergeValue(inner);
     return value === undefined ? [] : [[key, value] as const];
@@ -80,7 +87,8 @@ function leftOf(place: Place): unknown {
 
 function mergedList(place: Place, wanted: readonly unknown[]): unknown {
   if (place.live === undefined && wanted.length === 0 && place.isBuiltIn) return undefined;
-  const [live, owned] = [itemsAt(place.live), itemsAt(place.owned)];
+  const live = itemsAt(place.live);
+  const owned = itemsAt(place.owned);
   const key = MERGE_KEYS.find(
     (one) => new Set(wanted.flatMap((entry) => fieldAt(entry, one) ?? [])).size === wanted.length,
   );
@@ -90,14 +98,16 @@ function mergedList(place: Place, wanted: readonly unknown[]): unknown {
   // program does not set may be defaults.
   const ownedOf = (entry: unknown, i: number): unknown => (isPlain(place.owned) ? entry : among(owned, entry, i));
   const entries = wanted.map(
-    (entry, i) => mergeValue({ ...place, wanted: entry, live: among(live, entry, i), owned: ownedOf(entry, i) }) ?? entry,
+    (entry, i) =>
+      mergeValue({ ...place, wanted: entry, live: among(live, entry, i), owned: ownedOf(entry, i) }) ?? entry,
   );
   if (key === undefined || !place.isBuiltIn || !MERGED_LISTS.test(place.path.at(-1) ?? '')) return entries;
   return [...entries, ...live.filter((entry, i) => (among(wanted, entry, i) ?? ownedOf(entry, i)) === undefined)];
 }
 
 function isSameAmount(a: unknown, b: unknown): boolean {
-  const [one, other] = [String(a), String(b)];
+  const one = String(a);
+  const other = String(b);
   return Quantity.isValid(one) && Quantity.isValid(other) && Quantity.parse(one).value === Quantity.parse(other).value;
 }
 

@@ -30,7 +30,11 @@ const MOST_AT_ONCE = 200;
  * @param asksServer Whether to predict them with a server-side dry run.
  * @throws CommandError if the cluster is unreachable.
  */
-export function findDifferences(manifests: readonly ClusterObject[], kubectl: Kubectl, asksServer: boolean): Differences {
+export function findDifferences(
+  manifests: readonly ClusterObject[],
+  kubectl: Kubectl,
+  asksServer: boolean,
+): Differences {
   const changes: Row[] = [];
   const unseen: Remark[] = [];
   const withSecrets: string[] = [];

@@ -31,7 +31,8 @@ export function takePolicy(draft: Draft): Expression | undefined {
   const source = all.find(({ kind }) => kind === 'Secret') ?? (all.length === 1 ? all[0] : undefined);
   if (source === undefined) return undefined;
   const text = textOf(source);
-  for (const object of all) if (isDeepStrictEqual(parsePolicyValue(textOf(object)), parsePolicyValue(text))) draft.take(object);
+  for (const object of all)
+    if (isDeepStrictEqual(parsePolicyValue(textOf(object)), parsePolicyValue(text))) draft.take(object);
   draft.files.set('audit-policy.yaml', text);
   const advice = AuditPolicy.check(text).filter(({ level }) => level === 'error');
   const options =

@@ -161,7 +161,8 @@ export class Draft {
     where: (span: Span) => string,
   ): string {
     for (const name of variablesIn(text)) this.variables.set(name, 'the files refer to it already');
-    let [result, done] = ['', 0];
+    let result = '';
+    let done = 0;
     for (const span of spans) {
       let name = variableName(...words);
       for (let n = 2; this.variables.has(name); n++) name = `${variableName(...words)}_${n}`;

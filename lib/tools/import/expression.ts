@@ -199,7 +199,8 @@ function printValue(given: unknown, at: Position): string {
 /** Prints items on one line if they fit, otherwise one per line. */
 function printItems(open: string, items: readonly (readonly [string, unknown])[], close: string, at: Position): string {
   if (items.length === 0) return open.trim() + close.trim();
-  const flat = open + items.map(([label, item]) => label + printValue(item, { ...at, room: Infinity })).join(', ') + close;
+  const flat =
+    open + items.map(([label, item]) => label + printValue(item, { ...at, room: Infinity })).join(', ') + close;
   if (flat.length <= at.room) return flat;
   const indent = `${at.indent}  `;
   const lines = items.map(

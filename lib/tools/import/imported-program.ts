@@ -59,9 +59,7 @@ function wholeCluster(draft: Draft): ImportedProgram {
       ? ofKubeadm && kubeadmCluster(draft, ofKubeadm)
       : deckhouseCluster(draft, DeckhouseRelease.of(deckhouse.version));
   if (props === undefined)
-    throw new IncompleteClusterError(
-      'the input has neither Deckhouse objects nor a kubeadm ClusterConfiguration',
-    );
+    throw new IncompleteClusterError('the input has neither Deckhouse objects nor a kubeadm ClusterConfiguration');
   addParts(draft, [newOf('MultiMasterCluster', APP, name, props).declare('scope')]);
   let trial = acknowledgedTrial(draft);
   const patches = findUnexplainedDifferences(draft, trial)
@@ -106,7 +104,10 @@ function acknowledgedTrial(draft: Draft): Trial {
   }
 }
 
-function findUnexplainedDifferences(draft: Draft, trial: Trial): readonly (readonly [SourceObject, readonly Difference[]])[] {
+function findUnexplainedDifferences(
+  draft: Draft,
+  trial: Trial,
+): readonly (readonly [SourceObject, readonly Difference[]])[] {
   return [...trial.differences].flatMap(([object, all]) => {
     if (all === undefined) throw new IncompleteClusterError(`it would lose ${object.identity}`);
     const open = all.filter(({ reason }) => reason === undefined);

@@ -67,7 +67,10 @@ export function reportText(program: ImportedProgram): string {
   return [
     `${versionLines(draft.input.verdict).join('\n')}\n`,
     ...results,
-    renderSection('The program has no MultiMasterCluster, and so no lock, plan or runbooks', obstacle?.split('\n') ?? []),
+    renderSection(
+      'The program has no MultiMasterCluster, and so no lock, plan or runbooks',
+      obstacle?.split('\n') ?? [],
+    ),
     renderSection(
       'To look at',
       draft.notes.flatMap((note) => wrapText(note).map((line, i) => `${i === 0 ? '-' : ' '} ${line}`)),

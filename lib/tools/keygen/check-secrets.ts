@@ -3,7 +3,16 @@ import { join } from 'node:path';
 
 import { tidyPem } from '../../core/values/saved-text';
 import { AUTHORITIES, BOOTSTRAP_TOKEN, ENCRYPTION_KEY, SERVICE_ACCOUNT } from '../../kubeadm/secrets/files';
-import { authorityForm, chainForm, encryptionKeyForm, keyOfCertificateForm, keyOfPublicKeyForm, parseCertificate, publicKeyForm, tokenForm } from '../../kubeadm/secrets/forms';
+import {
+  authorityForm,
+  chainForm,
+  encryptionKeyForm,
+  keyOfCertificateForm,
+  keyOfPublicKeyForm,
+  parseCertificate,
+  publicKeyForm,
+  tokenForm,
+} from '../../kubeadm/secrets/forms';
 
 /** A CA that expires in fewer days than this is a problem, because replacing one takes preparation. */
 const FEWEST_DAYS = 90;
@@ -31,7 +40,10 @@ export function checkSecrets(folder: string): readonly SecretFileReport[] {
     const text = read(file);
     if (text === undefined) return { file, says: '', faults: ['it is missing, or cannot be read'] };
     const expected = form(text);
-    const faults = [...(expected === undefined ? [] : [`expected ${expected}`]), ...findModeProblems(join(folder, file))];
+    const faults = [
+      ...(expected === undefined ? [] : [`expected ${expected}`]),
+      ...findModeProblems(join(folder, file)),
+    ];
     return { file, says, faults };
   };
 
@@ -40,7 +52,10 @@ export function checkSecrets(folder: string): readonly SecretFileReport[] {
     const text = read(certificate) ?? '';
     const { says, faults } = describe(text);
     const twin = ownerOf(owners, text, certificate);
-    const shared = twin === undefined ? [] : [`it has the same key as ${twin}: a certificate signed by one would be trusted by both`];
+    const shared =
+      twin === undefined
+        ? []
+        : [`it has the same key as ${twin}: a certificate signed by one would be trusted by both`];
     const first = report(certificate, authorityForm, says);
     const chain = certificate === AUTHORITIES.kubernetesCa.certificate ? chainForm(text) : undefined;
     return [

@@ -7,7 +7,13 @@ import { dirname, join } from 'node:path';
 import { OutputLock } from '../../app/writer/output-lock';
 import { RUN_PREFIX } from '../../app/writer/run-name';
 import { singleQuote } from '../../core/output/bash-word';
-import { AUTHORITIES, BOOTSTRAP_TOKEN, ENCRYPTION_KEY, encryptionKeyFile, SERVICE_ACCOUNT } from '../../kubeadm/secrets/files';
+import {
+  AUTHORITIES,
+  BOOTSTRAP_TOKEN,
+  ENCRYPTION_KEY,
+  encryptionKeyFile,
+  SERVICE_ACCOUNT,
+} from '../../kubeadm/secrets/files';
 import { CommandError } from '../system/errors';
 import type { KeyAlgorithm } from './key-algorithms';
 import { createSelfSignedAuthority } from './self-signed';
@@ -94,8 +100,10 @@ function stepsFor(newKey: () => KeyObject): readonly Step[] {
   return [
     // Comes before the service account keys, so that an interrupted run never leaves those without this key.
     {
-      ...{ file: ENCRYPTION_KEY, make: newEncryptionKey },
-      ...{ owner: publicKey, lost: lostEncryptionKey },
+      file: ENCRYPTION_KEY,
+      make: newEncryptionKey,
+      owner: publicKey,
+      lost: lostEncryptionKey,
     },
     ...Object.values(AUTHORITIES).flatMap(({ commonName, certificate, key: file }): Step[] => [
       { file, make: key, owner: certificate },

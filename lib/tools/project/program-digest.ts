@@ -72,7 +72,8 @@ export function digestOfProgram(output?: string): string | undefined {
   const [paths, all] = [['--cached'], ['--cached', '--others', '--exclude-standard']].map(
     (options) => runGit(top, 'ls-files', '-z', ...options)?.split('\0') ?? [],
   );
-  const [tracked, present] = [new Set(paths), filterInputs(all!)];
+  const tracked = new Set(paths);
+  const present = filterInputs(all!);
   if (present.some((path) => !tracked.has(path) && SOURCE.test(path))) return undefined;
   const inputs = present.filter((path) => tracked.has(path));
   // File timestamps are coarse, so a file with the same timestamp may be newer.
@@ -86,7 +87,8 @@ export function digestOfProgram(output?: string): string | undefined {
  * lock has uncommitted changes, and in a shallow clone, where the first commit seems to have added every file.
  */
 export function isUnchangedSinceCommitOf(lock: string): boolean {
-  const [top = '', isShallow] = runGit('.', 'rev-parse', '--show-toplevel', '--is-shallow-repository')?.split('\n') ?? [];
+  const [top = '', isShallow] =
+    runGit('.', 'rev-parse', '--show-toplevel', '--is-shallow-repository')?.split('\n') ?? [];
   const commit = runGit('.', 'log', '-1', '--format=%H', '--', lock)?.trim() ?? '';
   if (isShallow !== 'false' || commit === '' || runGit('.', 'diff', '--quiet', commit, '--', lock) === undefined)
     return false;

@@ -159,7 +159,8 @@ function libvirt({ masters, os }: Choices): Part {
   const rows = numbers(masters).map(
     (i) => `    { name: 'kvm-${i + 1}', uri: 'qemu+ssh://root@10.0.0.${2 + i}/system' },\n`,
   );
-  const addresses = (count: number, first: number): string => quoteItems(numbers(count).map((i) => `10.0.0.${first + i}`));
+  const addresses = (count: number, first: number): string =>
+    quoteItems(numbers(count).map((i) => `10.0.0.${first + i}`));
   return {
     imports: { 'kvorum/libvirt': ['LibvirtHosts'], 'kvorum/machine': ['MachineOs'] },
     code: `infrastructure: new LibvirtHosts({

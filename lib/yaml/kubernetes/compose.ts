@@ -107,7 +107,8 @@ class Composer {
 
   private keyOf(raw: RawNode): string {
     const node = this.node(raw);
-    if (node.type !== 'scalar') return throwYamlError('a key must be a string, not a list or an object', raw.start, raw.end);
+    if (node.type !== 'scalar')
+      return throwYamlError('a key must be a string, not a list or an object', raw.start, raw.end);
     if (node.value === null) return throwYamlError('a key must be a string, not null', raw.start, raw.end);
     return String(node.value);
   }
@@ -123,5 +124,6 @@ function checkNumbers(node: SourceNode, seen: Set<SourceNode>): void {
 }
 
 function checkNumber({ value, start, end }: ScalarNode): void {
-  if (typeof value === 'number' && !Number.isFinite(value)) throwYamlError('a file cannot hold this number', start, end);
+  if (typeof value === 'number' && !Number.isFinite(value))
+    throwYamlError('a file cannot hold this number', start, end);
 }

@@ -44,7 +44,10 @@ function readPart(text: string, start: number, end: number, documents: StreamDoc
   }
   if (start === end) return;
   const simple = simpleDocument(text.slice(start, end));
-  if (simple !== undefined) return void documents.push({ start, end, root: simple });
+  if (simple !== undefined) {
+    documents.push({ start, end, root: simple });
+    return;
+  }
   try {
     const { root, rest } = parseYaml(text.slice(start, end), { dialect: 'v2' });
     documents.push({ start, end, root: root && compose(root), rest });

@@ -97,5 +97,7 @@ function integerOf(text: string): bigint | undefined {
 function fromBase64({ value, start, end }: RawScalar): string {
   const text = value.replace(/[\r\n]/g, '');
   const isBase64 = text.length % 4 === 0 && /^[A-Za-z\d+/]*={0,2}$/.test(text);
-  return isBase64 ? Buffer.from(text, 'base64').toString('utf8') : throwYamlError('the value is not base64', start, end);
+  return isBase64
+    ? Buffer.from(text, 'base64').toString('utf8')
+    : throwYamlError('the value is not base64', start, end);
 }

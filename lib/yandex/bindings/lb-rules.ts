@@ -43,7 +43,11 @@ function validateCheck({ attached_target_group: groups }: Block): readonly Diagn
     const options = blocksOf(healthcheck)[0]?.http_options;
     if (!isPlain(options) || !TLS_PORTS.includes(options.port)) return [];
     const property = `attachedTargetGroup[${i}].healthcheck[0].httpOptions.port`;
-    return [problem(RESOURCE.plainCheck, property, 'the health check sends plain HTTP to a TLS port', { given: String(options.port) })];
+    return [
+      problem(RESOURCE.plainCheck, property, 'the health check sends plain HTTP to a TLS port', {
+        given: String(options.port),
+      }),
+    ];
   });
 }
 

@@ -122,13 +122,19 @@ export class ApiLoadBalancer extends Construct {
     setStateAddress(group, name);
     const targetPort = internal?.targetPort ?? API_PORT;
     const listener: LbNetworkLoadBalancerListener = {
-      ...{ name: 'api', port, targetPort, protocol: 'tcp' },
+      name: 'api',
+      port,
+      targetPort,
+      protocol: 'tcp',
       ...(internal === undefined
         ? { externalAddressSpec: { address: publicAddress } }
         : { internalAddressSpec: { subnetId: internal.subnet.id, address: internal.address } }),
     };
     const balancer = new LbNetworkLoadBalancer(this, 'Resource', {
-      ...{ name, type: internal === undefined ? 'external' : 'internal', labels, listener: [listener] },
+      name,
+      type: internal === undefined ? 'external' : 'internal',
+      labels,
+      listener: [listener],
       attachedTargetGroup: [
         { targetGroupId: group.id, healthcheck: [{ name: 'api', tcpOptions: { port: targetPort } }] },
       ],

@@ -78,7 +78,10 @@ export class ClusterSecurityGroup extends Construct {
 
   private add(direction: 'ingress' | 'egress', { name, from, protocol, ports }: SecurityRule): void {
     const made = new VpcSecurityGroupRule(this, `${direction}-${name}`, {
-      ...{ securityGroupBinding: this.id, direction, protocol, description: name },
+      securityGroupBinding: this.id,
+      direction,
+      protocol,
+      description: name,
       ...from._fields(),
       ...portsOf(ports),
     });

@@ -156,7 +156,11 @@ export class YandexNetwork extends Construct implements IYandexNetwork {
     const routeTableId = natGateway ? this.routeToInternet(name, network.id, labels) : undefined;
     const subnets = rangesOf(props).map(({ zone, range: part }) => {
       const subnet = new VpcSubnet(this, zone, {
-        ...{ name: `${name}-${zone}`, networkId: network.id, zone, v4CidrBlocks: [part], ...labels },
+        name: `${name}-${zone}`,
+        networkId: network.id,
+        zone,
+        v4CidrBlocks: [part],
+        ...labels,
         ...(routeTableId === undefined ? {} : { routeTableId }),
       });
       setStateAddress(subnet, `${name}-${zone}`);

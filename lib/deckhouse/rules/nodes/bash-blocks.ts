@@ -44,7 +44,8 @@ function describe({ text, line }: Token): string {
 function tokenize(script: string): readonly Token[] | undefined {
   const tokens: Token[] = [];
   const documents: string[] = [];
-  let [at, line] = [0, 1];
+  let at = 0;
+  let line = 1;
   const moveTo = (end: number): void => {
     for (; at < end; at++) if (script[at] === '\n') line++;
   };
@@ -80,7 +81,8 @@ function tokenize(script: string): readonly Token[] | undefined {
 function endOfWord(script: string, start: number): number | undefined {
   const closers: string[] = [];
   for (let at = start; at < script.length; at++) {
-    const [char, inside] = [script[at]!, closers.at(-1)];
+    const char = script[at]!;
+    const inside = closers.at(-1);
     const isArithmetic = at === start && char === '(';
     if (inside === "'") {
       if (char === "'") closers.pop();

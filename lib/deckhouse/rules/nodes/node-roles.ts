@@ -39,7 +39,7 @@ export const ROLES_TOLERATE_THEIR_NODES = treeRule(
     level: 'warning',
     title: 'components of a role do not tolerate the taints of its nodes',
     explanation:
-      "As soon as a node has the label node-role.deckhouse.io/ROLE, Deckhouse components of that role run " +
+      'As soon as a node has the label node-role.deckhouse.io/ROLE, Deckhouse components of that role run ' +
       'only on such nodes. They tolerate dedicated.deckhouse.io with the name of the role, but neither the taint ' +
       'of the masters nor customTolerationKeys. They stay Pending when they next restart. A label with the name ' +
       'of a module, such as prometheus, does the same to that module, unless its settings have a nodeSelector or ' +

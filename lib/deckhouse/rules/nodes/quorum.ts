@@ -81,7 +81,9 @@ function bootstrappedOutside(tree: RenderedTree, group: RenderedObject<NodeGroup
 }
 
 function arbiterGroups(tree: RenderedTree): readonly RenderedObject<NodeGroupFields>[] {
-  return sortHandWrittenFirst(tree.nodeGroups.filter((g) => g.fields.spec.nodeTemplate?.labels?.[ARBITER] !== undefined));
+  return sortHandWrittenFirst(
+    tree.nodeGroups.filter((g) => g.fields.spec.nodeTemplate?.labels?.[ARBITER] !== undefined),
+  );
 }
 
 /** Where a problem with a hand-written arbiter is reported: at the masters, if the program creates them. */

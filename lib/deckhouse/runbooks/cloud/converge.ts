@@ -95,13 +95,18 @@ export function setImage(cluster: DeckhouseRunbookCluster, image: string): Step 
 /** Waits for a new master from a converge. Deckhouse lets each new member copy the data before it votes. */
 export function waitForNewMaster(machine: Machine, all: readonly RunbookHost[]): Step {
   return {
-    ...{ kind: 'come_by_converge', question: IS_MASTER, commands: [] },
+    kind: 'come_by_converge',
+    question: IS_MASTER,
+    commands: [],
     id: stepId('join', machine),
     title: text('The host is a master'),
     hosts: [machine.name],
-    expect: text('In the installer: `dhctl converge`. It creates {names}. Answer no to prompts about any other machine.', {
-      names: joinNames(all.map(({ name }) => name)),
-    }),
+    expect: text(
+      'In the installer: `dhctl converge`. It creates {names}. Answer no to prompts about any other machine.',
+      {
+        names: joinNames(all.map(({ name }) => name)),
+      },
+    ),
     isByHand: true,
     look: 'etcdctl member list',
     seconds: 7200,
@@ -181,7 +186,9 @@ export function waitForRebuiltMaster(machine: Machine): Step {
     kind: 'come_back_by_converge',
     title: text('The new machine is a master'),
     question: `${UNLESS_OLD}\n${IS_MASTER}`,
-    expect: text('The converge continues automatically. If ssh rejects the new host key: `ssh-keygen -R` with the address.'),
+    expect: text(
+      'The converge continues automatically. If ssh rejects the new host key: `ssh-keygen -R` with the address.',
+    ),
     back: text('start the converge again: it goes on where it was'),
   };
 }

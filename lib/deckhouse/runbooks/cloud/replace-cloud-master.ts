@@ -4,7 +4,15 @@ import type { Refusal } from '../../../runbooks/refusal';
 import type { Machine } from '../../../runbooks/step';
 import { backUp, findTools } from '../../../runbooks/steps/backup';
 import { checkLostMaster, deadMaster, lostCases, otherLostMasters } from '../../../runbooks/steps/lost';
-import { checkMembersBeforeJoin, checkOtherMembers, END_IF_IT_WORKS, findOthers, removeLostMember, removeOthersLost, waitForSilence } from '../../../runbooks/steps/members';
+import {
+  checkMembersBeforeJoin,
+  checkOtherMembers,
+  END_IF_IT_WORKS,
+  findOthers,
+  removeLostMember,
+  removeOthersLost,
+  waitForSilence,
+} from '../../../runbooks/steps/members';
 import { checkKubectlTarget, forgetNode } from '../../../runbooks/steps/nodes';
 import { text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';

@@ -32,9 +32,7 @@ export function restoreCloudCluster(cluster: DeckhouseRunbookCluster): Procedure
     ...general,
     needs: isSingle
       ? text('The snapshot. Everything that was written after it is lost.')
-      : text(
-          'The snapshot. Everything written after it is lost. One master stays, and dhctl recreates the others.',
-        ),
+      : text('The snapshot. Everything written after it is lost. One master stays, and dhctl recreates the others.'),
     options: [...options, WHICH_STATE],
     opening: `${opening}\n${BASH.lines('find_state')}`,
   };

@@ -10,7 +10,13 @@ import { changeOfMasters, checkMasterChange } from '../../../runbooks/steps/mast
 import { checkMembers, checkPresentMembers, whileMember } from '../../../runbooks/steps/members';
 import { text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
-import { checkHostHealth, checkRemainingMasters, disableHighAvailability, enableHighAvailability, waitForEmptyQueue } from '../steps/checks';
+import {
+  checkHostHealth,
+  checkRemainingMasters,
+  disableHighAvailability,
+  enableHighAvailability,
+  waitForEmptyQueue,
+} from '../steps/checks';
 import { INSTALLER, Installer } from '../steps/installer';
 import { ACCEPT } from '../steps/static-instances';
 import { leaveByConverge, moveLeadership, setReplicas, waitForNewMaster } from './converge';
@@ -52,7 +58,10 @@ export function scaleCloudMasters(cluster: DeckhouseRunbookCluster, to: readonly
       ...withoutConverger([
         enableHighAvailability(),
         installer.edits(setReplicas(cluster, to.length)),
-        ...coming.flatMap((host) => [installer.converges(waitForNewMaster(host, coming)), checkHostHealth(cluster, host)]),
+        ...coming.flatMap((host) => [
+          installer.converges(waitForNewMaster(host, coming)),
+          checkHostHealth(cluster, host),
+        ]),
         ...leaving.flatMap((host, i) => [
           waitForEmptyQueue(`queue-${host.name}`),
           checkRemainingMasters(cluster, [...to, ...leaving.slice(i + 1)], host),
@@ -82,5 +91,9 @@ function checkDhctlScaling(
   if (wrong === undefined && (coming.length === 0 || leaving.length === 0)) return undefined;
   const instead = 'keep the masters with the lowest numbers, and add or remove those after them';
   const { name } = wrong ?? coming[0]!;
-  return createRejection(OPERATIONS.notServed, `dhctl adds and removes masters in index order, and ${name} is not next`, instead);
+  return createRejection(
+    OPERATIONS.notServed,
+    `dhctl adds and removes masters in index order, and ${name} is not next`,
+    instead,
+  );
 }

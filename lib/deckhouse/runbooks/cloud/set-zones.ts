@@ -9,7 +9,8 @@ const BASH = new BashFile(source);
 
 /** The operator sets the masters' new zones for dhctl. */
 export function setZones(cluster: DeckhouseRunbookCluster, zones: readonly string[]): Step {
-  const [ofMasters, ofCluster] = ['.masterNodeGroup.zones', '.zones'];
+  const ofMasters = '.masterNodeGroup.zones';
+  const ofCluster = '.zones';
   return {
     ...setReplicas(cluster, 0),
     ...BASH.step('set_zones', {

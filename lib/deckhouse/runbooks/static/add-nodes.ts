@@ -29,7 +29,8 @@ export const ADD_NODES = object<AddNodesProps>({
 /** Copies a group's bootstrap script from the cluster to a host, via the operator's machine. */
 export function addNodes({ workers }: DeckhouseRunbookCluster, { groups }: AddNodesProps): Procedure | Refusal {
   const hosts = Object.values(groups).flat();
-  if (hosts.length === 0) return createRejection(OPERATIONS.nothingToDo, 'no hosts are named', 'name a group with hosts');
+  if (hosts.length === 0)
+    return createRejection(OPERATIONS.nothingToDo, 'no hosts are named', 'name a group with hosts');
   if (Object.hasOwn(groups, 'master'))
     return createRejection(OPERATIONS.notServed, 'a new master changes etcd', 'scale-masters');
   const known = new Set(workers.map(({ name }) => name));

@@ -47,7 +47,9 @@ export function adoptNodes(
         ? [{ name: 'node', type: 'host' as const, hosts: known, help: text('the node to adopt') }]
         : []),
       {
-        ...{ name: 'credentials', type: 'word' as const, otherwise: credentials },
+        name: 'credentials',
+        type: 'word' as const,
+        otherwise: credentials,
         help: text('the name of its SSHCredentials ({credentials})', { credentials }),
       },
     ],
@@ -86,7 +88,11 @@ function checkAdoption(
   const other = nodes?.find((name) => !known.includes(name));
   if (known.length > 0 && other === undefined) return undefined;
   if (other !== undefined && ![...masters, ...workers].some(({ name }) => name === other)) {
-    return createRejection(OPERATIONS.unknownHost, `the cluster has no host ${other}`, `name one of ${known.join(', ')}`);
+    return createRejection(
+      OPERATIONS.unknownHost,
+      `the cluster has no host ${other}`,
+      `name one of ${known.join(', ')}`,
+    );
   }
   const reason = `${other ?? 'each master'} has a StaticInstance`;
   return createRejection(OPERATIONS.nothingToDo, reason, 'Deckhouse manages it already');

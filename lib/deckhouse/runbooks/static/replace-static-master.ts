@@ -5,13 +5,27 @@ import { createRejection } from '../../../runbooks/refusal';
 import type { Machine, Step } from '../../../runbooks/step';
 import { backUp, findTools } from '../../../runbooks/steps/backup';
 import { checkLostMaster, deadMaster, lostCases, otherLostMasters } from '../../../runbooks/steps/lost';
-import { checkMembersBeforeJoin, checkOtherMembers, END_IF_IT_WORKS, findOthers, removeLostMember, removeOthersLost, waitForSilence } from '../../../runbooks/steps/members';
+import {
+  checkMembersBeforeJoin,
+  checkOtherMembers,
+  END_IF_IT_WORKS,
+  findOthers,
+  removeLostMember,
+  removeOthersLost,
+  waitForSilence,
+} from '../../../runbooks/steps/members';
 import { checkKubectlTarget } from '../../../runbooks/steps/nodes';
 import type { RunbookText } from '../../../runbooks/text';
 import { text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
 import { checkHostHealth, waitForEmptyQueue } from '../steps/checks';
-import { allowBootstrap, askForStaticInstance, makeRoomInGroup, releaseAndForget, removeBootstrapLabel } from '../steps/lost-machines';
+import {
+  allowBootstrap,
+  askForStaticInstance,
+  makeRoomInGroup,
+  releaseAndForget,
+  removeBootstrapLabel,
+} from '../steps/lost-machines';
 import { provideStaticHost, wipeHost } from '../steps/static-instances';
 
 /**
@@ -31,9 +45,7 @@ export function replaceStaticMaster(cluster: DeckhouseRunbookCluster, dead?: str
   return {
     name: 'replace-master',
     purpose: text('Replaces a master that is lost permanently.'),
-    notFor: text(
-      'For a healthy master: `restart-masters` reboots it. If quorum is lost: `recover-quorum`.',
-    ),
+    notFor: text('For a healthy master: `restart-masters` reboots it. If quorum is lost: `recover-quorum`.'),
     needs: text(
       'A machine with the same address. The old one must be powered off or have its disk wiped. A failed disk must be replaced.',
     ),

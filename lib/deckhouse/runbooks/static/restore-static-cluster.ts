@@ -5,7 +5,18 @@ import { findTools } from '../../../runbooks/steps/backup';
 import { checkSurvivor } from '../../../runbooks/steps/members';
 import { startEtcd, stopControlPlane, stopEtcd } from '../../../runbooks/steps/processes';
 import { checkStillUnreachable, OTHERS_ARE_GONE } from '../../../runbooks/steps/recovery';
-import { endRestore, FOREIGN, IDENTITY, prepareRestore, RESTORE_VARIABLES, restoredFolder, ROUND, singleMemberLines, SNAPSHOT, swapData } from '../../../runbooks/steps/restore';
+import {
+  endRestore,
+  FOREIGN,
+  IDENTITY,
+  prepareRestore,
+  RESTORE_VARIABLES,
+  restoredFolder,
+  ROUND,
+  singleMemberLines,
+  SNAPSHOT,
+  swapData,
+} from '../../../runbooks/steps/restore';
 import { text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
 import { isAtLeast } from '../cluster';
@@ -47,9 +58,7 @@ export function restoreStaticCluster(cluster: DeckhouseRunbookCluster, dhctl?: S
     ),
     needs: isSingle
       ? text('The snapshot. Everything that was written after it is lost.')
-      : text(
-          'The snapshot. Everything written after it is lost. One master stays, and Deckhouse wipes the others.',
-        ),
+      : text('The snapshot. Everything written after it is lost. One master stays, and Deckhouse wipes the others.'),
     options: [
       SNAPSHOT,
       {

@@ -11,8 +11,26 @@ import { checkMembers, checkMembersBeforeJoin, checkPresentMembers } from '../..
 import { checkKubectlTarget, drain } from '../../../runbooks/steps/nodes';
 import { text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
-import { checkHostHealth, checkRemainingMasters, disableHighAvailability, enableHighAvailability, waitForEmptyQueue } from '../steps/checks';
-import { ACCEPT, dismissMaster, forgetInstance, instanceVariables, needsOf, openMasterGroup, provideStaticHost, registerInstance, releaseInstance, takeInInstance, wipeHost } from '../steps/static-instances';
+import {
+  checkHostHealth,
+  checkRemainingMasters,
+  disableHighAvailability,
+  enableHighAvailability,
+  waitForEmptyQueue,
+} from '../steps/checks';
+import {
+  ACCEPT,
+  dismissMaster,
+  forgetInstance,
+  instanceVariables,
+  needsOf,
+  openMasterGroup,
+  provideStaticHost,
+  registerInstance,
+  releaseInstance,
+  takeInInstance,
+  wipeHost,
+} from '../steps/static-instances';
 
 /** Warns against changing the masters while one is lost. */
 export const NOT_WHILE_LOST = text(

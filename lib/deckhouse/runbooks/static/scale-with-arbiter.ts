@@ -14,8 +14,28 @@ import { text } from '../../../runbooks/text';
 import type { DeckhouseRunbookCluster } from '../cluster';
 import { knowsArbiter } from '../cluster';
 import { becomeNode, dismissArbiter, forgetArbiter, labelArbiter } from '../steps/arbiter';
-import { checkArbiterHealth, checkHostHealth, checkRemainingArbiter, checkRemainingMasters, disableHighAvailability, enableHighAvailability, waitForEmptyQueue } from '../steps/checks';
-import { ACCEPT, dismissMaster, forgetInstance, instanceVariables, needsOf, openMasterGroup, provideStaticHost, registerInstance, releaseInstance, takeInInstance, wipeHost } from '../steps/static-instances';
+import {
+  checkArbiterHealth,
+  checkHostHealth,
+  checkRemainingArbiter,
+  checkRemainingMasters,
+  disableHighAvailability,
+  enableHighAvailability,
+  waitForEmptyQueue,
+} from '../steps/checks';
+import {
+  ACCEPT,
+  dismissMaster,
+  forgetInstance,
+  instanceVariables,
+  needsOf,
+  openMasterGroup,
+  provideStaticHost,
+  registerInstance,
+  releaseInstance,
+  takeInInstance,
+  wipeHost,
+} from '../steps/static-instances';
 import { checkStaticScaling, planDeparture } from './scale-static-masters';
 
 /** The hosts that are added and removed. */
@@ -43,7 +63,8 @@ export function scaleWithArbiter(
   const before = cluster.masters.filter(({ name }) => name !== cluster.arbiter);
   const known = cluster.host(cluster.arbiter ?? '');
   const [newArbiter, oldArbiter] = arbiter?.name === known?.name ? [] : [arbiter, known];
-  const [coming, leaving] = [without(to, before), without(before, to).reverse()];
+  const coming = without(to, before);
+  const leaving = without(before, to).reverse();
   const refused = checkArbiterScaling(cluster, to, arbiter, { coming, leaving, newArbiter, oldArbiter });
   if (refused !== undefined) return refused;
   // This includes an arbiter that has not joined yet.
@@ -165,7 +186,11 @@ function checkArbiterScaling(
   if (!knowsArbiter(release)) return noArbiterHere('no runbook can add an arbiter to this cluster');
   if (arbiter !== undefined && to.length !== 2) {
     const instead = 'have two masters with the arbiter, or 1, 3, 5 or 7 without it';
-    return createRejection(OPERATIONS.evenResult, `the cluster would have ${to.length} masters and an arbiter`, instead);
+    return createRejection(
+      OPERATIONS.evenResult,
+      `the cluster would have ${to.length} masters and an arbiter`,
+      instead,
+    );
   }
   const all = [...masters, ...workers];
   const arrived = [...coming, ...listOf(newArbiter)];

@@ -116,7 +116,11 @@ export class StaticDeckhouseRunbooks extends DeckhouseRunbooks {
     if (arbiter !== undefined || this._cluster.arbiter !== undefined) {
       return former === 'removed'
         ? this._plan(scaleWithArbiter(this._cluster, masters, hosts[to.length]))
-        : createRejection(OPERATIONS.notServed, 'a master cannot become a worker in a cluster with an arbiter', 'let them be removed');
+        : createRejection(
+            OPERATIONS.notServed,
+            'a master cannot become a worker in a cluster with an arbiter',
+            'let them be removed',
+          );
     }
     return this._plan(
       former === 'removed' ? scaleStaticMasters(this._cluster, masters) : dismissMasters(this._cluster, masters, group),

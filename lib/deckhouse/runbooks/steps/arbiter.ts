@@ -43,9 +43,7 @@ export function labelArbiter(machine: Machine): Step {
     ...takeInInstance(machine),
     ...BASH.step('name_arbiter'),
     title: IS_IT,
-    expect: text(
-      'Its member is listed as `started`, with `false` at the end. A learner does not count toward quorum.',
-    ),
+    expect: text('Its member is listed as `started`, with `false` at the end. A learner does not count toward quorum.'),
     look: 'etcdctl member list',
     seconds: 900,
     effects: [{ type: 'join as arbiter', host: machine.name }],

@@ -12,7 +12,8 @@ export const COMMON: RunbookCatalogue = {
   'You are at: %s': 'Вы на шаге: %s',
   'Command output: %s': 'Вывод команд: %s',
   'Nothing was changed.': 'Ничего не изменено.',
-  'Stopped. Completed steps are kept: run the same command to resume.': 'Выполнение остановлено. Завершённые шаги сохранены: чтобы продолжить, запустите ту же команду.',
+  'Stopped. Completed steps are kept: run the same command to resume.':
+    'Выполнение остановлено. Завершённые шаги сохранены: чтобы продолжить, запустите ту же команду.',
   'Rollback: %s': 'Откат: %s',
   '      This cannot be undone. Type %s to go on:': '      Это нельзя отменить. Чтобы продолжить, введите %s:',
   'It was not confirmed.': 'Нет подтверждения.',
@@ -21,12 +22,15 @@ export const COMMON: RunbookCatalogue = {
   'Timed out after %s seconds%s': 'Время ожидания (%s с) истекло%s',
   'Stopped at the requested step.': 'Выполнение остановлено на указанном шаге.',
   'Nothing in the cluster had to be changed.': 'В кластере ничего не пришлось менять.',
-  '`{script}` runs all of these steps and checks the cluster before each one. You can interrupt and rerun it at any time. `--check` shows which steps are done and changes nothing.': '`{script}` выполняет все эти шаги и перед каждым проверяет состояние кластера. Его можно в любой момент прервать и запустить снова. `--check` показывает выполненные шаги и ничего не меняет.',
-  'It logs in with `ssh ADDRESS`, as root or as a user with passwordless sudo. To use another user: `KVORUM_SSH="ssh -l ubuntu" ./{script}`.': 'Скрипт подключается командой `ssh АДРЕС` от root или от пользователя с sudo без пароля. Для другого пользователя: `KVORUM_SSH="ssh -l ubuntu" ./{script}`.',
+  '`{script}` runs all of these steps and checks the cluster before each one. You can interrupt and rerun it at any time. `--check` shows which steps are done and changes nothing.':
+    '`{script}` выполняет все эти шаги и перед каждым проверяет состояние кластера. Его можно в любой момент прервать и запустить снова. `--check` показывает выполненные шаги и ничего не меняет.',
+  'It logs in with `ssh ADDRESS`, as root or as a user with passwordless sudo. To use another user: `KVORUM_SSH="ssh -l ubuntu" ./{script}`.':
+    'Скрипт подключается командой `ssh АДРЕС` от root или от пользователя с sudo без пароля. Для другого пользователя: `KVORUM_SSH="ssh -l ubuntu" ./{script}`.',
   'When not to use it': 'Когда не запускать',
   Prerequisites: 'Предварительные требования',
   'Manual procedure': 'Выполнение вручную',
-  'On each host that a step names, become root, set the variables for that host, then run:': 'На каждом хосте, указанном в шагах, задайте от root переменные этого хоста и выполните:',
+  'On each host that a step names, become root, set the variables for that host, then run:':
+    'На каждом хосте, указанном в шагах, задайте от root переменные этого хоста и выполните:',
   on: 'где',
   'Set these, too, in every shell:': 'В каждом сеансе (на каждом хосте) задайте также:',
   Steps: 'Шаги',
@@ -37,14 +41,16 @@ export const COMMON: RunbookCatalogue = {
     'участников {voters}, живы {live}, нужно {needed}, в запасе {spare}',
   'masters {voters}, answering {live}, needed {needed}, spare {spare}':
     'master-узлов {voters}, отвечают {live}, нужно {needed}, в запасе {spare}',
-  'No failure can be tolerated now: do not restart any other master.': 'Запаса нет: до конца шага не перезагружайте остальные master-узлы.',
+  'No failure can be tolerated now: do not restart any other master.':
+    'Запаса нет: до конца шага не перезагружайте остальные master-узлы.',
   'The cluster is unavailable.': 'Кластер недоступен.',
   'This cannot be undone.': 'Это действие необратимо.',
   'Expected result': 'Ожидаемый результат',
   'Your task': 'Сделайте сами',
-  'Rollback': 'Откат',
+  Rollback: 'Откат',
   Afterwards: 'После этого',
-  'Save the output as `${variable}`: later steps use it.': 'Сохраните вывод в переменную `${variable}`: ниже он понадобится.',
+  'Save the output as `${variable}`: later steps use it.':
+    'Сохраните вывод в переменную `${variable}`: ниже он понадобится.',
   'On the host:': 'На хосте:',
   'On any healthy master:': 'На любом исправном master-узле:',
   'On your machine:': 'На вашем компьютере:',
@@ -54,33 +60,45 @@ export const COMMON: RunbookCatalogue = {
   '{others} and {last}': '{others} и {last}',
   'a local directory with the new {names}': 'локальный каталог с новыми исполняемыми файлами ({names})',
   'the worker to remove': 'удаляемый worker-узел',
-  'other permanently lost masters, comma-separated; replace each one afterwards (none)': 'другие безвозвратно потерянные master-узлы через запятую; каждый затем нужно заменить (нет)',
-  'Only the lost members are unreachable. Name all of them: one in `--dead`, the others in `--lost`.': 'Не отвечают только потерянные участники. Назовите их все: один в `--dead`, остальные в `--lost`.',
+  'other permanently lost masters, comma-separated; replace each one afterwards (none)':
+    'другие безвозвратно потерянные master-узлы через запятую; каждый затем нужно заменить (нет)',
+  'Only the lost members are unreachable. Name all of them: one in `--dead`, the others in `--lost`.':
+    'Не отвечают только потерянные участники. Назовите их все: один в `--dead`, остальные в `--lost`.',
   'The members of the other lost masters are removed from etcd':
     'Участники остальных потерянных master-узлов удалены из etcd',
-  'The list has only the healthy masters and the one being replaced.': 'В списке только исправные master-узлы и заменяемый.',
+  'The list has only the healthy masters and the one being replaced.':
+    'В списке только исправные master-узлы и заменяемый.',
   'none is needed: replace each of them afterwards, too, with `--dead` and its name':
     'не нужен: затем замените и каждый из них, с `--dead` и его именем',
   'the master that is lost': 'потерянный master-узел',
   'the new machine address, if it differs': 'адрес новой машины, если он другой',
   'the master whose API server does not start': 'master-узел, на котором не запускается API-сервер',
   'the snapshot, on this machine': 'снимок на вашем компьютере',
-  'the kind, as in kubectl: configmaps, deployments.apps; all: the whole --namespace': 'вид объектов, как его понимает kubectl: configmaps, deployments.apps; all: весь --namespace',
+  'the kind, as in kubectl: configmaps, deployments.apps; all: the whole --namespace':
+    'вид объектов, как его понимает kubectl: configmaps, deployments.apps; all: весь --namespace',
   'its namespace, unless the kind has none': 'их пространство имён, если оно есть у этого вида',
   'the name of one object (all of the kind)': 'имя одного объекта (пусто — все объекты этого вида)',
-  'a new number each time you restore the same snapshot again (1)': 'каждый раз новое число, если тот же снимок восстанавливается снова (1)',
-  'yes if the snapshot comes from a cluster on other machines (no)': 'yes, если снимок сделан в кластере на других машинах (no)',
-  'the release date of the new image, such as 2026-03-01; masters installed after it are skipped': 'дата выхода нового образа, например 2026-03-01; master-узлы, установленные позже, пропускаются',
+  'a new number each time you restore the same snapshot again (1)':
+    'каждый раз новое число, если тот же снимок восстанавливается снова (1)',
+  'yes if the snapshot comes from a cluster on other machines (no)':
+    'yes, если снимок сделан в кластере на других машинах (no)',
+  'the release date of the new image, such as 2026-03-01; masters installed after it are skipped':
+    'дата выхода нового образа, например 2026-03-01; master-узлы, установленные позже, пропускаются',
   'skip work done after this time (12 hours ago)': 'не трогать то, что сделано после этого времени (12 часов назад)',
-  'the master whose data is kept (the one with the newest data)': 'master-узел, данные которого сохраняются (тот, у которого они новее всего)',
+  'the master whose data is kept (the one with the newest data)':
+    'master-узел, данные которого сохраняются (тот, у которого они новее всего)',
   'the name of the host that the step is about': 'имя хоста, о котором идёт речь в шаге',
   'the address of the host that the step is about': 'адрес хоста, о котором идёт речь в шаге',
   'the address that the lost master had': 'адрес, который был у потерянного master-узла',
-  'a name that no earlier restore has used, for example `restore-7`': 'имя, которое ещё не использовалось при восстановлении, например `restore-7`',
-  'the directory `replaced-$identity` in the etcd data directory': 'каталог `replaced-$identity` в каталоге данных etcd',
-  '`NAME=PEER_URL` of each member of the new cluster, comma-separated': '`ИМЯ=PEER_URL` каждого будущего участника через запятую',
+  'a name that no earlier restore has used, for example `restore-7`':
+    'имя, которое ещё не использовалось при восстановлении, например `restore-7`',
+  'the directory `replaced-$identity` in the etcd data directory':
+    'каталог `replaced-$identity` в каталоге данных etcd',
+  '`NAME=PEER_URL` of each member of the new cluster, comma-separated':
+    '`ИМЯ=PEER_URL` каждого будущего участника через запятую',
   'the directory `scale-masters` next to this document': 'каталог `scale-masters` рядом с этим документом',
-  'all masters, including new ones, as `managed=(master-1 master-2 master-3)`': 'все master-узлы, включая новые, в виде `managed=(master-1 master-2 master-3)`',
+  'all masters, including new ones, as `managed=(master-1 master-2 master-3)`':
+    'все master-узлы, включая новые, в виде `managed=(master-1 master-2 master-3)`',
   'the other masters': 'остальные master-узлы',
   'the master whose data is kept': 'master-узел, данные которого сохраняются',
   'the new `ClusterConfiguration`: it is in the script': 'новая `ClusterConfiguration`: она есть в скрипте',
@@ -91,43 +109,57 @@ export const COMMON: RunbookCatalogue = {
   'Rebuilds all masters from a new OS image, one at a time.': 'Переводит все master-узлы на новый образ ОС, по одному.',
   'While a master is lost: `replace-master`. For a new kernel of the same system: `restart-masters`.':
     'Пока один из master-узлов потерян: `replace-master`. Если обновилось только ядро той же системы: `restart-masters`.',
-  'The new image, tested on another machine. With three masters, both others must stay up while one is rebuilt: have everything ready before you begin.': 'Новый образ, уже проверенный на другой машине. Если master-узлов три, то, пока один пересоздаётся, оба других должны работать: подготовьте всё заранее.',
+  'The new image, tested on another machine. With three masters, both others must stay up while one is rebuilt: have everything ready before you begin.':
+    'Новый образ, уже проверенный на другой машине. Если master-узлов три, то, пока один пересоздаётся, оба других должны работать: подготовьте всё заранее.',
   'Only access to the masters.': 'Только доступ к master-узлам.',
-  'The cluster now has one master. Bring the others back one at a time with replace-master. Never power on two of them with their old disks: they would form the old cluster again (split brain).': 'Теперь в кластере один master-узел. Верните остальные по одному, каждый через replace-master. Не включайте два из них со старыми дисками: вместе они снова станут старым кластером.',
+  'The cluster now has one master. Bring the others back one at a time with replace-master. Never power on two of them with their old disks: they would form the old cluster again (split brain).':
+    'Теперь в кластере один master-узел. Верните остальные по одному, каждый через replace-master. Не включайте два из них со старыми дисками: вместе они снова станут старым кластером.',
   'Recovers the cluster after etcd has lost quorum.': 'Восстанавливает кластер после потери кворума etcd.',
-  'If the lost masters can be powered on again: the cluster then recovers automatically.': 'Если потерянные master-узлы ещё можно включить: кластер восстановится автоматически.',
-  'One master with its data intact. Keep the unreachable masters powered off, even afterwards, until `replace-master` prompts for each one.': 'Один master-узел с сохранившимися данными. Недоступные master-узлы держите выключенными и после завершения скрипта, пока каждый из них не запросит `replace-master`.',
+  'If the lost masters can be powered on again: the cluster then recovers automatically.':
+    'Если потерянные master-узлы ещё можно включить: кластер восстановится автоматически.',
+  'One master with its data intact. Keep the unreachable masters powered off, even afterwards, until `replace-master` prompts for each one.':
+    'Один master-узел с сохранившимися данными. Недоступные master-узлы держите выключенными и после завершения скрипта, пока каждый из них не запросит `replace-master`.',
   'For masters: `scale-masters`. For a machine that never comes back: `kubectl delete node` first, and then this.':
     'Для master-узлов: `scale-masters`. Для машины, которая уже не вернётся: сначала `kubectl delete node`, затем эта процедура.',
   'When etcd does not answer: an API server cannot start without it.':
     'Если не отвечает etcd: без него API-сервер не запустится.',
   'Access to the master.': 'Доступ к master-узлу.',
-  'Restores individual objects from a snapshot while the cluster is running.': 'Восстанавливает отдельные объекты из снимка, не останавливая кластер.',
+  'Restores individual objects from a snapshot while the cluster is running.':
+    'Восстанавливает отдельные объекты из снимка, не останавливая кластер.',
   'For Pods of a Deployment or another controller: bring the controller back. For everything: `restore-cluster`.':
     'Для подов Deployment и других контроллеров: верните сам контроллер. Для всего сразу: `restore-cluster`.',
   'A snapshot of this cluster, and 500 MB of memory on a master for a minute.':
     'Снимок этого кластера и 500 МБ памяти на master-узле на минуту.',
   'Replaces a master that is lost permanently.': 'Заменяет отказавший master-узел.',
-  'For a healthy master: `restart-masters` reboots it, `rebuild-masters` recreates it. If quorum is lost: `recover-quorum`.': 'Для исправного master-узла: `restart-masters` перезагружает его, `rebuild-masters` пересоздаёт. Если потерян кворум: `recover-quorum`.',
-  'A replacement machine. The old one must be powered off or have its disk wiped. A failed disk must be replaced.': 'Машина на замену. Старая должна быть выключена, либо её диск очищен. Отказавший диск нужно заменить.',
+  'For a healthy master: `restart-masters` reboots it, `rebuild-masters` recreates it. If quorum is lost: `recover-quorum`.':
+    'Для исправного master-узла: `restart-masters` перезагружает его, `rebuild-masters` пересоздаёт. Если потерян кворум: `recover-quorum`.',
+  'A replacement machine. The old one must be powered off or have its disk wiped. A failed disk must be replaced.':
+    'Машина на замену. Старая должна быть выключена, либо её диск очищен. Отказавший диск нужно заменить.',
   'Restores the whole cluster from a snapshot.': 'Восстанавливает весь кластер из снимка.',
   'For single objects: `restore-objects`. When masters are lost: `recover-quorum` keeps what is newer than the snapshot.':
     'Для отдельных объектов: `restore-objects`. Если потеряны master-узлы: `recover-quorum` сохранит и то, что новее снимка.',
-  'The snapshot, and all masters powered on. Everything written after the snapshot is lost.{clients}': 'Снимок; все master-узлы включены. Всё, что записано после снимка, будет потеряно.{clients}',
+  'The snapshot, and all masters powered on. Everything written after the snapshot is lost.{clients}':
+    'Снимок; все master-узлы включены. Всё, что записано после снимка, будет потеряно.{clients}',
   ' API servers may run on: etcd ends their watches, and they read everything again.':
     ' API-серверы можно не останавливать: etcd закроет их watch-соединения, и они перечитают всё заново.',
   ' Stop every API server of this etcd before, and start them afterwards: they would go on with what they remember.':
     ' Сначала остановите все API-серверы этого etcd, а после запустите снова: иначе они продолжат работать со старыми данными из памяти.',
-  'To restore the same snapshot again later, add `--round 2`. Otherwise the restore counts as already done.': 'Чтобы позже восстановить тот же снимок ещё раз, добавьте `--round 2`. Иначе восстановление считается уже выполненным.',
+  'To restore the same snapshot again later, add `--round 2`. Otherwise the restore counts as already done.':
+    'Чтобы позже восстановить тот же снимок ещё раз, добавьте `--round 2`. Иначе восстановление считается уже выполненным.',
   'Reboots the masters one at a time.': 'Перезагружает master-узлы по одному.',
   'While a master is lost: `replace-master`.': 'Пока один из master-узлов потерян: `replace-master`.',
-  'Makes etcd accept writes again after it has run out of space.': 'Восстанавливает запись в etcd, когда в базе закончилось место.',
-  'For a full disk: `./status.sh` shows what can be removed. If etcd fills up again within days, find the client that writes so much.': 'Если заполнен диск: `./status.sh` покажет, что можно удалить. Если база снова заполняется за несколько дней, найдите источник записей.',
-  'Takes a snapshot, verifies it, and copies it to your machine with the cluster keys.': 'Делает снимок сейчас, проверяет его и копирует на ваш компьютер вместе с ключами кластера.',
+  'Makes etcd accept writes again after it has run out of space.':
+    'Восстанавливает запись в etcd, когда в базе закончилось место.',
+  'For a full disk: `./status.sh` shows what can be removed. If etcd fills up again within days, find the client that writes so much.':
+    'Если заполнен диск: `./status.sh` покажет, что можно удалить. Если база снова заполняется за несколько дней, найдите источник записей.',
+  'Takes a snapshot, verifies it, and copies it to your machine with the cluster keys.':
+    'Делает снимок сейчас, проверяет его и копирует на ваш компьютер вместе с ключами кластера.',
   'For nightly backups: `EtcdBackup`.': 'Для ежедневного копирования: `EtcdBackup`.',
-  'Private storage for the snapshot: it contains every Secret.': 'Закрытое от посторонних место для снимка: в нём все секреты.',
+  'Private storage for the snapshot: it contains every Secret.':
+    'Закрытое от посторонних место для снимка: в нём все секреты.',
   'On your machine, this prints the commands to type:': 'Выполните на своей машине, чтобы получить готовые команды:',
-  'While a master is lost: `replace-master` comes first.': 'Пока один из master-узлов потерян: сначала `replace-master`.',
+  'While a master is lost: `replace-master` comes first.':
+    'Пока один из master-узлов потерян: сначала `replace-master`.',
   'Replaces healthy masters with new ones.': 'Заменяет исправные master-узлы новыми.',
   'Scales the cluster from {from} masters to {to}.': 'Меняет число master-узлов с {from} на {to}.',
   'nothing was changed by this step': 'этот шаг ничего не изменил',
@@ -138,8 +170,10 @@ export const COMMON: RunbookCatalogue = {
     'По строке на каждый master-узел и одна для арбитра, если он уже присоединился; в каждой `started` и `false` в конце; каждый адрес отвечает `healthy`.',
   'The API server on the master responds': 'API-сервер master-узла отвечает',
   'The etcd binaries are on the hosts': 'Утилиты etcd есть на хостах',
-  'The running etcd version. If the etcd image has no `etcdutl`, copy it from the etcd release to /opt/bin.': 'Версия работающего etcd. Если в образе etcd нет `etcdutl`, скопируйте его из релиза etcd в /opt/bin.',
-  'A snapshot is verified by a test restore and copied to your machine': 'Снимок проверен пробным восстановлением и скопирован на ваш компьютер',
+  'The running etcd version. If the etcd image has no `etcdutl`, copy it from the etcd release to /opt/bin.':
+    'Версия работающего etcd. Если в образе etcd нет `etcdutl`, скопируйте его из релиза etcd в /opt/bin.',
+  'A snapshot is verified by a test restore and copied to your machine':
+    'Снимок проверен пробным восстановлением и скопирован на ваш компьютер',
   'nothing was changed yet': 'не нужен, пока ничего не изменено',
   'No certificate has expired': 'Ни один сертификат не истёк',
   'unpack the archive in /var/lib/kvorum': 'распакуйте архив из /var/lib/kvorum',
@@ -149,7 +183,8 @@ export const COMMON: RunbookCatalogue = {
   'It is the only etcd member, and answers': 'Он единственный участник etcd и отвечает',
   'One line, with `started` and `false` at the end.': 'Одна строка: `started` и `false` в конце.',
   'Every other etcd member answers': 'Все остальные участники etcd отвечают',
-  'Only the member being replaced is unreachable. If another one is unreachable too, stop here.': 'Недоступен только заменяемый участник. Если недоступен ещё один, остановитесь.',
+  'Only the member being replaced is unreachable. If another one is unreachable too, stop here.':
+    'Недоступен только заменяемый участник. Если недоступен ещё один, остановитесь.',
   'Each member in the list is `started` and `false`, and answers. A lost master is not in it.':
     'Каждый участник в списке `started` и `false`, и все отвечают. Потерянного master-узла в нём нет.',
   'The existing etcd members respond': 'Существующие участники etcd отвечают',
@@ -166,7 +201,8 @@ export const COMMON: RunbookCatalogue = {
   'remove the file': 'удалите файл',
   'The host is a worker': 'Хост — worker-узел',
   'Every member can be upgraded to etcd {next}': 'Каждый участник может перейти на etcd {next}',
-  'a retry continues from the failed attempt; to give up, remove the etcd member and reset the host': 'повторный запуск продолжит неудачную попытку; чтобы отказаться, удалите участника из etcd и сбросьте хост',
+  'a retry continues from the failed attempt; to give up, remove the etcd member and reset the host':
+    'повторный запуск продолжит неудачную попытку; чтобы отказаться, удалите участника из etcd и сбросьте хост',
   'The node is uncordoned': 'Узел снова принимает поды (uncordon)',
   'No `SchedulingDisabled` is left.': 'Пометки `SchedulingDisabled` нет.',
   'kubectl cordon': 'kubectl cordon',
@@ -175,10 +211,12 @@ export const COMMON: RunbookCatalogue = {
   'The API server of every master answers': 'API-серверы всех master-узлов отвечают',
   '`ok` from each of them.': 'Каждый отвечает `ok`.',
   'The master works: API server, controllers, node': 'Master-узел работает: API-сервер, контроллеры, узел',
-  'The master returns `ok`, which means that it reaches etcd, and its node is Ready.': 'Master-узел отвечает `ok` (значит, etcd ему доступен) и находится в состоянии Ready.',
+  'The master returns `ok`, which means that it reaches etcd, and its node is Ready.':
+    'Master-узел отвечает `ok` (значит, etcd ему доступен) и находится в состоянии Ready.',
   'let it join again': 'присоедините его снова',
   'The lost member has sent no traffic for 15 s': 'От потерянного участника нет трафика 15 с',
-  'No output: every connection to it has been idle for 15 s and has little unsent data. Removing the member earlier may block all writes.': 'Пустой вывод: все соединения с ним неактивны 15 с, и неотправленных данных в них мало. Если удалить участника раньше, запись может остановиться.',
+  'No output: every connection to it has been idle for 15 s and has little unsent data. Removing the member earlier may block all writes.':
+    'Пустой вывод: все соединения с ним неактивны 15 с, и неотправленных данных в них мало. Если удалить участника раньше, запись может остановиться.',
   'The lost member is removed from etcd': 'Потерянный участник удалён из etcd',
   'The list has one line less. A removal that timed out may have happened: look at the list, not at the message.':
     'В списке на одну строку меньше. Удаление, завершившееся по таймауту, могло состояться: смотрите на список, а не на сообщение.',
@@ -197,18 +235,21 @@ export const COMMON: RunbookCatalogue = {
   'kubectl uncordon': 'kubectl uncordon',
   'The Node object of the worker is deleted': 'Объект Node worker-узла удалён',
   'the last step removes everything again': 'последний шаг всё уберёт',
-  'A temporary API server serves the snapshot on localhost of a master': 'Временный API-сервер отдаёт снимок на localhost master-узла',
+  'A temporary API server serves the snapshot on localhost of a master':
+    'Временный API-сервер отдаёт снимок на localhost master-узла',
   '`ok`.': '`ok`.',
   'The objects are in a file on your machine': 'Объекты лежат в файле на вашем компьютере',
   'Read the file. It has no status, and nothing that belongs to the old objects. It may hold Secrets.':
     'Прочитайте файл. В нём нет status и всего, что принадлежало старым объектам. В нём могут быть секреты.',
   'The cluster has the objects': 'Объекты есть в кластере',
   'Each of them is listed.': 'Каждый из них в списке.',
-  'run kubectl delete on the objects listed in `$found.created`; if that file does not exist, nothing was created': 'выполните kubectl delete для объектов из `$found.created`; если файла нет, ничего не создано',
+  'run kubectl delete on the objects listed in `$found.created`; if that file does not exist, nothing was created':
+    'выполните kubectl delete для объектов из `$found.created`; если файла нет, ничего не создано',
   'Nothing of the snapshot is left on the master': 'На master-узле ничего не осталось от снимка',
   'The directory is gone.': 'Каталога нет.',
   'Their API servers are stopped': 'API-серверы этих master-узлов остановлены',
-  'No process is left. An API server takes half a minute to close its watches: wait until it has exited.': 'Процессов не осталось. API-сервер закрывает watch-соединения около 30 секунд: дождитесь его завершения.',
+  'No process is left. An API server takes half a minute to close its watches: wait until it has exited.':
+    'Процессов не осталось. API-сервер закрывает watch-соединения около 30 секунд: дождитесь его завершения.',
   'The API servers run': 'API-серверы работают',
   'etcd is stopped': 'etcd остановлен',
   'No etcd process is left.': 'Процессов etcd не осталось.',
@@ -224,61 +265,77 @@ export const COMMON: RunbookCatalogue = {
   'install the old version again': 'установите снова старую версию',
   'The new machine is up and reachable': 'Новая машина запущена и доступна',
   'The lost masters are still unreachable': 'Потерянные master-узлы по-прежнему недоступны',
-  'ssh cannot reach them. Keep them powered off: two of them with their old disks would form the old cluster again.': 'Они недоступны по ssh. Держите их выключенными: два таких узла со старыми дисками снова соберут старый кластер.',
+  'ssh cannot reach them. Keep them powered off: two of them with their old disks would form the old cluster again.':
+    'Они недоступны по ssh. Держите их выключенными: два таких узла со старыми дисками снова соберут старый кластер.',
   'nothing was stopped yet': 'ещё ничего не остановлено',
   'Quorum is still lost': 'Кворума по-прежнему нет',
-  'An error on each reachable master: etcd has no leader. The lost masters are still unreachable.': 'На каждом доступном master-узле ошибка: у etcd нет лидера. Потерянные master-узлы по-прежнему недоступны.',
+  'An error on each reachable master: etcd has no leader. The lost masters are still unreachable.':
+    'На каждом доступном master-узле ошибка: у etcd нет лидера. Потерянные master-узлы по-прежнему недоступны.',
   'The other reachable masters are stopped': 'Остальные доступные master-узлы остановлены',
-  'No etcd process is left on them. Unreachable masters must be powered off.': 'Процессов etcd на них не осталось. Недоступные master-узлы должны быть выключены.',
-  'their data in {dataDir} is untouched: start etcd on them again': 'их данные в {dataDir} не изменены: снова запустите на них etcd',
+  'No etcd process is left on them. Unreachable masters must be powered off.':
+    'Процессов etcd на них не осталось. Недоступные master-узлы должны быть выключены.',
+  'their data in {dataDir} is untouched: start etcd on them again':
+    'их данные в {dataDir} не изменены: снова запустите на них etcd',
   'The data of the surviving master is saved in a snapshot': 'Данные уцелевшего master-узла сохранены в снимок',
-  'An etcd {version} snapshot. The data itself is unchanged. If etcd cannot read its WAL, the snapshot is made from `member/snap/db`.': 'Снимок etcd {version}. Сами данные не меняются. Если etcd не может прочитать WAL, снимок создаётся из `member/snap/db`.',
+  'An etcd {version} snapshot. The data itself is unchanged. If etcd cannot read its WAL, the snapshot is made from `member/snap/db`.':
+    'Снимок etcd {version}. Сами данные не меняются. Если etcd не может прочитать WAL, снимок создаётся из `member/snap/db`.',
   'start its etcd again': 'запустите его etcd снова',
   'The recovery is complete': 'Восстановление кворума завершено',
   'The file is gone.': 'Файла нет.',
   'The snapshot is restored next to the current etcd data': 'Снимок восстановлен рядом с данными etcd',
   'The directory exists.': 'Каталог существует.',
-  'The directory exists. A truncated, corrupt or empty snapshot fails here, before anything is stopped.': 'Каталог существует. Обрезанный, повреждённый или пустой снимок обнаружится здесь, до остановки компонентов.',
+  'The directory exists. A truncated, corrupt or empty snapshot fails here, before anything is stopped.':
+    'Каталог существует. Обрезанный, повреждённый или пустой снимок обнаружится здесь, до остановки компонентов.',
   'remove {dataDir}/restored-* on each host': 'удалите {dataDir}/restored-* на каждом хосте',
   'The restored data is in place': 'Восстановленные данные на своём месте',
-  'The old data is in {dataDir}/replaced-*. Remove it when you no longer need it.': 'Старые данные лежат в {dataDir}/replaced-*. Удалите их, когда они больше не нужны.',
+  'The old data is in {dataDir}/replaced-*. Remove it when you no longer need it.':
+    'Старые данные лежат в {dataDir}/replaced-*. Удалите их, когда они больше не нужны.',
   'on every host: stop etcd, and exchange `member` for the one in {dataDir}/replaced-*':
     'на каждом хосте: остановите etcd и верните `member` из {dataDir}/replaced-*',
   'The restore is complete': 'Восстановление из снимка завершено',
   'The file is there.': 'Файл есть.',
   'The etcd history is compacted': 'История ревизий etcd сжата (compaction)',
   '`compacted revision` and a number.': '`compacted revision` и число.',
-  'none: compacted revisions cannot be restored and are not needed': 'невозможен: старые ревизии не восстановить, но они и не нужны',
+  'none: compacted revisions cannot be restored and are not needed':
+    'невозможен: старые ревизии не восстановить, но они и не нужны',
   'The etcd database on the host is defragmented': 'База etcd на хосте дефрагментирована',
   '`DB SIZE` is smaller than before.': '`DB SIZE` меньше, чем было.',
   'etcd accepts writes': 'etcd принимает записи',
-  'The alarm list is empty, and a write succeeds. The API server reports healthy even when etcd is out of space.': 'Список alarm пуст, и запись проходит. API-сервер сообщает о готовности, даже когда в etcd нет места.',
+  'The alarm list is empty, and a write succeeds. The API server reports healthy even when etcd is out of space.':
+    'Список alarm пуст, и запись проходит. API-сервер сообщает о готовности, даже когда в etcd нет места.',
   'Neither the role `control-plane` nor `master`. The last column is the ID in /etc/machine-id of the host.':
     'Нет ни роли `control-plane`, ни `master`. Последний столбец совпадает с /etc/machine-id на хосте.',
   'Machines for {names}.': 'Машины для {names}.',
-  'A directory dated today in `~/.kvorum/backups`. It contains every Secret in the cluster.': 'Каталог с сегодняшней датой в `~/.kvorum/backups`. В нём все секреты кластера.',
+  'A directory dated today in `~/.kvorum/backups`. It contains every Secret in the cluster.':
+    'Каталог с сегодняшней датой в `~/.kvorum/backups`. В нём все секреты кластера.',
   '{folder} One that is younger than an hour is good enough.': '{folder} Снимка за последний час достаточно.',
   '{folder} One that is younger than {hours} hours is good enough.':
     '{folder} Снимка за последние {hours} ч достаточно.',
   'the master': 'master-узел',
-  'Every etcd endpoint is healthy, and {master} returns `ok`. Ready alone proves nothing: a node stays Ready for 40 seconds after it fails.': 'Каждый адрес etcd отвечает `healthy`, и сам {master} отвечает `ok`. То, что узел Ready, ещё ничего не значит: узел остаётся Ready ещё 40 секунд после отказа.',
-  'etcd 3.5.{patch} or later on each host. With older versions, removed members reappear. Upgrade them to the latest 3.5 patch release first, one at a time.': 'На каждом хосте etcd 3.5.{patch} или новее: с более старыми версиями удалённые участники появляются снова. Сначала обновите их по одному до последнего патч-релиза 3.5.',
+  'Every etcd endpoint is healthy, and {master} returns `ok`. Ready alone proves nothing: a node stays Ready for 40 seconds after it fails.':
+    'Каждый адрес etcd отвечает `healthy`, и сам {master} отвечает `ok`. То, что узел Ready, ещё ничего не значит: узел остаётся Ready ещё 40 секунд после отказа.',
+  'etcd 3.5.{patch} or later on each host. With older versions, removed members reappear. Upgrade them to the latest 3.5 patch release first, one at a time.':
+    'На каждом хосте etcd 3.5.{patch} или новее: с более старыми версиями удалённые участники появляются снова. Сначала обновите их по одному до последнего патч-релиза 3.5.',
   'The version that runs, on each host.': 'Работающая версия на каждом хосте.',
   'the path of the `apply.sh` that installs the hosts: `BOOT.md` names it':
     'путь к `apply.sh`, который настраивает хосты; он указан в `BOOT.md`',
   '{task} If ssh refuses its new host key: `ssh-keygen -R` with its address.':
     '{task} Если ssh не принимает новый ключ хоста: `ssh-keygen -R` с его адресом.',
-  'Install {names} {version} from packages or by your usual method. {hint}': 'Установите {names} {version} из пакетов или так, как у вас принято. {hint}',
-  'The old machine and its disk are no longer needed. Recreate it from the new image with the same name and address. {task}': 'Старая машина и её диск больше не нужны. Пересоздайте её из нового образа, с тем же именем и адресом. {task}',
+  'Install {names} {version} from packages or by your usual method. {hint}':
+    'Установите {names} {version} из пакетов или так, как у вас принято. {hint}',
+  'The old machine and its disk are no longer needed. Recreate it from the new image with the same name and address. {task}':
+    'Старая машина и её диск больше не нужны. Пересоздайте её из нового образа, с тем же именем и адресом. {task}',
   'move /etc/kubernetes/stopped/etcd.yaml back to /etc/kubernetes/manifests':
     'верните /etc/kubernetes/stopped/etcd.yaml в /etc/kubernetes/manifests',
-  'the certificates on the reachable masters are valid again. If a master is permanently lost, run `replace-master`, then this runbook again': 'на доступных master-узлах сертификаты уже новые. Если какой-то master-узел потерян безвозвратно, замените его (`replace-master`) и запустите этот скрипт ещё раз',
+  'the certificates on the reachable masters are valid again. If a master is permanently lost, run `replace-master`, then this runbook again':
+    'на доступных master-узлах сертификаты уже новые. Если какой-то master-узел потерян безвозвратно, замените его (`replace-master`) и запустите этот скрипт ещё раз',
   'Workers that stay NotReady were off for months, too: `renew-kubelets` renews the certificates of their kubelets.':
     'Если worker-узлы остались NotReady, они тоже были выключены месяцами: сертификаты их kubelet обновит `renew-kubelets`.',
   'You have a valid kubeconfig': 'У вас есть действующий kubeconfig',
   'The kubelet has a certificate that is valid': 'У kubelet действующий сертификат',
   'the old certificate is next to it in /var/lib/kubelet/pki': 'старый сертификат лежит рядом, в /var/lib/kubelet/pki',
-  'Renews expired kubelet certificates on hosts that were off for months.': 'Выдаёт новый сертификат kubelet, если старый истёк, пока хост месяцами был выключен.',
+  'Renews expired kubelet certificates on hosts that were off for months.':
+    'Выдаёт новый сертификат kubelet, если старый истёк, пока хост месяцами был выключен.',
   'While no API server answers: `renew-certificates` first.':
     'Если не отвечает ни один API-сервер, начните с `renew-certificates`.',
   'Access to the hosts, and a master that works.': 'Доступ к хостам и хотя бы один работающий master-узел.',
@@ -288,17 +345,22 @@ export const COMMON: RunbookCatalogue = {
   'The node is Ready': 'Узел в состоянии Ready',
   '`Ready`, within half a minute.': '`Ready` не позже чем через полминуты.',
   '`journalctl -u kubelet` on the host says what is missing': 'причину покажет `journalctl -u kubelet` на этом хосте',
-  'On your machine, set the variables for the host that the step copies files to or from, then run:': 'На своём компьютере задайте переменные хоста, с которым шаг обменивается файлами, и выполните:',
-  'the directory `hosts/$node` next to the directory of this document': 'каталог `hosts/$node` рядом с каталогом этого документа',
+  'On your machine, set the variables for the host that the step copies files to or from, then run:':
+    'На своём компьютере задайте переменные хоста, с которым шаг обменивается файлами, и выполните:',
+  'the directory `hosts/$node` next to the directory of this document':
+    'каталог `hosts/$node` рядом с каталогом этого документа',
   'the addresses of all masters, with spaces between them': 'адреса всех master-узлов через пробел',
   'Runbooks of {cluster}': 'Ранбуки кластера {cluster}',
   'If something is wrong, run this from this directory:': 'При сбое начните с этой команды в текущем каталоге:',
-  'It changes nothing. Each line that starts with `!` is a problem and ends with what to do. Fix the first one, then run it again.': 'Она ничего не меняет. Каждая строка с `!` заканчивается тем, что нужно сделать. Выполните первую и запустите `./status.sh` снова.',
+  'It changes nothing. Each line that starts with `!` is a problem and ends with what to do. Fix the first one, then run it again.':
+    'Она ничего не меняет. Каждая строка с `!` заканчивается тем, что нужно сделать. Выполните первую и запустите `./status.sh` снова.',
   'By alert': 'По алерту',
   alert: 'алерт',
   'what to do': 'что делать',
-  '`./status.sh` names the master and shows whether it will recover automatically. Do not restart other masters meanwhile': '`./status.sh` назовёт master-узел и скажет, вернётся ли он сам. Другие master-узлы пока не перезапускайте',
-  'Stop the source of the excess writes, then run `./free-space.sh`': 'Остановите источник лишних записей, затем `./free-space.sh`',
+  '`./status.sh` names the master and shows whether it will recover automatically. Do not restart other masters meanwhile':
+    '`./status.sh` назовёт master-узел и скажет, вернётся ли он сам. Другие master-узлы пока не перезапускайте',
+  'Stop the source of the excess writes, then run `./free-space.sh`':
+    'Остановите источник лишних записей, затем `./free-space.sh`',
   '`./status.sh` names the slow master. No runbook helps: find what else uses its disk, or give etcd a faster one':
     '`./status.sh` назовёт медленный master-узел. Скрипта для этого нет: выясните, что ещё нагружает его диск, или выделите etcd более быстрый',
   'The alert has the command that shows why. Until the CronJob works again, run `./back-up.sh` for a backup, or `./free-space.sh` for a defragmentation':
@@ -307,9 +369,11 @@ export const COMMON: RunbookCatalogue = {
   symptom: 'симптом',
   'check first': 'что проверить',
   'if so': 'если да',
-  'Once `recover-quorum.sh` or `restore-cluster.sh` has started, keep lost machines powered off until `replace-master.sh` prompts for each one. With their old disks they would form the old cluster again.': 'Если вы уже запустили `recover-quorum.sh` или `restore-cluster.sh`, не включайте потерянные машины, пока их по очереди не попросит `replace-master.sh`: со старыми дисками они снова соберут старый кластер.',
+  'Once `recover-quorum.sh` or `restore-cluster.sh` has started, keep lost machines powered off until `replace-master.sh` prompts for each one. With their old disks they would form the old cluster again.':
+    'Если вы уже запустили `recover-quorum.sh` или `restore-cluster.sh`, не включайте потерянные машины, пока их по очереди не попросит `replace-master.sh`: со старыми дисками они снова соберут старый кластер.',
   'All runbooks': 'Все ранбуки',
-  'You can interrupt and rerun any script at any time. `--check` shows what is done and changes nothing. The linked page has the same steps for running by hand.': 'Любой скрипт можно прервать и запустить снова. С `--check` он только показывает, что уже сделано. По ссылке — те же шаги вручную.',
+  'You can interrupt and rerun any script at any time. `--check` shows what is done and changes nothing. The linked page has the same steps for running by hand.':
+    'Любой скрипт можно прервать и запустить снова. С `--check` он только показывает, что уже сделано. По ссылке — те же шаги вручную.',
   script: 'скрипт',
   'what it does': 'что делает',
   'a master does not answer': 'master-узел не отвечает',
@@ -317,17 +381,21 @@ export const COMMON: RunbookCatalogue = {
   'Power it on: it recovers automatically': 'Включите его: он восстановится автоматически',
   '`no space left on device`': '`no space left on device`',
   'Is the disk of a master full?': 'На master-узле закончилось место на диске?',
-  'Remove what `./status.sh` lists: etcd recovers automatically': 'Удалите то, что укажет `./status.sh`: etcd восстановится автоматически',
+  'Remove what `./status.sh` lists: etcd recovers automatically':
+    'Удалите то, что укажет `./status.sh`: etcd восстановится автоматически',
   '`certificate has expired`, or `Unauthorized`': '`certificate has expired` или `Unauthorized`',
   'Does `./status.sh` name a certificate that has expired?': '`./status.sh` показывает истёкший сертификат?',
   'a worker stays `NotReady`': 'worker-узел остаётся `NotReady`',
   'Was it off for months?': 'Он был выключен несколько месяцев?',
-  'haproxy, keepalived or a control plane component does not start': 'не запускается haproxy, keepalived или компонент control plane',
+  'haproxy, keepalived or a control plane component does not start':
+    'не запускается haproxy, keepalived или компонент control plane',
   'Was its file changed by hand?': 'Его файл меняли вручную?',
-  'a master does not come back, or its etcd does not start': 'master-узел не возвращается, или на нём не запускается etcd',
+  'a master does not come back, or its etcd does not start':
+    'master-узел не возвращается, или на нём не запускается etcd',
   'Is the machine, its disk or its data lost permanently, and do most masters work?':
     'Машина, диск или данные потеряны безвозвратно, а большинство master-узлов работает?',
-  'most masters are lost, and `kubectl` gets no answer': 'потеряно большинство master-узлов, `kubectl` не получает ответа',
+  'most masters are lost, and `kubectl` gets no answer':
+    'потеряно большинство master-узлов, `kubectl` не получает ответа',
   'Is it impossible to power any of them on?': 'Ни один из них уже не включить?',
   'the same, and the log of etcd on the last one says `crc mismatch`':
     'то же самое, а в логе etcd на последнем master-узле `crc mismatch`',
@@ -349,90 +417,132 @@ export const COMMON: RunbookCatalogue = {
   'Is it in a snapshot?': 'Они есть в снимке?',
   'the whole cluster has to go back to a snapshot': 'весь кластер нужно вернуть к снимку',
   'Can you accept losing everything written since?': 'Всё, что записано после снимка, можно потерять?',
-  'cannot list the nodes: kubectl fails on every master. See why: %s': 'не удалось получить список узлов: kubectl не работает ни на одном master-узле. Причину покажет %s',
-  '%s is low on disk space and is evicting Pods. Check with %s': 'на %s мало места, kubelet вытесняет поды. Что занимает диск, покажет %s',
-  '%s is not Ready: the certificate of its kubelet expired on %s. %s':
-    '%s не Ready: сертификат kubelet истёк %s. %s',
-  '%s is not Ready: its disk is full. Old journals are safe to delete. Then remove other unneeded files: %s': '%s не Ready: диск заполнен. Старые журналы можно удалить сразу, затем уберите лишнее: %s',
-  '%s is not Ready: haproxy is not running%s. If its config is broken, restore the planned one: %s': '%s не Ready: haproxy не запущен%s. Если повреждена конфигурация, восстановите исходную: %s',
+  'cannot list the nodes: kubectl fails on every master. See why: %s':
+    'не удалось получить список узлов: kubectl не работает ни на одном master-узле. Причину покажет %s',
+  '%s is low on disk space and is evicting Pods. Check with %s':
+    'на %s мало места, kubelet вытесняет поды. Что занимает диск, покажет %s',
+  '%s is not Ready: the certificate of its kubelet expired on %s. %s': '%s не Ready: сертификат kubelet истёк %s. %s',
+  '%s is not Ready: its disk is full. Old journals are safe to delete. Then remove other unneeded files: %s':
+    '%s не Ready: диск заполнен. Старые журналы можно удалить сразу, затем уберите лишнее: %s',
+  '%s is not Ready: haproxy is not running%s. If its config is broken, restore the planned one: %s':
+    '%s не Ready: haproxy не запущен%s. Если повреждена конфигурация, восстановите исходную: %s',
   '%s is not Ready: the kubelet does not run%s. Start it: %s': '%s не Ready: kubelet не запущен%s. Запустите его: %s',
-  'not Ready. A kubelet cannot report status while etcd is slow or rejects writes. Check again when etcd is healthy: %s': 'не Ready. Пока etcd работает медленно или не принимает записи, kubelet не может сообщить о себе. Проверьте снова, когда etcd будет в порядке: %s',
-  'the certificate in your kubeconfig has expired. Copy the admin kubeconfig (full access) from a master: %s': 'у сертификата в вашем kubeconfig истёк срок. Возьмите kubeconfig с master-узла, он даёт полные права: %s',
+  'not Ready. A kubelet cannot report status while etcd is slow or rejects writes. Check again when etcd is healthy: %s':
+    'не Ready. Пока etcd работает медленно или не принимает записи, kubelet не может сообщить о себе. Проверьте снова, когда etcd будет в порядке: %s',
+  'the certificate in your kubeconfig has expired. Copy the admin kubeconfig (full access) from a master: %s':
+    'у сертификата в вашем kubeconfig истёк срок. Возьмите kubeconfig с master-узла, он даёт полные права: %s',
   '%s is not Ready: %s. Check with %s': '%s не Ready: %s. Подробности покажет %s',
-  '%s is not Ready: %s. If it is off, power it on and it will recover. Lost permanently? %s': '%s не Ready: %s. Если он выключен, включите: он восстановится. Потерян безвозвратно? %s',
+  '%s is not Ready: %s. If it is off, power it on and it will recover. Lost permanently? %s':
+    '%s не Ready: %s. Если он выключен, включите: он восстановится. Потерян безвозвратно? %s',
   '%s is not Ready and could not be checked: %s. Try %s': '%s не Ready, и зайти на него не удалось: %s. Проверьте: %s',
-  '%s is not Ready and does not answer: %s. If it is off, power it on and it will recover. Lost permanently? %s': '%s не Ready и не отвечает: %s. Если он выключен, включите: он восстановится. Потерян безвозвратно? %s',
-  '%s has been starting for %s s. Wait a minute and check again: %s': '%s запускается уже %s с. Ничего не делайте и проверьте через минуту: %s',
-  'no address is known. Check that kubectl points to this cluster and works: %s': 'адрес неизвестен. kubectl настроен на этот кластер и отвечает? Проверьте: %s',
+  '%s is not Ready and does not answer: %s. If it is off, power it on and it will recover. Lost permanently? %s':
+    '%s не Ready и не отвечает: %s. Если он выключен, включите: он восстановится. Потерян безвозвратно? %s',
+  '%s has been starting for %s s. Wait a minute and check again: %s':
+    '%s запускается уже %s с. Ничего не делайте и проверьте через минуту: %s',
+  'no address is known. Check that kubectl points to this cluster and works: %s':
+    'адрес неизвестен. kubectl настроен на этот кластер и отвечает? Проверьте: %s',
   'no output from ssh': 'ssh ничего не сообщил',
-  '%s could not be checked: %s. The machine may be fine. Check your SSH key, your network and KVORUM_SSH. Try %s': 'зайти на %s не удалось: %s. Сама машина, возможно, работает. Дело в ключе, в вашей сети или в KVORUM_SSH? Проверьте: %s',
+  '%s could not be checked: %s. The machine may be fine. Check your SSH key, your network and KVORUM_SSH. Try %s':
+    'зайти на %s не удалось: %s. Сама машина, возможно, работает. Дело в ключе, в вашей сети или в KVORUM_SSH? Проверьте: %s',
   'the response from %s was cut off%s. Run again: %s': 'ответ от %s оборвался%s. Запустите ещё раз: %s',
-  'its clock is %s s ahead of the others. Correct it and check that time synchronization is running: %s': 'часы спешат на %s с относительно остальных. Переведите их и проверьте, что работает синхронизация времени: %s',
-  'its clock is %s s behind the others. Correct it and check that time synchronization is running: %s': 'часы отстают на %s с от остальных. Переведите их и проверьте, что работает синхронизация времени: %s',
+  'its clock is %s s ahead of the others. Correct it and check that time synchronization is running: %s':
+    'часы спешат на %s с относительно остальных. Переведите их и проверьте, что работает синхронизация времени: %s',
+  'its clock is %s s behind the others. Correct it and check that time synchronization is running: %s':
+    'часы отстают на %s с от остальных. Переведите их и проверьте, что работает синхронизация времени: %s',
   '%s expired on %s. %s': 'сертификат %s истёк %s. %s',
-  'cannot read certificate expiry dates on %s. Is openssl installed? Check with %s': 'на %s не удалось узнать срок действия сертификатов. Там есть openssl? Посмотрите: %s',
+  'cannot read certificate expiry dates on %s. Is openssl installed? Check with %s':
+    'на %s не удалось узнать срок действия сертификатов. Там есть openssl? Посмотрите: %s',
   'a certificate expires in %s days. %s': 'до конца срока сертификата осталось дней: %s. %s',
-  'the kubelet also runs the manifest %s. If it is a stray copy, move it away: %s': 'kubelet запускает также манифест %s. Если это лишняя копия, уберите её: %s',
-  'the disk of %s is full. %s MB is not etcd data but %s. Copy it elsewhere if you need it, then remove it, and etcd will recover: %s': 'диск с %s заполнен. %s МБ занимают не данные etcd, а %s. Если это нужно, сначала скопируйте в другое место, затем удалите, и etcd поднимется сам: %s',
-  'the disk of %s is full and has only etcd files. Do not remove them. More than half of the database is unused space: %s': 'диск с %s заполнен, и на нём только файлы etcd. Не удаляйте их. Больше половины базы пустует, её можно сжать: %s',
+  'the kubelet also runs the manifest %s. If it is a stray copy, move it away: %s':
+    'kubelet запускает также манифест %s. Если это лишняя копия, уберите её: %s',
+  'the disk of %s is full. %s MB is not etcd data but %s. Copy it elsewhere if you need it, then remove it, and etcd will recover: %s':
+    'диск с %s заполнен. %s МБ занимают не данные etcd, а %s. Если это нужно, сначала скопируйте в другое место, затем удалите, и etcd поднимется сам: %s',
+  'the disk of %s is full and has only etcd files. Do not remove them. More than half of the database is unused space: %s':
+    'диск с %s заполнен, и на нём только файлы etcd. Не удаляйте их. Больше половины базы пустует, её можно сжать: %s',
   'Free its space': 'Освободите в нём место',
-  'the disk of %s is full and has only etcd files. Do not remove them: only a larger disk helps. It needs the etcd quota (--quota-backend-bytes, default 2 GB) plus 1 GB. etcd then recovers automatically. Check with %s': 'диск с %s заполнен, и на нём только файлы etcd. Не удаляйте их: поможет только диск побольше. Нужен объём квоты etcd (--quota-backend-bytes, по умолчанию 2 ГБ) и ещё 1 ГБ. После этого etcd поднимется сам. Сейчас: %s',
-  'the disk of %s is full. Old journals are safe to delete. Then remove other unneeded files, and the host will recover: %s': 'диск с %s заполнен. Старые журналы можно удалить сразу, затем уберите лишнее, и всё остальное поднимется само: %s',
+  'the disk of %s is full and has only etcd files. Do not remove them: only a larger disk helps. It needs the etcd quota (--quota-backend-bytes, default 2 GB) plus 1 GB. etcd then recovers automatically. Check with %s':
+    'диск с %s заполнен, и на нём только файлы etcd. Не удаляйте их: поможет только диск побольше. Нужен объём квоты etcd (--quota-backend-bytes, по умолчанию 2 ГБ) и ещё 1 ГБ. После этого etcd поднимется сам. Сейчас: %s',
+  'the disk of %s is full. Old journals are safe to delete. Then remove other unneeded files, and the host will recover: %s':
+    'диск с %s заполнен. Старые журналы можно удалить сразу, затем уберите лишнее, и всё остальное поднимется само: %s',
   'only %s MB are left for %s. Check with %s': 'осталось всего %s МБ для %s. Что занимает диск, покажет %s',
-  'cannot read the free disk space on %s. Check with %s': 'не удалось узнать, сколько места осталось на %s. Посмотрите: %s',
+  'cannot read the free disk space on %s. Check with %s':
+    'не удалось узнать, сколько места осталось на %s. Посмотрите: %s',
   'etcd does not run: %s. Correct what starts it: %s': 'etcd не запущен: %s. Исправьте то, что его запускает: %s',
   'cannot list the processes on %s. Check with %s': 'не удалось узнать, какие процессы работают на %s. Посмотрите: %s',
   'the certificate of its kubelet expired on %s. %s': 'сертификат kubelet истёк %s. %s',
   'the kubelet does not run%s. Start it: %s': 'kubelet не запущен%s. Запустите его: %s',
-  '%s does not run%s. If its config is broken, restore the planned one: %s': '%s не запущен%s. Испорчен файл настроек? Верните исходный: %s',
-  '%s does not run%s. If its manifest is broken or missing, restore the planned one: %s': '%s не запущен%s. Манифест испорчен или удалён? Верните исходный: %s',
+  '%s does not run%s. If its config is broken, restore the planned one: %s':
+    '%s не запущен%s. Испорчен файл настроек? Верните исходный: %s',
+  '%s does not run%s. If its manifest is broken or missing, restore the planned one: %s':
+    '%s не запущен%s. Манифест испорчен или удалён? Верните исходный: %s',
   'the API server rejects its audit policy%s. %s': 'API-сервер не принимает политику аудита%s. %s',
-  'the API server does not run%s. If its manifest is broken or missing, restore the planned one: %s': 'API-сервер не запущен%s. Манифест испорчен или удалён? Верните исходный: %s',
-  'the API server is not ready%s. It may be waiting for etcd. Check again when etcd is healthy: %s': 'API-сервер не готов%s. Возможно, он ждёт etcd. Проверьте снова, когда etcd будет в порядке: %s',
-  'the API server is not ready%s. It recovers automatically: wait a minute, then %s': 'API-сервер ещё не готов%s. Он поднимется сам: подождите минуту, затем %s',
-  'etcd takes %s s to respond or write. Is the disk slow or the host overloaded? Check with %s': 'etcd отвечает или пишет за %s с. Медленный диск или хост перегружен? Посмотрите: %s',
-  'etcd is slow on %s: it takes up to %s s to respond or write. Do their disks share storage? Is a host overloaded? Check with %s': 'etcd работает медленно на %s: ответ или запись занимает до %s с. Их диски на одном хранилище? Какой-то хост перегружен? Проверьте: %s',
-  'etcd has continued without this master. With its old disk it could form the old cluster again: keep it powered off until prompted by %s': 'etcd продолжил работу без этого master-узла. Со старым диском он может снова собрать старый кластер: не включайте его, пока об этом не попросит %s',
-  '%s does not answer: %s. If it is off, power it on and it will recover. %s': '%s не отвечает: %s. Если он выключен, включите: он восстановится. %s',
+  'the API server does not run%s. If its manifest is broken or missing, restore the planned one: %s':
+    'API-сервер не запущен%s. Манифест испорчен или удалён? Верните исходный: %s',
+  'the API server is not ready%s. It may be waiting for etcd. Check again when etcd is healthy: %s':
+    'API-сервер не готов%s. Возможно, он ждёт etcd. Проверьте снова, когда etcd будет в порядке: %s',
+  'the API server is not ready%s. It recovers automatically: wait a minute, then %s':
+    'API-сервер ещё не готов%s. Он поднимется сам: подождите минуту, затем %s',
+  'etcd takes %s s to respond or write. Is the disk slow or the host overloaded? Check with %s':
+    'etcd отвечает или пишет за %s с. Медленный диск или хост перегружен? Посмотрите: %s',
+  'etcd is slow on %s: it takes up to %s s to respond or write. Do their disks share storage? Is a host overloaded? Check with %s':
+    'etcd работает медленно на %s: ответ или запись занимает до %s с. Их диски на одном хранилище? Какой-то хост перегружен? Проверьте: %s',
+  'etcd has continued without this master. With its old disk it could form the old cluster again: keep it powered off until prompted by %s':
+    'etcd продолжил работу без этого master-узла. Со старым диском он может снова собрать старый кластер: не включайте его, пока об этом не попросит %s',
+  '%s does not answer: %s. If it is off, power it on and it will recover. %s':
+    '%s не отвечает: %s. Если он выключен, включите: он восстановится. %s',
   'Lost permanently?': 'Потерян безвозвратно?',
   'Lost permanently, and %s, too?': 'Потерян безвозвратно, и %s тоже?',
-  'etcd is running but does not answer%s. It recovers automatically: wait a minute, then %s': 'etcd запущен, но не отвечает%s. Он поднимется сам: подождите минуту, затем %s',
-  'split brain: %s and %s belong to different etcd clusters, and both accept writes. Power off every master except the one that recover-quorum kept, then %s': 'split brain: %s и %s входят в разные кластеры etcd, и оба принимают записи. Выключите все master-узлы, кроме оставленного recover-quorum, затем %s',
-  'etcd does not run because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine and run:': 'etcd не запущен: %s доступен только для чтения. Так ядро поступает со сбойным диском. Перезагрузите хост один раз. Не помогло? Нужен другой диск или другая машина, а затем',
-  'etcd does not run: %s. If that runbook did not finish, run the same command again. If it was recover-quorum and it finished:': 'etcd не запущен: %s. Если тот ранбук не завершился, запустите ту же команду ещё раз. Если это был recover-quorum и он завершился:',
+  'etcd is running but does not answer%s. It recovers automatically: wait a minute, then %s':
+    'etcd запущен, но не отвечает%s. Он поднимется сам: подождите минуту, затем %s',
+  'split brain: %s and %s belong to different etcd clusters, and both accept writes. Power off every master except the one that recover-quorum kept, then %s':
+    'split brain: %s и %s входят в разные кластеры etcd, и оба принимают записи. Выключите все master-узлы, кроме оставленного recover-quorum, затем %s',
+  'etcd does not run because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine and run:':
+    'etcd не запущен: %s доступен только для чтения. Так ядро поступает со сбойным диском. Перезагрузите хост один раз. Не помогло? Нужен другой диск или другая машина, а затем',
+  'etcd does not run: %s. If that runbook did not finish, run the same command again. If it was recover-quorum and it finished:':
+    'etcd не запущен: %s. Если тот ранбук не завершился, запустите ту же команду ещё раз. Если это был recover-quorum и он завершился:',
   'etcd does not run%s. Is its data or disk damaged?': 'etcd не запущен%s. Повреждены данные или диск?',
   'Check again when the others are healthy: %s': 'Проверьте ещё раз, когда заработают остальные: %s',
   'Follow the documentation of your release': 'Действуйте по документации вашей версии',
-  'no master answers: %s. Check your own network. If they are off, power them on and the cluster will recover. If they are lost permanently, set up new ones, then %s': 'не отвечает ни один master-узел: %s. Дело в вашей сети? Они выключены? Включите, и кластер восстановится сам. Потеряны безвозвратно? Установите новые, затем %s',
+  'no master answers: %s. Check your own network. If they are off, power them on and the cluster will recover. If they are lost permanently, set up new ones, then %s':
+    'не отвечает ни один master-узел: %s. Дело в вашей сети? Они выключены? Включите, и кластер восстановится сам. Потеряны безвозвратно? Установите новые, затем %s',
   '%s does not answer (%s)': '%s не отвечает (%s)',
   'etcd does not run on %s%s': 'etcd не запущен на %s%s',
   'All lost permanently?': 'Все потеряны безвозвратно?',
-  'All lost permanently, and can you accept losing the last writes?': 'Все потеряны безвозвратно, и последние записи можно потерять?',
-  '%s exited because it could not write to etcd. It restarts automatically within five minutes: %s': '%s завершился, потому что не смог записать в etcd. Он запустится сам в течение пяти минут: %s',
+  'All lost permanently, and can you accept losing the last writes?':
+    'Все потеряны безвозвратно, и последние записи можно потерять?',
+  '%s exited because it could not write to etcd. It restarts automatically within five minutes: %s':
+    '%s завершился, потому что не смог записать в etcd. Он запустится сам в течение пяти минут: %s',
   'somebody has deleted a namespace': 'кто-то удалил пространство имён',
   'Its database may still be readable, without the last writes. Save it: %s. Then %s':
     'Его база, возможно, ещё читается, но без последних записей. Сохраните её: %s. Затем запустите %s',
   'All lost permanently? The disk of %s can still be read. Save its data: %s. Then set up new masters, and %s':
     'Все потеряны безвозвратно? Диск %s ещё читается. Сохраните данные: %s. Затем установите новые master-узлы и запустите %s',
-  'etcd has no quorum: %s. If you can, power on or repair one of them, and the cluster will recover. %s': 'у etcd нет кворума: %s. По возможности включите или почините хотя бы один из них, и кластер восстановится. %s',
-  '%s. If a runbook is running, wait for it to finish. If one was interrupted, run it again': '%s. Если ранбук выполняется, дождитесь завершения. Если он был прерван, запустите его ещё раз',
-  '%s did not report the state of the masters. Run again: %s': '%s не сообщил, всё ли в порядке с master-узлами. Запустите ещё раз: %s',
+  'etcd has no quorum: %s. If you can, power on or repair one of them, and the cluster will recover. %s':
+    'у etcd нет кворума: %s. По возможности включите или почините хотя бы один из них, и кластер восстановится. %s',
+  '%s. If a runbook is running, wait for it to finish. If one was interrupted, run it again':
+    '%s. Если ранбук выполняется, дождитесь завершения. Если он был прерван, запустите его ещё раз',
+  '%s did not report the state of the masters. Run again: %s':
+    '%s не сообщил, всё ли в порядке с master-узлами. Запустите ещё раз: %s',
   'etcd has no space left and rejects writes. %s': 'в базе etcd кончилось место, записи отклоняются. %s',
-  'etcd: %s. One member has inconsistent data. Find its name with %s': 'etcd: %s. У одного из участников данные расходятся с остальными. Какой это участник, покажет %s',
+  'etcd: %s. One member has inconsistent data. Find its name with %s':
+    'etcd: %s. У одного из участников данные расходятся с остальными. Какой это участник, покажет %s',
   'etcd uses %s MB of its %s MB quota. %s': 'база etcd занимает %s МБ из разрешённых %s МБ. %s',
-  '%s cannot reach the %s on %s, which is running. Check the network between them: %s': '%s не видит %s на %s, хотя там всё работает. Между ними нет связи? Проверьте: %s',
+  '%s cannot reach the %s on %s, which is running. Check the network between them: %s':
+    '%s не видит %s на %s, хотя там всё работает. Между ними нет связи? Проверьте: %s',
   'last backup: %s hours ago, %s on %s': 'последняя резервная копия: %s ч назад, %s на %s',
   'last backup: %s days ago, %s on %s': 'последняя резервная копия: %s дн. назад, %s на %s',
   'there is no backup, neither on this machine nor on a master. Make one: %s':
     'резервных копий нет ни на этом компьютере, ни на master-узлах. Сделайте копию: %s',
   'the last backup is %s days old. Make one: %s': 'последней резервной копии уже %s дн. Сделайте новую: %s',
-  '%s was started and has not finished. If it is running in another terminal, let it finish. Otherwise resume with the same command: %s': '%s запущен, но не завершён. Если он выполняется в другом терминале, дождитесь завершения. Иначе продолжите той же командой: %s',
+  '%s was started and has not finished. If it is running in another terminal, let it finish. Otherwise resume with the same command: %s':
+    '%s запущен, но не завершён. Если он выполняется в другом терминале, дождитесь завершения. Иначе продолжите той же командой: %s',
   'API server': 'API-сервер',
   'no answer within a minute': 'нет ответа в течение минуты',
   'No problems found. Still to do:': 'Неисправностей не найдено. Осталось сделать:',
   'No problems found.': 'Неисправностей не найдено.',
   'Fix the first problem, then check again: %s': 'Устраните первую проблему и проверьте ещё раз: %s',
-  '{needs} Check your alerts first: do not start while one is firing.': '{needs} Сначала проверьте алерты: не начинайте, пока есть активные.',
+  '{needs} Check your alerts first: do not start while one is firing.':
+    '{needs} Сначала проверьте алерты: не начинайте, пока есть активные.',
   '{needs} Cloud quota for one more master.': '{needs} В квотах облака должно быть место ещё для одного master-узла.',
   'The backup has the keys of the cluster': 'В резервной копии есть ключи кластера',
   'The certificates and keys of the three CAs, `sa.key`, and the encryption config if the API server uses one.':
@@ -445,5 +555,6 @@ export const COMMON: RunbookCatalogue = {
     'Написано для {product} {known} — новейшего релиза, известного этой версии kvorum. Сначала прочитайте примечания к релизу {version}.',
   '`kubernetes.tar` next to the snapshot, or `/dev/null` if there is none with the keys':
     '`kubernetes.tar` рядом со снимком или `/dev/null`, если архива с ключами нет',
-  'The list of nodes. The new kubeconfig is /etc/kubernetes/admin.conf from any master, with a server address that your machine can reach. It grants full access.': 'Список узлов. Новый kubeconfig — это /etc/kubernetes/admin.conf любого master-узла с адресом сервера, доступным с вашей машины. Он даёт все права.',
+  'The list of nodes. The new kubeconfig is /etc/kubernetes/admin.conf from any master, with a server address that your machine can reach. It grants full access.':
+    'Список узлов. Новый kubeconfig — это /etc/kubernetes/admin.conf любого master-узла с адресом сервера, доступным с вашей машины. Он даёт все права.',
 };

@@ -1,16 +1,21 @@
 import type { RunbookCatalogue } from '../../catalogue';
 
 export const ETCD: RunbookCatalogue = {
-  'If an address was added or removed, the API servers need the new member list: run `change-etcd-servers` for each cluster that uses this etcd.': 'Если какой-то адрес появился или исчез, API-серверам нужен новый список участников: `change-etcd-servers` каждого кластера, который пользуется этим etcd.',
-  'For kubeadm clusters with etcd on the masters: `upgrade-kubernetes` upgrades it.': 'Для кластеров kubeadm с etcd на master-узлах: его обновляет `upgrade-kubernetes`.',
-  'The etcd {version} binaries. Once the last member is upgraded, you can roll back only from a snapshot.': 'Исполняемые файлы etcd {version}. После обновления последнего участника откат возможен только из снимка.',
+  'If an address was added or removed, the API servers need the new member list: run `change-etcd-servers` for each cluster that uses this etcd.':
+    'Если какой-то адрес появился или исчез, API-серверам нужен новый список участников: `change-etcd-servers` каждого кластера, который пользуется этим etcd.',
+  'For kubeadm clusters with etcd on the masters: `upgrade-kubernetes` upgrades it.':
+    'Для кластеров kubeadm с etcd на master-узлах: его обновляет `upgrade-kubernetes`.',
+  'The etcd {version} binaries. Once the last member is upgraded, you can roll back only from a snapshot.':
+    'Исполняемые файлы etcd {version}. После обновления последнего участника откат возможен только из снимка.',
   'No client uses the member that leaves': 'Уходящим участником никто не пользуется',
-  'Run `change-etcd-servers` for each cluster that uses this etcd, with a list that omits this member. This runbook continues when no client is connected.': 'Выполните `change-etcd-servers` каждого кластера, который пользуется этим etcd, со списком без этого участника. Когда соединений не останется, этот ранбук продолжит сам.',
+  'Run `change-etcd-servers` for each cluster that uses this etcd, with a list that omits this member. This runbook continues when no client is connected.':
+    'Выполните `change-etcd-servers` каждого кластера, который пользуется этим etcd, со списком без этого участника. Когда соединений не останется, этот ранбук продолжит сам.',
   'keep the member: it still works': 'оставьте участника: он ещё работает',
   'Do not restart etcd: the runbook does.': 'Не перезапускайте etcd: это сделает ранбук.',
   'The member runs etcd {version}': 'Участник работает на etcd {version}',
   'The new version.': 'Новая версия.',
-  'until the last member is upgraded, the old binaries can still read the data: reinstall them and restart etcd': 'пока не обновлён последний участник, старая версия ещё читает данные: установите её и перезапустите etcd',
+  'until the last member is upgraded, the old binaries can still read the data: reinstall them and restart etcd':
+    'пока не обновлён последний участник, старая версия ещё читает данные: установите её и перезапустите etcd',
   'The etcd cluster version is {version}': 'Версия кластера etcd — {version}',
   'The old version cannot read the data any more.': 'Старая версия больше не может прочитать данные.',
   'only a snapshot from before: `restore-cluster`': 'только снимок, сделанный до этого: `restore-cluster`',
@@ -19,7 +24,8 @@ export const ETCD: RunbookCatalogue = {
   'The new member runs, and copies the data': 'Новый участник работает и копирует данные',
   'Its line says `started`.': 'В его строке `started`.',
   'The new member is promoted to a voting member': 'Новый участник получил право голоса',
-  'Its line ends with `false`: it is no longer a learner.': 'Его строка заканчивается на `false`: он больше не learner.',
+  'Its line ends with `false`: it is no longer a learner.':
+    'Его строка заканчивается на `false`: он больше не learner.',
   'No {dataDir}/member. The old data are in {dataDir}-old, until you remove them.':
     'Нет {dataDir}/member. Старые данные лежат в {dataDir}-old, пока вы их не удалите.',
   'its old data are in {dataDir}-old': 'старые данные лежат в {dataDir}-old',

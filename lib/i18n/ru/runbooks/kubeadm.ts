@@ -6,7 +6,8 @@ export const KUBEADM: RunbookCatalogue = {
   'The API server can read with the new key': 'API-сервер умеет читать новым ключом',
   'The API server writes with the new key': 'API-сервер шифрует новым ключом',
   'The API server has only the new key': 'У API-сервера остался только новый ключ',
-  'Re-encrypts all Secrets with a new key and removes the old key from the masters.': 'Перешифровывает все Secret новым ключом и убирает старый ключ с master-узлов.',
+  'Re-encrypts all Secrets with a new key and removes the old key from the masters.':
+    'Перешифровывает все Secret новым ключом и убирает старый ключ с master-узлов.',
   'A backup of the new key. Each API server restarts three times.':
     'Резервная копия нового ключа. Каждый API-сервер перезапускается трижды.',
   'the file with the new key (the one that the synth has written)': 'файл с новым ключом (тот, что записал synth)',
@@ -21,7 +22,8 @@ export const KUBEADM: RunbookCatalogue = {
     'Ни одной ошибки. После ошибки не продолжайте: Secret, оставшийся со старым ключом, будет потерян.',
   'The masters have the key of the snapshot': 'На master-узлах есть ключ этого снимка',
   'The key that the cluster had when the snapshot was made.': 'Ключ, который был у кластера в момент снимка.',
-  'Updates the operating system of the masters, one at a time.': 'Обновляет операционную систему master-узлов по одному.',
+  'Updates the operating system of the masters, one at a time.':
+    'Обновляет операционную систему master-узлов по одному.',
   'Automatic reboots are disabled on the masters': 'Автоматическая перезагрузка master-узлов отключена',
   'Flatcar: `masked`. Fedora CoreOS: `enabled = false`.': 'Во Flatcar: `masked`. В Fedora CoreOS: `enabled = false`.',
   'unmask locksmithd.service, or remove /etc/zincati/config.d/90-reboots.toml':
@@ -37,30 +39,38 @@ export const KUBEADM: RunbookCatalogue = {
     'прежде чем обновлять следующий master-узел, выясните, почему релиз не загружается: `journalctl -b -1`',
   'The API server shows a certificate with the new names': 'API-сервер предъявляет сертификат с новыми именами',
   'All names and addresses of `certSANs`.': 'Все имена и адреса из `certSANs`.',
-  'Updates the etcd member list on the API servers, one at a time.': 'Обновляет список участников etcd на API-серверах, по одному.',
+  'Updates the etcd member list on the API servers, one at a time.':
+    'Обновляет список участников etcd на API-серверах, по одному.',
   'For the members themselves: `scale-masters` or `replace-master` of the etcd.':
     'Для самих участников: `scale-masters` или `replace-master` этого etcd.',
   'The new members serve already, and the old ones still do.': 'Новые участники уже работают, а старые ещё работают.',
-  'You can now remove members that are not in the list. If the etcd `scale-masters` runbook is waiting, it continues automatically.': 'Участников, которых нет в списке, теперь можно удалить. Если `scale-masters` этого etcd ждёт, он продолжит сам.',
-  'Applies new settings to the API server, scheduler and controller manager, one master at a time.': 'Применяет новые настройки API-сервера, планировщика и менеджера контроллеров на master-узлах, по одному.',
+  'You can now remove members that are not in the list. If the etcd `scale-masters` runbook is waiting, it continues automatically.':
+    'Участников, которых нет в списке, теперь можно удалить. Если `scale-masters` этого etcd ждёт, он продолжит сам.',
+  'Applies new settings to the API server, scheduler and controller manager, one master at a time.':
+    'Применяет новые настройки API-сервера, планировщика и менеджера контроллеров на master-узлах, по одному.',
   'For a new version: `upgrade-kubernetes`. While a master is lost: `replace-master`.':
     'Для новой версии: `upgrade-kubernetes`. Пока один из master-узлов потерян: `replace-master`.',
-  'Repairs an API server that fails to start after an audit policy change.': 'Запускает API-сервер, который не стартует после изменения политики аудита.',
+  'Repairs an API server that fails to start after an audit policy change.':
+    'Запускает API-сервер, который не стартует после изменения политики аудита.',
   'It logs the metadata of every request now. Check your own policy with `kvorum audit check`, then put it back.':
     'Теперь он пишет метаданные каждого запроса. Проверьте свою политику через `kvorum audit check` и верните её.',
   'Renews the certificates of the control plane for another year.': 'Продлевает сертификаты control plane ещё на год.',
   'For the CAs themselves: they last for ten years. kubelets renew their own certificates.':
     'Для самих центров сертификации: они действуют десять лет. Свои сертификаты kubelet обновляет сам.',
-  'Upgrades Kubernetes from {from} to {version}: first the masters, then the nodes, one at a time.': 'Обновляет Kubernetes с {from} до {version}: сначала master-узлы, затем остальные, по одному.',
+  'Upgrades Kubernetes from {from} to {version}: first the masters, then the nodes, one at a time.':
+    'Обновляет Kubernetes с {from} до {version}: сначала master-узлы, затем остальные, по одному.',
   'While a master is lost: `replace-master`. For two minor versions: one at a time.':
     'Пока один из master-узлов потерян: `replace-master`. Через версию: по очереди, сначала до промежуточной.',
-  'kubeadm and kubelet {version}, and its images in a registry that the hosts can reach. Afterwards every node is uncordoned, including any that you had cordoned.': 'kubeadm и kubelet {version}, а также образы этой версии в доступном хостам registry. После обновления cordon снимается со всех узлов, даже если его ставили вы.',
-  '`ok`. The rejected policy is in /var/lib/kvorum. `kvorum audit check` shows what is wrong with it.': '`ok`. Отклонённая политика сохранена в /var/lib/kvorum. Ошибки в ней покажет `kvorum audit check`.',
+  'kubeadm and kubelet {version}, and its images in a registry that the hosts can reach. Afterwards every node is uncordoned, including any that you had cordoned.':
+    'kubeadm и kubelet {version}, а также образы этой версии в доступном хостам registry. После обновления cordon снимается со всех узлов, даже если его ставили вы.',
+  '`ok`. The rejected policy is in /var/lib/kvorum. `kvorum audit check` shows what is wrong with it.':
+    '`ok`. Отклонённая политика сохранена в /var/lib/kvorum. Ошибки в ней покажет `kvorum audit check`.',
   'look for another reason: `crictl logs` of the API server': 'ищите другую причину: `crictl logs` API-сервера',
   'The certificates of the host are new': 'Сертификаты хоста обновлены',
   'A year is left for each of them. The old ones are in /var/lib/kvorum.':
     'Каждый действует ещё год. Старые лежат в /var/lib/kvorum.',
-  'Each is valid for a year, except the etcd client certificate of the API server, which the etcd CA signs.': 'Каждый действует ещё год, кроме сертификата, с которым API-сервер подключается к etcd: его выпускает центр сертификации etcd.',
+  'Each is valid for a year, except the etcd client certificate of the API server, which the etcd CA signs.':
+    'Каждый действует ещё год, кроме сертификата, с которым API-сервер подключается к etcd: его выпускает центр сертификации etcd.',
   'Everything on the host works with the new certificates': 'Всё на хосте работает с новыми сертификатами',
   'All four were started after the renewal.': 'Все четыре запущены после обновления.',
   'move what is in /etc/kubernetes/stopped back to /etc/kubernetes/manifests':
@@ -71,8 +81,10 @@ export const KUBEADM: RunbookCatalogue = {
   'the old settings are in `~/.kvorum`: write them into the ConfigMap kubeadm-config again; nothing was restarted yet':
     'старые настройки лежат в `~/.kvorum`: верните их в ConfigMap kubeadm-config; ничего ещё не перезапущено',
   'The control plane of the host has the new settings': 'Control plane на хосте работает с новыми настройками',
-  'All three have restarted with the flags from the new manifests.': 'Все три запущены заново, с флагами из новых манифестов.',
-  'Every master can reach the members in the new list, and they belong to the same etcd cluster': 'Участники из нового списка доступны каждому master-узлу и входят в тот же кластер etcd',
+  'All three have restarted with the flags from the new manifests.':
+    'Все три запущены заново, с флагами из новых манифестов.',
+  'Every master can reach the members in the new list, and they belong to the same etcd cluster':
+    'Участники из нового списка доступны каждому master-узлу и входят в тот же кластер etcd',
   'Let the new members join first, and keep the old ones: `scale-masters` of the etcd does it, and then waits for this runbook.':
     'Сначала присоедините новых участников, а старых не удаляйте: `scale-masters` этого etcd так и делает, а затем ждёт этот ранбук.',
   'The kubeadm configuration has the new list': 'В конфигурации kubeadm новый список',
@@ -96,7 +108,8 @@ export const KUBEADM: RunbookCatalogue = {
   'The node is Ready, with the new version.': 'Узел Ready, версия новая.',
   'install the old kubelet, and restart it': 'установите старый kubelet и перезапустите его',
   'The node has the role `control-plane`.': 'У узла роль `control-plane`.',
-  'a retry continues from the failed attempt; to give up, run `kubeadm reset` on the host': 'повторный запуск продолжит неудачную попытку; чтобы отказаться, выполните на хосте `kubeadm reset`',
+  'a retry continues from the failed attempt; to give up, run `kubeadm reset` on the host':
+    'повторный запуск продолжит неудачную попытку; чтобы отказаться, выполните на хосте `kubeadm reset`',
   'No manifest of the API server is left.': 'Манифеста API-сервера не осталось.',
   'All three were started after the renewal.': 'Все три запущены после обновления.',
   'The API server of another master answers': 'API-сервер другого master-узла отвечает',
@@ -111,19 +124,23 @@ export const KUBEADM: RunbookCatalogue = {
     'Переносит {names} на новые машины с другими адресами, по одному.',
   'While a master is lost: `replace-master` comes first, with `--address` and its new address.':
     'Если master-узел потерян, сначала `replace-master` с `--address` и его новым адресом.',
-  'Subnets for the new machines: `apply.sh` creates them. With three masters, both others must stay up while one moves. Pod data on worker disks is lost.': 'Подсети для новых машин: их создаёт `apply.sh`. Если master-узлов три, то, пока переезжает один, ни один из двух других не должен отказать. Данные подов на дисках worker-узлов будут потеряны.',
+  'Subnets for the new machines: `apply.sh` creates them. With three masters, both others must stay up while one moves. Pod data on worker disks is lost.':
+    'Подсети для новых машин: их создаёт `apply.sh`. Если master-узлов три, то, пока переезжает один, ни один из двух других не должен отказать. Данные подов на дисках worker-узлов будут потеряны.',
   'Run `kvorum accept`, and run the program again. The next `apply.sh` removes subnets that are empty.':
     'Выполните `kvorum accept` и снова запустите программу. Следующий `apply.sh` удалит опустевшие подсети.',
-  'Its old machine and disk are no longer needed. Run `../apply.sh --replace {name}` from the directory of this runbook, or in your deployment pipeline. The new machine has the address {address}. Without Terraform, boot a machine at that address with the Ignition config of this host.': 'Старая машина и её диск больше не нужны. Выполните `../apply.sh --replace {name}` в каталоге этого ранбука или в конвейере развёртывания. Адрес новой машины: {address}. Без Terraform загрузите машину с этим адресом и конфигурацией Ignition этого хоста.',
+  'Its old machine and disk are no longer needed. Run `../apply.sh --replace {name}` from the directory of this runbook, or in your deployment pipeline. The new machine has the address {address}. Without Terraform, boot a machine at that address with the Ignition config of this host.':
+    'Старая машина и её диск больше не нужны. Выполните `../apply.sh --replace {name}` в каталоге этого ранбука или в конвейере развёртывания. Адрес новой машины: {address}. Без Terraform загрузите машину с этим адресом и конфигурацией Ignition этого хоста.',
   'The host knows the new addresses': 'Хост знает новые адреса',
   'No line: no file has an old address.': 'Ни одной строки: старых адресов в файлах нет.',
   'an old address is harmless: the load balancer skips it': 'старый адрес не вредит: балансировщик его пропускает',
   'Takes a worker out of the cluster.': 'Выводит worker-узел из кластера.',
   'Takes {names} out of the cluster.': 'Выводит {names} из кластера.',
-  'Capacity for the Pods on the other workers. Pod data on local disks is lost: move replicated volumes first.': 'Место для подов на остальных worker-узлах. Данные подов на дисках хоста будут потеряны: реплицируемые тома перенесите заранее.',
+  'Capacity for the Pods on the other workers. Pod data on local disks is lost: move replicated volumes first.':
+    'Место для подов на остальных worker-узлах. Данные подов на дисках хоста будут потеряны: реплицируемые тома перенесите заранее.',
   'Run `kvorum accept`, and run the program again. If Terraform has made the machine, the next `apply.sh` destroys it, and asks first.':
     'Выполните `kvorum accept` и снова запустите программу. Если машину создал Terraform, следующий `apply.sh` удалит её, но сначала спросит.',
-  'Boot a machine with the Ignition config of this host. It joins automatically.': 'Загрузите машину с конфигурацией Ignition этого хоста. Она присоединится сама.',
+  'Boot a machine with the Ignition config of this host. It joins automatically.':
+    'Загрузите машину с конфигурацией Ignition этого хоста. Она присоединится сама.',
   'Install the operating system, and log in once with ssh to confirm its host key.':
     'Установите операционную систему и один раз войдите по ssh, чтобы подтвердить ключ хоста.',
   'The balancers of all hosts know the masters': 'Балансировщики всех хостов знают актуальные master-узлы',
@@ -147,12 +164,15 @@ export const KUBEADM: RunbookCatalogue = {
   'Its audit policy keeps the API server from starting': 'API-сервер не запускается из-за политики аудита',
   'A line with `loading audit policy file`. For anything else this is the wrong runbook.':
     'Строка с `loading audit policy file`. Если там что-то другое, этот скрипт не поможет.',
-  'for a broken manifest or a stray copy: `repair-host`. An API server cannot start without etcd': 'если испорчен манифест или рядом лежит его копия, запустите `repair-host`. Без etcd API-сервер не запустится',
+  'for a broken manifest or a stray copy: `repair-host`. An API server cannot start without etcd':
+    'если испорчен манифест или рядом лежит его копия, запустите `repair-host`. Без etcd API-сервер не запустится',
   '{advice} The planned one is in `../hosts/$master/$master.bu`, where the program has made the hosts.':
     '{advice} Исходная политика — в `../hosts/$master/$master.bu`, если хосты создавала программа.',
   'the old files are in /var/lib/kvorum/before-repair': 'старые файлы лежат в /var/lib/kvorum/before-repair',
-  'Restores broken files on a host to their planned contents: manifests, haproxy.cfg, keepalived.conf.': 'Возвращает испорченные файлы хоста к исходному виду: манифесты, haproxy.cfg, keepalived.conf.',
-  'For an audit policy: `repair-api-server`. For lost etcd data: `replace-master`.': 'Если дело в политике аудита, нужен `repair-api-server`. Если потеряны данные etcd — `replace-master`.',
+  'Restores broken files on a host to their planned contents: manifests, haproxy.cfg, keepalived.conf.':
+    'Возвращает испорченные файлы хоста к исходному виду: манифесты, haproxy.cfg, keepalived.conf.',
+  'For an audit policy: `repair-api-server`. For lost etcd data: `replace-master`.':
+    'Если дело в политике аудита, нужен `repair-api-server`. Если потеряны данные etcd — `replace-master`.',
   'Access to the host. For manifests also one API server that answers, or the first master.':
     'Доступ к хосту. Для манифестов нужен ещё хотя бы один работающий API-сервер или первый master-узел.',
   'the host, one at a time': 'хост; только один за раз',
@@ -160,17 +180,20 @@ export const KUBEADM: RunbookCatalogue = {
   'One file for each component. The kubelet also runs files that end with `.bak` or `.old`.':
     'Один файл на каждый компонент. Файлы с окончанием `.bak` или `.old` kubelet тоже запускает.',
   'No manifest is broken: {pods}': 'Испорченных манифестов нет: {pods}',
-  'The processes keep running and do not restart every few seconds.': 'Процессы работают и не перезапускаются каждые несколько секунд.',
+  'The processes keep running and do not restart every few seconds.':
+    'Процессы работают и не перезапускаются каждые несколько секунд.',
   '{program} runs with its planned configuration': '{program} работает с исходной конфигурацией',
   '`active`. Where the program has planned none for this host, there is nothing to do.':
     '`active`. Если для этого хоста конфигурация не предусмотрена, делать ничего не нужно.',
   'Everything on the host answers': 'На хосте всё отвечает',
-  '`Ready`, and no control plane Pod is in a crash loop.': '`Ready`, и ни один под control plane не перезапускается по кругу.',
+  '`Ready`, and no control plane Pod is in a crash loop.':
+    '`Ready`, и ни один под control plane не перезапускается по кругу.',
   'the reason is in `journalctl -u kubelet`, or at the end of a log below /var/log/pods':
     'причину ищите в `journalctl -u kubelet` или в конце логов в /var/log/pods',
   'the API server uses %s, and other etcd members are planned. %s':
     'API-сервер подключён к %s, а в программе другие участники etcd. %s',
-  'Check which are correct, and fix the program or the cluster': 'Выясните, какие верны, и исправьте программу или кластер',
+  'Check which are correct, and fix the program or the cluster':
+    'Выясните, какие верны, и исправьте программу или кластер',
   '%s runs Kubernetes %s, and %s is planned. %s': 'на %s Kubernetes %s, а в программе %s. %s',
   'Was it upgraded by hand? Give the program the same version': 'Обновляли вручную? Укажите в программе ту же версию',
   '%s is a master, and should not be. %s': '%s — master-узел, хотя в программе его среди master-узлов нет. %s',
@@ -180,6 +203,8 @@ export const KUBEADM: RunbookCatalogue = {
     'Он включён? Хост присоединяется сам при загрузке. Почему не присоединился, покажет %s',
   'Let it join again, with what this prints: %s': 'Присоедините его снова командой, которую выведет %s',
   'Renew them: %s': 'Обновите их: %s',
-  '%s hold the address %s at the same time. Is VRRP blocked between them? Try %s': '%s одновременно держат адрес %s. Между ними не проходит VRRP? Проверьте: %s',
-  'no master has the address %s. keepalived assigns it only where haproxy and an API server are healthy. If they are, run %s': 'адреса %s нет ни на одном master-узле. keepalived поднимает его там, где работают haproxy и API-сервер. Они работают? Тогда %s',
+  '%s hold the address %s at the same time. Is VRRP blocked between them? Try %s':
+    '%s одновременно держат адрес %s. Между ними не проходит VRRP? Проверьте: %s',
+  'no master has the address %s. keepalived assigns it only where haproxy and an API server are healthy. If they are, run %s':
+    'адреса %s нет ни на одном master-узле. keepalived поднимает его там, где работают haproxy и API-сервер. Они работают? Тогда %s',
 };

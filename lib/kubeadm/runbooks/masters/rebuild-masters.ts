@@ -4,7 +4,14 @@ import type { Refusal } from '../../../runbooks/refusal';
 import { backUp, findTools } from '../../../runbooks/steps/backup';
 import { checkMembersExceptOne } from '../../../runbooks/steps/members';
 import { checkKubectlTarget, forgetNode } from '../../../runbooks/steps/nodes';
-import { giveUpMember, onlyMasterRejection, rebuildMachine, SINCE_IS_PAST, SINCE_NEW_IMAGE, whileOld } from '../../../runbooks/steps/rebuild';
+import {
+  giveUpMember,
+  onlyMasterRejection,
+  rebuildMachine,
+  SINCE_IS_PAST,
+  SINCE_NEW_IMAGE,
+  whileOld,
+} from '../../../runbooks/steps/rebuild';
 import { checkMasterHealth } from '../../../runbooks/steps/works';
 import { text } from '../../../runbooks/text';
 import type { KubeadmRunbookCluster } from '../cluster';

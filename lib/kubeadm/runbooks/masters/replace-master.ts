@@ -3,7 +3,14 @@ import type { Refusal } from '../../../runbooks/refusal';
 import type { Machine } from '../../../runbooks/step';
 import { backUp, findTools } from '../../../runbooks/steps/backup';
 import { checkLostMaster, deadMaster, lostCases, NEW_ADDRESS, otherLostMasters } from '../../../runbooks/steps/lost';
-import { checkOtherMembers, END_IF_IT_WORKS, findOthers, removeLostMember, removeOthersLost, waitForSilence } from '../../../runbooks/steps/members';
+import {
+  checkOtherMembers,
+  END_IF_IT_WORKS,
+  findOthers,
+  removeLostMember,
+  removeOthersLost,
+  waitForSilence,
+} from '../../../runbooks/steps/members';
 import { checkKubectlTarget, forgetNode } from '../../../runbooks/steps/nodes';
 import { checkMasterHealth } from '../../../runbooks/steps/works';
 import { text } from '../../../runbooks/text';

@@ -114,9 +114,7 @@ export function joinMaster(cluster: KubeadmRunbookCluster, machine: Machine): St
     look: 'etcdctl member list',
     seconds: 900,
     takes: '25 s',
-    back: text(
-      'a retry continues from the failed attempt; to give up, remove the etcd member and reset the host',
-    ),
+    back: text('a retry continues from the failed attempt; to give up, remove the etcd member and reset the host'),
     effects: [{ type: 'join', host: machine.name }],
   };
   if (cluster.hasEtcd) return step;

@@ -20,7 +20,8 @@ export class ConfigNodes {
     private readonly translation: Translation,
   ) {
     for (const list of ['links', 'directories', 'files'] as const) {
-      for (const object of objectsOf(storage, list)) this.nodes.set(stringValueOf(object, 'path') ?? '', { list, object });
+      for (const object of objectsOf(storage, list))
+        this.nodes.set(stringValueOf(object, 'path') ?? '', { list, object });
     }
   }
 

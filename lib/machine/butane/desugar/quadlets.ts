@@ -44,7 +44,8 @@ class QuadletWriter {
     const file = this.node('files', { path, mode: 0o644 }, from);
     if (file === undefined) return;
     const local = stringValueOf(source, 'contents_local') ?? '';
-    const text = local === '' ? stringValueOf(source, 'contents') : read(local, [...from, 'contents_local'], this.translation);
+    const text =
+      local === '' ? stringValueOf(source, 'contents') : read(local, [...from, 'contents_local'], this.translation);
     const contents: ConfigObject = {};
     encode(contents, text ?? '', this.translation);
     file.contents = contents;

@@ -13,14 +13,16 @@ export const config: Check<ConfigObject> = (root, context) => {
     const path = UNITS + (stringValueOf(unit, 'name') ?? '');
     if ((stringValueOf(unit, 'contents') ?? '') !== '') written.add(path);
     for (const dropin of objectsOf(unit, 'dropins')) {
-      if ((stringValueOf(dropin, 'contents') ?? '') !== '') written.add(`${path}.d/${stringValueOf(dropin, 'name') ?? ''}`);
+      if ((stringValueOf(dropin, 'contents') ?? '') !== '')
+        written.add(`${path}.d/${stringValueOf(dropin, 'name') ?? ''}`);
     }
   }
   if (written.size === 0) return;
   const storage = objectOf(root, 'storage');
   for (const list of ['files', 'directories', 'links']) {
     objectsOf(storage, list).forEach((node, i) => {
-      if (written.has(stringValueOf(node, 'path') ?? '')) context.add(CONFLICTS_WITH_UNIT, ['storage', list, i, 'path']);
+      if (written.has(stringValueOf(node, 'path') ?? ''))
+        context.add(CONFLICTS_WITH_UNIT, ['storage', list, i, 'path']);
     });
   }
 };

@@ -1,5 +1,11 @@
 import { guidProblem } from '../../syntax/guid';
-import { filesystemLabelProblem, formatProblem, partitionLabelProblem, SHARED_FOLDER, shareTagProblem } from '../../syntax/labels';
+import {
+  filesystemLabelProblem,
+  formatProblem,
+  partitionLabelProblem,
+  SHARED_FOLDER,
+  shareTagProblem,
+} from '../../syntax/labels';
 import type { ConfigObject } from '../../value';
 import { isTrue, numberOf, objectOf, objectsOf, stringValueOf, textsOf } from '../../value';
 import type { Check, CheckContext } from '../check-context';

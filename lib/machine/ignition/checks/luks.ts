@@ -31,7 +31,8 @@ const PINS = new Set(['tpm2', 'tang', 'sss']);
 
 /** Checks a custom Clevis config, in spec 3.2. */
 export const custom: Check<ConfigObject> = (object, context) => {
-  const [pin, config] = [stringValueOf(object, 'pin') ?? '', stringValueOf(object, 'config') ?? ''];
+  const pin = stringValueOf(object, 'pin') ?? '';
+  const config = stringValueOf(object, 'config') ?? '';
   if (pin === '' && config === '') return;
   if (!PINS.has(pin)) context.add(rules.UNKNOWN_PIN, ['pin']);
   if (config === '') context.add(rules.CLEVIS_CONFIG_REQUIRED, ['config']);

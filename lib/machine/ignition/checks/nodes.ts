@@ -63,7 +63,9 @@ export const nodesOfStorage: Check<ConfigObject> = (storage, context) => {
     for (let n = 0; n <= more; n++) context.add(rule, [list, i]);
   };
   const under = (list: 'directories' | 'files', rule: ReportRule): void => {
-    objectsOf(storage, list).forEach((node, i) => addTimes(above.count(stringValueOf(node, 'path') ?? ''), rule, list, i));
+    objectsOf(storage, list).forEach((node, i) =>
+      addTimes(above.count(stringValueOf(node, 'path') ?? ''), rule, list, i),
+    );
   };
   under('directories', rules.DIRECTORY_UNDER_LINK);
   under('files', rules.FILE_UNDER_LINK);

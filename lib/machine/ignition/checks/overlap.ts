@@ -13,7 +13,8 @@ interface Extent {
 export function findOverlap(partitions: readonly ConfigObject[]): number {
   const extents: Extent[] = [];
   partitions.forEach((partition, index) => {
-    const [start, size] = [numberOf(partition, 'start_mib'), numberOf(partition, 'size_mib')];
+    const start = numberOf(partition, 'start_mib');
+    const size = numberOf(partition, 'size_mib');
     if (start === undefined || size === undefined || BigInt(start) === 0n) return;
     const from = BigInt(start);
     extents.push({ index, start: from, end: BigInt(size) === 0n ? from : BigInt.asIntN(64, from + BigInt(size) - 1n) });
@@ -77,7 +78,8 @@ function compare(a: bigint, b: bigint): number {
 
 /** The index of the first item in a sorted list for which `isAbove` is true. */
 function firstAbove<T>(list: readonly T[], isAbove: (item: T) => boolean): number {
-  let [low, high] = [0, list.length];
+  let low = 0;
+  let high = list.length;
   while (low < high) {
     const middle = (low + high) >> 1;
     if (isAbove(list[middle]!)) high = middle;

@@ -1,4 +1,11 @@
-import { dropinNameProblem, noInstallWarning, readUnit, templateOf, templateWithoutInstallWarning, unitNameProblem } from '../../syntax/unit';
+import {
+  dropinNameProblem,
+  noInstallWarning,
+  readUnit,
+  templateOf,
+  templateWithoutInstallWarning,
+  unitNameProblem,
+} from '../../syntax/unit';
 import type { ConfigObject } from '../../value';
 import { isTrue, objectsOf, stringValueOf } from '../../value';
 import type { Check, CheckContext } from '../check-context';
@@ -23,7 +30,8 @@ export const unit: Check<ConfigObject> = (object, context) => {
 /** Checks a drop-in. */
 export const dropin: Check<ConfigObject> = (object, context) => {
   isDone(object, context);
-  if (dropinNameProblem(stringValueOf(object, 'name') ?? '') !== undefined) context.add(rules.BAD_DROPIN_EXTENSION, ['name']);
+  if (dropinNameProblem(stringValueOf(object, 'name') ?? '') !== undefined)
+    context.add(rules.BAD_DROPIN_EXTENSION, ['name']);
 };
 
 /** Checks for conflicts between units. */

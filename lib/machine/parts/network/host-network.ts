@@ -126,7 +126,14 @@ function validateIpv6({ addresses = [], ipv6Gateway, routes = [] }: HostNetworkP
   const problems = routes.flatMap(({ to, via }, i) => {
     if (via === undefined || isIpv6(via) === isIpv6(to)) return [];
     const more = { given: via, allowed: `an address of the same family as ${to}` };
-    return [problem(PARTS.badGateway, `routes[${i}].via`, 'the next hop and the destination have different IP families', more)];
+    return [
+      problem(
+        PARTS.badGateway,
+        `routes[${i}].via`,
+        'the next hop and the destination have different IP families',
+        more,
+      ),
+    ];
   });
   if (ipv6Gateway === undefined) return problems;
   const networks = addresses.filter(isIpv6);

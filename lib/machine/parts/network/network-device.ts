@@ -5,7 +5,18 @@ import { show } from '../../../core/errors/format';
 import { hasMark } from '../../../core/mark';
 import { checkProps } from '../../../core/schema/props';
 import type { Schema } from '../../../core/schema/schema';
-import { either, flag, instance, integer, list, object, oneOf, optional, required, text } from '../../../core/schema/schema';
+import {
+  either,
+  flag,
+  instance,
+  integer,
+  list,
+  object,
+  oneOf,
+  optional,
+  required,
+  text,
+} from '../../../core/schema/schema';
 import { INTERFACE_PATTERN, MAC_PATTERN } from '../../entries/patterns';
 import type { InterfaceMatch, IVlanParent } from './interface-match';
 

@@ -45,7 +45,8 @@ function addressSections(network: InterfaceNetwork): readonly IniSection[] {
       ],
     };
   };
-  const [hasIpv4, hasIpv6] = [addresses.some((address) => !isIpv6(address)), addresses.some(isIpv6)];
+  const hasIpv4 = addresses.some((address) => !isIpv6(address));
+  const hasIpv6 = addresses.some(isIpv6);
   const ipv4 = dhcp ? 'auto' : hasIpv4 ? 'manual' : 'disabled';
   const ipv6 = acceptRa ? 'auto' : hasIpv6 ? 'manual' : 'link-local';
   return [section('ipv4', ipv4, gateway, ipv4 !== 'disabled'), section('ipv6', ipv6, ipv6Gateway, ipv4 === 'disabled')];

@@ -12,11 +12,21 @@ import { YandexResource } from '../resource';
 import type { CommonConfig } from '../terms';
 import { commonFields, COMPUTE_NAME, HOST_NAME, ID, LABELS, ZONE } from '../terms';
 import { reportRecreation } from './allow-recreate';
-import type { ComputeInstanceBootDisk, ComputeInstanceFilesystem, ComputeInstanceLocalDisk, ComputeInstanceSecondaryDisk } from './compute-instance-disks';
+import type {
+  ComputeInstanceBootDisk,
+  ComputeInstanceFilesystem,
+  ComputeInstanceLocalDisk,
+  ComputeInstanceSecondaryDisk,
+} from './compute-instance-disks';
 import { BOOT_DISK, FILESYSTEM, LOCAL_DISK, SECONDARY_DISK } from './compute-instance-disks';
 import type { ComputeInstanceNetworkInterface, ComputeInstanceNetworkInterfaceList } from './compute-instance-network';
 import { NETWORK_INTERFACE } from './compute-instance-network';
-import type { ComputeInstanceMetadataOptions, ComputeInstancePlacementPolicy, ComputeInstanceResources, ComputeInstanceSchedulingPolicy } from './compute-instance-parts';
+import type {
+  ComputeInstanceMetadataOptions,
+  ComputeInstancePlacementPolicy,
+  ComputeInstanceResources,
+  ComputeInstanceSchedulingPolicy,
+} from './compute-instance-parts';
 import { METADATA_OPTIONS, PLACEMENT_POLICY, RESOURCES, SCHEDULING_POLICY } from './compute-instance-parts';
 import { validateInstance } from './compute-instance-rules';
 

@@ -95,6 +95,13 @@ function validateRoute({ staticRoute }: Judged): readonly Diagnostic[] {
     if (gatewayId === undefined || typeof destinationPrefix !== 'string' || destinationPrefix === '0.0.0.0/0')
       return [];
     const details = { given: destinationPrefix, allowed: '0.0.0.0/0' };
-    return [problem(RESOURCE.route, `staticRoute[${i}].destinationPrefix`, 'the route leads to a gateway, but its destination is not 0.0.0.0/0', details)];
+    return [
+      problem(
+        RESOURCE.route,
+        `staticRoute[${i}].destinationPrefix`,
+        'the route leads to a gateway, but its destination is not 0.0.0.0/0',
+        details,
+      ),
+    ];
   });
 }

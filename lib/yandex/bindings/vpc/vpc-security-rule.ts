@@ -110,7 +110,9 @@ export function validatePort({ protocol, port, fromPort, toPort }: Judged, at: s
   }
   if ((fromPort === undefined) !== (toPort === undefined)) {
     const missing = fromPort === undefined ? 'fromPort' : 'toPort';
-    return [problem(RESOURCE.ports, property(missing), 'only one end of the port range is set', { fix: `add ${missing}` })];
+    return [
+      problem(RESOURCE.ports, property(missing), 'only one end of the port range is set', { fix: `add ${missing}` }),
+    ];
   }
   if (typeof fromPort !== 'number' || typeof toPort !== 'number' || fromPort < toPort) return [];
   const message = fromPort === toPort ? 'the range consists of one port' : 'the range ends before it begins';
