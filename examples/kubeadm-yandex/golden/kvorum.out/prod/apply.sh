@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Applies the Terraform stacks of the cluster, one at a time, and one master at a time. It can be stopped, and run again.
+# Applies the Terraform stacks of the cluster in order, one master at a time. It can be stopped, and run again.
 #
 #   apply.sh                  all stacks
 #   apply.sh --plan           only shows what would change
 #   apply.sh --only NAME      one stack, or that of one host
-#   apply.sh --replace NAME   makes the machine of one host again, when a runbook asks for it; in another zone its disk, too
+#   apply.sh --replace NAME   recreates the machine of one host, when a runbook asks for it; in another zone its disk, too
 #   apply.sh --destroy NAME   lets it destroy this machine without a question, once for each
 #   apply.sh --erase-configs  waits until the hosts have joined, and erases their Ignition configs from the metadata
 #
@@ -74,7 +74,7 @@ while [ $# -gt 0 ]; do
   shift
 done
 [ -z "$erase" ] || [ -z "$replace$destroy" ] || fail '--erase-configs cannot be combined with --replace or --destroy'
-if [ -n "$erase" ] && [ "$setup" = installer ]; then echo 'The user data has no keys of the cluster: there is nothing to erase.' && exit; fi
+if [ -n "$erase" ] && [ "$setup" = installer ]; then echo 'The user data has no cluster keys: there is nothing to erase.' && exit; fi
 command -v "$tf" > /dev/null || fail "$tf is missing: install it, or name another program in TF"
 [ -d "$folder" ] || fail "there are no stacks in $folder: synthesize the program, or name their folder in KVORUM_STACKS"
 
@@ -105,8 +105,8 @@ one_run() {
   local lock id pid machine what
   read -r id _ <<< "${stacks[0]}"
   lock=$folder/$id/kvorum-apply.lock
-  command -v flock > /dev/null || command -v perl > /dev/null || fail 'flock is missing, which keeps a second run away: install it'
-  exec 9>> "$lock" || fail "$lock cannot be written, which keeps a second run away"
+  command -v flock > /dev/null || command -v perl > /dev/null || fail 'flock is missing: install it. It prevents concurrent runs'
+  exec 9>> "$lock" || fail "$lock cannot be written. It is needed to prevent concurrent runs"
   if lock_open_file; then
     echo "$$ $(uname -n) apply.sh $words" > "$lock"
     # A run that was killed by force has left its files.
@@ -117,9 +117,9 @@ one_run() {
   sleep 0.2
   read -r pid machine what < "$lock" || true
   if [ "$machine" = "$(uname -n)" ] && ! kill -0 "$pid" 2> /dev/null; then
-    fail "the run $what was killed, and a program that it has started still works. Wait for that one (fuser -v $lock names it)"
+    fail "the run $what was killed, but a process that it started is still running. Wait until it exits (fuser -v $lock shows it)"
   fi
-  fail "another run is at work: $what, process $pid on $machine. Wait until it finishes"
+  fail "another run is in progress: $what, process $pid on $machine. Wait until it finishes"
 }
 
 # in_stack ID ARGUMENT...: runs Terraform in the folder of a stack.
@@ -149,7 +149,7 @@ wait_for() {
   waited=yes
   echo "waiting for $url: $2"
   until is_ready "$1"; do
-    [ "$SECONDS" -lt "$end" ] || fail "$url was not ready for $limit s: $2. Look at the host, and run this again"
+    [ "$SECONDS" -lt "$end" ] || fail "$url was not ready for $limit s: $2. Check the host, and run this again"
     sleep 2
   done
 }
@@ -159,7 +159,7 @@ has_machine() {
   local state
   # A computer that has not seen the stack yet gets no answer before it knows the backend.
   if ! state=$(in_stack "$1" state pull 2> /dev/null); then
-    in_stack "$1" init -input=false -no-color > /dev/null || fail "$1 cannot be prepared, and may have a master"
+    in_stack "$1" init -input=false -no-color > /dev/null || fail "$1 cannot be initialized, and it may have a master"
     state=$(in_stack "$1" state pull) || fail "the state of $1 cannot be read, and it may have a master"
   fi
   grep -q '"yandex_compute_instance"' <<< "$state"
@@ -236,7 +236,7 @@ ask_for() {
     shift
   done
   [ $# -gt 0 ] || return 0
-  [ -t 0 ] || fail "this would destroy the machine of $*. If their nodes have left the cluster, say so:$(printf ' --destroy %s' "$@")"
+  [ -t 0 ] || fail "this would destroy the machine of $*. If their nodes have left the cluster, confirm with:$(printf ' --destroy %s' "$@")"
   read -r -p "This destroys the machine of $*. Type yes if their nodes have left the cluster: " typed || true
   [ "$typed" = yes ] || fail 'nothing was destroyed'
 }
@@ -261,7 +261,7 @@ wait_for_nodes() {
     if host=$(nodes_wait "$@"); then [ -n "$host" ] || return 0; else host='kubectl, which does not answer'; fi
     [ -n "$told" ] || echo "waiting for $host: workers change one at a time, while all others are Ready"
     told=yes
-    [ "$SECONDS" -lt "$end" ] || fail "$host was waited for in vain for $limit s. Look at it, and run this again"
+    [ "$SECONDS" -lt "$end" ] || fail "timed out after $limit s waiting for $host. Check it, and run this again"
     sleep 2
   done
 }
@@ -292,8 +292,8 @@ in_turn() {
   local id=$1 hosts name
   read -ra hosts <<< "$2"
   shift 2
-  command -v "${kubectl[0]}" > /dev/null || fail "${kubectl[0]} is missing, which knows when a worker is Ready and the next one may stop. Name it in KVORUM_KUBECTL"
-  same_cluster || fail "kubectl does not talk to this cluster, and has to know when a worker is Ready. Choose its context"
+  command -v "${kubectl[0]}" > /dev/null || fail "${kubectl[0]} is missing. It is needed to check that a worker is Ready before the next one stops. Set KVORUM_KUBECTL"
+  same_cluster || fail "kubectl is not connected to this cluster, so it cannot check that workers are Ready. Switch to the context of this cluster"
   for name; do
     wait_for_nodes "${hosts[@]}"
     make_plan "$id" -target="yandex_compute_instance.$name" > /dev/null || [ $? = 2 ] || fail "the plan of $name failed"
@@ -303,7 +303,7 @@ in_turn() {
   wait_for_nodes "${hosts[@]}"
 }
 
-# let_go ID ADDRESS: lets this run make a machine again, and its disk where that cannot stay. An empty list would leave the old one in force.
+# let_go ID ADDRESS: lets this run recreate a machine, and its disk where that cannot stay. An empty list would leave the old one in force.
 let_go() {
   local name=${replace//-/_} free='{"lifecycle": {"prevent_destroy": false, "ignore_changes": ["labels"]}}' disk=
   [ "$2" = - ] || disk=", \"yandex_compute_disk\": {\"${name}_etcd\": $free}"
@@ -315,7 +315,7 @@ let_go() {
 replace_machine() {
   local id=$1 address=$2 name=yandex_compute_instance.${replace//-/_} options
   if [ "$address" != - ] && is_ready "$address"; then
-    fail "$replace still works as a master. The runbook takes it out of the cluster first, and says when to run this"
+    fail "$replace is still a working master. Follow the runbook: it removes the master from the cluster first, and says when to run this"
   fi
   options=("-replace=$name")
   [ "$address" != - ] || options+=("-target=$name")
@@ -325,7 +325,7 @@ replace_machine() {
   [ "$address" = - ] || wait_for_others "$id"
   apply_plan "$id"
   created=yes
-  echo "$replace has a new machine. The runbook goes on"
+  echo "$replace has a new machine. Continue with the runbook"
 }
 
 # wait_for_join HOST: until its node is Ready. It has read its config by then.
@@ -359,7 +359,7 @@ erase_configs() {
       if [ "$address" != - ]; then
         wait_for "$address" "the config of ${hosts[*]} is erased only after it has joined"
       else
-        same_cluster || fail 'kubectl has to tell whether the workers have joined, but does not talk to this cluster. Set KVORUM_KUBECTL'
+        same_cluster || fail 'kubectl is not connected to this cluster, so it cannot check that the workers have joined. Set KVORUM_KUBECTL'
         for host in "${hosts[@]}"; do wait_for_join "$host"; done
       fi
       apply_plan "$id" 1 > /dev/null
@@ -396,7 +396,7 @@ apply_stack() {
     0) [ "$awaited" = - ] || [ "$mode" = plan ] || wait_for "$address" "$id has not changed, and is not ready" ;;
     2)
       if [ "$address" != - ] && [ "$lets_go" = - ] && destroys "$id"; then
-        fail "the plan of $id destroys something of a master. Name the host in \`replacing\` of the program if that is meant"
+        fail "the plan of $id destroys a resource of a master. If that is intended, name the host in \`replacing\` in the program"
       fi
       if [ "$mode" = apply ]; then
         if [ "$address" = - ]; then
@@ -441,5 +441,5 @@ done
 [ -n "$found" ] || fail "there is no stack and no host $only"
 case $created/$setup in
   yes/installer) echo "Next, once the machines answer on SSH: $here/hosts/apply.sh" ;;
-  yes/ignition) echo "The metadata of new machines contains keys of the cluster. Next: $0 --erase-configs" ;;
+  yes/ignition) echo "The metadata of new machines contains cluster keys. Next: $0 --erase-configs" ;;
 esac

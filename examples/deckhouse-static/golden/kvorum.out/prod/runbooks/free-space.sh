@@ -1,16 +1,16 @@
 #!/usr/bin/env bash
-# Lets an etcd take writes again that has run out of space. Cluster: prod.
+# Makes etcd accept writes again after it has run out of space. Cluster: prod.
 #
 #   free-space.sh
 #
-#   --check      say which steps are done, and change nothing
-#   --until STEP end after this step
-#   --lang ru    speak Russian, as in a shell whose LANG is Russian
+#   --check      show which steps are done, and change nothing
+#   --until STEP stop after this step
+#   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
-# free-space.md says the same in words. This may be ended at any moment and started again: the cluster is asked what is done.
+# free-space.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
 # Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
-# kubectl is that of this machine, or the command in KVORUM_KUBECTL.
-# Exit codes: 0 done, 10 nothing was changed, 20 a wait ran out, 30 given up by you.
+# The local kubectl is used, or the command in KVORUM_KUBECTL.
+# Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
 # Hosts get variables by their names.
 # shellcheck disable=SC2034
@@ -45,7 +45,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=free-space
-plan=b69053ade0342130
+plan=1d23087ab129eb04
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -93,7 +93,7 @@ is_known() {
 }
 # newer_state: says so where a newer script has left its state: it may mean something else.
 newer_state() {
-  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum is newer than this script knows. Use the runbooks of the newer kvorum"; fi
+  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum has a newer format than this script supports. Use the runbooks of the newer kvorum"; fi
 }
 # members: ID, state, name, peer URL, client URL, whether it only learns. Only a member in the majority tells.
 members() {
@@ -162,7 +162,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, of another cluster. Look at your network and at the addresses of the plan. If it is the right host, set KVORUM_NAMES=differ"
+        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -222,7 +222,7 @@ HOST
     done
   fi
   if [ ! -s "$work/serving" ]; then
-    echo 'no master takes part in a majority' >&2
+    echo 'no master is part of an etcd quorum' >&2
     return 1
   fi
   cat "$work/serving"
@@ -270,7 +270,7 @@ same_cluster() {
   uid=$("${kubectl[@]}" --request-timeout=15s get namespace kube-system -o 'jsonpath={.metadata.uid}') || return 1
   if [ ! -s "$work/uid" ]; then echo "$uid" > "$work/uid"; fi
   if [ "$uid" != "$(cat "$work/uid")" ]; then
-    echo 'kubectl talks to another cluster than before: choose the context of the beginning' >&2
+    echo 'kubectl now points to a different cluster: switch back to the context that this run started with' >&2
     return 1
   fi
 }
@@ -295,27 +295,27 @@ tell() {
 in_russian() {
   case $1 in
     'You are at: %s') printf '%s\n' 'Вы на шаге: %s' ;;
-    'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
+    'Command output: %s') printf '%s\n' 'Вывод команд: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
-    'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
+    'Stopped. Completed steps are kept: run the same command to resume.') printf '%s\n' 'Выполнение остановлено. Завершённые шаги сохранены: чтобы продолжить, запустите ту же команду.' ;;
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
     '      waits: %s') printf '%s\n' '      ждём: %s' ;;
-    'After %s seconds it has not come true%s') printf '%s\n' 'За %s с это так и не произошло%s' ;;
-    'This is the step at which the run was to end.') printf '%s\n' 'На этом шаге запуск должен был закончиться.' ;;
+    'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
+    'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'Every etcd member is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
     'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
-    'The programs of etcd are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
-    'A snapshot is proven by a restore, and on your machine') printf '%s\n' 'Снимок проверен восстановлением и лежит на вашем компьютере' ;;
+    'The etcd binaries are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
+    'A snapshot is verified by a test restore and copied to your machine') printf '%s\n' 'Снимок проверен пробным восстановлением и скопирован на ваш компьютер' ;;
     'nothing was changed yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
-    'Old versions of keys are forgotten') printf '%s\n' 'Старые версии ключей забыты' ;;
-    'old versions cannot come back, and nobody needs them') printf '%s\n' 'старые версии не вернуть, и они никому не нужны' ;;
-    'The database of the host has no empty space') printf '%s\n' 'В базе хоста нет пустого места' ;;
-    'nothing to roll back') printf '%s\n' 'возвращать нечего' ;;
-    'etcd takes writes') printf '%s\n' 'etcd принимает записи' ;;
+    'The etcd history is compacted') printf '%s\n' 'История ревизий etcd сжата (compaction)' ;;
+    'none: compacted revisions cannot be restored and are not needed') printf '%s\n' 'невозможен: старые ревизии не восстановить, но они и не нужны' ;;
+    'The etcd database on the host is defragmented') printf '%s\n' 'База etcd на хосте дефрагментирована' ;;
+    'nothing to roll back') printf '%s\n' 'откат не требуется' ;;
+    'etcd accepts writes') printf '%s\n' 'etcd принимает записи' ;;
     Done.) printf '%s\n' 'Готово.' ;;
     *) printf '%s\n' "$1" ;;
   esac
@@ -353,11 +353,11 @@ give_up() {
     say ''
     say "$*"
     tell 'You are at: %s' "$current"
-    if [ -s "$log" ]; then tell 'What the programs said: %s' "$log"; fi
+    if [ -s "$log" ]; then tell 'Command output: %s' "$log"; fi
     if [ -z "$changed" ]; then
       tell 'Nothing was changed.'
     else
-      tell 'Nothing further is started. What was done stays done: the same command goes on from here.'
+      tell 'Stopped. Completed steps are kept: run the same command to resume.'
       tell 'Rollback: %s' "$way_back"
     fi
   } >&2
@@ -401,9 +401,9 @@ hold() {
     if [ "$state" != busy ]; then return; fi
     # A run that was killed on this machine: its last command may still be at work there.
     if [ "$machine" != "$HOSTNAME" ] || kill -0 "$pid" 2> /dev/null; then
-      refuse "another run works on $1: $what, process $pid on $machine"
+      refuse "another run is in progress on $1: $what, process $pid on $machine"
     fi
-    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "the last command of a run that was killed does not end on $1"; fi
+    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "a command from a killed run is still running on $1"; fi
     sleep 0.5
   done
 }
@@ -518,14 +518,14 @@ step() {
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
       look "$kind" "${hosts[@]}"
       if [ -z "$undone$unclear" ]; then break; fi
-      give_up 20 "$(tell 'After %s seconds it has not come true%s' "$limit" "${reason:+: $reason}")"
+      give_up 20 "$(tell 'Timed out after %s seconds%s' "$limit" "${reason:+: $reason}")"
     fi
   done
   case " $passed " in *" $id "*) ;; *) say "ok    $id: $title${remark:+ ($remark)}" ;; esac
   passed="$passed $id"
   if [ -n "$told" ]; then note "$(date -u +%FT%TZ) done $id"; fi
   if [ "$last_step" = "$id" ]; then
-    tell 'This is the step at which the run was to end.'
+    tell 'Stopped at the requested step.'
     exit 0
   fi
 }
@@ -540,14 +540,14 @@ in_order
 HOST
 }
 
-# The programs of etcd are on the hosts
+# The etcd binaries are on the hosts
 is_find_tools() {
 about "$1"
 on "$1" << 'HOST'
 for tool in $tools; do
   case $(command -v "$tool" || true) in
-    "") echo "no: $tool is not there" && return ;;
-    /proc/*) echo "no: $tool is only in the container of etcd" && return ;;
+    "") echo "no: $tool was not found" && return ;;
+    /proc/*) echo "no: $tool is only in the etcd container" && return ;;
   esac
   version=$("$tool" version 2> /dev/null || "$tool" --version)
   case "$version" in
@@ -595,7 +595,7 @@ for tool in $tools; do
     chmod 755 /var/lib/kvorum/bin/etcdutl
     continue
   fi
-  if [ -z "$program" ]; then echo "$tool is not there. Put that of etcd $etcd into /opt/bin of $(uname -n)" >&2 && exit 1; fi
+  if [ -z "$program" ]; then echo "$tool is missing. Copy it from etcd $etcd to /opt/bin on $(uname -n)" >&2 && exit 1; fi
   case $program in
     /proc/* | /var/lib/container*) cp "$program" "/var/lib/kvorum/bin/$tool" ;;
     "$(command -v "$tool")") ;;
@@ -605,7 +605,7 @@ done
 HOST
 }
 
-# A snapshot is proven by a restore, and on your machine
+# A snapshot is verified by a test restore and copied to your machine
 is_back_up() {
 about "$1"
 recent=$(find "$backups" -path '*Z/etcd.db' -mmin -1440 -exec grep -alF -e https://10.0.0.10:2380 -e https://10.0.0.11:2380 -e https://10.0.0.12:2380 {} + | sort | tail -n 1 || true)
@@ -647,7 +647,7 @@ cd /var/lib/kvorum/backup
 cksum etcd.db kubernetes.tar
 HOST
 )
-if [ "$(cd "$backups/new" && cksum etcd.db kubernetes.tar)" != "$sums" ]; then echo 'the copy is not what was copied' && return 1; fi
+if [ "$(cd "$backups/new" && cksum etcd.db kubernetes.tar)" != "$sums" ]; then echo 'the checksum of the copy does not match the original' && return 1; fi
 echo format 1 > "$backups/new/format"
 # In the folder of a snapshot of the same second this one would not be found.
 until made=$backups/$(date -u +%Y%m%dT%H%M%SZ) && [ ! -e "$made" ]; do sleep 1; done
@@ -657,7 +657,7 @@ rm -rf /var/lib/kvorum/backup
 HOST
 }
 
-# Old versions of keys are forgotten
+# The etcd history is compacted
 is_compact() {
 about "$1"
 # Once in a run is enough: expiring leases keep adding revisions. `step` sets the variable.
@@ -679,7 +679,7 @@ ETCDCTL_COMMAND_TIMEOUT=50s etcdctl compact --physical "$revision"
 HOST
 }
 
-# The database of the host has no empty space
+# The etcd database on the host is defragmented
 is_defragment() {
 about "$1"
 on "$1" << 'HOST'
@@ -701,7 +701,7 @@ ETCDCTL_COMMAND_TIMEOUT=120s etcdctl defrag
 HOST
 }
 
-# etcd takes writes
+# etcd accepts writes
 is_disarm() {
 about "$1"
 on serving << 'HOST'
@@ -722,7 +722,7 @@ about "$1"
 on serving << 'HOST'
 # This would disarm every alarm, and a member with other data would serve them again.
 alarms=$(etcdctl alarm list)
-case $alarms in *CORRUPT*) echo 'the alarm CORRUPT is on: replace that master' >&2 && exit 1 ;; esac
+case $alarms in *CORRUPT*) echo 'the etcd CORRUPT alarm is active: replace that master' >&2 && exit 1 ;; esac
 etcdctl alarm disarm
 HOST
 }
@@ -755,7 +755,7 @@ while [ $# -gt 0 ]; do
 done
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} is not there"
+command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} was not found"
 keep_cluster
 journal=${0%.sh}.journal log=${0%.sh}.log
 ids='members tools backup compact defragment-master-0 members-after-master-0 defragment-master-1 members-after-master-1 defragment-master-2 members-after-master-2 disarm'
@@ -764,11 +764,11 @@ trap 'give_up 30 "It was ended."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
-command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} is not there"
+command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} was not found"
 read -ra hosts <<< "$masters"
 meet "${hosts[@]}"
 if [ "$mode" = run ]; then
-  is_known "$journal" || refuse "$journal is newer than this script knows. Use the runbooks of the newer kvorum"
+  is_known "$journal" || refuse "$journal has a newer format than this script supports. Use the runbooks of the newer kvorum"
   # The step in which a run of another plan stopped: an older script, or one for another change.
   left=$(awk -v operation="$operation" -v plan="$plan" '
     $2 == operation { other = $3 != plan; at = "" }
@@ -776,7 +776,7 @@ if [ "$mode" = run ]; then
     $2 == "done" || $1 == "END" { at = "" }
     END { if (other) print at }
   ' "$journal" 2> /dev/null || true)
-  if [ -n "$left" ]; then say "An earlier run of another plan stopped in its step $left. The cluster is asked what is done."; fi
+  if [ -n "$left" ]; then say "An earlier run of another plan stopped at step $left. Checking the cluster to see what is done."; fi
   if [ ! -s "$journal" ]; then note 'format 1' || refuse "$journal cannot be written"; fi
   note "$(date -u +%FT%TZ) $operation $plan$typed" || refuse "$journal cannot be written"
   for host in $masters; do hold "$host"; done
@@ -786,16 +786,16 @@ fi
 
 all_steps() {
 step members members_answer 10 serving 'Every etcd member is known and answers' 'nothing was done yet'
-step tools find_tools 20 serving 'The programs of etcd are on the hosts' 'nothing was done yet'
-step backup back_up 600 workstation 'A snapshot is proven by a restore, and on your machine' 'nothing was changed yet'
-step compact compact 60 serving 'Old versions of keys are forgotten' 'old versions cannot come back, and nobody needs them'
-step defragment-master-0 defragment 180 master-0 'The database of the host has no empty space' 'nothing to roll back'
+step tools find_tools 20 serving 'The etcd binaries are on the hosts' 'nothing was done yet'
+step backup back_up 600 workstation 'A snapshot is verified by a test restore and copied to your machine' 'nothing was changed yet'
+step compact compact 60 serving 'The etcd history is compacted' 'none: compacted revisions cannot be restored and are not needed'
+step defragment-master-0 defragment 180 master-0 'The etcd database on the host is defragmented' 'nothing to roll back'
 step members-after-master-0 members_answer 60 serving 'Every etcd member is known and answers' 'nothing was done yet'
-step defragment-master-1 defragment 180 master-1 'The database of the host has no empty space' 'nothing to roll back'
+step defragment-master-1 defragment 180 master-1 'The etcd database on the host is defragmented' 'nothing to roll back'
 step members-after-master-1 members_answer 60 serving 'Every etcd member is known and answers' 'nothing was done yet'
-step defragment-master-2 defragment 180 master-2 'The database of the host has no empty space' 'nothing to roll back'
+step defragment-master-2 defragment 180 master-2 'The etcd database on the host is defragmented' 'nothing to roll back'
 step members-after-master-2 members_answer 60 serving 'Every etcd member is known and answers' 'nothing was done yet'
-step disarm disarm 60 serving 'etcd takes writes' 'nothing to roll back'
+step disarm disarm 60 serving 'etcd accepts writes' 'nothing to roll back'
 }
 again=yes
 while [ -n "$again" ]; do

@@ -1,17 +1,17 @@
 #!/usr/bin/env bash
-# Takes a worker out of the cluster, and empties its machine. Cluster: prod.
+# Removes a worker from the cluster and wipes its machine. Cluster: prod.
 #
 #   remove-nodes.sh --node HOST
 #
-#   --node       the worker that leaves
-#   --check      say which steps are done, and change nothing
-#   --until STEP end after this step
-#   --lang ru    speak Russian, as in a shell whose LANG is Russian
+#   --node       the worker to remove
+#   --check      show which steps are done, and change nothing
+#   --until STEP stop after this step
+#   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
-# remove-nodes.md says the same in words. This may be ended at any moment and started again: the cluster is asked what is done.
+# remove-nodes.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
 # Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
-# kubectl is that of this machine, or the command in KVORUM_KUBECTL.
-# Exit codes: 0 done, 10 nothing was changed, 20 a wait ran out, 30 given up by you.
+# The local kubectl is used, or the command in KVORUM_KUBECTL.
+# Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
 # Hosts get variables by their names.
 # shellcheck disable=SC2034
@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=remove-nodes
-plan=ea78478f3db6d1ce
+plan=da76db7b73024275
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -94,7 +94,7 @@ is_known() {
 }
 # newer_state: says so where a newer script has left its state: it may mean something else.
 newer_state() {
-  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum is newer than this script knows. Use the runbooks of the newer kvorum"; fi
+  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum has a newer format than this script supports. Use the runbooks of the newer kvorum"; fi
 }
 # members: ID, state, name, peer URL, client URL, whether it only learns. Only a member in the majority tells.
 members() {
@@ -163,7 +163,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, of another cluster. Look at your network and at the addresses of the plan. If it is the right host, set KVORUM_NAMES=differ"
+        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -223,7 +223,7 @@ HOST
     done
   fi
   if [ ! -s "$work/serving" ]; then
-    echo 'no master takes part in a majority' >&2
+    echo 'no master is part of an etcd quorum' >&2
     return 1
   fi
   cat "$work/serving"
@@ -271,7 +271,7 @@ same_cluster() {
   uid=$("${kubectl[@]}" --request-timeout=15s get namespace kube-system -o 'jsonpath={.metadata.uid}') || return 1
   if [ ! -s "$work/uid" ]; then echo "$uid" > "$work/uid"; fi
   if [ "$uid" != "$(cat "$work/uid")" ]; then
-    echo 'kubectl talks to another cluster than before: choose the context of the beginning' >&2
+    echo 'kubectl now points to a different cluster: switch back to the context that this run started with' >&2
     return 1
   fi
 }
@@ -296,41 +296,41 @@ tell() {
 in_russian() {
   case $1 in
     'You are at: %s') printf '%s\n' 'Вы на шаге: %s' ;;
-    'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
+    'Command output: %s') printf '%s\n' 'Вывод команд: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
-    'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
+    'Stopped. Completed steps are kept: run the same command to resume.') printf '%s\n' 'Выполнение остановлено. Завершённые шаги сохранены: чтобы продолжить, запустите ту же команду.' ;;
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
     '      waits: %s') printf '%s\n' '      ждём: %s' ;;
-    'After %s seconds it has not come true%s') printf '%s\n' 'За %s с это так и не произошло%s' ;;
-    'This is the step at which the run was to end.') printf '%s\n' 'На этом шаге запуск должен был закончиться.' ;;
+    'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
+    'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'Every etcd member is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
     'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'kubectl talks to this cluster') printf '%s\n' 'kubectl обращается к этому кластеру' ;;
-    'choose the right context of kubectl, and start again') printf '%s\n' 'выберите нужный контекст kubectl и начните снова' ;;
-    'The queue of Deckhouse is empty') printf '%s\n' 'Очередь Deckhouse пуста' ;;
+    'switch to the right kubectl context and start again') printf '%s\n' 'выберите нужный контекст kubectl и начните снова' ;;
+    'The Deckhouse queue is empty') printf '%s\n' 'Очередь Deckhouse пуста' ;;
     'nothing was changed by this step') printf '%s\n' 'этот шаг ничего не изменил' ;;
-    'The host is a worker') printf '%s\n' 'Хост — рабочий узел' ;;
-    'Pods have left the host') printf '%s\n' 'Поды ушли с хоста' ;;
-    'Machines in reserve stay out') printf '%s\n' 'Резервные машины остаются в резерве' ;;
+    'The host is a worker') printf '%s\n' 'Хост — worker-узел' ;;
+    'The node is drained') printf '%s\n' 'Поды вытеснены с узла (drain)' ;;
+    'Spare machines are blocked from joining') printf '%s\n' 'Резервным машинам запрещено присоединяться' ;;
     'remove the labels node.deckhouse.io/allow-bootstrap and kvorum/in-reserve from them') printf '%s\n' 'снимите с них метки node.deckhouse.io/allow-bootstrap и kvorum/in-reserve' ;;
     'The new count of its group is noted') printf '%s\n' 'Новое число узлов группы записано' ;;
     'remove the annotation kvorum/group-after') printf '%s\n' 'удалите аннотацию kvorum/group-after' ;;
     'Deckhouse has cleaned the host') printf '%s\n' 'Deckhouse очистил хост' ;;
     'the host is empty; it can be added again as a new one') printf '%s\n' 'хост пуст; его можно добавить снова как новый' ;;
     'Nothing of the cluster is on the host') printf '%s\n' 'На хосте не осталось ничего от кластера' ;;
-    'The API has no worker of its name') printf '%s\n' 'В API нет рабочего узла с таким именем' ;;
-    'let it join again as a worker') printf '%s\n' 'присоедините его снова как рабочий узел' ;;
+    'The Node object of the worker is deleted') printf '%s\n' 'Объект Node worker-узла удалён' ;;
+    'let it join again as a worker') printf '%s\n' 'присоедините его снова как worker-узел' ;;
     'The group has one machine less') printf '%s\n' 'В группе на одну машину меньше' ;;
     'raise the count again: Deckhouse takes in a machine in reserve') printf '%s\n' 'увеличьте число снова: Deckhouse возьмёт машину из резерва' ;;
-    'Deckhouse does not know the machine any more') printf '%s\n' 'Deckhouse больше не знает эту машину' ;;
+    'The machine is no longer registered in Deckhouse') printf '%s\n' 'Машина больше не зарегистрирована в Deckhouse' ;;
     'apply the StaticInstance again') printf '%s\n' 'примените StaticInstance снова' ;;
-    'Machines in reserve are free again') printf '%s\n' 'Резервные машины снова свободны' ;;
-    'nothing to roll back') printf '%s\n' 'возвращать нечего' ;;
-    'Run kvorum accept, and apply the manifests of the next synth. Then the GitOps controller may go on.') printf '%s\n' 'Выполните kvorum accept и примените манифесты следующего синтеза. После этого GitOps-контроллер можно возобновить.' ;;
+    'Spare machines are available again') printf '%s\n' 'Резервные машины снова доступны' ;;
+    'nothing to roll back') printf '%s\n' 'откат не требуется' ;;
+    'Run kvorum accept and apply the manifests from the next synth. Then resume the GitOps controller.') printf '%s\n' 'Выполните kvorum accept и примените манифесты следующего синтеза. После этого GitOps-контроллер можно возобновить.' ;;
     *) printf '%s\n' "$1" ;;
   esac
 }
@@ -367,11 +367,11 @@ give_up() {
     say ''
     say "$*"
     tell 'You are at: %s' "$current"
-    if [ -s "$log" ]; then tell 'What the programs said: %s' "$log"; fi
+    if [ -s "$log" ]; then tell 'Command output: %s' "$log"; fi
     if [ -z "$changed" ]; then
       tell 'Nothing was changed.'
     else
-      tell 'Nothing further is started. What was done stays done: the same command goes on from here.'
+      tell 'Stopped. Completed steps are kept: run the same command to resume.'
       tell 'Rollback: %s' "$way_back"
     fi
   } >&2
@@ -415,9 +415,9 @@ hold() {
     if [ "$state" != busy ]; then return; fi
     # A run that was killed on this machine: its last command may still be at work there.
     if [ "$machine" != "$HOSTNAME" ] || kill -0 "$pid" 2> /dev/null; then
-      refuse "another run works on $1: $what, process $pid on $machine"
+      refuse "another run is in progress on $1: $what, process $pid on $machine"
     fi
-    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "the last command of a run that was killed does not end on $1"; fi
+    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "a command from a killed run is still running on $1"; fi
     sleep 0.5
   done
 }
@@ -532,14 +532,14 @@ step() {
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
       look "$kind" "${hosts[@]}"
       if [ -z "$undone$unclear" ]; then break; fi
-      give_up 20 "$(tell 'After %s seconds it has not come true%s' "$limit" "${reason:+: $reason}")"
+      give_up 20 "$(tell 'Timed out after %s seconds%s' "$limit" "${reason:+: $reason}")"
     fi
   done
   case " $passed " in *" $id "*) ;; *) say "ok    $id: $title${remark:+ ($remark)}" ;; esac
   passed="$passed $id"
   if [ -n "$told" ]; then note "$(date -u +%FT%TZ) done $id"; fi
   if [ "$last_step" = "$id" ]; then
-    tell 'This is the step at which the run was to end.'
+    tell 'Stopped at the requested step.'
     exit 0
   fi
 }
@@ -559,7 +559,7 @@ is_right_kubectl() {
 about "$1"
 if ! here=$(kube get namespace kube-system -o 'jsonpath={.metadata.uid}' 2> "$work/own-kubectl"); then
   newer=$HOME/.kvorum/$cluster.conf
-  echo "$(tail -n 1 "$work/own-kubectl")$(if [ -s "$newer" ]; then echo ". Has your kubeconfig ended? Type: export KUBECONFIG=$newer"; fi)" >&2
+  echo "$(tail -n 1 "$work/own-kubectl")$(if [ -s "$newer" ]; then echo ". If your kubeconfig has expired, run: export KUBECONFIG=$newer"; fi)" >&2
   return 1
 fi
 there=$(on serving << 'HOST'
@@ -570,12 +570,12 @@ if [ -z "$here" ] || [ -z "$there" ]; then return 1; fi
 if [ "$here" = "$there" ]; then echo yes; else echo "no: it talks to another cluster"; fi
 }
 
-# The queue of Deckhouse is empty
+# The Deckhouse queue is empty
 is_queue_empty() {
 about "$1"
 queue=$(kube -n d8-system exec svc/deckhouse-leader -c deckhouse -- deckhouse-controller queue list)
 if [ -z "$queue" ]; then return 1; fi
-case $queue in *"no tasks to handle"*) echo yes ;; *) echo "no: Deckhouse is at work" ;; esac
+case $queue in *"no tasks to handle"*) echo yes ;; *) echo "no: the Deckhouse queue is not empty" ;; esac
 }
 
 # The host is a worker
@@ -586,7 +586,7 @@ if [ -z "$node" ]; then echo yes && return; fi
 labels=$(kube get node "$1" -o 'jsonpath={.metadata.labels}')
 case $labels in *node-role.kubernetes.io/control-plane*) echo "no: it is a master" && return ;; esac
 instance=$(kube get staticinstances -o "jsonpath={.items[?(@.status.nodeRef.name==\"$1\")].metadata.name}")
-if [ "${instance:-$1}" != "$1" ]; then echo "no: its StaticInstance is called $instance, and not as the node" && return; fi
+if [ "${instance:-$1}" != "$1" ]; then echo "no: its StaticInstance is named $instance, which differs from the node name" && return; fi
 # One that is being emptied does not answer.
 phase=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.status.currentStatus.phase}')
 if [ "$phase" = Cleaning ]; then echo yes && return; fi
@@ -599,7 +599,7 @@ if [ "$here" != "$known" ]; then echo "no: another machine answers at $its_addre
 echo yes
 }
 
-# Pods have left the host
+# The node is drained
 is_drain() {
 about "$1"
 node=$(kube get node "$1" --ignore-not-found -o name)
@@ -615,7 +615,7 @@ about "$1"
 kube drain "$1" --ignore-daemonsets --delete-emptydir-data --force --timeout=300s
 }
 
-# Machines in reserve stay out
+# Spare machines are blocked from joining
 is_keep_reserve() {
 about "$1"
 instance=$(kube get staticinstance "$1" --ignore-not-found -o name)
@@ -624,7 +624,7 @@ reserve=$(kube get staticinstances --selector='node.deckhouse.io/allow-bootstrap
   -o 'jsonpath={range .items[*]}{.metadata.name} {.status.currentStatus.phase}{"\n"}{end}' |
   awk -v own="$1" '$1 != own && ($2 == "" || $2 == "Pending") { print $1 }'
 )
-if [ -z "$reserve" ]; then echo yes; else echo "no: Deckhouse could take in ${reserve//$'\n'/, }"; fi
+if [ -z "$reserve" ]; then echo yes; else echo "no: Deckhouse could bootstrap ${reserve//$'\n'/, }"; fi
 }
 do_keep_reserve() {
 about "$1"
@@ -696,7 +696,7 @@ if [ -e "$clean" ]; then bash "$clean" --yes-i-am-sane-and-i-understand-what-i-a
 HOST
 }
 
-# The API has no worker of its name
+# The Node object of the worker is deleted
 is_forget_worker() {
 about "$1"
 node=$(kube get node "$1" --ignore-not-found -o name)
@@ -724,7 +724,7 @@ read -r group count <<< "$after"
 kube patch nodegroup "$group" --type=merge --patch="{\"spec\":{\"staticInstances\":{\"count\":$count}}}"
 }
 
-# Deckhouse does not know the machine any more
+# The machine is no longer registered in Deckhouse
 is_forget_worker_instance() {
 about "$1"
 instance=$(kube get staticinstance "$1" --ignore-not-found -o name)
@@ -735,7 +735,7 @@ about "$1"
 kube delete staticinstance "$1" --ignore-not-found
 }
 
-# Machines in reserve are free again
+# Spare machines are available again
 is_free_reserve() {
 about "$1"
 held=$(kube get staticinstances --selector=kvorum/in-reserve -o name)
@@ -776,7 +776,7 @@ while [ $# -gt 0 ]; do
 done
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} is not there"
+command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} was not found"
 keep_cluster
 if [ -z "$node" ]; then refuse '--node is missing'; fi
 if [[ " worker-0 worker-1 frontend-0 frontend-1 " != *" $node "* ]]; then refuse "--node: $node is not one of worker-0 worker-1 frontend-0 frontend-1"; fi
@@ -787,11 +787,11 @@ trap 'give_up 30 "It was ended."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
-command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} is not there"
+command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} was not found"
 read -ra hosts <<< "$masters"
 meet "${hosts[@]}"
 if [ "$mode" = run ]; then
-  is_known "$journal" || refuse "$journal is newer than this script knows. Use the runbooks of the newer kvorum"
+  is_known "$journal" || refuse "$journal has a newer format than this script supports. Use the runbooks of the newer kvorum"
   # The step in which a run of another plan stopped: an older script, or one for another change.
   left=$(awk -v operation="$operation" -v plan="$plan" '
     $2 == operation { other = $3 != plan; at = "" }
@@ -799,7 +799,7 @@ if [ "$mode" = run ]; then
     $2 == "done" || $1 == "END" { at = "" }
     END { if (other) print at }
   ' "$journal" 2> /dev/null || true)
-  if [ -n "$left" ]; then say "An earlier run of another plan stopped in its step $left. The cluster is asked what is done."; fi
+  if [ -n "$left" ]; then say "An earlier run of another plan stopped at step $left. Checking the cluster to see what is done."; fi
   if [ ! -s "$journal" ]; then note 'format 1' || refuse "$journal cannot be written"; fi
   note "$(date -u +%FT%TZ) $operation $plan$typed" || refuse "$journal cannot be written"
   for host in $masters; do hold "$host"; done
@@ -809,19 +809,19 @@ fi
 
 all_steps() {
 step members members_answer 10 serving 'Every etcd member is known and answers' 'nothing was done yet'
-step kubectl right_kubectl 120 workstation 'kubectl talks to this cluster' 'choose the right context of kubectl, and start again'
-step queue queue_empty 900 workstation 'The queue of Deckhouse is empty' 'nothing was changed by this step'
+step kubectl right_kubectl 120 workstation 'kubectl talks to this cluster' 'switch to the right kubectl context and start again'
+step queue queue_empty 900 workstation 'The Deckhouse queue is empty' 'nothing was changed by this step'
 step worker worker 120 "$node" 'The host is a worker' 'nothing was changed by this step'
-step drain drain 600 "$node" 'Pods have left the host' 'kubectl uncordon'
-step reserve keep_reserve 60 "$node" 'Machines in reserve stay out' 'remove the labels node.deckhouse.io/allow-bootstrap and kvorum/in-reserve from them'
+step drain drain 600 "$node" 'The node is drained' 'kubectl uncordon'
+step reserve keep_reserve 60 "$node" 'Spare machines are blocked from joining' 'remove the labels node.deckhouse.io/allow-bootstrap and kvorum/in-reserve from them'
 step group note_group 60 "$node" 'The new count of its group is noted' 'remove the annotation kvorum/group-after'
 step clean give_back_worker 1500 "$node" 'Deckhouse has cleaned the host' 'the host is empty; it can be added again as a new one' "$node"
 step clear clean_up_worker 900 "$node" 'Nothing of the cluster is on the host' 'the host is empty; it can be added again as a new one' "$node"
-step worker-node forget_worker 60 "$node" 'The API has no worker of its name' 'let it join again as a worker'
+step worker-node forget_worker 60 "$node" 'The Node object of the worker is deleted' 'let it join again as a worker'
 step count lower_count 60 "$node" 'The group has one machine less' 'raise the count again: Deckhouse takes in a machine in reserve'
-step queue-after queue_empty 900 workstation 'The queue of Deckhouse is empty' 'nothing was changed by this step'
-step forget forget_worker_instance 60 "$node" 'Deckhouse does not know the machine any more' 'apply the StaticInstance again'
-step reserve-after free_reserve 60 workstation 'Machines in reserve are free again' 'nothing to roll back'
+step queue-after queue_empty 900 workstation 'The Deckhouse queue is empty' 'nothing was changed by this step'
+step forget forget_worker_instance 60 "$node" 'The machine is no longer registered in Deckhouse' 'apply the StaticInstance again'
+step reserve-after free_reserve 60 workstation 'Spare machines are available again' 'nothing to roll back'
 }
 again=yes
 while [ -n "$again" ]; do
@@ -832,5 +832,5 @@ done
 if [ "$mode" = check ]; then exit 0; fi
 note "END $plan"
 if [ -z "$changed" ]; then tell 'Nothing in the cluster had to be changed.'; fi
-say "$(in_language 'Run kvorum accept, and apply the manifests of the next synth. Then the GitOps controller may go on.')"
+say "$(in_language 'Run kvorum accept and apply the manifests from the next synth. Then resume the GitOps controller.')"
 if [ -s "$work/at-the-end" ]; then cat "$work/at-the-end"; fi

@@ -1,16 +1,16 @@
 #!/usr/bin/env bash
-# Renews certificates that have expired: of masters that were off for months. Cluster: prod.
+# Renews expired certificates on masters that were off for months. Cluster: prod.
 #
 #   renew-certificates.sh
 #
-#   --check      say which steps are done, and change nothing
-#   --until STEP end after this step
-#   --lang ru    speak Russian, as in a shell whose LANG is Russian
+#   --check      show which steps are done, and change nothing
+#   --until STEP stop after this step
+#   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
-# renew-certificates.md says the same in words. This may be ended at any moment and started again: the cluster is asked what is done.
+# renew-certificates.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
 # Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
-# kubectl is that of this machine, or the command in KVORUM_KUBECTL.
-# Exit codes: 0 done, 10 nothing was changed, 20 a wait ran out, 30 given up by you.
+# The local kubectl is used, or the command in KVORUM_KUBECTL.
+# Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
 # Hosts get variables by their names.
 # shellcheck disable=SC2034
@@ -45,7 +45,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=renew-certificates
-plan=66875c063619bb2f
+plan=f613d14a7319a942
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -93,7 +93,7 @@ is_known() {
 }
 # newer_state: says so where a newer script has left its state: it may mean something else.
 newer_state() {
-  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum is newer than this script knows. Use the runbooks of the newer kvorum"; fi
+  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum has a newer format than this script supports. Use the runbooks of the newer kvorum"; fi
 }
 # members: ID, state, name, peer URL, client URL, whether it only learns. Only a member in the majority tells.
 members() {
@@ -162,7 +162,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, of another cluster. Look at your network and at the addresses of the plan. If it is the right host, set KVORUM_NAMES=differ"
+        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -222,7 +222,7 @@ HOST
     done
   fi
   if [ ! -s "$work/serving" ]; then
-    echo 'no master takes part in a majority' >&2
+    echo 'no master is part of an etcd quorum' >&2
     return 1
   fi
   cat "$work/serving"
@@ -270,7 +270,7 @@ same_cluster() {
   uid=$("${kubectl[@]}" --request-timeout=15s get namespace kube-system -o 'jsonpath={.metadata.uid}') || return 1
   if [ ! -s "$work/uid" ]; then echo "$uid" > "$work/uid"; fi
   if [ "$uid" != "$(cat "$work/uid")" ]; then
-    echo 'kubectl talks to another cluster than before: choose the context of the beginning' >&2
+    echo 'kubectl now points to a different cluster: switch back to the context that this run started with' >&2
     return 1
   fi
 }
@@ -295,16 +295,16 @@ tell() {
 in_russian() {
   case $1 in
     'You are at: %s') printf '%s\n' 'Вы на шаге: %s' ;;
-    'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
+    'Command output: %s') printf '%s\n' 'Вывод команд: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
-    'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
+    'Stopped. Completed steps are kept: run the same command to resume.') printf '%s\n' 'Выполнение остановлено. Завершённые шаги сохранены: чтобы продолжить, запустите ту же команду.' ;;
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
     '      waits: %s') printf '%s\n' '      ждём: %s' ;;
-    'After %s seconds it has not come true%s') printf '%s\n' 'За %s с это так и не произошло%s' ;;
-    'This is the step at which the run was to end.') printf '%s\n' 'На этом шаге запуск должен был закончиться.' ;;
+    'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
+    'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'The kubelet has a certificate that is valid') printf '%s\n' 'У kubelet действующий сертификат' ;;
     'the old certificate is next to it in /var/lib/kubelet/pki') printf '%s\n' 'старый сертификат лежит рядом, в /var/lib/kubelet/pki' ;;
@@ -313,10 +313,10 @@ in_russian() {
     'You have a valid kubeconfig') printf '%s\n' 'У вас есть действующий kubeconfig' ;;
     'remove the file') printf '%s\n' 'удалите файл' ;;
     'Every etcd member is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
-    'the certificates of the masters that answer are good again. One that is lost permanently: replace-master, then this once more') printf '%s\n' 'на доступных мастерах сертификаты уже новые. Если какой-то мастер потерян насовсем, замените его (replace-master) и запустите этот скрипт ещё раз' ;;
-    'The master works: etcd, API server, controllers, node') printf '%s\n' 'Мастер работает: etcd, API-сервер, контроллеры, узел' ;;
-    'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим мастером, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
-    'Workers that stay NotReady were off for months, too: renew-kubelets renews the certificates of their kubelets.') printf '%s\n' 'Если рабочие узлы остались NotReady, они тоже были выключены месяцами: сертификаты их kubelet обновит renew-kubelets.' ;;
+    'the certificates on the reachable masters are valid again. If a master is permanently lost, run replace-master, then this runbook again') printf '%s\n' 'на доступных master-узлах сертификаты уже новые. Если какой-то master-узел потерян безвозвратно, замените его (replace-master) и запустите этот скрипт ещё раз' ;;
+    'The master works: etcd, API server, controllers, node') printf '%s\n' 'Master-узел работает: etcd, API-сервер, контроллеры, узел' ;;
+    'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
+    'Workers that stay NotReady were off for months, too: renew-kubelets renews the certificates of their kubelets.') printf '%s\n' 'Если worker-узлы остались NotReady, они тоже были выключены месяцами: сертификаты их kubelet обновит renew-kubelets.' ;;
     *) printf '%s\n' "$1" ;;
   esac
 }
@@ -353,11 +353,11 @@ give_up() {
     say ''
     say "$*"
     tell 'You are at: %s' "$current"
-    if [ -s "$log" ]; then tell 'What the programs said: %s' "$log"; fi
+    if [ -s "$log" ]; then tell 'Command output: %s' "$log"; fi
     if [ -z "$changed" ]; then
       tell 'Nothing was changed.'
     else
-      tell 'Nothing further is started. What was done stays done: the same command goes on from here.'
+      tell 'Stopped. Completed steps are kept: run the same command to resume.'
       tell 'Rollback: %s' "$way_back"
     fi
   } >&2
@@ -401,9 +401,9 @@ hold() {
     if [ "$state" != busy ]; then return; fi
     # A run that was killed on this machine: its last command may still be at work there.
     if [ "$machine" != "$HOSTNAME" ] || kill -0 "$pid" 2> /dev/null; then
-      refuse "another run works on $1: $what, process $pid on $machine"
+      refuse "another run is in progress on $1: $what, process $pid on $machine"
     fi
-    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "the last command of a run that was killed does not end on $1"; fi
+    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "a command from a killed run is still running on $1"; fi
     sleep 0.5
   done
 }
@@ -518,14 +518,14 @@ step() {
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
       look "$kind" "${hosts[@]}"
       if [ -z "$undone$unclear" ]; then break; fi
-      give_up 20 "$(tell 'After %s seconds it has not come true%s' "$limit" "${reason:+: $reason}")"
+      give_up 20 "$(tell 'Timed out after %s seconds%s' "$limit" "${reason:+: $reason}")"
     fi
   done
   case " $passed " in *" $id "*) ;; *) say "ok    $id: $title${remark:+ ($remark)}" ;; esac
   passed="$passed $id"
   if [ -n "$told" ]; then note "$(date -u +%FT%TZ) done $id"; fi
   if [ "$last_step" = "$id" ]; then
-    tell 'This is the step at which the run was to end.'
+    tell 'Stopped at the requested step.'
     exit 0
   fi
 }
@@ -541,7 +541,7 @@ on "$1" << 'HOST' || status=$?
 pem=/var/lib/kubelet/pki/kubelet-client-current.pem
 # Without openssl nobody can tell, and without the file the kubelet has another one.
 if [ ! -e "$pem" ] || ! command -v openssl > /dev/null; then echo yes && return; fi
-if openssl x509 -noout -checkend 0 -in "$pem" > /dev/null; then echo yes; else echo "no: $pem has ended"; fi
+if openssl x509 -noout -checkend 0 -in "$pem" > /dev/null; then echo yes; else echo "no: $pem has expired"; fi
 HOST
 if [ "$status" = 255 ]; then echo "yes: $1 does not answer"; else return "$status"; fi
 }
@@ -561,7 +561,7 @@ openssl x509 -req -days 365 -in "$new/request" -extfile "$new/uses" -set_serial 
 credentials=$(cat "$new/certificate" "$new/key")
 rm -r "$new"
 umask 077
-case $credentials in *'PRIVATE KEY'*) ;; *) echo 'kubeadm has made no certificate' >&2 && exit 1 ;; esac
+case $credentials in *'PRIVATE KEY'*) ;; *) echo 'kubeadm did not create a certificate' >&2 && exit 1 ;; esac
 folder=/var/lib/kubelet/pki
 new=$folder/kubelet-client-$(date +%Y-%m-%d-%H-%M-%S).pem
 echo "$credentials" > "$new"
@@ -575,7 +575,7 @@ is_sign_ended() {
 about "$1"
 status=0
 on "$1" << 'HOST' || status=$?
-if ! command -v openssl > /dev/null; then echo "no: there is no openssl on the host, which signs the new ones" && return; fi
+if ! command -v openssl > /dev/null; then echo "no: openssl is needed to sign the new certificates and is not installed on the host" && return; fi
 certificate_in() {
   case $1 in *.conf) sed -n 's/.*client-certificate-data: //p' "$1" | base64 -d ;; *) cat "$1" ;; esac
 }
@@ -585,7 +585,7 @@ for file in /etc/kubernetes/pki/*.crt /etc/kubernetes/pki/etcd/*.crt /etc/kubern
   if [ ! -e "$file" ] || [ -z "$(certificate_in "$file")" ]; then continue; fi
   if ! certificate_in "$file" | openssl x509 -noout -checkend 0 > /dev/null; then ended="$ended $file"; fi
 done
-if [ -z "$ended" ]; then echo yes; else echo "no:$ended has ended"; fi
+if [ -z "$ended" ]; then echo yes; else echo "no:$ended has expired"; fi
 HOST
 if [ "$status" = 255 ]; then echo "yes: $1 does not answer"; else return "$status"; fi
 }
@@ -658,8 +658,8 @@ if ! has_ended "$work/own.conf"; then echo yes && return; fi
 if [ -s "$new" ] && ! has_ended "$new"; then
   reached=yes
   "${kubectl[@]}" "--kubeconfig=$new" --request-timeout=5s get namespace kube-system > /dev/null || reached=''
-  echo "yes: yours has expired with the others. Type: export KUBECONFIG=$new$([ -n "$reached" ] || echo '. Warning: this machine does not reach the server in it')"
-  echo "Your own kubeconfig has expired with the others. Until you have replaced it, type in each shell: export KUBECONFIG=$new" > "$work/at-the-end"
+  echo "yes: your kubeconfig has expired too. Run: export KUBECONFIG=$new$([ -n "$reached" ] || echo '. Warning: this machine does not reach the server in it')"
+  echo "Your own kubeconfig has expired with the others. Until you replace it, run in each shell: export KUBECONFIG=$new" > "$work/at-the-end"
 else
   echo 'no: its certificate has expired'
 fi
@@ -732,7 +732,7 @@ while [ $# -gt 0 ]; do
 done
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} is not there"
+command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} was not found"
 keep_cluster
 journal=${0%.sh}.journal log=${0%.sh}.log
 ids='kubelets ended kubeconfig members works-master-0 works-master-1 works-master-2'
@@ -741,11 +741,11 @@ trap 'give_up 30 "It was ended."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
-command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} is not there"
+command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} was not found"
 read -ra hosts <<< "$masters"
 meet "${hosts[@]}"
 if [ "$mode" = run ]; then
-  is_known "$journal" || refuse "$journal is newer than this script knows. Use the runbooks of the newer kvorum"
+  is_known "$journal" || refuse "$journal has a newer format than this script supports. Use the runbooks of the newer kvorum"
   # The step in which a run of another plan stopped: an older script, or one for another change.
   left=$(awk -v operation="$operation" -v plan="$plan" '
     $2 == operation { other = $3 != plan; at = "" }
@@ -753,7 +753,7 @@ if [ "$mode" = run ]; then
     $2 == "done" || $1 == "END" { at = "" }
     END { if (other) print at }
   ' "$journal" 2> /dev/null || true)
-  if [ -n "$left" ]; then say "An earlier run of another plan stopped in its step $left. The cluster is asked what is done."; fi
+  if [ -n "$left" ]; then say "An earlier run of another plan stopped at step $left. Checking the cluster to see what is done."; fi
   if [ ! -s "$journal" ]; then note 'format 1' || refuse "$journal cannot be written"; fi
   note "$(date -u +%FT%TZ) $operation $plan$typed" || refuse "$journal cannot be written"
   for host in $masters; do hold "$host"; done
@@ -765,7 +765,7 @@ all_steps() {
 step kubelets renew_own_kubelet 60 'master-0 master-1 master-2' 'The kubelet has a certificate that is valid' 'the old certificate is next to it in /var/lib/kubelet/pki'
 step ended sign_ended 120 'master-0 master-1 master-2' 'No certificate has expired' 'unpack the archive in /var/lib/kvorum'
 step kubeconfig own_kubeconfig 120 workstation 'You have a valid kubeconfig' 'remove the file'
-step members members_answer 300 serving 'Every etcd member is known and answers' 'the certificates of the masters that answer are good again. One that is lost permanently: replace-master, then this once more'
+step members members_answer 300 serving 'Every etcd member is known and answers' 'the certificates on the reachable masters are valid again. If a master is permanently lost, run replace-master, then this runbook again'
 step works-master-0 deckhouse_master_works 300 master-0 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
 step works-master-1 deckhouse_master_works 300 master-1 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
 step works-master-2 deckhouse_master_works 300 master-2 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'

@@ -1,17 +1,17 @@
 #!/usr/bin/env bash
-# Starts an API server that refuses its audit policy or another flag. Cluster: prod.
+# Repairs an API server that rejects its audit policy or another flag. Cluster: prod.
 #
 #   repair-api-server.sh --master MASTER
 #
 #   --master     the master whose API server does not start
-#   --check      say which steps are done, and change nothing
-#   --until STEP end after this step
-#   --lang ru    speak Russian, as in a shell whose LANG is Russian
+#   --check      show which steps are done, and change nothing
+#   --until STEP stop after this step
+#   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
-# repair-api-server.md says the same in words. This may be ended at any moment and started again: the cluster is asked what is done.
+# repair-api-server.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
 # Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
-# kubectl is that of this machine, or the command in KVORUM_KUBECTL.
-# Exit codes: 0 done, 10 nothing was changed, 20 a wait ran out, 30 given up by you.
+# The local kubectl is used, or the command in KVORUM_KUBECTL.
+# Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
 # Hosts get variables by their names.
 # shellcheck disable=SC2034
@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=repair-api-server
-plan=b160735ee0f06dfa
+plan=fad4bb885871559c
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -94,7 +94,7 @@ is_known() {
 }
 # newer_state: says so where a newer script has left its state: it may mean something else.
 newer_state() {
-  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum is newer than this script knows. Use the runbooks of the newer kvorum"; fi
+  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum has a newer format than this script supports. Use the runbooks of the newer kvorum"; fi
 }
 # members: ID, state, name, peer URL, client URL, whether it only learns. Only a member in the majority tells.
 members() {
@@ -163,7 +163,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, of another cluster. Look at your network and at the addresses of the plan. If it is the right host, set KVORUM_NAMES=differ"
+        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -223,7 +223,7 @@ HOST
     done
   fi
   if [ ! -s "$work/serving" ]; then
-    echo 'no master takes part in a majority' >&2
+    echo 'no master is part of an etcd quorum' >&2
     return 1
   fi
   cat "$work/serving"
@@ -271,7 +271,7 @@ same_cluster() {
   uid=$("${kubectl[@]}" --request-timeout=15s get namespace kube-system -o 'jsonpath={.metadata.uid}') || return 1
   if [ ! -s "$work/uid" ]; then echo "$uid" > "$work/uid"; fi
   if [ "$uid" != "$(cat "$work/uid")" ]; then
-    echo 'kubectl talks to another cluster than before: choose the context of the beginning' >&2
+    echo 'kubectl now points to a different cluster: switch back to the context that this run started with' >&2
     return 1
   fi
 }
@@ -296,20 +296,20 @@ tell() {
 in_russian() {
   case $1 in
     'You are at: %s') printf '%s\n' 'Вы на шаге: %s' ;;
-    'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
+    'Command output: %s') printf '%s\n' 'Вывод команд: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
-    'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
+    'Stopped. Completed steps are kept: run the same command to resume.') printf '%s\n' 'Выполнение остановлено. Завершённые шаги сохранены: чтобы продолжить, запустите ту же команду.' ;;
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
     '      waits: %s') printf '%s\n' '      ждём: %s' ;;
-    'After %s seconds it has not come true%s') printf '%s\n' 'За %s с это так и не произошло%s' ;;
-    'This is the step at which the run was to end.') printf '%s\n' 'На этом шаге запуск должен был закончиться.' ;;
+    'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
+    'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
-    'The API server refuses one of its flags') printf '%s\n' 'API-сервер не принимает один из параметров' ;;
-    'look at its last words: without etcd no API server starts') printf '%s\n' 'посмотрите конец его лога: без etcd API-сервер не запустится' ;;
-    'The API server of the master answers') printf '%s\n' 'API-сервер мастера отвечает' ;;
+    'The API server rejects one of its flags') printf '%s\n' 'API-сервер не принимает один из параметров' ;;
+    'check the end of its log: an API server cannot start without etcd') printf '%s\n' 'посмотрите конец его лога: без etcd API-сервер не запустится' ;;
+    'The API server on the master responds') printf '%s\n' 'API-сервер master-узла отвечает' ;;
     'move the manifest back from /var/lib/kvorum/before-repair') printf '%s\n' 'верните манифест из /var/lib/kvorum/before-repair' ;;
     'Correct the Secret audit-policy in kube-system now, or the ModuleConfig control-plane-manager. Otherwise Deckhouse writes the same flag again.') printf '%s\n' 'Сразу исправьте секрет audit-policy в kube-system или ModuleConfig control-plane-manager, иначе Deckhouse снова запишет тот же параметр.' ;;
     *) printf '%s\n' "$1" ;;
@@ -348,11 +348,11 @@ give_up() {
     say ''
     say "$*"
     tell 'You are at: %s' "$current"
-    if [ -s "$log" ]; then tell 'What the programs said: %s' "$log"; fi
+    if [ -s "$log" ]; then tell 'Command output: %s' "$log"; fi
     if [ -z "$changed" ]; then
       tell 'Nothing was changed.'
     else
-      tell 'Nothing further is started. What was done stays done: the same command goes on from here.'
+      tell 'Stopped. Completed steps are kept: run the same command to resume.'
       tell 'Rollback: %s' "$way_back"
     fi
   } >&2
@@ -396,9 +396,9 @@ hold() {
     if [ "$state" != busy ]; then return; fi
     # A run that was killed on this machine: its last command may still be at work there.
     if [ "$machine" != "$HOSTNAME" ] || kill -0 "$pid" 2> /dev/null; then
-      refuse "another run works on $1: $what, process $pid on $machine"
+      refuse "another run is in progress on $1: $what, process $pid on $machine"
     fi
-    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "the last command of a run that was killed does not end on $1"; fi
+    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "a command from a killed run is still running on $1"; fi
     sleep 0.5
   done
 }
@@ -513,21 +513,21 @@ step() {
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
       look "$kind" "${hosts[@]}"
       if [ -z "$undone$unclear" ]; then break; fi
-      give_up 20 "$(tell 'After %s seconds it has not come true%s' "$limit" "${reason:+: $reason}")"
+      give_up 20 "$(tell 'Timed out after %s seconds%s' "$limit" "${reason:+: $reason}")"
     fi
   done
   case " $passed " in *" $id "*) ;; *) say "ok    $id: $title${remark:+ ($remark)}" ;; esac
   passed="$passed $id"
   if [ -n "$told" ]; then note "$(date -u +%FT%TZ) done $id"; fi
   if [ "$last_step" = "$id" ]; then
-    tell 'This is the step at which the run was to end.'
+    tell 'Stopped at the requested step.'
     exit 0
   fi
 }
 
 # --- what is asked and done
 
-# The API server refuses one of its flags
+# The API server rejects one of its flags
 is_flag_refused() {
 about "$1"
 on "$1" << 'HOST'
@@ -542,11 +542,11 @@ case $last in
   *) flag=$(sed -n -e 's/.*unknown flag: --\([a-z0-9-]*\).*/\1/p' -e 's/.*for "--\([a-z0-9-]*\)" flag.*/\1/p' <<< "$last" | tail -n 1) ;;
 esac
 last=${last##*$'\n'}
-if [ -n "$flag" ]; then echo yes; else echo "no: it complains about none of its flags. It says: $last"; fi
+if [ -n "$flag" ]; then echo yes; else echo "no: its log shows no flag error. Last line: $last"; fi
 HOST
 }
 
-# The API server of the master answers
+# The API server on the master responds
 is_take_out_flag() {
 about "$1"
 on "$1" << 'HOST'
@@ -560,7 +560,7 @@ on "$1" << 'HOST'
 for one in $addresses; do
   said=$(kubectl --server="https://$one:6443" --request-timeout=5s get --raw /readyz 2>&1 || true)
   if [ "$said" = ok ]; then
-    echo "another API server answers, so correct the reason with kubectl: the Secret kube-system/audit-policy, or the ModuleConfig control-plane-manager. Was the manifest changed by hand? Move it out of /etc/kubernetes/manifests, then delete the Pod of control-plane-manager on $host, which writes a missing manifest again" >&2
+    echo "another API server answers, so fix the cause with kubectl: the Secret kube-system/audit-policy, or the ModuleConfig control-plane-manager. Was the manifest changed by hand? Move it out of /etc/kubernetes/manifests, then delete the Pod of control-plane-manager on $host, which writes a missing manifest again" >&2
     exit 1
   fi
 done
@@ -613,7 +613,7 @@ while [ $# -gt 0 ]; do
 done
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} is not there"
+command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} was not found"
 keep_cluster
 if [ -z "$master" ]; then refuse '--master is missing'; fi
 case " $masters  " in *" $master "*) ;; *) refuse "--master: $master is not one of $masters" ;; esac
@@ -624,11 +624,11 @@ trap 'give_up 30 "It was ended."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
-command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} is not there"
+command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} was not found"
 read -ra hosts <<< "$masters"
 meet "${hosts[@]}"
 if [ "$mode" = run ]; then
-  is_known "$journal" || refuse "$journal is newer than this script knows. Use the runbooks of the newer kvorum"
+  is_known "$journal" || refuse "$journal has a newer format than this script supports. Use the runbooks of the newer kvorum"
   # The step in which a run of another plan stopped: an older script, or one for another change.
   left=$(awk -v operation="$operation" -v plan="$plan" '
     $2 == operation { other = $3 != plan; at = "" }
@@ -636,7 +636,7 @@ if [ "$mode" = run ]; then
     $2 == "done" || $1 == "END" { at = "" }
     END { if (other) print at }
   ' "$journal" 2> /dev/null || true)
-  if [ -n "$left" ]; then say "An earlier run of another plan stopped in its step $left. The cluster is asked what is done."; fi
+  if [ -n "$left" ]; then say "An earlier run of another plan stopped at step $left. Checking the cluster to see what is done."; fi
   if [ ! -s "$journal" ]; then note 'format 1' || refuse "$journal cannot be written"; fi
   note "$(date -u +%FT%TZ) $operation $plan$typed" || refuse "$journal cannot be written"
   for host in $masters; do hold "$host"; done
@@ -645,8 +645,8 @@ fi
 # --- the plan
 
 all_steps() {
-step reason flag_refused 120 "$master" 'The API server refuses one of its flags' 'look at its last words: without etcd no API server starts'
-step flag take_out_flag 1800 "$master" 'The API server of the master answers' 'move the manifest back from /var/lib/kvorum/before-repair'
+step reason flag_refused 120 "$master" 'The API server rejects one of its flags' 'check the end of its log: an API server cannot start without etcd'
+step flag take_out_flag 1800 "$master" 'The API server on the master responds' 'move the manifest back from /var/lib/kvorum/before-repair'
 }
 again=yes
 while [ -n "$again" ]; do

@@ -4,14 +4,14 @@
 #   replace-master.sh --dead MASTER
 #
 #   --dead       the master that is lost
-#   --check      say which steps are done, and change nothing
-#   --until STEP end after this step
-#   --lang ru    speak Russian, as in a shell whose LANG is Russian
+#   --check      show which steps are done, and change nothing
+#   --until STEP stop after this step
+#   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
-# replace-master.md says the same in words. This may be ended at any moment and started again: the cluster is asked what is done.
+# replace-master.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
 # Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
-# kubectl is that of this machine, or the command in KVORUM_KUBECTL.
-# Exit codes: 0 done, 10 nothing was changed, 20 a wait ran out, 30 given up by you.
+# The local kubectl is used, or the command in KVORUM_KUBECTL.
+# Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
 # Hosts get variables by their names.
 # shellcheck disable=SC2034
@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=replace-master
-plan=0d3944964f7afdd4
+plan=c71a588746c601d0
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -94,7 +94,7 @@ is_known() {
 }
 # newer_state: says so where a newer script has left its state: it may mean something else.
 newer_state() {
-  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum is newer than this script knows. Use the runbooks of the newer kvorum"; fi
+  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum has a newer format than this script supports. Use the runbooks of the newer kvorum"; fi
 }
 # members: ID, state, name, peer URL, client URL, whether it only learns. Only a member in the majority tells.
 members() {
@@ -163,7 +163,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, of another cluster. Look at your network and at the addresses of the plan. If it is the right host, set KVORUM_NAMES=differ"
+        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -223,7 +223,7 @@ HOST
     done
   fi
   if [ ! -s "$work/serving" ]; then
-    echo 'no master takes part in a majority' >&2
+    echo 'no master is part of an etcd quorum' >&2
     return 1
   fi
   cat "$work/serving"
@@ -271,7 +271,7 @@ same_cluster() {
   uid=$("${kubectl[@]}" --request-timeout=15s get namespace kube-system -o 'jsonpath={.metadata.uid}') || return 1
   if [ ! -s "$work/uid" ]; then echo "$uid" > "$work/uid"; fi
   if [ "$uid" != "$(cat "$work/uid")" ]; then
-    echo 'kubectl talks to another cluster than before: choose the context of the beginning' >&2
+    echo 'kubectl now points to a different cluster: switch back to the context that this run started with' >&2
     return 1
   fi
 }
@@ -296,51 +296,51 @@ tell() {
 in_russian() {
   case $1 in
     'You are at: %s') printf '%s\n' 'Вы на шаге: %s' ;;
-    'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
+    'Command output: %s') printf '%s\n' 'Вывод команд: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
-    'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
+    'Stopped. Completed steps are kept: run the same command to resume.') printf '%s\n' 'Выполнение остановлено. Завершённые шаги сохранены: чтобы продолжить, запустите ту же команду.' ;;
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
     '      waits: %s') printf '%s\n' '      ждём: %s' ;;
-    'After %s seconds it has not come true%s') printf '%s\n' 'За %s с это так и не произошло%s' ;;
-    'This is the step at which the run was to end.') printf '%s\n' 'На этом шаге запуск должен был закончиться.' ;;
+    'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
+    'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'Every other etcd member answers') printf '%s\n' 'Все остальные участники etcd отвечают' ;;
     'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
-    'The programs of etcd are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
-    'A snapshot is proven by a restore, and on your machine') printf '%s\n' 'Снимок проверен восстановлением и лежит на вашем компьютере' ;;
+    'The etcd binaries are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
+    'A snapshot is verified by a test restore and copied to your machine') printf '%s\n' 'Снимок проверен пробным восстановлением и скопирован на ваш компьютер' ;;
     'nothing was changed yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'kubectl talks to this cluster') printf '%s\n' 'kubectl обращается к этому кластеру' ;;
-    'choose the right context of kubectl, and start again') printf '%s\n' 'выберите нужный контекст kubectl и начните снова' ;;
-    'The others have heard nothing from the lost member for 15 s') printf '%s\n' 'Остальные ничего не слышали от потерянного участника 15 с' ;;
+    'switch to the right kubectl context and start again') printf '%s\n' 'выберите нужный контекст kubectl и начните снова' ;;
+    'The lost member has sent no traffic for 15 s') printf '%s\n' 'От потерянного участника нет трафика 15 с' ;;
     'The lost member is removed from etcd') printf '%s\n' 'Потерянный участник удалён из etcd' ;;
     'none is needed: the others go on without it, and a new machine takes its place') printf '%s\n' 'не нужен: остальные работают без него, а его место займёт новая машина' ;;
-    'Deckhouse lets go of the lost machine') printf '%s\n' 'Deckhouse отпускает потерянную машину' ;;
-    'remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master') printf '%s\n' 'снимите метку node.deckhouse.io/allow-bootstrap: машина присоединится как новый мастер' ;;
+    'Deckhouse releases the lost machine') printf '%s\n' 'Deckhouse освобождает потерянную машину' ;;
+    'remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master') printf '%s\n' 'снимите метку node.deckhouse.io/allow-bootstrap: машина присоединится как новый master-узел' ;;
     'The API has no node of the lost machine') printf '%s\n' 'В API нет узла потерянной машины' ;;
     'a node comes back when its machine joins') printf '%s\n' 'узел появится снова, когда его машина присоединится' ;;
-    'The queue of Deckhouse is empty') printf '%s\n' 'Очередь Deckhouse пуста' ;;
+    'The Deckhouse queue is empty') printf '%s\n' 'Очередь Deckhouse пуста' ;;
     'nothing was changed by this step') printf '%s\n' 'этот шаг ничего не изменил' ;;
-    'The host has a machine that answers') printf '%s\n' 'Машина подготовлена и доступна' ;;
+    'The machine is up and reachable') printf '%s\n' 'Машина подготовлена и доступна' ;;
     'the cluster works without it, with fewer spare members') printf '%s\n' 'кластер работает и без этой машины, но с меньшим запасом' ;;
     'Install a machine with an operating system that Deckhouse supports, and with the user and the key of its SSHCredentials.') printf '%s\n' 'Установите машину с ОС, которую поддерживает Deckhouse, с пользователем и ключом из её SSHCredentials.' ;;
-    'The machine has a StaticInstance that waits') printf '%s\n' 'У машины есть StaticInstance, и он ждёт' ;;
+    'The machine has a pending StaticInstance') printf '%s\n' 'У машины есть StaticInstance в фазе Pending' ;;
     'the cluster works without it') printf '%s\n' 'кластер работает и без неё' ;;
-    'The phase is Pending. A master that dhctl has set up has no StaticInstance: apply one of its name, with the label node.deckhouse.io/allow-bootstrap=false.') printf '%s\n' 'Фаза Pending. У мастера, который установил dhctl, нет StaticInstance: примените его с именем хоста и меткой node.deckhouse.io/allow-bootstrap=false.' ;;
-    'Nothing of an earlier life is on the host') printf '%s\n' 'На хосте нет остатков прежней установки' ;;
+    'The phase is Pending. A master that dhctl has set up has no StaticInstance: apply one of its name, with the label node.deckhouse.io/allow-bootstrap=false.') printf '%s\n' 'Фаза Pending. У master-узла, который установил dhctl, нет StaticInstance: примените его с именем хоста и меткой node.deckhouse.io/allow-bootstrap=false.' ;;
+    'The host has no leftovers from a previous installation') printf '%s\n' 'На хосте нет остатков прежней установки' ;;
     'there is none: what was on the host is gone') printf '%s\n' 'его нет: прежнее содержимое хоста удалено' ;;
-    'The members that it joins answer') printf '%s\n' 'Участники, к которым он присоединяется, отвечают' ;;
-    'look at the member that is silent first') printf '%s\n' 'сначала разберитесь с участником, который молчит' ;;
-    'The group of masters has room for it') printf '%s\n' 'В группе мастеров есть для неё место' ;;
+    'The existing etcd members respond') printf '%s\n' 'Существующие участники etcd отвечают' ;;
+    'fix the unreachable member first') printf '%s\n' 'сначала восстановите недоступного участника' ;;
+    'The master group count includes the machine') printf '%s\n' 'Машина учтена в count группы master' ;;
     'lower the count again while the machine waits') printf '%s\n' 'уменьшите число снова, пока машина ждёт' ;;
-    'The host is a master') printf '%s\n' 'Хост стал мастером' ;;
+    'The host is a master') printf '%s\n' 'Хост стал master-узлом' ;;
     'label the StaticInstance with node.deckhouse.io/allow-bootstrap=false: Deckhouse cleans the host') printf '%s\n' 'поставьте на StaticInstance метку node.deckhouse.io/allow-bootstrap=false: Deckhouse очистит хост' ;;
-    'The master works: etcd, API server, controllers, node') printf '%s\n' 'Мастер работает: etcd, API-сервер, контроллеры, узел' ;;
-    'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим мастером, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
+    'The master works: etcd, API server, controllers, node') printf '%s\n' 'Master-узел работает: etcd, API-сервер, контроллеры, узел' ;;
+    'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
     'The StaticInstance has no label of this runbook') printf '%s\n' 'На StaticInstance нет метки этой процедуры' ;;
-    'nothing to roll back') printf '%s\n' 'возвращать нечего' ;;
+    'nothing to roll back') printf '%s\n' 'откат не требуется' ;;
     Done.) printf '%s\n' 'Готово.' ;;
     *) printf '%s\n' "$1" ;;
   esac
@@ -378,11 +378,11 @@ give_up() {
     say ''
     say "$*"
     tell 'You are at: %s' "$current"
-    if [ -s "$log" ]; then tell 'What the programs said: %s' "$log"; fi
+    if [ -s "$log" ]; then tell 'Command output: %s' "$log"; fi
     if [ -z "$changed" ]; then
       tell 'Nothing was changed.'
     else
-      tell 'Nothing further is started. What was done stays done: the same command goes on from here.'
+      tell 'Stopped. Completed steps are kept: run the same command to resume.'
       tell 'Rollback: %s' "$way_back"
     fi
   } >&2
@@ -426,9 +426,9 @@ hold() {
     if [ "$state" != busy ]; then return; fi
     # A run that was killed on this machine: its last command may still be at work there.
     if [ "$machine" != "$HOSTNAME" ] || kill -0 "$pid" 2> /dev/null; then
-      refuse "another run works on $1: $what, process $pid on $machine"
+      refuse "another run is in progress on $1: $what, process $pid on $machine"
     fi
-    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "the last command of a run that was killed does not end on $1"; fi
+    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "a command from a killed run is still running on $1"; fi
     sleep 0.5
   done
 }
@@ -543,14 +543,14 @@ step() {
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
       look "$kind" "${hosts[@]}"
       if [ -z "$undone$unclear" ]; then break; fi
-      give_up 20 "$(tell 'After %s seconds it has not come true%s' "$limit" "${reason:+: $reason}")"
+      give_up 20 "$(tell 'Timed out after %s seconds%s' "$limit" "${reason:+: $reason}")"
     fi
   done
   case " $passed " in *" $id "*) ;; *) say "ok    $id: $title${remark:+ ($remark)}" ;; esac
   passed="$passed $id"
   if [ -n "$told" ]; then note "$(date -u +%FT%TZ) done $id"; fi
   if [ "$last_step" = "$id" ]; then
-    tell 'This is the step at which the run was to end.'
+    tell 'Stopped at the requested step.'
     exit 0
   fi
 }
@@ -565,14 +565,14 @@ in_order "$dead_address" "$new_address"
 HOST
 }
 
-# The programs of etcd are on the hosts
+# The etcd binaries are on the hosts
 is_find_tools() {
 about "$1"
 on "$1" << 'HOST'
 for tool in $tools; do
   case $(command -v "$tool" || true) in
-    "") echo "no: $tool is not there" && return ;;
-    /proc/*) echo "no: $tool is only in the container of etcd" && return ;;
+    "") echo "no: $tool was not found" && return ;;
+    /proc/*) echo "no: $tool is only in the etcd container" && return ;;
   esac
   version=$("$tool" version 2> /dev/null || "$tool" --version)
   case "$version" in
@@ -620,7 +620,7 @@ for tool in $tools; do
     chmod 755 /var/lib/kvorum/bin/etcdutl
     continue
   fi
-  if [ -z "$program" ]; then echo "$tool is not there. Put that of etcd $etcd into /opt/bin of $(uname -n)" >&2 && exit 1; fi
+  if [ -z "$program" ]; then echo "$tool is missing. Copy it from etcd $etcd to /opt/bin on $(uname -n)" >&2 && exit 1; fi
   case $program in
     /proc/* | /var/lib/container*) cp "$program" "/var/lib/kvorum/bin/$tool" ;;
     "$(command -v "$tool")") ;;
@@ -630,7 +630,7 @@ done
 HOST
 }
 
-# A snapshot is proven by a restore, and on your machine
+# A snapshot is verified by a test restore and copied to your machine
 is_back_up() {
 about "$1"
 recent=$(find "$backups" -path '*Z/etcd.db' -mmin -60 -exec grep -alF -e https://10.0.0.10:2380 -e https://10.0.0.11:2380 -e https://10.0.0.12:2380 {} + | sort | tail -n 1 || true)
@@ -672,7 +672,7 @@ cd /var/lib/kvorum/backup
 cksum etcd.db kubernetes.tar
 HOST
 )
-if [ "$(cd "$backups/new" && cksum etcd.db kubernetes.tar)" != "$sums" ]; then echo 'the copy is not what was copied' && return 1; fi
+if [ "$(cd "$backups/new" && cksum etcd.db kubernetes.tar)" != "$sums" ]; then echo 'the checksum of the copy does not match the original' && return 1; fi
 echo format 1 > "$backups/new/format"
 # In the folder of a snapshot of the same second this one would not be found.
 until made=$backups/$(date -u +%Y%m%dT%H%M%SZ) && [ ! -e "$made" ]; do sleep 1; done
@@ -687,7 +687,7 @@ is_right_kubectl() {
 about "$1"
 if ! here=$(kube get namespace kube-system -o 'jsonpath={.metadata.uid}' 2> "$work/own-kubectl"); then
   newer=$HOME/.kvorum/$cluster.conf
-  echo "$(tail -n 1 "$work/own-kubectl")$(if [ -s "$newer" ]; then echo ". Has your kubeconfig ended? Type: export KUBECONFIG=$newer"; fi)" >&2
+  echo "$(tail -n 1 "$work/own-kubectl")$(if [ -s "$newer" ]; then echo ". If your kubeconfig has expired, run: export KUBECONFIG=$newer"; fi)" >&2
   return 1
 fi
 there=$(on serving << 'HOST'
@@ -698,7 +698,7 @@ if [ -z "$here" ] || [ -z "$there" ]; then return 1; fi
 if [ "$here" = "$there" ]; then echo yes; else echo "no: it talks to another cluster"; fi
 }
 
-# The others have heard nothing from the lost member for 15 s
+# The lost member has sent no traffic for 15 s
 is_wait_for_silence() {
 about "$1"
 on "$1" << 'HOST'
@@ -717,7 +717,7 @@ for one in $dead_address; do
     }
     if (heard + 0 < 15000 || queued * 2 > room + 0) print
   }')
-  if [ -n "$recent" ]; then echo "no: it was heard just now, or much waits to be sent to it" && return; fi
+  if [ -n "$recent" ]; then echo "no: it sent traffic recently, or a lot of data is still queued for it" && return; fi
 done
 echo yes
 HOST
@@ -741,7 +741,7 @@ etcdctl member remove "$id"
 HOST
 }
 
-# Deckhouse lets go of the lost machine
+# Deckhouse releases the lost machine
 is_release_lost_instance() {
 about "$1"
 mark=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.metadata.labels.node\.deckhouse\.io/allow-bootstrap}')
@@ -778,29 +778,29 @@ about "$1"
 kube delete node "$1" --ignore-not-found --wait=false
 }
 
-# The queue of Deckhouse is empty
+# The Deckhouse queue is empty
 is_queue_empty() {
 about "$1"
 queue=$(kube -n d8-system exec svc/deckhouse-leader -c deckhouse -- deckhouse-controller queue list)
 if [ -z "$queue" ]; then return 1; fi
-case $queue in *"no tasks to handle"*) echo yes ;; *) echo "no: Deckhouse is at work" ;; esac
+case $queue in *"no tasks to handle"*) echo yes ;; *) echo "no: the Deckhouse queue is not empty" ;; esac
 }
 
-# The host has a machine that answers
+# The machine is up and reachable
 is_provide_static_host() {
 about "$1"
 on "$1" << 'HOST'
 why=$(stranger; newer_state)
-if [ -n "$why" ]; then echo "no: ${why%%$'\n'*}. One that is free is emptied first" && return; fi
+if [ -n "$why" ]; then echo "no: ${why%%$'\n'*}. If the host is no longer in use, wipe it first" && return; fi
 # The kernel does not write to a disk that fails.
 for place in /var/lib/etcd /var/lib; do
-  if [ -e "$place" ] && [ ! -w "$place" ]; then echo "no: $place can only be read, because its disk has failed. Give the host another disk, or another machine" && return; fi
+  if [ -e "$place" ] && [ ! -w "$place" ]; then echo "no: $place is read-only because its disk has failed. Replace the disk or the machine" && return; fi
 done
 echo yes
 HOST
 }
 
-# The machine has a StaticInstance that waits
+# The machine has a pending StaticInstance
 is_instance_waits() {
 about "$1"
 mark=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.metadata.labels.node\.deckhouse\.io/allow-bootstrap}')
@@ -814,7 +814,7 @@ phase=$(kube get staticinstance "$1" --ignore-not-found -o 'jsonpath={.status.cu
 case $mark/$phase in false/Pending) echo yes ;; *) echo "no: its StaticInstance is ${phase:-not there}" ;; esac
 }
 
-# Nothing of an earlier life is on the host
+# The host has no leftovers from a previous installation
 is_empty_host() {
 about "$1"
 left=$(on "$1" << 'HOST'
@@ -844,7 +844,7 @@ if [ -e "$clean" ]; then bash "$clean" --yes-i-am-sane-and-i-understand-what-i-a
 HOST
 }
 
-# The members that it joins answer
+# The existing etcd members respond
 is_others_wait() {
 about "$1"
 on serving << 'HOST'
@@ -852,7 +852,7 @@ if serves "$its_address"; then echo yes; else in_order "$its_address"; fi
 HOST
 }
 
-# The group of masters has room for it
+# The master group count includes the machine
 is_group_has_room() {
 about "$1"
 instances=$(kube get staticinstance "${managed[@]}" --ignore-not-found -o name)
@@ -947,7 +947,7 @@ while [ $# -gt 0 ]; do
 done
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} is not there"
+command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} was not found"
 keep_cluster
 if [ -z "$dead" ]; then refuse '--dead is missing'; fi
 case " $masters  " in *" $dead "*) ;; *) refuse "--dead: $dead is not one of $masters" ;; esac
@@ -958,7 +958,7 @@ trap 'give_up 30 "It was ended."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
-command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} is not there"
+command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} was not found"
 read -ra hosts <<< "$masters"
 meet "${hosts[@]}"
 dead_address=$(address_of "$dead")
@@ -982,7 +982,7 @@ HOST
   if [ "$answer" = yes ]; then say "$dead works: there is nothing to replace." && exit 0; fi
 fi
 if [ "$mode" = run ]; then
-  is_known "$journal" || refuse "$journal is newer than this script knows. Use the runbooks of the newer kvorum"
+  is_known "$journal" || refuse "$journal has a newer format than this script supports. Use the runbooks of the newer kvorum"
   # The step in which a run of another plan stopped: an older script, or one for another change.
   left=$(awk -v operation="$operation" -v plan="$plan" '
     $2 == operation { other = $3 != plan; at = "" }
@@ -990,7 +990,7 @@ if [ "$mode" = run ]; then
     $2 == "done" || $1 == "END" { at = "" }
     END { if (other) print at }
   ' "$journal" 2> /dev/null || true)
-  if [ -n "$left" ]; then say "An earlier run of another plan stopped in its step $left. The cluster is asked what is done."; fi
+  if [ -n "$left" ]; then say "An earlier run of another plan stopped at step $left. Checking the cluster to see what is done."; fi
   if [ ! -s "$journal" ]; then note 'format 1' || refuse "$journal cannot be written"; fi
   note "$(date -u +%FT%TZ) $operation $plan$typed" || refuse "$journal cannot be written"
   for host in $masters; do hold "$host"; done
@@ -1000,23 +1000,23 @@ fi
 
 all_steps() {
 step others others_answer 10 serving 'Every other etcd member answers' 'nothing was done yet'
-step tools find_tools 20 serving 'The programs of etcd are on the hosts' 'nothing was done yet'
-step backup back_up 600 workstation 'A snapshot is proven by a restore, and on your machine' 'nothing was changed yet'
-step kubectl right_kubectl 120 workstation 'kubectl talks to this cluster' 'choose the right context of kubectl, and start again'
-step silence wait_for_silence 180 "$others" 'The others have heard nothing from the lost member for 15 s' 'nothing was changed yet'
+step tools find_tools 20 serving 'The etcd binaries are on the hosts' 'nothing was done yet'
+step backup back_up 600 workstation 'A snapshot is verified by a test restore and copied to your machine' 'nothing was changed yet'
+step kubectl right_kubectl 120 workstation 'kubectl talks to this cluster' 'switch to the right kubectl context and start again'
+step silence wait_for_silence 180 "$others" 'The lost member has sent no traffic for 15 s' 'nothing was changed yet'
 step remove remove_lost_member 120 serving 'The lost member is removed from etcd' 'none is needed: the others go on without it, and a new machine takes its place' "$dead"
-step release release_lost_instance 900 "$dead" 'Deckhouse lets go of the lost machine' 'remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master'
+step release release_lost_instance 900 "$dead" 'Deckhouse releases the lost machine' 'remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master'
 step node forget_lost_node 300 "$dead" 'The API has no node of the lost machine' 'a node comes back when its machine joins'
-step queue queue_empty 900 workstation 'The queue of Deckhouse is empty' 'nothing was changed by this step'
-step machine provide_static_host 7200 "$dead" 'The host has a machine that answers' 'the cluster works without it, with fewer spare members' '' 'Install a machine with an operating system that Deckhouse supports, and with the user and the key of its SSHCredentials.'
-step instance instance_waits 7200 "$dead" 'The machine has a StaticInstance that waits' 'the cluster works without it' '' 'The phase is Pending. A master that dhctl has set up has no StaticInstance: apply one of its name, with the label node.deckhouse.io/allow-bootstrap=false.'
-step clear empty_host 900 "$dead" 'Nothing of an earlier life is on the host' 'there is none: what was on the host is gone' "$dead"
-step others-wait others_wait 60 "$dead" 'The members that it joins answer' 'look at the member that is silent first'
-step group group_has_room 60 workstation 'The group of masters has room for it' 'lower the count again while the machine waits'
+step queue queue_empty 900 workstation 'The Deckhouse queue is empty' 'nothing was changed by this step'
+step machine provide_static_host 7200 "$dead" 'The machine is up and reachable' 'the cluster works without it, with fewer spare members' '' 'Install a machine with an operating system that Deckhouse supports, and with the user and the key of its SSHCredentials.'
+step instance instance_waits 7200 "$dead" 'The machine has a pending StaticInstance' 'the cluster works without it' '' 'The phase is Pending. A master that dhctl has set up has no StaticInstance: apply one of its name, with the label node.deckhouse.io/allow-bootstrap=false.'
+step clear empty_host 900 "$dead" 'The host has no leftovers from a previous installation' 'there is none: what was on the host is gone' "$dead"
+step others-wait others_wait 60 "$dead" 'The existing etcd members respond' 'fix the unreachable member first'
+step group group_has_room 60 workstation 'The master group count includes the machine' 'lower the count again while the machine waits'
 step join take_in_again 2400 "$dead" 'The host is a master' 'label the StaticInstance with node.deckhouse.io/allow-bootstrap=false: Deckhouse cleans the host'
 step works deckhouse_master_works 300 "$dead" 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
 step label remove_mark 60 "$dead" 'The StaticInstance has no label of this runbook' 'nothing to roll back'
-step queue-after queue_empty 900 workstation 'The queue of Deckhouse is empty' 'nothing was changed by this step'
+step queue-after queue_empty 900 workstation 'The Deckhouse queue is empty' 'nothing was changed by this step'
 }
 again=yes
 while [ -n "$again" ]; do

@@ -1,20 +1,20 @@
 #!/usr/bin/env bash
-# Takes the whole cluster back to a snapshot. Cluster: prod.
+# Restores the whole cluster from a snapshot. Cluster: prod.
 #
 #   restore-cluster.sh --snapshot FILE [--survivor MASTER] [--round WORD] [--foreign WORD]
 #
 #   --snapshot   the snapshot, on this machine
 #   --survivor   the master that stays (the one that dhctl has set up)
-#   --round      another number each time that the same snapshot is restored again (1)
-#   --foreign    yes, where the snapshot is of a cluster on other machines (no)
-#   --check      say which steps are done, and change nothing
-#   --until STEP end after this step
-#   --lang ru    speak Russian, as in a shell whose LANG is Russian
+#   --round      a new number each time you restore the same snapshot again (1)
+#   --foreign    yes if the snapshot comes from a cluster on other machines (no)
+#   --check      show which steps are done, and change nothing
+#   --until STEP stop after this step
+#   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
-# restore-cluster.md says the same in words. This may be ended at any moment and started again: the cluster is asked what is done.
+# restore-cluster.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
 # Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
-# kubectl is that of this machine, or the command in KVORUM_KUBECTL.
-# Exit codes: 0 done, 10 nothing was changed, 20 a wait ran out, 30 given up by you.
+# The local kubectl is used, or the command in KVORUM_KUBECTL.
+# Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
 # Hosts get variables by their names.
 # shellcheck disable=SC2034
@@ -49,7 +49,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=restore-cluster
-plan=44c441aa7eb3da6b
+plan=e39fbbf28b5fdb2a
 etcd=3.6 tools='etcdctl etcdutl etcd'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -97,7 +97,7 @@ is_known() {
 }
 # newer_state: says so where a newer script has left its state: it may mean something else.
 newer_state() {
-  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum is newer than this script knows. Use the runbooks of the newer kvorum"; fi
+  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum has a newer format than this script supports. Use the runbooks of the newer kvorum"; fi
 }
 # members: ID, state, name, peer URL, client URL, whether it only learns. Only a member in the majority tells.
 members() {
@@ -166,7 +166,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, of another cluster. Look at your network and at the addresses of the plan. If it is the right host, set KVORUM_NAMES=differ"
+        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -226,7 +226,7 @@ HOST
     done
   fi
   if [ ! -s "$work/serving" ]; then
-    echo 'no master takes part in a majority' >&2
+    echo 'no master is part of an etcd quorum' >&2
     return 1
   fi
   cat "$work/serving"
@@ -274,7 +274,7 @@ same_cluster() {
   uid=$("${kubectl[@]}" --request-timeout=15s get namespace kube-system -o 'jsonpath={.metadata.uid}') || return 1
   if [ ! -s "$work/uid" ]; then echo "$uid" > "$work/uid"; fi
   if [ "$uid" != "$(cat "$work/uid")" ]; then
-    echo 'kubectl talks to another cluster than before: choose the context of the beginning' >&2
+    echo 'kubectl now points to a different cluster: switch back to the context that this run started with' >&2
     return 1
   fi
 }
@@ -299,56 +299,56 @@ tell() {
 in_russian() {
   case $1 in
     'You are at: %s') printf '%s\n' 'Вы на шаге: %s' ;;
-    'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
+    'Command output: %s') printf '%s\n' 'Вывод команд: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
-    'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
+    'Stopped. Completed steps are kept: run the same command to resume.') printf '%s\n' 'Выполнение остановлено. Завершённые шаги сохранены: чтобы продолжить, запустите ту же команду.' ;;
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
     '      waits: %s') printf '%s\n' '      ждём: %s' ;;
-    'After %s seconds it has not come true%s') printf '%s\n' 'За %s с это так и не произошло%s' ;;
-    'This is the step at which the run was to end.') printf '%s\n' 'На этом шаге запуск должен был закончиться.' ;;
+    'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
+    'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
-    'The programs of etcd are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
+    'The etcd binaries are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
     'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
-    'The snapshot is restored beside the data of etcd') printf '%s\n' 'Снимок восстановлен рядом с данными etcd' ;;
+    'The snapshot is restored next to the current etcd data') printf '%s\n' 'Снимок восстановлен рядом с данными etcd' ;;
     'remove /var/lib/etcd/restored-* on each host') printf '%s\n' 'удалите /var/lib/etcd/restored-* на каждом хосте' ;;
-    'The master has the CA of the snapshot, or its keys are at hand') printf '%s\n' 'У мастера тот же CA, что в снимке, или прежние ключи найдены' ;;
-    'remove /var/lib/kvorum/keys-* on the master') printf '%s\n' 'удалите /var/lib/kvorum/keys-* на мастере' ;;
-    'The masters that did not answer still do not') printf '%s\n' 'Молчавшие мастера по-прежнему молчат' ;;
+    'The master has the CA of the snapshot, or its keys are at hand') printf '%s\n' 'У master-узла тот же CA, что в снимке, или прежние ключи найдены' ;;
+    'remove /var/lib/kvorum/keys-* on the master') printf '%s\n' 'удалите /var/lib/kvorum/keys-* на master-узле' ;;
+    'The lost masters are still unreachable') printf '%s\n' 'Потерянные master-узлы по-прежнему недоступны' ;;
     'nothing was stopped yet') printf '%s\n' 'ещё ничего не остановлено' ;;
-    'Their API servers are stopped') printf '%s\n' 'API-серверы этих мастеров остановлены' ;;
+    'Their API servers are stopped') printf '%s\n' 'API-серверы этих master-узлов остановлены' ;;
     'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests. Remove the annotation node-manager.deckhouse.io/fencing-disable from the nodes that have kvorum.io/fencing') printf '%s\n' 'верните файлы из /etc/kubernetes/stopped в /etc/kubernetes/manifests. Снимите аннотацию node-manager.deckhouse.io/fencing-disable с узлов, у которых есть kvorum.io/fencing' ;;
-    'The other masters that answer are out of the way') printf '%s\n' 'Остальные работающие мастера остановлены' ;;
+    'The other reachable masters are stopped') printf '%s\n' 'Остальные доступные master-узлы остановлены' ;;
     'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests, remove the empty folder, and run systemctl enable --now kubelet bashible.timer') printf '%s\n' 'верните файлы из /etc/kubernetes/stopped в /etc/kubernetes/manifests, удалите пустой каталог и выполните systemctl enable --now kubelet bashible.timer' ;;
     'etcd is stopped') printf '%s\n' 'etcd остановлен' ;;
     'move /etc/kubernetes/stopped/etcd.yaml back to /etc/kubernetes/manifests') printf '%s\n' 'верните /etc/kubernetes/stopped/etcd.yaml в /etc/kubernetes/manifests' ;;
-    'The restored data are in place') printf '%s\n' 'Восстановленные данные на своём месте' ;;
+    'The restored data is in place') printf '%s\n' 'Восстановленные данные на своём месте' ;;
     'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*') printf '%s\n' 'на каждом хосте: остановите etcd и верните member из /var/lib/etcd/replaced-*' ;;
-    'The master has the keys of the snapshot') printf '%s\n' 'На мастере ключи кластера из снимка' ;;
+    'The master has the keys of the snapshot') printf '%s\n' 'На master-узле ключи кластера из снимка' ;;
     'unpack kubernetes.tar from the folder of the old etcd data, and put those data back') printf '%s\n' 'распакуйте kubernetes.tar из каталога старых данных etcd и верните эти данные' ;;
-    'etcd runs, and takes writes') printf '%s\n' 'etcd работает и принимает записи' ;;
-    'the old data are beside the new ones') printf '%s\n' 'старые данные лежат рядом с новыми' ;;
+    'etcd is running and accepts writes') printf '%s\n' 'etcd работает и принимает записи' ;;
+    'the old data is kept next to the new data') printf '%s\n' 'старые данные лежат рядом с новыми' ;;
     'The API servers run') printf '%s\n' 'API-серверы работают' ;;
-    'look why it does not start: crictl logs') printf '%s\n' 'выясните, почему он не запускается: crictl logs' ;;
+    'find out why it does not start: crictl logs') printf '%s\n' 'выясните, почему он не запускается: crictl logs' ;;
     'It is the only etcd member, and answers') printf '%s\n' 'Он единственный участник etcd и отвечает' ;;
     'You have a valid kubeconfig') printf '%s\n' 'У вас есть действующий kubeconfig' ;;
     'remove the file') printf '%s\n' 'удалите файл' ;;
     'kubectl talks to this cluster') printf '%s\n' 'kubectl обращается к этому кластеру' ;;
-    'choose the right context of kubectl, and start again') printf '%s\n' 'выберите нужный контекст kubectl и начните снова' ;;
+    'switch to the right kubectl context and start again') printf '%s\n' 'выберите нужный контекст kubectl и начните снова' ;;
     'The API has no nodes of the other machines') printf '%s\n' 'В API нет узлов остальных машин' ;;
     'a node comes back when its machine joins') printf '%s\n' 'узел появится снова, когда его машина присоединится' ;;
-    'Deckhouse lets go of the other machines') printf '%s\n' 'Deckhouse отпускает остальные машины' ;;
-    'remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master') printf '%s\n' 'снимите метку node.deckhouse.io/allow-bootstrap: машина присоединится как новый мастер' ;;
-    'The queue of Deckhouse is empty') printf '%s\n' 'Очередь Deckhouse пуста' ;;
+    'Deckhouse releases the other machines') printf '%s\n' 'Deckhouse освобождает остальные машины' ;;
+    'remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master') printf '%s\n' 'снимите метку node.deckhouse.io/allow-bootstrap: машина присоединится как новый master-узел' ;;
+    'The Deckhouse queue is empty') printf '%s\n' 'Очередь Deckhouse пуста' ;;
     'nothing was changed by this step') printf '%s\n' 'этот шаг ничего не изменил' ;;
-    'The master works: etcd, API server, controllers, node') printf '%s\n' 'Мастер работает: etcd, API-сервер, контроллеры, узел' ;;
-    'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим мастером, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
+    'The master works: etcd, API server, controllers, node') printf '%s\n' 'Master-узел работает: etcd, API-сервер, контроллеры, узел' ;;
+    'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
     'Node fencing is active again') printf '%s\n' 'Fencing узлов снова работает' ;;
-    'nothing to roll back') printf '%s\n' 'возвращать нечего' ;;
-    'The restore is over') printf '%s\n' 'Восстановление закончено' ;;
-    'The cluster has one master now. Bring the others back one by one, each with replace-master. Never give two of them power while they have their old disks: they would be the old cluster.') printf '%s\n' 'Теперь в кластере один мастер. Верните остальные по одному, каждый через replace-master. Не включайте два из них со старыми дисками: вместе они снова станут старым кластером.' ;;
+    'nothing to roll back') printf '%s\n' 'откат не требуется' ;;
+    'The restore is complete') printf '%s\n' 'Восстановление из снимка завершено' ;;
+    'The cluster now has one master. Bring the others back one at a time with replace-master. Never power on two of them with their old disks: they would form the old cluster again (split brain).') printf '%s\n' 'Теперь в кластере один master-узел. Верните остальные по одному, каждый через replace-master. Не включайте два из них со старыми дисками: вместе они снова станут старым кластером.' ;;
     *) printf '%s\n' "$1" ;;
   esac
 }
@@ -385,11 +385,11 @@ give_up() {
     say ''
     say "$*"
     tell 'You are at: %s' "$current"
-    if [ -s "$log" ]; then tell 'What the programs said: %s' "$log"; fi
+    if [ -s "$log" ]; then tell 'Command output: %s' "$log"; fi
     if [ -z "$changed" ]; then
       tell 'Nothing was changed.'
     else
-      tell 'Nothing further is started. What was done stays done: the same command goes on from here.'
+      tell 'Stopped. Completed steps are kept: run the same command to resume.'
       tell 'Rollback: %s' "$way_back"
     fi
   } >&2
@@ -433,9 +433,9 @@ hold() {
     if [ "$state" != busy ]; then return; fi
     # A run that was killed on this machine: its last command may still be at work there.
     if [ "$machine" != "$HOSTNAME" ] || kill -0 "$pid" 2> /dev/null; then
-      refuse "another run works on $1: $what, process $pid on $machine"
+      refuse "another run is in progress on $1: $what, process $pid on $machine"
     fi
-    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "the last command of a run that was killed does not end on $1"; fi
+    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "a command from a killed run is still running on $1"; fi
     sleep 0.5
   done
 }
@@ -550,28 +550,28 @@ step() {
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
       look "$kind" "${hosts[@]}"
       if [ -z "$undone$unclear" ]; then break; fi
-      give_up 20 "$(tell 'After %s seconds it has not come true%s' "$limit" "${reason:+: $reason}")"
+      give_up 20 "$(tell 'Timed out after %s seconds%s' "$limit" "${reason:+: $reason}")"
     fi
   done
   case " $passed " in *" $id "*) ;; *) say "ok    $id: $title${remark:+ ($remark)}" ;; esac
   passed="$passed $id"
   if [ -n "$told" ]; then note "$(date -u +%FT%TZ) done $id"; fi
   if [ "$last_step" = "$id" ]; then
-    tell 'This is the step at which the run was to end.'
+    tell 'Stopped at the requested step.'
     exit 0
   fi
 }
 
 # --- what is asked and done
 
-# The programs of etcd are on the hosts
+# The etcd binaries are on the hosts
 is_find_tools() {
 about "$1"
 on "$1" << 'HOST'
 for tool in $tools; do
   case $(command -v "$tool" || true) in
-    "") echo "no: $tool is not there" && return ;;
-    /proc/*) echo "no: $tool is only in the container of etcd" && return ;;
+    "") echo "no: $tool was not found" && return ;;
+    /proc/*) echo "no: $tool is only in the etcd container" && return ;;
   esac
   version=$("$tool" version 2> /dev/null || "$tool" --version)
   case "$version" in
@@ -619,7 +619,7 @@ for tool in $tools; do
     chmod 755 /var/lib/kvorum/bin/etcdutl
     continue
   fi
-  if [ -z "$program" ]; then echo "$tool is not there. Put that of etcd $etcd into /opt/bin of $(uname -n)" >&2 && exit 1; fi
+  if [ -z "$program" ]; then echo "$tool is missing. Copy it from etcd $etcd to /opt/bin on $(uname -n)" >&2 && exit 1; fi
   case $program in
     /proc/* | /var/lib/container*) cp "$program" "/var/lib/kvorum/bin/$tool" ;;
     "$(command -v "$tool")") ;;
@@ -629,7 +629,7 @@ done
 HOST
 }
 
-# The snapshot is restored beside the data of etcd
+# The snapshot is restored next to the current etcd data
 is_prepare_restore() {
 about "$1"
 on "$1" << 'HOST'
@@ -650,19 +650,19 @@ if gzip -t "$file" 2> /dev/null; then
     if [ "$(od -An -tx1 -j16 -N4 "$one" | tr -d ' ')" = edda0ced ]; then mv "$one" "$file"; fi
   done < "$file.names"
   rm -rf "$file.files" "$file.names"
-  if gzip -t "$file" 2> /dev/null; then echo 'the archive holds no database of etcd' && exit 1; fi
+  if gzip -t "$file" 2> /dev/null; then echo 'the archive contains no etcd database' && exit 1; fi
 fi
 if [ $(($(wc -c < "$file") % 512)) = 0 ]; then
   hash=$(sha256sum < "$file" | cut -c1-64 | sed 's/../\\x&/g')
   printf '%b' "$hash" >> "$file"
-  etcdutl snapshot status "$file" > /dev/null 2>&1 || { echo 'the snapshot is cut off: take another one' && exit 1; }
+  etcdutl snapshot status "$file" > /dev/null 2>&1 || { echo 'the snapshot is truncated: take another one' && exit 1; }
 fi
 known=$foreign
 for one in $addresses; do
   if grep -aqF "https://$one:2380" /var/lib/kvorum/snapshot.db; then known=yes; fi
 done
 if [ "$known" != yes ]; then
-  echo 'the snapshot names none of these masters: it is of another cluster. --foreign yes takes it all the same' && exit 1
+  echo 'the snapshot names none of these masters: it comes from another cluster. Use --foreign yes to restore it anyway' && exit 1
 fi
 etcdutl snapshot restore /var/lib/kvorum/snapshot.db --data-dir=/var/lib/etcd/part-$identity --name="$host" \
   --initial-cluster="$members_after" --initial-advertise-peer-urls="https://$address:2380" \
@@ -741,13 +741,13 @@ mv "$keys.part" "$keys"
 HOST
 }
 
-# The masters that did not answer still do not
+# The lost masters are still unreachable
 is_still_silent() {
 about "$1"
 case " $silent " in *" $1 "*) ;; *) echo yes && return ;; esac
 status=0
 on "$1" <<< true > /dev/null 2>&1 || status=$?
-if [ "$status" = 255 ]; then echo yes; else echo "no: it answers again. Start this once more, and it counts"; fi
+if [ "$status" = 255 ]; then echo yes; else echo "no: it is reachable again. Rerun this script to include it"; fi
 }
 
 # Their API servers are stopped
@@ -800,7 +800,7 @@ done
 HOST
 }
 
-# The other masters that answer are out of the way
+# The other reachable masters are stopped
 is_fence_static_masters() {
 about "$1"
 on "$1" << 'HOST'
@@ -857,7 +857,7 @@ done
 HOST
 }
 
-# The restored data are in place
+# The restored data is in place
 is_swap_data() {
 about "$1"
 on "$1" << 'HOST'
@@ -952,12 +952,12 @@ rm -r "$keys"
 HOST
 }
 
-# etcd runs, and takes writes
+# etcd is running and accepts writes
 is_start_etcd() {
 about "$1"
 on "$1" << 'HOST'
 if ! runs_etcd; then echo "no: it does not run" && return; fi
-if serves "$address"; then echo yes; else echo "no: it takes no writes yet"; fi
+if serves "$address"; then echo yes; else echo "no: it does not accept writes yet"; fi
 HOST
 }
 do_start_etcd() {
@@ -1008,7 +1008,7 @@ HOST
 if [ "$replaced" = no ] || kube get namespace kube-system > /dev/null 2>&1; then
   if [ -e "$work/admin.conf" ]; then echo "yes: type in each shell: export KUBECONFIG=$HOME/.kvorum/$cluster.conf"; else echo yes; fi
 else
-  echo "no: yours is for the CA that was replaced. Type: export KUBECONFIG=$HOME/.kvorum/$cluster.conf"
+  echo "no: your kubeconfig is for the replaced CA. Run: export KUBECONFIG=$HOME/.kvorum/$cluster.conf"
 fi
 }
 do_take_old_ca() {
@@ -1034,7 +1034,7 @@ is_right_kubectl() {
 about "$1"
 if ! here=$(kube get namespace kube-system -o 'jsonpath={.metadata.uid}' 2> "$work/own-kubectl"); then
   newer=$HOME/.kvorum/$cluster.conf
-  echo "$(tail -n 1 "$work/own-kubectl")$(if [ -s "$newer" ]; then echo ". Has your kubeconfig ended? Type: export KUBECONFIG=$newer"; fi)" >&2
+  echo "$(tail -n 1 "$work/own-kubectl")$(if [ -s "$newer" ]; then echo ". If your kubeconfig has expired, run: export KUBECONFIG=$newer"; fi)" >&2
   return 1
 fi
 there=$(on serving << 'HOST'
@@ -1056,7 +1056,7 @@ about "$1"
 kube delete node "$1" --ignore-not-found --wait=false
 }
 
-# Deckhouse lets go of the other machines
+# Deckhouse releases the other machines
 is_release_instance() {
 about "$1"
 instance=$(kube get staticinstance "$1" --ignore-not-found -o name)
@@ -1069,12 +1069,12 @@ about "$1"
 kube label staticinstance "$1" node.deckhouse.io/allow-bootstrap=false --overwrite
 }
 
-# The queue of Deckhouse is empty
+# The Deckhouse queue is empty
 is_queue_empty() {
 about "$1"
 queue=$(kube -n d8-system exec svc/deckhouse-leader -c deckhouse -- deckhouse-controller queue list)
 if [ -z "$queue" ]; then return 1; fi
-case $queue in *"no tasks to handle"*) echo yes ;; *) echo "no: Deckhouse is at work" ;; esac
+case $queue in *"no tasks to handle"*) echo yes ;; *) echo "no: the Deckhouse queue is not empty" ;; esac
 }
 
 # The master works: etcd, API server, controllers, node
@@ -1120,7 +1120,7 @@ done
 HOST
 }
 
-# The restore is over
+# The restore is complete
 is_end_restore() {
 about "$1"
 on "$1" << 'HOST'
@@ -1170,11 +1170,11 @@ while [ $# -gt 0 ]; do
 done
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} is not there"
+command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} was not found"
 keep_cluster
 if [ -z "$snapshot" ]; then refuse '--snapshot is missing'; fi
 if [ ! -r "$snapshot" ]; then refuse "--snapshot: $snapshot cannot be read"; fi
-is_known "$(dirname "$snapshot")/format" || refuse "--snapshot: $snapshot is newer than this script knows. Use the runbooks of the newer kvorum"
+is_known "$(dirname "$snapshot")/format" || refuse "--snapshot: $snapshot has a newer format than this script supports. Use the runbooks of the newer kvorum"
 if [ -z "$survivor" ]; then survivor=master-0; fi
 case " $masters  " in *" $survivor "*) ;; *) refuse "--survivor: $survivor is not one of $masters" ;; esac
 if [ -z "$round" ]; then round=1; fi
@@ -1188,7 +1188,7 @@ trap 'give_up 30 "It was ended."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
-command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} is not there"
+command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} was not found"
 read -ra hosts <<< "$masters"
 meet "${hosts[@]}"
 identity=restore-$(cksum < "$snapshot" | tr ' ' -)-$round
@@ -1212,7 +1212,7 @@ others='' silent=''
 over=$(on "$survivor" << 'HOST'
 answer test -e "$restored/over"
 HOST
-) || refuse "$survivor cannot be asked. Another master may stay: --survivor"
+) || refuse "cannot query $survivor. Choose another master to keep with --survivor"
 for host in $masters; do
   if [ "$over" = yes ] || [ "$host" = "$survivor" ]; then continue; fi
   status=0
@@ -1221,14 +1221,14 @@ for host in $masters; do
   case $status in
     0) others="$others $host" ;;
     255) silent="$silent $host" ;;
-    *) refuse "$host answers, and cannot be asked: exit code $status" ;;
+    *) refuse "$host is reachable, but the check failed: exit code $status" ;;
   esac
 done
-if [ -n "$silent" ]; then say "These do not answer, and must stay off until replace-master asks for each:$silent"; fi
+if [ -n "$silent" ]; then say "These do not answer, and must stay powered off until replace-master prompts for each:$silent"; fi
 gone="$silent$others"
 read -ra leaving <<< "${gone:-none}"
 if [ "$mode" = run ]; then
-  is_known "$journal" || refuse "$journal is newer than this script knows. Use the runbooks of the newer kvorum"
+  is_known "$journal" || refuse "$journal has a newer format than this script supports. Use the runbooks of the newer kvorum"
   # The step in which a run of another plan stopped: an older script, or one for another change.
   left=$(awk -v operation="$operation" -v plan="$plan" '
     $2 == operation { other = $3 != plan; at = "" }
@@ -1236,7 +1236,7 @@ if [ "$mode" = run ]; then
     $2 == "done" || $1 == "END" { at = "" }
     END { if (other) print at }
   ' "$journal" 2> /dev/null || true)
-  if [ -n "$left" ]; then say "An earlier run of another plan stopped in its step $left. The cluster is asked what is done."; fi
+  if [ -n "$left" ]; then say "An earlier run of another plan stopped at step $left. Checking the cluster to see what is done."; fi
   if [ ! -s "$journal" ]; then note 'format 1' || refuse "$journal cannot be written"; fi
   note "$(date -u +%FT%TZ) $operation $plan$typed" || refuse "$journal cannot be written"
   for host in $masters; do hold "$host"; done
@@ -1245,26 +1245,26 @@ fi
 # --- the plan
 
 all_steps() {
-step tools find_tools 20 "$survivor" 'The programs of etcd are on the hosts' 'nothing was done yet'
-step prepare prepare_restore 600 "$survivor" 'The snapshot is restored beside the data of etcd' 'remove /var/lib/etcd/restored-* on each host'
+step tools find_tools 20 "$survivor" 'The etcd binaries are on the hosts' 'nothing was done yet'
+step prepare prepare_restore 600 "$survivor" 'The snapshot is restored next to the current etcd data' 'remove /var/lib/etcd/restored-* on each host'
 step keys find_old_keys 600 "$survivor" 'The master has the CA of the snapshot, or its keys are at hand' 'remove /var/lib/kvorum/keys-* on the master'
-step silent still_silent 5 'master-0 master-1 master-2' 'The masters that did not answer still do not' 'nothing was stopped yet'
+step silent still_silent 5 'master-0 master-1 master-2' 'The lost masters are still unreachable' 'nothing was stopped yet'
 step stop-api stop_api 120 "$survivor $others" 'Their API servers are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests. Remove the annotation node-manager.deckhouse.io/fencing-disable from the nodes that have kvorum.io/fencing' "$cluster"
-step fence fence_static_masters 120 "$others" 'The other masters that answer are out of the way' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests, remove the empty folder, and run systemctl enable --now kubelet bashible.timer'
+step fence fence_static_masters 120 "$others" 'The other reachable masters are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests, remove the empty folder, and run systemctl enable --now kubelet bashible.timer'
 step stop-etcd stop_etcd 60 "$survivor" 'etcd is stopped' 'move /etc/kubernetes/stopped/etcd.yaml back to /etc/kubernetes/manifests'
-step swap swap_data 60 "$survivor" 'The restored data are in place' 'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*'
+step swap swap_data 60 "$survivor" 'The restored data is in place' 'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*'
 step keys-back put_old_keys 120 "$survivor" 'The master has the keys of the snapshot' 'unpack kubernetes.tar from the folder of the old etcd data, and put those data back'
-step start-etcd start_etcd 120 "$survivor" 'etcd runs, and takes writes' 'the old data are beside the new ones'
-step start-api start_static_api 300 "$survivor" 'The API servers run' 'look why it does not start: crictl logs'
+step start-etcd start_etcd 120 "$survivor" 'etcd is running and accepts writes' 'the old data is kept next to the new data'
+step start-api start_static_api 300 "$survivor" 'The API servers run' 'find out why it does not start: crictl logs'
 step members survivor_answers 60 "$survivor" 'It is the only etcd member, and answers' 'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*'
 step kubeconfig take_old_ca 120 workstation 'You have a valid kubeconfig' 'remove the file'
-step kubectl right_kubectl 300 workstation 'kubectl talks to this cluster' 'choose the right context of kubectl, and start again'
+step kubectl right_kubectl 300 workstation 'kubectl talks to this cluster' 'switch to the right kubectl context and start again'
 step nodes forget_lost_nodes 300 "$gone" 'The API has no nodes of the other machines' 'a node comes back when its machine joins'
-step release release_instance 900 "$gone" 'Deckhouse lets go of the other machines' 'remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master'
-step queue queue_empty 900 workstation 'The queue of Deckhouse is empty' 'nothing was changed by this step'
+step release release_instance 900 "$gone" 'Deckhouse releases the other machines' 'remove the label node.deckhouse.io/allow-bootstrap: the machine joins as a new master'
+step queue queue_empty 900 workstation 'The Deckhouse queue is empty' 'nothing was changed by this step'
 step works deckhouse_master_works 300 "$survivor" 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
 step fencing resume_fencing 120 "$survivor" 'Node fencing is active again' 'nothing to roll back'
-step end end_restore 30 "$survivor" 'The restore is over' 'nothing to roll back'
+step end end_restore 30 "$survivor" 'The restore is complete' 'nothing to roll back'
 }
 again=yes
 while [ -n "$again" ]; do
@@ -1275,5 +1275,5 @@ done
 if [ "$mode" = check ]; then exit 0; fi
 note "END $plan"
 if [ -z "$changed" ]; then tell 'Nothing in the cluster had to be changed.'; fi
-say "$(in_language 'The cluster has one master now. Bring the others back one by one, each with replace-master. Never give two of them power while they have their old disks: they would be the old cluster.')"
+say "$(in_language 'The cluster now has one master. Bring the others back one at a time with replace-master. Never power on two of them with their old disks: they would form the old cluster again (split brain).')"
 if [ -s "$work/at-the-end" ]; then cat "$work/at-the-end"; fi

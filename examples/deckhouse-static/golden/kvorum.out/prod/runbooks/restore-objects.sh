@@ -1,20 +1,20 @@
 #!/usr/bin/env bash
-# Brings single objects back from a snapshot, while the cluster runs. Cluster: prod.
+# Restores individual objects from a snapshot while the cluster is running. Cluster: prod.
 #
 #   restore-objects.sh --snapshot FILE --kind WORD [--namespace WORD] [--name WORD]
 #
 #   --snapshot   the snapshot, on this machine
-#   --kind       as kubectl takes it: configmaps, deployments.apps; all: the whole --namespace
+#   --kind       the kind, as in kubectl: configmaps, deployments.apps; all: the whole --namespace
 #   --namespace  its namespace, unless the kind has none
 #   --name       the name of one object (all of the kind)
-#   --check      say which steps are done, and change nothing
-#   --until STEP end after this step
-#   --lang ru    speak Russian, as in a shell whose LANG is Russian
+#   --check      show which steps are done, and change nothing
+#   --until STEP stop after this step
+#   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
-# restore-objects.md says the same in words. This may be ended at any moment and started again: the cluster is asked what is done.
+# restore-objects.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
 # Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
-# kubectl is that of this machine, or the command in KVORUM_KUBECTL.
-# Exit codes: 0 done, 10 nothing was changed, 20 a wait ran out, 30 given up by you.
+# The local kubectl is used, or the command in KVORUM_KUBECTL.
+# Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
 # Hosts get variables by their names.
 # shellcheck disable=SC2034
@@ -49,7 +49,7 @@ is_known() {
 # --- the cluster
 
 cluster=prod operation=restore-objects
-plan=ff9530b0b97afa0b
+plan=cc116a25d01a2387
 etcd=3.6 tools='etcdctl etcdutl etcd'
 masters='master-0 master-1 master-2'
 addresses='10.0.0.10 10.0.0.11 10.0.0.12'
@@ -97,7 +97,7 @@ is_known() {
 }
 # newer_state: says so where a newer script has left its state: it may mean something else.
 newer_state() {
-  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum is newer than this script knows. Use the runbooks of the newer kvorum"; fi
+  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum has a newer format than this script supports. Use the runbooks of the newer kvorum"; fi
 }
 # members: ID, state, name, peer URL, client URL, whether it only learns. Only a member in the majority tells.
 members() {
@@ -166,7 +166,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, of another cluster. Look at your network and at the addresses of the plan. If it is the right host, set KVORUM_NAMES=differ"
+        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -226,7 +226,7 @@ HOST
     done
   fi
   if [ ! -s "$work/serving" ]; then
-    echo 'no master takes part in a majority' >&2
+    echo 'no master is part of an etcd quorum' >&2
     return 1
   fi
   cat "$work/serving"
@@ -274,7 +274,7 @@ same_cluster() {
   uid=$("${kubectl[@]}" --request-timeout=15s get namespace kube-system -o 'jsonpath={.metadata.uid}') || return 1
   if [ ! -s "$work/uid" ]; then echo "$uid" > "$work/uid"; fi
   if [ "$uid" != "$(cat "$work/uid")" ]; then
-    echo 'kubectl talks to another cluster than before: choose the context of the beginning' >&2
+    echo 'kubectl now points to a different cluster: switch back to the context that this run started with' >&2
     return 1
   fi
 }
@@ -299,28 +299,28 @@ tell() {
 in_russian() {
   case $1 in
     'You are at: %s') printf '%s\n' 'Вы на шаге: %s' ;;
-    'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
+    'Command output: %s') printf '%s\n' 'Вывод команд: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
-    'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
+    'Stopped. Completed steps are kept: run the same command to resume.') printf '%s\n' 'Выполнение остановлено. Завершённые шаги сохранены: чтобы продолжить, запустите ту же команду.' ;;
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
     '      waits: %s') printf '%s\n' '      ждём: %s' ;;
-    'After %s seconds it has not come true%s') printf '%s\n' 'За %s с это так и не произошло%s' ;;
-    'This is the step at which the run was to end.') printf '%s\n' 'На этом шаге запуск должен был закончиться.' ;;
+    'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
+    'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
-    'The programs of etcd are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
+    'The etcd binaries are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
     'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'kubectl talks to this cluster') printf '%s\n' 'kubectl обращается к этому кластеру' ;;
-    'choose the right context of kubectl, and start again') printf '%s\n' 'выберите нужный контекст kubectl и начните снова' ;;
-    'An API server of its own serves the snapshot, on loopback of a master') printf '%s\n' 'Отдельный API-сервер отдаёт снимок, только внутри мастера' ;;
+    'switch to the right kubectl context and start again') printf '%s\n' 'выберите нужный контекст kubectl и начните снова' ;;
+    'A temporary API server serves the snapshot on localhost of a master') printf '%s\n' 'Временный API-сервер отдаёт снимок на localhost master-узла' ;;
     'the last step removes everything again') printf '%s\n' 'последний шаг всё уберёт' ;;
     'The objects are in a file on your machine') printf '%s\n' 'Объекты лежат в файле на вашем компьютере' ;;
     'The cluster has the objects') printf '%s\n' 'Объекты есть в кластере' ;;
-    "what this runbook has created is named in $found.created, and nothing where there is no such file: kubectl delete, with these names") printf '%s\n' "созданное этой процедурой перечислено в $found.created (нет файла — ничего не создано): kubectl delete с этими именами" ;;
-    'Nothing of the snapshot is left on the master') printf '%s\n' 'На мастере ничего не осталось от снимка' ;;
-    'nothing to roll back') printf '%s\n' 'возвращать нечего' ;;
+    "run kubectl delete on the objects listed in $found.created; if that file does not exist, nothing was created") printf '%s\n' "выполните kubectl delete для объектов из $found.created; если файла нет, ничего не создано" ;;
+    'Nothing of the snapshot is left on the master') printf '%s\n' 'На master-узле ничего не осталось от снимка' ;;
+    'nothing to roll back') printf '%s\n' 'откат не требуется' ;;
     Done.) printf '%s\n' 'Готово.' ;;
     *) printf '%s\n' "$1" ;;
   esac
@@ -358,11 +358,11 @@ give_up() {
     say ''
     say "$*"
     tell 'You are at: %s' "$current"
-    if [ -s "$log" ]; then tell 'What the programs said: %s' "$log"; fi
+    if [ -s "$log" ]; then tell 'Command output: %s' "$log"; fi
     if [ -z "$changed" ]; then
       tell 'Nothing was changed.'
     else
-      tell 'Nothing further is started. What was done stays done: the same command goes on from here.'
+      tell 'Stopped. Completed steps are kept: run the same command to resume.'
       tell 'Rollback: %s' "$way_back"
     fi
   } >&2
@@ -406,9 +406,9 @@ hold() {
     if [ "$state" != busy ]; then return; fi
     # A run that was killed on this machine: its last command may still be at work there.
     if [ "$machine" != "$HOSTNAME" ] || kill -0 "$pid" 2> /dev/null; then
-      refuse "another run works on $1: $what, process $pid on $machine"
+      refuse "another run is in progress on $1: $what, process $pid on $machine"
     fi
-    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "the last command of a run that was killed does not end on $1"; fi
+    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "a command from a killed run is still running on $1"; fi
     sleep 0.5
   done
 }
@@ -523,28 +523,28 @@ step() {
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
       look "$kind" "${hosts[@]}"
       if [ -z "$undone$unclear" ]; then break; fi
-      give_up 20 "$(tell 'After %s seconds it has not come true%s' "$limit" "${reason:+: $reason}")"
+      give_up 20 "$(tell 'Timed out after %s seconds%s' "$limit" "${reason:+: $reason}")"
     fi
   done
   case " $passed " in *" $id "*) ;; *) say "ok    $id: $title${remark:+ ($remark)}" ;; esac
   passed="$passed $id"
   if [ -n "$told" ]; then note "$(date -u +%FT%TZ) done $id"; fi
   if [ "$last_step" = "$id" ]; then
-    tell 'This is the step at which the run was to end.'
+    tell 'Stopped at the requested step.'
     exit 0
   fi
 }
 
 # --- what is asked and done
 
-# The programs of etcd are on the hosts
+# The etcd binaries are on the hosts
 is_find_tools() {
 about "$1"
 on "$1" << 'HOST'
 for tool in $tools; do
   case $(command -v "$tool" || true) in
-    "") echo "no: $tool is not there" && return ;;
-    /proc/*) echo "no: $tool is only in the container of etcd" && return ;;
+    "") echo "no: $tool was not found" && return ;;
+    /proc/*) echo "no: $tool is only in the etcd container" && return ;;
   esac
   version=$("$tool" version 2> /dev/null || "$tool" --version)
   case "$version" in
@@ -592,7 +592,7 @@ for tool in $tools; do
     chmod 755 /var/lib/kvorum/bin/etcdutl
     continue
   fi
-  if [ -z "$program" ]; then echo "$tool is not there. Put that of etcd $etcd into /opt/bin of $(uname -n)" >&2 && exit 1; fi
+  if [ -z "$program" ]; then echo "$tool is missing. Copy it from etcd $etcd to /opt/bin on $(uname -n)" >&2 && exit 1; fi
   case $program in
     /proc/* | /var/lib/container*) cp "$program" "/var/lib/kvorum/bin/$tool" ;;
     "$(command -v "$tool")") ;;
@@ -607,7 +607,7 @@ is_right_kubectl() {
 about "$1"
 if ! here=$(kube get namespace kube-system -o 'jsonpath={.metadata.uid}' 2> "$work/own-kubectl"); then
   newer=$HOME/.kvorum/$cluster.conf
-  echo "$(tail -n 1 "$work/own-kubectl")$(if [ -s "$newer" ]; then echo ". Has your kubeconfig ended? Type: export KUBECONFIG=$newer"; fi)" >&2
+  echo "$(tail -n 1 "$work/own-kubectl")$(if [ -s "$newer" ]; then echo ". If your kubeconfig has expired, run: export KUBECONFIG=$newer"; fi)" >&2
   return 1
 fi
 there=$(on serving << 'HOST'
@@ -618,7 +618,7 @@ if [ -z "$here" ] || [ -z "$there" ]; then return 1; fi
 if [ "$here" = "$there" ]; then echo yes; else echo "no: it talks to another cluster"; fi
 }
 
-# An API server of its own serves the snapshot, on loopback of a master
+# A temporary API server serves the snapshot on localhost of a master
 is_serve_snapshot() {
 about "$1"
 if [ -s "$found" ]; then echo yes && return; fi
@@ -644,12 +644,12 @@ if gzip -t "$file" 2> /dev/null; then
     if [ "$(od -An -tx1 -j16 -N4 "$one" | tr -d ' ')" = edda0ced ]; then mv "$one" "$file"; fi
   done < "$file.names"
   rm -rf "$file.files" "$file.names"
-  if gzip -t "$file" 2> /dev/null; then echo 'the archive holds no database of etcd' && exit 1; fi
+  if gzip -t "$file" 2> /dev/null; then echo 'the archive contains no etcd database' && exit 1; fi
 fi
 if [ $(($(wc -c < "$file") % 512)) = 0 ]; then
   hash=$(sha256sum < "$file" | cut -c1-64 | sed 's/../\\x&/g')
   printf '%b' "$hash" >> "$file"
-  etcdutl snapshot status "$file" > /dev/null 2>&1 || { echo 'the snapshot is cut off: take another one' && exit 1; }
+  etcdutl snapshot status "$file" > /dev/null 2>&1 || { echo 'the snapshot is truncated: take another one' && exit 1; }
 fi
 etcdutl snapshot restore snapshot.db --data-dir=data
 cp "/proc/$(pgrep -o -x kube-apiserver)/exe" apiserver
@@ -785,11 +785,11 @@ while [ $# -gt 0 ]; do
 done
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} is not there"
+command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} was not found"
 keep_cluster
 if [ -z "$snapshot" ]; then refuse '--snapshot is missing'; fi
 if [ ! -r "$snapshot" ]; then refuse "--snapshot: $snapshot cannot be read"; fi
-is_known "$(dirname "$snapshot")/format" || refuse "--snapshot: $snapshot is newer than this script knows. Use the runbooks of the newer kvorum"
+is_known "$(dirname "$snapshot")/format" || refuse "--snapshot: $snapshot has a newer format than this script supports. Use the runbooks of the newer kvorum"
 if [ -z "$object_kind" ]; then refuse '--kind is missing'; fi
 if [[ ! $object_kind =~ ^[A-Za-z0-9._-]+$ ]]; then refuse "--kind: only letters, digits and . _ -"; fi
 if [ -z "$object_namespace" ]; then object_namespace=''; fi
@@ -803,17 +803,17 @@ trap 'give_up 30 "It was ended."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
-command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} is not there"
+command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} was not found"
 read -ra hosts <<< "$masters"
 meet "${hosts[@]}"
 helper=$(serving 2> /dev/null || true)
-if [ -z "$helper" ]; then refuse "no master takes part in a majority"; fi
+if [ -z "$helper" ]; then refuse "no master is part of an etcd quorum"; fi
 if [ "$object_kind" = all ] && [ -z "$object_namespace" ]; then refuse '--kind all needs a --namespace'; fi
 # Nothing of the snapshot goes on being served.
 clean_up() { do_stop_serving "$helper"; }
 found=$backups/$(cksum < "$snapshot" | tr " " -)-$object_kind-${object_namespace:-cluster}-${object_name:-all}.yaml
 if [ "$mode" = run ]; then
-  is_known "$journal" || refuse "$journal is newer than this script knows. Use the runbooks of the newer kvorum"
+  is_known "$journal" || refuse "$journal has a newer format than this script supports. Use the runbooks of the newer kvorum"
   # The step in which a run of another plan stopped: an older script, or one for another change.
   left=$(awk -v operation="$operation" -v plan="$plan" '
     $2 == operation { other = $3 != plan; at = "" }
@@ -821,7 +821,7 @@ if [ "$mode" = run ]; then
     $2 == "done" || $1 == "END" { at = "" }
     END { if (other) print at }
   ' "$journal" 2> /dev/null || true)
-  if [ -n "$left" ]; then say "An earlier run of another plan stopped in its step $left. The cluster is asked what is done."; fi
+  if [ -n "$left" ]; then say "An earlier run of another plan stopped at step $left. Checking the cluster to see what is done."; fi
   if [ ! -s "$journal" ]; then note 'format 1' || refuse "$journal cannot be written"; fi
   note "$(date -u +%FT%TZ) $operation $plan$typed" || refuse "$journal cannot be written"
   for host in $masters; do hold "$host"; done
@@ -830,11 +830,11 @@ fi
 # --- the plan
 
 all_steps() {
-step tools find_tools 20 "$helper" 'The programs of etcd are on the hosts' 'nothing was done yet'
-step kubectl right_kubectl 120 workstation 'kubectl talks to this cluster' 'choose the right context of kubectl, and start again'
-step serve serve_snapshot 180 "$helper" 'An API server of its own serves the snapshot, on loopback of a master' 'the last step removes everything again'
+step tools find_tools 20 "$helper" 'The etcd binaries are on the hosts' 'nothing was done yet'
+step kubectl right_kubectl 120 workstation 'kubectl talks to this cluster' 'switch to the right kubectl context and start again'
+step serve serve_snapshot 180 "$helper" 'A temporary API server serves the snapshot on localhost of a master' 'the last step removes everything again'
 step find find_objects 60 "$helper" 'The objects are in a file on your machine' 'the last step removes everything again'
-step create create_objects 60 workstation 'The cluster has the objects' "what this runbook has created is named in $found.created, and nothing where there is no such file: kubectl delete, with these names"
+step create create_objects 60 workstation 'The cluster has the objects' "run kubectl delete on the objects listed in $found.created; if that file does not exist, nothing was created"
 step end stop_serving 60 "$helper" 'Nothing of the snapshot is left on the master' 'nothing to roll back'
 }
 again=yes

@@ -1,17 +1,17 @@
 #!/usr/bin/env bash
-# Gives all masters a new image of their operating system, one by one. Cluster: lab.
+# Rebuilds all masters from a new OS image, one at a time. Cluster: lab.
 #
 #   rebuild-masters.sh --since TIME
 #
-#   --since      masters that were installed after this time have the new image already: the day on which it came, 2026-03-01
-#   --check      say which steps are done, and change nothing
-#   --until STEP end after this step
-#   --lang ru    speak Russian, as in a shell whose LANG is Russian
+#   --since      the release date of the new image, such as 2026-03-01; masters installed after it are skipped
+#   --check      show which steps are done, and change nothing
+#   --until STEP stop after this step
+#   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
-# rebuild-masters.md says the same in words. This may be ended at any moment and started again: the cluster is asked what is done.
+# rebuild-masters.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
 # Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
-# kubectl is that of this machine, or the command in KVORUM_KUBECTL.
-# Exit codes: 0 done, 10 nothing was changed, 20 a wait ran out, 30 given up by you.
+# The local kubectl is used, or the command in KVORUM_KUBECTL.
+# Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
 # Hosts get variables by their names.
 # shellcheck disable=SC2034
@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=rebuild-masters
-plan=2e48ea266c19dca4
+plan=6811ba7433677244
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -92,7 +92,7 @@ is_known() {
 }
 # newer_state: says so where a newer script has left its state: it may mean something else.
 newer_state() {
-  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum is newer than this script knows. Use the runbooks of the newer kvorum"; fi
+  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum has a newer format than this script supports. Use the runbooks of the newer kvorum"; fi
 }
 # members: ID, state, name, peer URL, client URL, whether it only learns. Only a member in the majority tells.
 members() {
@@ -161,7 +161,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, of another cluster. Look at your network and at the addresses of the plan. If it is the right host, set KVORUM_NAMES=differ"
+        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -221,7 +221,7 @@ HOST
     done
   fi
   if [ ! -s "$work/serving" ]; then
-    echo 'no master takes part in a majority' >&2
+    echo 'no master is part of an etcd quorum' >&2
     return 1
   fi
   cat "$work/serving"
@@ -269,7 +269,7 @@ same_cluster() {
   uid=$("${kubectl[@]}" --request-timeout=15s get namespace kube-system -o 'jsonpath={.metadata.uid}') || return 1
   if [ ! -s "$work/uid" ]; then echo "$uid" > "$work/uid"; fi
   if [ "$uid" != "$(cat "$work/uid")" ]; then
-    echo 'kubectl talks to another cluster than before: choose the context of the beginning' >&2
+    echo 'kubectl now points to a different cluster: switch back to the context that this run started with' >&2
     return 1
   fi
 }
@@ -294,43 +294,43 @@ tell() {
 in_russian() {
   case $1 in
     'You are at: %s') printf '%s\n' 'Вы на шаге: %s' ;;
-    'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
+    'Command output: %s') printf '%s\n' 'Вывод команд: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
-    'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
+    'Stopped. Completed steps are kept: run the same command to resume.') printf '%s\n' 'Выполнение остановлено. Завершённые шаги сохранены: чтобы продолжить, запустите ту же команду.' ;;
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
     '      waits: %s') printf '%s\n' '      ждём: %s' ;;
-    'After %s seconds it has not come true%s') printf '%s\n' 'За %s с это так и не произошло%s' ;;
-    'This is the step at which the run was to end.') printf '%s\n' 'На этом шаге запуск должен был закончиться.' ;;
+    'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
+    'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'Every etcd member is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
     'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
-    'The programs of etcd are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
-    'A snapshot is proven by a restore, and on your machine') printf '%s\n' 'Снимок проверен восстановлением и лежит на вашем компьютере' ;;
+    'The etcd binaries are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
+    'A snapshot is verified by a test restore and copied to your machine') printf '%s\n' 'Снимок проверен пробным восстановлением и скопирован на ваш компьютер' ;;
     'nothing was changed yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'kubectl talks to this cluster') printf '%s\n' 'kubectl обращается к этому кластеру' ;;
-    'choose the right context of kubectl, and start again') printf '%s\n' 'выберите нужный контекст kubectl и начните снова' ;;
-    'Pods have left the host') printf '%s\n' 'Поды ушли с хоста' ;;
-    'The host does not hold the address of the API') printf '%s\n' 'Хост не держит адрес API' ;;
-    'Their API servers are stopped') printf '%s\n' 'API-серверы этих мастеров остановлены' ;;
+    'switch to the right kubectl context and start again') printf '%s\n' 'выберите нужный контекст kubectl и начните снова' ;;
+    'The node is drained') printf '%s\n' 'Поды вытеснены с узла (drain)' ;;
+    'The host does not hold the API virtual IP') printf '%s\n' 'На хосте нет виртуального IP-адреса API' ;;
+    'Their API servers are stopped') printf '%s\n' 'API-серверы этих master-узлов остановлены' ;;
     'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests') printf '%s\n' 'верните файлы из /etc/kubernetes/stopped в /etc/kubernetes/manifests' ;;
     'Its member is removed from etcd') printf '%s\n' 'Его участник удалён из etcd' ;;
     'let it join again') printf '%s\n' 'присоедините его снова' ;;
-    'The API has no node of its name') printf '%s\n' 'В API нет узла с таким именем' ;;
+    'The Node object is deleted') printf '%s\n' 'Объект Node удалён' ;;
     'the node comes back when its host joins') printf '%s\n' 'узел появится снова, когда его хост присоединится' ;;
-    'The host has a new machine that answers') printf '%s\n' 'У хоста новая машина, и она отвечает' ;;
+    'The new machine is up and reachable') printf '%s\n' 'Новая машина запущена и доступна' ;;
     'the cluster works without it, with fewer spare members') printf '%s\n' 'кластер работает и без этой машины, но с меньшим запасом' ;;
-    'The old machine and its disk are no longer needed. Make it again from the new image, with the same name and address. Boot a machine with the Ignition config of this host. It joins by itself. If ssh refuses its new host key: ssh-keygen -R with its address.') printf '%s\n' 'Старая машина и её диск больше не нужны. Пересоздайте её из нового образа, с тем же именем и адресом. Загрузите машину с конфигурацией Ignition этого хоста. Она присоединится сама. Если ssh не принимает новый ключ хоста: ssh-keygen -R с его адресом.' ;;
-    'Nothing of an earlier life is on the host') printf '%s\n' 'На хосте нет остатков прежней установки' ;;
+    'The old machine and its disk are no longer needed. Recreate it from the new image with the same name and address. Boot a machine with the Ignition config of this host. It joins automatically. If ssh refuses its new host key: ssh-keygen -R with its address.') printf '%s\n' 'Старая машина и её диск больше не нужны. Пересоздайте её из нового образа, с тем же именем и адресом. Загрузите машину с конфигурацией Ignition этого хоста. Она присоединится сама. Если ssh не принимает новый ключ хоста: ssh-keygen -R с его адресом.' ;;
+    'The host has no leftovers from a previous installation') printf '%s\n' 'На хосте нет остатков прежней установки' ;;
     'its old data are in /var/lib/etcd-old') printf '%s\n' 'старые данные лежат в /var/lib/etcd-old' ;;
-    'The members that it joins answer') printf '%s\n' 'Участники, к которым он присоединяется, отвечают' ;;
-    'look at the member that is silent first') printf '%s\n' 'сначала разберитесь с участником, который молчит' ;;
-    'The host is a master') printf '%s\n' 'Хост стал мастером' ;;
-    'what a failed try leaves is used by the next one; to give up, remove its member from etcd and reset the host') printf '%s\n' 'остатки неудачной попытки использует следующая; чтобы отказаться, удалите участника из etcd и сбросьте хост' ;;
-    'The master works: etcd, API server, controllers, node') printf '%s\n' 'Мастер работает: etcd, API-сервер, контроллеры, узел' ;;
-    'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим мастером, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
+    'The existing etcd members respond') printf '%s\n' 'Существующие участники etcd отвечают' ;;
+    'fix the unreachable member first') printf '%s\n' 'сначала восстановите недоступного участника' ;;
+    'The host is a master') printf '%s\n' 'Хост стал master-узлом' ;;
+    'a retry continues from the failed attempt; to give up, remove the etcd member and reset the host') printf '%s\n' 'повторный запуск продолжит неудачную попытку; чтобы отказаться, удалите участника из etcd и сбросьте хост' ;;
+    'The master works: etcd, API server, controllers, node') printf '%s\n' 'Master-узел работает: etcd, API-сервер, контроллеры, узел' ;;
+    'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
     Done.) printf '%s\n' 'Готово.' ;;
     *) printf '%s\n' "$1" ;;
   esac
@@ -368,11 +368,11 @@ give_up() {
     say ''
     say "$*"
     tell 'You are at: %s' "$current"
-    if [ -s "$log" ]; then tell 'What the programs said: %s' "$log"; fi
+    if [ -s "$log" ]; then tell 'Command output: %s' "$log"; fi
     if [ -z "$changed" ]; then
       tell 'Nothing was changed.'
     else
-      tell 'Nothing further is started. What was done stays done: the same command goes on from here.'
+      tell 'Stopped. Completed steps are kept: run the same command to resume.'
       tell 'Rollback: %s' "$way_back"
     fi
   } >&2
@@ -416,9 +416,9 @@ hold() {
     if [ "$state" != busy ]; then return; fi
     # A run that was killed on this machine: its last command may still be at work there.
     if [ "$machine" != "$HOSTNAME" ] || kill -0 "$pid" 2> /dev/null; then
-      refuse "another run works on $1: $what, process $pid on $machine"
+      refuse "another run is in progress on $1: $what, process $pid on $machine"
     fi
-    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "the last command of a run that was killed does not end on $1"; fi
+    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "a command from a killed run is still running on $1"; fi
     sleep 0.5
   done
 }
@@ -533,14 +533,14 @@ step() {
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
       look "$kind" "${hosts[@]}"
       if [ -z "$undone$unclear" ]; then break; fi
-      give_up 20 "$(tell 'After %s seconds it has not come true%s' "$limit" "${reason:+: $reason}")"
+      give_up 20 "$(tell 'Timed out after %s seconds%s' "$limit" "${reason:+: $reason}")"
     fi
   done
   case " $passed " in *" $id "*) ;; *) say "ok    $id: $title${remark:+ ($remark)}" ;; esac
   passed="$passed $id"
   if [ -n "$told" ]; then note "$(date -u +%FT%TZ) done $id"; fi
   if [ "$last_step" = "$id" ]; then
-    tell 'This is the step at which the run was to end.'
+    tell 'Stopped at the requested step.'
     exit 0
   fi
 }
@@ -561,14 +561,14 @@ in_order $coming
 HOST
 }
 
-# The programs of etcd are on the hosts
+# The etcd binaries are on the hosts
 is_find_tools() {
 about "$1"
 on "$1" << 'HOST'
 for tool in $tools; do
   case $(command -v "$tool" || true) in
-    "") echo "no: $tool is not there" && return ;;
-    /proc/*) echo "no: $tool is only in the container of etcd" && return ;;
+    "") echo "no: $tool was not found" && return ;;
+    /proc/*) echo "no: $tool is only in the etcd container" && return ;;
   esac
   version=$("$tool" version 2> /dev/null || "$tool" --version)
   case "$version" in
@@ -616,7 +616,7 @@ for tool in $tools; do
     chmod 755 /var/lib/kvorum/bin/etcdutl
     continue
   fi
-  if [ -z "$program" ]; then echo "$tool is not there. Put that of etcd $etcd into /opt/bin of $(uname -n)" >&2 && exit 1; fi
+  if [ -z "$program" ]; then echo "$tool is missing. Copy it from etcd $etcd to /opt/bin on $(uname -n)" >&2 && exit 1; fi
   case $program in
     /proc/* | /var/lib/container*) cp "$program" "/var/lib/kvorum/bin/$tool" ;;
     "$(command -v "$tool")") ;;
@@ -626,7 +626,7 @@ done
 HOST
 }
 
-# A snapshot is proven by a restore, and on your machine
+# A snapshot is verified by a test restore and copied to your machine
 is_back_up() {
 about "$1"
 recent=$(find "$backups" -path '*Z/etcd.db' -mmin -60 -exec grep -alF -e https://10.150.0.161:2380 -e https://10.150.0.162:2380 -e https://10.150.0.163:2380 {} + | sort | tail -n 1 || true)
@@ -668,7 +668,7 @@ cd /var/lib/kvorum/backup
 cksum etcd.db kubernetes.tar
 HOST
 )
-if [ "$(cd "$backups/new" && cksum etcd.db kubernetes.tar)" != "$sums" ]; then echo 'the copy is not what was copied' && return 1; fi
+if [ "$(cd "$backups/new" && cksum etcd.db kubernetes.tar)" != "$sums" ]; then echo 'the checksum of the copy does not match the original' && return 1; fi
 echo format 1 > "$backups/new/format"
 # In the folder of a snapshot of the same second this one would not be found.
 until made=$backups/$(date -u +%Y%m%dT%H%M%SZ) && [ ! -e "$made" ]; do sleep 1; done
@@ -683,7 +683,7 @@ is_right_kubectl() {
 about "$1"
 if ! here=$(kube get namespace kube-system -o 'jsonpath={.metadata.uid}' 2> "$work/own-kubectl"); then
   newer=$HOME/.kvorum/$cluster.conf
-  echo "$(tail -n 1 "$work/own-kubectl")$(if [ -s "$newer" ]; then echo ". Has your kubeconfig ended? Type: export KUBECONFIG=$newer"; fi)" >&2
+  echo "$(tail -n 1 "$work/own-kubectl")$(if [ -s "$newer" ]; then echo ". If your kubeconfig has expired, run: export KUBECONFIG=$newer"; fi)" >&2
   return 1
 fi
 there=$(on serving << 'HOST'
@@ -694,7 +694,7 @@ if [ -z "$here" ] || [ -z "$there" ]; then return 1; fi
 if [ "$here" = "$there" ]; then echo yes; else echo "no: it talks to another cluster"; fi
 }
 
-# Pods have left the host
+# The node is drained
 is_drain_of_member() {
 about "$1"
 state=$(on serving << 'HOST'
@@ -720,7 +720,7 @@ about "$1"
 kube drain "$1" --ignore-daemonsets --delete-emptydir-data --force --timeout=300s
 }
 
-# The host does not hold the address of the API
+# The host does not hold the API virtual IP
 is_stop_balancer_of_member() {
 about "$1"
 state=$(on serving << 'HOST'
@@ -814,7 +814,7 @@ etcdctl member remove "$id"
 HOST
 }
 
-# The API has no node of its name
+# The Node object is deleted
 is_forget_node() {
 about "$1"
 labels=$(kube get node "$1" --ignore-not-found -o 'jsonpath={.metadata.labels}')
@@ -829,7 +829,7 @@ about "$1"
 kube delete node "$1" --ignore-not-found --wait=false
 }
 
-# The host has a new machine that answers
+# The new machine is up and reachable
 is_rebuild_machine() {
 about "$1"
 installed=$(on "$1" << 'HOST'
@@ -839,20 +839,20 @@ HOST
 if [ "$installed" -lt "$since" ]; then echo "no: it is still the old machine" && return; fi
 on "$1" << 'HOST'
 why=$(stranger; newer_state)
-if [ -n "$why" ]; then echo "no: ${why%%$'\n'*}. One that is free is emptied first" && return; fi
+if [ -n "$why" ]; then echo "no: ${why%%$'\n'*}. If the host is no longer in use, wipe it first" && return; fi
 # The kernel does not write to a disk that fails.
 for place in /var/lib/etcd /var/lib; do
-  if [ -e "$place" ] && [ ! -w "$place" ]; then echo "no: $place can only be read, because its disk has failed. Give the host another disk, or another machine" && return; fi
+  if [ -e "$place" ] && [ ! -w "$place" ]; then echo "no: $place is read-only because its disk has failed. Replace the disk or the machine" && return; fi
 done
 echo yes
 HOST
 }
 
-# Nothing of an earlier life is on the host
+# The host has no leftovers from a previous installation
 is_clear_host() {
 about "$1"
 left=$(on "$1" << 'HOST'
-if [ -e /var/lib/etcd/member ]; then echo "there are data of etcd" && return; fi
+if [ -e /var/lib/etcd/member ]; then echo "the host has etcd data" && return; fi
 for file in /var/lib/kvorum/member; do
   if [ -e "$file" ]; then echo "it was a master" && return; fi
 done
@@ -881,7 +881,7 @@ if [ -e /etc/kvorum/pki ]; then mkdir -p /etc/kubernetes/pki && cp -R /etc/kvoru
 HOST
 }
 
-# The members that it joins answer
+# The existing etcd members respond
 is_others_wait() {
 about "$1"
 on serving << 'HOST'
@@ -974,10 +974,10 @@ while [ $# -gt 0 ]; do
 done
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} is not there"
+command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} was not found"
 keep_cluster
 if [ -z "$since" ]; then refuse '--since is missing'; fi
-if [[ ! $since =~ ^[0-9]+$ ]]; then since=$(date -d "$since" +%s) || refuse "--since: date does not understand it"; fi
+if [[ ! $since =~ ^[0-9]+$ ]]; then since=$(date -d "$since" +%s) || refuse "--since: not a valid date or time"; fi
 journal=${0%.sh}.journal log=${0%.sh}.log
 ids='members tools backup kubectl drain-master01 balancer-master01 stop-api-master01 remove-master01 node-master01 machine-master01 clear-master01 others-wait-master01 join-master01 works-master01 drain-master02 balancer-master02 stop-api-master02 remove-master02 node-master02 machine-master02 clear-master02 others-wait-master02 join-master02 works-master02 drain-master03 balancer-master03 stop-api-master03 remove-master03 node-master03 machine-master03 clear-master03 others-wait-master03 join-master03 works-master03'
 if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. There are: $ids"; fi
@@ -985,12 +985,12 @@ trap 'give_up 30 "It was ended."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
-command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} is not there"
+command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} was not found"
 read -ra hosts <<< "$masters"
 meet "${hosts[@]}"
-if [ "$since" -gt "$(date +%s)" ]; then refuse "--since: that time is yet to come"; fi
+if [ "$since" -gt "$(date +%s)" ]; then refuse "--since: that time is in the future"; fi
 if [ "$mode" = run ]; then
-  is_known "$journal" || refuse "$journal is newer than this script knows. Use the runbooks of the newer kvorum"
+  is_known "$journal" || refuse "$journal has a newer format than this script supports. Use the runbooks of the newer kvorum"
   # The step in which a run of another plan stopped: an older script, or one for another change.
   left=$(awk -v operation="$operation" -v plan="$plan" '
     $2 == operation { other = $3 != plan; at = "" }
@@ -998,7 +998,7 @@ if [ "$mode" = run ]; then
     $2 == "done" || $1 == "END" { at = "" }
     END { if (other) print at }
   ' "$journal" 2> /dev/null || true)
-  if [ -n "$left" ]; then say "An earlier run of another plan stopped in its step $left. The cluster is asked what is done."; fi
+  if [ -n "$left" ]; then say "An earlier run of another plan stopped at step $left. Checking the cluster to see what is done."; fi
   if [ ! -s "$journal" ]; then note 'format 1' || refuse "$journal cannot be written"; fi
   note "$(date -u +%FT%TZ) $operation $plan$typed" || refuse "$journal cannot be written"
   for host in $masters; do hold "$host"; done
@@ -1008,38 +1008,38 @@ fi
 
 all_steps() {
 step members members_answer 10 serving 'Every etcd member is known and answers' 'nothing was done yet'
-step tools find_tools 20 serving 'The programs of etcd are on the hosts' 'nothing was done yet'
-step backup back_up 600 workstation 'A snapshot is proven by a restore, and on your machine' 'nothing was changed yet'
-step kubectl right_kubectl 120 workstation 'kubectl talks to this cluster' 'choose the right context of kubectl, and start again'
-step drain-master01 drain_of_member 600 master01 'Pods have left the host' 'kubectl uncordon'
-step balancer-master01 stop_balancer_of_member 60 master01 'The host does not hold the address of the API' 'systemctl enable --now keepalived'
+step tools find_tools 20 serving 'The etcd binaries are on the hosts' 'nothing was done yet'
+step backup back_up 600 workstation 'A snapshot is verified by a test restore and copied to your machine' 'nothing was changed yet'
+step kubectl right_kubectl 120 workstation 'kubectl talks to this cluster' 'switch to the right kubectl context and start again'
+step drain-master01 drain_of_member 600 master01 'The node is drained' 'kubectl uncordon'
+step balancer-master01 stop_balancer_of_member 60 master01 'The host does not hold the API virtual IP' 'systemctl enable --now keepalived'
 step stop-api-master01 stop_api_of_member 120 master01 'Their API servers are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests'
 step remove-master01 remove_member_of_member 60 master01 'Its member is removed from etcd' 'let it join again'
-step node-master01 forget_node 60 master01 'The API has no node of its name' 'the node comes back when its host joins'
-step machine-master01 rebuild_machine 7200 master01 'The host has a new machine that answers' 'the cluster works without it, with fewer spare members' '' 'The old machine and its disk are no longer needed. Make it again from the new image, with the same name and address. Boot a machine with the Ignition config of this host. It joins by itself. If ssh refuses its new host key: ssh-keygen -R with its address.'
-step clear-master01 clear_host 180 master01 'Nothing of an earlier life is on the host' 'its old data are in /var/lib/etcd-old'
-step others-wait-master01 others_wait 60 master01 'The members that it joins answer' 'look at the member that is silent first'
-step join-master01 start_join 900 master01 'The host is a master' 'what a failed try leaves is used by the next one; to give up, remove its member from etcd and reset the host'
+step node-master01 forget_node 60 master01 'The Node object is deleted' 'the node comes back when its host joins'
+step machine-master01 rebuild_machine 7200 master01 'The new machine is up and reachable' 'the cluster works without it, with fewer spare members' '' 'The old machine and its disk are no longer needed. Recreate it from the new image with the same name and address. Boot a machine with the Ignition config of this host. It joins automatically. If ssh refuses its new host key: ssh-keygen -R with its address.'
+step clear-master01 clear_host 180 master01 'The host has no leftovers from a previous installation' 'its old data are in /var/lib/etcd-old'
+step others-wait-master01 others_wait 60 master01 'The existing etcd members respond' 'fix the unreachable member first'
+step join-master01 start_join 900 master01 'The host is a master' 'a retry continues from the failed attempt; to give up, remove the etcd member and reset the host'
 step works-master01 master_works 300 master01 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
-step drain-master02 drain_of_member 600 master02 'Pods have left the host' 'kubectl uncordon'
-step balancer-master02 stop_balancer_of_member 60 master02 'The host does not hold the address of the API' 'systemctl enable --now keepalived'
+step drain-master02 drain_of_member 600 master02 'The node is drained' 'kubectl uncordon'
+step balancer-master02 stop_balancer_of_member 60 master02 'The host does not hold the API virtual IP' 'systemctl enable --now keepalived'
 step stop-api-master02 stop_api_of_member 120 master02 'Their API servers are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests'
 step remove-master02 remove_member_of_member 60 master02 'Its member is removed from etcd' 'let it join again'
-step node-master02 forget_node 60 master02 'The API has no node of its name' 'the node comes back when its host joins'
-step machine-master02 rebuild_machine 7200 master02 'The host has a new machine that answers' 'the cluster works without it, with fewer spare members' '' 'The old machine and its disk are no longer needed. Make it again from the new image, with the same name and address. Boot a machine with the Ignition config of this host. It joins by itself. If ssh refuses its new host key: ssh-keygen -R with its address.'
-step clear-master02 clear_host 180 master02 'Nothing of an earlier life is on the host' 'its old data are in /var/lib/etcd-old'
-step others-wait-master02 others_wait 60 master02 'The members that it joins answer' 'look at the member that is silent first'
-step join-master02 start_join 900 master02 'The host is a master' 'what a failed try leaves is used by the next one; to give up, remove its member from etcd and reset the host'
+step node-master02 forget_node 60 master02 'The Node object is deleted' 'the node comes back when its host joins'
+step machine-master02 rebuild_machine 7200 master02 'The new machine is up and reachable' 'the cluster works without it, with fewer spare members' '' 'The old machine and its disk are no longer needed. Recreate it from the new image with the same name and address. Boot a machine with the Ignition config of this host. It joins automatically. If ssh refuses its new host key: ssh-keygen -R with its address.'
+step clear-master02 clear_host 180 master02 'The host has no leftovers from a previous installation' 'its old data are in /var/lib/etcd-old'
+step others-wait-master02 others_wait 60 master02 'The existing etcd members respond' 'fix the unreachable member first'
+step join-master02 start_join 900 master02 'The host is a master' 'a retry continues from the failed attempt; to give up, remove the etcd member and reset the host'
 step works-master02 master_works 300 master02 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
-step drain-master03 drain_of_member 600 master03 'Pods have left the host' 'kubectl uncordon'
-step balancer-master03 stop_balancer_of_member 60 master03 'The host does not hold the address of the API' 'systemctl enable --now keepalived'
+step drain-master03 drain_of_member 600 master03 'The node is drained' 'kubectl uncordon'
+step balancer-master03 stop_balancer_of_member 60 master03 'The host does not hold the API virtual IP' 'systemctl enable --now keepalived'
 step stop-api-master03 stop_api_of_member 120 master03 'Their API servers are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests'
 step remove-master03 remove_member_of_member 60 master03 'Its member is removed from etcd' 'let it join again'
-step node-master03 forget_node 60 master03 'The API has no node of its name' 'the node comes back when its host joins'
-step machine-master03 rebuild_machine 7200 master03 'The host has a new machine that answers' 'the cluster works without it, with fewer spare members' '' 'The old machine and its disk are no longer needed. Make it again from the new image, with the same name and address. Boot a machine with the Ignition config of this host. It joins by itself. If ssh refuses its new host key: ssh-keygen -R with its address.'
-step clear-master03 clear_host 180 master03 'Nothing of an earlier life is on the host' 'its old data are in /var/lib/etcd-old'
-step others-wait-master03 others_wait 60 master03 'The members that it joins answer' 'look at the member that is silent first'
-step join-master03 start_join 900 master03 'The host is a master' 'what a failed try leaves is used by the next one; to give up, remove its member from etcd and reset the host'
+step node-master03 forget_node 60 master03 'The Node object is deleted' 'the node comes back when its host joins'
+step machine-master03 rebuild_machine 7200 master03 'The new machine is up and reachable' 'the cluster works without it, with fewer spare members' '' 'The old machine and its disk are no longer needed. Recreate it from the new image with the same name and address. Boot a machine with the Ignition config of this host. It joins automatically. If ssh refuses its new host key: ssh-keygen -R with its address.'
+step clear-master03 clear_host 180 master03 'The host has no leftovers from a previous installation' 'its old data are in /var/lib/etcd-old'
+step others-wait-master03 others_wait 60 master03 'The existing etcd members respond' 'fix the unreachable member first'
+step join-master03 start_join 900 master03 'The host is a master' 'a retry continues from the failed attempt; to give up, remove the etcd member and reset the host'
 step works-master03 master_works 300 master03 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
 }
 again=yes

@@ -1,17 +1,17 @@
 #!/usr/bin/env bash
-# Brings the cluster back after the majority of its masters was lost. Cluster: lab.
+# Recovers the cluster after etcd has lost quorum. Cluster: lab.
 #
 #   recover-quorum.sh [--survivor MASTER]
 #
-#   --survivor   the master whose data are kept (the one with the newest)
-#   --check      say which steps are done, and change nothing
-#   --until STEP end after this step
-#   --lang ru    speak Russian, as in a shell whose LANG is Russian
+#   --survivor   the master whose data is kept (the one with the newest data)
+#   --check      show which steps are done, and change nothing
+#   --until STEP stop after this step
+#   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
-# recover-quorum.md says the same in words. This may be ended at any moment and started again: the cluster is asked what is done.
+# recover-quorum.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
 # Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
-# kubectl is that of this machine, or the command in KVORUM_KUBECTL.
-# Exit codes: 0 done, 10 nothing was changed, 20 a wait ran out, 30 given up by you.
+# The local kubectl is used, or the command in KVORUM_KUBECTL.
+# Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
 # Hosts get variables by their names.
 # shellcheck disable=SC2034
@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=recover-quorum
-plan=209b4e03a0093b35
+plan=1d5db7d81b46d89f
 etcd=3.6 tools='etcdctl etcdutl etcd'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -92,7 +92,7 @@ is_known() {
 }
 # newer_state: says so where a newer script has left its state: it may mean something else.
 newer_state() {
-  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum is newer than this script knows. Use the runbooks of the newer kvorum"; fi
+  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum has a newer format than this script supports. Use the runbooks of the newer kvorum"; fi
 }
 # members: ID, state, name, peer URL, client URL, whether it only learns. Only a member in the majority tells.
 members() {
@@ -161,7 +161,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, of another cluster. Look at your network and at the addresses of the plan. If it is the right host, set KVORUM_NAMES=differ"
+        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -221,7 +221,7 @@ HOST
     done
   fi
   if [ ! -s "$work/serving" ]; then
-    echo 'no master takes part in a majority' >&2
+    echo 'no master is part of an etcd quorum' >&2
     return 1
   fi
   cat "$work/serving"
@@ -269,7 +269,7 @@ same_cluster() {
   uid=$("${kubectl[@]}" --request-timeout=15s get namespace kube-system -o 'jsonpath={.metadata.uid}') || return 1
   if [ ! -s "$work/uid" ]; then echo "$uid" > "$work/uid"; fi
   if [ "$uid" != "$(cat "$work/uid")" ]; then
-    echo 'kubectl talks to another cluster than before: choose the context of the beginning' >&2
+    echo 'kubectl now points to a different cluster: switch back to the context that this run started with' >&2
     return 1
   fi
 }
@@ -294,41 +294,41 @@ tell() {
 in_russian() {
   case $1 in
     'You are at: %s') printf '%s\n' 'Вы на шаге: %s' ;;
-    'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
+    'Command output: %s') printf '%s\n' 'Вывод команд: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
-    'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
+    'Stopped. Completed steps are kept: run the same command to resume.') printf '%s\n' 'Выполнение остановлено. Завершённые шаги сохранены: чтобы продолжить, запустите ту же команду.' ;;
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
     '      waits: %s') printf '%s\n' '      ждём: %s' ;;
-    'After %s seconds it has not come true%s') printf '%s\n' 'За %s с это так и не произошло%s' ;;
-    'This is the step at which the run was to end.') printf '%s\n' 'На этом шаге запуск должен был закончиться.' ;;
+    'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
+    'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
-    'The programs of etcd are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
+    'The etcd binaries are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
     'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
-    'The majority is still lost') printf '%s\n' 'Большинства по-прежнему нет' ;;
+    'Quorum is still lost') printf '%s\n' 'Кворума по-прежнему нет' ;;
     'nothing was stopped yet') printf '%s\n' 'ещё ничего не остановлено' ;;
-    'The other masters that answer are out of the way') printf '%s\n' 'Остальные работающие мастера остановлены' ;;
-    'their data are untouched in /var/lib/etcd: start their etcd again, and nothing has happened') printf '%s\n' 'их данные в /var/lib/etcd не тронуты: запустите их etcd снова, и будет как прежде' ;;
-    'Their API servers are stopped') printf '%s\n' 'API-серверы этих мастеров остановлены' ;;
+    'The other reachable masters are stopped') printf '%s\n' 'Остальные доступные master-узлы остановлены' ;;
+    'their data in /var/lib/etcd is untouched: start etcd on them again') printf '%s\n' 'их данные в /var/lib/etcd не изменены: снова запустите на них etcd' ;;
+    'Their API servers are stopped') printf '%s\n' 'API-серверы этих master-узлов остановлены' ;;
     'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests') printf '%s\n' 'верните файлы из /etc/kubernetes/stopped в /etc/kubernetes/manifests' ;;
     'etcd is stopped') printf '%s\n' 'etcd остановлен' ;;
     'move /etc/kubernetes/stopped/etcd.yaml back to /etc/kubernetes/manifests') printf '%s\n' 'верните /etc/kubernetes/stopped/etcd.yaml в /etc/kubernetes/manifests' ;;
-    'The data of the survivor are in a snapshot') printf '%s\n' 'Данные уцелевшего мастера сохранены в снимок' ;;
+    'The data of the surviving master is saved in a snapshot') printf '%s\n' 'Данные уцелевшего master-узла сохранены в снимок' ;;
     'start its etcd again') printf '%s\n' 'запустите его etcd снова' ;;
-    'The snapshot is restored beside the data of etcd') printf '%s\n' 'Снимок восстановлен рядом с данными etcd' ;;
+    'The snapshot is restored next to the current etcd data') printf '%s\n' 'Снимок восстановлен рядом с данными etcd' ;;
     'remove /var/lib/etcd/restored-* on each host') printf '%s\n' 'удалите /var/lib/etcd/restored-* на каждом хосте' ;;
-    'The restored data are in place') printf '%s\n' 'Восстановленные данные на своём месте' ;;
+    'The restored data is in place') printf '%s\n' 'Восстановленные данные на своём месте' ;;
     'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*') printf '%s\n' 'на каждом хосте: остановите etcd и верните member из /var/lib/etcd/replaced-*' ;;
-    'etcd runs, and takes writes') printf '%s\n' 'etcd работает и принимает записи' ;;
-    'the old data are beside the new ones') printf '%s\n' 'старые данные лежат рядом с новыми' ;;
+    'etcd is running and accepts writes') printf '%s\n' 'etcd работает и принимает записи' ;;
+    'the old data is kept next to the new data') printf '%s\n' 'старые данные лежат рядом с новыми' ;;
     'The API servers run') printf '%s\n' 'API-серверы работают' ;;
-    'look why it does not start: crictl logs') printf '%s\n' 'выясните, почему он не запускается: crictl logs' ;;
+    'find out why it does not start: crictl logs') printf '%s\n' 'выясните, почему он не запускается: crictl logs' ;;
     'It is the only etcd member, and answers') printf '%s\n' 'Он единственный участник etcd и отвечает' ;;
-    'The recovery is over') printf '%s\n' 'Восстановление закончено' ;;
-    'nothing to roll back') printf '%s\n' 'возвращать нечего' ;;
-    'The cluster has one master now. Bring the others back one by one, each with replace-master. Never give two of them power while they have their old disks: they would be the old cluster.') printf '%s\n' 'Теперь в кластере один мастер. Верните остальные по одному, каждый через replace-master. Не включайте два из них со старыми дисками: вместе они снова станут старым кластером.' ;;
+    'The recovery is complete') printf '%s\n' 'Восстановление кворума завершено' ;;
+    'nothing to roll back') printf '%s\n' 'откат не требуется' ;;
+    'The cluster now has one master. Bring the others back one at a time with replace-master. Never power on two of them with their old disks: they would form the old cluster again (split brain).') printf '%s\n' 'Теперь в кластере один master-узел. Верните остальные по одному, каждый через replace-master. Не включайте два из них со старыми дисками: вместе они снова станут старым кластером.' ;;
     *) printf '%s\n' "$1" ;;
   esac
 }
@@ -365,11 +365,11 @@ give_up() {
     say ''
     say "$*"
     tell 'You are at: %s' "$current"
-    if [ -s "$log" ]; then tell 'What the programs said: %s' "$log"; fi
+    if [ -s "$log" ]; then tell 'Command output: %s' "$log"; fi
     if [ -z "$changed" ]; then
       tell 'Nothing was changed.'
     else
-      tell 'Nothing further is started. What was done stays done: the same command goes on from here.'
+      tell 'Stopped. Completed steps are kept: run the same command to resume.'
       tell 'Rollback: %s' "$way_back"
     fi
   } >&2
@@ -413,9 +413,9 @@ hold() {
     if [ "$state" != busy ]; then return; fi
     # A run that was killed on this machine: its last command may still be at work there.
     if [ "$machine" != "$HOSTNAME" ] || kill -0 "$pid" 2> /dev/null; then
-      refuse "another run works on $1: $what, process $pid on $machine"
+      refuse "another run is in progress on $1: $what, process $pid on $machine"
     fi
-    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "the last command of a run that was killed does not end on $1"; fi
+    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "a command from a killed run is still running on $1"; fi
     sleep 0.5
   done
 }
@@ -530,28 +530,28 @@ step() {
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
       look "$kind" "${hosts[@]}"
       if [ -z "$undone$unclear" ]; then break; fi
-      give_up 20 "$(tell 'After %s seconds it has not come true%s' "$limit" "${reason:+: $reason}")"
+      give_up 20 "$(tell 'Timed out after %s seconds%s' "$limit" "${reason:+: $reason}")"
     fi
   done
   case " $passed " in *" $id "*) ;; *) say "ok    $id: $title${remark:+ ($remark)}" ;; esac
   passed="$passed $id"
   if [ -n "$told" ]; then note "$(date -u +%FT%TZ) done $id"; fi
   if [ "$last_step" = "$id" ]; then
-    tell 'This is the step at which the run was to end.'
+    tell 'Stopped at the requested step.'
     exit 0
   fi
 }
 
 # --- what is asked and done
 
-# The programs of etcd are on the hosts
+# The etcd binaries are on the hosts
 is_find_tools() {
 about "$1"
 on "$1" << 'HOST'
 for tool in $tools; do
   case $(command -v "$tool" || true) in
-    "") echo "no: $tool is not there" && return ;;
-    /proc/*) echo "no: $tool is only in the container of etcd" && return ;;
+    "") echo "no: $tool was not found" && return ;;
+    /proc/*) echo "no: $tool is only in the etcd container" && return ;;
   esac
   version=$("$tool" version 2> /dev/null || "$tool" --version)
   case "$version" in
@@ -599,7 +599,7 @@ for tool in $tools; do
     chmod 755 /var/lib/kvorum/bin/etcdutl
     continue
   fi
-  if [ -z "$program" ]; then echo "$tool is not there. Put that of etcd $etcd into /opt/bin of $(uname -n)" >&2 && exit 1; fi
+  if [ -z "$program" ]; then echo "$tool is missing. Copy it from etcd $etcd to /opt/bin on $(uname -n)" >&2 && exit 1; fi
   case $program in
     /proc/* | /var/lib/container*) cp "$program" "/var/lib/kvorum/bin/$tool" ;;
     "$(command -v "$tool")") ;;
@@ -609,17 +609,17 @@ done
 HOST
 }
 
-# The majority is still lost
+# Quorum is still lost
 is_still_lost() {
 about "$1"
 status=0
 progress=$(progress_of "$1" 2> /dev/null) || status=$?
-if [ "$progress" = serves ]; then echo "no: etcd has its majority again: $1 takes writes" && return; fi
-case " $silent " in *" $1 "*) if [ "$status" != 255 ]; then echo "no: it answers again. Start this once more, and it counts" && return; fi ;; esac
+if [ "$progress" = serves ]; then echo "no: etcd has quorum again: $1 accepts writes" && return; fi
+case " $silent " in *" $1 "*) if [ "$status" != 255 ]; then echo "no: it is reachable again. Rerun this script to include it" && return; fi ;; esac
 echo yes
 }
 
-# The other masters that answer are out of the way
+# The other reachable masters are stopped
 is_fence() {
 about "$1"
 on "$1" << 'HOST'
@@ -707,7 +707,7 @@ done
 HOST
 }
 
-# The data of the survivor are in a snapshot
+# The data of the surviving master is saved in a snapshot
 is_salvage() {
 about "$1"
 on "$1" << 'HOST'
@@ -733,7 +733,7 @@ until etcdctl get kvorum > /dev/null 2>&1; do
   if kill -0 "$pid"; then continue; fi
   pid=
   grep -E 'unexpected removal of unknown remote peer|crc mismatch|failed to read WAL' /var/lib/kvorum/salvage/log
-  echo 'etcd cannot read its own log. Its store is taken: writes of the last moment may be missing'
+  echo 'etcd cannot read its WAL. Using its database file instead: the last writes may be missing'
   cp /var/lib/etcd/member/snap/db /var/lib/kvorum/salvage/etcd.db
   # A snapshot is a store that ends with its hash.
   hash=$(sha256sum < /var/lib/kvorum/salvage/etcd.db | cut -c1-64 | sed 's/../\\x&/g')
@@ -751,7 +751,7 @@ rm -rf /var/lib/kvorum/salvage
 HOST
 }
 
-# The snapshot is restored beside the data of etcd
+# The snapshot is restored next to the current etcd data
 is_prepare_restore() {
 about "$1"
 on "$1" << 'HOST'
@@ -774,7 +774,7 @@ mv /var/lib/etcd/part-$identity /var/lib/etcd/restored-$identity
 HOST
 }
 
-# The restored data are in place
+# The restored data is in place
 is_swap_data() {
 about "$1"
 on "$1" << 'HOST'
@@ -795,12 +795,12 @@ rm -rf "restored-$identity" /var/lib/kvorum/snapshot.db
 HOST
 }
 
-# etcd runs, and takes writes
+# etcd is running and accepts writes
 is_start_etcd() {
 about "$1"
 on "$1" << 'HOST'
 if ! runs_etcd; then echo "no: it does not run" && return; fi
-if serves "$address"; then echo yes; else echo "no: it takes no writes yet"; fi
+if serves "$address"; then echo yes; else echo "no: it does not accept writes yet"; fi
 HOST
 }
 do_start_etcd() {
@@ -840,7 +840,7 @@ in_order
 HOST
 }
 
-# The recovery is over
+# The recovery is complete
 is_end_recovery() {
 about "$1"
 on "$1" << 'HOST'
@@ -884,7 +884,7 @@ while [ $# -gt 0 ]; do
 done
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} is not there"
+command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} was not found"
 keep_cluster
 if [ -z "$survivor" ]; then survivor=''; fi
 case " $masters  " in *" $survivor "*) ;; *) refuse "--survivor: $survivor is not one of $masters" ;; esac
@@ -895,7 +895,7 @@ trap 'give_up 30 "It was ended."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
-command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} is not there"
+command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} was not found"
 read -ra hosts <<< "$masters"
 meet "${hosts[@]}"
 # progress_of HOST: how far its data are. serves: it takes writes; nothing: nobody answers.
@@ -921,19 +921,19 @@ for host in $masters; do
   status=$?
   set -e
   # ssh ends with 255 where nobody answers. A host that answers, and cannot be asked, might go on beside the new cluster.
-  case $status in 0 | 255) ;; *) refuse "$host answers, and cannot be asked: exit code $status" ;; esac
+  case $status in 0 | 255) ;; *) refuse "$host is reachable, but the check failed: exit code $status" ;; esac
   case $progress in
     '') silent="$silent $host" ;;
-    serves) refuse "etcd has its majority: $host takes writes. Nothing has to be recovered" ;;
+    serves) refuse "etcd has quorum: $host accepts writes. There is nothing to recover" ;;
     recovering*) found=$host newest=999999999999999999 identity=${progress#recovering } ;;
-    ended*) refuse "a certificate of $host has ended, so its etcd is unreachable: ${progress#ended }. renew-certificates.sh renews them" ;;
+    ended*) refuse "a certificate on $host has expired, so its etcd is unreachable: ${progress#ended }. renew-certificates.sh renews them" ;;
     unknown) stopped=$host ;;
     *) if [ "$progress" -gt "$newest" ]; then newest=$progress found=$host; fi ;;
   esac
 done
 # A run that goes on has stopped the others itself.
 if [ -n "$stopped" ] && [ -z "$survivor" ] && [ "$newest" != 999999999999999999 ]; then
-  refuse "the etcd of $stopped does not run, and may have the newest data. Start it, or name --survivor"
+  refuse "etcd on $stopped is not running and may have the newest data. Start it, or name --survivor"
 fi
 survivor=${survivor:-$found}
 if [ -z "$survivor" ]; then refuse 'no master answers'; fi
@@ -941,13 +941,13 @@ for host in $masters; do
   case " $silent $survivor " in *" $host "*) ;; *) others="$others $host" ;; esac
 done
 say "The data of $survivor are kept."
-if [ -n "$silent" ]; then say "These do not answer, and must stay off until replace-master asks for each:$silent"; fi
+if [ -n "$silent" ]; then say "These do not answer, and must stay powered off until replace-master prompts for each:$silent"; fi
 # Before anything is stopped, also on the others.
 if [ "$mode" = run ]; then confirm "$cluster" && confirmed=stop-api; fi
 restored=/var/lib/etcd/replaced-$identity
 members_after=$survivor=https://$(address_of "$survivor"):2380
 if [ "$mode" = run ]; then
-  is_known "$journal" || refuse "$journal is newer than this script knows. Use the runbooks of the newer kvorum"
+  is_known "$journal" || refuse "$journal has a newer format than this script supports. Use the runbooks of the newer kvorum"
   # The step in which a run of another plan stopped: an older script, or one for another change.
   left=$(awk -v operation="$operation" -v plan="$plan" '
     $2 == operation { other = $3 != plan; at = "" }
@@ -955,7 +955,7 @@ if [ "$mode" = run ]; then
     $2 == "done" || $1 == "END" { at = "" }
     END { if (other) print at }
   ' "$journal" 2> /dev/null || true)
-  if [ -n "$left" ]; then say "An earlier run of another plan stopped in its step $left. The cluster is asked what is done."; fi
+  if [ -n "$left" ]; then say "An earlier run of another plan stopped at step $left. Checking the cluster to see what is done."; fi
   if [ ! -s "$journal" ]; then note 'format 1' || refuse "$journal cannot be written"; fi
   note "$(date -u +%FT%TZ) $operation $plan$typed" || refuse "$journal cannot be written"
   for host in $masters; do hold "$host"; done
@@ -964,18 +964,18 @@ fi
 # --- the plan
 
 all_steps() {
-step tools find_tools 20 "$survivor" 'The programs of etcd are on the hosts' 'nothing was done yet'
-step lost still_lost 5 'master01 master02 master03' 'The majority is still lost' 'nothing was stopped yet'
-step fence fence 120 "$others" 'The other masters that answer are out of the way' 'their data are untouched in /var/lib/etcd: start their etcd again, and nothing has happened'
+step tools find_tools 20 "$survivor" 'The etcd binaries are on the hosts' 'nothing was done yet'
+step lost still_lost 5 'master01 master02 master03' 'Quorum is still lost' 'nothing was stopped yet'
+step fence fence 120 "$others" 'The other reachable masters are stopped' 'their data in /var/lib/etcd is untouched: start etcd on them again'
 step stop-api stop_api_to_recover 120 "$survivor" 'Their API servers are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests' "$cluster"
 step stop-etcd stop_etcd 60 "$survivor" 'etcd is stopped' 'move /etc/kubernetes/stopped/etcd.yaml back to /etc/kubernetes/manifests'
-step salvage salvage 300 "$survivor" 'The data of the survivor are in a snapshot' 'start its etcd again'
-step prepare prepare_restore 600 "$survivor" 'The snapshot is restored beside the data of etcd' 'remove /var/lib/etcd/restored-* on each host'
-step swap swap_data 60 "$survivor" 'The restored data are in place' 'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*'
-step start-etcd start_etcd 120 "$survivor" 'etcd runs, and takes writes' 'the old data are beside the new ones'
-step start-api start_api 300 "$survivor" 'The API servers run' 'look why it does not start: crictl logs'
+step salvage salvage 300 "$survivor" 'The data of the surviving master is saved in a snapshot' 'start its etcd again'
+step prepare prepare_restore 600 "$survivor" 'The snapshot is restored next to the current etcd data' 'remove /var/lib/etcd/restored-* on each host'
+step swap swap_data 60 "$survivor" 'The restored data is in place' 'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*'
+step start-etcd start_etcd 120 "$survivor" 'etcd is running and accepts writes' 'the old data is kept next to the new data'
+step start-api start_api 300 "$survivor" 'The API servers run' 'find out why it does not start: crictl logs'
 step members survivor_answers 60 "$survivor" 'It is the only etcd member, and answers' 'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*'
-step end end_recovery 30 "$survivor" 'The recovery is over' 'nothing to roll back'
+step end end_recovery 30 "$survivor" 'The recovery is complete' 'nothing to roll back'
 }
 again=yes
 while [ -n "$again" ]; do
@@ -986,5 +986,5 @@ done
 if [ "$mode" = check ]; then exit 0; fi
 note "END $plan"
 if [ -z "$changed" ]; then tell 'Nothing in the cluster had to be changed.'; fi
-say "$(in_language 'The cluster has one master now. Bring the others back one by one, each with replace-master. Never give two of them power while they have their old disks: they would be the old cluster.')"
+say "$(in_language 'The cluster now has one master. Bring the others back one at a time with replace-master. Never power on two of them with their old disks: they would form the old cluster again (split brain).')"
 if [ -s "$work/at-the-end" ]; then cat "$work/at-the-end"; fi

@@ -3,15 +3,15 @@
 #
 #   renew-certificates.sh [--since TIME]
 #
-#   --since      leave alone what was done after this time (12 hours ago)
-#   --check      say which steps are done, and change nothing
-#   --until STEP end after this step
-#   --lang ru    speak Russian, as in a shell whose LANG is Russian
+#   --since      skip work done after this time (12 hours ago)
+#   --check      show which steps are done, and change nothing
+#   --until STEP stop after this step
+#   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
-# renew-certificates.md says the same in words. This may be ended at any moment and started again: the cluster is asked what is done.
+# renew-certificates.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
 # Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
-# kubectl is that of this machine, or the command in KVORUM_KUBECTL.
-# Exit codes: 0 done, 10 nothing was changed, 20 a wait ran out, 30 given up by you.
+# The local kubectl is used, or the command in KVORUM_KUBECTL.
+# Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
 # Hosts get variables by their names.
 # shellcheck disable=SC2034
@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=renew-certificates
-plan=b26440c1443cd1d9
+plan=aa940c83b12f0d61
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -92,7 +92,7 @@ is_known() {
 }
 # newer_state: says so where a newer script has left its state: it may mean something else.
 newer_state() {
-  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum is newer than this script knows. Use the runbooks of the newer kvorum"; fi
+  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum has a newer format than this script supports. Use the runbooks of the newer kvorum"; fi
 }
 # members: ID, state, name, peer URL, client URL, whether it only learns. Only a member in the majority tells.
 members() {
@@ -161,7 +161,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, of another cluster. Look at your network and at the addresses of the plan. If it is the right host, set KVORUM_NAMES=differ"
+        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -221,7 +221,7 @@ HOST
     done
   fi
   if [ ! -s "$work/serving" ]; then
-    echo 'no master takes part in a majority' >&2
+    echo 'no master is part of an etcd quorum' >&2
     return 1
   fi
   cat "$work/serving"
@@ -269,7 +269,7 @@ same_cluster() {
   uid=$("${kubectl[@]}" --request-timeout=15s get namespace kube-system -o 'jsonpath={.metadata.uid}') || return 1
   if [ ! -s "$work/uid" ]; then echo "$uid" > "$work/uid"; fi
   if [ "$uid" != "$(cat "$work/uid")" ]; then
-    echo 'kubectl talks to another cluster than before: choose the context of the beginning' >&2
+    echo 'kubectl now points to a different cluster: switch back to the context that this run started with' >&2
     return 1
   fi
 }
@@ -294,16 +294,16 @@ tell() {
 in_russian() {
   case $1 in
     'You are at: %s') printf '%s\n' 'Вы на шаге: %s' ;;
-    'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
+    'Command output: %s') printf '%s\n' 'Вывод команд: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
-    'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
+    'Stopped. Completed steps are kept: run the same command to resume.') printf '%s\n' 'Выполнение остановлено. Завершённые шаги сохранены: чтобы продолжить, запустите ту же команду.' ;;
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
     '      waits: %s') printf '%s\n' '      ждём: %s' ;;
-    'After %s seconds it has not come true%s') printf '%s\n' 'За %s с это так и не произошло%s' ;;
-    'This is the step at which the run was to end.') printf '%s\n' 'На этом шаге запуск должен был закончиться.' ;;
+    'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
+    'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'The kubelet has a certificate that is valid') printf '%s\n' 'У kubelet действующий сертификат' ;;
     'the old certificate is next to it in /var/lib/kubelet/pki') printf '%s\n' 'старый сертификат лежит рядом, в /var/lib/kubelet/pki' ;;
@@ -312,17 +312,17 @@ in_russian() {
     'You have a valid kubeconfig') printf '%s\n' 'У вас есть действующий kubeconfig' ;;
     'remove the file') printf '%s\n' 'удалите файл' ;;
     'Every etcd member is known and answers') printf '%s\n' 'Все участники etcd известны и отвечают' ;;
-    'the certificates of the masters that answer are good again. One that is lost permanently: replace-master, then this once more') printf '%s\n' 'на доступных мастерах сертификаты уже новые. Если какой-то мастер потерян насовсем, замените его (replace-master) и запустите этот скрипт ещё раз' ;;
-    'The programs of etcd are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
+    'the certificates on the reachable masters are valid again. If a master is permanently lost, run replace-master, then this runbook again') printf '%s\n' 'на доступных master-узлах сертификаты уже новые. Если какой-то master-узел потерян безвозвратно, замените его (replace-master) и запустите этот скрипт ещё раз' ;;
+    'The etcd binaries are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
     'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
-    'A snapshot is proven by a restore, and on your machine') printf '%s\n' 'Снимок проверен восстановлением и лежит на вашем компьютере' ;;
+    'A snapshot is verified by a test restore and copied to your machine') printf '%s\n' 'Снимок проверен пробным восстановлением и скопирован на ваш компьютер' ;;
     'nothing was changed yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'The certificates of the host are new') printf '%s\n' 'Сертификаты хоста обновлены' ;;
     'Everything on the host works with the new certificates') printf '%s\n' 'Всё на хосте работает с новыми сертификатами' ;;
     'move what is in /etc/kubernetes/stopped back to /etc/kubernetes/manifests') printf '%s\n' 'верните всё из /etc/kubernetes/stopped в /etc/kubernetes/manifests' ;;
-    'The master works: etcd, API server, controllers, node') printf '%s\n' 'Мастер работает: etcd, API-сервер, контроллеры, узел' ;;
-    'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим мастером, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
-    'Workers that stay NotReady were off for months, too: renew-kubelets renews the certificates of their kubelets.') printf '%s\n' 'Если рабочие узлы остались NotReady, они тоже были выключены месяцами: сертификаты их kubelet обновит renew-kubelets.' ;;
+    'The master works: etcd, API server, controllers, node') printf '%s\n' 'Master-узел работает: etcd, API-сервер, контроллеры, узел' ;;
+    'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
+    'Workers that stay NotReady were off for months, too: renew-kubelets renews the certificates of their kubelets.') printf '%s\n' 'Если worker-узлы остались NotReady, они тоже были выключены месяцами: сертификаты их kubelet обновит renew-kubelets.' ;;
     *) printf '%s\n' "$1" ;;
   esac
 }
@@ -359,11 +359,11 @@ give_up() {
     say ''
     say "$*"
     tell 'You are at: %s' "$current"
-    if [ -s "$log" ]; then tell 'What the programs said: %s' "$log"; fi
+    if [ -s "$log" ]; then tell 'Command output: %s' "$log"; fi
     if [ -z "$changed" ]; then
       tell 'Nothing was changed.'
     else
-      tell 'Nothing further is started. What was done stays done: the same command goes on from here.'
+      tell 'Stopped. Completed steps are kept: run the same command to resume.'
       tell 'Rollback: %s' "$way_back"
     fi
   } >&2
@@ -407,9 +407,9 @@ hold() {
     if [ "$state" != busy ]; then return; fi
     # A run that was killed on this machine: its last command may still be at work there.
     if [ "$machine" != "$HOSTNAME" ] || kill -0 "$pid" 2> /dev/null; then
-      refuse "another run works on $1: $what, process $pid on $machine"
+      refuse "another run is in progress on $1: $what, process $pid on $machine"
     fi
-    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "the last command of a run that was killed does not end on $1"; fi
+    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "a command from a killed run is still running on $1"; fi
     sleep 0.5
   done
 }
@@ -524,14 +524,14 @@ step() {
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
       look "$kind" "${hosts[@]}"
       if [ -z "$undone$unclear" ]; then break; fi
-      give_up 20 "$(tell 'After %s seconds it has not come true%s' "$limit" "${reason:+: $reason}")"
+      give_up 20 "$(tell 'Timed out after %s seconds%s' "$limit" "${reason:+: $reason}")"
     fi
   done
   case " $passed " in *" $id "*) ;; *) say "ok    $id: $title${remark:+ ($remark)}" ;; esac
   passed="$passed $id"
   if [ -n "$told" ]; then note "$(date -u +%FT%TZ) done $id"; fi
   if [ "$last_step" = "$id" ]; then
-    tell 'This is the step at which the run was to end.'
+    tell 'Stopped at the requested step.'
     exit 0
   fi
 }
@@ -547,7 +547,7 @@ on "$1" << 'HOST' || status=$?
 pem=/var/lib/kubelet/pki/kubelet-client-current.pem
 # Without openssl nobody can tell, and without the file the kubelet has another one.
 if [ ! -e "$pem" ] || ! command -v openssl > /dev/null; then echo yes && return; fi
-if openssl x509 -noout -checkend 0 -in "$pem" > /dev/null; then echo yes; else echo "no: $pem has ended"; fi
+if openssl x509 -noout -checkend 0 -in "$pem" > /dev/null; then echo yes; else echo "no: $pem has expired"; fi
 HOST
 if [ "$status" = 255 ]; then echo "yes: $1 does not answer"; else return "$status"; fi
 }
@@ -566,7 +566,7 @@ credentials=$(kubeadm kubeconfig user --config=/run/kvorum-kubelet/kubeadm.yaml 
   sed -n 's/^ *client-\(certificate\|key\)-data: //p' | while read -r part; do base64 -d <<< "$part"; done)
 rm -r /run/kvorum-kubelet
 umask 077
-case $credentials in *'PRIVATE KEY'*) ;; *) echo 'kubeadm has made no certificate' >&2 && exit 1 ;; esac
+case $credentials in *'PRIVATE KEY'*) ;; *) echo 'kubeadm did not create a certificate' >&2 && exit 1 ;; esac
 folder=/var/lib/kubelet/pki
 new=$folder/kubelet-client-$(date +%Y-%m-%d-%H-%M-%S).pem
 echo "$credentials" > "$new"
@@ -584,7 +584,7 @@ on "$1" << 'HOST' || status=$?
 if ! command -v openssl > /dev/null; then echo yes && return; fi
 for file in /etc/kubernetes/pki/*.crt /etc/kubernetes/pki/etcd/*.crt; do
   case $file in */ca.crt | */front-proxy-ca.crt) continue ;; esac
-  if ! openssl x509 -noout -checkend 0 -in "$file" > /dev/null; then echo "no: $file has ended" && return; fi
+  if ! openssl x509 -noout -checkend 0 -in "$file" > /dev/null; then echo "no: $file has expired" && return; fi
 done
 echo yes
 HOST
@@ -617,8 +617,8 @@ if ! has_ended "$work/own.conf"; then echo yes && return; fi
 if [ -s "$new" ] && ! has_ended "$new"; then
   reached=yes
   "${kubectl[@]}" "--kubeconfig=$new" --request-timeout=5s get namespace kube-system > /dev/null || reached=''
-  echo "yes: yours has expired with the others. Type: export KUBECONFIG=$new$([ -n "$reached" ] || echo '. Warning: this machine does not reach the server in it')"
-  echo "Your own kubeconfig has expired with the others. Until you have replaced it, type in each shell: export KUBECONFIG=$new" > "$work/at-the-end"
+  echo "yes: your kubeconfig has expired too. Run: export KUBECONFIG=$new$([ -n "$reached" ] || echo '. Warning: this machine does not reach the server in it')"
+  echo "Your own kubeconfig has expired with the others. Until you replace it, run in each shell: export KUBECONFIG=$new" > "$work/at-the-end"
 else
   echo 'no: its certificate has expired'
 fi
@@ -647,14 +647,14 @@ in_order
 HOST
 }
 
-# The programs of etcd are on the hosts
+# The etcd binaries are on the hosts
 is_find_tools() {
 about "$1"
 on "$1" << 'HOST'
 for tool in $tools; do
   case $(command -v "$tool" || true) in
-    "") echo "no: $tool is not there" && return ;;
-    /proc/*) echo "no: $tool is only in the container of etcd" && return ;;
+    "") echo "no: $tool was not found" && return ;;
+    /proc/*) echo "no: $tool is only in the etcd container" && return ;;
   esac
   version=$("$tool" version 2> /dev/null || "$tool" --version)
   case "$version" in
@@ -702,7 +702,7 @@ for tool in $tools; do
     chmod 755 /var/lib/kvorum/bin/etcdutl
     continue
   fi
-  if [ -z "$program" ]; then echo "$tool is not there. Put that of etcd $etcd into /opt/bin of $(uname -n)" >&2 && exit 1; fi
+  if [ -z "$program" ]; then echo "$tool is missing. Copy it from etcd $etcd to /opt/bin on $(uname -n)" >&2 && exit 1; fi
   case $program in
     /proc/* | /var/lib/container*) cp "$program" "/var/lib/kvorum/bin/$tool" ;;
     "$(command -v "$tool")") ;;
@@ -712,7 +712,7 @@ done
 HOST
 }
 
-# A snapshot is proven by a restore, and on your machine
+# A snapshot is verified by a test restore and copied to your machine
 is_back_up() {
 about "$1"
 recent=$(find "$backups" -path '*Z/etcd.db' -mmin -1440 -exec grep -alF -e https://10.150.0.161:2380 -e https://10.150.0.162:2380 -e https://10.150.0.163:2380 {} + | sort | tail -n 1 || true)
@@ -754,7 +754,7 @@ cd /var/lib/kvorum/backup
 cksum etcd.db kubernetes.tar
 HOST
 )
-if [ "$(cd "$backups/new" && cksum etcd.db kubernetes.tar)" != "$sums" ]; then echo 'the copy is not what was copied' && return 1; fi
+if [ "$(cd "$backups/new" && cksum etcd.db kubernetes.tar)" != "$sums" ]; then echo 'the checksum of the copy does not match the original' && return 1; fi
 echo format 1 > "$backups/new/format"
 # In the folder of a snapshot of the same second this one would not be found.
 until made=$backups/$(date -u +%Y%m%dT%H%M%SZ) && [ ! -e "$made" ]; do sleep 1; done
@@ -793,7 +793,7 @@ renewed=$(($(date +%s) - $(stat -c %Y /etc/kubernetes/pki/apiserver.crt)))
 for pod in etcd kube-apiserver kube-controller-manager kube-scheduler; do
   pid=$(pgrep -o -f "^$pod ") || { echo "no: $pod does not run" && return; }
   running=$(ps -o etimes= -p "$pid")
-  if [ "$running" -gt "$renewed" ]; then echo "no: $pod was started before" && return; fi
+  if [ "$running" -gt "$renewed" ]; then echo "no: $pod has not restarted since the renewal" && return; fi
 done
 echo yes
 HOST
@@ -876,10 +876,10 @@ while [ $# -gt 0 ]; do
 done
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} is not there"
+command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} was not found"
 keep_cluster
 if [ -z "$since" ]; then since=$(($(date +%s) - 43200)); fi
-if [[ ! $since =~ ^[0-9]+$ ]]; then since=$(date -d "$since" +%s) || refuse "--since: date does not understand it"; fi
+if [[ ! $since =~ ^[0-9]+$ ]]; then since=$(date -d "$since" +%s) || refuse "--since: not a valid date or time"; fi
 journal=${0%.sh}.journal log=${0%.sh}.log
 ids='kubelets ended kubeconfig members tools backup renew-master01 restart-master01 works-master01 renew-master02 restart-master02 works-master02 renew-master03 restart-master03 works-master03'
 if [ -n "$last_step" ] && ! grep -qxF -- "$last_step" <<< "${ids// /$'\n'}"; then refuse "there is no step $last_step. There are: $ids"; fi
@@ -887,11 +887,11 @@ trap 'give_up 30 "It was ended."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
-command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} is not there"
+command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} was not found"
 read -ra hosts <<< "$masters"
 meet "${hosts[@]}"
 if [ "$mode" = run ]; then
-  is_known "$journal" || refuse "$journal is newer than this script knows. Use the runbooks of the newer kvorum"
+  is_known "$journal" || refuse "$journal has a newer format than this script supports. Use the runbooks of the newer kvorum"
   # The step in which a run of another plan stopped: an older script, or one for another change.
   left=$(awk -v operation="$operation" -v plan="$plan" '
     $2 == operation { other = $3 != plan; at = "" }
@@ -899,7 +899,7 @@ if [ "$mode" = run ]; then
     $2 == "done" || $1 == "END" { at = "" }
     END { if (other) print at }
   ' "$journal" 2> /dev/null || true)
-  if [ -n "$left" ]; then say "An earlier run of another plan stopped in its step $left. The cluster is asked what is done."; fi
+  if [ -n "$left" ]; then say "An earlier run of another plan stopped at step $left. Checking the cluster to see what is done."; fi
   if [ ! -s "$journal" ]; then note 'format 1' || refuse "$journal cannot be written"; fi
   note "$(date -u +%FT%TZ) $operation $plan$typed" || refuse "$journal cannot be written"
   for host in $masters; do hold "$host"; done
@@ -911,9 +911,9 @@ all_steps() {
 step kubelets renew_own_kubelet 60 'master01 master02 master03' 'The kubelet has a certificate that is valid' 'the old certificate is next to it in /var/lib/kubelet/pki'
 step ended renew_ended 60 'master01 master02 master03' 'No certificate has expired' 'unpack the archive in /var/lib/kvorum'
 step kubeconfig own_kubeconfig 120 workstation 'You have a valid kubeconfig' 'remove the file'
-step members members_answer 120 serving 'Every etcd member is known and answers' 'the certificates of the masters that answer are good again. One that is lost permanently: replace-master, then this once more'
-step tools find_tools 20 serving 'The programs of etcd are on the hosts' 'nothing was done yet'
-step backup back_up 600 workstation 'A snapshot is proven by a restore, and on your machine' 'nothing was changed yet'
+step members members_answer 120 serving 'Every etcd member is known and answers' 'the certificates on the reachable masters are valid again. If a master is permanently lost, run replace-master, then this runbook again'
+step tools find_tools 20 serving 'The etcd binaries are on the hosts' 'nothing was done yet'
+step backup back_up 600 workstation 'A snapshot is verified by a test restore and copied to your machine' 'nothing was changed yet'
 step renew-master01 renew_certificates 60 master01 'The certificates of the host are new' 'unpack the archive in /var/lib/kvorum'
 step restart-master01 restart_pods 300 master01 'Everything on the host works with the new certificates' 'move what is in /etc/kubernetes/stopped back to /etc/kubernetes/manifests'
 step works-master01 master_works 300 master01 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'

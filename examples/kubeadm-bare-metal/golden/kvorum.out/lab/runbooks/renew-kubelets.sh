@@ -1,17 +1,17 @@
 #!/usr/bin/env bash
-# Gives kubelets a new certificate after theirs has expired: on hosts that were off for months. Cluster: lab.
+# Renews expired kubelet certificates on hosts that were off for months. Cluster: lab.
 #
 #   renew-kubelets.sh [--node WORD]
 #
 #   --node       the host (all that are not Ready because of their certificate)
-#   --check      say which steps are done, and change nothing
-#   --until STEP end after this step
-#   --lang ru    speak Russian, as in a shell whose LANG is Russian
+#   --check      show which steps are done, and change nothing
+#   --until STEP stop after this step
+#   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
-# renew-kubelets.md says the same in words. This may be ended at any moment and started again: the cluster is asked what is done.
+# renew-kubelets.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
 # Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
-# kubectl is that of this machine, or the command in KVORUM_KUBECTL.
-# Exit codes: 0 done, 10 nothing was changed, 20 a wait ran out, 30 given up by you.
+# The local kubectl is used, or the command in KVORUM_KUBECTL.
+# Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
 # Hosts get variables by their names.
 # shellcheck disable=SC2034
@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=renew-kubelets
-plan=3a91f56f8d15325b
+plan=56d0fa29949ba959
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -92,7 +92,7 @@ is_known() {
 }
 # newer_state: says so where a newer script has left its state: it may mean something else.
 newer_state() {
-  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum is newer than this script knows. Use the runbooks of the newer kvorum"; fi
+  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum has a newer format than this script supports. Use the runbooks of the newer kvorum"; fi
 }
 # members: ID, state, name, peer URL, client URL, whether it only learns. Only a member in the majority tells.
 members() {
@@ -161,7 +161,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, of another cluster. Look at your network and at the addresses of the plan. If it is the right host, set KVORUM_NAMES=differ"
+        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -221,7 +221,7 @@ HOST
     done
   fi
   if [ ! -s "$work/serving" ]; then
-    echo 'no master takes part in a majority' >&2
+    echo 'no master is part of an etcd quorum' >&2
     return 1
   fi
   cat "$work/serving"
@@ -269,7 +269,7 @@ same_cluster() {
   uid=$("${kubectl[@]}" --request-timeout=15s get namespace kube-system -o 'jsonpath={.metadata.uid}') || return 1
   if [ ! -s "$work/uid" ]; then echo "$uid" > "$work/uid"; fi
   if [ "$uid" != "$(cat "$work/uid")" ]; then
-    echo 'kubectl talks to another cluster than before: choose the context of the beginning' >&2
+    echo 'kubectl now points to a different cluster: switch back to the context that this run started with' >&2
     return 1
   fi
 }
@@ -294,16 +294,16 @@ tell() {
 in_russian() {
   case $1 in
     'You are at: %s') printf '%s\n' 'Вы на шаге: %s' ;;
-    'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
+    'Command output: %s') printf '%s\n' 'Вывод команд: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
-    'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
+    'Stopped. Completed steps are kept: run the same command to resume.') printf '%s\n' 'Выполнение остановлено. Завершённые шаги сохранены: чтобы продолжить, запустите ту же команду.' ;;
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
     '      waits: %s') printf '%s\n' '      ждём: %s' ;;
-    'After %s seconds it has not come true%s') printf '%s\n' 'За %s с это так и не произошло%s' ;;
-    'This is the step at which the run was to end.') printf '%s\n' 'На этом шаге запуск должен был закончиться.' ;;
+    'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
+    'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'The kubelet has a certificate that is valid') printf '%s\n' 'У kubelet действующий сертификат' ;;
     'the old certificate is next to it in /var/lib/kubelet/pki') printf '%s\n' 'старый сертификат лежит рядом, в /var/lib/kubelet/pki' ;;
@@ -346,11 +346,11 @@ give_up() {
     say ''
     say "$*"
     tell 'You are at: %s' "$current"
-    if [ -s "$log" ]; then tell 'What the programs said: %s' "$log"; fi
+    if [ -s "$log" ]; then tell 'Command output: %s' "$log"; fi
     if [ -z "$changed" ]; then
       tell 'Nothing was changed.'
     else
-      tell 'Nothing further is started. What was done stays done: the same command goes on from here.'
+      tell 'Stopped. Completed steps are kept: run the same command to resume.'
       tell 'Rollback: %s' "$way_back"
     fi
   } >&2
@@ -394,9 +394,9 @@ hold() {
     if [ "$state" != busy ]; then return; fi
     # A run that was killed on this machine: its last command may still be at work there.
     if [ "$machine" != "$HOSTNAME" ] || kill -0 "$pid" 2> /dev/null; then
-      refuse "another run works on $1: $what, process $pid on $machine"
+      refuse "another run is in progress on $1: $what, process $pid on $machine"
     fi
-    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "the last command of a run that was killed does not end on $1"; fi
+    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "a command from a killed run is still running on $1"; fi
     sleep 0.5
   done
 }
@@ -511,14 +511,14 @@ step() {
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
       look "$kind" "${hosts[@]}"
       if [ -z "$undone$unclear" ]; then break; fi
-      give_up 20 "$(tell 'After %s seconds it has not come true%s' "$limit" "${reason:+: $reason}")"
+      give_up 20 "$(tell 'Timed out after %s seconds%s' "$limit" "${reason:+: $reason}")"
     fi
   done
   case " $passed " in *" $id "*) ;; *) say "ok    $id: $title${remark:+ ($remark)}" ;; esac
   passed="$passed $id"
   if [ -n "$told" ]; then note "$(date -u +%FT%TZ) done $id"; fi
   if [ "$last_step" = "$id" ]; then
-    tell 'This is the step at which the run was to end.'
+    tell 'Stopped at the requested step.'
     exit 0
   fi
 }
@@ -532,7 +532,7 @@ on "$1" << 'HOST'
 pem=/var/lib/kubelet/pki/kubelet-client-current.pem
 # Without openssl nobody can tell, and without the file the kubelet has another one.
 if [ ! -e "$pem" ] || ! command -v openssl > /dev/null; then echo yes && return; fi
-if openssl x509 -noout -checkend 0 -in "$pem" > /dev/null; then echo yes; else echo "no: $pem has ended"; fi
+if openssl x509 -noout -checkend 0 -in "$pem" > /dev/null; then echo yes; else echo "no: $pem has expired"; fi
 HOST
 }
 do_renew_kubelet() {
@@ -558,7 +558,7 @@ HOST
 )
 on "$1" << 'HOST'
 umask 077
-case $credentials in *'PRIVATE KEY'*) ;; *) echo 'kubeadm has made no certificate' >&2 && exit 1 ;; esac
+case $credentials in *'PRIVATE KEY'*) ;; *) echo 'kubeadm did not create a certificate' >&2 && exit 1 ;; esac
 folder=/var/lib/kubelet/pki
 new=$folder/kubelet-client-$(date +%Y-%m-%d-%H-%M-%S).pem
 echo "$credentials" > "$new"
@@ -606,7 +606,7 @@ while [ $# -gt 0 ]; do
 done
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} is not there"
+command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} was not found"
 keep_cluster
 if [ -z "$node" ]; then node=''; fi
 if [[ ! $node =~ ^[A-Za-z0-9._-]*$ ]]; then refuse "--node: only letters, digits and . _ -"; fi
@@ -617,7 +617,7 @@ trap 'give_up 30 "It was ended."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
-command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} is not there"
+command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} was not found"
 read -ra hosts <<< "$masters"
 meet "${hosts[@]}"
 known='worker01 worker02 worker03 master01 master02 master03'
@@ -627,25 +627,25 @@ else
   waiting=$(on serving << 'HOST'
 kubectl get nodes -o 'jsonpath={range .items[*]}{.metadata.name} {.status.conditions[?(@.type=="Ready")].status}{"\n"}{end}'
 HOST
-  ) || refuse 'no API server answers. renew-certificates.sh first'
+  ) || refuse 'no API server answers. Run renew-certificates.sh first'
   while read -r one ready; do
     if [ "$ready" = True ]; then continue; fi
     state=$(on "$one" 2> /dev/null << 'HOST' || true
 pem=/var/lib/kubelet/pki/kubelet-client-current.pem
 # Without openssl nobody can tell, and without the file the kubelet has another one.
 if [ ! -e "$pem" ] || ! command -v openssl > /dev/null; then echo yes && return; fi
-if openssl x509 -noout -checkend 0 -in "$pem" > /dev/null; then echo yes; else echo "no: $pem has ended"; fi
+if openssl x509 -noout -checkend 0 -in "$pem" > /dev/null; then echo yes; else echo "no: $pem has expired"; fi
 HOST
     )
     case $state in
       no*) node="$node $one" ;;
-      yes*) say "$one is not Ready, and the certificate of its kubelet is good: look at journalctl -u kubelet there" ;;
+      yes*) say "$one is not Ready, and its kubelet certificate is valid: check journalctl -u kubelet there" ;;
       *) say "$one is not Ready, and does not answer" ;;
     esac
   done <<< "$waiting"
 fi
 if [ "$mode" = run ]; then
-  is_known "$journal" || refuse "$journal is newer than this script knows. Use the runbooks of the newer kvorum"
+  is_known "$journal" || refuse "$journal has a newer format than this script supports. Use the runbooks of the newer kvorum"
   # The step in which a run of another plan stopped: an older script, or one for another change.
   left=$(awk -v operation="$operation" -v plan="$plan" '
     $2 == operation { other = $3 != plan; at = "" }
@@ -653,7 +653,7 @@ if [ "$mode" = run ]; then
     $2 == "done" || $1 == "END" { at = "" }
     END { if (other) print at }
   ' "$journal" 2> /dev/null || true)
-  if [ -n "$left" ]; then say "An earlier run of another plan stopped in its step $left. The cluster is asked what is done."; fi
+  if [ -n "$left" ]; then say "An earlier run of another plan stopped at step $left. Checking the cluster to see what is done."; fi
   if [ ! -s "$journal" ]; then note 'format 1' || refuse "$journal cannot be written"; fi
   note "$(date -u +%FT%TZ) $operation $plan$typed" || refuse "$journal cannot be written"
   for host in $masters; do hold "$host"; done

@@ -1,17 +1,17 @@
 #!/usr/bin/env bash
-# Puts broken files of a host back as planned: manifests, haproxy.cfg, keepalived.conf. Cluster: lab.
+# Restores broken files on a host to their planned contents: manifests, haproxy.cfg, keepalived.conf. Cluster: lab.
 #
 #   repair-host.sh --node HOST
 #
 #   --node       the host, one at a time
-#   --check      say which steps are done, and change nothing
-#   --until STEP end after this step
-#   --lang ru    speak Russian, as in a shell whose LANG is Russian
+#   --check      show which steps are done, and change nothing
+#   --until STEP stop after this step
+#   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
-# repair-host.md says the same in words. This may be ended at any moment and started again: the cluster is asked what is done.
+# repair-host.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
 # Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
-# kubectl is that of this machine, or the command in KVORUM_KUBECTL.
-# Exit codes: 0 done, 10 nothing was changed, 20 a wait ran out, 30 given up by you.
+# The local kubectl is used, or the command in KVORUM_KUBECTL.
+# Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
 # Hosts get variables by their names.
 # shellcheck disable=SC2034
@@ -46,7 +46,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=repair-host
-plan=9d5f26b6cd6228a6
+plan=4950bd88a81567e5
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -92,7 +92,7 @@ is_known() {
 }
 # newer_state: says so where a newer script has left its state: it may mean something else.
 newer_state() {
-  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum is newer than this script knows. Use the runbooks of the newer kvorum"; fi
+  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum has a newer format than this script supports. Use the runbooks of the newer kvorum"; fi
 }
 # members: ID, state, name, peer URL, client URL, whether it only learns. Only a member in the majority tells.
 members() {
@@ -161,7 +161,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, of another cluster. Look at your network and at the addresses of the plan. If it is the right host, set KVORUM_NAMES=differ"
+        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -221,7 +221,7 @@ HOST
     done
   fi
   if [ ! -s "$work/serving" ]; then
-    echo 'no master takes part in a majority' >&2
+    echo 'no master is part of an etcd quorum' >&2
     return 1
   fi
   cat "$work/serving"
@@ -269,7 +269,7 @@ same_cluster() {
   uid=$("${kubectl[@]}" --request-timeout=15s get namespace kube-system -o 'jsonpath={.metadata.uid}') || return 1
   if [ ! -s "$work/uid" ]; then echo "$uid" > "$work/uid"; fi
   if [ "$uid" != "$(cat "$work/uid")" ]; then
-    echo 'kubectl talks to another cluster than before: choose the context of the beginning' >&2
+    echo 'kubectl now points to a different cluster: switch back to the context that this run started with' >&2
     return 1
   fi
 }
@@ -294,18 +294,18 @@ tell() {
 in_russian() {
   case $1 in
     'You are at: %s') printf '%s\n' 'Вы на шаге: %s' ;;
-    'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
+    'Command output: %s') printf '%s\n' 'Вывод команд: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
-    'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
+    'Stopped. Completed steps are kept: run the same command to resume.') printf '%s\n' 'Выполнение остановлено. Завершённые шаги сохранены: чтобы продолжить, запустите ту же команду.' ;;
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
     '      waits: %s') printf '%s\n' '      ждём: %s' ;;
-    'After %s seconds it has not come true%s') printf '%s\n' 'За %s с это так и не произошло%s' ;;
-    'This is the step at which the run was to end.') printf '%s\n' 'На этом шаге запуск должен был закончиться.' ;;
+    'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
+    'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
-    'No copy of a manifest lies among the real ones') printf '%s\n' 'Среди манифестов нет их копий' ;;
+    'The manifests directory has no stray copies') printf '%s\n' 'Среди манифестов нет их копий' ;;
     'the old files are in /var/lib/kvorum/before-repair') printf '%s\n' 'старые файлы лежат в /var/lib/kvorum/before-repair' ;;
     'haproxy runs with its planned configuration') printf '%s\n' 'haproxy работает с исходной конфигурацией' ;;
     'keepalived runs with its planned configuration') printf '%s\n' 'keepalived работает с исходной конфигурацией' ;;
@@ -351,11 +351,11 @@ give_up() {
     say ''
     say "$*"
     tell 'You are at: %s' "$current"
-    if [ -s "$log" ]; then tell 'What the programs said: %s' "$log"; fi
+    if [ -s "$log" ]; then tell 'Command output: %s' "$log"; fi
     if [ -z "$changed" ]; then
       tell 'Nothing was changed.'
     else
-      tell 'Nothing further is started. What was done stays done: the same command goes on from here.'
+      tell 'Stopped. Completed steps are kept: run the same command to resume.'
       tell 'Rollback: %s' "$way_back"
     fi
   } >&2
@@ -399,9 +399,9 @@ hold() {
     if [ "$state" != busy ]; then return; fi
     # A run that was killed on this machine: its last command may still be at work there.
     if [ "$machine" != "$HOSTNAME" ] || kill -0 "$pid" 2> /dev/null; then
-      refuse "another run works on $1: $what, process $pid on $machine"
+      refuse "another run is in progress on $1: $what, process $pid on $machine"
     fi
-    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "the last command of a run that was killed does not end on $1"; fi
+    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "a command from a killed run is still running on $1"; fi
     sleep 0.5
   done
 }
@@ -516,21 +516,21 @@ step() {
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
       look "$kind" "${hosts[@]}"
       if [ -z "$undone$unclear" ]; then break; fi
-      give_up 20 "$(tell 'After %s seconds it has not come true%s' "$limit" "${reason:+: $reason}")"
+      give_up 20 "$(tell 'Timed out after %s seconds%s' "$limit" "${reason:+: $reason}")"
     fi
   done
   case " $passed " in *" $id "*) ;; *) say "ok    $id: $title${remark:+ ($remark)}" ;; esac
   passed="$passed $id"
   if [ -n "$told" ]; then note "$(date -u +%FT%TZ) done $id"; fi
   if [ "$last_step" = "$id" ]; then
-    tell 'This is the step at which the run was to end.'
+    tell 'Stopped at the requested step.'
     exit 0
   fi
 }
 
 # --- what is asked and done
 
-# No copy of a manifest lies among the real ones
+# The manifests directory has no stray copies
 is_put_copies_away() {
 about "$1"
 on "$1" << 'HOST'
@@ -652,7 +652,7 @@ for one in $addresses; do
     -o 'jsonpath={.data.ClusterConfiguration}' 2> /dev/null || true)
 done
 if [ -z "$settings" ]; then settings=$(awk -v RS='(^|\n)---\n' '/kind: ClusterConfiguration/' /etc/kvorum/kubeadm.yaml || true); fi
-if [ -z "$settings" ]; then echo 'no API server answers, and the settings of kubeadm are not on this host' >&2 && exit 1; fi
+if [ -z "$settings" ]; then echo 'no API server answers, and the kubeadm settings are not on this host' >&2 && exit 1; fi
 {
   printf '%s\n---\napiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\n' "$settings"
   echo "localAPIEndpoint: {advertiseAddress: $address}"
@@ -701,7 +701,7 @@ for one in $addresses; do
     -o 'jsonpath={.data.ClusterConfiguration}' 2> /dev/null || true)
 done
 if [ -z "$settings" ]; then settings=$(awk -v RS='(^|\n)---\n' '/kind: ClusterConfiguration/' /etc/kvorum/kubeadm.yaml || true); fi
-if [ -z "$settings" ]; then echo 'no API server answers, and the settings of kubeadm are not on this host' >&2 && exit 1; fi
+if [ -z "$settings" ]; then echo 'no API server answers, and the kubeadm settings are not on this host' >&2 && exit 1; fi
 {
   printf '%s\n---\napiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\n' "$settings"
   echo "localAPIEndpoint: {advertiseAddress: $address}"
@@ -718,7 +718,7 @@ differences() {
 as_planned() {
   differences "$1" > /dev/null
 }
-if [ -z "$(ls /var/lib/etcd/member/wal 2> /dev/null)" ]; then echo 'there are no data of etcd: use replace-master' >&2 && exit 1; fi
+if [ -z "$(ls /var/lib/etcd/member/wal 2> /dev/null)" ]; then echo 'there is no etcd data: use replace-master' >&2 && exit 1; fi
 mkdir -p /var/lib/kvorum/before-repair
 for pod in etcd; do
   if works "$pod" || as_planned "$pod"; then continue; fi
@@ -754,7 +754,7 @@ for pod in kube-apiserver; do
   if ! works "$pod"; then silent="$silent $pod"; fi
 done
 if [ -z "$silent" ]; then echo yes && return; fi
-if ! works etcd; then echo "yes: etcd does not answer, which comes first" && return; fi
+if ! works etcd; then echo "yes: etcd does not answer and must be fixed first" && return; fi
 new=/run/kvorum-planned
 rm -rf "$new"
 mkdir -p "$new"
@@ -766,7 +766,7 @@ for one in $addresses; do
     -o 'jsonpath={.data.ClusterConfiguration}' 2> /dev/null || true)
 done
 if [ -z "$settings" ]; then settings=$(awk -v RS='(^|\n)---\n' '/kind: ClusterConfiguration/' /etc/kvorum/kubeadm.yaml || true); fi
-if [ -z "$settings" ]; then echo 'no API server answers, and the settings of kubeadm are not on this host' >&2 && exit 1; fi
+if [ -z "$settings" ]; then echo 'no API server answers, and the kubeadm settings are not on this host' >&2 && exit 1; fi
 {
   printf '%s\n---\napiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\n' "$settings"
   echo "localAPIEndpoint: {advertiseAddress: $address}"
@@ -815,7 +815,7 @@ for one in $addresses; do
     -o 'jsonpath={.data.ClusterConfiguration}' 2> /dev/null || true)
 done
 if [ -z "$settings" ]; then settings=$(awk -v RS='(^|\n)---\n' '/kind: ClusterConfiguration/' /etc/kvorum/kubeadm.yaml || true); fi
-if [ -z "$settings" ]; then echo 'no API server answers, and the settings of kubeadm are not on this host' >&2 && exit 1; fi
+if [ -z "$settings" ]; then echo 'no API server answers, and the kubeadm settings are not on this host' >&2 && exit 1; fi
 {
   printf '%s\n---\napiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\n' "$settings"
   echo "localAPIEndpoint: {advertiseAddress: $address}"
@@ -867,7 +867,7 @@ for pod in kube-controller-manager kube-scheduler; do
   if ! works "$pod"; then silent="$silent $pod"; fi
 done
 if [ -z "$silent" ]; then echo yes && return; fi
-if ! works kube-apiserver; then echo "yes: kube-apiserver does not answer, which comes first" && return; fi
+if ! works kube-apiserver; then echo "yes: kube-apiserver does not answer and must be fixed first" && return; fi
 new=/run/kvorum-planned
 rm -rf "$new"
 mkdir -p "$new"
@@ -879,7 +879,7 @@ for one in $addresses; do
     -o 'jsonpath={.data.ClusterConfiguration}' 2> /dev/null || true)
 done
 if [ -z "$settings" ]; then settings=$(awk -v RS='(^|\n)---\n' '/kind: ClusterConfiguration/' /etc/kvorum/kubeadm.yaml || true); fi
-if [ -z "$settings" ]; then echo 'no API server answers, and the settings of kubeadm are not on this host' >&2 && exit 1; fi
+if [ -z "$settings" ]; then echo 'no API server answers, and the kubeadm settings are not on this host' >&2 && exit 1; fi
 {
   printf '%s\n---\napiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\n' "$settings"
   echo "localAPIEndpoint: {advertiseAddress: $address}"
@@ -928,7 +928,7 @@ for one in $addresses; do
     -o 'jsonpath={.data.ClusterConfiguration}' 2> /dev/null || true)
 done
 if [ -z "$settings" ]; then settings=$(awk -v RS='(^|\n)---\n' '/kind: ClusterConfiguration/' /etc/kvorum/kubeadm.yaml || true); fi
-if [ -z "$settings" ]; then echo 'no API server answers, and the settings of kubeadm are not on this host' >&2 && exit 1; fi
+if [ -z "$settings" ]; then echo 'no API server answers, and the kubeadm settings are not on this host' >&2 && exit 1; fi
 {
   printf '%s\n---\napiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\n' "$settings"
   echo "localAPIEndpoint: {advertiseAddress: $address}"
@@ -1013,7 +1013,7 @@ while [ $# -gt 0 ]; do
 done
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} is not there"
+command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} was not found"
 keep_cluster
 if [ -z "$node" ]; then refuse '--node is missing'; fi
 if [[ " master01 master02 master03 worker01 worker02 worker03 " != *" $node "* ]]; then refuse "--node: $node is not one of master01 master02 master03 worker01 worker02 worker03"; fi
@@ -1024,7 +1024,7 @@ trap 'give_up 30 "It was ended."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
-command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} is not there"
+command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} was not found"
 read -ra hosts <<< "$masters"
 meet "${hosts[@]}"
 planned=$(cd "$(dirname "$0")/.." && pwd)/hosts/$node
@@ -1062,7 +1062,7 @@ for one in $addresses; do
     -o 'jsonpath={.data.ClusterConfiguration}' 2> /dev/null || true)
 done
 if [ -z "$settings" ]; then settings=$(awk -v RS='(^|\n)---\n' '/kind: ClusterConfiguration/' /etc/kvorum/kubeadm.yaml || true); fi
-if [ -z "$settings" ]; then echo 'no API server answers, and the settings of kubeadm are not on this host' >&2 && exit 1; fi
+if [ -z "$settings" ]; then echo 'no API server answers, and the kubeadm settings are not on this host' >&2 && exit 1; fi
 {
   printf '%s\n---\napiVersion: kubeadm.k8s.io/v1beta4\nkind: InitConfiguration\n' "$settings"
   echo "localAPIEndpoint: {advertiseAddress: $address}"
@@ -1082,7 +1082,7 @@ as_planned() {
 for pod in etcd kube-apiserver kube-controller-manager kube-scheduler; do
   # People add flags by hand. They stay while what they are for works.
   if as_planned "$pod"; then continue; fi
-  if works "$pod"; then echo "$pod.yaml has other lines than planned. It stays as it is, because $pod works."; else differences "$pod" || true; fi
+  if works "$pod"; then echo "$pod.yaml differs from the planned file. It is left unchanged because $pod works."; else differences "$pod" || true; fi
 done
 HOST
   for file in haproxy/haproxy.cfg keepalived/keepalived.conf; do
@@ -1097,7 +1097,7 @@ else
   say "$node has all files as planned."
 fi
 if [ "$mode" = run ]; then
-  is_known "$journal" || refuse "$journal is newer than this script knows. Use the runbooks of the newer kvorum"
+  is_known "$journal" || refuse "$journal has a newer format than this script supports. Use the runbooks of the newer kvorum"
   # The step in which a run of another plan stopped: an older script, or one for another change.
   left=$(awk -v operation="$operation" -v plan="$plan" '
     $2 == operation { other = $3 != plan; at = "" }
@@ -1105,7 +1105,7 @@ if [ "$mode" = run ]; then
     $2 == "done" || $1 == "END" { at = "" }
     END { if (other) print at }
   ' "$journal" 2> /dev/null || true)
-  if [ -n "$left" ]; then say "An earlier run of another plan stopped in its step $left. The cluster is asked what is done."; fi
+  if [ -n "$left" ]; then say "An earlier run of another plan stopped at step $left. Checking the cluster to see what is done."; fi
   if [ ! -s "$journal" ]; then note 'format 1' || refuse "$journal cannot be written"; fi
   note "$(date -u +%FT%TZ) $operation $plan$typed" || refuse "$journal cannot be written"
   for host in $masters; do hold "$host"; done
@@ -1114,7 +1114,7 @@ fi
 # --- the plan
 
 all_steps() {
-step copies put_copies_away 60 "$node" 'No copy of a manifest lies among the real ones' 'the old files are in /var/lib/kvorum/before-repair'
+step copies put_copies_away 60 "$node" 'The manifests directory has no stray copies' 'the old files are in /var/lib/kvorum/before-repair'
 step haproxy put_haproxy_back 60 "$node" 'haproxy runs with its planned configuration' 'the old files are in /var/lib/kvorum/before-repair'
 step keepalived put_keepalived_back 60 "$node" 'keepalived runs with its planned configuration' 'the old files are in /var/lib/kvorum/before-repair'
 step etcd put_manifests_back_etcd 180 "$node" 'No manifest is broken: etcd' 'the old files are in /var/lib/kvorum/before-repair'

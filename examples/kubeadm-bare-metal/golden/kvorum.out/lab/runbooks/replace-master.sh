@@ -4,15 +4,15 @@
 #   replace-master.sh --dead MASTER [--address ADDRESS]
 #
 #   --dead       the master that is lost
-#   --address    the address of the new machine, where it is another one
-#   --check      say which steps are done, and change nothing
-#   --until STEP end after this step
-#   --lang ru    speak Russian, as in a shell whose LANG is Russian
+#   --address    the new machine address, if it differs
+#   --check      show which steps are done, and change nothing
+#   --until STEP stop after this step
+#   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
-# replace-master.md says the same in words. This may be ended at any moment and started again: the cluster is asked what is done.
+# replace-master.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
 # Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
-# kubectl is that of this machine, or the command in KVORUM_KUBECTL.
-# Exit codes: 0 done, 10 nothing was changed, 20 a wait ran out, 30 given up by you.
+# The local kubectl is used, or the command in KVORUM_KUBECTL.
+# Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
 # Hosts get variables by their names.
 # shellcheck disable=SC2034
@@ -47,7 +47,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=replace-master
-plan=56172fed775b1328
+plan=ee3aafe813dc4bae
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -93,7 +93,7 @@ is_known() {
 }
 # newer_state: says so where a newer script has left its state: it may mean something else.
 newer_state() {
-  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum is newer than this script knows. Use the runbooks of the newer kvorum"; fi
+  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum has a newer format than this script supports. Use the runbooks of the newer kvorum"; fi
 }
 # members: ID, state, name, peer URL, client URL, whether it only learns. Only a member in the majority tells.
 members() {
@@ -162,7 +162,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, of another cluster. Look at your network and at the addresses of the plan. If it is the right host, set KVORUM_NAMES=differ"
+        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -222,7 +222,7 @@ HOST
     done
   fi
   if [ ! -s "$work/serving" ]; then
-    echo 'no master takes part in a majority' >&2
+    echo 'no master is part of an etcd quorum' >&2
     return 1
   fi
   cat "$work/serving"
@@ -270,7 +270,7 @@ same_cluster() {
   uid=$("${kubectl[@]}" --request-timeout=15s get namespace kube-system -o 'jsonpath={.metadata.uid}') || return 1
   if [ ! -s "$work/uid" ]; then echo "$uid" > "$work/uid"; fi
   if [ "$uid" != "$(cat "$work/uid")" ]; then
-    echo 'kubectl talks to another cluster than before: choose the context of the beginning' >&2
+    echo 'kubectl now points to a different cluster: switch back to the context that this run started with' >&2
     return 1
   fi
 }
@@ -295,40 +295,40 @@ tell() {
 in_russian() {
   case $1 in
     'You are at: %s') printf '%s\n' 'Вы на шаге: %s' ;;
-    'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
+    'Command output: %s') printf '%s\n' 'Вывод команд: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
-    'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
+    'Stopped. Completed steps are kept: run the same command to resume.') printf '%s\n' 'Выполнение остановлено. Завершённые шаги сохранены: чтобы продолжить, запустите ту же команду.' ;;
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
     '      waits: %s') printf '%s\n' '      ждём: %s' ;;
-    'After %s seconds it has not come true%s') printf '%s\n' 'За %s с это так и не произошло%s' ;;
-    'This is the step at which the run was to end.') printf '%s\n' 'На этом шаге запуск должен был закончиться.' ;;
+    'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
+    'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
     'Every other etcd member answers') printf '%s\n' 'Все остальные участники etcd отвечают' ;;
     'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
-    'The programs of etcd are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
-    'A snapshot is proven by a restore, and on your machine') printf '%s\n' 'Снимок проверен восстановлением и лежит на вашем компьютере' ;;
+    'The etcd binaries are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
+    'A snapshot is verified by a test restore and copied to your machine') printf '%s\n' 'Снимок проверен пробным восстановлением и скопирован на ваш компьютер' ;;
     'nothing was changed yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
     'kubectl talks to this cluster') printf '%s\n' 'kubectl обращается к этому кластеру' ;;
-    'choose the right context of kubectl, and start again') printf '%s\n' 'выберите нужный контекст kubectl и начните снова' ;;
-    'The others have heard nothing from the lost member for 15 s') printf '%s\n' 'Остальные ничего не слышали от потерянного участника 15 с' ;;
+    'switch to the right kubectl context and start again') printf '%s\n' 'выберите нужный контекст kubectl и начните снова' ;;
+    'The lost member has sent no traffic for 15 s') printf '%s\n' 'От потерянного участника нет трафика 15 с' ;;
     'The lost member is removed from etcd') printf '%s\n' 'Потерянный участник удалён из etcd' ;;
     'none is needed: the others go on without it, and a new machine takes its place') printf '%s\n' 'не нужен: остальные работают без него, а его место займёт новая машина' ;;
-    'The API has no node of its name') printf '%s\n' 'В API нет узла с таким именем' ;;
+    'The Node object is deleted') printf '%s\n' 'Объект Node удалён' ;;
     'the node comes back when its host joins') printf '%s\n' 'узел появится снова, когда его хост присоединится' ;;
-    'The host has a machine that answers') printf '%s\n' 'Машина подготовлена и доступна' ;;
+    'The machine is up and reachable') printf '%s\n' 'Машина подготовлена и доступна' ;;
     'the cluster works without it, with fewer spare members') printf '%s\n' 'кластер работает и без этой машины, но с меньшим запасом' ;;
-    'Boot a machine with the Ignition config of this host. It joins by itself. If ssh refuses its new host key: ssh-keygen -R with its address.') printf '%s\n' 'Загрузите машину с конфигурацией Ignition этого хоста. Она присоединится сама. Если ssh не принимает новый ключ хоста: ssh-keygen -R с его адресом.' ;;
-    'Nothing of an earlier life is on the host') printf '%s\n' 'На хосте нет остатков прежней установки' ;;
+    'Boot a machine with the Ignition config of this host. It joins automatically. If ssh refuses its new host key: ssh-keygen -R with its address.') printf '%s\n' 'Загрузите машину с конфигурацией Ignition этого хоста. Она присоединится сама. Если ssh не принимает новый ключ хоста: ssh-keygen -R с его адресом.' ;;
+    'The host has no leftovers from a previous installation') printf '%s\n' 'На хосте нет остатков прежней установки' ;;
     'its old data are in /var/lib/etcd-old') printf '%s\n' 'старые данные лежат в /var/lib/etcd-old' ;;
-    'The members that it joins answer') printf '%s\n' 'Участники, к которым он присоединяется, отвечают' ;;
-    'look at the member that is silent first') printf '%s\n' 'сначала разберитесь с участником, который молчит' ;;
-    'The host is a master') printf '%s\n' 'Хост стал мастером' ;;
-    'what a failed try leaves is used by the next one; to give up, remove its member from etcd and reset the host') printf '%s\n' 'остатки неудачной попытки использует следующая; чтобы отказаться, удалите участника из etcd и сбросьте хост' ;;
-    'The master works: etcd, API server, controllers, node') printf '%s\n' 'Мастер работает: etcd, API-сервер, контроллеры, узел' ;;
-    'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим мастером, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
+    'The existing etcd members respond') printf '%s\n' 'Существующие участники etcd отвечают' ;;
+    'fix the unreachable member first') printf '%s\n' 'сначала восстановите недоступного участника' ;;
+    'The host is a master') printf '%s\n' 'Хост стал master-узлом' ;;
+    'a retry continues from the failed attempt; to give up, remove the etcd member and reset the host') printf '%s\n' 'повторный запуск продолжит неудачную попытку; чтобы отказаться, удалите участника из etcd и сбросьте хост' ;;
+    'The master works: etcd, API server, controllers, node') printf '%s\n' 'Master-узел работает: etcd, API-сервер, контроллеры, узел' ;;
+    'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
     Done.) printf '%s\n' 'Готово.' ;;
     *) printf '%s\n' "$1" ;;
   esac
@@ -366,11 +366,11 @@ give_up() {
     say ''
     say "$*"
     tell 'You are at: %s' "$current"
-    if [ -s "$log" ]; then tell 'What the programs said: %s' "$log"; fi
+    if [ -s "$log" ]; then tell 'Command output: %s' "$log"; fi
     if [ -z "$changed" ]; then
       tell 'Nothing was changed.'
     else
-      tell 'Nothing further is started. What was done stays done: the same command goes on from here.'
+      tell 'Stopped. Completed steps are kept: run the same command to resume.'
       tell 'Rollback: %s' "$way_back"
     fi
   } >&2
@@ -414,9 +414,9 @@ hold() {
     if [ "$state" != busy ]; then return; fi
     # A run that was killed on this machine: its last command may still be at work there.
     if [ "$machine" != "$HOSTNAME" ] || kill -0 "$pid" 2> /dev/null; then
-      refuse "another run works on $1: $what, process $pid on $machine"
+      refuse "another run is in progress on $1: $what, process $pid on $machine"
     fi
-    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "the last command of a run that was killed does not end on $1"; fi
+    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "a command from a killed run is still running on $1"; fi
     sleep 0.5
   done
 }
@@ -531,14 +531,14 @@ step() {
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
       look "$kind" "${hosts[@]}"
       if [ -z "$undone$unclear" ]; then break; fi
-      give_up 20 "$(tell 'After %s seconds it has not come true%s' "$limit" "${reason:+: $reason}")"
+      give_up 20 "$(tell 'Timed out after %s seconds%s' "$limit" "${reason:+: $reason}")"
     fi
   done
   case " $passed " in *" $id "*) ;; *) say "ok    $id: $title${remark:+ ($remark)}" ;; esac
   passed="$passed $id"
   if [ -n "$told" ]; then note "$(date -u +%FT%TZ) done $id"; fi
   if [ "$last_step" = "$id" ]; then
-    tell 'This is the step at which the run was to end.'
+    tell 'Stopped at the requested step.'
     exit 0
   fi
 }
@@ -553,14 +553,14 @@ in_order "$dead_address" "$new_address"
 HOST
 }
 
-# The programs of etcd are on the hosts
+# The etcd binaries are on the hosts
 is_find_tools() {
 about "$1"
 on "$1" << 'HOST'
 for tool in $tools; do
   case $(command -v "$tool" || true) in
-    "") echo "no: $tool is not there" && return ;;
-    /proc/*) echo "no: $tool is only in the container of etcd" && return ;;
+    "") echo "no: $tool was not found" && return ;;
+    /proc/*) echo "no: $tool is only in the etcd container" && return ;;
   esac
   version=$("$tool" version 2> /dev/null || "$tool" --version)
   case "$version" in
@@ -608,7 +608,7 @@ for tool in $tools; do
     chmod 755 /var/lib/kvorum/bin/etcdutl
     continue
   fi
-  if [ -z "$program" ]; then echo "$tool is not there. Put that of etcd $etcd into /opt/bin of $(uname -n)" >&2 && exit 1; fi
+  if [ -z "$program" ]; then echo "$tool is missing. Copy it from etcd $etcd to /opt/bin on $(uname -n)" >&2 && exit 1; fi
   case $program in
     /proc/* | /var/lib/container*) cp "$program" "/var/lib/kvorum/bin/$tool" ;;
     "$(command -v "$tool")") ;;
@@ -618,7 +618,7 @@ done
 HOST
 }
 
-# A snapshot is proven by a restore, and on your machine
+# A snapshot is verified by a test restore and copied to your machine
 is_back_up() {
 about "$1"
 recent=$(find "$backups" -path '*Z/etcd.db' -mmin -60 -exec grep -alF -e https://10.150.0.161:2380 -e https://10.150.0.162:2380 -e https://10.150.0.163:2380 {} + | sort | tail -n 1 || true)
@@ -660,7 +660,7 @@ cd /var/lib/kvorum/backup
 cksum etcd.db kubernetes.tar
 HOST
 )
-if [ "$(cd "$backups/new" && cksum etcd.db kubernetes.tar)" != "$sums" ]; then echo 'the copy is not what was copied' && return 1; fi
+if [ "$(cd "$backups/new" && cksum etcd.db kubernetes.tar)" != "$sums" ]; then echo 'the checksum of the copy does not match the original' && return 1; fi
 echo format 1 > "$backups/new/format"
 # In the folder of a snapshot of the same second this one would not be found.
 until made=$backups/$(date -u +%Y%m%dT%H%M%SZ) && [ ! -e "$made" ]; do sleep 1; done
@@ -675,7 +675,7 @@ is_right_kubectl() {
 about "$1"
 if ! here=$(kube get namespace kube-system -o 'jsonpath={.metadata.uid}' 2> "$work/own-kubectl"); then
   newer=$HOME/.kvorum/$cluster.conf
-  echo "$(tail -n 1 "$work/own-kubectl")$(if [ -s "$newer" ]; then echo ". Has your kubeconfig ended? Type: export KUBECONFIG=$newer"; fi)" >&2
+  echo "$(tail -n 1 "$work/own-kubectl")$(if [ -s "$newer" ]; then echo ". If your kubeconfig has expired, run: export KUBECONFIG=$newer"; fi)" >&2
   return 1
 fi
 there=$(on serving << 'HOST'
@@ -686,7 +686,7 @@ if [ -z "$here" ] || [ -z "$there" ]; then return 1; fi
 if [ "$here" = "$there" ]; then echo yes; else echo "no: it talks to another cluster"; fi
 }
 
-# The others have heard nothing from the lost member for 15 s
+# The lost member has sent no traffic for 15 s
 is_wait_for_silence() {
 about "$1"
 on "$1" << 'HOST'
@@ -705,7 +705,7 @@ for one in $dead_address; do
     }
     if (heard + 0 < 15000 || queued * 2 > room + 0) print
   }')
-  if [ -n "$recent" ]; then echo "no: it was heard just now, or much waits to be sent to it" && return; fi
+  if [ -n "$recent" ]; then echo "no: it sent traffic recently, or a lot of data is still queued for it" && return; fi
 done
 echo yes
 HOST
@@ -729,7 +729,7 @@ etcdctl member remove "$id"
 HOST
 }
 
-# The API has no node of its name
+# The Node object is deleted
 is_forget_node() {
 about "$1"
 labels=$(kube get node "$1" --ignore-not-found -o 'jsonpath={.metadata.labels}')
@@ -744,25 +744,25 @@ about "$1"
 kube delete node "$1" --ignore-not-found --wait=false
 }
 
-# The host has a machine that answers
+# The machine is up and reachable
 is_provide_machine() {
 about "$1"
 on "$1" << 'HOST'
 why=$(stranger; newer_state)
-if [ -n "$why" ]; then echo "no: ${why%%$'\n'*}. One that is free is emptied first" && return; fi
+if [ -n "$why" ]; then echo "no: ${why%%$'\n'*}. If the host is no longer in use, wipe it first" && return; fi
 # The kernel does not write to a disk that fails.
 for place in /var/lib/etcd /var/lib; do
-  if [ -e "$place" ] && [ ! -w "$place" ]; then echo "no: $place can only be read, because its disk has failed. Give the host another disk, or another machine" && return; fi
+  if [ -e "$place" ] && [ ! -w "$place" ]; then echo "no: $place is read-only because its disk has failed. Replace the disk or the machine" && return; fi
 done
 echo yes
 HOST
 }
 
-# Nothing of an earlier life is on the host
+# The host has no leftovers from a previous installation
 is_clear_host() {
 about "$1"
 left=$(on "$1" << 'HOST'
-if [ -e /var/lib/etcd/member ]; then echo "there are data of etcd" && return; fi
+if [ -e /var/lib/etcd/member ]; then echo "the host has etcd data" && return; fi
 for file in /var/lib/kvorum/member; do
   if [ -e "$file" ]; then echo "it was a master" && return; fi
 done
@@ -791,7 +791,7 @@ if [ -e /etc/kvorum/pki ]; then mkdir -p /etc/kubernetes/pki && cp -R /etc/kvoru
 HOST
 }
 
-# The members that it joins answer
+# The existing etcd members respond
 is_others_wait() {
 about "$1"
 on serving << 'HOST'
@@ -880,7 +880,7 @@ while [ $# -gt 0 ]; do
 done
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} is not there"
+command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} was not found"
 keep_cluster
 if [ -z "$dead" ]; then refuse '--dead is missing'; fi
 case " $masters  " in *" $dead "*) ;; *) refuse "--dead: $dead is not one of $masters" ;; esac
@@ -893,7 +893,7 @@ trap 'give_up 30 "It was ended."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
-command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} is not there"
+command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} was not found"
 read -ra hosts <<< "$masters"
 meet "${hosts[@]}"
 dead_address=$(new_address= && address_of "$dead")
@@ -915,7 +915,7 @@ HOST
   if [ "$answer" = yes ]; then say "$dead works: there is nothing to replace." && exit 0; fi
 fi
 if [ "$mode" = run ]; then
-  is_known "$journal" || refuse "$journal is newer than this script knows. Use the runbooks of the newer kvorum"
+  is_known "$journal" || refuse "$journal has a newer format than this script supports. Use the runbooks of the newer kvorum"
   # The step in which a run of another plan stopped: an older script, or one for another change.
   left=$(awk -v operation="$operation" -v plan="$plan" '
     $2 == operation { other = $3 != plan; at = "" }
@@ -923,7 +923,7 @@ if [ "$mode" = run ]; then
     $2 == "done" || $1 == "END" { at = "" }
     END { if (other) print at }
   ' "$journal" 2> /dev/null || true)
-  if [ -n "$left" ]; then say "An earlier run of another plan stopped in its step $left. The cluster is asked what is done."; fi
+  if [ -n "$left" ]; then say "An earlier run of another plan stopped at step $left. Checking the cluster to see what is done."; fi
   if [ ! -s "$journal" ]; then note 'format 1' || refuse "$journal cannot be written"; fi
   note "$(date -u +%FT%TZ) $operation $plan$typed" || refuse "$journal cannot be written"
   for host in $masters; do hold "$host"; done
@@ -933,16 +933,16 @@ fi
 
 all_steps() {
 step others others_answer 10 serving 'Every other etcd member answers' 'nothing was done yet'
-step tools find_tools 20 serving 'The programs of etcd are on the hosts' 'nothing was done yet'
-step backup back_up 600 workstation 'A snapshot is proven by a restore, and on your machine' 'nothing was changed yet'
-step kubectl right_kubectl 120 workstation 'kubectl talks to this cluster' 'choose the right context of kubectl, and start again'
-step silence wait_for_silence 180 "$others" 'The others have heard nothing from the lost member for 15 s' 'nothing was changed yet'
+step tools find_tools 20 serving 'The etcd binaries are on the hosts' 'nothing was done yet'
+step backup back_up 600 workstation 'A snapshot is verified by a test restore and copied to your machine' 'nothing was changed yet'
+step kubectl right_kubectl 120 workstation 'kubectl talks to this cluster' 'switch to the right kubectl context and start again'
+step silence wait_for_silence 180 "$others" 'The lost member has sent no traffic for 15 s' 'nothing was changed yet'
 step remove remove_lost_member 120 serving 'The lost member is removed from etcd' 'none is needed: the others go on without it, and a new machine takes its place' "$dead"
-step node forget_node 60 "$dead" 'The API has no node of its name' 'the node comes back when its host joins'
-step machine provide_machine 7200 "$dead" 'The host has a machine that answers' 'the cluster works without it, with fewer spare members' '' 'Boot a machine with the Ignition config of this host. It joins by itself. If ssh refuses its new host key: ssh-keygen -R with its address.'
-step clear clear_host 180 "$dead" 'Nothing of an earlier life is on the host' 'its old data are in /var/lib/etcd-old'
-step others-wait others_wait 60 "$dead" 'The members that it joins answer' 'look at the member that is silent first'
-step join start_join 900 "$dead" 'The host is a master' 'what a failed try leaves is used by the next one; to give up, remove its member from etcd and reset the host'
+step node forget_node 60 "$dead" 'The Node object is deleted' 'the node comes back when its host joins'
+step machine provide_machine 7200 "$dead" 'The machine is up and reachable' 'the cluster works without it, with fewer spare members' '' 'Boot a machine with the Ignition config of this host. It joins automatically. If ssh refuses its new host key: ssh-keygen -R with its address.'
+step clear clear_host 180 "$dead" 'The host has no leftovers from a previous installation' 'its old data are in /var/lib/etcd-old'
+step others-wait others_wait 60 "$dead" 'The existing etcd members respond' 'fix the unreachable member first'
+step join start_join 900 "$dead" 'The host is a master' 'a retry continues from the failed attempt; to give up, remove the etcd member and reset the host'
 step works master_works 300 "$dead" 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
 }
 again=yes

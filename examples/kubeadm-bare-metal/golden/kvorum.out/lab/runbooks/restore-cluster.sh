@@ -1,19 +1,19 @@
 #!/usr/bin/env bash
-# Takes the whole cluster back to a snapshot. Cluster: lab.
+# Restores the whole cluster from a snapshot. Cluster: lab.
 #
 #   restore-cluster.sh --snapshot FILE [--round WORD] [--foreign WORD]
 #
 #   --snapshot   the snapshot, on this machine
-#   --round      another number each time that the same snapshot is restored again (1)
-#   --foreign    yes, where the snapshot is of a cluster on other machines (no)
-#   --check      say which steps are done, and change nothing
-#   --until STEP end after this step
-#   --lang ru    speak Russian, as in a shell whose LANG is Russian
+#   --round      a new number each time you restore the same snapshot again (1)
+#   --foreign    yes if the snapshot comes from a cluster on other machines (no)
+#   --check      show which steps are done, and change nothing
+#   --until STEP stop after this step
+#   --lang ru    print messages in Russian (the default if LANG is Russian)
 #
-# restore-cluster.md says the same in words. This may be ended at any moment and started again: the cluster is asked what is done.
+# restore-cluster.md describes the same steps. You can interrupt and rerun this script at any time: it checks the cluster to see what is done.
 # Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
-# kubectl is that of this machine, or the command in KVORUM_KUBECTL.
-# Exit codes: 0 done, 10 nothing was changed, 20 a wait ran out, 30 given up by you.
+# The local kubectl is used, or the command in KVORUM_KUBECTL.
+# Exit codes: 0 done, 10 nothing was changed, 20 timed out, 30 canceled by you.
 
 # Hosts get variables by their names.
 # shellcheck disable=SC2034
@@ -48,7 +48,7 @@ is_known() {
 # --- the cluster
 
 cluster=lab operation=restore-cluster
-plan=fb6a025e7e4c42d8
+plan=c9982158270cab77
 etcd=3.6 tools='etcdctl etcdutl'
 masters='master01 master02 master03'
 addresses='10.150.0.161 10.150.0.162 10.150.0.163'
@@ -94,7 +94,7 @@ is_known() {
 }
 # newer_state: says so where a newer script has left its state: it may mean something else.
 newer_state() {
-  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum is newer than this script knows. Use the runbooks of the newer kvorum"; fi
+  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum has a newer format than this script supports. Use the runbooks of the newer kvorum"; fi
 }
 # members: ID, state, name, peer URL, client URL, whether it only learns. Only a member in the majority tells.
 members() {
@@ -163,7 +163,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, of another cluster. Look at your network and at the addresses of the plan. If it is the right host, set KVORUM_NAMES=differ"
+        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -223,7 +223,7 @@ HOST
     done
   fi
   if [ ! -s "$work/serving" ]; then
-    echo 'no master takes part in a majority' >&2
+    echo 'no master is part of an etcd quorum' >&2
     return 1
   fi
   cat "$work/serving"
@@ -271,7 +271,7 @@ same_cluster() {
   uid=$("${kubectl[@]}" --request-timeout=15s get namespace kube-system -o 'jsonpath={.metadata.uid}') || return 1
   if [ ! -s "$work/uid" ]; then echo "$uid" > "$work/uid"; fi
   if [ "$uid" != "$(cat "$work/uid")" ]; then
-    echo 'kubectl talks to another cluster than before: choose the context of the beginning' >&2
+    echo 'kubectl now points to a different cluster: switch back to the context that this run started with' >&2
     return 1
   fi
 }
@@ -296,34 +296,34 @@ tell() {
 in_russian() {
   case $1 in
     'You are at: %s') printf '%s\n' 'Вы на шаге: %s' ;;
-    'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
+    'Command output: %s') printf '%s\n' 'Вывод команд: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
-    'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
+    'Stopped. Completed steps are kept: run the same command to resume.') printf '%s\n' 'Выполнение остановлено. Завершённые шаги сохранены: чтобы продолжить, запустите ту же команду.' ;;
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
     '      waits: %s') printf '%s\n' '      ждём: %s' ;;
-    'After %s seconds it has not come true%s') printf '%s\n' 'За %s с это так и не произошло%s' ;;
-    'This is the step at which the run was to end.') printf '%s\n' 'На этом шаге запуск должен был закончиться.' ;;
+    'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
+    'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
-    'The programs of etcd are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
+    'The etcd binaries are on the hosts') printf '%s\n' 'Утилиты etcd есть на хостах' ;;
     'nothing was done yet') printf '%s\n' 'не нужен, пока ничего не изменено' ;;
-    'The snapshot is restored beside the data of etcd') printf '%s\n' 'Снимок восстановлен рядом с данными etcd' ;;
+    'The snapshot is restored next to the current etcd data') printf '%s\n' 'Снимок восстановлен рядом с данными etcd' ;;
     'remove /var/lib/etcd/restored-* on each host') printf '%s\n' 'удалите /var/lib/etcd/restored-* на каждом хосте' ;;
-    'Their API servers are stopped') printf '%s\n' 'API-серверы этих мастеров остановлены' ;;
+    'Their API servers are stopped') printf '%s\n' 'API-серверы этих master-узлов остановлены' ;;
     'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests') printf '%s\n' 'верните файлы из /etc/kubernetes/stopped в /etc/kubernetes/manifests' ;;
     'etcd is stopped') printf '%s\n' 'etcd остановлен' ;;
     'move /etc/kubernetes/stopped/etcd.yaml back to /etc/kubernetes/manifests') printf '%s\n' 'верните /etc/kubernetes/stopped/etcd.yaml в /etc/kubernetes/manifests' ;;
-    'The restored data are in place') printf '%s\n' 'Восстановленные данные на своём месте' ;;
+    'The restored data is in place') printf '%s\n' 'Восстановленные данные на своём месте' ;;
     'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*') printf '%s\n' 'на каждом хосте: остановите etcd и верните member из /var/lib/etcd/replaced-*' ;;
-    'etcd runs, and takes writes') printf '%s\n' 'etcd работает и принимает записи' ;;
-    'the old data are beside the new ones') printf '%s\n' 'старые данные лежат рядом с новыми' ;;
+    'etcd is running and accepts writes') printf '%s\n' 'etcd работает и принимает записи' ;;
+    'the old data is kept next to the new data') printf '%s\n' 'старые данные лежат рядом с новыми' ;;
     'The API servers run') printf '%s\n' 'API-серверы работают' ;;
-    'look why it does not start: crictl logs') printf '%s\n' 'выясните, почему он не запускается: crictl logs' ;;
-    'The master works: etcd, API server, controllers, node') printf '%s\n' 'Мастер работает: etcd, API-сервер, контроллеры, узел' ;;
-    'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим мастером, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
-    'To go back to the same snapshot once more, another day, add --round 2. Without it this counts as done.') printf '%s\n' 'Чтобы в другой день вернуться к тому же снимку ещё раз, добавьте --round 2. Без этого всё считается сделанным.' ;;
+    'find out why it does not start: crictl logs') printf '%s\n' 'выясните, почему он не запускается: crictl logs' ;;
+    'The master works: etcd, API server, controllers, node') printf '%s\n' 'Master-узел работает: etcd, API-сервер, контроллеры, узел' ;;
+    'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a') printf '%s\n' 'разберитесь с этим master-узлом, прежде чем трогать другой: journalctl -u kubelet, crictl ps -a' ;;
+    'To restore the same snapshot again later, add --round 2. Otherwise the restore counts as already done.') printf '%s\n' 'Чтобы позже восстановить тот же снимок ещё раз, добавьте --round 2. Иначе восстановление считается уже выполненным.' ;;
     *) printf '%s\n' "$1" ;;
   esac
 }
@@ -360,11 +360,11 @@ give_up() {
     say ''
     say "$*"
     tell 'You are at: %s' "$current"
-    if [ -s "$log" ]; then tell 'What the programs said: %s' "$log"; fi
+    if [ -s "$log" ]; then tell 'Command output: %s' "$log"; fi
     if [ -z "$changed" ]; then
       tell 'Nothing was changed.'
     else
-      tell 'Nothing further is started. What was done stays done: the same command goes on from here.'
+      tell 'Stopped. Completed steps are kept: run the same command to resume.'
       tell 'Rollback: %s' "$way_back"
     fi
   } >&2
@@ -408,9 +408,9 @@ hold() {
     if [ "$state" != busy ]; then return; fi
     # A run that was killed on this machine: its last command may still be at work there.
     if [ "$machine" != "$HOSTNAME" ] || kill -0 "$pid" 2> /dev/null; then
-      refuse "another run works on $1: $what, process $pid on $machine"
+      refuse "another run is in progress on $1: $what, process $pid on $machine"
     fi
-    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "the last command of a run that was killed does not end on $1"; fi
+    if [ $((SECONDS - begin)) -gt 600 ]; then refuse "a command from a killed run is still running on $1"; fi
     sleep 0.5
   done
 }
@@ -525,28 +525,28 @@ step() {
     if [ $((SECONDS - begin)) -ge "$limit" ]; then
       look "$kind" "${hosts[@]}"
       if [ -z "$undone$unclear" ]; then break; fi
-      give_up 20 "$(tell 'After %s seconds it has not come true%s' "$limit" "${reason:+: $reason}")"
+      give_up 20 "$(tell 'Timed out after %s seconds%s' "$limit" "${reason:+: $reason}")"
     fi
   done
   case " $passed " in *" $id "*) ;; *) say "ok    $id: $title${remark:+ ($remark)}" ;; esac
   passed="$passed $id"
   if [ -n "$told" ]; then note "$(date -u +%FT%TZ) done $id"; fi
   if [ "$last_step" = "$id" ]; then
-    tell 'This is the step at which the run was to end.'
+    tell 'Stopped at the requested step.'
     exit 0
   fi
 }
 
 # --- what is asked and done
 
-# The programs of etcd are on the hosts
+# The etcd binaries are on the hosts
 is_find_tools() {
 about "$1"
 on "$1" << 'HOST'
 for tool in $tools; do
   case $(command -v "$tool" || true) in
-    "") echo "no: $tool is not there" && return ;;
-    /proc/*) echo "no: $tool is only in the container of etcd" && return ;;
+    "") echo "no: $tool was not found" && return ;;
+    /proc/*) echo "no: $tool is only in the etcd container" && return ;;
   esac
   version=$("$tool" version 2> /dev/null || "$tool" --version)
   case "$version" in
@@ -594,7 +594,7 @@ for tool in $tools; do
     chmod 755 /var/lib/kvorum/bin/etcdutl
     continue
   fi
-  if [ -z "$program" ]; then echo "$tool is not there. Put that of etcd $etcd into /opt/bin of $(uname -n)" >&2 && exit 1; fi
+  if [ -z "$program" ]; then echo "$tool is missing. Copy it from etcd $etcd to /opt/bin on $(uname -n)" >&2 && exit 1; fi
   case $program in
     /proc/* | /var/lib/container*) cp "$program" "/var/lib/kvorum/bin/$tool" ;;
     "$(command -v "$tool")") ;;
@@ -604,7 +604,7 @@ done
 HOST
 }
 
-# The snapshot is restored beside the data of etcd
+# The snapshot is restored next to the current etcd data
 is_prepare_restore() {
 about "$1"
 on "$1" << 'HOST'
@@ -625,19 +625,19 @@ if gzip -t "$file" 2> /dev/null; then
     if [ "$(od -An -tx1 -j16 -N4 "$one" | tr -d ' ')" = edda0ced ]; then mv "$one" "$file"; fi
   done < "$file.names"
   rm -rf "$file.files" "$file.names"
-  if gzip -t "$file" 2> /dev/null; then echo 'the archive holds no database of etcd' && exit 1; fi
+  if gzip -t "$file" 2> /dev/null; then echo 'the archive contains no etcd database' && exit 1; fi
 fi
 if [ $(($(wc -c < "$file") % 512)) = 0 ]; then
   hash=$(sha256sum < "$file" | cut -c1-64 | sed 's/../\\x&/g')
   printf '%b' "$hash" >> "$file"
-  etcdutl snapshot status "$file" > /dev/null 2>&1 || { echo 'the snapshot is cut off: take another one' && exit 1; }
+  etcdutl snapshot status "$file" > /dev/null 2>&1 || { echo 'the snapshot is truncated: take another one' && exit 1; }
 fi
 known=$foreign
 for one in $addresses; do
   if grep -aqF "https://$one:2380" /var/lib/kvorum/snapshot.db; then known=yes; fi
 done
 if [ "$known" != yes ]; then
-  echo 'the snapshot names none of these masters: it is of another cluster. --foreign yes takes it all the same' && exit 1
+  echo 'the snapshot names none of these masters: it comes from another cluster. Use --foreign yes to restore it anyway' && exit 1
 fi
 etcdutl snapshot restore /var/lib/kvorum/snapshot.db --data-dir=/var/lib/etcd/part-$identity --name="$host" \
   --initial-cluster="$members_after" --initial-advertise-peer-urls="https://$address:2380" \
@@ -708,7 +708,7 @@ done
 HOST
 }
 
-# The restored data are in place
+# The restored data is in place
 is_swap_data() {
 about "$1"
 on "$1" << 'HOST'
@@ -729,12 +729,12 @@ rm -rf "restored-$identity" /var/lib/kvorum/snapshot.db
 HOST
 }
 
-# etcd runs, and takes writes
+# etcd is running and accepts writes
 is_start_etcd() {
 about "$1"
 on "$1" << 'HOST'
 if ! runs_etcd; then echo "no: it does not run" && return; fi
-if serves "$address"; then echo yes; else echo "no: it takes no writes yet"; fi
+if serves "$address"; then echo yes; else echo "no: it does not accept writes yet"; fi
 HOST
 }
 do_start_etcd() {
@@ -814,11 +814,11 @@ while [ $# -gt 0 ]; do
 done
 work=$(mktemp -d)
 trap 'rm -rf "$work"' EXIT
-command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} is not there"
+command -v "${kubectl[0]}" > /dev/null || refuse "${kubectl[0]} was not found"
 keep_cluster
 if [ -z "$snapshot" ]; then refuse '--snapshot is missing'; fi
 if [ ! -r "$snapshot" ]; then refuse "--snapshot: $snapshot cannot be read"; fi
-is_known "$(dirname "$snapshot")/format" || refuse "--snapshot: $snapshot is newer than this script knows. Use the runbooks of the newer kvorum"
+is_known "$(dirname "$snapshot")/format" || refuse "--snapshot: $snapshot has a newer format than this script supports. Use the runbooks of the newer kvorum"
 if [ -z "$round" ]; then round=1; fi
 if [[ ! $round =~ ^[A-Za-z0-9._-]+$ ]]; then refuse "--round: only letters, digits and . _ -"; fi
 if [ -z "$foreign" ]; then foreign=no; fi
@@ -830,14 +830,14 @@ trap 'give_up 30 "It was ended."' INT TERM
 # Answers of the operator come from here. Nothing else may read them.
 exec 7<&0 < /dev/null
 mkdir -p "$backups"
-command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} is not there"
+command -v "${ssh[0]}" > /dev/null || refuse "${ssh[0]} was not found"
 read -ra hosts <<< "$masters"
 meet "${hosts[@]}"
 identity=restore-$(cksum < "$snapshot" | tr ' ' -)-$round
 restored=/var/lib/etcd/replaced-$identity
 members_after=master01=https://10.150.0.161:2380,master02=https://10.150.0.162:2380,master03=https://10.150.0.163:2380
 if [ "$mode" = run ]; then
-  is_known "$journal" || refuse "$journal is newer than this script knows. Use the runbooks of the newer kvorum"
+  is_known "$journal" || refuse "$journal has a newer format than this script supports. Use the runbooks of the newer kvorum"
   # The step in which a run of another plan stopped: an older script, or one for another change.
   left=$(awk -v operation="$operation" -v plan="$plan" '
     $2 == operation { other = $3 != plan; at = "" }
@@ -845,7 +845,7 @@ if [ "$mode" = run ]; then
     $2 == "done" || $1 == "END" { at = "" }
     END { if (other) print at }
   ' "$journal" 2> /dev/null || true)
-  if [ -n "$left" ]; then say "An earlier run of another plan stopped in its step $left. The cluster is asked what is done."; fi
+  if [ -n "$left" ]; then say "An earlier run of another plan stopped at step $left. Checking the cluster to see what is done."; fi
   if [ ! -s "$journal" ]; then note 'format 1' || refuse "$journal cannot be written"; fi
   note "$(date -u +%FT%TZ) $operation $plan$typed" || refuse "$journal cannot be written"
   for host in $masters; do hold "$host"; done
@@ -854,13 +854,13 @@ fi
 # --- the plan
 
 all_steps() {
-step tools find_tools 20 'master01 master02 master03' 'The programs of etcd are on the hosts' 'nothing was done yet'
-step prepare prepare_restore 600 'master01 master02 master03' 'The snapshot is restored beside the data of etcd' 'remove /var/lib/etcd/restored-* on each host'
+step tools find_tools 20 'master01 master02 master03' 'The etcd binaries are on the hosts' 'nothing was done yet'
+step prepare prepare_restore 600 'master01 master02 master03' 'The snapshot is restored next to the current etcd data' 'remove /var/lib/etcd/restored-* on each host'
 step stop-api stop_api 120 'master01 master02 master03' 'Their API servers are stopped' 'move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests' "$cluster"
 step stop-etcd stop_etcd 60 'master01 master02 master03' 'etcd is stopped' 'move /etc/kubernetes/stopped/etcd.yaml back to /etc/kubernetes/manifests'
-step swap swap_data 60 'master01 master02 master03' 'The restored data are in place' 'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*'
-step start-etcd start_etcd 120 'master01 master02 master03' 'etcd runs, and takes writes' 'the old data are beside the new ones'
-step start-api start_api 300 'master01 master02 master03' 'The API servers run' 'look why it does not start: crictl logs'
+step swap swap_data 60 'master01 master02 master03' 'The restored data is in place' 'on every host: stop etcd, and exchange member for the one in /var/lib/etcd/replaced-*'
+step start-etcd start_etcd 120 'master01 master02 master03' 'etcd is running and accepts writes' 'the old data is kept next to the new data'
+step start-api start_api 300 'master01 master02 master03' 'The API servers run' 'find out why it does not start: crictl logs'
 step works-master01 master_works 300 master01 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
 step works-master02 master_works 300 master02 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
 step works-master03 master_works 300 master03 'The master works: etcd, API server, controllers, node' 'look at this master before you touch another one: journalctl -u kubelet, crictl ps -a'
@@ -874,5 +874,5 @@ done
 if [ "$mode" = check ]; then exit 0; fi
 note "END $plan"
 if [ -z "$changed" ]; then tell 'Nothing in the cluster had to be changed.'; fi
-say "$(in_language 'To go back to the same snapshot once more, another day, add --round 2. Without it this counts as done.')"
+say "$(in_language 'To restore the same snapshot again later, add --round 2. Otherwise the restore counts as already done.')"
 if [ -s "$work/at-the-end" ]; then cat "$work/at-the-end"; fi

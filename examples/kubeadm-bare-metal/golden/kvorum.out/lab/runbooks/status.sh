@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Looks at the masters of lab, and changes nothing.
+# Checks the masters of lab and changes nothing.
 #
-# A line that begins with ! is something that is not as it is planned, and ends with what to do about it.
+# A line that begins with ! reports a problem and ends with what to do about it.
 # Hosts are reached with ssh, or with the command in KVORUM_SSH, which gets an address and a command.
-# It speaks Russian in a shell whose LANG is Russian, or with --lang ru.
-# Exit codes: 0 everything is as it is planned, 4 something is not, 5 a master could not be asked.
+# Messages are in Russian if LANG is Russian, or with --lang ru.
+# Exit codes: 0 no problems, 4 problems found, 5 a master could not be checked.
 
 # Hosts get variables by their names.
 # shellcheck disable=SC2034
@@ -73,7 +73,7 @@ is_known() {
 }
 # newer_state: says so where a newer script has left its state: it may mean something else.
 newer_state() {
-  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum is newer than this script knows. Use the runbooks of the newer kvorum"; fi
+  if ! is_known /var/lib/kvorum/format; then echo "its /var/lib/kvorum has a newer format than this script supports. Use the runbooks of the newer kvorum"; fi
 }
 # members: ID, state, name, peer URL, client URL, whether it only learns. Only a member in the majority tells.
 members() {
@@ -142,7 +142,7 @@ stranger() {
     *" ${host%%.*}"[.\ ]*) ;;
     *)
       if [ -n "$own" ] && [ "${KVORUM_NAMES-}" != differ ]; then
-        echo "it is $own, of another cluster. Look at your network and at the addresses of the plan. If it is the right host, set KVORUM_NAMES=differ"
+        echo "it is $own, which belongs to another cluster. Check your network and the planned addresses. If it is the right host, set KVORUM_NAMES=differ"
       fi
       ;;
   esac
@@ -202,105 +202,105 @@ tell() {
 in_russian() {
   case $1 in
     'You are at: %s') printf '%s\n' 'Вы на шаге: %s' ;;
-    'What the programs said: %s') printf '%s\n' 'Вывод программ: %s' ;;
+    'Command output: %s') printf '%s\n' 'Вывод команд: %s' ;;
     'Nothing was changed.') printf '%s\n' 'Ничего не изменено.' ;;
-    'Nothing further is started. What was done stays done: the same command goes on from here.') printf '%s\n' 'Больше ничего не запускается. Сделанное остаётся: та же команда продолжит с этого места.' ;;
+    'Stopped. Completed steps are kept: run the same command to resume.') printf '%s\n' 'Выполнение остановлено. Завершённые шаги сохранены: чтобы продолжить, запустите ту же команду.' ;;
     'Rollback: %s') printf '%s\n' 'Откат: %s' ;;
     '      This cannot be undone. Type %s to go on:') printf '%s\n' '      Это нельзя отменить. Чтобы продолжить, введите %s:' ;;
     'It was not confirmed.') printf '%s\n' 'Нет подтверждения.' ;;
     '      it failed, and is tried again: %s') printf '%s\n' '      не удалось, пробуем ещё раз: %s' ;;
     '      waits: %s') printf '%s\n' '      ждём: %s' ;;
-    'After %s seconds it has not come true%s') printf '%s\n' 'За %s с это так и не произошло%s' ;;
-    'This is the step at which the run was to end.') printf '%s\n' 'На этом шаге запуск должен был закончиться.' ;;
+    'Timed out after %s seconds%s') printf '%s\n' 'Время ожидания (%s с) истекло%s' ;;
+    'Stopped at the requested step.') printf '%s\n' 'Выполнение остановлено на указанном шаге.' ;;
     'Nothing in the cluster had to be changed.') printf '%s\n' 'В кластере ничего не пришлось менять.' ;;
-    '%s has been starting for %s s. Do nothing, and look again in a minute: %s') printf '%s\n' '%s запускается уже %s с. Ничего не делайте и проверьте через минуту: %s' ;;
-    'no address is known. Is kubectl that of this cluster, and does it answer? Look with %s') printf '%s\n' 'адрес неизвестен. kubectl настроен на этот кластер и отвечает? Проверьте: %s' ;;
-    'ssh says nothing') printf '%s\n' 'ssh ничего не сообщил' ;;
-    '%s could not be asked: %s. The machine may well work. Is it your key, your network or KVORUM_SSH? Try %s') printf '%s\n' 'зайти на %s не удалось: %s. Сама машина, возможно, работает. Дело в ключе, в вашей сети или в KVORUM_SSH? Проверьте: %s' ;;
-    '%s did not answer to the end%s. Ask again: %s') printf '%s\n' 'ответ от %s оборвался%s. Запустите ещё раз: %s' ;;
-    'its clock is %s s ahead of the others. Set it, and see that its time service runs: %s') printf '%s\n' 'часы спешат на %s с относительно остальных. Переведите их и проверьте, что работает синхронизация времени: %s' ;;
-    'its clock is %s s behind the others. Set it, and see that its time service runs: %s') printf '%s\n' 'часы отстают на %s с от остальных. Переведите их и проверьте, что работает синхронизация времени: %s' ;;
+    '%s has been starting for %s s. Wait a minute and check again: %s') printf '%s\n' '%s запускается уже %s с. Ничего не делайте и проверьте через минуту: %s' ;;
+    'no address is known. Check that kubectl points to this cluster and works: %s') printf '%s\n' 'адрес неизвестен. kubectl настроен на этот кластер и отвечает? Проверьте: %s' ;;
+    'no output from ssh') printf '%s\n' 'ssh ничего не сообщил' ;;
+    '%s could not be checked: %s. The machine may be fine. Check your SSH key, your network and KVORUM_SSH. Try %s') printf '%s\n' 'зайти на %s не удалось: %s. Сама машина, возможно, работает. Дело в ключе, в вашей сети или в KVORUM_SSH? Проверьте: %s' ;;
+    'the response from %s was cut off%s. Run again: %s') printf '%s\n' 'ответ от %s оборвался%s. Запустите ещё раз: %s' ;;
+    'its clock is %s s ahead of the others. Correct it and check that time synchronization is running: %s') printf '%s\n' 'часы спешат на %s с относительно остальных. Переведите их и проверьте, что работает синхронизация времени: %s' ;;
+    'its clock is %s s behind the others. Correct it and check that time synchronization is running: %s') printf '%s\n' 'часы отстают на %s с от остальных. Переведите их и проверьте, что работает синхронизация времени: %s' ;;
     '%s expired on %s. %s') printf '%s\n' 'сертификат %s истёк %s. %s' ;;
-    '%s does not say how long its certificates last. Is openssl there? Look with %s') printf '%s\n' 'на %s не удалось узнать срок действия сертификатов. Там есть openssl? Посмотрите: %s' ;;
-    'a certificate ends in %s days. %s') printf '%s\n' 'до конца срока сертификата осталось дней: %s. %s' ;;
-    'the kubelet also starts what is in %s. Is it a copy that somebody has left there? Move it away: %s') printf '%s\n' 'kubelet запускает и то, что лежит в %s. Кто-то оставил там копию манифеста? Уберите её: %s' ;;
-    'the disk of %s is full. %s MB of it are not data of etcd, but %s. Copy that elsewhere if you need it, then remove it, and etcd comes back by itself: %s') printf '%s\n' 'диск с %s заполнен. %s МБ занимают не данные etcd, а %s. Если это нужно, сначала скопируйте в другое место, затем удалите, и etcd поднимется сам: %s' ;;
-    'the disk of %s is full, and only etcd has files there. Remove none of them. More than half of its database is empty: %s') printf '%s\n' 'диск с %s заполнен, и на нём только файлы etcd. Не удаляйте их. Больше половины базы пустует, её можно сжать: %s' ;;
+    'cannot read certificate expiry dates on %s. Is openssl installed? Check with %s') printf '%s\n' 'на %s не удалось узнать срок действия сертификатов. Там есть openssl? Посмотрите: %s' ;;
+    'a certificate expires in %s days. %s') printf '%s\n' 'до конца срока сертификата осталось дней: %s. %s' ;;
+    'the kubelet also runs the manifest %s. If it is a stray copy, move it away: %s') printf '%s\n' 'kubelet запускает также манифест %s. Если это лишняя копия, уберите её: %s' ;;
+    'the disk of %s is full. %s MB is not etcd data but %s. Copy it elsewhere if you need it, then remove it, and etcd will recover: %s') printf '%s\n' 'диск с %s заполнен. %s МБ занимают не данные etcd, а %s. Если это нужно, сначала скопируйте в другое место, затем удалите, и etcd поднимется сам: %s' ;;
+    'the disk of %s is full and has only etcd files. Do not remove them. More than half of the database is unused space: %s') printf '%s\n' 'диск с %s заполнен, и на нём только файлы etcd. Не удаляйте их. Больше половины базы пустует, её можно сжать: %s' ;;
     'Free its space') printf '%s\n' 'Освободите в нём место' ;;
-    'the disk of %s is full, and only etcd has files there. Remove none of them: only a larger disk helps. It needs as much as the quota of etcd (--quota-backend-bytes, or 2 GB), and 1 GB more. Then etcd comes back by itself. Look with %s') printf '%s\n' 'диск с %s заполнен, и на нём только файлы etcd. Не удаляйте их: поможет только диск побольше. Нужен объём квоты etcd (--quota-backend-bytes, по умолчанию 2 ГБ) и ещё 1 ГБ. После этого etcd поднимется сам. Сейчас: %s' ;;
-    'the disk of %s is full. Old journals may go at once. Then remove what does not belong there, and the rest comes back by itself: %s') printf '%s\n' 'диск с %s заполнен. Старые журналы можно удалить сразу, затем уберите лишнее, и всё остальное поднимется само: %s' ;;
-    'only %s MB are left for %s. Look with %s') printf '%s\n' 'осталось всего %s МБ для %s. Что занимает диск, покажет %s' ;;
-    '%s does not say how much space is left. Look with %s') printf '%s\n' 'не удалось узнать, сколько места осталось на %s. Посмотрите: %s' ;;
+    'the disk of %s is full and has only etcd files. Do not remove them: only a larger disk helps. It needs the etcd quota (--quota-backend-bytes, default 2 GB) plus 1 GB. etcd then recovers automatically. Check with %s') printf '%s\n' 'диск с %s заполнен, и на нём только файлы etcd. Не удаляйте их: поможет только диск побольше. Нужен объём квоты etcd (--quota-backend-bytes, по умолчанию 2 ГБ) и ещё 1 ГБ. После этого etcd поднимется сам. Сейчас: %s' ;;
+    'the disk of %s is full. Old journals are safe to delete. Then remove other unneeded files, and the host will recover: %s') printf '%s\n' 'диск с %s заполнен. Старые журналы можно удалить сразу, затем уберите лишнее, и всё остальное поднимется само: %s' ;;
+    'only %s MB are left for %s. Check with %s') printf '%s\n' 'осталось всего %s МБ для %s. Что занимает диск, покажет %s' ;;
+    'cannot read the free disk space on %s. Check with %s') printf '%s\n' 'не удалось узнать, сколько места осталось на %s. Посмотрите: %s' ;;
     'etcd does not run: %s. Correct what starts it: %s') printf '%s\n' 'etcd не запущен: %s. Исправьте то, что его запускает: %s' ;;
-    '%s does not say which programs run. Look with %s') printf '%s\n' 'не удалось узнать, какие процессы работают на %s. Посмотрите: %s' ;;
+    'cannot list the processes on %s. Check with %s') printf '%s\n' 'не удалось узнать, какие процессы работают на %s. Посмотрите: %s' ;;
     'the certificate of its kubelet expired on %s. %s') printf '%s\n' 'сертификат kubelet истёк %s. %s' ;;
     'the kubelet does not run%s. Start it: %s') printf '%s\n' 'kubelet не запущен%s. Запустите его: %s' ;;
-    '%s does not run%s. Is its file broken? Put back the planned one: %s') printf '%s\n' '%s не запущен%s. Испорчен файл настроек? Верните исходный: %s' ;;
-    '%s exited because it could not write to etcd. It comes back by itself, within five minutes: %s') printf '%s\n' '%s завершился, потому что не смог записать в etcd. Он запустится сам в течение пяти минут: %s' ;;
-    '%s does not run%s. Is its manifest broken or gone? Put back the planned one: %s') printf '%s\n' '%s не запущен%s. Манифест испорчен или удалён? Верните исходный: %s' ;;
-    'the API server refuses its audit policy%s. %s') printf '%s\n' 'API-сервер не принимает политику аудита%s. %s' ;;
-    'the API server does not run%s. Is its manifest broken or gone? Put back the planned one: %s') printf '%s\n' 'API-сервер не запущен%s. Манифест испорчен или удалён? Верните исходный: %s' ;;
-    'the API server is not ready%s. It may be waiting for etcd. Look again when etcd is well: %s') printf '%s\n' 'API-сервер не готов%s. Возможно, он ждёт etcd. Проверьте снова, когда etcd будет в порядке: %s' ;;
-    'the API server is not ready%s. It comes back by itself: wait a minute, then %s') printf '%s\n' 'API-сервер ещё не готов%s. Он поднимется сам: подождите минуту, затем %s' ;;
-    'etcd needs %s s for an answer or a write. Is its disk slow, or the host busy? Look with %s') printf '%s\n' 'etcd отвечает или пишет за %s с. Медленный диск или хост перегружен? Посмотрите: %s' ;;
-    'etcd is slow on %s: it needs up to %s s for an answer or a write. Are their disks on the same storage? Is a host busy? Look with %s') printf '%s\n' 'etcd тормозит на %s: ответ или запись занимает до %s с. Их диски на одном хранилище? Какой-то хост перегружен? Посмотрите: %s' ;;
-    'etcd has gone on without it. With its old disk it could begin the old cluster again: keep it off until this asks for it: %s') printf '%s\n' 'etcd продолжил работу без этого мастера. Со старым диском он может снова собрать старый кластер: не включайте его, пока об этом не попросит %s' ;;
-    '%s does not answer: %s. Is it off? Switch it on, and it comes back by itself. %s') printf '%s\n' '%s не отвечает: %s. Он выключен? Включите, и он вернётся сам. %s' ;;
-    'Lost permanently?') printf '%s\n' 'Потерян насовсем?' ;;
-    'etcd runs and does not answer%s. It comes back by itself: wait a minute, then %s') printf '%s\n' 'etcd запущен, но не отвечает%s. Он поднимется сам: подождите минуту, затем %s' ;;
-    'there are two clusters: %s and %s are not members of the same etcd, and both take writes. Switch off every master but the one that recover-quorum has kept, then %s') printf '%s\n' 'кластеров стало два: %s и %s — участники разных etcd, и оба принимают записи. Выключите все мастера, кроме того, который оставил recover-quorum, затем %s' ;;
-    'etcd does not run, because %s can only be read. The kernel does that to a disk that fails. Reboot the host once. Is it still so? Then it needs another disk, or another machine, and this:') printf '%s\n' 'etcd не запущен: %s доступен только для чтения. Так ядро поступает со сбойным диском. Перезагрузите хост один раз. Не помогло? Нужен другой диск или другая машина, а затем' ;;
-    'etcd does not run: %s. Has that one not ended? Type the same command again. Was it recover-quorum, and has it ended?') printf '%s\n' 'etcd не запущен: %s. Тот скрипт не закончил работу? Запустите ту же команду ещё раз. Это был recover-quorum, и он закончил?' ;;
-    'etcd does not run%s. Are its data or its disk broken?') printf '%s\n' 'etcd не запущен%s. Повреждены данные или диск?' ;;
-    'Lost permanently, and %s, too?') printf '%s\n' 'Потерян насовсем, и %s тоже?' ;;
-    'Look again when the others work: %s') printf '%s\n' 'Проверьте ещё раз, когда заработают остальные: %s' ;;
+    '%s does not run%s. If its config is broken, restore the planned one: %s') printf '%s\n' '%s не запущен%s. Испорчен файл настроек? Верните исходный: %s' ;;
+    '%s exited because it could not write to etcd. It restarts automatically within five minutes: %s') printf '%s\n' '%s завершился, потому что не смог записать в etcd. Он запустится сам в течение пяти минут: %s' ;;
+    '%s does not run%s. If its manifest is broken or missing, restore the planned one: %s') printf '%s\n' '%s не запущен%s. Манифест испорчен или удалён? Верните исходный: %s' ;;
+    'the API server rejects its audit policy%s. %s') printf '%s\n' 'API-сервер не принимает политику аудита%s. %s' ;;
+    'the API server does not run%s. If its manifest is broken or missing, restore the planned one: %s') printf '%s\n' 'API-сервер не запущен%s. Манифест испорчен или удалён? Верните исходный: %s' ;;
+    'the API server is not ready%s. It may be waiting for etcd. Check again when etcd is healthy: %s') printf '%s\n' 'API-сервер не готов%s. Возможно, он ждёт etcd. Проверьте снова, когда etcd будет в порядке: %s' ;;
+    'the API server is not ready%s. It recovers automatically: wait a minute, then %s') printf '%s\n' 'API-сервер ещё не готов%s. Он поднимется сам: подождите минуту, затем %s' ;;
+    'etcd takes %s s to respond or write. Is the disk slow or the host overloaded? Check with %s') printf '%s\n' 'etcd отвечает или пишет за %s с. Медленный диск или хост перегружен? Посмотрите: %s' ;;
+    'etcd is slow on %s: it takes up to %s s to respond or write. Do their disks share storage? Is a host overloaded? Check with %s') printf '%s\n' 'etcd работает медленно на %s: ответ или запись занимает до %s с. Их диски на одном хранилище? Какой-то хост перегружен? Проверьте: %s' ;;
+    'etcd has continued without this master. With its old disk it could form the old cluster again: keep it powered off until prompted by %s') printf '%s\n' 'etcd продолжил работу без этого master-узла. Со старым диском он может снова собрать старый кластер: не включайте его, пока об этом не попросит %s' ;;
+    '%s does not answer: %s. If it is off, power it on and it will recover. %s') printf '%s\n' '%s не отвечает: %s. Если он выключен, включите: он восстановится. %s' ;;
+    'Lost permanently?') printf '%s\n' 'Потерян безвозвратно?' ;;
+    'etcd is running but does not answer%s. It recovers automatically: wait a minute, then %s') printf '%s\n' 'etcd запущен, но не отвечает%s. Он поднимется сам: подождите минуту, затем %s' ;;
+    'split brain: %s and %s belong to different etcd clusters, and both accept writes. Power off every master except the one that recover-quorum kept, then %s') printf '%s\n' 'split brain: %s и %s входят в разные кластеры etcd, и оба принимают записи. Выключите все master-узлы, кроме оставленного recover-quorum, затем %s' ;;
+    'etcd does not run because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine and run:') printf '%s\n' 'etcd не запущен: %s доступен только для чтения. Так ядро поступает со сбойным диском. Перезагрузите хост один раз. Не помогло? Нужен другой диск или другая машина, а затем' ;;
+    'etcd does not run: %s. If that runbook did not finish, run the same command again. If it was recover-quorum and it finished:') printf '%s\n' 'etcd не запущен: %s. Если тот ранбук не завершился, запустите ту же команду ещё раз. Если это был recover-quorum и он завершился:' ;;
+    'etcd does not run%s. Is its data or disk damaged?') printf '%s\n' 'etcd не запущен%s. Повреждены данные или диск?' ;;
+    'Lost permanently, and %s, too?') printf '%s\n' 'Потерян безвозвратно, и %s тоже?' ;;
+    'Check again when the others are healthy: %s') printf '%s\n' 'Проверьте ещё раз, когда заработают остальные: %s' ;;
     'Follow the documentation of your release') printf '%s\n' 'Действуйте по документации вашей версии' ;;
-    'no master answers: %s. Is it your own network? Are they off? Switch them on, and the cluster comes back by itself. Lost permanently? Set up new ones, then %s') printf '%s\n' 'не отвечает ни один мастер: %s. Дело в вашей сети? Они выключены? Включите, и кластер восстановится сам. Потеряны насовсем? Установите новые, затем %s' ;;
+    'no master answers: %s. Check your own network. If they are off, power them on and the cluster will recover. If they are lost permanently, set up new ones, then %s') printf '%s\n' 'не отвечает ни один master-узел: %s. Дело в вашей сети? Они выключены? Включите, и кластер восстановится сам. Потеряны безвозвратно? Установите новые, затем %s' ;;
     'Its database may still be readable, without the last writes. Save it: %s. Then %s') printf '%s\n' 'Его база, возможно, ещё читается, но без последних записей. Сохраните её: %s. Затем запустите %s' ;;
     '%s does not answer (%s)') printf '%s\n' '%s не отвечает (%s)' ;;
     'etcd does not run on %s%s') printf '%s\n' 'etcd не запущен на %s%s' ;;
-    'All lost permanently?') printf '%s\n' 'Все потеряны насовсем?' ;;
-    'All lost permanently, and may the last writes be missing?') printf '%s\n' 'Все потеряны насовсем, и последние записи можно потерять?' ;;
-    'All lost permanently? The disk of %s can still be read. Save its data: %s. Then set up new masters, and %s') printf '%s\n' 'Все потеряны насовсем? Диск %s ещё читается. Сохраните данные: %s. Затем установите новые мастера и запустите %s' ;;
-    'etcd has no majority: %s. Can you switch on or repair one of them? Do that, and the cluster comes back by itself. %s') printf '%s\n' 'у etcd нет большинства: %s. Хотя бы один из них можно включить или починить? Сделайте это, и кластер восстановится сам. %s' ;;
+    'All lost permanently?') printf '%s\n' 'Все потеряны безвозвратно?' ;;
+    'All lost permanently, and can you accept losing the last writes?') printf '%s\n' 'Все потеряны безвозвратно, и последние записи можно потерять?' ;;
+    'All lost permanently? The disk of %s can still be read. Save its data: %s. Then set up new masters, and %s') printf '%s\n' 'Все потеряны безвозвратно? Диск %s ещё читается. Сохраните данные: %s. Затем установите новые master-узлы и запустите %s' ;;
+    'etcd has no quorum: %s. If you can, power on or repair one of them, and the cluster will recover. %s') printf '%s\n' 'у etcd нет кворума: %s. По возможности включите или почините хотя бы один из них, и кластер восстановится. %s' ;;
     'API server') printf '%s\n' 'API-сервер' ;;
-    '%s. Does a runbook work now? Wait for its end. Was one ended before? Run the same one again') printf '%s\n' '%s. Сейчас работает какой-то ранбук? Дождитесь конца. Его прервали раньше? Запустите тот же ещё раз' ;;
-    '%s does not say whether the masters are in order. Ask again: %s') printf '%s\n' '%s не сообщил, всё ли в порядке с мастерами. Запустите ещё раз: %s' ;;
-    'etcd has no space left, and refuses writes. %s') printf '%s\n' 'в базе etcd кончилось место, записи отклоняются. %s' ;;
-    'etcd: %s. The data of one member differ. Find its name with %s') printf '%s\n' 'etcd: %s. У одного из участников данные расходятся с остальными. Какой это участник, покажет %s' ;;
-    'etcd has %s MB of the %s MB that it may have. %s') printf '%s\n' 'база etcd занимает %s МБ из разрешённых %s МБ. %s' ;;
-    '%s does not reach the %s of %s, which works. Is the network between them cut? Try %s') printf '%s\n' '%s не видит %s на %s, хотя там всё работает. Между ними нет связи? Проверьте: %s' ;;
+    '%s. If a runbook is running, wait for it to finish. If one was interrupted, run it again') printf '%s\n' '%s. Если ранбук выполняется, дождитесь завершения. Если он был прерван, запустите его ещё раз' ;;
+    '%s did not report the state of the masters. Run again: %s') printf '%s\n' '%s не сообщил, всё ли в порядке с master-узлами. Запустите ещё раз: %s' ;;
+    'etcd has no space left and rejects writes. %s') printf '%s\n' 'в базе etcd кончилось место, записи отклоняются. %s' ;;
+    'etcd: %s. One member has inconsistent data. Find its name with %s') printf '%s\n' 'etcd: %s. У одного из участников данные расходятся с остальными. Какой это участник, покажет %s' ;;
+    'etcd uses %s MB of its %s MB quota. %s') printf '%s\n' 'база etcd занимает %s МБ из разрешённых %s МБ. %s' ;;
+    '%s cannot reach the %s on %s, which is running. Check the network between them: %s') printf '%s\n' '%s не видит %s на %s, хотя там всё работает. Между ними нет связи? Проверьте: %s' ;;
     'last backup: %s hours ago, %s on %s') printf '%s\n' 'последняя резервная копия: %s ч назад, %s на %s' ;;
     'last backup: %s days ago, %s on %s') printf '%s\n' 'последняя резервная копия: %s дн. назад, %s на %s' ;;
     'the last backup on this machine lacks keys: %s. Make a new one: %s') printf '%s\n' 'в последней резервной копии на этой машине не хватает ключей: %s. Сделайте новую: %s' ;;
-    'there is no backup, neither on this machine nor on a master. Make one: %s') printf '%s\n' 'резервных копий нет ни на этом компьютере, ни на мастерах. Сделайте копию: %s' ;;
+    'there is no backup, neither on this machine nor on a master. Make one: %s') printf '%s\n' 'резервных копий нет ни на этом компьютере, ни на master-узлах. Сделайте копию: %s' ;;
     'the last backup is %s days old. Make one: %s') printf '%s\n' 'последней резервной копии уже %s дн. Сделайте новую: %s' ;;
-    '%s was begun and has not ended. Does it run in another terminal? Let it. If not, go on with the same command as before: %s') printf '%s\n' '%s запустили, но он не закончил. Он работает в другом терминале? Не мешайте ему. Если нет, продолжите той же командой: %s' ;;
+    '%s was started and has not finished. If it is running in another terminal, let it finish. Otherwise resume with the same command: %s') printf '%s\n' '%s запущен, но не завершён. Если он выполняется в другом терминале, дождитесь завершения. Иначе продолжите той же командой: %s' ;;
     'Renew them: %s') printf '%s\n' 'Обновите их: %s' ;;
     'no answer within a minute') printf '%s\n' 'нет ответа в течение минуты' ;;
     '%s is not Ready: the certificate of its kubelet expired on %s. %s') printf '%s\n' '%s не Ready: сертификат kubelet истёк %s. %s' ;;
-    '%s is not Ready: its disk is full. Old journals may go at once. Then remove what does not belong there: %s') printf '%s\n' '%s не Ready: диск заполнен. Старые журналы можно удалить сразу, затем уберите лишнее: %s' ;;
-    '%s is not Ready: haproxy does not run there%s. Is its file broken? Put back the planned one: %s') printf '%s\n' '%s не Ready: там не работает haproxy%s. Испорчен его файл? Верните запланированный: %s' ;;
+    '%s is not Ready: its disk is full. Old journals are safe to delete. Then remove other unneeded files: %s') printf '%s\n' '%s не Ready: диск заполнен. Старые журналы можно удалить сразу, затем уберите лишнее: %s' ;;
+    '%s is not Ready: haproxy is not running%s. If its config is broken, restore the planned one: %s') printf '%s\n' '%s не Ready: haproxy не запущен%s. Если повреждена конфигурация, восстановите исходную: %s' ;;
     '%s is not Ready: the kubelet does not run%s. Start it: %s') printf '%s\n' '%s не Ready: kubelet не запущен%s. Запустите его: %s' ;;
-    'not Ready. A kubelet cannot report while etcd is slow or refuses writes. Look again when etcd is well: %s') printf '%s\n' 'не Ready. Пока etcd работает медленно или не принимает записи, kubelet не может сообщить о себе. Проверьте снова, когда etcd будет в порядке: %s' ;;
-    '%s is not Ready: %s. Look with %s') printf '%s\n' '%s не Ready: %s. Подробности покажет %s' ;;
-    '%s is not Ready: %s. Is it off? Switch it on, and it comes back by itself. Lost permanently? %s') printf '%s\n' '%s не Ready: %s. Он выключен? Включите, и он вернётся сам. Потерян насовсем? %s' ;;
-    '%s is not Ready, and could not be asked: %s. Try %s') printf '%s\n' '%s не Ready, и зайти на него не удалось: %s. Проверьте: %s' ;;
-    '%s is not Ready, and does not answer: %s. Is it off? Switch it on, and it comes back by itself. Lost permanently? %s') printf '%s\n' '%s не Ready и не отвечает: %s. Он выключен? Включите, и он вернётся сам. Потерян насовсем? %s' ;;
-    'the nodes could not be asked: kubectl fails on each master. See why: %s') printf '%s\n' 'не удалось получить список узлов: kubectl не работает ни на одном мастере. Причину покажет %s' ;;
+    'not Ready. A kubelet cannot report status while etcd is slow or rejects writes. Check again when etcd is healthy: %s') printf '%s\n' 'не Ready. Пока etcd работает медленно или не принимает записи, kubelet не может сообщить о себе. Проверьте снова, когда etcd будет в порядке: %s' ;;
+    '%s is not Ready: %s. Check with %s') printf '%s\n' '%s не Ready: %s. Подробности покажет %s' ;;
+    '%s is not Ready: %s. If it is off, power it on and it will recover. Lost permanently? %s') printf '%s\n' '%s не Ready: %s. Если он выключен, включите: он восстановится. Потерян безвозвратно? %s' ;;
+    '%s is not Ready and could not be checked: %s. Try %s') printf '%s\n' '%s не Ready, и зайти на него не удалось: %s. Проверьте: %s' ;;
+    '%s is not Ready and does not answer: %s. If it is off, power it on and it will recover. Lost permanently? %s') printf '%s\n' '%s не Ready и не отвечает: %s. Если он выключен, включите: он восстановится. Потерян безвозвратно? %s' ;;
+    'cannot list the nodes: kubectl fails on every master. See why: %s') printf '%s\n' 'не удалось получить список узлов: kubectl не работает ни на одном master-узле. Причину покажет %s' ;;
     '%s runs Kubernetes %s, and %s is planned. %s') printf '%s\n' 'на %s Kubernetes %s, а в программе %s. %s' ;;
     'Was it upgraded by hand? Give the program the same version') printf '%s\n' 'Обновляли вручную? Укажите в программе ту же версию' ;;
-    '%s is a master, and should not be. %s') printf '%s\n' '%s — мастер, хотя в программе его среди мастеров нет. %s' ;;
+    '%s is a master, and should not be. %s') printf '%s\n' '%s — master-узел, хотя в программе его среди master-узлов нет. %s' ;;
     'Was it added by hand? Add it to the program') printf '%s\n' 'Добавили вручную? Внесите его в программу' ;;
-    '%s has little space, and loses its Pods. Look with %s') printf '%s\n' 'на %s мало места, kubelet вытесняет поды. Что занимает диск, покажет %s' ;;
+    '%s is low on disk space and is evicting Pods. Check with %s') printf '%s\n' 'на %s мало места, kubelet вытесняет поды. Что занимает диск, покажет %s' ;;
     '%s is missing among the nodes. %s') printf '%s\n' '%s нет среди узлов кластера. %s' ;;
     'Is it on? It joins when it boots. See why it does not: %s') printf '%s\n' 'Он включён? Хост присоединяется сам при загрузке. Почему не присоединился, покажет %s' ;;
-    '%s have the address %s at once. Is VRRP cut between them? Try %s') printf '%s\n' '%s одновременно держат адрес %s. Между ними не проходит VRRP? Проверьте: %s' ;;
-    'no master has the address %s. keepalived takes it where haproxy and an API server work. Do they? Then %s') printf '%s\n' 'адреса %s нет ни на одном мастере. keepalived поднимает его там, где работают haproxy и API-сервер. Они работают? Тогда %s' ;;
-    'the certificate in your own kubeconfig has expired. Take that of a master, which may do everything: %s') printf '%s\n' 'у сертификата в вашем kubeconfig истёк срок. Возьмите kubeconfig с мастера, он даёт полные права: %s' ;;
-    'No fault was found. Still to do:') printf '%s\n' 'Неисправностей не найдено. Осталось сделать:' ;;
-    'No fault was found.') printf '%s\n' 'Неисправностей не найдено.' ;;
-    'Begin with the first line, and look again: %s') printf '%s\n' 'Начните с первой строки, затем проверьте ещё раз: %s' ;;
+    '%s hold the address %s at the same time. Is VRRP blocked between them? Try %s') printf '%s\n' '%s одновременно держат адрес %s. Между ними не проходит VRRP? Проверьте: %s' ;;
+    'no master has the address %s. keepalived assigns it only where haproxy and an API server are healthy. If they are, run %s') printf '%s\n' 'адреса %s нет ни на одном master-узле. keepalived поднимает его там, где работают haproxy и API-сервер. Они работают? Тогда %s' ;;
+    'the certificate in your kubeconfig has expired. Copy the admin kubeconfig (full access) from a master: %s') printf '%s\n' 'у сертификата в вашем kubeconfig истёк срок. Возьмите kubeconfig с master-узла, он даёт полные права: %s' ;;
+    'No problems found. Still to do:') printf '%s\n' 'Неисправностей не найдено. Осталось сделать:' ;;
+    'No problems found.') printf '%s\n' 'Неисправностей не найдено.' ;;
+    'Fix the first problem, then check again: %s') printf '%s\n' 'Устраните первую проблему и проверьте ещё раз: %s' ;;
     *) printf '%s\n' "$1" ;;
   esac
 }
@@ -350,7 +350,7 @@ starts() {
 }
 # wait_for PROGRAM
 wait_for() {
-  found 62 4 "$host" '%s has been starting for %s s. Do nothing, and look again in a minute: %s' "$1" "${said[$host starting-$1]}" ./status.sh
+  found 62 4 "$host" '%s has been starting for %s s. Wait a minute and check again: %s' "$1" "${said[$host starting-$1]}" ./status.sh
 }
 
 # What has its reason on the host itself is `explained`: it comes back when that is fixed.
@@ -360,18 +360,18 @@ judge_host() {
   last=$(last_of_ssh "$host")
   state[$host]=unknown
   if ! address_of "$host" > /dev/null; then
-    found 10 5 "$host" 'no address is known. Is kubectl that of this cluster, and does it answer? Look with %s' "${KVORUM_KUBECTL:-kubectl} get nodes"
+    found 10 5 "$host" 'no address is known. Check that kubectl points to this cluster and works: %s' "${KVORUM_KUBECTL:-kubectl} get nodes"
   elif [ -z "${said[$host reached]-}" ]; then
-    why[$host]=${last:-$(tell 'ssh says nothing')}
+    why[$host]=${last:-$(tell 'no output from ssh')}
     if is_refused "$last"; then
-      found 10 5 '' '%s could not be asked: %s. The machine may well work. Is it your key, your network or KVORUM_SSH? Try %s' "$host" "$last" "$(at "$host" true)"
+      found 10 5 '' '%s could not be checked: %s. The machine may be fine. Check your SSH key, your network and KVORUM_SSH. Try %s' "$host" "$last" "$(at "$host" true)"
     else
       state[$host]=gone
     fi
   elif [ -n "${said[$host stranger]-}" ]; then
     found 10 5 "$host" '%s' "${said[$host stranger]}"
   elif [ -z "${said[$host end]-}" ]; then
-    found 10 5 '' '%s did not answer to the end%s. Ask again: %s' "$host" "${last:+: $last}" ./status.sh
+    found 10 5 '' 'the response from %s was cut off%s. Run again: %s' "$host" "${last:+: $last}" ./status.sh
   else
     state[$host]=answers
     judge_reasons
@@ -387,9 +387,9 @@ judge_reasons() {
   if [ -n "${off[$host]-}" ]; then
     state[$host]=explained
     if [ "${off[$host]}" -gt 0 ]; then
-      found 30 4 "$host" 'its clock is %s s ahead of the others. Set it, and see that its time service runs: %s' "${off[$host]}" "$(at "$host" "date -s @\$($right_time)" '"')"
+      found 30 4 "$host" 'its clock is %s s ahead of the others. Correct it and check that time synchronization is running: %s' "${off[$host]}" "$(at "$host" "date -s @\$($right_time)" '"')"
     else
-      found 30 4 "$host" 'its clock is %s s behind the others. Set it, and see that its time service runs: %s' "${off[$host]#-}" "$(at "$host" "date -s @\$($right_time)" '"')"
+      found 30 4 "$host" 'its clock is %s s behind the others. Correct it and check that time synchronization is running: %s' "${off[$host]#-}" "$(at "$host" "date -s @\$($right_time)" '"')"
     fi
     # By such a clock nobody can tell which certificates have expired.
     return
@@ -399,12 +399,12 @@ judge_reasons() {
     read -r file day <<< "${said[$host ended]}"
     found 40 4 "$host" '%s expired on %s. %s' "$file" "$day" "$(renewal)"
   elif [ -z "$days" ]; then
-    found 10 5 '' '%s does not say how long its certificates last. Is openssl there? Look with %s' "$host" "$(at "$host" 'ls -l /etc/kubernetes/pki/etcd')"
+    found 10 5 '' 'cannot read certificate expiry dates on %s. Is openssl installed? Check with %s' "$host" "$(at "$host" 'ls -l /etc/kubernetes/pki/etcd')"
   elif [ "$days" -lt 30 ]; then
-    found 80 4 "$host" 'a certificate ends in %s days. %s' "$days" "$(renewal)"
+    found 80 4 "$host" 'a certificate expires in %s days. %s' "$days" "$(renewal)"
   fi
   if [ -n "$copies" ]; then
-    found 50 4 "$host" 'the kubelet also starts what is in %s. Is it a copy that somebody has left there? Move it away: %s' "$copies" "$(repair "mv $copies /root/")"
+    found 50 4 "$host" 'the kubelet also runs the manifest %s. If it is a stray copy, move it away: %s' "$copies" "$(repair "mv $copies /root/")"
   fi
 }
 
@@ -414,19 +414,19 @@ judge_space() {
     state[$host]=explained
     if [ -n "${said[$host beside]-}" ]; then
       read -r size file <<< "${said[$host beside]}"
-      found 20 4 "$host" 'the disk of %s is full. %s MB of it are not data of etcd, but %s. Copy that elsewhere if you need it, then remove it, and etcd comes back by itself: %s' "$place" "$size" "$file" "$(at "$host" "rm -r $file")"
+      found 20 4 "$host" 'the disk of %s is full. %s MB is not etcd data but %s. Copy it elsewhere if you need it, then remove it, and etcd will recover: %s' "$place" "$size" "$file" "$(at "$host" "rm -r $file")"
     elif [ -n "${said[$host alone]-}" ] && [ -n "${said[$host unused]-}" ]; then
-      found 20 4 "$host" 'the disk of %s is full, and only etcd has files there. Remove none of them. More than half of its database is empty: %s' "$place" "$(runbook free-space '' "$(tell 'Free its space')")"
+      found 20 4 "$host" 'the disk of %s is full and has only etcd files. Do not remove them. More than half of the database is unused space: %s' "$place" "$(runbook free-space '' "$(tell 'Free its space')")"
     elif [ -n "${said[$host alone]-}" ]; then
-      found 20 4 "$host" 'the disk of %s is full, and only etcd has files there. Remove none of them: only a larger disk helps. It needs as much as the quota of etcd (--quota-backend-bytes, or 2 GB), and 1 GB more. Then etcd comes back by itself. Look with %s' "$place" "$(at "$host" "df -h $place")"
+      found 20 4 "$host" 'the disk of %s is full and has only etcd files. Do not remove them: only a larger disk helps. It needs the etcd quota (--quota-backend-bytes, default 2 GB) plus 1 GB. etcd then recovers automatically. Check with %s' "$place" "$(at "$host" "df -h $place")"
     else
-      found 20 4 "$host" 'the disk of %s is full. Old journals may go at once. Then remove what does not belong there, and the rest comes back by itself: %s' "$place" "$(at "$host" "journalctl --vacuum-size=100M; du -xah $place") | sort -h | tail"
+      found 20 4 "$host" 'the disk of %s is full. Old journals are safe to delete. Then remove other unneeded files, and the host will recover: %s' "$place" "$(at "$host" "journalctl --vacuum-size=100M; du -xah $place") | sort -h | tail"
     fi
   elif [ -n "${said[$host little]-}" ]; then
     read -r size place <<< "${said[$host little]}"
-    found 80 4 "$host" 'only %s MB are left for %s. Look with %s' "$size" "$place" "$(at "$host" 'du -xh --max-depth=3 /var') | sort -h | tail"
+    found 80 4 "$host" 'only %s MB are left for %s. Check with %s' "$size" "$place" "$(at "$host" 'du -xh --max-depth=3 /var') | sort -h | tail"
   elif [ -z "${said[$host space]-}" ]; then
-    found 10 5 '' '%s does not say how much space is left. Look with %s' "$host" "$(at "$host" df)"
+    found 10 5 '' 'cannot read the free disk space on %s. Check with %s' "$host" "$(at "$host" df)"
   fi
 }
 
@@ -442,7 +442,7 @@ judge_manifest() {
 # The programs that serve nobody else, and those that do not depend on etcd.
 judge_programs() {
   local program
-  if [ -n "${said[$host programs]-}" ]; then found 10 5 '' '%s does not say which programs run. Look with %s' "$host" "$(at "$host" 'ps aux')"; fi
+  if [ -n "${said[$host programs]-}" ]; then found 10 5 '' 'cannot list the processes on %s. Check with %s' "$host" "$(at "$host" 'ps aux')"; fi
   if [ -n "${said[$host kubelet-ended]-}" ]; then
     if [ -n "${said[$host stopped-kubelet]-}" ]; then state[$host]=explained; fi
     found 45 4 "$host" 'the certificate of its kubelet expired on %s. %s' "${said[$host kubelet-ended]}" "$(renewal)"
@@ -452,7 +452,7 @@ judge_programs() {
   fi
   for program in haproxy keepalived; do
     if [ -n "${said[$host stopped-$program]-}" ]; then
-      found 70 4 "$host" '%s does not run%s. Is its file broken? Put back the planned one: %s' "$program" "$(words "$program")" "$(repair "systemctl status $program")"
+      found 70 4 "$host" '%s does not run%s. If its config is broken, restore the planned one: %s' "$program" "$(words "$program")" "$(repair "systemctl status $program")"
     fi
   done
   # Without an API server on their own host they end, too.
@@ -461,10 +461,10 @@ judge_programs() {
     if [ -z "${said[$host stopped-$program]-}" ]; then continue; fi
     if starts "$program"; then wait_for "$program" && continue; fi
     if [[ ${said[$host words-$program]-} = *[Ll]eaderelection' lost'* ]]; then
-      found 85 4 "$host" '%s exited because it could not write to etcd. It comes back by itself, within five minutes: %s' "$program" ./status.sh
+      found 85 4 "$host" '%s exited because it could not write to etcd. It restarts automatically within five minutes: %s' "$program" ./status.sh
       continue
     fi
-    found 70 4 "$host" '%s does not run%s. Is its manifest broken or gone? Put back the planned one: %s' "$program" "$(words "$program")" "$(put_back "$program")"
+    found 70 4 "$host" '%s does not run%s. If its manifest is broken or missing, restore the planned one: %s' "$program" "$(words "$program")" "$(put_back "$program")"
   done
 }
 # repair COMMAND: what puts the files of the host back as they are planned, or else what shows the broken one.
@@ -476,13 +476,13 @@ judge_api() {
   if [ "${state[$host]}" != answers ] || [ "${said[$host api]-}" != silent ] || [ "${said[$host etcd]-}" = silent ]; then return; fi
   if starts kube-apiserver; then wait_for kube-apiserver && return; fi
   if [[ ${said[$host words-kube-apiserver]-} = *'audit policy'* ]]; then
-    found 65 4 "$host" 'the API server refuses its audit policy%s. %s' "$(words kube-apiserver)" "$(runbook repair-api-server "--master $host" "$(at "$host" 'grep audit-policy-file /etc/kubernetes/manifests/kube-apiserver.yaml')")"
+    found 65 4 "$host" 'the API server rejects its audit policy%s. %s' "$(words kube-apiserver)" "$(runbook repair-api-server "--master $host" "$(at "$host" 'grep audit-policy-file /etc/kubernetes/manifests/kube-apiserver.yaml')")"
   elif [ -n "${said[$host stopped-kube-apiserver]-}" ]; then
-    found 65 4 "$host" 'the API server does not run%s. Is its manifest broken or gone? Put back the planned one: %s' "$(words kube-apiserver)" "$(put_back kube-apiserver)"
+    found 65 4 "$host" 'the API server does not run%s. If its manifest is broken or missing, restore the planned one: %s' "$(words kube-apiserver)" "$(put_back kube-apiserver)"
   elif [ -n "$slowest" ]; then
-    found 74 4 "$host" 'the API server is not ready%s. It may be waiting for etcd. Look again when etcd is well: %s' "$(words kube-apiserver)" ./status.sh
+    found 74 4 "$host" 'the API server is not ready%s. It may be waiting for etcd. Check again when etcd is healthy: %s' "$(words kube-apiserver)" ./status.sh
   else
-    found 65 4 "$host" 'the API server is not ready%s. It comes back by itself: wait a minute, then %s' "$(words kube-apiserver)" ./status.sh
+    found 65 4 "$host" 'the API server is not ready%s. It recovers automatically: wait a minute, then %s' "$(words kube-apiserver)" ./status.sh
   fi
 }
 
@@ -500,9 +500,9 @@ judge_speed() {
   if [ -z "$slowest" ]; then return; fi
   printf -v seconds '%d.%02d' $((most / 1000)) $((most % 1000 / 10))
   if [ "${#slow[@]}" = 1 ]; then
-    found "$rank" 4 "$slowest" 'etcd needs %s s for an answer or a write. Is its disk slow, or the host busy? Look with %s' "$seconds" "$(at "$slowest" 'vmstat 1 5')"
+    found "$rank" 4 "$slowest" 'etcd takes %s s to respond or write. Is the disk slow or the host overloaded? Check with %s' "$seconds" "$(at "$slowest" 'vmstat 1 5')"
   else
-    found "$rank" 4 '' 'etcd is slow on %s: it needs up to %s s for an answer or a write. Are their disks on the same storage? Is a host busy? Look with %s' "${slow[*]}" "$seconds" "$(at "$slowest" 'vmstat 1 5')"
+    found "$rank" 4 '' 'etcd is slow on %s: it takes up to %s s to respond or write. Do their disks share storage? Is a host overloaded? Check with %s' "${slow[*]}" "$seconds" "$(at "$slowest" 'vmstat 1 5')"
   fi
 }
 
@@ -536,17 +536,17 @@ judge_etcd() {
     return
   fi
   for host in "${given_up[@]}"; do
-    found 60 4 "$host" 'etcd has gone on without it. With its old disk it could begin the old cluster again: keep it off until this asks for it: %s' "$(for_good)"
+    found 60 4 "$host" 'etcd has continued without this master. With its old disk it could form the old cluster again: keep it powered off until prompted by %s' "$(for_good)"
   done
   for host in "${gone[@]}"; do
-    found 60 5 '' '%s does not answer: %s. Is it off? Switch it on, and it comes back by itself. %s' "$host" "${why[$host]}" "$(for_good "$(tell 'Lost permanently?') ")"
+    found 60 5 '' '%s does not answer: %s. If it is off, power it on and it will recover. %s' "$host" "${why[$host]}" "$(for_good "$(tell 'Lost permanently?') ")"
   done
   for host in "${broken[@]}"; do found 60 4 "$host" '%s %s' "$(why_broken)" "$(for_good)"; done
   # Without a majority the others wait for those that are lost.
   if [ -z "$serving" ] && { [ -n "$others" ] || [ "$lost" != 0 ]; }; then return; fi
   for host in "${waits[@]}"; do
     if [ -n "${said[$host stopped-etcd]-}" ]; then wait_for etcd && continue; fi
-    found 62 4 "$host" 'etcd runs and does not answer%s. It comes back by itself: wait a minute, then %s' "$(words etcd)" ./status.sh
+    found 62 4 "$host" 'etcd is running but does not answer%s. It recovers automatically: wait a minute, then %s' "$(words etcd)" ./status.sh
   done
 }
 # knows MASTER OTHER: whether the etcd of a master has the other one among its members.
@@ -569,7 +569,7 @@ two_clusters() {
     for other in $masters; do
       if [ "${said[$one members]-}" = "${said[$other members]-}" ]; then continue; fi
       if knows "$one" "$one" && knows "$other" "$other" && ! knows "$one" "$other" && ! knows "$other" "$one"; then
-        found 20 4 '' 'there are two clusters: %s and %s are not members of the same etcd, and both take writes. Switch off every master but the one that recover-quorum has kept, then %s' "$one" "$other" ./status.sh
+        found 20 4 '' 'split brain: %s and %s belong to different etcd clusters, and both accept writes. Power off every master except the one that recover-quorum kept, then %s' "$one" "$other" ./status.sh
         return
       fi
     done
@@ -580,11 +580,11 @@ two_clusters() {
 why_broken() {
   local last=${said[$host words-etcd]-}
   if [ -n "${said[$host read-only]-}" ]; then
-    tell 'etcd does not run, because %s can only be read. The kernel does that to a disk that fails. Reboot the host once. Is it still so? Then it needs another disk, or another machine, and this:' "${said[$host read-only]}"
+    tell 'etcd does not run because %s is read-only. The kernel does this when a disk fails. Reboot the host once. If it is still read-only, replace the disk or the machine and run:' "${said[$host read-only]}"
   elif [ "$last" = 'a runbook has stopped it' ]; then
-    tell 'etcd does not run: %s. Has that one not ended? Type the same command again. Was it recover-quorum, and has it ended?' "$last"
+    tell 'etcd does not run: %s. If that runbook did not finish, run the same command again. If it was recover-quorum and it finished:' "$last"
   else
-    tell 'etcd does not run%s. Are its data or its disk broken?' "$(words etcd)"
+    tell 'etcd does not run%s. Is its data or disk damaged?' "$(words etcd)"
   fi
 }
 # for_good [QUESTION]: what to do about a host that does not come back. Nobody gives one up before etcd works without it.
@@ -598,7 +598,7 @@ for_good() {
   fi
   if [ -n "$also" ]; then question="$(tell 'Lost permanently, and %s, too?' "${also#,}") "; fi
   if [ -z "$serving" ]; then
-    tell 'Look again when the others work: %s' ./status.sh
+    tell 'Check again when the others are healthy: %s' ./status.sh
   elif [ "$host" = '' ]; then
     echo "$question$(runbook replace-arbiter '' "$(by_hand)")"
   else
@@ -612,7 +612,7 @@ judge_lost_majority() {
   if [ "${#gone[@]}" != 0 ]; then all=5; fi
   if [ "${#gone[@]}" = "$whole" ]; then
     host=${gone[0]}
-    found 60 5 '' 'no master answers: %s. Is it your own network? Are they off? Switch them on, and the cluster comes back by itself. Lost permanently? Set up new ones, then %s' "${why[$host]}" "./restore-cluster.sh --snapshot ${last:-FILE}"
+    found 60 5 '' 'no master answers: %s. Check your own network. If they are off, power them on and the cluster will recover. If they are lost permanently, set up new ones, then %s' "${why[$host]}" "./restore-cluster.sh --snapshot ${last:-FILE}"
     return
   fi
   # The data of a running member with the newest ones are kept, before those of one that does not run. Nothing can be restored to a failed disk.
@@ -637,13 +637,13 @@ judge_lost_majority() {
   if [ -n "$left" ] && [ "${#broken[@]}" = 0 ]; then
     cure="$(tell 'All lost permanently?') $(runbook recover-quorum '' "$(by_hand)")"
   elif [ -n "$left" ]; then
-    cure="$(tell 'All lost permanently, and may the last writes be missing?') $(runbook recover-quorum "--survivor $left" "$(by_hand)")"
+    cure="$(tell 'All lost permanently, and can you accept losing the last writes?') $(runbook recover-quorum "--survivor $left" "$(by_hand)")"
   elif [ "${#waits[@]}" != 0 ]; then
     cure="$(tell 'All lost permanently?') $(runbook back-up-arbiter '' "$(by_hand)")"
   else
     cure=$(tell 'All lost permanently? The disk of %s can still be read. Save its data: %s. Then set up new masters, and %s' "$readable" "$(at "$readable" "cat ${said[$readable read-only]}/member/snap/db") > etcd.db" './restore-cluster.sh --snapshot etcd.db')
   fi
-  found 60 "$all" '' 'etcd has no majority: %s. Can you switch on or repair one of them? Do that, and the cluster comes back by itself. %s' "${what#, }" "$cure"
+  found 60 "$all" '' 'etcd has no quorum: %s. If you can, power on or repair one of them, and the cluster will recover. %s' "${what#, }" "$cure"
 }
 last_backup() {
   find "$backups" -name etcd.db 2> /dev/null | sort | tail -n 1 || true
@@ -668,22 +668,22 @@ judge_members() {
       other=${other%% *}
       if [ "${state[$other]-}" = answers ] && [ "${said[$other api]-}" = ready ]; then cut_off "$(tell 'API server')"; fi
       ;;
-    'no: '*) found 75 4 '' '%s. Does a runbook work now? Wait for its end. Was one ended before? Run the same one again' "${order#no: }" ;;
-    *) found 10 5 '' '%s does not say whether the masters are in order. Ask again: %s' "$host" ./status.sh ;;
+    'no: '*) found 75 4 '' '%s. If a runbook is running, wait for it to finish. If one was interrupted, run it again' "${order#no: }" ;;
+    *) found 10 5 '' '%s did not report the state of the masters. Run again: %s' "$host" ./status.sh ;;
   esac
   case $alarms in
-    *NOSPACE*) found 55 4 '' 'etcd has no space left, and refuses writes. %s' "$(runbook free-space '' "$(tell 'Free its space')")" ;;
-    *[a-zA-Z]*) found 55 4 '' 'etcd: %s. The data of one member differ. Find its name with %s' "$alarms" "$(at "$host" 'journalctl -b | grep -i corrupt')" ;;
+    *NOSPACE*) found 55 4 '' 'etcd has no space left and rejects writes. %s' "$(runbook free-space '' "$(tell 'Free its space')")" ;;
+    *[a-zA-Z]*) found 55 4 '' 'etcd: %s. One member has inconsistent data. Find its name with %s' "$alarms" "$(at "$host" 'journalctl -b | grep -i corrupt')" ;;
   esac
   read -r size quota <<< "${said[$host size]-}" || true
   if [ -n "$quota" ] && [ $((size * 5)) -gt $((quota * 4)) ] && [[ $alarms != *NOSPACE* ]]; then
-    found 80 4 "$host" 'etcd has %s MB of the %s MB that it may have. %s' "$size" "$quota" "$(runbook free-space '' "$(tell 'Free its space')")"
+    found 80 4 "$host" 'etcd uses %s MB of its %s MB quota. %s' "$size" "$quota" "$(runbook free-space '' "$(tell 'Free its space')")"
   fi
 }
 # cut_off WHAT: the host does not reach something on another one that works.
 cut_off() {
   if [ -z "$slowest" ]; then
-    found 66 4 '' '%s does not reach the %s of %s, which works. Is the network between them cut? Try %s' "$host" "$1" "$other" "$(at "$host" "ping -c 3 $(address_of "$other")")"
+    found 66 4 '' '%s cannot reach the %s on %s, which is running. Check the network between them: %s' "$host" "$1" "$other" "$(at "$host" "ping -c 3 $(address_of "$other")")"
   fi
 }
 
@@ -762,7 +762,7 @@ judge_runs() {
     if awk '/^END / { open = 0 } $2 == "begins" && $3 !~ /^(tools|backup|prepare|keys)$/ { open = 1 } END { exit !open }' "$journal"; then
       # Journals of earlier releases do not have the options.
       given=$(awk -v name="$name" '$2 == name { $1 = $2 = $3 = ""; given = $0 } END { sub(/^ +/, "", given); print given }' "$journal")
-      found 5 0 '' '%s was begun and has not ended. Does it run in another terminal? Let it. If not, go on with the same command as before: %s' "$name" "./$name.sh${given:+ $given}"
+      found 5 0 '' '%s was started and has not finished. If it is running in another terminal, let it finish. Otherwise resume with the same command: %s' "$name" "./$name.sh${given:+ $given}"
     fi
   done
 }
@@ -1203,24 +1203,24 @@ judge_unready() {
   if [ -n "${said[$host kubelet-ended]-}" ]; then
     found 72 4 '' '%s is not Ready: the certificate of its kubelet expired on %s. %s' "$host" "${said[$host kubelet-ended]}" "$(runbook renew-kubelets "--node $host" "$(by_hand)")"
   elif [ -n "${said[$host full]-}" ]; then
-    found 72 4 '' '%s is not Ready: its disk is full. Old journals may go at once. Then remove what does not belong there: %s' "$host" "$(at "$host" 'journalctl --vacuum-size=100M; du -xh --max-depth=3 /var') | sort -h | tail"
+    found 72 4 '' '%s is not Ready: its disk is full. Old journals are safe to delete. Then remove other unneeded files: %s' "$host" "$(at "$host" 'journalctl --vacuum-size=100M; du -xh --max-depth=3 /var') | sort -h | tail"
   elif [ -n "${said[$host stopped-haproxy]-}" ]; then
-    found 72 4 '' '%s is not Ready: haproxy does not run there%s. Is its file broken? Put back the planned one: %s' "$host" "$(words haproxy)" "$(repair 'systemctl status haproxy')"
+    found 72 4 '' '%s is not Ready: haproxy is not running%s. If its config is broken, restore the planned one: %s' "$host" "$(words haproxy)" "$(repair 'systemctl status haproxy')"
   elif [ -n "${said[$host stopped-kubelet]-}" ]; then
     found 72 4 '' '%s is not Ready: the kubelet does not run%s. Start it: %s' "$host" "$(words kubelet)" "$(at "$host" 'systemctl restart kubelet')"
   elif [ -n "${said[$host reached]-}" ] || [ ! -e "$work/ssh-$host" ]; then
     # A kubelet that says False has reported, and its reason is its own.
     if [ "$ready" = Unknown ] && etcd_ails; then
-      found 74 4 "$host" 'not Ready. A kubelet cannot report while etcd is slow or refuses writes. Look again when etcd is well: %s' ./status.sh
+      found 74 4 "$host" 'not Ready. A kubelet cannot report status while etcd is slow or rejects writes. Check again when etcd is healthy: %s' ./status.sh
     else
-      found 72 4 '' '%s is not Ready: %s. Look with %s' "$host" "${reason:+${reason%.}}" "$(at "$host" 'journalctl -u kubelet -n 20')"
+      found 72 4 '' '%s is not Ready: %s. Check with %s' "$host" "${reason:+${reason%.}}" "$(at "$host" 'journalctl -u kubelet -n 20')"
     fi
   elif ! address_of "$host" > /dev/null; then
-    found 72 4 '' '%s is not Ready: %s. Is it off? Switch it on, and it comes back by itself. Lost permanently? %s' "$host" "${reason%.}" "$(lost_worker)"
+    found 72 4 '' '%s is not Ready: %s. If it is off, power it on and it will recover. Lost permanently? %s' "$host" "${reason%.}" "$(lost_worker)"
   elif is_refused "$last"; then
-    found 72 4 '' '%s is not Ready, and could not be asked: %s. Try %s' "$host" "$last" "$(at "$host" true)"
+    found 72 4 '' '%s is not Ready and could not be checked: %s. Try %s' "$host" "$last" "$(at "$host" true)"
   else
-    found 72 4 '' '%s is not Ready, and does not answer: %s. Is it off? Switch it on, and it comes back by itself. Lost permanently? %s' "$host" "$last" "$(lost_worker)"
+    found 72 4 '' '%s is not Ready and does not answer: %s. If it is off, power it on and it will recover. Lost permanently? %s' "$host" "$last" "$(lost_worker)"
   fi
 }
 declare -A nodes=()
@@ -1231,7 +1231,7 @@ for host in $masters; do
   while IFS='|' read -r name node; do nodes[${name#node }]=$node; done < <(grep '^node .*|' "$work/$host")
 done
 if [ "${#nodes[@]}" = 0 ] && [ -n "$answers" ]; then
-  found 10 5 '' 'the nodes could not be asked: kubectl fails on each master. See why: %s' "$(at "$answers" 'kubectl --kubeconfig=/etc/kubernetes/admin.conf get nodes')"
+  found 10 5 '' 'cannot list the nodes: kubectl fails on every master. See why: %s' "$(at "$answers" 'kubectl --kubeconfig=/etc/kubernetes/admin.conf get nodes')"
 fi
 # A worker that is not Ready is asked for the reason.
 for name in worker01 worker02 worker03; do
@@ -1256,7 +1256,7 @@ for name in "${!nodes[@]}"; do
     host=$name
     judge_unready
   elif [ "$pressure" = True ]; then
-    found 72 4 '' '%s has little space, and loses its Pods. Look with %s' "$name" "$(at "$name" 'du -xh --max-depth=3 /var') | sort -h | tail"
+    found 72 4 '' '%s is low on disk space and is evicting Pods. Check with %s' "$name" "$(at "$name" 'du -xh --max-depth=3 /var') | sort -h | tail"
   fi
 done
 for name in $masters worker01 worker02 worker03; do
@@ -1276,9 +1276,9 @@ for host in $masters; do
   if [ -n "${said[$host holds]-}" ]; then holders+=("$host"); fi
 done
 if [ "${#holders[@]}" -gt 1 ]; then
-  found 70 4 '' '%s have the address %s at once. Is VRRP cut between them? Try %s' "${holders[*]}" 10.150.0.160 "$(at "${holders[0]}" "ping -c 3 $(address_of "${holders[1]}")")"
+  found 70 4 '' '%s hold the address %s at the same time. Is VRRP blocked between them? Try %s' "${holders[*]}" 10.150.0.160 "$(at "${holders[0]}" "ping -c 3 $(address_of "${holders[1]}")")"
 elif [ "${#holders[@]}" = 0 ] && [ -n "$runs" ] && [ -z "$silent" ]; then
-  found 71 4 '' 'no master has the address %s. keepalived takes it where haproxy and an API server work. Do they? Then %s' 10.150.0.160 "$(at "$runs" 'systemctl restart keepalived')"
+  found 71 4 '' 'no master has the address %s. keepalived assigns it only where haproxy and an API server are healthy. If they are, run %s' 10.150.0.160 "$(at "$runs" 'systemctl restart keepalived')"
 fi
 # has_ended KUBECONFIG: where it cannot be told, it is good.
 has_ended() {
@@ -1288,15 +1288,15 @@ has_ended() {
 read -ra kubectl <<< "${KVORUM_KUBECTL:-kubectl}"
 "${in_time[@]}" "${kubectl[@]}" config view --raw --flatten --minify > "$work/own.conf" 2> /dev/null || true
 if [ -n "$answers" ] && [ -z "${said[$answers ended]-}" ] && has_ended "$work/own.conf" 2> /dev/null; then
-  found 88 0 '' 'the certificate in your own kubeconfig has expired. Take that of a master, which may do everything: %s' \
+  found 88 0 '' 'the certificate in your kubeconfig has expired. Copy the admin kubeconfig (full access) from a master: %s' \
     "(umask 077 && mkdir -p ~/.kvorum && $(at "$answers" 'cat /etc/kubernetes/admin.conf') | sed 's#server: .*#server: https://$(address_of "$answers"):6443#' > ~/.kvorum/lab.conf) && export KUBECONFIG=~/.kvorum/lab.conf"
 fi
 judge_backup
-if [ "$code" = 0 ] && [ -s "$work/findings" ]; then tell 'No fault was found. Still to do:'
-elif [ "$code" = 0 ]; then tell 'No fault was found.'; fi
+if [ "$code" = 0 ] && [ -s "$work/findings" ]; then tell 'No problems found. Still to do:'
+elif [ "$code" = 0 ]; then tell 'No problems found.'; fi
 if [ -s "$work/findings" ]; then
   # What is true of several hosts is one line.
-  sort -s -n -k 1,1 "$work/findings" | cut -d ' ' -f 2- | awk -v more="$(tell 'Begin with the first line, and look again: %s' ./status.sh)" '
+  sort -s -n -k 1,1 "$work/findings" | cut -d ' ' -f 2- | awk -v more="$(tell 'Fix the first problem, then check again: %s' ./status.sh)" '
     { whole = $0; host = "" }
     $2 ~ /:$/ { host = substr($2, 1, length($2) - 1); whole = substr($0, length($2) + 3) }
     !(whole in hosts) { order[++count] = whole; hosts[whole] = host; next }

@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Creates and starts the missing machines of the cluster lab. Existing machines are left as they are.
 #
-#   apply.sh [--only HOST]     create what is missing, and run `replacing` and `retired` of the program
+#   apply.sh [--only HOST]     create what is missing, and apply `replacing` and `retired` of the program
 #   apply.sh --erase-configs   wait until the hosts have joined, then erase their Ignition configs from the hypervisors
 #   apply.sh --replace HOST    destroy its machine and disks, and create them again
 #   apply.sh --prune HOST      destroy its old machine on a hypervisor that was lost and is back
@@ -152,7 +152,7 @@ provide_image() {
 # The three programs take the same options.
 find_iso_tool() {
   iso_tool=$(type -P xorrisofs genisoimage mkisofs | sed -n 1p || true)
-  if [ -z "$iso_tool" ]; then obstacle 'xorrisofs is needed for the seed of cloud-init. Install the package xorriso'; fi
+  if [ -z "$iso_tool" ]; then obstacle 'xorrisofs is needed for the cloud-init seed. Install the package xorriso'; fi
 }
 # build_seed HOST: prints an ISO image. cloud-init finds it by its label.
 build_seed() {
@@ -706,6 +706,6 @@ if [ -z "$check" ]; then
   done
   if [ -n "$is_starting" ] && [ "$setup" = ignition ]; then has_keys=yes; fi
   if [ -n "$is_starting" ] && [ "$setup" = installer ]; then echo "Next, once the machines answer on SSH: $here/../hosts/apply.sh"; fi
-  if [ -n "$has_keys" ]; then echo "The Ignition configs on the hypervisors contain keys of the cluster. Next: $0 --erase-configs"; fi
+  if [ -n "$has_keys" ]; then echo "The Ignition configs on the hypervisors contain cluster keys. Next: $0 --erase-configs"; fi
 fi
 exit_code=0

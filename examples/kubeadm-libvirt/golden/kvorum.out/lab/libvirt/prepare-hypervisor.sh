@@ -306,7 +306,7 @@ main() {
     esac
     shift
   done
-  if [[ " $names " != *" $name "* ]]; then refuse "say which hypervisor this is: $names"; fi
+  if [[ " $names " != *" $name "* ]]; then refuse "pass the name of this hypervisor: $names"; fi
   if [ "$(id -u)" != 0 ]; then refuse 'run this as root'; fi
   for i in virsh ip sysctl; do command -v "$i" > /dev/null || refuse "$i is not installed"; done
   libvirt version > /dev/null || refuse 'libvirt does not answer. Install it and QEMU, and start libvirtd'

@@ -136,7 +136,7 @@ verify_host_keys() {
     # A failed login is reported with the other problems.
     answer=$(connect "$host" accept-new 2>&1 < /dev/null | fingerprint || true)
     [ "$answer" = "$(fingerprint < "$work/$host.connect")" ] ||
-      fail "$host: it now offers another key than the one shown. Run: ssh-keygen -R ${address[$host]}"
+      fail "$host: it now offers a different key from the one shown. Run: ssh-keygen -R ${address[$host]}"
   done
 }
 
@@ -301,7 +301,7 @@ check_cluster() {
       esac
     done
   elif [ -z "$control" ]; then
-    problems+=("no master that answers is a member of a cluster. For a new cluster, set phase: 'bootstrap'; otherwise see runbooks/README.md")
+    problems+=("no reachable master is a member of a cluster. For a new cluster, set phase: 'bootstrap'; otherwise see runbooks/README.md")
   elif [ "$phase" = steady ]; then
     for host in "${masters[@]}"; do
       if is_selected "$host" && [[ ${state[$host]} = empty || ${state[$host]} = joining ]]; then
@@ -573,7 +573,7 @@ update() {
   if is_master "$1"; then
     for host in "${masters[@]}"; do others+=("${address[$host]}"); done
     call "$1" check_other_masters "${address[$1]}" "${others[@]}" ||
-      fail 'Changing this master could cost the quorum. Run runbooks/status.sh.'
+      fail 'Changing this master could break etcd quorum. Run runbooks/status.sh.'
   fi
   mapfile -t items < "$work/$1.items"
   call "$1" begin_update "${items[@]}"
@@ -628,7 +628,7 @@ step_join() {
   for host in "${selected[@]}"; do
     [ "${state[$host]}" = member ] || { check_host "$host" && new+=("$host"); }
   done
-  [ -n "$control" ] || problems+=('no master that answers is a member of the cluster')
+  [ -n "$control" ] || problems+=('no reachable master is a member of the cluster')
   check_version_for_join
   stop_on_problems
   if [ ${#new[@]} = 0 ] || $only_check; then return; fi

@@ -24,17 +24,17 @@ done
 [ -x /usr/bin/curl ] || fail 'the check of keepalived needs /usr/bin/curl'
 
 ip link show dev br0 > /dev/null 2>&1 ||
-  fail 'there is no interface br0: make it first'
+  fail 'there is no interface br0: create it first'
 ip -4 -o address show dev br0 | grep -qF ' 10.150.0.3/' ||
   fail 'the interface br0 does not have the address 10.150.0.3: is this node3?'
 
 id haproxy > /dev/null 2>&1 || useradd --system --no-create-home --shell /usr/sbin/nologin haproxy
 
 # haproxy says with -dW whether it would warn, too.
-haproxy -c -dW -f "$here/haproxy.cfg" > /dev/null || fail 'haproxy refuses haproxy.cfg: nothing was changed'
+haproxy -c -dW -f "$here/haproxy.cfg" > /dev/null || fail 'haproxy rejects haproxy.cfg: nothing was changed'
 # keepalived tells by what it prints, not by its exit code; 2.2.7 ends itself here, which is no fault.
 said=$({ keepalived -t -f "$here/keepalived.conf" || true; } 2>&1 | grep -v '^Terminated$') || true
-[ -z "$said" ] || fail "keepalived refuses keepalived.conf: nothing was changed
+[ -z "$said" ] || fail "keepalived rejects keepalived.conf: nothing was changed
 $said"
 
 work=$(mktemp -d)
@@ -110,7 +110,7 @@ for unit in haproxy keepalived; do
     put_back
     systemctl daemon-reload
     systemctl restart haproxy keepalived || true
-    fail "$unit does not start with the new files: the old ones are back (journalctl -u $unit)"
+    fail "$unit does not start with the new files: the old ones were restored (journalctl -u $unit)"
   fi
 done
-echo 'haproxy and keepalived run'
+echo 'haproxy and keepalived are running'

@@ -524,13 +524,13 @@ has_earlier_node() {
   kubectl --kubeconfig=/etc/kvorum/discovery.conf --request-timeout=10s get node master-1 --ignore-not-found --output=jsonpath='\''{.metadata.labels}'\'' | grep -q node-role.kubernetes.io/control-plane
 }
 
-! has_earlier_node || echo '\''waiting until the cluster has no node master-1 any more: replace-master removes that of the machine before'\''
+! has_earlier_node || echo '\''waiting until the cluster has no node master-1 any more: replace-master removes the node of the previous machine'\''
 while has_earlier_node; do sleep 5; done
 
 mkdir -p /var/lib/kvorum
 known=FileAvailable--etc-kubernetes-pki-ca.crt
 if [ -e /var/lib/kvorum/begun-join ]; then
-  echo '\''an earlier try was not finished: this one goes on with what it left'\''
+  echo '\''an earlier attempt did not finish: resuming it'\''
   systemctl stop kubelet.service
   # A power cut may have left any of them empty. kubeadm makes them again, from the cluster'\''s CAs.
   find /etc/kubernetes -maxdepth 1 -name '\''*.conf'\'' -delete
@@ -538,7 +538,7 @@ if [ -e /var/lib/kvorum/begun-join ]; then
   rm -rf /var/lib/kubelet/pki
   known=$known,Port-6443,Port-10257,Port-10259,Port-2379,Port-2380,Port-10250,FileAvailable--etc-kubernetes-manifests-kube-apiserver.yaml,FileAvailable--etc-kubernetes-manifests-kube-controller-manager.yaml,FileAvailable--etc-kubernetes-manifests-kube-scheduler.yaml,FileAvailable--etc-kubernetes-manifests-etcd.yaml,DirAvailable--var-lib-etcd
 elif [ -e /var/lib/etcd/member ]; then
-  echo '\''there are data of etcd in /var/lib/etcd, from an earlier life of this host. BOOT.md says what to do with them'\'' >&2
+  echo '\''there is etcd data in /var/lib/etcd from an earlier installation of this host. See BOOT.md'\'' >&2
   exit 1
 fi
 cp -R /etc/kvorum/pki/. /etc/kubernetes/pki/

@@ -393,7 +393,7 @@ until ready https://api.prod.example.org:8443; do sleep 2; done
 mkdir -p /var/lib/kvorum
 known=FileAvailable--etc-kubernetes-pki-ca.crt
 if [ -e /var/lib/kvorum/begun-join ]; then
-  echo '\''an earlier try was not finished: this one goes on with what it left'\''
+  echo '\''an earlier attempt did not finish: resuming it'\''
   systemctl stop kubelet.service
   # A power cut may have left any of them empty. kubeadm makes them again, from the cluster'\''s CAs.
   find /etc/kubernetes -maxdepth 1 -name '\''*.conf'\'' -delete
