@@ -30,7 +30,7 @@ const FAULTS: readonly Fault[] = [
     'a copy among the manifests',
     'master03',
     `cp ${MANIFESTS}/kube-scheduler.yaml ${MANIFESTS}/kube-scheduler.yaml.bak`,
-    '! master03: the kubelet also starts what is in ',
+    '! master03: the kubelet also runs the manifest ',
   ],
   ['a kubelet that was stopped', 'master03', 'systemctl stop kubelet', '! master03: the kubelet does not run'],
 ];
@@ -129,7 +129,7 @@ export function describeStatus(clusterOf: () => KubeadmCluster): void {
       async () => {
         const { lab } = clusterOf();
         await lab.shell('master02', DEAD_DISK);
-        const begin = '! master02: etcd does not run, because /var/lib/etcd can only be read.';
+        const begin = '! master02: etcd does not run because /var/lib/etcd is read-only.';
         let line = '';
         await until(`"${begin}"`, async () => {
           line = (await findings()).find((one) => one.startsWith(begin)) ?? '';
@@ -139,7 +139,7 @@ export function describeStatus(clusterOf: () => KubeadmCluster): void {
         const replaced = type(`echo master02 | ${step} > replaced 2>&1; cat replaced`);
         await until(
           'it asks for another disk',
-          async () => (await type('cat replaced')).stdout.includes('can only be read, because its disk has failed'),
+          async () => (await type('cat replaced')).stdout.includes('is read-only because its disk has failed'),
           100_000,
         ).catch(async (error: unknown) => {
           process.stdout.write((await type('cat replaced replace-master.log')).stdout);

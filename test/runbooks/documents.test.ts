@@ -95,9 +95,11 @@ test('a document tells what a person has to do from what a person has to see', (
 
 test('a document says where the cluster has no member to spare', () => {
   const two = Operation.scaleMasters({ to: ['master-1'] }).plan(kubeadmShape(3)) as Plan;
-  expect(two.markdown()).toContain('members 2, alive 2, needed 2, spare 0 **Nothing else may fail or restart now.**');
+  expect(two.markdown()).toContain(
+    'members 2, alive 2, needed 2, spare 0 **No failure can be tolerated now: do not restart any other master.**',
+  );
   const restore = Operation.restoreCluster().plan(kubeadmShape(3)) as Plan;
-  expect(restore.markdown()).toContain('**The cluster stands still.**');
+  expect(restore.markdown()).toContain('**The cluster is unavailable.**');
 });
 
 test('with other members of an external etcd the API servers need another list', () => {

@@ -99,7 +99,7 @@ describe('a host with data of etcd', () => {
 describe('the arbiter is asked for its data', () => {
   test.each([
     ['when no master serves', 'return 1', 'yes'],
-    ['but not when it is only cut off from them', 'echo master-1', 'no: etcd takes writes, so that back-up.sh works'],
+    ['but not when it is only cut off from them', 'echo master-1', 'no: etcd accepts writes, so use back-up.sh'],
   ])('%s', async (_, serving, answer) => {
     const world = `serving() { ${serving}; }\non() { echo yes; }`;
     expect(await said(Operation.backUpArbiter(), arbiterShape(), world, 'is_no_majority arbiter-1')).toBe(answer);

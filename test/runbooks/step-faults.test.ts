@@ -32,7 +32,7 @@ describe('a plan is refused', () => {
     [
       'when --until cannot name a step',
       { id: 'end-$master', kind: 'other' },
-      'back-up: the id end-$master has other signs than lower-case letters, digits, hyphens and dots',
+      'back-up: the id end-$master has characters other than lower-case letters, digits, hyphens and dots',
     ],
   ])('%s', (_, change, reason) => {
     expect(withStep(() => change)).toEqual(['KV8111', reason]);

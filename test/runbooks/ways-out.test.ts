@@ -15,7 +15,7 @@ const REPAIRS: Readonly<Record<string, (dead?: string) => Operation>> = {
 };
 // What a person does first: a new cluster has all of its masters, and an etcd elsewhere has runbooks of its own.
 const BY_HAND =
-  /^(make a new cluster|follow the documentation|start its etcd again|switch them on again|take it to three|[\w-]+ of the etcd itself)/;
+  /^(make a new cluster|follow the documentation|start its etcd again|power them on again|take it to three|[\w-]+ of the etcd itself)/;
 const NEXT = new RegExp(`(${Object.keys(REPAIRS).join('|')})(?: for ([\\w-]+) first)?`);
 
 /** The refusals that somebody meets who begins with a repair, and its end: a plan, or what a person does. */

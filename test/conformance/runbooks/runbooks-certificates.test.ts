@@ -21,7 +21,7 @@ describeConformance('etcd members whose certificates have expired', { judges: et
     const path = hosts.write('recover-quorum', scriptOf(Operation.recoverQuorum(), hosts.shape(3)));
     for (const args of [[], ['--survivor', 'etcd-1']]) {
       const { code, stderr } = await hosts.operate(path, args);
-      expect([code, stderr]).toEqual([10, expect.stringMatching(/a certificate of etcd-1 has ended.*\/server\.crt/)]);
+      expect([code, stderr]).toEqual([10, expect.stringMatching(/a certificate on etcd-1 has expired.*\/server\.crt/)]);
     }
 
     for (const name of NAMES) await hosts.certify(name, true);

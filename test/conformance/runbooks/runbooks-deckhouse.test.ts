@@ -55,7 +55,7 @@ describeConformance('the Deckhouse masters on static hosts', platformNeeds, () =
     await hosts.etcdctl('etcd-1', 'put', 'kept', 'there');
     const path = await change(1, 3);
     platform.setQueue('busy');
-    await expectGivesUp(platform, path, 'Deckhouse is at work');
+    await expectGivesUp(platform, path, 'the Deckhouse queue is not empty');
     platform.setQueue('empty');
     await hosts.shell('etcd-2', 'mkdir /var/lib/etcd/member');
     await expectStop(hosts.operate(path, [], 'no'), 'It was not confirmed.');
@@ -95,7 +95,7 @@ describeConformance('the Deckhouse masters on static hosts', platformNeeds, () =
     expect(stdout.match(/^.* works-.*/gm)).toEqual([
       expect.stringMatching(/^ok +works-etcd-1/),
       expect.stringMatching(/^todo +works-etcd-2.*the Pod kube-scheduler-etcd-2 is not ready/),
-      expect.stringMatching(/^todo +works-etcd-3.*the ControlPlaneOperation sync has not ended/),
+      expect.stringMatching(/^todo +works-etcd-3.*the ControlPlaneOperation sync has not finished/),
     ]);
   });
 
@@ -110,7 +110,7 @@ describeConformance('the Deckhouse masters on static hosts', platformNeeds, () =
         stdout
           .split('\n')
           .filter((line) =>
-            /^! (?!.*(a certificate ends in 0 days|the kubelet does not run|there is no backup))/.test(line),
+            /^! (?!.*(a certificate expires in 0 days|the kubelet does not run|there is no backup))/.test(line),
           ),
       ).toEqual([]);
     }

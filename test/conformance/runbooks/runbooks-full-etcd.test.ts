@@ -43,7 +43,7 @@ describeConformance('an etcd that has reached its quota', { judges: etcdJudges }
     test('status.sh names it first, and free-space.sh helps although most of it is in use', async () => {
       await fill('report-', 42);
       const { stdout } = await hosts.operate(hosts.write('status', runbooksOf(hosts.shape(1))[0]!.text()));
-      expect(/^! .*/m.exec(stdout)?.[0]).toMatch(/^! etcd has no space left, and refuses writes/);
+      expect(/^! .*/m.exec(stdout)?.[0]).toMatch(/^! etcd has no space left and rejects writes/);
       expect(await freeSpace()).toMatchObject({ code: 0, stderr: '' });
       await hosts.etcdctl('etcd-1', 'put', 'after', 'works');
       expect(

@@ -183,7 +183,7 @@ export class EtcdLife {
       await this.hosts.shell('etcd-2', 'systemctl stop etcd.service');
       this.damageLog('etcd-2');
       expect(await this.hosts.operate(path, ['--survivor', 'etcd-2'])).toMatchObject({ code: 0 });
-      expect(readFileSync(path.replace(/sh$/, 'log'), 'utf8')).toContain('etcd cannot read its own log');
+      expect(readFileSync(path.replace(/sh$/, 'log'), 'utf8')).toContain('etcd cannot read its WAL');
     }
     await expectWhole(this.hosts, ['etcd-2']);
     // There is a majority again: nothing is recovered twice.

@@ -120,7 +120,7 @@ describeConformance('a cluster that is not as the runbook expects it', { judges:
     const other = await EtcdServer.start('3.6');
     try {
       const file = await other.save('other.db');
-      await expectRefusal(await run(Operation.restoreCluster(), ['--snapshot', file]), 'it is of another cluster');
+      await expectRefusal(await run(Operation.restoreCluster(), ['--snapshot', file]), 'it comes from another cluster');
     } finally {
       await other.stop();
     }
@@ -144,7 +144,7 @@ describeConformance('a cluster that is not as the runbook expects it', { judges:
       await until('the lock is held', () => existsSync(held));
       await expectRefusal(
         await run(Operation.freeSpace()),
-        'another run works on etcd-2: restart-masters, process 1 on elsewhere',
+        'another run is in progress on etcd-2: restart-masters, process 1 on elsewhere',
       );
     } finally {
       writeFileSync(release, '');
@@ -183,7 +183,7 @@ describeConformance('a cluster that is not as the runbook expects it', { judges:
 
   test.each([
     [[], '--since is missing'],
-    [['--since', '9999999999'], 'that time is yet to come'],
+    [['--since', '9999999999'], 'that time is in the future'],
   ])('masters are not recreated with options %j', async (args, why) => {
     await expectRefusal(await run(Operation.rebuildMasters(), args), why);
   });

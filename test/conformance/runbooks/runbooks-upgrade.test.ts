@@ -52,7 +52,7 @@ describeConformance('the upgrade of a real etcd', { judges: etcdJudges }, () => 
   });
 
   test('3.7 does not know the flags of a unit that was written for 3.4', async () => {
-    const why = 'it has flags that 3.7 does not know';
+    const why = 'it has --experimental-* flags that 3.7 does not support';
     const path = write('3.6', '3.7', (script) => givingUpOn(why, script));
     const { code, stderr } = await hosts.operate(path, ['--programs', hosts.programsOf('3.7')]);
     expect([code, stderr]).toEqual([10, expect.stringContaining(why)]);

@@ -119,9 +119,9 @@ test.each([
   ['another arbiter', arbiterShape(), scale(2, other), 'KV8110', 'two arbiters'],
   ['a master that becomes it', deckhouseShape(3), scale(2, hosts(1, 3)[0]), 'KV8110', 'master-3 has another role'],
   ['one that becomes a master', arbiterShape(), scale([...hosts(2), ARBITER]), 'KV8110', 'arbiter-1 has another role'],
-  ['one of an older release', deckhouseShape(1, { release: '1.74' }), scale(2, ARBITER), 'KV8110', 'no arbiter'],
+  ['one of an older release', deckhouseShape(1, { release: '1.74' }), scale(2, ARBITER), 'KV8110', 'add an arbiter'],
   ['one of kubeadm', kubeadmShape(1), scale(2, ARBITER), 'KV8110', 'only Deckhouse'],
-  ['one in a cloud', deckhouseShape(1, { machines: 'cloud' }), scale(2, ARBITER), 'KV8110', 'no arbiter'],
+  ['one in a cloud', deckhouseShape(1, { machines: 'cloud' }), scale(2, ARBITER), 'KV8110', 'add an arbiter'],
   ['fewer masters in a cloud', arbiterShape({ machines: 'cloud' }), scale(1), 'KV8110', 'with an arbiter, has no'],
   [
     'one without a StaticInstance',

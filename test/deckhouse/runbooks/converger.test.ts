@@ -21,7 +21,7 @@ function run(id: string, part: 'question' | 'command', value: string): string {
 }
 
 test('it is switched off while a runbook changes masters, unless it was off before', () => {
-  expect(run('converger-off', 'question', '')).toMatch(/^no: it converges each hour/);
+  expect(run('converger-off', 'question', '')).toMatch(/^no: the hourly automatic converge is enabled/);
   expect(run('converger-off', 'question', 'false')).toBe('yes');
   expect(run('converger-off', 'command', 'moduleconfig/terraform-manager')).toMatch(/"autoConvergerEnabled":false/);
 });
@@ -47,5 +47,5 @@ test.each([
     ).stdout;
   };
   expect(answer('')).toBe('yes: dhctl has nothing left to do\n');
-  expect(answer(last)).toBe('no: it converges each hour\n');
+  expect(answer(last)).toBe('no: the hourly automatic converge is enabled\n');
 });

@@ -26,7 +26,7 @@ test('nothing is taken away from a master whose kubelet reports', () => {
 test.each([3, 5, 7])('%i masters: after a lost majority one goes on, and the nodes of the others are gone', (count) => {
   const plan = planOf(Operation.recoverQuorum(), count);
   expect(idsOf(plan).slice(-7)).toEqual(['kubectl', 'nodes', 'queue', 'works', 'converger-off', 'fencing', 'end']);
-  expect(plan.markdown()).toMatch(/delete the machines of the others[^]*One dhctl converge makes all of them again/);
+  expect(plan.markdown()).toMatch(/delete the other master machines[^]*One dhctl converge recreates all of them/);
 });
 
 test.each([1, 3, 5, 7])('%i masters go back to a snapshot, and dhctl does not', (count) => {

@@ -49,7 +49,9 @@ test('a converge is told of each master that leaves, after those that stay were 
     'queue-after',
   ]);
   const leave = plan.steps.find(({ id }) => id === 'leave-master-3')!;
-  expect(leave.expect.en).toMatch(/yes to its questions about master-3 [^]* Next: master-2, each once this script/);
+  expect(leave.expect.en).toMatch(
+    /yes to prompts about master-3 [^]* Next: master-2\. Do not answer the prompt for a machine until this script/,
+  );
 });
 
 test('masters that get new machines do so in the order of dhctl, and only old ones are touched', () => {
@@ -98,8 +100,8 @@ test('scripts ask the API for the addresses, also of masters that come while the
 const named = (...numbers: readonly number[]): readonly ShapeHost[] => numbers.map((n) => hosts(1, n)[0]!);
 
 test.each([
-  ['the first one leaves', 3, named(2), 'KV8110', 'master-1 is not the next one'],
-  ['one is exchanged', 3, named(1, 2, 4), 'KV8110', 'master-4 is not the next one'],
+  ['the first one leaves', 3, named(2), 'KV8110', 'master-1 is not next'],
+  ['one is exchanged', 3, named(1, 2, 4), 'KV8110', 'master-4 is not next'],
   ['a new one has no number', 1, [...named(1, 2), { name: 'other', address: 'other' }], 'KV8110', 'other is not'],
   ['two stay', 3, named(1, 2), 'KV8102', '2 masters'],
 ])('dhctl does not do it when %s', (_, from, to, code, reason) => {

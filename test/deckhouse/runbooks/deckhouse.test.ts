@@ -33,7 +33,12 @@ test('high availability stays on where several masters stay', () => {
 
 test.each([
   ['the master that dhctl has set up', deckhouseShape(3), hosts(1, 2), 'master-1 has no StaticInstance'],
-  ['masters for others', deckhouseShape(3), [hosts(1)[0]!, ...hosts(2, 4)], 'exchanges no masters in one go'],
+  [
+    'masters for others',
+    deckhouseShape(3),
+    [hosts(1)[0]!, ...hosts(2, 4)],
+    'cannot add and remove masters in one operation',
+  ],
   ['a worker that is to be a master', deckhouseShape(1, { workers: hosts(1, 2) }), hosts(3), 'master-2 is a worker'],
 ])('Deckhouse cannot change %s', (_, shape, to, reason) => {
   const refused = Operation.scaleMasters({ to }).plan(shape);

@@ -26,10 +26,10 @@ describe('workers that leave', () => {
   });
 
   test.each([
-    ['a master', shape, ['master-2'], 'KV8101', 'take it away with scale-masters'],
+    ['a master', shape, ['master-2'], 'KV8101', 'remove it with scale-masters'],
     ['a stranger', shape, ['worker-9'], 'KV8101', 'name one of worker-1, worker-2'],
     ['none that is known', deckhouseShape(3), undefined, 'KV8101', 'name them in `workers`'],
-    ['a kubeadm master', kubeadmShape(3, { workers }), ['master-2'], 'KV8101', 'take it away with scale-masters'],
+    ['a kubeadm master', kubeadmShape(3, { workers }), ['master-2'], 'KV8101', 'remove it with scale-masters'],
     ['a stranger of kubeadm', kubeadmShape(3, { workers }), ['worker-9'], 'KV8101', 'worker-1, worker-2'],
     ['none of kubeadm that is known', kubeadmShape(3), undefined, 'KV8101', 'name them in `workers`'],
     ['one of a cloud', deckhouseShape(3, { workers, machines: 'cloud' }), ['worker-1'], 'KV8110', ''],
@@ -72,8 +72,14 @@ describe('masters that become workers', () => {
 
   test.each([
     ['one with a StaticInstance', deckhouseShape(3), hosts(1), /master-3 has a StaticInstance/, /former: 'removed'/],
-    ['beside new ones', byHand(3), [hosts(1)[0]!, ...hosts(2, 7)], /exchanges no masters/, /second change/],
-    ['in a cloud', deckhouseShape(3, { machines: 'cloud' }), hosts(1), /no worker of a master/, /another group/],
+    ['beside new ones', byHand(3), [hosts(1)[0]!, ...hosts(2, 7)], /cannot add and remove masters/, /second change/],
+    [
+      'in a cloud',
+      deckhouseShape(3, { machines: 'cloud' }),
+      hosts(1),
+      /cannot turn a master into a worker/,
+      /another group/,
+    ],
   ])('not %s', (_, cluster, to, reason, instead) => {
     const refused = Operation.scaleMasters({ to, former: 'workers' }).plan(cluster);
     expect(refused).toMatchObject({
@@ -105,7 +111,7 @@ describe('a node that Deckhouse adopts', () => {
   test.each([
     ['one with a StaticInstance', shape, 'master-2', 'KV8103', /master-2 has a StaticInstance/],
     ['a stranger', shape, 'worker-9', 'KV8101', /no host worker-9/],
-    ['one of an older release', deckhouseShape(3, { workers, release: '1.69' }), 'worker-1', 'KV8110', /empties/],
+    ['one of an older release', deckhouseShape(3, { workers, release: '1.69' }), 'worker-1', 'KV8110', /wipes/],
     ['where all have one', deckhouseShape(3, { bootstrapped: [] }), undefined, 'KV8103', /each master has/],
   ])('not %s', (_, cluster, node, code, reason) => {
     const refused = Operation.adoptNodes(node === undefined ? {} : { nodes: [node] }).plan(cluster);

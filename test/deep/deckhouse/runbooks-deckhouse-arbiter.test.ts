@@ -101,7 +101,7 @@ describeConformance('two Deckhouse masters and an etcd arbiter', platformNeeds, 
     const { hosts } = platform;
     const path = await change(1, '2+arbiter');
     platform.setQueue('busy');
-    await expectStop(platform, hosts.operate(hasty(path)), 'Deckhouse is at work');
+    await expectStop(platform, hosts.operate(hasty(path)), 'the Deckhouse queue is not empty');
     platform.setQueue('empty');
     const kills = await hosts.operateWithKills(path, [], '');
     process.stdout.write(`scale-masters to 2 and an arbiter: ended ${kills} times\n`);
@@ -120,7 +120,7 @@ describeConformance('two Deckhouse masters and an etcd arbiter', platformNeeds, 
       stdout
         .split('\n')
         .filter((line) =>
-          /^! (?!.*(a certificate ends in 0 days|the kubelet does not run|there is no backup))/.test(line),
+          /^! (?!.*(a certificate expires in 0 days|the kubelet does not run|there is no backup))/.test(line),
         ),
     ).toEqual([]);
     expect(await hosts.operate(write(Operation.backUp()))).toMatchObject({ code: 0 });
@@ -148,7 +148,7 @@ describeConformance('two Deckhouse masters and an etcd arbiter', platformNeeds, 
     const path = write(Operation.recoverQuorum());
     await hosts.powerOff('etcd-2', true);
     await hosts.cable('etcd-1', false);
-    await expectStop(platform, hosts.operate(path), 'etcd-3 has the newest data, and no API server');
+    await expectStop(platform, hosts.operate(path), 'etcd-3 has the newest data but no API server');
     await expectArbiterSaved();
     await hosts.powerOff('etcd-3', true);
     await hosts.cable('etcd-1', true);

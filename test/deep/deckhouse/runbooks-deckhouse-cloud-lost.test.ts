@@ -70,9 +70,9 @@ describeConformance('Deckhouse masters in a cloud are lost', platformNeeds, () =
     const args = ['--dead', 'etcd-1'];
     const before = deeds.length;
     await hosts.powerOff('etcd-1');
-    await expectStop(write(Operation.replaceMaster(), 'silence'), args, 'it was heard just now');
+    await expectStop(write(Operation.replaceMaster(), 'silence'), args, 'it sent traffic recently');
     await hosts.cable('etcd-3', false);
-    await expectStop(write(Operation.replaceMaster()), args, 'no master takes part in a majority');
+    await expectStop(write(Operation.replaceMaster()), args, 'no master is part of an etcd quorum');
     await hosts.cable('etcd-3', true);
     await hosts.healthy(['etcd-2', 'etcd-3']);
     await expectStop(write(Operation.replaceMaster(), 'remove'), args, 'the kubelet of etcd-1 reports');
@@ -94,7 +94,7 @@ describeConformance('Deckhouse masters in a cloud are lost', platformNeeds, () =
   test('the majority, and the API with it: masters are found where they were', async () => {
     const { hosts } = platform;
     const path = write(Operation.recoverQuorum());
-    await expectStop(path, [], 'Nothing has to be recovered');
+    await expectStop(path, [], 'There is nothing to recover');
     await hosts.powerOff('etcd-1', true);
     await hosts.shell('etcd-3', 'rm /etc/kubernetes/manifests/etcd.yaml');
     for (const name of ['etcd-2', 'etcd-3']) await hosts.shell(name, 'touch /var/lib/no-api');
@@ -108,8 +108,12 @@ describeConformance('Deckhouse masters in a cloud are lost', platformNeeds, () =
     ]);
     expect(seen.stderr).toContain('kubectl does not answer');
     const snapshot = ['--snapshot', snapshotOf(hosts), '--survivor'];
-    await expectStop(write(Operation.restoreCluster()), [...snapshot, 'etcd-1'], 'Another master may stay');
-    await expectStop(write(Operation.restoreCluster()), [...snapshot, 'etcd-2'], '--state old takes those of the snap');
+    await expectStop(write(Operation.restoreCluster()), [...snapshot, 'etcd-1'], 'Choose another master to keep');
+    await expectStop(
+      write(Operation.restoreCluster()),
+      [...snapshot, 'etcd-2'],
+      '--state old to take them from the snap',
+    );
 
     const right = readFileSync(kept, 'utf8');
     renameSync(kept, `${kept}.away`);

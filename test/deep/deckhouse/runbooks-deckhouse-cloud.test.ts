@@ -53,7 +53,7 @@ describeConformance('the Deckhouse masters in a cloud', platformNeeds, () => {
   test('one becomes three by one converge', async () => {
     const grow = Operation.scaleMasters({ to: HOSTS.slice(0, 3) });
     platform.setQueue('busy');
-    await expectStop(write(grow, 1, true), 'Deckhouse is at work');
+    await expectStop(write(grow, 1, true), 'the Deckhouse queue is not empty');
     platform.setQueue('empty');
     const operator = (async () => {
       await named('replicas');

@@ -79,7 +79,7 @@ describeConformance('Deckhouse masters on static hosts are lost', platformNeeds,
     const args = ['--dead', 'etcd-2'];
     await exchange('etcd-2');
     await hosts.cable('etcd-3', false);
-    await expectRefusal(path, args, 10, 'no master takes part in a majority');
+    await expectRefusal(path, args, 10, 'no master is part of an etcd quorum');
     await hosts.cable('etcd-3', true);
     await hosts.healthy(['etcd-3']);
     await hosts.operateWithKills(path, args, 'etcd-2', undefined, 'begins join');
@@ -91,7 +91,7 @@ describeConformance('Deckhouse masters on static hosts are lost', platformNeeds,
   test('the majority: one goes on, and Deckhouse lets go of the others', async () => {
     const { hosts } = platform;
     const path = write(Operation.recoverQuorum());
-    await expectRefusal(path, [], 10, 'Nothing has to be recovered');
+    await expectRefusal(path, [], 10, 'There is nothing to recover');
     await hosts.powerOff('etcd-2', true);
     await hosts.shell('etcd-3', 'rm /etc/kubernetes/manifests/etcd.yaml');
     await until('etcd-3 has stopped', async () => (await hosts.shell('etcd-3', 'pgrep -x etcd')).code === 1);

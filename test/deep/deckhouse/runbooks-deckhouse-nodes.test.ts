@@ -103,7 +103,7 @@ describeConformance('static nodes of Deckhouse', platformNeeds, () => {
     await during(`label node etcd-6 ${master}=`, `label node etcd-6 ${master}-`, stops('etcd-6', 'it is a master'));
     await stops('etcd-1', 'etcd-1 is not one of')();
     platform.setQueue('busy');
-    await stops('etcd-6', 'Deckhouse is at work')();
+    await stops('etcd-6', 'the Deckhouse queue is not empty')();
     platform.setQueue('empty');
     const patch = (machineID: string): string =>
       `patch node etcd-6 --subresource=status --type=merge --patch={"status":{"nodeInfo":{"machineID":"${machineID}"}}}`;
@@ -111,14 +111,14 @@ describeConformance('static nodes of Deckhouse', platformNeeds, () => {
     await platform.register('etcd-6');
     const refer = (to: string): string =>
       `patch staticinstance etcd-7 --subresource=status --type=merge --patch={"status":{"nodeRef":${to}}}`;
-    await during(refer('{"name":"etcd-6"}'), refer('null'), stops('etcd-6', 'its StaticInstance is called etcd-7'));
+    await during(refer('{"name":"etcd-6"}'), refer('null'), stops('etcd-6', 'its StaticInstance is named etcd-7'));
     // Nobody ends its Pods, so that one with a grace period stays.
     const pod = {
       metadata: { name: 'stays', namespace: 'default' },
       spec: { nodeName: 'etcd-6', containers: [{ name: 'a', image: 'none' }] },
     };
     await platform.kubectl(['apply', '--filename=-'], { apiVersion: 'v1', kind: 'Pod', ...pod });
-    await stops('etcd-6', 'After 3 seconds it has not come true: /stays')();
+    await stops('etcd-6', 'Timed out after 3 seconds: /stays')();
     await platform.kubectl(['delete', 'pod', 'stays', '--force', '--grace-period=0']);
     await stops('etcd-6', 'It was not confirmed.')();
     await platform.kubectl(['uncordon', 'etcd-6']);
@@ -178,7 +178,7 @@ describeConformance('static nodes of Deckhouse', platformNeeds, () => {
       spec: { nodeType: 'Static', staticInstances: { count: 0, labelSelector } },
     });
     const join = (group: string): string => `label node etcd-6 node.deckhouse.io/group=${group} --overwrite`;
-    await during(join('racks'), join('worker'), stops('the group racks finds its machines by expressions'));
+    await during(join('racks'), join('worker'), stops('the group racks selects its machines by expressions'));
     await instance('etcd-6');
     await stops('a StaticInstance of its name waits for a new machine')();
     await platform.kubectl(['delete', 'staticinstance', 'etcd-6']);

@@ -84,7 +84,10 @@ describe('kubectl, when somebody chooses another context at the prompt', () => {
     const env = { KVORUM_KUBECTL: `bash ${world.path('elsewhere')}` };
     const asked = step('asked', { question: 'kube get namespace kube-system > /dev/null\necho yes' });
     const outcome = await world.run(script([asked, { ...asks, question: done }]), [], typed, env);
-    expect(outcome).toMatchObject({ code: 10, stderr: expect.stringContaining('kubectl talks to another cluster') });
+    expect(outcome).toMatchObject({
+      code: 10,
+      stderr: expect.stringContaining('kubectl now points to a different cluster'),
+    });
     expect(world.changes).toEqual([]);
   });
 });
@@ -138,7 +141,7 @@ describe('another cluster at the same addresses', () => {
   const others = hosts(3).map(({ address }, i) => ({ name: `stage-${i + 1}`, address }));
   const refusal = {
     code: 10,
-    stderr: expect.stringContaining('master-1, at 10.0.0.1: it is stage-1, of another cluster'),
+    stderr: expect.stringContaining('master-1, at 10.0.0.1: it is stage-1, which belongs to another cluster'),
   };
   const scripts = (shape: ClusterShape): readonly (readonly [string, string])[] =>
     runbooksOf(shape).flatMap(({ name, text }) => (name.endsWith('.sh') ? [[name, text()] as const] : []));
@@ -201,7 +204,7 @@ describe('another cluster at the same addresses', () => {
     world.knowMembers(others);
     const [, status] = scripts(THREE).find(([name]) => name === 'status.sh')!;
     expect(await world.run(status)).toMatchObject({
-      ...{ code: 5, stdout: expect.stringContaining('! master-1: it is stage-1, of another cluster') },
+      ...{ code: 5, stdout: expect.stringContaining('! master-1: it is stage-1, which belongs to another cluster') },
     });
   });
 });
@@ -291,11 +294,11 @@ describe('the log that a run names at its end', () => {
 
   test('holds what a host said to the last question', async () => {
     const { stderr } = await world.run(fails("on master-1 <<< 'echo the disk is full >&2; exit 1'"));
-    expect(stderr).toContain(`What the programs said: ${world.path('runbook.log')}`);
+    expect(stderr).toContain(`Command output: ${world.path('runbook.log')}`);
     expect(world.find('runbook.log')).toContain('the disk is full');
   });
 
   test('is not named where nobody said anything', async () => {
-    expect((await world.run(fails('echo no'))).stderr).not.toContain('What the programs said');
+    expect((await world.run(fails('echo no'))).stderr).not.toContain('Command output');
   });
 });

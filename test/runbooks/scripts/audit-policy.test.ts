@@ -38,7 +38,7 @@ test('one that refuses its policy gets another', async () => {
 });
 
 test.each([
-  ['one with another complaint is told', line('unknown flag: --log-levl'), 'It says: .*unknown flag: --log-levl'],
+  ['one with another complaint is told', line('unknown flag: --log-levl'), 'Last line: .*unknown flag: --log-levl'],
   ['one that never began is told from it', '', 'it has no log'],
 ])('%s, and keeps its policy', async (_, log, reason) => {
   world.write('10.0.0.2', LOG, log);

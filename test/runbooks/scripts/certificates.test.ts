@@ -68,7 +68,7 @@ test('where etcd runs elsewhere, the certificate of its client is left to its ow
   const alone = planOf(Operation.renewCertificates(), mastersAlone(3)).script();
   world.write('10.0.0.1', 'etc/kubernetes/pki/apiserver-etcd-client.crt', 'ended');
   const outcome = await world.run(alone.replace('ended renew_ended 60 ', 'ended renew_ended 1 '));
-  expect(outcome).toMatchObject({ code: 20, stderr: expect.stringContaining('signed by the CA of the external etcd') });
+  expect(outcome).toMatchObject({ code: 20, stderr: expect.stringContaining('signed by the external etcd CA') });
 });
 
 describe('renew-kubelets', () => {
@@ -95,7 +95,7 @@ describe('renew-kubelets', () => {
     world.write(WORKER.address, KUBELET, 'system:node:worker-1\n');
     const { code, stdout } = await run();
     expect([code, world.changes]).toEqual([0, []]);
-    expect(stdout).toContain('worker-1 is not Ready, and the certificate of its kubelet is good');
+    expect(stdout).toContain('worker-1 is not Ready, and its kubelet certificate is valid');
   });
 
   test('names the runbook that comes first while no API server answers', async () => {
@@ -123,7 +123,7 @@ describe('the kubeconfig of the operator', () => {
     const outcome = await world.run(script);
     expect([outcome.stderr, outcome.code]).toEqual(['', 0]);
     expect(outcome.stdout).toMatch(
-      /yours has expired with the others\. Type: export KUBECONFIG=\S*\/\.kvorum\/prod\.conf/,
+      /your kubeconfig has expired too\. Run: export KUBECONFIG=\S*\/\.kvorum\/prod\.conf/,
     );
     expect(world.find('home/.kvorum/prod.conf')).toBe(kubeconfig('new'));
   });

@@ -43,7 +43,7 @@ test.each([
 
 test('for another reason nothing is changed', async () => {
   const { code, stderr } = await run('F1 run.go:1] "command failed" err="context deadline exceeded"');
-  expect([code, stderr]).toEqual([10, expect.stringContaining('it complains about none of its flags. It says: ')]);
+  expect([code, stderr]).toEqual([10, expect.stringContaining('its log shows no flag error. Last line: ')]);
   expect(left()).toEqual(FLAGS);
 });
 
@@ -52,7 +52,7 @@ test('while another one answers, its host is left alone', async () => {
   const { code, stdout } = await run('Error: unknown flag: --log-levl');
   expect([code, stdout]).toEqual([
     20,
-    expect.stringContaining('another API server answers, so correct the reason with kubectl'),
+    expect.stringContaining('another API server answers, so fix the cause with kubectl'),
   ]);
   expect(left()).toEqual(FLAGS);
 });

@@ -71,7 +71,7 @@ describe('free-space', () => {
     ['next to NOSPACE', NOSPACE + CORRUPT],
   ])('does not clear a CORRUPT alarm %s', async (_, alarms) => {
     world.keep('alarms', alarms);
-    expectStopped(await disarm(), 'the alarm CORRUPT is on', 20);
+    expectStopped(await disarm(), 'the etcd CORRUPT alarm is active', 20);
   });
 
   it('clears nothing if the alarms cannot be listed just before', async () => {
@@ -108,7 +108,7 @@ describe.each([
   });
 
   it.each([
-    ['the download is truncated', 'truncates-downloads', 'the copy is not what was copied'],
+    ['the download is truncated', 'truncates-downloads', 'the checksum of the copy does not match the original'],
     ['the snapshot cannot be restored', 'damaged', 'the snapshot is damaged'],
   ])('is not kept if %s', async (_, problem, reason) => {
     world.keep(problem, '');
@@ -133,7 +133,7 @@ describe('the only snapshot of an arbiter', () => {
 
   it('stays on the host after a truncated download', async () => {
     world.keep('truncates-downloads', '');
-    expectStopped(await keep(), 'the copy is not what was copied', 20);
+    expectStopped(await keep(), 'the checksum of the copy does not match the original', 20);
     expect(world.read(ARBITER.address, SNAPSHOT)).toBe('data');
   });
 });
@@ -163,7 +163,7 @@ describe('restore-cluster', () => {
   it('rejects an archive without a database', async () => {
     world.keep('etcd.db', 'a log that mentions https://10.0.0.1:2380');
     archive();
-    expectStopped(await prepare(['--snapshot', world.path('backup.tar.gz')]), 'the archive holds no database');
+    expectStopped(await prepare(['--snapshot', world.path('backup.tar.gz')]), 'the archive contains no etcd database');
     expect(prepared()).toEqual([]);
   });
 
@@ -183,12 +183,12 @@ describe('restore-cluster', () => {
 
     it('does not begin while the master that keeps the data is off', async () => {
       world.power('10.0.0.1', false);
-      expectStopped(await begin(snapshot()), 'master-1 cannot be asked');
+      expectStopped(await begin(snapshot()), 'cannot query master-1');
     });
 
     it('does not begin while another master is on and cannot be stopped', async () => {
       denyCommands('10.0.0.3');
-      expectStopped(await begin(snapshot()), 'master-3 answers, and cannot be asked');
+      expectStopped(await begin(snapshot()), 'master-3 is reachable, but the check failed');
     });
   });
 
@@ -204,7 +204,7 @@ describe('restore-cluster', () => {
     });
 
     it('does not begin, because the current state of dhctl would be lost', async () => {
-      expectStopped(await begin(args()), 'only it knows the machines of today');
+      expectStopped(await begin(args()), 'the current machines are unknown');
     });
 
     it('begins with --state old', async () => expectPassed(await begin([...args(), '--state', 'old'])));
@@ -216,13 +216,13 @@ describe('recover-quorum', () => {
 
   it('does not begin while etcd has quorum', async () => {
     world.power('10.0.0.3', false);
-    expectStopped(await begin(), 'etcd has its majority');
+    expectStopped(await begin(), 'etcd has quorum');
   });
 
   it('does not begin while a master is on and cannot be stopped', async () => {
     stopEtcd('10.0.0.2', '10.0.0.3');
     denyCommands('10.0.0.3');
-    expectStopped(await begin(['--survivor', 'master-1']), 'master-3 answers, and cannot be asked');
+    expectStopped(await begin(['--survivor', 'master-1']), 'master-3 is reachable, but the check failed');
   });
 
   it('does not choose a survivor while a stopped member may have newer data', async () => {
@@ -289,7 +289,7 @@ describe('a new master', () => {
 
   it('must not be a master of another cluster', async () => {
     nameEtcd('stage-2');
-    expectStopped(await check(), 'it is stage-2, of another cluster');
+    expectStopped(await check(), 'it is stage-2, which belongs to another cluster');
   });
 });
 
@@ -323,7 +323,7 @@ describe('the upgrade of etcd 3.5 to 3.6', () => {
 
   it.each([
     ['from an old patch release', '3.5.9', '3.5.0', 'its etcd is 3.5.9'],
-    ['before the previous upgrade has finished', '3.5.99', '3.4.0', 'the members still work as 3.4'],
+    ['before the previous upgrade has finished', '3.5.99', '3.4.0', 'the etcd cluster version is still 3.4'],
   ])('does not begin %s', async (_, server, cluster, reason) => {
     setVersions(server, cluster);
     expectStopped(await check(), reason);
@@ -347,7 +347,7 @@ describe('masters with an external etcd', () => {
 
   it('the last one with a ready API server is not rebooted', async () => {
     stopApiServers('10.0.0.[23]');
-    expectStopped(await step('before-reboot-master-1')(), 'master-1 is the only one that answers');
+    expectStopped(await step('before-reboot-master-1')(), 'master-1 is the only master that answers');
   });
 
   it('the check of all masters passes if their API servers are ready', async () => {
@@ -433,7 +433,7 @@ describe('every runbook', () => {
 
   it('does not begin while that command keeps running', async () => {
     leaveLock('false');
-    expectStopped(await backUp(), 'the last command of a run that was killed does not end on master-2');
+    expectStopped(await backUp(), 'a command from a killed run is still running on master-2');
   });
 
   it('does not begin without a journal', async () => {

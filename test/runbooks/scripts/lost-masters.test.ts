@@ -37,7 +37,10 @@ test('one that works is not taken out of etcd', async () => {
   const outcome = await world.run(script.replace(' 120 "$lost"', ' 1 "$lost"'), [
     ...['--dead', 'master-4', '--lost', 'master-5', '--until', 'remove-others'],
   ]);
-  expect(outcome).toMatchObject({ code: 10, stderr: expect.stringContaining('master-5 works. Start this once more') });
+  expect(outcome).toMatchObject({
+    code: 10,
+    stderr: expect.stringContaining('master-5 is healthy. Rerun this script'),
+  });
 });
 
 test.each([

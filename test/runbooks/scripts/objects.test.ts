@@ -42,5 +42,5 @@ test('without a majority it changes nothing, and says so by its exit code', asyn
   for (const address of world.addresses) world.power(address, false);
   world.keep(`${BACKUPS}/etcd.db`, 'data');
   const outcome = await world.run(script, ['--snapshot', world.path(`${BACKUPS}/etcd.db`), '--kind', 'secrets']);
-  expect(outcome).toMatchObject({ code: 10, stderr: expect.stringContaining('no master takes part in a majority') });
+  expect(outcome).toMatchObject({ code: 10, stderr: expect.stringContaining('no master is part of an etcd quorum') });
 });

@@ -22,19 +22,19 @@ const answerAt = (meanwhile: () => void): ReturnType<StubHosts['run']> =>
 test('a majority that stays lost is given up', async () => {
   const outcome = await answerAt(() => undefined);
   expect(outcome.code).toBe(0);
-  expect(outcome.stdout).toContain('ok    lost: The majority is still lost\nok    fence:');
+  expect(outcome.stdout).toContain('ok    lost: Quorum is still lost\nok    fence:');
 });
 
 test('a majority that comes back at the prompt is left alone', async () => {
   const outcome = await answerAt(() => ['10.0.0.2', '10.0.0.3'].forEach((address) => world.power(address, true)));
-  expect(outcome).toMatchObject({ code: 10, stderr: expect.stringContaining('etcd has its majority again') });
+  expect(outcome).toMatchObject({ code: 10, stderr: expect.stringContaining('etcd has quorum again') });
   expect([world.changes, world.read('10.0.0.1', 'var/lib/kvorum/recovery')]).toEqual([[], undefined]);
 });
 
 test('so is everything when a master comes back that had to have no power', async () => {
   world.remove('disks/10.0.0.2/etcd');
   const outcome = await answerAt(() => world.power('10.0.0.2', true));
-  expect(outcome).toMatchObject({ code: 10, stderr: expect.stringContaining('it answers again') });
+  expect(outcome).toMatchObject({ code: 10, stderr: expect.stringContaining('it is reachable again') });
   expect(world.changes).toEqual([]);
 });
 
@@ -53,7 +53,7 @@ describe('masters that nobody hears because of their certificates', () => {
     const outcome = await world.run(script, [...args, ...TO_THE_FENCE], { after: 'Type prod', line: 'prod' });
     expect(outcome.code).toBe(10);
     expect(outcome.stderr).toMatch(
-      /a certificate of master-1 has ended.*peer\.crt\. renew-certificates\.sh renews them/,
+      /a certificate on master-1 has expired.*peer\.crt\. renew-certificates\.sh renews them/,
     );
     expect(world.changes).toEqual([]);
   });
@@ -112,7 +112,9 @@ describe('replace-master', () => {
     const { stderr } = await world.run(script, [...DEAD, '--until', 'kubectl'], undefined, {
       KVORUM_KUBECTL: `bash ${world.path('old')}`,
     });
-    expect(stderr).toMatch(/You must be logged in\. Has your kubeconfig ended\? Type: export KUBECONFIG=.*prod\.conf/);
+    expect(stderr).toMatch(
+      /You must be logged in\. If your kubeconfig has expired, run: export KUBECONFIG=.*prod\.conf/,
+    );
   });
 
   test('does not go on with a disk that has failed', async () => {
@@ -122,7 +124,7 @@ describe('replace-master', () => {
     world.power('10.0.0.3', true);
     const { stdout } = await world.run(replace, [...DEAD, '--check']);
     expect(stdout).toMatch(
-      /todo {2}machine: .*\/var\/lib\/etcd can only be read, because its disk has failed\. Give the host another/,
+      /todo {2}machine: .*\/var\/lib\/etcd is read-only because its disk has failed\. Replace the disk or the machine/,
     );
   });
 

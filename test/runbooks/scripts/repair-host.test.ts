@@ -107,7 +107,7 @@ test('a manifest with flags of somebody stays while its component answers', asyn
   world.write(AT, `${MANIFESTS}/kube-apiserver.yaml`, own);
   const outcome = await run();
   expect([outcome.code, world.changes]).toEqual([0, []]);
-  expect(outcome.stdout).toContain('kube-apiserver.yaml has other lines than planned. It stays as it is');
+  expect(outcome.stdout).toContain('kube-apiserver.yaml differs from the planned file. It is left unchanged');
   expect(outcome.stdout).not.toContain('--oidc-issuer-url=');
   expect(world.read(AT, `${MANIFESTS}/kube-apiserver.yaml`)).toBe(own);
 });

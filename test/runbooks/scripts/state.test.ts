@@ -10,7 +10,7 @@ const plan = planOf(Operation.backUp(), kubeadmShape(3));
 const FORMAT = 'var/lib/kvorum/format';
 const MARK = 'var/lib/kvorum/recovery';
 const newer = (what: string): object => ({
-  ...{ code: 10, stderr: expect.stringContaining(`${what} is newer than this script knows`) },
+  ...{ code: 10, stderr: expect.stringContaining(`${what} has a newer format than this script supports`) },
 });
 let world: StubHosts;
 
@@ -64,7 +64,7 @@ describe('a journal', () => {
     world.keep('runbook.journal', LINES);
     const { code, stdout } = await world.run(plan.script());
     expect(code).toBe(0);
-    expect(stdout).toContain('An earlier run of another plan stopped in its step backup.');
+    expect(stdout).toContain('An earlier run of another plan stopped at step backup.');
     const journal = world.find('runbook.journal')!;
     expect([journal.startsWith(LINES), journal.endsWith(end)]).toEqual([true, true]);
   });
@@ -117,7 +117,10 @@ describe('the addresses of masters in a cloud', () => {
   test('are found in a file of the release before while the API is silent', async () => {
     world.keep(KEPT, lines.join(''));
     world.keep('no-api', '');
-    expect(await check()).toMatchObject({ code: 0, stderr: expect.stringContaining('where it saw them last') });
+    expect(await check()).toMatchObject({
+      code: 0,
+      stderr: expect.stringContaining('Using the last known master addresses'),
+    });
   });
 
   test('get a number when the API answers', async () => {

@@ -46,7 +46,7 @@ test('one that somebody has put there is kept while another program is looked fo
 test('without any, the operator hears which one is missing', async () => {
   world.remove('programs/etcdutl');
   inImage('1', '3.5.21');
-  const stderr = expect.stringContaining('etcdutl is not there. Put that of etcd 3.6 into') as string;
+  const stderr = expect.stringContaining('etcdutl is missing. Copy it from etcd 3.6 to') as string;
   expect(await world.run(backUp, UNTIL_TOOLS)).toMatchObject({ code: 10, stderr });
 });
 

@@ -31,7 +31,7 @@ function type(...blocks: readonly string[]): string {
 describe('a backup by hand', () => {
   const blocks = blocksOf(planOf(Operation.backUp(), kubeadmShape(3)).markdown());
   const ofWorkstation = blocks.find((block) => block.startsWith('umask 077\ncluster='))!;
-  const compare = blocks.find((block) => block.includes('is not what was copied'))!;
+  const compare = blocks.find((block) => block.includes('does not match the original'))!;
   const backups = (): string => join(folder(), '.kvorum/backups/prod');
   const copied = (): void => {
     mkdirSync(join(backups(), 'new'), { recursive: true });
@@ -41,7 +41,7 @@ describe('a backup by hand', () => {
   test('a torn copy does not become the newest good one', () => {
     copied();
     const said = type(ofWorkstation, "sums='1 2 etcd.db'", compare);
-    expect(said).toContain('the copy is not what was copied');
+    expect(said).toContain('the checksum of the copy does not match the original');
     expect(said).toContain('the session is open');
     expect(readdirSync(backups())).toEqual(['new']);
   });
@@ -63,12 +63,12 @@ describe('a backup by hand', () => {
 
 test('a block that gives up leaves the session open, and does not go on', () => {
   const [tools = ''] = blocksOf(planOf(Operation.backUp(), kubeadmShape(3)).markdown()).filter((block) =>
-    block.includes('into /opt/bin'),
+    block.includes('to /opt/bin'),
   );
   // The folder of the host is one of the test.
   const here = tools.replaceAll('/var/lib/kvorum', join(folder(), 'kvorum'));
   const said = type('tools=no-such-program etcd=3.6', `${here} && touch went-on`);
-  expect(said).toContain('no-such-program is not there');
+  expect(said).toContain('no-such-program is missing');
   expect(said).toContain('the session is open');
   expect(existsSync(join(folder(), 'went-on'))).toBe(false);
 });

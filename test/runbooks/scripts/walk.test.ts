@@ -54,7 +54,7 @@ const FAULTS = (Object.keys(BREAKS) as Fault[]).filter((fault) => fault !== 'giv
 
 /** What a person or a runbook fixes when it does what a line ends with. */
 const MENDED: readonly (readonly [command: RegExp, faults: readonly Fault[]])[] = [
-  [/renew-certificates|Put new ones there/, ['ended certificate']],
+  [/renew-certificates|Install new ones/, ['ended certificate']],
   [/date -s/, ['wrong clock']],
   [/repair-host/, ['broken manifest', 'copied manifest']],
   [/'mv /, ['copied manifest']],
@@ -163,7 +163,7 @@ async function next(shape: ClusterShape, state: State): Promise<State | 'out' | 
     const about =
       host ||
       (/nodeName=(\S+)$/.exec(line)?.[1] ??
-        /^! (\S+): .*Put new ones/.exec(line)?.[1] ??
+        /^! (\S+): .*Install new ones/.exec(line)?.[1] ??
         shape.masters.find((one) => one.address === address)?.name);
     const after: State = Object.fromEntries(
       names.map((name) => [

@@ -9,8 +9,8 @@ beforeEach(() => {
 });
 afterEach(() => world.end());
 
-const RUSSIAN = '! master-2 не отвечает: No route to host. Он выключен? Включите, и он вернётся сам.';
-const ENGLISH = '! master-2 does not answer: No route to host. Is it off? Switch it on, and it comes back by itself.';
+const RUSSIAN = '! master-2 не отвечает: No route to host. Если он выключен, включите: он восстановится.';
+const ENGLISH = '! master-2 does not answer: No route to host. If it is off, power it on and it will recover.';
 
 test.each([
   ['a Russian shell', [], { LANG: 'ru_RU.UTF-8' }, RUSSIAN],

@@ -27,7 +27,7 @@ const FROM_DATABASE =
 const BACKUP = '~/.kvorum/backups/prod/20260301T100000Z/etcd.db';
 const DENIED = 'Authorized people only\nroot@10.0.0.2: Permission denied (publickey).\n';
 const CRASH = '{"level":"fatal","ts":"2026","caller":"a.go:1","msg":"discovery failed","error":"walpb: crc mismatch"}';
-const SLOW: Finding = ['master-1: etcd needs 1.73 s for an answer or a write', "ssh 10.0.0.1 'vmstat 1 5'"];
+const SLOW: Finding = ['master-1: etcd takes 1.73 s to respond or write', "ssh 10.0.0.1 'vmstat 1 5'"];
 const [one, three, five] = [1, 3, 5].map((masters) => kubeadmShape(masters)) as [
   ClusterShape,
   ClusterShape,
@@ -44,14 +44,16 @@ describe('of a host that does not answer', () => {
       three,
       () => world.keep('ssh-10.0.0.2', DENIED),
       5,
-      [['master-2 could not be asked: root@10.0.0.2: Permission denied (publickey). ', "ssh 10.0.0.2 'true'"]],
+      [['master-2 could not be checked: root@10.0.0.2: Permission denied (publickey). ', "ssh 10.0.0.2 'true'"]],
     ],
     [
       'it asks whether it is off, and names the runbook for one that is lost',
       three,
       () => off('10.0.0.2'),
       5,
-      [['master-2 does not answer: No route to host. Is it off?', './replace-master.sh --dead master-2']],
+      [
+        ['master-2 does not answer: No route to host. If it is off, power it on', './replace-master.sh --dead master-2'],
+      ],
     ],
     [
       'it says so of each, as long as there is a majority',
@@ -94,7 +96,7 @@ describe('without a majority', () => {
       three,
       () => off('10.0.0.2', '10.0.0.3'),
       5,
-      [['etcd has no majority: master-2 does not answer (No route to host), master-3 does', './recover-quorum.sh']],
+      [['etcd has no quorum: master-2 does not answer (No route to host), master-3 does', './recover-quorum.sh']],
     ],
     [
       'it keeps the data of the one that runs, where another one answers, too',
@@ -104,7 +106,7 @@ describe('without a majority', () => {
         stopEtcd('10.0.0.2');
       },
       5,
-      [['etcd has no majority', 'may the last writes be missing? ./recover-quorum.sh --survivor master-3']],
+      [['etcd has no quorum', 'can you accept losing the last writes? ./recover-quorum.sh --survivor master-3']],
     ],
     [
       'it saves what can still be read from a failed disk, when there is nothing else',
@@ -115,7 +117,7 @@ describe('without a majority', () => {
         world.write('10.0.0.3', 'var/lib/etcd/.read-only');
       },
       5,
-      [['etcd has no majority', './restore-cluster.sh --snapshot etcd.db']],
+      [['etcd has no quorum', './restore-cluster.sh --snapshot etcd.db']],
     ],
     [
       'it gives nobody up while a disk is full',
@@ -128,7 +130,7 @@ describe('without a majority', () => {
       5,
       [
         ['master-2: the disk of /var/lib/etcd is full', 'sort -h | tail'],
-        ['master-3 does not answer', 'Look again when the others work: ./status.sh'],
+        ['master-3 does not answer', 'Check again when the others are healthy: ./status.sh'],
       ],
     ],
     [
@@ -141,8 +143,8 @@ describe('without a majority', () => {
       },
       5,
       [
-        ['master-2 could not be asked', "ssh 10.0.0.2 'true'"],
-        ['master-3 does not answer', 'Look again when the others work: ./status.sh'],
+        ['master-2 could not be checked', "ssh 10.0.0.2 'true'"],
+        ['master-3 does not answer', 'Check again when the others are healthy: ./status.sh'],
       ],
     ],
     [
@@ -150,14 +152,14 @@ describe('without a majority', () => {
       three,
       () => off(...world.addresses),
       5,
-      [['no master answers: No route to host. Is it your own network?', `./restore-cluster.sh --snapshot ${BACKUP}`]],
+      [['no master answers: No route to host. Check your own network.', `./restore-cluster.sh --snapshot ${BACKUP}`]],
     ],
     [
       'it saves the data of the arbiter where both masters are lost',
       arbiterShape(),
       () => off('10.0.0.1', '10.0.0.2'),
       5,
-      [['etcd has no majority', './back-up-arbiter.sh']],
+      [['etcd has no quorum', './back-up-arbiter.sh']],
     ],
   ])('%s', says);
 });
@@ -184,8 +186,8 @@ describe('of an etcd that does not run', () => {
       4,
       [
         [
-          'master-2: etcd does not run, because /var/lib/etcd can only be read. The kernel does that to a disk that fails. Reboot',
-          'Then it needs another disk, or another machine, and this: ./replace-master.sh --dead master-2',
+          'master-2: etcd does not run because /var/lib/etcd is read-only. The kernel does this when a disk fails. Reboot',
+          'If it is still read-only, replace the disk or the machine and run: ./replace-master.sh --dead master-2',
         ],
       ],
     ],
@@ -248,7 +250,7 @@ describe('of an etcd that runs', () => {
       three,
       () => world.keep('alarms', 'memberID:12 alarm:NOSPACE \n'),
       4,
-      [['etcd has no space left, and refuses writes', './free-space.sh']],
+      [['etcd has no space left and rejects writes', './free-space.sh']],
     ],
     [
       'it says that first, and that a scheduler without its lease comes back',
@@ -260,8 +262,8 @@ describe('of an etcd that runs', () => {
       },
       4,
       [
-        ['etcd has no space left, and refuses writes', './free-space.sh'],
-        ['master-1: kube-scheduler has ended because it could not write to etcd', './status.sh'],
+        ['etcd has no space left and rejects writes', './free-space.sh'],
+        ['master-1: kube-scheduler exited because it could not write to etcd', './status.sh'],
       ],
     ],
     [
@@ -269,7 +271,7 @@ describe('of an etcd that runs', () => {
       three,
       () => grow('1900000000'),
       4,
-      [['master-1, master-2, master-3: etcd has 1811 MB of the 2048 MB', './free-space.sh']],
+      [['master-1, master-2, master-3: etcd uses 1811 MB of its 2048 MB', './free-space.sh']],
     ],
     [
       'it says so, too, of one before 3.6',
@@ -279,7 +281,7 @@ describe('of an etcd that runs', () => {
         world.keep('metrics', 'etcd_server_quota_backend_bytes 2.147483648e+09\n');
       },
       4,
-      [['master-1: etcd has 1811 MB of the 2048 MB', './free-space.sh']],
+      [['master-1: etcd uses 1811 MB of its 2048 MB', './free-space.sh']],
     ],
     ['it says nothing of half of that', three, () => grow('1100000000'), 0, []],
     ['it says that it is slow', one, () => world.keep('took', '1.734s\n'), 4, [SLOW]],
@@ -288,7 +290,7 @@ describe('of an etcd that runs', () => {
       three,
       () => world.keep('took', '431.2ms\n8ms\n460ms\n'),
       4,
-      [['etcd is slow on master-1 master-2 master-3: it needs up to 0.4', "ssh 10.0.0.1 'vmstat 1 5'"]],
+      [['etcd is slow on master-1 master-2 master-3: it takes up to 0.4', "ssh 10.0.0.1 'vmstat 1 5'"]],
     ],
     [
       'it says so, too, where only writes are',
@@ -339,8 +341,8 @@ describe('of an etcd that runs', () => {
       },
       4,
       [
-        ['etcd has no space left, and refuses writes', './free-space.sh'],
-        ['master-1: not Ready. A kubelet cannot report while etcd is slow or refuses writes', './status.sh'],
+        ['etcd has no space left and rejects writes', './free-space.sh'],
+        ['master-1: not Ready. A kubelet cannot report status while etcd is slow or rejects writes', './status.sh'],
       ],
     ],
     [
@@ -386,7 +388,7 @@ describe('Deckhouse', () => {
       deckhouseShape(3, { machines: 'cloud' }),
       () => world.write('10.0.0.2', 'var/lib/bashible/discovered-node-name', 'worker-7\n'),
       5,
-      [['master-2 could not be asked: 10.0.0.2 is worker-7 now', "ssh 10.0.0.2 'true'"]],
+      [['master-2 could not be checked: 10.0.0.2 is worker-7 now', "ssh 10.0.0.2 'true'"]],
     ],
     ['is as planned with an arbiter', arbiterShape(), () => undefined, 0, []],
     [
@@ -415,7 +417,7 @@ describe('Deckhouse', () => {
       },
       4,
       three.masters.map(({ name }) => [
-        `${name}: /etc/kubernetes/pki/apiserver.crt has ended`,
+        `${name}: /etc/kubernetes/pki/apiserver.crt expired on`,
         './renew-certificates.sh',
       ]),
     ],
@@ -431,7 +433,7 @@ describe('Deckhouse', () => {
       deckhouseShape(3),
       () => world.keep('queue', ''),
       5,
-      [['the queue of Deckhouse could not be asked', 'deckhouse-controller queue list']],
+      [['cannot read the Deckhouse queue', 'deckhouse-controller queue list']],
     ],
   ])('%s', says);
 

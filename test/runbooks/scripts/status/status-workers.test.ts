@@ -35,13 +35,13 @@ test.each<Case>([
       const said = 'part of the existing bootstrap client certificate in /etc/kubernetes/kubelet.conf is expired';
       world.write(WORKER.address, 'journal-kubelet', `E1222 a.go:1] err="${said}: 2020-01-01 12:30:00 +0000 UTC"\n`);
     },
-    ['worker-1 is not Ready: the certificate of its kubelet has expired', './renew-kubelets.sh --node worker-1'],
+    ['worker-1 is not Ready: the certificate of its kubelet expired on', './renew-kubelets.sh --node worker-1'],
   ],
   [
     'the same on static Deckhouse hosts',
     onHosts,
     () => world.write(WORKER.address, KUBELET, 'ends 2020-01-01\n'),
-    ['worker-1 is not Ready: the certificate of its kubelet has expired', './renew-kubelets.sh --node worker-1'],
+    ['worker-1 is not Ready: the certificate of its kubelet expired on', './renew-kubelets.sh --node worker-1'],
   ],
   [
     'its kubelet does not run',
@@ -58,26 +58,29 @@ test.each<Case>([
         'units',
         'Id=haproxy.service\nLoadState=loaded\nActiveState=failed\nSubState=failed\nNRestarts=0\nStateChangeTimestampMonotonic=1\n',
       ),
-    ['worker-1 is not Ready: haproxy does not run there', './repair-host.sh --node worker-1'],
+    ['worker-1 is not Ready: haproxy is not running', './repair-host.sh --node worker-1'],
   ],
   [
     'its disk is full',
     kubeadm,
     () => world.write(WORKER.address, 'free', '12'),
-    ['worker-1 is not Ready: its disk is full. Old journals may go at once', 'sort -h | tail'],
+    ['worker-1 is not Ready: its disk is full. Old journals are safe to delete', 'sort -h | tail'],
   ],
   [
     'it is off, or lost permanently',
     kubeadm,
     () => world.power(WORKER.address, false),
-    ['worker-1 is not Ready, and does not answer: No route to host. Is it off?', 'kubectl delete node worker-1'],
+    [
+      'worker-1 is not Ready and does not answer: No route to host. If it is off, power it on',
+      'kubectl delete node worker-1',
+    ],
   ],
   [
     'the same on static Deckhouse hosts, which has to forget the node first',
     onHosts,
     () => world.power(WORKER.address, false),
     [
-      'worker-1 is not Ready, and does not answer: No route to host. Is it off?',
+      'worker-1 is not Ready and does not answer: No route to host. If it is off, power it on',
       'kubectl delete node worker-1 && ./remove-nodes.sh --node worker-1',
     ],
   ],
@@ -91,7 +94,7 @@ test.each<Case>([
     'it lets nobody in, and may well work',
     kubeadm,
     () => world.keep(`ssh-${WORKER.address}`, 'Permission denied (publickey).\n'),
-    ['worker-1 is not Ready, and could not be asked: Permission denied (publickey).', "ssh 10.0.0.21 'true'"],
+    ['worker-1 is not Ready and could not be checked: Permission denied (publickey).', "ssh 10.0.0.21 'true'"],
   ],
   [
     'nothing of that, and its journal may tell',

@@ -66,14 +66,14 @@ describe('of the whole it says', () => {
           '2026-12-22T00:00:00Z replace-master 12ab --dead master-2\n2026-12-22T00:00:00Z begins remove\n',
         ),
       0,
-      [['replace-master was begun and has not ended', './replace-master.sh --dead master-2']],
+      [['replace-master was started and has not finished', './replace-master.sh --dead master-2']],
     ],
     [
       'so, too, of a run of an earlier release, whose options nobody has kept',
       () =>
         world.keep('free-space.journal', '2026-12-22T00:00:00Z free-space 12ab\n2026-12-22T00:00:00Z begins compact\n'),
       0,
-      [['free-space was begun and has not ended', './free-space.sh']],
+      [['free-space was started and has not finished', './free-space.sh']],
     ],
     [
       'nothing of runbooks that have ended, or have changed nothing',
@@ -88,13 +88,13 @@ describe('of the whole it says', () => {
       'that an answer is not whole',
       () => world.keep('cut-10.0.0.2', '60'),
       5,
-      [['master-2 did not answer to the end', './status.sh']],
+      [['the response from master-2 was cut off', './status.sh']],
     ],
   ])('%s', says);
 });
 
 test('it says so when nothing is wrong, and only then', async () => {
-  const sentence = 'No fault was found.';
+  const sentence = 'No problems found.';
   expect((await world.look()).stdout).toContain(sentence);
   world.stop('10.0.0.2', 'kube-scheduler');
   expect((await world.look()).stdout).not.toContain(sentence);
@@ -147,7 +147,9 @@ describe('of a host it says', () => {
         world.write('10.0.0.2', 'free', '12');
       },
       4,
-      [['master-2: the disk of /var/lib/etcd is full. Old journals may go at once', `${JOURNALS} | sort -h | tail`]],
+      [
+        ['master-2: the disk of /var/lib/etcd is full. Old journals are safe to delete', `${JOURNALS} | sort -h | tail`],
+      ],
     ],
     [
       'which file may go there, the largest one',
@@ -160,7 +162,7 @@ describe('of a host it says', () => {
       4,
       [
         [
-          'master-2: the disk of /var/lib/etcd is full. 3 MB of it are not data of etcd, but /var/lib/etcd/old.db. ',
+          'master-2: the disk of /var/lib/etcd is full. 3 MB is not etcd data but /var/lib/etcd/old.db. ',
           "ssh 10.0.0.2 'rm -r /var/lib/etcd/old.db'",
         ],
       ],
@@ -178,7 +180,7 @@ describe('of a host it says', () => {
       4,
       [
         [
-          'master-1: the disk of /var/lib/etcd is full, and only etcd has files there',
+          'master-1: the disk of /var/lib/etcd is full and has only etcd files',
           "ssh 10.0.0.1 'df -h /var/lib/etcd'",
         ],
         [
@@ -195,7 +197,7 @@ describe('of a host it says', () => {
         world.write('10.0.0.2', 'mount', `${world.path('disks/10.0.0.2/var/lib/etcd')}\n`);
       },
       4,
-      [['master-2: the disk of /var/lib/etcd is full, and only etcd has files there. Remove none', './free-space.sh']],
+      [['master-2: the disk of /var/lib/etcd is full and has only etcd files. Do not remove them', './free-space.sh']],
     ],
     [
       'that little space is left',
@@ -220,13 +222,13 @@ describe('of a host it says', () => {
       'that a copy lies among its manifests',
       () => world.write('10.0.0.2', `${MANIFESTS}/etcd.yaml.bak`),
       4,
-      [[`master-2: the kubelet also starts what is in ${COPY}`, './repair-host.sh --node master-2']],
+      [[`master-2: the kubelet also runs the manifest ${COPY}`, './repair-host.sh --node master-2']],
     ],
     [
       'so, too, when the copy has a name of its own',
       () => world.write('10.0.0.2', `${MANIFESTS}/old.yaml`, 'metadata:\n  name: kube-scheduler\n'),
       4,
-      [['master-2: the kubelet also starts', './repair-host.sh --node master-2']],
+      [['master-2: the kubelet also runs the manifest', './repair-host.sh --node master-2']],
     ],
     [
       'nothing of the manifests of other Pods',
@@ -254,13 +256,13 @@ describe('of certificates it says', () => {
       'which has ended, and when',
       () => world.write('10.0.0.2', CERTIFICATE, ENDED),
       4,
-      [[`master-2: /${CERTIFICATE} has ended, on 2020-01-01 12:30 UTC.`, './renew-certificates.sh']],
+      [[`master-2: /${CERTIFICATE} expired on 2020-01-01 12:30 UTC.`, './renew-certificates.sh']],
     ],
     [
       'so, too, when it is inside of a kubeconfig',
       () => world.write('10.0.0.2', 'etc/kubernetes/admin.conf', inside(ENDED)),
       4,
-      [['master-2: /etc/kubernetes/admin.conf has ended', './renew-certificates.sh']],
+      [['master-2: /etc/kubernetes/admin.conf expired on', './renew-certificates.sh']],
     ],
     [
       'so, and not that etcd has no majority, when all have ended',
@@ -272,7 +274,7 @@ describe('of certificates it says', () => {
         }
       },
       4,
-      SHAPE.masters.map(({ name }) => [`${name}: /${CERTIFICATE} has ended`, './renew-certificates.sh']),
+      SHAPE.masters.map(({ name }) => [`${name}: /${CERTIFICATE} expired on`, './renew-certificates.sh']),
     ],
     [
       'that the one of a kubelet has expired',
@@ -286,7 +288,7 @@ describe('of certificates it says', () => {
       0,
       [
         [
-          'the certificate in your own kubeconfig has expired',
+          'the certificate in your kubeconfig has expired',
           "ssh 10.0.0.3 'cat /etc/kubernetes/admin.conf' | sed 's#server: .*#server: https://10.0.0.3:6443#' > ~/.kvorum/prod.conf) && export KUBECONFIG=~/.kvorum/prod.conf",
         ],
       ],
@@ -301,7 +303,7 @@ describe('of certificates it says', () => {
       'that nobody knows how long they last',
       () => CERTIFICATES.forEach((path) => world.remove(`disks/10.0.0.2/${path}`)),
       5,
-      [['master-2 does not say how long its certificates last', "ssh 10.0.0.2 'ls -l /etc/kubernetes/pki/etcd'"]],
+      [['cannot read certificate expiry dates on master-2', "ssh 10.0.0.2 'ls -l /etc/kubernetes/pki/etcd'"]],
     ],
   ])('%s', says);
 });
@@ -381,7 +383,7 @@ describe('of programs it says', () => {
         world.log('10.0.0.2', 'kube-apiserver', AUDIT, 'I1222 00:18:11.1 1 a.go:1] bye');
       },
       4,
-      [['master-2: the API server refuses its audit policy', './repair-api-server.sh --master master-2']],
+      [['master-2: the API server rejects its audit policy', './repair-api-server.sh --master master-2']],
     ],
     [
       'that the manifest of an API server is broken, and not its audit policy',
@@ -419,7 +421,7 @@ describe('of programs it says', () => {
         world.stop('10.0.0.2', 'etcd', 'kube-apiserver', 'kube-scheduler');
       },
       4,
-      [['master-2: etcd has been starting for 20 s. Do nothing', './status.sh']],
+      [['master-2: etcd has been starting for 20 s. Wait a minute', './status.sh']],
     ],
     [
       'not to wait for an etcd that has found its log damaged',
@@ -445,7 +447,7 @@ describe('of programs it says', () => {
       'to wait for an API server that has just started',
       () => world.write('10.0.0.2', 'silent-api'),
       4,
-      [['master-2: the API server is not ready. It comes back by itself', './status.sh']],
+      [['master-2: the API server is not ready. It recovers automatically', './status.sh']],
     ],
   ])('%s', says);
 });
@@ -462,7 +464,7 @@ describe('of the virtual address it says', () => {
       'that two have it',
       () => world.write('10.0.0.3', 'addresses', `${VIRTUAL_IP}\n`),
       4,
-      [[`master-1 master-3 have the address ${VIRTUAL_IP} at once`, "ssh 10.0.0.1 'ping -c 3 10.0.0.3'"]],
+      [[`master-1 master-3 hold the address ${VIRTUAL_IP} at the same time`, "ssh 10.0.0.1 'ping -c 3 10.0.0.3'"]],
     ],
     [
       'nothing more where a dead keepalived has left it',
@@ -518,7 +520,7 @@ describe('of nodes it says', () => {
       'that nobody could ask for them',
       () => world.keep('no-api', ''),
       5,
-      [['the nodes could not be asked', "ssh 10.0.0.3 'kubectl --kubeconfig=/etc/kubernetes/admin.conf get nodes'"]],
+      [['cannot list the nodes', "ssh 10.0.0.3 'kubectl --kubeconfig=/etc/kubernetes/admin.conf get nodes'"]],
     ],
   ])('%s', says);
 });
@@ -528,7 +530,7 @@ describe('after recover-quorum it says', () => {
     `a${master}, started, master-${master}, https://10.0.0.${master}:2380, https://10.0.0.${master}:2379, false\n`;
 
   const KEEP_OFF =
-    /^! master-2: etcd has gone on without it\. .* keep it off .* \.\/replace-master\.sh --dead master-2$/m;
+    /^! master-2: etcd has continued without this master\. .* keep it powered off .* \.\/replace-master\.sh --dead master-2$/m;
 
   test('that masters which were given up stay off', async () => {
     world.keep('members', only(1));
@@ -536,7 +538,7 @@ describe('after recover-quorum it says', () => {
     const { stdout } = await world.look();
     expect(stdout).toMatch(KEEP_OFF);
     expect(stdout).toContain('./replace-master.sh --dead master-3');
-    expect(stdout).not.toContain('Switch it on');
+    expect(stdout).not.toContain('power it on');
   });
 
   test('that one with power has to be switched off, too', async () => {
@@ -550,12 +552,12 @@ describe('after recover-quorum it says', () => {
     world.keep('members', only(1));
     for (const address of ['10.0.0.2', '10.0.0.3']) world.keep(`members-${address}`, only(2) + only(3));
     const [first = ''] = (await world.look()).stdout.match(/^! .*/gm) ?? [];
-    expect(first).toContain('there are two clusters: master-1 and master-2 are not members of the same etcd');
+    expect(first).toContain('split brain: master-1 and master-2 belong to different etcd clusters');
   });
 
   test('nothing of that while a master is only off', async () => {
     world.power('10.0.0.3', false);
     expect((await world.look()).stdout).toContain('master-3 does not answer: ');
-    expect((await world.look()).stdout).toContain('Switch it on, and it comes back by itself');
+    expect((await world.look()).stdout).toContain('power it on and it will recover');
   });
 });
