@@ -25,14 +25,14 @@ it('the library loads no module that opens connections or starts processes', () 
   );
   // What commands start. SECURITY.md names each.
   const started = {
-    'cli/verify.ts': 'runbooks/status.sh',
-    'cli/shell.ts': 'Runs a line of the shell',
-    'cli/earlier-program.ts': "spawnSync('git'",
-    'cli/program-digest.ts': "spawnSync('git'",
-    'cli/kubectl.ts': "spawnSync('kubectl'",
-    'cli/kubeconfig.ts': "spawnSync('kubectl'",
-    'cli/kubeconfig/admin-credentials.ts': 'KVORUM_SSH',
-    'core/named-command.ts': 'a command that the program has named',
+    'cli/commands/verify.ts': 'runbooks/status.sh',
+    'tools/system/shell.ts': 'Runs a shell command line',
+    'tools/project/earlier-program.ts': "spawnSync('git'",
+    'tools/project/program-digest.ts': "spawnSync('git'",
+    'tools/system/kubectl.ts': "spawnSync('kubectl'",
+    'tools/kubeconfig/kubeconfig-file.ts': "spawnSync('kubectl'",
+    'tools/kubeconfig/admin-credentials.ts': 'KVORUM_SSH',
+    'core/secrets/named-command.ts': 'a command that the program specifies',
   };
   for (const [path, what] of Object.entries(started)) {
     sources.splice(sources.indexOf(path), 1);
