@@ -77,8 +77,8 @@ describe('policies that log nothing', () => {
 
 describe('names that no request has', () => {
   it.each([
-    ['a wildcard', metadata({ users: ['system:*'] }), 'KV4204 rules[0].users[0]: no name contains a *'],
-    ['a wildcard for verbs', metadata({ verbs: ['*'] }), 'KV4204 rules[0].verbs[0]: no name contains a *'],
+    ['a wildcard', metadata({ users: ['system:*'] }), 'KV4204 rules[0].users[0]: * is not a wildcard here'],
+    ['a wildcard for verbs', metadata({ verbs: ['*'] }), 'KV4204 rules[0].verbs[0]: * is not a wildcard here'],
     ['a verb in upper case', metadata({ verbs: ['GET'] }), 'KV4205 rules[0].verbs[0]: requests do not have this verb'],
     [
       'a verb of RBAC',
@@ -123,7 +123,7 @@ describe('names that no request has', () => {
     [
       'a verb of another resource',
       metadata({ ...group('authentication.k8s.io', 'tokenreviews'), verbs: ['list'] }),
-      'KV4208 rules[0].resources[0].resources[0]: tokenreviews never come with the verbs of this rule',
+      'KV4208 rules[0].resources[0].resources[0]: tokenreviews support none of the verbs of this rule',
     ],
     [
       'a resource without namespaces',
@@ -146,7 +146,11 @@ describe('names that no request has', () => {
       'KV4214 rules[0].nonResourceURLs[0]: paths are compared without their query',
     ],
     ['a group as a user', metadata({ users: ['system:nodes'] }), 'KV4215 rules[0].users[0]: this is a group'],
-    ['half of a user', metadata({ users: ['system:node'] }), 'KV4215 rules[0].users[0]: nobody has this name'],
+    [
+      'half of a user',
+      metadata({ users: ['system:node'] }),
+      'KV4215 rules[0].users[0]: no user or group has this name',
+    ],
     [
       'a user as a group',
       metadata({ userGroups: ['system:serviceaccount:kube-system:cache'] }),

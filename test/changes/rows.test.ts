@@ -186,12 +186,12 @@ describe('a node that stays, and loses its StaticInstance', () => {
       onHosts({ workers: [first!, { ...second!, bootstrapped: true }] }),
     );
     expect(found[0]).toMatch(/^~ node worker-1 .*effect unknown/);
-    expect(found.join()).toContain('2 -> 1 | adds or removes nodes; Deckhouse cleans up machines of its own choice');
+    expect(found.join()).toContain('2 -> 1 | adds or removes nodes; Deckhouse chooses which machines to clean up');
   });
 
   it('is not confused with a node that never had one', () => {
     const more = onHosts({ bootstrapped: 3, workers: workersOf(2) });
-    expect(rows(onHosts({ bootstrapped: 3 }), more).join()).not.toMatch(/node master|cleans up/);
+    expect(rows(onHosts({ bootstrapped: 3 }), more).join()).not.toMatch(/node master|to clean up/);
   });
 });
 

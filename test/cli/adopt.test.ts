@@ -58,7 +58,7 @@ describe('kvorum accept --adopt', () => {
     adopt(onHosts());
     kubectl(secret(configuration));
     expect(adopt(onHosts(), '--context', 'prod').out).toContain('podSubnetCIDR: 10.244.0.0/16');
-    expect(adopt(networks('10.244.0.0/16'), '--context', 'prod').out).toMatch(/^prod has what the program says: /);
+    expect(adopt(networks('10.244.0.0/16'), '--context', 'prod').out).toMatch(/^prod matches the program in: /);
   });
 
   it('reads what a lock lacks, as after an import of files', () => {
@@ -69,7 +69,9 @@ describe('kvorum accept --adopt', () => {
     }
     delete clusters.prod.tracked.ClusterConfiguration;
     writeFileSync(lock(), JSON.stringify({ ...others, clusters }));
-    expect(changed(onHosts(), lock()).text).toContain('1. Make sure that the program has the values of the cluster');
+    expect(changed(onHosts(), lock()).text).toContain(
+      '1. Make sure that the values that are not compared match the cluster',
+    );
     kubectl(secret(configuration));
     expect(adopt(onHosts(), '--context', 'prod').out).toContain('podSubnetCIDR: 10.244.0.0/16');
     expect(changed(onHosts(), lock()).text).toContain('10.244.0.0/16 -> 10.111.0.0/16');
@@ -108,9 +110,9 @@ describe('kvorum accept --correct', () => {
     [
       ['--correct', 'podSubnet=10.244.0.0/16'],
       1,
-      'no field podSubnet of prod that cannot change; it has clusterType, podSubnetCIDR',
+      'no immutable field podSubnet for prod; it has clusterType, podSubnetCIDR',
     ],
-    [['--correct', 'kubernetesVersion=1.33'], 1, 'no field kubernetesVersion'],
+    [['--correct', 'kubernetesVersion=1.33'], 1, 'no immutable field kubernetesVersion'],
     [['--correct', 'spec.address=10.0.0.99'], 1, 'is the name of several fields: StaticInstance/master-1 spec.address'],
     [['--correct', 'podSubnetCIDR'], 64, '--correct takes FIELD=VALUE'],
     [['test', '--correct', 'podSubnetCIDR=1'], 1, 'the lock has no cluster "test"'],

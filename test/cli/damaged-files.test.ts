@@ -20,7 +20,7 @@ function saved(name: string, content: string | Buffer): string {
 test('a lock', () => {
   expect(Lock.parse('\ufeff{"version":1,"clusters":{}}').clusters).toEqual([]);
   expect(() => Lock.parse('{"version":1,"clusters":{"prod":null}}')).toThrow(/KV8501.*clusters.prod.*null/);
-  expect(() => Lock.parse('{"version":1,"clusters":{},\n"clusters":{}}')).toThrow('line 2: the key is there twice');
+  expect(() => Lock.parse('{"version":1,"clusters":{},\n"clusters":{}}')).toThrow('line 2: duplicate key');
 });
 
 test('a full disk leaves nothing behind, and the message names the file', () => {

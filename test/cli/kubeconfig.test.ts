@@ -105,7 +105,7 @@ it("replaces the user's file only with --force, and can be repeated", () => {
 
 it.each([
   ['no master answers', () => undefined, [], 1, 'no route to 10.77.0.13'],
-  ['the master has another CA', () => master('10.77.0.11', 'b3RoZXI='), [], 1, 'another CA'],
+  ['the master has another CA', () => master('10.77.0.11', 'b3RoZXI='), [], 1, "the master's CA differs"],
   [
     'no address answers',
     () => [master('10.77.0.11'), answers('nothing')],

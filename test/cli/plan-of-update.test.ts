@@ -124,7 +124,7 @@ describe('the plan after an update', () => {
     track({ 'policies/audit.yaml': 'b' });
     const output = synth(pods(110));
     track({ 'policies/audit.yaml': 'a' });
-    expect(kvorum('plan', '--output', output).out).toMatch(/maxPods .*after the other\n/);
+    expect(kvorum('plan', '--output', output).out).toMatch(/maxPods .*one node at a time\n/);
   });
 
   it.each<readonly [string, Program, readonly string[], boolean]>([

@@ -231,7 +231,7 @@ describe('kvorum accept', () => {
     const lock = adopted(onHosts(), folder());
     const result = changed(onHosts(), lock);
     writeFileSync(`${lock}.accepting`, `${process.pid}`);
-    expect(accept(lock, result).err).toContain(`another \`kvorum accept\` is at work, process ${process.pid}`);
+    expect(accept(lock, result).err).toContain(`another \`kvorum accept\` is running, process ${process.pid}`);
     writeFileSync(`${lock}.accepting`, '999999999');
     expect(accept(lock, result).code).toBe(0);
     expect(existsSync(`${lock}.accepting`)).toBe(false);

@@ -55,7 +55,7 @@ describe('kvorum secrets init', () => {
     rmSync(join(folder, 'bootstrap-token'));
     writeFileSync(join(folder, 'format'), '2\n');
     const before = textsBelow(folder);
-    const err = expect.stringContaining('a newer version of the library has made the folder') as string;
+    const err = expect.stringContaining('was created by a newer version of kvorum') as string;
     expect(kvorum('secrets', 'init', folder)).toMatchObject({ code: 1, err });
     expect(kvorum('secrets', 'check', folder)).toMatchObject({ code: 1, err });
     expect(() => ClusterSecrets.fromDirectory(folder)).toThrow(/KV1102 .*a newer version[^]*update the library/);
@@ -104,7 +104,7 @@ describe('kvorum secrets init', () => {
     const before = textsBelow(folder);
     const { code, out, err } = kvorum('secrets', 'init', folder);
     expect([code, out]).toEqual([1, '']);
-    expect(err).toContain('pki/etcd/ca.crt is there, and its key pki/etcd/ca.key is not: put the key back.');
+    expect(err).toContain('pki/etcd/ca.crt exists, but its key pki/etcd/ca.key is missing: restore the key.');
     expect(textsBelow(folder)).toEqual(before);
   });
 
@@ -115,7 +115,7 @@ describe('kvorum secrets init', () => {
     const before = textsBelow(folder);
     const { code, out, err } = kvorum('secrets', 'init', folder);
     expect([code, out]).toEqual([1, '']);
-    expect(err).toContain('its encryption-key is not: put it back.');
+    expect(err).toContain('but encryption-key is missing: restore it.');
     expect(textsBelow(folder)).toEqual(before);
 
     // A cluster that has never had one goes on as the message says.
@@ -196,7 +196,7 @@ describe('kvorum secrets check', () => {
     change(folder, 'pki/front-proxy-ca.crt', certificate);
     change(folder, 'pki/front-proxy-ca.key', key);
     expect(faults(folder)).toEqual([
-      'pki/front-proxy-ca.crt: it has the key of pki/ca.crt: who is trusted by one would be by the other',
+      'pki/front-proxy-ca.crt: it has the same key as pki/ca.crt: a certificate signed by one would be trusted by both',
       'pki/etcd/ca.key: expected the private key of the certificate next to it',
     ]);
   });

@@ -22,7 +22,7 @@ const selector = (name: string): object => ({ count: 0, labelSelector: { matchLa
 const master = (name: string, address: string): Program => ofKubeadm(3, {}, [{ name, address }]);
 
 const NODES: readonly Row[] = [
-  ['nothing', onHosts(), onHosts(), 0, /nothing changes[^]*as the program has them/],
+  ['nothing', onHosts(), onHosts(), 0, /nothing changes[^]*The clusters match the program/],
   [
     'chaos',
     group({}),
@@ -400,7 +400,7 @@ const KUBEADM: readonly Row[] = [
       runtime: ContainerRuntime.crio({ mirrors: [{ registry: 'docker.io', mirror: 'registry.example.org' }] }),
     }),
     2,
-    /machine master01 +machines that exist keep what they have/,
+    /machine master01 +existing machines are not changed/,
   ],
 ];
 
@@ -487,7 +487,7 @@ const CLOUD: readonly Row[] = [
       cloud: { masters: { instanceClass: { ...MACHINE, externalIPAddresses: ['Auto', 'Auto', '198.51.100.5'] } } },
     }),
     2,
-    /externalIPAddresses.*look before you apply; before Deckhouse 1.77.3/,
+    /externalIPAddresses.*review before you apply; before Deckhouse 1.77.3/,
   ],
   [
     'the prefix of cloud machines',
@@ -515,7 +515,7 @@ const CLOUD: readonly Row[] = [
     inCloud(),
     inCloud({ machine: { networkType: 'SoftwareAccelerated' } }),
     2,
-    /YandexInstanceClass worker +networkType +none -> SoftwareAccelerated +machines that exist keep/,
+    /YandexInstanceClass worker +networkType +none -> SoftwareAccelerated +existing machines are not changed/,
   ],
   [
     'the class of workers',

@@ -52,7 +52,7 @@ describe('a runbook that was begun before an update of the library', () => {
     writeFileSync(runbook('scale-masters.journal'), BEGUN);
     const said = synth(ofKubeadm(), lock);
     expect(said).toContain('KV8514');
-    expect(said).toContain('run kvorum.out/lab/runbooks/scale-masters.sh again, and it goes on');
+    expect(said).toContain('run kvorum.out/lab/runbooks/scale-masters.sh again to continue');
     expect(readFileSync(runbook('scale-masters.sh'), 'utf8')).toContain('# written earlier');
     expect(accept(lock).err).toContain('is incomplete: run');
 

@@ -92,7 +92,7 @@ it('finds an arbiter', () => {
 });
 
 it.each([
-  ['no masters', {}, 'nothing names the masters'],
+  ['no masters', {}, 'the input does not list the masters'],
   ['two masters', { 'nodes.yaml': stream(...MASTER_NODES.slice(1)) }, 'cannot have this number of masters'],
 ])('with %s, gives every object back in a chart, and says why', (_, more, reason) => {
   const { obstacle, subjects, project } = imported({ ...more, 'a.yaml': stream(...PLATFORM) });

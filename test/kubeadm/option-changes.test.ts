@@ -49,7 +49,7 @@ test.each([
   ['reboots', program({ masterReboots: 'runbook' })],
 ])('%s reach only new machines', (what, after) => {
   const { text, app } = changed(after, adopted(program(), folder()));
-  expect(text).toContain('machines that exist keep what they have');
+  expect(text).toContain('existing machines are not changed');
   expect(text).not.toContain('needs a runbook');
   expect(existsSync(join(app.kvorumOutdir, 'lab/runbooks/update-masters.sh'))).toBe(what === 'reboots');
 });

@@ -18,19 +18,19 @@ test.each<[string, string, KubeadmExtraArgs, RegExp]>([
     'a flag that is gone',
     '1.33.5',
     { apiServer: { 'cloud-provider': 'external' } },
-    /^KV6618 \[lab distribution.extraArgs.apiServer.cloud-provider\]: kube-apiserver 1.33 has no flag --cloud-provider: it is gone since 1.33/,
+    /^KV6618 \[lab distribution.extraArgs.apiServer.cloud-provider\]: kube-apiserver 1.33 has no flag --cloud-provider: it was removed in 1.33/,
   ],
   [
     'a flag of the kubelet that is gone',
     '1.36.3',
     { kubelet: { 'pod-infra-container-image': 'registry.example.org/pause:3.10' } },
-    /kubelet 1.36 has no flag --pod-infra-container-image: it is gone since 1.35/,
+    /kubelet 1.36 has no flag --pod-infra-container-image: it was removed in 1.35/,
   ],
   [
     'a flag that comes later',
     '1.34.4',
     { apiServer: { 'tls-curve-preferences': 'X25519' } },
-    /no flag --tls-curve-preferences: it comes with 1.36/,
+    /no flag --tls-curve-preferences: it was added in 1.36/,
   ],
   [
     'a misspelt flag',
@@ -54,7 +54,7 @@ test.each<[string, string, KubeadmExtraArgs, RegExp]>([
     'one that comes later',
     '1.31.14',
     { apiServer: { 'enable-admission-plugins': 'PodTopologyLabels' } },
-    /no admission plugin PodTopologyLabels: it comes with 1.33/,
+    /no admission plugin PodTopologyLabels: it was added in 1.33/,
   ],
 ])('%s is refused', (_, version, extraArgs, message) => {
   expect(faultsOf(version, extraArgs)).toEqual([expect.stringMatching(message)]);

@@ -92,7 +92,7 @@ describe('MachineOs', () => {
       const args = { shouldExist: ['quiet'] };
       const [error] = errorsOf(() => machineWith().addKernelArguments(args));
       expect(error?.code).toBe('KV5603');
-      expect(error?.message).toContain('it came with fcos 1.4.0 (Ignition 2.11.0)');
+      expect(error?.message).toContain('it was added in fcos 1.4.0 (Ignition 2.11.0)');
       const os = MachineOs.altContainer({ ignition: '2.11.0' });
       expect(refusals(() => machineWith([], { os }).addKernelArguments(args))).toEqual([]);
     });
@@ -111,7 +111,7 @@ describe('MachineOs', () => {
     it('whole sections', () => {
       const grub = { users: [{ name: 'admin', password_hash: 'grub.pbkdf2.sha512.10000.AA' }] };
       const [error] = errorsOf(() => machineWith().addButane({ grub }));
-      expect(error?.message).toContain('it came with fcos 1.5.0 (Ignition 2.15.0)');
+      expect(error?.message).toContain('it was added in fcos 1.5.0 (Ignition 2.15.0)');
       const os = MachineOs.fedoraCoreOs({ butane: '1.5.0' });
       const machine = machineWith([], { os });
       machine.addButane({ grub });

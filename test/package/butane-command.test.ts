@@ -49,7 +49,7 @@ describe('kvorum butane, as a command', () => {
     [['butane', 'a', 'b'], 2, 'Usage: kvorum butane'],
     [['butane', 'absent.bu'], 1, 'failed to open absent.bu: open absent.bu: no such file or directory\n'],
     [['ignition', 'validate'], 64, 'kvorum: the file of the config is missing\n'],
-    [['ignition', 'merge', 'one.ign'], 64, 'kvorum: a parent and a child are needed\n'],
+    [['ignition', 'merge', 'one.ign'], 64, 'kvorum: at least two files are required: a parent and a child\n'],
     [['ignition', 'validate', 'absent.ign'], 1, 'kvorum: failed to open absent.ign'],
   ])('%j ends with %i', (args, status, message) => {
     const { status: code, stderr, stdout } = kvorum(args);

@@ -89,7 +89,9 @@ it('the imported program holds no secret, gives every object back, and has a pla
     status: 2,
     stdout: expect.stringMatching(/NodeGroup.web/),
   });
-  expect(run('node', [MAIN, 'accept'], at('prod')).stdout).toMatch(/Taken on trust.*\n {2}podSubnetCIDR: /);
+  expect(run('node', [MAIN, 'accept'], at('prod')).stdout).toMatch(
+    /Recorded from the program, without checking.*\n {2}podSubnetCIDR: /,
+  );
 });
 
 it('the programs of other kinds of clusters compile', () => {

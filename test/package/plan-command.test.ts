@@ -111,7 +111,7 @@ describe('a program that does not do as it should', () => {
   it('does not end', () => {
     program(`${one(3)} setInterval(() => {}, 1000);`);
     const { status, stderr } = kvorum('plan', '--timeout', '2');
-    expect([status, stderr]).toEqual([1, expect.stringContaining('has not ended within 2 seconds')]);
+    expect([status, stderr]).toEqual([1, expect.stringContaining('did not finish within 2 seconds')]);
     expect(kvorum('plan', '--timeout', 'soon').status).toBe(64);
   });
 
@@ -165,7 +165,9 @@ describe('several clusters', () => {
     expect(stderr).not.toContain('KV8513');
     expect(kvorum('plan')).toMatchObject({ status: 0, stderr: '' });
     program(`const app = new ClusterApp(); cluster(app, 'prod', 3); app.synth();`);
-    expect(kvorum('plan').stderr).toContain('The lock also has test: clusters of other programs, or gone');
+    expect(kvorum('plan').stderr).toContain(
+      'The lock also has test: these belong to other programs, or no longer exist',
+    );
   });
 });
 
@@ -231,7 +233,7 @@ describe('--since', () => {
     program("throw new Error('broken');");
     git('commit', '-q', '-a', '-m', 'broken');
     program(one(3));
-    expect(kvorum('plan', '--since', 'HEAD').stderr).toMatch(/the program of \w{10} has no plan: [^]*broken/);
+    expect(kvorum('plan', '--since', 'HEAD').stderr).toMatch(/cannot plan the program at \w{10}: [^]*broken/);
   });
 });
 

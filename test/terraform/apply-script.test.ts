@@ -134,7 +134,7 @@ describe('apply.sh', () => {
 
   it('changes nothing while the backend of another master cannot be initialized', async () => {
     put('master-2/no-backend');
-    expect((await apply()).said).toContain('master-2 cannot be prepared');
+    expect((await apply()).said).toContain('master-2 cannot be initialized');
     expect(isApplied()).toBe(false);
   });
 
@@ -172,7 +172,7 @@ describe('apply.sh', () => {
       put('master-1/changes', `{"format_version":"1.2",${changes}}\n`);
       const { code, said } = await apply();
       expect([code, isApplied()]).toEqual(isRight ? [0, true] : [1, false]);
-      expect(said).toContain(isRight ? '' : 'the plan of master-1 destroys something of a master');
+      expect(said).toContain(isRight ? '' : 'the plan of master-1 destroys a resource of a master');
     });
   });
 
@@ -223,7 +223,7 @@ describe('apply.sh', () => {
     const busy = (child: ChildProcess) => ({
       code: 1,
       said: expect.stringMatching(
-        new RegExp(`^apply.sh: another run is at work: apply.sh --only master-1, process ${child.pid} on `),
+        new RegExp(`^apply.sh: another run is in progress: apply.sh --only master-1, process ${child.pid} on `),
       ) as string,
     });
 
@@ -265,7 +265,7 @@ describe('apply.sh', () => {
       await until('the first one applies', () => isApplied());
       first.kill(FORCE);
       await exit;
-      expect((await apply(['--only', 'master-2'])).said).toContain('a program that it has started still works');
+      expect((await apply(['--only', 'master-2'])).said).toContain('a process that it started is still running');
       rmSync(at('master-1/hangs'));
       await until('the lock is free', async () => (await apply(['--only', 'master-2'])).code === 0);
     });
@@ -316,7 +316,7 @@ done
       ]);
       put('down-worker-1');
       rmSync(at('workers/applies'));
-      expect((await run()).said).toContain('worker-1 was waited for in vain');
+      expect((await run()).said).toMatch(/timed out after \d+ s waiting for worker-1/);
       expect(existsSync(at('workers/applies'))).toBe(false);
     });
 
@@ -333,7 +333,7 @@ done
     it('stay as they are while kubectl talks to another cluster', async () => {
       plans(machine('worker_0', update, '4', '8'), machine('worker_1', update, '4', '8'));
       put('context', Buffer.from('another one\n').toString('base64'));
-      expect((await run()).said).toContain('kubectl does not talk to this cluster');
+      expect((await run()).said).toContain('kubectl is not connected to this cluster');
       expect((await apply([], { KVORUM_KUBECTL: 'no-kubectl' })).said).toContain('no-kubectl is missing');
       expect(existsSync(at('workers/applies'))).toBe(false);
     });

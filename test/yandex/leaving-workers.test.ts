@@ -25,7 +25,9 @@ it('keep their machines, unchanged, until they have left the cluster', () => {
   const { app, code, text } = changed(program(2), lock);
   expect([code, text]).toEqual([
     3,
-    expect.stringMatching(/host worker-2 .*needs a runbook: remove-nodes; its machine stays until that is accepted/),
+    expect.stringMatching(
+      /host worker-2 .*needs a runbook: remove-nodes; its machine is kept until the change is accepted/,
+    ),
   ]);
   expect(text).not.toContain('stack');
   expect(machinesIn(app)).toEqual(['worker_0', 'worker_1', 'worker_2']);

@@ -155,7 +155,7 @@ it('another folder is in the plan beside what changes in the machines', () => {
   try {
     const lock = adopted(program({}), folder);
     const { text } = changed(program({ folderId: 'b1g4c2a3g6vkffp3qacz', masters: { cores: 8, memory: 8 } }), lock);
-    expect(text).toMatch(/stack prod-network +provider\.yandex +effect unknown: look before you apply/);
+    expect(text).toMatch(/stack prod-network +provider\.yandex +effect unknown: review before you apply/);
     expect(text).toMatch(/master_0 +resources.cores +4 -> 8/);
     // Stacks that only differ with their resources have no row of their own.
     expect(changed(program({ masters: { cores: 8, memory: 8 } }), lock).text).not.toMatch(/stack prod/);
@@ -207,7 +207,7 @@ describe('a zone that takes no machines', () => {
       .filter((line) => !line.startsWith('KV7124'));
   };
   const fix =
-    "KV7115 infrastructure.zones: set zones: ['ru-central1-a', 'ru-central1-d', 'ru-central1-e']. If the cluster runs, say " +
+    "KV7115 infrastructure.zones: set zones: ['ru-central1-a', 'ru-central1-d', 'ru-central1-e']. If the cluster runs, run " +
     '`kvorum accept` before that: a runbook then moves the machines that have to leave';
 
   it('is told of once, with what to write, and the masters stay', () => {

@@ -86,7 +86,8 @@ function atEveryChange(check: (at: number) => void): number {
   }
 }
 
-const CUT = /KV1554: an earlier synth was killed (while its files got their names|before its first file got its name)/;
+const CUT =
+  /KV1554: an earlier synth was killed (while it was moving its files into place|before it moved any file into place)/;
 
 describe('A synth that is killed at any of its changes', () => {
   it('is followed by one that leaves its own files, and nothing else', () => {
@@ -101,7 +102,9 @@ describe('A synth that is killed at any of its changes', () => {
       expect(tree()).toEqual(two);
     });
     expect(count).toBeGreaterThan(60);
-    expect(said).toEqual(new Set(['', 'while its files got their names', 'before its first file got its name']));
+    expect(said).toEqual(
+      new Set(['', 'while it was moving its files into place', 'before it moved any file into place']),
+    );
   });
 
   it('is followed by one that is refused, and even then the files are all of one version', () => {

@@ -105,11 +105,14 @@ describeConformance(
       );
       expect(onHost('first', 'etc/passwd')).toMatch(/^haproxy:/m);
       expect(first.asked).toMatch(/daemon-reload\n[^]*reload-or-restart haproxy\n[^]*reload-or-restart keepalived\n/);
-      expect(first.stdout).toContain('haproxy and keepalived run');
+      expect(first.stdout).toContain('haproxy and keepalived are running');
 
       const before = onHost('first', 'etc/passwd');
       const second = await install('first');
-      expect({ code: second.code, stdout: second.stdout }).toEqual({ code: 0, stdout: 'haproxy and keepalived run\n' });
+      expect({ code: second.code, stdout: second.stdout }).toEqual({
+        code: 0,
+        stdout: 'haproxy and keepalived are running\n',
+      });
       expect(second.asked).not.toMatch(/reload/);
       expect(onHost('first', 'etc/passwd')).toBe(before);
     });
@@ -121,8 +124,8 @@ describeConformance(
     });
 
     it.each([
-      ['haproxy.cfg', 'balance leastconn', 'balance leastkonn', 'haproxy refuses haproxy.cfg: nothing was changed'],
-      ['keepalived.conf', 'priority 250', 'prioritaet 250', 'keepalived refuses keepalived.conf: nothing was changed'],
+      ['haproxy.cfg', 'balance leastconn', 'balance leastkonn', 'haproxy rejects haproxy.cfg: nothing was changed'],
+      ['keepalived.conf', 'priority 250', 'prioritaet 250', 'keepalived rejects keepalived.conf: nothing was changed'],
     ])('keeps the old files when %s is refused', async (name, good, bad, message) => {
       const host = `refused-${name}`;
       withSystemd(host);
@@ -152,7 +155,7 @@ describeConformance(
       const { code, stderr, asked } = await install('broken', { script: join(other, 'install.sh') });
       await must('rm', [`${log}.broken`]);
       expect(code).toBe(1);
-      expect(stderr).toContain('keepalived does not start with the new files: the old ones are back');
+      expect(stderr).toContain('keepalived does not start with the new files: the old ones were restored');
       expect(asked).toContain('restart haproxy keepalived\n');
       expect(onHost('broken', 'etc/keepalived/keepalived.conf')).toContain('priority 250\n');
     });

@@ -88,7 +88,7 @@ describeConformance('kvorum diff', { shared: schemaNeeds, judges: apiServerJudge
       const outcome = diff(CHANGED);
       expect([outcome.status, ...rowsOf(outcome)]).toEqual([
         2,
-        '~ NodeGroup worker kubelet.maxPods 100 -> 120 restarts kubelet, on one node after the other',
+        '~ NodeGroup worker kubelet.maxPods 100 -> 120 restarts kubelet, one node at a time',
         '~ NodeGroup worker nodeTemplate.labels.disk ssd -> none',
         ...['A.name', 'A.value', 'B.name', 'B.value'].map(
           (place) => `~ Deployment default/web template.spec.containers.web.env.${place}`,

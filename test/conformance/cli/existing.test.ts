@@ -145,7 +145,7 @@ describeConformance('kvorum import --context', { shared: schemaNeeds, judges: ap
       expect(notes).toContain('guest does not let you read Secret d8-cluster-configuration');
       expect(kvorum('import', '--context', 'nobody', '--into', join(folder(), 'none'))).toMatchObject({
         code: 1,
-        err: expect.stringContaining('does not show its ModuleConfig'),
+        err: expect.stringContaining('cannot read the ModuleConfig'),
       });
     });
 

@@ -92,7 +92,7 @@ describeConformance('apply.sh', { ...terraformNeeds, judges: [...terraformJudges
     const { code, stderr } = await run(at('kvorum.out/prod/apply.sh'), ['--only', 'master-0'], { env: cluster.env });
     expect([code, stderr]).toEqual([
       1,
-      expect.stringContaining('another run is at work: apply.sh --only master-1, process '),
+      expect.stringContaining('another run is in progress: apply.sh --only master-1, process '),
     ]);
     setState('down', MASTERS[2], false);
     expect(await running).toMatchObject({ code: 0, said: [], done: ['create prod-master-1'] });
@@ -110,7 +110,7 @@ describeConformance('apply.sh', { ...terraformNeeds, judges: [...terraformJudges
     );
     expect(await apply('--only', 'master-1')).toMatchObject({
       ...{ code: 1, done: [] },
-      said: [expect.stringContaining('the plan of prod-master-1 destroys something of a master')],
+      said: [expect.stringContaining('the plan of prod-master-1 destroys a resource of a master')],
     });
     synth({ replacing: 'master-1', imageId: 'fd9' }, { cores: 8 });
     expect(await apply()).toMatchObject({ code: 0, done: ['delete prod-master-1', 'create prod-master-1'] });

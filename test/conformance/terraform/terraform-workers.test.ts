@@ -30,7 +30,7 @@ describeConformance('workers', terraformNeeds, () => {
     synth(3, 8);
     expect(await cluster.apply([], { KVORUM_KUBECTL: 'none' })).toMatchObject({
       ...{ code: 1, done: [] },
-      said: [expect.stringContaining('none is missing, which knows when a worker is Ready')],
+      said: [expect.stringContaining('none is missing. It is needed to check that a worker is Ready')],
     });
     const done = ['update prod-worker-0', 'update prod-worker-1', 'update prod-worker-2'];
     expect(await cluster.apply()).toMatchObject({ code: 0, done, said: [] });

@@ -41,7 +41,7 @@ describeConformance('a zone that is left', terraformNeeds, () => {
   it('keeps a master that still works, whatever somebody types', async () => {
     expect(await cluster.apply(['--replace', 'master-1'])).toMatchObject({
       ...{ code: 1, done: [], others: [] },
-      said: [expect.stringContaining('master-1 still works as a master')],
+      said: [expect.stringContaining('master-1 is still a working master')],
     });
   });
 

@@ -209,7 +209,7 @@ describe('a Secret that somebody wrote', () => {
     ]);
     expect(said('rules: [')).toEqual([expect.stringContaining('KV4001')]);
     const anyGroup = `${GOOD}  - level: None\n    resources: [{group: '*'}]\n`;
-    expect(said(anyGroup)).toEqual([expect.stringContaining('Kubernetes 1.33 does not know the group *')]);
+    expect(said(anyGroup)).toEqual([expect.stringContaining('Kubernetes 1.33 does not support the group *')]);
   });
 
   it('is read strictly by Deckhouse', () => {

@@ -159,7 +159,7 @@ describe('a NodeGroupConfiguration', () => {
       'is removed',
       script(),
       onHosts(),
-      `- ${SUBJECT} | ${RUNS}; the other steps run again, and what this one has done stays`,
+      `- ${SUBJECT} | ${RUNS}; the other steps run again, and the changes made by this step are not reverted`,
     ],
     ['has another label', script({}, { a: 'b' }), script({}, { a: 'c' }), `~ ${SUBJECT} | metadata.labels.a | b -> c`],
   ])('that %s', (_, before, after, row) => {

@@ -80,12 +80,12 @@ describe('rules of the cluster files', () => {
     [
       'KV3702 for a static cluster',
       all(cluster(), yandex()),
-      'KV3702: the cluster is not one of Yandex Cloud (type Static)',
+      'KV3702: the provider of the cluster is not Yandex Cloud (type Static)',
     ],
     [
       'KV3702 for another cloud',
       all(cluster({ clusterType: 'Cloud', cloud: { provider: 'AWS' } }), yandex()),
-      'KV3702: the cluster is not one of Yandex Cloud (provider AWS)',
+      'KV3702: the provider of the cluster is not Yandex Cloud (provider AWS)',
     ],
     ['KV3703', cluster({ cloud: { provider: 'Yandex', prefix: 'a' } }), 'KV3703 cloud: the cluster is of type Static'],
     [
@@ -106,12 +106,12 @@ describe('rules of the cluster files', () => {
     [
       'KV3705',
       cluster({ podSubnetNodeCIDRPrefix: '16' }),
-      'KV3705 podSubnetNodeCIDRPrefix: the network of the Pods is too small for a single node (/16 in 10.111.0.0/16)',
+      'KV3705 podSubnetNodeCIDRPrefix: the Pod network is too small for a single node (/16 in 10.111.0.0/16)',
     ],
     [
       'KV3705 for the default',
       cluster({ podSubnetCIDR: '10.111.0.0/24' }),
-      'KV3705 podSubnetNodeCIDRPrefix: the network of the Pods is too small for a single node (/24 in 10.111.0.0/24)',
+      'KV3705 podSubnetNodeCIDRPrefix: the Pod network is too small for a single node (/24 in 10.111.0.0/24)',
     ],
     [
       'KV3706',

@@ -73,7 +73,7 @@ describe('rules of module settings', () => {
     [
       'KV3405 for nodes',
       cpm({ nodeMonitorGracePeriodSeconds: 3 }),
-      `KV3405 ${AT}.nodeMonitorGracePeriodSeconds: the derived periods would be 0 (3 s)`,
+      `KV3405 ${AT}.nodeMonitorGracePeriodSeconds: the grace period is so short that the periods derived from it would be 0 (3 s)`,
     ],
     [
       'KV3405 for Pods',
@@ -83,12 +83,12 @@ describe('rules of module settings', () => {
     [
       'KV3406',
       cpm({ nodeMonitorGracePeriodSeconds: 9 }),
-      `KV3406 ${AT}.nodeMonitorGracePeriodSeconds: the time is short (9 s)`,
+      `KV3406 ${AT}.nodeMonitorGracePeriodSeconds: the grace period is so short that a brief outage evicts Pods (9 s)`,
     ],
     [
       'KV3407',
       cpm({ failedNodePodEvictionTimeoutSeconds: 39 }),
-      `KV3407 ${AT}.failedNodePodEvictionTimeoutSeconds: a node counts as lost after 40 s (39 s)`,
+      `KV3407 ${AT}.failedNodePodEvictionTimeoutSeconds: the eviction timeout is shorter than the node grace period of 40 s (39 s)`,
     ],
     [
       'KV3408',
@@ -130,17 +130,17 @@ describe('rules of module settings', () => {
     [
       'KV3422',
       all(cpm({ enabledFeatureGates: ['EnvFiles'] }), cluster({ kubernetesVersion: '1.33' })),
-      `KV3422 ${AT}.enabledFeatureGates[0]: Kubernetes 1.33 does not get this gate (EnvFiles)`,
+      `KV3422 ${AT}.enabledFeatureGates[0]: Deckhouse does not support this gate for Kubernetes 1.33 (EnvFiles)`,
     ],
     [
       'KV3422 for the version of the release',
       all(cpm({ enabledFeatureGates: ['EnvFiles'] }), cluster()),
-      `KV3422 ${AT}.enabledFeatureGates[0]: Kubernetes 1.33 does not get this gate (EnvFiles)`,
+      `KV3422 ${AT}.enabledFeatureGates[0]: Deckhouse does not support this gate for Kubernetes 1.33 (EnvFiles)`,
     ],
     [
       'KV3422 for any version',
       cpm({ enabledFeatureGates: ['HPAScaleToZer'] }),
-      `KV3422 ${AT}.enabledFeatureGates[0]: no version of Kubernetes gets this gate (HPAScaleToZer)`,
+      `KV3422 ${AT}.enabledFeatureGates[0]: Deckhouse does not support this gate for any Kubernetes version (HPAScaleToZer)`,
     ],
     [
       'KV3423',

@@ -24,7 +24,7 @@ describe('KV3391: what controllers of the platform write', () => {
     ['Secret', secret('d8-secret-encryption-key', 'kube-system')],
     ['Secret', secret('d8-secret-encryption-key')],
   ])('is not written here: %s', (kind, fields) => {
-    expect(said(kind, fields)).toEqual([`KV3391 d/hand-${kind}-x: a controller of the platform owns it`]);
+    expect(said(kind, fields)).toEqual([`KV3391 d/hand-${kind}-x: the object is owned by a Deckhouse controller`]);
   });
 
   it.each<[string, HandWritten]>([

@@ -32,12 +32,12 @@ describe('rules of scheduler extenders', () => {
     [
       'KV3802',
       webhook({ failurePolicy: 'Fail' }),
-      'KV3802 webhooks[0].failurePolicy: the scheduler stops with the extender (Fail)',
+      'KV3802 webhooks[0].failurePolicy: no Pod can be scheduled while this extender is down (Fail)',
     ],
     [
       'KV3802 for the default',
       webhook({ failurePolicy: undefined }),
-      'KV3802 webhooks[0].failurePolicy: the scheduler stops with the extender (nothing, which means Fail)',
+      'KV3802 webhooks[0].failurePolicy: no Pod can be scheduled while this extender is down (nothing, which means Fail)',
     ],
     ['KV3803', webhook(OFF), 'KV3803 webhooks[0]: all verbs are empty'],
     ['KV3803 with all three', webhook({ ...OFF, preemptVerb: '' }), 'KV3803 webhooks[0]: all verbs are empty'],

@@ -31,7 +31,7 @@ describe('KV3381: the profile high-node-utilization', () => {
     ['CronJob', 'spec.jobTemplate.spec.template.spec', { jobTemplate: { spec: template(pod()) } }],
   ])('is unknown before 1.67, in a %s as well', (kind, at, spec) => {
     expect(said('KV3381', kind, spec, '1.66')).toEqual([
-      `KV3381 d/hand-${kind}-x ${at}.schedulerName: the scheduler profile exists from release 1.67`,
+      `KV3381 d/hand-${kind}-x ${at}.schedulerName: the scheduler profile needs release 1.67 or later`,
     ]);
     expect(said('KV3381', kind, spec, '1.67')).toEqual([]);
   });
@@ -60,7 +60,7 @@ describe('KV3382: a Pod on that profile', () => {
     group(chart, 'g', { nodeType: 'Static' });
     handWritten(chart, 'Deployment', 'x', { spec: template(pod(containers)) });
     expect(foundOf(app, 'KV3382').map(line)).toEqual([
-      'KV3382 c/hand-Deployment-x spec.template.spec.containers: containers without requests',
+      'KV3382 c/hand-Deployment-x spec.template.spec.containers: some containers have no resource requests',
     ]);
     expect(foundOf(app, 'KV3382')[0]?.given).toBe('b, ?');
     expect(acknowledged(app, 'KV3382')).toEqual([]);

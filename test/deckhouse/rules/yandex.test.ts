@@ -82,17 +82,17 @@ describe('rules of Yandex Cloud', () => {
     [
       'KV3604',
       yandex({}, { diskType: 'network-ssd-io-m3', diskSizeGB: 93 }),
-      `KV3604 ${AT}.etcdDiskSizeGb: the size of a disk of this type is a multiple of 93 GB (10 GB, the default)`,
+      `KV3604 ${AT}.etcdDiskSizeGb: the size is not a multiple of 93 GB, which this disk type requires (10 GB, the default)`,
     ],
     [
       'KV3604 of a further group',
       group({ instanceClass: { ...MACHINE, diskType: 'network-ssd-nonreplicated' } }),
-      'KV3604 nodeGroups[0].instanceClass.diskSizeGB: the size of a disk of this type is a multiple of 93 GB (50 GB)',
+      'KV3604 nodeGroups[0].instanceClass.diskSizeGB: the size is not a multiple of 93 GB, which this disk type requires (50 GB)',
     ],
     [
       'KV3605',
       instanceClass({ diskType: 'network-ssd-nonreplicated' }),
-      'KV3605 spec.diskSizeGB: the size of a disk of this type is a multiple of 93 GB (50 GB, the default)',
+      'KV3605 spec.diskSizeGB: the size is not a multiple of 93 GB, which this disk type requires (50 GB, the default)',
     ],
     ['KV3606 for cores', yandex({}, { cores: 2 }), `KV3606 ${AT}.cores: the master is too small (2 cores)`],
     ['KV3606 for memory', yandex({}, { memory: 4096 }), `KV3606 ${AT}.memory: the master is too small (4096 MB)`],
@@ -135,7 +135,7 @@ describe('rules of Yandex Cloud', () => {
     [
       'KV3630',
       yandex({ layout: 'WithNATInstance', withNATInstance: {} }),
-      'KV3630 withNATInstance: the NAT machine lacks an inner network',
+      'KV3630 withNATInstance: the NAT instance has no internal subnet',
     ],
     [
       'KV3625',
@@ -150,7 +150,7 @@ describe('rules of Yandex Cloud', () => {
     [
       'KV3626 for a small network',
       yandex({ nodeNetworkCIDR: '10.1.0.0/27' }),
-      'KV3626 nodeNetworkCIDR: a quarter of it would be a /29 (10.1.0.0/27)',
+      'KV3626 nodeNetworkCIDR: the subnet of each zone, a quarter of the network, would be a /29 (10.1.0.0/27)',
     ],
     ['KV3627', yandex({ sshPublicKey: 'ssh-ed25519 AAAA' }), 'KV3627 sshPublicKey: the value is not a public key'],
     ['KV3627 for a private key', yandex({ sshPublicKey: PEM }), 'KV3627 sshPublicKey: the value is the private key'],
@@ -168,7 +168,7 @@ describe('rules of Yandex Cloud', () => {
     [
       'KV3629 for a digit',
       cluster({ prefix: '1prod' }),
-      'KV3629 cloud.prefix: Yandex Cloud refuses names that start like this (1prod)',
+      'KV3629 cloud.prefix: Yandex Cloud rejects names that start like this (1prod)',
     ],
     [
       'KV3629 for a long prefix',

@@ -295,7 +295,7 @@ it.each<readonly [string, Phase, readonly string[], readonly string[], string]>(
     'steady',
     ['empty', 'down', 'empty', 'empty'],
     ['w1'],
-    'no master that answers is a member',
+    'no reachable master is a member',
   ],
   [
     'a master is new in a running cluster',

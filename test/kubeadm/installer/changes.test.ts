@@ -33,13 +33,13 @@ it('a kubelet setting is a row for apply.sh', () => {
 
 it('a label reaches only new machines', () => {
   const { text } = changed(program({}, { workers: [{ ...worker, labels: { team: 'a' } }] }), lock);
-  expect(text).toMatch(/machine w1 +machines that exist keep what they have; \/etc\/kvorum\/kubeadm.yaml/);
+  expect(text).toMatch(/machine w1 +existing machines are not changed; \/etc\/kvorum\/kubeadm.yaml/);
   expect(text).not.toContain('apply.sh');
 });
 
 it('a kubelet setting on hosts with Ignition reaches only new machines', () => {
   const { text } = changed(ofKubeadm(3, { kubelet: { maxPods: 50 } }), adopted(ofKubeadm(3), folder()));
-  expect([text.includes('keep what they have'), text.includes('apply.sh')]).toEqual([true, false]);
+  expect([text.includes('existing machines are not changed'), text.includes('apply.sh')]).toEqual([true, false]);
 });
 
 it('an upgrade downloads the binaries, and apply.sh finds the runbook in the plan', () => {

@@ -322,7 +322,7 @@ export const READING: readonly RuleSpec[] = [
       {
         config: 'passwd: {}\n»---\nstorage: {}\n',
         path: '',
-        message: 'nothing from here on is read: a config is a single document',
+        message: 'everything from here on is ignored: a config must be a single YAML document',
       },
     ],
     ['WHOLE---\nvariant: fcos\nversion: VERSION\n', 'passwd: {}\n...\n'],

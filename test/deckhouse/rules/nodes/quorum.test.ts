@@ -128,7 +128,7 @@ describe('KV3102: more than 7 masters', () => {
     const { app, chart } = program();
     masters(chart, { count: 8 });
     expect(foundOf(app, 'KV3102').map(line)).toEqual([
-      'KV3102 c/master/Resource spec.staticInstances.count: etcd gets slower with every member',
+      'KV3102 c/master/Resource spec.staticInstances.count: there are so many etcd members that writes slow down',
     ]);
     expect(acknowledged(app, 'KV3102')).toEqual([]);
   });
