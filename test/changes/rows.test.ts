@@ -191,7 +191,7 @@ describe('a node that stays, and loses its StaticInstance', () => {
 
   it('is not confused with a node that never had one', () => {
     const more = onHosts({ bootstrapped: 3, workers: workersOf(2) });
-    expect(rows(onHosts({ bootstrapped: 3 }), more).join()).not.toMatch(/node master|to clean up/);
+    expect(rows(onHosts({ bootstrapped: 3 }), more).join()).not.toMatch(/node master|cleans? up/);
   });
 });
 
