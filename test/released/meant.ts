@@ -33,6 +33,18 @@ export const MEANT: readonly MeantDifference[] = [
     why: 'People read it, and it names its page among the runbooks.',
   },
   {
+    difference: /: PrometheusRule\/\S+\.annotations\.summary "Of \d+ members of etcd/,
+    why: 'People read it, and it is worded more clearly.',
+  },
+  {
+    difference: /\/topology\.svg: line \d+ /,
+    why: 'People read the captions of the picture, and they are worded more clearly.',
+  },
+  {
+    difference: /\/hosts\/[^/]+\/install\.sh 755: line \d+ " +fail 'there is no interface /,
+    why: 'The messages of the script that installs the balancer are worded more clearly.',
+  },
+  {
     difference: /\.(bu|ign) 600: \S*(kvorum-token\.timer is gone|await-joins\.(sh|service|timer) is new)$/,
     why: 'The timer kept the bootstrap token valid forever. Its successor stops once all hosts have joined.',
   },
