@@ -24,9 +24,10 @@ interface Names {
 /** A cluster with a node group and an object. The changed one has another label on both, and one more worker. */
 function program({ host, group, object }: Names, isChanged: boolean): Program {
   return (app) => {
-    onHosts({ group: false, workers: [...workersOf(1), ...(isChanged ? [{ name: host, address: '10.0.0.50', bootstrapped: true }] : [])] })(
-      app,
-    );
+    onHosts({
+      group: false,
+      workers: [...workersOf(1), ...(isChanged ? [{ name: host, address: '10.0.0.50', bootstrapped: true }] : [])],
+    })(app);
     const cluster = app.node.findChild('prod') as MultiMasterCluster;
     const labels = { tier: isChanged ? 'new' : 'old' };
     new NodeGroup(cluster, 'group', {

@@ -5,7 +5,17 @@ import type { Ailing, Ailment } from '../../lib/runbooks/model/ailments';
 import type { Binding } from '../../lib/runbooks/model/proof';
 import { prove } from '../../lib/runbooks/model/proof';
 import { initialSituation } from '../../lib/runbooks/model/situation';
-import { ARBITER, arbiterShape, clusterOf, deckhouseShape, etcdShape, hosts, kubeadmShape, mastersAlone, servers } from './shapes';
+import {
+  ARBITER,
+  arbiterShape,
+  clusterOf,
+  deckhouseShape,
+  etcdShape,
+  hosts,
+  kubeadmShape,
+  mastersAlone,
+  servers,
+} from './shapes';
 
 interface Case {
   readonly operation: Operation;

@@ -20,16 +20,18 @@ export interface Binding {
 const FOLDER = join(__dirname, '../../lib/yandex/bindings');
 
 /** Every class that a file exports beside its table: a new one needs no change here. */
-export const BINDINGS: readonly Binding[] = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.ts')).flatMap((file) => {
-  // eslint-disable-next-line @typescript-eslint/no-require-imports -- the files are only known now
-  const exported = Object.entries(require(join(FOLDER, file)) as Record<string, unknown>);
-  const table = exported.map(([, value]) => value as ResourceTable).find((value) => isTable(value));
-  const found = exported.find(([, value]) => typeof value === 'function' && 'tfResourceType' in value);
-  if (table === undefined || found === undefined) return [];
-  const [name, type] = found;
-  const kind = name.startsWith('Data') ? 'data source' : name === 'YandexProvider' ? 'provider' : 'resource';
-  return [{ name, kind, table, type: type as Binding['type'] }];
-});
+export const BINDINGS: readonly Binding[] = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' })
+  .filter((file) => file.endsWith('.ts'))
+  .flatMap((file) => {
+    // eslint-disable-next-line @typescript-eslint/no-require-imports -- the files are only known now
+    const exported = Object.entries(require(join(FOLDER, file)) as Record<string, unknown>);
+    const table = exported.map(([, value]) => value as ResourceTable).find((value) => isTable(value));
+    const found = exported.find(([, value]) => typeof value === 'function' && 'tfResourceType' in value);
+    if (table === undefined || found === undefined) return [];
+    const [name, type] = found;
+    const kind = name.startsWith('Data') ? 'data source' : name === 'YandexProvider' ? 'provider' : 'resource';
+    return [{ name, kind, table, type: type as Binding['type'] }];
+  });
 
 function isTable(value: unknown): boolean {
   return typeof value === 'object' && value !== null && 'shape' in value && 'rules' in value;

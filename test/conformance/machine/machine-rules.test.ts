@@ -2,11 +2,29 @@
 import { IGNITION_SPECS, isSince, type IgnitionSpec } from '../../../lib/machine/schema/versions';
 import { guidProblem } from '../../../lib/machine/syntax/guid';
 import { hashProblem } from '../../../lib/machine/syntax/hash';
-import { filesystemLabelProblem, formatProblem, luksLabelProblem, partitionLabelProblem } from '../../../lib/machine/syntax/labels';
+import {
+  filesystemLabelProblem,
+  formatProblem,
+  luksLabelProblem,
+  partitionLabelProblem,
+} from '../../../lib/machine/syntax/labels';
 import { decimalModeWarning, modeProblem, specialBitsWarning } from '../../../lib/machine/syntax/mode';
 import { pathProblem } from '../../../lib/machine/syntax/node-path';
-import { headersProblem, httpsProxyWarning, proxyProblem, tangUrlProblem, validateUrl } from '../../../lib/machine/syntax/source';
-import { dropinNameProblem, noInstallWarning, readUnit, templateOf, templateWithoutInstallWarning, unitNameProblem } from '../../../lib/machine/syntax/unit';
+import {
+  headersProblem,
+  httpsProxyWarning,
+  proxyProblem,
+  tangUrlProblem,
+  validateUrl,
+} from '../../../lib/machine/syntax/source';
+import {
+  dropinNameProblem,
+  noInstallWarning,
+  readUnit,
+  templateOf,
+  templateWithoutInstallWarning,
+  unitNameProblem,
+} from '../../../lib/machine/syntax/unit';
 import { ButaneJudge } from '../../judges/butane';
 import { IgnitionJudge, ignitionVersions } from '../../judges/ignition';
 import { describeConformance } from '../../judges/shared';

@@ -1,6 +1,11 @@
 import { SecretValue } from '../../../lib/core';
 import { list, object, optional, secret, text } from '../../../lib/core/schema/schema';
-import { collectSecrets, replaceSecrets, validateLiteralSecret, wrapSecrets } from '../../../lib/core/secrets/secret-fields';
+import {
+  collectSecrets,
+  replaceSecrets,
+  validateLiteralSecret,
+  wrapSecrets,
+} from '../../../lib/core/secrets/secret-fields';
 import { errorsOf } from '../../support/errors';
 
 interface Inner {

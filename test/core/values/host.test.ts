@@ -32,7 +32,11 @@ describe('an IPv6 address', () => {
   });
 
   it('is in brackets in a URL', () => {
-    expect(['fd00::1', '10.0.0.1', 'a.example.org'].map(formatUrlHost)).toEqual(['[fd00::1]', '10.0.0.1', 'a.example.org']);
+    expect(['fd00::1', '10.0.0.1', 'a.example.org'].map(formatUrlHost)).toEqual([
+      '[fd00::1]',
+      '10.0.0.1',
+      'a.example.org',
+    ]);
   });
 
   it('is the same in each way of writing it', () => {

@@ -32,7 +32,9 @@ function effectOf(object: string, path: string, value: unknown): string {
   const table = KINDS.find((one) => one.kind === kind)!;
   const place = `${kind === 'ModuleConfig' ? 'spec.settings.' : ''}${path}`;
   const document = place.split('.').reduceRight((inner, key) => ({ [key]: inner }), value);
-  const field = listGuardedFields(secretSchema(table, name), document, table.change).find((one) => one.property === place);
+  const field = listGuardedFields(secretSchema(table, name), document, table.change).find(
+    (one) => one.property === place,
+  );
   if (field === undefined) return 'in place';
   const { effect, runbook, note } = fieldEffect(FIELD_EFFECTS, undefined, field);
   return [runbook ?? effect, ...(note === undefined ? [] : [note])].join('; ');

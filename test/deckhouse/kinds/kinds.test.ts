@@ -16,7 +16,8 @@ function isTable(x: unknown): x is KindTable {
   return typeof x === 'object' && x !== null && 'kind' in x && 'apiVersions' in x && 'fields' in x;
 }
 
-const exported = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' }).filter((file) => file.endsWith('.ts'))
+const exported = readdirSync(FOLDER, { recursive: true, encoding: 'utf8' })
+  .filter((file) => file.endsWith('.ts'))
   .filter((file) => file !== 'index.ts')
   // eslint-disable-next-line @typescript-eslint/no-require-imports -- the files are only known now
   .flatMap((file) => Object.values(require(join(FOLDER, file)) as Record<string, unknown>))

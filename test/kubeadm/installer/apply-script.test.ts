@@ -290,13 +290,7 @@ it.each<readonly [string, Phase, readonly string[], readonly string[], string]>(
     'm1 would create a second cluster',
   ],
   ['the first master is left out', 'bootstrap', ['empty', 'empty', 'empty', 'empty'], ['m2'], 'Include m1'],
-  [
-    'no master is a member',
-    'steady',
-    ['empty', 'down', 'empty', 'empty'],
-    ['w1'],
-    'no reachable master is a member',
-  ],
+  ['no master is a member', 'steady', ['empty', 'down', 'empty', 'empty'], ['w1'], 'no reachable master is a member'],
   [
     'a master is new in a running cluster',
     'steady',

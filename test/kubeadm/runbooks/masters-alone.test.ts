@@ -101,7 +101,11 @@ describe('other members of the external etcd', () => {
       return [...rest.slice(0, to), ...moved, ...rest.slice(to)];
     };
     const early = move(at('before-use-master-1'), at('before-learn-master-3'), 3);
-    const { gap } = prove(early, initialSituation(clusterOf(mastersAlone(3)), []), ['master-1', 'master-2', 'master-3']);
+    const { gap } = prove(early, initialSituation(clusterOf(mastersAlone(3)), []), [
+      'master-1',
+      'master-2',
+      'master-3',
+    ]);
     expect(gap).toEqual({ step: 'use-master-1', reason: expect.stringContaining('master-3 does not know') });
   });
 

@@ -17,7 +17,8 @@ const until = (step: string, ...args: readonly string[]): ReturnType<StubHosts['
   world.run(script, ['--dead', 'master-4', ...args, '--until', step]);
 
 test('a second one that is not named stops the replacement, and the operator hears how to name it', async () => {
-  const hint = 'the member at 10.0.0.5 does not answer. If its master is lost permanently, too, add --lost with its name';
+  const hint =
+    'the member at 10.0.0.5 does not answer. If its master is lost permanently, too, add --lost with its name';
   expect(await until('others')).toMatchObject({ code: 10, stderr: expect.stringContaining(hint) });
 });
 

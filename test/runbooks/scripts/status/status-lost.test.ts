@@ -52,7 +52,10 @@ describe('of a host that does not answer', () => {
       () => off('10.0.0.2'),
       5,
       [
-        ['master-2 does not answer: No route to host. If it is off, power it on', './replace-master.sh --dead master-2'],
+        [
+          'master-2 does not answer: No route to host. If it is off, power it on',
+          './replace-master.sh --dead master-2',
+        ],
       ],
     ],
     [

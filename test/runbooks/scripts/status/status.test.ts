@@ -148,7 +148,10 @@ describe('of a host it says', () => {
       },
       4,
       [
-        ['master-2: the disk of /var/lib/etcd is full. Old journals are safe to delete', `${JOURNALS} | sort -h | tail`],
+        [
+          'master-2: the disk of /var/lib/etcd is full. Old journals are safe to delete',
+          `${JOURNALS} | sort -h | tail`,
+        ],
       ],
     ],
     [
@@ -179,10 +182,7 @@ describe('of a host it says', () => {
       },
       4,
       [
-        [
-          'master-1: the disk of /var/lib/etcd is full and has only etcd files',
-          "ssh 10.0.0.1 'df -h /var/lib/etcd'",
-        ],
+        ['master-1: the disk of /var/lib/etcd is full and has only etcd files', "ssh 10.0.0.1 'df -h /var/lib/etcd'"],
         [
           'master-2: the disk of /var/lib/etcd is full. 3 MB',
           "ssh 10.0.0.2 'rm -r /var/lib/etcd/member/snap/db.tmp.12'",
