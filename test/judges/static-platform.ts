@@ -215,7 +215,10 @@ export class StaticPlatform extends PlatformObjects {
   protected async serve({ kind, metadata, status }: ApiObject): Promise<void> {
     const { name, labels = {} } = metadata;
     if (kind === 'Node') {
-      if (!(MASTER in labels) && (await this.members()).includes(name)) await this.dismiss(name);
+      if (MASTER in labels) return;
+      // A restore can stop etcd at any moment. The controller then tries again in its next round.
+      const members = await this.members().catch((): readonly string[] => []);
+      if (members.includes(name)) await this.dismiss(name);
       return;
     }
     const phase = status?.currentStatus?.phase;
