@@ -13,7 +13,8 @@ const PHRASES = [
   ['(?<!changes the )members? of etcd', 'etcd member'],
   ['(?:clusters?|hosts?|masters?|runbooks?) of (?:kubeadm|Deckhouse)', 'kubeadm cluster, Deckhouse master'],
   ['(?:lies?|stands?) (?:in(?! for)|beside|twice)', 'is in, is next to, occurs twice'],
-  ['mend(?:s|ed)?', 'fix'],
+  // `mend` is also the released name of a step's effect.
+  ["(?<!['`])mend(?:s|ed)?(?!:)", 'fix'],
   ['a text(?! (?:file|editor|block|format))', 'a string'],
   ['late values?', 'lazy value, token'],
   ['undefined where', 'undefined if'],

@@ -342,7 +342,7 @@ describe('a plan gives nobody up who comes back', () => {
     expect(prove(recovery, situation, ['$survivor'], survivor).gap).toBeUndefined();
     const withoutMending = recovery.map((step) => ({
       ...step,
-      effects: step.effects.filter(({ type }) => type !== 'repair'),
+      effects: step.effects.filter(({ type }) => type !== 'mend'),
     }));
     expect(prove(withoutMending, situation, ['$survivor'], survivor).gap).toMatchObject({ step: 'stop-api' });
   });

@@ -69,6 +69,6 @@ function renewExpired({ masterNames }: DeckhouseRunbookCluster): Step {
     look: 'for file in /etc/kubernetes/pki/*.crt /etc/kubernetes/pki/etcd/*.crt; do openssl x509 -noout -enddate -in "$file"; done',
     seconds: 120,
     back: text('unpack the archive in /var/lib/kvorum'),
-    effects: [{ type: 'repair', ailment: 'ended certificate', hosts: masterNames }],
+    effects: [{ type: 'mend', ailment: 'ended certificate', hosts: masterNames }],
   };
 }

@@ -71,7 +71,7 @@ function renewEnded({ hasEtcd, masterNames }: KubeadmRunbookCluster): Step {
     seconds: 60,
     takes: '15 s',
     back: UNPACK,
-    effects: [{ type: 'repair', ailment: 'ended certificate', hosts: masterNames }],
+    effects: [{ type: 'mend', ailment: 'ended certificate', hosts: masterNames }],
   };
 }
 

@@ -13,7 +13,7 @@ const noSnapshot = 'no snapshot has been taken and checked';
  * - `check`: every member has responded, apart from `except` and those in `lost`. `host` must be a member.
  * - `ask`: each of the hosts has responded to a direct check. Hosts from an earlier `ask` still count.
  * - `look again`: just before the quorum is given up, it is confirmed to be lost, and not for a fixable reason.
- * - `repair`: the hosts' ailment is fixed. If it was the only one, etcd and the API server are reachable again.
+ * - `mend`: the hosts' ailment is fixed. If it was the only one, etcd and the API server are reachable again.
  * - `save`: a snapshot is verified by a restore, and stored outside the cluster.
  * - `salvage`: the same, from the data of a host whose etcd is stopped.
  * - `hand over`: the host is not the etcd leader. With an external etcd, another master responds.
@@ -42,7 +42,7 @@ export type Effect =
   | { readonly type: 'check'; readonly except?: string; readonly lost?: readonly string[]; readonly host?: string }
   | { readonly type: 'ask'; readonly hosts: readonly string[] }
   | { readonly type: 'look again' }
-  | { readonly type: 'repair'; readonly ailment: Ailment; readonly hosts: readonly string[] }
+  | { readonly type: 'mend'; readonly ailment: Ailment; readonly hosts: readonly string[] }
   | { readonly type: 'save' }
   | { readonly type: 'salvage'; readonly hosts: readonly string[] }
   | { readonly type: 'restore'; readonly hosts: readonly string[] }
@@ -100,7 +100,7 @@ const CHANGES: Changes = {
     }
     return canWrite(now) ? 'etcd has quorum' : { ...now, isLost: true };
   },
-  repair: (now, { ailment, hosts }) =>
+  mend: (now, { ailment, hosts }) =>
     hosts.reduce((all, host) => {
       const { ailments, isArbiter } = hostOf(all, host);
       if (!ailments.includes(ailment)) return all;

@@ -34,7 +34,7 @@ export function stopControlPlane(hosts: readonly string[], id = 'stop-api'): Ste
     takes: '31 s',
     back: text('move the files in /etc/kubernetes/stopped back to /etc/kubernetes/manifests'),
     effects: [
-      { type: 'repair', ailment: 'copied manifest', hosts },
+      { type: 'mend', ailment: 'copied manifest', hosts },
       { type: 'stop', part: 'api', hosts },
     ],
   };
@@ -73,7 +73,7 @@ export function stopEtcd({ unit }: RunbookCluster, hosts: readonly string[]): St
         ? text('move /etc/kubernetes/stopped/etcd.yaml back to /etc/kubernetes/manifests')
         : text('systemctl start {unit}', { unit }),
     effects: [
-      { type: 'repair', ailment: 'copied manifest', hosts },
+      { type: 'mend', ailment: 'copied manifest', hosts },
       { type: 'stop', part: 'etcd', hosts },
     ],
     isInTurn: hosts.length > 1,
