@@ -9,7 +9,7 @@ import { AuditPolicy } from 'kvorum/audit';
 import { Deckhouse, DeckhouseRelease } from 'kvorum/deckhouse';
 import type { DeckhouseProps } from 'kvorum/deckhouse';
 
-import { validateType } from '../docs/compile';
+import { typeFaults } from '../docs/compile';
 import { errorOf } from '../support/errors';
 import { freshFolder } from '../support/folders';
 
@@ -202,7 +202,7 @@ test.each(MISTAKES)('%s', (_, make, expected) => {
 test('3: the compiler names the values of replicas', () => {
   const text =
     "import type { MultiMasterClusterProps } from 'kvorum';\nexport const props: MultiMasterClusterProps = { replicas: 4 };\n";
-  const [fault = ''] = validateType([{ page: 'mistake', line: 1, text, language: 'ts', fails: true, shown: [] }]);
+  const [fault = ''] = typeFaults([{ page: 'mistake', line: 1, text, language: 'ts', fails: true, shown: [] }]);
   expect(fault).toContain("mistake:2: Type '4' is not assignable to type");
   for (const value of ['1', '3', '5', '7', '"2+arbiter"']) expect(fault).toContain(value);
 });

@@ -11,7 +11,7 @@ import * as machine from 'kvorum/machine';
 import * as libvirt from 'kvorum/libvirt';
 import * as yandex from 'kvorum/yandex';
 
-import { validateType } from './compile';
+import { typeFaults } from './compile';
 
 const LIB = join(__dirname, '../../lib');
 const MODULES: Readonly<Record<string, Readonly<Record<string, unknown>>>> = {
@@ -52,7 +52,7 @@ describe('what errors name as an example', () => {
       const text = `import { ${code.split('.')[0]} } from '${moduleOf(code)}';\n\n${code};\n`;
       return { page: `advice-${i}`, line: 1, language: 'ts', text, fails: false, shown: [] };
     });
-    expect(validateType(programs)).toEqual([]);
+    expect(typeFaults(programs)).toEqual([]);
   });
 
   it.each(examples.filter((code) => !code.includes('fromDirectory')))('does not throw: %s', (code) => {

@@ -21,7 +21,7 @@ import 'kvorum/machine';
 import 'kvorum/libvirt';
 import 'kvorum/yandex';
 
-import { validateType } from './compile';
+import { typeFaults } from './compile';
 import { GUIDES } from './guides';
 import { liesOf, programsOf, withMessages } from './page';
 
@@ -48,7 +48,7 @@ describe('the pages of the constructs', () => {
   });
 
   it('hold programs that compile, the README too', () => {
-    expect(validateType([...programs, ...readmePrograms()])).toEqual([]);
+    expect(typeFaults([...programs, ...readmePrograms()])).toEqual([]);
   });
 
   it.each(programs.map((program) => [`${program.page}:${program.line}`, program] as const))(
@@ -148,7 +148,7 @@ app.synth();
 
   it('by a program that does not compile', () => {
     const wrong = program.replace("path: 'notes.txt'", 'path: 1');
-    expect(validateType(programsOf('page.md', `# Title\n\n${fence('ts', wrong)}`))).toEqual([
+    expect(typeFaults(programsOf('page.md', `# Title\n\n${fence('ts', wrong)}`))).toEqual([
       "page.md:7: Type 'number' is not assignable to type 'string'.",
     ]);
   });

@@ -9,7 +9,7 @@ import { Lock } from 'kvorum/operations';
 
 import { LIBRARY_VERSION } from '../../lib/core/version';
 import type { Ended } from '../cli/kvorum';
-import { diffImportedObject } from '../released/differences';
+import { differencesOf } from '../released/differences';
 import { releasedPath, releasesWith, resultsOf, writtenByRelease } from '../released/releases';
 import { listedOptions, trackedOptions, unsetOptions } from '../released/tracked-options';
 import type { Outcome } from '../released/written';
@@ -93,7 +93,7 @@ describe.each(releasesWith('locks'))('the locks of %s', (release) => {
     const written = writtenByRelease(release, program);
     expect(outcome.error).toBe(written.get('error')?.trim() ?? '');
     expect(apps.map(({ lock }) => lock)).toEqual(readdirSync(locksOf(program)));
-    const differences = diffImportedObject(written, writtenOf(outcome));
+    const differences = differencesOf(written, writtenOf(outcome));
     // The output of a program that writes to a temporary folder is not recorded.
     const isReal = (row: Change) =>
       withCluster.includes(program) ? isInOutput(row, differences) : /^machine |\/apply\.sh$/.test(row.subject);

@@ -9,7 +9,7 @@ import { spawn } from 'node:child_process';
 import { readdirSync } from 'node:fs';
 import { join } from 'node:path';
 
-import { diffImportedObject } from '../released/differences';
+import { differencesOf } from '../released/differences';
 import { MEANT } from '../released/meant';
 import { releasedPath, releasesWith, resultsOf, writtenByRelease } from '../released/releases';
 import { writtenOf } from '../released/written';
@@ -45,7 +45,7 @@ function printedBy(script: string, ...args: readonly string[]): Promise<string> 
 function ranOtherwise(release: string, outcomes: Readonly<Record<string, Outcome>>): readonly string[] {
   return Object.entries(outcomes).flatMap(([program, outcome]) => {
     const written = writtenByRelease(release, program);
-    return diffImportedObject(written, writtenOf(outcome)).map((difference) => `${program}: ${difference}`);
+    return differencesOf(written, writtenOf(outcome)).map((difference) => `${program}: ${difference}`);
   });
 }
 

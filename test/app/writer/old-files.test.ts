@@ -216,7 +216,7 @@ describe('the list of what was written', () => {
     synth({ charts: ['a'] });
     const newer = readFileSync(list(), 'utf8').replace('"version": 1', '"version": 2');
     writeFileSync(list(), newer);
-    expect(() => synth({ charts: ['b'] })).toThrow(/KV1556: .*written.json is of a newer version of the library/);
+    expect(() => synth({ charts: ['b'] })).toThrow(/KV1556: .*written.json was written by a newer version of the library/);
     expect(readFileSync(list(), 'utf8')).toBe(newer);
     expect(others()).toEqual(['dist/a.k8s.yaml']);
   });

@@ -12,7 +12,7 @@ import {
   VrrpInstance,
 } from '../../../lib/balancer';
 import { MachineOs } from '../../../lib/machine';
-import { HAPROXY_RELEASES, haproxyFaults, validateKeepalived } from '../../judges/balancer';
+import { HAPROXY_RELEASES, haproxyFaults, keepalivedFaults } from '../../judges/balancer';
 import { TestCa } from '../../judges/certificates';
 import { must, run } from '../../judges/run';
 import { describeConformance, judge } from '../../judges/shared';
@@ -90,7 +90,7 @@ describeConformance(
       const text = readFileSync(join(examples, path), 'utf8');
       // The interface has to exist.
       const [, name = ''] = /^ +interface (\S+)$/m.exec(text) ?? [];
-      expect(await validateKeepalived(folder, text, [name])).toBe('');
+      expect(await keepalivedFaults(folder, text, [name])).toBe('');
     });
 
     it.each(files('install.sh'))('shellcheck has nothing to say about %s', async (path) => {
@@ -109,7 +109,7 @@ describeConformance('keepalived takes what the model makes', { judges: ['keepali
     for (let i = 0; i < ADDRESSES; i++) {
       for (const { keepalived, interface: name } of randomKeepalived(random)) {
         const text = keepalived.toString();
-        expect({ text, said: await validateKeepalived(folder, text, [name]) }).toEqual({ text, said: '' });
+        expect({ text, said: await keepalivedFaults(folder, text, [name]) }).toEqual({ text, said: '' });
       }
     }
   });
@@ -133,14 +133,14 @@ describeConformance('keepalived takes what the model makes', { judges: ['keepali
       scripts,
       instances: [instance],
     });
-    expect(await validateKeepalived(folder, keepalived.toString(), ['eth0'])).toBe('');
+    expect(await keepalivedFaults(folder, keepalived.toString(), ['eth0'])).toBe('');
   });
 
   it('says so when something is wrong', async () => {
     const [first] = randomKeepalived(new Mulberry(SEED));
     const text = first!.keepalived.toString();
-    expect(await validateKeepalived(folder, text, [])).toContain("doesn't exist");
-    expect(await validateKeepalived(folder, text.replace('priority', 'prioritaet'), [first!.interface])).not.toBe('');
+    expect(await keepalivedFaults(folder, text, [])).toContain("doesn't exist");
+    expect(await keepalivedFaults(folder, text.replace('priority', 'prioritaet'), [first!.interface])).not.toBe('');
   });
 });
 

@@ -24,7 +24,7 @@ import {
   withPassword,
 } from '../../existing/samples';
 import { ApiServer, apiServerJudges } from '../../judges/apiserver';
-import { haproxyFaults, inNamespaces, validateKeepalived } from '../../judges/balancer';
+import { haproxyFaults, inNamespaces, keepalivedFaults } from '../../judges/balancer';
 import { kubectl } from '../../judges/kubectl';
 import { describeConformance, judge } from '../../judges/shared';
 import { freshFolder, textsBelow } from '../../support/folders';
@@ -190,7 +190,7 @@ describeConformance('existing balancers', { judges: ['haproxy', 'keepalived'] },
     const app = ClusterApp.forTesting();
     const file = new ExistingKeepalived(readKeepalived(original).props).writeTo(app, 'a', 'a.conf');
     const written = (file._produce() as SecretValue)._resolve();
-    expect(await validateKeepalived(folder(), written, ['eth0'])).toBe('');
+    expect(await keepalivedFaults(folder(), written, ['eth0'])).toBe('');
     expect(readKeepalived(written).props).toEqual(readKeepalived(original).props);
     expect(collectFindings(app).warnings.map(({ type }) => type.code)).toEqual(['KV6052']);
   });
