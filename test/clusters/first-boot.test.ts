@@ -18,7 +18,7 @@ function say(what: string, seconds: number): void {
   process.stdout.write(`${what}: ok after ${seconds} s\n`);
 }
 
-describeConformance('a cluster that forms itself', { judges: labJudges() }, () => {
+describeConformance('a self-bootstrapping cluster', { judges: labJudges() }, () => {
   let cluster: KubeadmCluster;
   silentStderr();
 
@@ -31,13 +31,13 @@ describeConformance('a cluster that forms itself', { judges: labJudges() }, () =
   }, 1_500_000);
   afterAll(() => cluster.stop(), 200_000);
 
-  test('from power-on to Ready, without a login', async () => {
+  test('goes from power-on to Ready without a login', async () => {
     say('first boot', await cluster.lab.settle(FIRST_BOOT));
     const applied = await cluster.lab.shell('master01', 'kubectl -n kube-system get configmap pod-network -o name');
     expect(applied.trim()).toBe('configmap/pod-network');
   }, 700_000);
 
-  test('no secret is in a journal, or in the arguments of a process', async () => {
+  test('no secret appears in a journal or in process arguments', async () => {
     const secrets = readdirSync(cluster.secrets, { recursive: true, withFileTypes: true })
       .filter((entry) => entry.isFile() && !/\.(crt|pub)$/.test(entry.name))
       .map((entry) => readFileSync(join(entry.parentPath, entry.name), 'utf8').trim());
@@ -53,7 +53,7 @@ describeConformance('a cluster that forms itself', { judges: labJudges() }, () =
     }
   }, 200_000);
 
-  test('a unit that is started again changes nothing', async () => {
+  test('restarting a unit changes nothing', async () => {
     const hash = 'find /etc/kubernetes /var/lib/kubelet/config.yaml -type f -exec sha256sum {} + | sort -k2';
     for (const { name } of cluster.hosts) {
       const before = await cluster.lab.shell(name, hash);
@@ -65,7 +65,7 @@ describeConformance('a cluster that forms itself', { judges: labJudges() }, () =
     }
   }, 200_000);
 
-  test('the token can be made valid for another day', async () => {
+  test('the token can be extended by a day', async () => {
     await cluster.lab.shell('master02', 'systemctl start kvorum-token');
     const tokens = await cluster.lab.shell('master02', 'kubeadm token list -o json');
     expect(tokens).toContain('system:bootstrappers:kubeadm:default-node-token');

@@ -41,7 +41,7 @@ function filled(shape: AnySchema): unknown {
   return Object.fromEntries(Object.entries(shape.fields).map(([key, field]) => [key, filled(field.shape)]));
 }
 
-describeConformance('a change that dhctl calls unsafe', { shared: schemaNeeds }, () => {
+describeConformance('a change that dhctl considers unsafe', { shared: schemaNeeds }, () => {
   const kinds = [
     ['cluster_configuration.yaml', CLUSTER_CONFIGURATION],
     ['yandex_cluster_configuration.yaml', YANDEX_CLUSTER_CONFIGURATION],
@@ -91,7 +91,7 @@ describeConformance('three masters become one, and GitOps applies every merge', 
   ];
   const both = 'staticinstance.deckhouse.io/master-1\nstaticinstance.deckhouse.io/master-2';
 
-  it('the masters stay until the runbook is accepted, and the rest of the change arrives', async () => {
+  it('the masters stay until the runbook is accepted, and the rest of the change is applied', async () => {
     await server.createNamespace('kube-system').catch(() => undefined);
     const before = onHosts({ group: { kubelet: { maxPods: 100 } } });
     const lock = adopted(before, folder());

@@ -97,12 +97,12 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
       return app;
     };
 
-    it.each(EXAMPLES)('%s: kubectl create takes all of dist/', async (_example, program) => {
+    it.each(EXAMPLES)('%s: kubectl create accepts all of dist/', async (_example, program) => {
       const verdict = await server.createDryRun(synth(program).outdir, { validate: 'strict' });
       expect(verdict).toMatchObject({ accepted: true });
     });
 
-    it('platform-repo: kubectl create takes all of dist/', async () => {
+    it('platform-repo: kubectl create accepts all of dist/', async () => {
       expect(repo.synth(version)).toMatchObject({ status: 0 });
       await server.createNamespace('website');
       const verdict = await server.createDryRun(join(repo.folder, 'dist'), { validate: 'strict' });
@@ -112,7 +112,7 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
       expect(judgeSettings(schemas, 'control-plane-manager', controlPlane?.spec.settings ?? {})).toEqual([]);
     });
 
-    it.each(EXAMPLES)('%s: the settings fit the schemas of their modules', (_example, program) => {
+    it.each(EXAMPLES)('%s: the settings match the module schemas', (_example, program) => {
       const app = synth(program);
       const manifests = app
         .render()
@@ -126,7 +126,7 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
     });
 
     // The first two have no infrastructure, so there is nothing to install.
-    it.each(EXAMPLES.slice(2))("%s: dhctl's documents fit their schemas", (_example, program) => {
+    it.each(EXAMPLES.slice(2))("%s: dhctl's documents match their schemas", (_example, program) => {
       const app = synth(program);
       const text = readFileSync(join(app.kvorumOutdir, 'prod/dhctl/config.yml'), 'utf8');
       const documents = text.split(/^---$/m).map((d) => load(d) as Manifest);

@@ -61,7 +61,7 @@ describeConformance('manifests that sops encrypts', { judges: ['sops', 'age-keyg
     return readFileSync(at(props === 'plain' ? FILE.replace('.sops', '') : FILE), 'utf8');
   }
 
-  it('take the place of the plain ones, and sops gives those back', () => {
+  it('replace the plain ones, and decrypt to the same content', () => {
     const plain = synth('hunter-two\nпароль\n', 'plain');
     expect(synth('hunter-two\nпароль\n')).toContain('name: shop-one');
     expect(JSON.stringify(textsBelow(folder()))).not.toContain('hunter-two');
@@ -98,13 +98,13 @@ describeConformance('manifests that sops encrypts', { judges: ['sops', 'age-keyg
     ['KV1570', { program: 'echo' }],
     ['KV1103', { digestKey: SecretValue.unsafePlainText('short') }],
     ['KV1203', { recipients: ['AGE-SECRET-KEY-1'] }],
-  ])('are refused with %s for %j, and nothing is written', (code, props) => {
+  ])('are rejected with %s for %j, and nothing is written', (code, props) => {
     expect(codesOf(() => synth('one', props))).toEqual([code]);
     expect(entriesOf(folder())).toEqual([]);
   });
 });
 
-describeConformance('the page about GitOps', { shared: ['upstream/gitops'], judges: apiServerJudges }, () => {
+describeConformance('the GitOps page', { shared: ['upstream/gitops'], judges: apiServerJudges }, () => {
   const [kustomization, ...controllers] = blocksOf(
     readFileSync(join(__dirname, '../../docs/how-to/gitops.md'), 'utf8'),
   );
@@ -122,7 +122,7 @@ describeConformance('the page about GitOps', { shared: ['upstream/gitops'], judg
     expect(kindsWith('sync-wave')).toEqual(['NodeGroup', 'StaticInstance']);
   });
 
-  it('has objects that fit the schemas of Argo CD and Flux', async () => {
+  it('has objects that match the Argo CD and Flux schemas', async () => {
     const server = await ApiServer.start({ crds: shared('upstream/gitops') });
     try {
       for (const name of ['argocd', 'flux-system']) await server.createNamespace(name);

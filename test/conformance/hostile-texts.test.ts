@@ -107,7 +107,7 @@ describeConformance(
     afterAll(() => removeFolder(folder));
 
     it.each(PROGRAMS)(
-      'in $name are refused with a readable error, or accepted',
+      'in $name are rejected with a readable error, or accepted',
       (program) => {
         const crashes: string[] = [];
         const limit = Error.stackTraceLimit;
@@ -138,13 +138,13 @@ describeConformance(
       LONG,
     );
 
-    it('are not all refused', () => {
+    it('are not all rejected', () => {
       if (AT_LENGTH) tell(`${outcomes.accepted} accepted, ${outcomes.refused} refused`);
       expect(outcomes.accepted).toBeGreaterThan(outcomes.refused / 20);
     });
 
     it(
-      'in manifests are read by the reader of Kubernetes',
+      'in manifests are parsed by the Kubernetes YAML reader',
       () => {
         const texts = [...written.manifests.keys()];
         const refused = readManifests(texts).flatMap(({ error }, i) =>
@@ -174,7 +174,7 @@ describeConformance(
     });
 
     it(
-      'in units are taken by systemd as they are',
+      'in units are read unchanged by systemd',
       async () => {
         const units = [...written.units];
         const files = units.map(([text], i) => {

@@ -38,7 +38,7 @@ test('a byte-order mark and no-break spaces reach no host', () => {
 });
 
 describeConformance('an intermediate CA', { judges: ['openssl'] }, () => {
-  it('needs its root where haproxy verifies by it, as OpenSSL does', async () => {
+  it('needs its root CA for verification in haproxy, as in OpenSSL', async () => {
     const [root, namesake] = [await TestCa.make(at('root')), await TestCa.make(at('namesake'))];
     const ca = at('secrets/pki/ca.crt');
     const signer = ['-CA', root.certificate, '-CAkey', at('root/ca.key'), '-days', '365'];

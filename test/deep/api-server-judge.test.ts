@@ -179,7 +179,7 @@ const cases: readonly Case[] = [
   },
 ];
 
-describeConformance('the API server judge', { shared: schemaNeeds, judges: apiServerJudges }, () => {
+describeConformance('the reference API server', { shared: schemaNeeds, judges: apiServerJudges }, () => {
   describe.each(schemaReleases)('with the CRDs of %s', (release) => {
     let server: ApiServer;
 
@@ -229,20 +229,20 @@ describeConformance('the API server judge', { shared: schemaNeeds, judges: apiSe
       expect((await server.dryRun(good)).accepted).toBe(true);
     });
 
-    it('lets an unknown field pass with a warning where validation is not strict', async () => {
+    it('accepts an unknown field with a warning if validation is not strict', async () => {
       const verdict = await server.createDryRun(JSON.stringify(object), { validate: 'warn' });
       expect(verdict).toMatchObject({ accepted: true });
       expect(verdict.stderr).toContain('unknown field "spec.replicas"');
     });
 
-    it('says nothing of an unknown field where validation is off', async () => {
+    it('ignores an unknown field if validation is off', async () => {
       expect(await server.createDryRun(JSON.stringify(object), { validate: 'ignore' })).toMatchObject({
         accepted: true,
         stderr: '',
       });
     });
 
-    it('judges every file of a folder and every document of a file, and one bad object fails all', async () => {
+    it('validates every file in a folder and every document in a file, and fails on one bad object', async () => {
       const folder = newFolder();
       try {
         const text = ['a', 'b']
@@ -263,7 +263,7 @@ describeConformance('the API server judge', { shared: schemaNeeds, judges: apiSe
       }
     });
 
-    it('refuses an object of a namespace that does not exist, until it is made', async () => {
+    it('rejects an object until its namespace exists', async () => {
       const map: KubernetesObject = {
         apiVersion: 'v1',
         kind: 'ConfigMap',
@@ -274,7 +274,7 @@ describeConformance('the API server judge', { shared: schemaNeeds, judges: apiSe
       expect(await server.dryRun(map)).toEqual({ accepted: true, message: '' });
     });
 
-    it('refuses a kind that it does not serve', async () => {
+    it('rejects a kind that it does not serve', async () => {
       const unknown = { ...object, kind: 'NodeGroups' };
       expect(await server.dryRun(unknown)).toEqual({
         accepted: false,
@@ -282,7 +282,7 @@ describeConformance('the API server judge', { shared: schemaNeeds, judges: apiSe
       });
     });
 
-    it('gives no verdict when it does not run any more', async () => {
+    it('gives no verdict when it is no longer running', async () => {
       await server.stop();
       await expect(server.dryRun(object)).rejects.toThrow('there is no server to ask');
       await expect(server.createDryRun(JSON.stringify(object))).rejects.toThrow('there is no server to ask');

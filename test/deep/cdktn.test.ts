@@ -44,7 +44,7 @@ function compareWithCdktf(installedAs: string): void {
     return textsBelow(folder);
   }
 
-  it.each(['kubeadm-yandex', 'yandex-machines'])('writes of %s what cdktf writes', async (example) => {
+  it.each(['kubeadm-yandex', 'yandex-machines'])('writes the same as cdktf for %s', async (example) => {
     const usual = new EmptyRepo(['ignore', 'ipaddr.js', 'cdktf', 'constructs', 'cdk8s']);
     try {
       const theirs = output(usual.folder, example);

@@ -107,7 +107,7 @@ test('three masters get more memory, one at a time', async () => {
   await cluster.lab.settle(200);
 });
 
-test('a worker moves to another hypervisor, although the runbook is killed, and takes Pods again', async () => {
+test('a worker moves to another hypervisor, although the runbook is killed, and runs Pods again', async () => {
   synth({ masters: LARGER, hosts: { worker01: { hypervisor: 'node5' } } });
   // The probe runs on this worker, so its count means nothing here.
   await carryOut('drain-worker01');

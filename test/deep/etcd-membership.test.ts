@@ -130,7 +130,7 @@ class Members {
   }
 }
 
-describeConformance('changes of members', { judges: etcdJudges }, () => {
+describeConformance('membership changes', { judges: etcdJudges }, () => {
   // The model of the runbooks says the same of each order: `test/runbooks/etcd-members.test.ts`.
   test.concurrent.each(ORDERS)(
     '%s',

@@ -44,7 +44,7 @@ describe.each([
   afterAll(() => cluster.stop(), 300_000);
 
   it.each(Object.keys(LIMITS) as readonly Fault[])(
-    'loses few requests to the fault: %s',
+    'loses few requests during the failure: %s',
     async (kind) => {
       const { lab } = cluster;
       const failed: number[] = [];
@@ -75,7 +75,7 @@ function useDocument({ lab, masters }: KubeadmCluster): void {
 }
 
 // The limits say something: files that are often copied do not keep them.
-it('the files of a document lose more when the host of the address is switched off', async () => {
+it("the reference document's setup loses more requests when the virtual address's host is powered off", async () => {
   const endpoint = new ExternalEndpoint({ name: 'api.lab.internal', port: 8443, address: VIRTUAL_IP });
   const cluster = KubeadmCluster.of(
     clusterWith(() => endpoint),

@@ -88,7 +88,7 @@ afterAll(async () => {
   await operator.stop();
 }, 200_000);
 
-test('nodes have their taints and the settings of their kubelets', async () => {
+test('nodes have their taints and kubelet settings', async () => {
   const nodes = await operator.kubectl(
     'get',
     'nodes',
@@ -101,7 +101,7 @@ test('nodes have their taints and the settings of their kubelets', async () => {
   ]);
 });
 
-test('more names in the certificate', async () => {
+test('additional names in the certificate', async () => {
   const ask = 'kubectl ITSELF --tls-server-name=tunnel.example.org get --raw /livez 2> /dev/null || echo refused';
   expect(await onMasters(ask)).toEqual(['refused']);
   await follow(
@@ -112,7 +112,7 @@ test('more names in the certificate', async () => {
   expect(await onMasters(ask)).toEqual(['ok']);
 }, 1_800_000);
 
-test('another key for Secrets', async () => {
+test('a new encryption key for Secrets', async () => {
   for (const namespace of ['default', 'kube-public']) {
     await operator.kubectl('-n', namespace, 'create', 'secret', 'generic', 'old', '--from-literal=word=kept');
   }
@@ -137,7 +137,7 @@ if [ "$1" = -update ]; then [ "$(uname -n)" != master03 ] && touch /run/update-w
 if [ -e /run/update-waits ]; then echo CURRENT_OP=UPDATE_STATUS_UPDATED_NEED_REBOOT; else echo CURRENT_OP=UPDATE_STATUS_IDLE; fi
 `;
 
-test('updates of masters', async () => {
+test('master updates', async () => {
   const write = (host: string, path: string, text: string): void =>
     writeFileSync(join(cluster.lab.diskOf(host), path), text, { mode: 0o755 });
   await onMasters('rm -f /etc/os-release; echo VERSION=1 > /etc/os-release');

@@ -42,9 +42,9 @@ async function until(path: string): Promise<void> {
 describe.each([
   ['master01', 'init', 15],
   ['master02', 'join', 10],
-] as const)('%s loses its power during its %s', (host, command, seconds) => {
+] as const)('%s loses power during its %s', (host, command, seconds) => {
   it.each(Array.from({ length: RUNS }, (_, i) => i + 1))(
-    'and the cluster only comes later, run %d',
+    'and the cluster still forms, run %d',
     async () => {
       await withCluster(
         () => nodeLocal(true),
@@ -67,7 +67,7 @@ it.each([
   ['keepalived alone', keepalived, true],
   ['a balancer on each host alone', () => nodeLocal(false), false],
 ] as const)(
-  'a cluster with %s forms itself',
+  'a cluster with %s bootstraps itself',
   async (name, endpoint, hasVirtualIp) => {
     await withCluster(endpoint, hasVirtualIp, async ({ lab }) => {
       await lab.boot();
@@ -77,7 +77,7 @@ it.each([
   2_000_000,
 );
 
-it('clients lose few requests when the host of the virtual address dies, or its balancer', async () => {
+it("clients lose few requests when the virtual address's host or its balancer fails", async () => {
   await withCluster(
     () => nodeLocal(true),
     true,

@@ -22,7 +22,7 @@ jest.setTimeout(3_000_000);
 
 const VOLUMES = ['lab-worker01-containers.qcow2', 'lab-worker01-root.qcow2', 'lab-worker01.ign'];
 
-describeConformance('the scripts for libvirt', { judges: [...LIBVIRT_JUDGES, 'iptables'] }, () => {
+describeConformance('the libvirt scripts', { judges: [...LIBVIRT_JUDGES, 'iptables'] }, () => {
   let site: LibvirtSite;
 
   beforeEach(async () => {
@@ -54,7 +54,7 @@ describeConformance('the scripts for libvirt', { judges: [...LIBVIRT_JUDGES, 'ip
     expect(JSON.parse(readFileSync(site.lab.volume(name, VOLUMES[2]!), 'utf8'))).toHaveProperty('storage');
   }
 
-  it('killed at each step of destroying and creating a machine, a plain run finishes it', async () => {
+  it('a plain run finishes destroying and creating a machine after a kill at any step', async () => {
     await site.applied('--only worker01');
     let step = 1;
     for (; await isKilledAt(step, '--replace worker01'); step++) {
@@ -64,7 +64,7 @@ describeConformance('the scripts for libvirt', { judges: [...LIBVIRT_JUDGES, 'ip
     expect(step).toBeGreaterThan(15);
   });
 
-  it('killed at each step of moving and resizing a machine, it keeps its data', async () => {
+  it('a machine keeps its data after a kill at any step of moving and resizing it', async () => {
     await site.applied('--only worker01');
     await site.lab.virsh('node3', 'destroy lab-worker01');
     await site.lab.must(`qemu-io -c 'write -P 7 0 64k' ${site.lab.volume('node3', VOLUMES[0]!)}`);
@@ -91,7 +91,7 @@ describeConformance('the scripts for libvirt', { judges: [...LIBVIRT_JUDGES, 'ip
     expect(await site.apply()).toEqual(refusal('a change of worker01 was interrupted'));
   });
 
-  it('replaces the machine on a lost hypervisor, and finds the old one when that is back', async () => {
+  it('replaces the machine of a lost hypervisor, and finds the old one when the hypervisor is back', async () => {
     await site.applied('--only worker01');
     const hosts = { worker01: { hypervisor: 'node4' } };
     site.synth({ hosts, hypervisors: servers });
@@ -108,7 +108,7 @@ describeConformance('the scripts for libvirt', { judges: [...LIBVIRT_JUDGES, 'ip
     await expectWorkerOn('node4');
   });
 
-  it('keeps the machine of a host that has left until it is retired, and the etcd disk even then', async () => {
+  it("keeps a removed host's machine until it is retired, and the etcd disk even then", async () => {
     const synthSingle = (retired: readonly string[]): void => {
       const masters = { ...MASTERS, addresses: ['10.150.0.161'] };
       const infrastructure = new LibvirtHosts(site.props({ masters, workers: undefined, retired }));
@@ -125,7 +125,7 @@ describeConformance('the scripts for libvirt', { judges: [...LIBVIRT_JUDGES, 'ip
     expect(await site.applied()).toContain('Nothing to do.');
   });
 
-  it('does not take the machines of another cluster with the same name', async () => {
+  it('does not take over the machines of another cluster with the same name', async () => {
     await site.applied('--only worker01');
     initSecrets(site.path('others'), 'ECDSA-P256');
     site.synth({}, 'others');
@@ -245,7 +245,7 @@ describeConformance(
       expect(stdout.split('\n')).toEqual(expect.arrayContaining(lines));
     });
 
-    it('a master boots, gets its disks from the installer, and keeps all that after a move with larger disks', async () => {
+    it('a master boots, gets its disks from the installer, and keeps everything after a move with larger disks', async () => {
       const options =
         '-F none -i key -o BatchMode=yes -o ConnectTimeout=120 -o StrictHostKeyChecking=accept-new -o UserKnownHostsFile=known';
       const ssh = `${judge('ssh')} ${options} ops@10.150.0.161 sudo -n`;

@@ -78,7 +78,7 @@ describeConformance('npm', { judges: ['node-24'] }, () => {
       expect(bash('rm .npmrc && npm ci', 'clone').stderr).toContain('EALLOWGIT');
     });
 
-    it('imports a cluster with the packed file, and runs the pipeline of the new program', () => {
+    it("imports a cluster with the packed file, and runs the new program's pipeline", () => {
       copyFileSync(packedArchive(), at(basename(packedArchive())));
       put(at('old'), { 'a.yaml': stream(...PLATFORM, ...MASTER_NODES) });
       const [command] = /npx --package \S+\.tgz kvorum/.exec(readme)!;

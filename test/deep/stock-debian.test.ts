@@ -30,7 +30,7 @@ describeConformance('a kubeadm cluster on stock Debian', { judges: labJudges() }
   afterAll(() => site.stop());
 
   describe('before the install', () => {
-    it('shows the keys of new hosts, and trusts them only when told to', async () => {
+    it('shows the keys of new hosts, and trusts them only on request', async () => {
       const fingerprint = (await exec('m3', 'ssh-keygen -lf /etc/ssh/ssh_host_ed25519_key.pub')).split(' ')[1]!;
       expect(await site.run('$out/apply.sh --check')).toMatchObject({
         code: 1,
@@ -100,7 +100,7 @@ describeConformance('a kubeadm cluster on stock Debian', { judges: labJudges() }
       await site.waitForTraffic();
     });
 
-    it('keeps unattended upgrades away from the packages of the cluster', async () => {
+    it("excludes the cluster's packages from unattended upgrades", async () => {
       expect(await exec('m1', 'unattended-upgrade --dry-run --debug 2>&1 | grep "Initial blacklist"')).toContain(
         'containerd$ runc$ haproxy$ keepalived$',
       );
@@ -143,7 +143,7 @@ describeConformance('a kubeadm cluster on stock Debian', { judges: labJudges() }
     });
   });
 
-  describe('faults', () => {
+  describe('failures', () => {
     it('repair-host.sh restores a package, a binary and haproxy.cfg', async () => {
       const damage = [
         'apt-get remove --yes keepalived',

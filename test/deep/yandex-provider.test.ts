@@ -79,7 +79,7 @@ describeConformance("Yandex Cloud's own provider", needs, () => {
     expect(found).toEqual(Object.fromEntries(Object.keys(found).map((name) => [name, []])));
   });
 
-  it('refuses what the library would not have written', async () => {
+  it('rejects what the library would not write', async () => {
     const app = new ClusterApp({ outdir: join(folder(), 'dist') });
     const stack = new TerraformStack(app, 'disk');
     new YandexProvider(stack, 'yandex');

@@ -25,8 +25,8 @@ function differences(version: (typeof loaderVersions)[number], policies: readonl
   });
 }
 
-describeConformance('audit policies, by the loader of the API server', { judges: loaderJudges }, () => {
-  it.each(loaderVersions)('every policy of the corpus gets the verdict of Kubernetes %s', (version) => {
+describeConformance("audit policies, compared with the API server's loader", { judges: loaderJudges }, () => {
+  it.each(loaderVersions)('every corpus policy gets the same verdict as in Kubernetes %s', (version) => {
     expect(differences(version, corpus)).toEqual([]);
     expect(corpus.length).toBeGreaterThanOrEqual(80);
     const refused = askLoader(version, corpus).filter(({ error }) => error !== '').length;

@@ -13,7 +13,7 @@ interface Served {
   readonly verbs: readonly string[];
 }
 
-describeConformance('the table of resources', { judges: apiServerJudges }, () => {
+describeConformance('the resource list', { judges: apiServerJudges }, () => {
   let server: ApiServer;
   beforeAll(async () => {
     server = await ApiServer.start();
@@ -22,7 +22,7 @@ describeConformance('the table of resources', { judges: apiServerJudges }, () =>
   const raw = async (path: string): Promise<unknown> =>
     JSON.parse((await kubectl(server.kubeconfig, ['get', '--raw', path])).stdout);
 
-  it('is what the API server says of itself', async () => {
+  it('matches what the API server reports', async () => {
     const served = new Map<string, object>();
     const { groups } = (await raw('/apis')) as Groups;
     const versions = groups.map(

@@ -72,7 +72,7 @@ function randomRequest(random: Mulberry): AuditRequest {
   };
 }
 
-describeConformance('the simulator, by the evaluator of the API server', { judges: loaderJudges }, () => {
+describeConformance("the simulator, compared with the API server's evaluator", { judges: loaderJudges }, () => {
   it.each(loaderVersions)(
     `${POLICIES * REQUESTS} random requests of seed ${SEED} get the decision of Kubernetes %s`,
     (version) => {
@@ -109,7 +109,7 @@ describeConformance('the simulator, by the evaluator of the API server', { judge
     },
   );
 
-  it.each(loaderVersions)('the recommended policy is one with which Kubernetes %s starts', (version) => {
+  it.each(loaderVersions)('Kubernetes %s starts with the recommended policy', (version) => {
     expect(askLoader(version, [{ policy: AuditPolicy.recommended().toYaml() }])).toMatchObject([
       { error: '', warning: '' },
     ]);

@@ -11,7 +11,7 @@ import { Programs } from '../../judges/programs';
 import { until } from '../../judges/run';
 import { describeConformance, judge } from '../../judges/shared';
 
-describeConformance('the checks of the balancer', { judges: ['haproxy', 'openssl'] }, () => {
+describeConformance("the balancer's health checks", { judges: ['haproxy', 'openssl'] }, () => {
   let programs: Programs;
   let server: Server;
   let health: string;

@@ -38,7 +38,7 @@ esac
 `;
 
 describeConformance(
-  'the script that installs a balancer',
+  'the balancer install script',
   { judges: ['haproxy', 'keepalived', 'shellcheck', 'curl'] },
   () => {
     let folder: string;
@@ -88,7 +88,7 @@ describeConformance(
       mkdirSync(join(folder, host, 'run/systemd/system'), { recursive: true });
     }
 
-    it('is a script without a complaint', async () => {
+    it('passes shellcheck', async () => {
       await must(judge('shellcheck'), [join(files, 'install.sh')]);
     });
 
@@ -117,7 +117,7 @@ describeConformance(
       expect(onHost('first', 'etc/passwd')).toBe(before);
     });
 
-    it('says what is left to do where systemd does not run', async () => {
+    it('prints the remaining steps if systemd is not running', async () => {
       const { code, stdout, asked } = await install('bare');
       expect([code, asked]).toEqual([0, '']);
       expect(stdout).toContain('systemd does not run here');
@@ -126,7 +126,7 @@ describeConformance(
     it.each([
       ['haproxy.cfg', 'balance leastconn', 'balance leastkonn', 'haproxy rejects haproxy.cfg: nothing was changed'],
       ['keepalived.conf', 'priority 250', 'prioritaet 250', 'keepalived rejects keepalived.conf: nothing was changed'],
-    ])('keeps the old files when %s is refused', async (name, good, bad, message) => {
+    ])('keeps the old files when %s is rejected', async (name, good, bad, message) => {
       const host = `refused-${name}`;
       withSystemd(host);
       await install(host);
@@ -144,7 +144,7 @@ describeConformance(
       );
     });
 
-    it('brings the old files back when a service does not start with the new ones', async () => {
+    it('restores the old files when a service does not start with the new ones', async () => {
       withSystemd('broken');
       await install('broken');
       const other = join(folder, 'files-broken');
@@ -160,7 +160,7 @@ describeConformance(
       expect(onHost('broken', 'etc/keepalived/keepalived.conf')).toContain('priority 250\n');
     });
 
-    it('says which program is missing, and that this is another host', async () => {
+    it('reports a missing binary and a wrong host', async () => {
       mkdirSync(join(folder, 'few'));
       for (const program of [
         'sh',

@@ -26,7 +26,7 @@ const SEED = Number(process.env.KVORUM_SEED ?? 20266);
 const HAPROXIES = cases(200);
 const ADDRESSES = cases(70);
 
-describeConformance('haproxy takes what the model makes', { judges: HAPROXY_RELEASES }, () => {
+describeConformance('haproxy accepts the rendered config', { judges: HAPROXY_RELEASES }, () => {
   let folder: string;
   beforeAll(() => (folder = newFolder()));
   afterAll(() => removeFolder(folder));
@@ -42,7 +42,7 @@ describeConformance('haproxy takes what the model makes', { judges: HAPROXY_RELE
     },
   );
 
-  it('one name for a frontend and a backend: what KV6016 says of it is true', async () => {
+  it('a frontend and a backend with the same name behave as KV6016 describes', async () => {
     const timeout = { connect: '1s', client: '1h', server: '1h' };
     const text = new Haproxy({
       defaults: { timeout },
@@ -53,13 +53,13 @@ describeConformance('haproxy takes what the model makes', { judges: HAPROXY_RELE
     expect(await haproxyFaults(folder, text, 'haproxy-newest')).toContain("has the same name as frontend 'api'");
   });
 
-  it('says so when something is wrong', async () => {
+  it('reports an invalid config', async () => {
     expect(await haproxyFaults(folder, 'frontend x\n    bind :1\n    default_backend y\n')).toContain('y');
   });
 });
 
 describeConformance(
-  'the files of the examples',
+  'the example files',
   { judges: [...HAPROXY_RELEASES, 'keepalived', 'shellcheck', 'openssl'] },
   () => {
     const examples = join(__dirname, '../../../examples');
@@ -75,31 +75,31 @@ describeConformance(
     });
     afterAll(() => removeFolder(folder));
 
-    it('are there', () => {
+    it('exist', () => {
       expect(files('haproxy.cfg')).toHaveLength(19);
       expect(files('keepalived.conf')).toHaveLength(9);
     });
 
-    it.each(files('haproxy.cfg'))('each haproxy takes %s', async (path) => {
+    it.each(files('haproxy.cfg'))('each haproxy accepts %s', async (path) => {
       // haproxy reads the CA, which is there on the hosts only.
       const text = readFileSync(join(examples, path), 'utf8').replace(/ ca-file \S+/g, ` ca-file ${ca.certificate}`);
       for (const release of HAPROXY_RELEASES) expect(await haproxyFaults(folder, text, release)).toBe('');
     });
 
-    it.each(files('keepalived.conf'))('keepalived takes %s', async (path) => {
+    it.each(files('keepalived.conf'))('keepalived accepts %s', async (path) => {
       const text = readFileSync(join(examples, path), 'utf8');
       // The interface has to exist.
       const [, name = ''] = /^ +interface (\S+)$/m.exec(text) ?? [];
       expect(await validateKeepalived(folder, text, [name])).toBe('');
     });
 
-    it.each(files('install.sh'))('shellcheck has nothing to say about %s', async (path) => {
+    it.each(files('install.sh'))('shellcheck accepts %s', async (path) => {
       await must(judge('shellcheck'), [join(examples, path)]);
     });
   },
 );
 
-describeConformance('keepalived takes what the model makes', { judges: ['keepalived'] }, () => {
+describeConformance('keepalived accepts the rendered config', { judges: ['keepalived'] }, () => {
   let folder: string;
   beforeAll(() => (folder = newFolder()));
   afterAll(() => removeFolder(folder));
@@ -136,7 +136,7 @@ describeConformance('keepalived takes what the model makes', { judges: ['keepali
     expect(await validateKeepalived(folder, keepalived.toString(), ['eth0'])).toBe('');
   });
 
-  it('says so when something is wrong', async () => {
+  it('reports an invalid config', async () => {
     const [first] = randomKeepalived(new Mulberry(SEED));
     const text = first!.keepalived.toString();
     expect(await validateKeepalived(folder, text, [])).toContain("doesn't exist");
@@ -144,7 +144,7 @@ describeConformance('keepalived takes what the model makes', { judges: ['keepali
   });
 });
 
-describeConformance('systemd takes the units', { judges: ['systemd-analyze'] }, () => {
+describeConformance('systemd accepts the units', { judges: ['systemd-analyze'] }, () => {
   let folder: string;
   beforeAll(() => (folder = newFolder()));
   afterAll(() => removeFolder(folder));
@@ -153,7 +153,7 @@ describeConformance('systemd takes the units', { judges: ['systemd-analyze'] }, 
     ['podman', MachineOs.altContainer()],
     ['docker', MachineOs.altContainer({ images: 'docker' })],
     ['containerd', MachineOs.flatcar({ release: '3815.2.0' })],
-  ])('of containers of %s', async (_, os) => {
+  ])('for containers run by %s', async (_, os) => {
     const programs = BalancerPrograms.container('registry.example.com/balancer:2.8.5');
     const { haproxy } = new ApiServerBalancer({ servers: [{ name: 'a', address: '10.0.0.1' }], port: 8443 });
     const { keepalived } = randomKeepalived(new Mulberry(SEED))[0]!;

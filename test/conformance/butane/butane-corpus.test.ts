@@ -98,7 +98,7 @@ describeConformance('the corpus of Butane configs', { shared: [CORPUS] }, () => 
     expect(different.length).toBe(expected.length);
   });
 
-  it('says the same, line by line', () => {
+  it('prints the same messages, line by line', () => {
     const different = cases.filter((its) => {
       const { err } = run(its, '--compat', '--raw-errors');
       return JSON.stringify(sorted(err)) !== JSON.stringify(sorted(its.raw));
@@ -106,7 +106,7 @@ describeConformance('the corpus of Butane configs', { shared: [CORPUS] }, () => 
     expect(different.map(({ name }) => name)).toEqual(OTHER_WORDS);
   });
 
-  it.each(MODES)('ends with the same code $mode, --strict or not', ({ flags }) => {
+  it.each(MODES)('exits with the same code $mode, with or without --strict', ({ flags }) => {
     const different = cases.flatMap((its) => {
       const codes = [run(its, ...flags).code, run(its, ...flags, '--strict').code];
       const theirs = [its.code, its.strict];
@@ -115,7 +115,7 @@ describeConformance('the corpus of Butane configs', { shared: [CORPUS] }, () => 
     expect(different).toEqual([]);
   });
 
-  it('writes nothing when --strict makes it fail, and says so', () => {
+  it('writes nothing and reports the failure when --strict makes it fail', () => {
     const wrong = cases.filter((its) => {
       const { out, err } = run(its, '--compat', '--raw-errors', '--strict');
       if (its.code === its.strict) return (out === '') !== (its.strict === 1);
@@ -136,7 +136,7 @@ describeConformance('the corpus of Butane configs', { shared: [CORPUS] }, () => 
     );
   });
 
-  it('says no less in its own mode', () => {
+  it('reports at least the same entries in its own mode', () => {
     const missing = cases.flatMap((its) => {
       const own = run(its, '--raw-errors').err.split('\n');
       const theirs = entriesOf(its.raw);
@@ -151,7 +151,7 @@ describeConformance('the corpus of Butane configs', { shared: [CORPUS] }, () => 
     }
   });
 
-  it('has an entry for each wrong type, and at least one for whatever else cannot be read, in its own mode', () => {
+  it('in its own mode, reports each wrong type, and at least one entry for other unreadable input', () => {
     const refused = cases.filter(({ code, raw }) => code !== 0 && entriesOf(raw).length === 0);
     expect(refused.length).toBeGreaterThan(20);
     for (const its of refused) {

@@ -64,11 +64,11 @@ describeConformance('damaged Butane configs', { shared: [CORPUS], judges: ['buta
     .filter(isText)
     .map(({ input }) => input.toString());
 
-  it('are those of the corpus when they are not damaged', async () => {
+  it('match butane for the undamaged corpus', async () => {
     expect(differences(texts, await judged(texts))).toEqual([]);
   });
 
-  it.each(NEWEST)('are those of the corpus as %s %s', async (variant, version) => {
+  it.each(NEWEST)('match butane for the corpus as %s %s', async (variant, version) => {
     const moved = texts.map((text) =>
       text.replace(/^variant:.*$/m, `variant: ${variant}`).replace(/^version:.*$/m, `version: ${version}`),
     );

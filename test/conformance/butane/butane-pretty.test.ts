@@ -82,7 +82,7 @@ function sameJson(theirs: string, ours: string): boolean {
   return decoded(theirs) === decoded(ours);
 }
 
-describeConformance('what butane prints', { shared: [CORPUS], judges: ['butane'] }, () => {
+describeConformance("butane's output", { shared: [CORPUS], judges: ['butane'] }, () => {
   let folder: CorpusFolder;
   beforeAll(() => (folder = new CorpusFolder()));
   afterAll(() => folder.remove());

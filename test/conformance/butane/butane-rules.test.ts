@@ -27,7 +27,7 @@ function samplesOf(its: RuleCase | NearMiss): readonly Sample[] {
   return Array.from({ length: NEWEST[variant] + 1 }, (_, minor) => ({ input: textOf(its, minor).text, hasFiles }));
 }
 
-describeConformance('the configs that show our rules', { judges: ['butane-judge'] }, () => {
+describeConformance('the example configs for our rules', { judges: ['butane-judge'] }, () => {
   let butane: ButaneJudge;
   let files: FilesDir;
   beforeAll(() => {
@@ -39,7 +39,7 @@ describeConformance('the configs that show our rules', { judges: ['butane-judge'
     await butane.stop();
   });
 
-  it.each(Object.entries(TABLES))('%s: butane says the same', async (_, specs) => {
+  it.each(Object.entries(TABLES))('%s: butane reports the same', async (_, specs) => {
     const samples = specs
       .filter(({ code }) => ![...WITHOUT_WORDS, ...OTHER_VARIANTS, ...DROPPED].includes(code))
       .flatMap(({ fires, silent }) => [

@@ -47,7 +47,7 @@ const named = (way: Way): string => way.map(({ name }) => name).join('.');
 const isHead = (way: Way): boolean => way.length === 1 && (way[0]!.name === 'variant' || way[0]!.name === 'version');
 const ways = [...new Map(waysOf(ROOT).map((way) => [named(way), way])).values()].filter((way) => !isHead(way));
 
-describeConformance('the fields of Butane', { judges: ['butane-judge'] }, () => {
+describeConformance('the Butane fields', { judges: ['butane-judge'] }, () => {
   let butane: ButaneJudge;
   beforeAll(() => (butane = new ButaneJudge()));
   afterAll(() => butane.stop());
@@ -57,7 +57,7 @@ describeConformance('the fields of Butane', { judges: ['butane-judge'] }, () => 
   });
 
   it.each(DIALECTS.map((dialect) => [`${dialect.variant} ${dialect.version}`, dialect] as const))(
-    'of %s are those that butane has',
+    "of %s match butane's",
     async (_, dialect) => {
       const { variant, version } = dialect;
       const questions = ways.map((way) => ({ input: JSON.stringify({ variant, version, ...configWith(way) }) }));

@@ -68,7 +68,7 @@ describeConformance('cdk8s-cli and cdktf-cli', { judges: ['cdk8s', 'cdktf'] }, (
     expect(readdirSync(join(checkout, 'cdktf.out'))).toContain('manifest.json');
   });
 
-  it('each command writes its part, with the bytes that Node alone writes', () => {
+  it('each command writes its part, byte for byte as plain Node does', () => {
     const [all, charts, stacks] = [workingFolder(), workingFolder(), workingFolder()];
     expect(command(process.execPath, [program], all).status).toBe(0);
     expect(command(judge('cdk8s'), ['synth'], charts).status).toBe(0);
@@ -91,7 +91,7 @@ describeConformance('cdk8s-cli and cdktf-cli', { judges: ['cdk8s', 'cdktf'] }, (
     expect(existsSync(join(stacks, 'kvorum.out'))).toBe(false);
   });
 
-  it('cdk8s synth takes several apps that write below the output of cdk8s.yaml, as the page of clusters says', () => {
+  it('cdk8s synth accepts several apps that write below the cdk8s.yaml output, as documented', () => {
     const folder = workingFolder();
     const page = readFileSync(join(checkout, 'docs/constructs/multi-master-cluster.md'), 'utf8');
     const settings = blocksOf(page).find(({ language }) => language === 'yml')?.text ?? '';
@@ -112,7 +112,7 @@ describeConformance('cdk8s-cli and cdktf-cli', { judges: ['cdk8s', 'cdktf'] }, (
     expect(command(judge('cdk8s'), ['synth'], folder).status).not.toBe(0);
   });
 
-  it('an error ends every command, its message comes first, and Node alone leaves everything as it was', () => {
+  it('every command fails on an error and prints it first, and plain Node changes no files', () => {
     const folder = workingFolder();
     expect(command(process.execPath, [program], folder).status).toBe(0);
     const before = snapshot(folder);

@@ -24,7 +24,7 @@ const shell = (name: string, script: string, ...args: readonly string[]): string
   return stdout;
 };
 
-describeConformance('the completion of fish', { judges: ['fish'] }, () => {
+describeConformance('fish completion', { judges: ['fish'] }, () => {
   it.each(LINES)('%s', (line, words) => {
     const script = `mkdir clusters; node ${command} completion fish | source; complete -C $argv`;
     const offered = shell('fish', script, line).trim().split('\n');
@@ -32,7 +32,7 @@ describeConformance('the completion of fish', { judges: ['fish'] }, () => {
   });
 });
 
-describeConformance('the completion of zsh', { judges: ['zsh'] }, () => {
+describeConformance('zsh completion', { judges: ['zsh'] }, () => {
   it.each(LINES)('%s', (line, words) => {
     // A shell in a terminal of its own, which prints what it would offer in place of a menu. It says that it is ready when
     // its line editor has the terminal: before that, the terminal itself would take Ctrl-U, and erase the line with its tab.

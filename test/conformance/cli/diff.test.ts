@@ -78,13 +78,13 @@ describeConformance('kvorum diff', { shared: schemaNeeds, judges: apiServerJudge
       await admin('set env deployment/web INJECTED=1');
     });
 
-    it('finds nothing in what servers and controllers have filled in', () => {
+    it('ignores fields that servers and controllers have filled in', () => {
       const outcome = diff({});
       expect([outcome.status, rowsOf(outcome), outcome.stderr]).toEqual([0, [], '']);
       expect(outcome.stdout).toContain('without the values of their secrets:\n  SSHCredentials static-nodes\n');
     });
 
-    it('names changed and dropped fields with their effects, and no secret', () => {
+    it('lists changed and removed fields with their effects, without secrets', () => {
       const outcome = diff(CHANGED);
       expect([outcome.status, ...rowsOf(outcome)]).toEqual([
         2,
@@ -99,19 +99,19 @@ describeConformance('kvorum diff', { shared: schemaNeeds, judges: apiServerJudge
     });
 
     if (apply === 'apply') {
-      it('agrees with the dry run of the server, which changes nothing', () => {
+      it('agrees with a server-side dry run, which changes nothing', () => {
         expect(rowsOf(diff(CHANGED, '--server'))).toEqual(rowsOf(diff(CHANGED)));
       });
     }
   });
 
-  it('needs read access only, and says what it may not see', () => {
+  it('needs only read access, and reports what it may not read', () => {
     const { status, stdout } = diff(CHANGED, '--context', 'reader');
     expect([status, stdout]).toEqual([5, expect.stringContaining('100 -> 120')]);
     expect(stdout).toContain('  Secret default/web: User "reader" cannot get resource "secrets"');
   });
 
-  it('shows new objects, kinds that the cluster lacks, and what the server would refuse', () => {
+  it('shows new objects, kinds that the cluster lacks, and what the server would reject', () => {
     const more = { apiVersion: 'v1', kind: 'ConfigMap', data: { 'no key': '' } };
     expect(rowsOf(diff({ more }))).toEqual(['+ ConfigMap default/web']);
     expect(diff({ more }, '--server')).toMatchObject({
@@ -123,7 +123,7 @@ describeConformance('kvorum diff', { shared: schemaNeeds, judges: apiServerJudge
     ]);
   });
 
-  it('takes no answer for no difference', () => {
+  it('fails if the cluster cannot be read, instead of reporting no difference', () => {
     expect(diff({}, '--context', 'other')).toMatchObject({
       status: 1,
       stdout: '',
@@ -131,7 +131,7 @@ describeConformance('kvorum diff', { shared: schemaNeeds, judges: apiServerJudge
     });
   });
 
-  it('finds an edit by hand, unless that field is acknowledged', async () => {
+  it('detects a manual edit, unless that field is acknowledged', async () => {
     await admin('patch nodegroup worker --type=merge -p', '{"spec":{"kubelet":{"maxPods":90}}}');
     const drift = { object: 'NodeGroup/worker', field: 'spec.kubelet', reason: 'an experiment' };
     expect(diff({ drift })).toMatchObject({ status: 0, stdout: expect.stringContaining('90 -> 100: an experiment') });

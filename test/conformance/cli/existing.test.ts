@@ -140,7 +140,7 @@ describeConformance('kvorum import --context', { shared: schemaNeeds, judges: ap
       expect(notes).toContain('NodeGroup/web is taken from the cluster');
     });
 
-    it('says what it may not read', () => {
+    it('reports what it may not read', () => {
       const { notes } = imported('--context', 'guest', ...[0, 1, 2].map((i) => `--master=cp-${i}=10.7.0.1${i}`));
       expect(notes).toContain('guest does not let you read Secret d8-cluster-configuration');
       expect(kvorum('import', '--context', 'nobody', '--into', join(folder(), 'none'))).toMatchObject({
@@ -180,7 +180,7 @@ describeConformance('existing balancers', { judges: ['haproxy', 'keepalived'] },
     [' 10.7.0.12:6443', ''],
     ['defaults\n', ''],
     [' verify none', ''],
-  ])('haproxy refuses %j as %j, too', async (from, to) => {
+  ])('haproxy rejects %j as %j, too', async (from, to) => {
     expect(await haproxyFaults(folder(), plain.replace(from, to))).toContain('ALERT');
     expect(kvorum('check', folder())).toMatchObject({ code: 1, err: expect.stringContaining('error KV60') });
   });
@@ -197,7 +197,7 @@ describeConformance('existing balancers', { judges: ['haproxy', 'keepalived'] },
 });
 
 describeConformance('what kubeadm writes', { judges: ['kubeadm-1.34'] }, () => {
-  it('has no faults, and nothing in it counts as edited by hand', async () => {
+  it('has no problems, and nothing in it counts as a manual edit', async () => {
     const init = stream({
       apiVersion: 'kubeadm.k8s.io/v1beta3',
       kind: 'InitConfiguration',

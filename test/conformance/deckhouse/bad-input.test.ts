@@ -13,7 +13,7 @@ describe('a line of 100 MB', () => {
     ['nothing but a word', Buffer.alloc(LONG, 'a'), false],
     ['zeros', Buffer.alloc(LONG), false],
     ['no text', Buffer.alloc(LONG, 0xff), false],
-  ])('is read, or refused: %s', (_, input, isTaken) => {
+  ])('is read or rejected: %s', (_, input, isTaken) => {
     const { failure, report } = transpile(input, { compress: 'never' });
     expect([failure === undefined, report.isFatal]).toEqual([isTaken, !isTaken]);
   });
@@ -23,7 +23,7 @@ describe('a line of 100 MB', () => {
     ['brackets', Buffer.alloc(LONG, '[')],
     ['digits', Buffer.alloc(LONG, '1')],
     ['a text without an end', Buffer.alloc(LONG, '"a')],
-  ])('is refused as a ready config: %s', (_, input) => {
+  ])('is rejected as a prebuilt config: %s', (_, input) => {
     expect(Ignition.validate(input).failure).toBe('config is not valid');
   });
 });

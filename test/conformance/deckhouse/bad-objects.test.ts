@@ -31,7 +31,7 @@ describeConformance(
       });
 
       it.each(objects)(
-        '%s: the library refuses it, and the server as far as it can',
+        '%s: the library rejects it, and so does the server if it can',
         async (_wrong, name, body, says) => {
           const app = ClusterApp.forTesting();
           const chart = new Chart(app, 'test');

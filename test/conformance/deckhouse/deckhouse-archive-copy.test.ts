@@ -94,7 +94,7 @@ describeConformance("the copy of Deckhouse's archive", { judges }, () => {
     }
   }
 
-  it('copies an archive that is new and whole, encrypted', async () => {
+  it('copies a recent, intact archive, encrypted', async () => {
     mkdirSync(join(folder, 'secret'));
     const key = join(folder, 'secret', 'identity');
     const { stderr } = await run(judge('age-keygen'), ['--output', key]);
@@ -115,7 +115,7 @@ describeConformance("the copy of Deckhouse's archive", { judges }, () => {
     expect(readFileSync(plain).equals(readFileSync(archive))).toBe(true);
   });
 
-  it('copies the keys encrypted, and fails without the key of the CA', async () => {
+  it('copies the keys encrypted, and fails without the CA key', async () => {
     const key = join(folder, 'identity');
     const [, recipient = ''] =
       /Public key: (age1\w+)/.exec((await run(judge('age-keygen'), ['--output', key])).stderr) ?? [];

@@ -13,13 +13,13 @@ import { silentStderr } from '../../support/stderr';
 import { judgeCloud, judgeDhctl } from './settings';
 
 describeConformance(
-  'config.yml of DhctlCloud',
+  "DhctlCloud's config.yml",
   { shared: ['upstream/deckhouse/providers/clouds', 'upstream/deckhouse/v1.76'] },
   () => {
     const folder = freshFolder();
     silentStderr();
 
-    it.each(Object.entries(CLOUDS))('fits the schema of %s', (name, configuration) => {
+    it.each(Object.entries(CLOUDS))('matches the schema of %s', (name, configuration) => {
       const app = new ClusterApp({ outdir: join(mkdtempSync(join(folder(), 'synth-')), 'dist') });
       inCloud(configuration)(app);
       app.synth();

@@ -38,7 +38,7 @@ metadata: { name: heritage }
 spec: { policyName: heritage, validationActions: [Deny] }
 `;
 
-describeConformance('the state of dhctl', { judges: apiServerJudges }, () => {
+describeConformance('the dhctl state', { judges: apiServerJudges }, () => {
   let api: ApiServer;
   beforeAll(async () => {
     api = await ApiServer.start();
@@ -53,7 +53,7 @@ describeConformance('the state of dhctl', { judges: apiServerJudges }, () => {
     return path;
   };
 
-  test('is put back by the runbook, and by nobody without its account', async () => {
+  test('is restored by the runbook, and cannot be restored without its account', async () => {
     await api.createNamespace('d8-system');
     const old = file('old.yaml', STATE.replace('STATE', 'old'));
     const now = file('now.yaml', STATE.replace('STATE', 'now'));

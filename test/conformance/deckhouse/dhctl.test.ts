@@ -132,7 +132,7 @@ const verdicts: Readonly<Record<DhctlKind, readonly Row[]>> = {
   ],
 };
 
-describeConformance('the judge of dhctl files', { shared: schemaNeeds }, () => {
+describeConformance('the reference validator for dhctl files', { shared: schemaNeeds }, () => {
   for (const [kind, table] of Object.entries(verdicts) as [DhctlKind, readonly Row[]][]) {
     describe(kind, () => {
       itGives(table, (release, document) => judgeDhctl(release, kind, document));

@@ -79,7 +79,7 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
       expect(accepted).toBeGreaterThan(RUNS / 25);
     });
 
-    it.each(kinds)('%s: one damaged value is refused with a code, or harmless', async (_kind, table, Make) => {
+    it.each(kinds)('%s: one damaged value is rejected with a code, or is harmless', async (_kind, table, Make) => {
       await fc.assert(
         fc.asyncProperty(text, bodies(table), fc.nat(), DAMAGES, async (name, body, where, damage) => {
           const props = { metadata: { name }, ...body };
@@ -135,7 +135,7 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
       );
     });
 
-    it('ModuleConfig: one damaged value is refused with a code, or harmless', async () => {
+    it('ModuleConfig: one damaged value is rejected with a code, or is harmless', async () => {
       await fc.assert(
         fc.asyncProperty(
           fc.constantFrom('deckhouse', 'prometheus'),

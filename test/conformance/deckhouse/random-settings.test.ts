@@ -123,7 +123,7 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
 
   describeConformance('random settings and documents', { shared: schemaNeeds }, () => {
     it.each(MODULES)(
-      '%s: settings in the shape of the newest release become what the schema of this one takes',
+      "%s: settings in the newest format are converted to match this release's schema",
       (module, shape, Make) => {
         let accepted = 0;
         fc.assert(
@@ -142,7 +142,7 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
       },
     );
 
-    it.each(DOCUMENTS)('%s: what the library accepts, the schema of dhctl accepts', (kind, fields, Make) => {
+    it.each(DOCUMENTS)("%s: what the library accepts, dhctl's schema accepts", (kind, fields, Make) => {
       let accepted = 0;
       const shape: AnySchema = { type: 'object', fields };
       fc.assert(
@@ -158,7 +158,7 @@ describe.each(JUDGED_RELEASES)('for Deckhouse %s', (version, schemas) => {
       expect(accepted).toBeGreaterThan(RUNS / 10);
     });
 
-    it('whole clusters: their settings fit the schemas, and the masters keep an odd number', () => {
+    it('whole clusters: the settings match the schemas, and the number of masters stays odd', () => {
       const replicas = fc.constantFrom<Replicas>(1, 3, 5, 7);
       const global = fitting(GLOBAL, { release, settings: release.settingsVersion('global'), texts });
       let accepted = 0;

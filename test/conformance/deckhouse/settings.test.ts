@@ -192,21 +192,21 @@ const verdicts: Readonly<Record<Module, readonly Row[]>> = {
   ],
 };
 
-describeConformance('the judge of module settings', { shared: schemaNeeds }, () => {
+describeConformance('the reference validator for module settings', { shared: schemaNeeds }, () => {
   for (const [module, table] of Object.entries(verdicts) as [Module, readonly Row[]][]) {
     describe(module, () => {
       itGives(table, (release, settings) => judgeSettings(release, module, settings));
     });
   }
 
-  it('reads the version of the settings from the schema', () => {
+  it('reads the settings version from the schema', () => {
     const versions = (module: Module): number[] => schemaReleases.map((release) => settingsVersion(release, module));
     expect(versions('control-plane-manager')).toEqual([1, 2, 3]);
     expect(versions('global')).toEqual([1, 2, 2]);
     expect(versions('node-manager')).toEqual([1, 2, 3]);
   });
 
-  it('finds every feature gate of the platform acceptable to the schema', () => {
+  it('accepts every Deckhouse feature gate', () => {
     for (const [release, count] of [
       [v176, 61],
       [main, 56],
@@ -218,13 +218,13 @@ describeConformance('the judge of module settings', { shared: schemaNeeds }, () 
     expect(featureGates(v166)).toEqual([]);
   });
 
-  it('leaves the settings that it is given as they are', () => {
+  it('does not modify the given settings', () => {
     const settings = { apiserver: { auditLog: {} } };
     judgeSettings(main, 'control-plane-manager', settings);
     expect(settings).toEqual({ apiserver: { auditLog: {} } });
   });
 
-  it('names every fault of the settings', () => {
+  it('reports every problem in the settings', () => {
     const errors = judgeSettings(v176, 'control-plane-manager', { a: 1, apiserver: { certSANs: ['*'] } });
     expect(errors).toEqual([
       '/: must NOT have additional properties: a',

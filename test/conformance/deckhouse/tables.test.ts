@@ -47,12 +47,12 @@ const ON_PURPOSE: readonly RegExp[] = [
   /^node-manager allowedBundles\[\]=/,
 ];
 
-describeConformance('the tables of Deckhouse', { shared: schemaNeeds }, () => {
+describeConformance("the library's Deckhouse schemas", { shared: schemaNeeds }, () => {
   const cases = schemaReleases
     .flatMap((folder) => KINDS.map((table): [string, SchemaRelease, KindTable] => [table.kind, folder, table]))
     .filter(([kind, folder]) => isInRelease(kind, folder));
 
-  it.each(cases)('know the fields and values of a %s in %s', (_kind, folder, table) => {
+  it.each(cases)('have the fields and values of a %s in %s', (_kind, folder, table) => {
     const release = DeckhouseRelease.of(RELEASES[folder]);
     const shape: AnySchema = { type: 'object', fields: table.fields };
     const expected = schemaLines(table.kind, schemaOf(folder, table, release));
@@ -63,7 +63,7 @@ describeConformance('the tables of Deckhouse', { shared: schemaNeeds }, () => {
     Object.keys(RAW_SETTINGS).map((module): [string, SchemaRelease] => [module, folder]),
   );
 
-  it.each(modules)('know the settings of %s in %s', (module, folder) => {
+  it.each(modules)('have the settings of %s in %s', (module, folder) => {
     const release = DeckhouseRelease.of(RELEASES[folder]);
     const [schema] = read(folder, 'openapi', `${module}.config-values.yaml`) as [Schema];
     const version = release.settingsVersion(module as keyof typeof RAW_SETTINGS);
@@ -73,7 +73,7 @@ describeConformance('the tables of Deckhouse', { shared: schemaNeeds }, () => {
     ).toEqual(expected);
   });
 
-  it('know the feature gates of every Kubernetes version', () => {
+  it('have the feature gates of every Kubernetes version', () => {
     for (const folder of ['v1.76', 'main-2026-08-06'] as const) {
       const [map] = read(folder, 'openapi', 'feature_gates_map.yaml') as [
         Record<string, Record<string, string[] | null>>,

@@ -21,7 +21,7 @@ type Series = Readonly<Record<string, number | string>>;
 /** A case: the series, the minute, and the alerts that fire then, with how often they do. */
 type Case = readonly [what: string, series: Series, minute: number, alerts: Readonly<Record<string, number>>];
 
-describeConformance('the alerts of etcd', { judges: ['promtool'] }, () => {
+describeConformance('the etcd alerts', { judges: ['promtool'] }, () => {
   let folder: string;
   beforeEach(() => {
     folder = newFolder();
@@ -52,7 +52,7 @@ describeConformance('the alerts of etcd', { judges: ['promtool'] }, () => {
     return code === 0 ? 'as expected' : `${stdout}${stderr}`;
   }
 
-  describe('of its members', () => {
+  describe('for members', () => {
     const leaders = (...values: readonly number[]): Series =>
       Object.fromEntries(values.map((value, i) => [`etcd_server_has_leader{job="kube-etcd",instance="${i}"}`, value]));
     const database = (size: number): Series => ({
@@ -91,13 +91,13 @@ describeConformance('the alerts of etcd', { judges: ['promtool'] }, () => {
       [1, 'its database grows', { ...leaders(1), ...database(81) }, 20, { EtcdDatabaseNearQuota: 1 }],
       [1, 'its database is nearly full', { ...leaders(1), ...database(96) }, 20, { EtcdDatabaseNearQuota: 2 }],
       [1, 'its disk is slow', { ...leaders(1), ...disk(0.2) }, 20, { EtcdDiskSlow: 1 }],
-    ])('of %i: %s', async (members, ...given) => {
+    ])('with %i members: %s', async (members, ...given) => {
       const rule = ruleOf((chart) => new EtcdAlerts(chart, 'etcd', { members }));
       expect(await verdict(rule, given)).toBe('as expected');
     });
   });
 
-  describe('of its CronJobs', () => {
+  describe('for CronJobs', () => {
     const toolImage = 'docker.io/curlimages/curl:8.14.1';
     const series = (values: Readonly<Record<string, number | string>>, cronjob = 'care'): Series =>
       Object.fromEntries(
@@ -134,7 +134,7 @@ describeConformance('the alerts of etcd', { judges: ['promtool'] }, () => {
       expect(await verdict(rule, given)).toBe('as expected');
     });
 
-    it('a backup that has failed for a day is urgent, a drill is not', async () => {
+    it('a day of failed backups is urgent, a day of failed drills is not', async () => {
       const image = 'registry.example.com/etcd:3.6.5-0';
       const rule = ruleOf((chart) => {
         const version = EtcdVersion.V3_6;

@@ -171,7 +171,7 @@ describeConformance('the backup', { judges }, () => {
       expect(fresh).toMatch(/^etcd-20[3-9]\d|^etcd-202[6-9]/);
     });
 
-    it('goes on after a restore, and keeps the last one from before it', async () => {
+    it('continues after a restore, and keeps the last backup from before it', async () => {
       await earlier(...OLD);
       lastManifest(folder, '"revision":"999"');
       const spec = podOf(manifestsOf(version, { keep: 1 })[0]);
@@ -189,7 +189,7 @@ describeConformance('the backup', { judges }, () => {
       expect(backups()).toEqual([expect.not.stringMatching('2099')]);
     });
 
-    describe('ends as failed, with nothing pruned,', () => {
+    describe('fails and prunes nothing', () => {
       const snapshotOf = (pod: PodRun) => join(pod.volume('work'), 'snapshot.db');
       const change = (file: string, at: (size: number) => number) => {
         const bytes = readFileSync(file);
@@ -236,7 +236,7 @@ describeConformance('the backup', { judges }, () => {
         if (container !== 'prune') expect(backups()).toHaveLength(OLD.length);
       });
 
-      it('when the disk is too full for another backup: it is not even saved', async () => {
+      it('when the disk is too full for another backup, before saving it', async () => {
         await earlier(...OLD);
         // No disk has more free than it has.
         const spec = withValue(podOf(manifestsOf(version)[0]), 'MIN_FREE', '101');
@@ -248,7 +248,7 @@ describeConformance('the backup', { judges }, () => {
         expect(backups()).toEqual(OLD.map((stamp) => `etcd-${stamp}`));
       });
 
-      it.each(['save', 'restore', 'store'])('when nothing can be written any more in %s', async (name) => {
+      it.each(['save', 'restore', 'store'])('when %s is no longer writable', async (name) => {
         await earlier(...OLD);
         const spec = podOf(manifestsOf(version)[0]);
         const small = spec.initContainers!.map((c) => (c.name === name ? { ...c, fileLimit: 8 } : c));
@@ -298,7 +298,7 @@ describeConformance('the backup', { judges }, () => {
         }
       });
 
-      it('when the member does not answer', async () => {
+      it('when the member does not respond', async () => {
         await earlier(...OLD);
         const [backup] = manifestsOf(version, { endpoint: 'https://nobody.invalid:1' });
         expect(await runPod(podOf(backup))).toMatchObject({ container: 'prepare' });
@@ -331,7 +331,7 @@ describeConformance('the backup', { judges }, () => {
       });
     });
 
-    it('in the network of the host, serves the restored store to nobody else', async () => {
+    it('on the host network, does not expose the restored store to other clients', async () => {
       const answers: boolean[] = [];
       const ask = async (pod: PodRun) => {
         const [url = ''] = /https:\/\/127\.0\.0\.1:\d+/.exec(pod.programs.log('serve')) ?? [];
@@ -474,7 +474,7 @@ describeConformance('the backup', { judges }, () => {
       expect(await must('tar', ['-xOf', archive])).toBe('key of the CAkey of Secrets');
     });
 
-    it('goes on without the comparison when the revision is compacted meanwhile', async () => {
+    it('skips the comparison if the revision has been compacted meanwhile', async () => {
       const compact = async () => {
         await server.put('/registry/later/', 2);
         const { stdout } = await server.etcdctl('endpoint', 'status', '-w', 'json');
@@ -564,7 +564,7 @@ function lastManifest(folder: string, revision: string): void {
   setJson(join(folder, 'backups', last, 'manifest.json'), /"revision":"\d+"/, revision);
 }
 
-describeConformance('the CronJobs of a backup', { judges: [...apiServerJudges, 'shellcheck'] }, () => {
+describeConformance('the backup CronJobs', { judges: [...apiServerJudges, 'shellcheck'] }, () => {
   const age = new AgeEncryption({ image: AGE, recipients: [`age1${'q'.repeat(58)}`], identitySecretName: 'age' });
   const restic = new ResticRepository({ ...RESTIC, retention: { keep: 60, keepDays: 30 } });
   const rclone = new RcloneRemote({ ...RCLONE, retention: { keep: 60 } });
@@ -589,7 +589,7 @@ describeConformance('the CronJobs of a backup', { judges: [...apiServerJudges, '
     }
   });
 
-  it('hold scripts that shellcheck accepts, and that Kubernetes does not change', async () => {
+  it('have scripts that shellcheck accepts and Kubernetes does not change', async () => {
     const containers = variants.flat().flatMap((job) => {
       const { initContainers = [], containers: main } = podOf(job);
       return [...initContainers, ...main];

@@ -86,7 +86,7 @@ describeConformance('the defragmentation', { judges: [...etcdJudges, 'busybox', 
   }
 
   it.each(TRIED_VERSIONS)(
-    'of etcd %s goes from member to member, the leader last, and only where it is worth it',
+    'of etcd %s handles one member at a time, the leader last, and only those that need it',
     async (version) => {
       const cluster = await started(version, 3, 'systemd');
       await fragment(cluster);
@@ -111,7 +111,7 @@ describeConformance('the defragmentation', { judges: [...etcdJudges, 'busybox', 
     },
   );
 
-  it('does nothing while a member is down, and says so', async () => {
+  it('does nothing while a member is down, and reports why', async () => {
     const cluster = await started('3.6', 3, 'systemd');
     await fragment(cluster);
     await cluster.programs.kill('etcd-2');
@@ -126,14 +126,14 @@ describeConformance('the defragmentation', { judges: [...etcdJudges, 'busybox', 
     expect(await sizes()).toEqual(before);
   });
 
-  it('does nothing where the cluster would stand still', async () => {
+  it('does nothing if it would stall the cluster', async () => {
     const cluster = await started('3.6', 1, 'systemd');
     const { code, stderr } = await defragment(cluster);
     expect([code, stderr]).toEqual([1, expect.stringContaining('the cluster has 1 members, and would stand still')]);
   });
 });
 
-describeConformance('the CronJob of the defragmentation', { judges: [...apiServerJudges, 'shellcheck'] }, () => {
+describeConformance('the defragmentation CronJob', { judges: [...apiServerJudges, 'shellcheck'] }, () => {
   it('is accepted by the API server', async () => {
     const api = await ApiServer.start();
     try {

@@ -13,7 +13,7 @@ const PAGE = readFileSync(join(__dirname, '../../../docs/constructs/external-etc
 describeConformance('the certificates of an external etcd', { judges: ['openssl'] }, () => {
   const folder = freshFolder();
 
-  it('have the names and uses that the members need, and one CA', async () => {
+  it('have the names and key usages that the members need, and share one CA', async () => {
     const cwd = folder();
     const commands = /### Issue the certificates[^]*?```sh\n([^]*?)```/.exec(PAGE)![1]!;
     await must('bash', ['-euo', 'pipefail', '-c', commands], { cwd });

@@ -17,7 +17,7 @@ import { externalClusters } from './external-etcd';
 describeConformance('the external etcd', { judges: [...etcdJudges, ...apiServerJudges] }, () => {
   const make = externalClusters();
 
-  describe('behind a load balancer for TCP', () => {
+  describe('behind a TCP load balancer', () => {
     let balancer: Server;
     let port: number;
     let target: { host: string; port: number };
@@ -84,7 +84,7 @@ async function settled(cluster: ExternalCluster, url: string): Promise<void> {
   await until('the member is healthy', async () => (await cluster.etcdctl(['endpoint', 'health'], [url])).code === 0);
 }
 
-describeConformance('the certificate of a member', { judges: ['openssl'] }, () => {
+describeConformance('a member certificate', { judges: ['openssl'] }, () => {
   let folder: string;
   beforeAll(() => {
     folder = newFolder();
@@ -132,7 +132,7 @@ describeConformance('what a member runs', { judges: [...apiServerJudges, 'system
       quotaBytes: 4 * 1024 ** 3,
     });
 
-  it('is a unit that systemd-analyze verify takes', async () => {
+  it('is a unit that systemd-analyze verify accepts', async () => {
     const folder = newFolder();
     try {
       const program = judge('etcd');
@@ -151,7 +151,7 @@ describeConformance('what a member runs', { judges: [...apiServerJudges, 'system
     }
   });
 
-  it('is a static Pod that the API server takes', async () => {
+  it('is a static Pod that the API server accepts', async () => {
     const api = await ApiServer.start();
     try {
       for (const member of external(MemberForm.staticPod({ image: 'registry.k8s.io/etcd:3.6.6-0' })).members) {

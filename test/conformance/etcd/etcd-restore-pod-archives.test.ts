@@ -25,7 +25,7 @@ const encryption = new AgeEncryption({
 const ARCHIVE = { snapshotPath: '/b/etcd-backup.tar.gz', toolImage };
 const FOLDER = { snapshotPath: '/b/etcd-20260801T060000Z', toolImage };
 
-describeConformance('the restore Pod refuses', { judges: [...etcdJudges, 'busybox', 'curl'] }, () => {
+describeConformance('the restore Pod rejects', { judges: [...etcdJudges, 'busybox', 'curl'] }, () => {
   const make = restorePods('3.6');
   let server: EtcdServer;
   let saved: string;
@@ -155,7 +155,7 @@ describeConformance('the restore Pod refuses', { judges: [...etcdJudges, 'busybo
       expect(end?.stderr).not.toContain('\u001b');
     });
 
-    it('none of these: the archive of a whole data directory, when it is told that it is copied', async () => {
+    it('but not the archive of a whole data directory, if copiedDatabase is set', async () => {
       await must('tar', ['-czf', inFolder('archive'), '-C', server.dataDir, '.']);
       expect(await ended({ ...ARCHIVE, copiedDatabase: true }, 'archive', tools)).toBeUndefined();
     });
@@ -194,7 +194,7 @@ describeConformance('the restore Pod refuses', { judges: [...etcdJudges, 'busybo
       ],
       ['is not encrypted, with a key', 'true', /is not encrypted\. Leave encryption out/, { encryption }],
     ];
-    it.each(backups)('the folder of a backup that %s', async (_what, damage, says, props) => {
+    it.each(backups)('a backup folder that %s', async (_what, damage, says, props) => {
       mkdirSync(inFolder('backup'));
       copyFileSync(saved, inFolder('backup/snapshot.db'));
       writeFileSync(inFolder('backup/manifest.json'), '{}\n');
@@ -212,9 +212,9 @@ function flip(file: string, at: number): void {
   writeFileSync(file, bytes);
 }
 
-describeConformance('the scripts of the restore Pod', { judges: ['shellcheck'] }, () => {
+describeConformance("the restore Pod's scripts", { judges: ['shellcheck'] }, () => {
   it.each(['check', 'unpack'] as const)(
-    '%s has no fault for shellcheck, and nothing that Kubernetes expands',
+    '%s passes shellcheck, and has nothing that Kubernetes expands',
     async (step) => {
       expect(await podScriptFaults(restoreScript(step))).toEqual([]);
     },

@@ -27,7 +27,7 @@ const judges = [...etcdJudges, 'curl', 'restic', 'rclone', 'age', 'age-keygen'] 
 
 /** What backups have left: on the node, and off the cluster. */
 describeConformance('the restore Pod reads what backups have written', { judges }, () => {
-  describe.each(TRIED_VERSIONS)('by etcd %s:', (version) => {
+  describe.each(TRIED_VERSIONS)('with etcd %s:', (version) => {
     const make = restorePods(version);
     let server: EtcdServer;
     let folder: string;
@@ -102,11 +102,11 @@ describeConformance('the restore Pod reads what backups have written', { judges 
     const backupIn = (name: string) => join(name, readdirSync(join(folder, name))[0]!);
     const BACKUP = '/var/backups/etcd/etcd-20260801T060000Z';
 
-    it('the folder of a backup', async () => {
+    it('a backup folder', async () => {
       expect(await restored({ snapshotPath: BACKUP, toolImage }, backupIn('plain'))).toHaveLength(KEYS);
     });
 
-    it('the folder of an encrypted one, and the encrypted file in it', async () => {
+    it("an encrypted backup's folder, and the encrypted file in it", async () => {
       const stored = backupIn('encrypted');
       expect(await restored({ snapshotPath: BACKUP, toolImage, encryption }, stored)).toHaveLength(KEYS);
       const file = { snapshotPath: `${BACKUP}/snapshot.db.age`, encryption };
@@ -121,11 +121,11 @@ describeConformance('the restore Pod reads what backups have written', { judges 
       expect(await restored({ snapshotPath, toolImage }, file)).toHaveLength(KEYS);
     });
 
-    it('the newest copy in a repository of restic', async () => {
+    it('the newest copy in a restic repository', async () => {
       expect(await restored({ offCluster: restic, backupName: 'plain', toolImage })).toHaveLength(KEYS);
     });
 
-    it('the newest copy on a remote of rclone, encrypted', async () => {
+    it('the newest encrypted copy on an rclone remote', async () => {
       const source = { offCluster: rclone, toolImage, encryption };
       expect(await restored({ ...source, backupName: 'encrypted' })).toHaveLength(KEYS);
       // That of Deckhouse's archive, which is packed below the encryption.

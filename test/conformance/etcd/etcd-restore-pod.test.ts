@@ -40,13 +40,13 @@ describeConformance('the restore Pod', { judges: etcdJudges }, () => {
       expect((await etcdctl('get', '/registry/configmaps/default/c7', '--print-value-only')).stdout).toBe('value 7\n');
     });
 
-    it('restores where the volume brings lost+found along', async () => {
+    it('restores to a volume that contains lost+found', async () => {
       const { pod, keys } = await podOf(manifestOf(version));
       mkdirSync(join(pod.volume('store'), 'lost+found'));
       expect(await keys()).toHaveLength(KEYS);
     });
 
-    it('never serves an empty store: without a restore etcd ends with a fault', async () => {
+    it('never serves an empty store: without a restore, etcd exits with an error', async () => {
       const { pod, healthy } = await podOf(manifestOf(version));
       pod.start();
       await until('etcd has ended', () => pod.programs.ended('etcd') !== undefined);
@@ -65,7 +65,7 @@ describeConformance('the restore Pod', { judges: etcdJudges }, () => {
       expect(await pod.init()).toMatchObject({ container: 'restore' });
     });
 
-    it('restores a copied database when it is told that it is one', async () => {
+    it('restores a database that is declared as copied', async () => {
       const file = join(server.folder, 'copied.db');
       copyFileSync(join(server.dataDir, 'member/snap/db'), file);
       const { pod } = await podOf(manifestOf(version), file);
@@ -75,7 +75,7 @@ describeConformance('the restore Pod', { judges: etcdJudges }, () => {
       expect(found.filter((key) => key.startsWith('/registry/configmaps/'))).toHaveLength(KEYS);
     });
 
-    it('the table says which flags and directories a restore takes', async () => {
+    it('the version table matches the flags and directories that a restore accepts', async () => {
       const facts = EtcdVersion.of(version);
       const member = { name: 'a', peerUrl: 'http://127.0.0.1:1', initialCluster: 'a=http://127.0.0.1:1', token: 't' };
       const restore = async (name: string, more: readonly string[] = []) => {
@@ -101,7 +101,7 @@ describeConformance('the restore Pod', { judges: etcdJudges }, () => {
   });
 });
 
-describeConformance('the restore Pod, judged by the API server', { judges: apiServerJudges }, () => {
+describeConformance('the restore Pod, validated by the API server', { judges: apiServerJudges }, () => {
   let api: ApiServer;
   beforeAll(async () => {
     api = await ApiServer.start();

@@ -11,7 +11,7 @@ import { must, run, until } from '../../judges/run';
 import { describeConformance, judge } from '../../judges/shared';
 import { newFolder, removeFolder } from '../../support/folders';
 
-describeConformance('a repository of restic', { judges: ['restic', 'shellcheck'] }, () => {
+describeConformance('a restic repository', { judges: ['restic', 'shellcheck'] }, () => {
   const repository = new ResticRepository({ image: 'restic/restic:0.14.0', secretName: 'r', retention: { keep: 1 } });
   let folder: string;
   let env: Readonly<Record<string, string>>;
@@ -65,7 +65,7 @@ describeConformance('a repository of restic', { judges: ['restic', 'shellcheck']
     return other;
   }
 
-  it('takes the next run after one that was killed', async () => {
+  it('accepts the next run after a killed one', async () => {
     expect(await runs()).toEqual({ code: 0, stderr: '' });
     const other = await otherBackup();
     const exit = once(other, 'exit');
@@ -77,7 +77,7 @@ describeConformance('a repository of restic', { judges: ['restic', 'shellcheck']
     expect(await runs('fetchNewest')).toEqual({ code: 0, stderr: '' });
   });
 
-  it('lets a run wait for that of another cluster, and does not take its lock away', async () => {
+  it("makes a run wait for another cluster's run, without removing its lock", async () => {
     expect(await runs()).toEqual({ code: 0, stderr: '' });
     const other = await otherBackup();
     const exit = once(other, 'exit');
@@ -91,14 +91,14 @@ describeConformance('a repository of restic', { judges: ['restic', 'shellcheck']
     expect(snapshots).toHaveLength(2);
   });
 
-  it('says at once what else is wrong', async () => {
+  it('reports other errors immediately', async () => {
     expect(await runs()).toEqual({ code: 0, stderr: '' });
     env = { ...env, RESTIC_PASSWORD: 'other' };
     expect(await runs()).toEqual({ code: 1, stderr: expect.stringContaining('wrong password') as string });
     expect(await runs('fetchNewest')).toEqual({ code: 1, stderr: expect.stringContaining('wrong password') as string });
   });
 
-  it('is asked by scripts that shellcheck has nothing against', async () => {
+  it('is accessed by scripts that pass shellcheck', async () => {
     for (const way of ['copyTo', 'fetchNewest'] as const) {
       const file = join(folder, 'script.sh');
       writeFileSync(file, `#!/bin/sh\n${containerOf(way).command[2]}`);

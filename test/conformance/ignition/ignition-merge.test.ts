@@ -110,7 +110,7 @@ describeConformance('merged configs', { shared: [CORPUS], judges: ignitionJudges
     expect((await differences([...pairs, ...same])).slice(0, 3)).toEqual([]);
   });
 
-  it('keep the advertisement of a tang server, which Ignition loses between 3.4 and 3.5', async () => {
+  it("keep a Tang server's advertisement, which Ignition loses between 3.4 and 3.5", async () => {
     const tang = { url: 'http://a', thumbprint: 'b', advertisement: '{"keys":[]}' };
     const storage = { luks: [{ name: 'a', device: '/dev/a', clevis: { tang: [tang] } }] };
     const parent = JSON.stringify({ ignition: { version: '3.4.0' }, storage });

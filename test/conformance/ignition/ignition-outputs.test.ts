@@ -18,7 +18,7 @@ const RELEASES: readonly {
   { program: 'ignition-validate-2.26', least: 6, most: 6, count: 10 },
 ];
 
-describeConformance('configs made of the corpus', { shared: [CORPUS] }, () => {
+describeConformance('configs generated from the corpus', { shared: [CORPUS] }, () => {
   let folder: CorpusFolder;
   beforeAll(() => (folder = new CorpusFolder()));
   afterAll(() => folder.remove());
@@ -29,7 +29,7 @@ describeConformance('configs made of the corpus', { shared: [CORPUS] }, () => {
       return json === undefined ? [] : [{ name, json, isClean: report.isClean }];
     });
 
-  it('are 188, 156 of them without a word', () => {
+  it('number 188, 156 of them without diagnostics', () => {
     expect([made().length, made().filter(({ isClean }) => isClean).length]).toEqual([188, 156]);
   });
 

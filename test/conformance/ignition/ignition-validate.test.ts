@@ -66,7 +66,7 @@ function entryOf(entry: string): Entry {
   return { key, line: Number(line ?? 0), column: Number(column ?? 0), isJson };
 }
 
-describeConformance('ready configs', { shared: [CORPUS], judges: ignitionJudges }, () => {
+describeConformance('prebuilt configs', { shared: [CORPUS], judges: ignitionJudges }, () => {
   let older: IgnitionJudge;
   let newer: IgnitionJudge;
   beforeAll(() => {
@@ -96,7 +96,7 @@ describeConformance('ready configs', { shared: [CORPUS], judges: ignitionJudges 
     });
   };
 
-  it('of the corpus are taken', async () => {
+  it('from the corpus are accepted', async () => {
     const configs = corpusCases().flatMap(({ json }) => (json === '' ? [] : [json]));
     expect(configs.length).toBe(188);
     expect(await differences(configs)).toEqual([]);

@@ -6,7 +6,7 @@ import { must, run } from '../../judges/run';
 import { describeConformance, judge } from '../../judges/shared';
 import { newFolder, removeFolder } from '../../support/folders';
 
-describeConformance('secrets of a kubeadm cluster', { judges: ['openssl'] }, () => {
+describeConformance('kubeadm cluster secrets', { judges: ['openssl'] }, () => {
   const root = newFolder();
   afterAll(() => removeFolder(root));
   const openssl = (...args: readonly string[]): Promise<string> => must(judge('openssl'), args);
@@ -21,7 +21,7 @@ describeConformance('secrets of a kubeadm cluster', { judges: ['openssl'] }, () 
       ['pki/ca', 'kubernetes'],
       ['pki/front-proxy-ca', 'front-proxy-ca'],
       ['pki/etcd/ca', 'etcd-ca'],
-    ])('%s is a CA by the strict rules, and signs', async (name, commonName) => {
+    ])('%s passes strict CA validation, and can sign', async (name, commonName) => {
       const [certificate, key] = [file(`${name}.crt`), file(`${name}.key`)];
       await openssl('verify', '-x509_strict', '-check_ss_sig', '-CAfile', certificate, certificate);
       const text = await openssl('x509', '-in', certificate, '-noout', '-text');
@@ -46,7 +46,7 @@ describeConformance('secrets of a kubeadm cluster', { judges: ['openssl'] }, () 
       expect(await openssl('verify', '-CAfile', certificate, leaf)).toContain('OK');
     });
 
-    it('the keys of service accounts are a pair', async () => {
+    it('the service account keys are a pair', async () => {
       const derived = await openssl('pkey', '-in', file('pki/sa.key'), '-pubout');
       expect(await openssl('pkey', '-pubin', '-in', file('pki/sa.pub'), '-pubout')).toBe(derived);
     });

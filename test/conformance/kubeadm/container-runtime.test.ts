@@ -30,7 +30,7 @@ describeConformance('containerd 1.x', { judges: ['containerd'] }, () => {
     '/etc/containerd/config.toml',
   )!;
 
-  it('knows every setting', async () => {
+  it('recognizes every setting', async () => {
     // It leaves out what it does not know.
     const settings = text.split('\n').filter((line) => line.includes(' = '));
     const known = new Set((await dump(text)).split('\n').map((line) => line.trim()));
@@ -39,7 +39,7 @@ describeConformance('containerd 1.x', { judges: ['containerd'] }, () => {
     expect(await dump('version = 2\n[plugins."io.containerd.grpc.v1.cri"]\nfrob = 3\n')).not.toContain('frob');
   });
 
-  it('reads the files of CRI-O as TOML', async () => {
+  it('parses the CRI-O files as TOML', async () => {
     const files = configOf(ContainerRuntime.crio({ mirrors })).storage?.files ?? [];
     expect(files).toHaveLength(2);
     for (const { contents } of files) await dump(`version = 2\n${contents?.inline ?? ''}`);
@@ -47,11 +47,11 @@ describeConformance('containerd 1.x', { judges: ['containerd'] }, () => {
   });
 });
 
-describeConformance('units of the hosts', { judges: ['systemd-analyze'] }, () => {
+describeConformance('host units', { judges: ['systemd-analyze'] }, () => {
   const folder = newFolder();
   afterAll(() => removeFolder(folder));
 
-  it('of the kubelet and of the runtime are as systemd wants them', async () => {
+  it('for the kubelet and the runtime are accepted by systemd', async () => {
     const sha = 'a'.repeat(64);
     const baseUrl = 'https://mirror.lab.internal/bin';
     const programs = KubernetesPrograms.download({ baseUrl, sha256: { kubeadm: sha, kubelet: sha, kubectl: sha } });

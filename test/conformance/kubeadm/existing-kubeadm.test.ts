@@ -10,7 +10,7 @@ import { describeConformance, judge } from '../../judges/shared';
 import { byHand, SETTINGS } from '../../kubeadm/existing-clusters';
 
 describeConformance('the configuration of an existing kubeadm cluster', { judges: ['kubeadm-1.34'] }, () => {
-  it('is valid with every setting, and kubeadm makes manifests of it', async () => {
+  it('is valid with every setting, and kubeadm generates manifests from it', async () => {
     const app = ClusterApp.forTesting();
     byHand(SETTINGS, { audit: AuditPolicy.recommended() })(app);
     app.synth();

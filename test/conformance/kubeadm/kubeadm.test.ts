@@ -67,7 +67,7 @@ function configsOf(name: string, program: (app: ClusterApp) => MultiMasterCluste
   return new Map(hosts);
 }
 
-it('the newest version is judged by its own kubeadm', () => {
+it('the newest version is validated by its own kubeadm', () => {
   const [newest] = VERSIONS.at(-1)!;
   expect(KubernetesVersion.of(newest).minor).toBe(Math.max(...Object.keys(KUBERNETES).map(Number)));
 });
@@ -107,10 +107,10 @@ async function checkReaders(text: string, host: IgnitionHost): Promise<void> {
   }
 }
 
-describe.each(VERSIONS)('hosts of a cluster of Kubernetes %s', (version, kubeadm) => {
+describe.each(VERSIONS)('hosts of a Kubernetes %s cluster', (version, kubeadm) => {
   describeConformance('', { judges: [...HOST_JUDGES, 'component-config', kubeadm] }, () => {
     it.each(SIZES)(
-      'with %d masters: Ignition writes them, and kubeadm, systemd and the components take their files',
+      'with %d masters: Ignition writes them, and kubeadm, systemd and the components accept their files',
       async (replicas) => {
         const components = new LineJudge('component-config');
         try {
@@ -171,7 +171,7 @@ describeConformance('the hosts of examples/kubeadm-bare-metal', { judges: HOST_J
     jest.restoreAllMocks();
   });
 
-  it('are written by Ignition, and systemd and sudo take their files', async () => {
+  it('are written by Ignition, and systemd and sudo accept their files', async () => {
     const configs = configsOf('example', (app) => program(app, OTHER_KEY));
     expect(configs.size).toBe(6);
     for (const text of configs.values()) {
@@ -190,8 +190,8 @@ describeConformance('the hosts of examples/kubeadm-bare-metal', { judges: HOST_J
   });
 });
 
-describeConformance('the judge of component configurations', { judges: ['component-config'] }, () => {
-  it('sees values, which kubeadm does not', async () => {
+describeConformance('the reference validator for component configurations', { judges: ['component-config'] }, () => {
+  it('checks values, unlike kubeadm', async () => {
     const components = new LineJudge('component-config');
     const proxy = 'apiVersion: kubeproxy.config.k8s.io/v1alpha1\nkind: KubeProxyConfiguration\nmode: nftablez\n';
     const kubelet = 'apiVersion: kubelet.config.k8s.io/v1beta1\nkind: KubeletConfiguration\nmaxPods: -1\n';

@@ -16,7 +16,7 @@ import { freshFolder } from '../../support/folders';
 const folder = freshFolder();
 
 describeConformance('etcd', { judges: ['etcd'] }, () => {
-  it.each(ETCD_FLAGS)('refuses %j: %s', async (flags, isRefused) => {
+  it.each(ETCD_FLAGS)('rejects %j: %s', async (flags, isRefused) => {
     // With flags that it takes, it gets as far as a member that its cluster does not have.
     const own = [
       '--listen-peer-urls=unix://peer:1',
@@ -43,7 +43,7 @@ describe.each([
     const flags = [...ETCD_FLAG_NAMES];
     const own = flags.filter(([, { since, until }]) => since <= minor && minor <= until);
 
-    it('shows no flag that the library does not know', async () => {
+    it('lists no flag that is unknown to the library', async () => {
       const { stdout, stderr } = await run(judge(etcd), ['--help']);
       const shown = [...`${stdout}${stderr}`.matchAll(/^ +--([a-z0-9-]+)/gm)].map(([, name]) => name!);
       expect(shown.length).toBeGreaterThan(90);
@@ -73,7 +73,7 @@ describe.each([
   ['kubeadm-1.37', `v${RELEASES[37]}`],
 ] as const)('%s', (kubeadm, kubernetesVersion) => {
   describeConformance('', { judges: [kubeadm] }, () => {
-    it.each(SUBNETS)('refuses %j: %s', async (networking, isRefused) => {
+    it.each(SUBNETS)('rejects %j: %s', async (networking, isRefused) => {
       const apiVersion = 'kubeadm.k8s.io/v1beta4';
       const host = {
         localAPIEndpoint: { advertiseAddress: '10.150.0.161' },
@@ -106,7 +106,7 @@ describeConformance('the API server', { judges: ['kube-apiserver'] }, () => {
 });
 
 describeConformance('the kubelet', { judges: ['component-config'] }, () => {
-  it('refuses the same settings', async () => {
+  it('rejects the same settings', async () => {
     const components = new LineJudge('component-config');
     const texts = KUBELET_SETTINGS.map(([fields]) =>
       toYaml({ apiVersion: 'kubelet.config.k8s.io/v1beta1', kind: 'KubeletConfiguration', ...fields }),

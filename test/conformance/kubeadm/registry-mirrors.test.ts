@@ -23,7 +23,7 @@ import { newFolder, removeFolder } from '../../support/folders';
 const login = { username: 'robot$k8s', password: SecretValue.unsafePlainText('pa"ss:\\wörd\r\n') };
 const BASIC = `Basic ${Buffer.from('robot$k8s:pa"ss:\\wörd').toString('base64')}`;
 
-describeConformance('a mirror of a company', { judges: ['openssl', 'containerd', 'skopeo'] }, () => {
+describeConformance('a corporate mirror', { judges: ['openssl', 'containerd', 'skopeo'] }, () => {
   const folder = newFolder();
   let server: Server;
   let mirror: RegistryMirror;
@@ -123,7 +123,7 @@ describeConformance('a mirror of a company', { judges: ['openssl', 'containerd',
     });
   });
 
-  it('is trusted by OpenSSL through TrustedCa, also if its CA is the second one of the text', async () => {
+  it('is trusted by OpenSSL through TrustedCa, even if its CA is second in the bundle', async () => {
     const { storage } = configWith([new TrustedCa({ certificates: CERTIFICATE + ca })], {
       os: MachineOs.flatcar({ release: '4230.2.0' }),
     });

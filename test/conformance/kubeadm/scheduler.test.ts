@@ -50,7 +50,7 @@ describeConformance('kube-scheduler', { judges: ['kube-scheduler'] }, () => {
     ],
   }).toYaml();
 
-  it('takes the file, and understands it as it was meant', () => {
+  it('accepts the file, and parses it as intended', () => {
     const { status, read } = verdict(good);
     expect(status).toBe(0);
     expect((read as { extenders: unknown }).extenders).toMatchObject([
@@ -69,7 +69,7 @@ describeConformance('kube-scheduler', { judges: ['kube-scheduler'] }, () => {
     ['a weight that is none', (text: string) => text.replace('weight: 1', 'weight: 0')],
     ['two that bind', (text: string) => text.replace('preemptVerb', 'bindVerb')],
     ['a resource of its own', (text: string) => text.replace('example.com/gpu', 'cpu')],
-  ])('refuses %s, so that its consent means something', (_what, broken) => {
+  ])('rejects %s, which shows that it validates the file', (_what, broken) => {
     expect(broken(good)).not.toBe(good);
     expect(verdict(broken(good)).status).not.toBe(0);
   });
@@ -79,13 +79,13 @@ describeConformance('kube-scheduler', { judges: ['kube-scheduler'] }, () => {
     ['a resource of Kubernetes', { managedResources: [{ name: 'cpu' }] }],
     ['a resource with a prefix of quotas', { managedResources: [{ name: 'requests.example.com/x' }] }],
     ['a resource without a domain', { managedResources: [{ name: 'gpu' }] }],
-  ])('%s: the library refuses what kube-scheduler refuses', (_what, more) => {
+  ])('%s: the library rejects what kube-scheduler rejects', (_what, more) => {
     expect(() => new KubeSchedulerConfiguration({ extenders: [{ ...extender, ...more }] })).toThrow(KvorumError);
   });
 });
 
 describeConformance('the API server', { shared: schemaNeeds, judges: apiServerJudges }, () => {
-  it.each(JUDGED_RELEASES)('takes the extenders of %s', async (release, schemas) => {
+  it.each(JUDGED_RELEASES)('accepts the extenders of %s', async (release, schemas) => {
     const server = await ApiServer.start({ crds: crdsOf(schemas) });
     try {
       const { chart } = program(release);

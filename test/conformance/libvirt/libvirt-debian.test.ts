@@ -27,7 +27,7 @@ describeConformance('Debian machines on libvirt', { judges }, () => {
     await must(judge('virt-xml-validate'), [output('master01.xml'), 'domain']);
   });
 
-  it("verifies the image by the publisher's list", async () => {
+  it("verifies the image against the publisher's checksum list", async () => {
     const server =
       "http.createServer((q, r) => r.end(fs.readFileSync('.' + q.url))).listen(80, '127.0.0.1', console.log)";
     const apply = (sums: string, args = '') => {
@@ -75,7 +75,7 @@ describeConformance('Debian machines on libvirt', { judges }, () => {
     expect(await site.applied('--update worker01')).toBe('Nothing to do.');
   });
 
-  it('a machine with the other kind of system is not changed in place, but can be replaced', async () => {
+  it('a machine with the other kind of OS is not changed in place, but can be replaced', async () => {
     site.synth();
     expect(await site.apply('--update worker01')).toEqual(refusal('lab-worker01.iso, which is not in the program'));
     await site.applied('--replace worker01', 'worker01');

@@ -36,7 +36,7 @@ describeConformance('machines on libvirt', { judges }, () => {
     ]);
   });
 
-  it('asks for the hypervisors to be prepared, which is done once', async () => {
+  it('requires the hypervisors to be prepared once', async () => {
     expect((await site.prepare('node3', 'node3 --check --bridge-filter keep')).stdout).toContain(
       'todo  define the pool',
     );
@@ -60,7 +60,7 @@ describeConformance('machines on libvirt', { judges }, () => {
     for (const path of [systemd, site.path('bin/systemctl')]) rmSync(path, { recursive: true });
   });
 
-  it("refuses other people's domains and volumes, all at once, and creates nothing", async () => {
+  it('rejects domains and volumes that it does not own, all at once, and creates nothing', async () => {
     await site.lab.virsh('node4', `define ${output('master02.xml')}`);
     await site.lab.virsh('node5', 'vol-create-as default lab-worker03-root.qcow2 1M');
     expect(await site.apply()).toEqual(
@@ -71,14 +71,14 @@ describeConformance('machines on libvirt', { judges }, () => {
     await site.lab.virsh('node5', 'vol-delete --pool default lab-worker03-root.qcow2');
   });
 
-  it('refuses an image with another digest, and a file that is not an image', async () => {
+  it('rejects an image with another digest, and a file that is not an image', async () => {
     writeFileSync(site.path("it's raw"), 'raw');
     expect(await site.apply('--only master01 --image "it\'s raw"')).toEqual(refusal("the digest of it's raw is"));
     site.synth({ image: imageOf(site.path("it's raw")) });
     expect(await site.apply('--only master01')).toEqual(refusal('is not a qcow2 image'));
   });
 
-  it('says what it would do, and then starts a master and a worker on each hypervisor', async () => {
+  it('prints what it would do, and then starts a master and a worker on each hypervisor', async () => {
     expect((await site.applied('--check')).match(/^todo {2}create/gm)).toHaveLength(6);
     expect(await site.lab.domains('node3')).toEqual([]);
     site.synth({ hypervisors: servers });
@@ -97,7 +97,7 @@ describeConformance('machines on libvirt', { judges }, () => {
     await site.lab.virsh('node3', `screenshot lab-master01 ${site.path('screen')}`);
   });
 
-  it('only reads in a second run, even if a machine is off or the program has changed', async () => {
+  it('changes nothing on a second run, even if a machine is off or the program has changed', async () => {
     await site.lab.virsh('node5', 'destroy lab-worker03');
     site.synth({ masters: { ...MASTERS, memory: 6144 } });
     site.beforeVirsh('echo "$4" >> calls');
@@ -132,7 +132,7 @@ describeConformance('machines on libvirt', { judges }, () => {
     expect(await site.applied('--update master01')).toBe('Nothing to do.');
   });
 
-  it('takes no disk away, and shuts no master down while another is off', async () => {
+  it('removes no disk, and shuts down no master while another is off', async () => {
     await site.lab.virsh('node5', 'destroy lab-master03');
     expect(await site.apply('--update master01')).toEqual(
       refusal(/data.qcow2, which is not in[^]*master03 is not running/),

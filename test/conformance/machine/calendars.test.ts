@@ -13,10 +13,10 @@ const TIMES = ['00:00', '23:59:59.999999', '*:1,3,60', '0..23/2:0', '9..9:5..4',
 describeConformance('a calendar expression', { judges: ['systemd-analyze'] }, () => {
   const isTaken = (text: string): boolean => spawnSync(judge('systemd-analyze'), ['calendar', '--', text]).status === 0;
 
-  it.each(GOOD_CALENDARS)('%s is one', (text) => expect(isTaken(text)).toBe(true));
-  it.each(BAD_CALENDARS)('%s is none', (text) => expect(isTaken(text)).toBe(false));
+  it.each(GOOD_CALENDARS)('%s is valid', (text) => expect(isTaken(text)).toBe(true));
+  it.each(BAD_CALENDARS)('%s is invalid', (text) => expect(isTaken(text)).toBe(false));
 
-  it('is one for both or for neither', () => {
+  it('is valid for both the library and systemd, or for neither', () => {
     const texts = sampleOf(DAYS.flatMap((day) => DATES.flatMap((date) => TIMES.map((time) => `${day}${date}${time}`))));
     const differing = texts.filter((text) => isCalendar(text) !== isTaken(text));
     expect(texts.filter(isCalendar).length).toBeGreaterThan(texts.length / 4);

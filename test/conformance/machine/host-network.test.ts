@@ -131,7 +131,7 @@ function writeFiles(folder: string, parts: readonly IMachinePart[], os: MachineO
   });
 }
 
-describeConformance('the network of a host', { judges: ['systemd-analyze', 'nmcli'] }, () => {
+describeConformance("a host's network configuration", { judges: ['systemd-analyze', 'nmcli'] }, () => {
   let folder: string;
   /** Types of devices that the kernel of this machine cannot make: networkd reads their files all the same. */
   let missing: readonly string[] = [];
@@ -157,14 +157,14 @@ describeConformance('the network of a host', { judges: ['systemd-analyze', 'nmcl
     return { found: stdout.split('\n'), faults: log.match(/^\/etc\/systemd\/network\/.*:\d+: .*$/gm) ?? [] };
   }
 
-  it.each(Object.entries(CASES))('is what systemd-networkd makes of it: %s', async (_what, [parts, has]) => {
+  it.each(Object.entries(CASES))('is applied as intended by systemd-networkd: %s', async (_what, [parts, has]) => {
     writeFiles(folder, parts, MachineOs.altContainer());
     const expected = has.filter((fact) => !missing.some((type) => fact.includes(type)));
     const { found, faults } = await configured(expected);
     expect([faults, found]).toEqual([[], expect.arrayContaining([...expected])]);
   });
 
-  it('would be seen if systemd-networkd did not read a line', async () => {
+  it('fails the check if systemd-networkd ignores a line', async () => {
     const [path = ''] = writeFiles(folder, [lan], MachineOs.altContainer());
     appendFileSync(path, 'Via=10.0.0.1\n');
     expect((await configured(['eth0 10.0.0.5/24'])).faults).toEqual([expect.stringContaining("Unknown key 'Via'")]);

@@ -51,7 +51,7 @@ beforeEach(() => {
   shell('cp -a /etc etc');
 });
 
-describeConformance('the disks of an installer', { judges: ['sfdisk', 'mkfs.xfs', 'shellcheck'] }, () => {
+describeConformance("the installer's disk setup", { judges: ['sfdisk', 'mkfs.xfs', 'shellcheck'] }, () => {
   let loop: string;
   const disk = (props: Partial<DataDiskProps> = {}) => [
     new DataDisk({ name: 'kvorum-test', device: BlockDevice.of(loop), mountPoint: '/var/lib/data', ...props }),
@@ -144,7 +144,7 @@ describeConformance('the disks of an installer', { judges: ['sfdisk', 'mkfs.xfs'
   });
 });
 
-describeConformance('the users of an installer', {}, () => {
+describeConformance("the installer's user setup", {}, () => {
   const NEW_KEY = SSH_KEY.replace('HR4f ops', 'HR4g new');
   const KEYS = '/home/kvorum-ops/.ssh/authorized_keys';
   const user = (props: Partial<LoginUserProps> = {}) => [
@@ -168,7 +168,7 @@ describeConformance('the users of an installer', {}, () => {
     expect(onHost(removed, 'install; compare; grep -c ^kvorum-ops /etc/passwd').stdout).toBe('0');
   });
 
-  it("removes a key that has left the program, and keeps other people's keys", () => {
+  it('removes a key that is no longer in the program, and keeps unmanaged keys', () => {
     onHost(user(), `install; echo 'ssh-ed25519 theirs' >> ${KEYS}`);
     expect(onHost(user(), 'compare').stdout).toBe('');
     expect(onHost(user({ sshAuthorizedKeys: [NEW_KEY] }), `install; compare; cat ${KEYS}`).stdout).toBe(
@@ -179,7 +179,7 @@ describeConformance('the users of an installer', {}, () => {
     );
   });
 
-  it("does not follow a user's link to a file of root", () => {
+  it("does not follow a user's symlink to a root-owned file", () => {
     onHost(user(), 'install');
     symlinkSync('/etc/shadow', at(`${KEYS}.new`));
     const before = readFileSync(at('etc/shadow'), 'utf8');

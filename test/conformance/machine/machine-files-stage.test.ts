@@ -16,7 +16,7 @@ const IMAGE_UNITS = ['crio.service', 'docker.service', 'kubelet.service', 'syste
 const GROUPS = ['wheel', 'docker'];
 
 describeConformance(
-  'the hosts of the example, written by Ignition',
+  'the example hosts, written by Ignition',
   { judges: ['ignition-2.14', 'systemd-analyze'] },
   () => {
     let folder: string;
@@ -43,7 +43,7 @@ describeConformance(
     });
 
     it.each(['master01', 'master02', 'master03', 'worker01', 'worker02', 'worker03'])(
-      '%s has every file, user and unit of its config, and its units are good',
+      '%s has every file, user and unit of its config, and its units are valid',
       async (name) => {
         const text = configs.get(name)!;
         const config = JSON.parse(text) as HostConfig;

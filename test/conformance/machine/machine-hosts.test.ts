@@ -58,7 +58,7 @@ const CASES: Readonly<Record<string, Case>> = {
 };
 const WRITTEN = Object.keys(CASES).filter((host) => CASES[host]!.isWritten);
 
-describeConformance('machines with everything', { judges: ['ignition-2.14', 'systemd-analyze'] }, () => {
+describeConformance('machines with every feature', { judges: ['ignition-2.14', 'systemd-analyze'] }, () => {
   let folder: string;
   const hostOf = (id: string): string => CASES[id]!.host ?? id;
   const at = (host: string, name = ''): string => join(folder, 'kvorum.out/hosts', host, name);
@@ -80,7 +80,7 @@ describeConformance('machines with everything', { judges: ['ignition-2.14', 'sys
     beforeAll(() => (butane = new ButaneJudge()));
     afterAll(() => butane.stop());
 
-    it.each(Object.keys(CASES))('%s: butane makes of each Butane text the Ignition config beside it', async (host) => {
+    it.each(Object.keys(CASES))('%s: butane translates each Butane config to the Ignition config next to it', async (host) => {
       const names = readdirSync(at(host)).filter((name) => name.endsWith('.bu'));
       // The layers name each other by their files.
       const questions = names.map((name) => ({ input: read(host, name), noCompress: true, filesDir: at(host) }));
@@ -105,7 +105,7 @@ describeConformance('machines with everything', { judges: ['ignition-2.14', 'sys
     });
   }
 
-  it.each(WRITTEN)('%s: Ignition writes what the config says, and systemd takes the units', async (host) => {
+  it.each(WRITTEN)('%s: Ignition writes what the config specifies, and systemd accepts the units', async (host) => {
     const written = await IgnitionHost.write(read(host, `${hostOf(host)}.ign`), ['wheel', 'sudo']);
     try {
       // A layered machine is the same as the one in one config.
@@ -121,7 +121,7 @@ describeConformance('machines with everything', { judges: ['ignition-2.14', 'sys
     }
   });
 
-  it('a unit that goes on into the next line would have been seen', async () => {
+  it('the check detects a stray line continuation in a unit', async () => {
     const text = read('fcos', 'fcos.ign');
     const config = JSON.parse(text) as HostConfig;
     const written = await IgnitionHost.write(text, ['wheel', 'sudo']);

@@ -8,7 +8,7 @@ import { describeConformance, judge } from '../../judges/shared';
 const file = (spec: string, path: string): string =>
   JSON.stringify({ ignition: { version: spec }, storage: { files: [{ path }] } });
 
-describeConformance('the judge of Butane configs', { judges: ['butane', 'butane-judge'] }, () => {
+describeConformance('the reference program for Butane configs', { judges: ['butane', 'butane-judge'] }, () => {
   let butane: ButaneJudge;
   beforeAll(() => (butane = new ButaneJudge()));
   afterAll(() => butane.stop());
@@ -23,7 +23,7 @@ describeConformance('the judge of Butane configs', { judges: ['butane', 'butane-
     expect(plain?.json).toContain(`"source":"data:,${'a'.repeat(500)}"`);
   });
 
-  it('refuses a config with the entries and the error that the command prints', async () => {
+  it('rejects a config with the entries and the error that the command prints', async () => {
     const input = config('inline: a, local: b');
     const [verdict] = await butane.translate([{ input }]);
     const run = spawnSync(judge('butane'), ['--raw-errors'], { input, encoding: 'utf8' });
@@ -32,7 +32,7 @@ describeConformance('the judge of Butane configs', { judges: ['butane', 'butane-
     expect(run.stderr).toBe(`${verdict?.entries.join('\n')}\nError translating config: ${verdict?.error}\n`);
   });
 
-  it('says so when it does not run any more', async () => {
+  it('reports that it is no longer running', async () => {
     const other = new ButaneJudge();
     await other.stop();
     await other.stop();
@@ -41,7 +41,7 @@ describeConformance('the judge of Butane configs', { judges: ['butane', 'butane-
 });
 
 describeConformance(
-  'the judges of Ignition configs',
+  'the reference programs for Ignition configs',
   {
     judges: [
       ...ignitionJudges,
@@ -57,7 +57,7 @@ describeConformance(
       beforeAll(() => (ignition = new IgnitionJudge(version)));
       afterAll(() => ignition.stop());
 
-      it('says what ignition-validate says', async () => {
+      it('reports the same as ignition-validate', async () => {
         const configs = [file('3.3.0', '/a'), file('3.5.0', 'a'), file('3.9.0', '/a'), '{', ''];
         const verdicts = await ignition.validate(configs);
         const runs = configs.map((input) =>
@@ -67,7 +67,7 @@ describeConformance(
         expect(verdicts.map(({ entries }) => entries.join('\n'))).toEqual(runs.map(({ stdout }) => stdout.trimEnd()));
       });
 
-      it('merges configs into the spec that is asked for', async () => {
+      it('merges configs into the requested spec', async () => {
         const { json } = await ignition.merge([file('3.0.0', '/a'), file('3.2.0', '/b')], '3.4.0');
         const { ignition: head, storage } = JSON.parse(json) as Record<string, object>;
         expect(head).toMatchObject({ version: '3.4.0' });
@@ -75,7 +75,7 @@ describeConformance(
         expect((await ignition.merge([file('3.4.0', '/a')], '3.2.0')).error).toBe('unsupported config version');
       });
 
-      it('judges texts', async () => {
+      it('validates strings', async () => {
         expect(await ignition.texts('semver', ['1.2', '01.3.0'])).toMatchObject([
           { error: '1.2 is not in dotted-tri format' },
           { error: '', value: '1.3.0' },
@@ -83,7 +83,7 @@ describeConformance(
       });
     });
 
-    it('of 2.24 does not know 3.6, of 2.26 does', async () => {
+    it('support spec 3.6 in 2.26, but not in 2.24', async () => {
       const errors = ignitionVersions.map(async (version) => {
         const ignition = new IgnitionJudge(version);
         const [verdict] = await ignition.validate([file('3.6.0', '/a')]);
@@ -93,7 +93,7 @@ describeConformance(
       expect(await Promise.all(errors)).toEqual(['unsupported config version', '']);
     });
 
-    it('of Debian know the specs up to 3.3', () => {
+    it('from Debian support specs up to 3.3', () => {
       const runs = ['3.3.0', '3.4.0'].map((spec) =>
         spawnSync(judge('ignition-validate-2.14'), ['-'], { input: file(spec, '/a'), encoding: 'utf8' }),
       );

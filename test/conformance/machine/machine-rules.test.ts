@@ -284,7 +284,7 @@ describeConformance('the warning about modes without a leading zero', { judges: 
   beforeAll(() => (butane = new ButaneJudge()));
   afterAll(() => butane.stop());
 
-  it.each(['file', 'directory'] as const)('is that of butane for every mode of a %s', async (kind) => {
+  it.each(['file', 'directory'] as const)("matches butane's for every mode of a %s", async (kind) => {
     const modes = Array.from({ length: 8200 }, (_, mode) => mode);
     const nodes = modes.map((mode) => ({ path: `/${mode}`, mode }));
     const list = kind === 'file' ? { files: nodes } : { directories: nodes };

@@ -31,7 +31,7 @@ const BLOCKS = [
 ] as const;
 const SEED = Number(process.env.KVORUM_SEED ?? 20261);
 
-describeConformance('a text of an Ignition config', { judges: ['ignition-judge-2.24'] }, () => {
+describeConformance('a string in an Ignition config', { judges: ['ignition-judge-2.24'] }, () => {
   let ignition: IgnitionJudge;
   beforeAll(() => (ignition = new IgnitionJudge('2.24')));
   afterAll(() => ignition.stop());
@@ -60,7 +60,7 @@ describeConformance('a text of an Ignition config', { judges: ['ignition-judge-2
     ];
   }
 
-  it('is a URL for both or for neither, with the same scheme and message', async () => {
+  it('is parsed as a URL as in Ignition, with the same scheme and message', async () => {
     await compare(
       'url',
       random(URLS),
@@ -72,7 +72,7 @@ describeConformance('a text of an Ignition config', { judges: ['ignition-judge-2
     );
   });
 
-  it('is an address in brackets for both or for neither', async () => {
+  it('is parsed as a bracketed address as in Ignition', async () => {
     const numbers = new Mulberry(SEED);
     const pieces = [
       '::',
@@ -107,7 +107,7 @@ describeConformance('a text of an Ignition config', { judges: ['ignition-judge-2
     expect(addressProblem('::1')).toBeUndefined();
   });
 
-  it('is a data URL for both or for neither, with the same bytes and message', async () => {
+  it('is parsed as a data URL as in Ignition, with the same bytes and message', async () => {
     await compare(
       'data-url',
       random(DATA_URLS),
@@ -119,7 +119,7 @@ describeConformance('a text of an Ignition config', { judges: ['ignition-judge-2
     );
   });
 
-  it('is a unit for both or for neither, with the same message and the same view of its section [Install]', async () => {
+  it('is parsed as a unit as in Ignition, with the same message and [Install] section', async () => {
     const numbers = new Mulberry(SEED + 1);
     const broken = random(UNITS)
       .filter(() => numbers.below(4) === 0)
@@ -139,7 +139,7 @@ describeConformance('a text of an Ignition config', { judges: ['ignition-judge-2
     );
   });
 
-  it('is a version for both or for neither, in the same spelling', async () => {
+  it('is parsed as a version as in Ignition, with the same spelling', async () => {
     const source = {
       bases: ['1.2.3', '01.3.0', '1.8.0-experimental', '3.0.0-rc.1+build.2', '9223372036854775807.0.0', '1.2'],
       pieces: [
@@ -169,7 +169,7 @@ describeConformance('a text of an Ignition config', { judges: ['ignition-judge-2
     );
   });
 
-  it('is a path with the same name of its unit and the same short form', async () => {
+  it('as a path, gets the same unit name and short form as in Ignition', async () => {
     const source = {
       bases: [
         '/',
@@ -238,7 +238,7 @@ describeConformance('contents as a data URL', { judges: ['butane-judge'] }, () =
     return storage.files.map((file) => file.contents);
   }
 
-  it('is the same to the byte where nothing is compressed, or the user has done it', async () => {
+  it('matches butane byte for byte if uncompressed or compressed by the user', async () => {
     const never = contents.map((bytes) => encodeDataUrl(bytes, { compress: 'never' }));
     expect(never).toEqual(await byButane(true));
     const given = contents.map((bytes) => encodeDataUrl(bytes, { compress: 'auto', compression: 'gzip' }));
@@ -247,7 +247,7 @@ describeConformance('contents as a data URL', { judges: ['butane-judge'] }, () =
     expect(new Set(given.map(({ compression }) => compression))).toEqual(new Set([undefined]));
   });
 
-  it('is compressed for both or for neither, and holds the same', async () => {
+  it('is compressed exactly when butane compresses it, with the same data', async () => {
     const theirs = await byButane(false);
     const ours = contents.map((bytes) => encodeDataUrl(bytes, { compress: 'auto' }));
     const different = contents.filter((_, i) => ours[i]?.compression !== theirs[i]?.compression);

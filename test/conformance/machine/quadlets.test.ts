@@ -63,7 +63,7 @@ describeConformance('quadlets', { judges: ['quadlet'] }, () => {
     expect(stdout).toContain('TasksMax=infinity');
   });
 
-  it('have the keys that the generator knows, and no others', async () => {
+  it('have the keys that the generator supports, and no others', async () => {
     const keys = [...new Set(Object.values(QUADLET_TYPES).flatMap((type) => type.keys))];
     for (const [type, { section }] of Object.entries(QUADLET_TYPES)) {
       for (const key of keys) writeFileSync(join(folder, `${key}.${type}`), `[${section}]\n${key}=x\n`);
@@ -80,7 +80,7 @@ describeConformance('quadlets', { judges: ['quadlet'] }, () => {
     }
   });
 
-  it('need the keys that the generator asks for', async () => {
+  it('require the same keys as the generator', async () => {
     for (const [type, { section }] of Object.entries(QUADLET_TYPES)) {
       writeFileSync(join(folder, `empty.${type}`), `[${section}]\n`);
     }

@@ -47,7 +47,7 @@ describeConformance('sudo rules, read by sudo itself', { judges: ['visudo'] }, (
     return JSON.parse(await must(converter, ['-f', 'json', again])) as Sudoers;
   }
 
-  it('each rule means what it says', async () => {
+  it('each rule has the intended meaning', async () => {
     const rules: SudoRule[] = [
       { user: 'ops', commands: 'ALL' },
       { group: 'wheel', commands: 'ALL', runAs: 'ALL', noPassword: true },
@@ -99,7 +99,7 @@ describeConformance('sudo rules, read by sudo itself', { judges: ['visudo'] }, (
     expect(commands).toEqual(wanted.map((arg) => `/usr/bin/x ${arg.replace(/[*?[\]!]/g, '\\$&')}`));
   });
 
-  it('visudo refuses what is no rule', async () => {
+  it('visudo rejects an invalid rule', async () => {
     const file = join(folder, 'bad');
     writeFileSync(file, 'ops ALL=(root) /usr/bin/x, \n');
     expect((await run(judge('visudo'), ['-c', '-s', '-f', file])).code).toBe(1);

@@ -132,12 +132,12 @@ describeConformance('values of typed directives', { judges: ['systemd-analyze'] 
   const ignored = (stderr: string): readonly string[] =>
     stderr.split('\n').filter((line) => /ignoring|failed to parse|invalid|not absolute|unknown/i.test(line));
 
-  it('are read by systemd, all of them', () => {
+  it('are all accepted by systemd', () => {
     expect(taken.length).toBeGreaterThan(150);
     expect(ignored(verify(taken))).toEqual([]);
   });
 
-  it('which it would say otherwise', () => {
+  it('are reported by systemd if invalid', () => {
     writeFileSync(join(folder, 'bad.service'), '[Service]\nExecStart=/usr/bin/true\nRuntimeDirectory=/etc/passwd\n');
     expect(ignored(verify(['bad.service']))).not.toEqual([]);
   });

@@ -12,7 +12,7 @@ describeConformance('etcd members whose certificates have expired', { judges: et
   beforeAll(async () => (hosts = await EtcdHosts.start('3.6', 3)));
   afterAll(() => hosts.stop());
 
-  test('are no lost majority, and answer again with new ones, without a restart', async () => {
+  test('are not treated as lost quorum, and respond again with new certificates, without a restart', async () => {
     await hosts.etcdctl('etcd-1', 'put', 'kept', 'there');
     for (const name of NAMES) await hosts.certify(name, false);
     await Promise.all(NAMES.map((name) => hosts.shell(name, 'systemctl restart etcd.service')));

@@ -65,7 +65,7 @@ describeConformance('the Deckhouse masters on static hosts', platformNeeds, () =
     await expectWhole(hosts, NAMES);
   });
 
-  test('the next release is approved when every node has a Kubernetes that it runs', async () => {
+  test('the next release is approved when every node runs a Kubernetes version that it supports', async () => {
     const { hosts } = platform;
     const shape = ClusterShape.deckhouse({ release: '1.76', etcd: EtcdVersion.V3_6, masters: HOSTS.slice(0, 3) });
     const upgrade = Operation.upgradeDeckhouse({ to: '1.77', oldestKubernetes: '1.32' });
@@ -99,7 +99,7 @@ describeConformance('the Deckhouse masters on static hosts', platformNeeds, () =
     ]);
   });
 
-  test('status.sh finds nothing but what the hosts of the test lack, also where the API has to tell the addresses', async () => {
+  test('status.sh reports only what the test hosts lack, even if the addresses come from the API', async () => {
     const { hosts } = platform;
     const masters = HOSTS.slice(0, 3);
     for (const machines of ['static', 'cloud'] as const) {
@@ -121,7 +121,7 @@ describeConformance('the Deckhouse masters on static hosts', platformNeeds, () =
     expect(stdout).toContain('! Deckhouse may not use etcd-3: finish remove-nodes or adopt-nodes\n');
   });
 
-  test('three become one, after each of the others was asked', async () => {
+  test('three become one, after a check of the remaining masters', async () => {
     const { hosts } = platform;
     const path = await change(3, 1);
     await hosts.shell('etcd-1', 'touch /var/lib/no-api');

@@ -21,7 +21,7 @@ const mastersWith = (members: typeof HOSTS): ClusterShape =>
     ...{ masters: MASTERS, externalEtcd: urlsOf(members) },
   });
 
-describeConformance('API servers of an external etcd', { judges: [...apiServerJudges, ...etcdJudges] }, () => {
+describeConformance('API servers with an external etcd', { judges: [...apiServerJudges, ...etcdJudges] }, () => {
   let hosts: EtcdHosts;
   let masters: EtcdMasters;
   beforeAll(async () => {
@@ -36,7 +36,7 @@ describeConformance('API servers of an external etcd', { judges: [...apiServerJu
   const timeOf = (path: string, event: string): string =>
     new RegExp(`^(\\S+) ${event}$`, 'm').exec(journalOf(path))?.[1] ?? `no ${event}`;
 
-  test('a member is exchanged while both runbooks wait for each other, and no request fails', async () => {
+  test('a member is replaced while both runbooks wait for each other, and no request fails', async () => {
     await hosts.etcdctl('etcd-1', 'put', 'kept', 'there');
     await hosts.install('etcd-4');
     await hosts.boot('etcd-4');
@@ -67,7 +67,7 @@ describeConformance('API servers of an external etcd', { judges: [...apiServerJu
     }
   });
 
-  test('status.sh says which API server uses other members than planned', async () => {
+  test('status.sh reports an API server that uses other members than planned', async () => {
     const said = async (members: typeof HOSTS): Promise<readonly string[]> => {
       const { stdout } = await hosts.operate(hosts.write('status', runbooksOf(mastersWith(members))[0]!.text()));
       return stdout.match(/^! .*other etcd members.*/gm) ?? [];
@@ -76,7 +76,7 @@ describeConformance('API servers of an external etcd', { judges: [...apiServerJu
     expect(await said(OLD)).toEqual([expect.stringMatching(/^! etcd-7, etcd-8: the API server uses /)]);
   });
 
-  test('an etcd of somebody else is never taken', async () => {
+  test('an unrelated etcd cluster is never used', async () => {
     await hosts.install('etcd-9', ['etcd-9']);
     await hosts.boot('etcd-9');
     await hosts.healthy(['etcd-9']);

@@ -40,7 +40,7 @@ describeConformance('an etcd that has reached its quota', { judges: etcdJudges }
       return hosts.operate(hosts.write('free-space', script));
     };
 
-    test('status.sh names it first, and free-space.sh helps although most of it is in use', async () => {
+    test('status.sh reports it first, and free-space.sh helps although most of the space is in use', async () => {
       await fill('report-', 42);
       const { stdout } = await hosts.operate(hosts.write('status', runbooksOf(hosts.shape(1))[0]!.text()));
       expect(/^! .*/m.exec(stdout)?.[0]).toMatch(/^! etcd has no space left and rejects writes/);
@@ -51,7 +51,7 @@ describeConformance('an etcd that has reached its quota', { judges: etcdJudges }
       ).toHaveLength(42);
     });
 
-    test('what was deleted while it is full gives room, too', async () => {
+    test('keys that are deleted while it is full also free space', async () => {
       await fill('log-', 1000);
       await hosts.etcdctl('etcd-1', 'del', '--prefix', 'log-');
       expect(await freeSpace()).toMatchObject({ code: 0, stderr: '' });

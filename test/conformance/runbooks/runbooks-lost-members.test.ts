@@ -6,7 +6,7 @@ import { describeConformance } from '../../judges/shared';
 import { AT_LENGTH } from '../../support/seed';
 import { expectWhole, scriptOf } from './runbooks-on-etcd';
 
-describeConformance('of five etcd members, two are lost', { judges: etcdJudges }, () => {
+describeConformance('two of five etcd members are lost', { judges: etcdJudges }, () => {
   let hosts: EtcdHosts;
   beforeAll(async () => {
     hosts = await EtcdHosts.start('3.6', 5);

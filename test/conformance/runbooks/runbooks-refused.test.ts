@@ -23,7 +23,7 @@ import { givingUpOn, scriptOf, snapshotOf } from './runbooks-on-etcd';
 
 const NAMES = HOSTS.slice(0, 3).map(({ name }) => name);
 
-describeConformance('a cluster that is not as the runbook expects it', { judges: etcdJudges }, () => {
+describeConformance('a cluster that is not in the state the runbook expects', { judges: etcdJudges }, () => {
   let hosts: EtcdHosts;
   let before: string;
   beforeAll(async () => {
@@ -50,7 +50,7 @@ describeConformance('a cluster that is not as the runbook expects it', { judges:
     await expectRefusal(await hosts.operate(hosts.write('free-space', script)), why);
   };
 
-  test('another member has no power', async () => {
+  test('another member is powered off', async () => {
     await hosts.cable('etcd-3', false);
     try {
       expect(await run(Operation.replaceMaster(), ['--dead', 'etcd-2'])).toMatchObject({
@@ -74,7 +74,7 @@ describeConformance('a cluster that is not as the runbook expects it', { judges:
     }
   });
 
-  test('etcd has a member that nobody has planned', async () => {
+  test('etcd has an unplanned member', async () => {
     await hosts.etcdctl('etcd-1', 'member', 'add', 'stranger', '--learner', '--peer-urls=https://10.77.0.99:2380');
     const planned = before;
     before = await hosts.etcdctl('etcd-1', 'member', 'list');
@@ -87,7 +87,7 @@ describeConformance('a cluster that is not as the runbook expects it', { judges:
     }
   });
 
-  test('a host lacks the program that restores', async () => {
+  test('a host lacks the restore binary', async () => {
     const tool = join(hosts.folder, 'etcd-2/opt/bin/etcdutl');
     renameSync(tool, `${tool}.away`);
     try {
@@ -116,7 +116,7 @@ describeConformance('a cluster that is not as the runbook expects it', { judges:
     await expectRefusal(await run(Operation.restoreCluster(), ['--snapshot', file]), 'It failed');
   });
 
-  test('a snapshot is of another cluster', async () => {
+  test('a snapshot is from another cluster', async () => {
     const other = await EtcdServer.start('3.6');
     try {
       const file = await other.save('other.db');
@@ -136,7 +136,7 @@ describeConformance('a cluster that is not as the runbook expects it', { judges:
     }
   });
 
-  test('somebody else is at work', async () => {
+  test('another run is in progress', async () => {
     const [held, release] = [join(hosts.folder, 'held'), join(hosts.folder, 'release')];
     const take = 'exec 9>> /run/kvorum.lock; flock 9; echo 1 elsewhere restart-masters > /run/kvorum.lock';
     const other = hosts.shell('etcd-2', `${take}; touch ${held}; until [ -e ${release} ]; do sleep 0.1; done`);
@@ -152,7 +152,7 @@ describeConformance('a cluster that is not as the runbook expects it', { judges:
     }
   });
 
-  test('--check says what is to do, and leaves no journal', async () => {
+  test('--check lists the pending steps, and leaves no journal', async () => {
     const path = hosts.write('restart-masters', scriptOf(Operation.restartMasters(), hosts.shape(3)));
     const journal = path.replace(/sh$/, 'journal');
     rmSync(journal, { force: true });
@@ -162,7 +162,7 @@ describeConformance('a cluster that is not as the runbook expects it', { judges:
     expect(stdout).not.toContain('Done');
   });
 
-  test('nobody confirms', async () => {
+  test('the prompt is not confirmed', async () => {
     const { code, stderr } = await run(Operation.restoreCluster(), ['--snapshot', snapshotOf(hosts)], 'no');
     expect(code).toBe(30);
     expect(stderr).toContain('It was not confirmed.');

@@ -6,7 +6,7 @@ import { describeConformance, judge } from '../../judges/shared';
 import { crdsOf, schemaNeeds } from '../deckhouse/settings';
 
 describeConformance(
-  'a group that gets room for a new machine',
+  'a group that is scaled up for a new machine',
   { shared: schemaNeeds, judges: apiServerJudges },
   () => {
     let server: ApiServer;

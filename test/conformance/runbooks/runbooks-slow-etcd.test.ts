@@ -4,14 +4,14 @@ import { etcdJudges } from '../../judges/etcd';
 import { EtcdHosts } from '../../judges/etcd-hosts';
 import { describeConformance } from '../../judges/shared';
 
-describeConformance('status.sh of an etcd that answers late', { judges: etcdJudges }, () => {
+describeConformance('status.sh with a slow etcd', { judges: etcdJudges }, () => {
   let hosts: EtcdHosts;
   beforeAll(async () => {
     hosts = await EtcdHosts.start('3.6', 3);
   });
   afterAll(() => hosts.stop());
 
-  test('it names the slow members, and no others', async () => {
+  test('reports the slow members, and no others', async () => {
     const path = hosts.write('status', runbooksOf(hosts.shape(3))[0]!.text());
     const look = async (): Promise<string> => {
       const { stdout } = await hosts.operate(path);

@@ -7,7 +7,7 @@ import { scriptsOf, SHAPES } from '../../runbooks/every-plan';
 import { freshFolder } from '../../support/folders';
 import { sampleOf } from '../../support/seed';
 
-describeConformance('the texts of runbooks', { judges: ['shellcheck'] }, () => {
+describeConformance('the runbook scripts', { judges: ['shellcheck'] }, () => {
   const folder = freshFolder();
 
   test.each(sampleOf(Object.entries(SHAPES)))('%s: shellcheck finds nothing', async (_, shape) => {
@@ -21,7 +21,7 @@ describeConformance('the texts of runbooks', { judges: ['shellcheck'] }, () => {
     expect(outcome).toEqual({ code: 0, stdout: '', stderr: '' });
   });
 
-  test('what runs on hosts is sound, too', async () => {
+  test('the commands that run on hosts are valid, too', async () => {
     // Functions and variables that the script sends along; a list of one; sed where bash would do.
     const known = ['SC2154', 'SC2034', 'SC2317', 'SC2086', 'SC2016', 'SC2164', 'SC2043', 'SC2001'];
     const texts = Object.values(SHAPES).flatMap((shape) =>

@@ -51,7 +51,7 @@ describeConformance('the upgrade of a real etcd', { judges: etcdJudges }, () => 
     ]);
   });
 
-  test('3.7 does not know the flags of a unit that was written for 3.4', async () => {
+  test('3.7 does not support the flags of a unit written for 3.4', async () => {
     const why = 'it has --experimental-* flags that 3.7 does not support';
     const path = write('3.6', '3.7', (script) => givingUpOn(why, script));
     const { code, stderr } = await hosts.operate(path, ['--programs', hosts.programsOf('3.7')]);

@@ -15,7 +15,7 @@ describeConformance('cdktf deploy', { shared: ['upstream/yandex'], judges: [...t
   it.each([
     ['all masters at once when their stacks are independent', '0', 3],
     ['one master after the other when their stacks depend on each other', '1', 1],
-  ])('makes %s', async (_, CHAINED, most) => {
+  ])('creates %s', async (_, CHAINED, most) => {
     // Longer than the commands take to start one at a time.
     const terraform = new Terraform(['0.150.0'], '5s');
     const settings = { language: 'typescript', app: `node ${program}`, projectId: 'test', sendCrashReports: 'false' };

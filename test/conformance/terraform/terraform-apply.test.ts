@@ -36,13 +36,13 @@ describeConformance('apply.sh', { ...terraformNeeds, judges: [...terraformJudges
     cluster.end();
   });
 
-  it('has no fault that shellcheck knows', async () => {
+  it('passes shellcheck', async () => {
     synth();
     const { code, stdout } = await run(judge('shellcheck'), [at('kvorum.out/prod/apply.sh')]);
     expect([code, stdout]).toEqual([0, '']);
   });
 
-  it('makes the machines, one master after the other, each when the one before is ready', async () => {
+  it('creates the machines, masters one at a time, each after the previous one is ready', async () => {
     setState('down', MASTERS[1], true);
     expect(await apply()).toMatchObject({
       code: 1,
@@ -65,7 +65,7 @@ describeConformance('apply.sh', { ...terraformNeeds, judges: [...terraformJudges
     expect(await apply('--only', 'master-1')).toMatchObject({ code: 0, done: ['update prod-master-1'] });
   });
 
-  it('can be killed, and goes on with the rest', async () => {
+  it('resumes after it is killed', async () => {
     setState('hangs', MASTERS[2], true);
     const child = spawn(at('kvorum.out/prod/apply.sh'), {
       env: { ...process.env, ...cluster.env },
@@ -82,7 +82,7 @@ describeConformance('apply.sh', { ...terraformNeeds, judges: [...terraformJudges
     expect(await apply()).toMatchObject({ code: 0, done: ['update prod-master-0', 'update prod-master-2'] });
   });
 
-  it('makes a machine again that somebody has deleted, alone, and shows its keys to nobody', async () => {
+  it('recreates only the deleted machine, and does not print its keys', async () => {
     setState('down', MASTERS[2], true);
     const gone = { ...fakeClock(), KVORUM_TERRAFORM_GONE: 'prod-master-1', KVORUM_LIMIT: '1000000000' };
     const running = cluster.apply(['--only', 'master-1'], gone);
@@ -133,7 +133,7 @@ describeConformance('apply.sh', { ...terraformNeeds, judges: [...terraformJudges
     expect(await apply()).toMatchObject({ code: 0, done: ['update prod-master-0'] });
   });
 
-  it('says what is missing', async () => {
+  it('reports what is missing', async () => {
     const said = async (words: readonly string[], more: Readonly<Record<string, string>>) => {
       const { stderr, code } = await run(at('kvorum.out/prod/apply.sh'), words, { env: { ...cluster.env, ...more } });
       return [code, stderr.trim()];

@@ -142,7 +142,7 @@ describeConformance('masters in Yandex Cloud', terraformNeeds, () => {
     return [shared, ...stacks].map((stack) => stack.node.id);
   }
 
-  it('lose nothing by an edit of their program', async () => {
+  it('lose nothing when the program is edited', async () => {
     const terraform = new Terraform();
     let checkouts = 0;
     /** Applies the stacks, as CI does in a new checkout; what was done in those that had anything to do. */

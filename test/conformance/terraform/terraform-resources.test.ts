@@ -10,10 +10,10 @@ import { providerVersions, Terraform, terraformNeeds } from '../../judges/terraf
 import { freshFolder } from '../../support/folders';
 import { BINDINGS, samplesOf } from '../../yandex/bindings';
 
-describeConformance('every resource of Yandex Cloud, with all of its properties', terraformNeeds, () => {
+describeConformance('every Yandex Cloud resource, with all of its properties', terraformNeeds, () => {
   const folder = freshFolder();
 
-  it.each(providerVersions)('is made by Terraform, which then has nothing left to do, at %s', async (version) => {
+  it.each(providerVersions)('is created by Terraform, and the next plan is empty, at %s', async (version) => {
     const app = new ClusterApp({ outdir: join(folder(), 'dist') });
     const stack = new TerraformStack(app, 'all');
     const addresses: string[] = [];

@@ -23,7 +23,7 @@ describeConformance('workers', terraformNeeds, () => {
     cluster.end();
   });
 
-  it('are made at once, and stop one at a time', async () => {
+  it('are created in parallel, and stopped one at a time', async () => {
     synth(3);
     expect(await cluster.apply([], { KVORUM_KUBECTL: 'none' })).toMatchObject({ code: 0, said: [] });
     writeFileSync(cluster.at('nodes'), 'worker-0 worker-1 worker-2');
@@ -37,13 +37,13 @@ describeConformance('workers', terraformNeeds, () => {
     expect(await cluster.apply()).toMatchObject({ code: 0, done: [] });
   });
 
-  it('need nobody who knows their nodes for a change that does not stop them', async () => {
+  it('need no kubectl for a change that does not stop them', async () => {
     synth(3, 8, { team: 'shop' });
     const { code, done } = await cluster.apply(['--only', 'prod-workers'], { KVORUM_KUBECTL: 'none' });
     expect([code, done.length]).toEqual([0, 3]);
   });
 
-  it('are destroyed only when somebody says so', async () => {
+  it('are destroyed only on explicit request', async () => {
     synth(2, 8, { team: 'shop' });
     expect(await cluster.apply(['--only', 'prod-workers'])).toMatchObject({
       ...{ code: 1, done: [] },

@@ -6,7 +6,7 @@ import { terraformNeeds } from '../../judges/terraform';
 import { silentStderr } from '../../support/stderr';
 import { AppliedCluster } from '../cli/applied-cluster';
 
-describeConformance('a zone that is left', terraformNeeds, () => {
+describeConformance('moving out of a zone', terraformNeeds, () => {
   let cluster: AppliedCluster;
   silentStderr();
 
@@ -32,20 +32,20 @@ describeConformance('a zone that is left', terraformNeeds, () => {
     cluster.end();
   });
 
-  it('keeps its machines at any apply; only the new subnet is made', async () => {
+  it('a plain apply keeps the machines, and only creates the new subnet', async () => {
     const others = ['create subnet prod-ru-central1-e'];
     expect(await cluster.apply()).toMatchObject({ code: 0, said: [], done: [], others });
     expect(await cluster.apply()).toMatchObject({ code: 0, said: [], done: [], others: [] });
   });
 
-  it('keeps a master that still works, whatever somebody types', async () => {
+  it('a working master is kept, whatever the operator types', async () => {
     expect(await cluster.apply(['--replace', 'master-1'])).toMatchObject({
       ...{ code: 1, done: [], others: [] },
       said: [expect.stringContaining('master-1 is still a working master')],
     });
   });
 
-  it('loses a master with its disk when the runbook asks for it, and no apply takes it back', async () => {
+  it('the runbook moves a master and deletes its old disk, and no apply reverts that', async () => {
     // Its old API server is off, and the new one does not answer yet.
     for (const address of ['10.10.64.11', '10.10.192.11']) cluster.setState('down', address, true);
     expect(await cluster.apply(['--replace', 'master-1'])).toMatchObject({
@@ -56,20 +56,20 @@ describeConformance('a zone that is left', terraformNeeds, () => {
     expect(await cluster.apply()).toMatchObject({ code: 0, said: [], done: [], others: [] });
   });
 
-  it('loses a worker alone', async () => {
+  it('a worker is moved on its own', async () => {
     const done = ['delete prod-worker-1', 'create prod-worker-1'];
     expect(await cluster.apply(['--replace', 'worker-1'])).toMatchObject({ code: 0, said: [], done, others: [] });
     expect(await cluster.apply()).toMatchObject({ code: 0, said: [], done: [], others: [] });
   });
 
-  it('is not needed for a new machine at the same place, whose disk stays', async () => {
+  it('a machine that is replaced in the same zone keeps its disk', async () => {
     cluster.setState('down', '10.10.0.10', true);
     const done = ['delete prod-master-0', 'create prod-master-0'];
     expect(await cluster.apply(['--replace', 'master-0'])).toMatchObject({ code: 0, said: [], done, others: [] });
     cluster.setState('down', '10.10.0.10', false);
   });
 
-  it('loses its subnet last', async () => {
+  it('the old subnet is deleted last', async () => {
     accept('prod', '--by-hand', 'the test has no hosts');
     synth('a', 'd', 'e');
     const others = ['delete subnet prod-ru-central1-b'];

@@ -19,7 +19,7 @@ const machine = (name: string, zone = 'a') => ({
 });
 const otherImage = { initialize_params: { image_id: 'fd8bbbbbbbbbbbbbbbbb', size: 50, type: 'network-ssd' } };
 
-describeConformance('Terraform with the provider of the tests', terraformNeeds, () => {
+describeConformance('Terraform with the test provider', terraformNeeds, () => {
   const folder = freshFolder();
   let terraform: Terraform;
 
@@ -48,7 +48,7 @@ describeConformance('Terraform with the provider of the tests', terraformNeeds, 
     return terraform.plan(stack(after));
   }
 
-  it('sees a machine without guards replaced for a new image', async () => {
+  it('replaces an unguarded machine for a new image', async () => {
     const before = machine('master-0');
     const { actions } = await edited(
       { yandex_compute_instance: { master: before, other: machine('other') } },
@@ -57,7 +57,7 @@ describeConformance('Terraform with the provider of the tests', terraformNeeds, 
     expect(actions).toEqual({ 'yandex_compute_instance.master': 'replace' });
   });
 
-  it('sees the machines of one stack stopped at once', async () => {
+  it('stops the machines of one stack at the same time', async () => {
     const masters = (cores: number) => ({
       yandex_compute_instance: Object.fromEntries(
         ['a', 'b', 'd'].map((zone) => [zone, { ...machine(zone, zone), resources: { cores, memory: 8 } }]),
@@ -72,7 +72,7 @@ describeConformance('Terraform with the provider of the tests', terraformNeeds, 
     expect(mostDown(terraform.journal())).toBe(3);
   });
 
-  it('refuses to stop a machine where nobody has allowed it, and leaves it as it was', async () => {
+  it('refuses to stop a machine unless that is allowed, and leaves it unchanged', async () => {
     const before = { ...machine('master-0'), allow_stopping_for_update: false };
     const after = { ...before, resources: { cores: 8, memory: 16 } };
     const planned = { 'yandex_compute_instance.master': 'update' };
@@ -103,7 +103,7 @@ describeConformance('Terraform with the provider of the tests', terraformNeeds, 
     ]);
   });
 
-  it('lets a disk grow, and replaces one that shrinks', async () => {
+  it('grows a disk in place, and replaces one that shrinks', async () => {
     const disks = (grown: number, shrunk: number) => ({
       yandex_compute_disk: { grown: { name: 'grown', size: grown }, shrunk: { name: 'shrunk', size: shrunk } },
     });
@@ -120,7 +120,7 @@ describeConformance('Terraform with the provider of the tests', terraformNeeds, 
     expect((await edited(disk(32), disk(16))).errors).toEqual([expect.stringContaining('cannot be destroyed')]);
   });
 
-  it('decides the same each time, and what others refer to is only known then', async () => {
+  it('assigns deterministic values, which are known only after apply', async () => {
     const resource = {
       yandex_vpc_network: { prod: { name: 'prod' } },
       yandex_vpc_subnet: {
@@ -145,7 +145,7 @@ describeConformance('Terraform with the provider of the tests', terraformNeeds, 
     ['an argument that does not exist', { nam: 'prod' }, 'nam'],
     ['a value of another type', { name: ['prod'] }, 'string required'],
     ['a value that can only be read', { created_at: 'today' }, 'created_at can only be read'],
-  ])('refuses %s', async (_, network, reason) => {
+  ])('rejects %s', async (_, network, reason) => {
     await terraform.init(stack({ yandex_vpc_network: { prod: network } }));
     expect(await terraform.validate(folder())).toEqual([expect.stringContaining(reason)]);
   });
@@ -153,7 +153,7 @@ describeConformance('Terraform with the provider of the tests', terraformNeeds, 
   it.each([
     ['~> 0.150', '0.156.0'],
     ['~> 0.150, != 0.156.0', '0.150.0'],
-  ])('takes from %s the newest version of the mirror, %s', async (range, version) => {
+  ])('resolves %s to the newest version in the mirror, %s', async (range, version) => {
     expect(await terraform.init(stack({ yandex_vpc_network: { prod: {} } }, range))).toBe(version);
   });
 });

@@ -128,14 +128,14 @@ function blockDamages(rule: Constraint, others: readonly Values[]): Readonly<Rec
   return result;
 }
 
-describeConformance('what the cloud refuses', { shared: ['upstream/yandex'] }, () => {
+describeConformance('a value that the cloud rejects', { shared: ['upstream/yandex'] }, () => {
   const { resources } = JSON.parse(readFileSync(shared('upstream/yandex/constraints.json'), 'utf8')) as {
     resources: Readonly<Record<string, Readonly<Record<string, Constraint>>>>;
   };
   const rules = yandexRules(shared('upstream/yandex/schema.json'));
   const bindings = BINDINGS.filter(({ kind }) => kind === 'resource');
 
-  it.each(bindings.map((binding) => [binding.name, binding] as const))('of %s is refused', (_, { type, table }) => {
+  it.each(bindings.map((binding) => [binding.name, binding] as const))('is rejected by %s', (_, { type, table }) => {
     const stack = new TerraformStack(ClusterApp.forTesting(), 'all');
     const accepted: string[] = [];
     for (const [path, rule] of Object.entries(resources[table.type] ?? {})) {
@@ -153,7 +153,7 @@ describeConformance('what the cloud refuses', { shared: ['upstream/yandex'] }, (
   });
 
   // The provider of the tests goes by the same data, so what it does to an edit is what the tables say.
-  it.each(bindings.map(({ name, table }) => [name, table] as const))('%s says what a change does', (_, table) => {
+  it.each(bindings.map(({ name, table }) => [name, table] as const))('%s declares the effect of each change', (_, table) => {
     const { replace, shrink, stop } = rules[table.type]!;
     const isBelow = (path: string, places: readonly string[]) => places.some((p) => `${path}.`.startsWith(`${p}.`));
     const known = (path: string): string | undefined => {

@@ -47,7 +47,7 @@ const ADDED = new Set(['YandexProvider alias: string']);
 
 const FILE = 'upstream/yandex/schema.json';
 
-describeConformance('the bindings of Yandex Cloud', { shared: [FILE] }, () => {
+describeConformance('the Yandex Cloud bindings', { shared: [FILE] }, () => {
   const { provider_schemas } = JSON.parse(readFileSync(shared(FILE), 'utf8')) as {
     provider_schemas: Readonly<Record<string, Provider>>;
   };
@@ -58,7 +58,7 @@ describeConformance('the bindings of Yandex Cloud', { shared: [FILE] }, () => {
     return (kind === 'resource' ? schema.resource_schemas : schema.data_source_schemas)[table.type]!.block;
   };
 
-  it.each(BINDINGS.map((binding) => [binding.name, binding] as const))('%s has what can be set', (name, binding) => {
+  it.each(BINDINGS.map((binding) => [binding.name, binding] as const))('%s has the settable properties', (name, binding) => {
     const ours = linesOf(binding.table.shape, '').map((line) => `${name} ${line}`);
     const theirs = schemaLines(blockOf(binding), '').map((line) => `${name} ${line}`);
     expect(ours.filter((line) => !ADDED.has(line)).sort()).toEqual(
@@ -66,7 +66,7 @@ describeConformance('the bindings of Yandex Cloud', { shared: [FILE] }, () => {
     );
   });
 
-  it.each(BINDINGS.map((binding) => [binding.name, binding] as const))('%s has what can be read', (_name, binding) => {
+  it.each(BINDINGS.map((binding) => [binding.name, binding] as const))('%s has the readable attributes', (_name, binding) => {
     const { attributes = {} } = blockOf(binding);
     const computed = Object.entries(attributes).filter(([, { required, optional }]) => !required && !optional);
     // Lists of objects, and maps: `getStringMapAttribute` reads them.

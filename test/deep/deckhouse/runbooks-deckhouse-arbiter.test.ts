@@ -97,7 +97,7 @@ describeConformance('two Deckhouse masters and an etcd arbiter', platformNeeds, 
     expect(readFileSync(snapshot).includes('there')).toBe(true);
   };
 
-  test('one master becomes two and an arbiter, wherever the runs are ended', async () => {
+  test('one master becomes two and an arbiter, wherever the runs are interrupted', async () => {
     const { hosts } = platform;
     const path = await change(1, '2+arbiter');
     platform.setQueue('busy');
@@ -111,7 +111,7 @@ describeConformance('two Deckhouse masters and an etcd arbiter', platformNeeds, 
     await expectWhole(hosts, TWO_AND_ARBITER);
   });
 
-  test('status.sh, back-up.sh and free-space.sh ask the masters for what the arbiter does not know', async () => {
+  test('status.sh, back-up.sh and free-space.sh query the masters for what the arbiter cannot provide', async () => {
     const { hosts } = platform;
     const { stdout } = await hosts.operate(hosts.write('status', runbooksOf(shape)[0]!.text()));
     expect(stdout.match(/^etcd-[12] .*(leader|member) .* ready .* empty/gm)).toHaveLength(2);
@@ -128,14 +128,14 @@ describeConformance('two Deckhouse masters and an etcd arbiter', platformNeeds, 
     expect(await hosts.operate(write(Operation.freeSpace()))).toMatchObject({ code: 0 });
   });
 
-  test('a lost arbiter stops everything but its own runbook', async () => {
+  test('a lost arbiter blocks every runbook but its own', async () => {
     await exchange(ARBITER);
     await expectStop(platform, platform.hosts.operate(hasty(await change('2+arbiter', 1))), 'does not answer');
     await expectDone(write(Operation.replaceArbiter()), [], 'etcd-3', 'begins join-etcd-3');
     await expectWhole(platform.hosts, TWO_AND_ARBITER);
   });
 
-  test('a lost master is replaced, while the other one and the arbiter are the majority', async () => {
+  test('a lost master is replaced while the other one and the arbiter keep quorum', async () => {
     const path = write(Operation.replaceMaster());
     await expectStop(platform, platform.hosts.operate(path, ['--dead', 'etcd-3']), 'not one of etcd-1 etcd-2');
     await exchange(SECOND);
@@ -143,7 +143,7 @@ describeConformance('two Deckhouse masters and an etcd arbiter', platformNeeds, 
     await expectWhole(platform.hosts, TWO_AND_ARBITER);
   });
 
-  test('a lost majority comes back on a master, and never on the arbiter', async () => {
+  test('lost quorum is recovered on a master, never on the arbiter', async () => {
     const { hosts } = platform;
     const path = write(Operation.recoverQuorum());
     await hosts.powerOff('etcd-2', true);
@@ -164,7 +164,7 @@ describeConformance('two Deckhouse masters and an etcd arbiter', platformNeeds, 
     await expectWhole(hosts, TWO_AND_ARBITER);
   });
 
-  test('a third master takes the place of the arbiter, and gives it back', async () => {
+  test('a third master replaces the arbiter, and vice versa', async () => {
     const { hosts } = platform;
     const begin = platform.deeds.length;
     await expectDone(await change('2+arbiter', 3), [], '', 'begins dismiss-etcd-3');
@@ -190,7 +190,7 @@ describeConformance('two Deckhouse masters and an etcd arbiter', platformNeeds, 
     await expectWhole(platform.hosts, ['etcd-1']);
   });
 
-  test('the snapshot of the arbiter is as good as any other', async () => {
+  test("the arbiter's snapshot can be used like any other", async () => {
     const { hosts } = platform;
     const snapshot = snapshotOf(hosts);
     expect(snapshot).toContain('/arbiter-');

@@ -65,7 +65,7 @@ describeConformance('Deckhouse masters in a cloud are lost', platformNeeds, () =
   const named = (step: string): Promise<void> => untilNamed(platform, step);
   const nodes = (): Promise<string> => platform.valueOf(['nodes'], '.items[*].metadata.name');
 
-  test('the first one: dhctl makes it again, and it has another address', async () => {
+  test('the first one: dhctl recreates it with another address', async () => {
     const { hosts, deeds } = platform;
     const args = ['--dead', 'etcd-1'];
     const before = deeds.length;
@@ -91,7 +91,7 @@ describeConformance('Deckhouse masters in a cloud are lost', platformNeeds, () =
     await expectWhole(hosts, NAMES);
   });
 
-  test('the majority, and the API with it: masters are found where they were', async () => {
+  test('the majority and the API: masters are found at their last known addresses', async () => {
     const { hosts } = platform;
     const path = write(Operation.recoverQuorum());
     await expectStop(path, [], 'There is nothing to recover');
@@ -130,7 +130,7 @@ describeConformance('Deckhouse masters in a cloud are lost', platformNeeds, () =
     expect(await nodes()).toBe('etcd-2');
   });
 
-  test('the others come back by one converge', async () => {
+  test('one converge recreates the others', async () => {
     const { hosts, deeds } = platform;
     const before = deeds.length;
     await hosts.powerOff('etcd-3', true);
@@ -141,7 +141,7 @@ describeConformance('Deckhouse masters in a cloud are lost', platformNeeds, () =
     await expectWhole(hosts, NAMES);
   });
 
-  test('the cluster goes back to a snapshot, and dhctl does not', async () => {
+  test('the cluster is restored from a snapshot, and the dhctl state is not', async () => {
     const { hosts, deeds } = platform;
     const path = write(Operation.restoreCluster());
     const args = ['--snapshot', snapshotOf(hosts), '--survivor', 'etcd-2'];

@@ -50,7 +50,7 @@ describeConformance('the Deckhouse masters in a cloud', platformNeeds, () => {
     expect(begun()).toEqual(before);
   };
 
-  test('one becomes three by one converge', async () => {
+  test('one becomes three in a single converge', async () => {
     const grow = Operation.scaleMasters({ to: HOSTS.slice(0, 3) });
     platform.setQueue('busy');
     await expectStop(write(grow, 1, true), 'the Deckhouse queue is not empty');
@@ -86,7 +86,7 @@ describeConformance('the Deckhouse masters in a cloud', platformNeeds, () => {
     await expectWhole(platform.hosts, NAMES);
   });
 
-  test('three become one, after each of the others was asked, also when the script is killed', async () => {
+  test('three become one, after a check of the remaining masters, even if the script is killed', async () => {
     const { hosts } = platform;
     const shrink = Operation.scaleMasters({ to: ['etcd-1'] });
     await dhctl.edit(1, 'old');

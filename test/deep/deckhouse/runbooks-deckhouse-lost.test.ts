@@ -73,7 +73,7 @@ describeConformance('Deckhouse masters on static hosts are lost', platformNeeds,
     return (await hosts.shell(name, 'systemctl --quiet is-active kubelet')).code === 0;
   };
 
-  test('one: it is taken out, and its new machine in', async () => {
+  test('one: it is removed, and its new machine joins', async () => {
     const { hosts } = platform;
     const path = write(Operation.replaceMaster());
     const args = ['--dead', 'etcd-2'];
@@ -88,7 +88,7 @@ describeConformance('Deckhouse masters on static hosts are lost', platformNeeds,
     expect([await nodes(), await labels()]).toEqual([NAMES.join(' '), 'etcd-2= etcd-3=']);
   });
 
-  test('the majority: one goes on, and Deckhouse lets go of the others', async () => {
+  test('the majority: one survives, and Deckhouse releases the others', async () => {
     const { hosts } = platform;
     const path = write(Operation.recoverQuorum());
     await expectRefusal(path, [], 10, 'There is nothing to recover');
@@ -105,7 +105,7 @@ describeConformance('Deckhouse masters on static hosts are lost', platformNeeds,
     await until('etcd-3 is empty', () => platform.deeds.includes('clean etcd-3'));
   });
 
-  test('one of them comes back as a new one', async () => {
+  test('one of them rejoins as a new master', async () => {
     const { hosts } = platform;
     await platform.newMachine('etcd-2');
     giveKubelet(hosts, ['etcd-2']);
@@ -114,7 +114,7 @@ describeConformance('Deckhouse masters on static hosts are lost', platformNeeds,
     await expectWhole(hosts, ['etcd-1', 'etcd-2']);
   });
 
-  test('the cluster goes back to a snapshot, on one master', async () => {
+  test('the cluster is restored from a snapshot, on one master', async () => {
     const { hosts } = platform;
     const path = write(Operation.restoreCluster());
     const args = ['--snapshot', snapshotOf(hosts)];
@@ -127,7 +127,7 @@ describeConformance('Deckhouse masters on static hosts are lost', platformNeeds,
     expect(await hosts.etcdctl('etcd-1', 'get', 'later')).toBe('');
   });
 
-  test('so does a cluster with one master', async () => {
+  test('a single-master cluster is restored from a snapshot', async () => {
     const { hosts } = platform;
     await hosts.etcdctl('etcd-1', 'put', 'later', 'lost');
     const args = ['--snapshot', snapshotOf(hosts), '--round', '2'];

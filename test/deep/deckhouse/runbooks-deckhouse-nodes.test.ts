@@ -41,7 +41,7 @@ const program =
 
 const GROUP_OF_TWO = ['nodegroup', 'worker', '--type=merge', '--patch={"spec":{"staticInstances":{"count":2}}}'];
 
-describeConformance('static nodes of Deckhouse', platformNeeds, () => {
+describeConformance('static Deckhouse nodes', platformNeeds, () => {
   const folder = freshFolder();
   silentStderr();
   let platform: StaticGroups;
@@ -96,7 +96,7 @@ describeConformance('static nodes of Deckhouse', platformNeeds, () => {
     }
   };
 
-  test('a worker does not leave while something speaks against it', async () => {
+  test('a worker is not removed while a precondition fails', async () => {
     const path = write(Operation.removeNodes());
     const stops = (node: string, why: string) => (): Promise<void> => expectStop(path, ['--node', node], why);
     const master = 'node-role.kubernetes.io/control-plane';
@@ -124,7 +124,7 @@ describeConformance('static nodes of Deckhouse', platformNeeds, () => {
     await platform.kubectl(['uncordon', 'etcd-6']);
   });
 
-  test('a worker leaves, and Deckhouse empties this machine and takes in no other one', async () => {
+  test('a worker is removed, and Deckhouse wipes its machine and adds no other one', async () => {
     const { app } = changed(program(1), adopted(program(2), folder()));
     await platform.applyAsAdmin(app.outdir);
     cpSync(join(app.kvorumOutdir, 'judged/runbooks'), join(platform.hosts.folder, 'operator'), { recursive: true });
@@ -137,7 +137,7 @@ describeConformance('static nodes of Deckhouse', platformNeeds, () => {
     expect(await valueOf(['staticinstance', 'etcd-7'], '.metadata.labels')).toBe('{"node-group":"worker"}');
   });
 
-  test('so does one that a person has set up', async () => {
+  test('a manually bootstrapped worker is removed', async () => {
     const path = write(Operation.removeNodes());
     await platform.hosts.operateWithKills(path, ['--node', 'etcd-6'], 'etcd-6', undefined, 'begins worker-node');
     await expectNothingLeft(path, ['--node', 'etcd-6']);
@@ -145,7 +145,7 @@ describeConformance('static nodes of Deckhouse', platformNeeds, () => {
     expect([await nodes(), await count(), isEmpty('etcd-6')]).toEqual(['etcd-1 etcd-4', '1', true]);
   });
 
-  test('and one whose machine is lost', async () => {
+  test('a worker whose machine is lost is removed', async () => {
     const { hosts } = platform;
     await platform.kubectl(['label', 'staticinstance', 'etcd-7', 'node.deckhouse.io/allow-bootstrap=false']);
     await instance('etcd-5');
@@ -161,7 +161,7 @@ describeConformance('static nodes of Deckhouse', platformNeeds, () => {
     await platform.kubectl(['label', 'staticinstance', 'etcd-7', 'node.deckhouse.io/allow-bootstrap-']);
   });
 
-  test('a node is adopted only by credentials, and while its group waits for no other machine', async () => {
+  test('a node is adopted only with credentials, and only while its group waits for no other machine', async () => {
     await platform.addWorker('etcd-6');
     const path = write(Operation.adoptNodes());
     const stops =
@@ -198,7 +198,7 @@ describeConformance('static nodes of Deckhouse', platformNeeds, () => {
     ['etcd-6', 'worker', undefined],
     ['etcd-1', 'master', 'begins count'],
   ])(
-    '%s is adopted, and stays the node that it was',
+    '%s is adopted, and remains the same node',
     async (name, group, only) => {
       const path = write(Operation.adoptNodes());
       const uids = await valueOf(['nodes'], '.items[*].metadata.uid');
@@ -215,7 +215,7 @@ describeConformance('static nodes of Deckhouse', platformNeeds, () => {
     400_000,
   );
 
-  test('masters that people have set up become workers, and keep their nodes', async () => {
+  test('manually bootstrapped masters become workers, and keep their nodes', async () => {
     const { hosts } = platform;
     for (const { name } of MASTERS.slice(1)) {
       await platform.newMachine(name);

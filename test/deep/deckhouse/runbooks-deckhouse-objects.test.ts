@@ -12,7 +12,7 @@ const SHAPE = ClusterShape.deckhouse({
   ...{ name: 'judged', release: DECKHOUSE, etcd: EtcdVersion.V3_6, machines: 'cloud' },
   masters: [{ name: 'etcd-1', address: 'etcd-1' }],
 });
-describeConformance('objects of a Deckhouse in a cloud', platformNeeds, () => {
+describeConformance('objects of a Deckhouse cluster in a cloud', platformNeeds, () => {
   let platform: StaticPlatform;
   beforeAll(async () => {
     platform = await StaticPlatform.start();
@@ -23,7 +23,7 @@ describeConformance('objects of a Deckhouse in a cloud', platformNeeds, () => {
   });
   afterAll(() => platform.stop());
 
-  test('are shown to nobody who has no rights in the cluster', async () => {
+  test('are not shown to clients without permissions in the cluster', async () => {
     const { hosts } = platform;
     const path = hosts.write('serve', scriptOf(Operation.restoreObjects(), SHAPE));
     const args = ['--snapshot', snapshotOf(hosts), '--kind', 'configmaps', '--namespace', 'default'];
@@ -35,14 +35,14 @@ describeConformance('objects of a Deckhouse in a cloud', platformNeeds, () => {
     expect(stdout).not.toContain('Unauthorized');
   });
 
-  test('are served again when the API server of the snapshot has died', async () => {
+  test("are served again after the snapshot's API server has crashed", async () => {
     const { hosts } = platform;
     expect(await hosts.shell('etcd-1', 'pkill -9 -x apiserver')).toMatchObject({ code: 0 });
     const ask = "curl -fsk -H 'Authorization: Bearer nobody' https://127.0.0.1:16443/readyz";
     await until('it is ready again', async () => (await hosts.shell('etcd-1', ask)).stdout === 'ok');
   });
 
-  test('come back from a snapshot, also when the script is killed', async () => {
+  test('are restored from a snapshot, even if the script is killed', async () => {
     const { hosts } = platform;
     const script = scriptOf(Operation.restoreObjects(), SHAPE);
     const path = hosts.write('restore-objects', script);

@@ -33,7 +33,7 @@ const KEYS = [
 ];
 const PAUSED = 'node-manager.deckhouse.io/fencing-disable';
 
-describeConformance('a restore of Deckhouse', platformNeeds, () => {
+describeConformance('a Deckhouse restore', platformNeeds, () => {
   let platform: StaticPlatform;
   let oldKeys: readonly string[];
   let round = 0;
@@ -89,7 +89,7 @@ describeConformance('a restore of Deckhouse', platformNeeds, () => {
   });
   afterAll(() => platform.stop());
 
-  test('back-up.sh fails without the key of the CA', async () => {
+  test('back-up.sh fails without the CA key', async () => {
     cpSync(onDisk(`${PKI}/ca.key`), onDisk('/var/lib/ca.key'));
     rmSync(onDisk(`${PKI}/ca.key`));
     const outcome = await run(Operation.backUp());
